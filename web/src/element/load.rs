@@ -164,6 +164,10 @@ impl Loaded {
         // With different settings the queue entries are numbered differently, so only the time is still valid.
         let is_same_run = start.settings == link.settings || link.moment == Moment::default();
         let moment = if is_same_run { link.moment } else { Moment { sequence: u64::MAX, ..link.moment } };
+        let has_settings = Settings { compare: None, ..link.settings.clone() } != Settings::default();
+        if link.lesson.is_none() && !self.lesson.is_own && start.sandbox.is_none() && !has_settings {
+            return start.continue_run(&link.commands, moment);
+        }
         start.saved = link.sides(&start.settings)?.into_iter().next().map(|(_, commands)| (commands, moment));
         Ok(())
     }

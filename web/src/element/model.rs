@@ -139,7 +139,14 @@ impl Model {
     /// The share link of what is shown.
     pub fn link(&self) -> String {
         self.lesson().read(|runner, player| {
-            let (slug, scenario) = self.loaded().link_names(&runner.act().scenario);
+            let (slug, mut scenario) = self.loaded().link_names(&runner.act().scenario);
+            let mut settings = runner.settings().clone();
+            let compared = course::Settings { compare: settings.compare.clone(), ..Default::default() };
+            if player.subject().is_hand_built && settings != compared {
+                // A link's settings reach only what its scenario declares, so it holds their result instead.
+                scenario = course::LinkScenario::Full(Box::new(player.timeline(0).scenario().clone()));
+                settings = compared;
+            }
             // With a teacher's file, only this widget can use the position, to resume after a crash.
             let has_place = slug.is_some() || runner.lesson().is_own;
             let head = Shared {
@@ -148,7 +155,7 @@ impl Model {
                 lesson: slug,
                 view: player.view().id_in_link(),
                 focus: player.subject().focus.clone(),
-                settings: runner.settings().clone(),
+                settings,
                 ..Shared::new(scenario)
             };
             write_link(&mut self.0.writer.borrow_mut(), head, player)

@@ -236,8 +236,12 @@ impl Animation {
         options: DrawOptions<'_>,
         read: impl FnOnce(&Input<'_>) -> T,
     ) -> T {
-        let snapshots: Vec<Snapshot> =
-            self.sides.iter_mut().enumerate().map(|(side, ahead)| ahead.snapshot_at(side, position)).collect();
+        let snapshots: Vec<Snapshot> = self
+            .sides
+            .iter_mut()
+            .enumerate()
+            .map(|(side, ahead)| ahead.snapshot_at(side, position, options.subject))
+            .collect();
         let runs: Vec<_> = self.sides.iter().zip(&snapshots).map(|(side, snapshot)| side.run(snapshot)).collect();
         let input = Input {
             runs: &runs,

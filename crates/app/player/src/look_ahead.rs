@@ -4,8 +4,9 @@ use std::rc::Rc;
 
 use engine::event::{MessageView, WarningReason};
 use engine::standstill::DowntimeTracker;
-use engine::{Duration, Event, KafkaError, MessageDetails, Moment, Snapshot, Time, Timeline};
+use engine::{Duration, Event, KafkaError, MessageDetails, Moment, Scenario, Snapshot, Time, Timeline};
 use moves::actions::Starts;
+use moves::variation::{Added, additions};
 use picture::ItemId;
 use run_stats::stepping::{self, Halt};
 use run_stats::{Bookmarks, RunStats};
@@ -49,6 +50,8 @@ pub struct LookAhead {
     ownership: DowntimeTracker,
     pub keys: KeyStyles,
     starts: Starts,
+    /// The number of additions up to the latest snapshot, and a scenario that declares them.
+    whole: Option<(usize, Rc<Scenario>)>,
     /// That of the latest snapshot.
     refusal: Option<KafkaError>,
     /// What the user had touched at the latest snapshot.
@@ -190,6 +193,7 @@ impl LookAhead {
             ownership: timeline.observer().downtime().clone(),
             keys: KeyStyles::new(timeline.scenario(), timeline.commands().iter().map(|timed| &*timed.command)),
             starts: Starts::new(timeline.scenario(), timeline.commands()),
+            whole: None,
             refusal: None,
             timeline,
         }
@@ -211,8 +215,9 @@ impl LookAhead {
         self.events.partition_point(|event| event.moment <= moment)
     }
 
-    pub fn snapshot_at(&mut self, side: usize, position: Position) -> Snapshot {
+    pub fn snapshot_at(&mut self, side: usize, position: Position, subject: &Subject) -> Snapshot {
         self.bookmarks.go_to(&mut self.timeline, position.moment(side));
+        self.whole = subject.declares_added().then(|| self.whole_at(position.time));
         self.refusal = refusal(&self.timeline);
         // A sampled view shows no single records.
         let snapshot = if self.samples.is_empty() { snapshot(&self.timeline) } else { self.timeline.snapshot(0) };
@@ -220,10 +225,18 @@ impl LookAhead {
         snapshot
     }
 
+    fn whole_at(&self, time: Time) -> (usize, Rc<Scenario>) {
+        let scenario = self.timeline.scenario();
+        let additions = additions(scenario, self.timeline.commands(), time);
+        let cached = self.whole.clone().filter(|(count, _)| *count == additions.len());
+        cached.unwrap_or_else(|| (additions.len(), Rc::new(Added::of(scenario, &additions).whole)))
+    }
+
     /// The run as a view sees it when `snapshot`, the latest result of [`Self::snapshot_at`], is the present.
     pub fn run<'a>(&'a self, snapshot: &'a Snapshot) -> Run<'a> {
         let (past, future) = self.events.split_at(self.count_until(snapshot.moment));
-        let (scenario, last, disks) = (self.timeline.scenario(), &*self.last, &self.timeline);
+        let scenario = self.whole.as_ref().map_or(self.timeline.scenario(), |(_, whole)| whole);
+        let (last, disks) = (&*self.last, &self.timeline);
         let (ownership, keys, samples) = (&self.ownership, &self.keys, &self.samples[..]);
         let (audit, starts, refusal) = (self.timeline.observer().audit(), &self.starts, self.refusal.as_ref());
         Run {

@@ -121,14 +121,24 @@ impl Player {
         self.viewport().set_rehearsal(None);
     }
 
+    /// The scenario of one of its runs, present or earlier, as settings and titles read it.
+    pub fn setup_of(&self, run: &Timeline<RunStats>) -> Scenario {
+        if self.subject().declares_added() {
+            moves::variation::with_added(run.scenario(), run.commands())
+        } else {
+            run.scenario().clone()
+        }
+    }
+
     /// The first run as it is now, to show a later one against.
     pub fn as_baseline(&self) -> Baseline {
-        Baseline { scenario: self.timeline(0).scenario().clone(), snapshot: self.snapshot(0, 0) }
+        Baseline { scenario: self.setup_of(self.timeline(0)), snapshot: self.snapshot(0, 0) }
     }
 
     /// Shows the first run against an earlier one, unless their scenarios are the same.
     pub fn show_against(&mut self, before: Option<Baseline>) {
-        self.viewport().set_baseline(before.filter(|before| before.scenario != *self.timeline(0).scenario()));
+        let before = before.filter(|before| before.scenario != self.setup_of(self.timeline(0)));
+        self.viewport().set_baseline(before);
     }
 
     /// [`Player::replace_runs`] for a lesson's replay: the active tab shows what its steps have printed.

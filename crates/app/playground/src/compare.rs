@@ -4,7 +4,8 @@ use course::Side;
 use engine::Scenario;
 use engine::client::libraries::LIBRARIES;
 use engine::scenario::Plan;
-use moves::variation::{SWITCHES, current, switch, value_label};
+use engine::timeline::TimedCommand;
+use moves::variation::{Added, SWITCHES, current, switch, value_label, with_added};
 
 /// Producers, groups and topics that are offered.
 const LISTED_MAX: usize = 4;
@@ -24,12 +25,13 @@ pub struct Difference {
     pub others: Vec<(String, Side)>,
 }
 
-/// All differences that a scenario allows.
-pub fn differences(scenario: &Scenario) -> Vec<Difference> {
-    let chosen = scenario.chosen();
+/// All differences that a run allows.
+pub fn differences(scenario: &Scenario, commands: &[TimedCommand]) -> Vec<Difference> {
+    let chosen = with_added(scenario, commands).chosen();
+    let counted = Added::for_setting(scenario, commands, "members").whole;
     let mut all: Vec<Difference> = choices(scenario).collect();
     let mut add = |label: &str, name: &str, values: &mut dyn Iterator<Item = String>| {
-        all.extend(difference(&chosen, label, name, values))
+        all.extend(difference(if name == "members" { &counted } else { &chosen }, label, name, values))
     };
     let counts = |name: &str, least: u32| {
         let own: u32 = current(&chosen, name).and_then(|own| own.parse().ok()).unwrap_or(1);

@@ -144,7 +144,7 @@ fn draw(input: &Input<'_>) -> Picture {
     let is_settable = source.declared_partitions == Some(reserved_partitions) && input.subject.may_adjust(&setting);
     // A switch also reaches a producer that the user has restarted.
     let is_declared = source.is_declared
-        || (input.subject.is_playground && run.scenario.producers.iter().any(|spec| spec.name == source.name));
+        || (input.subject.declares_added() && run.scenario.producers.iter().any(|spec| spec.name == source.name));
     let map = KeyMap {
         selected: selection(input, source, &keys),
         keys,

@@ -44,7 +44,7 @@ pub struct Input<'a> {
 /// One run at the moment of the picture.
 #[derive(Clone, Copy, Debug)]
 pub struct Run<'a> {
-    /// With its settings applied.
+    /// With its settings applied. See also [`Subject::declares_added`].
     pub scenario: &'a Scenario,
     /// The state now, with the newest records of each partition. Share consumers are also among its consumers.
     /// A sampled view gets neither.
@@ -127,6 +127,8 @@ pub struct Subject {
     pub adjustable: Option<Vec<String>>,
     /// In the playground, everything that has actions can be selected, links too, and every view compares runs.
     pub is_playground: bool,
+    /// Whether the run was built step by step, as a playground's is, and is now shown elsewhere.
+    pub is_hand_built: bool,
     /// Whether the header has a Reset button.
     pub has_reset: bool,
     /// The layers that are drawn. `None` draws all of them, and an empty list the view's basic form.
@@ -196,6 +198,12 @@ impl<'a> Run<'a> {
 }
 
 impl Subject {
+    /// Whether [`Run::scenario`] also declares the topics and clients that the run has added so far, which settings
+    /// then reach. In a lesson they belong to the story, and stay as they are written.
+    pub fn declares_added(&self) -> bool {
+        self.is_playground || self.is_hand_built
+    }
+
     /// What to call a client.
     pub fn label<'a>(&'a self, name: &'a str) -> &'a str {
         self.labels.get(name).map_or(name, String::as_str)

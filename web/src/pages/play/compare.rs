@@ -34,7 +34,7 @@ pub fn ComparePicker(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
             compare.reform(move |index: AttrValue| Some(others.get(index.parse::<usize>().ok()?)?.1.clone()));
         html! { <Select legend={label} {choices} {selected} {onselect} /> }
     };
-    let all = playground.read(|_, player| differences(player.timeline(0).scenario()));
+    let all = playground.read(|_, player| differences(player.timeline(0).scenario(), player.timeline(0).commands()));
     html! {
         <div class="compare-picker">
             <p class="hint">{ "The second run differs in one way from the start. Both share one clock and get the same commands." }</p>

@@ -11,7 +11,8 @@ use crate::session::Session;
 /// A name for each side of a session.
 pub fn titles(session: &Session) -> Rc<[AttrValue]> {
     let titles = session.read(|player| {
-        let scenarios: Vec<&Scenario> = player.runs.timelines().iter().map(|run| run.scenario()).collect();
+        let setups: Vec<Scenario> = player.runs.timelines().iter().map(|run| player.setup_of(run)).collect();
+        let scenarios: Vec<&Scenario> = setups.iter().collect();
         variation::titles(&scenarios).unwrap_or_else(|| scenarios.into_iter().map(topic).collect())
     });
     titles.into_iter().map(AttrValue::from).collect()

@@ -5,7 +5,8 @@ use std::rc::Rc;
 
 use course::{Act, Lesson, Progress, Settings, Step, suggest};
 use engine::timeline::TimedCommand;
-use engine::{InputError, Moment, Scenario};
+use engine::{InputError, Moment, Scenario, Time};
+use moves::variation::{self, Added};
 use views::View;
 
 use super::director::Director;
@@ -56,6 +57,8 @@ pub struct Opening {
     pub locked: Vec<String>,
     /// The commands and the moment of a share link.
     pub saved: Option<(Vec<TimedCommand>, Moment)>,
+    /// Set by [`Opening::continue_run`] if the run adds topics or clients. `scenarios` then declares them too.
+    pub added: Option<Rc<Added>>,
     /// Set by [`Opening::resume`].
     pub journal: Journal,
     /// What the user has completed and answered before.
@@ -94,6 +97,7 @@ impl Opening {
             adjustable: None,
             locked: Vec::new(),
             saved: None,
+            added: None,
             journal: Journal::default(),
             progress: Progress::default(),
             verdicts: Verdicts::default(),
@@ -104,13 +108,38 @@ impl Opening {
         }
     }
 
+    /// Opens a bare scenario with the commands of a run that had no settings. The opening's own settings, and later
+    /// ones, also reach the topics and clients which that run adds.
+    ///
+    /// # Errors
+    /// A setting does not fit.
+    pub fn continue_run(&mut self, commands: &[TimedCommand], moment: Moment) -> Result<(), InputError> {
+        let Some(scenario) = self.scenarios.values_mut().next() else { return Ok(()) };
+        let added = self.settings.added(scenario, commands);
+        let (from, to) = (added.whole.chosen(), self.settings.apply(&added.whole)?);
+        self.saved =
+            Some((if from == to { commands.to_vec() } else { variation::carry(&from, &to, commands) }, moment));
+        scenario.clone_from(&added.whole);
+        self.added = (!added.is_empty()).then(|| Rc::new(added));
+        Ok(())
+    }
+
+    /// Lets settings also reach what the reader has added to a hand-built run.
+    pub(super) fn declare_added(&mut self, commands: &[TimedCommand]) {
+        if let (Some(added), Some(scenario)) = (&mut self.added, self.scenarios.values_mut().next()) {
+            Rc::make_mut(added).extend(&variation::additions(scenario, commands, Time::MAX));
+            scenario.clone_from(&added.whole);
+        }
+    }
+
     pub(super) fn script<'a>(&'a self, act: usize, own: &'a Settings) -> Result<Script<'a>, InputError> {
         let act = &self.lesson.acts[act];
         let missing = || InputError::new("scenario.unknown", format!("There is no scenario \"{}\".", act.scenario));
         let scenario = self.scenarios.get(&act.scenario).ok_or_else(missing)?;
         let (progress, simulated, has_console) = (&self.progress, &self.simulated, (self.has_console)());
         let (solutions, director) = (&self.journal.solutions, self.director.as_deref());
-        Ok(Script { lesson: &self.lesson, act, scenario, own, solutions, progress, simulated, has_console, director })
+        let (lesson, added) = (&*self.lesson, self.added.as_deref());
+        Ok(Script { lesson, act, scenario, added, own, solutions, progress, simulated, has_console, director })
     }
 
     /// Where an act opens: on its first step if that needs neither a button nor a prediction.

@@ -128,7 +128,7 @@ impl LessonRunner {
         };
         let is_forked = *settings != self.stage.settings || brief(commands) != brief(player.timeline(0).commands());
         if is_forked {
-            player.replace_with_replay(script::new_player(self.scenario(), settings, commands)?);
+            player.replace_with_replay(self.stage.script().player(settings, commands)?);
             self.stage.settings = settings.clone();
             self.stage.detour.fork();
         }

@@ -7,7 +7,7 @@ use course::{Act, Condition, Goal, Lesson, Observation, Progress, Settings, Step
 use engine::sorting;
 use engine::timeline::TimedCommand;
 use engine::{Command, Duration, Event, InputError, Scenario, Time};
-use moves::variation;
+use moves::variation::{self, Added};
 use slices::{pause, pause_at_entry};
 use views::View;
 
@@ -32,6 +32,8 @@ pub struct Script<'a> {
     pub lesson: &'a Lesson,
     pub act: &'a Act,
     pub scenario: &'a Scenario,
+    /// What `scenario` declares although the run adds it.
+    pub added: Option<&'a Added>,
     pub own: &'a Settings,
     pub solutions: &'a [OwnSolution],
     pub progress: &'a Progress,
@@ -78,19 +80,25 @@ impl Taken {
 
 /// A player at the start of a scenario under settings. The commands are those of its first run.
 pub fn new_player(scenario: &Scenario, settings: &Settings, commands: &[TimedCommand]) -> Result<Player, InputError> {
-    let mut player = unstarted_player(scenario, settings, commands)?;
+    started_player(sides(scenario, settings, commands)?)
+}
+
+fn started_player(sides: Vec<Side>) -> Result<Player, InputError> {
+    let mut player = Player::new(sides)?;
     player.to_start();
     Ok(player)
 }
 
-/// The same before its cluster has started, which takes long with many partitions.
-fn unstarted_player(scenario: &Scenario, settings: &Settings, commands: &[TimedCommand]) -> Result<Player, InputError> {
+/// The scenario and the commands of one run.
+type Side = (Scenario, Vec<TimedCommand>);
+
+fn sides(scenario: &Scenario, settings: &Settings, commands: &[TimedCommand]) -> Result<Vec<Side>, InputError> {
     let mut sides = vec![(settings.apply(scenario)?, commands.to_vec())];
     for other in settings.apply_compare(scenario)? {
         let commands = variation::carry(&sides[0].0, &other, commands);
         sides.push((other, commands));
     }
-    Player::new(sides)
+    Ok(sides)
 }
 
 /// Whether a step starts the run afresh.
@@ -111,6 +119,18 @@ pub fn begins_bar(step: &Step, now: Time) -> bool {
 }
 
 impl Script<'_> {
+    /// [`new_player`] for this act, whose run may be hand-built.
+    pub fn player(&self, settings: &Settings, commands: &[TimedCommand]) -> Result<Player, InputError> {
+        let mut sides = sides(self.scenario, settings, commands)?;
+        if let Some(added) = self.added {
+            for (scenario, _) in &mut sides {
+                added.check(scenario)?;
+                *scenario = added.undeclare(scenario);
+            }
+        }
+        started_player(sides)
+    }
+
     /// The settings that the lesson itself has at a step, or before the first.
     pub fn written_settings(&self, step: Option<usize>) -> Settings {
         let count = step.map_or(0, |step| step + 1);
@@ -278,10 +298,12 @@ impl Script<'_> {
     pub async fn replay(&self, step: Option<usize>, is_solved: bool) -> Result<(Player, Taken), InputError> {
         // Of the runs before the last restart, only the one before it matters, as the baseline.
         let steps = &self.act.steps[..step.map_or(0, |step| step + 1)];
-        let fresh = |step: Option<usize>| new_player(self.scenario, &self.settings(step), &[]);
+        let fresh = |step: Option<usize>| self.player(&self.settings(step), &[]);
         // A step whose settings are refused leaves the run as it was.
         let starts = |index: &usize| {
-            restarts(&steps[*index]) && unstarted_player(self.scenario, &self.scene_settings(*index), &[]).is_ok()
+            // Starting the cluster takes long with many partitions, and is not needed here.
+            restarts(&steps[*index])
+                && sides(self.scenario, &self.scene_settings(*index), &[]).and_then(Player::new).is_ok()
         };
         let first = (0..steps.len()).rev().filter(starts).nth(1).unwrap_or(0);
         let mut player = fresh(first.checked_sub(1)).or_else(|_| fresh(None))?;

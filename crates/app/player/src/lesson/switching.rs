@@ -9,7 +9,6 @@ use slices::at_once;
 use super::by_hand;
 use super::goal::Turn;
 use super::runner::LessonRunner;
-use super::script;
 use crate::conflicts::refuse_conflict;
 use crate::player::Player;
 use crate::replay::recreates_topic;
@@ -39,7 +38,7 @@ impl LessonRunner {
             let has_control = self.controls().iter().any(|control| control.setting == other);
             (has_control && !is_locked) || self.is_in_card(other) || LessonRunner::has_switch(player, other)
         };
-        refuse_conflict(player.timeline(0).scenario(), name, value, &can_change)
+        refuse_conflict(&player.setup_of(player.timeline(0)), name, value, &can_change)
     }
 
     /// Whether a control starts the run again with another topic, rather than altering the one on the brokers.
@@ -68,6 +67,7 @@ impl LessonRunner {
         if self.goal.is_some() {
             return self.take_turn(player, &Turn::Act(Action::Set(name.to_owned(), value.to_owned())));
         }
+        self.stage.opening.declare_added(player.timeline(0).commands());
         let written = self
             .stage
             .opening
@@ -75,8 +75,8 @@ impl LessonRunner {
             .written_settings(self.stage.place.step);
         let own = self.stage.detour.own.switched(&written, self.scenario(), name, value)?;
         let (settings, run) = (written.with(&own), player.timeline(0));
-        let commands = variation::carry(run.scenario(), &settings.apply(self.scenario())?, run.commands());
-        let carried = script::new_player(self.scenario(), &settings, &commands)?;
+        let commands = variation::carry(&player.setup_of(run), &settings.apply(self.scenario())?, run.commands());
+        let carried = self.stage.script().player(&settings, &commands)?;
         // `grow` changes the commands of the steps, so those must be taken again.
         let keeps_run = self.stage.place.step.is_none() || (self.stage.detour.is_forked(player) && name != "grow");
         let (before, view, subject) = (player.as_baseline(), player.view(), player.subject().clone());

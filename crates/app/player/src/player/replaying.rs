@@ -31,7 +31,7 @@ impl Player {
     pub fn replay_against(&mut self, earlier: &EarlierRuns) {
         let (Some(side), Some(view)) = (self.show_previous_result(earlier), self.view().definition()) else { return };
         let (old, new) = (&earlier.timelines[side], &self.runs.timelines()[side]);
-        let is_recreated = recreates_topic(old.scenario(), new.scenario());
+        let is_recreated = recreates_topic(&self.setup_of(old), &self.setup_of(new));
         // A step that the setting has started plays by itself.
         if !self.viewport().is_motion_reduced && self.transport.stop().is_none() {
             let difference = first_difference(old, new, view.keeps);
@@ -50,8 +50,9 @@ impl Player {
     /// Shows the result of the earlier runs if one of them differs, and returns its side.
     pub(crate) fn show_previous_result(&mut self, earlier: &EarlierRuns) -> Option<usize> {
         let (side, picture) = (changed_side(&earlier.timelines, self.runs.timelines())?, earlier.picture.as_ref()?);
-        let (old, new) = (&earlier.timelines[side], self.timeline(side).scenario());
-        self.previous = Some(Rc::new(PreviousResult::new(old, picture, new, earlier.titles.clone())));
+        let old = &earlier.timelines[side];
+        let setups = [old, self.timeline(side)].map(|run| self.setup_of(run));
+        self.previous = Some(Rc::new(PreviousResult::new(old, picture, &setups, earlier.titles.clone())));
         Some(side)
     }
 

@@ -47,15 +47,15 @@ impl PreviousResult {
     pub(crate) fn new(
         run: &Timeline<RunStats>,
         picture: &Picture,
-        later: &Scenario,
+        [earlier, later]: &[Scenario; 2],
         named: Option<[String; 2]>,
     ) -> PreviousResult {
         let headline = picture.facts.get("outcome.headline").unwrap_or(&picture.summary);
         let sentence = picture.item("outcome").and_then(|item| item.label.as_deref());
         let detail = sentence.and_then(|sentence| sentence.strip_prefix(headline.as_str())?.strip_prefix(". "));
         let detail = if GoalLine::has_moved_headline(picture) { sentence } else { detail };
-        let [before, mut now] = named.unwrap_or_else(|| titles(run.scenario(), later));
-        if recreates_topic(run.scenario(), later) && !now.is_empty() {
+        let [before, mut now] = named.unwrap_or_else(|| titles(earlier, later));
+        if recreates_topic(earlier, later) && !now.is_empty() {
             now.push_str(", in a recreated topic");
         }
         PreviousResult {

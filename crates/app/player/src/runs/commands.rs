@@ -38,13 +38,22 @@ impl Runs {
 
     /// What a command for all sides means on one. It may come from the picture of any of them.
     fn adapted(&self, command: &Command, side: usize) -> Vec<Command> {
-        let origin =
-            self.timelines.iter().position(|run| variation::is_written_for(run.scenario(), command)).unwrap_or(0);
+        if self.timelines.len() == 1 {
+            return vec![command.clone()];
+        }
+        // Runs of one scenario differ in what their commands have added.
+        let is_shared = self.timelines.iter().all(|run| run.scenario() == self.timelines[0].scenario());
+        let setup = |run: &Timeline<RunStats>| {
+            if is_shared { variation::with_added(run.scenario(), run.commands()) } else { run.scenario().clone() }
+        };
+        let setups: Vec<_> = self.timelines.iter().map(setup).collect();
+        let origin = setups.iter().position(|setup| variation::is_written_for(setup, command)).unwrap_or(0);
         if origin == side {
             return vec![command.clone()];
         }
-        let (from, to) = (&self.timelines[origin], self.timelines[side].scenario());
-        variation::Carrier::after(from.scenario(), to, from.commands(), from.moment()).adapt(self.now, command)
+        let from = &self.timelines[origin];
+        variation::Carrier::after(&setups[origin], &setups[side], from.commands(), from.moment())
+            .adapt(self.now, command)
     }
 
     /// Lets `work` use every side in turn. Simulated time may pass; afterwards all sides are at the latest of

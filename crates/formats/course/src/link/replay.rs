@@ -58,8 +58,10 @@ impl Placing {
     /// A setting or comparison does not fit the scenario, the result is invalid, or a time is out of range.
     pub fn new(shared: Shared, scenario: &Scenario) -> Result<Placing, InputError> {
         check_times(&shared)?;
+        let commands = by_time(&shared, 0);
+        let start = |settings: &Settings| start(settings, scenario, &commands);
         let (scenario, cursor) =
-            start(&shared.settings, scenario).map_err(|error| blame(&shared.settings, scenario, error))?;
+            start(&shared.settings).map_err(|error| blame(&shared.settings, &|it| start(it).err(), error))?;
         let playhead = Playhead::new(shared.moment);
         Ok(Placing { shared, scenario, cursor, playhead, commands: Vec::new(), moved: Vec::new() })
     }
@@ -72,10 +74,7 @@ impl Placing {
         let Placing { cursor, playhead, .. } = self;
         let left = &self.shared.commands[self.commands.len()..];
         if cursor.log_bytes() > bytes_max {
-            self.commands.extend(left.iter().map(|saved| TimedCommand {
-                moment: Moment { time: saved.moment.time, sequence: 0 },
-                command: Rc::clone(&saved.command),
-            }));
+            self.commands.extend(by_time(&self.shared, self.commands.len()));
             return true;
         }
         let saved = left.first();
@@ -156,21 +155,35 @@ impl Playhead {
     }
 }
 
+/// A link's commands from an index on, placed by their times alone.
+fn by_time(shared: &Shared, first: usize) -> Vec<TimedCommand> {
+    let timed = shared.commands[first..].iter().map(|saved| TimedCommand {
+        moment: Moment { time: saved.moment.time, sequence: 0 },
+        command: Rc::clone(&saved.command),
+    });
+    timed.collect()
+}
+
 /// The scenario of the first side and a cursor at its start. The other sides are only checked.
-fn start(settings: &Settings, scenario: &Scenario) -> Result<(Scenario, Cursor), InputError> {
+fn start(
+    settings: &Settings,
+    scenario: &Scenario,
+    commands: &[TimedCommand],
+) -> Result<(Scenario, Cursor), InputError> {
     let first = settings.apply(scenario)?;
     let cursor = Cursor::new(&first)?;
-    for other in settings.apply_compare(scenario)? {
-        Simulation::new(&other)?;
+    let added = settings.added(scenario, commands);
+    for other in settings.apply_compare(&added.whole)? {
+        Simulation::new(&added.undeclare(&other))?;
     }
     Ok((first, cursor))
 }
 
 /// Names the setting without which an error goes away. The engine's errors only know the resulting scenario.
-fn blame(settings: &Settings, scenario: &Scenario, mut error: InputError) -> InputError {
+fn blame(settings: &Settings, error_of: &dyn Fn(&Settings) -> Option<InputError>, mut error: InputError) -> InputError {
     let is_cause = |(name, _): &(String, String)| {
         let mut others = settings.clone();
-        others.set(name, "").is_ok() && start(&others, scenario).err().as_ref() != Some(&error)
+        others.set(name, "").is_ok() && error_of(&others).as_ref() != Some(&error)
     };
     if let Some((name, _)) = settings.entries().into_iter().take(SUSPECTS_MAX).find(is_cause) {
         error.message = format!("The link's setting \"{name}\" does not fit its scenario. {}", error.message);

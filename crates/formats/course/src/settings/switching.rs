@@ -1,8 +1,9 @@
 //! Changes one setting as a user asks for it, so that the settings that conflict with it give way.
 
+use engine::timeline::TimedCommand;
 use engine::{InputError, Scenario};
 use moves::variation;
-use moves::variation::current;
+use moves::variation::{Added, current};
 
 use super::Settings;
 
@@ -69,6 +70,11 @@ impl Settings {
             return variation::switch(scenario, name, &value);
         }
         settings.apply_to_chosen(settings.with_choices(scenario)?)
+    }
+
+    /// What a run adds to its scenario, as far as these settings and their comparison should reach it.
+    pub fn added(&self, scenario: &Scenario, commands: &[TimedCommand]) -> Added {
+        Added::for_setting(scenario, commands, self.compare.as_ref().map_or("", |side| &side.name))
     }
 
     /// The scenarios of the other sides: none, one or two.

@@ -90,12 +90,14 @@ impl<'a> Carrier<'a> {
         while let Some(entry) = self.script.pop_if(|entry| entry.at.0 <= time.0) {
             self.programs.iter_mut().for_each(|program| program.follow(&entry.command));
         }
-        let mut command =
-            crate::variation::added::recreated(command, self.from, self.to).unwrap_or_else(|| command.clone());
+        let mut command = command.clone();
+        crate::variation::added::follow_topic(&mut command, self.from, self.to);
         match &mut command {
             Command::Producer(spec) => self.producer(spec),
             Command::Consumer(spec) => self.consumer(spec),
-            Command::SetWorkload { producer, workload: Some(workload) } => self.workload(producer, workload),
+            Command::SetWorkload { producer, workload: Some(workload) } => {
+                follow_workload(workload, producer, self.from, self.to)
+            }
             Command::Send { topic: name, partition, .. } => {
                 let count = |scenario| topic(scenario, name).map_or(0, partition_count) as i32;
                 // A send to a missing partition would block the producer.
@@ -136,7 +138,7 @@ impl<'a> Carrier<'a> {
             configs::set_library(spec, &new.client);
         }
         if let Some(workload) = &mut spec.workload {
-            self.workload(&old.name, workload);
+            follow_workload(workload, &old.name, self.from, self.to);
         }
         if is_instance && old_id.is_some() != new_id.is_some() {
             transactions::set_of_producer(spec, new_id.map(String::as_str));
@@ -148,17 +150,6 @@ impl<'a> Carrier<'a> {
             let client = std::mem::replace(&mut spec.client, new.client.clone());
             merge(&mut spec.configs, &old.configs, &new.configs);
             configs::set_library(spec, &client);
-        }
-    }
-
-    fn workload(&self, producer: &str, workload: &mut Workload) {
-        let start = workload.start;
-        let of = |scenario| {
-            let own = producers(scenario).find(|spec| spec.name == producer)?.workload.clone()?;
-            Some(Workload { start, ..own })
-        };
-        if let (Some(old), Some(new)) = (of(self.from), of(self.to)) {
-            follow(workload, &old, &new);
         }
     }
 
@@ -232,6 +223,18 @@ fn is_identity(config: &str) -> bool {
 fn follow<T: Clone + PartialEq>(own: &mut T, old: &T, new: &T) {
     if own == old {
         own.clone_from(new);
+    }
+}
+
+/// Changes a workload that a producer has in `from` to the one that it has in `to`.
+pub(super) fn follow_workload(workload: &mut Workload, producer: &str, from: &Scenario, to: &Scenario) {
+    let start = workload.start;
+    let of = |scenario| {
+        let own = producers(scenario).find(|spec| spec.name == producer)?.workload.clone()?;
+        Some(Workload { start, ..own })
+    };
+    if let (Some(old), Some(new)) = (of(from), of(to)) {
+        follow(workload, &old, &new);
     }
 }
 
