@@ -149,6 +149,12 @@ fn start<O: Observer>(timeline: &mut Timeline<O>, node: &Node) -> Result<u32, St
         ));
     }
     match ask(timeline, Command::StartBroker { broker: node.id }, API_TIMEOUT) {
+        Ok(_) if node.state.is_none() => {
+            // The next tool must find the new broker registered.
+            let delay = timeline.scenario().network.delay;
+            timeline.advance_to(timeline.now() + (delay + delay).min(API_TIMEOUT));
+            Ok(node.id)
+        }
         Ok(_) => Ok(node.id),
         Err(crate::stop::Stop::Refused(error)) => Err(error.to_string()),
         Err(_) => Err("The node did not start.".to_string()),
