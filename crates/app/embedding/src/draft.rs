@@ -2,11 +2,10 @@
 
 pub mod checking;
 mod examples;
-mod scrub;
 
 pub use examples::{CHEAT_SHEET, Example, examples};
+pub use figure::script::without_secrets;
 use routes::{Location, Route};
-pub use scrub::without_secrets;
 
 const LINK_VERSION: &str = "1";
 

@@ -97,6 +97,8 @@ pub struct SavedScript {
     pub text: String,
     /// Whether the text continues the link's scenario instead of describing it.
     pub has_base: bool,
+    /// Whether the text has changes that the run lacks, because they have an error or were only just made.
+    pub is_ahead: bool,
 }
 
 /// A command in a link.

@@ -274,7 +274,7 @@ impl Settings {
 }
 
 /// Whether only a view reads a setting. It travels with the scenario as a choice, and leaves the run alone.
-pub(crate) fn is_view_input(name: &str) -> bool {
+pub fn is_view_input(name: &str) -> bool {
     name.starts_with("sizing.")
 }
 

@@ -3,12 +3,15 @@
 mod clients;
 mod cluster;
 mod configs;
+mod cursor;
+pub mod generic;
 mod layers;
 mod rehearsal;
+mod restarts;
 mod resting;
 mod sending;
 mod stage;
-mod volume;
+pub mod volume;
 
 use course::Diagnostic;
 use engine::{Duration, InputError, Scenario};
@@ -26,8 +29,12 @@ use crate::verbs::Role;
 use crate::vocabulary::PANELS;
 use layers::listed;
 
+pub use cluster::usual_assignment;
 pub use configs::check_configs;
-pub use rehearsal::gap;
+pub use cursor::Cursor;
+pub use rehearsal::{Cue, Rehearsed, gap, initial_state, rehearse};
+pub use sending::{ENDLESS, numbered_values};
+pub use stage::Stage;
 
 /// In one `send`, or in ten seconds of a stream.
 const MANY_RECORDS: u64 = 50;
@@ -40,8 +47,8 @@ pub async fn compile(sides: &[Story], variants: &Variants, mut report: Reporter)
     report.clone().finish()?;
     let (story, mut runs, mut rest, mut last_action) = (&sides[0], Vec::new(), 0, None);
     for (side, story) in sides.iter().enumerate() {
-        let rehearsed = rehearsal::rehearse(story, &mut report).await;
-        if let Some((scenario, end, last)) = report.take(rehearsed) {
+        let rehearsed = rehearse(story, None, &mut report).await;
+        if let Some(Rehearsed { scenario, rest: end, last_action: last, .. }) = report.take(rehearsed) {
             warn_of_empty_inputs(story, &scenario, &mut report);
             last_action.get_or_insert(last);
             rest = rest.max(end);
@@ -140,7 +147,7 @@ fn headline(story: &Story) -> Option<&str> {
     }
 }
 
-fn check_times(story: &Story, report: &mut Reporter) {
+pub fn check_times(story: &Story, report: &mut Reporter) {
     let options = story.options.of_figure();
     let shown = [options.from, options.at, options.until].into_iter().flatten();
     let acted =
@@ -153,7 +160,7 @@ fn check_times(story: &Story, report: &mut Reporter) {
 fn check_time(story: &Story, time: u64, place: Place) -> Result<(), Diagnostic> {
     let (seconds, figure) = match story.consumers.is_empty() {
         true => (limits::DAYS * 86_400, "A figure"),
-        false => (limits::SECONDS_WITH_CONSUMERS, "A figure with consumers"),
+        false => (story.scope.limits().seconds_with_consumers, "A figure with consumers"),
     };
     if time <= seconds * SECOND {
         return Ok(());
@@ -162,7 +169,7 @@ fn check_time(story: &Story, time: u64, place: Place) -> Result<(), Diagnostic> 
         .problem(format!("{figure} can last at most {}.", units::period(seconds * SECOND)), "Use an earlier time."))
 }
 
-fn focus(story: &Story) -> Result<Option<String>, Diagnostic> {
+pub fn focus(story: &Story) -> Result<Option<String>, Diagnostic> {
     let Some(value) = story.options.of_figure().focus else {
         return Ok(usual_focus(story));
     };

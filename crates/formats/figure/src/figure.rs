@@ -8,6 +8,7 @@ use crate::expect::{self, Facts};
 use crate::names::usual;
 use crate::output::{Compiled, Switch};
 use crate::problem::{Place, Reporter};
+use crate::scope::Scope;
 use crate::sketching::{self, WrittenSketch};
 use crate::story::Story;
 use crate::syntax::prose::Prose;
@@ -15,13 +16,14 @@ use crate::syntax::{self, Statement};
 use crate::variants::{Picked, Variants};
 use crate::vocabulary::VIEWS;
 use crate::words::{self, Words};
-use crate::{compile, keys, limits, lines, read, verbs};
+use crate::{compile, keys, lines, read, verbs};
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Figure {
     pub(crate) statements: Vec<Statement>,
     pub(crate) prose: Vec<Prose>,
     pub(crate) variants: Variants,
+    scope: Scope,
     view: &'static str,
     caption: Option<String>,
     is_key_map: bool,
@@ -52,23 +54,28 @@ pub fn is_figure(text: &str) -> bool {
 
 /// Reads a figure, with every value of its switches. Kafka configs are checked when it is compiled.
 pub fn parse(text: &str) -> Result<Figure, Vec<Diagnostic>> {
-    parse_and(text, |_, _| {})
+    parse_and(text, Scope::default(), |_, _| {})
 }
 
 /// Like [`parse`], and reports wrong configs together with the other errors. It needs the simulator's tables.
 pub fn parse_with_configs(text: &str) -> Result<Figure, Vec<Diagnostic>> {
-    parse_and(text, compile::check_configs)
+    parse_in(text, Scope::default())
 }
 
-fn parse_and(text: &str, check: fn(&Story, &mut Reporter)) -> Result<Figure, Vec<Diagnostic>> {
-    if text.len() > limits::TEXT_BYTES {
-        let message = format!("The figure is too long. The limit is {} bytes.", units::grouped(limits::TEXT_BYTES));
+pub(crate) fn parse_in(text: &str, scope: Scope) -> Result<Figure, Vec<Diagnostic>> {
+    parse_and(text, scope, compile::check_configs)
+}
+
+fn parse_and(text: &str, scope: Scope, check: fn(&Story, &mut Reporter)) -> Result<Figure, Vec<Diagnostic>> {
+    let bytes_max = scope.limits().text_bytes;
+    if text.len() > bytes_max {
+        let message = format!("The figure is too long. The limit is {} bytes.", units::grouped(bytes_max));
         return Err(vec![
             Place::START.problem(message, "Use ranges such as user-1..50, or split it into several figures."),
         ]);
     }
     let mut report = Reporter::default();
-    let (mut statements, prose) = lines::split(text, &mut report);
+    let (mut statements, prose) = lines::split(text, &scope, &mut report);
     if statements.is_empty() {
         report.error(Place::START.problem("The figure is empty.", "Start with a view, as in: keys alice,bob"));
     }
@@ -80,7 +87,7 @@ fn parse_and(text: &str, check: fn(&Story, &mut Reporter)) -> Result<Figure, Vec
     }
     let variants = Variants { names: words::sides(&prose).to_vec(), ..Variants::find(&mut statements, &mut report) };
     words::check(&prose, variants.sides(), &mut report);
-    let mut figure = Figure { statements, prose, variants, is_key_map: true, ..Figure::default() };
+    let mut figure = Figure { statements, prose, variants, scope, is_key_map: true, ..Figure::default() };
     for choices in figure.variants.samples() {
         let sides = figure.read(&choices, &mut report);
         sides.iter().for_each(|story| check(story, &mut report));
@@ -194,7 +201,9 @@ impl Figure {
     }
 
     fn read(&self, choices: &[usize], report: &mut Reporter) -> Vec<Story> {
-        (0..self.variants.sides()).map(|side| read::story(&self.statements, choices, side, report)).collect()
+        (0..self.variants.sides())
+            .map(|side| read::story(&self.statements, choices, side, &self.scope, report))
+            .collect()
     }
 
     pub(crate) fn sides(&self, choices: &[usize]) -> Result<Vec<Story>, Vec<Diagnostic>> {

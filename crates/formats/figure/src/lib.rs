@@ -3,6 +3,7 @@
 //! `syntax` splits the text into terms, `variants` picks one value of every `|` and `vs`, `read` turns the result into
 //! a `story`, and `compile` makes a scenario of that. [`parse`] and [`Figure::key_map`] never reach the simulator, so
 //! a page can draw a `keys` figure without downloading it. `sketching` reads a sketch, which has no scenario.
+//! [`script`] goes the other way, from a run to its text.
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 mod compile;
@@ -18,6 +19,8 @@ mod options;
 mod output;
 mod problem;
 mod read;
+mod scope;
+pub mod script;
 mod sketching;
 mod story;
 mod syntax;

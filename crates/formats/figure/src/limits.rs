@@ -1,21 +1,55 @@
 //! How large a figure can be. `docs/reference/figures.md` lists these.
 
-pub const TEXT_BYTES: usize = 20_000;
-/// Of all ranges together.
+use engine::limits::{COMMANDS_MAX, PARTITIONS_MAX};
+
+/// The limits that are higher in the playground, which works in slices that the user can cancel.
+#[derive(Debug)]
+pub struct Limits {
+    pub text_bytes: usize,
+    /// Of all ranges together.
+    pub range_names: usize,
+    /// Of each kind: topics, described partitions, producers, consumers and groups.
+    pub things: usize,
+    pub actions: usize,
+    pub records: u64,
+    /// Consumers poll all the time, so their idle hours are not free.
+    pub seconds_with_consumers: u64,
+    /// Queue entries up to the last action.
+    pub entries: u64,
+    /// What the logs hold by then.
+    pub log_bytes: u64,
+}
+
+pub const FIGURE: Limits = Limits {
+    text_bytes: 20_000,
+    range_names: RANGE_NAMES,
+    things: THINGS,
+    actions: 500,
+    records: RECORDS,
+    seconds_with_consumers: 3_600,
+    entries: 2_000_000,
+    log_bytes: u64::MAX,
+};
+
+pub const PLAYGROUND: Limits = Limits {
+    text_bytes: 4_000_000,
+    range_names: 1_000_000,
+    things: PARTITIONS_MAX as usize,
+    actions: COMMANDS_MAX,
+    records: u64::MAX,
+    seconds_with_consumers: DAYS * 86_400,
+    entries: u64::MAX,
+    log_bytes: engine::limits::PLAYER_BYTES_MAX,
+};
+
 pub const RANGE_NAMES: usize = 10_000;
 pub const NAME_BYTES: usize = 249;
 pub const SWITCHES: usize = 4;
 pub const SWITCH_VALUES: usize = 8;
 pub const SIDES: usize = 3;
-/// Of each kind: topics, described partitions, producers, consumers and groups.
 pub const THINGS: usize = 100;
-pub const ACTIONS: usize = 500;
 pub const RECORDS: u64 = 2_000_000;
-/// Consumers poll all the time, so their idle hours are not free.
-pub const SECONDS_WITH_CONSUMERS: u64 = 3_600;
 pub const DAYS: u64 = 30;
-/// Queue entries up to the last action.
-pub const ENTRIES: u64 = 2_000_000;
 /// The `step`, `ask` and `goal` lines.
 pub const SECTIONS: usize = 20;
 /// Of one question.

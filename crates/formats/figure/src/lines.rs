@@ -1,22 +1,28 @@
 //! Tells text from actions. Without quotes, a line such as `goal Send two records.` is an action if it is a valid one.
 
 use crate::problem::Reporter;
+use crate::scope::Scope;
 use crate::syntax::prose::{self, Prose};
 use crate::syntax::{self, Statement};
 use crate::{read, sketching};
 
-pub fn split(text: &str, report: &mut Reporter) -> (Vec<Statement>, Vec<Prose>) {
+pub fn split(text: &str, scope: &Scope, report: &mut Reporter) -> (Vec<Statement>, Vec<Prose>) {
     let mut trial = Reporter::default();
-    let (statements, _) = syntax::statements(text, &[], &mut trial);
+    let (statements, _) = syntax::statements(text, &[], scope.limits(), &mut trial);
     if sketching::is_sketch(&statements) {
         let texts = statements.iter().filter(|it| keyword(it).is_some() && !sketching::is_arrow(it));
-        return syntax::statements(text, &Vec::from_iter(texts.map(|it| it.terms[0].place.line)), report);
+        return syntax::statements(
+            text,
+            &Vec::from_iter(texts.map(|it| it.terms[0].place.line)),
+            scope.limits(),
+            report,
+        );
     }
     if statements.iter().any(|statement| keyword(statement).is_some()) {
-        read::story(&statements, &[], 0, &mut trial);
+        read::story(&statements, &[], 0, scope, &mut trial);
     }
     let invalid: Vec<usize> = trial.errors.iter().filter_map(|error| error.line).collect();
-    let (statements, texts) = syntax::statements(text, &invalid, report);
+    let (statements, texts) = syntax::statements(text, &invalid, scope.limits(), report);
     for statement in &statements {
         let (first, Some(keyword)) = (&statement.terms[0], keyword(statement)) else { continue };
         let name = &first.values[0].text;

@@ -74,7 +74,7 @@ pub fn expand(word: &str, place: Place, room: &mut usize) -> Result<Vec<String>,
         let hint = "Count upward, as in user-1..4, or put the text in quotes.";
         return Err(place.problem(format!("\"{word}\" is not a range."), hint));
     }
-    if end == u64::MAX || end - start >= *room as u64 {
+    if end == u64::MAX || end - start >= limits::RANGE_NAMES.min(*room) as u64 {
         let limit = units::grouped(limits::RANGE_NAMES);
         let message = format!("\"{word}\" has too many names. The limit for all ranges together is {limit}.");
         return Err(place.problem(message, "Use a shorter range. To send more records, add count= or rate=."));
@@ -87,4 +87,15 @@ pub fn expand(word: &str, place: Place, room: &mut usize) -> Result<Vec<String>,
 pub fn broker(name: &str) -> Option<u32> {
     let (stem, id) = split_number(name);
     id.parse().ok().filter(|_| is_one_of(stem, "broker"))
+}
+
+/// The time and the position in `12.5s+3`.
+pub fn split_position(word: &str) -> (&str, Option<u64>) {
+    let split = word.rsplit_once('+').and_then(|(time, position)| Some((time, position.parse().ok()?)));
+    split.map_or((word, None), |(time, position)| (time, Some(position)))
+}
+
+pub fn is_topic_name(name: &str) -> bool {
+    let is_legal = |sign: char| sign.is_ascii_alphanumeric() || "._-".contains(sign);
+    (1..=limits::NAME_BYTES).contains(&name.len()) && name.chars().all(is_legal)
 }

@@ -21,7 +21,7 @@ use crate::vocabulary::{self, Kind, Table};
 pub use typed::{ConsumerOptions, PartitionOptions, SendOptions};
 
 /// The name of a setting whose value is a config that is left at its default.
-const UNSET: &str = "unset";
+const UNSET: &str = vocabulary::UNSET.0;
 const ON_OFF: &[&str] = &["on true yes", "off false no"];
 
 /// An option with a valid value. Both have their usual spelling.
@@ -117,9 +117,9 @@ impl Options {
         self.0.iter().map(|setting| &**setting).filter(|setting| setting.is_config)
     }
 
-    /// The configs that are given as `default`.
+    /// The configs that are given as `default`, or listed in `unset`.
     pub fn unset(&self) -> impl Iterator<Item = &str> {
-        self.0.iter().filter(|setting| setting.name == UNSET).map(|setting| setting.text())
+        self.0.iter().filter(|setting| setting.name == UNSET).flat_map(|setting| setting.text().split(','))
     }
 
     /// Removes those, which another line or a figure's own defaults may have set.
@@ -137,7 +137,11 @@ impl Options {
 
     /// Sets an option that the text only implies.
     pub fn imply(&mut self, name: &str, text: &str, place: Place) {
-        let value = Value { place, text: text.to_owned(), items: vec![text.to_owned()], is_quoted: false };
+        self.imply_list(name, vec![text.to_owned()], place);
+    }
+
+    pub fn imply_list(&mut self, name: &str, items: Vec<String>, place: Place) {
+        let value = Value { place, text: items.join(","), items, is_quoted: false };
         let is_config = name.contains('.');
         self.push(Some(Setting {
             name: name.to_owned(),

@@ -4,17 +4,26 @@ mod acts;
 mod brokers;
 mod complete;
 mod declarations;
+mod timed;
 
 use crate::names::{self, is_one_of, suggest, usual};
 use crate::options::{self, Options};
 use crate::problem::{Place, Reporter};
+use crate::scope::Scope;
 use crate::story::{Story, Thing};
 use crate::syntax::Statement;
 use crate::variants::Picked;
-use crate::vocabulary::{FIGURE, KEYWORDS, Table, VIEWS};
+use crate::vocabulary::{FIGURE, KEYWORDS, OVERVIEW, Table, VIEWS};
 use crate::{limits, sketching, verbs};
 
+pub use declarations::flag;
+
+/// The terms of a statement, and whether a semicolon comes before it.
+type Terms<'a> = (Vec<Picked<'a>>, bool);
+
 struct Reader<'a> {
+    /// Whether the start of the run is settled, so that new names come into being during it.
+    is_late: bool,
     story: Story,
     report: &'a mut Reporter,
 }
@@ -23,26 +32,9 @@ pub fn keyword(word: &str) -> Option<&'static str> {
     KEYWORDS.iter().find(|spellings| is_one_of(word, spellings)).map(|spellings| usual(spellings))
 }
 
-pub fn story(statements: &[Statement], choices: &[usize], side: usize, report: &mut Reporter) -> Story {
-    let (options, cluster, brokers, topics, partitions, producers, groups, consumers, acts) = Default::default();
-    let (view, place) = (&VIEWS[0], Place::START);
-    let story = Story {
-        view,
-        place,
-        options,
-        cluster,
-        brokers,
-        topics,
-        partitions,
-        producers,
-        groups,
-        consumers,
-        acts,
-        played: None,
-        broker_ids: Vec::new(),
-        has_note_on_broker: false,
-    };
-    let (mut reader, mut actions) = (Reader { story, report }, Vec::new());
+pub fn story(statements: &[Statement], choices: &[usize], side: usize, scope: &Scope, report: &mut Reporter) -> Story {
+    let story = Story::new(&VIEWS[0], scope.clone());
+    let (mut reader, mut actions) = (Reader { is_late: false, story, report }, Vec::new());
     let (mut left_out, mut is_left_out) = (Vec::new(), false);
     for (index, statement) in statements.iter().enumerate() {
         let terms: Vec<Picked<'_>> = statement.terms.iter().map(|term| Picked::new(term, choices, side)).collect();
@@ -54,7 +46,9 @@ pub fn story(statements: &[Statement], choices: &[usize], side: usize, report: &
             _ if is_left_out => left_out.push((terms, statement.is_chained)),
             _ if statement.is_expectation() => reader.expectation(&terms),
             _ if !terms[0].term.name.is_empty() => reader.figure_options(&terms),
-            Some(keyword) if !acts::is_action(keyword, &terms) => reader.declare(keyword, &terms),
+            Some(keyword) if scope.names.is_none() && !acts::is_action(keyword, &terms) => {
+                reader.declare(keyword, &terms)
+            }
             None if terms.len() == 2 && !is_verb(1) && options::find(terms[0].word(), &tables).is_some() => {
                 let setting = options::read(terms[0].word(), terms[1], &tables, "the figure");
                 reader.story.options.push(reader.report.take(setting));
@@ -62,16 +56,27 @@ pub fn story(statements: &[Statement], choices: &[usize], side: usize, report: &
             _ => actions.push((terms, statement.is_chained)),
         }
     }
+    let infers = reader.story.options.of_figure().infers.unwrap_or(reader.story.view != OVERVIEW);
+    reader.story.infers = infers && scope.names.is_none();
+    let later = reader.take_later(&mut actions);
     reader.mention_declared();
-    reader.acts(&actions);
-    reader.keep_compacted(&left_out);
+    let last = reader.acts(&actions);
+    if reader.story.infers {
+        reader.keep_compacted(&left_out);
+    }
     reader.complete();
+    reader.later_acts(&later, last);
+    reader.check();
     reader.story
 }
 
 impl Reader<'_> {
     fn error(&mut self, place: Place, message: impl Into<String>, hint: impl Into<String>) {
         self.report.error(place.problem(message, hint));
+    }
+
+    fn things_max(&self) -> usize {
+        self.story.scope.limits().things
     }
 
     fn first_line(&mut self, terms: &[Picked<'_>]) {
@@ -152,15 +157,14 @@ impl Reader<'_> {
 
     /// Adds a thing to one of the story's lists, or more options to one that is there.
     fn add(&mut self, list: fn(&mut Story) -> &mut Vec<Thing>, name: &str, place: Place, options: &Options) {
+        let (things_max, is_late) = (self.things_max(), self.is_late);
         let things = list(&mut self.story);
         if let Some(thing) = things.iter_mut().find(|thing| thing.name == name) {
-            thing.options.extend(options);
-        } else if things.len() == limits::THINGS {
-            self.error(
-                place,
-                format!("A figure can have at most {} names of this kind.", limits::THINGS),
-                "Use fewer.",
-            );
+            if !is_late || thing.place.line == place.line {
+                thing.options.extend(options);
+            }
+        } else if things.len() == things_max {
+            self.error(place, format!("A figure can have at most {things_max} names of this kind."), "Use fewer.");
         } else if name.is_empty() || name.len() > limits::NAME_BYTES {
             self.error(
                 place,
@@ -168,7 +172,7 @@ impl Reader<'_> {
                 "Choose another name.",
             );
         } else {
-            things.push(Thing { name: name.to_owned(), place, options: options.clone() });
+            things.push(Thing { name: name.to_owned(), place, options: options.clone(), is_late });
         }
     }
 
@@ -196,7 +200,7 @@ impl Reader<'_> {
     /// Makes the topics, partitions and groups exist that some options name.
     fn mention_all(&mut self, options: &Options) {
         for setting in &options.0 {
-            for name in setting.value.items.iter().take(limits::THINGS + 1) {
+            for name in setting.value.items.iter().take(self.things_max() + 1) {
                 match setting.name.as_str() {
                     "topic" | "assign" => self.mention_target(name, setting.value.place),
                     "topics" | "to" => self.mention(|story| &mut story.topics, name, setting.value.place),

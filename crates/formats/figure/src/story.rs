@@ -3,9 +3,11 @@
 use crate::names::usual;
 use crate::options::Options;
 use crate::problem::Place;
-use crate::verbs::{Does, Role, Verb};
-use crate::vocabulary::View;
-use moves::actions;
+use crate::scope::Scope;
+use crate::syntax::Value;
+use crate::verbs::{Role, Syntax};
+use crate::vocabulary::{OVERVIEW, View};
+use moves::actions::Verb;
 
 /// Something with a name, at its first mention.
 #[derive(Clone, Debug)]
@@ -13,6 +15,8 @@ pub struct Thing {
     pub name: String,
     pub place: Place,
     pub options: Options,
+    /// It comes into being during the run.
+    pub is_late: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,16 +33,31 @@ pub enum When {
 pub struct Act {
     pub place: Place,
     pub when: When,
+    /// How many queue entries of its instant come before it; `None` for all of them.
+    pub position: Option<u64>,
     pub role: Role,
     /// Never empty.
     pub subjects: Vec<String>,
-    pub verb: &'static Verb,
+    pub verb: &'static Syntax,
     pub options: Options,
+    /// Of the command on a generic line.
+    pub fields: Vec<(String, Value)>,
 }
 
 impl Act {
-    pub fn is(&self, verb: actions::Verb) -> bool {
-        self.verb.does == Does::Offer(verb)
+    pub fn new(place: Place, role: Role, subjects: Vec<String>, verb: &'static Syntax) -> Act {
+        let (position, options, fields) = Default::default();
+        Act { place, when: When::NextLine, position, role, subjects, verb, options, fields }
+    }
+
+    /// Whether only a transactional producer can do it.
+    pub fn needs_transactions(&self) -> bool {
+        matches!(self.verb.does, Verb::Init | Verb::Begin | Verb::Commit | Verb::Abort)
+            || self.options.of_send().per_transaction.is_some()
+    }
+
+    pub fn is(&self, verb: Verb) -> bool {
+        self.verb.does == verb
     }
 
     /// Whether it sends records at a pace.
@@ -48,12 +67,15 @@ impl Act {
     }
 
     pub fn grows(&self) -> bool {
-        self.is(actions::Verb::AddPartition) || self.options.of_action().partitions.is_some()
+        self.is(Verb::AddPartition) || (self.is(Verb::Set) && self.options.of_action().partitions.is_some())
     }
 }
 
 #[derive(Clone, Debug)]
 pub struct Story {
+    pub scope: Scope,
+    /// Whether the view and the timed lines may shape the start of the run.
+    pub infers: bool,
     pub view: &'static View,
     /// Of the first line.
     pub place: Place,
@@ -85,6 +107,48 @@ pub fn split_partition(name: &str) -> Option<(&str, u32)> {
 }
 
 impl Story {
+    pub fn new(view: &'static View, scope: Scope) -> Story {
+        let (options, cluster, brokers, topics, partitions, producers, groups, consumers, acts) = Default::default();
+        Story {
+            scope,
+            infers: true,
+            view,
+            place: Place::START,
+            options,
+            cluster,
+            brokers,
+            topics,
+            partitions,
+            producers,
+            groups,
+            consumers,
+            acts,
+            played: None,
+            broker_ids: Vec::new(),
+            has_note_on_broker: false,
+        }
+    }
+
+    /// The part that decides how the run starts. Under `infer=off`, that leaves out the view and all timed lines.
+    pub fn opening(&self) -> Story {
+        let mut opening = Story { infers: true, ..self.clone() };
+        let Story { brokers, topics, partitions, producers, groups, consumers, acts, .. } = &mut opening;
+        for things in [brokers, topics, partitions, producers, groups, consumers] {
+            things.retain(|thing| !thing.is_late);
+        }
+        if !self.infers {
+            let is_untimed = |act: &&Act| self.scope.names.is_none() && !matches!(act.when, When::At(_));
+            acts.truncate(self.acts.iter().take_while(is_untimed).count());
+            opening.view = OVERVIEW;
+        }
+        opening
+    }
+
+    /// The id of the view whose defaults apply to the run.
+    pub fn defaults(&self) -> &'static str {
+        if self.infers { self.view_id() } else { usual(OVERVIEW.spellings) }
+    }
+
     pub fn played(&self) -> &[Act] {
         self.played.as_ref().unwrap_or(&self.acts)
     }
@@ -104,21 +168,25 @@ impl Story {
     /// The partitions of a topic that the text mentions.
     pub fn partitions_of(&self, topic: &str) -> Vec<(u32, &Thing)> {
         let own = |thing| Some((split_partition(thing).filter(|(own, _)| *own == topic)?).1);
-        self.partitions.iter().filter_map(|thing| Some((own(&thing.name)?, thing))).collect()
+        self.partitions
+            .iter()
+            .filter(|thing| !thing.is_late)
+            .filter_map(|thing| Some((own(&thing.name)?, thing)))
+            .collect()
     }
 
     pub fn partition_count(&self, topic: &Thing) -> u32 {
         let mentioned = self.partitions_of(&topic.name).iter().map(|(number, _)| number + 1).max();
         let is_about_one =
-            matches!(self.view_id(), "replication" | "storage" | "transaction" | "sequence" | "pipeline" | "consumer");
+            matches!(self.defaults(), "replication" | "storage" | "transaction" | "sequence" | "pipeline" | "consumer");
         let has_offset = || self.consumers.iter().any(|consumer| consumer.options.of_consumer().rests());
         let usual_count = if is_about_one || has_offset() { 1 } else { 3 };
         topic.options.of_topic().partitions.or(mentioned).unwrap_or(usual_count)
     }
 
     pub fn has_drain(&self) -> bool {
-        self.cluster.of_cluster().drain.is_some()
-            || self.acts.iter().any(|act| act.options.of_cluster().drain.is_some())
+        let mut options = self.acts.iter().map(|act| &act.options).chain([&self.cluster]);
+        self.infers && options.any(|options| options.of_cluster().drain.is_some())
     }
 
     pub fn acts_of(&self, role: Role, name: &str) -> impl Iterator<Item = &Act> {

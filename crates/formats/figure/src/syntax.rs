@@ -4,9 +4,10 @@ pub mod prose;
 
 use course::Diagnostic;
 
+use crate::limits::Limits;
 use crate::names::{self, is_one_of};
 use crate::problem::{Place, Reporter};
-use crate::{limits, verbs};
+use crate::verbs;
 
 pub const DOUBLE_QUOTES: &str = "\"“”„«»";
 pub const SINGLE_QUOTES: &str = "'‘’‚";
@@ -64,8 +65,13 @@ impl Statement {
 }
 
 /// A line whose keyword takes text is text if it has quotes, or if its number is among the `invalid` statements.
-pub fn statements(text: &str, invalid: &[usize], report: &mut Reporter) -> (Vec<Statement>, Vec<prose::Prose>) {
-    let (mut statements, mut texts, mut room) = (Vec::new(), Vec::new(), limits::RANGE_NAMES);
+pub fn statements(
+    text: &str,
+    invalid: &[usize],
+    limits: &Limits,
+    report: &mut Reporter,
+) -> (Vec<Statement>, Vec<prose::Prose>) {
+    let (mut statements, mut texts, mut room) = (Vec::new(), Vec::new(), limits.range_names);
     for (index, line) in text.replace("\r\n", "\n").split(['\n', '\r', '\u{2028}']).enumerate() {
         let line = line.replace(INVISIBLE, "");
         if !line.trim_start().starts_with("```") {

@@ -1,10 +1,10 @@
 //! What each kind of thing can do.
 
-use moves::actions::Verb as Offered;
+use moves::actions::Verb;
 
 use crate::names::is_one_of;
 use crate::vocabulary::{
-    BROKER_IDS, CONSUMER, DRAIN, Kind, MIN_ISR, OFFSET, PARTITIONS, PROCESSING, PRODUCER, SEND, Table,
+    BROKER_IDS, CONSUMER, DRAIN, Kind, MIN_ISR, OFFSET, PARTITIONS, PROCESSING, PRODUCER, SEND, Table, UNSET,
 };
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -18,70 +18,54 @@ pub enum Role {
     Cluster,
 }
 
-/// An action that the views offer, or one that only figures have.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Does {
-    Offer(Offered),
-    Init,
-    Flush,
-    Seek,
-    Pause,
-    Resume,
-    Subscribe,
-    Set,
-    Delete,
-    Reassign,
-    Stall,
-    Wait,
-}
-
+/// How a move is written for one kind of thing.
 #[derive(Debug, PartialEq)]
-pub struct Verb {
+pub struct Syntax {
     pub spellings: &'static str,
-    pub does: Does,
+    pub does: Verb,
     /// Words without a name fill these in order.
     pub options: Table,
     /// How many such words it takes, at least and at most.
     pub words: (usize, usize),
 }
 
-const fn offer(spellings: &'static str, verb: Offered) -> Verb {
-    own(spellings, Does::Offer(verb))
+const fn verb(does: Verb) -> Syntax {
+    Syntax { spellings: does.spellings(), does, options: &[], words: (0, 0) }
 }
 
-const fn own(spellings: &'static str, does: Does) -> Verb {
-    Verb { spellings, does, options: &[], words: (0, 0) }
-}
-
-impl Verb {
-    const fn with(self, options: Table, least: usize, most: usize) -> Verb {
-        Verb { options, words: (least, most), ..self }
+impl Syntax {
+    const fn with(self, options: Table, least: usize, most: usize) -> Syntax {
+        Syntax { options, words: (least, most), ..self }
     }
 }
 
 const TIME: Table = &[("time by", Kind::Time)];
-const WAIT: Verb = own("wait sleep", Does::Wait).with(TIME, 1, 1);
-const THAW: Verb = offer("thaw unfreeze wake", Offered::Unfreeze);
-const FREEZE: Verb = offer("freeze hang", Offered::Freeze);
-const CRASH: Verb = offer("crash kill die fail", Offered::Crash);
-const ISOLATE: Verb = offer("isolate disconnect", Offered::Isolate);
-const RECONNECT: Verb = offer("reconnect heal", Offered::Reconnect);
-const SPEED_UP: Verb = offer("speed-up", Offered::SpeedUp);
-const SET: Verb = own("set alter", Does::Set);
+const WAIT: Syntax = verb(Verb::Wait).with(TIME, 1, 1);
+const THAW: Syntax = verb(Verb::Unfreeze);
+const FREEZE: Syntax = verb(Verb::Freeze);
+const CRASH: Syntax = verb(Verb::Crash);
+const ISOLATE: Syntax = verb(Verb::Isolate);
+const RECONNECT: Syntax = verb(Verb::Reconnect);
+const SPEED_UP: Syntax = verb(Verb::SpeedUp);
+const SET: Syntax = verb(Verb::Set);
 
-const OF_PRODUCER: &[Verb] = &[
-    offer("send write produce", Offered::Send).with(SEND, 1, 3),
-    offer("tombstone delete", Offered::Tombstone).with(SEND, 2, 2),
-    offer("begin begin-transaction", Offered::Begin),
-    offer("commit commit-transaction", Offered::Commit),
-    offer("abort abort-transaction rollback", Offered::Abort),
-    own("init init-transactions", Does::Init),
-    own("flush", Does::Flush),
-    offer("stop-sending stop pause", Offered::StopSending),
-    offer("resume-sending resume", Offered::ResumeSending),
-    offer("drop-response lose-response drop-ack lose-ack", Offered::DropResponse),
-    offer("close", Offered::Close),
-    offer("restart start", Offered::Restart).with(PRODUCER, 0, 0),
+/// A declaration with a time, and the generic line. Neither is written after a name.
+pub const CREATE: Syntax = verb(Verb::Create);
+pub const COMMAND: Syntax = verb(Verb::Command);
+
+const OF_PRODUCER: &[Syntax] = &[
+    verb(Verb::Send).with(SEND, 1, 3),
+    verb(Verb::Tombstone).with(SEND, 2, 2),
+    verb(Verb::Begin),
+    verb(Verb::Commit),
+    verb(Verb::Abort),
+    verb(Verb::Init),
+    verb(Verb::Flush),
+    verb(Verb::StopSending),
+    verb(Verb::ResumeSending),
+    verb(Verb::DropResponse),
+    verb(Verb::Close),
+    verb(Verb::Restart).with(PRODUCER, 0, 0),
     CRASH,
     FREEZE,
     THAW,
@@ -90,18 +74,18 @@ const OF_PRODUCER: &[Verb] = &[
     WAIT,
 ];
 
-const OF_CONSUMER: &[Verb] = &[
-    offer("join start rejoin read consume", Offered::AddConsumer).with(CONSUMER, 0, 1),
-    offer("leave close stop", Offered::Leave),
-    offer("restart", Offered::Restart).with(CONSUMER, 0, 0),
-    offer("stop-polling stall pause", Offered::StopPolling),
-    offer("resume-polling resume", Offered::ResumePolling),
-    offer("slow-down slow", Offered::SlowDown).with(&[PROCESSING], 0, 1),
-    offer("rewind seek-to-beginning", Offered::Rewind),
-    offer("seek-to-end skip", Offered::SeekToEnd),
-    own("seek", Does::Seek).with(&[("topic partition", Kind::Text), ("offset", OFFSET)], 2, 2),
-    offer("commit commit-offsets", Offered::CommitOffsets),
-    own("subscribe", Does::Subscribe).with(&[("topics topic", Kind::Text)], 1, 1),
+const OF_CONSUMER: &[Syntax] = &[
+    verb(Verb::AddConsumer).with(CONSUMER, 0, 1),
+    verb(Verb::Leave),
+    verb(Verb::Restart).with(CONSUMER, 0, 0),
+    verb(Verb::StopPolling),
+    verb(Verb::ResumePolling),
+    verb(Verb::SlowDown).with(&[PROCESSING], 0, 1),
+    verb(Verb::Rewind),
+    verb(Verb::SeekToEnd),
+    verb(Verb::Seek).with(&[("topic partition", Kind::Text), ("offset", OFFSET)], 2, 2),
+    verb(Verb::CommitOffsets),
+    verb(Verb::Subscribe).with(&[("topics topic", Kind::Text)], 1, 1),
     SPEED_UP,
     CRASH,
     FREEZE,
@@ -113,18 +97,17 @@ const OF_CONSUMER: &[Verb] = &[
 
 const TARGETS: Table = &[("topic partition", Kind::Text)];
 /// What these words mean for a consumer if partitions follow. Alone, they stop and resume its polling.
-const WITH_PARTITIONS: &[Verb] =
-    &[own("pause pauses", Does::Pause).with(TARGETS, 1, 1), own("resume resumes", Does::Resume).with(TARGETS, 1, 1)];
+const WITH_PARTITIONS: &[Syntax] = &[verb(Verb::Pause).with(TARGETS, 1, 1), verb(Verb::Resume).with(TARGETS, 1, 1)];
 
-const OF_BROKER: &[Verb] = &[
-    offer(CRASH.spellings, Offered::Kill),
-    offer("stop shut-down", Offered::Stop),
-    offer("start recover", Offered::Start),
-    offer("restart", Offered::Restart),
-    offer("pause-fetching stop-fetching pause lag", Offered::PauseFetching),
-    offer("fetch-once fetch", Offered::FetchOnce),
-    offer("resume-fetching resume", Offered::ResumeFetching),
-    offer("slow-down slow", Offered::SlowDown).with(TIME, 0, 1),
+const OF_BROKER: &[Syntax] = &[
+    verb(Verb::Kill),
+    verb(Verb::Stop),
+    verb(Verb::Start),
+    verb(Verb::Restart),
+    verb(Verb::PauseFetching),
+    verb(Verb::FetchOnce),
+    verb(Verb::ResumeFetching),
+    verb(Verb::SlowDown).with(TIME, 0, 1),
     SPEED_UP,
     FREEZE,
     THAW,
@@ -133,29 +116,28 @@ const OF_BROKER: &[Verb] = &[
     WAIT,
 ];
 
-const OF_RACK: &[Verb] =
-    &[offer("fail crash kill", Offered::FailRack), offer("restore start restart recover", Offered::RestoreRack), WAIT];
+const OF_RACK: &[Syntax] = &[verb(Verb::FailRack), verb(Verb::RestoreRack), WAIT];
 
 /// A partition can do all but the first three. A topic does the others to each of its partitions.
-const OF_TOPIC: &[Verb] = &[
-    offer("grow resize add-partition", Offered::AddPartition).with(&[PARTITIONS], 0, 1),
-    SET.with(&[PARTITIONS, MIN_ISR], 0, 0),
-    own("delete", Does::Delete),
-    offer("kill-leader crash-leader", Offered::KillLeader),
-    offer("elect-preferred elect", Offered::ElectPreferred),
-    offer("elect-unclean", Offered::ElectUnclean),
-    offer("roll roll-segment", Offered::Roll),
-    offer("compact clean", Offered::Clean),
-    offer("delete-records", Offered::DeleteRecords).with(&[("before offset", OFFSET)], 0, 1),
-    own("reassign move", Does::Reassign).with(&[("replicas to", BROKER_IDS), ("throttle", Kind::Rate)], 1, 1),
+const OF_TOPIC: &[Syntax] = &[
+    verb(Verb::AddPartition).with(&[PARTITIONS], 0, 1),
+    SET.with(&[PARTITIONS, MIN_ISR, UNSET], 0, 0),
+    verb(Verb::Delete),
+    verb(Verb::KillLeader),
+    verb(Verb::ElectPreferred),
+    verb(Verb::ElectUnclean),
+    verb(Verb::Roll),
+    verb(Verb::Clean),
+    verb(Verb::DeleteRecords).with(&[("before offset", OFFSET)], 0, 1),
+    verb(Verb::Reassign).with(&[("replicas to", BROKER_IDS), ("throttle", Kind::Rate)], 1, 1),
     WAIT,
 ];
 
-const OF_CLUSTER: &[Verb] = &[
-    SET.with(&[DRAIN, MIN_ISR], 0, 0),
-    own("stall", Does::Stall),
-    offer("resume", Offered::ResumeSending),
-    offer("throttle", Offered::Throttle).with(&[("throttle rate", Kind::Rate)], 1, 1),
+const OF_CLUSTER: &[Syntax] = &[
+    SET.with(&[DRAIN, MIN_ISR, UNSET], 0, 0),
+    verb(Verb::Stall),
+    verb(Verb::Unstall),
+    verb(Verb::Throttle).with(&[("throttle rate", Kind::Rate)], 1, 1),
     WAIT,
 ];
 
@@ -167,19 +149,19 @@ impl Role {
         ["producer", "consumer", "broker", "rack", "topic", "partition", "cluster"][self as usize]
     }
 
-    pub fn verbs(self) -> &'static [Verb] {
+    pub fn verbs(self) -> &'static [Syntax] {
         [OF_PRODUCER, OF_CONSUMER, OF_BROKER, OF_RACK, OF_TOPIC, &OF_TOPIC[3..], OF_CLUSTER][self as usize]
     }
 
     /// Also takes "joins" and "crashes".
-    pub fn verb(self, word: &str) -> Option<&'static Verb> {
+    pub fn verb(self, word: &str) -> Option<&'static Syntax> {
         let word = word.to_ascii_lowercase();
         let mut forms = ["", "s", "es"].into_iter().filter_map(|ending| word.strip_suffix(ending));
         forms.find_map(|form| self.verbs().iter().find(|verb| is_one_of(form, verb.spellings)))
     }
 }
 
-pub fn with_partitions(word: &str) -> Option<&'static Verb> {
+pub fn with_partitions(word: &str) -> Option<&'static Syntax> {
     WITH_PARTITIONS.iter().find(|verb| is_one_of(word, verb.spellings))
 }
 

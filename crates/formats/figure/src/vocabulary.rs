@@ -1,6 +1,6 @@
 //! The views, and the options of each kind of line. Spellings are separated by spaces, with the usual one first.
 
-use engine::limits::PARTITIONS_MAX;
+use engine::limits::{BURST_MAX, PARTITIONS_MAX};
 
 use crate::limits;
 
@@ -75,6 +75,9 @@ pub static VIEWS: [View; 15] = [
     view("overview", "offsets replicas", "", &[]),
 ];
 
+/// The view that sets no defaults.
+pub static OVERVIEW: &View = &VIEWS[VIEWS.len() - 1];
+
 pub const KEYWORDS: &[&str] = &[
     "topic topics",
     "partition partitions",
@@ -97,6 +100,8 @@ pub const PROCESSING: (&str, Kind) = ("processing processing-time", Time);
 pub const DRAIN: (&str, Kind) = ("drain", Rate);
 pub const REPLICAS: (&str, Kind) = ("replicas replication-factor replication.factor replication rf", BROKER_IDS);
 pub const MIN_ISR: (&str, Kind) = ("min.insync.replicas min-isr", Config);
+/// The configs that are left at their defaults.
+pub const UNSET: (&str, Kind) = ("unset", Text);
 const CLIENT: (&str, Kind) = ("client library", Client);
 const ENCODING: (&str, Kind) = ("encoding key-encoding", Text);
 const TRANSACTIONS: (&str, Kind) = ("transactions transactional", Flag);
@@ -116,6 +121,7 @@ pub const FIGURE: Table = &[
     ("select", Text),
     ("seed", Number(0, u32::MAX as u64)),
     ("caption title", Text),
+    ("infer", Flag),
 ];
 
 pub const PANELS: &str = "describe log code strip hash-steps sign-rules key-bytes residue-wheel counter terminal";
@@ -127,6 +133,8 @@ pub const TOPIC: Table = &[
     ("offset records", OFFSET),
     MIN_ISR,
     ("retention.ms retention", Config),
+    ("placement", Choice(&["ordered", "random"])),
+    UNSET,
 ];
 
 pub const PARTITION: Table = &[
@@ -142,7 +150,7 @@ pub const PARTITION: Table = &[
 ];
 
 pub const CLUSTER: Table =
-    &[("brokers", BROKER_IDS), ("racks", Text), DRAIN, ("delay latency", Time), ("version", Version), MIN_ISR];
+    &[("brokers", BROKER_IDS), ("racks", Text), DRAIN, ("delay latency", Time), ("version", Version), MIN_ISR, UNSET];
 pub const BROKER: Table = &[("rack broker.rack", Text), ("bandwidth", Rate), ("label", Text), MIN_ISR];
 
 pub const PRODUCER: Table = &[
@@ -158,6 +166,7 @@ pub const PRODUCER: Table = &[
     ("enable.idempotence idempotence idempotent", Config),
     ("linger.ms linger", Config),
     ("compression.type compression", Config),
+    UNSET,
 ];
 
 pub const CONSUMER: Table = &[
@@ -190,6 +199,7 @@ pub const CONSUMER: Table = &[
     ("isolation.level isolation", Config),
     ("auto.offset.reset reset", Config),
     ("client.rack rack", Config),
+    UNSET,
 ];
 
 pub const GROUP: Table = &[("name id group group.id", Text), ("members consumers", Number(1, limits::THINGS as u64))];
@@ -200,6 +210,7 @@ pub const SHARE_GROUP: Table = &[
     ("release-every", COUNT),
     ("reject-every", COUNT),
     ("max.poll.records", Config),
+    UNSET,
 ];
 
 pub const SEND: Table = &[
@@ -213,4 +224,20 @@ pub const SEND: Table = &[
     ("skew", Number(1, 100)),
     ("per-transaction", COUNT),
     ("partition", Number(0, PARTITIONS_MAX as u64 - 1)),
+    ("burst", Number(1, BURST_MAX as u64)),
+    ("after", Time),
 ];
+
+/// The options of the declaration with this keyword.
+pub fn options_of(keyword: &str) -> &'static [Table] {
+    match keyword {
+        "topic" => &[TOPIC],
+        "partition" => &[PARTITION],
+        "producer" => &[PRODUCER],
+        "consumer" => &[CONSUMER],
+        "group" | "pipeline" => &[GROUP, CONSUMER],
+        "share-group" => &[GROUP, SHARE_GROUP],
+        "broker" => &[BROKER],
+        _ => &[CLUSTER],
+    }
+}

@@ -19,7 +19,7 @@ use crate::options::{ConsumerOptions, Options};
 use crate::problem::Reporter;
 use crate::story::{Act, Story, find};
 use crate::syntax::items;
-use crate::verbs::{Does, Role};
+use crate::verbs::Role;
 
 pub const TRANSACTIONAL_ID: &str = "transactional.id";
 
@@ -31,7 +31,9 @@ fn default(configs: &mut BTreeMap<String, String>, name: &str, value: &str) {
 fn refresh_often(story: &Story, client: &str, configs: &mut BTreeMap<String, String>) {
     let names = ["topic.metadata.refresh.interval.ms", "metadata.max.age.ms"];
     let name = names.into_iter().find(|name| variation::has_producer_config(client, name));
-    if let Some(name) = name.filter(|_| story.acts.iter().any(Act::grows) && !configs.contains_key(names[1])) {
+    if let Some(name) =
+        name.filter(|_| story.infers && story.acts.iter().any(Act::grows) && !configs.contains_key(names[1]))
+    {
         default(configs, name, "1000");
     }
 }
@@ -41,7 +43,7 @@ fn shows_delivery(story: &Story) -> bool {
     let is_fault = |act: &Act| match act.role {
         Role::Producer => [Verb::Crash, Verb::Freeze, Verb::Isolate, Verb::DropResponse].iter().any(|it| act.is(*it)),
         Role::Consumer => false,
-        _ => !act.grows(),
+        _ => !act.grows() && !act.is(Verb::Create),
     };
     !matches!(story.view_id(), "keys" | "producer" | "topic" | "overview") || story.acts.iter().any(is_fault)
 }
@@ -50,7 +52,7 @@ fn shows_delivery(story: &Story) -> bool {
 /// This changes the run, so it applies only where the text itself asks for `batches`.
 fn draws_in_turn(story: &Story, client: &str) -> bool {
     let options = story.options.of_figure();
-    story.view_id() == "producer"
+    story.defaults() == "producer"
         && client == "java"
         && options.seed.is_none()
         && items(options.show).iter().any(|layer| layer == BATCHES)
@@ -72,13 +74,10 @@ pub fn producer(
         random_start,
         only,
     };
-    let is_call = |act: &Act| {
-        matches!(act.verb.does, Does::Init | Does::Offer(Verb::Begin | Verb::Commit | Verb::Abort))
-            || act.options.of_send().per_transaction.is_some()
-    };
+    let makes_calls = story.infers && story.acts_of(Role::Producer, name).any(Act::needs_transactions);
     let transactions = options.of_client().transactions;
     let id = options.config_text(TRANSACTIONAL_ID);
-    if transactions.is_some() || id.is_some() || story.acts_of(Role::Producer, name).any(is_call) {
+    if transactions.is_some() || id.is_some() || makes_calls {
         let is_on = transactions.is_none_or(|transactions| transactions.value);
         let config = if is_on { TRANSACTIONAL_ID } else { DISABLED_TRANSACTIONAL_ID };
         default(&mut spec.configs, config, id.unwrap_or(name));
@@ -155,7 +154,7 @@ pub fn topics(story: &Story, options: &Options) -> Vec<String> {
 }
 
 /// A scenario's `assign` takes a topic such as `retry-1` for a partition, so its partitions are listed instead.
-fn assignment(story: &Story, names: &[String]) -> Vec<String> {
+pub fn assignment(story: &Story, names: &[String]) -> Vec<String> {
     let mut assigned = Vec::new();
     for name in names {
         match find(&story.topics, name).filter(|_| TopicPartition::split(name).is_some()) {
@@ -171,10 +170,8 @@ pub fn processing(options: &Options) -> Option<Duration> {
     own.processing.or(own.output.is_some().then_some(SECOND)).map(Duration)
 }
 
-/// The command that starts a consumer.
-pub fn consumer(story: &Story, name: &str, options: &Options, report: &mut Reporter) -> Result<Command, Diagnostic> {
+pub fn set_configs(spec: &mut ConsumerSpec, options: &Options) {
     let own = options.of_consumer();
-    let mut spec = ConsumerSpec { name: name.to_owned(), processing: processing(options), ..ConsumerSpec::default() };
     for (name, value) in configs::map(options).into_iter().filter(|(name, _)| !configs::is_of_group(name)) {
         let prefix = if own.output.is_some() && configs::is_of_output(&name) { PRODUCER_PREFIX } else { "" };
         spec.configs.insert(format!("{prefix}{name}"), value);
@@ -182,6 +179,13 @@ pub fn consumer(story: &Story, name: &str, options: &Options, report: &mut Repor
     for (config, option) in [("group.id", own.group), (OUTPUT_TOPIC, own.output)] {
         spec.configs.extend(option.map(|value| (config.to_owned(), value.to_owned())));
     }
+}
+
+/// The command that starts a consumer.
+pub fn consumer(story: &Story, name: &str, options: &Options, report: &mut Reporter) -> Result<Command, Diagnostic> {
+    let own = options.of_consumer();
+    let mut spec = ConsumerSpec { name: name.to_owned(), processing: processing(options), ..ConsumerSpec::default() };
+    set_configs(&mut spec, options);
     match (own.assign, own.group.is_some() && !own.rests()) {
         ([], true) => spec.subscribe = topics(story, options),
         ([], false) => spec.assign = assignment(story, &topics(story, options)),
@@ -210,13 +214,14 @@ pub fn consumer(story: &Story, name: &str, options: &Options, report: &mut Repor
     }
     options.restore_defaults(&mut spec.configs);
     // Without this config, a consumer that has no group would start at the beginning.
-    if let Some(reset) = variation::of_consumer(&spec, "auto.offset.reset") {
+    let has_default = options.0.iter().any(|it| it.is_varied && it.value.text == "auto.offset.reset");
+    if let Some(reset) = variation::of_consumer(&spec, "auto.offset.reset").filter(|_| has_default) {
         default(&mut spec.configs, "auto.offset.reset", &reset);
     }
     vary(spec, options, report).map(Command::Consumer)
 }
 
-fn vary(spec: ConsumerSpec, options: &Options, report: &mut Reporter) -> Result<ConsumerSpec, Diagnostic> {
+pub fn vary(spec: ConsumerSpec, options: &Options, report: &mut Reporter) -> Result<ConsumerSpec, Diagnostic> {
     let mut alone = Scenario { consumers: vec![spec], ..Scenario::empty(1) };
     let switches = options.0.iter().filter(|it| it.name != "fetch_from" && variation::Switch::find(&it.name).is_some());
     // Later lines override earlier ones, and within a line the option with alternatives does.

@@ -47,7 +47,7 @@ pub fn scenario(story: &Story) -> Scenario {
     for name in INTERNAL_REPLICATION.iter().filter(|_| count < 3) {
         set(name, &if name.ends_with("isr") { 1 } else { count }.to_string());
     }
-    if !story.consumers.is_empty() && !matches!(story.view_id(), "group" | "timeline" | "sequence") {
+    if !story.consumers.is_empty() && !matches!(story.view_id(), "group" | "timeline" | "sequence" | "overview") {
         set("group.initial.rebalance.delay.ms", "100");
     }
     if story.consumers.iter().any(|it| it.options.of_consumer().fetches_from_rack.is_some_and(|given| given.value)) {
@@ -126,17 +126,16 @@ fn topic(story: &Story, topic: &Thing, index: u32) -> TopicSpec {
     if story.view_id() == "consumer" && configs.is_empty() {
         preloads.iter_mut().for_each(spell_out);
     }
-    let (name, assignment) = (topic.name.clone(), Some(assignment));
-    TopicSpec {
-        name,
-        partitions: None,
-        replication_factor: None,
-        assignment,
-        topic_id: None,
-        configs,
-        preloads,
-        only: Vec::new(),
+    let spec = TopicSpec { name: topic.name.clone(), configs, preloads, ..TopicSpec::default() };
+    match options.is_placed_randomly {
+        true => TopicSpec { partitions: Some(count), replication_factor: Some(factor as u32), ..spec },
+        false => TopicSpec { assignment: Some(assignment), ..spec },
     }
+}
+
+/// The replicas of the topic with this index, if no line places them.
+pub fn usual_assignment(index: usize, partitions: usize, factor: usize, brokers: &[BrokerSpec]) -> Vec<Vec<u32>> {
+    placement::place(&Vec::from_iter(index..index + partitions), factor, brokers)
 }
 
 /// Replaces a short log of filler by records with empty keys. Polling filler leaves no event that could be drawn.

@@ -5,19 +5,19 @@ mod rest;
 use std::ops::Range;
 
 use course::Diagnostic;
-use engine::command::SCRIPT_FROM;
-use engine::scenario::{Scripted, Workload};
-use engine::{Command, Duration, Scenario, Simulation, Status, Time};
+
+use engine::scenario::{ProducerSpec, Scripted, Workload};
+use engine::{Command, Scenario, Status};
 use moves::actions::Verb;
 use units::SECOND;
 
 use super::stage::Stage;
-use super::{check_time, clients, cluster, locate, refused, resting, sending, volume};
+use super::{Cursor, check_time, clients, cluster, locate, refused, resting, sending, volume};
+use crate::keys;
 use crate::names::usual;
 use crate::problem::{Place, Reporter};
 use crate::story::{Act, Story, When};
-use crate::verbs::{Does, Role};
-use crate::{keys, limits};
+use crate::verbs::Role;
 use rest::Watch;
 
 /// The time between two calls of a producer, and between two looks at a call that has not returned.
@@ -32,7 +32,7 @@ const WAIT_MAX: u64 = 150 * SECOND;
 struct Thread<'a> {
     acts: std::collections::VecDeque<&'a Act>,
     due: u64,
-    /// The commands that the next action waits for, as indexes into the script, and until when.
+    /// The commands that the next action waits for, as indexes into the cues, and until when.
     awaited: Range<usize>,
     deadline: u64,
     has_had_prelude: bool,
@@ -54,42 +54,70 @@ impl Thread<'_> {
 struct Rehearsal<'a> {
     stage: Stage<'a>,
     scenario: Scenario,
-    simulation: Simulation,
-    /// Where each command of the script comes from.
-    places: Vec<Place>,
+    cursor: Cursor,
+    cues: Vec<Cue>,
     watch: Watch,
     last_action: Option<Range<u64>>,
 }
 
-/// The scenario, the time at which it has come to rest, and the times of its last action.
-pub async fn rehearse(story: &Story, report: &mut Reporter) -> Result<(Scenario, u64, Range<u64>), Diagnostic> {
-    let mut stage = Stage { story, report, clients: Default::default(), sent: 0 };
-    let mut scenario = cast(&mut stage)?;
-    let (threads, watch) = threads(&mut stage, &mut scenario)?;
-    let simulation = Simulation::new(&scenario).map_err(|error| locate(story, &scenario, error))?;
-    let mut rehearsal = Rehearsal { stage, scenario, simulation, places: Vec::new(), watch, last_action: None };
-    for member in &story.consumers {
+/// A command that the text gives.
+#[derive(Clone, Debug)]
+pub struct Cue {
+    pub entry: Scripted,
+    pub place: Place,
+    /// Of its moment in the run.
+    pub sequence: u64,
+    /// The number of its outcome, unless it was refused.
+    number: Option<u64>,
+}
+
+#[derive(Clone, Debug)]
+pub struct Rehearsed {
+    /// Its script ends with the cues.
+    pub scenario: Scenario,
+    pub cues: Vec<Cue>,
+    /// When the run has come to rest.
+    pub rest: u64,
+    pub last_action: Range<u64>,
+}
+
+/// `base` is the scenario that the story continues, if it does not describe its own.
+pub async fn rehearse(story: &Story, base: Option<&Scenario>, report: &mut Reporter) -> Result<Rehearsed, Diagnostic> {
+    let opening = story.opening();
+    let mut stage = Stage::new(story, report);
+    stage.story = &opening;
+    let mut scenario = base.cloned().map_or_else(|| cast(&mut stage), Ok)?;
+    let (threads, watch) = threads(story, &mut stage, &mut scenario)?;
+    stage.story = story;
+    let cursor = Cursor::new(&scenario, story.scope.limits()).map_err(|error| locate(&opening, &scenario, error))?;
+    let mut rehearsal = Rehearsal { stage, scenario, cursor, cues: Vec::new(), watch, last_action: None };
+    for member in &opening.consumers {
         let is_new = |command: &Command| rehearsal.scenario.script.iter().all(|entry| entry.command != *command);
-        if let Some(command) = clients::group_configs(&member.options).filter(is_new) {
-            rehearsal.give(command, member.place).await?;
-        }
-        for command in resting::commands(story, member)? {
-            rehearsal.give(command, member.place).await?;
+        let of_group = clients::group_configs(&member.options).filter(is_new);
+        for command in of_group.into_iter().chain(resting::commands(&opening, member)?) {
+            rehearsal.give(command, None, member.place).await?;
         }
     }
     rehearsal.play(threads).await?;
-    let rest = rehearsal.watch.rest(&mut rehearsal.simulation, &rehearsal.stage).await;
-    resting::check_reached(story, &rehearsal.simulation, rehearsal.stage.report);
+    let rest = rehearsal.watch.rest(&mut rehearsal.cursor, &rehearsal.stage).await;
+    resting::check_reached(story, &rehearsal.cursor.simulation, rehearsal.stage.report);
     rehearsal.report_refusals();
-    Ok((rehearsal.scenario, rest, rehearsal.last_action.unwrap_or_default()))
+    let Rehearsal { scenario, cues, last_action, .. } = rehearsal;
+    Ok(Rehearsed { scenario, cues, rest, last_action: last_action.unwrap_or_default() })
+}
+
+/// The scenario without its script, which takes no run to find.
+pub fn initial_state(story: &Story) -> Result<Scenario, Diagnostic> {
+    let (opening, mut report) = (story.opening(), Reporter::default());
+    let mut stage = Stage::new(&opening, &mut report);
+    let mut scenario = cast(&mut stage)?;
+    threads(story, &mut stage, &mut scenario)?;
+    Ok(scenario)
 }
 
 /// The scenario with the clients that are there from the start.
 fn cast(stage: &mut Stage<'_>) -> Result<Scenario, Diagnostic> {
     let (story, mut scenario) = (stage.story, cluster::scenario(stage.story));
-    for thing in story.producers.iter().chain(&story.consumers) {
-        stage.clients.entry(thing.name.clone()).or_default().options = thing.options.clone();
-    }
     for thing in &story.producers {
         let mut spec = clients::producer(story, &thing.name, &thing.options, stage.report)?;
         if story.view_id() == "keys" && !story.acts.iter().any(|act| act.is(Verb::Send)) {
@@ -126,12 +154,16 @@ fn cast(stage: &mut Stage<'_>) -> Result<Scenario, Diagnostic> {
 }
 
 /// Every time starts a thread. A stream that is a producer's first action, without a time, becomes its workload.
-fn threads<'a>(stage: &mut Stage<'a>, scenario: &mut Scenario) -> Result<(Vec<Thread<'a>>, Watch), Diagnostic> {
-    let (story, mut threads, mut watch) = (stage.story, Vec::new(), Watch::new(stage.story));
-    let mut thread = Thread { due: if story.view_id() == "keys" { SECOND } else { BEAT }, ..Thread::default() };
+fn threads<'a>(
+    story: &'a Story,
+    stage: &mut Stage<'_>,
+    scenario: &mut Scenario,
+) -> Result<(Vec<Thread<'a>>, Watch), Diagnostic> {
+    let (opening, mut threads, mut watch) = (stage.story, Vec::new(), Watch::new(story));
+    let mut thread = Thread { due: if story.defaults() == "keys" { SECOND } else { BEAT }, ..Thread::default() };
     for act in story.played() {
         let is_first =
-            |name: &String| story.acts_of(act.role, name).next().is_some_and(|first| first.place == act.place);
+            |name: &String| opening.acts_of(act.role, name).next().is_some_and(|first| first.place == act.place);
         if let When::At(due) = act.when {
             threads.push(std::mem::replace(&mut thread, Thread { due, ..Thread::default() }));
         }
@@ -166,30 +198,31 @@ impl Rehearsal<'_> {
             (0..threads.len()).filter(|it| !threads[*it].acts.is_empty()).min_by_key(|it| threads[*it].due)
         {
             let (act, now) = (threads[index].acts[0], threads[index].due);
-            let is_held = threads[..index].iter().any(|other| other.holds_up(act, now));
+            let is_held = story.infers && threads[..index].iter().any(|other| other.holds_up(act, now));
             let thread = &mut threads[index];
-            self.advance(now, act.place).await?;
-            let is_pending = |index| self.outcome(index).is_none_or(|it| it.status == Status::Pending);
+            let position = act.position.filter(|_| !thread.has_had_prelude);
+            self.advance(now, position, act.place).await?;
+            let is_pending = |index| self.is_pending(&self.cues[index]);
             let is_early = index == 0
                 && has_members
                 && act.role != Role::Producer
                 && act.when == When::NextLine
                 && now < SETTLING
-                && (matches!(story.view_id(), "group" | "timeline" | "sequence")
-                    || (matches!(act.verb.does, Does::Seek | Does::Pause) && now < SECOND));
+                && (matches!(story.defaults(), "group" | "timeline" | "sequence")
+                    || (matches!(act.verb.does, Verb::Seek | Verb::Pause) && now < SECOND));
             if is_early || is_held || (now < thread.deadline && thread.awaited.clone().any(is_pending)) {
                 thread.due += BEAT;
                 continue;
             }
-            let first = self.places.len();
+            let first = self.cues.len();
             self.time(act, now..now);
             if !std::mem::take(&mut thread.has_had_prelude) {
                 for name in &act.subjects {
-                    for command in self.stage.prelude(act, name, &self.simulation) {
-                        self.give(command, act.place).await?;
+                    for command in self.stage.prelude(act, name, &self.cursor)? {
+                        self.give(command, position, act.place).await?;
                     }
                 }
-                thread.has_had_prelude = self.places.len() > first;
+                thread.has_had_prelude = self.cues.len() > first;
             }
             let (pause, patience) = if thread.has_had_prelude {
                 (
@@ -204,12 +237,12 @@ impl Rehearsal<'_> {
                 )
             } else {
                 thread.acts.pop_front();
-                let length = self.perform(act).await?;
+                let length = self.perform(act, position).await?;
                 self.time(act, now..now + length);
                 let (pause, patience) = thread.acts.front().map_or((0, 0), |next| gap(act, next));
                 (length.max(pause), patience)
             };
-            (thread.due, thread.deadline, thread.awaited) = (now + pause, now + patience, first..self.places.len());
+            (thread.due, thread.deadline, thread.awaited) = (now + pause, now + patience, first..self.cues.len());
         }
         Ok(())
     }
@@ -222,58 +255,69 @@ impl Rehearsal<'_> {
     }
 
     /// Returns how long the action lasts.
-    async fn perform(&mut self, act: &Act) -> Result<u64, Diagnostic> {
-        let (story, now, is_wait) = (self.stage.story, self.simulation.now().0, act.verb.does == Does::Wait);
+    async fn perform(&mut self, act: &Act, position: Option<u64>) -> Result<u64, Diagnostic> {
+        let (story, now, is_wait) = (self.stage.story, self.cursor.now().0, act.verb.does == Verb::Wait);
         let mut length = act.options.of_action().time.filter(|_| is_wait).unwrap_or(0);
         for name in act.subjects.iter().filter(|_| !is_wait) {
-            let commands = self.stage.commands(act, name, &self.simulation)?;
+            if !story.infers {
+                self.advance(now, position, act.place).await?;
+            }
+            let commands = self.stage.commands(act, name, &self.cursor)?;
             if commands.is_empty() {
                 let message =
                     format!("\"{name} {}\" has no effect at {}.", usual(act.verb.spellings), units::duration(now));
                 self.stage.report.warn(act.place.problem(message, "Check the actions before it, and its time."));
             }
             for command in commands {
-                if let Command::SetWorkload { workload: Some(workload), .. } = &command {
-                    length =
-                        sending::length(workload).or_else(|| self.stage.time_left(name, &self.simulation)).unwrap_or(0);
+                let is_restart = matches!(&command, Command::Producer(_)) && !act.is(Verb::Send);
+                if let Command::SetWorkload { workload: Some(workload), .. }
+                | Command::Producer(ProducerSpec { workload: Some(workload), .. }) = &command
+                    && !is_restart
+                {
+                    length = sending::length(workload)
+                        .or_else(|| self.stage.time_left(name, &self.cursor.simulation))
+                        .unwrap_or(0);
                 }
-                self.give(command, act.place).await?;
+                self.give(command, position, act.place).await?;
             }
             self.watch.note(act, name, now, &self.stage);
         }
-        if story.options.of_figure().until.is_some_and(|until| now > until.value) {
+        if !story.scope.is_playground && story.options.of_figure().until.is_some_and(|until| now > until.value) {
             self.stage
                 .report
                 .warn(act.place.problem("The figure ends before this action.", "Raise until=, or leave it out."));
         }
-        check_time(story, now + length, act.place)?;
+        if !story.scope.is_playground {
+            check_time(story, now.saturating_add(length), act.place)?;
+        }
         self.watch.expect(now + length);
         Ok(length)
     }
 
-    async fn advance(&mut self, time: u64, place: Place) -> Result<(), Diagnostic> {
-        if time > self.simulation.now().0 + SECOND {
+    async fn advance(&mut self, time: u64, position: Option<u64>, place: Place) -> Result<(), Diagnostic> {
+        if !self.stage.story.scope.is_playground && time > self.cursor.now().0 + SECOND {
             volume::check(&self.scenario, time, self.stage.story)?;
         }
-        if self.watch.run(&mut self.simulation, Time(time), limits::ENTRIES).await
-            && self.places.len() < engine::limits::COMMANDS_MAX
-        {
+        if self.watch.run(&mut self.cursor, time, position).await && self.cues.len() < engine::limits::COMMANDS_MAX {
             return Ok(());
         }
         Err(place
             .problem("Too much happens before this action.", "Use an earlier time, fewer records or fewer clients."))
     }
 
-    async fn give(&mut self, command: Command, place: Place) -> Result<(), Diagnostic> {
-        let now = self.simulation.now().0;
-        self.advance(now, place).await?;
-        match self.simulation.act(SCRIPT_FROM + self.places.len() as u64, &command, &mut Vec::new()) {
-            Ok(()) => {
-                self.scenario.script.push(Scripted { at: Duration(now), command, only: Vec::new() });
-                self.places.push(place);
-            }
+    async fn give(&mut self, command: Command, position: Option<u64>, place: Place) -> Result<(), Diagnostic> {
+        self.advance(self.cursor.now().0, position, place).await?;
+        let (entry, infers) = (self.cursor.scripted(command), self.stage.story.infers);
+        let result = self.cursor.act(&entry.command);
+        // A script keeps a line that no longer applies, as the playground's run keeps its command.
+        if result.is_ok() || !infers {
+            self.scenario.script.push(entry.clone());
+            self.cues.push(Cue { entry, place, sequence: self.cursor.sequence(), number: result.clone().ok() });
+        }
+        match result {
+            Ok(_) => {}
             // Under another value of a switch, the client may still be running.
-            Err(error) if matches!(error.code, "command.closed_producer" | "command.client_state") => {
+            Err(error) if !infers || matches!(error.code, "command.closed_producer" | "command.client_state") => {
                 self.stage.report.warn(refused(place, error))
             }
             Err(error) => self.stage.report.error(refused(place, error)),
@@ -281,14 +325,15 @@ impl Rehearsal<'_> {
         Ok(())
     }
 
-    fn outcome(&self, index: usize) -> Option<&engine::Outcome> {
-        self.simulation.outcome(SCRIPT_FROM + index as u64)
+    fn is_pending(&self, cue: &Cue) -> bool {
+        cue.number
+            .is_some_and(|number| self.cursor.simulation.outcome(number).is_none_or(|it| it.status == Status::Pending))
     }
 
     /// A failed send or transaction is often the point of a figure, and the picture shows it. Other failures are not.
     fn report_refusals(&mut self) {
-        for (index, entry) in self.scenario.script.iter().enumerate() {
-            let Some(outcome) = self.outcome(index) else { continue };
+        for Cue { entry, place, number, .. } in &self.cues {
+            let Some(outcome) = number.and_then(|number| self.cursor.simulation.outcome(number)) else { continue };
             let Some(error) = outcome.error.as_ref().or(outcome.partitions.iter().find_map(|it| it.error.as_ref()))
             else {
                 continue;
@@ -301,7 +346,7 @@ impl Rehearsal<'_> {
                     | Command::AbortTransaction { .. }
             );
             if !is_call || error.exception == "IllegalStateException" {
-                let problem = self.places[index].problem(
+                let problem = place.problem(
                     format!("Kafka refuses this: {}", error.message),
                     "Check its values, and the actions before it.",
                 );
@@ -315,7 +360,7 @@ impl Rehearsal<'_> {
 pub fn gap(act: &Act, next: &Act) -> (u64, u64) {
     let is_chained = next.when == When::Chained;
     let pause = match act.verb.does {
-        _ if act.verb.does == Does::Wait || next.verb.does == Does::Wait => 0,
+        _ if act.verb.does == Verb::Wait || next.verb.does == Verb::Wait => 0,
         _ if act.grows() => 2 * SECOND,
         _ if act.role == Role::Producer => {
             if is_chained || act.subjects == next.subjects {
@@ -324,16 +369,18 @@ pub fn gap(act: &Act, next: &Act) -> (u64, u64) {
                 SECOND / 2
             }
         }
-        Does::Offer(
-            Verb::AddConsumer
-            | Verb::Leave
-            | Verb::Restart
-            | Verb::Kill
-            | Verb::KillLeader
-            | Verb::FailRack
-            | Verb::Start
-            | Verb::Stop,
-        ) if !is_chained => SETTLING,
+        Verb::AddConsumer
+        | Verb::Leave
+        | Verb::Restart
+        | Verb::Kill
+        | Verb::KillLeader
+        | Verb::FailRack
+        | Verb::Start
+        | Verb::Stop
+            if !is_chained =>
+        {
+            SETTLING
+        }
         _ => SECOND,
     };
     (pause, if is_chained || act.subjects == next.subjects { WAIT_MAX } else { SECOND })

@@ -33,7 +33,7 @@ pub fn commands(story: &Story, thing: &Thing) -> Result<Vec<Command>, Diagnostic
     let own = thing.options.of_consumer();
     let Some(offset) = own.offset.or(own.committed) else { return Ok(Vec::new()) };
     let (partitions, consumer) = (partitions(story, &thing.options), || thing.name.clone());
-    if matches!(story.view_id(), "group" | "timeline") {
+    if matches!(story.defaults(), "group" | "timeline") {
         let message = format!("The {} view does not draw offsets.", story.view_id());
         return Err(offset.place.problem(message, "Use the topic view."));
     }

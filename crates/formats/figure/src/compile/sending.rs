@@ -35,7 +35,7 @@ fn value_size(story: &Story, send: &SendOptions<'_>) -> Option<u64> {
     if send.size.is_some() || send.values.is_some() {
         return send.size;
     }
-    let shows_bytes = matches!(story.view_id(), "buffer" | "sizing");
+    let shows_bytes = matches!(story.defaults(), "buffer" | "sizing");
     let has_byte_rate = send.rate.is_some_and(|rate| rate.is_in_bytes);
     (shows_bytes || has_byte_rate || story.has_drain()).then_some(USUAL_SIZE)
 }
@@ -85,7 +85,8 @@ pub fn records(story: &Story, act: &Act, producer: &str, encoding: Option<&str>,
 /// `None` if the records are sent one by one.
 pub fn workload(story: &Story, act: &Act, encoding: Option<&str>) -> Result<Option<Workload>, Diagnostic> {
     let send = act.options.of_send();
-    let has_workload_option = act.is_stream() || send.skew_percent.is_some() || send.per_transaction.is_some();
+    let has_workload_option =
+        act.is_stream() || send.skew_percent.or(send.per_transaction).or(send.burst).is_some() || send.after.is_some();
     let needs_workload = has_workload_option || record_count(&send) > SINGLE_RECORDS_MAX;
     if !needs_workload || !act.is(Verb::Send) {
         return Ok(None);
@@ -102,7 +103,7 @@ pub fn workload(story: &Story, act: &Act, encoding: Option<&str>) -> Result<Opti
     let values = match send.values {
         _ if size.is_some() => Vec::new(),
         Some(values) => values.items.clone(),
-        None => (1..=NUMBERED_VALUES).map(|number| format!("v{number}")).collect(),
+        None => numbered_values(),
     };
     let is_endless = act.is_stream() && send.count.is_none();
     let count = if is_endless { (!keys.is_empty()).then_some(ENDLESS) } else { Some(record_count(&send)) };
@@ -116,6 +117,8 @@ pub fn workload(story: &Story, act: &Act, encoding: Option<&str>) -> Result<Opti
         count,
         skew_percent: send.skew_percent,
         records_per_transaction: send.per_transaction,
+        burst: send.burst,
+        start: send.after.map(Duration),
         ..Workload::default()
     };
     match pace(&send, size) {
@@ -123,6 +126,10 @@ pub fn workload(story: &Story, act: &Act, encoding: Option<&str>) -> Result<Opti
         Pace::PerSecond(records) => workload.rate = Some(records),
     }
     Ok(Some(workload))
+}
+
+pub fn numbered_values() -> Vec<String> {
+    (1..=NUMBERED_VALUES).map(|number| format!("v{number}")).collect()
 }
 
 enum Pace {
@@ -150,11 +157,12 @@ fn pace(send: &SendOptions<'_>, value_size: Option<u64>) -> Pace {
 
 /// The time that a workload takes; `None` if it has no end.
 pub fn length(workload: &Workload) -> Option<u64> {
-    let count = workload.count.filter(|count| *count < ENDLESS)?;
-    Some(match workload.every {
-        Some(interval) => interval.0 * count,
+    let count = workload.count.filter(|count| *count < ENDLESS)?.div_ceil(workload.burst.unwrap_or(1).max(1).into());
+    let sending = match workload.every {
+        Some(interval) => interval.0.saturating_mul(count),
         None => count * SECOND / u64::from(workload.rate.unwrap_or(1).max(1)),
-    })
+    };
+    Some(sending.saturating_add(workload.start.unwrap_or_default().0))
 }
 
 /// The engine limits batches, so `drain` is converted with the number of records in a full one.
@@ -173,7 +181,8 @@ fn first_record_bytes(story: &Story) -> u64 {
     let first_send = story.acts.iter().find(|act| act.is(Verb::Send));
     let send = first_send.map(|act| act.options.of_send()).unwrap_or_default();
     let first_length = |list| items(list).first().map_or(0, |text| text.len() as u64);
-    first_length(send.keys) + value_size(story, &send).unwrap_or(first_length(send.values))
+    let unsized_bytes = send.values.map_or(USUAL_SIZE, |_| first_length(send.values));
+    first_length(send.keys) + send.size.unwrap_or(unsized_bytes)
 }
 
 /// From the first producer that sets it.

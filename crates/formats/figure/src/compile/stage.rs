@@ -1,10 +1,12 @@
 //! The commands of an action. They depend on what has happened so far, as a view's buttons do.
 
+mod arrivals;
+
 use std::collections::BTreeMap;
 
 use course::Diagnostic;
 use engine::command::Reassignment;
-use engine::scenario::Workload;
+use engine::scenario::{ProducerSpec, Workload};
 use engine::snapshot::{BrokerState, ClientProcess};
 use engine::{Command, Duration, Simulation, Snapshot};
 use moves::actions;
@@ -12,17 +14,19 @@ use moves::actions::{Offer, Starts, State, Verb};
 use units::SECOND;
 
 use super::clients::{self, TRANSACTIONAL_ID};
-use super::{configs, sending};
+use super::{Cursor, configs, generic, restarts, sending};
 use crate::names;
 use crate::options::{Options, Rate};
 use crate::problem::Reporter;
 use crate::story::{Act, Story};
-use crate::verbs::{Does, Role};
+use crate::verbs::Role;
 
 /// What the application behind a client remembers.
 #[derive(Default)]
 pub struct Client {
     pub options: Options,
+    /// A producer as the run has it, under `infer=off`. It takes the place of the options.
+    spec: Option<ProducerSpec>,
     /// Its latest workload.
     stream: Option<Workload>,
     /// Whether that runs, and has no end.
@@ -39,13 +43,34 @@ pub struct Stage<'a> {
     pub sent: u64,
 }
 
-impl Stage<'_> {
+impl<'a> Stage<'a> {
+    pub fn new(story: &'a Story, report: &'a mut Reporter) -> Stage<'a> {
+        let mut clients = BTreeMap::new();
+        for thing in story.producers.iter().chain(&story.consumers) {
+            clients.insert(thing.name.clone(), Client { options: thing.options.clone(), ..Client::default() });
+        }
+        Stage { story, report, clients, sent: 0 }
+    }
+
+    fn producer(&mut self, name: &str) -> Result<ProducerSpec, Diagnostic> {
+        let own = self.clients.entry(name.to_owned()).or_default();
+        own.spec.clone().map_or_else(|| clients::producer(self.story, name, &own.options, self.report), Ok)
+    }
+
     /// What must finish before an action, such as the stop before a restart.
-    pub fn prelude(&mut self, act: &Act, name: &str, simulation: &Simulation) -> Vec<Command> {
+    pub fn prelude(&mut self, act: &Act, name: &str, cursor: &Cursor) -> Result<Vec<Command>, Diagnostic> {
+        if !self.story.infers && act.role == Role::Producer {
+            self.recall(act, name, cursor);
+        }
+        let arrivals = if self.story.infers { Vec::new() } else { self.arrivals(act, name, cursor)? };
+        Ok([arrivals, self.preparations(act, name, &cursor.simulation)].concat())
+    }
+
+    fn preparations(&mut self, act: &Act, name: &str, simulation: &Simulation) -> Vec<Command> {
         match (act.verb.does, act.role) {
-            (Does::Offer(Verb::Begin | Verb::Send | Verb::Tombstone), _) => {
+            (Verb::Begin | Verb::Send | Verb::Tombstone, _) => {
+                let spec = self.producer(name);
                 let own = self.clients.entry(name.to_owned()).or_default();
-                let spec = clients::producer(self.story, name, &own.options, self.report);
                 // A workload initializes its producer itself.
                 let is_due = !own.is_initialized
                     && spec.is_ok_and(|spec| spec.configs.contains_key(TRANSACTIONAL_ID))
@@ -55,11 +80,11 @@ impl Stage<'_> {
                     is_due.then(|| Command::InitTransactions { producer: name.to_owned(), timeout_ms: None }),
                 )
             }
-            (Does::Offer(Verb::Restart), Role::Consumer) => {
+            (Verb::Restart, Role::Consumer) => {
                 let snapshot = simulation.snapshot(0);
                 Vec::from_iter(snapshot.consumers.iter().rfind(|it| &*it.name == name).and_then(actions::stop_consumer))
             }
-            (Does::Offer(Verb::Restart), Role::Broker) => {
+            (Verb::Restart, Role::Broker) => {
                 let (snapshot, broker) = (simulation.snapshot(0), names::broker(name).unwrap_or(0));
                 match snapshot.brokers.iter().find(|it| it.id == broker).map(|it| it.state) {
                     Some(BrokerState::Running) => vec![Command::StopBroker { broker }],
@@ -67,10 +92,10 @@ impl Stage<'_> {
                     _ => Vec::new(),
                 }
             }
-            (Does::Offer(Verb::Clean), _) if !self.story.acts.iter().any(|act| act.is(Verb::Roll)) => {
-                self.on_log(act, Does::Offer(Verb::Roll), name, &simulation.snapshot(0))
+            (Verb::Clean, _) if self.story.infers && !self.story.acts.iter().any(|act| act.is(Verb::Roll)) => {
+                self.on_log(act, Verb::Roll, name, &simulation.snapshot(0))
             }
-            (Does::Reassign, _) if act.options.of_action().throttle.is_some() => {
+            (Verb::Reassign, _) if act.options.of_action().throttle.is_some() => {
                 let (mut snapshot, (topic, number)) = (simulation.snapshot(0), self.story.target(name));
                 let partitions =
                     snapshot.topics.iter_mut().filter(|it| &*it.name == topic).flat_map(|it| &mut it.partitions);
@@ -85,34 +110,56 @@ impl Stage<'_> {
     }
 
     /// Empty if the action makes no sense now.
-    pub fn commands(&mut self, act: &Act, name: &str, simulation: &Simulation) -> Result<Vec<Command>, Diagnostic> {
-        let (does, client) = (act.verb.does, name.to_owned());
+    pub fn commands(&mut self, act: &Act, name: &str, cursor: &Cursor) -> Result<Vec<Command>, Diagnostic> {
+        let (does, client, simulation) = (act.verb.does, name.to_owned(), &cursor.simulation);
+        let infers = self.story.infers;
+        if !infers && act.role == Role::Producer {
+            self.recall(act, name, cursor);
+        }
         let links = |link: fn(String, String) -> Command| {
-            Vec::from_iter(self.story.broker_ids.iter().map(|id| link(name.to_owned(), format!("broker-{id}"))))
+            let brokers = simulation.snapshot(0).brokers;
+            Vec::from_iter(brokers.iter().map(|broker| link(name.to_owned(), format!("broker-{}", broker.id))))
         };
+        let is_new = || !infers && !arrivals::exists(&simulation.snapshot(0), name);
         Ok(match (act.role, does) {
-            (Role::Broker, Does::Offer(verb)) => {
-                on_broker(act, verb, names::broker(name).unwrap_or(0), &simulation.snapshot(0))
+            (_, Verb::Command) => vec![generic::read(act)?],
+            (_, Verb::Create) => self.create(act, name, cursor)?,
+            (Role::Broker, Verb::Start | Verb::Restart) if is_new() => self.create(act, name, cursor)?,
+            (Role::Producer, Verb::Send) if is_new() => self.first_send(act, name)?,
+            (Role::Consumer, Verb::AddConsumer | Verb::Restart) if !infers => vec![self.join(act, name, cursor)?],
+            (Role::Consumer, Verb::SlowDown | Verb::SpeedUp | Verb::Rewind | Verb::SeekToEnd)
+                if !infers && act.options.0.is_empty() =>
+            {
+                let snapshot = &simulation.snapshot(0);
+                commands_of(does, actions::consumer(State { snapshot, last: snapshot, starts: &cursor.starts }, name))
             }
-            (Role::Rack, Does::Offer(verb)) => {
-                offered(&simulation.snapshot(0), verb, &|state| actions::rack(state, name))
-            }
+            (Role::Broker, verb) => on_broker(act, verb, names::broker(name).unwrap_or(0), &simulation.snapshot(0)),
+            (Role::Rack, verb) => offered(&simulation.snapshot(0), verb, &|state| actions::rack(state, name)),
             (Role::Topic | Role::Partition, _) => self.on_log(act, does, name, &simulation.snapshot(0)),
             (Role::Cluster, _) => self.on_cluster(act, simulation),
-            (_, Does::Offer(Verb::Freeze)) => vec![Command::Freeze { client }],
-            (_, Does::Offer(Verb::Unfreeze)) => vec![Command::Thaw { client }],
-            (_, Does::Offer(Verb::ResumeSending | Verb::ResumePolling)) if is_frozen(&simulation.snapshot(0), name) => {
+            (_, Verb::Freeze) => vec![Command::Freeze { client }],
+            (_, Verb::Unfreeze) => vec![Command::Thaw { client }],
+            (_, Verb::ResumeSending | Verb::ResumePolling) if is_frozen(&simulation.snapshot(0), name) => {
                 vec![Command::Thaw { client }]
             }
-            (_, Does::Offer(Verb::ResumeSending)) if simulation.records_left(name) == Some(0) => Vec::new(),
-            (_, Does::Offer(Verb::Isolate)) => links(|from, to| Command::CutLink { from, to }),
-            (_, Does::Offer(Verb::Reconnect)) => links(|from, to| Command::HealLink { from, to }),
+            (_, Verb::ResumeSending) if simulation.records_left(name) == Some(0) => Vec::new(),
+            (_, Verb::Isolate) => links(|from, to| Command::CutLink { from, to }),
+            (_, Verb::Reconnect) => links(|from, to| Command::HealLink { from, to }),
             (Role::Producer, _) => self.on_producer(act, name)?,
-            (_, Does::Offer(Verb::Rewind | Verb::SeekToEnd)) => self.seek_all(act, name, &simulation.snapshot(0))?,
-            (_, Does::Pause | Does::Resume) => Vec::from_iter(self.pause_or_resume(act, name, &simulation.snapshot(0))),
-            (_, Does::Offer(Verb::ResumePolling)) => vec![resume(name, &simulation.snapshot(0))],
+            (_, Verb::Rewind | Verb::SeekToEnd) => self.seek_all(act, name, &simulation.snapshot(0))?,
+            (_, Verb::Pause | Verb::Resume) => Vec::from_iter(self.pause_or_resume(act, name, &simulation.snapshot(0))),
+            (_, Verb::ResumePolling) => vec![resume(name, &simulation.snapshot(0))],
             _ => vec![self.on_consumer(act, name)?],
         })
+    }
+
+    /// A new producer starts with its stream.
+    fn first_send(&mut self, act: &Act, name: &str) -> Result<Vec<Command>, Diagnostic> {
+        let mut commands = self.on_producer(act, name)?;
+        if let [Command::SetWorkload { workload, .. }] = &mut commands[..] {
+            return Ok(vec![Command::Producer(ProducerSpec { workload: workload.take(), ..self.producer(name)? })]);
+        }
+        Ok(commands)
     }
 
     /// The time that the remainder of a producer's stream takes; `None` if it has no end.
@@ -122,17 +169,18 @@ impl Stage<'_> {
     }
 
     pub fn on_producer(&mut self, act: &Act, name: &str) -> Result<Vec<Command>, Diagnostic> {
-        let (own, producer, timeout_ms) = (self.clients.entry(name.to_owned()).or_default(), name.to_owned(), None);
         if act.is(Verb::Restart) {
-            own.options.extend(&act.options);
+            self.clients.entry(name.to_owned()).or_default().options.extend(&act.options);
         }
-        let mut spec = clients::producer(self.story, name, &own.options, self.report)?;
+        let mut spec = self.producer(name)?;
+        let (own, producer, timeout_ms) = (self.clients.entry(name.to_owned()).or_default(), name.to_owned(), None);
         let is_transactional = spec.configs.contains_key(TRANSACTIONAL_ID);
-        let encoding = own.options.of_producer().encoding.map(|encoding| encoding.value.to_owned());
+        let encoding = act.options.of_producer().encoding.or(own.options.of_producer().encoding);
+        let encoding = encoding.map(|encoding| encoding.value.to_owned());
         own.is_gone |= act.is(Verb::Crash) || act.is(Verb::Close);
         own.is_in_transaction &= !(act.is(Verb::Commit) || act.is(Verb::Abort));
         Ok(vec![match act.verb.does {
-            Does::Offer(Verb::Send | Verb::Tombstone) => {
+            Verb::Send | Verb::Tombstone => {
                 let Some(mut workload) = sending::workload(self.story, act, encoding.as_deref())? else {
                     let begin = if is_transactional && !own.is_in_transaction { own.begin(name) } else { Vec::new() };
                     return Ok(
@@ -144,7 +192,9 @@ impl Stage<'_> {
                     own.is_initialized = true;
                 }
                 if let Some(old) = own.stream.as_ref().filter(|old| {
-                    own.is_streaming && (&old.topic, old.partition) != (&workload.topic, workload.partition)
+                    self.story.infers
+                        && own.is_streaming
+                        && (&old.topic, old.partition) != (&workload.topic, workload.partition)
                 }) {
                     let message = format!("This ends the stream from {name} to {}.", old.topic);
                     self.report
@@ -153,30 +203,33 @@ impl Stage<'_> {
                 (own.is_streaming, own.stream) = (sending::length(&workload).is_none(), Some(workload));
                 Command::SetWorkload { producer, workload: own.stream.clone() }
             }
-            Does::Offer(Verb::StopSending | Verb::ResumeSending) if own.stream.is_none() => return Ok(Vec::new()),
-            Does::Offer(Verb::StopSending) => {
+            Verb::StopSending | Verb::ResumeSending if own.stream.is_none() => return Ok(Vec::new()),
+            Verb::StopSending => {
                 own.is_streaming = false;
                 Command::SetWorkload { producer, workload: None }
             }
-            Does::Offer(Verb::ResumeSending) => {
+            Verb::ResumeSending => {
                 own.is_streaming = own.stream.as_ref().is_some_and(|it| sending::length(it).is_none());
                 engine::resume_sending(name)
             }
-            Does::Offer(Verb::Restart) => {
+            Verb::Restart => {
                 (own.is_initialized, own.is_in_transaction, own.is_gone) = (is_transactional, false, false);
-                spec.workload = own.stream.clone().filter(|_| own.is_streaming);
+                match own.spec {
+                    Some(_) => spec = restarts::producer(spec, &act.options)?,
+                    None => spec.workload = own.stream.clone().filter(|_| own.is_streaming),
+                }
                 return Ok(actions::restart_producer(spec));
             }
-            Does::Offer(Verb::Begin) => return Ok(own.begin(name)),
-            Does::Offer(Verb::Commit) => Command::CommitTransaction { producer, timeout_ms },
-            Does::Offer(Verb::Abort) => Command::AbortTransaction { producer, timeout_ms },
-            Does::Offer(Verb::DropResponse) => engine::drop_response(name),
-            Does::Offer(Verb::Close) => Command::Close { producer, timeout_ms },
-            Does::Offer(Verb::Crash) => Command::Crash { client: producer },
-            Does::Init if !std::mem::replace(&mut own.is_initialized, true) => {
+            Verb::Begin => return Ok(own.begin(name)),
+            Verb::Commit => Command::CommitTransaction { producer, timeout_ms },
+            Verb::Abort => Command::AbortTransaction { producer, timeout_ms },
+            Verb::DropResponse => engine::drop_response(name),
+            Verb::Close => Command::Close { producer, timeout_ms },
+            Verb::Crash => Command::Crash { client: producer },
+            Verb::Init if !std::mem::replace(&mut own.is_initialized, true) => {
                 Command::InitTransactions { producer, timeout_ms }
             }
-            Does::Flush => Command::Flush { producer, timeout_ms },
+            Verb::Flush => Command::Flush { producer, timeout_ms },
             _ => return Ok(Vec::new()),
         }])
     }
@@ -210,7 +263,7 @@ impl Stage<'_> {
         }
         match act.verb.does {
             _ if partitions.is_empty() => None,
-            Does::Pause => Some(Command::Pause { consumer, partitions }),
+            Verb::Pause => Some(Command::Pause { consumer, partitions }),
             _ => Some(Command::Resume { consumer, partitions }),
         }
     }
@@ -220,24 +273,24 @@ impl Stage<'_> {
             (self.clients.entry(name.to_owned()).or_default(), name.to_owned(), &act.options);
         let usual = clients::processing(&own.options).unwrap_or_default();
         Ok(match act.verb.does {
-            Does::Offer(Verb::Crash) => Command::Crash { client: consumer },
-            Does::Offer(Verb::Leave) => Command::CloseConsumer { consumer, operation: None },
-            Does::Offer(Verb::StopPolling) => Command::StopPoll { consumer },
-            Does::Offer(Verb::SlowDown) => Command::SetProcessing {
+            Verb::Crash => Command::Crash { client: consumer },
+            Verb::Leave => Command::CloseConsumer { consumer, operation: None },
+            Verb::StopPolling => Command::StopPoll { consumer },
+            Verb::SlowDown => Command::SetProcessing {
                 consumer,
                 time: Duration(options.of_consumer().processing.unwrap_or(usual.0 + 3 * SECOND)),
             },
-            Does::Offer(Verb::SpeedUp) => Command::SetProcessing { consumer, time: usual },
-            Does::Offer(Verb::Rewind) => Command::SeekToBeginning { consumer, partitions: Vec::new() },
-            Does::Offer(Verb::SeekToEnd) => Command::SeekToEnd { consumer, partitions: Vec::new() },
-            Does::Offer(Verb::CommitOffsets) => Command::CommitSync { consumer, offsets: None },
-            Does::Subscribe => Command::Subscribe {
+            Verb::SpeedUp => Command::SetProcessing { consumer, time: usual },
+            Verb::Rewind => Command::SeekToBeginning { consumer, partitions: Vec::new() },
+            Verb::SeekToEnd => Command::SeekToEnd { consumer, partitions: Vec::new() },
+            Verb::CommitOffsets => Command::CommitSync { consumer, offsets: None },
+            Verb::Subscribe => Command::Subscribe {
                 consumer,
                 topics: options.of_consumer().topics.to_vec(),
                 pattern: None,
                 re2j: None,
             },
-            Does::Seek => {
+            Verb::Seek => {
                 let (topic, partition) = self.story.target(options.of_action().topic.unwrap_or_default());
                 Command::Seek {
                     consumer,
@@ -253,42 +306,42 @@ impl Stage<'_> {
         })
     }
 
-    fn on_log(&self, act: &Act, does: Does, name: &str, snapshot: &Snapshot) -> Vec<Command> {
+    fn on_log(&self, act: &Act, does: Verb, name: &str, snapshot: &Snapshot) -> Vec<Command> {
         let (name, number) = self.story.target(name);
         let count = snapshot.topics.iter().find(|it| &*it.name == name).map_or(0, |it| it.partitions.len() as u32);
         let (numbers, topic) = (number.map_or(0..count, |number| number..number + 1), || name.to_owned());
         match does {
-            Does::Set | Does::Offer(Verb::AddPartition) => {
+            Verb::Set | Verb::AddPartition => {
                 let partitions = act.options.of_action().partitions.unwrap_or(count + 1) as i32;
-                let grow =
-                    act.grows().then(|| Command::CreatePartitions { topic: topic(), partitions, assignment: None });
+                let grows = act.grows() || act.options.of_action().partitions.is_some();
+                let grow = grows.then(|| Command::CreatePartitions { topic: topic(), partitions, assignment: None });
                 grow.into_iter().chain(alter(Some(topic()), &act.options)).collect()
             }
-            Does::Reassign => {
+            Verb::Reassign => {
                 let partitions = numbers
                     .map(|partition| Reassignment { topic: topic(), partition, replicas: replicas(act) })
                     .collect();
                 vec![Command::Reassign { partitions, allow_replication_factor_change: None }]
             }
-            Does::Offer(Verb::DeleteRecords) => {
+            Verb::DeleteRecords => {
                 let before_offset = act.options.of_action().before.map_or(-1, |offset| offset as i64);
                 numbers.map(|partition| Command::DeleteRecords { topic: topic(), partition, before_offset }).collect()
             }
-            Does::Offer(verb) => numbers
+            Verb::Delete => vec![Command::DeleteTopic { topic: topic() }],
+            verb => numbers
                 .flat_map(|number| offered(snapshot, verb, &|state| actions::partition(state, name, number)))
                 .collect(),
-            _ => vec![Command::DeleteTopic { topic: topic() }],
         }
     }
 
     fn on_cluster(&self, act: &Act, simulation: &Simulation) -> Vec<Command> {
         let drain = |options| Command::SetBatchTime {
-            time: sending::batch_time(self.story, options),
-            is_stalled: act.verb.does == Does::Stall,
+            time: sending::batch_time(&self.story.opening(), options),
+            is_stalled: act.verb.does == Verb::Stall,
         };
         match act.verb.does {
-            Does::Offer(Verb::Throttle) => throttle(act, &simulation.snapshot(0)),
-            Does::Set => alter(None, &act.options)
+            Verb::Throttle => throttle(act, &simulation.snapshot(0)),
+            Verb::Set => alter(None, &act.options)
                 .into_iter()
                 .chain(act.options.of_cluster().drain.is_some().then(|| drain(&act.options)))
                 .collect(),
@@ -332,7 +385,10 @@ fn on_broker(act: &Act, verb: Verb, broker: u32, snapshot: &Snapshot) -> Vec<Com
 }
 
 fn offered(snapshot: &Snapshot, verb: Verb, offers: &dyn Fn(State<'_>) -> Vec<Offer>) -> Vec<Command> {
-    let offers = offers(State { snapshot, last: snapshot, starts: &Starts::default() });
+    commands_of(verb, offers(State { snapshot, last: snapshot, starts: &Starts::default() }))
+}
+
+fn commands_of(verb: Verb, offers: Vec<Offer>) -> Vec<Command> {
     offers.into_iter().find(|offer| offer.verb == verb).and_then(|offer| offer.commands.ok()).unwrap_or_default()
 }
 

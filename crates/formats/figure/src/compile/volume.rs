@@ -28,10 +28,11 @@ pub fn check(scenario: &Scenario, until: u64, story: &Story) -> Result<(), Diagn
     let mut total = 0;
     for (index, change) in changes.iter().enumerate() {
         if let Some(workload) = change.new_workload() {
-            total += records_in(running_time(change, &changes[index + 1..], until), workload);
+            let records = records_in(running_time(change, &changes[index + 1..], until), workload);
+            total = records.saturating_add(total);
         }
     }
-    if total <= limits::RECORDS {
+    if total <= story.scope.limits().records {
         return Ok(());
     }
     let place = story.acts.iter().find(|act| act.is_stream()).map_or(story.place, |act| act.place);
@@ -73,5 +74,5 @@ fn records_in(micros: u64, workload: &Workload) -> u64 {
         Some(interval) => micros / interval.0.max(1),
         None => micros.saturating_mul(workload.rate.unwrap_or(1).into()) / SECOND,
     };
-    records.min(workload.count.unwrap_or(ENDLESS))
+    records.saturating_mul(workload.burst.unwrap_or(1).into()).min(workload.count.unwrap_or(ENDLESS))
 }

@@ -2,12 +2,12 @@
 
 use course::Diagnostic;
 use engine::sorting::Order;
+use moves::actions::Verb;
 
 use super::offers::{self, Offer};
 use super::takes::{Planned, Played};
 use super::{Exercise, Move, Section, Take, Task, outline};
 use crate::story::{Act, Story, When};
-use crate::verbs::Does;
 use crate::{compile, limits};
 
 impl Exercise {
@@ -127,7 +127,7 @@ fn timed(made: &[&Offer], written: &[Act], goal: &outline::Outline) -> Vec<Act> 
     let (mut acts, mut is_in_step) = (Vec::<Act>::new(), true);
     for offer in made {
         let room = acts.len().checked_sub(1).and_then(|last| written.get(last)).map_or(0, |act| act.subjects.len());
-        let is_wait = offer.act.verb.does == Does::Wait;
+        let is_wait = offer.act.verb.does == Verb::Wait;
         if let Some(last) = acts.last_mut().filter(|last| last.subjects.len() < room && !is_wait)
             && (last.role, offers::label(last)) == (offer.act.role, offer.label.clone())
             && !last.subjects.contains(&offer.act.subjects[0])
@@ -136,7 +136,7 @@ fn timed(made: &[&Offer], written: &[Act], goal: &outline::Outline) -> Vec<Act> 
             continue;
         }
         let model = written.get(acts.len()).filter(|_| is_in_step);
-        is_in_step &= !is_wait || model.is_some_and(|act| act.verb.does == Does::Wait);
+        is_in_step &= !is_wait || model.is_some_and(|act| act.verb.does == Verb::Wait);
         // Problems are kept by their place, so each move needs its own.
         let mut place = goal.head.place;
         place.column += acts.len();

@@ -3,13 +3,14 @@
 use std::rc::Rc;
 
 use engine::sorting::Order;
+use moves::actions::Verb;
 
 use crate::names::{self, usual};
 use crate::options::{Options, Setting};
 use crate::problem::Place;
-use crate::story::{Act, Story, Thing, When, find};
+use crate::story::{Act, Story, Thing, find};
 use crate::syntax::Value;
-use crate::verbs::{Does, Role};
+use crate::verbs::Role;
 use crate::vocabulary::SEND;
 
 /// Things of one kind that get moves, unless the solution needs more.
@@ -31,7 +32,7 @@ pub struct Offer {
 impl Offer {
     pub(super) fn new(story: &Story, act: Act) -> Offer {
         let subject = match act.verb.does {
-            Does::Wait => "Time".to_owned(),
+            Verb::Wait => "Time".to_owned(),
             _ => Vec::from_iter(act.subjects.iter().map(|name| title(story, act.role, name))).join(", "),
         };
         Offer { subject, label: label(&act), act }
@@ -46,7 +47,7 @@ impl Offer {
 pub fn around(story: &Story, solution: &[Act]) -> Vec<Offer> {
     let mut acts = Vec::from_iter(solution.iter().flat_map(singly));
     for role in Role::ALL {
-        let own = Vec::from_iter(solution.iter().filter(|act| act.role == role && act.verb.does != Does::Wait));
+        let own = Vec::from_iter(solution.iter().filter(|act| act.role == role && act.verb.does != Verb::Wait));
         let Some(&first) = own.first() else { continue };
         let others = likely_verbs(story, first).split(' ').filter_map(|word| role.verb(word));
         let others = others.filter(|verb| own.iter().all(|act| act.verb.does != verb.does));
@@ -65,12 +66,12 @@ pub fn around(story: &Story, solution: &[Act]) -> Vec<Offer> {
 }
 
 fn order(offer: &Offer) -> (bool, &str, &str, usize, &str) {
-    (offer.act.verb.does == Does::Wait, &offer.subject, offer.act.verb.spellings, offer.label.len(), &offer.label)
+    (offer.act.verb.does == Verb::Wait, &offer.subject, offer.act.verb.spellings, offer.label.len(), &offer.label)
 }
 
 /// An action as moves with one subject each, unless those would be too many.
 pub fn singly(act: &Act) -> Vec<Act> {
-    if act.verb.does == Does::Wait || act.subjects.len() > SUBJECTS {
+    if act.verb.does == Verb::Wait || act.subjects.len() > SUBJECTS {
         return vec![act.clone()];
     }
     act.subjects.iter().map(|name| Act { subjects: vec![name.clone()], ..act.clone() }).collect()
@@ -82,7 +83,7 @@ pub fn wait(micros: u64, place: Place) -> Option<Act> {
     let (name, numbers) = ("time".to_owned(), vec![micros]);
     options.push(Some(Setting { name, place, value, numbers, rate: None, is_config: false, is_varied: false }));
     let (role, subjects) = (Role::Cluster, vec!["cluster".to_owned()]);
-    Some(Act { place, when: When::NextLine, role, subjects, verb: role.verb("wait")?, options })
+    Some(Act { options, ..Act::new(place, role, subjects, role.verb("wait")?) })
 }
 
 fn likely_verbs(story: &Story, act: &Act) -> &'static str {

@@ -21,6 +21,7 @@ pub struct FigureOptions<'a> {
     pub keys: &'a [String],
     pub topic: Option<&'a str>,
     pub find: Option<u64>,
+    pub infers: Option<bool>,
 }
 
 /// The first line of a `sizing` figure.
@@ -56,6 +57,8 @@ pub struct TopicOptions<'a> {
     pub partitions: Option<u32>,
     pub replicas: &'a [u64],
     pub compact: Option<bool>,
+    /// Whether Kafka places the replicas.
+    pub is_placed_randomly: bool,
     pub offset: Option<u64>,
 }
 
@@ -134,6 +137,9 @@ pub struct SendOptions<'a> {
     pub size: Option<u64>,
     pub skew_percent: Option<u32>,
     pub per_transaction: Option<u32>,
+    pub burst: Option<u32>,
+    /// The delay before a stream's first record.
+    pub after: Option<u64>,
     pub partition: Option<u32>,
 }
 
@@ -166,6 +172,7 @@ impl Options {
                 "headline" => figure.headline = Some(setting.text()),
                 "keys" => figure.keys = setting.items(),
                 "topic" => figure.topic = Some(setting.text()),
+                "infer" => figure.infers = Some(setting.is_on()),
                 "find" => figure.find = Some(setting.number()),
                 _ => {}
             }
@@ -221,6 +228,7 @@ impl Options {
             match setting.name.as_str() {
                 "partitions" => topic.partitions = Some(setting.small_number()),
                 "replicas" => topic.replicas = &setting.numbers,
+                "placement" => topic.is_placed_randomly = setting.text() == "random",
                 "compact" => topic.compact = Some(setting.is_on()),
                 "offset" => topic.offset = Some(setting.number()),
                 _ => {}
@@ -321,6 +329,8 @@ impl Options {
                 "every" => send.every = Some(setting.number()),
                 "count" => send.count = Some(setting.number()),
                 "size" => send.size = Some(setting.number()),
+                "burst" => send.burst = Some(setting.small_number()),
+                "after" => send.after = Some(setting.number()),
                 "skew" => send.skew_percent = Some(setting.small_number()),
                 "per-transaction" => send.per_transaction = Some(setting.small_number()),
                 "partition" => send.partition = Some(setting.small_number()),

@@ -3,29 +3,33 @@
 use course::Diagnostic;
 use suggest::did_you_mean;
 
-use super::Reader;
-use crate::limits;
+use super::{Reader, Terms};
 use crate::names::{self, is_one_of, suggest, usual};
 use crate::options::{self, Options};
 use crate::problem::Place;
 use crate::story::{Act, When, find};
 use crate::variants::Picked;
-use crate::verbs::{Does, Role, Verb, is_verb, with_partitions};
+use crate::verbs::{Role, Syntax, is_verb, with_partitions};
 use crate::vocabulary::{KEYWORDS, PRODUCER, SEND};
-use moves::actions;
+use moves::actions::Verb;
 
 /// The words that may come before a name, as in `broker 2 crash`.
 const NOUNS: &str = "broker brokers rack topic partition producer consumer group";
 
 /// An action whose subjects have no role yet.
 #[derive(Clone)]
-struct Sentence<'a> {
-    when: When,
-    subjects: Vec<String>,
-    place: Place,
-    verb: String,
+pub struct Sentence<'a> {
+    pub when: When,
+    pub position: Option<u64>,
+    pub subjects: Vec<String>,
+    pub place: Place,
+    pub verb: String,
     verb_place: Place,
     rest: &'a [Picked<'a>],
+    /// All terms after the time.
+    pub terms: &'a [Picked<'a>],
+    /// The act of a timed declaration or a generic line, which has no verb to look up.
+    pub ready: Option<Act>,
 }
 
 /// Whether a line that starts with a keyword is an action all the same.
@@ -40,8 +44,8 @@ pub fn is_action(keyword: &str, terms: &[Picked<'_>]) -> bool {
     }
 }
 
-/// Takes the time off the front of a line.
-fn time(terms: &mut &[Picked<'_>], report: &mut crate::problem::Reporter) -> Option<u64> {
+/// Takes the time off the front of a line, with the position in its instant.
+pub fn time(terms: &mut &[Picked<'_>], report: &mut crate::problem::Reporter) -> Option<(u64, Option<u64>)> {
     if terms.len() > 2 && is_one_of(terms[0].word(), "at") {
         *terms = &terms[1..];
     }
@@ -53,33 +57,58 @@ fn time(terms: &mut &[Picked<'_>], report: &mut crate::problem::Reporter) -> Opt
         return None;
     }
     *terms = &terms[1..];
-    let time = options::time(word).map_err(|hint| place.problem(format!("\"{word}\" is not a valid time."), hint));
-    report.take(time).or(Some(0))
+    let (time, position) = names::split_position(word);
+    let time = options::time(time).map_err(|hint| place.problem(format!("\"{word}\" is not a valid time."), hint));
+    Some((report.take(time).unwrap_or(0), position))
 }
 
 impl Reader<'_> {
-    pub(super) fn acts(&mut self, lines: &[(Vec<Picked<'_>>, bool)]) {
-        let mut sentences: Vec<Sentence<'_>> = Vec::new();
-        for (terms, is_chained) in lines {
-            if sentences.iter().map(|it| it.subjects.len()).sum::<usize>() >= limits::ACTIONS {
-                let message = format!("A figure can have at most {} actions.", limits::ACTIONS);
-                return self.error(terms[0].term.place, message, "To send many records, use count= or rate=.");
-            }
-            let sentence = self.sentence(terms, *is_chained, &sentences);
-            sentences.extend(self.report.take(sentence));
+    /// Reads lines that may refer to one another in any order. Returns the last one.
+    pub(super) fn acts<'a>(&mut self, lines: &'a [Terms<'a>]) -> Option<Sentence<'a>> {
+        let (mut sentences, mut count) = (Vec::new(), 0);
+        for line in lines {
+            self.has_room(count, line).then_some(())?;
+            let sentence = self.read_sentence(line, &sentences);
+            count += sentence.as_ref().map_or(0, |sentence| sentence.subjects.len());
+            sentences.extend(sentence);
         }
         // Verbs that only one role has go first, so that "B crash" may come before "B join".
-        for sentence in &sentences {
-            let mut roles =
-                [Role::Producer, Role::Consumer].into_iter().filter(|role| role.verb(&sentence.verb).is_some());
-            if let (Some(role), None, None) = (roles.next(), roles.next(), Role::Topic.verb(&sentence.verb)) {
-                sentence.subjects.iter().for_each(|name| self.introduce(name, role, sentence.place));
-            }
+        sentences.iter().for_each(|sentence| self.introduce_subjects(sentence));
+        sentences.iter().for_each(|sentence| self.push_act(sentence));
+        sentences.pop()
+    }
+
+    pub(super) fn has_room(&mut self, actions: usize, (terms, _): &Terms<'_>) -> bool {
+        let actions_max = self.story.scope.limits().actions;
+        if actions >= actions_max {
+            let message = format!("A figure can have at most {actions_max} actions.");
+            self.error(terms[0].term.place, message, "To send many records, use count= or rate=.");
         }
-        for sentence in &sentences {
-            let act = self.act(sentence);
-            self.story.acts.extend(self.report.take(act));
+        actions < actions_max
+    }
+
+    pub(super) fn read_sentence<'a>(
+        &mut self,
+        (terms, is_chained): &'a Terms<'a>,
+        earlier: &[Sentence<'a>],
+    ) -> Option<Sentence<'a>> {
+        let sentence = self.sentence(terms, *is_chained, earlier);
+        let sentence = self.report.take(sentence)?;
+        self.without_verb(sentence)
+    }
+
+    /// Creates the subjects of a verb that only one role has.
+    pub(super) fn introduce_subjects(&mut self, sentence: &Sentence<'_>) {
+        let mut roles = [Role::Producer, Role::Consumer].into_iter().filter(|role| role.verb(&sentence.verb).is_some());
+        if let (Some(role), None, None) = (roles.next(), roles.next(), Role::Topic.verb(&sentence.verb)) {
+            sentence.subjects.iter().for_each(|name| self.introduce(name, role, sentence.place));
         }
+    }
+
+    pub(super) fn push_act(&mut self, sentence: &Sentence<'_>) {
+        let act = sentence.ready.clone().map_or_else(|| self.act(sentence), Ok);
+        let timed = act.map(|act| Act { when: sentence.when, position: sentence.position, ..act });
+        self.story.acts.extend(self.report.take(timed));
     }
 
     /// A topic is a compacted one also on the side that leaves its `compact` out.
@@ -91,7 +120,7 @@ impl Reader<'_> {
                 continue;
             }
             let Ok(sentence) = self.sentence(terms, *is_chained, before.as_slice()) else { continue };
-            if Role::Topic.verb(&sentence.verb).is_some_and(|verb| verb.does == Does::Offer(actions::Verb::Clean)) {
+            if Role::Topic.verb(&sentence.verb).is_some_and(|verb| verb.does == Verb::Clean) {
                 let names: Vec<&str> = sentence.subjects.iter().map(|name| self.story.target(name).0).collect();
                 for topic in &mut self.story.topics {
                     if names.contains(&topic.name.as_str()) && topic.options.of_topic().compact.is_none() {
@@ -110,8 +139,8 @@ impl Reader<'_> {
         earlier: &[Sentence<'a>],
     ) -> Result<Sentence<'a>, Diagnostic> {
         let start = terms[0].term.place;
-        let when =
-            time(&mut terms, self.report).map_or(if is_chained { When::Chained } else { When::NextLine }, When::At);
+        let (time, position) = time(&mut terms, self.report).unzip();
+        let when = time.map_or(if is_chained { When::Chained } else { When::NextLine }, When::At);
         let word = |index: usize| terms.get(index).map_or("", |term| term.word());
         let incomplete =
             || start.problem("An action needs a name and a verb.", "Write it like this: 5s broker-2 crash");
@@ -136,7 +165,7 @@ impl Reader<'_> {
             (None, None) if is_one_of(word(0), "wait") => (vec!["cluster".to_owned()], start),
             (None, None) => return Err(incomplete()),
         };
-        subjects.truncate(limits::THINGS + 1);
+        subjects.truncate(self.things_max() + 1);
         for name in &mut subjects {
             name.truncate(name.trim_end_matches(':').len());
             if let Some(id) = names::broker(name).or(name.parse().ok().filter(|_| is_one_of(word(0), "broker brokers")))
@@ -160,7 +189,8 @@ impl Reader<'_> {
             _ => length.map_or((word(verb).to_owned(), verb + 1), |length| (phrase(length), verb + length)),
         };
         let rest = terms.get(end.max(subject.map_or(0, |index| index + 1))..).unwrap_or_default();
-        Ok(Sentence { when, subjects, place, verb: text, verb_place, rest })
+        let position = position.flatten();
+        Ok(Sentence { when, position, subjects, place, verb: text, verb_place, rest, terms, ready: None })
     }
 
     fn role(&self, name: &str) -> Option<Role> {
@@ -253,19 +283,20 @@ impl Reader<'_> {
         let own = Options(
             options.0.extract_if(.., |it| verb.options == SEND && options::find(&it.name, &[SEND]).is_none()).collect(),
         );
+        if self.is_late {
+            options.extend(&own);
+        }
         for name in &subjects {
             if role == Role::Producer {
                 self.add(|story| &mut story.producers, name, place, &own);
-            } else if verb.does == Does::Offer(actions::Verb::AddConsumer)
-                && self.story.acts_of(role, name).next().is_none()
-            {
+            } else if verb.does == Verb::AddConsumer && self.story.acts_of(role, name).next().is_none() {
                 self.add(|story| &mut story.consumers, name, place, &options);
             }
         }
-        Ok(Act { place, when: sentence.when, role, subjects, verb, options })
+        Ok(Act { options, ..Act::new(place, role, subjects, verb) })
     }
 
-    fn arguments(&mut self, verb: &Verb, sentence: &Sentence<'_>) -> Result<Options, Diagnostic> {
+    fn arguments(&mut self, verb: &Syntax, sentence: &Sentence<'_>) -> Result<Options, Diagnostic> {
         let (name, is_send) = (usual(verb.spellings), verb.options == SEND);
         let (mut options, mut named, mut index) = (Options::default(), Vec::new(), 0);
         let rest = &sentence.rest[usize::from(sentence.rest.len() > 1 && is_one_of(sentence.rest[0].word(), "to"))..];
@@ -302,7 +333,7 @@ impl Reader<'_> {
             let hint = format!("Write: {name} {}", needed.join(" ").to_ascii_uppercase());
             return Err(sentence.verb_place.problem(format!("\"{name}\" is missing its {missing}."), hint));
         }
-        if verb.does == Does::Set && rest.is_empty() {
+        if verb.does == Verb::Set && rest.is_empty() {
             return Err(sentence
                 .verb_place
                 .problem("There is nothing to set.", "Add a config, such as min.insync.replicas=2."));

@@ -27,7 +27,12 @@ impl Needs {
         needs.ids.extend(story.brokers.iter().filter_map(|it| Some((names::broker(&it.name)?.into(), it.place))));
         let things = [&story.partitions, &story.producers, &story.consumers].into_iter().flatten();
         let others = things.map(|it| &it.options).chain(story.acts.iter().map(|it| &it.options));
-        for (options, is_topic) in story.topics.iter().map(|it| (&it.options, true)).chain(others.map(|it| (it, false)))
+        for (options, is_topic) in story
+            .topics
+            .iter()
+            .filter(|it| !it.is_late)
+            .map(|it| (&it.options, true))
+            .chain(others.map(|it| (it, false)))
         {
             for setting in
                 options.0.iter().filter(|it| matches!(it.name.as_str(), "replicas" | "leader" | "coordinator"))
@@ -37,6 +42,9 @@ impl Needs {
                 list.extend(setting.numbers.iter().map(|number| (*number, setting.value.place)));
             }
         }
+        let late =
+            Vec::from_iter(story.brokers.iter().filter(|it| it.is_late).filter_map(|it| names::broker(&it.name)));
+        needs.ids.retain(|(id, _)| late.iter().all(|late| u64::from(*late) != *id));
         needs.counts.extend(story.cluster.of_cluster().racks.map(|racks| (story.racks().len() as u64, racks.place)));
         needs
     }

@@ -3,7 +3,7 @@
 use moves::actions;
 
 use super::Reader;
-use crate::names::{is_one_of, suggest};
+use crate::names::{is_one_of, is_topic_name, suggest};
 use crate::options::Options;
 use crate::problem::Place;
 use crate::story::{When, find};
@@ -15,16 +15,27 @@ impl Reader<'_> {
         self.complete_groups();
         let (place, own) = (self.story.place, self.story.options.clone());
         let only = |names: &str| Options(own.0.iter().filter(|it| is_one_of(&it.name, names)).cloned().collect());
-        if self.story.view_id() != "cluster" || !self.story.consumers.is_empty() {
+        let infers = self.story.infers;
+        let needs_topic = self.story.view_id() != "cluster" || !self.story.consumers.is_empty();
+        if (infers && needs_topic) || !only("topic partitions").0.is_empty() {
             let first = self.story.topics.first().map_or("events", |topic| &topic.name);
             let name = own.of_figure().topic.unwrap_or(first).to_owned();
             self.add(|story| &mut story.topics, &name, place, &only("partitions"));
         }
-        if self.story.view_id() == "keys" {
+        if (infers && self.story.view_id() == "keys") || !only("client encoding").0.is_empty() {
             let name = self.story.producers.first().map_or("app", |producer| &producer.name).to_owned();
             self.add(|story| &mut story.producers, &name, place, &only("client encoding"));
         }
+        if self.story.topics.is_empty()
+            && let Some(consumer) = self.story.consumers.first()
+        {
+            let message = format!("{} has no topic to read when the run starts.", consumer.name);
+            self.error(consumer.place, message, "Declare a topic, or add topics=NAME.");
+        }
         self.choose_brokers();
+    }
+
+    pub(super) fn check(&mut self) {
         self.check_topics();
         self.check_display();
         self.check_subject();
@@ -51,11 +62,14 @@ impl Reader<'_> {
         names
     }
 
-    fn complete_groups(&mut self) {
-        let is_about_groups = matches!(self.story.view_id(), "group" | "timeline" | "consumer");
+    pub(super) fn complete_groups(&mut self) {
+        let is_about_groups = matches!(self.story.defaults(), "group" | "timeline" | "consumer");
         for consumer in self.story.consumers.clone() {
             let (name, place, options) = (&consumer.name, consumer.place, &consumer.options);
-            let acts = self.story.acts_of(Role::Consumer, name).any(|act| !act.is(actions::Verb::AddConsumer));
+            let acts = self
+                .story
+                .acts_of(Role::Consumer, name)
+                .any(|act| !act.is(actions::Verb::AddConsumer) && !act.is(actions::Verb::Create));
             let own = options.of_consumer();
             let has_group_switch = own.protocol.or(own.assignor).or(own.membership).is_some() || own.commit.is_some();
             let has_application = own.output.is_some() || own.processing.is_some() || own.reload.is_some();
@@ -100,7 +114,7 @@ impl Reader<'_> {
         let story = &self.story;
         for topic in &story.topics {
             let (name, count) = (&topic.name, story.partition_count(topic));
-            if !name.chars().all(|sign| sign.is_ascii_alphanumeric() || "._-".contains(sign)) {
+            if !is_topic_name(name) {
                 self.report.error(topic.place.problem(
                     format!("\"{name}\" is not a valid topic name."),
                     "Use ASCII letters, digits, '.', '_' and '-'.",
@@ -171,7 +185,7 @@ impl Reader<'_> {
                 self.report.error(early.place.problem(message, "Use an earlier time."));
             }
         }
-        let until = options.until.map_or(u64::MAX, |until| until.value);
+        let until = options.until.filter(|_| !self.story.scope.is_playground).map_or(u64::MAX, |until| until.value);
         for act in self.story.acts.iter().filter(|act| matches!(act.when, When::At(time) if time > until)) {
             self.report
                 .warn(act.place.problem("The figure ends before this action.", "Raise until=, or leave it out."));
@@ -197,6 +211,7 @@ impl Reader<'_> {
         let sends = story.acts.iter().any(|act| act.role == Role::Producer);
         let has_pipeline = story.consumers.iter().any(|it| it.options.of_consumer().output.is_some());
         let (what, line) = match story.view_id() {
+            _ if story.scope.is_playground => return,
             "group" | "timeline" | "consumer" if story.consumers.is_empty() => ("consumer group", "group A,B"),
             "producer" | "buffer" if !sends => ("records", "p send orders alice,bob"),
             "sequence" if !sends && story.consumers.is_empty() => ("requests", "p send orders alice"),

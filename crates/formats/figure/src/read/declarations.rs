@@ -1,13 +1,13 @@
 //! The lines that declare topics, partitions, clients, groups and brokers.
 
 use super::Reader;
-use crate::limits;
+
 use crate::names::{self, is_one_of};
 use crate::options::{self, Options};
 use crate::problem::Place;
 use crate::story::split_partition;
 use crate::variants::Picked;
-use crate::vocabulary::{BROKER, CLUSTER, CONSUMER, GROUP, PARTITION, PRODUCER, SHARE_GROUP, TOPIC, Table};
+use crate::vocabulary::{CLUSTER, Table, options_of};
 use moves::variation;
 
 /// The option and value that a word stands for by itself.
@@ -32,19 +32,18 @@ impl Reader<'_> {
         {
             return self.story.cluster.push(self.report.take(options::read("brokers", *count, &[CLUSTER], "")));
         }
-        let (tables, example): (&[Table], _) = match keyword {
-            "topic" => (&[TOPIC], "orders"),
-            "partition" => (&[PARTITION], "orders-0"),
-            "producer" => (&[PRODUCER], "p"),
-            "consumer" => (&[CONSUMER], "A"),
-            "group" | "pipeline" => (&[GROUP, CONSUMER], ""),
-            "share-group" => (&[GROUP, SHARE_GROUP], ""),
-            "broker" => (&[BROKER], "2"),
-            _ => (&[CLUSTER], ""),
+        let tables = options_of(keyword);
+        let example = match keyword {
+            "topic" => "orders",
+            "partition" => "orders-0",
+            "producer" => "p",
+            "consumer" => "A",
+            "broker" => "2",
+            _ => "",
         };
         let named = terms.get(1).filter(|it| it.term.name.is_empty() && keyword != "cluster");
         let place = named.unwrap_or(&terms[0]).value.place;
-        let names = named.map_or(&[][..], |it| &it.value.items[..it.value.items.len().min(limits::THINGS + 1)]);
+        let names = named.map_or(&[][..], |it| &it.value.items[..it.value.items.len().min(self.things_max() + 1)]);
         let options = self.options(&terms[1 + usize::from(named.is_some())..], tables, &format!("a {keyword}"));
         let hint = format!("Write it like this: {keyword} {example}");
         match keyword {

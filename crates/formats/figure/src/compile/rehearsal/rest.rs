@@ -10,11 +10,11 @@ use engine::{EventKind, Simulation, Time};
 use moves::actions::Verb;
 use units::{DAY, SECOND};
 
-use crate::compile::stage::Stage;
+use crate::compile::{Cursor, Stage};
 use crate::limits;
 use crate::options::Options;
 use crate::story::{Act, Story};
-use crate::verbs::{Does, Role};
+use crate::verbs::Role;
 
 /// A run is at rest after this long without a change. It is more than a heartbeat or auto-commit interval.
 const QUIET: u64 = 7 * SECOND;
@@ -88,14 +88,14 @@ impl Watch {
         let transaction = config(options, "transaction.timeout.ms", 60) + 10 * SECOND;
         let session = config(options, "session.timeout.ms", 45).max(config(options, "consumer.session.timeout.ms", 45));
         let timeout = match (act.role, act.verb.does) {
-            (Role::Producer, Does::Offer(Verb::Crash | Verb::Freeze | Verb::Isolate)) => transaction,
+            (Role::Producer, Verb::Crash | Verb::Freeze | Verb::Isolate) => transaction,
             (Role::Producer, _) if options.config("transaction.timeout.ms").is_some() => transaction,
             (Role::Producer, _) => config(options, "linger.ms", 0),
-            (Role::Consumer, Does::Offer(Verb::StopPolling)) => config(options, "max.poll.interval.ms", 300),
+            (Role::Consumer, Verb::StopPolling) => config(options, "max.poll.interval.ms", 300),
             (Role::Consumer, _) if options.of_consumer().output.is_some() => session.max(transaction),
             (Role::Consumer, _) => session,
-            (_, Does::Offer(Verb::PauseFetching)) => config(options, "replica.lag.time.max.ms", 30) * 3 / 2,
-            (_, Does::Reassign | Does::Offer(Verb::Throttle)) => 600 * SECOND,
+            (_, Verb::PauseFetching) => config(options, "replica.lag.time.max.ms", 30) * 3 / 2,
+            (_, Verb::Reassign | Verb::Throttle) => 600 * SECOND,
             (Role::Topic, _) => retention(stage.story, &act.options),
             _ => config(options, "broker.session.timeout.ms", 9),
         };
@@ -103,20 +103,9 @@ impl Watch {
         self.has_slowed_broker |= act.role == Role::Broker && act.is(Verb::SlowDown);
     }
 
-    /// Runs up to a time. Returns false if the run reaches `entries` first.
-    pub async fn run(&mut self, simulation: &mut Simulation, until: Time, entries: u64) -> bool {
-        let mut events = Vec::new();
-        while simulation.next_time().is_some_and(|next| next <= until) {
-            if simulation.moment().sequence >= entries {
-                return false;
-            }
-            simulation.step(&mut events);
-            events.drain(..).for_each(|event| self.see(&event.kind, event.moment.time.0));
-            slices::pause_at_entry(simulation.moment().sequence).await;
-        }
-        simulation.wait_until(until);
-        slices::pause().await;
-        true
+    /// [`Cursor::run`], watching what happens.
+    pub async fn run(&mut self, cursor: &mut Cursor, time: u64, position: Option<u64>) -> bool {
+        cursor.run(Time(time), position, &mut |event| self.see(&event.kind, event.moment.time.0)).await
     }
 
     fn see(&mut self, event: &EventKind, time: u64) {
@@ -164,36 +153,40 @@ impl Watch {
     }
 
     /// In whole seconds.
-    pub async fn rest(&mut self, simulation: &mut Simulation, stage: &Stage<'_>) -> u64 {
+    pub async fn rest(&mut self, cursor: &mut Cursor, stage: &Stage<'_>) -> u64 {
         let (story, is_streaming) = (stage.story, stage.is_streaming());
-        let entries = simulation.moment().sequence + ENTRIES;
+        cursor.entries_max = cursor.sequence() + ENTRIES;
         let mut timeout = self.timeouts.values().copied().fold(self.changed, u64::max);
         let is_slow = story.consumers.iter().any(|it| it.options.of_consumer().processing.is_some())
             || story.acts.iter().any(|act| act.is(Verb::SlowDown));
         // Where the end is known, a second is enough to learn whether the last action is refused.
         let is_known = story.options.of_figure().until.is_some()
+            || (story.scope.is_playground && !story.infers)
             || (is_streaming && story.consumers.is_empty() && story.acts.iter().all(Act::is_stream));
         let mut limit = if is_known {
-            simulation.now().0 + if self.timeouts.len() > 1 { SECOND } else { 0 }
+            cursor.now().0 + if self.timeouts.len() > 1 { SECOND } else { 0 }
         } else {
             timeout + RESTLESS
         };
         let backlog_limit = (self.has_slowed_broker && !is_known && !is_streaming).then_some(limit + BACKLOG);
         let last = |watch: &Watch| if is_streaming { watch.changed } else { watch.changed.max(watch.flowed) };
-        while simulation.now().0 < limit.min(last(self).max(timeout) + QUIET) {
-            let next =
-                simulation.next_time().map_or(limit, |next| next.0.min(limit)).min(last(self).max(timeout) + QUIET);
-            if !self.run(simulation, Time(next.max(simulation.now().0 + SECOND)), entries).await {
+        while cursor.now().0 < limit.min(last(self).max(timeout) + QUIET) {
+            let next = cursor
+                .simulation
+                .next_time()
+                .map_or(limit, |next| next.0.min(limit))
+                .min(last(self).max(timeout) + QUIET);
+            if !self.run(cursor, next.max(cursor.now().0 + SECOND), None).await {
                 break;
             }
             let is_busy = |it: &engine::snapshot::ConsumerSnapshot| {
-                it.membership.as_ref().and_then(|own| own.busy_until).is_some_and(|until| until > simulation.now())
+                it.membership.as_ref().and_then(|own| own.busy_until).is_some_and(|until| until > cursor.now())
             };
-            if is_slow && !is_streaming && simulation.snapshot(0).consumers.iter().any(is_busy) {
-                (self.flowed, self.has_uncommitted_reads) = (simulation.now().0 + SECOND, true);
+            if is_slow && !is_streaming && cursor.simulation.snapshot(0).consumers.iter().any(is_busy) {
+                (self.flowed, self.has_uncommitted_reads) = (cursor.now().0 + SECOND, true);
             }
-            if let Some(longer) = backlog_limit.filter(|_| has_queued_requests(simulation)) {
-                timeout = timeout.max(simulation.now().0);
+            if let Some(longer) = backlog_limit.filter(|_| has_queued_requests(&cursor.simulation)) {
+                timeout = timeout.max(cursor.now().0);
                 limit = limit.max(timeout + QUIET).min(longer);
             }
         }

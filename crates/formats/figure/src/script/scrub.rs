@@ -1,12 +1,18 @@
 //! Hides the secrets in figure text, which may be half written, and keeps the rest as it was typed.
 
-use secrets::HIDDEN;
+use secrets::{HIDDEN, NOT_STORED};
+
+use super::Line;
+use crate::compile::generic::CONFIG_FIELDS;
+use crate::figure::parse_in;
+use crate::scope::Scope;
 
 const QUOTES: [char; 10] = ['"', '“', '”', '„', '«', '»', '\'', '‘', '’', '‚'];
 
 /// The text that may be stored, linked or copied.
 pub fn without_secrets(text: &str) -> String {
-    let (is_valid, mut is_continued, mut is_in_key) = (figure::parse_with_configs(text).is_ok(), false, false);
+    let is_valid = parse_in(text, Scope::playground(None)).is_ok();
+    let (mut is_continued, mut is_in_key) = (false, false);
     let lines = text.split('\n').map(|line| {
         let clean = if is_in_key || is_continued { format!("# {HIDDEN}") } else { scrub_line(line, is_valid) };
         is_in_key = (is_in_key || line.contains("-----BEGIN ")) && !line.contains("-----END ");
@@ -19,6 +25,7 @@ pub fn without_secrets(text: &str) -> String {
 fn scrub_line(line: &str, is_valid: bool) -> String {
     let line = secrets::hide_url_credentials(line).unwrap_or_else(|| line.to_owned());
     let (mut clean, mut rest) = (String::new(), line.as_str());
+    let generic = Some(Line::new(&line)).filter(Line::is_generic);
     while !rest.is_empty() {
         let before;
         (before, rest) = rest.split_at(rest.find(['=', ':']).map_or(rest.len(), |at| at + 1));
@@ -29,7 +36,10 @@ fn scrub_line(line: &str, is_valid: bool) -> String {
         let (value, after) = split_value(rest.trim_start());
         let is_config = before.ends_with('=') && name.contains('.') && !name.contains('/');
         // An unknown config may be a secret that no list has. In a valid figure, a colon is prose or a record's text.
-        let is_unknown = is_config && !is_valid && !secrets::is_known(name);
+        let is_unknown = match &generic {
+            Some(line) => !value.contains(NOT_STORED) && is_private_field(line, name),
+            None => is_config && !is_valid && !secrets::is_known(name),
+        };
         let assigns = before.ends_with('=') || !is_valid || clean.contains('#');
         if is_unknown || (assigns && secrets::is_secret(name, if is_config { value } else { "" })) {
             clean.push_str(HIDDEN);
@@ -46,6 +56,17 @@ fn scrub_line(line: &str, is_valid: bool) -> String {
         Some(at) => format!("{}{HIDDEN}", &clean[..at]),
         None => clean,
     }
+}
+
+/// Whether a field of a generic line is the value of an unknown or secret config.
+fn is_private_field(line: &Line<'_>, field: &str) -> bool {
+    let config = match field.split_once('.') {
+        Some((table, config)) if CONFIG_FIELDS.contains(&table) => Some(config).filter(|name| !name.contains('/')),
+        Some(("workload" | "listener" | "acknowledge" | "copy_to" | "offsets", _)) => None,
+        Some(_) => Some(field),
+        None => line.option("name").filter(|_| field == "value"),
+    };
+    config.is_some_and(|config| !secrets::is_known(config) || secrets::is_secret_name(config))
 }
 
 /// A word or a text in quotes, and what follows it.

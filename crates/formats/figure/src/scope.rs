@@ -1,0 +1,71 @@
+//! Where a text is read: as a figure, or in the playground, where it may continue a run that exists already.
+
+use engine::scenario::{ConsumerSpec, ProducerSpec, ShareConsumerSpec};
+use engine::{Command, Scenario, Time};
+
+use crate::limits::{self, Limits};
+use crate::names::is_topic_name;
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Scope {
+    pub is_playground: bool,
+    /// What the continued run has. Its start is not the text's to describe.
+    pub names: Option<Names>,
+}
+
+impl Scope {
+    pub fn playground(names: Option<Names>) -> Scope {
+        Scope { is_playground: true, names }
+    }
+
+    pub fn limits(&self) -> &'static Limits {
+        if self.is_playground { &limits::PLAYGROUND } else { &limits::FIGURE }
+    }
+}
+
+/// The things that a run has had so far.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Names {
+    pub topics: Vec<String>,
+    pub producers: Vec<String>,
+    /// Each with its group.
+    pub consumers: Vec<(String, Option<String>)>,
+}
+
+impl Names {
+    /// Those of a scenario, and of its script up to a time.
+    pub fn new(scenario: &Scenario, until: Time) -> Names {
+        let topics = scenario.topics.iter().map(|topic| topic.name.clone()).collect();
+        let mut names = Names { topics, ..Names::default() };
+        client_starts(scenario).for_each(|start| names.note(&start));
+        scenario.script.iter().filter(|entry| entry.at.0 <= until.0).for_each(|entry| names.note(&entry.command));
+        names
+    }
+
+    pub fn note(&mut self, command: &Command) {
+        match command {
+            Command::CreateTopic { topic, .. } | Command::Send { topic, .. } if is_topic_name(topic) => {
+                add(&mut self.topics, topic)
+            }
+            Command::Producer(ProducerSpec { name, .. }) => add(&mut self.producers, name),
+            Command::Consumer(ConsumerSpec { name, configs, .. })
+            | Command::ShareConsumer(ShareConsumerSpec { name, configs, .. }) => {
+                add(&mut self.consumers, &(name.clone(), configs.get("group.id").cloned()))
+            }
+            _ => {}
+        }
+    }
+}
+
+/// The clients that a scenario declares, as the commands that would start them.
+pub fn client_starts(scenario: &Scenario) -> impl Iterator<Item = Command> {
+    (scenario.producers.iter().cloned().map(Command::Producer))
+        .chain(scenario.consumers.iter().cloned().map(Command::Consumer))
+        .chain(scenario.share_consumers.iter().cloned().map(Command::ShareConsumer))
+}
+
+fn add<T: Clone + PartialEq>(list: &mut Vec<T>, item: &T) {
+    if !list.contains(item) {
+        list.push(item.clone());
+    }
+}

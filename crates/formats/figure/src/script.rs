@@ -1,0 +1,166 @@
+//! Figure text as the playground's document. [`Script::build`] makes a run of it, [`Writer`] spells a click as a line,
+//! and [`Script::fit`] corrects the text after any other change to the run.
+//!
+//! Nothing here inverts the compiler. A line is proposed, read like any other, and kept if it gives the right commands.
+
+mod clients;
+mod declarations;
+mod editing;
+mod export;
+mod fitting;
+mod line;
+mod normal;
+mod phrases;
+mod scrub;
+mod writer;
+
+use std::rc::Rc;
+
+use course::Diagnostic;
+use engine::timeline::TimedCommand;
+use engine::{Duration, Moment, Scenario, Time};
+
+use crate::compile::{self, Cue, Rehearsed};
+use crate::figure::parse_in;
+use crate::problem::Reporter;
+use crate::scope::{Names, Scope};
+use crate::story::Story;
+
+pub use editing::{with_declaration, with_moves, without_inference};
+pub use export::of_run;
+pub use line::{Line, Term, quote};
+pub use scrub::without_secrets;
+pub use writer::Writer;
+
+/// Starts the comment lines of a scenario file that hold a script.
+const FILE_PREFIX: &str = "#| ";
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Script {
+    pub text: String,
+    /// A scenario that figure text cannot express. The text then holds only what was done to it.
+    pub base: Option<Rc<Scenario>>,
+}
+
+/// The run of a script, with the first value of every `|` and `vs`.
+#[derive(Clone, Debug)]
+pub struct Built {
+    /// The initial state, or the base.
+    pub scenario: Scenario,
+    cues: Vec<Cue>,
+    has_base: bool,
+    pub view: &'static str,
+    pub focus: Option<String>,
+    /// Where it shows its result.
+    pub at: Time,
+    /// The end that the text sets.
+    pub until: Option<Duration>,
+    pub warnings: Vec<Diagnostic>,
+}
+
+impl Script {
+    fn story(&self) -> Result<(Story, Reporter), Vec<Diagnostic>> {
+        let figure =
+            parse_in(&self.text, Scope::playground(self.base.as_ref().map(|base| Names::new(base, Time::MAX))))?;
+        let report = Reporter { errors: Vec::new(), warnings: figure.warnings().to_vec() };
+        Ok((figure.sides(&[])?.swap_remove(0), report))
+    }
+
+    /// Runs the script up to its last line, within the playground's limits.
+    ///
+    /// # Errors
+    /// The mistakes in the text. There are none for a valid sketch, which has no run.
+    pub async fn build(&self) -> Result<Built, Vec<Diagnostic>> {
+        if self.is_sketch() {
+            return Err(crate::parse(&self.text).err().unwrap_or_default());
+        }
+        let (story, mut report) = self.story()?;
+        let rehearsed = compile::rehearse(&story, self.base.as_deref(), &mut report).await;
+        let Rehearsed { mut scenario, cues, rest, .. } = rehearsed.map_err(|error| vec![error])?;
+        scenario.script.truncate(scenario.script.len() - cues.len());
+        let (options, focus) = (story.options.of_figure(), report.take(compile::focus(&story)).flatten());
+        Ok(Built {
+            scenario,
+            cues,
+            has_base: self.base.is_some(),
+            view: story.view_id(),
+            focus,
+            at: Time(options.at.or(options.until).map_or(rest, |time| time.value)),
+            until: options.until.map(|until| Duration(until.value.max(1_000))),
+            warnings: report.finish()?,
+        })
+    }
+
+    /// The id of the view that its first line names.
+    pub fn view(&self) -> Option<&'static str> {
+        editing::view(&self.text)
+    }
+
+    pub fn is_sketch(&self) -> bool {
+        self.view() == Some(crate::sketching::VIEW)
+    }
+
+    /// The time of its latest timed line.
+    pub fn last_time(&self) -> Option<Time> {
+        self.text.lines().filter_map(Line::time_of).max().map(Time)
+    }
+
+    /// The extension and the content of its file. With a base, that is a scenario file with the text in comments.
+    pub fn to_file(&self) -> (&'static str, String) {
+        let text = without_secrets(&self.text);
+        let Some(base) = &self.base else { return ("txt", text) };
+        let comments = String::from_iter(text.lines().map(|line| format!("{FILE_PREFIX}{line}\n")));
+        ("toml", format!("{comments}\n{}", course::scenario_to_toml(base)))
+    }
+
+    /// Reads figure text, or what [`Script::to_file`] has written.
+    pub fn from_file(file: &str) -> Option<Script> {
+        let file = file.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
+        let commented = file.lines().filter_map(|line| line.strip_prefix(FILE_PREFIX.trim_end()));
+        let text = Vec::from_iter(commented.map(|line| line.strip_prefix(' ').unwrap_or(line))).join("\n");
+        if !text.is_empty()
+            && let Ok(base) = course::scenario_from_text(&file)
+        {
+            return Some(Script { text, base: Some(Rc::new(base)) });
+        }
+        crate::is_figure(&file).then_some(Script { text: file, base: None })
+    }
+}
+
+impl Built {
+    /// The run as a scenario and commands. What happens at the times of `own` stays the user's own doing.
+    pub fn run(&self, own: &[TimedCommand]) -> (Scenario, Vec<TimedCommand>) {
+        let (mut scenario, mut commands) = (self.scenario.clone(), Vec::<TimedCommand>::new());
+        for Cue { entry, sequence, .. } in &self.cues {
+            let moment = Moment { time: Time::ZERO + entry.at, sequence: entry.position().map_or(0, |_| *sequence) };
+            let is_own = own.binary_search_by_key(&moment.time, |timed| timed.moment.time).is_ok();
+            let follows_command = commands.last().is_some_and(|last| last.moment.time == moment.time);
+            if self.has_base || is_own || follows_command || entry.position().is_some() {
+                commands.push(TimedCommand { moment, command: Rc::new(entry.command.clone()) });
+            } else {
+                scenario.script.push(entry.clone());
+            }
+        }
+        (scenario, commands)
+    }
+
+    /// Whether it has the same brokers, topics and clients at time 0.
+    pub fn starts_like(&self, scenario: &Scenario) -> bool {
+        normal::scenario(&self.scenario) == normal::scenario(scenario)
+    }
+
+    /// Whether it is this run, however that is divided into scripted and other commands.
+    pub fn is_run(&self, scenario: &Scenario, commands: &[TimedCommand]) -> bool {
+        let mut scripted = if self.has_base { Vec::new() } else { normal::script(scenario) }.into_iter().peekable();
+        let mut given = commands.iter().peekable();
+        let mut is_next = |Cue { entry, sequence, .. }: &Cue| {
+            let is_same = |timed: &&TimedCommand| {
+                let is_there =
+                    timed.moment.sequence == *sequence || (timed.moment.sequence == 0 && entry.position().is_none());
+                timed.moment.time.0 == entry.at.0 && is_there && normal::is_same(&timed.command, &entry.command)
+            };
+            scripted.next_if(|other| normal::is_same_entry(other, entry)).is_some() || given.next_if(is_same).is_some()
+        };
+        self.starts_like(scenario) && self.cues.iter().all(&mut is_next) && scripted.len() + given.len() == 0
+    }
+}

@@ -1,0 +1,213 @@
+//! Makes the lines without a time describe a scenario, and changes as few of them as it can.
+
+use engine::scenario::{BrokerSpec, Preload, TopicSpec};
+use engine::{Command, Scenario};
+use moves::variation::KafkaVersion;
+
+use super::editing::{Kind, Lines};
+use super::phrases::{changed_configs, configs, duration, list, option, stream};
+use super::{Line, Script, Writer, clients, normal, quote};
+use crate::compile::{Cursor, initial_state, usual_assignment};
+use crate::limits;
+use crate::scope::client_starts;
+
+const KINDS: [Kind; 5] = [Kind::Cluster, Kind::Topics, Kind::Producers, Kind::Consumers, Kind::Streams];
+
+/// The error names what figure text cannot express.
+pub fn fit(text: &str, scenario: &Scenario) -> Result<String, String> {
+    let (wanted, mut lines) = (normal::scenario(scenario), Lines::new(text));
+    let found = state_of(text);
+    if found.as_ref() == Some(&wanted) {
+        return Ok(text.to_owned());
+    }
+    lines.set_option("seed", (wanted.seed != 1).then(|| wanted.seed.to_string()).as_deref());
+    // A `share-group` line gives such a command.
+    let resets_groups =
+        scenario.script.iter().any(|it| it.at.0 == 0 && matches!(it.command, Command::AlterGroupConfigs { .. }));
+    let new = KINDS.map(|kind| describe(kind, &wanted, resets_groups));
+    for (kind, new) in KINDS.into_iter().zip(&new) {
+        let present = |lines: &Lines| state_of(&lines.text()).map(|found| describe(kind, &found, resets_groups));
+        let Some(old) = present(&lines).filter(|old| old != new) else { continue };
+        if !(change_options(&mut lines, kind, &old, new) && present(&lines).as_ref() == Some(new)) {
+            replace(&mut lines, kind, new);
+        }
+    }
+    if state_of(&lines.text()).as_ref() != Some(&wanted) {
+        lines.remove_moves();
+        KINDS.into_iter().zip(&new).for_each(|(kind, new)| replace(&mut lines, kind, new));
+    }
+    let script = Script { text: lines.text(), base: None };
+    let (story, _) = script.story().map_err(|errors| format!("this: {}", errors[0].message))?;
+    let found = normal::scenario(&initial_state(&story).map_err(|error| format!("this: {}", error.message))?);
+    if found == wanted { Ok(script.text) } else { Err(difference(&wanted, &found)) }
+}
+
+/// The initial state that a text describes, in its normal form.
+pub fn state_of(text: &str) -> Option<Scenario> {
+    let (story, _) = Script { text: text.to_owned(), base: None }.story().ok()?;
+    initial_state(&story).ok().map(|scenario| normal::scenario(&scenario))
+}
+
+/// The path of the first field in which two scenarios differ.
+fn difference(wanted: &Scenario, found: &Scenario) -> String {
+    use serde_json::Value;
+    fn path(wanted: &Value, found: &Value) -> Option<String> {
+        let inner = match wanted {
+            _ if wanted == found => return None,
+            _ if found.is_null() => None,
+            Value::Object(fields) => {
+                fields.iter().find_map(|(name, own)| Some(format!(".{name}{}", path(own, &found[name])?)))
+            }
+            Value::Array(items) => {
+                items.iter().enumerate().find_map(|(at, own)| Some(format!("[{at}]{}", path(own, &found[at])?)))
+            }
+            _ => None,
+        };
+        Some(inner.unwrap_or_default())
+    }
+    let [wanted, found] = [wanted, found].map(|scenario| serde_json::to_value(scenario).unwrap_or_default());
+    format!("scenario{}.", path(&wanted, &found).unwrap_or_default())
+}
+
+/// Gives the author's lines the options in which `new` differs from `old`. Returns false if a thing is gone.
+fn change_options(lines: &mut Lines, kind: Kind, old: &[String], new: &[String]) -> bool {
+    let old = Vec::from_iter(old.iter().map(|line| (Line::new(line).names(), Line::new(line))));
+    if old.is_empty() || old.len() > new.len() {
+        return false;
+    }
+    for line in new.iter().map(|line| Line::new(line)) {
+        let names = line.names();
+        let declares =
+            |other: &Line<'_>| other.names() == names || other.names().iter().any(|name| names.contains(name));
+        let index = lines
+            .body()
+            .filter(|(_, own, other)| *own == Some(kind) && declares(other))
+            .last()
+            .map(|(index, ..)| index);
+        let Some(index) = index else {
+            lines.declare(vec![line.text.to_owned()]);
+            continue;
+        };
+        let before = old.iter().find(|(own, _)| *own == names).map(|(_, before)| before);
+        for (name, ..) in before.into_iter().flat_map(Line::options).chain(line.options()) {
+            if before.and_then(|before| before.option(name)) != line.option(name) {
+                lines.0[index] = Line::new(&lines.0[index]).with_option(name, line.option(name));
+            }
+        }
+    }
+    true
+}
+
+fn replace(lines: &mut Lines, kind: Kind, new: &[String]) {
+    lines.remove_where(&|own, _| own == Some(kind));
+    lines.declare(if kind == Kind::Consumers { grouped(new) } else { new.to_vec() });
+}
+
+/// One line for each group whose members are alike.
+fn grouped(members: &[String]) -> Vec<String> {
+    fn options<'a>(line: &Line<'a>) -> &'a str {
+        &line.text[line.terms[1].span.end..]
+    }
+    let members = Vec::from_iter(members.iter().map(|line| Line::new(line)));
+    let one_line = |alike: &[Line<'_>]| {
+        let (first, names) = (&alike[0], list(alike.iter().flat_map(Line::names)));
+        let is_whole = members.iter().filter(|it| it.option("group") == first.option("group")).count() == alike.len();
+        match options(first).strip_prefix(" group=").filter(|_| is_whole) {
+            Some(options) => format!("group {names} name={options}"),
+            None => format!("{} {names}{}", first.terms[0].value, options(first)),
+        }
+    };
+    members.chunk_by(|one, other| options(one) == options(other)).map(one_line).collect()
+}
+
+/// A line for each thing of one kind. What no line can say is left out, and noticed when the result is compared.
+fn describe(kind: Kind, scenario: &Scenario, resets_groups: bool) -> Vec<String> {
+    let brokers = normal::brokers(scenario);
+    let mut writer = Writer::of(Cursor::new(&Scenario::empty(1), &limits::PLAYGROUND).expect("it is valid"), "");
+    writer.cursor.names.topics.extend(scenario.topics.iter().map(|topic| topic.name.clone()));
+    let declare = |mut start: Command| {
+        match &mut start {
+            Command::Producer(spec) if kind == Kind::Producers => {
+                (spec.workload, spec.metadata_age, spec.random_start) = Default::default()
+            }
+            Command::Consumer(spec) if kind == Kind::Consumers => {
+                (spec.start, spec.member_id, spec.behind, spec.copy_to) = Default::default()
+            }
+            Command::ShareConsumer(spec) if kind == Kind::Consumers => {
+                (spec.start, spec.member_id) = Default::default()
+            }
+            _ => return None,
+        }
+        let line = clients::declaration(&writer, &start)?;
+        let is_bare = matches!(start, Command::ShareConsumer(_)) && !resets_groups;
+        Some(if is_bare { clients::without_group_configs(&line) } else { line })
+    };
+    match kind {
+        Kind::Cluster => cluster(scenario, &brokers),
+        Kind::Topics => {
+            scenario.topics.iter().enumerate().flat_map(|(index, spec)| topic(index, spec, &brokers)).collect()
+        }
+        Kind::Streams => {
+            scenario.producers.iter().filter_map(|it| Some(stream(&writer, &it.name, it.workload.as_ref()?))).collect()
+        }
+        Kind::Producers | Kind::Consumers => client_starts(scenario).filter_map(declare).collect(),
+    }
+}
+
+fn cluster(scenario: &Scenario, brokers: &[BrokerSpec]) -> Vec<String> {
+    let ids = brokers.iter().map(|broker| broker.id);
+    let ids = if ids.clone().eq(1..=brokers.len() as u32) { brokers.len().to_string() } else { list(ids) };
+    let usual = state_of(&format!("overview\ncluster brokers={ids}")).unwrap_or_else(|| Scenario::empty(1));
+    let version = Some(KafkaVersion::of(&scenario.cluster)).filter(|own| *own != KafkaVersion::of(&usual.cluster));
+    let options = [
+        option("delay", (scenario.network != usual.network).then(|| duration(scenario.network.delay))),
+        option("version", version.map(KafkaVersion::text)),
+        changed_configs(&usual.cluster.configs, &scenario.cluster.configs),
+    ];
+    let mut lines = vec![format!("cluster brokers={ids}{}", options.concat())];
+    for broker in brokers {
+        let bandwidth = option("bandwidth", broker.bandwidth.map(|bytes| format!("{}B/s", bytes.0)));
+        let options = option("rack", broker.rack.as_deref().map(quote)) + &bandwidth + &configs(&broker.configs);
+        lines.extend((!options.is_empty()).then(|| format!("broker {}{options}", broker.id)));
+    }
+    lines
+}
+
+fn topic(index: usize, spec: &TopicSpec, brokers: &[BrokerSpec]) -> Vec<String> {
+    let assignment = spec.assignment.as_deref().unwrap_or_default();
+    let count = spec.partitions.map_or(assignment.len(), |count| count as usize);
+    let factor = spec.replication_factor.map_or(assignment.first().map_or(1, Vec::len), |factor| factor as usize);
+    let options = [
+        option("replicas", (factor != brokers.len().min(3)).then_some(factor)),
+        option("placement", spec.assignment.is_none().then_some("random")),
+        configs(&spec.configs),
+    ];
+    let mut lines = vec![format!("topic {} partitions={count}{}", quote(&spec.name), options.concat())];
+    let is_usual = assignment == usual_assignment(index, assignment.len(), factor, brokers);
+    for number in 0..count {
+        let placed = match assignment.get(number).filter(|_| !is_usual).map(Vec::as_slice) {
+            Some([leader]) => format!(" replicas={leader} leader={leader}"),
+            replicas => option("replicas", replicas.map(list)),
+        };
+        let options =
+            placed + &String::from_iter(spec.preloads.iter().filter(|it| it.partition as usize == number).map(records));
+        lines.extend((!options.is_empty()).then(|| format!("partition {}-{number}{options}", spec.name)));
+    }
+    lines
+}
+
+fn records(preload: &Preload) -> String {
+    let options = [
+        option("records", preload.records),
+        option("keys", Some(list(&preload.keys))),
+        option("values", Some(list(&preload.values))),
+        option("segments", Some(list(&preload.segments))),
+        option(
+            "every",
+            preload.every.map(|every| {
+                duration(engine::Duration(every.0 / u64::from(preload.batch_records.unwrap_or(1).max(1))))
+            }),
+        ),
+    ];
+    options.concat()
+}

@@ -1,0 +1,148 @@
+//! A run as a figure that stands alone: with an end, without a base, and within a figure's limits.
+
+use engine::scenario::{ConsumerSpec, Scripted, ShareConsumerSpec};
+use engine::sorting::Order;
+use engine::timeline::TimedCommand;
+use engine::{Command, Duration, InputError, Scenario, Snapshot, Time, Timeline};
+use run_stats::RunStats;
+use units::SECOND;
+
+use super::editing::Lines;
+use super::{Line, Script, declarations, normal, phrases, without_inference, without_secrets};
+use crate::compile::{check_times, volume};
+use crate::problem::Reporter;
+use crate::scope::client_starts;
+use crate::{limits, parse_with_configs};
+
+/// How long a figure goes on after its last move, unless the playhead is later.
+const AFTERMATH: u64 = 10 * SECOND;
+/// The options of a first line that every view has.
+const OF_ANY_VIEW: [&str; 5] = ["seed", "from", "at", "until", "caption"];
+/// How many of the newest records of each log are compared.
+const RECORDS_COMPARED: usize = 1_000;
+
+impl Script {
+    /// The text to embed, in a view. Unless it sets its own end, it ends at the playhead or after its last move.
+    ///
+    /// # Errors
+    /// A sentence that says why the run needs a link instead.
+    pub fn figure(&self, run: &Timeline<RunStats>, view: &str) -> Result<String, String> {
+        let mut script = self.clone();
+        if self.base.is_none() && !self.is_sketch() && self.view() != Some(view) {
+            script.text = in_view(&self.text, view);
+            let infers = without_inference(&self.text).is_some();
+            if infers || declarations::state_of(&script.text) != declarations::state_of(&self.text) {
+                (script, _) = slices::at_once(script.fit(run.scenario(), run.commands()));
+            }
+        }
+        if script.base.is_some() {
+            return Err("This run starts from a scenario that figure text cannot express.".to_owned());
+        }
+        let figure = parse_with_configs(&script.text).map_err(|errors| errors[0].message.clone())?;
+        if self.is_sketch() || figure.is_exercise() || without_inference(&script.text).is_some() {
+            return Ok(without_secrets(&script.text));
+        }
+        let mut lines = Lines::new(&script.text);
+        let (story, _) = script.story().map_err(|errors| errors[0].message.clone())?;
+        let (options, last) = (story.options.of_figure(), script.last_time().map_or(0, |time| time.0));
+        let until = options.until.map(|until| until.value).filter(|until| *until > last).unwrap_or_else(|| {
+            let shown = [options.from, options.at].into_iter().flatten().map(|time| time.value);
+            let until = shown.fold(run.now().0.max(last + AFTERMATH), u64::max).next_multiple_of(SECOND);
+            lines.set_option("until", Some(&phrases::seconds(Duration(until))));
+            until
+        });
+        check_limits(&lines.text(), run, until)?;
+        Ok(without_secrets(&lines.text()))
+    }
+}
+
+fn in_view(text: &str, view: &str) -> String {
+    let mut lines = Lines::new(text);
+    let index = lines.first();
+    let first = Line::new(&lines.0[index]);
+    let options = OF_ANY_VIEW.map(|name| phrases::option(name, first.option(name)));
+    lines.0[index] = format!("{view}{}{}", options.concat(), first.comment());
+    without_inference(&lines.text()).unwrap_or_else(|| lines.text())
+}
+
+/// Judges by the run that exists, because compiling the text could take long.
+fn check_limits(text: &str, run: &Timeline<RunStats>, until: u64) -> Result<(), String> {
+    let sides =
+        parse_with_configs(text).and_then(|figure| figure.sides(&[])).map_err(|errors| errors[0].message.clone())?;
+    let (mut scenario, mut report) = (run.scenario().clone(), Reporter::default());
+    scenario.script.extend(
+        run.commands().iter().map(|it| Scripted::new(Duration(it.moment.time.0), None, Command::clone(&it.command))),
+    );
+    scenario.script = normal::script(&scenario);
+    check_times(&sides[0], &mut report);
+    report.take(volume::check(&scenario, until, &sides[0]));
+    report.finish().map_err(|errors| errors[0].message.clone())?;
+    match run.end().sequence < limits::FIGURE.entries {
+        true => Ok(()),
+        false => Err("Too much happens in this run for a figure.".to_owned()),
+    }
+}
+
+/// A run up to the end of its present instant, as a figure that has been checked to reach the same state.
+///
+/// # Errors
+/// `script.unsupported`, with what figure text cannot express.
+pub fn of_run(run: &Timeline<RunStats>) -> Result<String, InputError> {
+    let (scenario, now) = (run.scenario().chosen(), run.now());
+    let commands = &run.commands()[..run.commands().len() - run.later_commands().len()];
+    let mut ended = run.clone();
+    ended.continue_with(&[]);
+    ended.advance_to(now);
+    let wanted = end_state(ended.snapshot(RECORDS_COMPARED));
+    let attempt = |scenario: &Scenario, commands: &[TimedCommand]| {
+        let text = without_secrets(&slices::at_once(write(scenario, commands, now))?);
+        let compiled = parse_with_configs(&text).and_then(|figure| figure.compile(&[]));
+        let compiled = compiled.map_err(|errors| format!("this run: {}", errors[0].message))?;
+        let mut other =
+            Timeline::new(compiled.runs[0].scenario.clone(), RunStats::default()).map_err(|error| error.message)?;
+        other.advance_to(now);
+        let is_same = end_state(other.snapshot(RECORDS_COMPARED)) == wanted;
+        if is_same { Ok(text) } else { Err("the exact order of this run's commands.".to_owned()) }
+    };
+    // Times are easier to read without positions, which seldom matter.
+    let by_time = engine::timeline::by_time(commands);
+    let result = attempt(&scenario, &by_time).or_else(|_| attempt(&scenario, commands));
+    result.or_else(|what| attempt(&with_scripted_clients(&scenario), &by_time).or(Err(what))).map_err(|what| {
+        InputError::new("script.unsupported", format!("Figure text cannot express {what}")).hint("Use link() instead.")
+    })
+}
+
+async fn write(scenario: &Scenario, commands: &[TimedCommand], now: Time) -> Result<String, String> {
+    let first = format!("overview until={}", phrases::seconds(Duration(now.0)));
+    let script = Script { text: declarations::fit(&first, scenario)?, base: None };
+    let mut scripted = normal::script(scenario);
+    scripted.retain(|entry| entry.at.0 <= now.0);
+    let writer = script.writer(scenario, limits::FIGURE.entries).ok_or("this scenario.")?;
+    let entries = writer.place(scripted, commands).await;
+    Ok(script.fit_moves(&entries, limits::FIGURE.entries).await.0.text + "\n")
+}
+
+/// A generic line can start any client, though a little later in its instant than a declaration does.
+fn with_scripted_clients(scenario: &Scenario) -> Scenario {
+    let scripted = |mut command: Command| {
+        let at = match &mut command {
+            Command::Consumer(ConsumerSpec { start, .. }) | Command::ShareConsumer(ShareConsumerSpec { start, .. }) => {
+                start.take()
+            }
+            _ => None,
+        };
+        Scripted::new(at.unwrap_or_default(), None, command)
+    };
+    let script = client_starts(&normal::scenario(scenario)).map(scripted).chain(scenario.script.clone()).collect();
+    Scenario { producers: Vec::new(), consumers: Vec::new(), share_consumers: Vec::new(), script, ..scenario.clone() }
+}
+
+/// What the cluster holds, and what the consumers have read.
+fn end_state(snapshot: Snapshot) -> impl PartialEq {
+    let Snapshot { brokers, topics, consumers, transactions, group_offsets, groups, share_partitions, .. } = snapshot;
+    let readers = consumers.into_iter().filter(|consumer| consumer.read_count > 0);
+    let mut read = Vec::from_iter(readers.map(|consumer| (consumer.name, consumer.read_count)));
+    read.order();
+    let brokers = Vec::from_iter(brokers.into_iter().map(|broker| (broker.id, broker.state)));
+    (brokers, topics, read, transactions, group_offsets, groups, share_partitions)
+}
