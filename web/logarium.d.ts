@@ -553,6 +553,11 @@ export class Simulation {
   openBranch(id: number): void;
   /** A versioned, checksummed share link that reproduces the current state exactly. */
   link(): string;
+  /**
+   * This run up to `now` as figure text, which compiles to a run with the same end state.
+   * @throws LogariumError `script.unsupported`, naming what figure text cannot express
+   */
+  script(): string;
   /** A hash of the trace as 16 hex digits. Identical runs have the same hash in native and wasm builds. */
   traceHash(): string;
   /**

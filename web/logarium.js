@@ -273,6 +273,10 @@ export class Simulation {
     return this.#call((raw) => raw.link());
   }
 
+  script() {
+    return this.#call((raw) => raw.script());
+  }
+
   traceHash() {
     return this.#call((raw) => raw.trace_hash());
   }

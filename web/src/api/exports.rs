@@ -140,6 +140,7 @@ methods! {
     fn branches() -> JsValue;
     fn open_branch(id: f64) -> Result<(), JsValue>;
     fn link() -> String;
+    fn script() -> Result<String, JsValue>;
     fn notices() -> Vec<String>;
     fn console(line: &str) -> JsValue;
     fn svg(options: &str) -> Result<String, JsValue>;

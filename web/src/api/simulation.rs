@@ -186,6 +186,11 @@ impl Simulation {
         self.link_writer.write(self.origin.clone(), timeline, |time| timeline.observer().entries_before(time))
     }
 
+    /// The run so far as figure text.
+    pub fn script(&self) -> Result<String, JsValue> {
+        figure::script::of_run(&self.timeline).map_err(|error| error::to_js(&error))
+    }
+
     /// Why the run may differ from its link, and which secrets were dropped.
     pub fn notices(&self) -> Vec<String> {
         self.link_notices.iter().cloned().chain(self.dropped.notice()).collect()
@@ -260,7 +265,9 @@ fn open_link(link: &str) -> Result<Simulation, InputError> {
         return Err(player::memory_error(timeline.now(), limits::RUN_BYTES_MAX));
     }
     timeline.seek_moment(replay.moment);
-    let origin = Shared { commands: Vec::new(), ..shared };
+    // Text that is ahead of the run would take the place of the commands that are given from here on.
+    let script = shared.script.clone().filter(|script| !script.is_ahead);
+    let origin = Shared { commands: Vec::new(), script, ..shared };
     Ok(Simulation { link_notices: replay.notices, ..Simulation::running(timeline, origin) })
 }
 

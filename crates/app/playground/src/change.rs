@@ -7,6 +7,6 @@ use engine::{Command, Scenario};
 pub enum Change {
     /// Applies these commands at the playhead, in order. If one is rejected, none is applied.
     Commands(Vec<Command>),
-    /// Replace the initial state. The commands, the branches and the time stay.
+    /// Replace the initial state. The commands and the time stay.
     Scenario(Box<Scenario>),
 }

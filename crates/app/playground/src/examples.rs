@@ -1,6 +1,6 @@
-//! The examples that the playground offers. Their scenarios are the files in `examples/`.
+//! The examples that the playground offers. Their scripts are the files in `examples/`.
 
-use views::View;
+use std::ops::Range;
 
 /// A running system to start from.
 #[derive(Debug)]
@@ -11,126 +11,82 @@ pub struct Example {
     pub title: &'static str,
     /// What to look at or try.
     pub text: &'static str,
-    pub(crate) view: View,
-    pub(crate) focus: Option<&'static str>,
-    /// Where it opens, so that the first picture makes its point.
-    pub(crate) seconds: u64,
+    /// From where it opens, so that the first picture makes its point, to the end of the time bar.
+    pub(crate) seconds: Range<u64>,
     pub(crate) source: &'static str,
 }
 
 macro_rules! example {
-    ($id:literal, $view:ident, $focus:expr, $seconds:literal, $title:literal, $text:literal) => {
+    ($id:literal, $seconds:expr, $title:literal, $text:literal) => {
         Example {
             id: $id,
             title: $title,
             text: $text,
-            view: View::$view,
-            focus: $focus,
             seconds: $seconds,
-            source: include_str!(concat!("../examples/", $id, ".toml")),
+            source: include_str!(concat!("../examples/", $id, ".txt")),
         }
     };
 }
 
-/// The first is the default. Its scenario ships with the site, because a widget opens it too.
+/// The first is the default. The site ships a scenario of the same name, which a widget opens.
 pub const EXAMPLES: &[Example] = &[
-    Example {
-        id: "try-overview",
-        title: "Orders and payments",
-        text: "Switch a library, commit the transaction or add a partition.",
-        view: View::Overview,
-        focus: None,
-        seconds: 12,
-        source: include_str!("../../../../static/scenarios/try-overview.toml"),
-    },
-    example!("shop", Topic, None, 16, "Online shop", "Click a broker, client, partition or link to act on it."),
+    example!(
+        "try-overview",
+        12..180,
+        "Orders and payments",
+        "Switch a library, commit the transaction or add a partition."
+    ),
+    example!("shop", 16..180, "Online shop", "Click a broker, client, partition or link to act on it."),
     example!(
         "two-libraries",
-        Keys,
-        None,
-        4,
+        4..60,
         "Two client libraries",
         "Java and librdkafka send the same keys to different partitions."
     ),
-    example!("growing-topic", Keys, None, 4, "A growing topic", "Add a partition and see which keys move."),
-    example!(
-        "no-keys",
-        Producer,
-        None,
-        1,
-        "Records without keys",
-        "The producer fills a batch for one partition, then moves on."
-    ),
-    example!(
-        "hot-key",
-        Topic,
-        Some("orders:whole"),
-        8,
-        "One hot key",
-        "One shop sends 60% of all records, and one partition gets them all."
-    ),
-    example!(
-        "three-racks",
-        Replication,
-        None,
-        3,
-        "Replicas in three racks",
-        "Kill brokers until acks=all starts to fail."
-    ),
+    example!("growing-topic", 4..60, "A growing topic", "Add a partition and see which keys move."),
+    example!("no-keys", 1..20, "Records without keys", "The producer fills a batch for one partition, then moves on."),
+    example!("hot-key", 8..60, "One hot key", "One shop sends 60% of all records, and one partition gets them all."),
+    example!("three-racks", 3..120, "Replicas in three racks", "Kill brokers until acks=all starts to fail."),
     example!(
         "cross-rack",
-        Cluster,
-        None,
-        6,
+        6..120,
         "Traffic across racks",
         "Kill a broker, and see where its leaders and their traffic go."
     ),
     example!(
         "transactions",
-        Transaction,
-        None,
-        1,
+        1..10,
         "Transactions",
         "Click the producer to begin, commit or abort. Crash it in between."
     ),
     example!(
         "billing-app",
-        Pipeline,
-        None,
-        8,
+        8..60,
         "Billing exactly once",
         "Crash the application and restart it. Then turn transactions on."
     ),
     example!(
         "pipeline-at-least-once",
-        Topic,
-        Some("billing"),
-        1,
+        1..30,
         "A pipeline without transactions",
         "A consumer crashes before it commits, so two invoices are written twice."
     ),
     example!(
         "pipeline-exactly-once",
-        Topic,
-        Some("billing"),
-        1,
+        1..30,
         "A pipeline with transactions",
         "The same crash, but the unfinished invoices are aborted and none is read twice."
     ),
     example!(
         "growing-group",
-        Group,
-        None,
-        11,
+        11..60,
         "A rebalancing group",
         "Add, close or crash a consumer, and switch the protocol."
     ),
-    example!("share-group", Topic, None, 12, "A share group", "Three workers share two partitions, record by record."),
+    example!("share-group", 12..60, "A share group", "Three workers share two partitions, record by record."),
     example!(
         "full-buffer",
-        Buffer,
-        None,
-        1,
+        1..10,
         "A full buffer",
         "The application sends faster than the brokers write, so send() blocks."
     ),
@@ -138,15 +94,8 @@ pub const EXAMPLES: &[Example] = &[
 
 /// Examples that are not listed, but that links still open. Their consumers start and process in no time.
 const UNLISTED: &[Example] = &[
-    example!("online-shop", Topic, None, 16, "Online shop", "Click a broker, client, partition or link to act on it."),
-    example!(
-        "rebalancing",
-        Group,
-        None,
-        7,
-        "A rebalancing group",
-        "Add, close or crash a consumer, and switch the protocol."
-    ),
+    example!("online-shop", 16..180, "Online shop", "Click a broker, client, partition or link to act on it."),
+    example!("rebalancing", 7..60, "A rebalancing group", "Add, close or crash a consumer, and switch the protocol."),
 ];
 
 impl Example {

@@ -1,6 +1,6 @@
 //! A lesson that is being recorded: captions at moments of the playground's run.
 //!
-//! The commands are not recorded here. They are the run's own, so an export follows undo, redo and branches.
+//! The commands are not recorded here. They are the run's own, so an export follows undo and redo.
 
 mod export;
 mod place;
@@ -17,8 +17,7 @@ use serde::{Deserialize, Serialize};
 use views::View;
 
 pub use export::Export;
-use place::Place;
-pub(crate) use place::finish_instant;
+use place::{Place, finish_instant};
 pub use stored::StoredRecording;
 
 /// Steps that a recording can have.

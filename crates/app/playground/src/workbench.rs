@@ -3,13 +3,19 @@
 //! The player belongs to the page and is passed in. A change that has to simulate becomes [`work::Work`] on copies of the
 //! runs. The page advances that in slices, and the player is untouched until it is done, so it can be cancelled.
 //!
-//! Undo keeps whole timelines, which share their checkpoints, so it also restores branches.
+//! A click is applied to the live run and written into the script at once. After any other change to either of them,
+//! [`syncing`] brings the other up to date.
+//!
+//! Undo keeps the script with whole timelines, which share their checkpoints.
 
 mod commands;
 mod current;
+mod document;
 mod history;
 mod opening;
 mod report;
+mod script;
+mod syncing;
 mod version;
 mod work;
 
@@ -20,15 +26,18 @@ use moves::variation;
 use picture::Action;
 use player::{Player, Position};
 use secrets::Dropped;
+use slices::Slices;
 
 use crate::Change;
 use crate::examples::Example;
-use crate::recording::{self, Recording};
+use crate::recording::Recording;
 pub use current::current_setup;
+use document::Standing;
 use history::History;
 pub use opening::Opening;
 use report::Status;
 pub use report::{Report, error_text};
+use syncing::Synced;
 use version::{Setup, Version};
 pub use work::Progress;
 use work::{Finished, Purpose, Task, Work};
@@ -41,6 +50,10 @@ pub struct Workbench {
     setup: Setup,
     history: History,
     work: Option<Work>,
+    /// It is dropped whenever the script or the run changes, and begins again.
+    syncing: Option<Slices<'static, Synced>>,
+    /// The view that the script named when it last had a run.
+    script_view: Option<&'static str>,
     status: Option<Status>,
     notices: Vec<String>,
     link_writer: LinkWriter,
@@ -64,9 +77,9 @@ impl Workbench {
         let run = player.timeline(0);
         let scenario = run.scenario();
         let is_shipped_file = self.setup.file.as_ref().is_some_and(|(_, file)| **file == *scenario);
-        let is_example =
-            Example::find(&scenario.name).is_some_and(|example| Opening::of_example(example).scenario == *scenario);
-        let is_untouched = run.commands().is_empty() && (is_shipped_file || is_example);
+        let is_example = Example::find(&scenario.name).is_some_and(|example| example.source == self.script().text);
+        let is_untouched =
+            !self.setup.document.has_unapplied_edits() && run.commands().is_empty() && (is_shipped_file || is_example);
         self.is_open() && !is_untouched
     }
 
@@ -116,8 +129,11 @@ impl Workbench {
     /// # Errors
     /// The scenario is invalid.
     pub fn open(&mut self, player: &mut Player, opening: Opening) -> Result<(), InputError> {
-        let version = opening.version()?;
-        self.begin(player, Task::Seek(version), Purpose::Open { notices: opening.notices });
+        let task = match opening.document.standing {
+            Standing::Typed => Task::Script(Box::new(opening.clone())),
+            _ => Task::Seek(opening.version()?),
+        };
+        self.begin(player, task, Purpose::Open { notices: opening.notices });
         self.work.iter_mut().for_each(|work| work.plays = opening.plays);
         Ok(())
     }
@@ -168,7 +184,7 @@ impl Workbench {
         dropped.scrub_scenario(&mut scenario);
         self.note_dropped(&dropped);
         let first = player.timeline(0).restarted(scenario)?;
-        Version::around(first, Position::after(player.now()), self.setup.clone())
+        Version::around(first, Position::after(player.now()), self.varied_setup()?)
             .map_err(|error| error.hint("The comparison needs it. Stop comparing first."))
     }
 
@@ -179,26 +195,43 @@ impl Workbench {
     pub fn give(
         &mut self,
         player: &mut Player,
+        commands: Vec<Command>,
+        headline: Option<String>,
+    ) -> Result<(), InputError> {
+        self.prepare_move(player);
+        self.finish_move(player, commands, headline, None)
+    }
+
+    fn prepare_move(&mut self, player: &mut Player) {
+        player.skip_replay();
+        self.follow(player);
+        commands::settle(player, self.recording.has_begun());
+    }
+
+    fn finish_move(
+        &mut self,
+        player: &mut Player,
         mut commands: Vec<Command>,
         headline: Option<String>,
+        wording: Option<&str>,
     ) -> Result<(), InputError> {
         let mut dropped = Dropped::default();
         commands.iter_mut().for_each(|command| dropped.scrub_command(command));
         self.note_dropped(&dropped);
-        player.skip_replay();
-        self.follow(player);
-        if self.recording.has_begun() {
-            recording::finish_instant(player);
-        }
         let (before, was_playing) = (Version::of(player, &self.setup), player.is_playing());
-        match commands::give(player, &commands, self.recording.has_begun()) {
+        self.syncing = None;
+        match commands::give(player, &mut self.setup.document, &commands, wording) {
             Ok(numbers) => {
+                if self.recording.has_begun() {
+                    commands::pause_at_result(player);
+                }
                 self.status = Some(Status::Given(numbers, headline.filter(|_| commands.len() > 1)));
                 self.history.record(before, Version::of(player, &self.setup));
                 self.history.trim(player.runs.memory_limit());
                 Ok(())
             }
             Err(error) => {
+                self.setup = before.setup.clone();
                 before.show(player, was_playing);
                 Err(error)
             }
@@ -243,7 +276,7 @@ impl Workbench {
             let scenario = variation::without_added(run.scenario(), &from, &to)?;
             let first = run.restarted_with(scenario, &|commands| variation::carry(&from, &to, &commands))?;
             let earlier = player.before_setting();
-            let version = Version::around(first, Position::after(player.now()), self.setup.clone())?;
+            let version = Version::around(first, Position::after(player.now()), self.varied_setup()?)?;
             let run = Box::new(version.timelines[0].clone());
             self.begin(player, Task::Seek(version), Purpose::Switch { run, earlier });
         }
@@ -267,7 +300,7 @@ impl Workbench {
             return Err(error.hint("Add the client or topic first."));
         }
         let first = current::restarted(player.timeline(0), varied)?;
-        let version = Version::around(first, Position::after(player.now()), self.setup.clone())?;
+        let version = Version::around(first, Position::after(player.now()), self.varied_setup()?)?;
         self.begin(player, Task::Seek(version), Purpose::Change);
         // At its first instant no consumer has joined, which would look like the effect of the change.
         self.work.iter_mut().for_each(|work| work.plays |= player.now() == Time::ZERO);
@@ -286,23 +319,19 @@ impl Workbench {
         Ok(())
     }
 
-    /// Starts going back to a branch, at the moment where it forked. The present future becomes a branch in turn.
-    ///
-    /// # Errors
-    /// There is no such branch.
-    pub fn open_branch(&mut self, player: &mut Player, id: u64) -> Result<(), InputError> {
-        let mut first = player.timeline(0).clone();
-        let missing = || InputError::new("branch.unknown", "This branch no longer exists.");
-        let (forked, _) = first.enter_branch(id).ok_or_else(missing)?;
-        let version = Version::around(first, Position::at(forked), self.setup.clone())?;
-        self.begin(player, Task::Seek(version), Purpose::Change);
-        Ok(())
-    }
-
-    /// Makes an undo step of commands that reached the player in another way, such as through the terminal.
+    /// Makes lines and an undo step of commands that reached the player in another way, such as through the terminal.
     /// True if there were any.
     pub fn follow(&mut self, player: &Player) -> bool {
-        self.history.follow(player, &self.setup)
+        let Some((before, shared)) = self.history.unrecorded(player) else { return false };
+        let (run, document) = (player.timeline(0), &mut self.setup.document);
+        match &run.commands()[shared..] {
+            [] if !document.has_unapplied_edits() => document.standing = Standing::Behind,
+            given => commands::write_given(run, document, given),
+        }
+        self.syncing = None;
+        self.history.record(before, Version::of(player, &self.setup));
+        self.history.trim(player.runs.memory_limit());
+        true
     }
 
     /// Whether there is a step to undo, and one to redo.
@@ -330,6 +359,7 @@ impl Workbench {
         player.skip_replay();
         let was_playing = self.work.as_ref().map_or(player.is_playing(), |work| work.was_playing);
         player.pause();
+        self.syncing = None;
         self.work = Some(Work::new(task, purpose, player.runs.memory_limit(), was_playing));
     }
 
@@ -350,6 +380,14 @@ impl Workbench {
     /// # Errors
     /// A link's commands do not fit its scenario, or a change needs more than the memory limit. The work is dropped.
     pub fn advance(&mut self, player: &mut Player, has_time: &dyn Fn() -> bool) -> Result<(), InputError> {
+        self.advance_work(player, has_time)?;
+        if self.work.is_none() {
+            self.sync(player, has_time);
+        }
+        Ok(())
+    }
+
+    fn advance_work(&mut self, player: &mut Player, has_time: &dyn Fn() -> bool) -> Result<(), InputError> {
         let Some(mut work) = self.work.take() else { return Ok(()) };
         let Some(Finished { version, link_notices }) = work.slices.work(has_time).transpose()? else {
             self.work = Some(work);
@@ -359,6 +397,7 @@ impl Workbench {
         let before = Version::of(player, &self.setup);
         version.setup.frame(&self.setup, player);
         self.setup = version.setup.clone();
+        self.script_view = self.script().view();
         let baseline = matches!(work.purpose, Purpose::Switch { .. }).then(|| player.as_baseline());
         version.show(player, work.plays);
         player.show_against(baseline);
@@ -384,6 +423,7 @@ impl Workbench {
 
     /// The share link of the present moment.
     pub fn link(&mut self, player: &Player) -> String {
+        self.follow(player);
         let timeline = player.timeline(0);
         let scenario = match &self.setup.file {
             Some((name, file)) if **file == *timeline.scenario() => LinkScenario::Name(name.clone()),
@@ -391,7 +431,8 @@ impl Workbench {
         };
         let settings = Settings { compare: self.setup.compare.clone(), ..Settings::default() };
         let (view, focus) = (Some(player.view().id().to_owned()), player.subject().focus.clone());
-        let head = Shared { settings, view, focus, ..Shared::new(scenario) };
+        let script = Some(self.setup.document.for_link());
+        let head = Shared { script, settings, view, focus, ..Shared::new(scenario) };
         self.link_writer.write(head, timeline, |time| timeline.observer().entries_before(time))
     }
 }

@@ -10,9 +10,9 @@ use views::{Subject, View};
 use crate::support::{LAPTOP, at_step, scenario};
 
 const PHONE: Size = Size::new(375.0, 480.0);
-const THREE_RACKS: &str = include_str!("../../../playground/examples/three-racks.toml");
-const CROSS_RACK: &str = include_str!("../../../playground/examples/cross-rack.toml");
-const ONLINE_SHOP: &str = include_str!("../../../playground/examples/online-shop.toml");
+const THREE_RACKS: &str = include_str!("../../../../../tests/data/scenarios/three-racks.toml");
+const CROSS_RACK: &str = include_str!("../../../../../tests/data/scenarios/cross-rack.toml");
+const ONLINE_SHOP: &str = include_str!("../../../../../tests/data/scenarios/online-shop.toml");
 
 /// A view's basic form. The run is short, so that countdowns cannot rely on the look-ahead.
 struct Figure {

@@ -10,7 +10,7 @@ use views::{SHOWN_RUN, SIZE_MIN, Subject, View};
 
 use crate::support::{LAPTOP, at_step, frames, player_at, scenario};
 
-const CROSS_RACK: &str = include_str!("../../../playground/examples/cross-rack.toml");
+const CROSS_RACK: &str = include_str!("../../../../../tests/data/scenarios/cross-rack.toml");
 const RACK_AWARE: &str =
     "[cluster.configs]\n'replica.selector.class' = 'org.apache.kafka.common.replica.RackAwareReplicaSelector'";
 
@@ -140,14 +140,14 @@ fn coordinators_and_the_controller_are_under_their_brokers() {
         area(picture, &format!("broker:{}", broker.unwrap())).contains(area(picture, id).at(0.5, 0.0).offset(0.0, -2.0))
     };
     let mut player =
-        player_at(&parse(include_str!("../../../playground/examples/online-shop.toml")), View::Cluster, 6_000);
+        player_at(&parse(include_str!("../../../../../tests/data/scenarios/online-shop.toml")), View::Cluster, 6_000);
     let (state, picture) = (player.snapshot(0, 0), legible(&mut player, LAPTOP));
     assert!(is_under(&picture, "controller", state.controller));
     assert!(is_under(&picture, "group:billing", state.groups[0].coordinator));
     assert!(is_under(&picture, "transaction:checkout", state.transactions[0].coordinator));
 
     let mut player =
-        player_at(&parse(include_str!("../../../playground/examples/share-group.toml")), View::Cluster, 12_000);
+        player_at(&parse(include_str!("../../../../../tests/data/scenarios/share-group.toml")), View::Cluster, 12_000);
     let (share, picture) = (player.snapshot(0, 0).share_partitions.remove(0), legible(&mut player, LAPTOP));
     assert!(is_under(&picture, &format!("share:{}:{}", share.group, share.coordinator.unwrap()), share.coordinator));
 

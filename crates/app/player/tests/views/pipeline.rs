@@ -11,7 +11,8 @@ use crate::group::words;
 use crate::support::{LAPTOP, at_step, frames, player_at};
 
 pub fn example(name: &str) -> Scenario {
-    let text = std::fs::read_to_string(format!("../playground/examples/{name}.toml")).expect("the example exists");
+    let text =
+        std::fs::read_to_string(format!("../../../tests/data/scenarios/{name}.toml")).expect("the example exists");
     course::scenario_from_text(&text).expect("the example is valid")
 }
 

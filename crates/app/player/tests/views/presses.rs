@@ -39,8 +39,9 @@ fn scenarios(view: View) -> &'static [&'static str] {
 fn open(view: View, seed: u64) -> (LessonRunner, Player) {
     let name = scenarios(view)[seed as usize % scenarios(view).len()];
     let read = |folder: &str| std::fs::read_to_string(format!("{folder}/{name}.toml"));
-    let text =
-        read("../playground/examples").or_else(|_| read("../../../static/scenarios")).expect("the scenario exists");
+    let text = read("../../../tests/data/scenarios")
+        .or_else(|_| read("../../../static/scenarios"))
+        .expect("the scenario exists");
     let mut scenario = course::scenario_from_text(&text).expect("the scenario is valid");
     if name == "full-buffer" {
         // Fewer and larger records fill the buffer as quickly, and cost less to replay.

@@ -197,7 +197,8 @@ fn each_layer_adds_to_the_basic_form() {
 }
 
 fn example(name: &str) -> Scenario {
-    let text = std::fs::read_to_string(format!("../playground/examples/{name}.toml")).expect("the example exists");
+    let text =
+        std::fs::read_to_string(format!("../../../tests/data/scenarios/{name}.toml")).expect("the example exists");
     course::scenario_from_text(&text).expect("it is valid")
 }
 

@@ -187,7 +187,7 @@ fn the_last_stable_offset_waits_for_its_marker_and_records_avoid_the_other_consu
 
 #[test]
 fn every_example_of_the_playground_is_legible_and_accounts_for_its_partitions() {
-    for file in std::fs::read_dir("../playground/examples").expect("the folder exists") {
+    for file in std::fs::read_dir("../../../tests/data/scenarios").expect("the folder exists") {
         let text = std::fs::read_to_string(file.expect("an entry").path()).expect("a file");
         let mut example = course::scenario_from_text(&text).expect("it is valid");
         example.duration = Some(Duration::from_secs(4));

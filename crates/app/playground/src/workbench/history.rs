@@ -3,7 +3,7 @@
 use engine::timeline::{TimedCommand, memory_bytes_of};
 use player::{Player, Position};
 
-use super::version::{Setup, Version};
+use super::version::Version;
 
 /// Steps that can be undone.
 const STEPS_MAX: usize = 50;
@@ -14,6 +14,8 @@ pub struct History {
     /// As of the last change; `None` until something is opened.
     present: Option<Version>,
     future: Vec<Version>,
+    /// The line that the last step edited. More typing in it belongs to the same step.
+    typed_line: Option<usize>,
 }
 
 impl History {
@@ -35,6 +37,20 @@ impl History {
         }
         self.past.drain(..self.past.len().saturating_sub(STEPS_MAX));
         self.future.clear();
+        self.typed_line = None;
+    }
+
+    pub fn record_typing(&mut self, line: usize, before: Version, present: Version) {
+        if self.typed_line == Some(line) && self.future.is_empty() {
+            return self.amend(present);
+        }
+        self.record(before, present);
+        self.typed_line = Some(line);
+    }
+
+    /// Replaces the present version without making a step.
+    pub fn amend(&mut self, present: Version) {
+        self.present = Some(present);
     }
 
     pub fn undo(&mut self, left: Version, present: Version) {
@@ -63,19 +79,16 @@ impl History {
         }
     }
 
-    /// Records a step if the player's commands have changed since the last one. Returns whether they have.
-    pub fn follow(&mut self, player: &Player, setup: &Setup) -> bool {
-        let Some(known) = &self.present else { return false };
+    /// If the player's commands have changed since the last step: the version before that, and how many are the same.
+    pub fn unrecorded(&self, player: &Player) -> Option<(Version, usize)> {
+        let known = self.present.as_ref()?;
         let (old, new) = (known.timelines[0].commands(), player.timeline(0).commands());
         // Sequence numbers are filled in as a run reaches its commands, so they are not compared.
         let is_same = |(old, new): &(&TimedCommand, &TimedCommand)| {
             old.moment.time == new.moment.time && std::rc::Rc::ptr_eq(&old.command, &new.command)
         };
         let shared = old.iter().zip(new).take_while(is_same).count();
-        let Some(first) = new.get(shared).or(old.get(shared)) else { return false };
-        let before = Version { position: Position::after(first.moment.time), ..known.clone() };
-        self.record(before, Version::of(player, setup));
-        self.trim(player.runs.memory_limit());
-        true
+        let first = new.get(shared).or(old.get(shared))?;
+        Some((Version { position: Position::after(first.moment.time), ..known.clone() }, shared))
     }
 }

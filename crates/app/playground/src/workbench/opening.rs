@@ -4,11 +4,14 @@ use std::rc::Rc;
 
 use course::{LinkScenario, Shared, Side};
 use engine::timeline::TimedCommand;
-use engine::{InputError, Moment, Scenario, Time, Timeline};
+use engine::{Duration, InputError, Moment, Scenario, Time, Timeline};
+use figure::script::Script;
 use player::Position;
 use player::RunStats;
 use views::View;
 
+use super::document::{Document, Standing};
+use super::syncing::succeeding;
 use super::version::{Setup, Version};
 use crate::examples::Example;
 
@@ -33,6 +36,8 @@ pub struct Opening {
     pub plays: bool,
     /// What the user should know about how it was read.
     pub notices: Vec<String>,
+    /// Its script. By default, one is written for the scenario.
+    pub document: Document,
 }
 
 impl Opening {
@@ -48,26 +53,49 @@ impl Opening {
             position: Position::after(Time::ZERO),
             plays: false,
             notices: Vec::new(),
+            document: Document::default(),
         }
     }
 
     /// Three brokers and nothing else.
     pub fn empty() -> Opening {
-        Opening::new(Scenario { name: "playground".to_owned(), seed: 1, ..Scenario::empty(3) })
+        let mut scenario = Scenario { name: "playground".to_owned(), seed: 1, ..Scenario::empty(3) };
+        // As in figure text.
+        scenario.network.delay = Duration::from_millis(1);
+        Opening { view: Some(View::Overview), ..Opening::new(scenario) }
+    }
+
+    /// Any figure text, paused on its result. If it has no run, the cluster is empty.
+    pub fn of_script(script: Script) -> Opening {
+        let blank = script.base.as_ref().map_or_else(Opening::empty, |base| Opening::new(Scenario::clone(base)));
+        Opening {
+            view: script.view().and_then(View::from_id),
+            document: Document::new(script, Standing::Typed),
+            ..blank
+        }
+    }
+
+    /// The same with the run of its script.
+    pub(super) async fn compiled(mut self) -> Opening {
+        match self.document.script.build().await {
+            Ok(built) => {
+                let (scenario, commands) = built.run(&[]);
+                (self.scenario, self.commands) = (succeeding(&self.scenario, scenario, &built), commands);
+                (self.position, self.focus) = (Position::after(built.at), self.focus.or(built.focus));
+                (self.document.standing, self.document.problems) = (Standing::Agreed, built.warnings);
+            }
+            Err(errors) => (self.document.standing, self.document.problems) = (Standing::WithoutRun, errors),
+        }
+        self
     }
 
     /// An example, running, in its view.
-    ///
-    /// # Panics
-    /// If its file is invalid, which a test rules out.
     pub fn of_example(example: &Example) -> Opening {
-        Opening {
-            view: Some(example.view),
-            focus: example.focus.map(str::to_owned),
-            position: Position::after(Time::from_millis(example.seconds * 1_000)),
-            plays: true,
-            ..Opening::new(course::scenario_from_text(example.source).expect("the examples are valid"))
-        }
+        let script = Script { text: example.source.to_owned(), base: None };
+        let mut opening = slices::at_once(Opening::of_script(script).compiled());
+        opening.scenario.name = example.id.to_owned();
+        opening.scenario.duration = Some(Duration::from_secs(example.seconds.end));
+        Opening { position: Position::after(Time::from_millis(example.seconds.start * 1_000)), plays: true, ..opening }
     }
 
     /// As [`Opening::new`], for a scenario that ships with the site.
@@ -82,7 +110,8 @@ impl Opening {
             LinkScenario::Full(_) => Opening::new(scenario.clone()),
         };
         let view = shared.view.as_deref().and_then(View::from_id);
-        Opening { view, focus: shared.focus.clone(), compare: shared.settings.compare.clone(), ..opening }
+        let document = shared.script.as_ref().map(|saved| Document::of_link(saved, scenario)).unwrap_or_default();
+        Opening { view, document, focus: shared.focus.clone(), compare: shared.settings.compare.clone(), ..opening }
     }
 
     /// The same with a link's placed commands and playhead.
@@ -95,7 +124,12 @@ impl Opening {
         let Opening { scenario, commands, .. } = self;
         let suiting = || View::suiting(scenario, commands.iter().map(|timed| &*timed.command))[0];
         let example = Example::find(&scenario.name);
+        let mut document = self.document.clone();
+        if document.standing == Standing::Behind && document.script.view().is_none() {
+            document.script.text = format!("{}\n", View::Overview.id());
+        }
         let setup = Setup {
+            document,
             title: example.map_or(scenario.name.as_str(), |example| example.title).to_owned(),
             file: self.file.clone(),
             compare: self.compare.clone(),

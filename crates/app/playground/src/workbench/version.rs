@@ -9,10 +9,13 @@ use player::RunStats;
 use player::{Player, Position};
 use views::{Subject, View};
 
+use super::document::Document;
+
 /// What is open, apart from the runs.
 #[derive(Clone, Debug, Default)]
 pub struct Setup {
     pub title: String,
+    pub document: Document,
     /// The shipped scenario that was opened, by its name. While it is unchanged, a link only has to name it.
     pub file: Option<(String, Rc<Scenario>)>,
     pub compare: Option<Side>,

@@ -29,6 +29,8 @@ pub struct Progress {
 pub enum Task {
     /// Place a link's commands in its run, and then go to its playhead.
     Link(Box<(Placing, Opening)>),
+    /// Compile a script, and then go to its result.
+    Script(Box<Opening>),
     /// Bring a version's runs to its playhead.
     Seek(Version),
 }
@@ -69,6 +71,7 @@ impl Work {
     pub fn new(task: Task, purpose: Purpose, bytes_max: u64, was_playing: bool) -> Work {
         let goal = match &task {
             Task::Link(link) => link.0.times().1,
+            Task::Script(opening) => opening.document.script.last_time().unwrap_or_default(),
             Task::Seek(version) => version.position.time,
         };
         let progress = Rc::new(Cell::new(Progress { goal, thousandths: 0 }));
@@ -82,6 +85,12 @@ impl Work {
     }
 }
 
+/// Brings a version's runs to its playhead, without showing progress.
+pub async fn seek(version: Version, bytes_max: u64) -> Result<Version, InputError> {
+    let progress = Rc::new(Cell::new(Progress { goal: version.position.time, thousandths: 0 }));
+    Runner { bytes_max, stops_at_limit: false, progress }.seek(version).await
+}
+
 struct Runner {
     bytes_max: u64,
     stops_at_limit: bool,
@@ -92,6 +101,7 @@ impl Runner {
     async fn run(self, task: Task) -> Result<Finished, InputError> {
         let (version, link_notices) = match task {
             Task::Seek(version) => (version, Vec::new()),
+            Task::Script(opening) => (opening.compiled().await.version()?, Vec::new()),
             Task::Link(link) => {
                 let (placing, opening) = *link;
                 let opening = opening.placed(self.place(placing).await);

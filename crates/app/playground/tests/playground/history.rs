@@ -1,4 +1,4 @@
-//! Undo, redo, branches and long work.
+//! Undo, redo and long work.
 
 use engine::snapshot::BrokerState;
 use engine::{Duration, Time};
@@ -55,19 +55,16 @@ fn every_kind_of_change_is_one_step_back_and_forth() {
 }
 
 #[test]
-fn a_branch_survives_a_new_initial_state() {
+fn a_later_move_survives_an_earlier_one_and_a_new_initial_state() {
     let mut page = Page::example("online-shop");
     page.click("broker:1", "Kill");
     page.player.seek(Time::from_millis(10_000));
     page.click("broker:2", "Kill");
     reseed(&mut page);
     page.finish();
-    let id = page.player.timeline(0).branches()[0].id;
-    page.bench.open_branch(&mut page.player, id).expect("the branch exists");
-    page.finish();
     page.wait(10);
     let states: Vec<_> = page.state().brokers.iter().map(|broker| broker.state).collect();
-    assert_eq!(states, [BrokerState::Stopped, BrokerState::Running, BrokerState::Running]);
+    assert_eq!(states, [BrokerState::Stopped, BrokerState::Stopped, BrokerState::Running]);
 }
 
 #[test]

@@ -47,7 +47,7 @@ pub const RULES: &[(&[&str], &[Check])] = &[
     (&["static/scenarios/"], &[SITE_READERS, Part("wasm", &["determinism"]), Part("released", &["ids", "links"])]),
     (&["static/search/"], &[Native(&["crates/formats/course_search", "tests/integration"])]),
     (&["static/practice/"], &[Native(&["crates/app/practice"])]),
-    (&["crates/app/playground/examples/"], &[Native(&["crates/app"])]),
+    (&["crates/app/playground/examples/", "tests/data/scenarios/"], &[Native(&["crates/app"])]),
     (&["examples/"], &[Native(&["crates/app"]), Part("wasm", &["examples"])]),
     (
         &["docs/reference/figures.md", "docs/reference/views.md"],

@@ -1,0 +1,75 @@
+//! The playground's script, and whether it agrees with the run.
+
+use std::rc::Rc;
+
+use course::Diagnostic;
+use course::link::SavedScript;
+use engine::Scenario;
+use figure::script::{self, Script};
+
+/// How the text relates to the run.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Standing {
+    Agreed,
+    /// The run has changed, and the text has yet to be corrected.
+    #[default]
+    Behind,
+    /// A move was made before other lines, which may now do something else.
+    Moved,
+    /// The text was edited, and has yet to be compiled.
+    Typed,
+    /// The text has an error or is a sketch, so the run is the last good one.
+    WithoutRun,
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct Document {
+    pub(super) script: Script,
+    pub(super) standing: Standing,
+    pub(super) problems: Vec<Diagnostic>,
+    /// The line that the last move wrote, counted from 1.
+    pub(super) written_line: Option<usize>,
+}
+
+impl Document {
+    pub(super) fn new(script: Script, standing: Standing) -> Document {
+        Document { script, standing, ..Document::default() }
+    }
+
+    pub(super) fn of_link(saved: &SavedScript, scenario: &Scenario) -> Document {
+        let base = saved.has_base.then(|| Rc::new(scenario.clone()));
+        let script = Script { text: script::without_secrets(&saved.text), base };
+        Document::new(script, if saved.is_ahead { Standing::Typed } else { Standing::Behind })
+    }
+
+    pub(super) fn for_link(&self) -> SavedScript {
+        let is_ahead = !matches!(self.standing, Standing::Agreed | Standing::Behind);
+        SavedScript { text: script::without_secrets(&self.script.text), has_base: self.script.base.is_some(), is_ahead }
+    }
+
+    /// Whether correcting the text to match the run would lose something that was typed.
+    pub(super) fn has_unapplied_edits(&self) -> bool {
+        matches!(self.standing, Standing::Typed | Standing::WithoutRun)
+    }
+
+    /// Adds the lines of a move. `has_future` says whether anything else is due after it.
+    pub(super) fn write(&mut self, lines: &[String], has_future: bool) {
+        if lines.is_empty() || self.script.is_sketch() {
+            return;
+        }
+        let (text, last) = script::with_moves(&self.script.text, lines);
+        (self.script.text, self.written_line) = (text, Some(last));
+        for line in self.problems.iter_mut().filter_map(|problem| problem.line.as_mut()) {
+            *line += if *line + lines.len() > last { lines.len() } else { 0 };
+        }
+        if self.has_unapplied_edits() {
+            return;
+        }
+        if let Some(text) = script::without_inference(&self.script.text) {
+            // Correcting the text writes out what was inferred so far.
+            (self.script.text, self.standing) = (text, Standing::Behind);
+        } else if has_future && self.standing == Standing::Agreed {
+            self.standing = Standing::Moved;
+        }
+    }
+}

@@ -1,0 +1,145 @@
+//! Reading and editing the playground's script.
+
+use course::Diagnostic;
+use engine::timeline::TimedCommand;
+use engine::{InputError, Scenario, Timeline};
+use figure::script::{Script, Writer};
+use player::{Player, Position, RunStats};
+use slices::Slices;
+use views::View;
+
+use super::Workbench;
+use super::document::Standing;
+use super::syncing::{self, Synced};
+use super::version::{Setup, Version};
+use super::work::{Purpose, Task};
+
+impl Workbench {
+    /// As it was typed, even if it has errors.
+    pub fn script(&self) -> &Script {
+        &self.setup.document.script
+    }
+
+    /// The script's errors, or else its warnings.
+    pub fn problems(&self) -> &[Diagnostic] {
+        &self.setup.document.problems
+    }
+
+    /// The line that the last move wrote, counted from 1.
+    pub fn written_line(&self) -> Option<usize> {
+        self.setup.document.written_line
+    }
+
+    /// Whether [`Workbench::advance`] has anything to do.
+    pub fn is_busy(&self) -> bool {
+        self.work.is_some()
+            || (self.is_open() && !matches!(self.setup.document.standing, Standing::Agreed | Standing::WithoutRun))
+    }
+
+    /// Replaces the text. Nothing is compiled before [`Workbench::advance`].
+    pub fn edit(&mut self, player: &mut Player, text: String) {
+        if text == self.script().text {
+            return;
+        }
+        // Its result would replace what is typed.
+        self.cancel(player);
+        self.follow(player);
+        let (before, document) = (Version::of(player, &self.setup), &mut self.setup.document);
+        let line = document.script.text.split('\n').zip(text.split('\n')).take_while(|(old, new)| old == new).count();
+        (document.script.text, document.standing, document.written_line) = (text, Standing::Typed, None);
+        self.syncing = None;
+        self.history.record_typing(line, before, Version::of(player, &self.setup));
+    }
+
+    /// Makes a move at the playhead, given as a declaration or an action without a time.
+    ///
+    /// # Errors
+    /// The line is invalid, or the engine refuses its commands. Nothing is changed then.
+    pub fn make(&mut self, player: &mut Player, line: &str) -> Result<(), InputError> {
+        self.prepare_move(player);
+        let commands = Writer::new(player.timeline(0), &self.script().text).commands(line)?;
+        self.finish_move(player, commands, None, Some(line))
+    }
+
+    /// Starts replaying another run in place of this one. `text` is corrected wherever it does not describe that run.
+    ///
+    /// # Errors
+    /// The scenario is invalid, or the script has an error.
+    pub fn rewrite(
+        &mut self,
+        player: &mut Player,
+        text: String,
+        scenario: Scenario,
+        commands: Vec<TimedCommand>,
+    ) -> Result<(), InputError> {
+        player.skip_replay();
+        let mut setup = self.varied_setup()?;
+        setup.document.script.text = text;
+        let first = Timeline::with_commands(scenario, commands, RunStats::default())?;
+        let version = Version::around(first, Position::after(player.now()), setup)
+            .map_err(|error| error.hint("The comparison needs it. Stop comparing first."))?;
+        self.begin(player, Task::Seek(version), Purpose::Change);
+        Ok(())
+    }
+
+    /// The figure to embed.
+    ///
+    /// # Errors
+    /// A sentence that says why only a link can show this run.
+    pub fn figure_text(&self, player: &Player, view: View) -> Result<String, String> {
+        if self.setup.compare.is_some() {
+            return Err("The script does not hold the comparison.".to_owned());
+        }
+        match self.problems().first().filter(|_| self.setup.document.standing == Standing::WithoutRun) {
+            Some(error) => Err(format!("The script has an error. {error}")),
+            None => self.script().figure(player.timeline(0), view.id()),
+        }
+    }
+
+    /// The setup of a run that differs from its script, which then has to follow.
+    pub(super) fn varied_setup(&self) -> Result<Setup, InputError> {
+        let mut setup = self.setup.clone();
+        if setup.document.has_unapplied_edits() {
+            let error = InputError::new("script.edited", "The script has changes that are not in the run yet.");
+            return Err(error.hint("Correct or undo them first."));
+        }
+        (setup.document.standing, setup.document.written_line) = (Standing::Behind, None);
+        Ok(setup)
+    }
+
+    pub(super) fn sync(&mut self, player: &mut Player, has_time: &dyn Fn() -> bool) {
+        self.follow(player);
+        if !self.is_busy() {
+            return;
+        }
+        let begin = || Slices::new(syncing::sync(Version::of(player, &self.setup), player.runs.memory_limit()));
+        let Some(Synced { document, version, is_what_if }) = self.syncing.get_or_insert_with(begin).work(has_time)
+        else {
+            return;
+        };
+        if document.standing == Standing::Agreed && self.script_view != document.script.view() {
+            self.script_view = document.script.view();
+            self.script_view.and_then(View::from_id).into_iter().for_each(|view| player.set_view(view));
+        }
+        (self.syncing, self.setup.document) = (None, document);
+        if let Some(version) = version {
+            self.setup.compare.clone_from(&version.setup.compare);
+            self.status.take_if(|_| version.timelines[0].commands().len() != player.timeline(0).commands().len());
+            show(version, player, is_what_if);
+        }
+        self.history.amend(Version::of(player, &self.setup));
+        self.history.trim(player.runs.memory_limit());
+    }
+}
+
+/// Shows other runs at the playhead, which may have moved on in the meantime.
+fn show(version: Version, player: &mut Player, is_what_if: bool) {
+    player.skip_replay();
+    let (earlier, baseline) = is_what_if.then(|| (player.before_setting(), player.as_baseline())).unzip();
+    let plays = player.is_playing();
+    Version { position: Position::after(player.now()), ..version }.show(player, plays);
+    player.show_against(baseline);
+    if let Some(earlier) = earlier {
+        player.replay_against(&earlier);
+    }
+}

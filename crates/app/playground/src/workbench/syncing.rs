@@ -1,0 +1,76 @@
+//! Brings the script and the run into agreement, in slices and while the run plays on.
+
+use course::settings::is_view_input;
+use course::{Diagnostic, Severity};
+use engine::{Duration, InputError, Scenario, Timeline};
+use figure::script::Built;
+use player::{Position, RunStats};
+
+use super::document::{Document, Standing};
+use super::version::{Setup, Version};
+use super::work;
+
+/// How much of the time bar follows the result of a script that sets no end.
+const TIME_TO_ACT: Duration = Duration::from_secs(10);
+
+pub struct Synced {
+    pub document: Document,
+    /// The runs that take the place of the present ones, if the text asks for others.
+    pub version: Option<Version>,
+    /// Whether they start from another state.
+    pub is_what_if: bool,
+}
+
+pub async fn sync(present: Version, bytes_max: u64) -> Synced {
+    let (run, old) = (&present.timelines[0], &present.setup.document);
+    let mut synced =
+        Synced { document: Document { standing: Standing::Agreed, ..old.clone() }, version: None, is_what_if: false };
+    let document = &mut synced.document;
+    if old.standing == Standing::Behind {
+        (document.script, document.problems) = old.script.fit(run.scenario(), run.commands()).await;
+        let written = old.written_line.and_then(|number| old.script.text.lines().nth(number - 1));
+        let copies = document.script.text.lines().zip(1..).filter(|(line, _)| Some(*line) == written);
+        document.written_line = copies.last().map(|(_, number)| number);
+        return synced;
+    }
+    let result = match old.script.build().await {
+        Ok(built) => {
+            synced.is_what_if = !built.starts_like(run.scenario());
+            document.problems.clone_from(&built.warnings);
+            replay(&built, &present, bytes_max)
+                .await
+                .map_err(|error| vec![Diagnostic::new(Severity::Error, error.message, error.hint)])
+        }
+        Err(errors) => Err(errors),
+    };
+    match result {
+        Ok(version) => synced.version = version,
+        Err(errors) => (document.standing, document.problems) = (Standing::WithoutRun, errors),
+    }
+    synced
+}
+
+/// The runs of a script at the present playhead; `None` if they are the present ones.
+async fn replay(built: &Built, present: &Version, bytes_max: u64) -> Result<Option<Version>, InputError> {
+    let run = &present.timelines[0];
+    let has_same_end = built.until.is_none() || built.until == run.scenario().duration;
+    if has_same_end && built.is_run(run.scenario(), run.commands()) {
+        return Ok(None);
+    }
+    let (scenario, commands) = built.run(run.commands());
+    let first = Timeline::with_commands(succeeding(run.scenario(), scenario, built), commands, RunStats::default())?;
+    let position = Position::after(present.position.time);
+    // The thing that was compared may be gone.
+    let alone = |_| Version::around(first.clone(), position, Setup { compare: None, ..present.setup.clone() });
+    let version = Version::around(first.clone(), position, present.setup.clone()).or_else(alone)?;
+    work::seek(version, bytes_max).await.map(Some)
+}
+
+/// Gives a script's scenario what the text does not say: the name, the time bar and the inputs of views.
+pub fn succeeding(old: &Scenario, mut scenario: Scenario, built: &Built) -> Scenario {
+    for (name, value) in old.choices.iter().filter(|(name, _)| is_view_input(name)) {
+        scenario.choices.entry(name.clone()).or_insert_with(|| value.clone());
+    }
+    let duration = built.until.or(old.duration.max(Some(Duration(built.at.0 + TIME_TO_ACT.0))));
+    Scenario { name: old.name.clone(), duration, ..scenario }
+}
