@@ -152,7 +152,7 @@ fn start<O: Observer>(timeline: &mut Timeline<O>, node: &Node) -> Result<u32, St
         Ok(_) if node.state.is_none() => {
             // The next tool must find the new broker registered.
             let delay = timeline.scenario().network.delay;
-            timeline.advance_to(timeline.now() + (delay + delay).min(API_TIMEOUT));
+            timeline.advance_to(timeline.now() + engine::Duration(2 * delay.0).min(API_TIMEOUT));
             Ok(node.id)
         }
         Ok(_) => Ok(node.id),
