@@ -130,7 +130,7 @@ impl Workbench {
     /// The scenario is invalid.
     pub fn open(&mut self, player: &mut Player, opening: Opening) -> Result<(), InputError> {
         let task = match opening.document.standing {
-            Standing::Typed => Task::Script(Box::new(opening.clone())),
+            Standing::Typed if !opening.compiles_later => Task::Script(Box::new(opening.clone())),
             _ => Task::Seek(opening.version()?),
         };
         self.begin(player, task, Purpose::Open { notices: opening.notices });
@@ -268,13 +268,12 @@ impl Workbench {
             Some(Work { purpose: Purpose::Switch { run, .. }, .. }) => run.as_ref(),
             _ => player.timeline(0),
         };
-        // `members` is the number that a group starts with, so added members come on top of it.
-        let from = variation::with_added(run.scenario(), if name == "members" { &[] } else { run.commands() });
-        let to = Settings::switch_scenario(&from, name, value)?;
-        player::refuse_conflict(&from, name, value, &|_| true)?;
-        if to != from {
-            let scenario = variation::without_added(run.scenario(), &from, &to)?;
-            let first = run.restarted_with(scenario, &|commands| variation::carry(&from, &to, &commands))?;
+        let added = variation::Added::for_setting(run.scenario(), run.commands(), name);
+        let (from, to) = (&added.whole, Settings::switch_scenario(&added.whole, name, value)?);
+        player::refuse_conflict(from, name, value, &|_| true)?;
+        if to != *from {
+            added.check(&to)?;
+            let first = run.restarted_with(added.undeclare(&to), &|commands| variation::carry(from, &to, &commands))?;
             let earlier = player.before_setting();
             let version = Version::around(first, Position::after(player.now()), self.varied_setup()?)?;
             let run = Box::new(version.timelines[0].clone());

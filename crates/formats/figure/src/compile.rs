@@ -77,6 +77,7 @@ pub async fn compile(sides: &[Story], variants: &Variants, mut report: Reporter)
         at: Duration(at.unwrap_or(until)),
         until: Duration(until),
         has_actions: sides.iter().any(|side| !side.acts.is_empty()) || options.until.is_some(),
+        is_hand_built: !story.infers || story.acts.iter().any(|act| act.is(moves::actions::Verb::Create)),
         last_action: last_action.unwrap_or_default(),
         layers: layers::of(sides),
         focus: report.take(focus(story)).flatten(),

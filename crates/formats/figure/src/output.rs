@@ -37,6 +37,8 @@ pub struct Compiled {
     pub until: Duration,
     /// Whether anything happens, so that a time bar is needed.
     pub has_actions: bool,
+    /// Whether timed lines create its topics and clients, which views then treat as declared.
+    pub is_hand_built: bool,
     /// When the last action of the text begins and ends in the first run, in microseconds.
     pub last_action: std::ops::Range<u64>,
     /// The layers to draw; `None` for all.

@@ -22,7 +22,7 @@ mod transactions;
 mod version;
 mod vocabulary;
 
-pub use added::{Added, additions, with_added, without_added};
+pub use added::{Added, additions, with_added};
 pub use apply::{apply, choose, switch};
 pub use assignor::works_with;
 pub use carry::{Carrier, carry, is_written_for};

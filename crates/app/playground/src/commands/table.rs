@@ -240,7 +240,7 @@ entries! { SHARE_GROUPS
 entries! { BROKERS
     "stop_broker" "Stop a broker" "SIGTERM" "A controlled shutdown: leadership moves first." [BROKER];
     "kill_broker" "Kill a broker" "SIGKILL" "The process crashes; the controller notices when its session expires." [BROKER];
-    "start_broker" "Start a broker" "kafka-server-start.sh" "Restarts a stopped or killed broker." [broker("{stopped}")];
+    "start_broker" "Start a broker" "kafka-server-start.sh" "Restarts a broker or adds a new id." [broker("{stopped}")];
     "pause_broker" "Freeze a broker" "SIGSTOP" "Like a long GC pause: its connections stay open." [BROKER];
     "resume_broker" "Unfreeze a broker" "SIGCONT" "The frozen process continues." [broker("{paused}")];
     "slow_disk" "Slow down a broker's disk" "Produce" "Every Produce request takes this long; 0 ms ends the fault." [

@@ -4,7 +4,6 @@ use std::rc::Rc;
 
 use course::{Settings, Side};
 use engine::{InputError, Scenario, Timeline};
-use moves::variation;
 use player::RunStats;
 use player::{Player, Position};
 use views::{Subject, View};
@@ -40,10 +39,11 @@ impl Version {
 
     /// A first run, and the others that the comparison asks for with the same commands.
     pub fn around(first: Timeline<RunStats>, position: Position, setup: Setup) -> Result<Version, InputError> {
-        let others =
-            Settings { compare: setup.compare.clone(), ..Settings::default() }.apply_compare(first.scenario())?;
-        let other = |scenario| {
-            let commands = variation::carry(first.scenario(), &scenario, first.commands());
+        let settings = Settings { compare: setup.compare.clone(), ..Settings::default() };
+        let added = settings.added(first.scenario(), first.commands());
+        let others = settings.apply_compare(&added.whole)?;
+        let other = |varied| {
+            let (scenario, commands) = added.run(&varied, first.commands())?;
             Timeline::with_commands(scenario, commands, RunStats::default())
         };
         let mut timelines = others.into_iter().map(other).collect::<Result<Vec<_>, _>>()?;

@@ -46,7 +46,7 @@ fn every_view_shows_both_runs_of_a_comparison() {
 #[test]
 fn every_kind_of_difference_can_be_compared() {
     let mut page = Page::example("online-shop");
-    let differences = differences(page.player.timeline(0).scenario());
+    let differences = differences(page.player.timeline(0).scenario(), page.player.timeline(0).commands());
     assert_eq!(differences.len(), 14);
     for difference in differences {
         page.bench.compare(&mut page.player, Some(difference.others[0].1.clone())).expect(&difference.label);

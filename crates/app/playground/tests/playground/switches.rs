@@ -1,5 +1,7 @@
 //! Switches in the playground, in a sandbox and in a comparison. `cases/switches.txt` has more.
 
+mod hand_built;
+
 use course::{Settings, Side};
 use engine::{Duration, Simulation};
 use moves::variation;

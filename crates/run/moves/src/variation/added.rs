@@ -192,22 +192,3 @@ pub(super) fn follow_topic(command: &mut Command, from: &Scenario, to: &Scenario
     let TopicSpec { name, assignment, configs, .. } = new;
     *command = Command::CreateTopic { topic: name, partitions, replication_factor, assignment, configs };
 }
-
-/// Takes what [`with_added`] put into `whole` out of its variation again.
-///
-/// # Errors
-/// The variation has made the scenario invalid, which may be due to an added client.
-pub fn without_added(scenario: &Scenario, whole: &Scenario, varied: &Scenario) -> Result<Scenario, InputError> {
-    if Plan::new(whole).is_ok() {
-        Plan::new(varied)?;
-    }
-    let is_added = |name: &String| {
-        crate::variation::clients::has_client(whole, name) && !crate::variation::clients::has_client(scenario, name)
-    };
-    let mut result = varied.clone();
-    result.topics.truncate(scenario.topics.len());
-    result.producers.truncate(scenario.producers.len());
-    result.consumers.retain(|spec| !is_added(&spec.name));
-    result.script.retain(|entry| !crate::variation::calls::producer_of(&entry.command).is_some_and(is_added));
-    Ok(result)
-}
