@@ -1,9 +1,17 @@
 //! The attributes of a widget that shows what is on screen, and the snippets that put it into a page.
 
+pub mod switches;
+
 use std::rc::Rc;
 
 use course::Settings;
+use engine::event::TopicPartition;
+use engine::scenario::Scripted;
+use engine::{Command, Duration, Scenario};
+use figure::script::{Line, quote};
 use player::{LessonRunner, Opening, Player, Sandbox};
+
+use crate::Workbench;
 
 /// The settings that a widget has an attribute for.
 const SETTINGS: [&str; 5] = ["client", "compare", "partitions", "seed", "keys"];
@@ -52,15 +60,17 @@ impl Embed {
         is_same.then_some(Embed(attributes))
     }
 
-    fn get(&self, wanted: &str) -> Option<&str> {
+    /// The value of an attribute.
+    pub fn get(&self, wanted: &str) -> Option<&str> {
         self.0.iter().find(|(name, _)| *name == wanted).map(|(_, value)| value.as_str())
     }
 
-    /// The height that the widget reserves, as in `web/widget/element_box.js`.
+    /// The height that the widget reserves, as in `web/widget/element_box.js`. A figure gets room for its switches.
     fn height(&self) -> u32 {
         let has_run = ["lesson", "link", "scenario"].iter().any(|name| self.get(name).is_some());
         let has_text = self.get("steps") != Some("none") && self.get("panels").is_none_or(|all| all.contains("steps"));
         match has_run {
+            false if self.get("figure").is_some() => 680,
             false if self.get("view") == Some(Sandbox::OVERVIEW.view.id()) => 680,
             false if self.get("view").and_then(Sandbox::of_view).is_some() => 532,
             false => 402,
@@ -112,6 +122,45 @@ impl Embed {
         let tag = format!("<logarium-widget{} />", self.html_attributes());
         format!("import \"logarium\";\n\nexport function KafkaFigure() {{\n  return {tag};\n}}")
     }
+}
+
+/// The figure with the view and focus that are on screen. It opens on its result, unless the playhead has been moved
+/// back before one of the user's moves.
+///
+/// # Errors
+/// As for [`Workbench::figure_text`].
+pub fn figure_on_screen(bench: &Workbench, player: &Player) -> Result<String, String> {
+    let text = bench.figure_text(player, player.view())?;
+    let mut lines = Vec::from_iter(text.lines().map(str::to_owned));
+    let is_rewound = !player.timeline(0).later_commands().is_empty() && player.now().0 > 0;
+    let at = is_rewound.then(|| ("at", format!("{}s", seconds(player.now().0))));
+    // A figure can focus only on what its text names, so not on an internal topic.
+    let is_named = |name: &str| text.split([' ', '\n', ',', '=', ';']).any(|word| word == name);
+    let is_known = |part: &str| is_named(part) || TopicPartition::split(part).is_some_and(|(topic, _)| is_named(topic));
+    let focus = player
+        .subject()
+        .focus
+        .as_deref()
+        .filter(|focus| focus.split([':', '@']).any(is_known))
+        .map(|focus| ("focus", quote(focus)));
+    if let Some(first) = lines.iter_mut().find(|line| !Line::new(line).terms.is_empty()) {
+        for (name, value) in at.into_iter().chain(focus) {
+            *first = Line::new(first).with_option(name, Some(&value));
+        }
+    }
+    Ok(Some(lines.join("\n")).filter(|adjusted| figure::parse(adjusted).is_ok()).unwrap_or(text))
+}
+
+/// The first run as one scenario, whose script also holds every command that was given.
+pub fn whole_scenario(player: &Player) -> Scenario {
+    let run = player.timeline(0);
+    let mut whole = run.scenario().clone();
+    whole.script.extend(
+        run.commands()
+            .iter()
+            .map(|timed| Scripted::new(Duration(timed.moment.time.0), None, Command::clone(&timed.command))),
+    );
+    whole
 }
 
 /// A widget with its lesson in an attribute, which is the one form that HTML, Markdown and MDX all leave alone.

@@ -4,10 +4,14 @@ use std::rc::Rc;
 
 use course::Lesson;
 use engine::Time;
+use figure::script::Script;
 use picture::Action;
 use player::{LessonRunner, Opening, Player};
-use playground::embed::Embed;
+use playground::embed::switches::{self, Kind, Offer};
+use playground::embed::{Embed, figure_on_screen, whole_scenario};
 use views::View;
+
+use crate::Page;
 
 fn open(slug: &str, step: &str) -> (LessonRunner, Player) {
     let read = |path: String| {
@@ -59,4 +63,110 @@ fn keys_stay_text_in_every_snippet() {
     assert!(
         frame.starts_with("<iframe title=\"&quot;Keys&quot;\" width=\"640\" height=\"402\"") && frame.contains(query)
     );
+}
+
+fn scripted(text: &str) -> Page {
+    let page = Page::open(playground::Opening::of_script(Script { text: text.to_owned(), base: None }));
+    assert_eq!(page.bench.problems(), [], "{text}");
+    page
+}
+
+fn offers(text: &str) -> Vec<Offer> {
+    switches::offers(text, &whole_scenario(&scripted(text).player))
+}
+
+/// The brokers, logs and assignments after 20 s.
+fn outcome(mut page: Page) -> String {
+    page.player.seek(Time::from_millis(20_000));
+    let state = page.state();
+    let logs = Vec::from_iter(
+        state.topics.iter().filter(|it| !it.is_internal).flat_map(|it| &it.partitions).map(|it| it.log_end_offset),
+    );
+    let owned = Vec::from_iter(state.consumers.iter().flat_map(|it| &it.membership).map(|it| &it.owned));
+    format!("{:?} {logs:?} {owned:?}", Vec::from_iter(state.brokers.iter().map(|it| it.state)))
+}
+
+#[test]
+fn a_switch_goes_on_the_line_that_decides_it_and_leaves_the_run_as_it_was() {
+    use Kind::{Library, Partitions, Protocol};
+    // Ticking adds what is in brackets.
+    for (kind, case) in [
+        (Library, "overview\nproducer p[ client=java | librdkafka | sarama] # ours\n1s p send t a"),
+        (Library, "overview\n1s p send t a,b every=1s[ client=java | librdkafka | sarama]\n3s p send t c"),
+        (
+            Library,
+            "overview\n1s p send t a client=kafkajs\n2s p restart client=sarama[ | java | librdkafka]\n3s p restart acks=1",
+        ),
+        (Library, "overview\ntopic t\n[2s producer p client=java | librdkafka | sarama\n]2s p send t a; send t b"),
+        (Library, "producer\n[producer p client=java | librdkafka | sarama\n]p send t a"),
+        (Partitions, "overview\n2s topic t partitions=2[ | 4] replicas=3"),
+        (Partitions, "overview\n[2s topic t partitions=3 | 6\n]2s p send t a"),
+        (Partitions, "topic\ntopic t,u[ partitions=3 | 6]\np send t a"),
+        (Partitions, "overview\ntopic t partitions=3[ | 4]\n5s t grow 6"),
+        (Partitions, "keys a,b partitions=4[ | 8]"),
+        (Protocol, "overview\ntopic t\n2s group A,B name=g[ protocol=eager | cooperative | consumer]\n9s C join g"),
+        (Protocol, "group\ntopic t\ngroup A,B assignor=roundrobin[ protocol=eager | cooperative | consumer]"),
+        (Protocol, "overview\ntopic t\ngroup A,B name=g\n5s g restart protocol=consumer[ | eager | cooperative]"),
+        (Protocol, "overview\ntopic t\n1s consumer A group=g[ protocol=eager | cooperative | consumer]\n2s B join g"),
+        (
+            Protocol,
+            "overview\ntopic t\nconsumer A group=g\nconsumer B group=g[\ngroup name=g protocol=eager | cooperative | consumer]",
+        ),
+    ] {
+        let offer = |text: &str| offers(text).into_iter().find(|it| it.kind == kind).expect(case);
+        let plain: String = case.split(['[', ']']).step_by(2).collect();
+        let ticked = offer(&plain).set(&plain, true).expect(case);
+        assert_eq!(ticked.trim_end(), case.replace(['[', ']'], ""));
+        let runs = [0, 1].map(|choice| figure::parse(&ticked).expect(case).compile(&[choice]).expect(case).runs);
+        assert!(offer(&ticked).is_on && runs[0] != runs[1], "{case}");
+        let unticked = offer(&ticked).set(&ticked, false).expect(case);
+        assert!(!unticked.contains('|'), "{unticked}");
+        for text in [ticked, unticked] {
+            assert_eq!(outcome(scripted(&text)), outcome(scripted(&plain)), "{text}");
+        }
+    }
+}
+
+#[test]
+fn switches_keep_to_the_limits_of_a_figure_and_leave_a_comparison_alone() {
+    let mut text = "overview\ntopic a\ntopic b\ntopic c\ntopic d\ntopic e\ntopic f partitions=1 vs 2".to_owned();
+    for index in 0..4 {
+        text = offers(&text)[index].set(&text, true).unwrap();
+    }
+    let [first, _, _, _, fifth] = &offers(&text)[..] else { panic!("{:?}", offers(&text)) };
+    assert_eq!(fifth.set(&text, true).unwrap_err(), "A figure can have at most 4 switches.");
+    assert!(first.set_value(&text, "12", true).unwrap().contains("a partitions=3 | 6 | 12\n"));
+    assert_eq!(first.set_value(&text, "3", false).unwrap(), text);
+}
+
+#[test]
+fn a_scenario_file_holds_everything_that_was_built() {
+    let mut page = Page::open(playground::Opening::empty());
+    for line in
+        ["topic t partitions=2", "p send t a,b,c every=1s", "group A,B name=g topics=t", "broker 4", "broker-2 stop"]
+    {
+        page.bench.make(&mut page.player, line).unwrap();
+        page.finish();
+        page.wait(1);
+    }
+    let (whole, expected) = (whole_scenario(&page.player), outcome(page));
+    for file in [course::scenario_to_toml(&whole), course::scenario_to_json(&whole)] {
+        assert_eq!(outcome(Page::open(playground::Opening::new(course::scenario_from_text(&file).unwrap()))), expected);
+    }
+}
+
+#[test]
+fn every_example_is_embedded_with_each_of_its_switches() {
+    for example in playground::examples::EXAMPLES.iter() {
+        let mut page = Page::example(example.id);
+        let text = page.bench.script().text.clone();
+        for offer in switches::offers(&text, &whole_scenario(&page.player)) {
+            page.bench.edit(&mut page.player, offer.set(&text, true).unwrap());
+            page.finish();
+            let embedded = figure_on_screen(&page.bench, &page.player).unwrap();
+            let figure = figure::parse(&embedded).expect(&embedded);
+            assert_eq!(figure.switches()[0].values, offer.values);
+            (1..offer.values.len()).for_each(|choice| drop(figure.compile(&[choice]).expect(&embedded)));
+        }
+    }
 }

@@ -1,0 +1,321 @@
+//! "Let readers change": the switches that a script can have, and writing them into its text.
+
+use std::ops::Range;
+
+use engine::client::libraries::{Feature, Library};
+use engine::limits::PARTITIONS_MAX;
+use engine::scenario::{ConsumerSpec, ProducerSpec};
+use engine::{Command, Scenario};
+use figure::script::{Line, quote, with_declaration};
+use moves::variation::{self, Protocol};
+
+/// The libraries that a new switch offers. Each hashes keys differently.
+const USUAL_LIBRARIES: [&str; 3] = ["java", "librdkafka", "sarama"];
+/// The values of a new switch for a library or a protocol.
+const USUAL_VALUES_MAX: usize = 3;
+const PARTITION_COUNTS: [u32; 8] = [1, 2, 3, 4, 6, 8, 12, 24];
+
+/// What a switch changes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    Library,
+    Partitions,
+    Protocol,
+}
+
+impl Kind {
+    pub fn title(self) -> &'static str {
+        match self {
+            Kind::Library => "Client library",
+            Kind::Partitions => "Partitions",
+            Kind::Protocol => "Rebalance protocol",
+        }
+    }
+
+    /// A value as a list shows it.
+    pub fn label(self, value: &str) -> &str {
+        variation::value_label(self.option(), value)
+    }
+
+    fn option(self) -> &'static str {
+        match self {
+            Kind::Library => "client",
+            Kind::Partitions => "partitions",
+            Kind::Protocol => "protocol",
+        }
+    }
+}
+
+/// A switch that the text has or could have.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Offer {
+    pub kind: Kind,
+    /// The producer, topic or group. Those that share a line share a switch.
+    pub owners: Vec<String>,
+    /// Whether the text has it.
+    pub is_on: bool,
+    /// The values that it has or would get, with the current one first.
+    pub values: Vec<String>,
+    /// Every value that can be picked.
+    pub candidates: Vec<String>,
+    place: Place,
+}
+
+/// Where a switch is written. Lines count from 0.
+#[derive(Clone, Debug, PartialEq, Eq)]
+enum Place {
+    Line(usize),
+    /// A new declaration without a time.
+    Declaration(String),
+    /// A new timed declaration above a line.
+    Above(usize, String),
+}
+
+impl Offer {
+    /// The text with the switch, or with only its current value.
+    pub fn set(&self, text: &str, is_on: bool) -> Result<String, String> {
+        self.write(text, if is_on { &self.values } else { &self.values[..1] })
+    }
+
+    /// The text with one value added to the switch or removed from it. The current value stays.
+    pub fn set_value(&self, text: &str, value: &str, is_on: bool) -> Result<String, String> {
+        let mut values = self.values.clone();
+        values.retain(|known| known != value || *known == self.values[0]);
+        if is_on && value != values[0] {
+            values.push(value.to_owned());
+        }
+        self.write(text, &values)
+    }
+
+    /// Refuses to make a valid figure invalid, as a switch or a value beyond the limits would.
+    fn write(&self, text: &str, values: &[String]) -> Result<String, String> {
+        let switched = |line: &str| Line::new(line).with_option(self.kind.option(), Some(&values.join(" | ")));
+        let mut lines = Vec::from_iter(text.split('\n').map(str::to_owned));
+        match &self.place {
+            Place::Line(index) => lines[*index] = switched(&lines[*index]),
+            Place::Above(index, line) => lines.insert(*index, switched(line)),
+            Place::Declaration(line) => lines = vec![with_declaration(text, &switched(line))],
+        }
+        let changed = lines.join("\n");
+        let error =
+            figure::parse(&changed).err().into_iter().flatten().find(|it| it.severity == course::Severity::Error);
+        error.filter(|_| figure::parse(text).is_ok()).map_or(Ok(changed), |error| Err(error.message))
+    }
+}
+
+/// The switches for a script's text. `run` is its [whole scenario](super::whole_scenario).
+pub fn offers(text: &str, run: &Scenario) -> Vec<Offer> {
+    let mut statements = Vec::from_iter(statements(text));
+    engine::sorting::Order::order_by_key(&mut statements[..], |it| it.time);
+    let commands = Vec::from_iter(run.script.iter().map(|it| &it.command));
+    let things = [producers(run, &commands), topics(run, &commands, text), groups(run, &commands)];
+    let mut offers: Vec<Offer> = Vec::new();
+    for offer in things.into_iter().flatten().filter_map(|thing| thing.offer(&statements)) {
+        match offers.iter_mut().find(|known| known.kind == offer.kind && known.place == offer.place) {
+            Some(known) => known.owners.extend(offer.owners),
+            None => offers.push(offer),
+        }
+    }
+    offers
+}
+
+/// Where a line has switches, in bytes.
+pub fn spans(line: &str) -> Vec<Range<usize>> {
+    let has_switch = |value| figure::highlight(value, false).contains(&("choice", "|"));
+    Line::new(line).terms.into_iter().filter(|term| has_switch(term.value)).map(|term| term.span).collect()
+}
+
+/// A line that is neither empty nor a comment.
+struct Statement<'a> {
+    index: usize,
+    line: Line<'a>,
+    names: Vec<String>,
+    /// In microseconds. An action without a time counts as simultaneous with the line above it.
+    time: u64,
+}
+
+fn statements(text: &str) -> impl Iterator<Item = Statement<'_>> {
+    let mut latest = 0;
+    let lines = text.split('\n').enumerate().map(|(index, text)| (index, Line::new(text)));
+    lines.filter(|(_, line)| !line.terms.is_empty()).map(move |(index, line)| {
+        latest = line.time.unwrap_or(latest);
+        let time = if line.time.is_none() && line.keyword().is_some() { 0 } else { latest };
+        Statement { index, names: line.names(), line, time }
+    })
+}
+
+/// A producer, topic or group of the run.
+struct Thing {
+    kind: Kind,
+    name: String,
+    /// Of a group.
+    members: Vec<String>,
+    exists_at_start: bool,
+    /// Its value if the text gives none.
+    current: String,
+    /// The most useful first.
+    candidates: Vec<String>,
+}
+
+impl Thing {
+    /// `None` if no line can hold the switch, the text compares its values, or there is nothing to switch to.
+    fn offer(self, statements: &[Statement<'_>]) -> Option<Offer> {
+        let (head, statements) = statements.split_first()?;
+        let own = Vec::from_iter(statements.iter().filter(|it| self.is_subject_of(it)));
+        // A key map has its options on the first line.
+        let written =
+            own.iter().rev().chain([&head]).find_map(|it| Some((it.index, it.line.option(self.kind.option())?)));
+        let (place, value) = match written {
+            Some((index, value)) => (Place::Line(index), value),
+            None => (self.origin(&own, statements)?, self.current.as_str()),
+        };
+        let mut values = Vec::from_iter(value.split('|').map(|value| value.trim().to_owned()));
+        let (is_on, is_compared) = (values.len() > 1, values[0].contains(char::is_whitespace));
+        let mut candidates = vec![values[0].clone()];
+        for value in self.candidates.iter().chain(&values) {
+            if !candidates.contains(value) {
+                candidates.push(value.clone());
+            }
+        }
+        if !is_on {
+            let count = if self.kind == Kind::Partitions { 2 } else { USUAL_VALUES_MAX };
+            values = candidates.iter().take(count).cloned().collect();
+        }
+        engine::sorting::Order::order_by_key(&mut candidates[..], |value| value.parse::<u32>().ok());
+        (values.len() > 1 && !is_compared).then(|| Offer {
+            kind: self.kind,
+            owners: vec![self.name],
+            is_on,
+            values,
+            candidates,
+            place,
+        })
+    }
+
+    fn is_subject_of(&self, Statement { line, names, .. }: &Statement<'_>) -> bool {
+        let is_named = names.contains(&self.name);
+        match (self.kind, line.keyword()) {
+            (Kind::Library, Some("producer") | None) | (Kind::Partitions, Some("topic")) => is_named,
+            (Kind::Protocol, Some("group" | "pipeline")) => {
+                is_named
+                    || line.option("name") == Some(&quote(&self.name))
+                    || self.members.iter().any(|it| names.contains(it))
+            }
+            // Those who join later copy the member that has founded the group.
+            (Kind::Protocol, Some("consumer")) if !self.exists_at_start => names.contains(&self.members[0]),
+            (Kind::Protocol, Some("consumer") | None) => is_named || self.members.iter().all(|it| names.contains(it)),
+            _ => false,
+        }
+    }
+
+    /// The line that creates it, or else a declaration that creates it at the same time.
+    fn origin(&self, own: &[&Statement<'_>], all: &[Statement<'_>]) -> Option<Place> {
+        if let Some(declaration) = own.iter().find(|it| it.line.keyword().is_some()) {
+            return Some(Place::Line(declaration.index));
+        }
+        let name = quote(&self.name);
+        let declaration = match self.kind {
+            Kind::Library => format!("producer {name}"),
+            Kind::Partitions => format!("topic {name}"),
+            Kind::Protocol => format!("group name={name}"),
+        };
+        if self.exists_at_start {
+            return Some(Place::Declaration(declaration));
+        }
+        let mentions = |it: &&Statement<'_>| {
+            it.line.terms.iter().any(|term| term.value.split(',').any(|word| word.trim() == name))
+        };
+        let Statement { index, line, .. } = own.first().copied().or_else(|| all.iter().find(mentions))?;
+        if self.kind == Kind::Library && line.verb() == Some("send") && line.terms.iter().all(|term| term.value != ";")
+        {
+            return Some(Place::Line(*index));
+        }
+        // A timed declaration of a group would add a member.
+        (self.kind != Kind::Protocol)
+            .then(|| Place::Above(*index, format!("{}{declaration}", &line.text[..line.terms[0].span.start])))
+    }
+}
+
+/// The last item of each name, in the order in which the names first appear.
+fn latest<T>(items: impl Iterator<Item = T>, name: fn(&T) -> &String) -> Vec<T> {
+    let mut found: Vec<T> = Vec::new();
+    for item in items {
+        match found.iter_mut().find(|known| name(known) == name(&item)) {
+            Some(known) => *known = item,
+            None => found.push(item),
+        }
+    }
+    found
+}
+
+fn producers(run: &Scenario, commands: &[&Command]) -> Vec<Thing> {
+    let started = commands.iter().filter_map(|it| if let Command::Producer(spec) = it { Some(spec) } else { None });
+    let thing = |spec: &ProducerSpec| {
+        let suits =
+            |id: &&str| !spec.configs.contains_key("transactional.id") || Library::of(id).has(Feature::Transactions);
+        let libraries = USUAL_LIBRARIES.into_iter().chain(partitioner::clients().iter().map(|client| client.id));
+        Thing {
+            kind: Kind::Library,
+            name: spec.name.clone(),
+            members: Vec::new(),
+            exists_at_start: run.producers.iter().any(|it| it.name == spec.name),
+            current: spec.client.clone(),
+            candidates: libraries.filter(suits).map(str::to_owned).collect(),
+        }
+    };
+    latest(run.producers.iter().chain(started), |spec| &spec.name).into_iter().map(thing).collect()
+}
+
+fn topics(run: &Scenario, commands: &[&Command], text: &str) -> Vec<Thing> {
+    let count = |given: Option<u32>, assignment: &Option<Vec<Vec<u32>>>| {
+        given.or(assignment.as_ref().map(|it| it.len() as u32)).unwrap_or(1)
+    };
+    let declared = run.topics.iter().map(|topic| (&topic.name, count(topic.partitions, &topic.assignment)));
+    let created = commands.iter().filter_map(|command| match command {
+        Command::CreateTopic { topic, partitions, assignment, .. } => {
+            Some((topic, count(partitions.map(i32::unsigned_abs), assignment)))
+        }
+        _ => None,
+    });
+    let thing = |(name, current): (&String, u32)| {
+        // With any count, the topic must have the partitions that the text names, and be able to grow as the text says.
+        let least = if text.contains(&format!("{name}-")) { current } else { 1 };
+        let grown = run.script.iter().find_map(|it| match &it.command {
+            Command::CreatePartitions { topic, partitions, .. } if topic == name => Some(partitions.unsigned_abs()),
+            _ => None,
+        });
+        let possible = least..grown.unwrap_or(PARTITIONS_MAX + 1);
+        let counts =
+            [current.saturating_mul(2), current + 1, current.saturating_sub(1)].into_iter().chain(PARTITION_COUNTS);
+        Thing {
+            kind: Kind::Partitions,
+            name: name.clone(),
+            members: Vec::new(),
+            exists_at_start: run.topics.iter().any(|it| it.name == *name),
+            current: current.to_string(),
+            candidates: counts.filter(|count| possible.contains(count)).map(|count| count.to_string()).collect(),
+        }
+    };
+    latest(declared.chain(created), |(name, _)| name).into_iter().map(thing).collect()
+}
+
+fn groups(run: &Scenario, commands: &[&Command]) -> Vec<Thing> {
+    fn group_of(spec: &ConsumerSpec) -> Option<&String> {
+        spec.configs.get("group.id").filter(|_| spec.assign.is_empty())
+    }
+    let started = commands.iter().filter_map(|it| if let Command::Consumer(spec) = it { Some(spec) } else { None });
+    let consumers = Vec::from_iter(run.consumers.iter().chain(started));
+    let thing = |name: &String| {
+        let members = Vec::from_iter(consumers.iter().filter(|spec| group_of(spec) == Some(name)));
+        let supported = Protocol::ALL.into_iter().filter(|it| members.iter().all(|spec| it.obstacle(spec).is_none()));
+        Thing {
+            kind: Kind::Protocol,
+            name: name.clone(),
+            members: members.iter().map(|spec| spec.name.clone()).collect(),
+            exists_at_start: run.consumers.iter().any(|spec| group_of(spec) == Some(name)),
+            current: Protocol::of_member(members[0]).text().to_owned(),
+            candidates: supported.map(|protocol| protocol.text().to_owned()).collect(),
+        }
+    };
+    latest(consumers.iter().filter_map(|spec| group_of(spec)), |name| name).into_iter().map(thing).collect()
+}
