@@ -1,5 +1,6 @@
 // The widget as a compact figure: its size, and the attributes that say what it shows.
 import { expect, heard, test, timeOf } from "../course_page.mjs";
+import { seal } from "../links.mjs";
 
 const tag = (attributes) => `<logarium-widget ${attributes}></logarium-widget>`;
 const heightOf = async (locator) => (await locator.boundingBox()).height;
@@ -190,4 +191,19 @@ test.describe("widget", () => {
       expect((await heard(page)).at(-1)).toMatchObject({ kind: "error", message: expect.stringMatching(message), code: expect.stringMatching(/^[a-z]+\.[a-z_]+$/) });
     }
   });
+});
+
+test("a link's hand-built topic and producer have working switches", async ({ course }) => {
+  const workload = { topic: "orders", keys: ["alice", "bob", "carol", "dave"], every: "1 s" };
+  const built = [{ do: "create_topic", topic: "orders", partitions: 3 }, { do: "producer", name: "web", workload }];
+  const commands = built.map((command, index) => ({ moment: { time: 1000 * (index + 1) }, command }));
+  const link = seal(2, { scenario: { full: { name: "empty", cluster: { brokers: 3 } } }, commands, moment: { time: 8000 } });
+  const widget = await course(tag(`link="${link}" view="keys" client="librdkafka" controls="client partitions"`));
+  const setup = (element) => element.evaluate((it) => [it.snapshot().producers[0].client, it.snapshot().topics[0].partitions.length]);
+  expect(await setup(widget)).toEqual(["librdkafka", 3]);
+  await expect(widget.locator(".setting").filter({ hasText: "none" })).toHaveCount(0);
+  await widget.evaluate((it) => it.setAttribute("partitions", "6"));
+  await expect.poll(() => setup(widget)).toEqual(["librdkafka", 6]);
+  const reopened = await course(tag(`link="${await widget.evaluate((it) => it.link())}"`));
+  expect(await setup(reopened)).toEqual(["librdkafka", 6]);
 });
