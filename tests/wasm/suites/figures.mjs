@@ -13,6 +13,23 @@ export async function run(t) {
   const { default: init, checkLesson, compileFigure, renderLesson, Simulation } = await import(pathToFileURL(`${t.dist}/logarium.js`).href);
   await init();
 
+  await t.test("a simulation's script compiles to a run with the same end state, or names what it cannot say", () => {
+    const simulation = new Simulation({ name: "built", cluster: { brokers: 3 } });
+    simulation.act({ do: "create_topic", topic: "orders", partitions: 3, replication_factor: 3 });
+    simulation.act({ do: "producer", name: "p", workload: { topic: "orders", keys: ["a", "b"], value: "v", every: "1 s", count: 9 } });
+    simulation.advance(2500);
+    simulation.act({ do: "start_broker", broker: 4 });
+    simulation.advance(2000);
+    assert.match(simulation.script(), /^2\.5s broker 4$/m);
+    const { runs, at } = compileFigure(simulation.script());
+    const compiled = new Simulation(runs[0]);
+    compiled.seek(at);
+    const logs = (run) => run.snapshot().topics[0].partitions.map(({ replicas, records }) => [replicas, records.map(({ key }) => key)]);
+    assert.deepEqual(logs(compiled), logs(simulation));
+    const slow = new Simulation({ name: "slow", cluster: { controller_failover: "1 s" } });
+    assert.throws(() => slow.script(), { code: "script.unsupported", message: /cluster\.controller_failover/ });
+  });
+
   await t.test("a figure compiles to scenarios that a simulation runs", () => {
     const { view, runs, at, switches } = compileFigure(GROUP, { choices: [1] });
     assert.deepEqual([view, switches.map(({ values }) => values)], ["group", [["3", "4"]]]);

@@ -29,7 +29,6 @@ mod position;
 mod replay;
 mod runs;
 mod sampling;
-mod share_members;
 mod simulated;
 mod terminal;
 mod tile_drag;

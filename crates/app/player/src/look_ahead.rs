@@ -6,6 +6,7 @@ use engine::event::{MessageView, WarningReason};
 use engine::standstill::DowntimeTracker;
 use engine::{Duration, Event, KafkaError, MessageDetails, Moment, Scenario, Snapshot, Time, Timeline};
 use moves::actions::Starts;
+use moves::actions::with_share_members;
 use moves::variation::{Added, additions};
 use picture::ItemId;
 use run_stats::stepping::{self, Halt};
@@ -17,7 +18,6 @@ use views::{KeyStyles, Run, Sample, Subject, Trace, touched};
 use crate::archive::Archive;
 use crate::position::Position;
 use crate::sampling;
-use crate::share_members::with_share_members;
 use crate::simulated::Simulated;
 
 /// Queue entries that are processed ahead of the playhead.

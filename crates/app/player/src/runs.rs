@@ -8,10 +8,10 @@ mod start;
 use std::cell::Cell;
 
 use engine::{Duration, Snapshot, Time, Timeline};
+use moves::actions::with_share_members;
 use run_stats::RunStats;
 
 use crate::position::{Position, SIDES_MAX};
-use crate::share_members::with_share_members;
 pub use memory::memory_error;
 pub use start::seek_start;
 

@@ -220,7 +220,8 @@ impl Workbench {
         self.note_dropped(&dropped);
         let (before, was_playing) = (Version::of(player, &self.setup), player.is_playing());
         self.syncing = None;
-        match commands::give(player, &mut self.setup.document, &commands, wording) {
+        let starts_step = self.recording.steps().iter().any(|step| step.time() == player.now());
+        match commands::give(player, &mut self.setup.document, &commands, commands::Manner { wording, starts_step }) {
             Ok(numbers) => {
                 if self.recording.has_begun() {
                     commands::pause_at_result(player);

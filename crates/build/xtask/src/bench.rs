@@ -23,7 +23,7 @@ use crate::{command, files, node_suite, site, wasm_target, workspace};
 const ON_ENGINE: [&str; 2] = ["--engine", "--engine-times"];
 
 /// The measurements of the published site: the option that selects each, the name of its report, and its script.
-const ON_SITE: [(&str, &str, &str); 8] = [
+const ON_SITE: [(&str, &str, &str); 9] = [
     ("--api", "shipped", "tests/bench/shipped.mjs"),
     ("--api", "failures", "tests/bench/failures.mjs"),
     ("--api", "workers", "tests/bench/workers.mjs"),
@@ -31,6 +31,7 @@ const ON_SITE: [(&str, &str, &str); 8] = [
     ("--api", "logs", "tests/bench/logs.mjs"),
     ("--frames", "frames", "tests/bench/run.mjs"),
     ("--frames", "tasks", "tests/bench/tasks.mjs"),
+    ("--frames", "clicks", "tests/bench/clicks.mjs"),
     ("--keys", "keys", "tests/bench/keys.mjs"),
 ];
 

@@ -79,6 +79,9 @@ impl Script {
         let Rehearsed { mut scenario, cues, rest, .. } = rehearsed.map_err(|error| vec![error])?;
         scenario.script.truncate(scenario.script.len() - cues.len());
         let (options, focus) = (story.options.of_figure(), report.take(compile::focus(&story)).flatten());
+        // A script is not followed to the end of its streams.
+        let rest =
+            if story.infers { rest } else { rest.min(cues.last().map_or(0, |cue| cue.entry.at.0) + export::AFTERMATH) };
         Ok(Built {
             scenario,
             cues,

@@ -5,17 +5,20 @@ mod consumers;
 mod links;
 mod producers;
 mod protocols;
+pub mod removal;
+mod share_members;
 mod starts;
 mod verb;
 
 use engine::snapshot::ClientProcess;
 use engine::{Command, Snapshot};
 
-pub use cluster::{broker, is_cut_off, partition, rack, throttle, topic};
-pub use consumers::{add_consumer, consumer, has_ended, new_group, stop_consumer};
-pub use links::{link, link_fault};
+pub use cluster::{broker, hosted_topics, is_cut_off, partition, rack, throttle, topic};
+pub use consumers::{add_consumer, consumer, copy_consumer, has_ended, new_group, start_consumer, stop_consumer};
+pub use links::{isolation, link, link_fault};
 pub use producers::{add_producer, begin, producer, record, restart_producer, write};
 pub use protocols::{ProtocolSwitch, library_switch, member_libraries, protocol_switch};
+pub use share_members::with_share_members;
 pub use starts::Starts;
 pub use verb::Verb;
 

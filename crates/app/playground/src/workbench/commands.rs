@@ -19,6 +19,15 @@ const CLOSE_ENTRIES_MAX: usize = 100_000;
 /// The times that are easiest to read in a script are multiples of these, in microseconds.
 const ROUND_TIMES: [u64; 3] = [100_000, 10_000, 1_000];
 
+/// How a move is given and written.
+#[derive(Clone, Copy)]
+pub struct Manner<'a> {
+    /// The line that it was asked for with.
+    pub wording: Option<&'a str>,
+    /// It becomes the button of a recorded step, which gives each command as soon as the one before has returned.
+    pub starts_step: bool,
+}
+
 /// Moves the playhead to where a move is made: a round time after the present instant, but before anything else
 /// happens. Only a user who has paused within an instant stays there.
 pub fn settle(player: &mut Player, is_recording: bool) {
@@ -56,7 +65,7 @@ pub fn give(
     player: &mut Player,
     document: &mut Document,
     commands: &[Command],
-    wording: Option<&str>,
+    manner: Manner<'_>,
 ) -> Result<Range<u64>, InputError> {
     let (first, mut rest) = (applied(player.timeline(0)).len(), commands);
     while !rest.is_empty() {
@@ -68,7 +77,7 @@ pub fn give(
             .position(|command| matches!(command, Command::Consumer(_) | Command::ShareConsumer(_)));
         let at_once;
         (at_once, rest) = rest.split_at(start.map_or(rest.len(), |start| closing + start));
-        let numbers = give_at_once(player, document, at_once, wording)?;
+        let numbers = give_at_once(player, document, at_once, manner)?;
         if !rest.is_empty() {
             wait_for(player, numbers);
             settle(player, true);
@@ -83,22 +92,27 @@ fn give_at_once(
     player: &mut Player,
     document: &mut Document,
     commands: &[Command],
-    wording: Option<&str>,
+    manner: Manner<'_>,
 ) -> Result<Range<u64>, InputError> {
     let run = player.timeline(0);
     let (writer, first, is_within) =
         (Writer::new(run, &document.script.text), applied(run).len(), is_within_instant(run));
     let futures = Vec::from_iter(player.runs.timelines().iter().map(|run| run.later_commands().to_vec()));
-    for command in commands {
-        if !is_within {
+    for (index, command) in commands.iter().enumerate() {
+        if !is_within && !manner.starts_step {
             finish_instant(player);
         }
-        player.play();
+        if manner.starts_step && index + 1 < commands.len() {
+            player.pause();
+        } else {
+            player.play();
+        }
+
         player.act(None, command)?;
     }
     player.runs.timelines_mut().iter_mut().zip(&futures).for_each(|(run, future)| run.continue_with(future));
     let run = player.timeline(0);
-    document.write(&writer.lines(&applied(run)[first..], wording), has_future(run, document));
+    document.write(&writer.lines(&applied(run)[first..], manner.wording), has_future(run, document));
     Ok(first as u64..applied(run).len() as u64)
 }
 

@@ -34,6 +34,8 @@ pub struct Opening {
     pub position: Position,
     /// Whether it starts playing.
     pub plays: bool,
+    /// Whether a script opens at once, and is then compiled like typed text.
+    pub compiles_later: bool,
     /// What the user should know about how it was read.
     pub notices: Vec<String>,
     /// Its script. By default, one is written for the scenario.
@@ -52,6 +54,7 @@ impl Opening {
             commands: Vec::new(),
             position: Position::after(Time::ZERO),
             plays: false,
+            compiles_later: false,
             notices: Vec::new(),
             document: Document::default(),
         }

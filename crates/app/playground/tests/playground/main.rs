@@ -1,6 +1,7 @@
 //! The playground as its page uses it.
 
 mod actions;
+mod building;
 mod editor;
 mod embed;
 mod every_library;
@@ -10,7 +11,9 @@ mod history;
 mod libraries;
 mod overview;
 mod pipeline;
+mod random_moves;
 mod recording;
+mod script;
 mod steps;
 mod switches;
 

@@ -12,15 +12,15 @@ use player::Player;
 use playground::configs::{Owner, Sheet, When};
 use views::{Subject, View};
 
-const AT_LEAST_ONCE: &str = include_str!("../../examples/pipeline-at-least-once.toml");
-const EXACTLY_ONCE: &str = include_str!("../../examples/pipeline-exactly-once.toml");
+const AT_LEAST_ONCE: &str = "pipeline-at-least-once";
+const EXACTLY_ONCE: &str = "pipeline-exactly-once";
 const SIZES: [Size; 3] = [Size::new(1340.0, 330.0), Size::new(1340.0, 480.0), Size::new(359.0, 420.0)];
 /// Three bursts of orders have gone through by then.
 const END: Time = Time::from_millis(18_000);
 const ORDERS: usize = 18;
 
 fn scenario(text: &str) -> Scenario {
-    course::scenario_from_text(text).unwrap()
+    crate::Page::example(text).player.timeline(0).scenario().clone()
 }
 
 /// How often the ledger has read the invoice of each order. B must have taken over from A meanwhile.

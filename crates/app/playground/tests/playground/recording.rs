@@ -76,11 +76,12 @@ fn a_short_recording_is_a_short_file() {
     page.player.set_view(View::Cluster);
     let second = page.caption("One is left", "read_committed stays as it is.");
     let expected = r#"title = "Three brokers"
-view = "topic"
+view = "overview"
 
 [scenario]
 name = "playground"
 seed = 1
+network = { delay = "1 ms" }
 cluster = { brokers = 3 }
 script = [{ at = "1 s", command = { do = "kill_broker", broker = 3 } }]
 
@@ -143,7 +144,7 @@ fn terminal_lines_are_typed_again_at_their_times_unless_they_were_undone() {
 }
 
 #[test]
-fn the_export_follows_undo_and_branches_and_marks_captions_that_they_outdate() {
+fn the_export_follows_undo_and_earlier_moves_and_marks_captions_that_they_outdate() {
     let mut page = Page::example("online-shop");
     let first = page.caption("Start", "");
     page.kill(1);
@@ -154,8 +155,9 @@ fn the_export_follows_undo_and_branches_and_marks_captions_that_they_outdate() {
     };
     page.bench.recording.steps()[0].show(&mut page.player);
     assert!(seen(&page.player) == first);
+    page.wait(1);
     page.kill(2);
-    page.wait(2);
+    page.wait(1);
     assert_eq!(outdated(&page), [false, true]);
     page.check_export(&[first.clone(), seen(&page.player)]);
     page.bench.undo(&mut page.player);

@@ -67,7 +67,8 @@ fn write_fields(line: &mut String, prefix: &str, fields: &Map<String, Json>) {
             Json::String(_) | Json::Array(_) => in_single_quotes(&value.to_string()),
             _ => value.to_string(),
         };
-        line.push_str(&format!(" {}={word}", quote(&format!("{prefix}{name}"))));
+        let path = if prefix.is_empty() { name.clone() } else { quote(&format!("{prefix}{name}")) };
+        line.push_str(&format!(" {path}={word}"));
     }
 }
 

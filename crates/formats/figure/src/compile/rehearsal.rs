@@ -176,7 +176,7 @@ fn threads<'a>(
                 stage.on_producer(act, &spec.name)?.pop()
             {
                 let length = sending::length(&workload);
-                check_time(story, length.unwrap_or(0), act.place)?;
+                check_end(story, length.unwrap_or(0), act.place)?;
                 watch.expect(length.unwrap_or(0));
                 if thread.acts.is_empty() {
                     thread.due = thread.due.max(length.unwrap_or(5 * SECOND));
@@ -187,6 +187,12 @@ fn threads<'a>(
     }
     threads.push(thread);
     Ok((threads, watch))
+}
+
+/// A stream may outlast a script that has an end of its own.
+fn check_end(story: &Story, end: u64, place: Place) -> Result<(), Diagnostic> {
+    let has_own_end = !story.infers && (story.scope.is_playground || story.options.of_figure().until.is_some());
+    if has_own_end { Ok(()) } else { check_time(story, end, place) }
 }
 
 impl Rehearsal<'_> {
@@ -287,9 +293,7 @@ impl Rehearsal<'_> {
                 .report
                 .warn(act.place.problem("The figure ends before this action.", "Raise until=, or leave it out."));
         }
-        if !story.scope.is_playground {
-            check_time(story, now.saturating_add(length), act.place)?;
-        }
+        check_end(story, now.saturating_add(length), act.place)?;
         self.watch.expect(now + length);
         Ok(length)
     }

@@ -81,7 +81,7 @@ impl<'a> Stage<'a> {
                 )
             }
             (Verb::Restart, Role::Consumer) => {
-                let snapshot = simulation.snapshot(0);
+                let snapshot = actions::with_share_members(simulation.snapshot(0));
                 Vec::from_iter(snapshot.consumers.iter().rfind(|it| &*it.name == name).and_then(actions::stop_consumer))
             }
             (Verb::Restart, Role::Broker) => {
@@ -130,7 +130,7 @@ impl<'a> Stage<'a> {
             (Role::Consumer, Verb::SlowDown | Verb::SpeedUp | Verb::Rewind | Verb::SeekToEnd)
                 if !infers && act.options.0.is_empty() =>
             {
-                let snapshot = &simulation.snapshot(0);
+                let snapshot = &actions::with_share_members(simulation.snapshot(0));
                 commands_of(does, actions::consumer(State { snapshot, last: snapshot, starts: &cursor.starts }, name))
             }
             (Role::Broker, verb) => on_broker(act, verb, names::broker(name).unwrap_or(0), &simulation.snapshot(0)),

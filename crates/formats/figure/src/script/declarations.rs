@@ -13,12 +13,20 @@ use crate::scope::client_starts;
 
 const KINDS: [Kind; 5] = [Kind::Cluster, Kind::Topics, Kind::Producers, Kind::Consumers, Kind::Streams];
 
+/// A scenario that lists the replicas of more partitions is easier to read as it is.
+const PLACED_MAX: usize = 256;
+
 /// The error names what figure text cannot express.
 pub fn fit(text: &str, scenario: &Scenario) -> Result<String, String> {
     let (wanted, mut lines) = (normal::scenario(scenario), Lines::new(text));
     let found = state_of(text);
     if found.as_ref() == Some(&wanted) {
         return Ok(text.to_owned());
+    }
+    let placed: usize = wanted.topics.iter().filter_map(|topic| Some(topic.assignment.as_ref()?.len())).sum();
+    let is_large = placed > PLACED_MAX || client_starts(&wanted).count() > limits::THINGS;
+    if is_large && lines.body().all(|(_, kind, _)| kind.is_none()) {
+        return Err("so many clients or replicas.".to_owned());
     }
     lines.set_option("seed", (wanted.seed != 1).then(|| wanted.seed.to_string()).as_deref());
     // A `share-group` line gives such a command.
@@ -28,7 +36,8 @@ pub fn fit(text: &str, scenario: &Scenario) -> Result<String, String> {
     for (kind, new) in KINDS.into_iter().zip(&new) {
         let present = |lines: &Lines| state_of(&lines.text()).map(|found| describe(kind, &found, resets_groups));
         let Some(old) = present(&lines).filter(|old| old != new) else { continue };
-        if !(change_options(&mut lines, kind, &old, new) && present(&lines).as_ref() == Some(new)) {
+        amend(&mut lines, kind, &old, new);
+        if present(&lines).as_ref() != Some(new) {
             replace(&mut lines, kind, new);
         }
     }
@@ -69,33 +78,41 @@ fn difference(wanted: &Scenario, found: &Scenario) -> String {
     format!("scenario{}.", path(&wanted, &found).unwrap_or_default())
 }
 
-/// Gives the author's lines the options in which `new` differs from `old`. Returns false if a thing is gone.
-fn change_options(lines: &mut Lines, kind: Kind, old: &[String], new: &[String]) -> bool {
-    let old = Vec::from_iter(old.iter().map(|line| (Line::new(line).names(), Line::new(line))));
-    if old.is_empty() || old.len() > new.len() {
-        return false;
-    }
-    for line in new.iter().map(|line| Line::new(line)) {
-        let names = line.names();
-        let declares =
-            |other: &Line<'_>| other.names() == names || other.names().iter().any(|name| names.contains(name));
-        let index = lines
-            .body()
-            .filter(|(_, own, other)| *own == Some(kind) && declares(other))
-            .last()
-            .map(|(index, ..)| index);
-        let Some(index) = index else {
-            lines.declare(vec![line.text.to_owned()]);
+/// Gives the author's lines the names and options in which `new` differs from `old`.
+fn amend(lines: &mut Lines, kind: Kind, old: &[String], new: &[String]) {
+    let [old, new] =
+        [old, new].map(|lines| Vec::from_iter(lines.iter().map(|it| (Line::new(it).names(), Line::new(it)))));
+    let written =
+        Vec::from_iter(lines.body().filter(|(_, own, _)| *own == Some(kind)).map(|(at, _, line)| (at, line.names())));
+    let (mut added, mut emptied) = (Vec::new(), Vec::new());
+    for (names, line) in &new {
+        let declaring = written.iter().filter(|(_, own)| own == names || own.iter().any(|name| names.contains(name)));
+        let Some(&(index, _)) = declaring.max_by_key(|(_, own)| own == names) else {
+            added.push(line.text.to_owned());
             continue;
         };
-        let before = old.iter().find(|(own, _)| *own == names).map(|(_, before)| before);
+        let before = old.iter().find(|(own, _)| own == names).map(|(_, before)| before);
         for (name, ..) in before.into_iter().flat_map(Line::options).chain(line.options()) {
             if before.and_then(|before| before.option(name)) != line.option(name) {
                 lines.0[index] = Line::new(&lines.0[index]).with_option(name, line.option(name));
             }
         }
     }
-    true
+    let is_in = |lines: &[(Vec<String>, Line<'_>)], name: &String| lines.iter().any(|(own, _)| own.contains(name));
+    for (index, names) in written {
+        let (gone, kept): (Vec<_>, Vec<_>) =
+            names.into_iter().partition(|name| is_in(&old, name) && !is_in(&new, name));
+        match (&gone[..], &kept[..]) {
+            ([], _) => {}
+            (_, []) => emptied.push(index),
+            _ => {
+                let span = Line::new(&lines.0[index]).terms[usize::from(kind != Kind::Streams)].span.clone();
+                lines.0[index].replace_range(span, &list(kept));
+            }
+        }
+    }
+    lines.remove(&emptied);
+    lines.declare(if old.is_empty() && kind == Kind::Consumers { grouped(&added) } else { added });
 }
 
 fn replace(lines: &mut Lines, kind: Kind, new: &[String]) {
@@ -138,7 +155,7 @@ fn describe(kind: Kind, scenario: &Scenario, resets_groups: bool) -> Vec<String>
             }
             _ => return None,
         }
-        let line = clients::declaration(&writer, &start)?;
+        let line = clients::declaration(&writer, &start)? + &chosen_by_cluster(&start, scenario);
         let is_bare = matches!(start, Command::ShareConsumer(_)) && !resets_groups;
         Some(if is_bare { clients::without_group_configs(&line) } else { line })
     };
@@ -154,9 +171,22 @@ fn describe(kind: Kind, scenario: &Scenario, resets_groups: bool) -> Vec<String>
     }
 }
 
+/// The options of a client that are part of the cluster's state.
+fn chosen_by_cluster(start: &Command, scenario: &Scenario) -> String {
+    let (id, is_first) = match start {
+        Command::Producer(spec) => (spec.configs.get("transactional.id"), spec.name == scenario.producers[0].name),
+        Command::Consumer(spec) => (spec.configs.get("group.id"), false),
+        _ => (None, false),
+    };
+    let cluster = &scenario.cluster;
+    option("coordinator", id.and_then(|id| cluster.coordinators.get(id)))
+        + &option("id", cluster.first_producer_id.filter(|_| is_first))
+}
+
 fn cluster(scenario: &Scenario, brokers: &[BrokerSpec]) -> Vec<String> {
     let ids = brokers.iter().map(|broker| broker.id);
-    let ids = if ids.clone().eq(1..=brokers.len() as u32) { brokers.len().to_string() } else { list(ids) };
+    let is_from_one = ids.clone().eq(1..=brokers.len() as u32);
+    let ids = if is_from_one || brokers.len() == 1 { brokers.len().to_string() } else { list(ids) };
     let usual = state_of(&format!("overview\ncluster brokers={ids}")).unwrap_or_else(|| Scenario::empty(1));
     let version = Some(KafkaVersion::of(&scenario.cluster)).filter(|own| *own != KafkaVersion::of(&usual.cluster));
     let options = [
@@ -168,7 +198,8 @@ fn cluster(scenario: &Scenario, brokers: &[BrokerSpec]) -> Vec<String> {
     for broker in brokers {
         let bandwidth = option("bandwidth", broker.bandwidth.map(|bytes| format!("{}B/s", bytes.0)));
         let options = option("rack", broker.rack.as_deref().map(quote)) + &bandwidth + &configs(&broker.configs);
-        lines.extend((!options.is_empty()).then(|| format!("broker {}{options}", broker.id)));
+        let is_named = !options.is_empty() || (brokers.len() == 1 && !is_from_one);
+        lines.extend(is_named.then(|| format!("broker {}{options}", broker.id)));
     }
     lines
 }

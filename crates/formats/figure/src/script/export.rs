@@ -1,10 +1,11 @@
 //! A run as a figure that stands alone: with an end, without a base, and within a figure's limits.
 
-use engine::scenario::{ConsumerSpec, Scripted, ShareConsumerSpec};
+use engine::scenario::Scripted;
 use engine::sorting::Order;
 use engine::timeline::TimedCommand;
-use engine::{Command, Duration, InputError, Scenario, Snapshot, Time, Timeline};
+use engine::{Command, Duration, InputError, Scenario, Simulation, Snapshot, Time, Timeline};
 use run_stats::RunStats;
+use serde_json::{Value, json};
 use units::SECOND;
 
 use super::editing::Lines;
@@ -15,11 +16,11 @@ use crate::scope::client_starts;
 use crate::{limits, parse_with_configs};
 
 /// How long a figure goes on after its last move, unless the playhead is later.
-const AFTERMATH: u64 = 10 * SECOND;
+pub const AFTERMATH: u64 = 10 * SECOND;
 /// The options of a first line that every view has.
 const OF_ANY_VIEW: [&str; 5] = ["seed", "from", "at", "until", "caption"];
 /// How many of the newest records of each log are compared.
-const RECORDS_COMPARED: usize = 1_000;
+const RECORDS_COMPARED: usize = 100;
 
 impl Script {
     /// The text to embed, in a view. Unless it sets its own end, it ends at the playhead or after its last move.
@@ -107,7 +108,8 @@ pub fn of_run(run: &Timeline<RunStats>) -> Result<String, InputError> {
     // Times are easier to read without positions, which seldom matter.
     let by_time = engine::timeline::by_time(commands);
     let result = attempt(&scenario, &by_time).or_else(|_| attempt(&scenario, commands));
-    result.or_else(|what| attempt(&with_scripted_clients(&scenario), &by_time).or(Err(what))).map_err(|what| {
+    let similar = |what| approximations(&scenario).iter().find_map(|other| attempt(other, &by_time).ok()).ok_or(what);
+    result.or_else(similar).map_err(|what| {
         InputError::new("script.unsupported", format!("Figure text cannot express {what}")).hint("Use link() instead.")
     })
 }
@@ -122,27 +124,50 @@ async fn write(scenario: &Scenario, commands: &[TimedCommand], now: Time) -> Res
     Ok(script.fit_moves(&entries, limits::FIGURE.entries).await.0.text + "\n")
 }
 
-/// A generic line can start any client, though a little later in its instant than a declaration does.
-fn with_scripted_clients(scenario: &Scenario) -> Scenario {
-    let scripted = |mut command: Command| {
-        let at = match &mut command {
-            Command::Consumer(ConsumerSpec { start, .. }) | Command::ShareConsumer(ShareConsumerSpec { start, .. }) => {
-                start.take()
-            }
-            _ => None,
-        };
-        Scripted::new(at.unwrap_or_default(), None, command)
-    };
-    let script = client_starts(&normal::scenario(scenario)).map(scripted).chain(scenario.script.clone()).collect();
-    Scenario { producers: Vec::new(), consumers: Vec::new(), share_consumers: Vec::new(), script, ..scenario.clone() }
+/// Scenarios that figure text is more likely to express, and that often give the same run.
+fn approximations(scenario: &Scenario) -> [Scenario; 2] {
+    let mut declared = scenario.clone();
+    // A feature that is on is usually at its default level.
+    declared.cluster.features.retain(|_, level| *level == 0);
+    if declared.cluster.placement.take().is_some()
+        && let Ok(mut start) = Simulation::new(scenario)
+    {
+        start.step(&mut Vec::new());
+        for topic in start.snapshot(0).topics {
+            let Some(spec) = declared.topics.iter_mut().find(|spec| *spec.name == *topic.name) else { continue };
+            spec.assignment = Some(topic.partitions.into_iter().map(|partition| partition.replicas).collect());
+            (spec.partitions, spec.replication_factor) = (None, None);
+        }
+    }
+    // A generic line can start any client, though later in its instant than a declaration does.
+    let mut scripted = normal::scenario(&declared);
+    let starts = client_starts(&scripted).map(|start| Scripted::new(Duration::ZERO, None, start));
+    scripted.script = starts.chain(declared.script.clone()).collect();
+    (scripted.producers, scripted.consumers, scripted.share_consumers) = Default::default();
+    [declared, Scenario { name: scenario.name.clone(), choices: scenario.choices.clone(), ..scripted }]
 }
 
 /// What the cluster holds, and what the consumers have read.
-fn end_state(snapshot: Snapshot) -> impl PartialEq {
+fn end_state(snapshot: Snapshot) -> Value {
     let Snapshot { brokers, topics, consumers, transactions, group_offsets, groups, share_partitions, .. } = snapshot;
     let readers = consumers.into_iter().filter(|consumer| consumer.read_count > 0);
     let mut read = Vec::from_iter(readers.map(|consumer| (consumer.name, consumer.read_count)));
     read.order();
     let brokers = Vec::from_iter(brokers.into_iter().map(|broker| (broker.id, broker.state)));
-    (brokers, topics, read, transactions, group_offsets, groups, share_partitions)
+    let mut state = json!([brokers, topics, read, transactions, group_offsets, groups, share_partitions]);
+    drop_numbering(&mut state);
+    state
+}
+
+/// Removes the simulator's own numbers of commands and queue entries, which Kafka does not have.
+fn drop_numbering(state: &mut Value) {
+    match state {
+        Value::Array(items) => items.iter_mut().for_each(drop_numbering),
+        Value::Object(fields) => {
+            let is_moment = fields.len() == 2 && fields.contains_key("time");
+            fields.remove(if is_moment { "sequence" } else { "command" });
+            fields.values_mut().for_each(drop_numbering);
+        }
+        _ => {}
+    }
 }

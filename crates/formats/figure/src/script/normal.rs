@@ -61,7 +61,11 @@ fn topic(spec: &mut TopicSpec) {
     (spec.partitions, spec.replication_factor) = (count(spec.partitions), count(spec.replication_factor));
     spec.only.clear();
     for preload in &mut spec.preloads {
-        preload.values = preload.values.iter().cycle().take(preload.keys.len()).cloned().collect();
+        let values = (0..).zip(preload.values.iter().cycle().take(preload.keys.len()));
+        let written = |(index, value): (u64, &String)| {
+            if preload.tombstones.contains(&index) { "null".to_owned() } else { value.clone() }
+        };
+        preload.values = values.map(written).collect();
     }
 }
 

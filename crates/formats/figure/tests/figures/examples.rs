@@ -71,7 +71,7 @@ fn the_reference_page_has_a_true_example_of_every_view() {
     // The player's tests check the exercises.
     assert_hold(documented().into_iter().filter(|text| !figure::parse(text).unwrap().is_exercise()));
     let views = documented().into_iter().map(|text| figure::parse(text).unwrap().view());
-    assert_eq!(std::collections::BTreeSet::from_iter(views).len(), 15, "every view, and a sketch");
+    assert_eq!(std::collections::BTreeSet::from_iter(views).len(), 16, "every view, and a sketch");
 }
 
 #[test]

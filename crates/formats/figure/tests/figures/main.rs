@@ -5,6 +5,7 @@ mod commits;
 mod examples;
 mod fuzz;
 mod problems;
+mod scripts;
 mod text;
 mod version;
 mod words;

@@ -20,6 +20,12 @@ pub fn is_cut_off(snapshot: &Snapshot, id: u32) -> bool {
     count.count() >= snapshot.brokers.len().max(1)
 }
 
+/// The topics that have a replica on a broker, apart from internal ones.
+pub fn hosted_topics(snapshot: &Snapshot, id: u32) -> impl Iterator<Item = &str> {
+    let topics = snapshot.topics.iter().filter(|topic| !topic.is_internal);
+    topics.filter(move |topic| topic.partitions.iter().any(|it| it.replicas.contains(&id))).map(|topic| &*topic.name)
+}
+
 /// Isolating a broker cuts its links to the other brokers and the controller.
 pub fn broker(state: State<'_>, broker: u32) -> Vec<Offer> {
     let snapshot = state.snapshot;

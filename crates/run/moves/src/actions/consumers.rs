@@ -37,7 +37,7 @@ pub fn stop_consumer(consumer: &ConsumerSnapshot) -> Option<Command> {
 }
 
 /// The command that starts a consumer as it was last started.
-fn start(state: State<'_>, name: &str) -> Option<Command> {
+pub fn start_consumer(state: State<'_>, name: &str) -> Option<Command> {
     let (starts, now) = (state.starts, state.snapshot.moment);
     (starts.consumer(name, now).map(Command::Consumer))
         .or_else(|| starts.share_consumer(name, now).map(Command::ShareConsumer))
@@ -48,7 +48,7 @@ pub fn consumer(state: State<'_>, name: &str) -> Vec<Offer> {
         return Vec::new();
     };
     if has_ended(own) {
-        let restart = start(state, name).map(|start| Offer::one(Verb::Restart, start));
+        let restart = start_consumer(state, name).map(|start| Offer::one(Verb::Restart, start));
         let member = state.starts.consumer(name, state.snapshot.moment).filter(|spec| spec.assign.is_empty());
         return restart.into_iter().chain(member.iter().flat_map(migrations)).collect();
     }
@@ -125,14 +125,19 @@ fn migrations(spec: &ConsumerSpec) -> Vec<Offer> {
 pub fn add_consumer(state: State<'_>, group: &str, topic: &str) -> Offer {
     let peer = state.starts.latest_member(group, state.snapshot.moment);
     let name = state.unused_name(variation::names_after(peer.unwrap_or_default()));
-    let command = match peer.and_then(|peer| start(state, peer)) {
-        Some(Command::Consumer(spec)) => {
-            Command::Consumer(ConsumerSpec { copy_to: None, ..variation::copy_member(spec, name) })
+    let copy = peer.and_then(|peer| copy_consumer(state, peer, name.clone()));
+    Offer::one(Verb::AddConsumer, copy.unwrap_or_else(|| first_member(name, group, topic, "earliest")))
+}
+
+/// The command that starts a consumer like `peer`.
+pub fn copy_consumer(state: State<'_>, peer: &str, name: String) -> Option<Command> {
+    match start_consumer(state, peer)? {
+        Command::Consumer(spec) => {
+            Some(Command::Consumer(ConsumerSpec { copy_to: None, ..variation::copy_member(spec, name) }))
         }
-        Some(Command::ShareConsumer(spec)) => Command::ShareConsumer(ShareConsumerSpec { name, ..spec }),
-        _ => first_member(name, group, topic, "earliest"),
-    };
-    Offer::one(Verb::AddConsumer, command)
+        Command::ShareConsumer(spec) => Some(Command::ShareConsumer(ShareConsumerSpec { name, ..spec })),
+        _ => None,
+    }
 }
 
 /// Starts the first member of a group, which reads `topic` from its start or from its end.

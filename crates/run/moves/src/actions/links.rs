@@ -15,10 +15,24 @@ pub fn link_fault<'a>(snapshot: &'a Snapshot, client: &NodeId, brokers: &[NodeId
     own.map(|link| &link.link).find(|state| **state != LinkState::Whole)
 }
 
+fn on_each(client: &NodeId, brokers: &[NodeId], command: fn(String, String) -> Command) -> Vec<Command> {
+    brokers.iter().map(|broker| command(client.in_commands(), broker.in_commands())).collect()
+}
+
+/// Cuts a client off from all brokers, or reconnects it.
+pub fn isolation(snapshot: &Snapshot, client: &NodeId) -> Offer {
+    let brokers = Vec::from_iter(snapshot.brokers.iter().map(|broker| NodeId::Broker { id: broker.id }));
+    match link_fault(snapshot, client, &brokers) {
+        Some(LinkState::Cut) => {
+            Offer::new(Verb::Reconnect, on_each(client, &brokers, |from, to| Command::HealLink { from, to }))
+        }
+        _ => Offer::new(Verb::Isolate, on_each(client, &brokers, |from, to| Command::CutLink { from, to })),
+    }
+}
+
 pub fn link(snapshot: &Snapshot, client: &NodeId, brokers: &[NodeId]) -> Vec<Offer> {
-    let offer = |verb: Verb, command: fn(String, String) -> Command| {
-        Offer::new(verb, brokers.iter().map(|broker| command(client.in_commands(), broker.in_commands())).collect())
-    };
+    let offer =
+        |verb: Verb, command: fn(String, String) -> Command| Offer::new(verb, on_each(client, brokers, command));
     let fault = link_fault(snapshot, client, brokers);
     let is_cut = (fault == Some(&LinkState::Cut)).then_some("The link is already cut.");
     let is_healthy = fault.is_none().then_some("The link is neither cut nor slow.");

@@ -163,6 +163,7 @@ impl Stage<'_> {
 pub fn exists(snapshot: &Snapshot, name: &str) -> bool {
     snapshot.producers.iter().any(|producer| &*producer.name == name)
         || snapshot.consumers.iter().any(|consumer| &*consumer.name == name)
+        || snapshot.share_consumers.iter().any(|consumer| &*consumer.name == name)
         || snapshot.brokers.iter().any(|broker| Some(broker.id) == names::broker(name))
 }
 

@@ -1,0 +1,183 @@
+//! After any sequence of moves, the script compiles to the run that the moves made.
+
+use audit::Harm;
+use engine::{Duration, Time, Timeline};
+use picture::{Action, ItemId};
+use player::RunStats;
+use playground::cards::{self, Card};
+use playground::commands::{Form, Prefill, SECTIONS};
+use playground::examples::EXAMPLES;
+use playground::fields::{Entry, Field};
+use playground::{Opening, additions, names};
+use views::View;
+
+use crate::{Page, SIZES};
+
+const MOVES: usize = 16;
+const TYPED: [&str; 7] = ["2", "5", "20/s", "every 250 ms", "3 s", "a b, \"c\"; d|é", "2, 1"];
+const SHELL: [&str; 4] = [
+    "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic audit-1",
+    "kafka-topics.sh --bootstrap-server localhost:9092 --alter --topic orders --partitions 7",
+    "echo 'a # b' | kafka-console-producer.sh --bootstrap-server localhost:9092 --topic orders --max-block-ms 500",
+    "kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic orders --from-beginning --timeout-ms 500",
+];
+
+struct Dice(u64);
+
+impl Dice {
+    fn below(&mut self, bound: usize) -> usize {
+        self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+        (self.0 >> 33) as usize % bound
+    }
+
+    fn pick<T>(&mut self, items: impl IntoIterator<Item = T>) -> Option<T> {
+        let mut items = Vec::from_iter(items);
+        (!items.is_empty()).then(|| items.swap_remove(self.below(items.len())))
+    }
+}
+
+/// The logs, owners, transaction states and audit of a run after a time.
+pub fn state_at(run: &Timeline<RunStats>, time: Time) -> impl PartialEq + use<> {
+    let mut run = run.clone();
+    run.seek(time);
+    let mut state = run.snapshot(200);
+    for partition in state.topics.iter_mut().flat_map(|topic| &mut topic.partitions) {
+        // Clicked and scripted commands are numbered apart.
+        let stored = partition.logs.iter_mut().flat_map(|log| &mut log.records).chain(&mut partition.records);
+        stored.for_each(|stored| std::rc::Rc::make_mut(&mut stored.record).command = None);
+    }
+    let audit = Harm::ALL.map(|harm| run.observer().audit().count(harm));
+    (state.topics, state.groups, state.group_offsets, state.transactions, state.share_partitions, audit)
+}
+
+/// Compiles the script from nothing, and compares its run with the live one, now and a little later.
+#[track_caller]
+pub fn assert_agrees(page: &Page, context: &str) {
+    let (script, live) = (page.bench.script(), page.player.timeline(0));
+    let built =
+        slices::at_once(script.build()).unwrap_or_else(|errors| panic!("{context}\n{}\n{errors:?}", script.text));
+    let (scenario, commands) = built.run(&[]);
+    let mut compiled = Timeline::with_commands(scenario, commands, RunStats::default()).expect("the scenario is valid");
+    compiled.seek(live.now());
+    for time in [live.now(), live.now() + Duration::from_millis(500)] {
+        assert!(state_at(&compiled, time) == state_at(live, time), "{context} at {time}\n{}", script.text);
+    }
+}
+
+fn any_card(page: &Page, dice: &mut Dice) -> Option<Card> {
+    let state = page.state();
+    let topics = || state.topics.iter().filter(|topic| !topic.is_internal);
+    let kinds: [Vec<ItemId>; 7] = [
+        state.brokers.iter().map(|it| ItemId::Broker(it.id)).collect(),
+        topics().map(|it| ItemId::topic(&it.name)).collect(),
+        topics().map(|it| ItemId::Partition(format!("{}-0", it.name))).collect(),
+        state.producers.iter().map(|it| ItemId::Producer(it.name.to_string())).collect(),
+        state.consumers.iter().map(|it| ItemId::Consumer(it.name.to_string())).collect(),
+        state.groups.iter().map(|it| ItemId::Group(it.group.to_string())).collect(),
+        state
+            .producers
+            .iter()
+            .map(|it| ItemId::Link { partition: "orders-0".into(), client: it.name.to_string() })
+            .collect(),
+    ];
+    let kind = dice.pick(kinds.into_iter().filter(|ids| !ids.is_empty()))?;
+    cards::card(&page.player, &state, &dice.pick(kind)?.to_string(), &[])
+}
+
+fn any_value(field: &Field, dice: &mut Dice) -> Option<String> {
+    match &field.entry {
+        Entry::List(choices) | Entry::Segments(choices) => dice.pick(choices).map(|(value, _)| value.clone()),
+        _ => dice.pick(TYPED).map(str::to_owned),
+    }
+}
+
+/// What a button or a menu of any view offers.
+fn any_action(page: &mut Page, dice: &mut Dice) -> Option<Action> {
+    page.player.set_view(dice.pick(View::ALL)?);
+    let picture = page.picture(SIZES[1]);
+    let menus = picture.items.iter().flat_map(|item| &item.menu).map(|entry| &entry.action);
+    let actions = picture.controls.iter().flat_map(|control| control.actions()).chain(menus);
+    dice.pick(actions.filter(|action| matches!(action, Action::Run(_) | Action::Set(..)))).cloned()
+}
+
+/// `None` if the move is refused.
+fn make_any_move(page: &mut Page, dice: &mut Dice) -> Option<()> {
+    let card = any_card(page, dice)?;
+    let commands = match dice.below(16) {
+        0..3 => {
+            let line = dice.pick(additions::default_lines(&page.player))?;
+            return page.bench.make(&mut page.player, &line).ok();
+        }
+        3..6 => {
+            let action = any_action(page, dice)?;
+            return page.bench.perform(&mut page.player, &action).ok();
+        }
+        6 => {
+            return names::rename(&mut page.bench, &mut page.player, &card.entity, &format!("n{}", dice.below(99)))
+                .ok();
+        }
+        7 => {
+            page.player.run_console(dice.pick(SHELL)?);
+            return page.bench.follow(&page.player).then_some(());
+        }
+        8 => cards::remove(&page.player, &card.entity).ok()?,
+        9 => {
+            let entry = dice.pick(SECTIONS.iter().flat_map(|(_, entries)| *entries))?;
+            vec![Form::new(entry, &Prefill::new(&page.state(), Some(&card.entity))).command().ok()?]
+        }
+        10..12 => {
+            let field = dice.pick(card.fields.iter().chain(&card.rare_fields))?;
+            cards::configure(&page.player, &card.entity, field.property, &any_value(field, dice)?).ok()?
+        }
+        _ => dice.pick(card.buttons().filter_map(crate::button_commands))?,
+    };
+    page.bench.give(&mut page.player, commands, None).ok()
+}
+
+fn move_playhead(page: &mut Page, dice: &mut Dice) {
+    page.player.skip_replay();
+    let (now, step) = (page.player.now().0, dice.below(2_000_000) as u64);
+    match dice.below(6) {
+        0 => {}
+        1 => page.player.seek(Time(now.saturating_sub(step))),
+        2 => {
+            page.player.pause();
+            (0..=dice.below(5)).for_each(|_| drop(page.player.runs.step()));
+        }
+        _ => page.player.seek(Time(now + step)),
+    }
+}
+
+fn play(opening: &Opening, seed: u64) {
+    let name = &opening.scenario.name;
+    let mut dice = Dice(name.bytes().fold(seed, |sum, byte| sum.wrapping_mul(31).wrapping_add(byte.into())));
+    let (mut page, mut made) = (Page::open(opening.clone()), 0);
+    assert_agrees(&page, name);
+    while made < MOVES {
+        move_playhead(&mut page, &mut dice);
+        let before = page.player.timeline(0).clone();
+        made += usize::from(make_any_move(&mut page, &mut dice).is_some());
+        let is_what_if = page.bench.progress().is_some();
+        let clicked = page.player.timeline(0).clone();
+        page.finish();
+        let context = format!("{name}, seed {seed}, move {made}");
+        assert_agrees(&page, &context);
+        // Compiling the later lines again has changed neither the past nor the move itself.
+        let (now, live) = (before.now(), page.player.timeline(0));
+        let keeps_past = now == Time::ZERO || state_at(&before, Time(now.0 - 1)) == state_at(live, Time(now.0 - 1));
+        let keeps_move = state_at(&clicked, now) == state_at(live, now);
+        assert!(is_what_if || (keeps_past && keeps_move), "{context} at {now}\n{}", page.bench.script().text);
+    }
+}
+
+#[test]
+fn from_an_empty_cluster() {
+    seeds::up_to(50).for_each(|seed| play(&Opening::empty(), seed));
+}
+
+#[test]
+fn from_each_example() {
+    for example in EXAMPLES {
+        seeds::up_to(10).for_each(|seed| play(&Opening::of_example(example), seed));
+    }
+}
