@@ -112,10 +112,11 @@ async function start(source, number) {
   const module = await (compiled ??= compile(source));
   let exports = null;
   const siteUrl = () => files.url("index.html").href.split("?")[0];
+  const hasSite = () => !files.isPacked;
   const callbackFailed = (error) => isTrap(error) && crashed(number, String(error));
   // One instance never shares its memory with the next: each has glue of its own.
   const glue = createGlue({
-    "./host": { loadText, firstScreenDone, adoptRules, siteUrl, callbackFailed, sharedModule },
+    "./host": { loadText, firstScreenDone, adoptRules, siteUrl, hasSite, callbackFailed, sharedModule },
     "./__wasm_split.js": partLoaders(module, () => (number === generation ? exports : null)),
   });
   exports = await glue.default({ module_or_path: module });

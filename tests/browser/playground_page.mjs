@@ -6,7 +6,6 @@ export const node = (page, id) => page.locator(`[role=treeitem][data-node="${id}
 export const card = (page) => page.locator(".action-card");
 export const tool = (page, name) => page.locator(".play-bar").getByRole("button", { name });
 export const status = (page) => page.locator(".play-status");
-export const shareStatus = (page) => page.locator(".play-share [role=status]");
 export const expectOpen = (page, title) => expect(page.locator(".play-examples")).toHaveAttribute("title", `Now open: ${title}`);
 
 /** An example without a script, in the topic view. */
@@ -98,5 +97,16 @@ export const openTerminal = (page) => useTool(page, "Terminal");
 /** Opens the dock on one of its panels. */
 export async function openPanel(page, name) {
   await useTool(page, "Events and metrics");
-  if (name !== "Events") await page.locator(".drawer-tabs").getByRole("button", { name }).click();
+  if (name === "Events") return;
+  await page.getByLabel("More panels").click();
+  await page.locator(".dock-more").getByRole("button", { name }).click();
+}
+
+export const script = (page) => page.getByLabel("Figure text");
+
+/** Opens the dock on the script, and returns its text area. */
+export async function openScript(page) {
+  await useTool(page, "Script");
+  await expect(script(page)).not.toHaveValue("");
+  return script(page);
 }

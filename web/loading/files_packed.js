@@ -17,6 +17,7 @@ export function fromPacks(packOf) {
     throw new LogariumError("file.missing", `This page does not hold ${path}.`);
   }
   return {
+    isPacked: true,
     text,
     // Packed files refer to no other file.
     url: (path) => new URL(path, document.baseURI),

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 
 import { expect, test } from "../fixtures.mjs";
-import { fromScenarios, moreTools, openPlayground, rest, tool, useTool } from "../playground_page.mjs";
+import { fromScenarios, moreTools, openPlayground, openScript, rest, tool, useTool } from "../playground_page.mjs";
 
 const panelOf = (page) => page.getByRole("region", { name: "Find a failure" });
 const button = (scope, name) => scope.getByRole("button", { name, exact: true });
@@ -37,6 +37,13 @@ test("an address opens the search, which can be closed", { tag: "@failures" }, a
   await expect(page).toHaveURL(/#\/play$/);
   await page.goto("#/play?mode=failures");
   await expect(panelOf(page)).toBeVisible();
+});
+
+test("a finding opens as the playground's own run", { tag: "@failures" }, async ({ page }) => {
+  const panel = await search(page, ACKS_1);
+  await tool(page, "Open in playground").click(SEARCHING);
+  await expect(panel).toHaveCount(0);
+  await expect(await openScript(page)).toHaveValue(/^[\d.]+m?s\b.*broker/m);
 });
 
 test("pasted configs lead to a loss that plays, and to a change that prevents it", { tag: "@failures" }, async ({ page, axe }) => {

@@ -2,6 +2,7 @@
 import { expect, test } from "../fixtures.mjs";
 import { openLesson } from "../lesson_page.mjs";
 import { published } from "../snippets.mjs";
+import { closeShare, openShare, snippet } from "../share_dialog.mjs";
 
 const PROJECTOR = { width: 1920, height: 1080 };
 const button = (page, name) => page.getByRole("button", { name, exact: true });
@@ -13,7 +14,7 @@ const smallestLabel = (page) => page.locator(".picture-svg text").evaluateAll((l
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: "reduce" }));
 
 test("on a phone, text is checked, drawn, kept and shared without its secret", async ({ page, host, axe }) => {
-  const [text, picture, copied] = [page.getByLabel("Figure text"), page.locator(".picture-svg"), page.getByLabel("Text to copy")];
+  const [text, picture, copied] = [page.getByLabel("Figure text"), page.locator(".picture-svg"), page.getByRole("group", { name: "Text to copy" })];
   const clean = "keys oslo,lima\nproducer p ssl.key.password=***";
   await page.addInitScript(() => navigator.clipboard && (navigator.clipboard.writeText = () => Promise.reject(new Error("refused"))));
   await page.setViewportSize({ width: 320, height: 700 });
@@ -28,10 +29,12 @@ test("on a phone, text is checked, drawn, kept and shared without its secret", a
 
   await text.fill(clean.replace("***", "hunter2"));
   await expect(picture).toContainText("lima");
-  await button(page, "Share").click();
-  await expect(copied).toHaveValue(/#\/embed\?figure=keys%20oslo.*password%3D%2A%2A%2A&v=1$/);
-  await button(page, "Copy Markdown").click();
-  await expect(copied).toHaveValue(`\`\`\`logarium\n${clean}\n\`\`\`\n`);
+  await openShare(page, "Link");
+  await button(page, "Copy").click();
+  await expect(page.getByText("The browser did not allow copying.")).toBeVisible();
+  await expect(copied).toHaveText(/#\/embed\?figure=keys%20oslo.*password%3D%2A%2A%2A&v=1$/);
+  expect(await snippet(page, "Markdown")).toBe(`\`\`\`logarium\n${clean}\n\`\`\`\n`);
+  await closeShare(page);
   await button(page, "Growing a topic").click();
   await expect(picture).toContainText("6 keys");
   await page.reload();
@@ -39,14 +42,12 @@ test("on a phone, text is checked, drawn, kept and shared without its secret", a
   await button(page, "Restore your earlier text").click();
   await expect(text).toHaveValue(clean);
   await expect(picture).toContainText("lima");
-  await button(page, "Copy HTML").click();
-  await expect(copied).toHaveValue(/^<script/);
-  await page.goto(host(published(await copied.inputValue(), page)));
+  await page.goto(host(published(await snippet(page), page)));
   await expect(picture).toContainText("lima");
 });
 
 test("heavy text is checked in a worker, also after a reload, and the next key cancels that", async ({ page }) => {
-  const [text, checking] = [page.getByLabel("Figure text"), page.locator(".maker-checking")];
+  const [text, checking] = [page.getByLabel("Figure text"), page.locator(".script-checking")];
   await page.goto("#/embed");
   await text.fill("topic until=30min\ngroup A\np send t k1..100 rate=1000/s\nexpect lost=0");
   await page.reload();

@@ -2,13 +2,20 @@
 import { fileURLToPath } from "node:url";
 
 import { expect, test } from "../fixtures.mjs";
-import { fromScenarios, openFile } from "../playground_page.mjs";
+import { openFile, openScript } from "../playground_page.mjs";
 
 // Otherwise the playground plays behind the dialogs.
 test.use({ reducedMotion: "reduce" });
 
 /** @param {string} name */
 const file = (name) => fileURLToPath(new URL(`../../data/imports/${name}`, import.meta.url));
+
+/** What figure text cannot express is in the script's base. */
+const expectInScript = (page, pattern) => expect(async () => {
+  const base = page.getByRole("radio", { name: /^Base/ });
+  if (await base.count()) await base.check();
+  expect(await page.locator(".script textarea").inputValue()).toMatch(pattern);
+}).toPass();
 
 test("a config file is previewed before it is built, and a scenario file simply opens", async ({ page }) => {
   await page.goto("#/play");
@@ -17,15 +24,12 @@ test("a config file is previewed before it is built, and a scenario file simply 
   await expect(dialog.getByRole("status")).toContainText("A Spring Boot config: 1 producer, 1 consumer, 1 topic");
   await expect(dialog.getByRole("row", { name: /^2 server\.port/ })).toBeVisible();
   await dialog.getByRole("button", { name: "Build this cluster" }).click();
-  await fromScenarios(page, "Edit as text");
-  const text = page.getByRole("dialog", { name: "The initial state as text" }).getByRole("textbox");
-  await expect(text).toHaveValue(/"transactional\.id" = "shop-0"/);
-  await page.keyboard.press("Escape");
+  await openScript(page);
+  await expectInScript(page, /transactional.id"? ?= ?"?shop-0/);
 
   await openFile(page, file("windows-1252.toml"));
   await expect(page.getByText("it was read as Windows-1252")).toBeVisible();
-  await fromScenarios(page, "Edit as text");
-  await expect(text).toHaveValue(/Zürich/);
+  await expectInScript(page, /Zürich/);
 });
 
 test("files that are opened together or added later combine into one setup", async ({ page }) => {

@@ -5,13 +5,14 @@ import { offlinePage, readRuntime, widgetArticle } from "../../../web/article/pa
 import { expect, test } from "../course_page.mjs";
 import { DIST } from "../fixtures.mjs";
 import { LAPTOP, advanceTo, settled } from "../lesson_page.mjs";
-import { card, clickItem, fromScenarios, node, openTerminal, tool, useTool } from "../playground_page.mjs";
+import { card, clickItem, fromScenarios, node, openFile, openTerminal, tool, useTool } from "../playground_page.mjs";
 
 test.use({ viewport: LAPTOP, reducedMotion: "reduce" });
 
 const QUESTION = 'group\ntopic orders partitions=2\ngroup A,B\nask "C joins. How many are idle?" idle=0 | 1 | 2\nC join';
 const GOAL = 'group\ntopic orders partitions=2\ngroup A,B,C\ngoal "Keep one member."\nB leave\nC leave\nexpect members=1';
 const SECRET = "sasl.password=hunter2";
+const BROKEN_SCENARIO = { name: "mine.toml", mimeType: "text/plain", buffer: Buffer.from('name = "mine"\n[[topic]]\nnmae = "t"') };
 const OWN_LESSON = readFileSync(new URL("../../../static/examples/my-lesson.toml", import.meta.url));
 
 const widget = (attributes) => `<logarium-widget speed="100" ${attributes}></logarium-widget>`;
@@ -56,7 +57,7 @@ const acks = (tab, name) => tab.locator('[data-name="acks"]').getByRole("radio",
 
 const KEPT = {
   "the figure editor": { at: "#/embed", ...area("Figure text", "keys tabone", "keys tabtwo") },
-  "the embed builder": { at: "#/embed?view=keys", ...field("Your keys", "oslo,lima", "rome") },
+  "the embed page": { at: "#/embed?view=keys", ...field("Your keys", "oslo,lima", "rome") },
   "the key lab": { at: "#/keys", ...area(/^Your keys/, "oslo", "rome") },
   "the key lab's list of records": { at: "#/keys", open: (tab) => tab.getByRole("link", { name: "Which client wrote this?" }).click(), ...area(/^Keys with their partitions/, "oslo,1", "rome,2") },
   "the sizing lab": { at: "#/size", ...field("Peak throughput (MB/s)", "71", "72") },
@@ -82,6 +83,7 @@ const KEPT = {
     enter: (tab, id) => clickItem(tab, id).then(() => press(card(tab), /^Kill/)),
     shows: (tab, id) => expect(node(tab, id)).toHaveAttribute("aria-label", /Down/),
   },
+  "a script with an error": { at: "#/play", open: (tab) => useTool(tab, "Script"), ...area("Figure text", "overview\ntopic one x=", "overview\ntopic two x=") },
   "a recording": {
     at: "#/play",
     values: ["Oslo", "Rome"],
@@ -124,7 +126,7 @@ const typeInDialog = (tab) => tab.getByRole("dialog").getByRole("textbox").first
 
 // These may hold a secret, or belong to a file or to a change that has not been applied.
 const ASKS_FIRST = {
-  "a secret in the embed builder": { at: "#/embed?view=keys", steps: [(tab) => submit(textbox(tab, "Your keys"), SECRET)] },
+  "a secret in the embed page": { at: "#/embed?view=keys", steps: [(tab) => submit(textbox(tab, "Your keys"), SECRET)] },
   "a paste in the setup check": { at: "#/check", steps: [(tab) => press(tab, "Drop or paste files"), typeInDialog] },
   "a log that has been read": {
     at: "#/logs",
@@ -135,7 +137,7 @@ const ASKS_FIRST = {
     ],
   },
   "a paste in the playground": { at: "#/play", steps: [(tab) => fromScenarios(tab, /^Paste/), typeInDialog] },
-  "scenario text": { at: "#/play", steps: [(tab) => fromScenarios(tab, "Edit as text"), typeInDialog] },
+  "scenario text": { at: "#/play", steps: [(tab) => openFile(tab, BROKEN_SCENARIO), (tab) => textbox(tab, "Base scenario").fill(SECRET)] },
   "the config editor": { at: "#/play", steps: [(tab) => useTool(tab, "Settings"), typeInDialog] },
   "a command's form": { at: "#/play", steps: [(tab) => useTool(tab, "Commands"), (tab) => press(tab, /^Create a topic/), typeInDialog] },
   "the terminal": { at: "#/play", steps: [openTerminal, (tab) => submit(tab.getByLabel("Command line"), `echo ${SECRET}`)] },

@@ -1,10 +1,11 @@
-// The playground as a whole: opening, sharing, files, comparing, branches and long work.
+// The playground as a whole: opening, sharing, files, comparing and long work.
 import { readFile } from "node:fs/promises";
 
 import { expect, test } from "../fixtures.mjs";
 import { LAPTOP } from "../lesson_page.mjs";
 import { seal } from "../links.mjs";
-import { SHOP, card, clickItem, expectOpen, fromScenarios, node, openFile, openPanel, openPlayground, rest, shareStatus, tool, moreTools, useTool } from "../playground_page.mjs";
+import { SHOP, card, clickItem, expectOpen, fromScenarios, node, openFile, openPanel, openPlayground, openScript, rest, tool, moreTools, useTool } from "../playground_page.mjs";
+import { copyLink } from "../share_dialog.mjs";
 
 test.use({ viewport: LAPTOP });
 
@@ -21,9 +22,7 @@ test("the playground opens running, comes back as it was left, and shares it @sm
   await kill(page, 2);
   await page.reload();
   await expect(node(page, "broker:2")).toHaveAttribute("aria-label", /Down/);
-  await tool(page, "Share").click();
-  await expect(shareStatus(page)).toContainText("Link copied");
-  const link = await page.evaluate(() => navigator.clipboard.readText());
+  const link = await copyLink(page);
   await fromScenarios(page, /^One hot key/);
   await expectOpen(page, "One hot key");
   await page.goto(link);
@@ -35,7 +34,7 @@ test("the playground opens running, comes back as it was left, and shares it @sm
 test("a lesson opens in the playground in its own view", async ({ page }) => {
   await page.goto("#/learn/one-key-two-libraries");
   await page.getByRole("button", { name: "More settings" }).click();
-  await page.getByRole("link", { name: "Open in the playground" }).click();
+  await page.getByRole("link", { name: "Open in playground" }).click();
   await expect(page.locator(".play").getByRole("button", { name: "Keys", exact: true, pressed: true })).toBeVisible();
   await expect(node(page, "producer:orders-service")).toBeAttached();
 });
@@ -60,7 +59,7 @@ test("a link is cut with two clicks, and the cluster view has cards and an inspe
   await expect(page.locator(".figure[data-view=storage] .picture-svg")).toContainText("orders-0");
 });
 
-test("two runs are compared, and a branch survives an edit of the initial state", { tag: ["@engine", "@workbench"] }, async ({ page, axe }) => {
+test("two runs are compared, and later moves survive an edit of the initial state", { tag: ["@engine", "@workbench"] }, async ({ page, axe }) => {
   await openPlayground(page, SHOP);
   await kill(page, 1);
   await page.getByRole("button", { name: "Pause" }).click();
@@ -68,14 +67,10 @@ test("two runs are compared, and a branch survives an edit of the initial state"
   await expect(node(page, "broker:1")).not.toHaveAttribute("aria-label", /Down/);
   await kill(page, 3);
 
-  await fromScenarios(page, "Edit as text");
-  const text = page.getByRole("dialog").getByRole("textbox");
+  const text = await openScript(page);
   await text.fill((await text.inputValue()).replaceAll("mobile-app", "kiosk"));
-  await page.getByRole("button", { name: "Apply" }).click();
   await expect(node(page, "producer:kiosk")).toBeAttached();
-  await page.getByRole("button", { name: /^Restore the future/ }).click();
-  await openPanel(page, "History");
-  await expect(page.locator(".play-history ol")).toHaveText(/killed broker 1/);
+  await expect(text).toHaveValue(/broker-3 .*broker-1 /s);
 
   await page.getByRole("button", { name: "Close the drawer" }).click();
   await useTool(page, "Compare");
@@ -92,14 +87,13 @@ test("the Kafka version is switched, shared and compared", { tag: "@workbench" }
   await openPlayground(page);
   await rest(page);
   const version = page.locator(".play-bar").getByLabel("Kafka version");
-  await expect(version).toBeVisible();
+  await moreTools(page).click();
   await expect(version).toHaveValue("4.3");
   await axe();
   await version.selectOption("3.9");
+  await expect(page.locator(".play-version")).toHaveText("Kafka 3.9");
   await expect(tool(page, "Undo")).toHaveAttribute("aria-disabled", "false");
-  await tool(page, "Share").click();
-  await expect(shareStatus(page)).toContainText("Link copied");
-  const link = await page.evaluate(() => navigator.clipboard.readText());
+  const link = await copyLink(page);
   await tool(page, "Undo").click();
   await expect(version).toHaveValue("4.3");
   await page.goto(link);
@@ -112,24 +106,24 @@ test("the Kafka version is switched, shared and compared", { tag: "@workbench" }
   await expect(node(page, "run:1")).toHaveAttribute("aria-label", /Kafka 4\.3/);
 });
 
-test("a scenario file is saved and opened, and a broken one is shown with its line", { tag: "@workbench" }, async ({ page, axe }) => {
-  await openPlayground(page, "#/play?scenario=grow-the-topic&view=topic");
-  const download = page.waitForEvent("download");
-  await fromScenarios(page, "Save as TOML");
-  const saved = await readFile(await (await download).path(), "utf8");
-  await axe();
-  await page.keyboard.press("Escape");
+test("a scenario file is opened, and a broken one is shown with its line and repaired", { tag: "@workbench" }, async ({ page, axe }) => {
+  await openPlayground(page);
+  const scenario = await readFile(new URL("../../../static/scenarios/grow-the-topic.toml", import.meta.url), "utf8");
   const file = (text) => ({ name: "mine.toml", mimeType: "text/plain", buffer: Buffer.from(text) });
-  await openFile(page, file(saved.replaceAll("orders-service", "my-service")));
+  await openFile(page, file(scenario.replaceAll("orders-service", "my-service")));
   await expect(node(page, "producer:my-service")).toBeAttached();
 
-  await openFile(page, file(saved.replace("client =", "cleint =")));
-  const dialog = page.getByRole("dialog", { name: "The initial state as text" });
-  await expect(dialog.getByRole("alert")).toContainText('Did you mean "client"?');
-  await page.keyboard.press("Escape");
-  await fromScenarios(page, "Edit as text");
-  await dialog.getByRole("button", { name: /^Go to line/ }).click();
-  expect(await dialog.getByRole("textbox").evaluate((area) => area.value.slice(area.selectionStart, area.selectionEnd))).toMatch(/cleint/);
+  await openFile(page, file(scenario.replace("[[producer]]", '[[producer]]\ncleint = "java"')));
+  await expect(page.locator(".script").getByRole("alert")).toContainText('Did you mean "client"?');
+  await axe();
+  await page.getByRole("button", { name: "Close the drawer" }).click();
+  await useTool(page, "Script");
+  await page.getByRole("button", { name: /^Go to line/ }).click();
+  const base = page.getByLabel("Base scenario");
+  expect(await base.evaluate((area) => area.value.slice(area.selectionStart, area.selectionEnd))).toMatch(/cleint/);
+  await page.keyboard.press("Delete");
+  await page.getByRole("button", { name: "Apply" }).click();
+  await expect(node(page, "producer:orders-service")).toBeAttached();
 });
 
 test("a link to day 30 shows its progress and can be cancelled", { tag: "@workbench" }, async ({ page, axe }) => {

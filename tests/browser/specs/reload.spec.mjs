@@ -72,13 +72,11 @@ test("a stored run survives when its opening is cancelled", async ({ page }) => 
   await expect.poll(() => earlierRuns(page)).toBe(link);
 });
 
-test("the playground warns about other branches, an unused paste and the terminal's history", async ({ page }) => {
+test("the playground stores a move in the past, and warns about an unused paste and the terminal's history", async ({ page }) => {
   await openPlayground(page);
   await kill(page, 1);
   await page.getByRole("slider").first().press("Home");
   await kill(page, 2);
-  await expect.poll(() => warnsBeforeUnload(page)).toBe(true);
-  await fromScenarios(page, /^One hot key/);
   await expect.poll(() => warnsBeforeUnload(page)).toBe(false);
 
   await fromScenarios(page, /^Paste/);

@@ -16,12 +16,14 @@ use ui::lesson::settings::SettingFields;
 use ui::lesson::step::StepCard;
 use ui::lesson::takeaway::takeaway;
 use ui::lesson::waiting::Waiting;
+use ui::loading::data::has_site;
 use ui::loading::parts::{Part, lazy};
 use ui::notices::Notices;
 use ui::panels::code::Code;
 use ui::panels::describe::Describe;
 use ui::panels::log::Log;
 use ui::panels::strip::HashStrip;
+use ui::router::{Location, Route, open_in_new_tab};
 use ui::session::Session;
 use ui::statistics;
 use views::View;
@@ -58,6 +60,7 @@ pub fn WidgetView(props: &WidgetProps) -> Html {
         let toggled = model.clone();
         model.lesson().session().after_work(move || toggled.toggle_play());
     });
+    let on_playground = use_playground_button(model);
     let (session, label) = (lesson.session(), label(&lesson));
     let has_steps = model.loaded().slug().is_some() && options.steps == Steps::Shown;
     use_card(&lesson, has_steps);
@@ -85,7 +88,7 @@ pub fn WidgetView(props: &WidgetProps) -> Html {
                     <Figure session={session.clone()} {on_action} highlight={(*highlight).clone()}
                         strip={options.panels.is_none() && lesson.read(|runner, _| runner.has_hash_strip())} {label} />
                     if options.controls.as_ref().is_none_or(|named| !named.is_empty()) {
-                        <TimeBar session={session.clone()} parts={bar_parts(&options)} present={options.controls.is_none()} {on_toggle_play} />
+                        <TimeBar session={session.clone()} parts={bar_parts(&options)} present={options.controls.is_none()} {on_toggle_play} {on_playground} />
                     }
                     if !has_steps { <Waiting lesson={lesson.clone()} /> }
                     if has_drawer {
@@ -104,6 +107,15 @@ pub fn WidgetView(props: &WidgetProps) -> Html {
             <div class="widget-panels">{ panels }</div>
         </>
     }
+}
+
+/// What "Open in playground" does. An author who lists the controls gets only those.
+#[hook]
+fn use_playground_button(model: &Model) -> Option<Callback<()>> {
+    let open = use_callback(model.clone(), |(), model| {
+        open_in_new_tab(&Location::new(Route::Play).with("link", model.link()))
+    });
+    (has_site() && model.options().controls.is_none()).then_some(open)
 }
 
 /// Tells the runner whether a goal's card is shown, which decides where the goal's settings are.

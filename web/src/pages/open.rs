@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use course::own::{Layout, check_size};
 use course::{FileError, Index, LinkScenario, Shared};
+use embedding::draft;
 use engine::InputError;
 use player::Diagnostic;
 use ui::lesson::handle::LessonHandle;
@@ -91,7 +92,11 @@ async fn read(file: &File) -> Result<Content, FileError> {
         let error = InputError::new("file.unreadable", "The browser cannot read this file.");
         FileError::new(&name, error.hint("If it has changed since you opened it, choose it again."))
     })?;
-    let (own, start) = opening::own(&name, &js_sys::Uint8Array::new(&buffer).to_vec()).await?;
+    let bytes = js_sys::Uint8Array::new(&buffer).to_vec();
+    if let Some(script) = draft::script_in(&String::from_utf8_lossy(&bytes)) {
+        return Ok(Content::Scenario(draft::script_link(&script).to_string(), Vec::new()));
+    }
+    let (own, start) = opening::own(&name, &bytes).await?;
     let report = player::check_opened(&own, &start);
     let notices = report.problems.iter().map(|problem| sentence(&name, problem)).collect();
     if let Some(scenario) = own.scenario.filter(|_| own.layout == Layout::Scenario) {

@@ -1,26 +1,29 @@
-//! The playground: a running cluster on one screen, changed by clicking its parts.
+//! The playground: a running cluster on one screen, changed by clicking its parts or by editing its script.
 //!
 //! What a change does is in the `playground` crate. `handle` connects that to a session, and `screen` is the page.
 
+mod add_menu;
 mod address;
 mod card;
 mod compare;
 mod dialog;
+mod draft;
 mod editor;
 mod files;
 mod find;
 mod focus;
+mod gallery;
 mod handle;
-mod history;
 mod last_run;
 mod menus;
 mod panels;
 pub mod paste;
+mod preview;
 mod progress;
 mod record;
-mod scenario_text;
 mod scenarios;
 mod screen;
+mod script;
 mod share_button;
 mod sheets;
 mod status;
@@ -37,7 +40,8 @@ use yew::{
 
 pub use dialog::Dialog;
 pub use find::Watched;
-use handle::Playground;
+use handle::{Playground, Storage};
+pub use preview::Checker;
 use progress::ProgressDialog;
 use screen::Screen;
 pub use screen::replay_stage;
@@ -47,12 +51,17 @@ pub struct PlayProps {
     /// A share link. Without one, the address says what to open.
     #[prop_or_default]
     pub link: Option<AttrValue>,
+    /// Makes it `#/embed`, which has its own draft, and opens with the script and the preview.
+    #[prop_or_default]
+    pub is_editor: bool,
 }
 
 /// Opens what is asked for, then shows it.
 #[component]
 pub fn PlayPage(props: &PlayProps) -> Html {
-    let playground = Playground::clone(&use_memo((), |()| Playground::new()));
+    let is_editor = props.is_editor;
+    let storage = || if is_editor { Storage::Draft(draft::StoredDraft::load()) } else { Storage::Run };
+    let playground = Playground::clone(&use_memo((), |()| Playground::new(storage())));
     let location = use_state(Location::current);
     let setter = location.setter();
     use_memo((), |()| Watch::new(move |next| setter.set(next)));
@@ -61,7 +70,8 @@ pub fn PlayPage(props: &PlayProps) -> Html {
         move || playground.close()
     });
     let error = use_state_eq(|| None::<InputError>);
-    let wanted = Wanted::of(props.link.as_deref(), &location);
+    let wanted = if is_editor { Wanted::Nothing } else { Wanted::of(props.link.as_deref(), &location) };
+    let opens_script = is_editor || matches!(wanted, Wanted::Figure(_));
     let open = use_callback((playground.clone(), error.setter()), |wanted: Wanted, (playground, error)| {
         let (playground, error) = (playground.clone(), error.clone());
         wasm_bindgen_futures::spawn_local(async move {
@@ -91,7 +101,7 @@ pub fn PlayPage(props: &PlayProps) -> Html {
                     <p><a class="button" href="#/play">{ "Open the playground" }</a></p>
                 </section>
             } else if is_open {
-                <Screen playground={playground.clone()} />
+                <Screen playground={playground.clone()} {opens_script} />
             } else {
                 <p class="loading-line" role="status">{ "Loading…" }</p>
             }

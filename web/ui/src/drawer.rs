@@ -41,8 +41,8 @@ pub enum Tab {
     Describe,
     /// The effective configs.
     Configs,
-    /// The playground's commands and branches.
-    History,
+    /// The playground's run as figure text.
+    Script,
     /// The lesson's fine print.
     FinePrint,
     /// A panel that a lesson can open, the terminal among them.
@@ -62,7 +62,7 @@ impl Tab {
             Tab::Inspector => ("Inspector", Some(Icon::Inspector)),
             Tab::Describe => ("Describe", None),
             Tab::Configs => ("Configs", None),
-            Tab::History => ("History", None),
+            Tab::Script => ("Script", None),
             Tab::FinePrint => ("Fine print", None),
             Tab::Panel(panel) => (panel_title(panel), (panel == Panel::Terminal).then_some(Icon::Terminal)),
         }
@@ -90,6 +90,13 @@ pub enum DrawerAction {
     Resize,
     /// The page asks for this tab, or no longer asks for one.
     Suggest(Option<Tab>),
+}
+
+impl DrawerState {
+    /// With this tab open.
+    pub fn showing(open: Option<Tab>) -> DrawerState {
+        DrawerState { open, ..DrawerState::default() }
+    }
 }
 
 impl Reducible for DrawerState {
@@ -235,9 +242,9 @@ pub fn SessionPanel(props: &SessionPanelProps) -> Html {
         Tab::Inspector => html! { <Inspector {session} {side} /> },
         Tab::Describe => html! { <Describe {session} {side} /> },
         Tab::Configs => html! { <Configs {session} {side} /> },
-        Tab::History | Tab::FinePrint | Tab::Panel(_) => Html::default(),
+        Tab::Script | Tab::FinePrint | Tab::Panel(_) => Html::default(),
     };
-    let has_sides = sides > 1 && !matches!(tab, Tab::History | Tab::FinePrint | Tab::Panel(_));
+    let has_sides = sides > 1 && !matches!(tab, Tab::Script | Tab::FinePrint | Tab::Panel(_));
     let onselect = Callback::from(move |side: AttrValue| chosen.set(side.parse().unwrap_or_default()));
     html! {
         <div class="drawer-panel" role="group" aria-label={format!("{} panel", tab.name())} tabindex="0">

@@ -44,6 +44,13 @@ impl AddressBar for Location {
     }
 }
 
+/// Opens a page of the site in a new tab, from a widget on any page.
+pub fn open_in_new_tab(location: &Location) {
+    let url = format!("{}{location}", crate::loading::data::site_url());
+    // A frame's sandbox may forbid new tabs.
+    let _ = web_sys::window().map(|window| window.open_with_url_and_target_and_features(&url, "_blank", "noopener"));
+}
+
 /// Calls `changed` on every URL change until it is dropped.
 pub struct Watch {
     listener: Closure<dyn FnMut()>,

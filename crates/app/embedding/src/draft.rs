@@ -1,9 +1,12 @@
 //! The text in the figure editor: checking it, and the forms in which it leaves the page.
 
 pub mod checking;
+pub mod editing;
 mod examples;
 
+use course::link::{LinkScenario, SavedScript, Shared, encode};
 pub use examples::{CHEAT_SHEET, Example, examples};
+use figure::script::Script;
 pub use figure::script::without_secrets;
 use routes::{Location, Route};
 
@@ -28,6 +31,7 @@ impl Draft {
         if before != self.text && !before.trim().is_empty() && !is_example(&before) {
             self.earlier = Some(before);
         }
+        self.earlier.take_if(|earlier| *earlier == self.text);
     }
 
     /// Applies one tab's change to the draft that all tabs share. Text that another tab has written since is set
@@ -42,17 +46,29 @@ impl Draft {
             self.replace(&after.text);
         }
     }
-
-    /// Brings back what was set aside.
-    pub fn restore(&mut self) {
-        if let Some(earlier) = self.earlier.take() {
-            self.replace(&earlier);
-        }
-    }
 }
 
 fn is_example(text: &str) -> bool {
     examples().iter().any(|example| example.text == text)
+}
+
+/// A script as a draft stores it: without secrets, and as a file if it has a base.
+pub fn text_of(script: &Script) -> String {
+    if script.base.is_some() { script.to_file().1 } else { without_secrets(&script.text) }
+}
+
+/// The reverse of [`text_of`]. Any text is a script here, however broken.
+pub fn script_of(text: &str) -> Script {
+    let with_base = Script::from_file(text).filter(|script| script.base.is_some());
+    with_base.unwrap_or_else(|| Script { text: text.to_owned(), base: None })
+}
+
+/// The script in a file or a paste. Tool output can resemble a broken script, so that must start with a view's id.
+pub fn script_in(file: &str) -> Option<Script> {
+    Script::from_file(file).filter(|Script { text, base }| {
+        let view = editing::first_word(text);
+        base.is_some() || view == editing::SKETCH || views::View::from_id(view).is_some() || figure::parse(text).is_ok()
+    })
 }
 
 /// The text for a page: without secrets, and without a fence that was pasted along with it.
@@ -75,6 +91,19 @@ pub fn markdown(text: &str) -> String {
 pub fn link(text: &str) -> Location {
     // The version comes last, so a link that was cut off is noticed.
     Location::new(Route::Embed).with("figure", without_secrets(text)).with("v", LINK_VERSION)
+}
+
+/// The same for the playground.
+pub fn playground_link(text: &str) -> Location {
+    Location { route: Route::Play, ..link(text.trim()) }
+}
+
+/// The same for a script that may have a base, which only a share link can hold.
+pub fn script_link(Script { text, base }: &Script) -> Location {
+    let Some(base) = base.as_deref() else { return playground_link(text) };
+    let script = Some(SavedScript { text: without_secrets(text), has_base: true, is_ahead: true });
+    let shared = Shared { script, ..Shared::new(LinkScenario::Full(Box::new(base.clone()))) };
+    Location::new(Route::Play).with("link", encode(&shared))
 }
 
 /// The text in a [`link`], or why it cannot be read. `None` if the address has no figure.

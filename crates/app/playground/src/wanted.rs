@@ -10,6 +10,8 @@ pub enum Wanted {
     Link(String),
     /// An example or a lesson's scenario, by its name, and a view other than its own.
     Scenario(String, Option<View>),
+    /// The figure text in this address.
+    Figure(Location),
     /// The last state, or else the default example.
     Nothing,
 }
@@ -20,6 +22,7 @@ impl Wanted {
         match (link.or_else(|| location.option("link")), location.option("scenario")) {
             (Some(link), _) => Wanted::Link(link.to_owned()),
             (None, Some(name)) => Wanted::Scenario(name.to_owned(), location.option("view").and_then(View::from_id)),
+            (None, None) if location.option("figure").is_some() => Wanted::Figure(location.clone()),
             (None, None) => Wanted::Nothing,
         }
     }
@@ -44,6 +47,7 @@ mod tests {
         assert_eq!(wanted(None, "#/play"), Wanted::Nothing);
         assert_eq!(wanted(None, "#/play?link=abc"), Wanted::Link("abc".into()));
         assert_eq!(wanted(None, "#/play?scenario=a&view=keys"), Wanted::Scenario("a".into(), Some(View::Keys)));
+        assert!(matches!(wanted(None, "#/play?figure=keys&v=1"), Wanted::Figure(_)));
         assert_eq!(wanted(Some("xyz"), "#/s/xyz"), Wanted::Link("xyz".into()));
     }
 

@@ -95,6 +95,8 @@ fn noise_and_spelling_do_not_change_the_results() {
 fn the_tools_are_found_by_name_and_by_purpose() {
     let (failures, identify) = ("#/play?mode=failures", "#/keys?mode=identify");
     for (query, address) in [
+        ("playground", "#/play"),
+        ("figure editor", "#/embed"),
         ("check my setup", "#/check"),
         ("find a failure", failures),
         ("will my configs lose data", failures),

@@ -18,7 +18,9 @@ use serde_json::{Value, json};
 const FILE: &str = "../../static/search/entries.json";
 const PRESSES_MAX: usize = 200;
 /// The address, title and detail of each tool, and a query that finds it.
-const TOOLS: [[&str; 4]; 4] = [
+const TOOLS: [[&str; 4]; 6] = [
+    ["#/play", "Playground", "Build a system by clicking or in its script.", "sandbox"],
+    ["#/embed", "Embed", "Make a figure for your own page.", "figure editor"],
     [
         "#/check",
         "Check your setup",

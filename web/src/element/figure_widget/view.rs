@@ -9,7 +9,10 @@ use ui::controls::{Choice, Segments};
 use ui::figure::export::ExportMenu;
 use ui::figure::observe::use_resize;
 use ui::frame_loop;
+use ui::loading::data::has_site;
+use ui::loading::parts::Part;
 use ui::notices::Notices;
+use ui::router::open_in_new_tab;
 use web_sys::HtmlElement;
 use yew::{
     AttrValue, Callback, Html, NodeRef, Properties, component, html, use_effect_with, use_force_update, use_memo,
@@ -17,6 +20,7 @@ use yew::{
 };
 
 use super::{Pieces, Stage, State};
+use crate::element::tables;
 
 /// The height follows the width once that has stopped changing for this long.
 const RESIZE_MS: u32 = 80;
@@ -71,12 +75,30 @@ pub fn FigureWidget(props: &FigureWidgetProps) -> Html {
 }
 
 fn menu(FigureWidgetProps { state, stage }: FigureWidgetProps) -> Html {
-    let name = state.figure.view();
+    let (name, opened) = (state.figure.view(), Rc::clone(&state));
+    let has_playground = has_site() && state.figure.sketch().is_none();
+    let onclick = move |_| wasm_bindgen_futures::spawn_local(open_in_playground(Rc::clone(&opened)));
     let source = Callback::from(move |()| {
         let text = state.options.borrow().figure.clone().unwrap_or_default();
         ui::saving::Source::Figure(text, state.choices.borrow().clone(), stage.now())
     });
-    html! { <ExportMenu {name} {source}><button type="button" data-present="">{ "Present" }</button></ExportMenu> }
+    html! {
+        <ExportMenu {name} {source}>
+            <button type="button" data-present="">{ "Present" }</button>
+            if has_playground { <button type="button" {onclick}>{ "Open in playground" }</button> }
+        </ExportMenu>
+    }
+}
+
+async fn open_in_playground(state: Rc<State>) {
+    let text = state.options.borrow().figure.clone().unwrap_or_default();
+    match Part::FigurePlayer.load().await {
+        Ok(()) => open_in_new_tab(&(tables::figure_player().playground_link)(&text)),
+        Err(error) => {
+            state.refusal.replace(Some(error.to_string()));
+            state.notify();
+        }
+    }
 }
 
 /// Sets the picture's height for each new width. Only the first call, which no observer makes, may do so at once.

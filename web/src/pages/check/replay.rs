@@ -67,6 +67,7 @@ fn Replay(ReplayProps { watched, finding }: &ReplayProps) -> Html {
         <article class="play figure-card setup-replay" ref={node}>
             <div class="setup-replay-head">
                 <h1 tabindex="-1">{ &finding.story.headline }</h1>
+                { watched.open_button(Callback::noop()) }
                 <button type="button" class="button" onclick={back}>{ Icon::Back.html() }{ "Back to the results" }</button>
             </div>
             { replay_stage(watched) }

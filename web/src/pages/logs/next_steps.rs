@@ -86,9 +86,9 @@ fn simulation(recreation: &Recreation, onclose: Callback<()>) -> Html {
             <div>
                 <h3>{ "What it assumes" }</h3>
                 <ul>{ for recreation.assumptions.iter().map(|assumption| html! { <li>{ assumption }</li> }) }</ul>
+                <p><a class="button" href={embedding::draft::playground_link(&recreation.text).to_string()}>{ "Open in playground" }</a></p>
                 <details>
                     <summary>{ "Figure text" }</summary>
-                    <p>{ "To change it, paste it into the " }<a href={Location::new(Route::Embed).to_string()}>{ "figure editor" }</a>{ "." }</p>
                     <pre>{ &recreation.text }</pre>
                 </details>
             </div>

@@ -1,6 +1,8 @@
 //! Opens what the address asks for, and takes it out of the address.
 
+use embedding::draft;
 use engine::InputError;
+use figure::script::Script;
 use playground::examples::{EXAMPLES, Example};
 use playground::{Opening, Wanted};
 use ui::loading::opening;
@@ -14,7 +16,7 @@ pub fn remove(wanted: &Wanted) {
     let mut location = Location::current();
     if Wanted::named_by(&location).as_ref() == Some(wanted) {
         location.route = Route::Play;
-        location.query.retain(|(name, _)| !matches!(name.as_str(), "link" | "scenario" | "view"));
+        location.query.retain(|(name, _)| !matches!(name.as_str(), "link" | "scenario" | "view" | "figure" | "v"));
         location.replace();
     }
 }
@@ -35,7 +37,14 @@ pub async fn open(wanted: &Wanted, playground: &Playground) -> Result<(), InputE
             };
             playground.open(Opening { view: view.or(opening.view), ..opening })
         }
+        Wanted::Figure(location) => {
+            let text = draft::linked(location).transpose().map_err(|reason| InputError::new("link.invalid", reason))?;
+            playground.open(Opening::of_script(Script { text: text.unwrap_or_default(), base: None }))
+        }
         Wanted::Nothing => {
+            if let Some(draft) = playground.draft() {
+                return playground.open(draft.opening());
+            }
             let mut opening = Opening::of_example(&EXAMPLES[0]);
             if let Some(link) = LastRun::find() {
                 playground.resume(&link);

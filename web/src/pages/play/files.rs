@@ -1,40 +1,37 @@
-//! Opens and saves scenario files. Nothing is sent anywhere.
+//! Opens scripts and scenario files. Nothing is sent anywhere.
 
+use embedding::draft::script_in;
 use engine::InputError;
+use gloo_events::EventListener;
 use import::Pasted;
 use import::file::{self, FileText, is_scenario};
 use playground::{Opening, safe_name};
-use ui::controls::save_file;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
-use yew::UseReducerDispatcher;
+use yew::{UseReducerDispatcher, hook, use_memo};
 
 use super::handle::Playground;
 use super::sheets::{SheetAction, SheetState};
 use crate::pages::log_files::{self, LogFile};
-
-/// The format of a saved scenario.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Format {
-    Toml,
-    Json,
-}
-
-/// Offers the initial state as a download.
-pub fn save(playground: &Playground, format: Format) {
-    let scenario = playground.session().scenario(0);
-    let (extension, text) = match format {
-        Format::Toml => ("toml", course::scenario_to_toml(&scenario)),
-        Format::Json => ("json", course::scenario_to_json(&scenario)),
-    };
-    save_file(&format!("{}.{extension}", stem(playground)), &format!("application/{extension}"), &text);
-}
 
 /// The name for the scenario's files.
 pub fn stem(playground: &Playground) -> String {
     playground.read(|_, player| safe_name(&player.timeline(0).scenario().name))
 }
 
-/// Opens a scenario file, or shows it as text with its error. Other files, or several, go to the paste dialog.
+/// Opens a script that is pasted on the page, outside any field.
+#[hook]
+pub fn use_pasted_script(playground: &Playground) {
+    use_memo(playground.clone(), |playground| {
+        let (playground, document) = (playground.clone(), web_sys::window()?.document()?);
+        Some(EventListener::new(&document, "paste", move |event| {
+            if let Some(script) = log_files::pasted_on_page(event).and_then(|text| script_in(&text)) {
+                playground.report(playground.open(Opening::of_script(script)));
+            }
+        }))
+    });
+}
+
+/// Opens a script or a scenario, or shows its text with its error. Other files, or several, go to the paste dialog.
 pub fn open(playground: &Playground, sheets: &UseReducerDispatcher<SheetState>, mut files: Vec<web_sys::File>) {
     let (playground, sheets) = (playground.clone(), sheets.clone());
     spawn_local(async move {
@@ -49,7 +46,11 @@ pub fn open(playground: &Playground, sheets: &UseReducerDispatcher<SheetState>, 
             };
         }
         let Some(file) = files.pop() else { return };
-        match read(&file).await {
+        let text = read(&file).await;
+        if let Some(script) = text.as_ref().ok().and_then(|text| script_in(&text.text)) {
+            return playground.report(playground.open(Opening::of_script(script)));
+        }
+        match text {
             Err(error) => playground.report(Err(error)),
             Ok(text) if text.text.trim().is_empty() => playground.say(Err(format!("{} is empty.", file.name()))),
             Ok(text) if course::own::is_lesson(&text.text) => crate::pages::dropped::open(file),

@@ -6,7 +6,7 @@ use ui::controls::unique_name;
 use ui::figure::observe::use_width;
 use ui::icons::Icon;
 use ui::loading::parts::{Part, lazy};
-use ui::router::{AddressBar, Location, Watch};
+use ui::router::{AddressBar, Location, Route, Watch};
 use ui::session::{Rate, use_selector, use_session};
 
 use engine::{InputError, Scenario, Time};
@@ -21,7 +21,7 @@ use yew::{
     use_memo, use_node_ref, use_state_eq,
 };
 
-use super::handle::Playground;
+use super::handle::{Playground, Storage};
 use crate::pages::failure_search::{PanelProps, Variation};
 use crate::pages::tables;
 
@@ -65,7 +65,7 @@ pub struct Watched {
 impl Watched {
     /// Plays from just before the first fault until the harm is done.
     pub fn play(Finding { faults, replay, .. }: Finding) -> Result<Watched, InputError> {
-        let playground = Playground::unsaved();
+        let playground = Playground::new(Storage::Nothing);
         let (view, focus, commands) = (View::from_id(&replay.view), replay.focus, replay.commands);
         let start = Time(faults.first().map_or(0, |fault| fault.time.0.saturating_sub(LEAD_IN_US)));
         let opened = playground.update(|bench, player| {
@@ -86,6 +86,17 @@ impl Watched {
         });
         opened.inspect_err(|_| playground.close())?;
         Ok(Watched { playground, id: unique_name(), faults })
+    }
+
+    /// The button that makes this the playground's own run. `onleave` is called first.
+    pub fn open_button(&self, onleave: Callback<()>) -> Html {
+        let playground = self.playground.clone();
+        let onclick = move |_| {
+            let address = Location::new(Route::Play).with("link", playground.link());
+            onleave.emit(());
+            address.go();
+        };
+        html! { <button type="button" class="button" {onclick}>{ "Open in playground" }</button> }
     }
 }
 

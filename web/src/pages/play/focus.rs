@@ -4,11 +4,14 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
 /// The picture's first control.
-pub const PICTURE: &str = ".play-stage :is(button, input, [role=tree])";
+pub const PICTURE: &str = ".play-stage :is(button, input, [role=tree], .maker-preview)";
 pub const COMMAND_LINE: &str = ".play .terminal textarea";
+pub const SCRIPT: &str = ".script-text textarea";
 pub const MORE_TOOLS: &str = ".play-more summary";
 /// The Terminal button, or on a phone the menu that holds it.
 pub const DOCK_BUTTON: &str = ".play-terminal, .play-more summary";
+/// The same for the Script button.
+pub const SCRIPT_BUTTON: &str = ".play-script, .play-more summary";
 
 /// The first element that matches a selector.
 pub fn find<T: JsCast>(selector: &str) -> Option<T> {
@@ -18,4 +21,10 @@ pub fn find<T: JsCast>(selector: &str) -> Option<T> {
 pub fn move_to(selector: &str) {
     // Focusing fails only for an element that has left the document.
     let _ = find::<HtmlElement>(selector).map(|element| element.focus());
+}
+
+/// Moves the focus to a text field, so that typing replaces its text.
+pub fn select(selector: &str) {
+    move_to(selector);
+    find::<web_sys::HtmlInputElement>(selector).iter().for_each(web_sys::HtmlInputElement::select);
 }

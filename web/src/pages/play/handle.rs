@@ -17,12 +17,17 @@ use ui::{share, store};
 use yew::Properties;
 
 use super::address;
+use super::draft::StoredDraft;
 use super::last_run::LastRun;
 
 /// Work that is done within this time shows no progress.
 const AT_ONCE_MS: f64 = 150.0;
 /// Longer work is done in slices of this length.
 const SLICE_MS: f64 = 30.0;
+/// Text is compiled in slices so short that the next key does not wait.
+const TEXT_SLICE_MS: f64 = 8.0;
+/// Text is compiled and checked once typing has paused for this long.
+pub const TYPING_PAUSE_MS: u32 = 300;
 
 /// The name under which the lesson that is being recorded is stored.
 const RECORDING: &str = "recording";
@@ -37,14 +42,25 @@ pub struct PlaygroundProps {
     pub playground: Playground,
 }
 
+/// What a playground keeps for the next visit.
+pub enum Storage {
+    /// Its run, as a link.
+    Run,
+    /// Its script, as the draft of `#/embed`.
+    Draft(StoredDraft),
+    Nothing,
+}
+
 struct Inner {
     session: Session,
-    is_stored: bool,
+    storage: Storage,
     bench: RefCell<Workbench>,
     next_slice: RefCell<Option<Timeout>>,
     saving: RefCell<Option<[Subscription; 2]>>,
     /// A save is waiting for a change or a terminal command to finish.
     is_save_deferred: Cell<bool>,
+    /// The last change is stored, so the slices that compile its text need not store it again.
+    is_change_stored: Cell<bool>,
     unload_warning: RefCell<Option<EventListener>>,
     /// The link or scenario in the address, until the run is first stored.
     origin: RefCell<Option<Wanted>>,
@@ -69,24 +85,16 @@ impl AsRef<Session> for Playground {
 
 impl Playground {
     /// With nothing open. It lives until [`Playground::close`].
-    pub fn new() -> Playground {
-        Playground::create(true)
-    }
-
-    /// One whose run never replaces the stored one.
-    pub fn unsaved() -> Playground {
-        Playground::create(false)
-    }
-
-    fn create(is_stored: bool) -> Playground {
+    pub fn new(storage: Storage) -> Playground {
         let session = Session::new(Workbench::blank_player());
         let playground = Playground(Rc::new(Inner {
             session: session.clone(),
-            is_stored,
+            storage,
             bench: RefCell::default(),
             next_slice: RefCell::default(),
             saving: RefCell::default(),
             is_save_deferred: Cell::default(),
+            is_change_stored: Cell::default(),
             unload_warning: RefCell::default(),
             origin: RefCell::default(),
             last_run: RefCell::default(),
@@ -132,8 +140,25 @@ impl Playground {
     pub fn update<R>(&self, job: impl FnOnce(&mut Workbench, &mut Player) -> R) -> R {
         let result = self.0.session.apply(|player| job(&mut self.0.bench.borrow_mut(), player));
         self.0.last_run.borrow_mut().note_change();
-        self.work(AT_ONCE_MS);
+        self.0.is_change_stored.set(false);
+        self.work(if self.shows_progress() { AT_ONCE_MS } else { TEXT_SLICE_MS });
         result
+    }
+
+    /// Stores typed text at once, and compiles it after a pause.
+    pub fn type_text(&self, text: String) {
+        self.0.session.apply(|player| self.0.bench.borrow_mut().edit(player, text));
+        self.0.last_run.borrow_mut().note_change();
+        self.store();
+        self.work_after(TYPING_PAUSE_MS);
+    }
+
+    /// The draft, if this is `#/embed`.
+    pub fn draft(&self) -> Option<&StoredDraft> {
+        match &self.0.storage {
+            Storage::Draft(draft) => Some(draft),
+            Storage::Run | Storage::Nothing => None,
+        }
     }
 
     /// Changes the recording, and stores it at once.
@@ -191,17 +216,32 @@ impl Playground {
     pub fn open(&self, opening: Opening) -> Result<(), InputError> {
         // If nothing is open, opening the stored run may have failed or been cancelled.
         if self.has_own_work() || !self.0.bench.borrow().is_open() {
-            self.0.last_run.borrow_mut().set_aside();
+            self.set_aside();
         }
-        self.update(|bench, player| bench.open(player, opening))
+        let later = self.draft().map(|_| Opening { compiles_later: true, ..opening.clone() });
+        self.update(|bench, player| bench.open(player, opening))?;
+        // The text and the preview of a long figure do not wait for its run.
+        let later = later.filter(|_| self.shows_progress());
+        later.map_or(Ok(()), |opening| self.update(|bench, player| bench.open(player, opening)))
+    }
+
+    fn shows_progress(&self) -> bool {
+        self.0.bench.borrow().progress().is_some()
     }
 
     /// Opens a link. `scenario` is the one that it names.
     pub fn open_link(&self, shared: course::Shared, scenario: &Scenario) -> Result<(), InputError> {
         if self.has_own_work() {
-            self.0.last_run.borrow_mut().set_aside();
+            self.set_aside();
         }
         self.update(|bench, player| bench.open_link(player, shared, scenario))
+    }
+
+    fn set_aside(&self) {
+        match self.draft() {
+            Some(draft) => draft.set_aside(),
+            None => self.0.last_run.borrow_mut().set_aside(),
+        }
     }
 
     fn has_own_work(&self) -> bool {
@@ -238,9 +278,10 @@ impl Playground {
     }
 
     fn work(&self, millis: f64) {
+        self.0.next_slice.take();
         // A link's scenario may arrive after the page has been left.
         let is_closed = self.0.saving.borrow().is_none();
-        if is_closed || self.0.bench.borrow().progress().is_none() {
+        if is_closed || !self.0.bench.borrow().is_busy() {
             return;
         }
         let has_time = time_slice(millis);
@@ -249,8 +290,13 @@ impl Playground {
             self.open_default();
             return self.report(result);
         }
+        self.work_after(0);
+    }
+
+    fn work_after(&self, delay_ms: u32) {
+        let millis = if self.shows_progress() { SLICE_MS } else { TEXT_SLICE_MS };
         let playground = self.clone();
-        self.0.next_slice.replace(Some(Timeout::new(0, move || playground.work(SLICE_MS))));
+        self.0.next_slice.replace(Some(Timeout::new(delay_ms, move || playground.work(millis))));
     }
 
     /// Keeps the link for the crash card, and for the next visit once the user has changed something.
@@ -261,13 +307,24 @@ impl Playground {
         let is_busy = self.read(|bench, player| bench.progress().is_some() || player.terminal.is_busy());
         self.0.is_save_deferred.set(is_busy);
         if is_busy {
-            return self.warn_before_unload(self.0.is_stored);
+            return self.warn_before_unload(!matches!(self.0.storage, Storage::Nothing));
         }
         if self.0.session.read(|player| self.0.bench.borrow_mut().follow(player)) {
-            self.0.last_run.borrow_mut().note_change();
-            self.0.session.apply(|_| ());
+            // What the terminal has done is a change like any other.
+            self.update(|_, _| ());
         }
-        if !self.0.is_stored {
+        let is_compiling = self.0.bench.borrow().is_busy();
+        if is_compiling && self.0.next_slice.borrow().is_none() {
+            self.work_after(0);
+        }
+        if !is_compiling || !self.0.is_change_stored.get() {
+            self.store();
+        }
+    }
+
+    fn store(&self) {
+        self.0.is_change_stored.set(true);
+        if matches!(self.0.storage, Storage::Nothing) {
             return;
         }
         self.0.session.read(|player| self.0.bench.borrow_mut().recording.follow_terminal(player));
@@ -275,12 +332,17 @@ impl Playground {
         share::keep(&link);
         let has_changed = self.read(|bench, _| bench.can_undo_and_redo() != (false, false));
         let should_store = has_changed || self.0.recorded_link.borrow().is_some();
-        let is_refused = should_store && self.store_run(&link).is_err();
-        // A link holds neither the other branches nor the terminal's files and history, which may contain secrets.
-        let has_branches = self.0.session.read(|player| !player.timeline(0).branches().is_empty());
+        let is_refused = match self.draft() {
+            Some(draft) => {
+                draft.save(&self.read(|bench, _| bench.script().clone()));
+                unsaved::refusal(Work::Figure).is_some()
+            }
+            None => should_store && self.store_run(&link).is_err(),
+        };
+        // A link does not hold the terminal's files and history, which may contain secrets.
         let has_terminal_input = self.0.session.read(|player| player.terminal.holds_input());
         let is_recording_unsaved = unsaved::refusal(Work::Recording).is_some();
-        self.warn_before_unload(is_refused || has_branches || has_terminal_input || is_recording_unsaved);
+        self.warn_before_unload(is_refused || has_terminal_input || is_recording_unsaved);
     }
 
     fn store_run(&self, link: &str) -> Result<(), store::Refused> {

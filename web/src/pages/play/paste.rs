@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use engine::scenario::Brokers;
 use engine::{InputError, Scenario};
+use figure::script::Script;
 use gloo_timers::callback::Interval;
 use import::file::{self, FileText};
 use import::{Pasted, Report, Skipped};
@@ -14,8 +15,8 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{ClipboardEvent, HtmlDialogElement, HtmlInputElement, HtmlTextAreaElement};
 use yew::{
-    Callback, Event, Html, InputEvent, KeyboardEvent, Properties, TargetCast, component, hook, html, use_effect_with,
-    use_memo, use_node_ref, use_state, use_state_eq,
+    Callback, Event, Html, InputEvent, KeyboardEvent, Properties, TargetCast, UseStateSetter, component, hook, html,
+    use_effect_with, use_memo, use_node_ref, use_state, use_state_eq,
 };
 
 use super::files;
@@ -31,7 +32,7 @@ const SLICE_MS: f64 = 24.0;
 /// A browser takes seconds to lay out a text box with megabytes in it, so only this much of a text is shown.
 const SHOWN_BYTES_MAX: usize = 100_000;
 const ACCEPTED: &str = "Output of kafka-topics.sh or kafka-consumer-groups.sh with --describe, a broker or client config, \
-    client code, a Compose, Strimzi or Terraform file, a Spring Boot or Quarkus config, a reassignment plan, or a scenario";
+    client code, a Compose, Strimzi or Terraform file, a Spring Boot or Quarkus config, a reassignment plan, a scenario or a script";
 
 /// Takes a scenario and how it was read. An error is shown in the dialog, which then stays open.
 pub type Accept = Callback<(Scenario, Report), Result<(), InputError>>;
@@ -48,6 +49,8 @@ pub struct PasteDialogProps {
     /// Adds to the current scenario, usually with `import::merge`. Without it there is no such button.
     #[prop_or_default]
     pub on_add: Option<Accept>,
+    /// Opens figure text.
+    pub on_script: Callback<Script>,
     /// Asks for the dialog to be closed.
     pub onclose: Callback<()>,
 }
@@ -55,7 +58,7 @@ pub struct PasteDialogProps {
 /// A text box and what was understood of its text. The text stays after it has been used.
 #[component]
 pub fn PasteDialog(props: &PasteDialogProps) -> Html {
-    let PasteDialogProps { is_open, file, on_build, on_search, on_add, onclose } = props;
+    let PasteDialogProps { is_open, file, on_build, on_search, on_add, onclose, .. } = props;
     let dialog = use_node_ref();
     use_effect_with((dialog.clone(), *is_open), |(dialog, is_open)| show(dialog.cast(), *is_open));
     let input = use_state(Rc::<FileText>::default);
@@ -102,6 +105,8 @@ pub fn PasteDialog(props: &PasteDialogProps) -> Html {
                 { logs_offer(&input) }
                 if input.text.trim().is_empty() {
                     <p>{ "The text stays in this browser. Passwords and keys are removed." }</p>
+                } else if let Some(offer) = script_offer(props, &input, used.setter()) {
+                    { offer }
                 } else if let Some(pasted) = &pasted {
                     { understood(pasted) }
                 } else {
@@ -119,6 +124,16 @@ pub fn PasteDialog(props: &PasteDialogProps) -> Html {
             </p>
         </dialog>
     }
+}
+
+fn script_offer(props: &PasteDialogProps, input: &Rc<FileText>, used: UseStateSetter<Rc<FileText>>) -> Option<Html> {
+    let (script, props, input) = (embedding::draft::script_in(&input.text)?, props.clone(), Rc::clone(input));
+    let onclick = move |_| {
+        used.set(Rc::clone(&input));
+        props.onclose.emit(());
+        props.on_script.emit(script.clone());
+    };
+    Some(html! { <p><button type="button" class="button primary" {onclick}>{ "Open this script" }</button></p> })
 }
 
 fn logs_offer(input: &Rc<FileText>) -> Html {

@@ -1,4 +1,4 @@
-//! The scenario dialog: examples, the lessons' scenarios, and ways to bring, edit and save one's own.
+//! The scenario dialog: examples, the lessons' scenarios, and ways to bring one's own.
 
 use std::rc::Rc;
 
@@ -17,7 +17,7 @@ use yew::{
 };
 
 use super::address;
-use super::files::{self, Format};
+use super::files;
 use super::handle::Playground;
 use super::last_run;
 use super::sheets::{Sheet, SheetAction, SheetsProps};
@@ -44,10 +44,6 @@ pub fn Scenarios(SheetsProps { playground, state, .. }: &SheetsProps) -> Html {
         let state = state.dispatcher();
         html! { <button type="button" class="button" onclick={move |_| state.dispatch(SheetAction::Open(sheet.clone()))}>{ label }</button> }
     };
-    let saves = |label: &'static str, save: fn(&Playground)| {
-        let playground = playground.clone();
-        html! { <button type="button" class="button" onclick={move |_| save(&playground)}>{ label }</button> }
-    };
     let onfile = {
         let (playground, state, close) = (playground.clone(), state.dispatcher(), close.clone());
         move |event: Event| {
@@ -69,13 +65,7 @@ pub fn Scenarios(SheetsProps { playground, state, .. }: &SheetsProps) -> Html {
                 <LessonScenarios playground={playground.clone()} onopen={close.clone()} />
             </div>
             <EarlierRuns playground={playground.clone()} onopen={close} />
-            <h3>{ playground.read(|bench, _| format!("This scenario: {}", bench.title())) }</h3>
-            <div class="button-row">
-                { leads_to("Edit as text", Sheet::Text) }
-                { saves("Save as TOML", |playground| files::save(playground, Format::Toml)) }
-                { saves("Save as JSON", |playground| files::save(playground, Format::Json)) }
-            </div>
-            <p class="hint">{ "A file holds the initial state. A share link also holds your commands and the moment. " }{ TRADEMARK }</p>
+            <p class="hint">{ TRADEMARK }</p>
         </>
     }
 }

@@ -1,49 +1,61 @@
-//! Lays the playground out: toolbar, picture, time bar and drawer.
+//! Lays the playground out: toolbar, picture or preview, time bar and dock.
 
 use std::rc::Rc;
 
+use course::Severity;
+use embedding::draft::editing::needs_preview;
 use engine::Scenario;
 use picture::Action;
 use ui::drawer::{DrawerAction, DrawerState, Tab};
 use ui::figure::{BarParts, Figure, Legend, TimeBar};
+use ui::icons::Icon;
 use ui::session::{Rate, use_selector};
 use yew::{
-    Callback, DragEvent, Html, Properties, UseReducerHandle, UseStateSetter, classes, component, hook, html,
-    use_callback, use_effect_with, use_node_ref, use_reducer, use_reducer_eq, use_state_eq,
+    Callback, DragEvent, Html, Properties, UseReducerHandle, UseStateHandle, UseStateSetter, classes, component, hook,
+    html, use_callback, use_effect_with, use_memo, use_node_ref, use_reducer, use_reducer_eq, use_state_eq,
 };
 
 use super::card::Cards;
 use super::find::{FaultMarks, Finder, Watched, use_is_open};
-use super::handle::{Playground, PlaygroundProps};
+use super::gallery::Gallery;
+use super::handle::Playground;
 use super::panels::Panels;
+use super::preview::{Check, Preview};
 use super::progress::ProgressDialog;
+use super::script::ScriptPanel;
 use super::sheets::{Sheet, SheetAction, SheetState, Sheets};
 use super::status::{Problems, StatusLine};
 use super::toolbar::Toolbar;
 use super::{files, focus};
 use crate::pages::{dropped, log_files};
 
+#[derive(PartialEq, Properties)]
+pub struct ScreenProps {
+    pub playground: Playground,
+    pub opens_script: bool,
+}
+
 /// The whole page below the site's header. A file can be dropped anywhere on it.
 #[component]
-pub fn Screen(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
-    let (sheets, drawer) = (use_reducer(SheetState::default), use_reducer_eq(DrawerState::default));
+pub fn Screen(ScreenProps { playground, opens_script }: &ScreenProps) -> Html {
+    let sheets = use_reducer(SheetState::default);
+    let drawer = use_dock(playground, *opens_script, &sheets);
     let (is_dragged_over, ondrag) = use_drop(playground, &sheets);
-    log_files::use_pasted_logs();
     let is_finding = use_is_open();
+    let needs_run = *is_finding || drawer.open.is_some_and(|tab| tab != Tab::Script) || sheets.needs_run();
+    let (previewed, wants_preview) = use_preview(playground, needs_run);
+    let check = use_state_eq(Check::default);
+    let on_check = use_callback(check.setter(), |next, check| check.set(next));
+    let check = previewed.as_ref().map(|_| (*check).clone());
     let pasted = use_state_eq(|| None);
     let (watched, on_show) = use_watched(pasted.setter());
     let (shown, key) = watched.as_ref().map_or((playground, "own"), |watched| (&watched.playground, &watched.id));
-    let on_branch = use_callback(shown.clone(), |id: u64, playground| {
-        playground.report(playground.update(|bench, player| bench.open_branch(player, id)));
-    });
     let onsheet = use_callback(
         (sheets.dispatcher(), on_show.clone(), pasted.setter()),
         |sheet: Sheet, (sheets, on_show, pasted)| {
             pasted.set(None);
             // Dialogs work on the user's own run.
-            if !matches!(sheet, Sheet::Link(_)) {
-                on_show.emit(None);
-            }
+            on_show.emit(None);
             sheets.dispatch(SheetAction::Open(sheet));
         },
     );
@@ -63,22 +75,77 @@ pub fn Screen(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
         let (is_finding, onclose) = (is_finding.clone(), onclose.clone());
         move |_| if *is_finding { onclose.emit(()) } else { is_finding.set(true) }
     };
-    let onback = watched.is_some().then(|| on_show.reform(|()| None));
+    let finding = watched.as_ref().map(|watched| finding_buttons(watched, &on_show, &onclose));
+    let is_editor = playground.draft().is_some();
     html! {
-        <article class={classes!("play", "figure-card", is_dragged_over.then_some("dragged-over"))}
+        <>
+        <article class={classes!("play", "figure-card", is_editor.then_some("maker"), is_dragged_over.then_some("dragged-over"))}
             ondragover={ondrag.clone()} ondragleave={ondrag.clone()} ondrop={ondrag}>
-            <h1 class="hidden-visually">{ "Playground" }</h1>
+            <h1 class="hidden-visually">{ if is_editor { "Make a figure" } else { "Playground" } }</h1>
             <button type="button" class="skip" onclick={|_| focus::move_to(focus::PICTURE)}>{ "Skip to the picture" }</button>
-            <Toolbar playground={shown.clone()} onsheet={&onsheet} drawer={drawer.clone()} {onfind} {onback} />
+            <Toolbar playground={shown.clone()} onsheet={&onsheet} drawer={drawer.clone()} {onfind} {finding} check={check.clone()} wants_preview={wants_preview.setter()} />
             <div class={classes!("play-body", is_finding.then_some("split"))}>
-                <Stage {key} playground={shown.clone()} watched={watched.clone()} onsheet={&onsheet} {oninspect} on_branch={&on_branch} />
+                if let Some(text) = previewed {
+                    <div class="play-stage"><Preview {text} {on_check} /><Problems playground={playground.clone()} /></div>
+                } else {
+                    <Stage {key} playground={shown.clone()} watched={watched.clone()} onsheet={&onsheet} {oninspect} />
+                }
                 if *is_finding { <Finder playground={playground.clone()} shown={shown.clone()} pasted={(*pasted).clone()} {on_show}
                     on_paste={onsheet.reform(|()| Sheet::Paste)} {onclose} /> }
             </div>
-            <Panels {key} playground={shown.clone()} state={drawer} {on_branch} />
+            <Panels {key} playground={shown.clone()} state={drawer}><ScriptPanel playground={shown.clone()} sheets={sheets.clone()} {check} /></Panels>
             <Sheets playground={playground.clone()} state={sheets} {on_find} />
         </article>
+        if is_editor { <Gallery playground={playground.clone()} /> }
+        </>
     }
+}
+
+fn finding_buttons(watched: &Watched, on_show: &Callback<Option<Watched>>, onclose: &Callback<()>) -> Html {
+    html! {
+        <div class="play-back">
+            <button type="button" class="button primary" onclick={on_show.reform(|_| None)}>{ Icon::Back.html() }{ "Back to your run" }</button>
+            { watched.open_button(onclose.clone()) }
+        </div>
+    }
+}
+
+/// The dock's state. The script opens by itself if it has an error, which would otherwise go unseen.
+#[hook]
+fn use_dock(playground: &Playground, opens_script: bool, sheets: &SheetState) -> UseReducerHandle<DrawerState> {
+    let drawer = use_reducer_eq(|| DrawerState::showing(opens_script.then_some(Tab::Script)));
+    let has_error = use_selector(playground, Rate::Table, |it| {
+        it.read(|bench, _| bench.problems().iter().any(|problem| problem.severity == Severity::Error))
+    });
+    let state = drawer.clone();
+    use_effect_with((has_error, sheets.draft_error.clone()), move |(has_error, base_error)| {
+        if (*has_error || base_error.is_some()) && state.open != Some(Tab::Script) {
+            state.dispatch(DrawerAction::Toggle(Tab::Script));
+        }
+    });
+    drawer
+}
+
+/// The text while its preview is shown, and the switch for that. A tool that needs the live run turns it off.
+#[hook]
+fn use_preview(playground: &Playground, needs_run: bool) -> (Option<String>, UseStateHandle<bool>) {
+    let text = use_selector(playground, Rate::Table, |it| {
+        it.read(|bench, _| bench.script().base.is_none().then(|| bench.script().text.clone()))
+    });
+    let is_needed = *use_memo(text.clone(), |text| text.as_deref().is_some_and(needs_preview));
+    let is_editor = playground.draft().is_some();
+    let is_wanted = use_state_eq(|| is_editor || is_needed);
+    use_effect_with((is_needed, is_wanted.setter()), move |(is_needed, is_wanted)| {
+        if *is_needed || !is_editor {
+            is_wanted.set(*is_needed);
+        }
+    });
+    use_effect_with((needs_run, is_wanted.setter()), |(needs_run, is_wanted)| {
+        if *needs_run {
+            is_wanted.set(false);
+        }
+    });
+    (text.filter(|_| *is_wanted), is_wanted)
 }
 
 /// The finding on screen, and the callback that replaces it. Once one is shown, a paste no longer starts another.
@@ -99,9 +166,11 @@ fn use_watched(pasted: UseStateSetter<Option<Rc<Scenario>>>) -> (Option<Watched>
     (watched, on_show)
 }
 
-/// Whether a file is being dragged over the page, and the handler for all drag events.
+/// Whether a file is being dragged over the page, and the handler for all drag events. It takes pastes too.
 #[hook]
 fn use_drop(playground: &Playground, sheets: &UseReducerHandle<SheetState>) -> (bool, Callback<DragEvent>) {
+    log_files::use_pasted_logs();
+    files::use_pasted_script(playground);
     let is_dragged_over = use_state_eq(|| false);
     use_effect_with((playground.clone(), sheets.dispatcher()), |(playground, sheets)| {
         files::open(playground, sheets, dropped::take_early());
@@ -124,11 +193,9 @@ fn use_drop(playground: &Playground, sheets: &UseReducerHandle<SheetState>) -> (
 
 /// The picture and the time bar of a finding, for another page.
 pub fn replay_stage(watched: &Watched) -> Html {
-    let playground = watched.playground.clone();
-    let on_branch = move |id| playground.report(playground.update(|bench, player| bench.open_branch(player, id)));
     html! {
         <Stage playground={watched.playground.clone()} watched={watched.clone()} onsheet={Callback::noop()}
-            oninspect={Callback::noop()} {on_branch} />
+            oninspect={Callback::noop()} />
     }
 }
 
@@ -138,12 +205,11 @@ struct StageProps {
     watched: Option<Watched>,
     onsheet: Callback<Sheet>,
     oninspect: Callback<()>,
-    on_branch: Callback<u64>,
 }
 
 /// The picture and its time bar.
 #[component]
-fn Stage(StageProps { playground, watched, onsheet, oninspect, on_branch }: &StageProps) -> Html {
+fn Stage(StageProps { playground, watched, onsheet, oninspect }: &StageProps) -> Html {
     let (session, figure_box) = (playground.session(), use_node_ref());
     let has_details =
         use_selector(&session, Rate::Frame, |session| session.read(|player| player.subject().options.shows_details));
@@ -155,7 +221,7 @@ fn Stage(StageProps { playground, watched, onsheet, oninspect, on_branch }: &Sta
         result.map_err(|error| error.to_string())
     });
     // The toolbar's menu has the shortcuts, but a finding is also shown on a page without the toolbar.
-    let parts = BarParts { help: watched.is_some(), ..BarParts::ALL };
+    let parts = BarParts { help: watched.is_some(), branches: false, ..BarParts::ALL };
     let marks = watched.clone().map(|watched| html! { <FaultMarks ..watched /> });
     html! {
         <div class="play-main">
@@ -170,7 +236,7 @@ fn Stage(StageProps { playground, watched, onsheet, oninspect, on_branch }: &Sta
             </div>
             if has_details { <Legend session={session.clone()} /> }
             <div class="play-time">
-                <TimeBar {session} {parts} page_keys=true on_branch={on_branch.clone()} {marks} />
+                <TimeBar {session} {parts} page_keys=true {marks} />
                 if watched.is_none() { <StatusLine playground={playground.clone()} /> }
             </div>
         </div>

@@ -5,7 +5,6 @@ use std::rc::Rc;
 use engine::{InputError, Scenario};
 use import::Report;
 use import::file::FileText;
-use playground::commands::Entry;
 use playground::{Change, Entity, Opening};
 use ui::unsaved::use_unload_warning;
 use yew::{AttrValue, Callback, Html, Properties, Reducible, UseReducerHandle, component, html, use_callback};
@@ -14,7 +13,6 @@ use super::compare::ComparePicker;
 use super::dialog::Dialog;
 use super::handle::Playground;
 use super::record::Recorder;
-use super::scenario_text::ScenarioText;
 use super::scenarios::Scenarios;
 use crate::pages::failure_search::imports;
 use crate::pages::play::editor::{CommandPicker, ConfigEditor};
@@ -22,7 +20,7 @@ use crate::pages::play::paste::PasteDialog;
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Sheet {
-    /// Examples, and ways to bring or save a scenario.
+    /// Examples, and ways to bring a scenario.
     Scenarios,
     /// How a second run differs.
     Compare,
@@ -30,27 +28,28 @@ pub enum Sheet {
     Settings(Option<Entity>),
     /// Every command.
     Commands(Option<Entity>),
-    /// The form of a command that adds something.
-    Add(&'static Entry),
-    /// The initial state as text.
-    Text,
     /// Pasted tool output and configs.
     Paste,
     /// The lesson that is being recorded.
     Record,
-    /// A link that the browser did not let us copy.
-    Link(String),
 }
 
 /// The open dialog, and what was typed into those that are closed.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct SheetState {
     open: Option<Sheet>,
-    /// Scenario text that has not been applied.
+    /// Text for the script's base that has not been applied.
     pub draft: Option<AttrValue>,
     /// Why it was refused.
     pub draft_error: Option<InputError>,
     file: Option<Rc<FileText>>,
+}
+
+impl SheetState {
+    /// Whether the open dialog works on the live run.
+    pub fn needs_run(&self) -> bool {
+        !matches!(self.open, None | Some(Sheet::Scenarios | Sheet::Paste))
+    }
 }
 
 /// A change to a [`SheetState`].
@@ -73,9 +72,7 @@ impl Reducible for SheetState {
         Rc::new(match action {
             SheetAction::Open(sheet) => SheetState { open: Some(sheet), ..state },
             SheetAction::Close(sheet) => SheetState { open: state.open.filter(|open| *open != sheet), ..state },
-            SheetAction::Draft(draft, draft_error) => {
-                SheetState { open: Some(Sheet::Text), draft, draft_error, ..state }
-            }
+            SheetAction::Draft(draft, draft_error) => SheetState { draft, draft_error, ..state },
             SheetAction::Paste(file) => SheetState { open: Some(Sheet::Paste), file: Some(Rc::new(file)), ..state },
         })
     }
@@ -117,6 +114,9 @@ pub fn Sheets(props: &SheetsProps) -> Html {
             Ok(())
         })
     });
+    let on_script = use_callback(playground.clone(), |script, playground| {
+        playground.report(playground.open(Opening::of_script(script)));
+    });
     let closes = |sheet: Sheet| {
         let state = state.dispatcher();
         Callback::from(move |()| state.dispatch(SheetAction::Close(sheet.clone())))
@@ -134,26 +134,10 @@ pub fn Sheets(props: &SheetsProps) -> Html {
                 "side",
                 html! { <CommandPicker {session} {entity} {on_change} ondone={onclose.clone()} /> },
             ),
-            Sheet::Add(entry) => (
-                "Add",
-                "side",
-                html! { <CommandPicker {session} entry={Some(entry)} {on_change} ondone={onclose.clone()} /> },
-            ),
             Sheet::Record => (
                 "Record a lesson",
                 "side",
                 html! { <Recorder playground={playground.clone()} onclose={onclose.clone()} /> },
-            ),
-            Sheet::Text => ("The initial state as text", "wide", html! { <ScenarioText ..props.clone() /> }),
-            Sheet::Link(address) => (
-                "Share",
-                "",
-                html! {
-                    <label class="field area">
-                        <span>{ "The browser did not allow copying. This is the link:" }</span>
-                        <input class="mono" type="text" readonly=true value={address} />
-                    </label>
-                },
             ),
             Sheet::Paste => return None,
         };
@@ -162,7 +146,7 @@ pub fn Sheets(props: &SheetsProps) -> Html {
     html! {
         <>
             <div>{ for dialog }</div>
-            <PasteDialog is_open={state.open == Some(Sheet::Paste)} file={state.file.clone()} {on_build} {on_search} {on_add} onclose={closes(Sheet::Paste)} />
+            <PasteDialog is_open={state.open == Some(Sheet::Paste)} file={state.file.clone()} {on_build} {on_search} {on_add} {on_script} onclose={closes(Sheet::Paste)} />
         </>
     }
 }

@@ -1,30 +1,36 @@
-//! The bar above the picture: the views, Add, the examples, undo and redo, the terminal, more tools and Share.
+//! The bar above the picture: the views, Add, the examples, undo and redo, the dock, more tools and Share.
 
 use gloo_events::{EventListener, EventListenerOptions};
 use playground::Workbench;
 use ui::drawer::{DrawerAction, DrawerState, Tab};
 use ui::figure::observe::use_width;
 use ui::figure::{Offered, ViewTabs};
-use ui::icons::Icon;
+use ui::icons::{Icon, icon};
 use ui::session::{Rate, use_selector};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 use yew::{
-    Callback, Html, MouseEvent, Properties, UseReducerHandle, component, html, use_effect_with, use_node_ref,
-    use_state_eq,
+    Callback, Html, MouseEvent, Properties, UseReducerHandle, UseStateSetter, component, html, use_effect_with,
+    use_node_ref, use_state_eq,
 };
 
+use super::add_menu::AddMenu;
+use super::focus;
 use super::handle::Playground;
-use super::menus::{MoreMenu, add_menu, entry};
+use super::menus::{MoreMenu, entry};
 use super::panels::TERMINAL;
+use super::preview::{Check, WIDGET_ID};
 use super::share_button::ShareButton;
 use super::sheets::Sheet;
-use super::version::VersionPicker;
+use super::version::{OtherVersion, VersionPicker};
 
 /// Below this width the view tabs become a drop-down list.
 const TABS_WIDTH_MIN: u32 = 990;
 /// Below this width most buttons move into the "…" menu.
 const BUTTONS_WIDTH_MIN: u32 = 700;
+
+const EYE: &str = "M1.5 8C4.5 2.5 11.5 2.5 14.5 8c-3 5.5-10 5.5-13 0M10 8a2 2 0 10-4 0 2 2 0 004 0";
+const SCREEN: &str = "M2 3h12v8H2zM8 11v3M5 14h6";
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct ToolbarProps {
@@ -34,14 +40,17 @@ pub struct ToolbarProps {
     pub drawer: UseReducerHandle<DrawerState>,
     /// Opens or closes "Find a failure".
     pub onfind: Callback<MouseEvent>,
-    /// While a finding is shown, returns to the user's run.
-    pub onback: Option<Callback<()>>,
+    /// While a finding is shown, the buttons that leave it.
+    pub finding: Option<Html>,
+    /// Set while the preview is shown.
+    pub check: Option<Check>,
+    pub wants_preview: UseStateSetter<bool>,
 }
 
 /// The bar. Ctrl+Z and Ctrl+Shift+Z work on the whole page.
 #[component]
 pub fn Toolbar(props: &ToolbarProps) -> Html {
-    let ToolbarProps { playground, onsheet, onfind, onback, .. } = props;
+    let ToolbarProps { playground, onsheet, onfind, finding, check, .. } = props;
     let compares = use_selector(playground, Rate::Table, |it| it.read(|bench, _| bench.comparison().is_some()));
     let is_recording = use_selector(playground, Rate::Frame, |it| it.read(|bench, _| bench.recording.has_begun()));
     let bar = use_node_ref();
@@ -51,6 +60,8 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
         let listener = listen_for_undo(playground.clone());
         move || drop(listener)
     });
+    let is_writing = playground.draft().is_some() || props.drawer.open == Some(Tab::Script);
+    let is_preview_in_bar = check.is_some() || (is_writing && !is_narrow);
     let recorded = playground.clone();
     let record = onsheet.reform(move |_| {
         // The caption is about the moment at which the button was pressed.
@@ -60,26 +71,32 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
     html! {
         <div class="play-bar" ref={bar}>
             if is_narrow { <SiteHeaderButton /> }
-            <div class="play-views">
-                <ViewTabs session={playground.session()} offered={Offered::All} compact={width < TABS_WIDTH_MIN} />
-            </div>
-            if let Some(onback) = onback {
-                <button type="button" class="button primary play-back" onclick={onback.reform(|_| ())}>{ Icon::Back.html() }{ "Back to your run" }</button>
+            if check.is_some() {
+                <p class="play-title"><b>{ "Preview" }</b>{ " The figure as readers will see it" }</p>
+            } else {
+                <div class="play-views">
+                    <ViewTabs session={playground.session()} offered={Offered::All} compact={width < TABS_WIDTH_MIN} />
+                </div>
             }
+            if let Some(buttons) = finding { { buttons.clone() } }
+            if !is_narrow { <OtherVersion playground={playground.clone()} /> }
             if compares { { mode_button(Icon::Compare, "Comparing", props.opens(Sheet::Compare)) } }
             if is_recording { { mode_button(Icon::Record, "Caption", record.clone()) } }
-            { add_menu(onsheet) }
+            if is_preview_in_bar { <PreviewButton ..props.clone() /> }
+            if check.is_none() && finding.is_none() { <AddMenu playground={playground.clone()} /> }
             if !is_narrow { <MainButtons ..props.clone() /> }
-            <MoreMenu playground={playground.clone()}>
+            <MoreMenu playground={playground.clone()} is_live={check.is_none()}>
                 if is_narrow { <MainButtons ..props.clone() /><hr /> }
+                if !is_preview_in_bar { <PreviewButton ..props.clone() /> }
                 { entry("Events and metrics", props.toggles(Tab::Events)) }
                 { entry("Settings", props.opens(Sheet::Settings(None))) }
                 { entry("Commands", props.opens(Sheet::Commands(None))) }
                 { entry("Compare", props.opens(Sheet::Compare)) }
                 { entry("Find a failure", onfind.clone()) }
                 if !is_recording { { entry("Record a lesson", record) } }
+                <VersionPicker playground={playground.clone()} />
             </MoreMenu>
-            <ShareButton playground={playground.clone()} {onsheet} />
+            <ShareButton playground={playground.clone()} />
         </div>
     }
 }
@@ -110,17 +127,40 @@ fn MainButtons(props: &ToolbarProps) -> Html {
     };
     html! {
         <>
+            if let Some(check) = &props.check {
+                <button type="button" class="play-tool" aria-label="Present" title="Present" data-present={WIDGET_ID} disabled={!check.is_drawn}>
+                    { icon(SCREEN) }<span>{ "Present" }</span>
+                </button>
+            }
             <button type="button" class="play-tool play-examples" aria-haspopup="dialog" {title} onclick={props.opens(Sheet::Scenarios)}>
                 { "Examples" }{ Icon::Down.html() }
             </button>
-            <VersionPicker playground={props.playground.clone()} />
             { step(Icon::Undo, "Undo", can_undo, Workbench::undo) }
             { step(Icon::Redo, "Redo", can_redo, Workbench::redo) }
+            <button type="button" class="play-tool play-script" aria-label="Script" title="This run as text"
+                aria-expanded={(props.drawer.open == Some(Tab::Script)).to_string()} onclick={props.toggles(Tab::Script)}>
+                { Icon::Code.html() }<span>{ "Script" }</span>
+            </button>
             <button type="button" class="play-tool play-terminal" aria-label="Terminal" title="Terminal, events and other panels"
                 aria-expanded={(props.drawer.open == Some(TERMINAL)).to_string()} onclick={props.toggles(TERMINAL)}>
                 { Icon::Terminal.html() }<span>{ "Terminal" }</span>
             </button>
         </>
+    }
+}
+
+/// Goes between the live run and the preview. A run with a base is not a figure, and has no preview.
+#[component]
+fn PreviewButton(ToolbarProps { playground, finding, check, wants_preview, .. }: &ToolbarProps) -> Html {
+    let has_base = use_selector(playground, Rate::Table, |it| it.read(|bench, _| bench.script().base.is_some()));
+    let (is_live, wants_preview) = (check.is_none(), wants_preview.clone());
+    let label = if is_live { "Preview" } else { "Edit by clicking" };
+    html! {
+        if !has_base && finding.is_none() {
+            <button type="button" class="play-tool play-preview" aria-label={label} title={label} onclick={move |_| wants_preview.set(is_live)}>
+                if is_live { { icon(EYE) }<span>{ label }</span> } else { { label } }
+            </button>
+        }
     }
 }
 
@@ -154,6 +194,8 @@ fn listen_for_undo(playground: Playground) -> Option<EventListener> {
                 return;
             };
             let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+            // Other fields keep the browser's own undo.
+            let target = target.filter(|target| target.matches(focus::SCRIPT) != Ok(true));
             if target.is_some_and(|target| matches!(target.closest("input, textarea, dialog"), Ok(Some(_)))) {
                 return;
             }

@@ -29,3 +29,10 @@ pub fn VersionPicker(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
     });
     html! { <Select legend="Kafka version" quiet=true {choices} {selected} {onselect} /> }
 }
+
+/// Names the version in the toolbar, unless it is the default.
+#[component]
+pub fn OtherVersion(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
+    let version = use_selector(playground, Rate::Table, |playground| playground.read(|_, player| version_of(player)));
+    html! { if version != KafkaVersion::V4_3 { <span class="play-version">{ format!("Kafka {}", version.text()) }</span> } }
+}

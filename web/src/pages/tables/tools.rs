@@ -14,6 +14,7 @@ use crate::pages::dropped;
 use crate::pages::embed::EmbedPage;
 use crate::pages::keys::KeysPage;
 use crate::pages::lesson::panels::lesson_panel;
+use crate::pages::lesson::sharing::{LessonDialog, LessonDialogProps};
 use crate::pages::model::ModelPage;
 use crate::pages::open::OpenPage;
 use crate::pages::play::PlayPage;
@@ -26,9 +27,15 @@ pub struct Tools {
     pub page: fn(&Location) -> Html,
     /// The playground at a share link.
     pub shared_playground: fn(AttrValue) -> Html,
+    /// The Share dialog of a lesson.
+    pub share_lesson: fn(LessonDialogProps) -> Html,
 }
 
-pub(crate) static TOOLS: Tools = Tools { page, shared_playground: |link| html! { <PlayPage link={Some(link)} /> } };
+pub(crate) static TOOLS: Tools = Tools {
+    page,
+    share_lesson: |props| html! { <LessonDialog ..props /> },
+    shared_playground: |link| html! { <PlayPage link={Some(link)} /> },
+};
 
 pub(crate) static PANELS: Panels = Panels {
     differences: |session| html! { <Differences session={session.clone()} /> },
@@ -48,6 +55,9 @@ fn page(location: &Location) -> Html {
         Route::Keys => html! { <KeysPage /> },
         Route::Assign => html! { <AssignPage /> },
         Route::Size => html! { <SizePage /> },
+        Route::Embed if embedding::draft::opens_editor(location) => {
+            html! { <PlayPage key={VISIT.get()} is_editor=true /> }
+        }
         Route::Embed => html! { <EmbedPage key={VISIT.get()} /> },
         Route::Docs(page) => {
             html! { <DocsPage page={page.clone()} section={location.option("section").map(str::to_owned)} /> }

@@ -58,9 +58,9 @@ pub struct TimeBarProps {
     /// Plays or pauses. Without it, the session does.
     #[prop_or_default]
     pub on_toggle_play: Option<Callback<()>>,
-    /// Goes back to a branch. Without it, the player does.
+    /// Opens the run in the playground. Without it, there is no such button.
     #[prop_or_default]
-    pub on_branch: Option<Callback<u64>>,
+    pub on_playground: Option<Callback<()>>,
     /// What to draw over the track.
     #[prop_or_default]
     pub marks: Option<Html>,
@@ -135,10 +135,13 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
             }
             <>{ for status.replaying_from.map(|from| replaying(session, from)) }</>
             <Track session={session.clone()} marks={props.marks.clone()} />
-            { for status.fork.filter(|_| parts.branches).map(|(id, time)| branch_button(props, id, time)) }
+            { for status.fork.filter(|_| parts.branches).map(|(id, time)| branch_button(session, id, time)) }
             if parts.speed {
                 { speed_picker(session, status.speed) }
                 { for status.pace.map(|pace| pace_toggle(session, pace)) }
+            }
+            if let Some(open) = &props.on_playground {
+                <button type="button" class="time-button time-playground" aria-label="Open in playground" title="Open in playground" onclick={open.reform(|_| ())}>{ icon("M4 12l8-8M6 4h6v6") }</button>
             }
             if props.present {
                 <button type="button" class="time-button time-present" data-present="" aria-label="Present" title="Present">{ icon("M2 3h12v8H2zM8 11v3M5 14h6") }</button>
@@ -159,14 +162,11 @@ fn button(session: &Session, glyph: &'static str, label: impl Into<AttrValue>, j
     html! { <button type="button" class="time-button" aria-label={label.clone()} title={label} onclick={move |_| session.queue(job)}>{ icon(glyph) }</button> }
 }
 
-fn branch_button(props: &TimeBarProps, id: u64, time: Time) -> Html {
-    let (props, label) =
-        (props.clone(), format!("Restore the future that was set aside at {}", units::clock(time.0, 3)));
-    let onclick = move |_| match &props.on_branch {
-        Some(on_branch) => on_branch.emit(id),
-        None => props
-            .session
-            .queue(move |player| (0..player.sides()).for_each(|side| _ = player.runs.open_branch(side, id))),
+fn branch_button(session: &Session, id: u64, time: Time) -> Html {
+    let (session, label) =
+        (session.clone(), format!("Restore the future that was set aside at {}", units::clock(time.0, 3)));
+    let onclick = move |_| {
+        session.queue(move |player| (0..player.sides()).for_each(|side| _ = player.runs.open_branch(side, id)));
     };
     html! { <button type="button" class="time-button" aria-label={label.clone()} title={label} {onclick}>{ icon(BRANCH) }</button> }
 }

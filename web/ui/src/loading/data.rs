@@ -17,6 +17,10 @@ extern "C" {
     #[wasm_bindgen(js_name = siteUrl)]
     pub fn site_url() -> String;
 
+    /// Whether that site's pages are known to exist.
+    #[wasm_bindgen(js_name = hasSite)]
+    pub fn has_site() -> bool;
+
     /// Waits until downloads no longer compete with the first screen, or the user has scrolled past it.
     #[wasm_bindgen(js_name = firstScreenDone)]
     pub async fn first_screen_done();

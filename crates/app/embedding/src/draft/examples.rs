@@ -5,11 +5,11 @@ pub const CHEAT_SHEET: [(&str, &str); 8] = [
     ("group", "The first line names the view"),
     ("a | b", "Gives the reader a switch"),
     ("a vs b", "Draws both"),
-    ("8s c3 join", "An action, which adds a time bar"),
+    ("8s c3 join", "An action, 8 s into the run"),
     ("p send t a,b", "Sends the keys a and b to the topic t"),
     ("linger.ms=5", "A name with dots is a Kafka config"),
     ("expect moved=2", "Checks a number in the figure"),
-    ("step \"Text\"", "Starts a step, as do ask and goal"),
+    ("step \"Text\"", "Starts a step (see also ask, goal)"),
 ];
 
 /// The number of each in [`figure::EXAMPLES`], its title and its icon.

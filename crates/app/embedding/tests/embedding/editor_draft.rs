@@ -1,6 +1,7 @@
 //! The figure editor's text: its colors, its secrets, its links and its snippets.
 
 use embedding::choices::Choices;
+use embedding::draft::editing;
 use embedding::draft::{self, Draft, examples, without_secrets};
 use embedding::site;
 use routes::Location;
@@ -54,7 +55,7 @@ fn a_cut_or_newer_link_is_refused() {
 fn browsing_the_examples_keeps_what_was_typed() {
     let mut draft = Draft::new(Some("keys mine".to_owned()), None);
     examples().iter().for_each(|example| draft.replace(example.text));
-    draft.restore();
+    draft.replace(&draft.earlier.clone().unwrap());
     assert_eq!(draft, Draft { text: "keys mine".to_owned(), earlier: None });
 }
 
@@ -102,4 +103,27 @@ fn the_builders_address_has_every_choice_but_no_secret() {
     assert_eq!(Choices::of(&Location::parse(&choices.address().to_string())), choices);
     let secret = Choices { keys: "sasl.password=hunter2".to_owned(), ..choices };
     assert!(secret.has_secret() && !secret.address().to_string().contains("hunter2"));
+}
+
+#[test]
+fn half_written_text_has_times_and_says_whether_it_needs_the_preview() {
+    let times = editing::line_times("overview\n2s p begin\np commit\ntopic t x=\n3s+1 broker 4\n");
+    assert_eq!(times, [0, 2_000_000, 2_000_000, 0, 3_000_000, 0]);
+    for text in ["# mine\nsketch\nA ->", "group\nask \"How many?\"", "keys a\ntopic t partitions=1 vs"] {
+        assert!(editing::needs_preview(text), "{text}");
+    }
+    assert!(!editing::needs_preview("overview # a vs b\nheading A vs B\ncaption A vs B\ntopic t partitions=1 | 2"));
+    assert_eq!([editing::caret_after("😀 ab c", "😀 a c"), editing::caret_at("😀\nab", 2, 2)], [4, 4]);
+}
+
+#[test]
+fn a_broken_script_is_told_from_tool_output_and_a_draft_keeps_its_base() {
+    assert!(draft::script_in("Topic: orders\tPartitionCount: 3\tReplicationFactor: 1").is_none());
+    assert!(draft::script_in("TOPIC PARTITION CURRENT-OFFSET\norders 0 5").is_none());
+    let mut script = draft::script_in("overview\ntopic t partitons=3\n").unwrap();
+    assert_eq!(draft::script_of(&draft::text_of(&script)), script);
+    script.base = Some(engine::Scenario::empty(5).into());
+    assert_eq!(draft::script_of(&draft::text_of(&script)).base, script.base);
+    let shared = course::link::decode(draft::script_link(&script).option("link").unwrap()).unwrap();
+    assert_eq!(shared.script.unwrap().text, script.text);
 }

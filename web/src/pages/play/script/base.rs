@@ -1,17 +1,20 @@
-//! The initial state as editable text. What is typed stays until it is applied or discarded.
+//! A script's base scenario as TOML. What is typed stays until it is applied or discarded.
 
 use course::scenario_file::with_line;
 use engine::InputError;
+use ui::session::{Rate, use_selector};
 use web_sys::HtmlTextAreaElement;
 use yew::{Html, InputEvent, NodeRef, TargetCast, component, html, use_memo, use_node_ref};
 
-use super::handle::Playground;
-use super::sheets::{Sheet, SheetAction, SheetsProps};
+use super::ScriptProps;
+use crate::pages::play::handle::Playground;
+use crate::pages::play::sheets::SheetAction;
 
 #[component]
-pub fn ScenarioText(SheetsProps { playground, state, .. }: &SheetsProps) -> Html {
+pub fn BaseText(ScriptProps { playground, sheets: state, .. }: &ScriptProps) -> Html {
     let area = use_node_ref();
-    let own = use_memo((), |()| course::scenario_to_toml(&playground.session().scenario(0)));
+    let base = use_selector(playground, Rate::Speech, |it| it.read(|bench, _| bench.script().base.clone()));
+    let own = use_memo(base, |base| base.as_deref().map(course::scenario_to_toml).unwrap_or_default());
     let text = state.draft.clone().unwrap_or_else(|| own.to_string().into());
     let sheets = state.dispatcher();
     let oninput = move |event: InputEvent| {
@@ -27,26 +30,21 @@ pub fn ScenarioText(SheetsProps { playground, state, .. }: &SheetsProps) -> Html
         move |_| {
             let text = area.cast::<HtmlTextAreaElement>().map(|area| area.value()).unwrap_or_default();
             match apply(&playground, &text) {
-                Ok(()) => [SheetAction::Draft(None, None), SheetAction::Close(Sheet::Text)]
-                    .into_iter()
-                    .for_each(|action| sheets.dispatch(action)),
+                Ok(()) => sheets.dispatch(SheetAction::Draft(None, None)),
                 Err(error) => sheets.dispatch(SheetAction::Draft(Some(text.into()), Some(error))),
             }
         }
     };
     html! {
-        <>
-            <label class="field area">
-                <span>{ "TOML or JSON. Your commands and branches are replayed on the new state." }</span>
-                <textarea ref={area.clone()} rows="18" spellcheck="false" autocomplete="off" autocapitalize="off" wrap="off" value={text}
-                    aria-invalid={state.draft_error.is_some().then_some("true")} aria-describedby="scenario-text-error" {oninput} />
-            </label>
+        <div class="script-base">
+            <textarea ref={area.clone()} aria-label="Base scenario" spellcheck="false" autocomplete="off" autocapitalize="off" wrap="off"
+                value={text} aria-invalid={state.draft_error.is_some().then_some("true")} aria-describedby="scenario-text-error" {oninput} />
             <div id="scenario-text-error" role="alert">{ for state.draft_error.iter().map(|error| problem(error, &area)) }</div>
             <p class="button-row">
                 <button type="button" class="button primary" onclick={onapply}>{ "Apply" }</button>
                 <button type="button" class="button" onclick={discard} disabled={state.draft.is_none()}>{ "Discard my changes" }</button>
             </p>
-        </>
+        </div>
     }
 }
 

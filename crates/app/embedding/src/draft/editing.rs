@@ -1,0 +1,49 @@
+//! What the script panel reads from text that may be half written. Carets count UTF-16 units, as a text area does.
+
+use figure::script::Line;
+
+pub(super) const SKETCH: &str = "sketch";
+
+/// The word that should name the view.
+pub(super) fn first_word(text: &str) -> &str {
+    let mut words = text.lines().filter_map(|line| line.split_whitespace().next());
+    words.find(|word| !word.starts_with(['#', '`'])).unwrap_or_default()
+}
+
+/// Whether it is a sketch, an exercise or a comparison, which a single live run cannot show.
+pub fn needs_preview(text: &str) -> bool {
+    let is_versus = |(kind, piece): (&str, &str)| kind == "choice" && piece != "|";
+    first_word(text).eq_ignore_ascii_case(SKETCH)
+        || text.lines().any(|line| match Line::new(line).keyword() {
+            Some("step" | "ask" | "goal") => true,
+            Some("heading" | "note") => false,
+            _ => figure::highlight(line, false).into_iter().any(is_versus),
+        })
+}
+
+/// The earliest time of each line, in microseconds. An action without a time follows the line before it.
+pub fn line_times(text: &str) -> Vec<u64> {
+    let mut latest = 0;
+    let time = |line: Line<'_>| {
+        latest = line.time.unwrap_or(latest);
+        if line.time.is_some() || line.verb().is_some() { latest } else { 0 }
+    };
+    text.split('\n').map(Line::new).map(time).collect()
+}
+
+/// The caret at a line and a column, both from 1.
+pub fn caret_at(text: &str, line: usize, column: usize) -> u32 {
+    let above: usize = text.split_inclusive('\n').take(line.saturating_sub(1)).map(|line| line.chars().count()).sum();
+    units(text, above + column.saturating_sub(1))
+}
+
+/// The caret at the end of what has changed.
+pub fn caret_after(before: &str, text: &str) -> u32 {
+    let same_start = before.chars().zip(text.chars()).take_while(|(old, new)| old == new).count();
+    let same_end = before.chars().rev().zip(text.chars().rev()).take_while(|(old, new)| old == new).count();
+    units(text, same_start.max(text.chars().count() - same_end))
+}
+
+fn units(text: &str, characters: usize) -> u32 {
+    text.chars().take(characters).map(|sign| sign.len_utf16() as u32).sum()
+}

@@ -1,0 +1,89 @@
+//! The script of `#/embed` in storage. Each tab keeps its own, and a new tab starts with the one that was changed last.
+
+use std::cell::{Cell, RefCell};
+
+use embedding::draft::{self, Draft};
+use figure::script::Script;
+use playground::Opening;
+use ui::router::{AddressBar, Location, Route};
+use ui::store::{self, Refused};
+use ui::unsaved::{self, Work};
+
+const TEXT: &str = "figure";
+const EARLIER: &str = "earlier-figure";
+
+/// The draft as this tab last stored it, which is without secrets.
+pub struct StoredDraft {
+    draft: RefCell<Draft>,
+    /// The next text replaces the author's own, which is then set aside.
+    is_replaced: Cell<bool>,
+}
+
+impl StoredDraft {
+    /// This tab's draft, or else the shared one.
+    pub fn load() -> StoredDraft {
+        let own = store::get_in_tab(TEXT).map(|text| Draft { text, earlier: store::get_in_tab(EARLIER) });
+        StoredDraft { draft: RefCell::new(own.unwrap_or_else(shared)), is_replaced: Cell::new(false) }
+    }
+
+    /// Opens the text in the address, or else the draft.
+    pub fn opening(&self) -> Opening {
+        let linked = draft::linked(&Location::current());
+        if let Some(Ok(text)) = &linked {
+            self.change(|draft| draft.replace(text));
+        }
+        let mut opening = Opening::of_script(draft::script_of(&self.draft.borrow().text));
+        opening.notices.extend(linked.and_then(Result::err).map(str::to_owned));
+        opening
+    }
+
+    /// The author's text that an example, a file or a link has replaced.
+    pub fn earlier(&self) -> Option<String> {
+        self.draft.borrow().earlier.clone()
+    }
+
+    /// Notes that a different script is being opened.
+    pub fn set_aside(&self) {
+        self.is_replaced.set(true);
+    }
+
+    /// Stores the script if it has changed, so that an idle tab never takes the place of another.
+    pub fn save(&self, script: &Script) {
+        let (text, is_replaced) = (draft::text_of(script), self.is_replaced.take());
+        if text != self.draft.borrow().text {
+            self.change(|draft| if is_replaced { draft.replace(&text) } else { draft.text = text });
+        }
+    }
+
+    fn change(&self, job: impl FnOnce(&mut Draft)) {
+        let mut draft = self.draft.borrow().clone();
+        job(&mut draft);
+        save(&self.draft.replace(draft.clone()), &draft);
+        // A reload must open the draft, and not the link that it began as.
+        let here = Location::current();
+        if here.route == Route::Embed && here.option("figure").is_some() {
+            Location::new(Route::Embed).replace();
+        }
+    }
+}
+
+/// Stores this tab's change from `before` to `draft`.
+fn save(before: &Draft, draft: &Draft) {
+    let in_tab = write(store::set_in_tab, draft);
+    if in_tab.is_err() {
+        // An older text must not hide the shared draft. Removing fails only where nothing is stored.
+        let _ = store::set_in_tab(TEXT, None);
+    }
+    let mut shared = shared();
+    shared.follow(before, draft);
+    unsaved::report(Work::Figure, write(store::set, &shared).and(in_tab));
+}
+
+fn shared() -> Draft {
+    Draft::new(store::get(TEXT), store::get(EARLIER))
+}
+
+fn write(set: fn(&str, Option<&str>) -> Result<(), Refused>, draft: &Draft) -> Result<(), Refused> {
+    set(EARLIER, draft.earlier.as_deref())?;
+    set(TEXT, Some(&draft.text))
+}
