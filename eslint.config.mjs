@@ -12,7 +12,7 @@ const EXEMPT = [
   "tests/browser/server.mjs",
   "tests/browser/stage.mjs",
   "tests/browser/suites/assign.mjs",
-  "tests/browser/suites/embed_builder.mjs",
+  "tests/browser/suites/embed_page.mjs",
   "tests/browser/suites/first_page.mjs",
   "tests/browser/suites/keys.mjs",
   "tests/browser/suites/runner.mjs",

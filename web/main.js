@@ -12,7 +12,7 @@ if (!["", "#", "#/"].includes(location.hash)) document.getElementById("first-wor
 
 onCrash((message) => showCrash(message));
 
-// The embed builder shows real widgets; the element is loaded when that page asks for it.
+// Previews are real widgets; the element is loaded when a page asks for it.
 root.addEventListener("logarium-define-widget", async () => (await import("./element.js")).defineWidget());
 
 // A Present button names a widget by its id, or lies in the lesson page.

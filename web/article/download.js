@@ -1,4 +1,4 @@
-// The editor's SCORM button. This script is published by itself, so it must share no state with the site's scripts.
+// The Share dialog's SCORM button. This script is published by itself, so it must share no state with the site's scripts.
 // @ts-check
 import { publishedFigure } from "./figure_text.js";
 import { readRuntime, widgetArticle } from "./page.js";

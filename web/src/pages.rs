@@ -19,6 +19,7 @@ pub mod open;
 pub mod play;
 pub mod practice;
 pub mod search;
+pub mod share;
 pub mod shared;
 pub mod shell;
 pub mod size;

@@ -7,6 +7,7 @@ import { expect, test } from "../fixtures.mjs";
 import { PHONE, openLesson } from "../lesson_page.mjs";
 import { card, clickItem, node, openPlayground, rest, tool, moreTools, useTool } from "../playground_page.mjs";
 import { published } from "../snippets.mjs";
+import { snippet } from "../share_dialog.mjs";
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 
@@ -20,9 +21,9 @@ async function saved(page, act) {
   return readFile(await download.path());
 }
 
-/** Opens the first snippet of the embed page on a page of another origin. */
+/** Opens the HTML snippet on a page of another origin. */
 async function paste(page, host) {
-  await page.goto(host(published(await page.locator(".snippet pre").first().innerText(), page)));
+  await page.goto(host(published(await snippet(page), page)));
 }
 
 test("a recording survives a reload, and its snippet plays on another site", async ({ page, host, axe }) => {
@@ -48,9 +49,9 @@ test("a recording survives a reload, and its snippet plays on another site", asy
   await axe();
   const file = await saved(page, () => button(page, "Save lesson file").click());
   await button(page, "Copy embed snippet").click();
-  const snippet = await page.getByLabel("Embed snippet").inputValue();
+  const recorded = await page.getByLabel("Embed snippet").inputValue();
 
-  await page.goto(host(new MarkdownIt({ html: true }).render(published(snippet, page))));
+  await page.goto(host(new MarkdownIt({ html: true }).render(published(recorded, page))));
   await expect(page.locator("logarium-widget")).toHaveAttribute("lesson-text", `\n${file.toString().replaceAll("\n\n", "\n")}`);
   await expect(page.locator(".step-text")).toContainText("All is well");
   await page.locator(".step-next").click();
@@ -81,7 +82,6 @@ test("a lesson is embedded at its step, with typed keys and the chosen client", 
   await page.locator(".figure").getByRole("button", { name: "librdkafka" }).click();
   await expect(node(page, "key:ann")).toHaveAttribute("aria-label", /partition 0/);
   const [step, time] = [await page.locator(".step").getAttribute("data-step"), await page.locator(".track").getAttribute("aria-valuenow")];
-  await choose(page, "Embed");
   await paste(page, host);
   await expect(page.locator(".step")).toHaveAttribute("data-step", step);
   await expect(page.locator(".track")).toHaveAttribute("aria-valuenow", time);
@@ -94,13 +94,19 @@ test("the playground is embedded with its commands, view, focus and time", { tag
   await clickItem(page, "broker:1");
   await card(page).getByRole("button", { name: "Kill" }).click();
   await rest(page);
+  // A figure opens on its result, unless a move lies ahead of the playhead.
+  await page.locator(".track").press("End");
+  await clickItem(page, "broker:2");
+  await card(page).getByRole("button", { name: "Kill" }).click();
+  await rest(page);
+  await page.locator(".track").click();
+  await rest(page);
   await page.getByRole("combobox", { name: "More views" }).selectOption("replication");
   await moreTools(page).click();
   await page.getByRole("combobox", { name: "Focus" }).selectOption("orders-2");
   await moreTools(page).click();
   await expect(page.locator(".picture-svg")).toHaveAttribute("aria-label", /orders-2/);
   const [summary, time] = [await page.locator(".picture-svg").getAttribute("aria-label"), await page.locator(".track").getAttribute("aria-valuenow")];
-  await choose(page, "Embed");
   await paste(page, host);
   await expect(page.locator(".picture-svg")).toHaveAttribute("aria-label", summary);
   await expect(page.locator(".track")).toHaveAttribute("aria-valuenow", time);

@@ -1,8 +1,7 @@
 // What a user can do on the lesson page: predictions, settings, the drawer, addresses, links and progress.
-import { readFile } from "node:fs/promises";
-
 import { expect, test } from "../fixtures.mjs";
 import { LAPTOP, PHONE, advanceTo, layoutFlaws, nextButton, openLesson, pressNext, settled, speedUp, step } from "../lesson_page.mjs";
+import { copyLink, saveFrom } from "../share_dialog.mjs";
 
 test.use({ viewport: LAPTOP, contextOptions: { reducedMotion: "reduce" } });
 
@@ -229,9 +228,7 @@ test.describe("addresses and links", () => {
     await openLesson(page, "commit-in-two-phases?step=prepare");
     const shown = async () => [await caption(page).innerText(), await page.locator(".readout").innerText()];
     await page.getByRole("combobox", { name: "More views" }).selectOption("topic");
-    await button(page, "Copy link").click();
-    await expect(settings(page).getByRole("status")).toHaveText("Copied");
-    const [before, link] = [await shown(), await page.evaluate(() => navigator.clipboard.readText())];
+    const [link, before] = [await copyLink(page), await shown()];
     await expect(page.locator("#app")).toHaveAttribute("data-link", new URL(link).hash);
     await page.goto("#/glossary");
     await page.goto(link);
@@ -242,9 +239,7 @@ test.describe("addresses and links", () => {
 
   test("the picture is saved as a file that stands alone", async ({ page }) => {
     await openLesson(page, "commit-in-two-phases?step=prepare");
-    await page.locator(".export summary").click();
-    const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Save as SVG").click()]);
-    const text = await readFile(await download.path(), "utf8");
+    const text = (await saveFrom(page, "Image", "Save as SVG")).toString();
     expect(text).toMatch(/^<svg[^]*PrepareCommit/);
     expect(text).not.toContain("var(--");
   });
@@ -252,7 +247,7 @@ test.describe("addresses and links", () => {
   test("the end leads to deeper acts, the fine print, the playground and the next lesson", async ({ page }) => {
     await openLesson(page, "commit-in-two-phases");
     await advanceTo(page, "end");
-    await expect(step(page).getByRole("link", { name: "Open in the playground" })).toHaveAttribute("href", /^#\/play\?link=./);
+    await expect(step(page).getByRole("link", { name: "Open in playground" })).toHaveAttribute("href", /^#\/play\?link=./);
     await button(page, "Read the fine print").click();
     await expect(page.getByRole("group", { name: "Fine print panel" })).toBeVisible();
     const act = await step(page).getAttribute("data-act");

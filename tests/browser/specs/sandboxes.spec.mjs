@@ -2,6 +2,7 @@
 import { expect, heard, test, timeOf } from "../course_page.mjs";
 import { LAPTOP, PHONE } from "../lesson_page.mjs";
 import { published } from "../snippets.mjs";
+import { snippet, textToCopy } from "../share_dialog.mjs";
 
 const [OPEN, UNREAD, READ] = [/^Trip 3 is written but not committed/, /^2 partitions are not being read/, /^All 6 partitions are being read/];
 
@@ -176,11 +177,11 @@ test("the group view by itself follows its attributes, also after Reset and outs
   expect(await heard(page)).toEqual([]);
 });
 
-test("the embed builder offers a sandbox, and its frame opens it", async ({ page }) => {
+test("the embed page offers a sandbox, and its frame opens it", async ({ page }) => {
   await page.goto("#/embed?view=group");
   await says(page, UNREAD);
   await page.getByRole("combobox", { name: "Lesson" }).selectOption("transaction");
-  await expect(page.locator(".snippet pre").first()).toContainText('<logarium-widget view="transaction">');
-  await page.goto(/"(http[^"]*)"/.exec(published(await page.locator(".snippet pre").nth(2).textContent(), page))[1]);
+  await expect(textToCopy(page)).toContainText('<logarium-widget view="transaction">');
+  await page.goto(/"(http[^"]*)"/.exec(published(await snippet(page, "Jupyter"), page))[1]);
   await says(page, OPEN);
 });

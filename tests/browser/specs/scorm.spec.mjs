@@ -1,6 +1,5 @@
 // The editor downloads a SCORM package, which keeps a grade through failing requests. See also package/suites/homework.mjs.
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { json } from "node:stream/consumers";
 
@@ -8,10 +7,10 @@ import { strFromU8, unzipSync } from "fflate";
 
 import { changesOnlyApi } from "../../node/changes_only.mjs";
 import { expect, test } from "../fixtures.mjs";
+import { closeShare, saveFrom } from "../share_dialog.mjs";
 
 async function downloadedPage(page) {
-  const [download] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "SCORM" }).click()]);
-  const files = unzipSync(readFileSync(await download.path()));
+  const files = unzipSync(await saveFrom(page, "File", "SCORM"));
   expect(Object.keys(files)).toEqual(["imsmanifest.xml", "index.html"]);
   return strFromU8(files["index.html"]);
 }
@@ -22,8 +21,9 @@ test("the editor packages a figure or a shipped lesson, which plays without a pl
   const packaged = await downloadedPage(page);
   expect(/<logarium-widget.*?>/s.exec(packaged)[0]).toContain('figure="keys alice,bob\nheading Two keys"');
   expect(/<title>(.*?)</.exec(packaged)[1]).toBe("Two keys");
+  await closeShare(page);
   await page.getByRole("link", { name: "Embed a lesson" }).click();
-  await expect(page.getByRole("heading", { name: "Script tag" })).toBeVisible();
+  await expect(page.getByRole("combobox", { name: "Lesson" })).toBeVisible();
   await page.goto(host(await downloadedPage(page)));
   await expect(page.getByRole("region", { name: "Score" })).toContainText(/0 of \d right.*No learning platform was found/);
 });

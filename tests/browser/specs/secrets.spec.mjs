@@ -1,7 +1,8 @@
 // Secrets are dropped with a notice, and reach neither a share link nor local storage.
 import { expect, test } from "../fixtures.mjs";
 import { seal, unpack } from "../links.mjs";
-import { fromScenarios, openFile, tool, openTerminal, useTool } from "../playground_page.mjs";
+import { fromScenarios, openFile, openTerminal, useTool } from "../playground_page.mjs";
+import { copyLink, saveFrom, snippet } from "../share_dialog.mjs";
 
 // Otherwise the playground plays behind the dialogs.
 test.use({ reducedMotion: "reduce" });
@@ -37,9 +38,9 @@ test("pasted passwords reach neither the share link nor local storage", async ({
   await expect(notice(page)).toBeVisible();
   await axe();
   await expectStoredClean(page);
-  await tool(page, "Share").click();
-  await expect(page.getByText("Link copied")).toBeVisible();
-  expectClean(await page.evaluate(() => navigator.clipboard.readText()));
+  expectClean(await copyLink(page));
+  expect(await snippet(page)).not.toContain(SECRET);
+  for (const name of ["Save the script", "Save as TOML"]) expect(String(await saveFrom(page, "File", name))).not.toContain(SECRET);
 });
 
 test("a file, a form and the terminal drop secrets", async ({ page }) => {

@@ -1,6 +1,7 @@
 // Yew pauses after 16 ms of work. Here its clock races, so it pauses whenever it can, and no input may be lost.
 import { expect, test } from "../fixtures.mjs";
 import { LAPTOP, advanceTo, openLesson, speedUp, step } from "../lesson_page.mjs";
+import { share, textToCopy } from "../share_dialog.mjs";
 
 test.use({ viewport: LAPTOP, contextOptions: { reducedMotion: "reduce" }, permissions: ["clipboard-read", "clipboard-write"] });
 
@@ -95,9 +96,10 @@ test("the assignment lab and the sizing lab apply every quick change once", asyn
   await expect(page).toHaveURL(/peak=90&.*growth=2&.*brokers=5/);
 });
 
-test("the embed builder keeps every quick choice, and a time bar has its value before its effects", async ({ page }) => {
+test("the embed page keeps every quick choice, and a time bar has its value before its effects", async ({ page }) => {
   await page.goto("#/embed?lesson=grow-the-topic");
-  const form = page.locator(".embed-form");
+  const form = share(page);
+  await form.getByText("More options").click();
   await atOnce(
     page,
     [form.getByRole("combobox", { name: "Lesson" }), "one-key-two-libraries"],
@@ -106,7 +108,7 @@ test("the embed builder keeps every quick choice, and a time bar has its value b
     form.getByRole("radio", { name: "dark" }),
   );
   for (const attribute of ['lesson="one-key-two-libraries"', 'partitions="8"', 'lock="cluster"', 'theme="dark"']) {
-    await expect(page.locator(".snippet pre").first()).toContainText(attribute);
+    await expect(textToCopy(page)).toContainText(attribute);
   }
   const time = await page.evaluate(async () => {
     location.hash = "#/learn/min-isr";

@@ -1,9 +1,9 @@
 // The stage by keyboard alone, its log, its inspector, forks and pictures. Lessons and home have suites of their own.
 import assert from "node:assert/strict";
-import { readFile } from "node:fs/promises";
 
 import { test } from "../fixtures.mjs";
 import { openPanel } from "../playground_page.mjs";
+import { saveFrom } from "../share_dialog.mjs";
 
 const PLAYGROUND = "#/play?scenario=key-to-partition&view=cluster";
 const readout = (page) => page.locator(".readout");
@@ -125,10 +125,7 @@ test.describe("stage", () => {
 
   test("a picture is saved as a file that stands alone", async () => {
     const { page } = await open(t);
-    await page.locator(".export summary").click();
-    const download = page.waitForEvent("download");
-    await page.getByRole("button", { name: "Save as SVG" }).click();
-    const text = await readFile(await (await download).path(), "utf8");
+    const text = (await saveFrom(page, "Image", "Save as SVG")).toString();
     assert.match(text, /^<svg/);
     assert.ok(!text.includes("var(--"), "colors are resolved");
     assert.match(text, /orders-service/);

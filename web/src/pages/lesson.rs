@@ -6,7 +6,7 @@ mod load;
 pub(crate) mod page;
 pub mod panels;
 mod reload;
-mod sharing;
+pub(crate) mod sharing;
 pub(crate) mod sidebar;
 
 use std::cell::Cell;

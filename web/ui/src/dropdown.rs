@@ -3,13 +3,13 @@
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, Node};
 use yew::{
-    Callback, FocusEvent, Html, KeyboardEvent, MouseEvent, NodeRef, Properties, TargetCast, component, html,
+    AttrValue, Callback, FocusEvent, Html, KeyboardEvent, MouseEvent, NodeRef, Properties, TargetCast, component, html,
     use_node_ref,
 };
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct DropdownProps {
-    pub label: &'static str,
+    pub label: AttrValue,
     pub icon: Html,
     pub class: &'static str,
     /// For [`set_open`].
@@ -29,13 +29,15 @@ pub fn Dropdown(props: &DropdownProps) -> Html {
         })
     };
     let onkeydown = {
-        let close = close.clone();
+        let (close, menu) = (close.clone(), menu.clone());
         move |event: KeyboardEvent| {
             // Space opens the menu here, and must not also start the playback.
             if matches!(event.key().as_str(), "Escape" | " ") {
                 event.stop_propagation();
             }
-            if event.key() == "Escape" {
+            if event.key() == "Escape" && menu.cast::<Element>().is_some_and(|menu| menu.has_attribute("open")) {
+                // A dialog around the menu stays open.
+                event.prevent_default();
                 close.emit(());
             }
         }
@@ -56,7 +58,7 @@ pub fn Dropdown(props: &DropdownProps) -> Html {
     };
     html! {
         <details class={yew::classes!("dropdown", props.class)} ref={menu.clone()} {onkeydown} {onfocusout}>
-            <summary aria-label={props.label} title={props.label} ref={summary}>{ props.icon.clone() }</summary>
+            <summary aria-label={&props.label} title={&props.label} ref={summary}>{ props.icon.clone() }</summary>
             // Safari does not focus a button on a click, so the list takes the focus instead.
             <div class="dropdown-list" tabindex="-1" {onclick}>{ props.children.clone() }</div>
         </details>

@@ -273,10 +273,9 @@ impl Session {
         self.apply(|player| player.set_subject(views::Subject { selection: None, ..player.subject().clone() }));
     }
 
-    /// The frame on screen as an SVG document. It is empty while the view is loading.
-    pub fn svg(&self, theme: picture::Theme) -> String {
-        let picture = self.picture().or_else(|| self.apply(|player| player.picture(UNPAINTED)));
-        picture.map(|picture| (super::tables::saving().svg)(&picture, theme)).unwrap_or_default()
+    /// The frame on screen, or one of a usual size if none has been painted. `None` while the view is loading.
+    pub fn still(&self) -> Option<Rc<Picture>> {
+        self.picture().or_else(|| self.apply(|player| player.picture(UNPAINTED)))
     }
 
     /// Plays, from the start if the end was reached; or pauses.

@@ -1,4 +1,4 @@
-//! The embed builder's form, and the widget attributes that it produces.
+//! The Share dialog's options for a lesson, a link or a view, and the widget attributes that they produce.
 
 use std::collections::BTreeMap;
 
@@ -20,27 +20,27 @@ const WHOLE_LESSON: &str = "whole";
 
 /// Controls that every widget supports, with their labels. A lesson may add more.
 const CONTROLS: [(&str, &str); 9] = [
-    ("client", "client library"),
-    ("partitions", "partitions"),
-    ("play", "play"),
-    ("step", "step"),
-    ("speed", "speed"),
-    ("reset", "reset"),
-    ("undo", "undo"),
-    ("branch", "earlier futures"),
-    ("link", "copy link"),
+    ("client", "Client library"),
+    ("partitions", "Partitions"),
+    ("play", "Play"),
+    ("step", "Step"),
+    ("speed", "Speed"),
+    ("reset", "Reset"),
+    ("undo", "Undo"),
+    ("branch", "Earlier futures"),
+    ("link", "Copy link"),
 ];
 
 /// What can be locked.
-pub const LOCKS: [(&str, &str); 3] = [("client", "client library"), ("cluster", "cluster"), ("all", "everything")];
+pub const LOCKS: [(&str, &str); 3] = [("client", "Client library"), ("cluster", "Cluster"), ("all", "Everything")];
 
 /// Panels that can be picked.
 pub const PANELS: [(&str, &str); 5] = [
-    ("steps", "steps of the lesson"),
-    ("strip", "hash strip"),
-    ("code", "code"),
+    ("steps", "Steps of the lesson"),
+    ("strip", "Hash strip"),
+    ("code", "Code"),
     ("describe", "kafka-topics.sh --describe"),
-    ("log", "event log"),
+    ("log", "Event log"),
 ];
 
 /// The default panels.
@@ -54,6 +54,13 @@ pub struct Offered {
     pub label: String,
     /// Whether the widget shows it if the attribute is absent.
     pub is_usual: bool,
+}
+
+impl Offered {
+    /// Whether it is one of the widget's buttons, as opposed to a setting of the run.
+    pub fn is_button(&self) -> bool {
+        CONTROLS.iter().any(|(name, _)| *name == self.name && !Settings::NAMES.contains(name))
+    }
 }
 
 /// The controls that can be picked for a lesson: those of every widget, then those that only the lesson has.
@@ -83,7 +90,7 @@ pub fn offered(lesson: &[Control]) -> Vec<Offered> {
 pub fn offered_without_lesson(view: &str) -> Vec<Offered> {
     let control = |name: &&str| Control {
         setting: (*name).to_owned(),
-        label: (*name).to_owned(),
+        label: name[..1].to_uppercase() + &name[1..],
         choices: Vec::new(),
         all_clients: false,
         embedded: None,

@@ -1,18 +1,22 @@
-//! Share links of an open lesson: to copy, to open in the playground, and for the crash card.
+//! Sharing an open lesson: its Share dialog, and its links for the playground and the crash card.
 
 use std::cell::RefCell;
 
 use course::{LinkScenario, LinkWriter, Shared};
+use player::Player;
 use playground::embed::Embed;
-use ui::controls::copy;
-use ui::figure::export::{Attributes, ExportMenu, run_of};
+use ui::figure::export::picture_of;
 use ui::icons::Icon;
-use ui::lesson::handle::{LessonHandle, use_lesson};
+use ui::lesson::handle::LessonHandle;
 use ui::loading::opening::write_link;
+use ui::loading::parts::{Part, lazy};
 use ui::router::{Location, Route};
 use ui::session::{Rate, Subscription, use_session};
 use ui::share;
-use yew::{AttrValue, Callback, Html, Properties, component, html, use_mut_ref, use_state};
+use yew::{Callback, Html, Properties, component, html, use_memo, use_mut_ref, use_state_eq};
+
+use crate::pages::share::{Embedded, Link, ShareDialog};
+use crate::pages::tables;
 
 /// The link to what is on screen now.
 pub fn link(lesson: &LessonHandle, writer: &mut LinkWriter) -> String {
@@ -35,26 +39,6 @@ pub fn link(lesson: &LessonHandle, writer: &mut LinkWriter) -> String {
     })
 }
 
-/// Returns the attributes of a widget that shows what is on screen then.
-pub fn embed(lesson: &LessonHandle) -> Callback<(), Attributes> {
-    let lesson = lesson.clone();
-    Callback::from(move |()| match lesson.read(Embed::of_lesson) {
-        Some(Embed(attributes)) if !lesson.read(|runner, _| runner.lesson().is_own) => attributes,
-        _ => vec![("link", link(&lesson, &mut LinkWriter::default()))],
-    })
-}
-
-/// The menu that saves or embeds the picture.
-pub fn export_menu(lesson: &LessonHandle) -> Html {
-    let (session, name) = (lesson.session().clone(), lesson.read(|runner, _| runner.lesson().slug.clone()));
-    let svg = Callback::from(move |theme| session.svg(theme));
-    html! {
-        <ExportMenu {name} {svg} source={run_of(lesson.session().clone())} embed={embed(lesson)}>
-            <button type="button" data-present="">{ "Present" }</button>
-        </ExportMenu>
-    }
-}
-
 /// Keeps the crash card's link current: every few seconds while playing, and at once while paused.
 pub fn keep_for_crash(lesson: &LessonHandle) -> Subscription {
     let (watched, writer) = (lesson.clone(), RefCell::default());
@@ -75,34 +59,48 @@ pub fn PlaygroundLink(props: &SharingProps) -> Html {
     use_session(props.lesson.session(), Rate::Speech);
     let writer = use_mut_ref(LinkWriter::default);
     let href = Location::new(Route::Play).with("link", link(&props.lesson, &mut writer.borrow_mut())).to_string();
-    html! { <a class="text-link" {href}>{ "Open in the playground" }</a> }
+    html! { <a class="text-link" {href}>{ "Open in playground" }</a> }
 }
 
-/// A button that copies the link. If the browser refuses, the link is shown for copying by hand.
+/// Pauses the lesson and opens the Share dialog, whose code is loaded then.
 #[component]
-pub fn CopyLink(props: &SharingProps) -> Html {
-    let state = use_lesson(&props.lesson);
-    // The result holds for the state in which the button was pressed.
-    let copied = use_state(|| None);
-    let onclick = {
-        let (lesson, copied) = (props.lesson.clone(), copied.setter());
-        Callback::from(move |_| {
-            let address = AttrValue::from(share::absolute(&link(&lesson, &mut LinkWriter::default())));
-            let (state, copied) = (lesson.state(), copied.clone());
-            copy(&address.clone(), move |worked| copied.set(Some((state, (!worked).then_some(address)))));
-        })
+pub fn ShareButton(props: &SharingProps) -> Html {
+    let is_open = use_state_eq(|| false);
+    let (session, opener, closer) = (props.lesson.session().clone(), is_open.setter(), is_open.setter());
+    let onclick = move |_| {
+        session.apply(Player::pause);
+        opener.set(true);
     };
-    let result = copied.as_ref().filter(|(then, _)| *then == state).map(|(_, refused)| refused);
+    let dialog =
+        LessonDialogProps { lesson: props.lesson.clone(), onclose: Callback::from(move |()| closer.set(false)) };
     html! {
         <>
-            <span class="copied" role="status">{ matches!(result, Some(None)).then_some("Copied") }</span>
-            <button type="button" class="tool" {onclick}>{ Icon::Link.html() }{ "Copy link" }</button>
-            if let Some(Some(address)) = result {
-                <label class="field" role="status">
-                    { "The browser did not allow copying. Here is the link:" }
-                    <input type="text" readonly=true value={address.clone()} />
-                </label>
-            }
+            <button type="button" class="tool lesson-share" aria-haspopup="dialog" {onclick}>{ Icon::Share.html() }{ "Share" }</button>
+            if *is_open { { lazy(Part::Tools, move || (tables::tools().share_lesson)(dialog.clone())) } }
         </>
     }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct LessonDialogProps {
+    pub lesson: LessonHandle,
+    pub onclose: Callback<()>,
+}
+
+/// Shares what is on screen when it opens. Only the table of [`Part::Tools`] may refer to it.
+#[component]
+pub fn LessonDialog(LessonDialogProps { lesson, onclose }: &LessonDialogProps) -> Html {
+    let (name, is_own) = lesson.read(|runner, _| (runner.lesson().slug.clone(), runner.lesson().is_own));
+    let shared = use_memo((), |()| {
+        let link = link(lesson, &mut LinkWriter::default());
+        let opens = if is_own {
+            "The link opens this run in the playground."
+        } else {
+            "The link opens this step at this moment."
+        };
+        let readable = lesson.read(Embed::of_lesson).filter(|_| !is_own).map(|Embed(attributes)| attributes);
+        (Link { address: share::absolute(&link), opens }, Embedded::widget(readable.unwrap_or(vec![("link", link)])))
+    });
+    let ((link, embedded), image) = ((*shared).clone(), picture_of(lesson.session().clone()));
+    html! { <ShareDialog {embedded} {name} link={Some(link)} image={Some(image)} onclose={onclose.clone()} /> }
 }

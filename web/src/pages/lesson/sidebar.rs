@@ -5,7 +5,6 @@ use std::rc::Rc;
 use course::{Control, Lesson};
 use player::{LessonRunner, Player};
 use presentation::settings::{applies_to, comparison};
-use ui::figure::export::open_embed_page;
 use ui::icons::Icon;
 use ui::lesson::handle::{LessonHandle, use_lesson};
 use ui::lesson::progress;
@@ -13,12 +12,11 @@ use ui::lesson::question::verdict;
 use ui::lesson::settings::SettingFields;
 use web_sys::HtmlElement;
 use yew::{
-    Callback, Html, KeyboardEvent, MouseEvent, NodeRef, Properties, Reducible, UseReducerHandle, component, html,
-    use_node_ref,
+    Callback, Html, KeyboardEvent, NodeRef, Properties, Reducible, UseReducerHandle, component, html, use_node_ref,
 };
 
 use super::closing::act_item;
-use super::sharing::{self, CopyLink, PlaygroundLink};
+use super::sharing::{PlaygroundLink, ShareButton};
 
 /// The number of settings that are visible without "More settings".
 const VISIBLE_MAX: usize = 2;
@@ -75,8 +73,7 @@ pub fn Sidebar(props: &SidebarProps) -> Html {
                 <button type="button" class="tool" aria-expanded={expansion.is_open.to_string()} ref={toggle} onclick={ontoggle}>
                     { Icon::Settings.html() }{ if expansion.is_open { "Fewer settings" } else { "More settings" } }
                 </button>
-                <CopyLink lesson={lesson.clone()} />
-                { sharing::export_menu(lesson) }
+                <ShareButton lesson={lesson.clone()} />
             </div>
             <div class="more-settings" hidden={!expansion.is_open}>
                 if expansion.is_open {
@@ -107,7 +104,6 @@ pub(crate) fn controls(runner: &LessonRunner, player: &Player) -> (Rc<[Control]>
 }
 
 fn tools(lesson: &LessonHandle, onclose: &Callback<()>) -> Html {
-    let onembed = sharing::embed(lesson).reform(|_| ());
     let onforget = {
         let (lesson, onclose) = (lesson.clone(), onclose.clone());
         Callback::from(move |_| {
@@ -120,7 +116,7 @@ fn tools(lesson: &LessonHandle, onclose: &Callback<()>) -> Html {
         <div class="lesson-tools">
             <button type="button" class="text-link" onclick={lesson.handler(LessonRunner::reset)}>{ "Reset the settings" }</button>
             <PlaygroundLink lesson={lesson.clone()} />
-            <button type="button" class="text-link" onclick={move |event: MouseEvent| open_embed_page(onembed.emit(event))}>{ "Embed" }</button>
+            <button type="button" class="text-link" data-present="">{ "Present" }</button>
             <button type="button" class="text-link" onclick={onforget}>{ "Start the lesson again" }</button>
         </div>
     }

@@ -1,50 +1,179 @@
-//! The Share button, which copies the link of this moment and confirms that below itself.
+//! The Share button, and what the playground puts into the dialog.
 
-use gloo_timers::callback::Timeout;
-use ui::controls::copy;
+use course::Severity;
+use embedding::draft;
+use engine::Scenario;
+use player::Player;
+use playground::embed::{figure_on_screen, switches, whole_scenario};
+use playground::{Workbench, can_reopen};
+use ui::controls::save_file;
+use ui::figure::export::picture_of;
+use ui::figure::{Offered, ViewTabs};
 use ui::icons::Icon;
+use ui::router::{AddressBar, Location, Route};
+use ui::saving::Source;
+use ui::session::{Rate, use_selector};
 use ui::share;
-use yew::{Callback, Html, Properties, component, html, use_effect_with, use_state_eq};
+use yew::{Callback, Html, Properties, component, html, use_memo, use_mut_ref, use_state_eq};
 
-use super::handle::Playground;
-use super::sheets::Sheet;
+use super::handle::{Playground, PlaygroundProps};
+use crate::pages::share::{Embedded, Link, ShareDialog, Switches, Tab, file_row};
 
-const CONFIRMATION_MS: u32 = 5_000;
+/// A widget replays a link in one piece, which is noticeable beyond this many queue entries.
+const QUICK_ENTRIES_MAX: u64 = 300_000;
 
-#[derive(Clone, PartialEq, Properties)]
-pub struct ShareButtonProps {
-    pub playground: Playground,
-    /// Shows the link if the browser does not allow copying.
-    pub onsheet: Callback<Sheet>,
-}
-
+/// Pauses the run, so that everything in the dialog is about one moment.
 #[component]
-pub fn ShareButton(props: &ShareButtonProps) -> Html {
-    let is_confirming = use_state_eq(|| false);
-    use_effect_with((*is_confirming, is_confirming.setter()), |(is_confirming, setter)| {
-        let setter = setter.clone();
-        let timeout = is_confirming.then(|| Timeout::new(CONFIRMATION_MS, move || setter.set(false)));
-        move || drop(timeout)
-    });
-    let (ShareButtonProps { playground, onsheet }, setter) = (props.clone(), is_confirming.setter());
+pub fn ShareButton(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
+    let is_open = use_state_eq(|| false);
+    let (session, opener, closer) = (playground.session(), is_open.setter(), is_open.setter());
     let onclick = move |_| {
-        setter.set(false);
-        let link = playground.link();
-        if !::playground::can_reopen(&link) {
-            return playground.say(Err("This run is too large for a link. Save its scenario as a file.".to_owned()));
-        }
-        let (address, onsheet, setter) = (share::absolute(&link), onsheet.clone(), setter.clone());
-        copy(&address.clone(), move |is_copied| match is_copied {
-            true => setter.set(true),
-            false => onsheet.emit(Sheet::Link(address)),
-        });
+        session.apply(Player::pause);
+        opener.set(true);
     };
     html! {
         <div class="play-share">
-            <button type="button" class="button primary" {onclick}>{ Icon::Share.html() }{ "Share" }</button>
-            <div role="status">
-                if *is_confirming { <p>{ Icon::Done.html() }{ "Link copied. It opens this run at this moment." }</p> }
-            </div>
+            <button type="button" class="button primary" aria-haspopup="dialog" {onclick}>{ Icon::Share.html() }{ "Share" }</button>
+            if *is_open { <RunDialog playground={playground.clone()} onclose={move |()| closer.set(false)} /> }
         </div>
+    }
+}
+
+/// The playground's document, in the forms in which it leaves the page.
+#[derive(Clone)]
+struct Published {
+    link: Option<Link>,
+    embedded: Embedded,
+    notice: Option<String>,
+    /// Whether the text is shared as it was written, and not the run with its view and moment.
+    is_as_written: bool,
+}
+
+impl Published {
+    fn of(playground: &Playground) -> Published {
+        let script = playground.read(|bench, _| bench.script().clone());
+        let parsed = figure::parse_with_configs(&draft::published(&script.text));
+        let is_as_written = match &parsed {
+            _ if script.base.is_some() => false,
+            Ok(figure) if figure.sketch().is_some() || figure.is_exercise() => true,
+            // Text that only the playground can run is past a figure's limits.
+            _ => Location::current().route == Route::Embed && (parsed.is_ok() || playground.read(has_error)),
+        };
+        let mut published = if is_as_written {
+            Published::of_text(&script.text, parsed.is_ok())
+        } else {
+            Published::of_run(playground)
+        };
+        if draft::without_secrets(&script.text) != script.text {
+            published.notice.get_or_insert_default().push_str(" Values that may be secret were left out.");
+        }
+        published
+    }
+
+    fn of_text(text: &str, is_valid: bool) -> Published {
+        let address = format!("{}{}", share::href().split(['#', '?']).next().unwrap_or_default(), draft::link(text));
+        Published {
+            link: Some(Link { address, opens: "The link opens this text in the editor." }),
+            embedded: if is_valid { Embedded::Figure(draft::published(text)) } else { Embedded::Nothing },
+            notice: (!is_valid).then(|| "Fix the error in the script to embed it.".to_owned()),
+            is_as_written: true,
+        }
+    }
+
+    fn of_run(playground: &Playground) -> Published {
+        let link = Some(playground.link()).filter(|link| can_reopen(link));
+        let too_large = || "This run is too large for a link. Save it as a file.".to_owned();
+        let (embedded, notice) = match (playground.read(figure_on_screen), &link) {
+            (Ok(text), _) => (Embedded::Figure(draft::published(&text)), link.is_none().then(too_large)),
+            (Err(reason), Some(link)) => (
+                Embedded::widget(vec![("link", link.clone()), ("steps", "none".to_owned())]),
+                Some(format!("{reason} The widget replays a link instead.")),
+            ),
+            (Err(_), None) => (Embedded::Nothing, Some(too_large())),
+        };
+        let link =
+            link.map(|link| Link { address: share::absolute(&link), opens: "The link opens this run at this moment." });
+        Published { link, embedded, notice, is_as_written: false }
+    }
+}
+
+fn has_error(bench: &Workbench, _: &Player) -> bool {
+    bench.problems().iter().any(|problem| problem.severity == Severity::Error)
+}
+
+#[derive(PartialEq, Properties)]
+struct RunDialogProps {
+    playground: Playground,
+    onclose: Callback<()>,
+}
+
+#[component]
+fn RunDialog(RunDialogProps { playground, onclose }: &RunDialogProps) -> Html {
+    let state = use_selector(playground, Rate::Frame, |playground| {
+        playground.read(|bench, player| {
+            (bench.is_busy(), player.timeline(0).moment(), player.view(), bench.script().text.clone())
+        })
+    });
+    let (is_busy, moment, ..) = state;
+    // While a switch is being compiled, the dialog keeps what it shows.
+    let latest = use_mut_ref(|| None::<Published>);
+    let published = use_memo(state, |_| {
+        let kept = latest.take().filter(|kept| is_busy && !kept.is_as_written);
+        latest.borrow_mut().insert(kept.unwrap_or_else(|| Published::of(playground))).clone()
+    });
+    let Published { link, embedded, notice, is_as_written } = Published::clone(&published);
+    let figure = if let Embedded::Figure(text) = &embedded { Some(text.clone()) } else { None };
+    let is_slow = matches!(embedded, Embedded::Widget(_)) && moment.sequence > QUICK_ENTRIES_MAX;
+    let (name, image) = match is_as_written {
+        true => (
+            "figure".to_owned(),
+            figure.clone().map(|text| Callback::from(move |_| Source::Figure(text.clone(), Vec::new(), None))),
+        ),
+        false => (super::files::stem(playground), Some(picture_of(playground.session()))),
+    };
+    let controls = html! {
+        <>
+            if figure.is_some() { { switch_list(playground) } }
+            if !is_as_written {
+                <div class="share-view"><span aria-hidden="true">{ "View" }</span><ViewTabs session={playground.session()} offered={Offered::All} compact=true /></div>
+            }
+        </>
+    };
+    let first_tab = if is_as_written || link.is_none() { Tab::Embed } else { Tab::Link };
+    let (files, is_busy) = (files(playground, &name), is_busy && !is_as_written);
+    html! { <ShareDialog {embedded} {name} {first_tab} {link} {image} {notice} {controls} {files} {is_busy} {is_slow} onclose={onclose.clone()} /> }
+}
+
+fn switch_list(playground: &Playground) -> Html {
+    let (source, edited) = (playground.clone(), playground.clone());
+    let read = Callback::from(move |()| {
+        let (text, run) = source.read(|bench, player| (bench.script().text.clone(), whole_scenario(player)));
+        let offers = switches::offers(&text, &run);
+        (text, offers)
+    });
+    html! { <Switches {read} onedit={move |text: String| edited.update(|bench, player| bench.edit(player, text))} /> }
+}
+
+fn files(playground: &Playground, name: &str) -> Html {
+    type Write = fn(&Workbench, &Scenario) -> (&'static str, String);
+    let button = |label: &'static str, write: Write| {
+        let (playground, name) = (playground.clone(), name.to_owned());
+        let onclick = move |_| {
+            let (extension, text) = playground.read(|bench, player| write(bench, &whole_scenario(player)));
+            save_file(&format!("{name}.{extension}"), "application/octet-stream", &text);
+        };
+        html! { <button type="button" class="button" {onclick}>{ label }</button> }
+    };
+    let script = button("Save the script", |bench, _| bench.script().to_file());
+    let toml = button("Save as TOML", |_, run| ("toml", course::scenario_to_toml(run)));
+    let json = button("Save as JSON", |_, run| ("json", course::scenario_to_json(run)));
+    let is_sketch = playground.read(|bench, _| bench.script().is_sketch());
+    html! {
+        <>
+            { file_row("Script", "It keeps your comments and switches. Open it in the playground to continue.", script) }
+            if !is_sketch {
+                { file_row("Scenario", "It holds everything that you built and did, for a lesson file or the API.", html! { <>{ toml }{ json }</> }) }
+            }
+        </>
     }
 }

@@ -34,9 +34,6 @@ pub struct ExportMenuProps {
     /// What a GIF is made from, and without `svg` the other formats too.
     #[prop_or_default]
     pub source: Option<Callback<(), Source>>,
-    /// The page's own entries. They come first, and make this the page's "…" menu.
-    #[prop_or_default]
-    pub tools: Option<Html>,
     /// Further buttons.
     #[prop_or_default]
     pub children: Html,
@@ -50,7 +47,7 @@ pub struct ExportMenuProps {
 pub fn ExportMenu(props: &ExportMenuProps) -> Html {
     let menu = use_node_ref();
     let has_failed = use_state_eq(|| false);
-    let (start, download) = use_download(&props.name, props.source.clone(), &menu);
+    let (start, download) = use_download(&props.name, props.source.as_ref().map(|source| source.reform(drop)), &menu);
     let saves = |format: Format| {
         let Some(svg) = props.svg.clone().filter(|_| format != Format::Gif) else {
             return start.reform(move |_| format);
@@ -69,20 +66,15 @@ pub fn ExportMenu(props: &ExportMenuProps) -> Html {
             });
         })
     };
-    let (label, glyph) = match (&props.tools, &props.embed) {
-        (Some(_), _) => ("More tools", picture::Icon::More.path()),
-        (None, Some(_)) => ("Save or embed the picture", DOWNLOAD),
-        (None, None) => ("Save the picture", DOWNLOAD),
-    };
+    let label = if props.embed.is_some() { "Save or embed the picture" } else { "Save the picture" };
     html! {
         <>
-            <Dropdown {label} class="export" menu={menu.clone()} icon={icon(glyph)}>
-                { props.tools.clone() }
+            <Dropdown {label} class="export" menu={menu.clone()} icon={icon(DOWNLOAD)}>
                 <button type="button" onclick={saves(Format::Svg)}>{ "Save as SVG" }</button>
                 <button type="button" onclick={saves(Format::Png)}>{ "Save as PNG" }</button>
                 if props.source.is_some() { <button type="button" onclick={saves(Format::Gif)}>{ "Save as GIF" }</button> }
                 if let Some(embed) = props.embed.clone() {
-                    <button type="button" onclick={move |_| open_embed_page(embed.emit(()))}>{ "Embed" }</button>
+                    <button type="button" onclick={move |_| embed_address(embed.emit(())).go()}>{ "Embed" }</button>
                 }
                 { props.children.clone() }
                 if *has_failed {
@@ -95,27 +87,30 @@ pub fn ExportMenu(props: &ExportMenuProps) -> Html {
 }
 
 #[derive(PartialEq, Properties)]
-pub struct FigureDownloadsProps {
-    pub text: AttrValue,
-    #[prop_or_default]
-    pub disabled: bool,
+pub struct DownloadsProps {
+    /// The name of the file, without its extension.
+    pub name: AttrValue,
+    pub source: Callback<Format, Source>,
 }
 
-/// A button for each format, which saves figure text.
+/// A button for each format.
 #[component]
-pub fn FigureDownloads(props: &FigureDownloadsProps) -> Html {
-    let (text, disabled, group) = (props.text.clone(), props.disabled, use_node_ref());
-    let source = Callback::from(move |()| Source::Figure(text.to_string(), Vec::new(), None));
-    let (start, download) = use_download(&"figure".into(), Some(source), &group);
+pub fn Downloads(props: &DownloadsProps) -> Html {
+    let group = use_node_ref();
+    let (start, download) = use_download(&props.name, Some(props.source.clone()), &group);
     let buttons = Format::ALL.map(|format| {
-        html! { <button type="button" class="button" {disabled} onclick={start.reform(move |_| format)}>{ format.name() }</button> }
+        html! { <button type="button" class="button" onclick={start.reform(move |_| format)}>{ "Save as " }{ format.name() }</button> }
     });
-    html! { <div class="downloads" role="group" aria-label="Download" ref={group}>{ for buttons }{ download }</div> }
+    html! { <div class="button-row" role="group" aria-label="Download" ref={group}>{ for buttons }{ download }</div> }
 }
 
 /// What starts a download, and its progress. If that has the focus at the end, the first control in `home` gets it.
 #[hook]
-fn use_download(name: &AttrValue, source: Option<Callback<(), Source>>, home: &NodeRef) -> (Callback<Format>, Html) {
+fn use_download(
+    name: &AttrValue,
+    source: Option<Callback<Format, Source>>,
+    home: &NodeRef,
+) -> (Callback<Format>, Html) {
     let (format, card) = (use_state_eq(|| None), use_node_ref());
     let (start, end, home) = (format.setter(), format.setter(), home.clone());
     let find = |node: &NodeRef, selector| node.cast::<HtmlElement>()?.query_selector(selector).ok()?;
@@ -126,18 +121,21 @@ fn use_download(name: &AttrValue, source: Option<Callback<(), Source>>, home: &N
             control.iter().for_each(|control| drop(control.unchecked_ref::<HtmlElement>().focus()));
             end.set(None);
         });
-        let request = Request { name: name.clone(), format, source, on_end };
+        let request = Request { name: name.clone(), format, source: source.reform(move |()| format), on_end };
         html! { <div class="download-card" ref={card}>{ lazy(Part::Tools, move || (tables::panels().download)(request.clone())) }</div> }
     });
     (Callback::from(move |format| start.set(Some(format))), download.unwrap_or_default())
 }
 
-/// A copy of the session's player, so that the user can go on while it is saved.
-pub fn run_of(session: Session) -> Callback<(), Source> {
-    Callback::from(move |()| Source::Run(session.read(|player| player.clone().into())))
+/// The picture on screen, or for a GIF a copy of the player.
+pub fn picture_of(session: Session) -> Callback<Format, Source> {
+    Callback::from(move |format| match session.still() {
+        Some(picture) if format != Format::Gif => Source::Picture(picture),
+        _ => Source::Run(session.read(|player| player.clone().into())),
+    })
 }
 
-/// Goes to the snippets of a widget with these attributes.
-pub fn open_embed_page(attributes: Attributes) {
-    attributes.into_iter().fold(Location::new(Route::Embed), |page, (name, value)| page.with(name, value)).go();
+/// The page with the snippets of a widget that has these attributes.
+pub fn embed_address(attributes: Attributes) -> Location {
+    attributes.into_iter().fold(Location::new(Route::Embed), |page, (name, value)| page.with(name, value))
 }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use engine::Time;
 use js_sys::{Array, Date, Promise, Uint8Array};
-use picture::{Size, Theme};
+use picture::{Picture, Size, Theme};
 use player::figures::{FigureError, Still};
 use player::{Film, Player};
 use slices::Slices;
@@ -28,6 +28,8 @@ pub enum Source {
     Figure(String, Vec<usize>, Option<Time>),
     /// What has led up to a player's picture.
     Run(Box<Player>),
+    /// A picture as it is on screen.
+    Picture(Rc<Picture>),
 }
 
 #[derive(Clone, PartialEq, Properties)]
@@ -158,6 +160,7 @@ impl Job {
 async fn film(source: Source, format: Format) -> Result<Film, FigureError> {
     let Size { width, .. } = Film::SIZE;
     match source {
+        Source::Picture(picture) => Ok(Film::through(&[Picture::clone(&picture)])),
         Source::Run(player) => Ok(Film::leading_to(*player, width, None).await),
         Source::Figure(text, choices, _) if format == Format::Gif => {
             Still::chosen(&text, &choices, None).await?.film(width, None).await

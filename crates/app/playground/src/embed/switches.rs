@@ -32,9 +32,14 @@ impl Kind {
         }
     }
 
-    /// A value as a list shows it.
+    /// A value as a list shows it. Three must fit on a short line.
     pub fn label(self, value: &str) -> &str {
-        variation::value_label(self.option(), value)
+        match (self, value) {
+            (Kind::Protocol, "eager") => "Eager",
+            (Kind::Protocol, "cooperative") => "Cooperative",
+            (Kind::Protocol, "consumer") => "KIP-848",
+            _ => variation::value_label(self.option(), value),
+        }
     }
 
     fn option(self) -> &'static str {

@@ -1,0 +1,228 @@
+//! The Share dialog of the playground and of lessons: a link, an embed, an image or a file, beside a live preview.
+
+mod files;
+mod options;
+mod preview;
+mod snippet;
+mod switches;
+
+use embedding::choices::Choices;
+use ui::figure::export::{Attributes, Downloads};
+use ui::icons::Icon;
+use ui::saving::{Format, Source};
+use wasm_bindgen::JsCast;
+use web_sys::{HtmlDialogElement, HtmlElement};
+use yew::{
+    AttrValue, Callback, Html, KeyboardEvent, Properties, UseStateHandle, component, create_portal, html,
+    use_effect_with, use_memo, use_node_ref, use_state_eq,
+};
+
+pub use files::file_row;
+pub use switches::Switches;
+
+use files::Scorm;
+use preview::Preview;
+use snippet::{CopyBox, Snippets};
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Tab {
+    #[default]
+    Link,
+    Embed,
+    Image,
+    File,
+}
+
+/// What a page embeds.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Embedded {
+    /// Figure text, without secrets.
+    Figure(String),
+    /// A lesson, a link or a view, with the options that the dialog starts from.
+    Widget(Box<Choices>),
+    /// The notice says why.
+    Nothing,
+}
+
+impl Embedded {
+    pub fn widget(attributes: Attributes) -> Embedded {
+        Embedded::Widget(Box::new(Choices::of(&ui::figure::export::embed_address(attributes))))
+    }
+}
+
+/// The content of the Link tab.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Link {
+    pub address: String,
+    /// A sentence about what it opens.
+    pub opens: &'static str,
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct ShareProps {
+    pub embedded: Embedded,
+    /// The name of saved images.
+    #[prop_or_default]
+    pub name: AttrValue,
+    #[prop_or_default]
+    pub first_tab: Tab,
+    /// Without it there is no Link tab.
+    #[prop_or_default]
+    pub link: Option<Link>,
+    /// Without it there is no Image tab.
+    #[prop_or_default]
+    pub image: Option<Callback<Format, Source>>,
+    /// What the author should know about the embed.
+    #[prop_or_default]
+    pub notice: Option<String>,
+    /// The first controls of the Embed tab.
+    #[prop_or_default]
+    pub controls: Html,
+    /// The first rows of the File tab.
+    #[prop_or_default]
+    pub files: Html,
+    /// `embedded` is about to change, so it cannot be copied yet.
+    #[prop_or_default]
+    pub is_busy: bool,
+    /// The preview would block the page for a noticeable time, so it waits for a click.
+    #[prop_or_default]
+    pub is_slow: bool,
+    /// Closes the dialog. Without it, the content is a page that keeps its options in the address.
+    #[prop_or_default]
+    pub onclose: Option<Callback<()>>,
+}
+
+/// A modal dialog that is open for as long as it is mounted.
+#[component]
+pub fn ShareDialog(props: &ShareProps) -> Html {
+    let (node, first_tab) = (use_node_ref(), props.first_tab);
+    use_effect_with(node.clone(), move |node| {
+        let dialog = node.cast::<HtmlDialogElement>();
+        // It fails only for a dialog that has left the document.
+        dialog.iter().for_each(|dialog| drop(dialog.show_modal()));
+        first_tab.focus();
+        move || dialog.iter().for_each(HtmlDialogElement::close)
+    });
+    // The page's shortcuts must not act behind the dialog.
+    let onkeydown = |event: KeyboardEvent| event.stop_propagation();
+    let onclose = props.onclose.clone().unwrap_or_default().reform(drop);
+    let dialog = html! {
+        <dialog class="share-dialog" aria-label="Share" ref={node} {onkeydown} {onclose}><ShareContent ..props.clone() /></dialog>
+    };
+    // A narrower window may hide the bar that has opened it.
+    let root = web_sys::window().and_then(|window| window.document()?.get_element_by_id("app"));
+    root.map(|root| create_portal(dialog, root)).unwrap_or_default()
+}
+
+/// The tabs and the preview.
+#[component]
+pub fn ShareContent(props: &ShareProps) -> Html {
+    use_memo((), |()| {
+        if let Some(document) = web_sys::window().and_then(|window| window.document()) {
+            ui::figure::sheet::adopt(&document, "share", || include_str!("share/share.css").to_owned());
+        }
+    });
+    let tab = use_state_eq(|| props.first_tab);
+    let options = options::use_options(&props.embedded, props.onclose.is_none());
+    let (attributes, title) = match (&props.embedded, &options) {
+        (Embedded::Figure(text), _) => (vec![("figure", text.clone())], embedding::draft::title(text)),
+        (_, Some(options)) => (options.attributes(), options.title()),
+        _ => Default::default(),
+    };
+    let other = match *tab {
+        Tab::Embed => None,
+        Tab::Link => props.link.clone().map(link_tab),
+        Tab::Image => props.image.clone().map(|source| html! {
+            <>
+                <h3>{ "Save the picture" }</h3>
+                <Downloads name={props.name.clone()} {source} />
+                <p class="hint">{ "An SVG includes its fonts, and a PNG has twice the resolution. A GIF plays what led up to the picture." }</p>
+            </>
+        }),
+        Tab::File => Some(html! { <>{ props.files.clone() }<Scorm title={title.clone()} attributes={attributes.clone()} /></> }),
+    };
+    html! {
+        <div class="share">
+            <div class="share-head">
+                <h2>{ "Share" }</h2>
+                { tabs(props, &tab) }
+                if let Some(onclose) = &props.onclose {
+                    <button type="button" class="button quiet" aria-label="Close" onclick={onclose.reform(drop)}>{ Icon::Close.html() }</button>
+                }
+            </div>
+            <div class="share-body">
+                <div role="tabpanel" aria-labelledby={tab.id()}>
+                    // It stays mounted, so that it keeps what was typed and chosen.
+                    <div class="share-panel" hidden={*tab != Tab::Embed}>
+                        if let Some(notice) = &props.notice { <p class="share-notice">{ notice }</p> }
+                        { props.controls.clone() }
+                        if let Some(options) = &options { { options.form() } }
+                        if props.embedded != Embedded::Nothing {
+                            <Snippets attributes={attributes.clone()} {title} disabled={props.is_busy || attributes.is_empty()} />
+                        }
+                    </div>
+                    if let Some(other) = other { <div class="share-panel">{ other }</div> }
+                </div>
+                <Preview {attributes} is_slow={props.is_slow} onkeep={options.and_then(|options| options.onkeep())} />
+            </div>
+        </div>
+    }
+}
+
+impl Tab {
+    fn title(self) -> &'static str {
+        match self {
+            Tab::Link => "Link",
+            Tab::Embed => "Embed",
+            Tab::Image => "Image",
+            Tab::File => "File",
+        }
+    }
+
+    fn focus(self) {
+        let button = web_sys::window().and_then(|window| window.document()?.get_element_by_id(&self.id()));
+        button.iter().for_each(|button| drop(button.unchecked_ref::<HtmlElement>().focus()));
+    }
+
+    fn id(self) -> String {
+        format!("share-tab-{}", self as u8)
+    }
+}
+
+/// One tab stop, in which the arrow keys choose.
+fn tabs(props: &ShareProps, open: &UseStateHandle<Tab>) -> Html {
+    let all = [
+        props.link.as_ref().map(|_| Tab::Link),
+        Some(Tab::Embed),
+        props.image.as_ref().map(|_| Tab::Image),
+        Some(Tab::File),
+    ];
+    let all = Vec::from_iter(all.into_iter().flatten());
+    let button = |(index, &tab): (usize, &Tab)| {
+        let (all, by_key, by_click, is_open) = (all.clone(), open.setter(), open.setter(), tab == **open);
+        let onkeydown = move |event: KeyboardEvent| {
+            let next = match event.key().as_str() {
+                "ArrowRight" => all[(index + 1) % all.len()],
+                "ArrowLeft" => all[(index + all.len() - 1) % all.len()],
+                _ => return,
+            };
+            by_key.set(next);
+            next.focus();
+        };
+        html! {
+            <button type="button" role="tab" id={tab.id()} aria-selected={is_open.to_string()} tabindex={if is_open { "0" } else { "-1" }}
+                {onkeydown} onclick={move |_| by_click.set(tab)}>{ tab.title() }</button>
+        }
+    };
+    html! { <div role="tablist" aria-label="Share as">{ for all.iter().enumerate().map(button) }</div> }
+}
+
+fn link_tab(Link { address, opens }: Link) -> Html {
+    let is_local = embedding::site::folder(&address) == embedding::site::PLACEHOLDER;
+    html! {
+        <>
+            <CopyBox head={html! { <h3>{ "Send a link" }</h3> }} text={address.clone()}>{ address }</CopyBox>
+            <p class="hint">{ opens }if is_local { { " It works only on this computer." } }</p>
+        </>
+    }
+}

@@ -1,0 +1,59 @@
+//! The real widget, in a column as wide as an article's.
+
+use playground::embed::Embed;
+use ui::figure::export::Attributes;
+use wasm_bindgen::JsCast;
+use yew::virtual_dom::VTag;
+use yew::{Callback, Html, NodeRef, Properties, component, html, use_effect_with, use_node_ref, use_state_eq};
+
+#[derive(PartialEq, Properties)]
+pub struct PreviewProps {
+    /// Empty if there is nothing to show.
+    pub attributes: Attributes,
+    /// Whether it waits for a click.
+    pub is_slow: bool,
+    /// Takes the link of what the widget shows, to embed that instead.
+    pub onkeep: Option<Callback<String>>,
+}
+
+#[component]
+pub fn Preview(PreviewProps { attributes, is_slow, onkeep }: &PreviewProps) -> Html {
+    use_effect_with((), |()| crate::pages::embed::want_widget());
+    let (node, is_asked_for) = (use_node_ref(), use_state_eq(|| false));
+    let (embed, mut widget) = (Embed(attributes.clone()), VTag::new("logarium-widget"));
+    for (name, value) in attributes.clone() {
+        widget.add_attribute(name, value);
+    }
+    // Other content gets a new widget.
+    let key = ["lesson", "view", "link"].into_iter().find_map(|name| embed.get(name)).unwrap_or_default();
+    let has_switches = embed
+        .get("figure")
+        .is_some_and(|text| text.lines().any(|line| !playground::embed::switches::spans(line).is_empty()));
+    let shown = node.clone();
+    html! {
+        <section class="share-preview" aria-label="Preview" ref={node}>
+            <p class="hint"><b>{ "Preview" }</b>{ " What readers see in a 640 px column." }if has_switches { { " Try the switches." } }</p>
+            if *is_slow && !*is_asked_for {
+                <p class="button-row">
+                    <button type="button" class="button" onclick={move |_| is_asked_for.set(true)}>{ "Show the preview" }</button>
+                    <span class="hint">{ "This run is long, so replaying it may take a while." }</span>
+                </p>
+            } else if !attributes.is_empty() {
+                <div {key}>{ Html::from(widget) }</div>
+                if let Some(onkeep) = onkeep.clone() {
+                    <p class="button-row">
+                        <button type="button" class="button" onclick={move |_| link_of(&shown).into_iter().for_each(|link| onkeep.emit(link))}>{ "Embed it as it is now" }</button>
+                        <span class="hint">{ "Keeps the step, the time and what you changed in the preview." }</span>
+                    </p>
+                }
+            }
+        </section>
+    }
+}
+
+/// The share link of what the widget in the preview shows; `None` while it loads.
+fn link_of(preview: &NodeRef) -> Option<String> {
+    let widget = preview.cast::<web_sys::Element>()?.query_selector("logarium-widget").ok()??;
+    let method: js_sys::Function = js_sys::Reflect::get(&widget, &"link".into()).ok()?.dyn_into().ok()?;
+    method.call0(&widget).ok()?.as_string()
+}
