@@ -36,6 +36,7 @@
 mod attention;
 mod backlog;
 mod beats;
+mod blank;
 mod brokers;
 mod card;
 mod claim;
@@ -146,7 +147,8 @@ fn body(input: &Input<'_>, layers: Layers) -> (Picture, Outcome) {
     let Some(model) = &Model::new(input, layers) else {
         let mut picture = brokers::without_topic(input, layers);
         picture.fact("split_keys", 0);
-        return (picture, claim::Claim::Stored { records: 0 }.outcome());
+        let claim = if layers.invites_building { claim::Claim::Empty } else { claim::Claim::Stored { records: 0 } };
+        return (picture, claim.outcome());
     };
     let layout = &Layout::new(model);
     let (mut picture, mut ids) = (Picture::new(input.size), RecordIds::default());

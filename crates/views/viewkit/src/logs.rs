@@ -180,10 +180,8 @@ pub fn no_topic(input: &Input<'_>) -> Picture {
         assignment: None,
         configs: Default::default(),
     };
-    let offer = input
-        .subject
-        .may_adjust("commands")
-        .then(|| Press::CREATE_TOPIC.entry("Create a topic", click::run(&[create])));
+    let action = if input.subject.is_playground { click::add("topic") } else { click::run(&[create]) };
+    let offer = input.subject.may_adjust("commands").then(|| Press::CREATE_TOPIC.entry("Create a topic", action));
     let detail = "Producers write records to a topic, and consumers read them.";
     let title = if input.run().scenario.topics.is_empty() { "There is no topic yet" } else { "There is no topic" };
     marks::notice(input.size, title, detail, offer)

@@ -206,7 +206,7 @@ fn share_groups_and_pipelines_are_drawn() {
     assert_eq!(check::flaws(&picture, &["group:workers", "consumer:v", "consumer:w"]), []);
 
     let mut player = open(&Scenario::empty(3), View::Pipeline, 0);
-    press(&mut player, "create-topic");
+    run(&mut player, r#"{ "do": "create_topic", "topic": "orders", "partitions": 3 }"#);
     player.seek(Time::from_millis(1_000));
     press(&mut player, "add-pipeline");
     player.set_view(View::Overview);

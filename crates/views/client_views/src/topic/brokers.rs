@@ -1,9 +1,10 @@
 //! The row of brokers, each with its replicas of the partitions in view.
 
+use engine::scenario::Brokers;
 use engine::snapshot::{BrokerSnapshot, BrokerState, PartitionSnapshot};
 use engine::sorting::Order;
 use moves::actions;
-use moves::actions::Verb;
+use moves::actions::{Verb, removal};
 use picture::{
     Area, Dash, Face, Icon, Item, ItemId, Part, Picture, Point, Shade, Swatch, Text, Tone, font, marks, text,
 };
@@ -12,7 +13,7 @@ use viewkit::{Input, Offers, font_size, gap};
 
 use super::layers::Layers;
 use super::racks::Racks;
-use super::{card, menu_card, waits};
+use super::{blank, card, menu_card, waits};
 
 const CARD_MIN: f32 = 84.0;
 const CARD_MAX: f32 = 640.0;
@@ -48,14 +49,17 @@ pub fn is_selected(input: &Input<'_>, topic: &str, state: &PartitionSnapshot) ->
 
 /// The brokers of a cluster without a topic, under the offer to create one.
 pub fn without_topic(input: &Input<'_>, layers: Layers) -> Picture {
-    let mut picture = logs::no_topic(input);
+    let mut picture = if layers.invites_building { blank::draw(input) } else { logs::no_topic(input) };
     if !input.run().snapshot.brokers.is_empty() {
         draw(&mut picture, input, layers, &[], input.size.area().inset(8.0, 12.0).split_bottom(40.0, 0.0).0);
     }
     let state = input.run().snapshot;
-    let producers = if layers.whole_system { state.producers.len() } else { 0 };
+    let producers =
+        state.producers.iter().filter(|it| layers.whole_system && !removal::is_removed_producer(state, it)).count();
+    let consumers =
+        state.consumers.iter().filter(|it| !(layers.whole_system && removal::is_removed_consumer(state, it)));
     let clients =
-        [(producers, "producer"), (state.consumers.len(), "consumer")].into_iter().filter(|(count, _)| *count > 0);
+        [(producers, "producer"), (consumers.count(), "consumer")].into_iter().filter(|(count, _)| *count > 0);
     let clients = units::list(clients.map(|(count, noun)| format!("+{}", units::count(count, noun))));
     if !clients.is_empty() {
         let words = if producers > 0 { clients } else { format!("{clients} with nothing to read") };
@@ -93,13 +97,24 @@ pub fn key(area: Area) -> Item {
     item
 }
 
+/// Whether a broker joined during the run, and has stopped without a replica of any user's topic.
+fn has_left(input: &Input<'_>, broker: &BrokerSnapshot) -> bool {
+    let is_initial = match &input.run().scenario.cluster.brokers {
+        Brokers::Count(count) => (1..=*count).contains(&broker.id),
+        Brokers::List(list) => list.iter().any(|spec| spec.id == broker.id),
+    };
+    !is_initial
+        && broker.state == BrokerState::Stopped
+        && actions::hosted_topics(input.run().snapshot, broker.id).next().is_none()
+}
+
 /// The places of the brokers that fit in one row. A last card stands for the others.
 fn line_up<'a>(picture: &mut Picture, input: &Input<'a>, row: Area) -> Vec<(&'a BrokerSnapshot, Area)> {
-    let all = &input.run().snapshot.brokers;
+    let all = Vec::from_iter(input.run().snapshot.brokers.iter().filter(|broker| !has_left(input, broker)));
     let slots = (((row.width + 6.0) / (CARD_MIN + 6.0)) as usize).min(all.len());
     let row = Area::around(row.center(), row.width.min(CARD_MAX * slots as f32), row.height);
-    let mut shown: Vec<&BrokerSnapshot> = all.iter().collect();
-    if slots < all.len() {
+    let mut shown = all;
+    if slots < shown.len() {
         let touched =
             |id: u32| input.run().touched.iter().position(|it| *it == ItemId::Broker(id)).unwrap_or(usize::MAX);
         shown.order_by_key(|broker| (touched(broker.id), broker.state == BrokerState::Running));
@@ -228,9 +243,12 @@ fn leadership(topics: &[Topic<'_>], broker: u32, room: Area) -> Text {
         let led = topic.partitions.iter().filter(|state| state.leader == Some(broker));
         names.extend(led.map(|state| format!("{}-{}", topic.name, state.partition)));
     }
-    let listed = if names.is_empty() { "no partition".to_owned() } else { names.join(", ") };
-    let wordings =
-        [format!("Leads {listed}"), format!("Leads {}", units::count(names.len(), "partition")), String::new()];
+    let listed = match names.is_empty() {
+        true if topics.is_empty() => "No partitions".to_owned(),
+        true => "Leads no partition".to_owned(),
+        false => format!("Leads {}", names.join(", ")),
+    };
+    let wordings = [listed, format!("Leads {}", units::count(names.len(), "partition")), String::new()];
     let words = font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, room.width);
     text(room.at(0.0, 0.5), words).size(font_size::SMALL).dim()
 }

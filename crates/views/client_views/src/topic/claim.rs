@@ -39,6 +39,7 @@ pub enum Claim<'a> {
     ReadAgain { reader: String, records: u64 },
     KeepingUp { records: u64, are_all_live: bool },
     Stored { records: u64 },
+    Empty,
 }
 
 /// Why a member keeps partitions that it does not read.
@@ -91,7 +92,7 @@ impl viewkit::Claim for Claim<'_> {
             Claim::AwaitingCommit { .. } => "awaiting-commit",
             Claim::ReadAgain { .. } => "read-again",
             Claim::KeepingUp { .. } => "keeping-up",
-            Claim::Stored { .. } => "stored",
+            Claim::Stored { .. } | Claim::Empty => "stored",
         }
     }
 
@@ -150,6 +151,9 @@ impl viewkit::Claim for Claim<'_> {
                 let who = if are_all_live { "consumers" } else { "the remaining consumers" };
                 let stored = format!("{} stored", some(records));
                 Outcome::good(format!("{stored}, and {who} are keeping up")).or(stored)
+            }
+            Claim::Empty => {
+                Outcome::neutral("Your cluster is empty").because("Add a topic to begin, or open an example.")
             }
             Claim::Stored { records: 0 } => Outcome::neutral("No records are stored"),
             Claim::Stored { records } => Outcome::neutral(format!("{} stored", some(records))),

@@ -22,6 +22,8 @@ pub struct Layers {
     pub whole_system: bool,
     /// What the user has just touched stays in sight.
     pub follows_user: bool,
+    /// Without a topic, buttons that open the Add menu.
+    pub invites_building: bool,
     /// Offsets on records and on tracks. A single log always has them.
     pub offsets: bool,
     /// A track under a log for each group or consumer. Without tracks, a position is a dot on the log's edge.
@@ -57,6 +59,7 @@ impl Layers {
             cards,
             whole_system: false,
             follows_user: subject.is_playground,
+            invites_building: false,
             offsets: subject.shows("offsets"),
             tracks: true,
             replicas: subject.shows("replicas"),
@@ -78,6 +81,7 @@ impl Layers {
             cards: CardForm::WithMenu,
             whole_system: true,
             follows_user: true,
+            invites_building: subject.is_playground,
             offsets: shows("offsets"),
             tracks: shows("offsets"),
             replicas: shows("replicas"),

@@ -9,6 +9,7 @@ use engine::snapshot::{ClientProcess, ConsumerSnapshot, ProducerSnapshot};
 use engine::sorting::{self, Order};
 use engine::{Command, Event, EventKind, Scenario, Snapshot};
 use moves::actions;
+use moves::actions::removal::{is_removed_consumer, is_removed_producer};
 use picture::marks::{self, KeyStyle};
 use picture::{ItemId, Tone};
 use viewkit::logs::{self, Bundle, Log, Topic};
@@ -236,13 +237,19 @@ impl<'a> Model<'a> {
         }
         let is_shown = |name: &str| topics.iter().any(|topic| topic.name == name);
         let is_missing = |name: &str| logs::focused_topic(run.last, name).is_none();
+        let producer_now = |last: &ProducerSnapshot| run.snapshot.producers.iter().find(|now| now.name == last.name);
         let producer = |last: &'a ProducerSnapshot| Producer {
             name: &last.name,
-            now: run.snapshot.producers.iter().find(|now| now.name == last.name),
+            now: producer_now(last),
             topics: writes(run.scenario, last),
             wait: None,
         };
-        let producers = run.last.producers.iter().map(producer);
+        let is_removed = |last: &ProducerSnapshot| {
+            is_removed_producer(run.last, last)
+                && producer_now(last).is_some_and(|now| is_removed_producer(run.snapshot, now))
+        };
+        let producers =
+            run.last.producers.iter().filter(|last| !(layers.whole_system && is_removed(last))).map(producer);
         let is_scaled =
             !layers.whole_system && input.subject.focus.as_ref().is_some_and(|focus| focus.ends_with(scale::SUFFIX));
         let mut model = Model {
@@ -296,7 +303,10 @@ impl<'a> Model<'a> {
                 topics = former_topics(run, last);
             }
             let is_in_view = topics.is_empty() || self.topics.iter().any(|topic| topics.contains(&topic.name));
-            if !is_in_view && !self.layers.whole_system {
+            let is_removed =
+                || is_removed_consumer(run.last, last) && now.is_some_and(|now| is_removed_consumer(run.snapshot, now));
+            let is_drawn = if self.layers.whole_system { !is_removed() } else { is_in_view };
+            if !is_drawn {
                 continue;
             }
             let group = group_of(last).or(now.and_then(group_of));

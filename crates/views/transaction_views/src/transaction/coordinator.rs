@@ -7,7 +7,9 @@ use engine::event::Api;
 use engine::sorting;
 use engine::transaction::{ClientState, TransactionEvent, TransactionState};
 use engine::{EventKind, NodeId};
-use picture::{Area, Control, Dash, Face, Icon, Item, Part, Picture, Point, Text, Tone, font, marks, point, text};
+use picture::{
+    Action, Area, Control, Dash, Face, Icon, Item, ItemId, Part, Picture, Point, Text, Tone, font, marks, point, text,
+};
 use viewkit::{font_size, gap};
 
 use super::beats::is_for_coordinator;
@@ -47,9 +49,12 @@ pub fn draw<'a>(picture: &mut Picture, model: &'a Model<'a>, layout: &Layout) ->
     Vec::new()
 }
 
-/// The card changes before its countdown appears, and only after it has gone.
-fn making_room(card: Item, has_countdown: bool) -> Item {
-    let card = card.named(ID, Tone::Ink);
+/// The card changes before its countdown appears, and only after it has gone. In the playground, a click on it opens
+/// the card of its broker.
+fn finished(model: &Model<'_>, card: Item, has_countdown: bool) -> Item {
+    let mut card = card.named(ID, Tone::Ink);
+    let broker = model.log.latest().and_then(|known| known.coordinator).filter(|_| model.input.subject.is_playground);
+    card.click = broker.map(|id| Action::Select(ItemId::Broker(id).to_string()));
     if has_countdown { card.cause() } else { card }
 }
 
@@ -93,7 +98,8 @@ fn with_state(picture: &mut Picture, model: &Model<'_>, area: Area) {
     if !is_line && countdown.is_none() {
         card = card.with(text(body.at(0.0, 0.5), sentence).dim().fit(body.width));
     }
-    picture.add(making_room(card, countdown.is_some()).label(format!("Transaction coordinator:  {word}. {sentence}")));
+    picture
+        .add(finished(model, card, countdown.is_some()).label(format!("Transaction coordinator:  {word}. {sentence}")));
     if let Some(countdown) = countdown {
         countdown.draw(picture, model.input, if is_line { beside } else { body });
     }
@@ -108,7 +114,7 @@ fn with_list<'a>(picture: &mut Picture, model: &'a Model<'a>, layout: &Layout) -
         .with(Part::icon(Icon::Crown, header.at(0.0, 0.5).offset(12.0, 0.0), 15.0, Tone::Warn))
         .with_all(titles(model, words, font_size::BODY))
         .label(format!("Transaction coordinator, {}", whereabouts(model)[0]));
-    picture.add(making_room(card, countdown.is_some()));
+    picture.add(finished(model, card, countdown.is_some()));
     state_list::draw(picture, model, list, layout.is_coordinator_below, ID);
     countdown.into_iter().for_each(|countdown| countdown.draw(picture, model.input, clock));
     let at = point(layout.gutter.center().x, area.bottom());
@@ -149,7 +155,7 @@ fn with_log<'a>(picture: &mut Picture, model: &'a Model<'a>, layout: &Layout) ->
         }
     }
     picture.add(
-        making_room(card, countdown.is_some()).label(format!("Transaction coordinator, {}", whereabouts(model)[0])),
+        finished(model, card, countdown.is_some()).label(format!("Transaction coordinator, {}", whereabouts(model)[0])),
     );
     let mut outlets = Vec::new();
     for (turn, (entry, slot)) in places.into_iter().enumerate() {

@@ -34,7 +34,7 @@ pub fn size_switch(input: &Input<'_>) -> Option<Control> {
     switches::choice(input, SETTING, "Records per transaction", &["1", "10", "100", "500"].map(|it| (it, it)), &current)
 }
 
-/// Adds a transactional producer that commits one record, and a topic for it if there is none.
+/// Adds a transactional producer, and a topic if there is none. Outside the playground, it also commits one record.
 pub fn add_producer(input: &Input<'_>) -> Option<Segment> {
     if !input.subject.may_adjust("commands") {
         return None;
@@ -59,9 +59,11 @@ pub fn add_producer(input: &Input<'_>) -> Option<Segment> {
         random_start: None,
         only: Vec::new(),
     }));
-    commands.push(Command::BeginTransaction { producer: name.clone() });
-    commands.push(actions::record(&name, topic, Some(&first_key(topic)), Some(&name), Some(0)));
-    commands.push(Command::CommitTransaction { producer: name, timeout_ms: None });
+    if !input.subject.is_playground {
+        commands.push(Command::BeginTransaction { producer: name.clone() });
+        commands.push(actions::record(&name, topic, Some(&first_key(topic)), Some(&name), Some(0)));
+        commands.push(Command::CommitTransaction { producer: name, timeout_ms: None });
+    }
     Some(Press::ADD_TRANSACTIONAL_PRODUCER.entry("Add a transactional producer", click::run(&commands)))
 }
 

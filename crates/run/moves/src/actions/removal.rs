@@ -1,0 +1,104 @@
+//! Removing clients and topics, and recognizing the clients that have been removed.
+
+use engine::scenario::ProducerSpec;
+use engine::snapshot::{ClientProcess, ConsumerSnapshot, ProducerSnapshot, ProducerState};
+use engine::{Command, Snapshot, pipeline};
+
+use crate::actions::{State, has_ended, restart_producer, start_consumer};
+
+/// Whether a producer has closed. That of a pipeline goes with its consumer.
+pub fn is_removed_producer(snapshot: &Snapshot, producer: &ProducerSnapshot) -> bool {
+    match pipeline::consumer_of(producer) {
+        Some(name) => snapshot.consumers.iter().any(|it| *it.name == *name && is_removed_consumer(snapshot, it)),
+        None => producer.state == ProducerState::Closed && producer.process == ClientProcess::Running,
+    }
+}
+
+/// Whether a consumer has closed, and its group no longer waits for it.
+pub fn is_removed_consumer(snapshot: &Snapshot, consumer: &ConsumerSnapshot) -> bool {
+    // Only a membership records `close()`. Without one, it shows as an ended process that gave up its partitions.
+    let Some(own) = &consumer.membership else {
+        return consumer.process == ClientProcess::Crashed && consumer.positions.is_empty();
+    };
+    let mut members = snapshot.groups.iter().filter(|group| group.group == own.group).flat_map(|group| &group.members);
+    own.is_closed
+        && consumer.error.is_none()
+        && !members.any(|it| it.member == own.member || (own.instance.is_some() && it.instance == own.instance))
+}
+
+/// Closes a producer. Only a running process can do that, so it is first unfrozen, or started without its workload.
+pub fn producer(state: State<'_>, producer: &ProducerSnapshot) -> Vec<Command> {
+    let name = producer.name.to_string();
+    let revival = match producer.process {
+        ClientProcess::Running if producer.state == ProducerState::Closed => return Vec::new(),
+        ClientProcess::Running => None,
+        ClientProcess::Frozen => Some(Command::Thaw { client: name.clone() }),
+        ClientProcess::Crashed => {
+            let spec = state.starts.producer(&name, state.snapshot.moment);
+            spec.map(|spec| Command::Producer(ProducerSpec { workload: None, ..spec }))
+        }
+    };
+    revival.into_iter().chain([Command::Close { producer: name, timeout_ms: None }]).collect()
+}
+
+/// Closes a consumer in the same way. A static member leaves its group too, if its library can do that.
+pub fn consumer(state: State<'_>, consumer: &ConsumerSnapshot) -> Vec<Command> {
+    let (name, membership) = (|| consumer.name.to_string(), consumer.membership.as_ref());
+    let has_closed = consumer.error.is_none() && membership.is_some_and(|own| own.is_closed);
+    let revival = match consumer.process {
+        _ if has_closed || is_removed_consumer(state.snapshot, consumer) => return Vec::new(),
+        ClientProcess::Frozen => Some(Command::Thaw { client: name() }),
+        _ if has_ended(consumer) => start_consumer(state, &consumer.name),
+        _ => None,
+    };
+    let would_stay = membership.is_some_and(|own| own.instance.is_some() && !own.is_librdkafka);
+    let close = Command::CloseConsumer { consumer: name(), operation: would_stay.then(|| "LEAVE_GROUP".to_owned()) };
+    let exit = membership.is_none().then(|| Command::Crash { client: name() });
+    revival.into_iter().chain([close]).chain(exit).collect()
+}
+
+/// Deletes a topic. Its clients give it up first, because their next metadata request would create it again.
+pub fn topic(state: State<'_>, topic: &str) -> Vec<Command> {
+    let snapshot = state.snapshot;
+    let producers = snapshot.producers.iter().flat_map(|producer| forget(state, producer, topic));
+    let consumers = snapshot.consumers.iter().filter(|it| !has_ended(it)).flat_map(|it| unsubscribe(state, it, topic));
+    producers.chain(consumers).chain([Command::DeleteTopic { topic: topic.to_owned() }]).collect()
+}
+
+/// A producer keeps requesting the metadata of every topic that it has used, until it restarts.
+fn forget(state: State<'_>, producer: &ProducerSnapshot, topic: &str) -> Vec<Command> {
+    let is_running = producer.process == ClientProcess::Running && producer.state == ProducerState::Ready;
+    let Some(mut spec) = state.starts.producer(&producer.name, state.snapshot.moment).filter(|_| is_running) else {
+        return Vec::new();
+    };
+    let stream = spec.workload.take_if(|workload| workload.topic == topic);
+    if stream.is_none() && !producer.metadata.contains_key(topic) {
+        return Vec::new();
+    }
+    let stop = stream.map(|_| Command::SetWorkload { producer: spec.name.clone(), workload: None });
+    // Closing would flush these records, and retry them until the topic exists again.
+    let has_records = producer.waiting_count > 0 || producer.batches.iter().any(|batch| *batch.topic == *topic);
+    let crash = has_records.then(|| Command::Crash { client: spec.name.clone() });
+    stop.into_iter().chain(crash).chain(restart_producer(spec)).collect()
+}
+
+/// A pipeline cannot run without its output topic, so it closes.
+fn unsubscribe(state: State<'_>, own: &ConsumerSnapshot, topic: &str) -> Vec<Command> {
+    let is_output = |it| pipeline::consumer_of(it) == Some(&own.name) && pipeline::output_topic(it) == Some(topic);
+    if state.snapshot.producers.iter().any(is_output) {
+        return consumer(state, own);
+    }
+    let subscribed = own.membership.as_ref().map_or(&[][..], |membership| &membership.topics);
+    if subscribed.iter().chain(own.positions.iter().map(|at| &at.topic)).all(|name| **name != *topic) {
+        return Vec::new();
+    }
+    let topics = Vec::from_iter(subscribed.iter().filter(|name| ***name != *topic).map(ToString::to_string));
+    let assigned = own.positions.iter().filter(|at| *at.topic != *topic);
+    let partitions = Vec::from_iter(assigned.map(|at| format!("{}-{}", at.topic, at.partition)));
+    let consumer = own.name.to_string();
+    vec![match (topics.is_empty(), partitions.is_empty()) {
+        (false, _) => Command::Subscribe { consumer, topics, pattern: None, re2j: None },
+        (true, false) => Command::Assign { consumer, partitions },
+        (true, true) => Command::Unsubscribe { consumer },
+    }]
+}

@@ -1,0 +1,46 @@
+//! The playground's overview of a cluster without a topic: a place for each kind of thing, with a button that adds one.
+
+use moves::actions::Verb;
+use picture::{Area, ButtonStyle, ButtonVariant, Control, ControlKind, Dash, Item, Part, Picture, Tone, text};
+use viewkit::{Input, Press, click, font_size};
+
+/// Below this width the places are stacked.
+const ROW_MIN: f32 = 520.0;
+/// The room for an arrow between two places.
+const ARROW: f32 = 52.0;
+/// The room for the brokers, and for the count of clients above them.
+const FOOT: f32 = 76.0;
+const HEIGHT_MAX: f32 = 340.0;
+
+pub fn draw(input: &Input<'_>) -> Picture {
+    let mut picture = Picture::new(input.size);
+    "There is no topic yet.".clone_into(&mut picture.summary);
+    let room = input.size.area().split_bottom(FOOT, 0.0).1.inset(20.0, 2.0);
+    let room = Area::around(room.center(), room.width, room.height.min(HEIGHT_MAX));
+    let areas = if room.width < ROW_MIN {
+        [0, 1, 2].map(|row| room.row(row, 3, 6.0))
+    } else {
+        let side = (room.width * 0.21).max(120.0);
+        let (producer, rest) = room.split_left(side, ARROW);
+        let (consumer, topic) = rest.split_right(side, ARROW);
+        let arrow =
+            |from: Area| Part::arrow([8.0, ARROW - 8.0].map(|x| from.at(1.0, 0.5).offset(x, 0.0)), Tone::Wire, 1.25);
+        picture.add(Item::new("blank:arrows").with_all([producer, topic].map(arrow)));
+        [producer, topic, consumer]
+    };
+    let places = [
+        ("producer", "+ Producer", "Writes records", Press::of(Verb::AddProducer)),
+        ("topic", "+ Topic", "Stores them", Press::CREATE_TOPIC),
+        ("consumer", "+ Consumer", "Reads them", Press::of(Verb::AddConsumer)),
+    ];
+    for ((keyword, label, purpose, press), area) in places.into_iter().zip(areas) {
+        let outline = Part::rect(area, 12.0).stroke(Tone::Wire, 1.0).dash(Dash::Dashed);
+        let purpose = text(area.center().offset(0.0, 13.0), purpose).size(font_size::BODY).dim().middle();
+        picture.add(Item::new(format!("blank:{keyword}")).with(outline).with(purpose));
+        let kind = ControlKind::Button(click::add(keyword), ButtonStyle::text(label, ButtonVariant::Link));
+        let button = Control::new(format!("blank:{keyword}/add"), label, kind).named(press);
+        let place = Area::around(area.center().offset(0.0, -10.0), button.natural_width(), 26.0);
+        picture.controls.push(button.at(place));
+    }
+    picture
+}
