@@ -27,24 +27,32 @@ for (const [name, options, way] of WAYS) {
     test(`the playground's actions take two clicks by ${name}`, { tag: name === "phone" ? ["@engine", "@moves", "@workbench"] : [] }, async ({ page, axe }) => {
       await openPlayground(page, SHOP);
       await page.getByRole("combobox", { name: "Speed" }).selectOption({ label: "5×" });
+      const press = (button) => way.press(page, card(page).getByRole("button", { name: button, exact: true }));
       const act = async (id, button) => {
         await way.open(page, id);
-        await way.press(page, card(page).getByRole("button", { name: button, exact: true }));
+        await press(button);
         await expect(card(page)).toBeHidden();
       };
       const shows = (id, label) => expect(node(page, id)).toHaveAttribute("aria-label", label);
 
-      await act("producer:web-shop", "librdkafka");
+      await way.open(page, "producer:web-shop");
+      await card(page).getByRole("combobox", { name: "Library" }).selectOption("librdkafka");
+      await press("Close the card");
+      await expect(card(page)).toBeHidden();
       await shows("producer:web-shop", /librdkafka/);
       await act("producer:checkout", "Send");
       await shows("producer:checkout", /1 sent/);
       for (const end of ["Commit", "Abort"]) {
-        await act("producer:checkout", "Begin");
-        await shows("producer:checkout", /In a transaction/);
-        await act("producer:checkout", "Send");
+        // The card stays open until the transaction ends.
+        await way.open(page, "producer:checkout");
+        await press("Begin");
+        await expect(card(page)).toContainText("In a transaction");
+        await press("Send");
         // An abort discards a record that has not left the producer.
         await expect(status(page)).toContainText(/offset/);
-        await act("producer:checkout", end);
+        await card(page).getByRole("button", { name: /^Rename/ }).focus();
+        await press(end);
+        await expect(card(page)).toBeHidden();
         await shows("producer:checkout", /sent/);
       }
       await act("consumer:consumer-1", "KIP-848");

@@ -1,7 +1,8 @@
 // The playground's first screen: its controls, cards, dock and keyboard path, and the widget with the same run.
 import { expect, test } from "../fixtures.mjs";
 import { LAPTOP, PHONE } from "../lesson_page.mjs";
-import { card, clickItem, node, openPlayground, openTerminal, rest, shareStatus, status, tool, useTool } from "../playground_page.mjs";
+import { card, clickItem, node, openPlayground, openTerminal, rest, status, tool, useTool } from "../playground_page.mjs";
+import { copyLink } from "../share_dialog.mjs";
 
 test.use({ viewport: LAPTOP });
 
@@ -68,27 +69,26 @@ for (const viewport of [LAPTOP, PHONE]) {
 test("a producer's card sends to another topic", WORKBENCH, async ({ page }) => {
   await openPlayground(page);
   await clickItem(page, "producer:mobile-app");
-  await expect(card(page).getByRole("combobox")).toHaveValue("orders");
-  await card(page).getByRole("combobox").selectOption("payments");
-  await card(page).getByLabel("Key").press("Enter");
+  await card(page).getByRole("button", { name: "More actions" }).click();
+  await expect(card(page).getByLabel("Send to")).toHaveValue("orders");
+  await card(page).getByLabel("Send to").selectOption("payments");
+  await card(page).getByLabel("Key", { exact: true }).press("Enter");
   await expect(status(page)).toContainText("payments");
 });
 
-test("Add accepts its defaults with Enter, and Share confirms below its button", WORKBENCH, async ({ page, context, axe }) => {
+test("Add accepts its defaults with Enter, and Share copies a link", WORKBENCH, async ({ page, context, axe }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await openPlayground(page);
   await rest(page);
-  await page.locator(".play-add summary").click();
+  await tool(page, /^Add$/).click();
   await axe();
   await tool(page, /^Producer/).click();
-  const name = page.getByRole("dialog", { name: "Add" }).getByLabel("Name");
+  const name = page.locator(".play-add").getByLabel("Name");
   await expect(name).toBeFocused();
   const added = await name.inputValue();
   await page.keyboard.press("Enter");
   await expect(node(page, `producer:${added}`)).toBeAttached();
-  await tool(page, "Share").click();
-  const [confirmation, button] = [await shareStatus(page).getByText("Link copied").boundingBox(), await tool(page, "Share").boundingBox()];
-  expect(Math.hypot(confirmation.y - button.y - button.height, confirmation.x + confirmation.width - button.x - button.width)).toBeLessThan(20);
+  expect(await copyLink(page)).toContain("#/s/");
 });
 
 test("the terminal docks beside the picture, and a larger window magnifies nothing", WORKBENCH, async ({ page }) => {

@@ -1,24 +1,53 @@
 //! The card that opens on a broker, topic, partition, client, group or link: its state and what can be done to it.
 
+mod changes;
 mod cluster;
 mod consumers;
+mod members;
+mod placement;
 mod producers;
 mod view_links;
+mod workload;
 
-use engine::{Command, Snapshot};
+use engine::{Command, InputError, Snapshot};
 use moves::actions::{Offer, Starts, State, Verb, library_switch};
 use picture::{ItemId, MoveId, Segment};
 use player::Player;
 use views::{libraries, offer_entry};
 
 use crate::Entity;
+use crate::fields::{self, Field};
+pub use changes::{configure, remove};
+pub(crate) use members::MEMBERS_MAX;
 pub use producers::Sender;
 pub use view_links::ViewLink;
+pub(crate) use workload::SAMPLE_KEYS;
 
-/// The label of the row of libraries.
-pub const LIBRARY: &str = "Library";
-/// The same on the card of a group's member.
-pub const GROUP_LIBRARY: &str = "Group's library";
+/// The moves in a card's last row: faults, and what ends them.
+const FAULTS: [Verb; 13] = [
+    Verb::Crash,
+    Verb::Kill,
+    Verb::KillLeader,
+    Verb::Stop,
+    Verb::Start,
+    Verb::Restart,
+    Verb::Freeze,
+    Verb::Unfreeze,
+    Verb::Isolate,
+    Verb::Reconnect,
+    Verb::CutLink,
+    Verb::SlowLink,
+    Verb::HealLink,
+];
+/// The general moves that are not folded under "More".
+const FREQUENT: [Verb; 6] = [
+    Verb::AddPartition,
+    Verb::AddProducer,
+    Verb::AddConsumer,
+    Verb::ElectPreferred,
+    Verb::ElectUnclean,
+    Verb::ResumeSending,
+];
 
 /// What opens next to the selected thing.
 #[derive(Clone, Debug, PartialEq)]
@@ -28,6 +57,14 @@ pub struct Card {
     pub detail: String,
     /// What is not modelled of its client library.
     pub caveat: Option<String>,
+    /// Where a group keeps its offsets.
+    pub note: Option<String>,
+    /// What Rename changes, if it has a name of its own.
+    pub name: Option<String>,
+    pub is_removable: bool,
+    pub fields: Vec<Field>,
+    /// Those under "More".
+    pub rare_fields: Vec<Field>,
     /// What the config editor and the list of commands open on.
     pub entity: Entity,
     /// A field for a key, if it can send records.
@@ -40,36 +77,69 @@ pub struct Card {
 /// Buttons that belong together.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
+    pub place: Place,
     /// Empty for the general actions.
     pub label: &'static str,
     pub buttons: Vec<Segment>,
+}
+
+/// Where a row is on its card.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Place {
+    /// A list above the fields.
+    Library,
+    Body,
+    /// Folded under "More".
+    More,
+    Foot,
 }
 
 fn has_verb(button: &Segment, verb: Verb) -> bool {
     button.name.as_ref().is_some_and(|name| name.id.verb == verb.id())
 }
 
-/// Whether a button kills a process.
-pub fn is_fault(button: &Segment) -> bool {
-    [Verb::Kill, Verb::KillLeader, Verb::Crash].into_iter().any(|verb| has_verb(button, verb))
+/// Whether the card stays open after this button, because the next move is on it too.
+pub fn leads_on(button: &Segment) -> bool {
+    has_verb(button, Verb::Begin)
 }
 
 impl Card {
     fn new(entity: Entity, title: impl Into<String>, detail: impl Into<String>) -> Card {
         let (title, detail) = (title.into(), detail.into());
-        Card { title, detail, caveat: None, entity, sender: None, rows: Vec::new(), links: Vec::new() }
+        let name = match &entity {
+            Entity::Topic(name) | Entity::Producer(name) | Entity::Consumer(name) | Entity::Group(name) => {
+                Some(name.clone())
+            }
+            _ => None,
+        };
+        let is_removable = !matches!(entity, Entity::Partition(..) | Entity::Link(..));
+        let (caveat, note, fields, rare_fields, sender, rows, links) = Default::default();
+        Card { title, detail, caveat, note, name, is_removable, fields, rare_fields, entity, sender, rows, links }
     }
 
-    fn with(mut self, label: &'static str, buttons: Vec<Segment>) -> Card {
-        match self.rows.iter_mut().find(|row| row.label == label) {
+    fn with(mut self, place: Place, label: &'static str, buttons: Vec<Segment>) -> Card {
+        match self.rows.iter_mut().find(|row| (row.place, row.label) == (place, label)) {
             Some(row) => row.buttons.extend(buttons),
-            None => self.rows.extend((!buttons.is_empty()).then_some(Row { label, buttons })),
+            None => self.rows.extend((!buttons.is_empty()).then_some(Row { place, label, buttons })),
         }
         self
     }
 
-    fn with_actions(self, label: &'static str, offers: Vec<Offer>) -> Card {
-        self.with(label, offers.iter().map(offer_entry).collect())
+    fn with_button(self, button: Segment) -> Card {
+        let is_among = |verbs: &[Verb]| verbs.iter().any(|verb| has_verb(&button, *verb));
+        let (place, label) = match () {
+            // Remove does the same, and is not mistaken for closing the card.
+            () if is_among(&[Verb::Close]) => return self,
+            () if is_among(&[Verb::Begin, Verb::Commit, Verb::Abort]) => (Place::Body, "Transaction"),
+            () if is_among(&FAULTS) => (Place::Foot, ""),
+            () if is_among(&FREQUENT) => (Place::Body, ""),
+            () => (Place::More, ""),
+        };
+        self.with(place, label, vec![button])
+    }
+
+    fn with_actions(self, offers: Vec<Offer>) -> Card {
+        offers.iter().map(offer_entry).fold(self, Card::with_button)
     }
 
     pub fn buttons(&self) -> impl Iterator<Item = &Segment> {
@@ -97,15 +167,15 @@ pub fn card(player: &Player, snapshot: &Snapshot, id: &str, menu: &[Segment]) ->
         ItemId::Topic(name) => cluster::topic(state, &name),
         ItemId::Partition(name) => cluster::partition(state, &name),
         ItemId::Link { partition, client } => cluster::link(snapshot, &partition, &client),
-        ItemId::Producer(name) => producers::card(state, &name),
+        ItemId::Producer(name) => producers::card(player, state, &name),
         ItemId::Consumer(name) => consumers::consumer(state, &name),
         ItemId::Group(name) => consumers::group(state, &name),
         ItemId::Rack(_) | ItemId::Key(_) => None,
     }?;
     card.links = view_links::of(snapshot, &card.entity);
     card.links.retain(|link| link.view != player.view());
-    let more = menu.iter().filter(|entry| !card.covers(entry)).cloned().collect();
-    Some(card.with("", more))
+    let more: Vec<_> = menu.iter().filter(|entry| !card.covers(entry)).cloned().collect();
+    Some(more.into_iter().fold(card, Card::with_button))
 }
 
 /// The commands that restart a client, or its whole group, with another library of the catalogue.
@@ -125,4 +195,8 @@ pub fn switch_library(player: &Player, entity: &Entity, library: &str) -> Vec<Co
 
 fn starts(player: &Player) -> Starts {
     Starts::new(player.timeline(0).scenario(), player.timeline(0).commands())
+}
+
+fn gone() -> InputError {
+    fields::invalid("It does not exist at this point of the run.")
 }

@@ -1,6 +1,5 @@
 //! The model of the command picker: a table of every engine command, and the forms generated from it.
 
-mod additions;
 mod field;
 mod form;
 mod prefill;
@@ -9,7 +8,6 @@ mod roster;
 mod table;
 mod title;
 
-pub use additions::{Addition, additions};
 pub use field::{Field, Kind, Names};
 pub use form::{Form, read_command};
 pub use prefill::Prefill;

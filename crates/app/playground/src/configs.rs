@@ -7,6 +7,7 @@ mod owner;
 mod rows;
 mod values;
 
+pub(crate) use change::commands;
 pub use change::{Edit, blamed, change};
 pub use owner::Owner;
 pub use rows::{Row, Sheet};

@@ -2,6 +2,7 @@
 //!
 //! An action card is a function of the selected item's id and the snapshot, so it is the same in every view.
 
+pub mod additions;
 pub mod cards;
 mod change;
 pub mod commands;
@@ -10,8 +11,10 @@ pub mod configs;
 pub mod embed;
 mod entity;
 pub mod examples;
+pub mod fields;
 mod file_name;
 mod link_size;
+pub mod names;
 pub mod recording;
 mod wanted;
 mod workbench;

@@ -1,24 +1,28 @@
 //! The card of actions next to the selected broker, partition, client, group or link.
 
+mod controls;
+mod title;
+
 use std::rc::Rc;
 
-use engine::Command;
-use picture::{Action, Area, MoveId, Segment, Size};
-use playground::cards::{self, Card, Row, ViewLink};
+use picture::{Action, Area, Item, Picture, Size};
+use playground::Entity;
+use playground::cards::{self, Card, Place};
 use ui::figure::observe::use_resize;
-use ui::figure::{LibraryPicker, place_beside};
+use ui::figure::place_beside;
 use ui::icons::Icon;
 use ui::session::{Rate, use_selector};
-use views::Subject;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement, HtmlInputElement, HtmlSelectElement};
+use web_sys::{Element, HtmlElement};
 use yew::{
-    Callback, Html, KeyboardEvent, NodeRef, Properties, SubmitEvent, classes, component, hook, html, use_callback,
-    use_effect, use_effect_with, use_node_ref, use_state_eq,
+    Callback, Html, KeyboardEvent, NodeRef, Properties, component, hook, html, use_callback, use_effect,
+    use_effect_with, use_node_ref, use_state_eq,
 };
 
 use super::handle::Playground;
 use super::sheets::Sheet;
+use controls::Controls;
+use title::Title;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct CardsProps {
@@ -39,12 +43,18 @@ pub fn Cards(props: &CardsProps) -> Html {
     html! { <ActionCard {key} outer={props.clone()} {id} {card} /> }
 }
 
+/// The item with this id, or else one that stands for it, as a coordinator does for its broker.
+fn item_of<'a>(picture: &'a Picture, id: &str) -> Option<&'a Item> {
+    let selects_it = |item: &&Item| matches!(&item.click, Some(Action::Select(own)) if own == id);
+    picture.item(id).or_else(|| picture.items.iter().map(|item| &**item).find(selects_it))
+}
+
 fn selected(playground: &Playground) -> Option<(Rc<str>, Rc<Card>)> {
     let session = playground.session();
     let id = session.selection().filter(|id| views::has_card(id))?;
     let (picture, snapshot) = (session.picture(), session.snapshot(0));
     let menu = match &picture {
-        Some(picture) => &picture.item(&id)?.menu[..],
+        Some(picture) => &item_of(picture, &id)?.menu[..],
         None => &[],
     };
     let card = session.read(|player| cards::card(player, &snapshot, &id, menu))?;
@@ -58,15 +68,16 @@ struct ActionCardProps {
     card: Rc<Card>,
 }
 
-/// It takes the focus when it opens. It closes after an action, so that it does not hide the effect.
+/// It takes the focus when it opens. It closes after most buttons, so that it does not hide the effect.
 #[component]
 fn ActionCard(props: &ActionCardProps) -> Html {
     let ActionCardProps { outer, card, .. } = props;
-    let (node, field, topic_list) = (use_node_ref(), use_node_ref(), use_node_ref());
+    let (node, shows_more) = (use_node_ref(), use_state_eq(|| false));
     use_place(props, &node);
     use_focus(&node);
-    let problem = use_state_eq(|| None::<String>);
-    let clicks = Clicks { playground: outer.playground.clone(), problem: problem.setter() };
+    // A refused choice is reset by a render, even if the reason is the same as before.
+    let problem = yew::use_state(|| None::<String>);
+    let controls = Controls { playground: outer.playground.clone(), problem: problem.setter() };
     let session = outer.playground.session();
     let close = Callback::from(move |()| session.clear_selection());
     let onkeydown = {
@@ -84,135 +95,40 @@ fn ActionCard(props: &ActionCardProps) -> Html {
             onsheet.emit(sheet.clone());
         }
     };
-    let has_configs = !matches!(card.entity, playground::Entity::Link(..));
+    let has_configs = !matches!(card.entity, Entity::Link(..));
+    let is_unfolded = *shows_more;
     html! {
         <div class="placed action-card" role="dialog" aria-label={card.title.clone()} ref={node} {onkeydown}>
-            <div class="action-card-head"><h2>{ &card.title }</h2><p>{ &card.detail }</p></div>
-            if let Some(caveat) = &card.caveat { <p role="note">{ caveat }</p> }
-            { for card.rows.iter().map(|row| clicks.row(row)) }
-            if let Some(sender) = &card.sender {
-                <form class="action-row" onsubmit={clicks.on_send(&field, &topic_list)}>
-                    <label class="field inline"><span>{ "Key" }</span>
-                        <input type="text" ref={field} placeholder={sender.proposed_key.clone()} autocomplete="off" autocapitalize="off" spellcheck="false" />
-                    </label>
-                    <label class="field inline"><span class="hidden-visually">{ "Topic" }</span>
-                        <select ref={topic_list}>
-                            { for sender.topics.iter().map(|topic| html! { <option key={topic.as_str()} selected={*topic == sender.topic}>{ topic }</option> }) }
-                        </select>
-                    </label>
-                    <button class="button">{ "Send" }</button>
-                </form>
-            }
+            <div class="action-card-head"><Title playground={outer.playground.clone()} {card} /><p>{ &card.detail }</p></div>
+            <>{ for card.caveat.iter().chain(&card.note).map(|note| html! { <p role="note">{ note }</p> }) }</>
+            { controls.part(card, Place::Library, &[]) }
+            { controls.part(card, Place::Body, &card.fields) }
             if !card.links.is_empty() {
-                <div class="action-row action-links" role="group" aria-label="Views that explain it">
+                <div class="action-links" role="group" aria-label="Views that explain it">
                     <span aria-hidden="true">{ "See" }</span>
-                    { for card.links.iter().map(|link| clicks.view_link(link)) }
+                    { for card.links.iter().map(|link| controls.view_link(link)) }
                 </div>
             }
-            if let Some(problem) = &*problem { <p class="field-error" role="alert">{ problem }</p> }
-            <div class="action-card-foot">
+            <div class="action-links action-tools">
                 if has_configs {
-                    <button type="button" class="text-link" onclick={opens(Sheet::Settings(Some(card.entity.clone())))}>{ "Configs" }</button>
+                    <button type="button" class="text-link" onclick={opens(Sheet::Settings(Some(card.entity.clone())))}>{ "All configs" }</button>
                     <button type="button" class="text-link" onclick={outer.oninspect.reform(|_| ())}>{ "Inspect" }</button>
                 }
+                <button type="button" class="text-link" aria-expanded={is_unfolded.to_string()} onclick={move |_| shows_more.set(!is_unfolded)}>
+                    { "More actions" }{ if is_unfolded { Icon::Up.html() } else { Icon::Down.html() } }
+                </button>
+            </div>
+            if is_unfolded {
+                { controls.part(card, Place::More, &card.rare_fields) }
                 <button type="button" class="text-link" onclick={opens(Sheet::Commands(Some(card.entity.clone())))}>{ "All commands" }</button>
-                <button type="button" class="icon" aria-label="Close the card" onclick={close.reform(|_| ())}>{ Icon::Close.html() }</button>
+            }
+            <div class="action-card-foot">
+                if let Some(problem) = &*problem { <p class="field-error" role="alert">{ problem }</p> }
+                { controls.part(card, Place::Foot, &[]) }
+                if card.is_removable { { controls.remove_button() } }
             </div>
+            <button type="button" class="icon" aria-label="Close the card" onclick={close.reform(|_| ())}>{ Icon::Close.html() }</button>
         </div>
-    }
-}
-
-/// Carries out what is clicked. Each handler looks the card up again, because the run may have moved on.
-#[derive(Clone)]
-struct Clicks {
-    playground: Playground,
-    problem: yew::UseStateSetter<Option<String>>,
-}
-
-impl Clicks {
-    fn row(&self, row: &Row) -> Html {
-        let is_choice = row.buttons.iter().any(|button| button.is_on);
-        let button = |button: &Segment| {
-            let Some(id) = button.move_id() else { return Html::default() };
-            let key = id.to_string();
-            let clicks = self.clone();
-            html! {
-                <button {key} type="button" class={classes!("button", cards::is_fault(button).then_some("fault"))}
-                    aria-pressed={is_choice.then(|| button.is_on.to_string())}
-                    aria-disabled={matches!(button.action, Action::Refuse(_)).then_some("true")}
-                    onclick={move |_| clicks.press(&id)}>{ &button.label }</button>
-            }
-        };
-        let label = if row.label.is_empty() { "Actions" } else { row.label };
-        html! {
-            <div key={label} class="action-row" role="group" aria-label={label}>
-                if !row.label.is_empty() { <span aria-hidden="true">{ row.label }</span> }
-                { for row.buttons.iter().map(button) }
-                if [cards::LIBRARY, cards::GROUP_LIBRARY].contains(&row.label) { { self.more_libraries() } }
-            </div>
-        }
-    }
-
-    fn view_link(&self, link: &ViewLink) -> Html {
-        let (session, ViewLink { label, view, focus }) = (self.playground.session(), link.clone());
-        let onclick = move |_| {
-            let focus = focus.clone();
-            session.apply(|player| player.set_subject(Subject { focus, selection: None, ..player.subject().clone() }));
-            session.show_view(view);
-        };
-        html! { <button type="button" class="text-link" {onclick}>{ label }</button> }
-    }
-
-    fn more_libraries(&self) -> Html {
-        let clicks = self.clone();
-        let onpick = Callback::from(move |library: &'static str| {
-            let Some((_, card)) = selected(&clicks.playground) else { return };
-            let commands = clicks.playground.read(|_, player| cards::switch_library(player, &card.entity, library));
-            if clicks.give(commands, None) {
-                clicks.playground.session().clear_selection();
-            }
-        });
-        html! { <LibraryPicker {onpick} /> }
-    }
-
-    fn press(&self, id: &MoveId) {
-        let Some((_, card)) = selected(&self.playground) else { return };
-        let Some(Segment { label, action, is_on: false, .. }) = card.button(id) else { return };
-        let is_done = match action {
-            Action::Refuse(_) => false,
-            Action::Run(_) => match player::commands_of(action) {
-                Ok(commands) => self.give(commands, Some(format!("{}: {label}.", card.title))),
-                Err(error) => self.note(Err(error)),
-            },
-            _ => self.note(self.playground.update(|bench, player| bench.perform(player, action))),
-        };
-        if is_done {
-            self.playground.session().clear_selection();
-        }
-    }
-
-    fn on_send(&self, field: &NodeRef, topic_list: &NodeRef) -> Callback<SubmitEvent> {
-        let (clicks, field, topic_list) = (self.clone(), field.clone(), topic_list.clone());
-        Callback::from(move |event: SubmitEvent| {
-            event.prevent_default();
-            let Some(mut sender) = selected(&clicks.playground).and_then(|(_, card)| card.sender.clone()) else {
-                return;
-            };
-            sender.topic = topic_list.cast::<HtmlSelectElement>().map_or(sender.topic, |list| list.value());
-            let typed = field.cast::<HtmlInputElement>().map(|field| field.value()).filter(|key| !key.is_empty());
-            if clicks.give(sender.send(typed.as_ref().unwrap_or(&sender.proposed_key)), None) {
-                clicks.playground.session().clear_selection();
-            }
-        })
-    }
-
-    fn give(&self, commands: Vec<Command>, headline: Option<String>) -> bool {
-        self.note(self.playground.update(|bench, player| bench.give(player, commands, headline)))
-    }
-
-    fn note(&self, result: Result<(), engine::InputError>) -> bool {
-        self.problem.set(result.as_ref().err().map(ToString::to_string));
-        result.is_ok()
     }
 }
 
@@ -222,6 +138,10 @@ fn use_place(props: &ActionCardProps, node: &NodeRef) {
     let size = use_state_eq(Size::default);
     let on_size = use_callback(size.setter(), |next, size| size.set(next));
     use_resize(&props.outer.figure_box, &on_size);
+    // A field's error makes the card taller.
+    let own_size = use_state_eq(Size::default);
+    let on_own_size = use_callback(own_size.setter(), |next, size| size.set(next));
+    use_resize(node, &on_own_size);
     let (props, node) = (props.clone(), node.clone());
     use_effect(move || {
         if let (Some(card), Some((anchor, room))) = (node.cast(), anchor_and_room(&props, *size)) {
@@ -237,7 +157,7 @@ fn anchor_and_room(props: &ActionCardProps, size: Size) -> Option<(Area, Area)> 
     let figure = props.outer.figure_box.cast::<Element>()?;
     let picture_box = figure.query_selector(".picture-box").ok()??;
     let top = (picture_box.get_bounding_client_rect().top() - figure.get_bounding_client_rect().top()) as f32;
-    let item = picture.item(&props.id)?.bounds();
+    let item = item_of(&picture, &props.id)?.bounds();
     let headline_end = top + picture.item("outcome").map_or(0.0, |outcome| outcome.bounds().bottom());
     Some((Area { y: item.y + top, ..item }, Area::new(0.0, headline_end, size.width, size.height - headline_end)))
 }

@@ -9,6 +9,8 @@ mod store;
 
 pub use command_picker::CommandPicker;
 pub use config_editor::ConfigEditor;
+pub use input::error_text;
+pub use store::{Store, use_store};
 
 /// Applies a change to the run as one undo step.
 pub type OnChange = yew::Callback<playground::Change, Result<(), engine::InputError>>;

@@ -2,12 +2,13 @@
 
 use engine::event::LinkState;
 use engine::snapshot::{BrokerState, PartitionSnapshot, TopicSnapshot};
-use engine::{NodeId, Snapshot};
+use engine::{Duration, NodeId, Snapshot};
 use moves::actions;
 use moves::actions::{State, Verb};
 
-use super::Card;
+use super::{Card, placement};
 use crate::Entity;
+use crate::fields::{self, Property};
 
 /// The partitions that a broker's card names; more are counted.
 const NAMED_MAX: usize = 4;
@@ -27,17 +28,32 @@ pub fn broker(state: State<'_>, id: u32) -> Option<Card> {
         }
         BrokerState::Running => format!("Leader of {}", units::count(led.len(), "partition")),
     };
-    Some(Card::new(Entity::Broker(id), format!("Broker {id}"), detail).with_actions("", actions::broker(state, id)))
+    Some(Card::new(Entity::Broker(id), format!("Broker {id}"), detail).with_actions(actions::broker(state, id)))
 }
 
 pub fn topic(state: State<'_>, name: &str) -> Option<Card> {
     let topic = state.snapshot.topics.iter().find(|topic| &*topic.name == name)?;
     let partitions = units::count(topic.partitions.len(), "partition");
     let detail = format!("{partitions}, replication factor {}", topic.replication_factor);
-    Some(
-        Card::new(Entity::Topic(name.to_owned()), format!("Topic {name}"), detail)
-            .with_actions("", actions::topic(state, name)),
-    )
+    let mut card = Card::new(Entity::Topic(name.to_owned()), format!("Topic {name}"), detail);
+    let config = |name: &str| topic.configs.get(name).map(|value| &**value);
+    let time = |label, name| {
+        let value = config(name).unwrap_or_default();
+        let with_unit = value.parse().map(|millis| fields::duration_text(Duration::from_millis(millis)));
+        Property::TimeConfig(name).text(label, with_unit.as_deref().unwrap_or(value), "The brokers' default")
+    };
+    let policies =
+        [("", "The brokers' default"), ("delete", "Delete"), ("compact", "Compact"), ("compact,delete", "Both")];
+    card.fields = placement::topic_fields(topic);
+    card.fields.push(time("Retention", "retention.ms"));
+    card.rare_fields = vec![
+        time("Roll after", "segment.ms"),
+        Property::Config("cleanup.policy").list("Cleanup", config("cleanup.policy").unwrap_or_default(), &policies),
+    ];
+    if topic.is_internal {
+        (card.name, card.is_removable) = (None, false);
+    }
+    Some(card.with_actions(actions::topic(state, name)))
 }
 
 /// A partition by a name such as `orders-2`.
@@ -57,7 +73,8 @@ pub fn partition(state: State<'_>, name: &str) -> Option<Card> {
     let mut offers = actions::partition(state, &topic.name, own.partition);
     offers.extend(actions::topic(state, &topic.name).into_iter().filter(|offer| offer.verb == Verb::AddPartition));
     let entity = Entity::Partition(topic.name.to_string(), own.partition);
-    Some(Card::new(entity, format!("Partition {name}"), detail).with_actions("", offers))
+    let card = Card::new(entity, format!("Partition {name}"), detail).with_actions(offers);
+    Some(Card { fields: vec![placement::partition_field(own)], ..card })
 }
 
 /// The link from a client to a partition's leader, or without a partition to all brokers.
@@ -77,5 +94,5 @@ pub fn link(snapshot: &Snapshot, partition: &str, name: &str) -> Option<Card> {
     let offers = actions::link(snapshot, &client, &brokers);
     let end = leader.map_or("all brokers".to_owned(), |leader| format!("broker {leader}"));
     let entity = Entity::Link(client.clone(), brokers.first()?.clone());
-    Some(Card::new(entity, format!("Link from {name} to {end}"), detail).with_actions("", offers))
+    Some(Card::new(entity, format!("Link from {name} to {end}"), detail).with_actions(offers))
 }

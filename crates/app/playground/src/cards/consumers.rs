@@ -1,15 +1,16 @@
 //! The cards of consumers and groups.
 
-use engine::Command;
 use engine::client::libraries::Library;
+use engine::group::GroupType;
 use engine::snapshot::ClientProcess;
+use engine::{Command, NodeId};
 use moves::actions;
 use moves::actions::State;
 use moves::variation;
 use picture::Segment;
 use views::{Press, click, offer_entry};
 
-use super::{Card, GROUP_LIBRARY, LIBRARY};
+use super::{Card, Place, members};
 use crate::Entity;
 
 pub fn consumer(state: State<'_>, name: &str) -> Option<Card> {
@@ -24,16 +25,22 @@ pub fn consumer(state: State<'_>, name: &str) -> Option<Card> {
         (_, Some(membership)) => format!("Member of {}", membership.group),
         (_, None) => "No group".to_owned(),
     };
-    let card =
-        Card::new(Entity::Consumer(name.to_owned()), name, detail).with_actions("", actions::consumer(state, name));
+    let mut offers = actions::consumer(state, name);
+    offers.extend((!has_ended).then(|| actions::isolation(state.snapshot, &NodeId::Consumer { name: name.into() })));
+    let mut card = Card::new(Entity::Consumer(name.to_owned()), name, detail).with_actions(offers);
+    card.fields = members::consumer_fields(state, consumer);
     let Some(membership) = membership else {
         let spec = state.starts.consumer(name, state.snapshot.moment).filter(|_| !has_ended);
         let used = spec.map(|spec| spec.client.unwrap_or_else(|| "java".to_owned()));
         let switch = |library: &str| switch_library(state, name, library).unwrap_or_default();
-        return Some(card.with(LIBRARY, library_buttons(used.as_slice(), &switch)));
+        return Some(card.with(Place::Library, "Library", library_buttons(used.as_slice(), &switch)));
     };
     let group = &membership.group;
-    Some(card.with("Group's protocol", protocols(state, group)).with(GROUP_LIBRARY, libraries(state, group)))
+    Some(card.with(Place::Body, "Group's protocol", protocols(state, group)).with(
+        Place::Library,
+        "Group's library",
+        libraries(state, group),
+    ))
 }
 
 /// Restarts a consumer with another library. A member restarts with its group, because their assignors must match.
@@ -52,10 +59,25 @@ pub fn switch_library(state: State<'_>, name: &str, library: &str) -> Option<Vec
 }
 
 pub fn group(state: State<'_>, name: &str) -> Option<Card> {
-    let group = state.snapshot.groups.iter().find(|group| &*group.group == name)?;
-    let detail = format!("{}, {}", group.state.name(), units::count(group.members.len(), "member"));
-    let card = Card::new(Entity::Group(name.to_owned()), format!("Group {name}"), detail);
-    Some(card.with("Rebalance protocol", protocols(state, name)).with(LIBRARY, libraries(state, name)))
+    let group = state.snapshot.groups.iter().find(|group| &*group.group == name);
+    let detail = match group {
+        Some(group) => format!("{}, {}", group.state.name(), units::count(group.members.len(), "member")),
+        None => members::of(state, name).next().map(|_| "Not formed".to_owned())?,
+    };
+    let mut card = Card::new(Entity::Group(name.to_owned()), format!("Group {name}"), detail);
+    card.fields = members::group_fields(state, name);
+    card.note = group.map(|group| {
+        let stored = if group.group_type == GroupType::Share { "members" } else { "offsets" };
+        let leader = group
+            .coordinator
+            .map_or("which has no leader".to_owned(), |id| format!("so broker {id} is its coordinator"));
+        format!("Its {stored} are stored in __consumer_offsets-{}, {leader}.", group.partition)
+    });
+    Some(card.with(Place::Body, "Protocol", protocols(state, name)).with(
+        Place::Library,
+        "Library",
+        libraries(state, name),
+    ))
 }
 
 fn libraries(state: State<'_>, group: &str) -> Vec<Segment> {

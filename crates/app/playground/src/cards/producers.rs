@@ -1,44 +1,46 @@
 //! The card of a producer.
 
-use engine::Command;
 use engine::client::libraries::{Feature, Library, caveat};
 use engine::snapshot::{ClientProcess, ProducerSnapshot, ProducerState};
 use engine::transaction::ClientState;
-use moves::actions;
+use engine::{Command, NodeId};
 use moves::actions::{State, Verb};
+use moves::{actions, variation};
+use player::Player;
 use views::libraries;
 
-use super::{Card, LIBRARY};
+use super::{Card, Place, workload};
 use crate::Entity;
+use crate::fields::{self, Entry, Field, Property};
 
 /// What the key field proposes for a producer without keys of its own.
 const SAMPLE_KEY: &str = "alice";
 
 /// Sends single records from one producer to one topic.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Sender {
     producer: String,
     /// Where they go.
     pub topic: String,
-    /// The topics to choose from, starting with the producer's usual one.
+    /// The topics to choose from.
     pub topics: Vec<String>,
     /// What the field holds at first.
     pub proposed_key: String,
     /// The producer's key serializer, if its workload has one.
     key_encoding: Option<String>,
-    /// A transactional producer may only send in a transaction, so this record gets its own.
-    needs_transaction: bool,
+    /// Under "More" if the producer sends by itself.
+    pub place: Place,
+    pub is_in_transaction: bool,
+    /// A transactional producer may only send in a transaction, so these calls begin one for the record.
+    begin: Vec<Command>,
 }
 
 impl Sender {
     /// The commands that send a record with this key.
     pub fn send(&self, key: &str) -> Vec<Command> {
-        let producer = || self.producer.clone();
-        if !self.needs_transaction {
-            return vec![self.record(key)];
-        }
-        let commit = Command::CommitTransaction { producer: producer(), timeout_ms: None };
-        vec![Command::BeginTransaction { producer: producer() }, self.record(key), commit]
+        let commit = Command::CommitTransaction { producer: self.producer.clone(), timeout_ms: None };
+        let end = (!self.begin.is_empty()).then_some(commit);
+        self.begin.iter().cloned().chain([self.record(key)]).chain(end).collect()
     }
 
     fn record(&self, key: &str) -> Command {
@@ -57,32 +59,47 @@ impl Sender {
     }
 }
 
-pub fn card(state: State<'_>, name: &str) -> Option<Card> {
+pub fn card(player: &Player, state: State<'_>, name: &str) -> Option<Card> {
     let producer = state.snapshot.producers.iter().rfind(|producer| &*producer.name == name)?;
     let mut card = Card::new(Entity::Producer(name.to_owned()), name, detail(producer));
     card.caveat =
         caveat(&producer.client).or_else(|| Library::of(&producer.client).require(Feature::Transactions).err());
-    let is_call = |offer: &actions::Offer| matches!(offer.verb, Verb::Begin | Verb::Commit | Verb::Abort);
-    let offers = actions::producer(state, name, None).into_iter().filter(|offer| offer.verb != Verb::Send);
-    let (calls, process): (Vec<_>, Vec<_>) = offers.partition(is_call);
+    let mut offers = actions::producer(state, name, None);
+    offers.retain(|offer| offer.verb != Verb::Send);
     if let Some(consumer) = engine::pipeline::consumer_of(producer) {
-        card.detail = format!("Writes what {consumer} reads");
+        (card.detail, card.name) = (format!("Writes what {consumer} reads"), None);
     } else if producer.process == ClientProcess::Running && producer.state == ProducerState::Ready {
-        card.sender = sender(state, producer);
-        card = card.with_actions("Transaction", calls).with(LIBRARY, libraries::producer_entries(state, name));
+        let spec = state.starts.producer(name, state.snapshot.moment)?;
+        card.sender = sender(state, producer, if spec.workload.is_some() { Place::More } else { Place::Body });
+        card.fields = workload::fields(state, spec.workload.as_ref());
+        // Transactions need acks=all.
+        card.fields.extend(producer.transactional_id.is_none().then(|| acks_field(producer)));
+        card.rare_fields = workload::volume_fields(player, &spec);
+        card = card.with(Place::Library, "Library", libraries::producer_entries(state, name));
+        offers.push(actions::isolation(state.snapshot, &NodeId::Producer { name: name.into() }));
     }
-    Some(card.with_actions("", process))
+    Some(card.with_actions(offers))
 }
 
-fn sender(state: State<'_>, producer: &ProducerSnapshot) -> Option<Sender> {
+fn acks_field(producer: &ProducerSnapshot) -> Field {
+    let entry = Entry::Segments(["0", "1", "all"].map(|acks| (acks.to_owned(), acks.to_owned())).into());
+    Field { property: Property::Config("acks"), label: "acks", value: variation::acks_of(producer).to_owned(), entry }
+}
+
+/// That of its workload, or else of its last record, or else the first that exists.
+pub fn usual_topic(state: State<'_>, producer: &ProducerSnapshot) -> Option<String> {
     let workload = state.starts.last_workload(&producer.name, state.snapshot.moment);
-    let known =
-        workload.as_ref().map(|workload| workload.topic.as_str()).or(producer.last.as_ref().map(|last| &*last.topic));
-    let names = || state.snapshot.topics.iter().filter(|topic| !topic.is_internal).map(|topic| &*topic.name);
-    known.or(names().next()).map(|topic| Sender {
+    let used = workload.iter().map(|workload| &*workload.topic).chain(producer.last.iter().map(|last| &*last.topic));
+    let names = || fields::topics(state.snapshot);
+    used.chain(names()).find(|topic| names().any(|name| name == *topic)).map(str::to_owned)
+}
+
+fn sender(state: State<'_>, producer: &ProducerSnapshot, place: Place) -> Option<Sender> {
+    let workload = state.starts.last_workload(&producer.name, state.snapshot.moment);
+    usual_topic(state, producer).map(|topic| Sender {
         producer: producer.name.to_string(),
-        topic: topic.to_owned(),
-        topics: [topic].into_iter().chain(names().filter(|name| *name != topic)).map(str::to_owned).collect(),
+        topic,
+        topics: fields::topics(state.snapshot).map(str::to_owned).collect(),
         proposed_key: workload
             .iter()
             .flat_map(|workload| &workload.keys)
@@ -90,7 +107,9 @@ fn sender(state: State<'_>, producer: &ProducerSnapshot) -> Option<Sender> {
             .map_or(SAMPLE_KEY, String::as_str)
             .to_owned(),
         key_encoding: workload.as_ref().and_then(|workload| workload.key_encoding.clone()),
-        needs_transaction: producer.client_state == Some(ClientState::Ready),
+        place,
+        is_in_transaction: producer.client_state == Some(ClientState::InTransaction),
+        begin: actions::begin(producer),
     })
 }
 

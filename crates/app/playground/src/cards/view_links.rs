@@ -64,7 +64,8 @@ fn group(snapshot: &Snapshot, name: &str) -> Vec<ViewLink> {
     match snapshot.groups.iter().any(|group| &*group.group == name && group.group_type == GroupType::Share) {
         true => about(name, &[("Records", View::Topic)]),
         false => {
-            about(name, &[("Assignment", View::Group), ("Rebalances", View::Timeline), ("Offsets", View::Consumer)])
+            let own = [("Assignment", View::Group), ("Rebalances", View::Timeline), ("Offsets", View::Consumer)];
+            [about(name, &own), about(&format!("coordinator:{name}"), &[("Coordinator", View::Group)])].concat()
         }
     }
 }

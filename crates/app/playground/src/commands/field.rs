@@ -1,8 +1,9 @@
 //! The fields of a command's form, and how their text becomes JSON.
 
-use engine::Duration;
 use engine::event::TopicPartition;
 use serde_json::{Map, Value, json};
+
+use crate::fields;
 
 /// One input of a form.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -91,7 +92,7 @@ impl Kind {
     /// How to write it; empty if that is obvious.
     pub fn hint(self) -> &'static str {
         match self {
-            Kind::Time => "With a unit, such as 500 ms or 2 s.",
+            Kind::Time => "With a unit, such as 2.5 ms or 10 s.",
             Kind::List => "Separated by commas.",
             Kind::Partitions => "Separated by commas, such as orders-0, orders-1.",
             Kind::Assignment => "Broker ids for each partition, such as 1:2,2:3.",
@@ -112,7 +113,9 @@ impl Kind {
                 let text = text.trim();
                 text.parse::<i64>().map(Value::from).map_err(|_| format!("\"{text}\" is not a whole number."))
             }
-            Kind::Time => Duration::parse(text).map(|_| text.trim().into()).map_err(|error| format!("{error}.")),
+            Kind::Time => {
+                fields::duration(text).map(|time| time.to_string().into()).map_err(|error| error.message.to_string())
+            }
             Kind::List => list(text, ',', &|item| Ok(item.into())),
             Kind::Partition => partition(text.trim()),
             Kind::Partitions => list(text, ',', &partition),

@@ -44,12 +44,15 @@ pub(crate) fn rehearse<O: Observer>(
     Ok(numbers.into_iter().map(error).collect())
 }
 
-/// The run once a config change that is still on its way to the controller has arrived.
+/// The run once a new topic or a config change that is still on its way to the controller has arrived.
 pub(crate) fn settled<O: Observer>(timeline: &Timeline<O>) -> Cow<'_, Timeline<O>> {
     let mut run = Cow::Borrowed(timeline);
     let given = timeline.commands().iter().enumerate().filter(|(_, timed)| timed.moment <= timeline.moment());
     let mut changes = given.filter(|(_, timed)| {
-        matches!(*timed.command, Command::AlterConfigs { .. } | Command::AlterGroupConfigs { .. })
+        matches!(
+            *timed.command,
+            Command::CreateTopic { .. } | Command::AlterConfigs { .. } | Command::AlterGroupConfigs { .. }
+        )
     });
     if let Some((number, _)) = changes.next_back().filter(|(number, _)| is_pending(timeline, *number as u64)) {
         wait_for(run.to_mut(), number as u64, WAIT_MAX);

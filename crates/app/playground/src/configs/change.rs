@@ -31,14 +31,10 @@ pub fn change<O: Observer>(
     when: When,
     edits: &[Edit],
 ) -> Result<Change, InputError> {
-    let mut dropped = Dropped::default();
-    if edits.iter().any(|edit| !edit.value.trim().is_empty() && dropped.catches(&edit.name, &edit.value)) {
-        let text = format!("{} holds a secret, and secrets are never stored.", dropped.names().collect::<String>());
-        return Err(InputError::new("configs.secret", text).hint("Leave it empty; it has no effect here."));
-    }
     match when {
-        When::Now => now(timeline, owner, edits).map(Change::Commands),
+        When::Now => commands(timeline, owner, edits).map(Change::Commands),
         When::FromStart => {
+            refuse_secrets(edits)?;
             let (_, library) = owner.initial(timeline.scenario())?;
             let scenario = owner.with_initial(timeline.scenario(), &|configs| apply(edits, owner, library, configs));
             Plan::new(&scenario)?;
@@ -47,7 +43,7 @@ pub fn change<O: Observer>(
                 let edits = owner.initial(&scenario)?.0.into_iter().map(|(name, value)| Edit { name, value });
                 let edits: Vec<Edit> = edits.collect();
                 if !edits.is_empty() {
-                    now(&Timeline::new(brokers_only(&scenario), ())?, owner, &edits)?;
+                    commands(&Timeline::new(brokers_only(&scenario), ())?, owner, &edits)?;
                 }
             }
             Ok(Change::Scenario(Box::new(scenario)))
@@ -62,7 +58,22 @@ pub fn blamed<'a>(error: &InputError, edits: &'a [Edit]) -> Option<&'a Edit> {
     named_in(&error.path).or_else(|| named_in(&error.message)).or(edits.last())
 }
 
-fn now<O: Observer>(timeline: &Timeline<O>, owner: &Owner, edits: &[Edit]) -> Result<Vec<Command>, InputError> {
+fn refuse_secrets(edits: &[Edit]) -> Result<(), InputError> {
+    let mut dropped = Dropped::default();
+    if edits.iter().any(|edit| !edit.value.trim().is_empty() && dropped.catches(&edit.name, &edit.value)) {
+        let text = format!("{} holds a secret, and secrets are never stored.", dropped.names().collect::<String>());
+        return Err(InputError::new("configs.secret", text).hint("Leave it empty; it has no effect here."));
+    }
+    Ok(())
+}
+
+/// The commands that apply the edits at the playhead.
+pub fn commands<O: Observer>(
+    timeline: &Timeline<O>,
+    owner: &Owner,
+    edits: &[Edit],
+) -> Result<Vec<Command>, InputError> {
+    refuse_secrets(edits)?;
     let (resets, sets): (Vec<&Edit>, Vec<&Edit>) = edits.iter().partition(|edit| edit.value.trim().is_empty());
     let set = BTreeMap::from_iter(sets.iter().map(|edit| (edit.name.clone(), edit.value.trim().to_string())));
     let delete = resets.iter().map(|edit| edit.name.clone()).collect();

@@ -186,6 +186,12 @@ fn bad_input_is_blamed_on_its_field() {
     }
 }
 
+#[test]
+fn a_duration_may_have_decimals() {
+    let command = form(&run_at(2_000), "Slow down a link", None, &[("delay", "2.5 ms")]).command().unwrap();
+    assert!(matches!(command, engine::Command::SlowLink { delay: engine::Duration(2_500), .. }));
+}
+
 fn change(timeline: &Timeline, owner: &Owner, when: When, edits: &[(&str, &str)]) -> Result<Change, InputError> {
     let edits = edits.iter().map(|(name, value)| Edit { name: name.to_string(), value: value.to_string() });
     configs::change(timeline, owner, when, &edits.collect::<Vec<_>>())

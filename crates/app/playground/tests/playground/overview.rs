@@ -1,10 +1,9 @@
-//! The example that the playground opens on, the links on its cards, and the Add menu.
+//! The example that the playground opens on, and the links on its cards.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use picture::Action;
 use player::{LessonRunner, Player, Sandbox};
-use playground::commands::{self, Form, Prefill};
 use playground::examples::EXAMPLES;
 use playground::{Opening, cards};
 use views::View;
@@ -93,7 +92,7 @@ fn a_card_links_to_views_that_show_its_thing() {
         ("partition:payments-1", "payments-1", "Replicas, Segments"),
         ("topic:payments", "payments", "Records, Keys, Placement, Sizing"),
         ("consumer:C", "consumer:C", "Polls and commits, Assignment, Requests"),
-        ("group:billing", "payments", "Assignment, Rebalances, Offsets"),
+        ("group:billing", "payments", "Assignment, Rebalances, Offsets, Coordinator"),
         ("broker:3", "orders-2", "Placement, Replicas, Segments"),
     ] {
         page.player.set_view(View::Overview);
@@ -103,21 +102,9 @@ fn a_card_links_to_views_that_show_its_thing() {
             page.player.perform(&Action::Focus(link.focus.unwrap_or_default())).unwrap();
             page.player.set_view(link.view);
             let picture = page.picture(SIZES[1]);
+            let shown = if link.label == "Coordinator" { "billing" } else { shown };
             assert!(format!("{picture:?}").contains(shown), "{} of {id}: {}", link.label, picture.summary);
         }
-    }
-}
-
-#[test]
-fn every_addition_works_with_its_defaults() {
-    assert_eq!(commands::additions().count(), 6);
-    for addition in commands::additions() {
-        let mut page = settled();
-        let command = Form::new(addition.entry, &Prefill::new(&page.state(), None)).command().expect(addition.title);
-        commands::check(page.player.timeline(0), &command).expect(addition.title);
-        page.bench.give(&mut page.player, vec![command], None).expect(addition.title);
-        page.wait(8);
-        assert!(page.state().consumers.iter().all(|consumer| consumer.error.is_none()), "{}", addition.title);
     }
 }
 

@@ -19,9 +19,6 @@ pub struct CommandPickerProps {
     /// Its commands come first, and forms are filled in with it.
     #[prop_or_default]
     pub entity: Option<Entity>,
-    /// The form to open on, instead of the list.
-    #[prop_or_default]
-    pub entry: Option<&'static Entry>,
     /// Applies the command.
     pub on_change: OnChange,
     /// Called after a command was accepted.
@@ -59,18 +56,7 @@ struct Problem {
 impl Picker {
     fn new(props: &CommandPickerProps) -> Picker {
         let prefill = Prefill::new(&props.session.snapshot(0), props.entity.as_ref());
-        let mut picker = Picker {
-            id: unique_name(),
-            prefill,
-            search: String::new(),
-            draft: None,
-            shows_form: false,
-            focus_moves: 0,
-        };
-        if let Some(entry) = props.entry {
-            picker.choose(entry, props);
-        }
-        picker
+        Picker { id: unique_name(), prefill, search: String::new(), draft: None, shows_form: false, focus_moves: 0 }
     }
 
     fn choose(&mut self, entry: &'static Entry, props: &CommandPickerProps) {

@@ -1,0 +1,98 @@
+//! The commands for a card's changed field, and for its Remove button.
+
+use engine::snapshot::{BrokerState, ClientProcess, ConsumerSnapshot, ProducerSnapshot};
+use engine::{Command, InputError, Snapshot, pipeline};
+use moves::actions::{self, State, removal};
+use player::Player;
+
+use super::{gone, members, placement, producers, starts, workload};
+use crate::configs::{self, Edit, Owner};
+use crate::fields::{self, Property, invalid};
+use crate::{Entity, commands};
+
+fn producer<'a>(snapshot: &'a Snapshot, name: &str) -> Result<&'a ProducerSnapshot, InputError> {
+    snapshot.producers.iter().rfind(|producer| *producer.name == *name).ok_or_else(gone)
+}
+
+fn consumer<'a>(snapshot: &'a Snapshot, name: &str) -> Result<&'a ConsumerSnapshot, InputError> {
+    snapshot.consumers.iter().rfind(|consumer| *consumer.name == *name).ok_or_else(gone)
+}
+
+/// The commands that give a field of an entity's card a new value at the playhead.
+///
+/// # Errors
+/// The text is invalid, or Kafka would refuse the change.
+pub fn configure(player: &Player, entity: &Entity, property: Property, text: &str) -> Result<Vec<Command>, InputError> {
+    let (run, snapshot, text) = (player.timeline(0), &player.snapshot(0, 0), text.trim());
+    let state = State { snapshot, last: snapshot, starts: &starts(player) };
+    let checked = |command: Command| commands::check(run, &command).map(|()| placement::by_partition(command));
+    let set_config = |name: &str, value: String| {
+        let owner = Owner::all(&run.snapshot(0)).into_iter().find(|owner| owner.is(entity)).ok_or_else(gone)?;
+        configs::commands(run, &owner, &[Edit { name: name.to_owned(), value }])
+    };
+    match (entity, property) {
+        (_, Property::TimeConfig(name)) if !text.is_empty() && text.parse::<i64>().is_err() => {
+            set_config(name, fields::duration(text)?.millis().to_string())
+        }
+        (_, Property::Config(name) | Property::TimeConfig(name)) => set_config(name, text.to_owned()),
+        (Entity::Producer(name), _) => {
+            let spec = state.starts.producer(name, snapshot.moment).ok_or_else(gone)?;
+            let topic = producers::usual_topic(state, producer(snapshot, name)?)
+                .ok_or_else(|| invalid("Add a topic first."))?;
+            Ok(vec![workload::change(state, &spec, &topic, property, text)?])
+        }
+        (Entity::Consumer(name), _) => members::change_consumer(state, consumer(snapshot, name)?, property, text),
+        (Entity::Group(name), _) => members::change_group(state, name, property, text),
+        (Entity::Topic(name), _) => {
+            let topic = snapshot.topics.iter().find(|topic| *topic.name == **name).ok_or_else(gone)?;
+            checked(placement::change_topic(snapshot, topic, property, text)?)
+        }
+        (Entity::Partition(topic, number), _) => checked(placement::move_partition(snapshot, topic, *number, text)?),
+        (Entity::Broker(_) | Entity::Link(..), _) => Err(gone()),
+    }
+}
+
+/// The commands that close a client or a group's members, delete a topic, or shut down an empty broker.
+///
+/// # Errors
+/// It has been removed already, or something still depends on it.
+pub fn remove(player: &Player, entity: &Entity) -> Result<Vec<Command>, InputError> {
+    let snapshot = &player.snapshot(0, 0);
+    let state = State { snapshot, last: snapshot, starts: &starts(player) };
+    let commands = match entity {
+        Entity::Producer(name) => {
+            let own = producer(snapshot, name)?;
+            match pipeline::consumer_of(own) {
+                Some(name) => removal::consumer(state, consumer(snapshot, name)?),
+                None => removal::producer(state, own),
+            }
+        }
+        Entity::Consumer(name) => removal::consumer(state, consumer(snapshot, name)?),
+        Entity::Group(name) => members::of(state, name).flat_map(|member| removal::consumer(state, member)).collect(),
+        Entity::Topic(name) => refuse_shared(snapshot, name).map(|()| removal::topic(state, name))?,
+        Entity::Broker(id) => Vec::from_iter(retire(snapshot, *id)?),
+        Entity::Partition(..) | Entity::Link(..) => Vec::new(),
+    };
+    if commands.is_empty() { Err(invalid("It has already shut down.")) } else { Ok(commands) }
+}
+
+/// A share consumer keeps fetching while it unsubscribes, and would create the deleted topic again.
+fn refuse_shared(snapshot: &Snapshot, topic: &str) -> Result<(), InputError> {
+    let mut members =
+        snapshot.share_consumers.iter().filter(|it| !it.is_closed && it.process != ClientProcess::Crashed);
+    let Some(member) = members.find(|member| member.topics.iter().any(|own| **own == *topic)) else { return Ok(()) };
+    Err(invalid(format!("Share group {} still reads it. Remove the group, or change its topics.", member.group)))
+}
+
+fn retire(snapshot: &Snapshot, broker: u32) -> Result<Option<Command>, InputError> {
+    let topics = units::list_at_most(actions::hosted_topics(snapshot, broker), 3);
+    if !topics.is_empty() {
+        let error = invalid(format!("Broker {broker} still has replicas of {topics}."));
+        return Err(error.hint("Move them first, with \"On brokers\" on the topic's card."));
+    }
+    Ok(match snapshot.brokers.iter().find(|own| own.id == broker).ok_or_else(gone)?.state {
+        BrokerState::Running => Some(Command::StopBroker { broker }),
+        BrokerState::Paused | BrokerState::ShuttingDown => Some(Command::KillBroker { broker }),
+        BrokerState::Stopped => None,
+    })
+}

@@ -1,0 +1,99 @@
+//! The fields that add partitions and move replicas.
+
+use std::collections::BTreeSet;
+
+use engine::command::Reassignment;
+use engine::limits::PARTITIONS_MAX;
+use engine::snapshot::{PartitionSnapshot, TopicSnapshot};
+use engine::{Command, InputError, Snapshot};
+
+use crate::fields::{self, Field, Property, invalid};
+
+/// A reassignment of more partitions stays one command.
+const LINES_MAX: usize = 12;
+
+/// A partition's replicas once its reassignment has finished.
+fn target(partition: &PartitionSnapshot) -> Vec<u32> {
+    partition.replicas.iter().copied().filter(|id| !partition.removing.contains(id)).collect()
+}
+
+fn replication_factor(topic: &TopicSnapshot) -> usize {
+    topic.partitions.first().map_or(1, |partition| target(partition).len())
+}
+
+pub fn topic_fields(topic: &TopicSnapshot) -> Vec<Field> {
+    let brokers = BTreeSet::from_iter(topic.partitions.iter().flat_map(target));
+    vec![
+        Property::Partitions.number("Partitions", topic.partitions.len()),
+        Property::ReplicationFactor.number("Replicas", replication_factor(topic)),
+        Property::Brokers.text("On brokers", fields::joined(brokers), ""),
+    ]
+}
+
+pub fn partition_field(partition: &PartitionSnapshot) -> Field {
+    Property::Brokers.text("On brokers", fields::joined(target(partition)), "")
+}
+
+fn broker_ids(snapshot: &Snapshot, text: &str) -> Result<Vec<u32>, InputError> {
+    let known = || snapshot.brokers.iter().map(|broker| broker.id);
+    let read = |word: &String| word.parse().ok().filter(|id| known().any(|other| other == *id));
+    let ids: Option<Vec<u32>> = fields::items(&text.replace(' ', ",")).iter().map(read).collect();
+    ids.filter(|ids| !ids.is_empty() && BTreeSet::from_iter(ids).len() == ids.len())
+        .ok_or_else(|| invalid(format!("List broker ids, each once. The cluster has {}.", units::list(known()))))
+}
+
+pub fn move_partition(snapshot: &Snapshot, topic: &str, partition: u32, text: &str) -> Result<Command, InputError> {
+    let moved = Reassignment { topic: topic.to_owned(), partition, replicas: broker_ids(snapshot, text)? };
+    Ok(Command::Reassign { partitions: vec![moved], allow_replication_factor_change: None })
+}
+
+/// New brokers get the replicas in turn, as with `kafka-reassign-partitions.sh --generate` without racks. A new
+/// replication factor keeps the existing replicas.
+pub fn change_topic(
+    snapshot: &Snapshot,
+    topic: &TopicSnapshot,
+    property: Property,
+    text: &str,
+) -> Result<Command, InputError> {
+    let name = || topic.name.to_string();
+    let (brokers, factor) = match property {
+        Property::Partitions => {
+            let partitions = fields::count(text, "partitions", PARTITIONS_MAX as usize)? as i32;
+            return Ok(Command::CreatePartitions { topic: name(), partitions, assignment: None });
+        }
+        Property::Brokers => (broker_ids(snapshot, text)?, replication_factor(topic)),
+        _ => {
+            let running = Vec::from_iter(snapshot.brokers.iter().filter(|it| !it.is_fenced).map(|it| it.id));
+            let factor = fields::count(text, "replicas", running.len().max(1))?;
+            (running, factor)
+        }
+    };
+    if brokers.len() < factor {
+        return Err(invalid(format!(
+            "Each partition has {factor} replicas. List that many brokers, or lower Replicas first."
+        )));
+    }
+    let moved = topic.partitions.iter().map(|own| {
+        let kept = if property == Property::Brokers { Vec::new() } else { target(own) };
+        // With few partitions, longer steps reach every broker.
+        let first = own.partition as usize * brokers.len() / topic.partitions.len().min(brokers.len());
+        let others = brokers.iter().cycle().skip(first).take(brokers.len()).filter(|id| !kept.contains(id));
+        Reassignment {
+            topic: name(),
+            partition: own.partition,
+            replicas: kept.iter().chain(others).copied().take(factor).collect(),
+        }
+    });
+    Ok(Command::Reassign { partitions: moved.collect(), allow_replication_factor_change: None })
+}
+
+/// Splits a reassignment, so that the script gets a short line for each partition.
+pub fn by_partition(command: Command) -> Vec<Command> {
+    match command {
+        Command::Reassign { partitions, allow_replication_factor_change } if partitions.len() <= LINES_MAX => {
+            let single = |moved| Command::Reassign { partitions: vec![moved], allow_replication_factor_change };
+            partitions.into_iter().map(single).collect()
+        }
+        other => vec![other],
+    }
+}

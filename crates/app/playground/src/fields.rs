@@ -1,0 +1,176 @@
+//! The fields of cards and of the Add menu, and reading their values as people write them.
+
+use std::fmt;
+
+use engine::scenario::Workload;
+use engine::{Duration, InputError, Snapshot};
+use units::{HOUR, Rate, SECOND};
+
+/// What a field sets.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Property {
+    Name,
+    Library,
+    /// What a client writes or reads.
+    Topic,
+    /// What a pipeline writes.
+    Output,
+    /// How a new producer or pipeline writes.
+    Mode,
+    Keys,
+    Rate,
+    ValueSize,
+    /// How many of a producer's records the cluster accepts.
+    Drain,
+    Partitions,
+    ReplicationFactor,
+    /// Those that hold the replicas of a topic or a partition.
+    Brokers,
+    Group,
+    Members,
+    Assignor,
+    Processing,
+    Config(&'static str),
+    /// A config in milliseconds, which is typed with a unit.
+    TimeConfig(&'static str),
+}
+
+/// How a value is entered. A choice is a value and its label.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Entry {
+    Text { placeholder: &'static str },
+    Number,
+    List(Vec<(String, String)>),
+    Segments(Vec<(String, String)>),
+}
+
+impl Entry {
+    pub fn placeholder(&self) -> &'static str {
+        if let Entry::Text { placeholder } = self { placeholder } else { "" }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Field {
+    pub property: Property,
+    pub label: &'static str,
+    pub value: String,
+    pub entry: Entry,
+}
+
+impl Property {
+    pub(crate) fn text(self, label: &'static str, value: impl ToString, placeholder: &'static str) -> Field {
+        Field { property: self, label, value: value.to_string(), entry: Entry::Text { placeholder } }
+    }
+
+    pub(crate) fn number(self, label: &'static str, value: usize) -> Field {
+        Field { property: self, label, value: value.to_string(), entry: Entry::Number }
+    }
+
+    /// `value` is always among the choices, because the list would otherwise show another one.
+    pub(crate) fn list(self, label: &'static str, value: &str, choices: &[(&str, &str)]) -> Field {
+        let unlisted = choices.iter().all(|(own, _)| *own != value).then_some((value, value));
+        let choices = unlisted.iter().chain(choices).map(|(value, label)| (value.to_string(), label.to_string()));
+        Field { property: self, label, value: value.to_owned(), entry: Entry::List(choices.collect()) }
+    }
+}
+
+/// The names of the topics that are not internal.
+pub(crate) fn topics(snapshot: &Snapshot) -> impl Iterator<Item = &str> {
+    snapshot.topics.iter().filter(|topic| !topic.is_internal).map(|topic| &*topic.name)
+}
+
+pub(crate) fn topic_list(snapshot: &Snapshot, chosen: &str) -> Field {
+    Property::Topic.list("Topic", chosen, &Vec::from_iter(topics(snapshot).map(|name| (name, name))))
+}
+
+pub(crate) fn invalid(message: impl Into<String>) -> InputError {
+    InputError::new("field.invalid", message.into())
+}
+
+/// The items of a list with commas.
+pub(crate) fn items(text: &str) -> Vec<String> {
+    text.split(',').map(str::trim).filter(|item| !item.is_empty()).map(str::to_owned).collect()
+}
+
+pub(crate) fn joined(items: impl IntoIterator<Item = impl ToString>) -> String {
+    Vec::from_iter(items.into_iter().map(|item| item.to_string())).join(", ")
+}
+
+/// A number of things, from 1 to `most`.
+pub(crate) fn count(text: &str, noun: &str, most: usize) -> Result<usize, InputError> {
+    let number = text.trim().parse().ok().filter(|number| (1..=most).contains(number));
+    number.ok_or_else(|| invalid(format!("Enter a number of {noun} from 1 to {}.", units::grouped(most))))
+}
+
+pub(crate) fn duration(text: &str) -> Result<Duration, InputError> {
+    let wrong = || invalid(format!("\"{text}\" is not a duration. Write a number and a unit, such as 2.5 ms or 10 s."));
+    units::parse_duration(text.trim()).map(Duration).ok_or_else(wrong)
+}
+
+/// The usual spelling of a duration, unless that would round it.
+pub(crate) fn duration_text(time: Duration) -> String {
+    let short = units::short_duration(time.0);
+    if units::parse_duration(&short) == Some(time.0) { short } else { time.to_string() }
+}
+
+/// How often a record is sent or accepted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Pace {
+    PerSecond(u32),
+    Every(Duration),
+}
+
+impl Pace {
+    pub fn of(workload: &Workload) -> Pace {
+        let (burst, every) = (workload.burst.unwrap_or(1).max(1), workload.every.unwrap_or(Duration::from_millis(500)));
+        match workload.rate {
+            Some(rate) => Pace::PerSecond(rate.saturating_mul(burst)),
+            None if burst == 1 => Pace::Every(every),
+            None => Pace::of_records(burst.into(), every),
+        }
+    }
+
+    /// So many records in this time. From 100 a second, rounding changes a rate by less than 1%.
+    pub fn of_records(records: u64, time: Duration) -> Pace {
+        let (scaled, time) = (records.saturating_mul(SECOND), time.0.max(1));
+        match scaled.saturating_add(time / 2) / time {
+            rate if rate >= 100 || scaled.is_multiple_of(time) => Pace::PerSecond(rate.try_into().unwrap_or(u32::MAX)),
+            _ => Pace::Every(Duration(time / records)),
+        }
+    }
+
+    /// Reads `6000/s`, `30 records per minute` or `every 2.5 ms`. `None` for a blank or a rate of zero.
+    pub fn read(text: &str) -> Result<Option<Pace>, InputError> {
+        let words = text.to_lowercase().replace('/', " / ");
+        let words =
+            words.split_whitespace().filter(|word| !["record", "message", "msg"].contains(&word.trim_end_matches('s')));
+        let plain = String::from_iter(words.map(|word| if ["per", "a", "an"].contains(&word) { "/" } else { word }));
+        let interval = match plain.strip_prefix("every") {
+            Some(unit) if unit.starts_with(char::is_alphabetic) => format!("1{unit}"),
+            rest => rest.unwrap_or(&plain).to_owned(),
+        };
+        match (units::parse_rate(&plain, HOUR), units::parse_duration(&interval)) {
+            _ if text.trim().is_empty() => Ok(None),
+            (Some(Rate::Records(records)), _) => Ok((records > 0).then(|| Pace::of_records(records, Duration(HOUR)))),
+            (_, Some(micros @ 1..)) => Ok(Some(Pace::Every(Duration(micros)))),
+            _ => Err(invalid(format!("\"{text}\" is not a rate. Write it like 6000/s or every 2.5 ms."))),
+        }
+    }
+
+    pub fn time_for(self, records: u64) -> Duration {
+        match self {
+            Pace::PerSecond(rate) => Duration((records * SECOND / u64::from(rate)).max(1)),
+            Pace::Every(interval) => Duration(interval.0.saturating_mul(records)),
+        }
+    }
+}
+
+impl fmt::Display for Pace {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Pace::PerSecond(rate) => write!(out, "{rate}/s"),
+            Pace::Every(interval) => write!(out, "every {}", duration_text(*interval)),
+        }
+    }
+}

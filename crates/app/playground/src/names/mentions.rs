@@ -1,0 +1,60 @@
+//! Finds the names in the JSON of scenarios and commands. Keys and values of records are never names.
+
+use engine::application::DISABLED_PREFIX;
+use engine::pipeline::{OUTPUT_TOPIC, TRANSACTIONAL_ID_PREFIX};
+use serde_json::Value;
+
+use super::Kind;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Mention {
+    Name(Kind),
+    /// A partition such as `orders-2`, or a whole topic.
+    Partition,
+    /// An id that the script derives from a name, such as a `transactional.id`.
+    Id(Kind),
+}
+
+/// What the text in a field or a config stands for.
+pub fn in_field(field: &str) -> Option<Mention> {
+    Some(match field.trim_start_matches(DISABLED_PREFIX) {
+        "topic" | "topics" | "subscribe" | OUTPUT_TOPIC => Mention::Name(Kind::Topic),
+        "assign" | "partitions" => Mention::Partition,
+        "producer" | "consumer" | "share_consumer" | "client" | "from" | "to" | "simulator.network.drop.response" => {
+            Mention::Name(Kind::Client)
+        }
+        "group" | "group.id" => Mention::Name(Kind::Group),
+        "transactional.id" | "transactional_id" | "group.instance.id" | "instances" => Mention::Id(Kind::Client),
+        TRANSACTIONAL_ID_PREFIX => Mention::Id(Kind::Group),
+        _ => return None,
+    })
+}
+
+/// Calls `found` for every mention in the value of a field.
+pub fn visit(value: &mut Value, field: &str, found: &mut dyn FnMut(Mention, &mut String)) {
+    match value {
+        Value::String(text) => in_field(field).into_iter().for_each(|mention| found(mention, text)),
+        Value::Array(items) => items.iter_mut().for_each(|item| visit(item, field, found)),
+        Value::Object(object) => {
+            let kind = object.get("do").and_then(Value::as_str).unwrap_or(field).to_owned();
+            let is_spec = object.contains_key("name");
+            let in_keys: &[Mention] = match field {
+                "offsets" => &[Mention::Partition],
+                "coordinators" => &[Mention::Id(Kind::Client), Mention::Id(Kind::Group)],
+                _ => &[],
+            };
+            for (mut key, mut inner) in std::mem::take(object) {
+                match key.as_str() {
+                    "name" => visit(&mut inner, &kind, found),
+                    // In a spec, this is the library.
+                    "client" if is_spec => {}
+                    "choices" => {}
+                    _ => visit(&mut inner, &key, found),
+                }
+                in_keys.iter().for_each(|mention| found(*mention, &mut key));
+                object.insert(key, inner);
+            }
+        }
+        _ => {}
+    }
+}

@@ -1,0 +1,174 @@
+//! The fields and buttons of a card, and what they do.
+
+use std::rc::Rc;
+
+use engine::{Command, InputError};
+use picture::{Action, MoveId, Segment};
+use player::Player;
+use playground::cards::{self, Card, Place, Row, Sender, ViewLink};
+use playground::fields::{Entry, Field};
+use ui::controls::{Choice, Segments, Select, TextField};
+use ui::figure::LibraryPicker;
+use views::Subject;
+use web_sys::{HtmlInputElement, HtmlSelectElement};
+use yew::{AttrValue, Callback, Html, NodeRef, SubmitEvent, UseStateSetter, html};
+
+use super::selected;
+use crate::pages::play::editor::error_text;
+use crate::pages::play::handle::Playground;
+
+type Commands = Result<Vec<Command>, InputError>;
+
+/// Each handler looks the card up again, because the run may have moved on.
+#[derive(Clone)]
+pub struct Controls {
+    pub playground: Playground,
+    pub problem: UseStateSetter<Option<String>>,
+}
+
+impl Controls {
+    /// Fields, followed by everything else that the card has in one place.
+    pub fn part(&self, card: &Card, place: Place, fields: &[Field]) -> Html {
+        let rows = card.rows.iter().filter(|row| row.place == place);
+        html! {
+            <>
+                <>{ for fields.iter().map(|field| self.field(field)) }</>
+                <>{ for rows.map(|row| if place == Place::Library { self.libraries(row) } else { self.row(row) }) }</>
+                if let Some(sender) = card.sender.as_ref().filter(|sender| sender.place == place) { { self.sender(sender) } }
+            </>
+        }
+    }
+
+    fn field(&self, field: &Field) -> Html {
+        let (controls, Field { property, label, value, entry }) = (self.clone(), field.clone());
+        let accept = Callback::from(move |text: AttrValue| {
+            controls.problem.set(None);
+            controls.give(Some(&format!("{label} changed")), &|player, card| {
+                cards::configure(player, &card.entity, property, &text)
+            })
+        });
+        let (problem, choose) = (self.problem.clone(), accept.clone());
+        let onselect = move |value| problem.set(choose.emit(value).err());
+        let choices =
+            |all: Vec<(String, String)>| Rc::from_iter(all.into_iter().map(|(value, label)| Choice::new(value, label)));
+        match entry {
+            Entry::List(all) => {
+                html! { <Select key={label} legend={label} choices={choices(all)} selected={value} {onselect} /> }
+            }
+            Entry::Segments(all) => {
+                html! { <Segments key={label} legend={label} choices={choices(all)} selected={value} {onselect} /> }
+            }
+            _ => html! { <TextField key={label} {label} {value} placeholder={entry.placeholder()} {accept} /> },
+        }
+    }
+
+    fn libraries(&self, row: &Row) -> Html {
+        let controls = self.clone();
+        let onselect = Callback::from(move |library: AttrValue| {
+            let switch = |player: &Player, card: &Card| Ok(cards::switch_library(player, &card.entity, &library));
+            controls.problem.set(controls.give(Some("Library changed"), &switch).err());
+        });
+        let choice = |button: &Segment| Some(Choice::new(button.move_id()?.value?, button.label.clone()));
+        let current = row.buttons.iter().find(|button| button.is_on).and_then(choice);
+        let mixed = current.is_none().then(|| Choice::new("", "Several"));
+        let choices: Rc<[Choice]> = mixed.into_iter().chain(row.buttons.iter().filter_map(choice)).collect();
+        let (selected, onpick) = (current.map(|it| it.value).unwrap_or_default(), onselect.reform(AttrValue::Static));
+        html! { <div class="action-row"><Select legend={row.label} {choices} {selected} {onselect} /><LibraryPicker {onpick} /></div> }
+    }
+
+    fn row(&self, row: &Row) -> Html {
+        let is_choice = row.buttons.iter().any(|button| button.is_on);
+        let button = |button: &Segment| {
+            let Some(id) = button.move_id() else { return Html::default() };
+            let (key, controls) = (id.to_string(), self.clone());
+            html! {
+                <button {key} type="button" class="button" aria-pressed={is_choice.then(|| button.is_on.to_string())}
+                    aria-disabled={matches!(button.action, Action::Refuse(_)).then_some("true")}
+                    onclick={move |_| controls.press(&id)}>{ &button.label }</button>
+            }
+        };
+        let label = if row.label.is_empty() { "Actions" } else { row.label };
+        html! {
+            <div key={label} class="action-row" role="group" aria-label={label}>
+                if !row.label.is_empty() { <span aria-hidden="true">{ row.label }</span> }
+                { for row.buttons.iter().map(button) }
+            </div>
+        }
+    }
+
+    fn sender(&self, sender: &Sender) -> Html {
+        let (field, list) = (NodeRef::default(), NodeRef::default());
+        let (controls, key, topic, stays_open) = (self.clone(), field.clone(), list.clone(), sender.is_in_transaction);
+        let onsubmit = move |event: SubmitEvent| {
+            event.prevent_default();
+            let send = |_: &Player, card: &Card| {
+                let Some(mut sender) = card.sender.clone() else { return Ok(Vec::new()) };
+                sender.topic = topic.cast::<HtmlSelectElement>().map_or(sender.topic, |list| list.value());
+                let typed = key.cast::<HtmlInputElement>().map(|field| field.value()).filter(|key| !key.is_empty());
+                Ok(sender.send(typed.as_ref().unwrap_or(&sender.proposed_key)))
+            };
+            controls.finish(controls.give(None, &send), stays_open);
+        };
+        html! {
+            <form class="action-row" {onsubmit}>
+                <label class="field inline"><span>{ "Key" }</span>
+                    <input type="text" ref={field} placeholder={sender.proposed_key.clone()} autocomplete="off" autocapitalize="off" spellcheck="false" />
+                </label>
+                <select class="select" aria-label="Send to" ref={list}>
+                    { for sender.topics.iter().map(|topic| html! { <option key={topic.as_str()} selected={*topic == sender.topic}>{ topic }</option> }) }
+                </select>
+                <button class="button">{ "Send" }</button>
+            </form>
+        }
+    }
+
+    pub fn view_link(&self, link: &ViewLink) -> Html {
+        let (session, ViewLink { label, view, focus }) = (self.playground.session(), link.clone());
+        let onclick = move |_| {
+            let focus = focus.clone();
+            session.apply(|player| player.set_subject(Subject { focus, selection: None, ..player.subject().clone() }));
+            session.show_view(view);
+        };
+        html! { <button type="button" class="text-link" {onclick}>{ label }</button> }
+    }
+
+    pub fn remove_button(&self) -> Html {
+        let controls = self.clone();
+        let onclick = move |_| {
+            controls.finish(controls.give(Some("Removed"), &|player, card| cards::remove(player, &card.entity)), false);
+        };
+        html! { <button type="button" class="button quiet action-remove" {onclick}>{ "Remove" }</button> }
+    }
+
+    fn press(&self, id: &MoveId) {
+        let Some((_, card)) = selected(&self.playground) else { return };
+        let Some(button @ Segment { label, action, is_on: false, .. }) = card.button(id) else { return };
+        let result = match action {
+            Action::Refuse(reason) => Err(reason.clone()),
+            Action::Run(_) => self.give(Some(label), &|_, _| player::commands_of(action)),
+            _ => self
+                .playground
+                .update(|bench, player| bench.perform(player, action))
+                .map_err(|error| error_text(&error)),
+        };
+        self.finish(result, cards::leads_on(button));
+    }
+
+    /// `summary` is reported in place of several commands.
+    fn give(&self, summary: Option<&str>, commands: &dyn Fn(&Player, &Card) -> Commands) -> Result<(), String> {
+        let Some((_, card)) = selected(&self.playground) else { return Ok(()) };
+        let headline = summary.map(|summary| format!("{}: {summary}.", card.title));
+        let given = self.playground.update(|bench, player| match commands(player, &card)? {
+            commands if commands.is_empty() => Ok(()),
+            commands => bench.give(player, commands, headline),
+        });
+        given.map_err(|error| error_text(&error))
+    }
+
+    fn finish(&self, result: Result<(), String>, stays_open: bool) {
+        if result.is_ok() && !stays_open {
+            self.playground.session().clear_selection();
+        }
+        self.problem.set(result.err());
+    }
+}
