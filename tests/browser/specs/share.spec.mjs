@@ -1,0 +1,137 @@
+// From an empty playground to a widget with switches on another site, and what else the Share dialog offers.
+import MarkdownIt from "markdown-it";
+
+import { expect, test } from "../fixtures.mjs";
+import { PHONE } from "../lesson_page.mjs";
+import { fromScenarios, node, openFile, openPlayground, useTool } from "../playground_page.mjs";
+import { closeShare, openShare, saveFrom, share, snippet, textToCopy } from "../share_dialog.mjs";
+import { published } from "../snippets.mjs";
+
+const CLICKS_MAX = 20;
+const TAB_STOPS_MAX = 80;
+const LAPTOP = { width: 1366, height: 680 };
+const BUILT = ["Topic", "Topic", "Producer", "Producer", "Consumer group"];
+
+const button = (within, name) => within.getByRole("button", { name, exact: true });
+const things = (page, kind) => page.locator(`.play [role=treeitem][data-node^="${kind}:"]`);
+
+/** Reaches a control with Tab, or within tabs and radio buttons with an arrow key, and presses Space. */
+async function useByKeyboard(control) {
+  await expect(control).toBeEnabled();
+  for (let stop = 0; stop < TAB_STOPS_MAX; stop += 1) {
+    const key = await control.evaluate((own) => {
+      if (own.matches(":focus")) return "Space";
+      return own.closest("[role=tablist], .segments")?.matches(":focus-within") ? "ArrowRight" : "Tab";
+    });
+    await control.page().keyboard.press(key);
+    if (key === "Space") return;
+  }
+  throw new Error(`The keyboard does not reach ${control}.`);
+}
+
+const INPUTS = {
+  mouse: { options: { viewport: LAPTOP }, use: (control) => control.click() },
+  keyboard: { options: { viewport: LAPTOP, reducedMotion: "reduce" }, use: useByKeyboard },
+  touch: { options: { viewport: PHONE, hasTouch: true, isMobile: true, colorScheme: "dark" }, use: (control) => control.tap() },
+};
+
+/** The partition of `orders` in whose lane each key is drawn. */
+const placesOfKeys = (widget) => widget.locator(".picture-svg").evaluate((picture) => {
+  const places = {};
+  for (const lane of picture.querySelectorAll('[data-id^="partition:orders-"]')) {
+    const { top, bottom, left, right } = lane.getBoundingClientRect();
+    for (const label of picture.querySelectorAll('[data-id^="record:"] text')) {
+      const { x, y } = label.getBoundingClientRect();
+      if (top < y && y < bottom && left < x && x < right && /^[a-z]/.test(label.textContent)) places[label.textContent] = lane.dataset.id;
+    }
+  }
+  return places;
+});
+
+for (const [input, { options, use }] of Object.entries(INPUTS)) {
+  test.describe(`by ${input}`, () => {
+    test.use({ ...options, permissions: ["clipboard-read", "clipboard-write"] });
+
+    test("a system is built from nothing and embedded, and its switches move keys", async ({ page, host, baseURL, axe }) => {
+      await openPlayground(page);
+      await fromScenarios(page, "Start empty");
+      await expect(things(page, "topic")).toHaveCount(0);
+      let clicks = 0;
+      const press = (control) => ((clicks += 1), use(control));
+      for (const entry of BUILT) {
+        await press(button(page, "Add"));
+        await press(page.locator(".play-add").getByRole("button", { name: new RegExp(`^${entry}`) }));
+        await expect(button(page, "Create")).toBeVisible();
+        await (input === "keyboard" ? page.keyboard.press("Enter") : press(button(page, "Create")));
+        await expect(button(page, "Create")).toBeHidden();
+      }
+      await press(button(page, "Share"));
+      await press(share(page).getByRole("tab", { name: "Embed" }));
+      for (const name of [/^Client library of/, /^Partitions of/]) await press(share(page).getByRole("checkbox", { name }).first());
+      await expect(share(page).locator("logarium-widget")).toHaveAttribute("figure", /partitions=\d \| [^]*client=java \| /);
+      await press(button(share(page), "Copy"));
+      await expect(button(share(page), "Copied")).toBeVisible();
+      expect(clicks).toBeLessThanOrEqual(CLICKS_MAX);
+      await axe();
+
+      const markdown = await page.evaluate(() => navigator.clipboard.readText());
+      await page.goto(host(`<script type="module" src="${baseURL}logarium.js"></script>${new MarkdownIt().render(markdown)}`));
+      const widget = page.locator("logarium-widget");
+      await expect(widget.locator('.picture-svg [data-id^="record:"]').first()).toBeVisible();
+      const { topics, producers, groups } = await widget.evaluate((element) => element.snapshot());
+      expect([topics.filter((topic) => !topic.is_internal), producers, groups].map((list) => list.length)).toEqual([2, 2, 1]);
+      for (const name of [/^Client/, /^Partitions/]) {
+        await expect.poll(() => placesOfKeys(widget)).toHaveProperty("dave");
+        const before = await placesOfKeys(widget);
+        await use(widget.getByRole("group", { name }).getByRole("radio").nth(1));
+        if (!options.reducedMotion) await use(button(widget, "Skip the replay"));
+        await expect(widget.locator(".picture-canvas[data-shown]")).toHaveCount(0);
+        const moved = async () => Object.entries(await placesOfKeys(widget)).filter(([key, place]) => key in before && before[key] !== place);
+        await expect.poll(moved, `keys that ${name} has moved`).not.toEqual([]);
+      }
+    });
+  });
+}
+
+test("switches are written into the script up to a figure's limit, and files bring back what was built", async ({ page }) => {
+  const text = "overview\ntopic a partitions=2 # ours\ntopic b\ntopic c\ntopic d\n0s shop send a x,y";
+  await page.goto(`#/embed?figure=${encodeURIComponent(text)}&v=1`);
+  await openShare(page, "Embed");
+  const box = (name) => share(page).getByRole("checkbox", { name, exact: true });
+  for (const topic of "abcd") await box(`Partitions of ${topic}`).check();
+  await box("Client library of shop").click();
+  await expect(page.getByRole("tabpanel").getByRole("alert")).toHaveText("A figure can have at most 4 switches.");
+  await expect(box("Client library of shop")).not.toBeChecked();
+  for (const topic of "bcd") await box(`Partitions of ${topic}`).uncheck();
+  await share(page).getByLabel("Choose the values").click();
+  await box("12").check();
+  await page.keyboard.press("Escape");
+  await expect(share(page).getByRole("radio", { name: "12" })).toBeVisible();
+  const frame = published(await snippet(page, "Jupyter"), page);
+  const [script, scenario] = [await saveFrom(page, "File", "Save the script"), await saveFrom(page, "File", "Save as JSON")];
+  expect(script.toString().match(/.*\|.*/g)).toEqual(["topic a partitions=2 | 4 | 12 # ours"]);
+  await closeShare(page);
+  await expect(button(page, "Share")).toBeFocused();
+  await expect(page.getByLabel("Figure text")).toHaveValue(/partitions=2 \| 4 \| 12/);
+
+  await openPlayground(page);
+  await openFile(page, { name: "built.json", mimeType: "application/json", buffer: scenario });
+  await expect(node(page, "producer:shop")).toBeAttached();
+  await page.goto(/"(http[^"]*)"/.exec(frame)[1]);
+  await expect(page.getByRole("radio", { name: "12" })).toBeVisible();
+});
+
+test("a run that figure text cannot express is embedded as a link, with the controls that were ticked", async ({ page, host }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await openPlayground(page, "#/play?scenario=grow-the-topic&view=topic");
+  await useTool(page, "Compare");
+  await page.getByRole("dialog").getByLabel("Kafka version").selectOption({ label: "Kafka 3.9" });
+  await page.keyboard.press("Escape");
+  await openShare(page, "Embed");
+  await expect(share(page).getByText("The widget replays a link instead.")).toBeVisible();
+  await share(page).getByRole("checkbox", { name: "Client library" }).check();
+  await expect(textToCopy(page)).toContainText(/link=".*controls="client /);
+  await page.goto(host(published(await snippet(page), page)));
+  await page.getByRole("combobox", { name: "Client library" }).selectOption("sarama");
+  await expect.poll(() => page.locator("logarium-widget").evaluate((element) => element.snapshot().producers[0].client)).toBe("sarama");
+});
