@@ -116,7 +116,7 @@ pub fn linked(location: &Location) -> Option<Result<String, &'static str>> {
     })
 }
 
-/// Whether an address of `#/embed` opens the editor. Any other has the attributes of a widget for the builder.
+/// Whether an address of `#/embed` opens the editor. Any other has the attributes of a widget for Share.
 pub fn opens_editor(location: &Location) -> bool {
     location.query.is_empty() || location.option("figure").is_some()
 }

@@ -1,4 +1,4 @@
-//! What a widget's attributes mean, and how the builder and the editor write them. Nothing here needs a browser.
+//! What a widget's attributes mean, and how Share and the editor write them. Nothing here needs a browser.
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 pub mod choices;

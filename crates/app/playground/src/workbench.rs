@@ -131,7 +131,7 @@ impl Workbench {
     pub fn open(&mut self, player: &mut Player, opening: Opening) -> Result<(), InputError> {
         let task = match opening.document.standing {
             Standing::Typed if !opening.compiles_later => Task::Script(Box::new(opening.clone())),
-            _ => Task::Seek(opening.version()?),
+            _ => Task::Seek(opening.version()?.into()),
         };
         self.begin(player, task, Purpose::Open { notices: opening.notices });
         self.work.iter_mut().for_each(|work| work.plays = opening.plays);
@@ -161,7 +161,7 @@ impl Workbench {
                 let earlier = player.before_setting();
                 let version = self.restarted(player, *scenario)?;
                 let run = Box::new(version.timelines[0].clone());
-                self.begin(player, Task::Seek(version), Purpose::Switch { run, earlier });
+                self.begin(player, Task::Seek(version.into()), Purpose::Switch { run, earlier });
                 Ok(())
             }
         }
@@ -174,7 +174,7 @@ impl Workbench {
     pub fn replace_scenario(&mut self, player: &mut Player, scenario: Scenario) -> Result<(), InputError> {
         player.skip_replay();
         let version = self.restarted(player, scenario)?;
-        self.begin(player, Task::Seek(version), Purpose::Change);
+        self.begin(player, Task::Seek(version.into()), Purpose::Change);
         Ok(())
     }
 
@@ -278,7 +278,7 @@ impl Workbench {
             let earlier = player.before_setting();
             let version = Version::around(first, Position::after(player.now()), self.varied_setup()?)?;
             let run = Box::new(version.timelines[0].clone());
-            self.begin(player, Task::Seek(version), Purpose::Switch { run, earlier });
+            self.begin(player, Task::Seek(version.into()), Purpose::Switch { run, earlier });
         }
         Ok(())
     }
@@ -301,7 +301,7 @@ impl Workbench {
         }
         let first = current::restarted(player.timeline(0), varied)?;
         let version = Version::around(first, Position::after(player.now()), self.varied_setup()?)?;
-        self.begin(player, Task::Seek(version), Purpose::Change);
+        self.begin(player, Task::Seek(version.into()), Purpose::Change);
         // At its first instant no consumer has joined, which would look like the effect of the change.
         self.work.iter_mut().for_each(|work| work.plays |= player.now() == Time::ZERO);
         Ok(())
@@ -315,7 +315,7 @@ impl Workbench {
         player.skip_replay();
         let (first, setup) = (player.timeline(0).clone(), Setup { compare, ..self.setup.clone() });
         let version = Version::around(first, Position::at(player.timeline(0).moment()), setup)?;
-        self.begin(player, Task::Seek(version), Purpose::Change);
+        self.begin(player, Task::Seek(version.into()), Purpose::Change);
         Ok(())
     }
 
@@ -343,7 +343,7 @@ impl Workbench {
     pub fn undo(&mut self, player: &mut Player) {
         self.follow(player);
         if let Some(version) = self.history.previous().cloned() {
-            self.begin(player, Task::Seek(version), Purpose::Undo);
+            self.begin(player, Task::Seek(version.into()), Purpose::Undo);
         }
     }
 
@@ -351,7 +351,7 @@ impl Workbench {
     pub fn redo(&mut self, player: &mut Player) {
         self.follow(player);
         if let Some(version) = self.history.next().cloned() {
-            self.begin(player, Task::Seek(version), Purpose::Redo);
+            self.begin(player, Task::Seek(version.into()), Purpose::Redo);
         }
     }
 

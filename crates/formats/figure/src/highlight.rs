@@ -1,9 +1,9 @@
 //! Splits a line into colored pieces for an editor. Unlike the parser, it keeps every character and never fails.
 
-use crate::names::is_one_of;
+use crate::names::{is_one_of, split_position};
 use crate::sketching;
 use crate::syntax::{DOUBLE_QUOTES, SINGLE_QUOTES, prose};
-use crate::verbs::is_verb;
+use crate::verbs::{COMMAND, is_verb};
 use crate::vocabulary::KEYWORDS;
 
 /// The pieces of a line, each with its kind: `keyword`, `option`, `value`, `choice`, `comment` or `plain`.
@@ -21,6 +21,10 @@ pub fn highlight(line: &str, names_view: bool) -> Vec<(&'static str, &str)> {
         if is_first && is_one_of(piece, "caption title") {
             pieces.extend([("keyword", piece), ("plain", rest)]);
             break;
+        }
+        if is_first && units::parse_duration(split_position(piece).0).is_some() {
+            pieces.push(("value", piece));
+            continue;
         }
         let takes_text = is_first && prose::keyword(piece).is_some() && !rest.split_whitespace().take(1).any(is_verb);
         let kind = match piece {
@@ -44,7 +48,9 @@ pub fn highlight(line: &str, names_view: bool) -> Vec<(&'static str, &str)> {
 /// Outside a sketch, a name such as `log` can be the subject of an action.
 fn is_keyword(word: &str, rest: &str) -> bool {
     let is_among = |keywords: &[&str]| keywords.iter().any(|keyword| is_one_of(word, keyword));
-    is_among(KEYWORDS) || (is_among(&sketching::KEYWORDS) && !rest.split_whitespace().take(1).any(is_verb))
+    is_among(KEYWORDS)
+        || word == COMMAND.spellings
+        || (is_among(&sketching::KEYWORDS) && !rest.split_whitespace().take(1).any(is_verb))
 }
 
 fn quotes_of(text: &str) -> Option<&'static str> {

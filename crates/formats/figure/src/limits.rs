@@ -38,7 +38,7 @@ pub const PLAYGROUND: Limits = Limits {
     actions: COMMANDS_MAX,
     records: u64::MAX,
     seconds_with_consumers: DAYS * 86_400,
-    entries: u64::MAX,
+    entries: 100_000_000,
     log_bytes: engine::limits::PLAYER_BYTES_MAX,
 };
 

@@ -26,6 +26,7 @@ use crate::problem::Reporter;
 use crate::scope::{Names, Scope};
 use crate::story::Story;
 
+pub use crate::compile::{ENDLESS, numbered_values};
 pub use editing::{with_declaration, with_moves, without_inference};
 pub use export::of_run;
 pub use line::{Line, Term, quote};

@@ -1,6 +1,6 @@
 //! Finds a figure's switches and its `vs`, and picks one value of each.
 
-use crate::names::is_one_of;
+use crate::names::{is_one_of, split_position};
 use crate::output::Switch;
 use crate::problem::Reporter;
 use crate::syntax::{Statement, Term, Value};
@@ -54,9 +54,11 @@ impl Variants {
     pub fn find(statements: &mut [Statement], report: &mut Reporter) -> Variants {
         let (mut found, mut owners) = (Variants::default(), Vec::new());
         for statement in statements.iter_mut().filter(|statement| !statement.is_expectation()) {
-            let owner = statement.terms.iter().rfind(|term| term.name.is_empty() && term.values.len() == 1);
-            let owner = owner.map(|term| term.values[0].text.clone()).unwrap_or_default();
-            let declares_topic = is_one_of(&statement.terms[0].values[0].text, "topic topics partition partitions");
+            let owner = owner(statement);
+            let is_timed = units::parse_duration(split_position(&statement.terms[0].values[0].text).0).is_some();
+            let keyword = statement.terms.get(usize::from(is_timed)).map_or("", |term| &term.values[0].text);
+            let declares_topic =
+                is_one_of(keyword, "topic topics partition partitions") && !(is_timed && subject(statement).is_some());
             for term in statement.terms.iter_mut().filter(|term| term.values.len() > 1) {
                 let shapes_topic = [PARTITIONS, REPLICAS].iter().any(|(names, _)| is_one_of(&term.name, names));
                 found.add(term, declares_topic && shapes_topic, report);
@@ -143,6 +145,20 @@ impl Variants {
             _ => variation::title(&name.replace('-', "_"), value),
         }
     }
+}
+
+/// What tells a line's switch from another with the same label.
+fn owner(statement: &Statement) -> String {
+    let switches_library =
+        statement.terms.iter().any(|it| it.values.len() > 1 && is_one_of(&it.name, "client library"));
+    let last = statement.terms.iter().rfind(|term| term.name.is_empty() && term.values.len() == 1);
+    subject(statement).filter(|_| switches_library).or(last).map(|term| term.values[0].text.clone()).unwrap_or_default()
+}
+
+/// The term before an action's verb.
+fn subject(statement: &Statement) -> Option<&Term> {
+    let is_verb = |term: &Term| term.name.is_empty() && verbs::is_verb(&term.values[0].text);
+    statement.terms.windows(2).find(|pair| is_verb(&pair[1])).map(|pair| &pair[0])
 }
 
 /// `None` also if a switch can change the words.

@@ -27,7 +27,7 @@ pub enum Route {
     Assign,
     /// The sizing lab.
     Size,
-    /// The embed builder.
+    /// The playground with its script and a preview, or the options of a widget.
     Embed,
     /// A page of the documentation by its name, or without one the list of them.
     Docs(String),

@@ -15,7 +15,7 @@ pub(super) fn count_missing(opening: &Opening, acts: &[&Act], options: &Options)
     let is_filled = |view: View| acts.iter().any(|act| fills(act, &opening.scenarios[&act.scenario], view));
     let has_empty_view = options.view.is_some_and(|view| !is_filled(view));
 
-    // The embed builder lists the first word of each of a lesson's settings, whichever act it shows. So only a longer
+    // The Share dialog lists the first word of each of a lesson's settings, whichever act it shows. So only a longer
     // name, such as `choice.busy`, tells which act the page was written for.
     let settings = options.controls.iter().flatten().filter(|name| name.contains('.'));
     let known = settings.filter(|name| opening.lesson.control(name).is_some());

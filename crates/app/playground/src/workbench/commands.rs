@@ -69,14 +69,8 @@ pub fn give(
 ) -> Result<Range<u64>, InputError> {
     let (first, mut rest) = (applied(player.timeline(0)).len(), commands);
     while !rest.is_empty() {
-        // A consumer can only start once the earlier ones have closed.
-        let closing =
-            rest.iter().position(|command| matches!(command, Command::CloseConsumer { .. })).unwrap_or(rest.len());
-        let start = rest[closing..]
-            .iter()
-            .position(|command| matches!(command, Command::Consumer(_) | Command::ShareConsumer(_)));
         let at_once;
-        (at_once, rest) = rest.split_at(start.map_or(rest.len(), |start| closing + start));
+        (at_once, rest) = rest.split_at(without_waiting(rest, manner));
         let numbers = give_at_once(player, document, at_once, manner)?;
         if !rest.is_empty() {
             wait_for(player, numbers);
@@ -85,6 +79,23 @@ pub fn give(
     }
     player.play();
     Ok(first as u64..applied(player.timeline(0)).len() as u64)
+}
+
+/// How many of these commands can be given together. A client only starts once the earlier consumers have closed, and
+/// once the topics of its line exist, or else it would create them with the broker's defaults.
+fn without_waiting(commands: &[Command], manner: Manner<'_>) -> usize {
+    let is_awaited = |command: &Command| match command {
+        Command::CreateTopic { .. } => manner.wording.is_some(),
+        _ => matches!(command, Command::CloseConsumer { .. }),
+    };
+    let is_start = |command: &Command| {
+        matches!(
+            command,
+            Command::Producer(_) | Command::Consumer(_) | Command::ShareConsumer(_) | Command::AlterGroupConfigs { .. }
+        )
+    };
+    let awaited = commands.iter().position(is_awaited).unwrap_or(commands.len());
+    commands[awaited..].iter().position(is_start).map_or(commands.len(), |start| awaited + start)
 }
 
 /// At the end of an instant, each command comes after the immediate effects of the one before, as in a script.

@@ -78,7 +78,7 @@ impl Workbench {
         let first = Timeline::with_commands(scenario, commands, RunStats::default())?;
         let version = Version::around(first, Position::after(player.now()), setup)
             .map_err(|error| error.hint("The comparison needs it. Stop comparing first."))?;
-        self.begin(player, Task::Seek(version), Purpose::Change);
+        self.begin(player, Task::Seek(version.into()), Purpose::Change);
         Ok(())
     }
 

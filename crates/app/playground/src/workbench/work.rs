@@ -32,7 +32,7 @@ pub enum Task {
     /// Compile a script, and then go to its result.
     Script(Box<Opening>),
     /// Bring a version's runs to its playhead.
-    Seek(Version),
+    Seek(Box<Version>),
 }
 
 pub enum Purpose {
@@ -100,7 +100,7 @@ struct Runner {
 impl Runner {
     async fn run(self, task: Task) -> Result<Finished, InputError> {
         let (version, link_notices) = match task {
-            Task::Seek(version) => (version, Vec::new()),
+            Task::Seek(version) => (*version, Vec::new()),
             Task::Script(opening) => (opening.compiled().await.version()?, Vec::new()),
             Task::Link(link) => {
                 let (placing, opening) = *link;

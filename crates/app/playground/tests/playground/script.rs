@@ -88,6 +88,15 @@ fn no_button_of_the_examples_needs_the_generic_line() {
 }
 
 #[test]
+fn a_topic_that_a_new_client_mentions_is_created_before_the_client_starts() {
+    let mut page = Page::open(Opening::empty());
+    make(&mut page, "web send orders a every=1s");
+    page.wait(1);
+    assert_eq!(partitions(&mut page), 3);
+    assert_agrees(&page, "an implied topic");
+}
+
+#[test]
 fn a_move_in_the_past_keeps_later_lines_and_marks_one_that_no_longer_applies() {
     let mut page = open(&format!("{SHOP}# Later\n20s A freeze\n21s orders grow 5\n"));
     make(&mut page, "A crash");

@@ -128,6 +128,7 @@ pub fn workload(story: &Story, act: &Act, encoding: Option<&str>) -> Result<Opti
     Ok(Some(workload))
 }
 
+/// The values of a stream that names none.
 pub fn numbered_values() -> Vec<String> {
     (1..=NUMBERED_VALUES).map(|number| format!("v{number}")).collect()
 }

@@ -70,6 +70,15 @@ fn a_name_appears_at_its_first_mention() {
 }
 
 #[test]
+fn switches_on_timed_lines_name_their_things() {
+    let text =
+        "overview\n0s topic t partitions=3 | 6\n1s p send t a client=java | sarama\n2s q send t a client=java | sarama";
+    let figure = figure::parse(text).unwrap();
+    let switches = Vec::from_iter(figure.switches().iter().map(|it| (it.label.as_str(), it.recreates_topic)));
+    assert_eq!(switches, [("Partitions", true), ("Client (p)", false), ("Client (q)", false)]);
+}
+
+#[test]
 fn a_mistake_on_a_timed_line_is_named() {
     for (line, words) in [
         ("5s do explode", "unknown variant `explode`"),
