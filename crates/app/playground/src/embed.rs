@@ -11,6 +11,8 @@ use engine::{Command, Duration, Scenario};
 use figure::script::{Line, quote};
 use player::{LessonRunner, Opening, Player, Sandbox};
 
+use crate::fields::seconds;
+
 use crate::Workbench;
 
 /// The settings that a widget has an attribute for.
@@ -175,12 +177,6 @@ pub fn inline_lesson(site: &str, lesson: &str) -> String {
 
 fn script(site: &str) -> String {
     format!("<script type=\"module\" src=\"{}logarium.js\"></script>", html(site))
-}
-
-/// Microseconds as a decimal number of seconds.
-pub(crate) fn seconds(micros: u64) -> String {
-    let seconds = format!("{}.{:06}", micros / 1_000_000, micros % 1_000_000);
-    seconds.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
 fn html(text: &str) -> String {

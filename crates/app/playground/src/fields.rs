@@ -114,6 +114,12 @@ pub(crate) fn duration_text(time: Duration) -> String {
     if units::parse_duration(&short) == Some(time.0) { short } else { time.to_string() }
 }
 
+/// Microseconds as a decimal number of seconds.
+pub(crate) fn seconds(micros: u64) -> String {
+    let seconds = format!("{}.{:06}", micros / 1_000_000, micros % 1_000_000);
+    seconds.trim_end_matches('0').trim_end_matches('.').to_owned()
+}
+
 /// How often a record is sent or accepted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Pace {

@@ -27,9 +27,10 @@ use crate::scope::{Names, Scope};
 use crate::story::Story;
 
 pub use crate::compile::{ENDLESS, numbered_values};
+pub use crate::syntax::quote;
 pub use editing::{with_declaration, with_moves, without_inference};
 pub use export::of_run;
-pub use line::{Line, Term, quote};
+pub use line::{Line, Term};
 pub use scrub::without_secrets;
 pub use writer::Writer;
 

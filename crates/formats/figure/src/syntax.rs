@@ -330,6 +330,21 @@ impl<'a> Scanner<'a> {
     }
 }
 
+/// Any text as one word of a line.
+pub fn quote(word: &str) -> String {
+    let is_plain = word.chars().all(|sign| sign.is_alphanumeric() || "._-/".contains(sign));
+    let is_reserved = is_one_of(word, "null vs vs. versus do at") || verbs::is_verb(word) || word.contains("..");
+    if is_plain && !word.is_empty() && !is_reserved {
+        return word.to_owned();
+    }
+    let escape = |sign: char| match sign {
+        '\n' | '\r' | '\u{2028}' => " ".to_owned(),
+        _ if sign == '\\' || DOUBLE_QUOTES.contains(sign) => format!("\\{sign}"),
+        _ => sign.to_string(),
+    };
+    format!("\"{}\"", String::from_iter(word.chars().map(escape)))
+}
+
 fn is_other_comma(text: &str) -> bool {
     text.trim().strip_prefix(OTHER_COMMAS) == Some("")
 }

@@ -20,6 +20,7 @@ const THIRD_PARTY: &[(&str, &[&str])] = &[
     ("import", &["fast-glob", "hcl-edit", "saphyr-parser", "serde", "serde_json"]),
     ("source_code", &["quick-xml", "serde"]),
     ("client_logs", &["serde", "serde_json", "zlib-rs"]),
+    ("figure", &["serde_json"]),
     ("viewkit", &["serde_json"]),
     ("player", &["serde", "serde_json"]),
     ("failures", &["regex-lite", "serde"]),

@@ -11,7 +11,7 @@ use engine::{Command, Duration, InputError, Time};
 use player::{ConsoleEntry, Player};
 
 use super::{Line, Recording};
-use crate::embed::seconds;
+use crate::fields::seconds;
 
 /// The shell's limit on `sleep` in one step.
 const SLEEP_MAX: Duration = Duration::from_secs(3_600);

@@ -5,9 +5,8 @@ use engine::Command;
 use secrets::Dropped;
 use serde_json::{Map, Value as Json};
 
-use crate::script::quote;
 use crate::story::Act;
-use crate::syntax::{INVISIBLE, SINGLE_QUOTES, Value};
+use crate::syntax::{INVISIBLE, SINGLE_QUOTES, Value, quote};
 
 /// The fields that map names, which may contain dots, to text.
 pub const CONFIG_FIELDS: [&str; 2] = ["configs", "set"];

@@ -28,21 +28,6 @@ pub struct Term<'a> {
     pub span: Range<usize>,
 }
 
-/// Any text as one word of a line.
-pub fn quote(word: &str) -> String {
-    let is_plain = word.chars().all(|sign| sign.is_alphanumeric() || "._-/".contains(sign));
-    let is_reserved = is_one_of(word, "null vs vs. versus do at") || is_verb(word) || word.contains("..");
-    if is_plain && !word.is_empty() && !is_reserved {
-        return word.to_owned();
-    }
-    let escape = |sign: char| match sign {
-        '\n' | '\r' | '\u{2028}' => " ".to_owned(),
-        _ if sign == '\\' || DOUBLE_QUOTES.contains(sign) => format!("\\{sign}"),
-        _ => sign.to_string(),
-    };
-    format!("\"{}\"", String::from_iter(word.chars().map(escape)))
-}
-
 impl<'a> Line<'a> {
     pub fn new(text: &'a str) -> Line<'a> {
         let (time, mut end) = leading_time(text).map_or((None, 0), |(time, end)| (Some(time), end));
