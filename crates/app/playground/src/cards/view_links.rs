@@ -14,10 +14,15 @@ pub struct ViewLink {
     pub label: &'static str,
     pub view: View,
     pub focus: Option<String>,
+    /// Picks one of the view's pictures.
+    pub selection: Option<&'static str>,
 }
 
 fn about(focus: &str, views: &[(&'static str, View)]) -> Vec<ViewLink> {
-    views.iter().map(|&(label, view)| ViewLink { label, view, focus: Some(focus.to_owned()) }).collect()
+    views
+        .iter()
+        .map(|&(label, view)| ViewLink { label, view, focus: Some(focus.to_owned()), selection: None })
+        .collect()
 }
 
 pub fn of(snapshot: &Snapshot, entity: &Entity) -> Vec<ViewLink> {
@@ -26,15 +31,26 @@ pub fn of(snapshot: &Snapshot, entity: &Entity) -> Vec<ViewLink> {
         Entity::Consumer(name) => consumer(snapshot, name),
         Entity::Group(name) => group(snapshot, name),
         Entity::Broker(id) => broker(snapshot, *id),
-        Entity::Topic(name) => about(
-            name,
-            &[("Records", View::Topic), ("Keys", View::Keys), ("Placement", View::Cluster), ("Sizing", View::Sizing)],
-        ),
+        Entity::Topic(name) => topic(name),
         Entity::Partition(topic, number) => {
             about(&format!("{topic}-{number}"), &[("Replicas", View::Replication), ("Segments", View::Storage)])
         }
         Entity::Link(..) => Vec::new(),
     }
+}
+
+fn topic(name: &str) -> Vec<ViewLink> {
+    let mut links = about(
+        name,
+        &[("Records", View::Topic), ("Keys", View::Keys), ("Placement", View::Cluster), ("Sizing", View::Sizing)],
+    );
+    links.push(ViewLink {
+        label: "Retention",
+        view: View::Storage,
+        focus: Some(name.to_owned()),
+        selection: Some("retention"),
+    });
+    links
 }
 
 fn producer(snapshot: &Snapshot, name: &str) -> Vec<ViewLink> {
@@ -75,7 +91,7 @@ fn broker(snapshot: &Snapshot, id: u32) -> Vec<ViewLink> {
     let topics = snapshot.topics.iter().filter(|topic| !topic.is_internal);
     let partitions = topics.flat_map(|topic| topic.partitions.iter().map(move |partition| (topic, partition)));
     let hosted = partitions.filter(|(_, partition)| partition.replicas.contains(&id));
-    let mut links = vec![ViewLink { label: "Placement", view: View::Cluster, focus: None }];
+    let mut links = vec![ViewLink { label: "Placement", view: View::Cluster, focus: None, selection: None }];
     if let Some((topic, partition)) = hosted.min_by_key(|(_, partition)| partition.leader != Some(id)) {
         let name = format!("{}-{}", topic.name, partition.partition);
         links.extend(about(&name, &[("Replicas", View::Replication)]));

@@ -48,6 +48,11 @@ impl History {
         self.typed_line = Some(line);
     }
 
+    /// Makes the next typing a step of its own, so that undo returns to a text that has run.
+    pub fn end_typing(&mut self) {
+        self.typed_line = None;
+    }
+
     /// Replaces the present version without making a step.
     pub fn amend(&mut self, present: Version) {
         self.present = Some(present);

@@ -126,6 +126,7 @@ impl Workbench {
             self.setup.compare.clone_from(&version.setup.compare);
             self.status.take_if(|_| version.timelines[0].commands().len() != player.timeline(0).commands().len());
             show(version, player, is_what_if);
+            self.history.end_typing();
         }
         self.history.amend(Version::of(player, &self.setup));
         self.history.trim(player.runs.memory_limit());

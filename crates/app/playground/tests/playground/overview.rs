@@ -90,7 +90,7 @@ fn a_card_links_to_views_that_show_its_thing() {
         ("producer:mobile-app", "orders", "Hashing, Buffer, Requests"),
         ("producer:checkout", "checkout", "Hashing, Buffer, Transaction, Requests"),
         ("partition:payments-1", "payments-1", "Replicas, Segments"),
-        ("topic:payments", "payments", "Records, Keys, Placement, Sizing"),
+        ("topic:payments", "payments", "Records, Keys, Placement, Sizing, Retention"),
         ("consumer:C", "consumer:C", "Polls and commits, Assignment, Requests"),
         ("group:billing", "payments", "Assignment, Rebalances, Offsets, Coordinator"),
         ("broker:3", "orders-2", "Placement, Replicas, Segments"),

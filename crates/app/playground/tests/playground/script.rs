@@ -130,6 +130,9 @@ fn clicks_and_typing_share_one_history() {
     retype(&mut page, "= #", "=4 #");
     page.finish();
     let typed = text(&page);
+    retype(&mut page, "=4", "=four");
+    page.bench.undo(&mut page.player);
+    page.finish();
     make(&mut page, "orders grow 6");
     for expected in [(typed.as_str(), 4), (SHOP, 3)] {
         page.bench.undo(&mut page.player);
@@ -151,6 +154,18 @@ fn a_switch_changes_only_the_options_that_it_is_about() {
     let expected = "overview at=10s\n# The shop\ntopic orders partitions=6 placement=random # for now\nproducer web client=sarama\n\
         group A,B name=billing protocol=consumer\nweb send orders a,b every=1s\n5s C join # late\n";
     assert_eq!(text(&page), expected);
+}
+
+#[test]
+fn the_group_view_says_when_its_switches_only_describe_the_start() {
+    let mut page = open(SHOP);
+    page.player.set_view(View::Group);
+    let says_so =
+        |page: &mut Page| format!("{:?}", page.picture(crate::SIZES[1]).item("values")).contains("At the start");
+    assert!(!says_so(&mut page));
+    make(&mut page, "A,B restart protocol=cooperative");
+    page.wait(5);
+    assert!(says_so(&mut page));
 }
 
 #[test]

@@ -42,8 +42,15 @@ pub fn with_menu(item: Item, labels: [&str; 2], actions: Option<[Option<Action>;
 }
 
 fn inlet(model: &Model<'_>) -> Pipe {
+    // The stepper sets the rate that the run starts with, so it gives way once a card has set another.
+    let latest = model
+        .run
+        .starts
+        .last_workload(model.name, model.run.snapshot.moment)
+        .filter(|_| model.input.subject.is_playground);
     let rate = model
         .workload()
+        .filter(|first| latest.is_none_or(|it| (it.rate, it.every) == (first.rate, first.every)))
         .and_then(|it| it.rate.map(u64::from).or_else(|| Some((1_000_000 / it.every?.0.max(1)).max(1))));
     Pipe {
         name: ("in", "In"),

@@ -1,6 +1,6 @@
 //! The switches in the header of both views.
 
-use moves::variation;
+use moves::variation::{self, Protocol};
 use picture::{Action, ButtonStyle, ButtonVariant, Control, ControlKind, Face, Item, Picture, Size, font, point, text};
 use viewkit::options::HEADLINE;
 use viewkit::{Input, Outcome, Press, font_size, switches};
@@ -75,6 +75,15 @@ pub fn headline(input: &Input<'_>, current: Option<Measure>, default: Option<&st
     input.subject.may_adjust(HEADLINE).then(|| if default.is_some() { folded(control) } else { control })
 }
 
+/// Whether a member has restarted with another protocol. The switches show the one that the run started with.
+fn has_migrated(input: &Input<'_>) -> bool {
+    let run = input.run();
+    run.scenario.consumers.iter().filter(|first| run.scenario.includes(&first.only)).any(|first| {
+        let latest = run.starts.consumer(&first.name, run.snapshot.moment);
+        latest.is_some_and(|latest| Protocol::of_member(&latest) != Protocol::of_member(first))
+    })
+}
+
 /// Draws a picture above a line with the values of the switches that are folded into menus.
 pub fn with_values(input: &Input<'_>, draw: &dyn Fn(&Input<'_>) -> (Picture, Outcome)) -> (Picture, Outcome) {
     let value = |name: &str| variation::current(input.run().scenario, name).filter(|_| input.subject.may_adjust(name));
@@ -85,6 +94,7 @@ pub fn with_values(input: &Input<'_>, draw: &dyn Fn(&Input<'_>) -> (Picture, Out
     let Size { width, height } = input.size;
     let (mut picture, outcome) = draw(&Input { size: Size::new(width, height - CAPTION), ..*input });
     let wordings = [format!("Assignor: {assignor} · Membership: {membership}"), format!("{assignor} · {membership}")];
+    let wordings = wordings.map(|words| if has_migrated(input) { format!("At the start · {words}") } else { words });
     let words = font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, width - 24.0);
     picture.add(
         Item::new("values")

@@ -123,10 +123,10 @@ impl Controls {
     }
 
     pub fn view_link(&self, link: &ViewLink) -> Html {
-        let (session, ViewLink { label, view, focus }) = (self.playground.session(), link.clone());
+        let (session, ViewLink { label, view, focus, selection }) = (self.playground.session(), link.clone());
         let onclick = move |_| {
-            let focus = focus.clone();
-            session.apply(|player| player.set_subject(Subject { focus, selection: None, ..player.subject().clone() }));
+            let (focus, selection) = (focus.clone(), selection.map(str::to_owned));
+            session.apply(|player| player.set_subject(Subject { focus, selection, ..player.subject().clone() }));
             session.show_view(view);
         };
         html! { <button type="button" class="text-link" {onclick}>{ label }</button> }
