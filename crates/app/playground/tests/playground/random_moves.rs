@@ -42,9 +42,11 @@ pub fn state_at(run: &Timeline<RunStats>, time: Time) -> impl PartialEq + use<> 
     run.seek(time);
     let mut state = run.snapshot(200);
     for partition in state.topics.iter_mut().flat_map(|topic| &mut topic.partitions) {
-        // Clicked and scripted commands are numbered apart.
+        // Clicked and scripted commands are numbered apart, and a raw request's records are numbered by their command.
         let stored = partition.logs.iter_mut().flat_map(|log| &mut log.records).chain(&mut partition.records);
-        stored.for_each(|stored| std::rc::Rc::make_mut(&mut stored.record).command = None);
+        for record in stored.map(|stored| std::rc::Rc::make_mut(&mut stored.record)) {
+            (record.command, record.id.number) = (None, 0);
+        }
     }
     let audit = Harm::ALL.map(|harm| run.observer().audit().count(harm));
     (state.topics, state.groups, state.group_offsets, state.transactions, state.share_partitions, audit)
