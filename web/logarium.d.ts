@@ -4171,7 +4171,7 @@ export interface Scripted {
   at: string;
   /** The command to run. */
   command: Command;
-  /** Includes this entry only for the listed values of the scenario's `choices`, such as `["crash=between"]`. */
+  /** Includes this entry only for the listed values of the scenario's `choices`, such as `["crash=between"]`. `"after 3 entries"` runs the command within its instant, once that many queue entries have been processed. */
   only?: string[];
 }
 
