@@ -20,7 +20,8 @@ const [server, browser] = [await serveSite(site), await launch()];
 
 /** The default example after its script, and after so many moves that are 9 s apart. */
 function linkAfter(moves) {
-  const simulation = new Simulation({ ...compileFigure(EXAMPLE).runs[0], duration: "40 min" });
+  // A view looks ahead to the end of the time bar. With a long one, that would hide every other cost.
+  const simulation = new Simulation({ ...compileFigure(EXAMPLE).runs[0], duration: `${30 + 9 * moves} s` });
   simulation.advance(20_000);
   for (let move = 0; move < moves; move++) {
     simulation.act({ do: "send", producer: "mobile-app", topic: "orders", key: `key-${move % 6}`, value: "order" });

@@ -12,9 +12,14 @@ pub(super) fn first_word(text: &str) -> &str {
 
 /// Whether it is a sketch, an exercise or a comparison, which a single live run cannot show.
 pub fn needs_preview(text: &str) -> bool {
+    // This runs after every key and click, so most lines are ruled out before they are read.
+    let may_matter = |line: &&str| {
+        let line = line.to_ascii_lowercase();
+        ["step", "ask", "goal", "vs", "versus"].iter().any(|word| line.contains(word))
+    };
     let is_versus = |(kind, piece): (&str, &str)| kind == "choice" && piece != "|";
     first_word(text).eq_ignore_ascii_case(SKETCH)
-        || text.lines().any(|line| match Line::new(line).keyword() {
+        || text.lines().filter(may_matter).any(|line| match Line::new(line).keyword() {
             Some("step" | "ask" | "goal") => true,
             Some("heading" | "note") => false,
             _ => figure::highlight(line, false).into_iter().any(is_versus),

@@ -11,7 +11,12 @@ const QUOTES: [char; 10] = ['"', '“', '”', '„', '«', '»', '\'', '‘', '
 
 /// The text that may be stored, linked or copied.
 pub fn without_secrets(text: &str) -> String {
-    let is_valid = parse_in(text, Scope::playground(None)).is_ok();
+    // More is hidden in invalid text. Parsing is slow, so it is left out where that makes no difference.
+    let strict = scrub(text, false);
+    if strict != text && parse_in(text, Scope::playground(None)).is_ok() { scrub(text, true) } else { strict }
+}
+
+fn scrub(text: &str, is_valid: bool) -> String {
     let (mut is_continued, mut is_in_key) = (false, false);
     let lines = text.split('\n').map(|line| {
         let clean = if is_in_key || is_continued { format!("# {HIDDEN}") } else { scrub_line(line, is_valid) };
