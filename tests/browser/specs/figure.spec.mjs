@@ -169,9 +169,9 @@ test.describe("figure", () => {
 
   test("at rest nothing is painted and no frame is requested in zombie-fencing", { tag: "@player" }, async ({ course }) => {
     const widget = await course(FENCING);
-    await widget.getByRole("button", { name: "Play" }).click();
+    await widget.getByRole("button", { name: "Play", exact: true }).click();
     await widget.getByRole("button", { name: "Pause" }).waitFor();
-    await widget.getByRole("button", { name: "Play" }).waitFor();
+    await widget.getByRole("button", { name: "Play", exact: true }).waitFor();
     const activity = () => widget.evaluate(async ({ shadowRoot }) => {
       let count = 0;
       const ask = globalThis.requestAnimationFrame;

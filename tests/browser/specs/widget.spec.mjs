@@ -93,7 +93,7 @@ test.describe("widget", () => {
 
   test("without its text, the play button leads through zombie-fencing", async ({ page, course }) => {
     const widget = await course(tag('lesson="zombie-fencing" lesson-act="wakes" steps="none" speed="100"'));
-    await widget.getByRole("button", { name: "Play" }).click();
+    await widget.getByRole("button", { name: "Play", exact: true }).click();
     await expect.poll(() => heard(page)).toContainEqual({ kind: "step", step: "fence", done: true });
   });
 
@@ -111,7 +111,7 @@ test.describe("widget", () => {
   test("until plays from t and stops, and loop starts again", { tag: "@player" }, async ({ course }) => {
     const widget = await course(tag('scenario="grow-the-topic" t="0.5" until="2" speed="10"'));
     await expect.poll(() => timeOf(widget)).toBe(2000);
-    await widget.getByRole("button", { name: "Play" }).waitFor();
+    await widget.getByRole("button", { name: "Play", exact: true }).waitFor();
     const earliest = await widget.evaluate(async (element) => {
       element.loop = true;
       const times = [];

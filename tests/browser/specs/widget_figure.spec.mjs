@@ -24,7 +24,7 @@ test("a figure opens on its result, and replays with the reader's choice", { tag
   expect([before < end, after, start]).toEqual([true, end, 5000]);
   await widget.getByRole("button", { name: "Pause" }).click();
   await widget.evaluate((element) => (element.speed = 100));
-  await widget.getByRole("button", { name: "Play" }).click();
+  await widget.getByRole("button", { name: "Play", exact: true }).click();
   await expect.poll(async () => [await timeOf(widget), await partitionsOf(widget)]).toEqual([end, 6]);
   await widget.evaluate((element) => element.reset());
   await expect(widget.getByRole("radio", { name: "2" })).toBeChecked();

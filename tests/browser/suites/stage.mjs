@@ -32,7 +32,7 @@ test.describe("stage", () => {
     await page.getByRole("button", { name: "Pause" }).waitFor();
     await page.locator('[data-id^="replica:orders-1@"]', { hasText: /end (offset )?[1-9]/ }).first().waitFor();
     await page.keyboard.press(" ");
-    await page.getByRole("button", { name: "Play" }).waitFor();
+    await page.getByRole("button", { name: "Play", exact: true }).waitFor();
     await page.keyboard.press("Home");
     await page.locator(".readout", { hasText: "t = 0.0 s" }).waitFor();
     await page.keyboard.press("?");
