@@ -99,7 +99,7 @@ impl RecordedStep {
 
     /// Whether the run up to this step is no longer the one that its caption was written for.
     pub fn is_outdated(&self, player: &Player) -> bool {
-        self.history != self.place.history(player.timeline(0))
+        !self.place.has_history(player.timeline(0), self.history)
     }
 
     /// Pauses at its moment, in its view.

@@ -4,7 +4,7 @@
 //! happens in an instant.
 
 use engine::timeline::TimedCommand;
-use engine::{Moment, Time, Timeline};
+use engine::{Moment, Scenario, Time, Timeline};
 use player::RunStats;
 use player::{Player, Position};
 use serde::{Deserialize, Serialize};
@@ -35,9 +35,21 @@ impl Place {
 
     /// A checksum of what decides the state here. A share link of the run has the same.
     pub fn history(self, run: &Timeline<RunStats>) -> u32 {
+        // A move may change what the script's later lines do.
+        let mut scenario = Scenario { duration: None, ..run.scenario().clone() };
+        scenario.script.retain(|entry| entry.at.0 <= self.time.0);
+        self.checksum(&scenario, run)
+    }
+
+    /// Whether this is its [`Place::history`]. Recordings of earlier releases have a checksum of the whole scenario.
+    pub fn has_history(self, run: &Timeline<RunStats>, history: u32) -> bool {
+        history == self.history(run) || history == self.checksum(run.scenario(), run)
+    }
+
+    fn checksum(self, scenario: &Scenario, run: &Timeline<RunStats>) -> u32 {
         let before = &run.commands()[..self.commands_before(run.commands())];
         let commands: Vec<_> = before.iter().map(|timed| (timed.moment.time, &timed.command)).collect();
-        let history = (course::link::scenario_hash(run.scenario()), commands);
+        let history = (course::link::scenario_hash(scenario), commands);
         super::checksum(serde_json::to_vec(&history).unwrap_or_default())
     }
 

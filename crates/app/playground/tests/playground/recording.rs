@@ -167,6 +167,17 @@ fn the_export_follows_undo_and_earlier_moves_and_marks_captions_that_they_outdat
 }
 
 #[test]
+fn a_move_that_changes_later_lines_outdates_no_earlier_step() {
+    let mut page = Page::example("try-overview");
+    let scripted = page.player.timeline(0).scenario().script.clone();
+    page.caption("Start", "");
+    page.kill(1);
+    page.finish();
+    assert_ne!(page.player.timeline(0).scenario().script, scripted);
+    assert!(!page.bench.recording.steps()[0].is_outdated(&page.player));
+}
+
+#[test]
 fn steps_are_ordered_by_time_and_a_removed_one_leaves_its_commands() {
     let mut page = Page::example("online-shop");
     page.caption("Removed", "");
