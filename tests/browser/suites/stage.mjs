@@ -117,6 +117,7 @@ test.describe("stage", () => {
     const opened = await open(t);
     const { page } = opened;
     await t.goToEnd(page);
+    await page.getByLabel("More panels").click();
     await page.getByRole("button", { name: "Inspector", exact: true }).click();
     await page.getByRole("button", { name: "Other clients" }).click();
     await page.locator(".clients-table tbody tr").nth(20).waitFor();
