@@ -19,7 +19,12 @@ pub struct Bootstrap {
 
 /// Adds the brokers that a Metadata response lists to those that a client knows. Fenced brokers are not listed.
 pub(crate) fn discover(known: &mut Rc<[u32]>, image: &ClusterImage) {
-    image.brokers.iter().filter(|(_, broker)| !broker.is_fenced).for_each(|(id, _)| add_broker(known, *id));
+    let listed = image.brokers.iter().filter(|(_, broker)| !broker.is_fenced).map(|(id, _)| *id);
+    // Both lists are usually in ascending order, so one pass over them shows that no broker is new.
+    let mut remaining = known.iter();
+    if !listed.clone().all(|id| remaining.any(|known| *known == id)) {
+        listed.for_each(|id| add_broker(known, id));
+    }
 }
 
 pub(crate) fn add_broker(known: &mut Rc<[u32]>, id: u32) {
