@@ -247,6 +247,11 @@ impl<O: Observer> Timeline<O> {
         &self.commands
     }
 
+    /// Those of its commands that have been applied at this moment.
+    pub fn applied_commands(&self) -> &[TimedCommand] {
+        &self.commands[..self.applied]
+    }
+
     /// Those of its commands that come after this moment.
     pub fn later_commands(&self) -> &[TimedCommand] {
         &self.commands[self.applied..]

@@ -56,10 +56,6 @@ fn is_within_instant(run: &Timeline<RunStats>) -> bool {
     run.peek().is_some_and(|next| next.time <= run.now())
 }
 
-fn applied(run: &Timeline<RunStats>) -> &[TimedCommand] {
-    &run.commands()[..run.commands().len() - run.later_commands().len()]
-}
-
 /// Applies the commands to all runs and plays, so that what follows can be watched. Returns their numbers.
 pub fn give(
     player: &mut Player,
@@ -67,7 +63,7 @@ pub fn give(
     commands: &[Command],
     manner: Manner<'_>,
 ) -> Result<Range<u64>, InputError> {
-    let (first, mut rest) = (applied(player.timeline(0)).len(), commands);
+    let (first, mut rest) = (player.timeline(0).applied_commands().len(), commands);
     while !rest.is_empty() {
         let at_once;
         (at_once, rest) = rest.split_at(without_waiting(rest, manner));
@@ -78,7 +74,7 @@ pub fn give(
         }
     }
     player.play();
-    Ok(first as u64..applied(player.timeline(0)).len() as u64)
+    Ok(first as u64..player.timeline(0).applied_commands().len() as u64)
 }
 
 /// How many of these commands can be given together. A client only starts once the earlier consumers have closed, and
@@ -107,7 +103,7 @@ fn give_at_once(
 ) -> Result<Range<u64>, InputError> {
     let run = player.timeline(0);
     let (writer, first, is_within) =
-        (Writer::new(run, &document.script.text), applied(run).len(), is_within_instant(run));
+        (Writer::new(run, &document.script.text), run.applied_commands().len(), is_within_instant(run));
     let futures = Vec::from_iter(player.runs.timelines().iter().map(|run| run.later_commands().to_vec()));
     for (index, command) in commands.iter().enumerate() {
         if !is_within && !manner.starts_step {
@@ -123,8 +119,8 @@ fn give_at_once(
     }
     player.runs.timelines_mut().iter_mut().zip(&futures).for_each(|(run, future)| run.continue_with(future));
     let run = player.timeline(0);
-    document.write(&writer.lines(&applied(run)[first..], manner.wording), has_future(run, document));
-    Ok(first as u64..applied(run).len() as u64)
+    document.write(&writer.lines(&run.applied_commands()[first..], manner.wording), has_future(run, document));
+    Ok(first as u64..run.applied_commands().len() as u64)
 }
 
 /// Writes commands that a run has already been given, such as those of a terminal command.

@@ -33,7 +33,7 @@ impl Cursor {
 
     /// A copy of a run at its playhead.
     pub fn at(run: &Timeline<RunStats>) -> Cursor {
-        let past = &run.commands()[..run.commands().len() - run.later_commands().len()];
+        let past = run.applied_commands();
         let mut names = Names::new(run.scenario(), run.now());
         past.iter().for_each(|timed| names.note(&timed.command));
         let before_instant = run.observer().entries_before(run.now()).unwrap_or(run.moment().sequence);

@@ -90,7 +90,7 @@ fn check_limits(text: &str, run: &Timeline<RunStats>, until: u64) -> Result<(), 
 /// `script.unsupported`, with what figure text cannot express.
 pub fn of_run(run: &Timeline<RunStats>) -> Result<String, InputError> {
     let (scenario, now) = (run.scenario().chosen(), run.now());
-    let commands = &run.commands()[..run.commands().len() - run.later_commands().len()];
+    let commands = run.applied_commands();
     let mut ended = run.clone();
     ended.continue_with(&[]);
     ended.advance_to(now);
