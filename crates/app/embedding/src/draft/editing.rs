@@ -29,11 +29,12 @@ pub fn needs_preview(text: &str) -> bool {
 /// The earliest time of each line, in microseconds. An action without a time follows the line before it.
 pub fn line_times(text: &str) -> Vec<u64> {
     let mut latest = 0;
-    let time = |line: Line<'_>| {
-        latest = line.time.unwrap_or(latest);
-        if line.time.is_some() || line.verb().is_some() { latest } else { 0 }
+    let time = |line: &str| {
+        let own = Line::time_of(line);
+        latest = own.unwrap_or(latest);
+        if own.is_some() || Line::new(line).verb().is_some() { latest } else { 0 }
     };
-    text.split('\n').map(Line::new).map(time).collect()
+    text.split('\n').map(time).collect()
 }
 
 /// The caret at a line and a column, both from 1.

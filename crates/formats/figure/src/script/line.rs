@@ -35,6 +35,12 @@ impl<'a> Line<'a> {
         Line { text, time, terms }
     }
 
+    /// Reads a generic `do` line. Most other lines are ruled out without being read.
+    pub(super) fn generic(text: &'a str) -> Option<Line<'a>> {
+        let has_verb = text.split(|sign: char| !sign.is_alphabetic()).any(|word| is_one_of(word, COMMAND.spellings));
+        has_verb.then(|| Line::new(text)).filter(Line::is_generic)
+    }
+
     /// The time of a line, without reading the rest of it.
     pub fn time_of(text: &str) -> Option<u64> {
         leading_time(text).map(|(time, _)| time)
@@ -144,7 +150,7 @@ fn leading_time(text: &str) -> Option<(u64, usize)> {
     (term.name.is_empty() && next_word(text, term.span.end).is_some()).then_some((time, term.span.end))
 }
 
-fn next_term(text: &str, from: usize) -> Option<Term<'_>> {
+pub(super) fn next_term(text: &str, from: usize) -> Option<Term<'_>> {
     let first = next_word(text, from)?;
     let (mut name, mut start, mut last) = ("", first.start, first.clone());
     while let Some(next) = next_word(text, last.end) {

@@ -30,7 +30,7 @@ fn scrub(text: &str, is_valid: bool) -> String {
 fn scrub_line(line: &str, is_valid: bool) -> String {
     let line = secrets::hide_url_credentials(line).unwrap_or_else(|| line.to_owned());
     let (mut clean, mut rest) = (String::new(), line.as_str());
-    let generic = Some(Line::new(&line)).filter(Line::is_generic);
+    let generic = Line::generic(&line);
     while !rest.is_empty() {
         let before;
         (before, rest) = rest.split_at(rest.find(['=', ':']).map_or(rest.len(), |at| at + 1));

@@ -111,8 +111,9 @@ fn Lines(LinesProps { playground, text, problems, written, is_live }: &LinesProp
             (*written == Some(index + 1)).then_some("written"),
             (*is_live && times[index] > now).then_some("later")
         );
+        // Without keys, Yew pairs the rows from the end, so one more line would redraw all the others.
         html! {
-            <div {class} data-problem={problems.first().map(severity)}>
+            <div key={index} {class} data-problem={problems.first().map(severity)}>
                 <Colored line={line.to_owned()} names_view={first == Some(index)} problems={problems.clone()} />
                 if *is_live && index + 1 == last_past { <span class="script-now"><span>{ format!("Now, {}", units::clock(now, 1)) }</span></span> }
             </div>
