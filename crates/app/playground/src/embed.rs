@@ -7,9 +7,10 @@ use std::rc::Rc;
 use course::Settings;
 use engine::event::TopicPartition;
 use engine::scenario::Scripted;
-use engine::{Command, Duration, Scenario};
+use engine::timeline::TimedCommand;
+use engine::{Command, Duration, Moment, Scenario, Timeline};
 use figure::script::{Line, quote};
-use player::{LessonRunner, Opening, Player, Sandbox};
+use player::{LessonRunner, Opening, Player, RunStats, Sandbox};
 
 use crate::fields::seconds;
 
@@ -155,13 +156,26 @@ pub fn figure_on_screen(bench: &Workbench, player: &Player) -> Result<String, St
 
 /// The first run as one scenario, whose script also holds every command that was given.
 pub fn whole_scenario(player: &Player) -> Scenario {
-    let run = player.timeline(0);
+    with_commands(player.timeline(0), |_| None)
+}
+
+/// The [`whole_scenario`] with each command at its position within its instant. Finding those replays parts of the run.
+pub fn scenario_for_file(player: &Player) -> Scenario {
+    let mut copy = player.timeline(0).clone();
+    with_commands(player.timeline(0), |Moment { time, sequence }| {
+        // A command without a sequence number is at the end of its instant.
+        let before = sequence.checked_sub(1)?;
+        copy.seek_moment(Moment { time, sequence: before });
+        let is_within = copy.simulation().next_time().is_some_and(|next| next <= time);
+        is_within.then(|| before - copy.observer().entries_before(time).unwrap_or(before))
+    })
+}
+
+fn with_commands(run: &Timeline<RunStats>, mut position: impl FnMut(Moment) -> Option<u64>) -> Scenario {
     let mut whole = run.scenario().clone();
-    whole.script.extend(
-        run.commands()
-            .iter()
-            .map(|timed| Scripted::new(Duration(timed.moment.time.0), None, Command::clone(&timed.command))),
-    );
+    for TimedCommand { moment, command } in run.commands() {
+        whole.script.push(Scripted::new(Duration(moment.time.0), position(*moment), Command::clone(command)));
+    }
     whole
 }
 

@@ -2,9 +2,8 @@
 
 use course::Severity;
 use embedding::draft;
-use engine::Scenario;
 use player::Player;
-use playground::embed::{figure_on_screen, switches, whole_scenario};
+use playground::embed::{figure_on_screen, scenario_for_file, switches, whole_scenario};
 use playground::{Workbench, can_reopen};
 use ui::controls::save_file;
 use ui::figure::export::picture_of;
@@ -155,18 +154,18 @@ fn switch_list(playground: &Playground) -> Html {
 }
 
 fn files(playground: &Playground, name: &str) -> Html {
-    type Write = fn(&Workbench, &Scenario) -> (&'static str, String);
+    type Write = fn(&Workbench, &Player) -> (&'static str, String);
     let button = |label: &'static str, write: Write| {
         let (playground, name) = (playground.clone(), name.to_owned());
         let onclick = move |_| {
-            let (extension, text) = playground.read(|bench, player| write(bench, &whole_scenario(player)));
+            let (extension, text) = playground.read(write);
             save_file(&format!("{name}.{extension}"), "application/octet-stream", &text);
         };
         html! { <button type="button" class="button" {onclick}>{ label }</button> }
     };
     let script = button("Save the script", |bench, _| bench.script().to_file());
-    let toml = button("Save as TOML", |_, run| ("toml", course::scenario_to_toml(run)));
-    let json = button("Save as JSON", |_, run| ("json", course::scenario_to_json(run)));
+    let toml = button("Save as TOML", |_, player| ("toml", course::scenario_to_toml(&scenario_for_file(player))));
+    let json = button("Save as JSON", |_, player| ("json", course::scenario_to_json(&scenario_for_file(player))));
     let is_sketch = playground.read(|bench, _| bench.script().is_sketch());
     html! {
         <>

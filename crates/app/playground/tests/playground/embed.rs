@@ -8,7 +8,7 @@ use figure::script::Script;
 use picture::Action;
 use player::{LessonRunner, Opening, Player};
 use playground::embed::switches::{self, Kind, Offer};
-use playground::embed::{Embed, figure_on_screen, whole_scenario};
+use playground::embed::{Embed, figure_on_screen, scenario_for_file, whole_scenario};
 use views::View;
 
 use crate::Page;
@@ -149,10 +149,18 @@ fn a_scenario_file_holds_everything_that_was_built() {
         page.finish();
         page.wait(1);
     }
-    let (whole, expected) = (whole_scenario(&page.player), outcome(page));
+    let (whole, expected) = (scenario_for_file(&page.player), outcome(page));
     for file in [course::scenario_to_toml(&whole), course::scenario_to_json(&whole)] {
         assert_eq!(outcome(Page::open(playground::Opening::new(course::scenario_from_text(&file).unwrap()))), expected);
     }
+}
+
+#[test]
+fn a_scenario_file_keeps_a_position_within_an_instant() {
+    let page = scripted("overview\ntopic t\np send t a every=1s\n2s+0 p crash\n3s broker-2 crash");
+    let script = scenario_for_file(&page.player).script;
+    let position_at = |micros: u64| script.iter().find(|entry| entry.at.0 == micros).unwrap().position();
+    assert_eq!([2_000_000, 3_000_000].map(position_at), [Some(0), None]);
 }
 
 #[test]
