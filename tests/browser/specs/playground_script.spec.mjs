@@ -111,12 +111,14 @@ test("the Embed page edits its own draft by clicking", WORKBENCH, async ({ page 
 
 test("a figure and a lesson on another origin open in the playground", WORKBENCH, async ({ page, context, host, baseURL }) => {
   await page.goto(host(`<!doctype html><html lang="en"><title>Course</title><script type="module" src="${baseURL}logarium.js"></script>
-    <logarium-widget figure="${TEXT}\nproducer p ssl.key.password=hunter2"></logarium-widget><logarium-widget lesson="grow-the-topic"></logarium-widget>`));
+    <logarium-widget figure="${TEXT}\nproducer p acks=all | 1 ssl.key.password=hunter2"></logarium-widget><logarium-widget lesson="grow-the-topic"></logarium-widget>`));
   const opened = async (widget) => (await Promise.all([context.waitForEvent("page"), widget.getByRole("button", { name: "Open in playground" }).click()]))[0];
+  await page.locator("[figure]").getByRole("radio", { name: "1", exact: true }).click();
   await page.getByLabel("Save the picture").click();
   const figure = await opened(page.locator("[figure]"));
-  await expect(script(figure)).toHaveValue(`${TEXT}\nproducer p ssl.key.password=***`);
+  await expect(script(figure)).toHaveValue(`${TEXT}\nproducer p acks=1 | all ssl.key.password=***`);
   expect(figure.url()).not.toContain("hunter2");
   await figure.close();
+  await page.setViewportSize({ width: 375, height: 700 });
   await expect((await opened(page.locator("[lesson]"))).locator(".play .picture-svg")).toBeVisible();
 });

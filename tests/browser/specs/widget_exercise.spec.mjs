@@ -32,7 +32,10 @@ test("an exercise is played from its first step to its score", async ({ course, 
   await press("Hint");
   await expect(feedback).toHaveText("Hint: One has to go.");
   await axe();
+  const playground = widget.getByText("Open in playground");
+  await expect(playground).toHaveCount(0);
   await press("Consumer A: Leave");
+  await expect(playground).toHaveCount(1);
   await expect(widget.locator(".exercise-score")).toHaveText("2 of 3 right");
   await expect.poll(() => widget.evaluate(() => window.result)).toEqual({ lesson: "figure", score: 2, max: 3 });
   expect(log.requestsFor("/tools.wasm")).toEqual([]);

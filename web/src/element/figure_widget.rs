@@ -57,6 +57,8 @@ pub trait Stage {
 pub struct Pieces {
     header: Html,
     locks_switches: bool,
+    /// Whether the figure's text would give away an answer, and so must not open in the playground yet.
+    hides_text: bool,
     picture: Html,
     time_bar: Html,
     panels: Html,

@@ -44,8 +44,8 @@ pub type OpenStage = fn(Rc<State>, &Mount) -> Staging<'_>;
 pub struct FigurePlayer {
     pub parse: fn(&str) -> Result<figure::Figure, Vec<course::Diagnostic>>,
     pub open: OpenStage,
-    /// Removing secrets needs the tables of configs.
-    pub playground_link: fn(&str) -> ui::router::Location,
+    /// The address for a text and the reader's choices. Removing secrets needs the tables of configs.
+    pub playground_link: fn(&str, &[usize]) -> ui::router::Location,
     pub scenario: course::own::FigureCompiler,
 }
 
@@ -63,7 +63,7 @@ pub const FIGURE_CODE: FigureWidget =
     FigureWidget { adopt_file: adopt_figure_file, open: |mount| Box::pin(figure_widget::open(mount)) };
 pub const FIGURE_PLAYER_CODE: FigurePlayer = FigurePlayer {
     parse: figure::parse_with_configs,
-    playground_link: embedding::draft::playground_link,
+    playground_link: |text, choices| embedding::draft::playground_link(&figure::script::with_choices(text, choices)),
     scenario: player::figure_scenario,
     open: |state, mount| Box::pin(figure_widget::run::open(state, mount)),
 };

@@ -3,6 +3,7 @@
 //!
 //! Nothing here inverts the compiler. A line is proposed, read like any other, and kept if it gives the right commands.
 
+mod choices;
 mod clients;
 mod declarations;
 mod editing;
@@ -28,6 +29,7 @@ use crate::story::Story;
 
 pub use crate::compile::{ENDLESS, numbered_values};
 pub use crate::syntax::quote;
+pub use choices::with_choices;
 pub use editing::{with_declaration, with_moves, without_inference};
 pub use export::of_run;
 pub use line::{Line, Term};

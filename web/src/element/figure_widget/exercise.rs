@@ -184,6 +184,7 @@ impl Stage for ExerciseStage {
         Pieces {
             header: card::header(&self, &card),
             locks_switches: !card.can_switch,
+            hides_text: exercise.figure.points() > 0 && !card.is_finished(),
             picture: html! {
                 if card.hides_picture {
                     <p class="exercise-cover">{ "The picture appears when you have answered." }</p>

@@ -52,7 +52,8 @@ pub fn FigureWidget(props: &FigureWidgetProps) -> Html {
     });
     let on_size = use_memo(state.generation.get(), |_| fitter(props.clone(), room.clone()));
     use_resize(&room, &on_size);
-    let Pieces { header, locks_switches, picture, time_bar, panels, warnings } = Rc::clone(&props.stage).pieces();
+    let Pieces { header, locks_switches, hides_text, picture, time_bar, panels, warnings } =
+        Rc::clone(&props.stage).pieces();
     let notices: Vec<String> = warnings.iter().map(ToString::to_string).collect();
     let refusal = state.refusal.borrow().clone();
     html! {
@@ -66,7 +67,7 @@ pub fn FigureWidget(props: &FigureWidgetProps) -> Html {
                 <div class="widget-picture" ref={room}>if *is_fitted { { picture } }</div>
                 { time_bar }
                 if let Some(caption) = state.figure.caption() { <figcaption part="caption" dir="auto">{ caption }</figcaption> }
-                { menu(props.clone()) }
+                { menu(props.clone(), hides_text) }
             </figure>
             <Notices {notices} />
             <div class="widget-panels">{ panels }</div>
@@ -74,9 +75,9 @@ pub fn FigureWidget(props: &FigureWidgetProps) -> Html {
     }
 }
 
-fn menu(FigureWidgetProps { state, stage }: FigureWidgetProps) -> Html {
+fn menu(FigureWidgetProps { state, stage }: FigureWidgetProps, hides_text: bool) -> Html {
     let (name, opened) = (state.figure.view(), Rc::clone(&state));
-    let has_playground = has_site() && state.figure.sketch().is_none();
+    let has_playground = has_site() && !hides_text && state.figure.sketch().is_none();
     let onclick = move |_| wasm_bindgen_futures::spawn_local(open_in_playground(Rc::clone(&opened)));
     let source = Callback::from(move |()| {
         let text = state.options.borrow().figure.clone().unwrap_or_default();
@@ -93,7 +94,7 @@ fn menu(FigureWidgetProps { state, stage }: FigureWidgetProps) -> Html {
 async fn open_in_playground(state: Rc<State>) {
     let text = state.options.borrow().figure.clone().unwrap_or_default();
     match Part::FigurePlayer.load().await {
-        Ok(()) => open_in_new_tab(&(tables::figure_player().playground_link)(&text)),
+        Ok(()) => open_in_new_tab(&(tables::figure_player().playground_link)(&text, &state.choices.borrow())),
         Err(error) => {
             state.refusal.replace(Some(error.to_string()));
             state.notify();

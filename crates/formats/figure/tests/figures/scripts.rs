@@ -1,7 +1,7 @@
 //! Timed declarations, `infer=off`, positions within an instant, and writing a run as text.
 
 use engine::{Command, Scenario, Time, Timeline};
-use figure::script::{Line, of_run};
+use figure::script::{Line, of_run, with_choices};
 use run_stats::RunStats;
 
 use crate::{assert_hold, check, compile};
@@ -168,4 +168,16 @@ fn an_option_is_replaced_however_it_is_spelled() {
     ] {
         assert_eq!(Line::new(line).with_option(name, value), expected);
     }
+}
+
+#[test]
+fn a_readers_choices_become_the_first_values() {
+    let text = "topic\r\ntopic t partitions=3 | 6 | 12 # a | b\r\n\
+        1s | 2.5 s p send t \"ä|ö\",b client=java | client=librdkafka acks=1\r\nexpect topic/t/partitions=3|6|12";
+    for choices in [[0, 0, 0], [1, 0, 1], [2, 1, 1]] {
+        let chosen = with_choices(text, &choices);
+        assert_eq!(scenario(&chosen), compile(text, &choices).runs.swap_remove(0).scenario, "{chosen}");
+    }
+    let chosen = with_choices(text, &[2]);
+    assert!(chosen.contains("=12 | 6 | 3 # a | b\n") && chosen.ends_with("=12|6|3"), "{chosen}");
 }

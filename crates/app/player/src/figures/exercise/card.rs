@@ -92,6 +92,11 @@ impl ExerciseLesson {
 }
 
 impl Card {
+    /// Whether this is the last step, and its question or goal is no longer open.
+    pub fn is_finished(&self) -> bool {
+        self.number == self.count && !self.is_asking && self.goal != Some(GoalState::Open)
+    }
+
     fn ask(&mut self, runner: &LessonRunner, choices: &[String], answer: usize, Reason { fact, cause }: &Reason) {
         let (progress, slug) = (runner.progress(), &runner.lesson().slug);
         let (given, is_over) =

@@ -1,0 +1,44 @@
+//! Writes a reader's choices into a figure's text. A script runs the first value of each switch.
+
+use std::ops::Range;
+
+use super::editing::Lines;
+use super::line::next_term;
+use crate::syntax::{INVISIBLE, Term};
+
+/// The text with the chosen value of each switch in the first place. `expect` lines follow their switches.
+///
+/// An exercise is returned unchanged, because its questions and goals start from the first values.
+pub fn with_choices(text: &str, choices: &[usize]) -> String {
+    let Some(figure) = crate::parse(text).ok().filter(|figure| !figure.is_exercise()) else { return text.to_owned() };
+    // The parser counts lines and columns in this form of the text.
+    let mut lines = Lines::new(&text.replace("\r\n", "\n").replace(['\r', '\u{2028}'], "\n").replace(INVISIBLE, ""));
+    for term in figure.statements.iter().flat_map(|statement| &statement.terms) {
+        let chosen = term.switch.and_then(|switch| choices.get(switch)).filter(|chosen| **chosen > 0);
+        let line = &mut lines.0[term.place.line - 1];
+        if let Some(swapped) = chosen.and_then(|chosen| swap_with_first(line, term, *chosen)) {
+            *line = swapped;
+        }
+    }
+    lines.text()
+}
+
+/// Swaps two values of a term. The line's other terms keep their columns.
+fn swap_with_first(line: &str, term: &Term, index: usize) -> Option<String> {
+    let (first, chosen) = (value_span(line, term, 0)?, value_span(line, term, index)?);
+    let mut swapped = line.to_owned();
+    swapped.replace_range(chosen.clone(), line.get(first.clone())?);
+    swapped.replace_range(first, line.get(chosen)?);
+    Some(swapped)
+}
+
+/// The bytes of its line that one value of a term takes.
+fn value_span(line: &str, term: &Term, index: usize) -> Option<Range<usize>> {
+    let start_of = |index: usize| Some(line.char_indices().nth(term.values.get(index)?.place.column - 1)?.0);
+    let start = start_of(index)?;
+    let end = match start_of(index + 1) {
+        Some(next) => start + line.get(start..next)?.rsplit_once('|')?.0.trim_end().len(),
+        None => next_term(line, start)?.span.end,
+    };
+    Some(start..end)
+}
