@@ -36,7 +36,9 @@ pub use timeline::{Observer, Timeline};
 
 /// The configs and error codes of the client libraries.
 pub mod client {
+    pub use clients::consumer::plan::check_consumer;
     pub use clients::librdkafka;
+    pub use clients::producer::plan::check_producer;
     pub use config::definitions as configs;
     pub use config::definitions::libraries;
 }

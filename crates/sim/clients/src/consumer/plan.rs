@@ -6,7 +6,7 @@ pub mod pipeline;
 
 use assignor::client::{Assignor, Library};
 pub(crate) use commit::{CommitOrder, CommitPlan, Committable, HandOver};
-use config::definitions::libraries::ConsumerBehavior;
+use config::definitions::libraries::{self, ConsumerBehavior};
 use config::definitions::{ConfigRefusal, ConsumerValues, Effective};
 use config::input::{check_label, refused};
 pub use pipeline::PipelinePlan;
@@ -156,7 +156,6 @@ impl ConsumerPlan {
         check_label(&spec.name, &format!("{path}.name"))?;
         let row = library::find(spec, path)?;
         let is_librdkafka = row.is_librdkafka();
-        let read = if is_librdkafka { ConsumerConfig::librdkafka } else { ConsumerConfig::new };
         let library = row.consumer_names();
         let rejected = |refusal: ConfigRefusal| {
             let error = refused(&refusal, format!("{path}.configs.\"{}\"", refusal.name));
@@ -165,8 +164,7 @@ impl ConsumerPlan {
             }
             Refusal::Input(error)
         };
-        let Effective { configs, ignored } = Effective::consumer(library, &library_configs(spec)).map_err(rejected)?;
-        let mut settings = read(&row.with_consumer_defaults(&configs)).map_err(rejected)?;
+        let (Effective { configs, ignored }, mut settings) = read_configs(spec).map_err(rejected)?;
         library::set_timeouts(row, &mut settings.member);
         library::set_queue_limits(row, &mut settings);
         library::check_features(row, spec, &settings, path)?;
@@ -216,6 +214,19 @@ impl ConsumerPlan {
             || self.processing > Duration::ZERO
             || self.copy_to.is_some()
     }
+}
+
+/// Checks the configs that a consumer passes to its library, as that library's constructor does.
+pub fn check_consumer(spec: &ConsumerSpec) -> Result<(), ConfigRefusal> {
+    read_configs(spec).map(drop)
+}
+
+fn read_configs(spec: &ConsumerSpec) -> Result<(Effective, ConsumerConfig), ConfigRefusal> {
+    let library = libraries::Library::of_consumer(spec.client.as_deref());
+    let read = if library.is_librdkafka() { ConsumerConfig::librdkafka } else { ConsumerConfig::new };
+    let effective = Effective::consumer(library.consumer_names(), &library_configs(spec))?;
+    let settings = read(&library.with_consumer_defaults(&effective.configs))?;
+    Ok((effective, settings))
 }
 
 /// An application that writes must take time for each record. Otherwise a cycle of them would loop forever at one

@@ -126,6 +126,11 @@ impl ProducerPlan {
     }
 }
 
+/// Checks the configs that a producer passes to its library, as that library's constructor does.
+pub fn check_producer(spec: &ProducerSpec) -> Result<(), ConfigRefusal> {
+    Library::of(&spec.client).check_producer(&library_configs(spec)).map(drop)
+}
+
 fn library_configs(spec: &ProducerSpec) -> BTreeMap<String, String> {
     let mut configs = application::enabled(&spec.configs);
     configs.remove(RESEND);
