@@ -1,5 +1,7 @@
 //! What a search cannot judge, so that "not found" would say too much.
 
+use config_keys::names::{BROKER_SESSION, COMMIT_INTERVAL, REPLICA_LAG, SESSION_TIMEOUT};
+use config_keys::{Configured, Key, OF_READS, OF_WRITES};
 use engine::client::libraries::{Library, caveat};
 use engine::pipeline::TRANSACTIONAL_ID_PREFIX;
 use engine::scenario::ConsumerSpec;
@@ -9,14 +11,9 @@ use crate::commit_timer;
 use crate::flows::{FLOWS_MAX, flows};
 use crate::incidents::has_late_polls;
 use crate::report::{BlindSpot, Kind};
-use crate::setup::{Member, Setup, consumer_number};
+use crate::setup::{Member, Setup};
 use crate::timing::TIMEOUT_MAX;
 use crate::trial::Trial;
-
-/// The harms that a producer can decide.
-pub const OF_WRITES: [Kind; 5] = [Kind::Lost, Kind::Duplicated, Kind::Reordered, Kind::Unavailable, Kind::Undelivered];
-/// The harms that a consumer can decide.
-pub const OF_READS: [Kind; 3] = [Kind::Skipped, Kind::Reprocessed, Kind::Rebalancing];
 
 /// Those that are known before any run.
 pub fn of_setup(scenario: &Scenario) -> Vec<BlindSpot> {
@@ -24,7 +21,7 @@ pub fn of_setup(scenario: &Scenario) -> Vec<BlindSpot> {
     let mut spots = Vec::from_iter(past_the_limit(&setup));
     let unmodelled = setup.producers.iter().filter_map(|spec| caveat(&spec.client));
     spots.extend(unmodelled.map(|reason| BlindSpot { kinds: OF_WRITES.to_vec(), reason }));
-    for name in ["broker.session.timeout.ms", "replica.lag.time.max.ms"] {
+    for name in [BROKER_SESSION, REPLICA_LAG] {
         spots.extend(too_long(name, setup.number(name).map(u64::from), &[Kind::Lost]));
     }
     spots.extend(setup.members.iter().filter_map(Member::consumer).flat_map(of_consumer));
@@ -74,13 +71,13 @@ fn past_the_limit(setup: &Setup) -> Option<BlindSpot> {
 
 fn of_consumer(spec: &ConsumerSpec) -> Vec<BlindSpot> {
     let of = |what: &str| format!("{what} of {}", spec.name);
-    let (processing, session) = (spec.processing.map(Duration::millis), consumer_number(spec, "session.timeout.ms"));
-    let interval = consumer_number(spec, "auto.commit.interval.ms").filter(|_| commit_timer::runs_during_work(spec));
+    let (processing, session) = (spec.processing.map(Duration::millis), spec.number(Key::SessionTimeout));
+    let interval = spec.number(Key::CommitInterval).filter(|_| commit_timer::runs_during_work(spec));
     let misses_heartbeats = Library::of_consumer(spec.client.as_deref()).id == "kafkajs" && processing > session;
     let spots = [
         too_long(&of("The time per record"), processing, &OF_READS),
-        too_long(&of("session.timeout.ms"), session, &[Kind::Skipped, Kind::Reprocessed]),
-        too_long(&of("auto.commit.interval.ms"), interval, &[Kind::Skipped]),
+        too_long(&of(SESSION_TIMEOUT), session, &[Kind::Skipped, Kind::Reprocessed]),
+        too_long(&of(COMMIT_INTERVAL), interval, &[Kind::Skipped]),
         (spec.configs.contains_key(TRANSACTIONAL_ID_PREFIX) && has_late_polls(spec)).then(|| BlindSpot {
             kinds: vec![Kind::Rebalancing],
             reason: format!(

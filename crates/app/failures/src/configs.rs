@@ -1,5 +1,6 @@
 //! The configs that matter most for what a setup survives, with the values in effect.
 
+use config_keys::{Configured, Key};
 use engine::application::{COMMIT, OFFSET_STORE, POLL_AHEAD, RESEND, stores_offsets};
 use engine::client::libraries::{CommitStyle, DELIVERY_CONFIGS, Delivery, Library, UNLIMITED, caveat};
 use engine::config_view::ConfigsOf;
@@ -10,10 +11,10 @@ use engine::{Command, Scenario, Simulation};
 use moves::variation;
 
 use crate::commit_timer;
-use crate::names::{POLL_RECORDS, RESET, STORAGE};
+use crate::names::{
+    AUTO_COMMIT, AUTO_STORE, IN_FLIGHT, MIN_ISR, REPLICATION_FACTOR, STORAGE, TRANSACTIONAL_ID, UNCLEAN,
+};
 use crate::setup::Configs;
-
-pub const AUTO_STORE: &str = "enable.auto.offset.store";
 
 #[derive(Default)]
 pub struct InEffect {
@@ -59,17 +60,16 @@ impl InEffect {
         let state = simulation.snapshot(0);
         add(STORAGE, state.brokers.iter().any(|it| is_ephemeral(&scenario.cluster, it.id)).then_some(EPHEMERAL));
         for topic in state.topics.iter().filter(|topic| !topic.is_internal) {
-            add("replication.factor", Some(&topic.replication_factor.to_string()));
+            add(REPLICATION_FACTOR, Some(&topic.replication_factor.to_string()));
             for entry in simulation.configs(&ConfigsOf::Topic(topic.name.to_string())).unwrap_or_default() {
-                if matches!(&*entry.name, "min.insync.replicas" | "unclean.leader.election.enable") {
+                if matches!(&*entry.name, MIN_ISR | UNCLEAN) {
                     add(&entry.name, entry.value.as_deref());
                 }
             }
         }
         for spec @ ConsumerSpec { configs, .. } in &scenario.consumers {
             let given = |name: &str| configs.get(name).map(String::as_str);
-            let default = if given(COMMIT).or(given(OUTPUT_TOPIC)).is_some() { "false" } else { "true" };
-            add("enable.auto.commit", given("enable.auto.commit").or(Some(default)));
+            add(AUTO_COMMIT, spec.effective(Key::AutoCommit).as_deref());
             add(AUTO_STORE, has_offset_store(spec).then(|| if stores_offsets(configs) { "false" } else { "true" }));
             for name in [COMMIT, OFFSET_STORE, POLL_AHEAD] {
                 add(name, given(name));
@@ -82,7 +82,7 @@ impl InEffect {
 /// Whether a number of retries or of requests in flight is unlimited, or the default of Java or librdkafka.
 fn is_usual_limit(name: &str, value: &str) -> bool {
     let Ok(count) = value.parse::<u32>() else { return false };
-    let is_in_flight = |client: &str| name.contains("in.flight") && count == Library::of(client).in_flight;
+    let is_in_flight = |client: &str| name == IN_FLIGHT && count == Library::of(client).in_flight;
     count == UNLIMITED || is_in_flight("java") || is_in_flight("librdkafka")
 }
 
@@ -92,7 +92,7 @@ pub fn pipeline_producer(consumer: &ConsumerSpec) -> Option<ProducerSpec> {
     let mut configs = Configs::new();
     for (name, value) in &consumer.configs {
         let own =
-            if name == TRANSACTIONAL_ID_PREFIX { Some("transactional.id") } else { name.strip_prefix(PRODUCER_PREFIX) };
+            if name == TRANSACTIONAL_ID_PREFIX { Some(TRANSACTIONAL_ID) } else { name.strip_prefix(PRODUCER_PREFIX) };
         configs.extend(own.map(|name| (name.to_owned(), value.clone())));
     }
     let (name, client) = (producer_name(&consumer.name), consumer.client.as_deref().unwrap_or("java").to_owned());
@@ -139,17 +139,13 @@ pub fn commits_early(spec: &ConsumerSpec) -> bool {
     }
 }
 
-/// Under any of librdkafka's names for it.
+/// Whether it starts at the end of a partition for which its group has no offset.
 pub fn resets_to_latest(spec: &ConsumerSpec) -> bool {
-    variation::of_consumer(spec, RESET)
-        .is_some_and(|it| matches!(it.to_lowercase().trim(), "latest" | "largest" | "end"))
+    spec.runs_with(Key::Reset, "latest")
 }
 
 /// How many records it can get at once, if its library has a poll timeout.
 pub fn poll_size(spec: &ConsumerSpec) -> u64 {
     let polls_batches = Library::of_consumer(spec.client.as_deref()).commit == CommitStyle::InPoll;
-    variation::of_consumer(spec, POLL_RECORDS)
-        .filter(|_| polls_batches)
-        .and_then(|it| it.trim().parse().ok())
-        .unwrap_or(1)
+    spec.number(Key::PollRecords).filter(|_| polls_batches).unwrap_or(1)
 }

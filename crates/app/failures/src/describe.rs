@@ -69,7 +69,9 @@ pub fn finding(kind: Kind, trial: &Trial) -> Finding {
             duration(time.0)
         ));
     }
-    let (story, replay) = (summary::story(kind, trial, &faults), replay(kind, trial, &verdict, &faults));
+    let topic = verdict.partition.as_ref().map(|partition| partition.topic.to_string());
+    let topic = topic.or_else(|| Some(trial.scenario.topics.first()?.name.clone()));
+    let (story, replay) = (summary::story(kind, trial, &faults, topic), replay(kind, trial, &verdict, &faults));
     Finding { kind, faults, story, description: sentences.join(" "), replay, remedy: None }
 }
 
@@ -172,7 +174,8 @@ fn broker(id: u32, state: &Snapshot, partition: Option<&TopicPartition>) -> (Str
 fn clause(Injection { fault, state, seen }: &Injection, partition: Option<&TopicPartition>) -> (String, String) {
     let of_broker = |id: &u32, what: &str, label: &str| {
         let (subject, role) = broker(*id, state, partition);
-        let cue = seen.iter().find(|it| role == "Leader" && it.partition.as_ref() == partition);
+        let leader = partition.and_then(|partition| partition_state(state, partition)?.leader);
+        let cue = seen.iter().find(|it| leader == Some(*id) && it.partition.as_ref() == partition);
         (format!("{subject} {what}{}", cue.map_or("", |it| phrase(it.cue))), format!("{role} {label}"))
     };
     let of_client = |name: &Name, what: &str, label: &str| {

@@ -5,6 +5,9 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
+use config_keys::names::{
+    GROUP_ID, GROUP_PROTOCOL, INSTANCE_ID, RETENTION_SIZE, RETENTION_TIME, SEGMENT_SIZE, SEGMENT_TIME, TRANSACTIONAL_ID,
+};
 use engine::disk::is_ephemeral;
 use engine::scenario::{Brokers, ProducerSpec, Workload};
 use engine::topic_names::{INTERNAL_TOPICS, illegal};
@@ -32,13 +35,13 @@ const DECISIVE: [&str; 17] = [
     "commit",
     "offset",
     "isolation",
-    "group.protocol",
+    GROUP_PROTOCOL,
     "timeout",
     "poll",
     "partitioner",
 ];
 /// Of these configs, it only matters whether they are set.
-const IDENTIFIERS: [&str; 3] = ["transactional.id", "group.instance.id", "app.output"];
+const IDENTIFIERS: [&str; 3] = [TRANSACTIONAL_ID, INSTANCE_ID, "app.output"];
 
 /// The members of one group that read one topic.
 #[derive(Clone)]
@@ -129,7 +132,7 @@ pub fn all_flows(setup: &Setup) -> Vec<Flow> {
 fn strength(setup: &Setup, name: &str) -> Option<(Option<usize>, u64)> {
     let topic = setup.topic(name)?;
     let assigned = topic.assignment.iter().flatten().map(Vec::len).min();
-    let retention = topic.configs.get("retention.ms").and_then(|millis| millis.trim().parse().ok());
+    let retention = topic.configs.get(RETENTION_TIME).and_then(|millis| millis.trim().parse().ok());
     Some((assigned.or(topic.replication_factor.map(|factor| factor as usize)), retention.unwrap_or(u64::MAX)))
 }
 
@@ -151,7 +154,7 @@ fn input_topics(setup: &Setup) -> Vec<String> {
 fn stages(setup: &Setup, all_topics: &[String]) -> Vec<Stage> {
     let mut stages: Vec<Stage> = Vec::new();
     for member in setup.members.iter().filter(|member| member.has_progress()) {
-        let group = member.configs().get("group.id");
+        let group = member.configs().get(GROUP_ID);
         let mut inputs = member.inputs(&setup.topics);
         if inputs.is_empty() {
             inputs = all_topics.to_vec();
@@ -159,7 +162,7 @@ fn stages(setup: &Setup, all_topics: &[String]) -> Vec<Stage> {
         // Manual assignments do not survive a change of the partition count, so each of these reads a topic alone.
         let joins = |member: &Member| member.consumer().is_none_or(|spec| spec.assign.is_empty());
         for topic in inputs.into_iter().filter(|topic| is_usable(topic) && member.output() != Some(topic)) {
-            let is_peer = |other: &Member| joins(member) && joins(other) && other.configs().get("group.id") == group;
+            let is_peer = |other: &Member| joins(member) && joins(other) && other.configs().get(GROUP_ID) == group;
             let Some(stage) = stages.iter_mut().find(|it| it.topic == topic && is_peer(&it.members[0])) else {
                 stages.push(Stage { topic, members: vec![member.clone()] });
                 continue;
@@ -198,18 +201,18 @@ fn profile(configs: &Configs) -> String {
     entries.collect()
 }
 
-fn producer_profile(spec: Option<&ProducerSpec>) -> String {
+pub fn producer_profile(spec: Option<&ProducerSpec>) -> String {
     spec.map(|spec| format!("{} {}", spec.client, profile(&spec.configs))).unwrap_or_default()
 }
 
-fn member_profile(setup: &Setup, member: &Member) -> String {
+pub fn member_profile(setup: &Setup, member: &Member) -> String {
     let client = member.consumer().map_or("share", |spec| spec.client.as_deref().unwrap_or("java"));
     let output = member.output().map(|topic| topic_profile(setup, topic)).unwrap_or_default();
     let forwarder = producer_profile(member.forwarder().and_then(|name| setup.producer(name)));
     format!("{client} {} {output} {forwarder} {:?};", profile(member.configs()), member.processing())
 }
 
-fn topic_profile(setup: &Setup, name: &str) -> String {
+pub fn topic_profile(setup: &Setup, name: &str) -> String {
     let Some(topic) = setup.topic(name) else { return String::new() };
     let weakest = topic.assignment.iter().flatten().map(|replicas| spread(setup, replicas)).min();
     format!("{:?} {weakest:?} {}", topic.replication_factor, profile(&topic.configs))
@@ -219,9 +222,9 @@ fn topic_profile(setup: &Setup, name: &str) -> String {
 /// for the others.
 fn retention_profile(setup: &Setup, name: &str) -> String {
     let get = |config: &str| setup.topic(name)?.configs.get(config);
-    let size = get("retention.bytes").or(setup.base.cluster.configs.get("log.retention.bytes"));
-    let size = size.filter(|bytes| bytes.trim() != "-1").map(|bytes| (bytes, get("segment.bytes"), get("segment.ms")));
-    format!("{} {size:?}", get("retention.ms").is_some())
+    let size = get(RETENTION_SIZE).or(setup.base.cluster.configs.get("log.retention.bytes"));
+    let size = size.filter(|bytes| bytes.trim() != "-1").map(|bytes| (bytes, get(SEGMENT_SIZE), get(SEGMENT_TIME)));
+    format!("{} {size:?}", get(RETENTION_TIME).is_some())
 }
 
 /// The number of racks, of brokers and of persistent disks that hold a partition.

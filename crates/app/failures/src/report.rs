@@ -1,71 +1,12 @@
 //! What a search has found, as data.
 
-use audit::Harm;
+pub use config_keys::HarmKind as Kind;
 use engine::timeline::TimedCommand;
 use engine::{Moment, Scenario, Time};
 use serde::{Deserialize, Serialize};
 
+use crate::culprits::Culprit;
 use crate::story::Story;
-
-/// A harm of the audit, or something that keeps records from getting through.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum Kind {
-    Lost,
-    Duplicated,
-    Skipped,
-    Reordered,
-    Reprocessed,
-    Unavailable,
-    /// A producer gives up on a record after one fault that ends within a minute.
-    Undelivered,
-    /// A member exceeds its poll interval again and again.
-    Rebalancing,
-}
-
-impl Kind {
-    /// The worst first.
-    pub const ALL: [Kind; 8] = [
-        Kind::Lost,
-        Kind::Duplicated,
-        Kind::Skipped,
-        Kind::Reordered,
-        Kind::Reprocessed,
-        Kind::Unavailable,
-        Kind::Undelivered,
-        Kind::Rebalancing,
-    ];
-
-    /// Whether it may appear in `findings` of the JavaScript API, on whose kinds programs match.
-    pub fn is_released(self) -> bool {
-        !matches!(self, Kind::Undelivered | Kind::Rebalancing)
-    }
-
-    pub fn harm(self) -> Option<Harm> {
-        Harm::ALL.get(self as usize).copied()
-    }
-
-    /// Its name in the JavaScript API and on the command line.
-    pub fn name(self) -> &'static str {
-        match self {
-            Kind::Undelivered => "undelivered",
-            Kind::Rebalancing => "rebalancing",
-            _ => self.harm().map_or("unavailable", Harm::name),
-        }
-    }
-
-    pub fn title(self) -> &'static str {
-        match self {
-            Kind::Lost => "Lose an acknowledged record",
-            Kind::Duplicated => "Write a record twice",
-            Kind::Skipped => "Skip a record",
-            Kind::Reordered => "Reorder a key",
-            Kind::Reprocessed => "Process a record twice",
-            Kind::Unavailable => "Stop writes",
-            Kind::Undelivered => "Give up on a send",
-            Kind::Rebalancing => "Keep rebalancing",
-        }
-    }
-}
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Report {
@@ -81,6 +22,8 @@ pub struct Report {
     pub caveat: String,
     /// At most one of each kind, the worst first.
     pub findings: Vec<Finding>,
+    /// The clients behind those kinds, from all flows.
+    pub culprits: Vec<Culprit>,
     /// For other kinds: runs in which the harm follows a known bug in Kafka.
     pub kafka_bugs: Vec<Finding>,
     pub blind_spots: Vec<BlindSpot>,

@@ -2,6 +2,11 @@
 
 mod whole;
 
+use config_keys::names::{
+    AUTO_COMMIT, AUTO_STORE, COMMIT_INTERVAL, DEFAULT_FACTOR, GROUP_ID, OFFSETS_PARTITIONS, RESET, RETENTION_SIZE,
+    TRANSACTIONAL_ID,
+};
+use config_keys::{Configured, Key};
 use engine::application::{COMMIT, OFFSET_STORE, stores_offsets};
 use engine::client::libraries::{Library, is_partitioner_only};
 use engine::disk::{STORAGE, is_ephemeral};
@@ -114,8 +119,8 @@ impl<'a> Scaler<'a> {
             }
         }
         for stage in &flow.stages {
-            let group = stage.members[0].configs().get("group.id");
-            let size = self.setup.members.iter().filter(|it| it.configs().get("group.id") == group).count();
+            let group = stage.members[0].configs().get(GROUP_ID);
+            let size = self.setup.members.iter().filter(|it| it.configs().get(GROUP_ID) == group).count();
             if let Some(group) = group.filter(|_| size > stage.members.len()) {
                 self.assume(format!("The group {group} runs with {} of its {size} members.", stage.members.len()));
             }
@@ -151,7 +156,7 @@ impl<'a> Scaler<'a> {
 
     fn name_byte_rate(&mut self, scenario: &Scenario) {
         let mut configs = scenario.topics.iter().flat_map(|topic| &topic.configs).chain(&scenario.cluster.configs);
-        if !scenario.consumers.is_empty() && configs.any(|(name, it)| name.ends_with("retention.bytes") && it != "-1") {
+        if !scenario.consumers.is_empty() && configs.any(|(name, it)| name.ends_with(RETENTION_SIZE) && it != "-1") {
             let rate = units::grouped(BYTES_PER_SECOND);
             self.assume(format!("While a group is away, {rate} bytes a second count toward retention.bytes."));
         }
@@ -179,7 +184,7 @@ impl<'a> Scaler<'a> {
         // Pasted client configs say nothing about replicas, and their producers send nothing.
         let is_unused = self.setup.writes.iter().all(|(_, workload)| workload.count == Some(0));
         if topic.replication_factor.is_none() && topic.assignment.is_none() && (given.is_none() || is_unused) {
-            let factor = self.setup.number("default.replication.factor").unwrap_or(3).clamp(1, brokers);
+            let factor = self.setup.number(DEFAULT_FACTOR).unwrap_or(3).clamp(1, brokers);
             self.assume(format!("The topic {name} has a replication factor of {factor}."));
             topic.replication_factor = Some(factor);
         }
@@ -224,35 +229,34 @@ impl<'a> Scaler<'a> {
     fn consumer(&mut self, given: &ConsumerSpec, topic: &str) -> ConsumerSpec {
         let mut spec =
             ConsumerSpec { pattern: None, re2j: None, start: None, behind: None, only: Vec::new(), ..given.clone() };
-        let (topics, has_group) = (vec![topic.to_owned()], given.configs.contains_key("group.id"));
+        let (topics, has_group) = (vec![topic.to_owned()], given.configs.contains_key(GROUP_ID));
         (spec.subscribe, spec.assign) =
             if given.assign.is_empty() && has_group { (topics, Vec::new()) } else { (Vec::new(), topics) };
         // Members are told apart by their client ids, which then are their names.
         spec.configs.remove("client.id");
         spec.processing = Some(self.processing(given.processing));
-        let is = |name: &str, value: &str| given.configs.get(name).is_some_and(|it| it.eq_ignore_ascii_case(value));
-        let is_manual = is("enable.auto.commit", "false");
-        let stores_none = is("enable.auto.offset.store", "false") && !stores_offsets(&given.configs);
+        let is_manual = !given.is_on(Key::AutoCommit);
+        let stores_none = given.runs_with(Key::AutoStore, "false") && !stores_offsets(&given.configs);
         if stores_none && commit_timer::runs_during_work(given) {
             self.assume("A consumer that stores its own offsets stores each one after it has processed the record.");
             spec.configs.insert(OFFSET_STORE.to_owned(), "after".to_owned());
         }
         if is_manual && has_group && !given.configs.contains_key(COMMIT) && !given.configs.contains_key(OUTPUT_TOPIC) {
             self.assume("A consumer that manages its own offsets commits after it has processed each poll.");
-            spec.configs.remove("enable.auto.offset.store");
-            spec.configs.insert("enable.auto.commit".to_owned(), "false".to_owned());
+            spec.configs.remove(AUTO_STORE);
+            spec.configs.insert(AUTO_COMMIT.to_owned(), "false".to_owned());
             spec.configs.insert(COMMIT.to_owned(), "after".to_owned());
         }
-        if let Some(interval) = spec.configs.get_mut("auto.commit.interval.ms")
+        if let Some(interval) = spec.configs.get_mut(COMMIT_INTERVAL)
             && interval.trim().parse().is_ok_and(|millis: u64| millis < COMMIT_INTERVAL_MIN_MS)
             && !Library::of_consumer(given.client.as_deref()).commit.has_timer()
         {
             *interval = COMMIT_INTERVAL_MIN_MS.to_string();
             self.assume(format!("Commits slow down with the workload: auto.commit.interval.ms={interval}."));
         }
-        if is("auto.offset.reset", "none") || is("auto.offset.reset", "error") {
+        if given.runs_with(Key::Reset, "none") || given.runs_with(Key::Reset, "error") {
             self.assume("A consumer without a reset policy uses auto.offset.reset=earliest, because its group is new.");
-            spec.configs.insert("auto.offset.reset".to_owned(), "earliest".to_owned());
+            spec.configs.insert(RESET.to_owned(), "earliest".to_owned());
         }
         spec
     }
@@ -266,8 +270,7 @@ impl<'a> Scaler<'a> {
     fn add_brokers(&mut self, scenario: &mut Scenario) {
         let mut all = brokers(scenario);
         let for_groups = self.has_groups.then(|| engine::brokers_needed(CONSUMER_OFFSETS, &scenario.cluster));
-        let needed =
-            BROKERS_MAX.min(for_groups.max(self.setup.number("default.replication.factor")).unwrap_or(1) as usize);
+        let needed = BROKERS_MAX.min(for_groups.max(self.setup.number(DEFAULT_FACTOR)).unwrap_or(1) as usize);
         if all.len() < needed {
             self.assume(format!(
                 "The cluster has {needed} brokers instead of {}, as its replication factors require.",
@@ -304,7 +307,7 @@ impl<'a> Scaler<'a> {
     fn reduce_internal_topics(&mut self, scenario: &mut Scenario) {
         let has_shares = !scenario.share_consumers.is_empty();
         for (name, is_used) in [
-            ("offsets.topic.num.partitions", has_shares || !scenario.consumers.is_empty()),
+            (OFFSETS_PARTITIONS, has_shares || !scenario.consumers.is_empty()),
             ("transaction.state.log.num.partitions", crate::timing::has_transactions(scenario)),
             ("share.coordinator.state.topic.num.partitions", has_shares),
         ] {
@@ -339,7 +342,7 @@ fn partition_count(topic: &TopicSpec) -> usize {
 fn workload(flow: &Flow, scenario: &Scenario) -> Workload {
     let (given, topic) = (&flow.workload, &scenario.topics[0]);
     let (count, partitions) = (Timing::of(scenario).record_count(), partition_count(topic));
-    let is_transactional = scenario.producers[0].configs.contains_key("transactional.id");
+    let is_transactional = scenario.producers[0].configs.contains_key(TRANSACTIONAL_ID);
     Workload {
         topic: topic.name.clone(),
         keys: KEYS.iter().take(partitions).filter(|_| flow.has_keys()).map(|key| (*key).to_owned()).collect(),

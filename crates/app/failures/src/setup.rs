@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use engine::client::libraries::Library;
+use config_keys::names::{DEFAULT_FACTOR, GROUP_ID};
 use engine::event::TopicPartition;
 use engine::pipeline::OUTPUT_TOPIC;
 use engine::scenario::{ConsumerSpec, ProducerSpec, Scripted, ShareConsumerSpec, TopicSpec, Workload};
@@ -12,16 +12,6 @@ use regex_lite::Regex;
 use crate::placement;
 
 pub type Configs = BTreeMap<String, String>;
-
-/// A consumer's config or its library's default, in lower case.
-pub fn consumer_value(spec: &ConsumerSpec, name: &str) -> Option<String> {
-    let given = spec.configs.get(name).map(|value| value.trim().to_lowercase());
-    given.or_else(|| Library::of_consumer(spec.client.as_deref()).consumer_default(name))
-}
-
-pub fn consumer_number(spec: &ConsumerSpec, name: &str) -> Option<u64> {
-    consumer_value(spec, name)?.parse().ok()
-}
 
 /// Whether a consumer of a small scenario reads the topic.
 pub fn reads(spec: &ConsumerSpec, topic: &str) -> bool {
@@ -63,7 +53,7 @@ impl Member {
 
     /// Whether it has a group or an output, in which a fault could leave a trace.
     pub fn has_progress(&self) -> bool {
-        self.configs().contains_key("group.id") || self.output().is_some()
+        self.configs().contains_key(GROUP_ID) || self.output().is_some()
     }
 
     /// The topic that its application writes to.
@@ -183,7 +173,7 @@ impl Setup {
                     given.and_then(|it| it.try_into().ok()).or(self.number(default)).filter(|_| assignment.is_none())
                 };
                 let partitions = count(partitions, "num.partitions");
-                let replication_factor = count(replication_factor, "default.replication.factor");
+                let replication_factor = count(replication_factor, DEFAULT_FACTOR);
                 let blank = TopicSpec::default();
                 self.set_topic(TopicSpec { name, partitions, replication_factor, assignment, configs, ..blank });
             }

@@ -1,6 +1,10 @@
 //! When faults begin, how long they last and how long a run goes on, from a scenario's timeouts.
 
 use audit::OUTAGE_MIN;
+use config_keys::names::{
+    BROKER_SESSION, COMMIT_INTERVAL, DELIVERY_TIMEOUT, LINGER, REPLICA_LAG, REQUEST_TIMEOUT, SESSION_TIMEOUT,
+    TRANSACTION_CHECK, TRANSACTION_TIMEOUT, TRANSACTIONAL_ID,
+};
 use engine::pipeline::{PRODUCER_PREFIX, TRANSACTIONAL_ID_PREFIX};
 use engine::scenario::Brokers;
 use engine::{Command, Duration, Scenario};
@@ -47,23 +51,23 @@ impl Timing {
             named.filter_map(|(_, value)| value.trim().parse().ok()).fold(default, u64::max).min(TIMEOUT_MAX_MS)
         };
         let failover = scenario.cluster.controller_failover.map_or(0, Duration::millis).min(TIMEOUT_MAX_MS);
-        let fencing = longest(&["broker.session.timeout.ms"], 9_000) + failover;
-        let lag = longest(&["replica.lag.time.max.ms"], 30_000) * 3 / 2;
+        let fencing = longest(&[BROKER_SESSION], 9_000) + failover;
+        let lag = longest(&[REPLICA_LAG], 30_000) * 3 / 2;
         let shares = scenario.share_consumers.iter().map(|spec| spec.processing);
         let processing = scenario.consumers.iter().map(|spec| spec.processing).chain(shares).max();
         let work = processing.flatten().map_or(0, Duration::millis).min(60_000);
-        let linger = longest(&["linger.ms", "queue.buffering.max.ms"], 0);
+        let linger = longest(&[LINGER, "queue.buffering.max.ms"], 0);
         let mut warm_up = 4_000 + linger + 20 * scenario.network.delay.millis().min(10_000);
-        let request = longest(&["request.timeout.ms", "socket.timeout.ms"], 30_000);
+        let request = longest(&[REQUEST_TIMEOUT, "socket.timeout.ms"], 30_000);
         let mut expiry = request.max(fencing).max(lag);
         if processing.is_some() {
             warm_up += longest(&["group.initial.rebalance.delay.ms"], 3_000) + MARGIN_MS + 3 * work;
-            warm_up += longest(&["auto.commit.interval.ms"], 5_000);
+            warm_up += longest(&[COMMIT_INTERVAL], 5_000);
             expiry = expiry.max(longest(&SESSIONS, 45_000));
         }
         if has_transactions(scenario) {
-            let check = longest(&["transaction.abort.timed.out.transaction.cleanup.interval.ms"], 10_000);
-            expiry = expiry.max(longest(&["transaction.timeout.ms"], 60_000) + check);
+            let check = longest(&[TRANSACTION_CHECK], 10_000);
+            expiry = expiry.max(longest(&[TRANSACTION_TIMEOUT], 60_000) + check);
         }
         let beyond = |millis| Duration::from_millis(millis + MARGIN_MS);
         Timing {
@@ -74,7 +78,7 @@ impl Timing {
             lag: beyond(lag),
             outage: beyond(fencing + OUTAGE_MIN.millis()),
             expiry: beyond(expiry),
-            delivery: beyond(longest(&["delivery.timeout.ms", "message.timeout.ms"], 300_000)),
+            delivery: beyond(longest(&[DELIVERY_TIMEOUT, "message.timeout.ms"], 300_000)),
         }
     }
 
@@ -85,7 +89,7 @@ impl Timing {
 }
 
 const SESSIONS: [&str; 5] = [
-    "session.timeout.ms",
+    SESSION_TIMEOUT,
     "consumer.session.timeout.ms",
     "group.consumer.session.timeout.ms",
     "share.session.timeout.ms",
@@ -94,7 +98,7 @@ const SESSIONS: [&str; 5] = [
 
 pub fn has_transactions(scenario: &Scenario) -> bool {
     let mut names = all_configs(scenario).into_iter().flat_map(Configs::keys);
-    names.any(|name| name == TRANSACTIONAL_ID_PREFIX || name.trim_start_matches(PRODUCER_PREFIX) == "transactional.id")
+    names.any(|name| name == TRANSACTIONAL_ID_PREFIX || name.trim_start_matches(PRODUCER_PREFIX) == TRANSACTIONAL_ID)
 }
 
 fn all_configs(scenario: &Scenario) -> Vec<&Configs> {

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use config_keys::Key;
 use engine::client::configs::canonical_name;
 use engine::client::libraries::{LIBRARIES, Library};
 use engine::limits::{BROKERS_MAX, PARTITIONS_MAX};
@@ -14,9 +15,14 @@ use serde::{Deserialize, Serialize};
 use source_code::{Role, manifests};
 
 use crate::names::*;
+use crate::rows;
 
 pub type Configs = BTreeMap<String, String>;
 
+/// The values that only their entries hold, because a scenario has no place for them.
+pub const NOTED: [&str; 5] = [LIBRARY_VERSION, HOST, AWAY, PRODUCTION, REPUBLISHES];
+/// The replication factor of a typical production cluster.
+pub const USUAL_REPLICAS: u32 = 3;
 /// The limit on the time for a record, and on the absence of a consumer.
 const TIME_MAX: Duration = Duration::from_secs(3_600);
 
@@ -39,6 +45,10 @@ impl Edit {
     fn count(&self, max: u32) -> Result<u32, InputError> {
         let count = self.value.parse().ok().filter(|count| (1..=max).contains(count));
         count.ok_or_else(|| self.refuse(&format!("a whole number from 1 to {max}")))
+    }
+
+    fn flag(&self) -> Result<bool, InputError> {
+        self.value.parse().map_err(|_| self.refuse("true or false"))
     }
 
     fn duration(&self) -> Result<Duration, InputError> {
@@ -94,10 +104,22 @@ impl Sourced {
     pub fn edited<'a>(&self, edits: impl IntoIterator<Item = &'a Edit>) -> Result<Sourced, InputError> {
         let (mut edited, mut edits) = (self.clone(), Vec::from_iter(edits));
         // These bring defaults, and decide which other names exist.
-        edits.sort_by_key(|edit| ![HOST, LIBRARY, LIBRARY_VERSION].contains(&edit.name.as_str()));
-        edits.into_iter().try_for_each(|edit| edited.apply(edit))?;
+        edits.sort_by_key(|edit| {
+            [HOST, LIBRARY, LIBRARY_VERSION, PRODUCTION].iter().position(|it| *it == edit.name).unwrap_or(usize::MAX)
+        });
+        // The defaults of an old release depend on whether idempotence is demanded, so its version applies again.
+        let demands = |owner: &Owner| {
+            edits.iter().any(|it| it.owner == *owner && [IDEMPOTENCE, TRANSACTIONAL_ID].contains(&&*it.name))
+        };
+        let versions = edits.iter().filter(|it| it.name == LIBRARY_VERSION && demands(&it.owner));
+        edits.iter().chain(versions).try_for_each(|edit| edited.apply(edit))?;
         Simulation::new(&edited.scenario)?;
         Ok(edited)
+    }
+
+    /// The origin of the configs that an owner gets from where we cannot see.
+    pub fn unseen(&self, owner: &Owner) -> Option<&Origin> {
+        self.origins.declaration(owner)?.unseen.as_ref()
     }
 
     /// A value that only its entry holds.
@@ -106,8 +128,13 @@ impl Sourced {
     }
 
     pub fn apply(&mut self, edit: &Edit) -> Result<(), InputError> {
+        self.add_stand_in(&edit.owner);
+        let edit = &self.with_version_number(edit);
         let Edit { owner, name, value } = edit;
-        self.add_stand_in(owner);
+        // Offsets that an application keeps behave like those of a group.
+        if [COMMIT, COMMIT_STYLE].contains(&name.as_str()) && self.is_standalone(owner) {
+            self.put(owner, GROUP_ID, Some(owner.name()));
+        }
         match name.as_str() {
             LIBRARY => self.set_library(edit)?,
             LIBRARY_VERSION => self.set_version(edit)?,
@@ -117,6 +144,8 @@ impl Sourced {
             BROKERS => self.resize_cluster(edit.count(BROKERS_MAX)?),
             TOPIC => self.set_topics(edit),
             AWAY => _ = edit.duration()?,
+            PRODUCTION if !edit.flag()? => self.replicate()?,
+            PRODUCTION | REPUBLISHES => _ = edit.flag()?,
             PROCESSING => {
                 let time = Some(edit.duration()?);
                 let consumers = self.scenario.consumers.iter_mut().filter(|it| it.name == owner.name());
@@ -124,8 +153,53 @@ impl Sourced {
             }
             _ => self.set_config(edit)?,
         }
-        let value = [LIBRARY_VERSION, HOST, AWAY].contains(&name.as_str()).then(|| value.clone());
+        let value = NOTED.contains(&name.as_str()).then(|| value.clone());
         self.origins.entries.push(Entry { owner: owner.clone(), name: name.clone(), origin: Origin::Set, value });
+        Ok(())
+    }
+
+    /// Whether an owner is a consumer without a group.
+    pub fn is_standalone(&self, owner: &Owner) -> bool {
+        matches!(owner, Owner::Consumer(_))
+            && configs(&self.scenario, owner).is_some_and(|it| !it.contains_key(GROUP_ID))
+    }
+
+    /// The edit with a number in place of `newest`, `older` or `oldest`.
+    fn with_version_number(&self, edit: &Edit) -> Edit {
+        let age =
+            Key::ProducerVersion.row().samples.iter().position(|it| edit.name == LIBRARY_VERSION && *it == edit.value);
+        let Some((age, library)) = age.zip(library(&self.scenario, &edit.owner)) else { return edit.clone() };
+        let newest = Library::of(manifests::release(library.id, "").row).version;
+        let [older, oldest] = manifests::old_versions(library.id).unwrap_or([newest; 2]);
+        Edit::new(&edit.owner, &edit.name, [newest, older, oldest][age])
+    }
+
+    /// The topics to which the files, and not the user, give fewer replicas than usual.
+    pub fn small_topics(&self) -> Vec<Owner> {
+        let default = self.scenario.cluster.configs.get(DEFAULT_FACTOR).and_then(|it| it.trim().parse().ok());
+        let small = failures::as_searched(&self.scenario).topics.into_iter().filter(|topic| {
+            let placed = topic.assignment.iter().flatten().map(|replicas| replicas.len() as u32).min();
+            placed.or(topic.replication_factor).or(default).unwrap_or(1) < USUAL_REPLICAS
+        });
+        let is_from_files = |topic: &Owner| {
+            self.origins
+                .entry(topic, REPLICATION_FACTOR)
+                .is_none_or(|it| it.origin != Origin::Set && !it.origin.is_unknown())
+        };
+        small.map(|topic| Owner::Topic(topic.name)).filter(is_from_files).collect()
+    }
+
+    /// Gives the small topics the usual number of replicas, and Kafka's own topics their defaults.
+    fn replicate(&mut self) -> Result<(), InputError> {
+        for topic in self.small_topics() {
+            self.apply(&Edit::new(&topic, REPLICATION_FACTOR, &USUAL_REPLICAS.to_string()))?;
+            self.origins.record(&topic, REPLICATION_FACTOR, Origin::Assumed);
+        }
+        if broker_count(&self.scenario) >= USUAL_REPLICAS {
+            for name in [OFFSETS_FACTOR, TRANSACTIONS_FACTOR, TRANSACTIONS_MIN_ISR] {
+                self.put(&Owner::Cluster, name, None);
+            }
+        }
         Ok(())
     }
 
@@ -189,7 +263,7 @@ impl Sourced {
             _ => return Err(edit.refuse("auto, store, after or before")),
         };
         let has_store = library(&self.scenario, &edit.owner).is_some_and(Library::is_librdkafka);
-        COMMIT_CONFIGS.iter().for_each(|name| self.put(&edit.owner, name, None));
+        rows::COMMIT_CONFIGS.iter().for_each(|name| self.put(&edit.owner, name, None));
         for (name, value) in implied.iter().filter(|(name, _)| has_store || *name != AUTO_STORE) {
             self.imply(&edit.owner, name, value);
         }
@@ -201,7 +275,13 @@ impl Sourced {
         if !ids.clone().any(|id| id == edit.value) {
             return Err(edit.refuse("a library whose delivery is modelled").hint(suggest::full_hint(&edit.value, ids)));
         }
+        // Naming the library does not settle its version, unless the name is that of an old release.
+        let is_open =
+            manifests::old_versions(&edit.value).is_some() && manifests::release(&edit.value, "").row == edit.value;
+        let version =
+            self.origins.entry(&edit.owner, LIBRARY_VERSION).filter(|it| is_open && it.origin.is_unknown()).cloned();
         self.switch_library(&edit.owner, &edit.value);
+        self.origins.entries.extend(version);
         Ok(())
     }
 
@@ -222,14 +302,14 @@ impl Sourced {
     }
 
     fn set_version(&mut self, edit: &Edit) -> Result<(), InputError> {
-        let is_version = edit.value.split('.').take(2).all(|part| part.parse::<u32>().is_ok());
+        let is_version = edit.value.trim_end_matches(".x").split('.').take(2).all(|part| part.parse::<u32>().is_ok());
         let library = library(&self.scenario, &edit.owner).filter(|_| is_version);
         let library = library.ok_or_else(|| edit.refuse("a version such as 2.8.1"))?;
         let release = manifests::release(library.id, &edit.value);
         self.switch_library(&edit.owner, release.row);
         let role = if matches!(edit.owner, Owner::Producer(_)) { Role::Producer } else { Role::Consumer };
         let demands_idempotence = configs(&self.scenario, &edit.owner).is_some_and(|configs| {
-            configs.contains_key("transactional.id") || configs.get(IDEMPOTENCE).is_some_and(|value| value == "true")
+            configs.contains_key(TRANSACTIONAL_ID) || configs.get(IDEMPOTENCE).is_some_and(|value| value == "true")
         });
         for (_, name, value) in release.defaults.iter().filter(|(own, ..)| *own == role && !demands_idempotence) {
             self.add_default(&edit.owner, name, value, &format!("{} {}", library.name, edit.value));
@@ -278,6 +358,9 @@ impl Sourced {
         }
         for spec in self.scenario.consumers.iter_mut().filter(|it| it.name == owner.name()) {
             (spec.subscribe, spec.assign, spec.pattern, spec.re2j) = (topics.clone(), Vec::new(), None, None);
+            if !spec.configs.contains_key(GROUP_ID) {
+                spec.assign.append(&mut spec.subscribe);
+            }
         }
     }
 

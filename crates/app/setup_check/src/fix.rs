@@ -19,7 +19,7 @@ pub fn edits(before: &Scenario, after: &Scenario) -> Result<Vec<Edit>, InputErro
         let is_written = |name: &&str| {
             library.is_none() || *name == AUTO_COMMIT || keys.iter().any(|key| edit::is_same(library, key, name))
         };
-        let listed = rows::of(&owner).iter().map(|row| row.name).filter(is_written);
+        let listed = rows::of(&owner).map(|row| row.name).filter(is_written);
         for name in listed.chain(keys.iter().map(|key| key.as_str()).filter(|key| table::is_of_pipeline(key))) {
             let changed = new.value(&owner, name).filter(|value| Some(value) != old.value(&owner, name).as_ref());
             edits.extend(changed.map(|value| Edit::new(&owner, name, &value)));

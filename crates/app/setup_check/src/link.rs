@@ -32,12 +32,12 @@ pub fn consumer(name: &str, scenario: &Scenario) -> ConsumerSpec {
     ConsumerSpec {
         name: name.to_owned(),
         subscribe: scenario.topics.iter().map(|topic| topic.name.clone()).collect(),
-        configs: Configs::from([("group.id".to_owned(), name.to_owned())]),
+        configs: Configs::from([(GROUP_ID.to_owned(), name.to_owned())]),
         ..ConsumerSpec::default()
     }
 }
 
-pub fn encode(setup: &Sourced) -> Result<String, InputError> {
+pub fn encode(setup: &Sourced, has_stale_answers: bool) -> Result<String, InputError> {
     let Scenario { consumers, share_consumers, .. } = &setup.scenario;
     if !share_consumers.is_empty() || consumers.iter().any(|spec| spec.copy_to.is_some()) {
         let message = "A setup link cannot hold share consumers, or consumers that copy records.";
@@ -57,7 +57,7 @@ pub fn encode(setup: &Sourced) -> Result<String, InputError> {
             Origin::Default(_) | Origin::Assumed => {}
         }
     }
-    let has_gap = |side: &Side| setup.origins.gaps.iter().any(|gap| gap.sides.contains(side));
+    let has_gap = |side: &Side| has_stale_answers || setup.origins.gaps.iter().any(|gap| gap.sides.contains(side));
     let gaps = [Side::Producer, Side::Cluster, Side::Consumer].into_iter().filter(has_gap).collect();
     Ok(pack(VERSION, &serde_json::to_vec(&Content { values, gaps }).expect("a table is made of text")))
 }
@@ -86,16 +86,17 @@ pub fn decode(link: &str) -> Result<Sourced, InputError> {
     for Value { owner, name, value, origin } in values {
         add_owner(&mut setup.scenario, &owner);
         // The values that a host or a version brings are in the link themselves.
-        let is_only_noted = [HOST, LIBRARY_VERSION].contains(&name.as_str());
+        let is_only_noted = [HOST, LIBRARY_VERSION, PRODUCTION].contains(&name.as_str());
         if let Some(value) = value.as_ref().filter(|_| !is_only_noted) {
             setup.apply(&Edit::new(&owner, &name, value))?;
         }
-        let value = value.filter(|_| is_only_noted || name == AWAY);
+        let value = value.filter(|_| edit::NOTED.contains(&name.as_str()));
         setup.origins.entries.push(Entry { owner, name, origin, value });
     }
     if !gaps.is_empty() {
-        let reason = "The setup behind this link has a file that was not read, or a client that cannot start.";
-        setup.origins.gaps.push(Gap { sides: gaps, reason: reason.to_owned(), cannot_start: None });
+        let reason =
+            "The setup behind this link has a file that was not read, a stale answer, or a client that cannot start.";
+        setup.origins.gaps.push(Gap { sides: gaps, reason: reason.to_owned(), cannot_start: None, file: None });
     }
     Ok(setup)
 }

@@ -1,5 +1,7 @@
 //! A scenario whose deciding values have origins, with the user's edits on top.
 
+mod answered;
+
 use engine::scenario::TopicSpec;
 use engine::{Duration, InputError, Scenario};
 use failures::Finding;
@@ -9,11 +11,12 @@ use import::origins::{Entry, Origin, Origins, Owner};
 use secrets::Dropped;
 use serde::{Deserialize, Serialize};
 
+use crate::answers::effects::Effects;
 use crate::edit::{self, Edit, Sourced};
 use crate::names::*;
 use crate::table::{self, Ran, Value};
 use crate::variants::Variants;
-use crate::{fix, link, rows};
+use crate::{fix, link, probes, rows};
 
 const STORED_VERSION: u32 = 1;
 
@@ -24,6 +27,9 @@ struct Input {
     given: Sourced,
     notes: Vec<String>,
     edits: Vec<Edit>,
+    /// What `logarium.toml` changes. The edits apply on top of it.
+    #[serde(default)]
+    answered: Effects,
 }
 
 /// It holds no text of the user's files.
@@ -59,6 +65,8 @@ impl Setup {
         let mut given = Sourced { scenario: scenario?, origins: report.origins };
         if report.sources.contains(&import::file::SCENARIO_FILE) {
             mark_as_read(&mut given);
+        } else {
+            probes::doubt_production(&mut given);
         }
         Setup::new(given, notes)
     }
@@ -96,17 +104,28 @@ impl Setup {
             given.scenario.cluster.configs.entry(DEFAULT_FACTOR.to_owned()).or_insert(factor);
         }
         engine::Simulation::new(&given.scenario)?;
-        Setup::derive(Input { version: STORED_VERSION, given, notes, edits: Vec::new() })
+        Setup::derive(Input { version: STORED_VERSION, given, notes, edits: Vec::new(), answered: Effects::default() })
     }
 
     fn derive(input: Input) -> Result<Setup, InputError> {
-        let declared =
+        let mut declared =
             Sourced { scenario: failures::declared(&input.given.scenario), origins: input.given.origins.clone() };
-        let edited = restore_refused(declared.edited(&input.edits)?, &input.edits);
+        input.answered.reshape(&mut declared);
+        let edits = Vec::from_iter(input.answered.edits.iter().map(|(edit, _)| edit).chain(&input.edits).cloned());
+        let edited = restore_refused(declared.edited(&edits)?, &edits);
+        let edited = probes::settle_production(edited);
         let mut values = table::values(&edited)?;
-        let unknowns =
-            Vec::from_iter(values.iter().filter(|it| it.origin.is_unknown() && it.name != COMMIT_STYLE).cloned());
-        let unvaried = if input.edits.is_empty() { &input.given.scenario } else { &edited.scenario };
+        let unknowns = Vec::from_iter(
+            values
+                .iter()
+                .filter(|it| it.origin.is_unknown() && ![COMMIT_STYLE, PRODUCTION].contains(&&*it.name))
+                .cloned(),
+        );
+        let unvaried = if edits.is_empty() && !input.answered.changes_clients() {
+            &input.given.scenario
+        } else {
+            &edited.scenario
+        };
         let variants = Variants::new(&edited, &unknowns, unvaried);
         mark_dependent(&mut values, &unknowns, &variants)?;
         Ok(Setup { input, edited, values, unknowns, variants })
@@ -114,7 +133,7 @@ impl Setup {
 
     /// The text of a link that holds the table's values, and nothing about files.
     pub fn link(&self) -> Result<String, InputError> {
-        link::encode(&self.edited)
+        link::encode(&self.edited, !self.effects().stale.is_empty())
     }
 
     pub fn stored(&self) -> String {
@@ -273,7 +292,7 @@ impl Setup {
 fn is_overruled(edit: &Edit, owner: &Owner, name: &str) -> bool {
     let dependent: &[&str] = match name {
         LIBRARY => &[LIBRARY_VERSION],
-        COMMIT_STYLE => &COMMIT_CONFIGS,
+        COMMIT_STYLE => &rows::COMMIT_CONFIGS,
         _ => &[],
     };
     edit.owner == *owner && (edit.name == name || dependent.contains(&edit.name.as_str()))
@@ -292,7 +311,7 @@ fn mark_as_read(given: &mut Sourced) {
 /// conflict, and are unknown until then.
 fn restore_refused(mut setup: Sourced, edits: &[Edit]) -> Sourced {
     for owner in Vec::from_iter(setup.origins.gaps.iter().filter_map(|gap| gap.cannot_start.clone())) {
-        let is_refused = |it: &Entry| it.owner == owner && it.value.is_some() && it.name != LIBRARY_VERSION;
+        let is_refused = |it: &Entry| it.owner == owner && it.value.is_some() && !edit::NOTED.contains(&&*it.name);
         let refused = Vec::from_iter(setup.origins.entries.iter().filter(|it| is_refused(it)).cloned());
         let again =
             Vec::from_iter(refused.iter().filter_map(|it| Some(Edit::new(&owner, &it.name, it.value.as_ref()?))));

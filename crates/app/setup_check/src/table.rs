@@ -75,7 +75,7 @@ pub fn values(setup: &Sourced) -> Result<Vec<Value>, InputError> {
     let table = Table { setup, written: written(&setup.scenario), ran: Ran::new(&setup.scenario)? };
     let mut values = Vec::new();
     for owner in table.ran.owners() {
-        values.extend(rows::of(&owner).iter().filter_map(|row| table.value(&owner, row.name, row.is_optional)));
+        values.extend(rows::of(&owner).filter_map(|row| table.value(&owner, row.name, row.is_optional())));
         let names = edit::configs(&table.ran.scenario, &owner).into_iter().flat_map(edit::Configs::keys);
         values.extend(names.filter(|name| is_of_pipeline(name)).filter_map(|name| table.value(&owner, name, true)));
     }
@@ -97,7 +97,7 @@ impl Table<'_> {
         if is_optional && self.stated(owner, name).or_else(|| self.inherited(owner, name)).is_none() {
             return None;
         }
-        let noted = self.setup.noted(owner, name).filter(|_| [LIBRARY_VERSION, HOST, AWAY].contains(&name));
+        let noted = self.setup.noted(owner, name).filter(|_| edit::NOTED.contains(&name));
         let value = noted.map(str::to_owned).or_else(|| self.ran.value(owner, name));
         let origin = if name == COMMIT_STYLE { self.commit_origin(owner) } else { self.origin(owner, name) };
         let exists = value.is_some() || is_optional && origin.is_unknown();
@@ -148,13 +148,13 @@ impl Table<'_> {
     /// Whether the search uses another value than the one that `source` has written.
     fn is_replaced(&self, owner: &Owner, name: &str, source: &Owner, source_name: &str) -> bool {
         let written = self.written.iter().filter(|(own, key, _)| own == source && key == source_name);
-        let written = Vec::from_iter(written.map(|(.., value)| ran::normalized(name, value)));
+        let written = Vec::from_iter(written.map(|(.., value)| rows::normalized(name, value)));
         !written.is_empty() && self.ran.value(owner, name).is_some_and(|value| !written.contains(&value))
     }
 
     /// The origin of the config that says most about how a consumer commits.
     fn commit_origin(&self, owner: &Owner) -> Origin {
-        let stated = COMMIT_CONFIGS.iter().filter_map(|name| self.stated(owner, name));
+        let stated = rows::COMMIT_CONFIGS.iter().filter_map(|name| self.stated(owner, name));
         let origins = Vec::from_iter(stated.chain([self.origin(owner, AUTO_COMMIT)]));
         origins.iter().find(|origin| origin.is_unknown()).unwrap_or(&origins[0]).clone()
     }

@@ -1,5 +1,6 @@
 //! The views, and the options of each kind of line. Spellings are separated by spaces, with the usual one first.
 
+use config_keys::names::POLL_RECORDS;
 use engine::limits::{BURST_MAX, PARTITIONS_MAX};
 
 use crate::limits;
@@ -209,7 +210,7 @@ pub const SHARE_GROUP: Table = &[
     PROCESSING,
     ("release-every", COUNT),
     ("reject-every", COUNT),
-    ("max.poll.records", Config),
+    (POLL_RECORDS, Config),
     UNSET,
 ];
 

@@ -5,12 +5,13 @@ mod specs;
 
 use std::collections::BTreeMap;
 
+use config_keys::names::POLL_RECORDS;
 use engine::application::{DEFINITIONS, PRODUCER_DEFINITIONS};
 use engine::client::configs::{ConfigLibrary, consumer_definitions, definitions};
 
 use crate::draft::{Draft, check_topic_name};
 use crate::names::{self, Config, Role, is_about_connections, is_in};
-use crate::origins::{Origin, Owner, Syntax};
+use crate::origins::{Origin, Owner, REPUBLISHES, Syntax};
 use crate::{Report, deciding};
 pub(crate) use commits::{AUTO_COMMIT, Commits};
 use specs::Client;
@@ -44,7 +45,7 @@ const JAVA_ONLY: [&str; 14] = [
     "interceptor.",
     "key.",
     "max.block.",
-    "max.poll.records",
+    POLL_RECORDS,
     "max.request.",
     "partitioner.",
     "sasl.jaas.",
@@ -81,6 +82,10 @@ pub(crate) struct Application {
     pub commits: Option<Commits>,
     /// Whether `acks=all` stands in for the framework's default of 1, with which an idempotent producer cannot start.
     pub has_refused_acks: bool,
+    /// Whether its consumer certainly has no group.
+    pub is_standalone: bool,
+    /// Where its consumer sends records for those that it reads, or why it may.
+    pub republishes: Option<Origin>,
 }
 
 /// A config with a role overrides one without. Otherwise the later one applies.
@@ -108,6 +113,19 @@ pub(crate) fn add(configs: Vec<Config>, mut application: Application, draft: &mu
         owners.extend(Client { role, line, library: library.clone(), configs, application: &application }.add(draft));
     }
     owners
+}
+
+/// Only code shows whether a framework's incoming channel feeds an outgoing one. The clients of the application are
+/// those from the given numbers of producers and consumers on.
+pub(crate) fn doubt_sends((producers, consumers): (usize, usize), draft: &mut Draft) {
+    let written = draft.producers[producers..].iter().filter_map(|it| it.workload.as_ref());
+    for consumer in &draft.consumers[consumers..] {
+        if written.clone().any(|workload| !consumer.subscribe.contains(&workload.topic)) {
+            let (owner, origins) = (Owner::Consumer(consumer.name.clone()), &mut draft.report.origins);
+            let place = origins.declaration(&owner).map(|it| it.place.clone());
+            origins.record(&owner, REPUBLISHES, Origin::Unknown { cause: "its application also sends".into(), place });
+        }
+    }
 }
 
 /// The library that the format or the names of the configs show.

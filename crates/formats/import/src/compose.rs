@@ -162,8 +162,8 @@ fn mention_client_configs(service: &Service, draft: &mut Draft) {
     for Setting { line, name, .. } in
         service.environment.iter().filter(|it| !is_tool && !it.name.starts_with("CONNECT_"))
     {
-        if let Some(config) = deciding::behind(name).filter(|config| config.side != Side::Cluster) {
-            config.mention(*line, name.starts_with("MP_MESSAGING_"), &mut draft.report);
+        if let Some(config) = deciding::behind(name).filter(|config| config.side() != Side::Cluster) {
+            deciding::mention(config, *line, name.starts_with("MP_MESSAGING_"), &mut draft.report);
         }
     }
 }
@@ -176,7 +176,8 @@ async fn node(service: &Service, image: Image, variables: &Variables, draft: &mu
         syntax: origins::Syntax::Variables { prefix: image.prefix(service).to_string() },
         unseen: service.unread.as_ref().map(|source| Origin::unknown(service.line, format!("may come from {source}"))),
     };
-    let folders = node.value("log.dirs").or(node.value("log.dir")).unwrap_or(image.log_dirs());
+    let is_unconfigured = node.configs.iter().all(|config| matches!(config.origin, Origin::Default(_)));
+    let folders = node.value("log.dirs").or(node.value("log.dir")).unwrap_or(image.log_dirs(is_unconfigured));
     let holds_logs = |mount: &str| {
         let mount = mount.split(':').next().unwrap_or(mount).trim_end_matches('/');
         folders.split(',').any(|folder| format!("{}/", folder.trim()).starts_with(&format!("{mount}/")))

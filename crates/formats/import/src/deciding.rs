@@ -1,72 +1,36 @@
 //! Recognizes the configs that decide a verdict in any spelling, so that no line about one is passed over.
 
+use config_keys::names::{AUTO_COMMIT, ISOLATION, REPLICATION_FACTOR, RETENTION_SIZE, RETENTION_TIME, RETRIES};
+use config_keys::rows::{self, Row};
+
 use crate::lines::is_name_letter;
 use crate::names::letters;
-use crate::origins::Side::{self, Cluster, Consumer, Producer};
 use crate::report::{Mention, Report};
 
 /// Mentions that are kept.
 const MENTIONS_MAX: usize = 256;
 
-pub(crate) struct Deciding {
-    pub name: &'static str,
-    /// What Spring calls it.
-    alias: Option<&'static str>,
-    pub side: Side,
-    /// Of a client in a Spring Boot application. Empty if it depends on the cluster.
-    pub default: &'static str,
-    /// Values with which records are lost, duplicated or skipped, so that assuming one reassures nobody.
-    harmful: &'static [&'static str],
+/// The config in which a name such as `app.kafka.requiredAcks` or `KAFKA_ACKS` ends.
+pub(crate) fn named(written: &str) -> Option<&'static Row> {
+    let written = written.trim_end_matches([']', '"']);
+    let is_named = |row: &Row| row.aliases.iter().chain([&row.name]).any(|name| ends_in(written, name));
+    rows::ALL.iter().find(|row| row.is_watched && is_named(row))
 }
 
-const fn config(name: &'static str, side: Side, default: &'static str) -> Deciding {
-    Deciding { name, alias: None, side, default, harmful: &[] }
+/// The default of a client in a Spring Boot application, whose listener container turns auto-commit off.
+pub(crate) fn spring_default(config: &Row) -> Option<String> {
+    if config.name == AUTO_COMMIT { Some("false".to_owned()) } else { config.default_value() }
 }
 
-const CONFIGS: &[Deciding] = &[
-    Deciding { harmful: &["0", "1"], ..config("acks", Producer, "all") },
-    Deciding { harmful: &["false"], ..config("enable.idempotence", Producer, "true") },
-    config("retries", Producer, "2147483647"),
-    config("max.in.flight.requests.per.connection", Producer, "5"),
-    config("delivery.timeout.ms", Producer, "120000"),
-    config("enable.auto.commit", Consumer, "false"),
-    config("enable.auto.offset.store", Consumer, "true"),
-    Deciding { alias: Some("commit-strategy"), ..config("app.commit", Consumer, "") },
-    Deciding { alias: Some("start-offset"), harmful: &["latest"], ..config("auto.offset.reset", Consumer, "latest") },
-    config("isolation.level", Consumer, "read_uncommitted"),
-    config("max.poll.records", Consumer, "500"),
-    Deciding { alias: Some("max-poll-interval"), ..config("max.poll.interval.ms", Consumer, "300000") },
-    Deciding { harmful: &["1"], ..config("replication.factor", Cluster, "") },
-    config("min.insync.replicas", Cluster, ""),
-    Deciding { harmful: &["true"], ..config("unclean.leader.election.enable", Cluster, "") },
-    config("retention.ms", Cluster, ""),
-    config("retention.bytes", Cluster, ""),
-];
+/// Whether two values of a config mean the same.
+pub(crate) fn is_same(config: &Row, left: &str, right: &str) -> bool {
+    let plain = |value| rows::normalized(config.name, value).to_lowercase().replace('-', "_");
+    plain(left) == plain(right)
+}
 
-impl Deciding {
-    /// The config in which a name such as `app.kafka.requiredAcks` or `KAFKA_ACKS` ends.
-    pub fn of(written: &str) -> Option<&'static Deciding> {
-        let written = written.trim_end_matches([']', '"']);
-        let is_named = |it: &&Deciding| it.alias.into_iter().chain([it.name]).any(|name| ends_in(written, name));
-        CONFIGS.iter().find(is_named)
-    }
-
-    pub fn is_harmful(&self, value: &str) -> bool {
-        self.harmful.iter().any(|harmful| harmful.eq_ignore_ascii_case(value))
-    }
-
-    pub fn is_same(&self, left: &str, right: &str) -> bool {
-        let plain = |value: &str| match value {
-            "-1" if self.name == "acks" => "all".to_string(),
-            _ => value.to_lowercase().replace('-', "_"),
-        };
-        plain(left) == plain(right)
-    }
-
-    pub fn mention(&self, line: usize, overrides: bool, report: &mut Report) {
-        if report.mentions.len() < MENTIONS_MAX || report.mentions.iter().all(|it| it.name != self.name) {
-            report.mentions.push(Mention { line, name: self.name, side: self.side, overrides });
-        }
+pub(crate) fn mention(config: &Row, line: usize, overrides: bool, report: &mut Report) {
+    if report.mentions.len() < MENTIONS_MAX || report.mentions.iter().all(|it| it.name != config.name) {
+        report.mentions.push(Mention { line, name: config.name, side: config.side(), overrides });
     }
 }
 
@@ -85,15 +49,15 @@ fn ends_in(written: &str, name: &str) -> bool {
 
 /// The config that an application's own name, such as `app.kafka.acks`, seems to stand for. Many things have retries,
 /// replicas or a retention, and internal topics have their own.
-pub(crate) fn behind(written: &str) -> Option<&'static Deciding> {
-    let (config, own) = (Deciding::of(written)?, letters(written));
+pub(crate) fn behind(written: &str) -> Option<&'static Row> {
+    let (config, own) = (named(written)?, letters(written));
     let has = |words: &[&str]| words.iter().any(|word| own.contains(word));
     let is_kafkas = match config.name {
         name if own == letters(name) => true,
         _ if has(&["offsets", "transactionstate", "storage", "confluent", "delete", "admin", "streams"]) => false,
-        "retries" => has(&["producer", "kafkaretries", "outgoing"]),
-        "replication.factor" | "retention.ms" | "retention.bytes" => has(&["kafka", "topic", "default", "logret"]),
-        "isolation.level" => has(&["kafka", "consumer", "incoming"]),
+        RETRIES => has(&["producer", "kafkaretries", "outgoing"]),
+        REPLICATION_FACTOR | RETENTION_TIME | RETENTION_SIZE => has(&["kafka", "topic", "default", "logret"]),
+        ISOLATION => has(&["kafka", "consumer", "incoming"]),
         _ => true,
     };
     is_kafkas.then_some(config)
@@ -102,14 +66,14 @@ pub(crate) fn behind(written: &str) -> Option<&'static Deciding> {
 /// Records a setting whose name is not one that a client or a broker reads.
 pub(crate) fn mention_setting(line: usize, written: &str, report: &mut Report) {
     if let Some(config) = behind(written) {
-        config.mention(line, false, report);
+        mention(config, line, false, report);
     }
 }
 
 /// Records a setting that is ignored where it stands, if it would do harm where it was meant to apply.
 pub(crate) fn mention_if_harmful(line: usize, written: &str, value: &str, report: &mut Report) {
     if let Some(config) = behind(written).filter(|config| config.is_harmful(value)) {
-        config.mention(line, false, report);
+        mention(config, line, false, report);
     }
 }
 
@@ -126,7 +90,7 @@ pub(crate) fn mention_line(line: usize, text: &str, overrides: bool, report: &mu
             || after[..after.len() - rest.len()].contains(['=', ':', '"', '\''])
             || word.eq_ignore_ascii_case("acks");
         if let Some(config) = behind(word).filter(|_| has_value) {
-            config.mention(line, overrides, report);
+            mention(config, line, overrides, report);
         }
     }
 }

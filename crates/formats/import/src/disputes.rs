@@ -1,9 +1,10 @@
-//! Finds the settings on which profiles disagree, if nothing says which one runs.
+//! Finds the settings on which profiles disagree, if nothing says which one runs or the files contradict each other.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::Report;
-use crate::deciding::Deciding;
+use crate::deciding;
+use crate::deployments::Deployment;
 use crate::names::letters;
 use crate::origins::Side;
 use crate::placeholders::Variables;
@@ -13,9 +14,27 @@ use crate::settings::Setting;
 const RIVALS_MAX: usize = 16;
 const TEST_WORDS: [&str; 8] = ["test", "tests", "testing", "testcontainers", "it", "junit", "e2e", "ci"];
 
+fn is_test(name: &str) -> bool {
+    name.ends_with("Test") || name.split(['-', '_']).any(|word| TEST_WORDS.contains(&word))
+}
+
+/// The distinct lists of profiles with which deployments may start an application that has the profiles `known`.
+pub(crate) fn deployed(all: &[Deployment], known: &BTreeSet<String>, report: &mut Report) -> Vec<Deployment> {
+    let mut files = BTreeMap::new();
+    for Deployment { file, profiles } in all.iter().filter(|_| !known.is_empty()) {
+        let lists = match profiles.is_empty() {
+            true => known.iter().cloned().collect(),
+            false => vec![profiles.join(",")],
+        };
+        files.extend(lists.into_iter().map(|list| (list, file)));
+    }
+    let deployment =
+        |list: String| Deployment { file: files[&list].clone(), profiles: list.split(',').map(String::from).collect() };
+    rivals(files.keys().cloned().collect(), report).into_iter().map(deployment).collect()
+}
+
 /// The profiles that are not for tests.
 pub(crate) fn rivals(profiles: BTreeSet<String>, report: &mut Report) -> Vec<String> {
-    let is_test = |name: &str| name.ends_with("Test") || name.split(['-', '_']).any(|word| TEST_WORDS.contains(&word));
     let mut rivals: Vec<String> = profiles.into_iter().filter(|name| !is_test(name)).collect();
     if rivals.len() > RIVALS_MAX {
         report.note_gap(&Side::ALL, format!("Only the first {RIVALS_MAX} profiles are compared. Choose one."));
@@ -32,27 +51,44 @@ pub(crate) struct Applied {
 }
 
 impl Applied {
-    /// `has_defaults` says whether a config that is not set has its [`Deciding::default`].
+    /// `has_defaults` says whether a config that is not set has its [`deciding::spring_default`].
     pub fn compare(&mut self, rival: &str, theirs: &[Setting], has_defaults: bool) {
+        let cause = format!("the profiles {} and {rival} differ", self.profiles.join(","));
+        self.dispute(&cause, theirs, has_defaults, false);
+    }
+
+    /// Compares with the profiles of a deployment, which may also replace a harmful value with a safe one.
+    pub fn compare_deployed(&mut self, rival: &Deployment, theirs: &[Setting], has_defaults: bool) {
+        let cause = format!("{} may activate another profile than {}", rival.file, self.profiles.join(","));
+        self.dispute(&cause, theirs, has_defaults, true);
+    }
+
+    /// Records that choosing a profile settles the doubts that the comparisons have left.
+    pub fn record_disputes(&self, report: &mut Report) {
+        report.origins.profile_disputes.extend(BTreeSet::from_iter(self.variables.doubts.values().cloned()));
+    }
+
+    fn dispute(&mut self, cause: &str, theirs: &[Setting], has_defaults: bool, is_deployed: bool) {
         let mut pairs = BTreeMap::<String, [Option<&Setting>; 2]>::new();
         for (side, settings) in [&self.settings[..], theirs].into_iter().enumerate() {
             settings.iter().for_each(|setting| pairs.entry(letters(&setting.name)).or_default()[side] = Some(setting));
         }
-        let cause = format!("the profiles {} and {rival} differ", self.profiles.join(","));
         let mut missing = Vec::new();
         for (key, pair @ [own, other]) in pairs {
             let differs = own.map(|it| &it.value) != other.map(|it| &it.value);
             let Some(setting) = own.or(other).filter(|_| differs) else { continue };
-            if let Some(config) = Deciding::of(&setting.name) {
-                let default = if has_defaults && key.starts_with("springkafka") { config.default } else { "" };
-                let [ours, theirs] =
-                    pair.map(|it| it.map_or(default.to_string(), |it| self.variables.expand(&it.value)));
-                if config.is_harmful(&ours) || config.is_same(&ours, &theirs) {
+            if let Some(config) = deciding::named(&setting.name) {
+                let default =
+                    deciding::spring_default(config).filter(|_| has_defaults && key.starts_with("springkafka"));
+                let [ours, theirs] = pair
+                    .map(|it| it.map_or(default.clone().unwrap_or_default(), |it| self.variables.expand(&it.value)));
+                let is_harmful = config.is_harmful(&ours) && (!is_deployed || config.is_harmful(&theirs));
+                if is_harmful || deciding::is_same(config, &ours, &theirs) {
                     continue;
                 }
                 missing.extend(own.is_none().then(|| Setting { value: String::new(), ..setting.clone() }));
             }
-            self.variables.doubts.entry(key).or_insert_with(|| cause.clone());
+            self.variables.doubts.entry(key).or_insert_with(|| cause.to_owned());
         }
         self.settings.append(&mut missing);
     }

@@ -1,5 +1,7 @@
 //! Who runs a cluster, and the broker configs in which their defaults differ from Apache Kafka's.
 
+pub(crate) use config_keys::names::{DEFAULT_FACTOR, MIN_ISR, UNCLEAN};
+
 /// A way to run Kafka.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Host {
@@ -12,9 +14,6 @@ pub struct Host {
     pub unknown: &'static [&'static str],
 }
 
-pub(crate) const DEFAULT_FACTOR: &str = "default.replication.factor";
-pub(crate) const MIN_ISR: &str = "min.insync.replicas";
-pub(crate) const UNCLEAN: &str = "unclean.leader.election.enable";
 const NO_AUTO_CREATION: (&str, &str) = ("auto.create.topics.enable", "false");
 
 pub(crate) const SELF_MANAGED: Host = Host { id: "self-managed", name: "Self-managed", defaults: &[], unknown: &[] };

@@ -1,7 +1,8 @@
 //! Knows which component has which config.
 
 use engine::client::configs::{
-    ConfigLibrary, Definition, broker_definitions, consumer_definitions, definitions, topic_definitions,
+    ConfigLibrary, Definition, broker_definitions, consumer_definitions, definitions, is_librdkafka_config,
+    librdkafka_consumer_definitions, topic_definitions,
 };
 
 use crate::origins::Origin;
@@ -14,20 +15,6 @@ pub(crate) const BROKER_MARKS: [&str; 5] =
 
 /// The cause of an unknown value that was dropped.
 pub(crate) const SECRET: &str = "a secret";
-
-/// Consumer configs that librdkafka has and the Java client does not.
-const LIBRDKAFKA_CONSUMER: [&str; 10] = [
-    "coordinator.query.interval.ms",
-    "enable.auto.offset.store",
-    "enable.partition.eof",
-    "fetch.error.backoff.ms",
-    "fetch.message.max.bytes",
-    "fetch.queue.backoff.ms",
-    "fetch.wait.max.ms",
-    "group.protocol.type",
-    "queued.max.messages.kbytes",
-    "queued.min.messages",
-];
 
 /// Beginnings of names that only librdkafka has, for features that are not simulated.
 const LIBRDKAFKA_CONNECTION: [&str; 11] = [
@@ -169,8 +156,12 @@ pub(crate) fn is_java(name: &str) -> bool {
     is_in(definitions(ConfigLibrary::Java), name) || is_in(consumer_definitions(), name)
 }
 
+/// Whether it is a consumer config that librdkafka has and the Java client does not.
 pub(crate) fn is_librdkafka_consumer(name: &str) -> bool {
-    LIBRDKAFKA_CONSUMER.contains(&name)
+    is_librdkafka_config(name)
+        && !is_java(name)
+        && !is_in(definitions(ConfigLibrary::Librdkafka), name)
+        && librdkafka_consumer_definitions().any(|definition| definition.name == name)
 }
 
 pub(crate) fn is_librdkafka_only(name: &str) -> bool {
@@ -214,7 +205,8 @@ pub(crate) fn letters(name: &str) -> String {
 /// The client config that `groupId` or `group_id` stands for.
 pub(crate) fn respelled(written: &str) -> Option<&'static str> {
     let tables = [definitions(ConfigLibrary::Java), consumer_definitions(), definitions(ConfigLibrary::Librdkafka)];
-    let mut names = tables.into_iter().flatten().map(|definition| definition.name).chain(LIBRDKAFKA_CONSUMER);
+    let mut names =
+        tables.into_iter().flatten().chain(librdkafka_consumer_definitions()).map(|definition| definition.name);
     let written = letters(written);
     names.find(|name| name.bytes().filter(u8::is_ascii_alphanumeric).eq(written.bytes()))
 }

@@ -1,66 +1,16 @@
 //! Where each value of an imported setup comes from, and what could not be read. None of it holds a secret.
 
+use std::collections::BTreeMap;
 use std::fmt;
 
+pub use config_keys::names::{
+    BROKERS, HOST, LIBRARY, LIBRARY_VERSION, PARTITIONS, PRODUCTION, REPLICATION_FACTOR, REPUBLISHES, TOPIC,
+};
+pub use config_keys::{Owner, Side};
 use serde::{Deserialize, Serialize};
-
-/// A client's entry in the table of libraries.
-pub const LIBRARY: &str = "library";
-pub const LIBRARY_VERSION: &str = "library.version";
-/// The topics that a client writes or reads.
-pub const TOPIC: &str = "topic";
-pub const REPLICATION_FACTOR: &str = "replication.factor";
-pub const PARTITIONS: &str = "partitions";
-/// The number of brokers.
-pub const BROKERS: &str = "brokers";
-/// Who runs the cluster.
-pub const HOST: &str = "host";
 
 /// The cause of an unknown value that Kafka would refuse.
 pub(crate) const INVALID: &str = "an invalid value";
-
-/// What a value belongs to, by its name in the scenario.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub enum Owner {
-    Producer(String),
-    Topic(String),
-    /// The brokers and the controller.
-    Cluster,
-    Consumer(String),
-}
-
-/// A third of a setup.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub enum Side {
-    Producer,
-    /// With its topics.
-    Cluster,
-    Consumer,
-}
-
-impl Side {
-    pub(crate) const ALL: [Side; 3] = [Side::Producer, Side::Cluster, Side::Consumer];
-    pub(crate) const CLIENTS: [Side; 2] = [Side::Producer, Side::Consumer];
-}
-
-impl Owner {
-    pub fn name(&self) -> &str {
-        match self {
-            Owner::Producer(name) | Owner::Topic(name) | Owner::Consumer(name) => name,
-            Owner::Cluster => "cluster",
-        }
-    }
-
-    pub fn side(&self) -> Side {
-        match self {
-            Owner::Producer(_) => Side::Producer,
-            Owner::Topic(_) | Owner::Cluster => Side::Cluster,
-            Owner::Consumer(_) => Side::Consumer,
-        }
-    }
-}
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Place {
@@ -194,6 +144,16 @@ pub struct Gap {
     pub reason: String,
     /// The client, if the gap is that it cannot start. Its entries hold the values that were left out.
     pub cannot_start: Option<Owner>,
+    /// The file or folder that was not read, if the gap lies in one.
+    pub file: Option<String>,
+}
+
+/// Sums up the lines of an unread file that may configure Kafka.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Fingerprint {
+    /// The first such line, counted from 1.
+    pub line: usize,
+    pub checksum: u32,
 }
 
 /// A file that has to do with Kafka.
@@ -222,8 +182,14 @@ pub struct Origins {
     pub spellings: Vec<Spelling>,
     pub gaps: Vec<Gap>,
     pub files: Vec<File>,
+    /// The fingerprints of the files that leave a gap, by name.
+    #[serde(default)]
+    pub fingerprints: BTreeMap<String, Fingerprint>,
     /// The Spring and Quarkus profiles that could be chosen.
     pub profiles: Vec<String>,
+    /// The causes of the unknown values on which profiles disagree.
+    #[serde(default)]
+    pub profile_disputes: Vec<String>,
 }
 
 impl Origins {
@@ -233,6 +199,11 @@ impl Origins {
 
     pub fn declaration(&self, owner: &Owner) -> Option<&Declaration> {
         self.declarations.iter().rfind(|declaration| declaration.owner == *owner)
+    }
+
+    /// Whether a value is unknown only until a profile is chosen.
+    pub fn depends_on_profile(&self, origin: &Origin) -> bool {
+        matches!(origin, Origin::Unknown { cause, .. } if self.profile_disputes.contains(cause))
     }
 
     pub fn record(&mut self, owner: &Owner, name: &str, origin: Origin) {

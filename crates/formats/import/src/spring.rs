@@ -7,6 +7,10 @@ mod values;
 
 use std::collections::BTreeMap;
 
+use config_keys::names::{
+    AUTO_COMMIT, BATCH_SIZE, COMMIT_INTERVAL, COMPRESSION, FETCH_MIN_BYTES, FETCH_WAIT, GROUP_ID, HEARTBEAT, ISOLATION,
+    POLL_INTERVAL, POLL_RECORDS, RESET, TRANSACTIONAL_ID,
+};
 use slices::pause;
 
 use crate::clients::{self, Application, Commits, ROLE_IN_PREFIX};
@@ -22,33 +26,30 @@ pub(crate) use profiles::{activation, take_imports};
 /// The source in the report.
 pub(crate) const SOURCE: &str = "A Spring Boot config";
 
-/// Spring Boot always sets this config for a consumer, which overrides `spring.kafka.properties`.
-const ISOLATION: &str = "isolation.level";
-
 /// The Kafka configs that Spring Boot has properties for. Any other must be in a `properties` map.
 const OF_BOTH: [(&str, &str); 2] = [("bootstrap-servers", "bootstrap.servers"), ("client-id", "client.id")];
 const OF_PRODUCER: [(&str, &str); 8] = [
     ("acks", "acks"),
-    ("batch-size", "batch.size"),
+    ("batch-size", BATCH_SIZE),
     ("buffer-memory", "buffer.memory"),
-    ("compression-type", "compression.type"),
+    ("compression-type", COMPRESSION),
     ("key-serializer", "key.serializer"),
     ("retries", "retries"),
-    ("transaction-id-prefix", "transactional.id"),
+    ("transaction-id-prefix", TRANSACTIONAL_ID),
     ("value-serializer", "value.serializer"),
 ];
 const OF_CONSUMER: [(&str, &str); 12] = [
-    ("auto-commit-interval", "auto.commit.interval.ms"),
-    ("auto-offset-reset", "auto.offset.reset"),
-    ("enable-auto-commit", "enable.auto.commit"),
-    ("fetch-max-wait", "fetch.max.wait.ms"),
-    ("fetch-min-size", "fetch.min.bytes"),
-    ("group-id", "group.id"),
-    ("heartbeat-interval", "heartbeat.interval.ms"),
-    ("isolation-level", "isolation.level"),
+    ("auto-commit-interval", COMMIT_INTERVAL),
+    ("auto-offset-reset", RESET),
+    ("enable-auto-commit", AUTO_COMMIT),
+    ("fetch-max-wait", FETCH_WAIT),
+    ("fetch-min-size", FETCH_MIN_BYTES),
+    ("group-id", GROUP_ID),
+    ("heartbeat-interval", HEARTBEAT),
+    ("isolation-level", ISOLATION),
     ("key-deserializer", "key.deserializer"),
-    ("max-poll-interval", "max.poll.interval.ms"),
-    ("max-poll-records", "max.poll.records"),
+    ("max-poll-interval", POLL_INTERVAL),
+    ("max-poll-records", POLL_RECORDS),
     ("value-deserializer", "value.deserializer"),
 ];
 /// The properties of the listener container and the template that change what is built.
@@ -137,8 +138,7 @@ pub(crate) async fn read(documents: Vec<Vec<Setting>>, first_profile: Option<usi
         draft.leave_out("No spring.kafka property applies in this Spring Boot config.".to_string());
         None
     };
-    let is_deciding =
-        |it: &&Setting| strip(&it.name, "spring.kafka").is_some() && deciding::Deciding::of(&it.name).is_some();
+    let is_deciding = |it: &&Setting| strip(&it.name, "spring.kafka").is_some() && deciding::named(&it.name).is_some();
     let shared = settings.iter().find(is_deciding).filter(|_| clients.is_none());
     let unseen = unseen.or(shared.map(|it| Origin::unknown(it.line, "spring.kafka beside Spring Cloud Stream")));
     Boot { variables, clients, unseen }
@@ -146,6 +146,7 @@ pub(crate) async fn read(documents: Vec<Vec<Setting>>, first_profile: Option<usi
 
 async fn clients(settings: &[Setting], variables: &Variables, draft: &mut Draft) -> (Vec<Config>, Application) {
     let (mut configs, mut raw, mut own) = (Vec::new(), Vec::new(), BTreeMap::new());
+    let has_producer = settings.iter().any(|it| strip(&it.name, "spring.kafka.producer").is_some());
     for setting in settings {
         pause().await;
         let (role, property) = match strip(&setting.name, "spring.kafka") {
@@ -174,7 +175,9 @@ async fn clients(settings: &[Setting], variables: &Variables, draft: &mut Draft)
                 if is_about_kafka(&setting.name) {
                     let value = variables.expand(&setting.value);
                     deciding::mention_if_harmful(setting.line, &setting.name, &value, &mut draft.report);
-                    configs.push(mark);
+                    // Services that only send often share such a line with those that listen.
+                    let is_boilerplate = has_producer && strip(&setting.name, "spring.kafka.listener").is_some();
+                    configs.extend((!is_boilerplate).then_some(mark));
                 }
             }
         }

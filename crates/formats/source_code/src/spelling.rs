@@ -6,6 +6,8 @@ mod options;
 #[cfg(test)]
 mod tests;
 
+use config_keys::names::AUTO_COMMIT;
+
 use crate::language::Language;
 use crate::libraries::LIBRARIES;
 use crate::syntax::Syntax;
@@ -39,7 +41,7 @@ impl Syntax {
 
     /// The default of a config that the code spells out all the same, as kafka-go's `ReadMessage` does.
     pub fn spelled_default(&self, name: &str) -> Option<&'static str> {
-        (self.library == "kafka-go" && name == "enable.auto.commit" && self.use_line.is_some()).then_some("true")
+        (self.library == "kafka-go" && name == AUTO_COMMIT && self.use_line.is_some()).then_some("true")
     }
 
     fn spell_setting(&self, library: &Library, setting: &Setting, value: &str) -> String {

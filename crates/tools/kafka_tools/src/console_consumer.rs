@@ -10,6 +10,7 @@ mod formatter;
 #[cfg(test)]
 mod tests;
 
+use config_keys::names::AUTO_COMMIT;
 use engine::scenario::ConsumerSpec;
 use engine::{Observer, Timeline};
 
@@ -60,7 +61,7 @@ fn consumer<O: Observer>(timeline: &mut Timeline<O>, arguments: &Arguments) -> R
     let mut configs = arguments.configs.clone();
     if !configs.contains_key("group.id") {
         configs.insert("group.id".to_string(), format!("{NAME}-{}", group_number(timeline)));
-        configs.entry("enable.auto.commit".to_string()).or_insert_with(|| "false".to_string());
+        configs.entry(AUTO_COMMIT.to_string()).or_insert_with(|| "false".to_string());
     }
     let spec = ConsumerSpec { name: NAME.to_string(), configs, ..ConsumerSpec::default() };
     let consumer = Consumer::start(timeline, spec, &arguments.source, arguments.start)?;

@@ -2,6 +2,7 @@
 
 mod templates;
 
+use config_keys::names::AUTO_COMMIT;
 use engine::application::{COMMIT, DISABLED_PREFIX, OFFSET_STORE, stores_offsets};
 use engine::client::libraries::Library;
 use engine::scenario::ConsumerSpec;
@@ -10,7 +11,6 @@ use engine::snapshot::{ClientProcess, ConsumerSnapshot};
 use crate::program::{Program, Step, quoted};
 use crate::{CodeLine, Language, chosen, comment_sign};
 
-const AUTO_COMMIT: &str = "enable.auto.commit";
 /// The configs whose values are listed below the program.
 const DECIDING: [&str; 3] = ["auto.offset.reset", "isolation.level", "partition.assignment.strategy"];
 

@@ -1,5 +1,6 @@
 //! Titles each run by what sets its scenario apart from the others.
 
+use config_keys::{Configured, Key};
 use engine::Scenario;
 use engine::group::GroupType;
 use engine::scenario::ConsumerSpec;
@@ -67,13 +68,12 @@ fn assignor(run: &Run<'_>, group: &str) -> String {
 fn protocol(run: &Run<'_>, group: &str) -> Title {
     let members = || run.last.consumers.iter().filter_map(|consumer| consumer.membership.as_ref());
     let protocols = || members().filter(|member| &*member.group == group).map(|member| member.protocol);
-    let configured =
-        |name: &'static str| specs(run, group).map(move |spec| variation::of_consumer(spec, name).unwrap_or_default());
-    let asked = configured("group.protocol").map(|protocol| protocol.eq_ignore_ascii_case("consumer"));
+    let configured = |key| specs(run, group).map(move |spec| spec.effective(key).unwrap_or_default());
+    let asked = specs(run, group).map(|spec| spec.runs_with(Key::GroupProtocol, "consumer"));
     let modern: Vec<bool> = asked.chain(protocols().map(|protocol| protocol == GroupType::Consumer)).collect();
     // A member is only cooperative if every assignor on its list is.
     let is_cooperative = |list: &str| list.split(',').all(|name| name.to_lowercase().contains("cooperative"));
-    let mut lists: Vec<bool> = configured("partition.assignment.strategy").map(|list| is_cooperative(&list)).collect();
+    let mut lists: Vec<bool> = configured(Key::Strategy).map(|list| is_cooperative(&list)).collect();
     if lists.is_empty() {
         lists.push(is_cooperative(&assignor(run, group)));
     }

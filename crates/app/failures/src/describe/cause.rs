@@ -13,18 +13,20 @@ use crate::aim::partition_state;
 use crate::configs::{commits_early, delivery, producer_named, resets_to_latest};
 use crate::fault::Effect;
 use crate::names::{
-    ACKS, AWAY, COMMIT_STYLE, IDEMPOTENCE, IN_FLIGHT, OFFSETS_RETENTION, POLL_INTERVAL, PROCESSING, REPLICAS, RESET,
-    RETENTION_SIZE, RETENTION_TIME, RETRIES, STORAGE, UNCLEAN,
+    ACKS, AWAY, COMMIT_STYLE, GROUP_ID, IDEMPOTENCE, IN_FLIGHT, OFFSETS_RETENTION, POLL_INTERVAL, PROCESSING,
+    REPLICATION_FACTOR, RESET, RETENTION_SIZE, RETENTION_TIME, RETRIES, STORAGE, TRANSACTIONAL_ID, UNCLEAN,
 };
 use crate::trial::Trial;
 
 pub struct Cause {
     pub sentence: String,
     pub blamed: Vec<&'static str>,
+    /// Whether Kafka is meant to behave like this.
+    pub is_normal: bool,
 }
 
 pub fn blame(names: &[&'static str], sentence: impl Into<String>) -> Cause {
-    Cause { sentence: sentence.into(), blamed: names.to_vec() }
+    Cause { sentence: sentence.into(), blamed: names.to_vec(), is_normal: false }
 }
 
 pub fn of_harm(trial: &Trial, history: &History) -> Cause {
@@ -37,6 +39,14 @@ pub fn of_harm(trial: &Trial, history: &History) -> Cause {
         Harm::Reprocessed => (case.reprocessed(), "The group processed a record a second time."),
     };
     cause.unwrap_or_else(|| blame(&[], what_happened))
+}
+
+/// The consumer of a harmed record if a group did the harm, and otherwise its producer.
+pub fn client(trial: &Trial, history: &History) -> Option<String> {
+    let Some(group) = &history.harmed.group else { return Some(history.harmed.record.as_ref()?.producer.to_string()) };
+    let mut shares = trial.scenario.share_consumers.iter();
+    let share = shares.find(|spec| spec.configs.get(GROUP_ID).is_some_and(|id| **id == **group));
+    Case { trial, history }.consumer().map(|spec| &spec.name).or(share.map(|spec| &spec.name)).cloned()
 }
 
 struct Case<'a> {
@@ -58,7 +68,7 @@ impl Case<'_> {
         let group = self.history.harmed.group.as_deref()?;
         self.trial.scenario.consumers.iter().find(|spec| match &self.history.consumer {
             Some(name) => *spec.name == **name,
-            None => spec.configs.get("group.id").unwrap_or(&spec.name) == group,
+            None => spec.configs.get(GROUP_ID).unwrap_or(&spec.name) == group,
         })
     }
 
@@ -77,7 +87,7 @@ impl Case<'_> {
         let acks = self.producer().map(|spec| delivery(&spec).acks);
         Some(match acks {
             _ if is_erased && replicas == 1 => blame(
-                &[STORAGE, REPLICAS],
+                &[STORAGE, REPLICATION_FACTOR],
                 "The partition's only replica is on ephemeral storage, so its records are gone after a restart.",
             ),
             _ if self.has(Fact::Appended) && self.has_unclean_election() => blame(
@@ -113,7 +123,7 @@ impl Case<'_> {
         }
         let sentence = "Without a transaction, the output is written apart from the offset, so an input that is read \
                         again is written again.";
-        let is_plain_output = self.has(Fact::Derived) && !producer.configs.contains_key("transactional.id");
+        let is_plain_output = self.has(Fact::Derived) && !producer.configs.contains_key(TRANSACTIONAL_ID);
         is_plain_output.then(|| blame(&[COMMIT_STYLE], sentence))
     }
 
@@ -188,7 +198,10 @@ impl Case<'_> {
         } else {
             (&[], "The record's offset was not committed yet")
         };
-        Some(blame(blamed, format!("{reason}, so the group read it again.")))
+        let is_frozen = self.trial.injections.iter().any(|it| matches!(it.fault.effect, Effect::Freeze(_)));
+        let is_too_slow = is_earlier(Fact::PollTimedOut) && !is_frozen;
+        let is_normal = !is_too_slow && (is_earlier(Fact::ConsumerCrashed) || !self.trial.injections.is_empty());
+        Some(Cause { is_normal, ..blame(blamed, format!("{reason}, so the group read it again.")) })
     }
 }
 

@@ -7,13 +7,24 @@ use units::{count, duration};
 use super::cause::{Cause, blame};
 use crate::aim::partition_state;
 use crate::configs::{delivery, poll_size, producer_named};
-use crate::names::{DELIVERY_TIMEOUT, MIN_ISR, POLL_INTERVAL, POLL_RECORDS, PROCESSING, REPLICAS, RETRIES};
+use crate::fault::Effect;
+use crate::names::{DELIVERY_TIMEOUT, MIN_ISR, POLL_INTERVAL, POLL_RECORDS, PROCESSING, REPLICATION_FACTOR, RETRIES};
 use crate::symptoms::UNNAMED_ERROR;
 use crate::trial::Trial;
 
 pub fn unavailable(trial: &Trial) -> Cause {
     let what_happened = "The producer got no acknowledgement from the partition.";
-    missing_replicas(trial).unwrap_or_else(|| blame(&[], what_happened))
+    Cause { is_normal: lacks_brokers(trial), ..missing_replicas(trial).unwrap_or_else(|| blame(&[], what_happened)) }
+}
+
+/// Whether it took the failure of several brokers, or of the only one.
+fn lacks_brokers(trial: &Trial) -> bool {
+    let hits_broker = |effect: &Effect| !effect.downed().is_empty() || matches!(effect, Effect::CutOff { .. });
+    match Vec::from_iter(trial.injections.iter().filter(|it| hits_broker(&it.fault.effect)))[..] {
+        [] => false,
+        [only] => only.state.brokers.len() == 1,
+        _ => true,
+    }
 }
 
 fn missing_replicas(trial: &Trial) -> Option<Cause> {
@@ -27,7 +38,7 @@ fn missing_replicas(trial: &Trial) -> Option<Cause> {
     let down = faults.iter().filter(|it| it.at < outage.until).map(|it| down_at(it.at.max(outage.since))).max()?;
     let (replicas, min_isr) = (partition.replicas.len(), partition.min_isr as usize);
     let needs_isr = delivery(&producer_named(&trial.scenario, &outage.producer)?).acks == Acks::All;
-    let few: &[&str] = if replicas < 3 { &[REPLICAS] } else { &[] };
+    let few: &[&str] = if replicas < 3 { &[REPLICATION_FACTOR] } else { &[] };
     Some(match replicas.saturating_sub(down) {
         0 if replicas == 1 => blame(few, "The partition has one replica, so no other broker can take over."),
         0 => blame(few, "Every replica of the partition was down at the same time."),

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use config_keys::names::GROUP_ID;
 use engine::Scenario;
 use engine::event::{Name, TopicPartition};
 use engine::pipeline::OUTPUT_TOPIC;
@@ -38,7 +39,7 @@ pub fn view(
 
 /// Whether the consumer view has everything that the faults hit. It draws one group, and no brokers.
 fn is_about_one_group(kind: Kind, scenario: &Scenario, faults: &[Fault]) -> bool {
-    let groups: BTreeSet<_> = scenario.consumers.iter().filter_map(|spec| spec.configs.get("group.id")).collect();
+    let groups: BTreeSet<_> = scenario.consumers.iter().filter_map(|spec| spec.configs.get(GROUP_ID)).collect();
     let victims: BTreeSet<_> = faults.iter().flat_map(|fault| &fault.victims).collect();
     let is_drawn =
         |it: &&String| it.starts_with("consumer:") || (kind == Kind::Rebalancing && it.starts_with("producer:"));

@@ -2,6 +2,7 @@
 //!
 //! Each absence is only as long as that takes, and none is run if it would take longer than a group may be away.
 
+use config_keys::{Key, names};
 use engine::client::libraries::Library;
 use engine::config_view::{ConfigEntry, ConfigsOf};
 use engine::{Duration, Simulation};
@@ -40,10 +41,10 @@ impl Limits {
     }
 
     fn log_deletion(&self, due_ms: u64) -> Option<Deletion> {
-        self.text("cleanup.policy").filter(|policy| policy.contains("delete"))?;
+        self.text(names::CLEANUP).filter(|policy| policy.contains("delete"))?;
         // Kafka lists this internal config only if it is set.
-        let first_check_ms = self.number("log.initial.task.delay.ms").unwrap_or(30_000);
-        Some(Deletion { due_ms, first_check_ms, check_ms: self.number("log.retention.check.interval.ms")? })
+        let first_check_ms = self.number(names::INITIAL_TASK_DELAY).unwrap_or(Key::InitialTaskDelay.default_number());
+        Some(Deletion { due_ms, first_check_ms, check_ms: self.number(names::RETENTION_CHECK)? })
     }
 }
 
@@ -64,14 +65,14 @@ pub fn incidents(group: &Group, away: Duration) -> Vec<Incident> {
 
 /// The producer falls silent, so even the active segment expires, whatever `segment.ms` is.
 fn past_retention_time(group: &Group, limits: &Limits, away: Duration) -> Option<Incident> {
-    absence(group, &limits.log_deletion(limits.number("retention.ms")?.saturating_add(SENDING_MS))?, away)
+    absence(group, &limits.log_deletion(limits.number(names::RETENTION_TIME)?.saturating_add(SENDING_MS))?, away)
 }
 
 /// A segment is deleted once the later ones hold `retention.bytes`.
 fn past_retention_size(group: &Group, limits: &Limits, away: Duration) -> Option<Incident> {
     let filling_ms = |name| Some(limits.number(name)? / (BYTES_PER_SECOND / 1_000));
-    let segment_ms = filling_ms("segment.bytes")?.min(limits.number("segment.ms")?);
-    let full_ms = filling_ms("retention.bytes")? + segment_ms + SENDING_MS;
+    let segment_ms = filling_ms(names::SEGMENT_SIZE)?.min(limits.number(names::SEGMENT_TIME)?);
+    let full_ms = filling_ms(names::RETENTION_SIZE)? + segment_ms + SENDING_MS;
     // Segments end between records, so a few more are needed.
     let deletion = limits.log_deletion(full_ms + RECORDS_AFTER_FAULT * (full_ms / LARGE_RECORDS))?;
     let mut incident = absence(group, &deletion, away)?;
@@ -92,7 +93,7 @@ fn past_retention_size(group: &Group, limits: &Limits, away: Duration) -> Option
 
 /// The retention of offsets starts when the group is empty, which for static members takes a session timeout.
 fn past_offset_retention(group: &Group, limits: &Limits, away: Duration) -> Option<Incident> {
-    let due_ms = limits.number("offsets.retention.minutes")? * 60_000 + group.timing.expiry.millis();
+    let due_ms = limits.number(names::OFFSETS_RETENTION)? * 60_000 + group.timing.expiry.millis();
     let check_ms = limits.number("offsets.retention.check.interval.ms")?;
     let incident = absence(group, &Deletion { due_ms, first_check_ms: 0, check_ms }, away)?;
     Some(Incident { kinds: vec![Kind::Duplicated, Kind::Skipped, Kind::Reprocessed], ..incident })

@@ -1,14 +1,15 @@
 //! So many records arrive at once that every poll is full.
 
+use config_keys::{Configured, Key};
 use engine::Duration;
-use engine::client::libraries::{CommitStyle, Feature, Library};
+use engine::client::libraries::{Feature, Library};
 use engine::scenario::ConsumerSpec;
 use moves::variation;
 
 use super::incident::{Group, Incident};
 use crate::aim::{Action, Aim};
+use crate::configs::poll_size;
 use crate::report::Kind;
-use crate::setup::consumer_number;
 use crate::symptoms::OVERRUNS_IN_LOOP;
 use crate::timing::{SEND_INTERVAL, TIMEOUT_MAX};
 
@@ -39,11 +40,10 @@ impl Poll {
         if !library.has(Feature::PollTimeout) || !spec.assign.is_empty() {
             return None;
         }
-        let has_batches = library.commit == CommitStyle::InPoll;
         Some(Poll {
-            records: if has_batches { consumer_number(spec, "max.poll.records")?.min(POLL_MAX) } else { 1 },
+            records: poll_size(spec).min(POLL_MAX),
             per_record: spec.processing.filter(|time| *time <= TIMEOUT_MAX)?,
-            limit: Duration::from_millis(consumer_number(spec, "max.poll.interval.ms")?),
+            limit: Duration::from_millis(spec.number(Key::PollInterval)?),
             is_repeated: variation::commit_order(spec) != "before",
         })
     }

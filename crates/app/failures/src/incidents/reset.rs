@@ -1,5 +1,6 @@
 //! The two ways in which a running group comes to a partition without a committed offset.
 
+use config_keys::{Configured, Key};
 use engine::Duration;
 use engine::scenario::ConsumerSpec;
 use moves::variation;
@@ -8,24 +9,21 @@ use super::incident::{Group, Incident, RECORDS_AFTER_FAULT};
 use crate::aim::{Action, Aim};
 use crate::cue::Cue;
 use crate::report::Kind;
-use crate::setup::{consumer_number, consumer_value};
 use crate::timing::{SEND_INTERVAL, TIMEOUT_MAX};
 
 /// A producer learns of a new partition this soon, and so before the group does.
 const PRODUCER_DELAY: Duration = Duration::from_millis(100);
 
 pub fn incidents(group: &Group) -> Vec<Incident> {
-    let Some(spec) = group.members.iter().find(|spec| !starts_at_earliest(spec)) else { return Vec::new() };
+    let Some(spec) = group.members.iter().find(|spec| !spec.runs_with(Key::Reset, "earliest")) else {
+        return Vec::new();
+    };
     let mut incidents = vec![crash_before_first_commit(group), added_partition(group, spec)];
     // An application that commits by itself may do so on assignment, which leaves only the second way.
     if variation::commit_order(spec) != "auto" {
         incidents.reverse();
     }
     incidents
-}
-
-fn starts_at_earliest(spec: &ConsumerSpec) -> bool {
-    matches!(consumer_value(spec, "auto.offset.reset").as_deref(), Some("earliest" | "smallest" | "beginning"))
 }
 
 fn crash_before_first_commit(group: &Group) -> Incident {
@@ -38,8 +36,7 @@ fn crash_before_first_commit(group: &Group) -> Incident {
 fn added_partition(group: &Group, spec: &ConsumerSpec) -> Incident {
     let aim = Aim::after(group.timing.warm_up, Action::AddPartition, PRODUCER_DELAY);
     let mut incident = group.incident(aim, &[Kind::Skipped]);
-    let names = ["topic.metadata.refresh.interval.ms", "metadata.max.age.ms"];
-    let refresh = names.into_iter().find_map(|name| consumer_number(spec, name));
+    let refresh = spec.number(Key::MetadataRefresh);
     incident.aftermath.0 += Duration::from_millis(refresh.unwrap_or(0).min(TIMEOUT_MAX.millis())).0;
     incident
 }

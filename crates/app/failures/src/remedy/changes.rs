@@ -6,11 +6,12 @@ use engine::scenario::{BrokerSpec, Brokers, ConsumerSpec, Plan, ProducerSpec};
 use engine::{Command, InputError, Scenario};
 use moves::variation;
 
-use crate::configs::{AUTO_STORE, commits_early, has_offset_store, pipeline_producer, poll_size};
-use crate::names::{COMMIT_STYLE, POLL_INTERVAL, POLL_RECORDS, REPLICAS, RETENTION_SIZE, RETENTION_TIME};
+use crate::configs::{commits_early, has_offset_store, pipeline_producer, poll_size};
+use crate::names::{
+    AUTO_STORE, COMMIT_STYLE, DEFAULT_FACTOR, POLL_INTERVAL, POLL_RECORDS, REPLICATION_FACTOR, RETENTION_SIZE,
+    RETENTION_TIME, TRANSACTIONAL_ID,
+};
 use crate::report::{Change, Remedy};
-
-const DEFAULT_REPLICAS: &str = "default.replication.factor";
 
 impl Remedy {
     /// A scenario with the changes, in all its topics and clients and in its script.
@@ -26,7 +27,7 @@ pub fn apply(changes: &[Change], scenario: &Scenario) -> Result<Scenario, InputE
     let mut scenario = scenario.clone();
     for change in changes {
         match (change.name.split_once('.'), change.value.parse()) {
-            (Some(("topic", REPLICAS)), Ok(factor)) => replicate(&mut scenario, factor),
+            (Some(("topic", REPLICATION_FACTOR)), Ok(factor)) => replicate(&mut scenario, factor),
             (Some(("topic", config)), _) => set_of_topics(&mut scenario, config, &change.value),
             (Some(("cluster", config)), _) => set_of_brokers(&mut scenario, config, &change.value),
             _ => change_clients(&mut scenario, change),
@@ -58,9 +59,9 @@ fn set_of_brokers(scenario: &mut Scenario, config: &str, value: &str) {
 /// Gives every topic at least this many replicas.
 fn replicate(scenario: &mut Scenario, factor: u32) {
     add_brokers(&mut scenario.cluster.brokers, factor);
-    let default = scenario.cluster.configs.get(DEFAULT_REPLICAS).and_then(|it| it.trim().parse().ok());
+    let default = scenario.cluster.configs.get(DEFAULT_FACTOR).and_then(|it| it.trim().parse().ok());
     let default = factor.max(default.unwrap_or(1));
-    set_of_brokers(scenario, DEFAULT_REPLICAS, &default.to_string());
+    set_of_brokers(scenario, DEFAULT_FACTOR, &default.to_string());
     let is_short = |lists: &mut Vec<Vec<u32>>| lists.iter().any(|replicas| replicas.len() < factor as usize);
     for topic in &mut scenario.topics {
         topic.partitions = topic.assignment.take_if(is_short).map(|it| it.len() as u32).or(topic.partitions);
@@ -128,7 +129,7 @@ fn change_consumer(spec: &mut ConsumerSpec, change: &Change) {
         Scenario { consumers: vec![ConsumerSpec { only: Vec::new(), ..spec.clone() }], ..Scenario::empty(1) };
     match pipeline_producer(spec) {
         Some(mut producer) if change.name.starts_with("producer.") => {
-            producer.configs.remove("transactional.id");
+            producer.configs.remove(TRANSACTIONAL_ID);
             change_producer(&mut producer, change);
             spec.configs.retain(|name, _| !name.starts_with(PRODUCER_PREFIX));
             spec.configs

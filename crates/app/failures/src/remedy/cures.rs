@@ -2,16 +2,14 @@
 
 use engine::application::{OFFSET_STORE, POLL_AHEAD};
 use engine::client::libraries::{Acks, Feature, Library, UNLIMITED};
-use engine::pipeline::{OUTPUT_TOPIC, TRANSACTIONAL_ID_PREFIX};
+use engine::pipeline::{OUTPUT_TOPIC, TRANSACTIONAL_ID_PREFIX, producer_name};
 use engine::scenario::{ConsumerSpec, ProducerSpec};
 use moves::variation;
 
-use crate::configs::{
-    AUTO_STORE, InEffect, commits_early, delivery, has_offset_store, poll_size, producers, resets_to_latest,
-};
+use crate::configs::{InEffect, commits_early, delivery, has_offset_store, poll_size, producers, resets_to_latest};
 use crate::names::{
-    ACKS, COMMIT_STYLE, DELIVERY_TIMEOUT, IDEMPOTENCE, IN_FLIGHT, MIN_ISR, OFFSETS_RETENTION, POLL_INTERVAL,
-    POLL_RECORDS, REPLICAS, RESET, RETENTION_SIZE, RETENTION_TIME, RETRIES, STORAGE, UNCLEAN,
+    ACKS, AUTO_STORE, COMMIT_STYLE, DELIVERY_TIMEOUT, IDEMPOTENCE, IN_FLIGHT, MIN_ISR, OFFSETS_RETENTION,
+    POLL_INTERVAL, POLL_RECORDS, REPLICATION_FACTOR, RESET, RETENTION_SIZE, RETENTION_TIME, RETRIES, STORAGE, UNCLEAN,
 };
 use crate::report::{Change, Finding, Kind};
 use crate::setup::Configs;
@@ -27,7 +25,7 @@ const IDEMPOTENT_IN_FLIGHT_MAX: u32 = 5;
 const POLL_HEADROOM: u64 = 2;
 
 /// Changes that only make sense together.
-#[derive(Clone, PartialEq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Cure {
     /// An imperative in lower case.
     pub title: &'static str,
@@ -62,6 +60,15 @@ pub fn of(finding: &Finding, configs: &InEffect) -> Vec<Cure> {
     cures
 }
 
+/// The cure for one value of one client of a run, or of its topic.
+pub fn for_client(name: &str, client: &str, finding: &Finding, configs: &InEffect) -> Option<Cure> {
+    let scenario = &finding.replay.scenario;
+    let producer = producers(scenario).find(|spec| spec.name == client || spec.name == producer_name(client));
+    let consumer = scenario.consumers.iter().find(|spec| spec.name == client);
+    let own = producer.and_then(|spec| of_producer(name, &spec)).or_else(|| of_consumer(name, consumer?, finding.kind));
+    own.or_else(|| of_cluster(name, finding, configs))
+}
+
 fn has_pipeline(finding: &Finding) -> bool {
     finding.replay.scenario.consumers.iter().any(|spec| spec.configs.contains_key(OUTPUT_TOPIC))
 }
@@ -81,7 +88,7 @@ fn worded(text: &str, name: &str, value: &str) -> Change {
 }
 
 fn of_cluster(name: &str, finding: &Finding, configs: &InEffect) -> Option<Cure> {
-    let replicas = set("topic", REPLICAS, 3);
+    let replicas = set("topic", REPLICATION_FACTOR, 3);
     let disks = worded("persistent storage", &format!("cluster.{STORAGE}"), "persistent");
     let outlasts_a_week = finding.replay.moment.time.millis() >= WEEK_MINUTES * 60_000;
     let minutes = if outlasts_a_week { MONTH_MINUTES } else { WEEK_MINUTES };
@@ -90,11 +97,11 @@ fn of_cluster(name: &str, finding: &Finding, configs: &InEffect) -> Option<Cure>
             cure("turn off unclean election", [set("topic", UNCLEAN, false)])
         }
         // No run loses a persistent disk, but a real one can fail, and with it the only replica.
-        STORAGE if finding.story.blamed.iter().any(|it| it == REPLICAS) => {
+        STORAGE if finding.story.blamed.iter().any(|it| it == REPLICATION_FACTOR) => {
             cure("keep three replicas on persistent storage", [replicas, disks])
         }
         STORAGE => cure("use persistent storage", [disks]),
-        REPLICAS => cure("keep three replicas", [replicas]),
+        REPLICATION_FACTOR => cure("keep three replicas", [replicas]),
         MIN_ISR if configs.values(MIN_ISR).any(|value| !matches!(value, "1" | "2")) => {
             cure("require only two in-sync replicas", [set("topic", MIN_ISR, 2)])
         }

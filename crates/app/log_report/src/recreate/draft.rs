@@ -3,10 +3,9 @@
 use std::ops::RangeInclusive;
 
 use client_logs::incident::{Incident, Library};
+pub use config_keys::names::POLL_INTERVAL;
 
 use super::names::Names;
-
-pub const POLL_INTERVAL: &str = "max.poll.interval.ms";
 
 /// A simulation of an incident.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use client_logs::incident::{Cause, Event, Incident, Library, Protocol};
+use config_keys::names::POLL_RECORDS;
 
 use super::draft::{Draft, POLL_INTERVAL, Recreation};
 
@@ -104,9 +105,9 @@ impl<'a> Group<'a> {
         if self.is_static {
             self.set("membership", "static");
         }
-        let records = self.draft.logged("max.poll.records").and_then(|count| i32::try_from(count).ok());
+        let records = self.draft.logged(POLL_RECORDS).and_then(|count| i32::try_from(count).ok());
         if let Some(records) = records.filter(|count| *count > 0 && library == "java") {
-            self.set("max.poll.records", records);
+            self.set(POLL_RECORDS, records);
         }
     }
 

@@ -1,5 +1,6 @@
 //! The fields of consumers and groups.
 
+use config_keys::{Configured, Key};
 use engine::scenario::ConsumerSpec;
 use engine::snapshot::ConsumerSnapshot;
 use engine::{Command, InputError};
@@ -44,7 +45,7 @@ fn assignors(spec: &ConsumerSpec) -> String {
     if Protocol::of_member(spec) == Protocol::Consumer {
         return CONSUMER_PROTOCOL.to_owned();
     }
-    let list = variation::of_consumer(spec, "partition.assignment.strategy").unwrap_or_default().to_lowercase();
+    let list = spec.effective(Key::Strategy).unwrap_or_default().to_lowercase();
     let names = list.split(',').filter_map(|class| class.trim().trim_end_matches("assignor").rsplit('.').next());
     Vec::from_iter(names).join(",").replace("cooperativesticky", "cooperative-sticky")
 }

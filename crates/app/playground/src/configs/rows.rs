@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use config_keys::names::AUTO_COMMIT;
 use engine::client::configs::{self, Definition, Kind, Valid, Warning};
 use engine::client::libraries::Library;
 use engine::pipeline::{self, PRODUCER_PREFIX};
@@ -11,7 +12,6 @@ use super::values::{Inherited, current, initially_inherited};
 use super::{Configs, Owner, When};
 use crate::commands::{has_words, settled};
 
-const AUTO_COMMIT: &str = "enable.auto.commit";
 const JAVA_ASSIGNORS: [&str; 4] = [
     "org.apache.kafka.clients.consumer.RangeAssignor",
     "org.apache.kafka.clients.consumer.RoundRobinAssignor",
@@ -95,9 +95,8 @@ impl Sheet {
         let given = Configs::from([(name.to_string(), String::new())]);
         let first = |warnings: Vec<Warning>| warnings.into_iter().next().map(|warning| warning.text);
         // librdkafka has more names than are listed, and refuses an empty value for most of them.
-        let of_name = |refusal: configs::ConfigRefusal| {
-            refusal.message.starts_with("No such configuration property").then(|| refusal.to_string())
-        };
+        let is_refused = self.library.is_librdkafka() && !configs::is_librdkafka_config(name);
+        let of_name = |refusal: configs::ConfigRefusal| is_refused.then(|| refusal.to_string());
         let warning = match &self.owner {
             Owner::Brokers | Owner::Broker(_) => configs::validate_broker(name, "").err().map(|it| it.to_string()),
             Owner::Topic(_) => configs::validate_topic(name, "").err().map(|refusal| refusal.to_string()),

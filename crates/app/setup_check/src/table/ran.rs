@@ -1,5 +1,6 @@
 //! The value that the runs use for a row of the table.
 
+use config_keys::rows::normalized;
 use engine::application::stores_offsets;
 use engine::client::libraries::Library;
 use engine::config_view::ConfigsOf;
@@ -8,7 +9,6 @@ use engine::scenario::{Brokers, ConsumerSpec, ProducerSpec, TopicSpec};
 use engine::{InputError, Scenario, Simulation};
 use import::hosts::HOSTS;
 use import::origins::Owner;
-use moves::variation;
 
 use crate::edit::broker_count;
 use crate::names::*;
@@ -70,25 +70,12 @@ impl Ran {
     }
 }
 
-/// A value as the Java client spells it.
-pub fn normalized(name: &str, value: &str) -> String {
-    match (name, value.trim().to_lowercase().as_str()) {
-        (ACKS, "-1" | "all") => "all",
-        (RESET, "earliest" | "smallest" | "beginning") => "earliest",
-        (RESET, "latest" | "largest" | "end") => "latest",
-        (_, "true") => "true",
-        (_, "false") => "false",
-        _ => value.trim(),
-    }
-    .to_owned()
-}
-
 fn of_producer(spec: &ProducerSpec, name: &str) -> Option<String> {
     match name {
         LIBRARY => Some(spec.client.clone()),
         LIBRARY_VERSION => Some(Library::of(&spec.client).version.to_owned()),
         TOPIC => Some(spec.workload.as_ref()?.topic.clone()),
-        _ => variation::of_producer(spec, name),
+        _ => config_keys::of_producer(spec, name),
     }
 }
 
@@ -100,16 +87,16 @@ fn of_consumer(spec: &ConsumerSpec, name: &str) -> Option<String> {
         TOPIC => Some(spec.subscribe.join(",")),
         PROCESSING => spec.processing.map(|time| units::period(time.0)),
         COMMIT_STYLE => Some(commit_style(spec).to_owned()),
-        COMMIT_INTERVAL if variation::commit_order(spec) != "auto" => None,
+        COMMIT_INTERVAL if config_keys::commit_order(spec) != "auto" => None,
         // Its poll returns one record.
-        "max.poll.records" if library.is_librdkafka() => None,
+        POLL_RECORDS if library.is_librdkafka() => None,
         AUTO_STORE => library.is_librdkafka().then(|| (!stores_offsets(&spec.configs)).to_string()),
-        _ => variation::of_consumer(spec, name),
+        _ => config_keys::of_consumer(spec, name),
     }
 }
 
 fn commit_style(spec: &ConsumerSpec) -> &str {
-    match variation::commit_order(spec) {
+    match config_keys::commit_order(spec) {
         _ if spec.configs.contains_key(TRANSACTIONAL_ID_PREFIX) => "transaction",
         "auto" if stores_offsets(&spec.configs) => "store",
         order => order,

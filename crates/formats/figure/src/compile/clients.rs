@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+pub use config_keys::names::TRANSACTIONAL_ID;
+use config_keys::names::{AUTO_COMMIT, POLL_RECORDS};
 use course::Diagnostic;
 use engine::application::{DISABLED_PREFIX, DISABLED_TRANSACTIONAL_ID};
 use engine::client::libraries::{Feature, Library, caveat};
@@ -21,8 +23,6 @@ use crate::story::{Act, Story, find};
 use crate::syntax::items;
 use crate::verbs::Role;
 
-pub const TRANSACTIONAL_ID: &str = "transactional.id";
-
 fn default(configs: &mut BTreeMap<String, String>, name: &str, value: &str) {
     configs.entry(name.to_owned()).or_insert_with(|| value.to_owned());
 }
@@ -41,7 +41,9 @@ fn refresh_often(story: &Story, client: &str, configs: &mut BTreeMap<String, Str
 /// Whether a figure shows more than where records go.
 fn shows_delivery(story: &Story) -> bool {
     let is_fault = |act: &Act| match act.role {
-        Role::Producer => [Verb::Crash, Verb::Freeze, Verb::Isolate, Verb::DropResponse].iter().any(|it| act.is(*it)),
+        Role::Producer => {
+            [Verb::Crash, Verb::Freeze, Verb::Isolate, Verb::CutLink, Verb::DropResponse].iter().any(|it| act.is(*it))
+        }
         Role::Consumer => false,
         _ => !act.grows() && !act.is(Verb::Create),
     };
@@ -229,9 +231,7 @@ pub fn vary(spec: ConsumerSpec, options: &Options, report: &mut Reporter) -> Res
     engine::sorting::Order::order_by_key(&mut switches[..], |it| (it.place.line, it.is_varied, it.name != "protocol"));
     for setting in switches {
         match &setting.value.items[..] {
-            _ if setting.value.text == "manual" => {
-                default(&mut alone.consumers[0].configs, "enable.auto.commit", "false")
-            }
+            _ if setting.value.text == "manual" => default(&mut alone.consumers[0].configs, AUTO_COMMIT, "false"),
             [_] => variation::apply(&mut alone, &setting.name, &setting.value.text)
                 .map_err(|error| refused(setting.place, error))?,
             list => {
@@ -269,7 +269,7 @@ fn share_consumer(spec: ConsumerSpec, options: &Options) -> ShareConsumerSpec {
     if processing.is_some() {
         // Otherwise the first member would take a whole batch, and the others nothing.
         default(&mut configs, "share.acquire.mode", "record_limit");
-        default(&mut configs, "max.poll.records", "1");
+        default(&mut configs, POLL_RECORDS, "1");
     }
     options.restore_defaults(&mut configs);
     let acknowledge = Acknowledging { release_every, reject_every, ..Acknowledging::default() };

@@ -2,13 +2,12 @@
 
 use std::collections::BTreeMap;
 
+pub(crate) use config_keys::names::AUTO_COMMIT;
 use engine::application::{COMMIT, OFFSET_STORE};
 
 use crate::Report;
 use crate::names::Config;
 use crate::origins::Origin;
-
-pub(crate) const AUTO_COMMIT: &str = "enable.auto.commit";
 
 /// A framework turns auto-commit off, and commits records once they are processed.
 #[derive(Clone, Debug)]

@@ -1,13 +1,12 @@
 //! Joins a KafkaJS client that one file makes with the calls on it in other files.
 
+use config_keys::names::RESET;
 use source_code::{Language, Role};
 
 use super::client::{Client, Scope};
 use super::releases::{Manifest, package};
 use crate::clients::{self, Application};
 use crate::draft::Draft;
-
-const RESET: &str = "auto.offset.reset";
 
 /// Adds a client without a framework, unless another of `all` stands for it.
 pub(super) fn add(client: &Client, all: &[Client], manifests: &[Manifest], scope: &Scope, draft: &mut Draft) {
@@ -63,7 +62,7 @@ fn join(maker: &Client, user: &Client, scope: &Scope, draft: &mut Draft) {
     configs.retain(|config| config.name != "acks" && own.iter().all(|it| it.name != config.name));
     configs.extend(own);
     let (made, used) = (maker.application(scope), user.application(scope));
-    let mut application = Application { channel: used.channel, ..made };
+    let mut application = Application { channel: used.channel, republishes: used.republishes, ..made };
     if !used.topics.is_empty() {
         (application.topics, application.topic_line) = (used.topics, used.line);
     }

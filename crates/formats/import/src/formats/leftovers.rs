@@ -1,7 +1,7 @@
 //! Finds what a file may configure besides what was read from it.
 
 use crate::code::Code;
-use crate::deciding::Deciding;
+use crate::deciding;
 use crate::draft::Draft;
 use crate::lines::is_name_letter;
 use crate::origins::Side;
@@ -22,7 +22,7 @@ pub(super) fn sides(section: &Section, lines: &[String]) -> Vec<Side> {
 
 /// Whether every clue in a file is a config that a client in the code has as unknown.
 pub(super) fn has_only_unknowns(section: &Section, lines: &[String], documents: &[Vec<Setting>], code: &Code) -> bool {
-    let is_open = |name: &str| Deciding::of(name).is_some_and(|it| code.leaves_open(section, it.side, it.name));
+    let is_open = |name: &str| deciding::named(name).is_some_and(|it| code.leaves_open(section, it.side(), it.name));
     let is_separator = |letter| !is_name_letter(letter);
     let without_open = |line: &String| {
         String::from_iter(line.split_inclusive(is_separator).filter(|it| !is_open(it.trim_end_matches(is_separator))))

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use config_keys::Key;
 use engine::application::{COMMIT, POLL_AHEAD, POLL_AHEAD_MAX, RESEND};
 use engine::client::libraries::UNLIMITED;
 
@@ -166,7 +167,8 @@ impl Channel {
         } else {
             self.number("max-queue-size-factor")
         };
-        let size = self.number("max.poll.records").unwrap_or(500).saturating_mul(factor.unwrap_or(2)) as usize;
+        let records = self.number(Key::PollRecords.name()).unwrap_or(Key::PollRecords.default_number() as u32);
+        let size = records.saturating_mul(factor.unwrap_or(2)) as usize;
         if size > POLL_AHEAD_MAX {
             report.note(format!("A simulated consumer polls at most {POLL_AHEAD_MAX} records ahead."));
         }

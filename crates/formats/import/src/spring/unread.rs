@@ -2,7 +2,7 @@
 //!
 //! Each leaves a setting in the document that names it, so that it counts only if that document applies.
 
-use crate::deciding::Deciding;
+use crate::deciding;
 use crate::disputes::Applied;
 use crate::names::{is_variable, letters};
 use crate::origins::Origin;
@@ -35,7 +35,7 @@ pub(super) fn apply(Applied { settings, variables, .. }: &mut Applied) -> Option
     let source = sources.iter().find(|source| source.name == OF_PROPERTIES)?;
     let cause = format!("may come from {}", source.value);
     for Setting { name, value, .. } in settings.iter().filter(|setting| !is_variable(&setting.name)) {
-        if Deciding::of(name).is_some_and(|config| !config.is_harmful(&variables.expand(value))) {
+        if deciding::named(name).is_some_and(|config| !config.is_harmful(&variables.expand(value))) {
             variables.doubts.insert(letters(name), cause.clone());
         }
     }

@@ -1,5 +1,6 @@
 //! Converts the durations, data sizes, booleans and enum constants of Spring Boot to the values of Kafka's configs.
 
+use config_keys::names::AUTO_COMMIT;
 use units::{DAY, HOUR, MILLISECOND, MINUTE, SECOND};
 
 use crate::names::Config;
@@ -27,8 +28,8 @@ fn convert(config: &str, value: &str) -> String {
         ("transactional.id", _) => return format!("{value}0"),
         ("isolation.level", _) => return lower.replace('-', "_"),
         ("auto.offset.reset", "earliest" | "latest" | "none") => return lower,
-        ("enable.auto.commit", "true" | "yes" | "on" | "1") => return "true".to_string(),
-        ("enable.auto.commit", "false" | "no" | "off" | "0") => return "false".to_string(),
+        (AUTO_COMMIT, "true" | "yes" | "on" | "1") => return "true".to_string(),
+        (AUTO_COMMIT, "false" | "no" | "off" | "0") => return "false".to_string(),
         ("batch.size" | "buffer.memory" | "fetch.min.bytes", _) => scaled(&lower, &SIZES),
         _ if config.ends_with(".ms") => millis(value),
         _ => None,

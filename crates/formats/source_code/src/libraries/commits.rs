@@ -1,11 +1,12 @@
 //! Turns the way that a consumer commits into the configs of the simulated application.
 
+pub(super) use config_keys::names::COMMIT;
+
 use super::order::{PollLoop, Timing, is_method};
 use super::settings::{AUTO_COMMIT, AUTO_STORE, GROUP, POLL_RECORDS, RESET};
 use crate::reading::{Client, Role};
 use crate::table::{Call, Usage};
 
-pub(super) const COMMIT: &str = "app.commit";
 const STORE: &str = "app.offset.store";
 
 /// The cause of an unknown commit style.
@@ -57,6 +58,12 @@ pub(super) fn put_timing(client: &mut Client, timing: Timing, line: usize) {
     }
 }
 
+/// Marks a consumer as one without a group.
+pub(super) fn put_standalone(client: &mut Client) {
+    client.is_standalone = true;
+    client.put_known(AUTO_COMMIT.name, "false", client.line);
+}
+
 /// For a consumer without a group, which starts at the offset in an argument.
 pub(super) fn put_start(client: &mut Client, call: &Call, argument: usize) {
     client.put_argument(RESET, call, argument);
@@ -83,8 +90,12 @@ impl Methods {
         let is_on = |name| client.omits(name) || client.has_value(name, "true");
         let (commits_itself, stores_itself) =
             (is_on(AUTO_COMMIT.name), self.stores.is_empty() || is_on(AUTO_STORE.name));
-        if self.has_optional_group && client.omits(GROUP.name) && !client.syntax.constructor.is_empty() {
-            client.put_known(AUTO_COMMIT.name, "false", client.line);
+        if line_of(TRANSACTIONAL_COMMITS).is_none() {
+            client.handling = poll_loop.handling();
+        }
+        let needs_no_group = self.has_optional_group || line_of(&["assign"]).is_some() && !self.commits_ahead;
+        if needs_no_group && client.omits(GROUP.name) && client.is_constructed() {
+            put_standalone(client);
         } else if let Some(line) = line_of(TRANSACTIONAL_COMMITS) {
             client.put_unknown(COMMIT, "offsets that are committed in a transaction", line);
         } else if let Some(line) = line_of(&["seekToEnd", "seek_to_end"]) {

@@ -1,5 +1,7 @@
 //! The configs that are read, under Kafka's names. A table gives them its library's names.
 
+use config_keys::names;
+
 use super::literals::{acks, boolean, int, java_assignors, list, long, name, one_of, reset};
 use crate::table::Scope::{self, Clients, Consumer, Producer, Topic};
 use crate::table::{Setting, TOPICS};
@@ -21,39 +23,40 @@ impl Setting {
 }
 
 pub(super) const ACKS: Setting = setting(Producer, "acks", acks);
-pub(super) const IDEMPOTENCE: Setting = setting(Producer, "enable.idempotence", boolean);
+pub(super) const IDEMPOTENCE: Setting = setting(Producer, names::IDEMPOTENCE, boolean);
 pub(super) const RETRIES: Setting = setting(Producer, "retries", int);
-pub(super) const IN_FLIGHT: Setting = setting(Producer, "max.in.flight.requests.per.connection", int);
-pub(super) const DELIVERY_TIMEOUT: Setting = setting(Producer, "delivery.timeout.ms", int);
-pub(super) const REQUEST_TIMEOUT: Setting = setting(Producer, "request.timeout.ms", int);
-pub(super) const MAX_BLOCK: Setting = setting(Producer, "max.block.ms", int);
-pub(super) const LINGER: Setting = setting(Producer, "linger.ms", int);
-pub(super) const BATCH_SIZE: Setting = setting(Producer, "batch.size", int);
-pub(super) const BACKOFF: Setting = setting(Producer, "retry.backoff.ms", int);
-pub(super) const BACKOFF_MAX: Setting = setting(Producer, "retry.backoff.max.ms", int);
-pub(super) const TRANSACTIONAL_ID: Setting = setting(Producer, "transactional.id", name);
-pub(super) const TRANSACTION_TIMEOUT: Setting = setting(Producer, "transaction.timeout.ms", int);
+pub(super) const IN_FLIGHT: Setting = setting(Producer, names::IN_FLIGHT, int);
+pub(super) const DELIVERY_TIMEOUT: Setting = setting(Producer, names::DELIVERY_TIMEOUT, int);
+pub(super) const REQUEST_TIMEOUT: Setting = setting(Producer, names::REQUEST_TIMEOUT, int);
+pub(super) const MAX_BLOCK: Setting = setting(Producer, names::MAX_BLOCK, int);
+pub(super) const LINGER: Setting = setting(Producer, names::LINGER, int);
+pub(super) const BATCH_SIZE: Setting = setting(Producer, names::BATCH_SIZE, int);
+pub(super) const BACKOFF: Setting = setting(Producer, names::BACKOFF, int);
+pub(super) const BACKOFF_MAX: Setting = setting(Producer, names::BACKOFF_MAX, int);
+pub(super) const TRANSACTIONAL_ID: Setting = setting(Producer, names::TRANSACTIONAL_ID, name);
+pub(super) const TRANSACTION_TIMEOUT: Setting = setting(Producer, names::TRANSACTION_TIMEOUT, int);
 
-pub(super) const GROUP: Setting = setting(Consumer, "group.id", name);
-pub(super) const INSTANCE: Setting = setting(Consumer, "group.instance.id", name);
-pub(super) const PROTOCOL: Setting = setting(Consumer, "group.protocol", |it| one_of(it, &["classic", "consumer"]));
-pub(super) const AUTO_COMMIT: Setting = setting(Consumer, "enable.auto.commit", boolean);
-pub(super) const AUTO_STORE: Setting = setting(Consumer, "enable.auto.offset.store", boolean);
-pub(super) const COMMIT_INTERVAL: Setting = setting(Consumer, "auto.commit.interval.ms", int);
-pub(super) const RESET: Setting = setting(Consumer, "auto.offset.reset", reset);
-pub(super) const POLL_INTERVAL: Setting = setting(Consumer, "max.poll.interval.ms", int);
-pub(super) const POLL_RECORDS: Setting = setting(Consumer, "max.poll.records", int);
-pub(super) const SESSION: Setting = setting(Consumer, "session.timeout.ms", int);
-pub(super) const HEARTBEAT: Setting = setting(Consumer, "heartbeat.interval.ms", int);
-pub(super) const ASSIGNORS: Setting = setting(Consumer, "partition.assignment.strategy", java_assignors);
+pub(super) const GROUP: Setting = setting(Consumer, names::GROUP_ID, name);
+pub(super) const INSTANCE: Setting = setting(Consumer, names::INSTANCE_ID, name);
+pub(super) const PROTOCOL: Setting =
+    setting(Consumer, names::GROUP_PROTOCOL, |it| one_of(it, &["classic", "consumer"]));
+pub(super) const AUTO_COMMIT: Setting = setting(Consumer, names::AUTO_COMMIT, boolean);
+pub(super) const AUTO_STORE: Setting = setting(Consumer, names::AUTO_STORE, boolean);
+pub(super) const COMMIT_INTERVAL: Setting = setting(Consumer, names::COMMIT_INTERVAL, int);
+pub(super) const RESET: Setting = setting(Consumer, names::RESET, reset);
+pub(super) const POLL_INTERVAL: Setting = setting(Consumer, names::POLL_INTERVAL, int);
+pub(super) const POLL_RECORDS: Setting = setting(Consumer, names::POLL_RECORDS, int);
+pub(super) const SESSION: Setting = setting(Consumer, names::SESSION_TIMEOUT, int);
+pub(super) const HEARTBEAT: Setting = setting(Consumer, names::HEARTBEAT, int);
+pub(super) const ASSIGNORS: Setting = setting(Consumer, names::STRATEGY, java_assignors);
 pub(super) const ISOLATION: Setting =
-    setting(Consumer, "isolation.level", |it| one_of(it, &["read_committed", "read_uncommitted"]));
+    setting(Consumer, names::ISOLATION, |it| one_of(it, &["read_committed", "read_uncommitted"]));
 
 pub(super) const CLIENT_TOPICS: Setting = setting(Clients, TOPICS, |it| list(it, name));
 
 pub(super) const TOPIC_NAME: Setting = setting(Topic, TOPICS, name);
 pub(super) const PARTITIONS: Setting = setting(Topic, "partitions", int);
-pub(super) const REPLICAS: Setting = setting(Topic, "replication.factor", int);
+pub(super) const REPLICAS: Setting = setting(Topic, names::REPLICATION_FACTOR, int);
 /// A list of replicas for each partition, which leaves the replication factor unknown.
 pub(super) const ASSIGNMENT: Setting = REPLICAS.with(|_| None);
 
@@ -84,13 +87,13 @@ pub(super) const SHARED: &[Setting] = &[
 ];
 
 pub(super) const TOPIC_CONFIGS: &[Setting] = &[
-    setting(Topic, "min.insync.replicas", int),
-    setting(Topic, "unclean.leader.election.enable", boolean),
-    setting(Topic, "retention.ms", long),
-    setting(Topic, "retention.bytes", long),
-    setting(Topic, "segment.ms", long),
-    setting(Topic, "segment.bytes", int),
-    setting(Topic, "cleanup.policy", |it| list(it, |policy| one_of(policy, &["delete", "compact"]))),
+    setting(Topic, names::MIN_ISR, int),
+    setting(Topic, names::UNCLEAN, boolean),
+    setting(Topic, names::RETENTION_TIME, long),
+    setting(Topic, names::RETENTION_SIZE, long),
+    setting(Topic, names::SEGMENT_TIME, long),
+    setting(Topic, names::SEGMENT_SIZE, int),
+    setting(Topic, names::CLEANUP, |it| list(it, |policy| one_of(policy, &["delete", "compact"]))),
 ];
 
 /// The fields of a topic in Go and C#.

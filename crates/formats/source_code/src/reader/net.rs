@@ -2,9 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use config_keys::Side;
+use config_keys::rows::{self, Row};
+
 use super::file::File;
 use crate::language::Language;
-use crate::reading::Role::{self, Consumer, Producer};
+use crate::reading::Role::{Consumer, Producer};
 use crate::reading::{Client, Doubt, Reading, Value};
 use crate::table::Makes;
 use crate::tokens::{Token, walk};
@@ -12,32 +15,14 @@ use crate::tokens::{Token, walk};
 /// The options that were accounted for: the line and the `spelling` of each.
 pub(super) type Keys = BTreeSet<(usize, String)>;
 
-/// A config, whom it concerns, and its spellings.
-type Deciding = (&'static str, Option<Role>, &'static [&'static str]);
-
-const DECIDING: [Deciding; 12] = [
-    ("acks", Some(Producer), &["acks", "requiredacks", "requestrequiredacks", "requireacks"]),
-    ("enable.idempotence", Some(Producer), &["enableidempotence", "disableidempotentwrite"]),
-    ("retries", Some(Producer), &["messagesendmaxretries", "recordretries"]),
-    ("delivery.timeout.ms", Some(Producer), &["deliverytimeoutms", "messagetimeoutms"]),
-    ("max.in.flight.requests.per.connection", Some(Producer), &["maxinflightrequestsperconnection"]),
-    ("enable.auto.commit", Some(Consumer), &["enableautocommit", "disableautocommit", "greedyautocommit"]),
-    ("enable.auto.offset.store", Some(Consumer), &["enableautooffsetstore"]),
-    ("auto.offset.reset", Some(Consumer), &["autooffsetreset", "consumeresetoffset", "frombeginning"]),
-    ("max.poll.interval.ms", Some(Consumer), &["maxpollintervalms"]),
-    ("min.insync.replicas", None, &["mininsyncreplicas"]),
-    ("unclean.leader.election.enable", None, &["uncleanleaderelectionenable"]),
-    ("retention.ms", None, &["retentionms"]),
-];
-
 /// One spelling for `acks`, `Acks` and `ACKS_CONFIG`.
 pub(super) fn spelling(name: &str) -> String {
     name.trim_end_matches("_CONFIG").replace(['.', '_'], "").to_ascii_lowercase()
 }
 
-pub(super) fn deciding(name: &str) -> Option<&'static Deciding> {
+pub(super) fn deciding(name: &str) -> Option<&'static Row> {
     let spelling = spelling(name);
-    DECIDING.iter().find(|(_, _, spellings)| spellings.contains(&&*spelling))
+    rows::ALL.iter().find(|row| row.options.contains(&&*spelling))
 }
 
 pub(super) fn mentions_kafka(text: &str) -> bool {
@@ -160,27 +145,32 @@ pub(super) fn check_prose(prose: &str, reading: &mut Reading) {
                 before.split(|it| !is_in_name(it)).rfind(|it| !it.is_empty()).unwrap_or_default().replace('-', "");
             let option = deciding(&name).or_else(|| deciding(name.rsplit('.').next()?));
             let is_in_code = |name: &str| reading.clients.iter().flat_map(|it| &it.configs).any(|it| it.name == name);
-            if let Some(option) = option.filter(|option| !is_in_code(option.0)) {
+            if let Some(option) = option.filter(|option| !is_in_code(option.name)) {
                 doubt(reading, option, index + 1);
             }
         }
     }
 }
 
-fn doubt(reading: &mut Reading, (name, role, _): &Deciding, line: usize) {
-    let is_unknown = |client: &Client| Some(client.role) == *role && client.is_unknown(name);
+fn doubt(reading: &mut Reading, option @ Row { name, .. }: &Row, line: usize) {
+    let role = match option.side() {
+        Side::Producer => Some(Producer),
+        Side::Consumer => Some(Consumer),
+        Side::Cluster => None,
+    };
+    let is_unknown = |client: &Client| Some(client.role) == role && client.is_unknown(name);
     let mut of_topics = reading.topics.iter().flat_map(|topic| &topic.configs);
     if reading.clients.iter().any(is_unknown)
         || of_topics.any(|config| config.name == *name && matches!(config.value, Value::Unknown(_)))
     {
         return;
     }
-    match reading.doubts.iter_mut().find(|doubt| doubt.role.is_none() || doubt.role == *role) {
+    match reading.doubts.iter_mut().find(|doubt| doubt.role.is_none() || doubt.role == role) {
         Some(doubt) if doubt.configs.is_empty() || doubt.configs.contains(name) => {}
         Some(doubt) => doubt.configs.push(name),
         None => {
             let reason = format!("it sets {name} in a way that could not be followed");
-            reading.doubts.push(Doubt { line, role: *role, reason, configs: vec![name] });
+            reading.doubts.push(Doubt { line, role, reason, configs: vec![name] });
         }
     }
 }

@@ -1,5 +1,7 @@
 //! What is written as a call in the poll loop, rather than as a config.
 
+use config_keys::names::{AUTO_COMMIT, POLL_RECORDS};
+
 use super::keys::statement;
 use crate::language::Language;
 use crate::syntax::Syntax;
@@ -64,11 +66,11 @@ pub(super) fn spell(syntax: &Syntax, name: &str, value: &str) -> Option<(Option<
         }
         ("app.commit", _) => timed(commit(library)),
         ("app.offset.store", _) if value == "after" => timed(store(library)),
-        ("enable.auto.commit", _) if library == "kafka-go" => {
+        (AUTO_COMMIT, _) if library == "kafka-go" => {
             let method = if value == "false" { "FetchMessage" } else { "ReadMessage" };
             vec![format!("msg, err := {client}.{method}(ctx)")]
         }
-        ("max.poll.records", _) if library == "franz-go" => {
+        (POLL_RECORDS, _) if library == "franz-go" => {
             vec![format!("fetches := {client}.PollRecords(ctx, {value})")]
         }
         _ => return None,

@@ -2,20 +2,18 @@
 
 use std::collections::BTreeMap;
 
-use engine::application::{COMMIT, DISABLED_PREFIX, DISABLED_TRANSACTIONAL_ID, RESEND};
+pub use config_keys::names::{AUTO_COMMIT, IDEMPOTENCE, INSTANCE_ID, TRANSACTIONAL_ID};
+use config_keys::{Configured, Key};
+pub use config_keys::{commit_order, of_consumer, of_producer};
+use engine::application::{DISABLED_PREFIX, DISABLED_TRANSACTIONAL_ID, RESEND};
 use engine::client::configs::{self, ConfigLibrary, Definition, canonical_name};
 use engine::client::libraries::{Acks, Feature, Library};
-use engine::pipeline::OUTPUT_TOPIC;
 use engine::scenario::{ConsumerSpec, ProducerSpec};
 use engine::snapshot::ProducerSnapshot;
 
 pub type Configs = BTreeMap<String, String>;
 
-pub const INSTANCE_ID: &str = "group.instance.id";
 pub const SELECTOR: &str = "replica.selector.class";
-pub const TRANSACTIONAL_ID: &str = "transactional.id";
-pub const AUTO_COMMIT: &str = "enable.auto.commit";
-const IDEMPOTENCE: &str = "enable.idempotence";
 
 pub fn given_or_default<'a>(given: &'a Configs, table: &'static [Definition], name: &str) -> Option<&'a str> {
     given.get(name).map(String::as_str).or_else(|| Some(table.iter().find(|known| known.name == name)?.default))
@@ -32,11 +30,6 @@ pub fn consumer_library(spec: &ConsumerSpec) -> &'static Library {
 /// Whether it takes the Java consumer's config names.
 pub fn is_java(spec: &ConsumerSpec) -> bool {
     !consumer_library(spec).is_librdkafka()
-}
-
-/// The value that a producer runs with, under any alias. `acks=-1` reads as `all`.
-pub fn of_producer(spec: &ProducerSpec, name: &str) -> Option<String> {
-    Library::of(&spec.client).producer_value(&spec.configs, name)
 }
 
 /// The `acks` of a running producer: `0`, `1` or `all`.
@@ -59,30 +52,9 @@ fn prevents_idempotence(name: &str, value: &str) -> bool {
     }
 }
 
-/// The value that a consumer runs with.
-pub fn of_consumer(spec: &ConsumerSpec, name: &str) -> Option<String> {
-    match spec.configs.get(name) {
-        Some(value) => Some(value.clone()),
-        None if name == AUTO_COMMIT && commit_order(spec) != "auto" => Some("false".to_owned()),
-        None => consumer_library(spec).consumer_default(name),
-    }
-}
-
 /// How long a member may go without polling, in milliseconds; `None` if its library sets no limit.
 pub fn poll_timeout_ms(spec: &ConsumerSpec) -> Option<u64> {
-    let applies = consumer_library(spec).has(Feature::PollTimeout);
-    of_consumer(spec, "max.poll.interval.ms").filter(|_| applies)?.trim().parse().ok()
-}
-
-/// `auto`, `before` or `after`, or `manual` for an application that commits only on command.
-pub fn commit_order(spec: &ConsumerSpec) -> &str {
-    let is_automatic = spec.configs.get(AUTO_COMMIT).map(|value| value.eq_ignore_ascii_case("true"));
-    match (spec.configs.get(COMMIT), is_automatic) {
-        (Some(order), _) => order,
-        (None, None | Some(false)) if spec.configs.contains_key(OUTPUT_TOPIC) => "after",
-        (None, Some(false)) => "manual",
-        (None, _) => "auto",
-    }
+    spec.number(Key::PollInterval).filter(|_| consumer_library(spec).has(Feature::PollTimeout))
 }
 
 pub fn set(configs: &mut Configs, name: &str, value: &str) {

@@ -1,12 +1,12 @@
 //! The three rebalance protocols, and the consumer configs that choose each.
 
+pub use config_keys::names::STRATEGY;
 use engine::Scenario;
 use engine::client::libraries::{Assignor, Feature};
 use engine::scenario::ConsumerSpec;
 
 use crate::variation::{Switch, configs};
 
-pub const STRATEGY: &str = "partition.assignment.strategy";
 pub const REMOTE: &str = "group.remote.assignor";
 
 /// How a group rebalances.

@@ -3,6 +3,7 @@
 //! Simplified: `kcat -C` runs as a librdkafka consumer with the group id `kcat`, which it never joins or commits to.
 //! The real tool has no group id in this mode.
 
+use config_keys::names::AUTO_COMMIT;
 use engine::event::TopicPartition;
 use engine::group::Callback;
 use engine::scenario::ConsumerSpec;
@@ -44,7 +45,7 @@ pub(super) fn start<O: Observer>(
         let partitions = partitions(timeline, &arguments)?;
         if !arguments.resumes {
             configs.entry("group.id".to_string()).or_insert_with(|| "kcat".to_string());
-            configs.insert("enable.auto.commit".to_string(), "false".to_string());
+            configs.insert(AUTO_COMMIT.to_string(), "false".to_string());
         } else if !configs.contains_key("group.id") {
             return fatal("-o stored needs a group: add -X group.id=NAME");
         }

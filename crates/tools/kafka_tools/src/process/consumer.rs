@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use config_keys::{Configured, Key};
 use engine::event::{Name, TopicPartition};
 use engine::group::{Callback, GroupEvent};
 use engine::scenario::ConsumerSpec;
@@ -100,7 +101,7 @@ impl Consumer {
             Source::Partitions(partitions) => spec.assign = names(partitions),
         }
         let (name, records) = (spec.name.clone(), Records::new(timeline, &spec, start));
-        let commits = spec.configs.get("enable.auto.commit").is_none_or(|commits| commits != "false");
+        let commits = spec.is_on(Key::AutoCommit);
         let commits_by_name = commits && spec.client.as_deref() == Some("librdkafka");
         let events = EventCursor::at_present(timeline);
         let outcome = act(timeline, Command::Consumer(spec)).map_err(Stop::Refused)?;

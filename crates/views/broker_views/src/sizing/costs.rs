@@ -1,5 +1,6 @@
 //! What partitions cost: smaller batches, and more leaders to elect when a broker fails.
 
+use config_keys::Key;
 use engine::snapshot::{BrokerSnapshot, BrokerState};
 use moves::actions;
 use moves::variation;
@@ -15,8 +16,6 @@ const BROKER_LINE: f32 = 22.0;
 const CARD_MIN: f32 = 44.0;
 /// From this width on, a card has its button beside its words, not below them.
 const CARD_WIDE: f32 = 128.0;
-/// The Java producer's default.
-const LINGER_MS: u64 = 5;
 
 /// The height of each part, which is 0 if it is not drawn.
 #[derive(Clone, Copy)]
@@ -49,9 +48,9 @@ pub struct Batch {
 }
 
 pub fn batch(model: &Model<'_>) -> Batch {
-    let config = |name: &str| variation::current(model.run.scenario, name)?.parse::<u64>().ok();
-    let limit = config("producer.batch.size").unwrap_or(sizelab::BATCH_SIZE).max(1);
-    let linger_ms = config("producer.linger.ms").unwrap_or(LINGER_MS);
+    let set = |key: Key| variation::current(model.run.scenario, &format!("producer.{}", key.name()))?.parse().ok();
+    let config = |key: Key| set(key).unwrap_or_else(|| key.default_number());
+    let (limit, linger_ms) = (config(Key::BatchSize).max(1), config(Key::Linger));
     Batch { bytes: (model.per_partition().saturating_mul(linger_ms) / 1_000).min(limit), limit, linger_ms }
 }
 

@@ -1,5 +1,6 @@
 //! What a log is waiting for: its next roll, the retention check that deletes a segment, or the cleaner.
 
+use config_keys::{Broker, Configured, Key};
 use engine::snapshot::{ClientProcess, ProducerSnapshot, ProducerState};
 use engine::{Duration, Time};
 use picture::{Area, Face, Picture, font};
@@ -105,7 +106,7 @@ pub fn deletion(model: &Model<'_>, due_ms: Option<i64>) -> Option<Deadline> {
         return roll(model);
     }
     let schedule = Schedule::new(model.run, model.log.broker, now);
-    let (delay, interval) = (initial_delay(model), schedule.duration("log.retention.check.interval.ms"));
+    let (delay, interval) = (initial_delay(model)?, schedule.duration("log.retention.check.interval.ms"));
     let wait =
         Wait { since: time(oldest.largest_timestamp?).min(now), ..schedule.around(due.max(now), delay, interval) };
     let local = if model.log.remote_segments.is_empty() { "" } else { "local " };
@@ -114,12 +115,10 @@ pub fn deletion(model: &Model<'_>, due_ms: Option<i64>) -> Option<Deadline> {
 }
 
 /// The time before a broker's first retention check. Its config is internal, so brokers do not list it.
-fn initial_delay(model: &Model<'_>) -> Duration {
-    const CONFIG: &str = "log.initial.task.delay.ms";
-    let broker = model.run.snapshot.brokers.iter().find(|broker| broker.id == model.log.broker);
-    let own = broker.and_then(|broker| broker.static_configs.get(CONFIG)).map(|millis| &**millis);
-    let set = own.or(model.run.scenario.cluster.configs.get(CONFIG).map(String::as_str));
-    Duration(time(set.and_then(|millis| millis.parse().ok()).unwrap_or(30_000)).0)
+fn initial_delay(model: &Model<'_>) -> Option<Duration> {
+    let state = model.run.snapshot.brokers.iter().find(|broker| broker.id == model.log.broker);
+    let millis = Broker { scenario: model.run.scenario, state }.number(Key::InitialTaskDelay)?;
+    Some(Duration(time(millis as i64).0))
 }
 
 /// The cleaner's next pass, if the log is dirty enough for it.

@@ -1,6 +1,7 @@
 //! One producer of one run, as the buffer view sees it.
 
 use audit::FailedSends;
+use config_keys::{Configured, Key};
 use engine::scenario::{WhenFull, Workload};
 use engine::snapshot::{CallSnapshot, ClientProcess, ProducerSnapshot, ProducerState};
 use engine::transaction::{Call, WaitReason};
@@ -171,8 +172,8 @@ impl<'a> Model<'a> {
     }
 
     /// Its `compression.type`, if it compresses.
-    pub fn codec(&self) -> Option<&str> {
-        self.producer.configs.get("compression.type").map(|codec| &**codec).filter(|codec| *codec != "none")
+    pub fn codec(&self) -> Option<String> {
+        self.producer.effective(Key::Compression).filter(|codec| codec != "none")
     }
 
     /// Its limit in bytes, or in messages for a queue.

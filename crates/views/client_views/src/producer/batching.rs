@@ -8,6 +8,7 @@ mod queues;
 
 use std::rc::Rc;
 
+use config_keys::{Configured, Key};
 use engine::Time;
 use engine::event::{Codec, Decision};
 use engine::scenario::ProducerPlan;
@@ -359,8 +360,10 @@ impl Sheet<'_> {
         }
         let mut parts =
             vec![down(x, gap, if queue.stored.is_empty() && !queue.awaits_ack { Tone::Wire } else { Tone::Dim })];
-        let has_acks = self.boxes.plan.configs.get("acks").is_none_or(|acks| &**acks != "0")
-            && self.model.now.is_some_and(|now| now.failed_count == 0 && now.acknowledged_count > 0);
+        let has_acks = self
+            .model
+            .now
+            .is_some_and(|now| now.failed_count == 0 && now.acknowledged_count > 0 && !now.runs_with(Key::Acks, "0"));
         if queue.awaits_ack {
             parts.push(text(middle.offset(PAD, 0.0), "no ack").size(SMALL).tone(Tone::Warn).into());
         } else if has_acks && !queue.stored.is_empty() {

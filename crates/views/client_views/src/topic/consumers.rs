@@ -2,10 +2,11 @@
 
 use std::rc::Rc;
 
+use config_keys::{Configured, Key};
 use engine::snapshot::{ClientProcess, ConsumerSnapshot, PositionSnapshot};
 use engine::{Command, NodeId};
+use moves::actions;
 use moves::actions::Verb;
-use moves::{actions, variation};
 
 use picture::{Area, Dash, Item, ItemId, Part, Picture, Point, Shade, Tone, curve, point, text};
 use viewkit::logs::{self, Lane};
@@ -140,13 +141,11 @@ fn progress(model: &Model<'_>, consumer: &ConsumerSnapshot, behind: u64) -> Stat
     let count = if behind > 0 { backlog::words(model, behind) } else { format!("{} read", consumer.read_count) };
     let is_unused = consumer.read_count + behind == 0 && model.run.last.consumers.iter().all(|it| it.read_count == 0);
     let is_role_known = role::is_in_label(model.input.subject, &consumer.name, "consumer");
-    let value = |name: &str, config: &str| {
-        variation::of_consumer(&model.run.starts.consumer(name, model.run.snapshot.moment)?, config)
-    };
-    let notable = [("auto.offset.reset", "latest"), ("isolation.level", "read_committed")].into_iter().find(
-        |(config, unusual)| model.consumers.iter().any(|other| value(other.name, config).as_deref() == Some(*unusual)),
-    );
-    match notable.and_then(|(config, _)| Some((config, value(&consumer.name, config)?))) {
+    let value = |name: &str, key| model.run.starts.consumer(name, model.run.snapshot.moment)?.effective(key);
+    let notable = [(Key::Reset, "latest"), (Key::Isolation, "read_committed")].into_iter().find(|(config, unusual)| {
+        model.consumers.iter().any(|other| value(other.name, *config).as_deref() == Some(*unusual))
+    });
+    match notable.and_then(|(config, _)| Some((config.name(), value(&consumer.name, config)?))) {
         Some((config, own)) => {
             Status::new(format!("{config}={own} · {count}"), Tone::Dim).or(format!("{own} · {count}")).or(own)
         }
@@ -346,7 +345,7 @@ fn draw_card(
     let label = format!("Consumer {name}{group}: {partitions}, {}", client.status.wordings[0]);
     let id = client.id.clone();
     if model.layers.has_menus() {
-        let (title, lines) = (title(model, place, area), menu_card::of_consumer(consumer).lines(area));
+        let (title, lines) = (title(model, place, area), menu_card::of_consumer(model, consumer).lines(area));
         let client = Client { name: &title, suffix: now.is_read_committed.then_some("read_committed"), ..client };
         Card::with_menu(picture, &model.input, &client, area, lines).draw(
             picture,
@@ -371,6 +370,7 @@ fn title(model: &Model<'_>, place: usize, card: Area) -> String {
     let own = model.consumers[place].name;
     let name = model.input.subject.label(own);
     match () {
+        () if model.is_compact() => name.to_owned(),
         () if model.run.last.producers.iter().any(|it| engine::pipeline::consumer_of(it) == Some(own)) => {
             format!("Pipeline {name}")
         }

@@ -1,5 +1,6 @@
 //! What clients and brokers wait for: a metadata refresh, the end of a session or a record lock, or `max.poll.interval.ms`.
 
+use config_keys::{Configured, Key};
 use engine::event::WarningReason;
 use engine::group::{GroupEvent, GroupType};
 use engine::snapshot::{BrokerSnapshot, BrokerState, ClientProcess, ConsumerSnapshot, ProducerSnapshot};
@@ -94,13 +95,6 @@ pub fn command(event: &Event) -> Option<&Command> {
     if let EventKind::CommandApplied { command, .. } = &event.kind { Some(command) } else { None }
 }
 
-/// A consumer's config in microseconds; `None` if it is turned off.
-fn interval(model: &Model<'_>, name: &str, config: &str) -> Option<u64> {
-    let spec = model.run.starts.consumer(name, model.run.snapshot.moment)?;
-    let millis: u64 = variation::of_consumer(&spec, config)?.trim().parse().ok()?;
-    (millis > 0).then(|| millis.saturating_mul(1_000))
-}
-
 fn session(model: &Model<'_>, consumer: &ConsumerSnapshot) -> Option<Wait> {
     let (run, membership, name) = (model.run, consumer.membership.as_ref()?, &*consumer.name);
     let group = run.snapshot.groups.iter().find(|group| group.group == membership.group)?;
@@ -179,6 +173,7 @@ fn refresh(model: &Model<'_>, consumer: &ConsumerSnapshot) -> Option<Wait> {
         _ => None,
     })?;
     topics.iter().find(|(topic, known)| is_stale(model, topic, *known))?;
-    let config = if membership.is_librdkafka { "topic.metadata.refresh.interval.ms" } else { "metadata.max.age.ms" };
-    Some(Wait::new(Timer::Metadata, name, since, Time(since.0.saturating_add(interval(model, name, config)?))))
+    let spec = model.run.starts.consumer(name, model.run.snapshot.moment)?;
+    let interval = spec.number(Key::MetadataRefresh).filter(|millis| *millis > 0)?.saturating_mul(1_000);
+    Some(Wait::new(Timer::Metadata, name, since, Time(since.0.saturating_add(interval))))
 }

@@ -1,5 +1,6 @@
 //! The tray of the records that a consumer has fetched, and that `poll()` has yet to return.
 
+use config_keys::names::POLL_RECORDS;
 use engine::EventKind;
 use engine::event::TopicPartition;
 use picture::{Area, Item, ItemId, Part, Picture, Tone, marks, text};
@@ -18,7 +19,7 @@ const SHOWN_MAX: u64 = 3;
 pub fn draw(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, area: Area) -> Area {
     let count = member.membership().map_or(0, |it| it.buffered_count);
     let mut configs = member.spec.iter().flat_map(|spec| spec.configs.keys());
-    let is_wanted = model.is_diagram && configs.any(|name| name == "max.poll.records" || name.contains("fetch."));
+    let is_wanted = model.is_diagram && configs.any(|name| name == POLL_RECORDS || name.contains("fetch."));
     if !is_wanted || count == 0 || member.batch.is_empty() || area.width < 4.0 * WIDTH || area.height < 44.0 {
         return area;
     }

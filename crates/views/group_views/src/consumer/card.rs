@@ -1,5 +1,6 @@
 //! A consumer's card: its name, heartbeat and buttons above its condition, its batch and its timers.
 
+use config_keys::{Configured, Key};
 use moves::actions;
 use picture::{Area, Icon, Item, ItemId, Part, Picture, Shade, Tone, marks, text};
 use viewkit::{Offers, font_size, gap};
@@ -123,8 +124,9 @@ fn heart(model: &Model<'_>, member: &Member<'_>, area: Area) -> Item {
     let due = member.membership().and_then(|it| it.heartbeat_due).filter(|_| !member.condition.is_silent());
     // Some other libraries send heartbeats from the thread that processes.
     let has_thread = member.membership().is_some_and(|it| it.is_librdkafka) || controls::library(member) == "java";
-    let timeout = member.spec.as_ref().and_then(|spec| spec.configs.get("session.timeout.ms")?.parse::<u32>().ok());
-    let timeout = timeout.filter(|_| model.is_diagram).map(|millis| units::short_duration(u64::from(millis) * 1_000));
+    let tuned = member.spec.as_ref().filter(|spec| spec.configs.contains_key(Key::SessionTimeout.name()));
+    let timeout = tuned.and_then(|spec| spec.number(Key::SessionTimeout));
+    let timeout = timeout.filter(|_| model.is_diagram).map(|millis| units::short_duration(millis * 1_000));
     let threaded = "Heartbeats, on their own thread";
     let timed = timeout.map_or(threaded.to_owned(), |time| format!("{threaded}. session.timeout.ms is {time}"));
     let (wordings, icon, tone) = match due {

@@ -1,5 +1,6 @@
 //! The switches of the view, and the buttons on a consumer's card.
 
+use config_keys::names::POLL_RECORDS;
 use moves::actions::{self, Verb};
 use moves::variation;
 use picture::{Action, ButtonStyle, Control, ControlKind, ItemId, Segment};
@@ -60,7 +61,7 @@ fn batch_size(model: &Model<'_>) -> Option<Control> {
     let (input, setting) = (&model.input, "consumer.max.poll.records");
     let is_wanted = input.subject.is_playground || input.subject.names_layer(DEADLINE);
     let current = variation::current(input.run().scenario, setting).filter(|_| is_wanted)?;
-    switches::choice(input, setting, "max.poll.records", &["10", "100", "500"].map(|size| (size, size)), &current)
+    switches::choice(input, setting, POLL_RECORDS, &["10", "100", "500"].map(|size| (size, size)), &current)
 }
 
 fn add_consumer(model: &Model<'_>) -> Option<Control> {

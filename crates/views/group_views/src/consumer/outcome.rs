@@ -1,6 +1,7 @@
 //! The outcome line, the summary and the facts.
 
 use audit::Harm;
+use config_keys::{Configured, Key};
 use engine::group::{ClientMemberState, GroupEvent};
 use engine::transaction::TransactionEvent;
 use engine::{Duration, Event, EventKind, NodeId};
@@ -199,8 +200,8 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>, outcome: &Outcome) {
 
 /// The two costs that `max.poll.records` trades against each other.
 fn describe_full_batch(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>) {
-    let limit = member.spec.as_ref().and_then(|spec| moves::variation::of_consumer(spec, "max.poll.records"));
-    let Some(size) = limit.and_then(|limit| limit.parse::<u64>().ok()).filter(|size| *size > 0) else { return };
+    let limit = member.spec.as_ref().and_then(|spec| spec.number(Key::PollRecords));
+    let Some(size) = limit.filter(|size| *size > 0) else { return };
     let run = model.input.run();
     let (_, per_record) = run.starts.processing(member.name, run.snapshot.moment);
     picture.fact(format!("batch_time.{}", member.name), units::duration(per_record.0.saturating_mul(size)));

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use config_keys::{Configured, Key};
 use engine::event::TopicPartition;
 use engine::group::{Callback, ClientMemberState, GroupEvent};
 use engine::transaction::TransactionEvent;
@@ -122,7 +123,7 @@ fn add_commit(steps: &mut Vec<Step>, offsets: &[(TopicPartition, u64)], time: Ti
 /// Commits are those that move an offset at the coordinator: a client reports some late, and others never.
 pub fn of(model: &Model<'_>, member: &Member<'_>) -> Vec<Step> {
     let (run, name, mut steps) = (model.input.run(), member.name, Vec::<Step>::new());
-    let limit = member.spec.as_ref().and_then(|spec| spec.configs.get("max.poll.records")?.parse().ok()).unwrap_or(500);
+    let limit = member.spec.as_ref().and_then(|spec| spec.number(Key::PollRecords));
     let (mut committed, mut busy_until) = (BTreeMap::new(), 0);
     // The partitions of the latest poll, and those that this member was the last to get or read.
     let (mut in_poll, mut own) = (Vec::new(), Vec::<&TopicPartition>::new());
@@ -138,7 +139,9 @@ pub fn of(model: &Model<'_>, member: &Member<'_>) -> Vec<Step> {
                 let size = records.len() as u64;
                 let step = Step::poll(Kind::Poll, time, (model.logs.len() == 1).then_some(*first_offset), size);
                 let same = steps.last_mut().filter(|last| last.time == time && !in_poll.contains(&partition));
-                let same = same.filter(|last| last.polled.is_some_and(|(_, count)| count + size <= limit));
+                let same = same.filter(|last| {
+                    last.polled.is_some_and(|(_, count)| limit.is_none_or(|limit| count + size <= limit))
+                });
                 if !same.is_some_and(|last| last.absorb(&step, Kind::Poll)) {
                     in_poll.clear();
                     steps.push(step);

@@ -1,8 +1,8 @@
 //! The foot of a consumer's card: the poll deadline, the next commit, and whatever the consumer is waiting for.
 
+use config_keys::{Configured, Key};
 use engine::group::GroupType;
 use engine::{Duration, Time};
-use moves::variation;
 use picture::{Area, Item, ItemId, Picture, Shade, Tone};
 use viewkit::{Countdown, gap};
 
@@ -19,8 +19,7 @@ const TWO_LINES_FROM: f32 = 36.0;
 pub fn draw(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, mut area: Area) {
     let input = &model.input;
     if let Some((what, until)) = group_wait(model, member).filter(|(_, until)| *until > input.now) {
-        let timeout =
-            member.spec.as_ref().and_then(|spec| variation::of_consumer(spec, "session.timeout.ms")?.parse().ok());
+        let timeout = member.spec.as_ref().and_then(|spec| spec.number(Key::SessionTimeout));
         let since = Time(until.0.saturating_sub(timeout.map_or(RING, Duration::from_millis).0));
         return Countdown { id: &format!("session:{}", member.name), what: &[what], since, until }
             .draw(picture, input, area);

@@ -10,6 +10,7 @@ mod brokers;
 mod members;
 mod strip;
 
+use config_keys::Key;
 use engine::group::GroupEvent;
 use engine::internal_partition::{hash_of, partition_for};
 use engine::snapshot::{BrokerState, PartitionSnapshot};
@@ -20,8 +21,6 @@ use viewkit::{Beat, Input, Outcome, Press, Trace, font_size, gap};
 use super::rows;
 use crate::ownership::{self, Aspect, OFFSETS, Roster};
 
-/// The default of `offsets.topic.num.partitions`, for a run in which the topic is never created.
-const PARTITIONS_DEFAULT: usize = 50;
 const GROUP_ID: &str = "consumer.group.id";
 
 /// How far the lookup has got. These are the phases of the beat at which the group's first member starts.
@@ -68,8 +67,11 @@ fn partitions(snapshot: &Snapshot) -> &[PartitionSnapshot] {
     snapshot.topics.iter().find(|topic| &*topic.name == OFFSETS).map_or(&[], |topic| &topic.partitions)
 }
 
+/// The size of the offsets topic, or its default size in a run that never creates it.
 fn partition_count(last: &Snapshot) -> usize {
-    Some(partitions(last).len()).filter(|count| *count > 0).unwrap_or(PARTITIONS_DEFAULT)
+    Some(partitions(last).len())
+        .filter(|count| *count > 0)
+        .unwrap_or_else(|| Key::OffsetsPartitions.default_number() as usize)
 }
 
 pub fn keeps(event: &Event) -> bool {

@@ -5,6 +5,7 @@
 //! Facts: `protocol`, which is an assignor or "KIP-848", `supports.NAME` (a list), and `cooperative`, which counts the
 //! members that list only cooperative-sticky.
 
+use config_keys::{Configured, Key};
 use engine::client::libraries::{Assignor, Library};
 use engine::group::GroupType;
 use picture::{Area, Face, Item, Picture, Tone, font, marks, text};
@@ -38,10 +39,10 @@ fn supported(model: &Model<'_>, member: &Member<'_>) -> Vec<String> {
     let Some(spec) = run.starts.consumer(model.roster.names[member.place], run.snapshot.moment) else {
         return vec![SHARE.to_owned()];
     };
-    if spec.configs.get("group.protocol").is_some_and(|protocol| protocol.eq_ignore_ascii_case("consumer")) {
+    if spec.runs_with(Key::GroupProtocol, "consumer") {
         return vec![KIP_848.to_owned()];
     }
-    let strategy = moves::variation::of_consumer(&spec, "partition.assignment.strategy").unwrap_or_default();
+    let strategy = spec.effective(Key::Strategy).unwrap_or_default();
     let library = Library::of_consumer(spec.client.as_deref());
     let mut names: Vec<String> = Vec::new();
     for entry in strategy.split(',') {

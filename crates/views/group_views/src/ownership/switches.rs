@@ -1,5 +1,6 @@
 //! The switches in the header of both views.
 
+use config_keys::names::POLL_RECORDS;
 use moves::variation::{self, Protocol};
 use picture::{Action, ButtonStyle, ButtonVariant, Control, ControlKind, Face, Item, Picture, Size, font, point, text};
 use viewkit::options::HEADLINE;
@@ -51,7 +52,7 @@ pub fn variations(input: &Input<'_>) -> Vec<Control> {
         assignors.and_then(|assignors| choice("assignor", "Assignor", assignors)).map(folded),
         choice("membership", "Membership", &[("dynamic", "Dynamic"), ("static", "Static")]).map(folded),
         choice("commit", "Commit", &commits).filter(on_request).map(folded),
-        choice("consumer.max.poll.records", "max.poll.records", &batches).filter(on_request),
+        choice("consumer.max.poll.records", POLL_RECORDS, &batches).filter(on_request),
     ];
     all.into_iter().flatten().collect()
 }

@@ -1,5 +1,6 @@
 //! The lines of an application, inferred from its configs and from what it sends.
 
+use config_keys::{Configured, Key};
 use engine::Command;
 use engine::pipeline::{self, OUTPUT_TOPIC};
 use engine::scenario::ConsumerSpec;
@@ -111,15 +112,15 @@ fn sends(run: &Run<'_>, producer: &ProducerSnapshot) -> Vec<Line> {
 }
 
 fn of_pipeline(spec: &ConsumerSpec, is_transactional: bool) -> Vec<Line> {
-    let config = |name: &str| spec.configs.get(name).map(|value| value.trim());
-    let (poll, send) = (Line::new(Statement::Poll), Line::send(config(OUTPUT_TOPIC)));
+    let output = spec.configs.get(OUTPUT_TOPIC).map(|topic| topic.trim());
+    let (poll, send) = (Line::new(Statement::Poll), Line::send(output));
     if is_transactional {
         let [begin, offsets, commit] = [Statement::Begin, Statement::SendOffsets, Statement::Commit].map(Line::new);
         return vec![poll, begin, send, offsets, commit];
     }
     let mut lines = vec![poll, send, Line::new(Statement::Flush)];
-    if config("enable.auto.commit") != Some("true") {
-        let place = if config("app.commit") == Some("before") { 1 } else { lines.len() };
+    if !spec.is_on(Key::AutoCommit) {
+        let place = if spec.runs_with(Key::Commit, "before") { 1 } else { lines.len() };
         lines.insert(place, Line::new(Statement::CommitOffsets));
     }
     lines

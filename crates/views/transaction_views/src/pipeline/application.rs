@@ -1,5 +1,6 @@
 //! Finds the consume-transform-produce applications of a run, and offers one where there is none.
 
+use config_keys::{Configured, Key};
 use engine::pipeline::{self, OUTPUT_TOPIC, TRANSACTIONAL_ID_PREFIX};
 use engine::scenario::ConsumerSpec;
 use engine::{Command, Duration, sorting};
@@ -63,7 +64,7 @@ impl Application {
         };
         let commits_by_itself = spec.copy_to.is_none()
             && !spec.configs.contains_key(TRANSACTIONAL_ID_PREFIX)
-            && spec.configs.get("enable.auto.commit").is_none_or(|value| value == "false");
+            && !spec.is_on(Key::AutoCommit);
         let application = Application {
             group: spec.configs.get("group.id").cloned(),
             inputs: Vec::new(),
@@ -71,7 +72,7 @@ impl Application {
             instances: Vec::new(),
             is_copier: spec.copy_to.is_some(),
             is_transactional: spec.configs.contains_key(TRANSACTIONAL_ID_PREFIX),
-            commits_first: spec.configs.get("app.commit").is_some_and(|order| order == "before"),
+            commits_first: spec.runs_with(Key::Commit, "before"),
             overridden_library: spec.client.clone().filter(|client| commits_by_itself && client != "java"),
         };
         let client_id = spec.configs.get("client.id").unwrap_or(&spec.name).clone();
@@ -110,7 +111,7 @@ pub fn missing(input: &Input<'_>) -> Picture {
         ("auto.offset.reset", "earliest"),
         ("group.id", name.as_str()),
         ("isolation.level", "read_committed"),
-        ("max.poll.records", "6"),
+        (Key::PollRecords.name(), "6"),
     ];
     let consumer = ConsumerSpec {
         configs: sorting::map(configs.map(|(name, value)| (name.to_owned(), value.to_owned()))),

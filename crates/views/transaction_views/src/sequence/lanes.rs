@@ -1,9 +1,9 @@
 //! The headings and lifelines, and the playhead with its buttons that crash or restart a participant.
 
+use config_keys::{Configured, Key};
 use engine::NodeId;
 use engine::snapshot::{BrokerState, ClientProcess};
 use moves::actions::Verb;
-use moves::variation;
 use picture::{
     Action, Area, Color, Dash, Face, Handle, Icon, Item, ItemId, Part, Picture, Point, Shade, Tone, font, marks,
 };
@@ -153,8 +153,7 @@ fn describe(diagram: &Diagram<'_>, lane: &Lane) -> (String, String, Tone, Vec<St
             let detail = if own.to_lowercase().contains("producer") { name.as_ref() } else { "Producer" };
             let spec =
                 run.starts.producer(name, run.last.moment).filter(|it| !it.configs.contains_key("transactional.id"));
-            let is_idempotent =
-                spec.is_some_and(|it| variation::of_producer(&it, "enable.idempotence").as_deref() == Some("true"));
+            let is_idempotent = spec.is_some_and(|it| it.is_on(Key::Idempotence));
             let is_at_issue = diagram.participants.digest.as_ref().is_none_or(|it| it.interests.idempotence);
             let detail = if is_idempotent && is_at_issue { "Idempotent" } else { detail };
             (own.clone(), if detail == own { "" } else { detail }.to_owned(), Tone::Accent, client("producer", name))

@@ -1,9 +1,9 @@
 //! The Fetch requests of consumers and followers. They have no events, so a figure draws each from its response.
 
+use config_keys::{Broker, Configured, Key};
 use engine::event::{Api, BatchView, MessageView};
 use engine::transaction::TransactionEvent;
 use engine::{Command, Event, EventKind, NodeId};
-use moves::variation;
 use viewkit::Run;
 
 /// The trips from a producer's request to the high watermark: to the leader, to the followers, and back.
@@ -32,8 +32,14 @@ impl<'a> LongPoll<'a> {
             NodeId::Consumer { name } => run.scenario.consumers.iter().find(|it| *it.name == **name),
             _ => None,
         };
-        let config = |name: &str| variation::of_consumer(spec?, name)?.parse::<u64>().ok();
-        let wait = config("fetch.max.wait.ms").or(config("fetch.wait.max.ms")).unwrap_or(500) * 1_000;
+        let wait_ms = match (spec, &message.to) {
+            (Some(spec), _) => spec.number(Key::FetchWait)?,
+            (None, NodeId::Broker { .. }) => {
+                Broker { scenario: run.scenario, state: None }.number(Key::ReplicaFetchWait)?
+            }
+            (None, _) => Key::FetchWait.default_number(),
+        };
+        let wait = wait_ms * 1_000;
         let earliest = event.moment.time.0.saturating_sub(wait + TRIPS_TO_COMMIT * run.scenario.network.delay.0);
         let request = run.archive.details(message).request?;
         let is_later = |it: &Event| matches!(&it.kind, EventKind::MessageSent { message } if message.id > request);
@@ -42,11 +48,11 @@ impl<'a> LongPoll<'a> {
             return None;
         }
         let bytes: u64 = message.batches.iter().map(|batch| u64::from(batch.size_bytes)).sum();
-        let reason =
-            config("fetch.min.bytes").filter(|least| *least > 1 && bytes > 0).map(|least| match bytes < least {
-                true => format!("Only {} after {}", units::bytes(bytes), units::duration(wait)),
-                false => format!("{} is enough", units::bytes(bytes)),
-            });
+        let least = spec.and_then(|spec| spec.number(Key::FetchMinBytes));
+        let reason = least.filter(|least| *least > 1 && bytes > 0).map(|least| match bytes < least {
+            true => format!("Only {} after {}", units::bytes(bytes), units::duration(wait)),
+            false => format!("{} is enough", units::bytes(bytes)),
+        });
         let offset = match message.to {
             NodeId::Broker { .. } => first_replicated(run, message).map(|(offset, append)| {
                 let waits = append.moment == event.moment && above < append.index;
