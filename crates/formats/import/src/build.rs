@@ -1,9 +1,11 @@
 //! Turns a draft into a scenario that the engine accepts.
 
+mod refusal;
 mod repair;
 
 use std::collections::BTreeSet;
 
+use config_keys::names::{OFFSETS_FACTOR, TRANSACTIONS_FACTOR};
 use engine::limits::BROKERS_MAX;
 use engine::scenario::{Brokers, Cluster, Scripted};
 use engine::{Command, Duration, InputError, Scenario};
@@ -19,11 +21,9 @@ use repair::repair;
 /// Brokers of a cluster whose size the text does not show. It is also the default replication factor of internal topics.
 const DEFAULT_BROKERS: u32 = 3;
 
-const OFFSETS_FACTOR: &str = "offsets.topic.replication.factor";
-const TRANSACTIONS_FACTOR: &str = "transaction.state.log.replication.factor";
-
 pub(crate) async fn scenario(sections: &[Section], draft: &mut Draft) -> Result<Scenario, InputError> {
     topics::connect_clients(draft);
+    topics::assign_standalone_consumers(draft);
     inferred::apply(sections, draft);
     layout::limit(draft);
     let down = health::down_brokers(draft);

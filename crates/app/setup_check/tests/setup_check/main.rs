@@ -1,12 +1,15 @@
 //! Checks of whole setups, from their text to the verdicts.
 
+mod answers;
+mod configs;
 mod fixes;
 mod hiding;
+mod repositories;
 mod table;
 mod verdicts;
 
 use failures::{Kind, Options};
-use setup_check::{Check, Report, Setup, Verdict};
+use setup_check::{Check, Judgment, Report, Setup, Verdict};
 
 /// Enough for the listed schedules of one flow.
 const RUNS: u32 = 36;
@@ -21,13 +24,31 @@ fn read(files: &[(&str, &str)]) -> Setup {
     try_read(files).expect("the files are read")
 }
 
+fn read_folder(files: &[(&str, &str)]) -> Setup {
+    let mut selection = import::repository::Selection::new();
+    files.iter().for_each(|(path, text)| selection.add(path, text.as_bytes()));
+    Setup::of_pasted(import::file::read(&selection.finish().expect("a file is kept"))).expect("the folder is read")
+}
+
 fn start(setup: &Setup) -> Check {
     Check::new(setup.clone(), Options { runs: RUNS, ..Options::default() }).expect("the setup runs")
 }
 
+/// Also checks, for every case, that each harm that is not judged has a question.
 fn finish(mut check: Check) -> Report {
     while check.step() {}
-    check.report()
+    let report = check.report();
+    for verdict in &report.verdicts {
+        let is_asked = report.questions.iter().any(|question| question.harms.contains(&verdict.kind));
+        assert_eq!(
+            is_asked,
+            matches!(verdict.result, Judgment::NotJudged(_)),
+            "{:?}: {:?}",
+            verdict.kind,
+            verdict.reason
+        );
+    }
+    report
 }
 
 fn judge(setup: &Setup, kind: Kind) -> Verdict {

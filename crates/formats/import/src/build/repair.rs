@@ -6,8 +6,9 @@ use engine::scenario::Brokers;
 use engine::{InputError, Scenario, Simulation};
 use slices::pause;
 
+use super::refusal::Refusal;
 use crate::Report;
-use crate::origins::{INVALID, Origin, Owner, Side};
+use crate::origins::{INVALID, Origin, Owner};
 
 /// Parts that are left out one by one before the engine's error is returned.
 const REPAIRS_MAX: usize = 100;
@@ -23,9 +24,10 @@ pub(super) async fn repair(scenario: &mut Scenario, report: &mut Report) -> Resu
         let Err(error) = check(scenario) else { return Ok(()) };
         let note = |part: String| format!("{part} was left out: {}.", error.message.trim_end_matches('.'));
         let owner = owner_at(scenario, &error.path);
+        let refusal = Refusal::of(scenario, &owner, &report.origins);
         if let Some(Removed { whose, name, value }) = remove_config(scenario, &error) {
             report.note(note(format!("The config {name} of {whose}")));
-            record_removal(&owner, &name, &value, &error, report);
+            record_removal(&owner, &name, &value, refusal, report);
         } else if let Some(part) = remove_part(scenario, &error.path).map(note) {
             if owner != Owner::Cluster && !error.path.ends_with(".topic_id") {
                 report.gap(&[owner.side()], &part);
@@ -44,27 +46,22 @@ struct Removed {
     value: String,
 }
 
-/// A client cannot start with configs that conflict. Any other refused value is unknown, because it may be a
-/// placeholder, or something that only the simulation lacks.
-fn record_removal(owner: &Owner, name: &str, value: &str, error: &InputError, report: &mut Report) {
+/// Records that the client cannot start, or else that the value is unknown.
+fn record_removal(owner: &Owner, name: &str, value: &str, refusal: Refusal, report: &mut Report) {
     if name.ends_with("serializer") {
         return;
     }
     let origins = &mut report.origins;
     let origin = origins.origin(owner, name).cloned().unwrap_or(Origin::Assumed);
-    let is_invalid = error.message.contains("Invalid value") || error.message.contains("Expected ");
-    let is_refused =
-        error.code == "scenario.config" && ["Exception", "must be"].iter().any(|it| error.message.contains(it));
-    // The conflict may be with the stand-in for an unknown value.
-    let is_open = origins
-        .entries
-        .iter()
-        .any(|it| it.owner == *owner && it.origin.is_unknown() && error.message.contains(&it.name));
-    if owner.side() != Side::Cluster && is_refused && !is_invalid && !is_open {
-        origins.record_value(owner, name, value, origin);
-        report.cannot_start(owner, &error.message);
-    } else if !origin.is_unknown() {
-        let cause = if is_invalid { INVALID } else { "a value that cannot be simulated" };
+    let cause = match refusal {
+        Refusal::CannotStart(error) => {
+            origins.record_value(owner, name, value, origin);
+            return report.cannot_start(owner, &error.to_string());
+        }
+        Refusal::Unreadable => INVALID,
+        Refusal::NotSimulated => "a value that cannot be simulated",
+    };
+    if !origin.is_unknown() {
         origins.record(owner, name, Origin::Unknown { cause: cause.to_string(), place: origin.place().cloned() });
     }
 }
