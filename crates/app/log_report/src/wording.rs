@@ -40,8 +40,12 @@ pub fn subject(incident: &Incident) -> String {
     }
 }
 
-/// "8 rebalances in 93 s". Events that need not cause a rebalance are not counted as such.
+/// "8 rebalances in 93 s", or "2 of 41 rebalances" if the logs have gaps.
+/// Events that need not cause a rebalance are not counted as such.
 pub fn event_count(incident: &Incident) -> String {
+    if let Some(generations) = incident.generations {
+        return format!("{} of {}", incident.events.len(), units::count(generations.rebalances, "rebalance"));
+    }
     let may_pass_quietly = |event: &Event| matches!(event.cause, Cause::InstanceFenced | Cause::CoordinatorMoved);
     let are_rebalances = !is_of_producer(incident) && !incident.events.iter().any(may_pass_quietly);
     let count = units::count(incident.events.len(), if are_rebalances { "rebalance" } else { "event" });

@@ -6,6 +6,7 @@
 mod clock;
 mod cluster;
 mod finding;
+mod generations;
 mod group;
 mod ledger;
 mod line;
@@ -24,14 +25,16 @@ use std::collections::BTreeSet;
 use sorting::Order;
 
 use crate::incident::{Explanation, Incident};
-use crate::observation::Logs;
+use crate::observation::{Logs, Role};
 use roster::Roster;
 use scope::Subject;
 
-const NO_KAFKA_LINES: &str = "No line comes from a Kafka client or coordinator. Paste the consumers' logs from around \
-    the rebalance, with org.apache.kafka at INFO or librdkafka's debug=cgrp, or the broker's GroupCoordinator lines.";
-const NO_EVENTS: &str = "These Kafka lines show no rebalance and no failed transaction. Paste the logs from around \
-    the incident, with org.apache.kafka at INFO or librdkafka's debug=cgrp, or the broker's GroupCoordinator lines.";
+const NO_KAFKA_LINES: &str = "No line is a known message of a consumer group or transaction. Paste the consumers' logs \
+    from around the rebalance, with org.apache.kafka at INFO or librdkafka's debug=cgrp. For any other library, paste \
+    the broker's GroupCoordinator lines.";
+const NO_EVENTS: &str = "No rebalance or failed transaction was recognized in these Kafka lines. Paste the logs from \
+    around the incident, with org.apache.kafka at INFO or librdkafka's debug=cgrp, or the broker's GroupCoordinator \
+    lines.";
 
 /// Finds what happened to each group and transactional id.
 pub fn explain(logs: &Logs) -> Explanation {
@@ -57,7 +60,9 @@ pub fn explain(logs: &Logs) -> Explanation {
 
     let mut notices = logs.notices.clone();
     notices.extend(clock_notices);
-    if ranked.is_empty() {
+    let has_broker = !ranked.is_empty() && logs.sources.iter().any(|source| source.role == Role::Broker);
+    notices.extend(logs.other_libraries.iter().map(|library| wording::partly_read(*library, has_broker)));
+    if ranked.is_empty() && logs.other_libraries.is_empty() {
         notices.push(if logs.sources.is_empty() { NO_KAFKA_LINES } else { NO_EVENTS }.into());
     }
     Explanation { incidents: ranked.into_iter().map(|(_, incident)| incident).collect(), notices }

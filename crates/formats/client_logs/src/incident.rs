@@ -96,6 +96,9 @@ pub struct Incident {
     pub events: Vec<Event>,
     /// The index of the event that the headline is about.
     pub main_event: usize,
+    /// Set if the group rebalanced more often than the logs show.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub generations: Option<Generations>,
     /// The client id that owns each partition at the end, where the logs show it.
     pub owners: BTreeMap<String, String>,
     /// In order of appearance. A client that restarts stays one member.
@@ -109,6 +112,17 @@ pub struct Incident {
     pub configs: Vec<Config>,
     /// `None` for a producer, and for lines without times.
     pub timeline: Option<Timeline>,
+}
+
+/// The rise of a group's generation, or with KIP-848 of its epoch.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Generations {
+    pub first: i32,
+    pub last: i32,
+    /// One for each generation, so both rounds of a cooperative rebalance count.
+    pub rebalances: usize,
+    pub duration_ms: Option<i64>,
 }
 
 /// One cause with its rebalance. The two rounds of a cooperative rebalance are one event.

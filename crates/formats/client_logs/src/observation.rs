@@ -1,6 +1,6 @@
 //! What log lines say, as typed facts. Nothing here is inferred from the absence of a line.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Everything that was read.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -9,6 +9,8 @@ pub struct Logs {
     pub files: Vec<String>,
     /// Empty if no line came from a Kafka client or coordinator.
     pub sources: Vec<Source>,
+    /// The partly read libraries that wrote some of the lines.
+    pub other_libraries: BTreeSet<OtherLibrary>,
     /// What the user should know about how the files were read.
     pub notices: Vec<String>,
     /// The number of lines in all files.
@@ -23,6 +25,8 @@ pub struct Logs {
 pub struct Source {
     pub role: Role,
     pub library: Library,
+    /// Which one, if `library` is [`Library::Other`].
+    pub other_library: Option<OtherLibrary>,
     /// The library's version, such as `4.3.1`.
     pub version: Option<String>,
     /// `None` for a broker, and for lines that name no client, such as a bare stack trace.
@@ -66,6 +70,34 @@ pub enum Library {
     #[default]
     Java,
     Librdkafka,
+    Other,
+}
+
+/// A library whose log is only partly read. Its lines do not name their client.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum OtherLibrary {
+    /// One of the next two, which share many messages.
+    Python,
+    KafkaPython,
+    Aiokafka,
+    KafkaJs,
+    Sarama,
+    FranzGo,
+    KafkaGo,
+}
+
+impl OtherLibrary {
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Python => "kafka-python or aiokafka",
+            Self::KafkaPython => "kafka-python",
+            Self::Aiokafka => "aiokafka",
+            Self::KafkaJs => "KafkaJS",
+            Self::Sarama => "Sarama",
+            Self::FranzGo => "franz-go",
+            Self::KafkaGo => "kafka-go",
+        }
+    }
 }
 
 /// How much a source's timestamps say, from least to most.
@@ -167,6 +199,8 @@ pub enum Fact {
     PollTimeout {
         interval_ms: Option<u32>,
         exceeded_by_ms: Option<u32>,
+        /// The application logged the error that it got from librdkafka, which also logs the timeout itself.
+        is_echo: bool,
     },
     /// It had no heartbeat response for a whole session. Either side or the network can be at fault.
     HeartbeatsUnanswered,
@@ -176,7 +210,7 @@ pub enum Fact {
     InstanceFenced,
     /// With KIP-848, it may not join, because its instance id is in use. A broker logs this too.
     InstanceRefused,
-    /// The coordinator's address, as `host:port`.
+    /// The coordinator's address, as `host:port`, or its broker id.
     CoordinatorFound(String),
     /// It lost the connection to the coordinator, or gave up on it.
     CoordinatorUnreachable,

@@ -10,6 +10,7 @@ mod entries;
 mod envelope;
 mod file;
 mod json;
+mod libraries;
 mod merge;
 mod patterns;
 mod sources;
@@ -95,6 +96,7 @@ fn combine(files: Vec<ReadFile>) -> Logs {
             parts.push(source);
         }
         logs.lines += u64::from(file.lines);
+        logs.other_libraries.extend(file.other_libraries);
         logs.files.push(file.name);
     }
     let (sources, duplicates) = merge::merge(parts);
@@ -111,9 +113,16 @@ fn notices(files: &[ReadFile]) -> Vec<String> {
     };
     let mut notices: Vec<String> = files.iter().filter_map(|file| file.problem.clone()).collect();
     if files.iter().any(|file| !file.sources.is_empty())
-        && let Some(names) = names(|file| file.sources.is_empty() && file.problem.is_none())
+        && let Some(names) =
+            names(|file| file.sources.is_empty() && file.other_libraries.is_empty() && file.problem.is_none())
     {
-        notices.push(format!("No line in {names} is about a consumer group or transaction."));
+        notices.push(format!("No line in {names} is a known message about a consumer group or transaction."));
+    }
+    if let Some(names) = names(|file| file.has_unknown_json) {
+        notices.push(format!(
+            "The JSON in {names} has an unknown shape or is cut off, so events, times or pods may be missing. Export \
+             plain text, or one record per line with the fields message and timestamp."
+        ));
     }
     if let Some(names) = names(|file| file.is_newest_first) {
         notices.push(format!("The lines of {names} run newest first, and were read in reverse."));

@@ -122,7 +122,7 @@ impl<'a> Finding<'a> {
     }
 
     pub fn cite(&mut self, line: &Line<'a>) {
-        let place = |line: &Line| (line.observation.file, line.observation.line);
+        let place = |line: &Line| (line.observation.file, line.observation.line, line.time_ms);
         let repeats =
             |cited: &Line| place(cited) == place(line) || (cited.log == line.log && cited.fact() == line.fact());
         if self.evidence.len() < EVIDENCE_MAX && !self.evidence.iter().any(repeats) {

@@ -2,6 +2,7 @@
 
 use super::cluster::{Coordinator, Topics};
 use super::finding::{Doubt, Finding, Verdict};
+use super::generations;
 use super::ledger::{Ledger, REACTION_MS};
 use super::line::Line;
 use super::membership::Membership;
@@ -44,7 +45,8 @@ pub fn diagnose<'a>(lines: &[Line<'a>], roster: &Roster<'a>) -> (Vec<Finding<'a>
         Fact::Joined { assignor } => assignor.clone(),
         _ => None,
     });
-    (findings, Incident { protocol, assignor, owners, topics: topics.finish(), timeline, ..Incident::default() })
+    let (topics, generations) = (topics.finish(), generations::beyond_events(lines, &findings));
+    (findings, Incident { protocol, assignor, owners, topics, generations, timeline, ..Incident::default() })
 }
 
 fn protocol_in(line: &Line) -> Option<Protocol> {
@@ -92,7 +94,7 @@ fn observe_rejoin<'a>(line: &Line<'a>, ledger: &mut Ledger<'a>) {
         {
             &Reason::AlreadyRebalancing
         }
-        Fact::Joining | Fact::Added(_) | Fact::Revoked(_) | Fact::Assignment { .. }
+        Fact::Joining | Fact::Joined { .. } | Fact::Added(_) | Fact::Revoked(_) | Fact::Assignment { .. }
             if ledger.generation.is_none() && ledger.findings.is_empty() =>
         {
             &Reason::AlreadyRebalancing

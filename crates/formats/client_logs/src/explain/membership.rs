@@ -131,10 +131,10 @@ impl<'a, 'r> Membership<'a, 'r> {
     /// A static member that polls too late just stops its heartbeats, and so can librdkafka with KIP-848. Neither has
     /// its client id in its member id, and only its own log rules out a late poll.
     fn expiry(&self, line: &Line) -> Verdict {
-        let is_open = self
-            .roster
-            .get(line.member)
-            .is_none_or(|member| (member.client_id.is_none() || member.may_be_static) && member.last_line.is_none());
+        let is_open = self.roster.get(line.member).is_none_or(|member| {
+            let has_full_log = member.last_line.is_some_and(|last| last.source.other_library.is_none());
+            (member.client_id.is_none() || member.may_be_static) && !has_full_log
+        });
         if is_open { Open(Doubt::UnwitnessedExpiry) } else { Certain(Cause::SessionTimeout) }
     }
 

@@ -48,10 +48,14 @@ impl<'a> Roster<'a> {
             if line.is_broker() || line.interleaved { line.id.map(trace_of_id) } else { Some(Trace::Log(line.log)) }
         };
         let names = Names::collect(lines);
+        // A log without a client id is named by a member id, which its first line may not have yet.
+        let ids = sorting::map(writers.iter().map(|(id, log)| (*log, *id)));
+        let naming_id =
+            |line: &Line<'a>| line.id.or(ids.get(&line.log).copied().filter(|_| line.source.client_id.is_none()));
         let mut traces: BTreeMap<Trace, (usize, Identity)> = BTreeMap::new();
         for (position, line) in lines.iter().enumerate() {
             if let Some(trace) = trace_of(line) {
-                let (_, identity) = traces.entry(trace).or_insert_with(|| (position, names.identity(line.id)));
+                let (_, identity) = traces.entry(trace).or_insert_with(|| (position, names.identity(naming_id(line))));
                 identity.learn(line, position);
             }
             for id in listed_ids(line) {
@@ -140,7 +144,8 @@ impl<'a> Identity<'a> {
         } else if self.client_id.is_none() {
             self.label = self.instance_id.unwrap_or(self.label);
         }
-        if line.id.is_some() {
+        // A partly read log may not show when its client gave up a member id.
+        if line.id.is_some() && (line.source.other_library.is_none() || line.observation.member_id.is_some()) {
             // The coordinator says nothing more about a member that stays, and neither need a KIP-848 member itself.
             let busy = self.busy.get_or_insert(position..position);
             let is_gone =

@@ -51,7 +51,7 @@ fn adopt_stack_traces(sources: &[Source]) -> Vec<Log<'_>> {
     }
     let known = sorting::set(places.values().flat_map(|(_, facts)| facts.iter().copied()));
     for (index, source) in sources.iter().enumerate() {
-        if source.client_id.is_some() || source.role == Role::Broker {
+        if source.client_id.is_some() || source.other_library.is_some() || source.role == Role::Broker {
             continue;
         }
         for observation in std::mem::take(&mut logs[index].observations) {
@@ -87,6 +87,7 @@ struct Directory<'a> {
     groups_by_client: BTreeMap<&'a str, BTreeSet<Subject<'a>>>,
     /// Groups whose member ids do not give the client ids away.
     opaque_groups: BTreeSet<Subject<'a>>,
+    groups: BTreeSet<Subject<'a>>,
     producers: BTreeSet<Subject<'a>>,
     /// When a member left each group.
     leaves: BTreeSet<(i64, Subject<'a>)>,
@@ -105,6 +106,7 @@ impl<'a> Directory<'a> {
     }
 
     fn add_group(&mut self, group: Subject<'a>, source: &'a Source) {
+        self.groups.insert(group);
         let ids = source.observations.iter().filter_map(|observation| observation.member_id.as_deref());
         let clients = sorting::set(ids.filter_map(stem).chain(source.client_id.as_deref()));
         if clients.is_empty() || source.observations.iter().any(|observation| observation.instance_id.is_some()) {
@@ -127,7 +129,8 @@ impl<'a> Directory<'a> {
             }
             Role::Consumer => {
                 let named = source.client_id.as_deref().and_then(|client| self.groups_by_client.get(client));
-                let groups = named.unwrap_or(&self.opaque_groups);
+                let groups =
+                    named.unwrap_or(if source.other_library.is_some() { &self.groups } else { &self.opaque_groups });
                 Some(
                     only(groups)
                         .or_else(|| only(&(&self.groups_left_by(source) & groups)))

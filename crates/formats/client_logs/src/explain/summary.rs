@@ -58,14 +58,15 @@ pub fn complete(
     incident.main = event.cause;
     incident.member =
         event.member.clone().filter(|_| culprits.iter().all(|&index| findings[index].member == main.member));
-    judge(&mut incident, &findings, settled.len(), roster);
+    judge(&mut incident, &findings, &settled, roster);
 
     if let Some(source) = roster.source_like(main.member) {
         incident.configs = configs(source, &incident, files);
-        incident.library = Some(match source.library {
-            observation::Library::Java => Library::Java,
-            observation::Library::Librdkafka => Library::Librdkafka,
-        });
+        incident.library = match source.library {
+            observation::Library::Java => Some(Library::Java),
+            observation::Library::Librdkafka => Some(Library::Librdkafka),
+            observation::Library::Other => None,
+        };
     }
     wording::describe(&mut incident, &findings, shown);
     Some((severity, incident))
@@ -84,6 +85,7 @@ fn events(findings: &[Finding], members: &[Member], files: &[String]) -> Vec<Eve
         let name = member.and_then(known_name);
         let is_known = finding.member.is_some_and(|member| !seen.insert(member));
         let doubt = finding.verdict.doubt();
+        let library = finding.evidence.iter().find_map(|line| line.source.other_library);
         let mut evidence: Vec<_> = finding.evidence.iter().map(cite).collect();
         evidence.order_by_key(|line| line.time_ms);
         Event {
@@ -93,7 +95,7 @@ fn events(findings: &[Finding], members: &[Member], files: &[String]) -> Vec<Eve
             title: wording::title(finding.verdict, name.unwrap_or("A client"), is_known),
             time_ms: finding.time_ms,
             candidates: doubt.map(Doubt::candidates).unwrap_or_default().to_vec(),
-            missing: doubt.map(|doubt| wording::missing(doubt, name)),
+            missing: doubt.map(|doubt| wording::missing(doubt, name, library)),
             ownerless_ms: None,
             evidence,
         }
@@ -149,22 +151,27 @@ fn cost_ms(finding: &Finding, event: &Event) -> i64 {
 }
 
 /// The main cause is certain if lines state it, and the open events could not outweigh it.
-fn judge(incident: &mut Incident, findings: &[Finding], settled: usize, roster: &Roster) {
+fn judge(incident: &mut Incident, findings: &[Finding], settled: &[usize], roster: &Roster) {
     let main = &incident.events[incident.main_event];
     let is_rival =
         |event: &&Event| event.missing.is_some() && (event.cause != Cause::Joined || main.cause == Cause::Joined);
     let open: Vec<_> = incident.events.iter().filter(is_rival).collect();
     let is_stall =
         !matches!(main.cause, Cause::Joined | Cause::Left | Cause::PartitionsAdded | Cause::CoordinatorMoved);
+    let unseen = incident.generations.map_or(0, |generations| generations.rebalances - incident.events.len());
+    let rivals = open.len() + unseen;
+    // Any open event may have been a stall.
+    let settled_ms: i64 = settled.iter().map(|&index| cost_ms(&findings[index], &incident.events[index])).sum();
+    let prevails = rivals < settled.len() && (is_stall || settled_ms > STALL_MS * rivals as i64);
     let has_broker = findings.iter().flat_map(|finding| &finding.evidence).any(Line::is_broker);
     let has_all_members = roster.members.len() > 1 && roster.members.iter().all(|member| member.last_line.is_some());
     (incident.missing, incident.candidates) = if main.missing.is_some() {
         (main.missing.clone(), main.candidates.clone())
     } else if main.cause == Cause::Unknown {
         (Some(wording::UNLISTED.into()), vec![Cause::Unknown])
-    } else if let Some(other) = open.last().filter(|_| !is_stall || open.len() >= settled) {
+    } else if let Some(other) = open.last().filter(|_| !prevails) {
         let others = sorting::set(open.iter().flat_map(|event| &event.candidates).filter(|it| **it != main.cause));
-        (Some(wording::others_open(open.len(), other)), [&main.cause].into_iter().chain(others).copied().collect())
+        (Some(wording::others_open(rivals, other)), [&main.cause].into_iter().chain(others).copied().collect())
     } else if main.cause == Cause::Joined && !has_all_members && !has_broker {
         (Some(wording::ONLY_JOINS.into()), vec![Cause::Joined, Cause::SessionTimeout, Cause::InstanceFenced])
     } else {

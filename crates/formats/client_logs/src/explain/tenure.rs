@@ -74,6 +74,13 @@ impl<'a> Client<'a> {
                 }
                 self.timeout = Some(*line);
             }
+            // kafka-python 2.0 never logs its member id, and Sarama does only when a session ends.
+            Fact::Joined { .. } if line.source.library == Library::Other && line.id.is_none() => {
+                *self = Self { stay: self.stay + 1, ..Self::default() };
+            }
+            Fact::Rejoining(Reason::AlreadyRebalancing) if line.source.library == Library::Other => {
+                self.id = line.id.or(self.id);
+            }
             _ => {}
         }
         if line.id.is_some() {
@@ -86,9 +93,15 @@ impl<'a> Client<'a> {
 /// Applications log librdkafka's error again when they next poll, and Java then logs by how much it was late.
 fn is_same_timeout(earlier: &Line, later: &Line) -> bool {
     match (earlier.fact(), later.fact()) {
-        (Fact::PollTimeout { exceeded_by_ms: first, .. }, Fact::PollTimeout { exceeded_by_ms: Some(second), .. }) => {
-            first.is_none_or(|first| first == *second)
-                && (earlier.observation.text != later.observation.text || later.is_within(REQUEST_MS, earlier.time_ms))
+        (
+            Fact::PollTimeout { exceeded_by_ms: first, is_echo: was_echo, .. },
+            Fact::PollTimeout { exceeded_by_ms: Some(second), is_echo, .. },
+        ) => {
+            // Two lines in the same wording may differ only in the fields that their layout appends.
+            let is_reworded = was_echo != is_echo
+                || first.is_none()
+                || (earlier.observation.text != later.observation.text && later.time_ms.is_none());
+            first.is_none_or(|first| first == *second) && (is_reworded || later.is_within(REQUEST_MS, earlier.time_ms))
         }
         _ => later.is_within(REQUEST_MS, earlier.time_ms),
     }

@@ -2,7 +2,8 @@
 
 use super::finding::{Doubt, Finding, Verdict};
 use super::roster::known_name;
-use crate::incident::{Cause, Event, Incident, Protocol};
+use crate::incident::{Cause, Event, Generations, Incident, Protocol};
+use crate::observation::OtherLibrary;
 
 pub const UNLISTED: &str = "Kafka's lines name the trigger, but not what was behind it. The log of the application \
     or tool that did this would tell.";
@@ -60,10 +61,21 @@ pub fn title(verdict: Verdict, who: &str, is_known: bool) -> String {
     format!("{who} {action}")
 }
 
-/// What is open, and which log would settle it.
-pub fn missing(doubt: Doubt, member: Option<&str>) -> String {
+/// The notice that names a library whose log is only partly read.
+pub fn partly_read(library: OtherLibrary, has_broker: bool) -> String {
+    let request = if has_broker {
+        ""
+    } else {
+        " Add the broker's GroupCoordinator log at INFO, which explains rebalances for every library."
+    };
+    format!("These logs have lines from {}, of which only some joins and errors can be read.{request}", library.name())
+}
+
+/// What is open, and which log would settle it. `library` is set if a partly read library logged the event.
+pub fn missing(doubt: Doubt, member: Option<&str>, library: Option<OtherLibrary>) -> String {
     const LEVEL: &str = "at INFO (librdkafka: debug=cgrp)";
     let open = match doubt {
+        Doubt::Unexplained if library.is_some() => "The lines that could be read do not give the cause",
         Doubt::Unexplained => "These lines are the same whether another member joined, left or died",
         Doubt::Rejoined => "The broker does not say why the member rejoined",
         Doubt::MetadataChanged => "Metadata changes when partitions are added, and also when a broker restarts",
@@ -84,6 +96,10 @@ pub fn missing(doubt: Doubt, member: Option<&str>) -> String {
     };
     let own = format!("The log of {} {LEVEL}", member.unwrap_or("that client"));
     let log = match doubt {
+        Doubt::LeftWithoutReason | Doubt::Late | Doubt::UnwitnessedExpiry if library.is_some() => {
+            "The application's own log".into()
+        }
+        Doubt::Evicted if library.is_some() => "The broker's GroupCoordinator log at INFO".into(),
         Doubt::Rejoined | Doubt::MetadataChanged => format!("The logs of all members {LEVEL}"),
         Doubt::Replaced | Doubt::Late | Doubt::LeftWithoutReason | Doubt::UnwitnessedExpiry => own,
         Doubt::Vanished | Doubt::Evicted => format!("{own} and the broker's log"),
@@ -120,6 +136,9 @@ pub fn describe(incident: &mut Incident, findings: &[Finding], shown: &[usize]) 
     let verdict = findings[incident.main_event].verdict;
     incident.headline = headline(incident, verdict, shown);
     incident.detail = detail(incident, findings, shown);
+    if let Some(generations) = incident.generations {
+        incident.detail = format!("{} {}", incident.detail, rise(generations, incident.protocol));
+    }
     let (advice, lesson) = remedy(incident);
     incident.lesson = lesson;
     incident.advice = match slowest_poll(incident) {
@@ -129,6 +148,13 @@ pub fn describe(incident: &mut Incident, findings: &[Finding], shown: &[usize]) 
         None if verdict.doubt().is_some() => "Settle the cause before you change a config.".into(),
         None => advice.into(),
     };
+}
+
+fn rise(Generations { first, last, duration_ms, .. }: Generations, protocol: Option<Protocol>) -> String {
+    let counter = if protocol == Some(Protocol::Consumer) { "epoch" } else { "generation" };
+    let time = duration_ms.filter(|time_ms| *time_ms > 0).map(|time_ms| format!(" in {}", duration(time_ms)));
+    let time = time.unwrap_or_default();
+    format!("The {counter} rose from {first} to {last}{time}, so the events listed are only some of the rebalances.")
 }
 
 fn is_producer(incident: &Incident) -> bool {
@@ -154,11 +180,11 @@ fn headline(incident: &Incident, verdict: Verdict, shown: &[usize]) -> String {
         Verdict::Certain(Cause::InstanceFenced) => " with another consumer",
         _ => "",
     };
-    let times = if shown.len() > members.len().max(1) {
-        format!(" {} times", units::grouped(shown.len()))
-    } else {
-        String::new()
+    let count = match incident.generations {
+        Some(generations) if verdict == Verdict::Open(Doubt::Unexplained) => generations.rebalances,
+        _ => shown.len(),
     };
+    let times = if count > members.len().max(1) { format!(" {} times", units::grouped(count)) } else { String::new() };
     format!("{}{outcome}{times}", title(verdict, &who, false))
 }
 
@@ -196,7 +222,7 @@ fn detail(incident: &Incident, findings: &[Finding], shown: &[usize]) -> String 
     }];
     if matches!(incident.main, Cause::Left | Cause::PollTimeout | Cause::SessionTimeout) && incident.events.len() > 1 {
         let is_one_each = !findings.iter().any(|finding| finding.may_share_rebalance || finding.is_harmless);
-        let noun = if is_one_each { "rebalances" } else { "events" };
+        let noun = if is_one_each && incident.generations.is_none() { "rebalances" } else { "events" };
         sentences.push(format!(
             "That caused {} of the {} {noun}.",
             with_returns(&incident.events, shown),

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::mem::discriminant;
 
+use super::author::Author;
 use super::statement::Statement;
 use super::stream::{Item, Stream, Writer};
 use crate::observation::{Fact, Library, Role};
@@ -14,12 +15,14 @@ pub fn attribute(stream: &mut Stream) {
     items.retain_mut(|item| {
         let Statement::Fact(fact) = &item.statement else { return false };
         let author = &writers[item.writer].author;
+        let other_client = known.only_other_client(author, writers);
         let writer = match &author.client_id {
             _ if is_complete(&writers[item.writer]) => Some(item.writer),
             Some(client_id) => known.by_client_id.get(&(author.role, client_id.as_str())).copied().flatten(),
             None if author.role == Role::Broker => {
                 item.member_id.as_ref().and_then(|member| known.by_member_id.get(member).copied()).or(Some(item.writer))
             }
+            None if other_client.is_some() => other_client,
             None if known.kinds.iter().any(|kind| is_same_kind(kind, fact)) => None,
             None => match (known.by_kind.get(&(author.role, author.library)), fact) {
                 // Without a name, these could come from any thread of a listener container.
@@ -36,7 +39,11 @@ pub fn attribute(stream: &mut Stream) {
 /// Whether the writer's lines say whom they are about.
 pub fn is_complete(Writer { author, .. }: &Writer) -> bool {
     let has_subject = author.group.is_some() || author.transactional_id.is_some();
-    author.is_named() && (has_subject || author.library == Library::Librdkafka)
+    match author.library {
+        Library::Java => author.is_named() && has_subject,
+        Library::Librdkafka => author.is_named(),
+        Library::Other => has_subject,
+    }
 }
 
 fn is_same_kind(one: &Fact, other: &Fact) -> bool {
@@ -76,5 +83,13 @@ impl<'a> Known<'a> {
             }
         }
         known
+    }
+
+    /// The only client of a partly read library, if the line fits it. Its first lines may have been taken for Java's.
+    fn only_other_client(&self, author: &Author, writers: &[Writer]) -> Option<usize> {
+        let only = (*self.by_kind.get(&(author.role, Library::Other))?)?;
+        let has_its_wording = author.library == Library::Other
+            || (author.library == Library::Java && !self.by_kind.contains_key(&(author.role, Library::Java)));
+        (has_its_wording && (author.group.is_none() || author.group == writers[only].group)).then_some(only)
     }
 }

@@ -4,16 +4,17 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use super::json::Record;
+use super::patterns::has_message;
 use super::stamp::Stamp;
-use super::template::{find, head};
-use crate::limits::{NAME_BYTES_MAX, SOURCES_MAX};
+use super::template::{find, first_word, head, labeled};
+use crate::limits::{LINE_BYTES_MAX, NAME_BYTES_MAX, SOURCES_MAX};
 
 /// Records inside records, such as an encoder's inside Docker's inside a collector's.
 const DEPTH_MAX: usize = 3;
 /// What may stand before a record, such as a container runtime's time and stream.
 const PREFIX_BYTES_MAX: usize = 120;
 /// The size of a record that is spread over several lines.
-const SPREAD_BYTES_MAX: usize = 64 << 10;
+const SPREAD_BYTES_MAX: usize = LINE_BYTES_MAX;
 const LEVELS: [&str; 8] = ["trace", "debug", "info", "notice", "warn", "warning", "error", "fatal"];
 
 /// A line as the application wrote it, and what its envelope said.
@@ -28,6 +29,11 @@ pub struct Line<'a> {
     pub handle: Option<&'a str>,
     /// Whether this is a further line of one record.
     pub is_continued: bool,
+    pub logger: Option<&'a str>,
+    /// The JSON record that holds the line, with its other fields. Empty if there is none, or it is inside another.
+    pub record: &'a str,
+    /// Whether the line or its time comes from JSON of an unknown shape.
+    pub is_unknown_json: bool,
 }
 
 type Sink<'s> = &'s mut dyn FnMut(Line<'_>);
@@ -83,7 +89,7 @@ impl Envelopes {
             self.pod.clone_from(&self.section);
             return;
         }
-        let prefixed = self.split_prefix(text);
+        let prefixed = self.split_prefix(text).or_else(|| Some((logfmt_pod(text)?, text)));
         // Some tools put the prefix only on the first line of an entry.
         if !text.starts_with([' ', '\t']) {
             prefixed.map_or(self.section.as_str(), |(pod, _)| pod).clone_into(&mut self.pod);
@@ -118,6 +124,11 @@ impl Envelopes {
     }
 }
 
+fn logfmt_pod(text: &str) -> Option<&str> {
+    split_name(text).filter(|(_, rest)| rest.starts_with('='))?;
+    labeled(text, &["pod", "pod_name"]).map(first_word)
+}
+
 fn indentation(text: &str) -> usize {
     head(text, PREFIX_BYTES_MAX).bytes().take_while(u8::is_ascii_whitespace).count()
 }
@@ -136,36 +147,76 @@ fn starts_entry(text: &str) -> bool {
 /// Passes on the lines inside the JSON records of a line, or else the line itself.
 fn open_records(line: Line<'_>, depth: usize, sink: Sink<'_>) {
     let first = record_start(line.text).filter(|_| depth < DEPTH_MAX).and_then(|start| {
-        // An export may wrap its records in an object.
-        let text = &line.text[start..];
-        Some((start, Record::read(text).or_else(|| Record::read(&text[find(text, "[{")? + 1..]))?))
+        // The first records of an export that is cut off are still whole.
+        let read_at = |start: usize| Some((start, Record::read(&line.text[start..])?));
+        read_at(start).or_else(|| read_at(start + find(&line.text[start..], "[{")? + 1))
     });
-    let Some((start, first)) = first else {
-        for (index, text) in unescaped(line.text).split('\n').enumerate() {
-            sink(Line { text, is_continued: line.is_continued || index > 0, ..line });
-        }
-        return;
-    };
-    let outer_stamp = line.stamp.or_else(|| Stamp::find(&line.text[..start]));
-    let mut next = Some(first);
+    let Some((start, first)) = first else { return open_text(line, sink) };
+    let stamp = line.stamp.or_else(|| Stamp::find(line.text[..start].split('{').next()?));
+    let (mut next, mut text) = (Some(first), &line.text[start..]);
     while let Some((record, rest)) = next {
-        let pod = if line.pod.is_empty() { head(record.pod().unwrap_or_default(), NAME_BYTES_MAX) } else { line.pod };
-        let (stamp, handle) = (Stamp::better(outer_stamp, record.stamp()), record.handle.as_deref().or(line.handle));
-        let texts = record.message().lines().chain(record.traces.iter().flat_map(|trace| trace.lines()));
-        for (index, text) in texts.map(without_colors).enumerate() {
-            let is_continued = line.is_continued || index > 0;
-            open_records(Line { number: line.number, text: &text, pod, stamp, handle, is_continued }, depth + 1, sink);
-        }
-        next = Some(rest.trim_start_matches([',', ' '])).filter(|rest| rest.starts_with('{')).and_then(Record::read);
+        let stamp = Stamp::better(stamp, record.stamp());
+        open_record(&record, Line { stamp, record: &text[..text.len() - rest.len()], ..line }, depth, sink);
+        text = rest.trim_start_matches([',', ' ']);
+        next = Some(text).filter(|text| text.starts_with('{')).and_then(Record::read);
+    }
+    if has_message(text) {
+        open_text(Line { text, stamp, ..line }, sink);
     }
 }
 
-/// JSON after a log level is the application's data, not a record.
+/// Passes on the message and the stack traces. Unless one of them is known, the other fields and arrays follow.
+fn open_record(record: &Record<'_>, outer: Line<'_>, depth: usize, sink: Sink<'_>) {
+    let pod = if outer.pod.is_empty() { head(record.pod().unwrap_or_default(), NAME_BYTES_MAX) } else { outer.pod };
+    let mut line = Line { pod, handle: record.handle.as_deref().or(outer.handle), logger: record.logger(), ..outer };
+    let lacks_time = || line.stamp.is_none() && Stamp::find(head(record.message(), PREFIX_BYTES_MAX)).is_none();
+    if record.guessed_stamp.is_some() && lacks_time() {
+        (line.stamp, line.is_unknown_json) = (record.guessed_stamp, true);
+    }
+    let mut texts = std::iter::once(record.message()).chain(record.traces.iter().map(AsRef::as_ref));
+    open_entry(&mut texts.clone().flat_map(str::lines), line, depth, sink);
+    if (record.strays.is_empty() && record.children.is_empty()) || texts.any(has_message) {
+        return;
+    }
+    for stray in &record.strays {
+        open_entry(&mut stray.lines(), Line { is_unknown_json: true, ..line }, depth, sink);
+    }
+    for child in &record.children {
+        let has_own_time = child.stamp().or(child.guessed_stamp).is_some()
+            || Stamp::find(head(child.message(), PREFIX_BYTES_MAX)).is_some();
+        let mut inner = Line { record: "", ..line };
+        // The time of a whole export says nothing about a record that has its own.
+        if has_own_time {
+            (inner.stamp, inner.is_unknown_json) = (child.stamp(), outer.is_unknown_json);
+        }
+        open_record(child, inner, depth, sink);
+    }
+}
+
+fn open_entry(texts: &mut dyn Iterator<Item = &str>, line: Line<'_>, depth: usize, sink: Sink<'_>) {
+    for (index, text) in texts.map(without_colors).enumerate() {
+        open_records(Line { text: &text, is_continued: line.is_continued || index > 0, ..line }, depth + 1, sink);
+    }
+}
+
+/// Passes on a line that holds no record. It may still be JSON, or a line of indented JSON.
+fn open_text(line: Line<'_>, sink: Sink<'_>) {
+    let content = line.text.trim_start_matches(['[', '{', ' ', '\t']);
+    let is_unknown_json = line.is_unknown_json || (content.starts_with('"') && content.len() < line.text.len());
+    for (index, text) in unescaped(line.text).split('\n').enumerate() {
+        sink(Line { text, is_continued: line.is_continued || index > 0, is_unknown_json, ..line });
+    }
+}
+
+/// JSON after a log level or a known message is the application's data, not a record.
 fn record_start(text: &str) -> Option<usize> {
+    if text.starts_with("[\"") || text.starts_with("[[\"") {
+        return Some(0);
+    }
     let start = head(text, PREFIX_BYTES_MAX).find('{')?;
     let is_level = |word: &str| LEVELS.iter().any(|level| level.eq_ignore_ascii_case(word));
     let is_object = text[start + 1..].trim_start().starts_with('"');
-    (is_object && !text[..start].split([' ', '[', ']']).any(is_level)).then_some(start)
+    (is_object && !text[..start].split([' ', '[', ']']).any(is_level) && !has_message(&text[..start])).then_some(start)
 }
 
 /// Undoes the quoting of logfmt, CSV and JSON that could not be read as a record.

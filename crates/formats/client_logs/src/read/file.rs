@@ -1,13 +1,13 @@
 //! Reads one file, from its bytes to its sources, within what the other files have left of the limits.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::envelope::{Envelopes, Line};
 use super::stream::Stream;
 use super::unpack::{Lines, Unpacker};
 use super::{direction, sources};
 use crate::limits::{INPUT_BYTES_MAX, KEPT_BYTES_MAX, OBSERVATIONS_MAX, SOURCES_MAX, TooLarge};
-use crate::observation::Source;
+use crate::observation::{OtherLibrary, Source};
 
 /// What counts against the limits.
 #[derive(Clone, Copy, Debug, Default)]
@@ -46,6 +46,9 @@ pub struct ReadFile {
     pub sources: Vec<Source>,
     pub lines: u32,
     pub is_newest_first: bool,
+    pub other_libraries: BTreeSet<OtherLibrary>,
+    /// Whether JSON of an unknown shape may have hidden or distorted an event.
+    pub has_unknown_json: bool,
     /// Why a part of it was not read.
     pub problem: Option<String>,
     pub usage: Usage,
@@ -64,6 +67,8 @@ pub struct OpenFile {
 struct Pods {
     streams: BTreeMap<String, Stream>,
     usage: Usage,
+    has_unknown_json: bool,
+    has_message_in_unknown_json: bool,
 }
 
 impl Pods {
@@ -77,6 +82,8 @@ impl Pods {
         };
         let (items, kept_bytes, writers) = (stream.items.len(), stream.kept_bytes, stream.writers.len());
         stream.read(line);
+        self.has_unknown_json |= line.is_unknown_json;
+        self.has_message_in_unknown_json |= line.is_unknown_json && stream.items.len() > items;
         self.usage.observations += stream.items.len() - items;
         self.usage.kept_bytes += stream.kept_bytes - kept_bytes;
         self.usage.sources += stream.writers.len() - writers;
@@ -108,11 +115,19 @@ impl OpenFile {
         envelopes.flush(&mut |line| pods.read(line));
         used_by_others.plus(pods.usage).check()?;
         let (mut sources, mut is_newest_first) = (Vec::new(), false);
+        let mut other_libraries = BTreeSet::new();
         for (pod, mut stream) in pods.streams {
+            // In the log of a broker or of another client, a library's name alone is more likely an id or a path.
+            if !stream.writers.iter().any(|writer| writer.author.is_named()) {
+                other_libraries.append(&mut stream.libraries.seen);
+            }
             is_newest_first |= stream.items.len() > 1 && direction::put_oldest_first(&mut stream);
             sources.append(&mut sources::of_stream(stream, &pod));
         }
         let problem = unpacker.problem().or_else(|| lines.problem()).map(|problem| format!("{name} {problem}"));
-        Ok(ReadFile { name, sources, lines: envelopes.line_count, is_newest_first, problem, usage: pods.usage })
+        other_libraries.extend(sources.iter().filter_map(|source| source.other_library));
+        let has_unknown_json = pods.has_message_in_unknown_json || (pods.has_unknown_json && sources.is_empty());
+        let (lines, usage) = (envelopes.line_count, pods.usage);
+        Ok(ReadFile { name, sources, lines, is_newest_first, other_libraries, has_unknown_json, problem, usage })
     }
 }

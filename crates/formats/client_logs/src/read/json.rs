@@ -3,16 +3,35 @@
 use std::borrow::Cow;
 use std::fmt;
 
-use serde::de::{DeserializeSeed, Deserializer, IgnoredAny, MapAccess, SeqAccess, Visitor};
+use serde::de::{DeserializeSeed, Deserializer, MapAccess, SeqAccess, Visitor};
 
-use super::stamp::Stamp;
+use super::patterns::has_message;
+use super::stamp::{STAMP_BYTES_MAX, Stamp};
+use crate::observation::Clock;
 
 /// In each list, an earlier name takes precedence. Case is ignored.
-const MESSAGES: &[&str] =
-    &["message", "msg", "@m", "@message", "formattedMessage", "short_message", "log", "textPayload", "body", "line"];
-const TIMES: &[&str] = &["@timestamp", "timestamp", "time", "ts", "@t", "timeMillis", "asctime", "date", "_time"];
+const MESSAGES: &[&str] = &[
+    "message",
+    "msg",
+    "@m",
+    "@message",
+    "formattedMessage",
+    "short_message",
+    "log",
+    "textPayload",
+    "body",
+    "line",
+    "event",
+    "_raw",
+];
+const TIMES: &[&str] =
+    &["@timestamp", "timestamp", "time", "ts", "@t", "timeMillis", "asctime", "date", "_time", "timeUnixNano"];
 const PODS: &[&str] = &["pod_name", "podName", "pod", "logStreamName", "container_name", "hostname", "host"];
+const LOGGERS: &[&str] = &["logger", "logger_name", "name"];
 const TRACES: &[&str] = &["stack_trace", "stacktrace", "exception", "thrown", "throwable", "error", "err", "@x"];
+
+/// Loki lists its entries under this name, each as a time and a line.
+const ROWS: &str = "values";
 
 /// A value with the rank of its name.
 type Ranked<T> = Option<(usize, T)>;
@@ -27,14 +46,29 @@ pub struct Record<'a> {
     /// librdkafka's name for the client, if it is in a field of its own.
     pub handle: Option<Cow<'a, str>>,
     pub traces: Vec<Cow<'a, str>>,
+    logger: Ranked<Cow<'a, str>>,
+    /// The first time in a field of an unknown name.
+    pub guessed_stamp: Option<Stamp>,
+    /// Known messages in fields of unknown names.
+    pub strays: Vec<Cow<'a, str>>,
+    /// The records in its arrays, as in the response of a log store.
+    pub children: Vec<Record<'a>>,
 }
 
 impl<'a> Record<'a> {
     /// The record with which `text` starts, if it has a message, and the text after it.
     pub fn read(text: &'a str) -> Option<(Record<'a>, &'a str)> {
         let mut records = serde_json::Deserializer::from_str(text).into_iter::<Record<'a>>();
-        let record = records.next()?.ok().filter(|record| record.message.is_some())?;
+        let record = records.next()?.ok().filter(Record::has_text)?;
         Some((record, text.get(records.byte_offset()..)?))
+    }
+
+    fn has_text(&self) -> bool {
+        self.message.is_some() || !self.strays.is_empty() || !self.children.is_empty()
+    }
+
+    pub fn logger(&self) -> Option<&str> {
+        self.logger.as_ref().map(|(_, name)| name.as_ref())
     }
 
     pub fn message(&self) -> &str {
@@ -61,7 +95,7 @@ impl<'a> serde::Deserialize<'a> for Record<'a> {
     }
 }
 
-/// Visits one value at any depth, without building a tree.
+/// Visits one value at any depth, and keeps only what a record needs.
 struct Field<'r, 'a> {
     record: &'r mut Record<'a>,
     parent: &'r str,
@@ -74,19 +108,32 @@ impl<'a> Field<'_, 'a> {
         if rank(TRACES, name).or(rank(TRACES, parent)).is_some() {
             record.traces.push(text);
         } else if let Some(rank) = rank(MESSAGES, name) {
-            offer(&mut record.message, rank, text);
+            record.strays.extend(offer(&mut record.message, rank, text).filter(|text| has_message(text)));
         } else if let Some((rank, stamp)) = rank(TIMES, name).and_then(|rank| Some((rank, Stamp::find(&text)?))) {
             offer(&mut record.stamp, rank, stamp);
         } else if let Some(rank) = rank(PODS, if name == "name" { parent } else { name }) {
             offer(&mut record.pod, rank, text);
         } else if text.rsplit_once('#').is_some_and(|(_, end)| matches!(end.get(..9), Some("consumer-" | "producer-")))
+            && !has_message(&text)
         {
             record.handle = Some(text);
+        } else if let Some(stamp) = whole_stamp(&text) {
+            if name == ROWS {
+                offer(&mut record.stamp, TIMES.len(), stamp);
+            } else {
+                record.guessed_stamp.get_or_insert(stamp);
+            }
+        } else if name == ROWS {
+            offer(&mut record.message, MESSAGES.len(), text);
+        } else if text.contains(' ') && has_message(&text) {
+            record.strays.push(text);
+        } else if let Some(rank) = rank(LOGGERS, name) {
+            offer(&mut record.logger, rank, text);
         }
     }
 
     fn take_number(self, number: &dyn fmt::Display) {
-        if rank(TIMES, self.name).is_some() {
+        if rank(TIMES, self.name).is_some() || ["time", "Time", "created"].iter().any(|word| self.name.contains(word)) {
             self.take(number.to_string().into());
         }
     }
@@ -96,10 +143,18 @@ fn rank(names: &[&str], name: &str) -> Option<usize> {
     names.iter().position(|known| known.eq_ignore_ascii_case(name))
 }
 
-fn offer<T>(place: &mut Ranked<T>, rank: usize, value: T) {
-    if place.as_ref().is_none_or(|(held, _)| rank < *held) {
-        *place = Some((rank, value));
+/// The time, if the text is nothing but a date and a time.
+fn whole_stamp(text: &str) -> Option<Stamp> {
+    let may_be_stamp = text.len() <= STAMP_BYTES_MAX && text.starts_with(|sign: char| sign.is_ascii_digit());
+    may_be_stamp.then(|| Stamp::find(text))?.filter(|stamp| stamp.clock > Clock::TimeOfDay && !has_message(text))
+}
+
+/// Keeps the value whose name takes precedence, and returns the other one.
+fn offer<T>(place: &mut Ranked<T>, rank: usize, value: T) -> Option<T> {
+    if place.as_ref().is_some_and(|(held, _)| *held <= rank) {
+        return Some(value);
     }
+    place.replace((rank, value)).map(|(_, displaced)| displaced)
 }
 
 impl<'a> DeserializeSeed<'a> for Field<'_, 'a> {
@@ -125,13 +180,27 @@ impl<'a> Visitor<'a> for Field<'_, 'a> {
             // `host.name` means the same as `name` inside `host`.
             let mut path = key.rsplit('.');
             let (name, parent) = (path.next().unwrap_or_default(), path.next().unwrap_or(self.name));
+            // OTLP wraps each value in its type.
+            let name = if name == "stringValue" { parent } else { name };
             map.next_value_seed(Field { record: &mut *self.record, parent, name })?;
         }
         Ok(())
     }
 
-    fn visit_seq<A: SeqAccess<'a>>(self, items: A) -> Result<(), A::Error> {
-        IgnoredAny.visit_seq(items).map(drop)
+    fn visit_seq<A: SeqAccess<'a>>(self, mut items: A) -> Result<(), A::Error> {
+        let Field { record, parent, name } = self;
+        let mut item = Record::default();
+        while items.next_element_seed(Field { record: &mut item, parent, name })?.is_some() {
+            let item = std::mem::take(&mut item);
+            if item.has_text() {
+                record.children.push(item);
+            } else {
+                // In a row of a table, the time is in a cell next to the message.
+                record.stamp = record.stamp.or(item.stamp.map(|(_, stamp)| (TIMES.len(), stamp)));
+                record.guessed_stamp = record.guessed_stamp.or(item.guessed_stamp);
+            }
+        }
+        Ok(())
     }
 
     fn visit_borrowed_str<E>(self, text: &'a str) -> Result<(), E> {

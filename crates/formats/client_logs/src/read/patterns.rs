@@ -6,13 +6,14 @@
 mod broker;
 mod java;
 mod librdkafka;
+mod others;
 
 use std::sync::LazyLock;
 
 use super::statement::{Fragment, Pattern, Statement};
 use super::template::{Fields, head};
 use crate::limits::NAME_BYTES_MAX;
-use crate::observation::{Fact, Library, Role};
+use crate::observation::{Fact, Library, OtherLibrary, Role};
 use crate::quote;
 
 /// Templates are indexed by their first bytes.
@@ -33,12 +34,21 @@ pub struct Message<'a> {
     pub statement: Option<Statement>,
 }
 
+/// What the search of a line found.
+#[derive(Default)]
+pub struct Scan<'a> {
+    pub message: Option<Message<'a>>,
+    /// The partly read library that the message, or a mark before it, points to.
+    pub other_library: Option<OtherLibrary>,
+}
+
 struct Entry {
     template: &'static str,
     /// The template up to its first hole.
     opening: &'static [u8],
     role: Role,
     library: Library,
+    other_library: Option<OtherLibrary>,
     reading: Reading,
 }
 
@@ -49,6 +59,8 @@ enum Reading {
     AfterGroup(fn(&mut Fields<'_>) -> Option<Fact>),
     Fragment(fn(&mut Fields<'_>) -> Option<Fragment>),
     Config,
+    /// It only identifies a library, so the search goes on.
+    Mark,
 }
 
 fn index() -> Vec<Vec<Entry>> {
@@ -68,11 +80,17 @@ fn index() -> Vec<Vec<Entry>> {
         (Role::Broker, Library::Java, facts(broker::COORDINATORS)),
     ];
     let mut buckets: Vec<Vec<Entry>> = (0..1 << BUCKET_BITS).map(|_| Vec::new()).collect();
-    for (role, library, table) in tables {
+    let marks =
+        others::MARKS.iter().map(|&(other, marks)| (other, marks.iter().map(|&it| (it, Reading::Mark)).collect()));
+    let others = marks.chain(others::CONSUMERS.iter().map(|&(other, table)| (other, facts(table))));
+    // These come first, because some of them extend a message of Java.
+    let others = others.map(|(other, table)| (Some(other), (Role::Consumer, Library::Other, table)));
+    for (other_library, (role, library, table)) in others.chain(tables.map(|table| (None, table))) {
         for (template, reading) in table {
             let opening = template.split('<').next().unwrap_or_default().as_bytes();
             let key = opening.first_chunk::<KEY_BYTES>().expect("a template starts with a literal");
-            buckets[bucket(u32::from_be_bytes(*key))].push(Entry { template, opening, role, library, reading });
+            let entry = Entry { template, opening, role, library, other_library, reading };
+            buckets[bucket(u32::from_be_bytes(*key))].push(entry);
         }
     }
     buckets
@@ -83,7 +101,12 @@ fn bucket(key: u32) -> usize {
     (key.wrapping_mul(0x9e37_79b1) >> (u32::BITS - BUCKET_BITS)) as usize
 }
 
-pub fn recognize(line: &str) -> Option<Message<'_>> {
+pub fn has_message(text: &str) -> bool {
+    scan(text).message.is_some()
+}
+
+pub fn scan(line: &str) -> Scan<'_> {
+    let mut found = Scan::default();
     let (buckets, bytes) = (INDEX.as_slice(), line.as_bytes());
     let (mut key, mut attempts) = (0, 0);
     for (end, &byte) in bytes.iter().enumerate() {
@@ -94,13 +117,21 @@ pub fn recognize(line: &str) -> Option<Message<'_>> {
                 continue;
             }
             attempts += 1;
-            let message = entry.read(line, start);
-            if message.is_some() || attempts == ATTEMPTS_MAX {
-                return message;
+            if let Some(message) = entry.read(line, start) {
+                let is_vaguer = entry.other_library == Some(OtherLibrary::Python) && found.other_library.is_some();
+                found.other_library = entry.other_library.filter(|_| !is_vaguer).or(found.other_library);
+                found.message = Some(message).filter(|_| !matches!(entry.reading, Reading::Mark));
+            }
+            if found.message.is_some() || attempts == ATTEMPTS_MAX {
+                return found;
             }
         }
     }
-    None
+    found
+}
+
+fn is_in_name(sign: char) -> bool {
+    sign.is_alphanumeric() || matches!(sign, '.' | '-' | '_')
 }
 
 impl Entry {
@@ -118,6 +149,14 @@ impl Entry {
                 read(&mut fields).map(Statement::Fact)
             }
             Reading::Fragment(read) => read(&mut fields).map(Statement::Fragment),
+            Reading::Mark => {
+                let runs_on = self.template.ends_with(char::is_alphabetic)
+                    && text.strip_prefix(self.template).is_some_and(|rest| rest.starts_with(is_in_name));
+                if runs_on || (self.template.starts_with(is_in_name) && before.ends_with(is_in_name)) {
+                    return None;
+                }
+                None
+            }
             Reading::Config if before.ends_with('.') => return None,
             Reading::Config => {
                 let value = text[self.template.len()..].strip_prefix(" = ")?;

@@ -49,10 +49,16 @@ fn drop_repeats(items: &mut Vec<Item>) {
     });
 }
 
-fn blank_source(Writer { author, group, .. }: &Writer, startup: Startup, pod: &str, clock: Clock) -> Source {
+fn blank_source(
+    Writer { author, group, other_library, .. }: &Writer,
+    startup: Startup,
+    pod: &str,
+    clock: Clock,
+) -> Source {
     let mut source = Source {
         role: author.role,
         library: author.library,
+        other_library: *other_library,
         version: startup.version,
         client_id: author.client_id.clone(),
         group: group.clone(),

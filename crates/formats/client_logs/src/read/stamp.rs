@@ -3,6 +3,8 @@
 use crate::observation::Clock;
 
 pub const DAY_MS: i64 = 86_400_000;
+/// The length of a timestamp with nanoseconds and a zone.
+pub const STAMP_BYTES_MAX: usize = 40;
 const MONTHS: [&str; 12] = ["jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"];
 const UTC: Clock = Clock::Zoned { offset_minutes: 0 };
 /// The length of `hh:mm:ss`.

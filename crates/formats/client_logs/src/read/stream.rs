@@ -4,11 +4,12 @@ use std::collections::BTreeMap;
 
 use super::author::{self, Author};
 use super::envelope::Line;
-use super::patterns::{self, Message};
-use super::stamp::{Stamp, days_toward};
+use super::libraries::Libraries;
+use super::patterns::Message;
+use super::stamp::{STAMP_BYTES_MAX, Stamp, days_toward};
 use super::statement::{Fragment, Statement};
-use super::template::{find, head};
-use crate::observation::{Clock, Fact, Library, Role, Span};
+use super::template::{find, head, labeled};
+use crate::observation::{Clock, Fact, Library, OtherLibrary, Role, Span};
 use crate::quote;
 
 /// How far from the start or the end of a Kafka line its timestamp is looked for.
@@ -62,6 +63,7 @@ pub struct Writer {
     pub author: Author,
     /// librdkafka names its group only in some messages.
     pub group: Option<String>,
+    pub other_library: Option<OtherLibrary>,
     pub times: Times,
     /// The member id and epoch that it last gave.
     identity: (Option<String>, Option<i32>),
@@ -73,6 +75,7 @@ pub struct Stream {
     pub writers: Vec<Writer>,
     pub times: Times,
     pub kept_bytes: usize,
+    pub libraries: Libraries,
     indexes: BTreeMap<Author, usize>,
     entry: u32,
     /// The items that have their `stamp_below`.
@@ -89,8 +92,8 @@ impl Stream {
     }
 
     pub fn read(&mut self, line: Line<'_>) {
-        let message = patterns::recognize(line.text);
         let context = author::find(line.text).or_else(|| Some((author::find(line.handle?)?.0, 0)));
+        let message = self.libraries.read(line, context.is_some());
         let start = message_start(line.text, context.as_ref().map(|(_, start)| *start), message.as_ref());
         let author = match (context, &message) {
             (Some((author, _)), _) if author.is_bystander() => None,
@@ -107,6 +110,9 @@ impl Stream {
         let stamp = self.times.last.filter(|_| !is_named || line.number <= self.last_stamped_line + 1);
         let index = self.writer(author);
         let writer = &mut self.writers[index];
+        if writer.author.library == Library::Other {
+            writer.other_library = self.libraries.current;
+        }
         if let Some(stamp) = stamp {
             writer.times.add(stamp);
         }
@@ -161,7 +167,14 @@ fn find_stamp(line: Line<'_>, message_start: Option<usize>, is_named: bool) -> O
             let layout =
                 head(text, if start == 0 && is_named { LAYOUT_BYTES_MAX } else { start.min(LAYOUT_BYTES_MAX) });
             let end = &text[text.floor_char_boundary(text.len().saturating_sub(LAYOUT_BYTES_MAX))..];
-            Stamp::better(line.stamp, Stamp::find(layout)).or_else(|| is_named.then(|| Stamp::find(end))?)
+            let in_field = || {
+                labeled(text, &["timestamp", "time", "ts"])
+                    .map(|value| head(value, STAMP_BYTES_MAX))
+                    .and_then(Stamp::find)
+            };
+            Stamp::better(line.stamp, Stamp::find(layout))
+                .or_else(in_field)
+                .or_else(|| is_named.then(|| Stamp::find(end))?)
         }
         None if line.stamp.is_some() || text.starts_with('\t') => line.stamp,
         None => Stamp::find(head(text, OTHER_LAYOUT_BYTES_MAX)),
@@ -175,7 +188,7 @@ fn author_of(message: &Message<'_>) -> Author {
         role: *role,
         library: *library,
         client_id: fields.name("client"),
-        group: fields.name("group").filter(|_| *library == Library::Java),
+        group: fields.name("group").filter(|_| *library != Library::Librdkafka),
         transactional_id: fields.name("transaction"),
         ..Author::default()
     }

@@ -8,6 +8,8 @@ use std::str::FromStr;
 use crate::limits::NAME_BYTES_MAX;
 
 const SKIPPED_BYTES_MAX: usize = 1_000;
+/// How far into a record its fields are looked for.
+const LABELED_BYTES_MAX: usize = 4_000;
 
 /// The text of each hole.
 #[derive(Debug, Default)]
@@ -67,9 +69,21 @@ pub fn present(id: &str) -> Option<&str> {
     (!is_absent).then_some(id)
 }
 
-fn first_word(text: &str) -> &str {
+/// The text from the value of a field on. The field is written as in JSON, as in logfmt, or as `, name: value`.
+pub fn labeled<'a>(text: &'a str, names: &[&str]) -> Option<&'a str> {
+    const FORMS: [(&str, &str); 4] = [("\"", "\":"), (" ", "="), ("; ", ": "), (", ", ": ")];
+    let text = head(text, LABELED_BYTES_MAX);
+    names.iter().flat_map(|name| text.match_indices(name)).find_map(|(at, name)| {
+        let mut forms = FORMS.iter().filter(|(before, _)| at == 0 || text[..at].ends_with(before));
+        let value = forms.find_map(|(_, separator)| text[at + name.len()..].strip_prefix(separator))?;
+        let value = if text[..at].ends_with('"') { value.trim_start() } else { value };
+        Some(value.strip_prefix(['"', '\'']).unwrap_or(value))
+    })
+}
+
+pub fn first_word(text: &str) -> &str {
     let mut words = head(text, NAME_BYTES_MAX).split([' ', '\t', ';', ',', ')', '"', '\'']);
-    words.next().unwrap_or_default().trim_end_matches('.')
+    words.next().unwrap_or_default().trim_end_matches(['.', ':', '}'])
 }
 
 /// At most this many bytes from the start.

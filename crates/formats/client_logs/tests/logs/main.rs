@@ -5,6 +5,7 @@ mod files;
 mod fuzz;
 mod incidents;
 mod layouts;
+mod libraries;
 mod limits;
 mod messages;
 mod quotes;

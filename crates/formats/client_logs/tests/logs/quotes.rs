@@ -33,7 +33,9 @@ fn a_quote_ends_at_its_first_secret() {
     for (message, kept) in [(JAVA, "poll timeout has expired"), (LIBRDKAFKA, "exceeded by 2ms")] {
         for line in LINES.lines() {
             let json = explained(&line.replace("MESSAGE", message));
-            assert!(json.contains(kept) && json.contains("***") && !json.contains("hunter2"), "{line}\n{json}");
+            // The other fields of a JSON record are not quoted at all.
+            let is_marked = json.contains("***") || line.starts_with(r#"{"event""#);
+            assert!(json.contains(kept) && is_marked && !json.contains("hunter2"), "{line}\n{json}");
         }
     }
 }

@@ -23,6 +23,7 @@ pub const CONSUMER: &[Pattern] = &[
     ("Member <member> sending LeaveGroup request to coordinator <_> due to <rest>", leaving),
     ("Member <member> sending LeaveGroup request", |_| Some(Fact::Leaving(Reason::NotGiven))),
     ("consumer poll timeout has expired", poll_timeout),
+    ("Attempt to heartbeat failed for since member id <member> is not valid", |_| Some(Fact::Evicted)),
     ("Attempt to heartbeat with stale ", |_| None),
     ("Attempt to heartbeat with <_> failed due to FENCED_INSTANCE_ID", |_| Some(Fact::InstanceFenced)),
     ("Attempt to heartbeat with <_>, resetting generation", |_| Some(Fact::Evicted)),
@@ -72,6 +73,8 @@ pub const CONSUMER: &[Pattern] = &[
     ("Commit cannot be completed since the group has already rebalanced", |_| Some(Fact::Evicted)),
     ("Offset commit cannot be completed since the consumer is not part of", |_| Some(Fact::Evicted)),
     ("The coordinator is not aware of this member", |_| Some(Fact::Evicted)),
+    ("Offset commit cannot be completed since the consumer is undergoing a rebalance", already_rebalancing),
+    ("The group is rebalancing, so a rejoin is needed", already_rebalancing),
     ("MemberIdRequiredException: ", needs_member_id),
     ("FencedInstanceIdException: ", |_| Some(Fact::InstanceFenced)),
     ("The broker rejected this static consumer", |_| Some(Fact::InstanceFenced)),
@@ -99,6 +102,7 @@ pub const PRODUCER: &[Pattern] = &[
     ("InvalidProducerEpochException: Producer with transactionalId '<transaction>'", old_epoch),
     ("InvalidProducerEpochException: ", old_epoch),
     ("Producer attempted to produce with an old epoch", old_epoch),
+    ("Producer attempted an operation with an old epoch", old_epoch),
     ("ProducerFencedException: Producer with transactionalId '<transaction>'", fenced),
     ("ProducerFencedException: ", fenced),
     ("There is a newer producer with the same transactionalId", fenced),
@@ -142,11 +146,11 @@ fn rejoining(fields: &mut Fields<'_>) -> Option<Fact> {
     Some(Fact::Rejoining(reason(fields.rest())))
 }
 
-fn needs_member_id(_: &mut Fields<'_>) -> Option<Fact> {
+pub fn needs_member_id(_: &mut Fields<'_>) -> Option<Fact> {
     Some(Fact::Rejoining(Reason::MemberIdRequired))
 }
 
-fn already_rebalancing(_: &mut Fields<'_>) -> Option<Fact> {
+pub fn already_rebalancing(_: &mut Fields<'_>) -> Option<Fact> {
     Some(Fact::Rejoining(Reason::AlreadyRebalancing))
 }
 
@@ -154,8 +158,8 @@ fn leaving(fields: &mut Fields<'_>) -> Option<Fact> {
     Some(Fact::Leaving(reason(fields.rest())))
 }
 
-fn poll_timeout(_: &mut Fields<'_>) -> Option<Fact> {
-    Some(Fact::PollTimeout { interval_ms: None, exceeded_by_ms: None })
+pub fn poll_timeout(_: &mut Fields<'_>) -> Option<Fact> {
+    Some(Fact::PollTimeout { interval_ms: None, exceeded_by_ms: None, is_echo: false })
 }
 
 fn coordinator_found(fields: &mut Fields<'_>) -> Option<Fact> {

@@ -7,7 +7,7 @@ use crate::read::values::{named_partition, reason};
 
 pub const CONSUMER: &[Pattern] = &[
     // At the default level, and in the errors that an application gets.
-    ("Application maximum poll interval (<interval>ms) exceeded by <excess>ms", poll_timeout),
+    ("Application maximum poll interval (<interval>ms) exceeded by <excess>ms<rest>", poll_timeout),
     ("Local: Maximum application poll interval", poll_timeout),
     ("Consumer group session timed out", |_| Some(Fact::HeartbeatsUnanswered)),
     ("Static consumer fenced by other consumer", |_| Some(Fact::InstanceFenced)),
@@ -108,11 +108,12 @@ fn identified(fields: &mut Fields<'_>) -> Option<Fact> {
 }
 
 fn poll_timeout(fields: &mut Fields<'_>) -> Option<Fact> {
-    Some(Fact::PollTimeout { interval_ms: fields.number("interval"), exceeded_by_ms: fields.number("excess") })
+    let is_echo = !fields.rest().starts_with(" (adjust ");
+    Some(Fact::PollTimeout { interval_ms: fields.number("interval"), exceeded_by_ms: fields.number("excess"), is_echo })
 }
 
 /// A change from 0 is the first metadata.
-fn partition_count(fields: &mut Fields<'_>) -> Option<Fact> {
+pub fn partition_count(fields: &mut Fields<'_>) -> Option<Fact> {
     let before = fields.number("before").filter(|count| *count > 0);
     Some(Fact::PartitionCount { topic: fields.name("topic")?, before, count: fields.number("count")? })
 }

@@ -81,3 +81,15 @@ fn a_clock_that_cannot_be_checked_gets_a_notice() {
         assert_eq!((is_noticed, explanation.incidents[0].certain), (seconds != 60, seconds == 60), "at {seconds} s");
     }
 }
+
+#[test]
+fn one_open_event_does_not_outweigh_many_leaves() {
+    let leave =
+        |n| format!("{n}0 broker [Group g] Member m{n} has left group through request; client reason: is being closed");
+    let open = "1 broker Stabilized group g generation 7 with 20 members";
+    for (count, certain) in [(2, false), (18, true)] {
+        let leaves: Vec<_> = (1..=count).map(leave).collect();
+        let lines = std::iter::once(open).chain(leaves.iter().map(String::as_str));
+        assert_eq!(explain(&files(lines)).incidents[0].certain, certain, "{count} leaves");
+    }
+}

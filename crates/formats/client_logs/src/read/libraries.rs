@@ -1,0 +1,94 @@
+//! Notices the partly read libraries in a stream, and completes their messages from the fields around them.
+
+use std::collections::BTreeSet;
+
+use super::envelope::Line;
+use super::patterns::{self, Message, Scan};
+use super::statement::Statement;
+use super::template::{Fields, first_word, labeled};
+use crate::observation::{Fact, Library, OtherLibrary, Role};
+
+/// Each hole, and the names of its field in KafkaJS and franz-go.
+const FIELDS: [(&str, &[&str]); 3] =
+    [("<group>", &["groupId", "group"]), ("<member>", &["memberId", "member_id"]), ("<generation>", &["generation"])];
+/// How the other libraries name the group next to an error, or in a message of Java.
+const GROUP_PHRASES: [&str; 4] = [
+    "<_>for group <group>",
+    "<_>(Re-)joining group <group>",
+    "<_>Failed to join group <group>",
+    "<_>Failed to sync group <group>",
+];
+
+#[derive(Debug, Default)]
+pub struct Libraries {
+    pub seen: BTreeSet<OtherLibrary>,
+    /// The library of the latest client line, if that is a partly read one.
+    pub current: Option<OtherLibrary>,
+}
+
+impl Libraries {
+    /// The message of a line. One in Java's wording that names no client belongs to the library of the lines before.
+    pub fn read<'a>(&mut self, line: Line<'a>, names_client: bool) -> Option<Message<'a>> {
+        let Scan { message, other_library } = patterns::scan(line.text);
+        if names_client {
+            self.current = None;
+            return message;
+        }
+        if message.as_ref().is_some_and(|it| it.role == Role::Broker || it.library == Library::Librdkafka) {
+            return message;
+        }
+        let logger = line.logger.or_else(|| message.as_ref().and_then(|_| labeled(line.text, &["logger"])));
+        if let Some(library) = logger.and_then(|name| patterns::scan(name).other_library).or(other_library) {
+            self.note(library);
+        }
+        let mut message = message.or_else(|| franz_go_join(line).inspect(|_| self.note(OtherLibrary::FranzGo)))?;
+        if self.current.is_some() && matches!(message.statement, Some(Statement::Fact(_))) {
+            message.library = Library::Other;
+            complete(&mut message.fields, line);
+        }
+        Some(message)
+    }
+
+    fn note(&mut self, library: OtherLibrary) {
+        let is_known_python = |library| matches!(library, OtherLibrary::KafkaPython | OtherLibrary::Aiokafka);
+        if library == OtherLibrary::Python && self.current.is_some_and(is_known_python) {
+            return;
+        }
+        if is_known_python(library) {
+            self.seen.remove(&OtherLibrary::Python);
+        }
+        self.seen.insert(library);
+        self.current = Some(library);
+    }
+}
+
+fn field<'a>(line: Line<'a>, names: &[&str]) -> Option<&'a str> {
+    labeled(line.text, names).or_else(|| labeled(line.record, names)).map(first_word)
+}
+
+/// In a structured log the message is the single word `joined`, so only its fields identify it.
+fn franz_go_join(line: Line<'_>) -> Option<Message<'_>> {
+    let has_fields = || ["member_id", "generation", "leader"].iter().all(|name| field(line, &[name]).is_some());
+    (line.text.contains("joined") && has_fields()).then(|| Message {
+        start: line.text.find("joined").unwrap_or(0),
+        role: Role::Consumer,
+        library: Library::Other,
+        fields: Fields::default(),
+        statement: Some(Statement::Fact(Fact::Joined { assignor: None })),
+    })
+}
+
+fn complete<'a>(fields: &mut Fields<'a>, line: Line<'a>) {
+    for phrase in GROUP_PHRASES {
+        if fields.text("group").is_empty() {
+            fields.read(phrase, line.text);
+        }
+    }
+    for (hole, names) in FIELDS {
+        if fields.text(hole.trim_matches(['<', '>'])).is_empty()
+            && let Some(value) = field(line, names)
+        {
+            fields.read(hole, value);
+        }
+    }
+}
