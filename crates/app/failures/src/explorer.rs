@@ -10,11 +10,13 @@ use engine::rng::Stream;
 use engine::{Duration, InputError, Scenario};
 
 use crate::configs::InEffect;
+use crate::culprits;
 use crate::fault::KINDS;
 use crate::options::Options;
 use crate::plans::{Plan, Plans};
-use crate::report::{BlindSpot, Finding, Kind};
+use crate::report::{BlindSpot, Culprit, Finding, Kind};
 use crate::run::{Run, Traffic};
+use crate::setup::Setup;
 use crate::tasks::{Answer, Blame, Explored, Fingerprint, Found, Goal, Outcome, Shortest, Task, TaskId};
 use crate::timing::Timing;
 use crate::{blind_spots, scale};
@@ -101,8 +103,17 @@ struct Pending {
     answer: Option<Answer>,
 }
 
+/// What the shortest harmful run of one subject says.
+struct Accusation {
+    faults: usize,
+    culprits: Vec<Culprit>,
+}
+
 pub struct Explorer {
     pub results: Results,
+    setup: Setup,
+    /// By the kind and the subject's index. The scenario as given has no index.
+    accusations: BTreeMap<(Kind, Option<usize>), Accusation>,
     runs_max: u32,
     subjects: Vec<Subject>,
     queue: VecDeque<Pending>,
@@ -120,6 +131,8 @@ impl Explorer {
         let (scenarios, assumptions) = scale::scale(scenario);
         let mut explorer = Explorer {
             results: Results { assumptions, blind_spots: blind_spots::of_setup(scenario), ..Results::default() },
+            setup: Setup::new(scenario),
+            accusations: BTreeMap::new(),
             runs_max: options.runs,
             subjects: Vec::new(),
             queue: VecDeque::new(),
@@ -132,6 +145,10 @@ impl Explorer {
         explorer.enqueue(0, Rc::new(scenario.clone()), Goal::Given);
         scenarios.into_iter().try_for_each(|small| explorer.add_subject(Rc::new(small), options))?;
         Ok(explorer)
+    }
+
+    pub fn culprits(&self) -> impl Iterator<Item = &Culprit> {
+        self.accusations.values().flat_map(|it| &it.culprits)
     }
 
     pub fn is_done(&self) -> bool {
@@ -166,21 +183,23 @@ impl Explorer {
     /// Lets the answer to the first task take effect. False if it has not arrived.
     pub fn take_answer(&mut self) -> bool {
         let Some(answer) = self.queue.front_mut().and_then(|it| it.answer.take()) else { return false };
-        match (self.queue.pop_front().map(|it| it.task.goal), answer) {
-            (Some(Goal::Explore { plan, .. }), answer) => self.judge(&plan, &answer),
+        let Some(Pending { task, .. }) = self.queue.pop_front() else { return false };
+        let subject = self.subjects.iter().position(|it| Rc::ptr_eq(&it.scenario, &task.scenario));
+        match (task.goal, answer) {
+            (Goal::Explore { plan, .. }, answer) => self.judge(&plan, &answer),
             (_, Answer::Given { found, cut_short_at }) => {
                 if let Some(time) = cut_short_at.map(|time| units::duration(time.0)) {
                     self.results
                         .assumptions
                         .push(format!("Your own workload ran without faults for its first {time}."));
                 }
-                found.into_iter().for_each(|found| self.results.keep(found));
+                found.into_iter().for_each(|found| self.keep(subject, found));
             }
             (_, Answer::Baseline { found, traffic, stall }) => {
                 self.results.take_baseline(traffic, stall);
-                found.into_iter().for_each(|found| self.results.keep(found));
+                found.into_iter().for_each(|found| self.keep(subject, found));
             }
-            (_, Answer::Shrunk(found)) => self.results.keep(*found),
+            (_, Answer::Shrunk(found)) => self.keep(subject, *found),
             (_, Answer::Nothing | Answer::Explored(_)) => {}
         }
         if self.is_done() {
@@ -189,6 +208,23 @@ impl Explorer {
             self.results.revision += 1;
         }
         true
+    }
+
+    fn keep(&mut self, subject: Option<usize>, found: Found) {
+        let (key, faults) = ((found.finding.kind, subject), found.finding.faults.len());
+        if matches!(found.blame, Blame::Setup) && self.accusations.get(&key).is_none_or(|it| faults < it.faults) {
+            let culprits = culprits::of(&found.finding, &self.setup, &self.results.configs);
+            self.accusations.insert(key, Accusation { faults, culprits });
+            self.results.revision += 1;
+        }
+        self.results.keep(found);
+    }
+
+    /// What a subject's run has to beat. Only the main search needs a run for each subject.
+    fn shortest_of(&self, plan_number: u32, kind: Kind) -> Shortest {
+        let own = self.accusations.get(&(kind, Some(plan_number as usize % self.subjects.len())));
+        let overall = self.results.shortest(kind);
+        if self.last_id.round == 0 { Shortest { by_setup: own.map(|it| it.faults), ..overall } } else { overall }
     }
 
     fn add_subject(&mut self, scenario: Rc<Scenario>, options: Options) -> Result<(), InputError> {
@@ -250,8 +286,9 @@ impl Explorer {
             self.results.harmful_runs[kind as usize] += 1;
             let (shortest, reshrinks) = (self.results.shortest(kind), &mut self.reshrinks[kind as usize]);
             let may_shrink = plan.own.is_none() && shortest.is_beaten_by(1, blame) && *reshrinks < RESHRINKS_MAX;
+            *reshrinks += u32::from(may_shrink || shortest.is_beaten_by(explored.faults.len(), blame));
+            let shortest = self.shortest_of(number, kind);
             if may_shrink || shortest.is_beaten_by(explored.faults.len(), blame) {
-                *reshrinks += 1;
                 let scenario = Rc::clone(&self.subject_of(number).scenario);
                 self.enqueue(0, scenario, Goal::Shrink { plan: plan.clone(), kind, shortest });
             }

@@ -34,10 +34,8 @@ mod timing;
 mod trial;
 
 pub use config_keys::{OF_READS, OF_WRITES, names};
-pub use culprits::Culprit;
 pub use options::{Options, RUNS_MAX};
-pub use remedy::cures::Cure;
-pub use report::{BlindSpot, Change, Fault, Finding, Kind, Remedy, Replay, Report};
+pub use report::{BlindSpot, Change, Culprit, Cure, Fault, Finding, Kind, Remedy, Replay, Report};
 pub use runner::Runner;
 pub use scale::{BROKERS_MAX, PARTITIONS_MAX, as_searched};
 pub use search::{Phase, Progress, Search};

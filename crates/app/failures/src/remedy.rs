@@ -2,13 +2,12 @@
 
 mod changes;
 mod cost;
-mod cures;
+pub mod cures;
 
 pub use changes::apply;
-use cures::Cure;
 
 use crate::explorer::Results;
-use crate::report::{Change, Finding, Kind, Remedy};
+use crate::report::{Change, Cure, Finding, Kind, Remedy};
 
 /// Bounds the searches for one finding. Most of them end after a few runs.
 const SEARCHES_MAX: u32 = 12;

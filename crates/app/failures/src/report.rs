@@ -5,7 +5,6 @@ use engine::timeline::TimedCommand;
 use engine::{Moment, Scenario, Time};
 use serde::{Deserialize, Serialize};
 
-use crate::culprits::Culprit;
 use crate::story::Story;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -102,4 +101,30 @@ pub struct Change {
     /// The name of a variation, such as `producer.acks`.
     pub name: String,
     pub value: String,
+}
+
+/// A client whose records can come to one harm, for one cause.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Culprit {
+    pub kind: Kind,
+    /// `None` if the run's client only stands in for one that the setup lacks.
+    pub client: Option<String>,
+    pub topic: Option<String>,
+    /// The value that is to blame.
+    pub blamed: Option<String>,
+    /// The cause in a sentence. `None` if the run showed another cause first.
+    pub explanation: Option<String>,
+    /// How the searched scenario differs from the user's, if the caller has changed it.
+    pub condition: Option<&'static str>,
+    pub is_normal: bool,
+    /// The usual fix. No search has tested it.
+    pub cure: Option<Cure>,
+}
+
+/// Changes that only make sense together.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Cure {
+    /// An imperative in lower case.
+    pub title: &'static str,
+    pub changes: Vec<Change>,
 }

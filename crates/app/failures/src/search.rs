@@ -138,6 +138,7 @@ impl Search {
             fault_kinds,
             caveat: [results.configs.caveats(), vec![caveat]].concat().join(" "),
             findings: results.findings.iter().flatten().cloned().collect(),
+            culprits: self.main.culprits().cloned().collect(),
             kafka_bugs: results.only_by_kafka_bugs().cloned().collect(),
             blind_spots: results.blind_spots.clone(),
         }

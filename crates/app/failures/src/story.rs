@@ -10,6 +10,11 @@ pub struct Story {
     pub cause: String,
     /// The values behind the cause: configs under their Java names, `commit`, `processing` and `consumer.away`.
     pub blamed: Vec<String>,
+    /// The producer or consumer of the first harmed record, and its topic.
+    pub client: Option<String>,
+    pub topic: Option<String>,
+    /// Whether Kafka is meant to behave like this: it repeats uncommitted work, and stops writes without its brokers.
+    pub is_normal: bool,
     /// What to do about a harm that no config prevents.
     pub advice: Option<String>,
     /// From left to right.

@@ -1,23 +1,30 @@
 //! The report as `findFailures` returns it. `web/logarium.d.ts` declares its type.
 
-use failures::{Finding, Remedy};
+use failures::{Cure, Finding, Remedy};
 use import::fix::{Line, Mark};
 use import::origins::{File, FileStatus, Origin, Owner, Place};
+use import::repository::{EXCLUDED, UNMATCHED};
 use serde_json::{Map, Value as Json, json};
 
+use crate::answers::Question;
+use crate::causes::Cause;
 use crate::check::{Check, Report};
 use crate::setup::Setup;
 use crate::table::Value;
 use crate::verdict::{Judgment, Obstacle, Verdict};
 
 pub fn report(check: &Check) -> Json {
-    let (Report { verdicts, search, varied }, setup) = (check.report(), check.setup());
+    let (Report { verdicts, causes, search, varied, questions }, setup) = (check.report(), check.setup());
     json!({
         "verdicts": Map::from_iter(verdicts.iter().map(|it| (it.kind.name().to_owned(), verdict(it, setup)))),
+        "causes": Vec::from_iter(causes.iter().map(cause)),
         "setup": Vec::from_iter(setup.values().iter().map(value)),
         "files": Vec::from_iter(setup.origins().files.iter().map(file)),
         "profiles": setup.origins().profiles,
         "varied": varied,
+        "questions": Vec::from_iter(questions.iter().map(question)),
+        "excluded": skipped_as(EXCLUDED, setup),
+        "unmatchedPatterns": Vec::from_iter(skipped_as(UNMATCHED, setup).iter().map(|it| it.trim_matches('"'))),
         "setupLink": setup.link().ok(),
         "runs": search.runs,
         "findings": released(&search.findings, setup),
@@ -76,13 +83,35 @@ fn verdict(verdict: &Verdict, setup: &Setup) -> Json {
     }))
 }
 
-fn value(Value { owner, name, value, origin }: &Value) -> Json {
-    let role = match owner {
+fn cause(cause: &Cause) -> Json {
+    let client = |(owner, place): &(Owner, Option<Place>)| {
+        placed(json!({ "role": role(owner), "name": owner.name() }), place.as_ref())
+    };
+    let fix = |Cure { title, changes }: &Cure| {
+        let changes = Vec::from_iter(changes.iter().map(|change| &change.text));
+        json!({ "title": title, "changes": changes })
+    };
+    json!({
+        "kind": cause.kind.name(),
+        "isNormal": cause.is_normal,
+        "clients": Vec::from_iter(cause.clients.iter().map(client)),
+        "explanations": cause.explanations,
+        "condition": cause.condition,
+        "fix": cause.cure.as_ref().map(fix),
+        "places": Vec::from_iter(cause.places.iter().map(|place| placed(json!({}), Some(place)))),
+    })
+}
+
+fn role(owner: &Owner) -> &'static str {
+    match owner {
         Owner::Producer(_) => "producer",
         Owner::Topic(_) => "topic",
         Owner::Cluster => "cluster",
         Owner::Consumer(_) => "consumer",
-    };
+    }
+}
+
+fn value(Value { owner, name, value, origin }: &Value) -> Json {
     let (source, detail) = match origin {
         Origin::Read(_) => ("read", None),
         Origin::Default(whose) => ("default", Some(whose)),
@@ -90,10 +119,23 @@ fn value(Value { owner, name, value, origin }: &Value) -> Json {
         Origin::Set => ("set", None),
         Origin::Unknown { cause, .. } => ("unknown", Some(cause)),
     };
-    let fields = json!({ "owner": owner.name(), "role": role, "name": name, "origin": source, "detail": detail });
+    let fields =
+        json!({ "owner": owner.name(), "role": role(owner), "name": name, "origin": source, "detail": detail });
     let mut fields = placed(fields, origin.place());
     fields["value"] = json!(value);
     fields
+}
+
+fn question(Question { id, text, help, place, harms, choices, stale, .. }: &Question) -> Json {
+    let harms = Vec::from_iter(harms.iter().map(|kind| kind.name()));
+    let stale = stale.map(|line| json!({ "line": line }));
+    let fields = json!({ "id": id, "text": text, "help": help, "harms": harms, "choices": choices, "stale": stale });
+    placed(fields, place.as_ref())
+}
+
+fn skipped_as<'a>(cause: &str, setup: &'a Setup) -> Vec<&'a str> {
+    let status = FileStatus::Skipped(cause.to_owned());
+    setup.origins().files.iter().filter(|file| file.status == status).map(|file| file.name.as_str()).collect()
 }
 
 fn file(File { name, status }: &File) -> Json {

@@ -15,8 +15,9 @@ const REPEAT_ADVICE: &str = "Make your processing idempotent, for example by sav
 const OUTAGE_ADVICE: &str = "Kafka refuses these writes to keep acknowledged records safe. To survive more faults, add \
                              replicas rather than lower min.insync.replicas.";
 
-pub fn story(kind: Kind, trial: &Trial, faults: &[Fault]) -> Story {
-    let (mut cause, strip) = explain(kind, trial, faults);
+pub fn story(kind: Kind, trial: &Trial, faults: &[Fault], topic: Option<String>) -> Story {
+    let history = kind.harm().and_then(|harm| History::of(trial, trial.run.audit.findings(harm).into_iter().next()?));
+    let (mut cause, strip) = explain(kind, trial, history.as_ref(), faults);
     let mut advice = match kind {
         Kind::Reprocessed => Some(REPEAT_ADVICE.to_owned()),
         Kind::Unavailable if faults.len() > 1 && cause.blamed.contains(&MIN_ISR) => Some(OUTAGE_ADVICE.to_owned()),
@@ -28,20 +29,26 @@ pub fn story(kind: Kind, trial: &Trial, faults: &[Fault]) -> Story {
         (cause, advice) = (blame(&[], sentence), None);
     }
     let blamed = cause.blamed.into_iter().map(String::from).collect();
-    Story { headline: headline(kind, trial), cause: cause.sentence, blamed, advice, strip }
+    let (headline, client) = (headline(kind, trial), client(kind, trial, history.as_ref()));
+    Story { headline, cause: cause.sentence, blamed, client, topic, is_normal: cause.is_normal, advice, strip }
 }
 
-fn explain(kind: Kind, trial: &Trial, faults: &[Fault]) -> (Cause, Vec<Beat>) {
+fn client(kind: Kind, trial: &Trial, history: Option<&History>) -> Option<String> {
+    match kind {
+        Kind::Unavailable => Some(trial.outage()?.producer.to_string()),
+        Kind::Undelivered => Some(trial.run.symptoms.failed_send.as_ref()?.producer.to_string()),
+        Kind::Rebalancing => Some(trial.run.symptoms.rebalance_loop()?.consumer.to_string()),
+        _ => cause::client(trial, history?),
+    }
+}
+
+fn explain(kind: Kind, trial: &Trial, history: Option<&History>, faults: &[Fault]) -> (Cause, Vec<Beat>) {
     let ending_in = |label: &str, state| after_faults(faults, [record(label, state)]);
     match (kind, kind.harm()) {
-        (_, Some(harm)) => {
-            match trial.run.audit.findings(harm).into_iter().next().and_then(|it| History::of(trial, it)) {
-                Some(history) => (cause::of_harm(trial, &history), strip::of_harm(trial, &history, faults)),
-                None => {
-                    (blame(&[], format!("A record was {}.", harm.name())), ending_in(harm.name(), RecordState::Harmed))
-                }
-            }
-        }
+        (_, Some(harm)) => match history {
+            Some(history) => (cause::of_harm(trial, history), strip::of_harm(trial, history, faults)),
+            None => (blame(&[], format!("A record was {}.", harm.name())), ending_in(harm.name(), RecordState::Harmed)),
+        },
         (Kind::Undelivered, _) => (stalls::undelivered(trial), ending_in("record A, given up", RecordState::Missing)),
         (Kind::Rebalancing, _) => {
             let [first, again] = ["poll, too slow", "too slow again"].map(|label| record(label, RecordState::Harmed));

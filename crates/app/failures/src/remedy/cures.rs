@@ -11,7 +11,7 @@ use crate::names::{
     ACKS, AUTO_STORE, COMMIT_STYLE, DELIVERY_TIMEOUT, IDEMPOTENCE, IN_FLIGHT, MIN_ISR, OFFSETS_RETENTION,
     POLL_INTERVAL, POLL_RECORDS, REPLICATION_FACTOR, RESET, RETENTION_SIZE, RETENTION_TIME, RETRIES, STORAGE, UNCLEAN,
 };
-use crate::report::{Change, Finding, Kind};
+use crate::report::{Change, Cure, Finding, Kind};
 use crate::setup::Configs;
 
 /// Kafka's default for keeping both records and offsets.
@@ -23,14 +23,6 @@ const BOUNDED_RETRIES: u32 = 1_200;
 const IDEMPOTENT_IN_FLIGHT_MAX: u32 = 5;
 /// A poll's work should fit into its interval this many times.
 const POLL_HEADROOM: u64 = 2;
-
-/// Changes that only make sense together.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Cure {
-    /// An imperative in lower case.
-    pub title: &'static str,
-    pub changes: Vec<Change>,
-}
 
 /// The cures for what a finding blames, and then for the other usual causes of its kind.
 pub fn of(finding: &Finding, configs: &InEffect) -> Vec<Cure> {

@@ -1,6 +1,6 @@
 //! A remedy is written in the user's syntax, and trying it removes the harm.
 
-use failures::Kind::{self, Duplicated, Lost, Skipped};
+use failures::Kind::{self, Duplicated, Lost, Skipped, Unavailable};
 use import::fix::{Line, Mark};
 use setup_check::Judgment;
 
@@ -64,5 +64,27 @@ fn a_fix_has_the_syntax_and_the_line_of_its_file() {
         assert_eq!(Vec::from_iter(setup.fix(&finding).iter().map(|line| shown(line, file))), expected, "{file}");
         setup.try_remedy(&finding).unwrap();
         assert_eq!(judge(&setup, kind).result, Judgment::NotFound, "{file}");
+    }
+}
+
+#[test]
+fn a_harm_names_its_certain_clients_and_asks_about_the_others() {
+    let unknown = ("c/application.properties", "spring.kafka.producer.acks=${ACKS}");
+    let setup = read(&[BROKER, ("a/producer.properties", "acks=0"), ("b/producer.properties", "\nacks=0"), unknown]);
+    let report = finish(start(&setup));
+    let lost = report.causes.iter().filter(|cause| cause.kind == Lost).flat_map(|cause| &cause.clients);
+    let places = Vec::from_iter(lost.map(|(_, place)| place.as_ref().unwrap().to_string()));
+    assert_eq!(places, ["a/producer.properties:1", "b/producer.properties:2"]);
+    assert!(report.questions.iter().any(|it| it.harms.contains(&Lost) && it.text.contains(unknown.0)));
+}
+
+#[test]
+fn an_outage_is_normal_only_if_it_takes_several_brokers() {
+    for (minimum, is_normal) in [(2, true), (3, false)] {
+        let broker = format!("default.replication.factor=3\nmin.insync.replicas={minimum}");
+        let report = finish(start(&read(&[("server.properties", &broker), ("producer.properties", "acks=all")])));
+        let cause = report.causes.iter().find(|cause| cause.kind == Unavailable).unwrap();
+        assert_eq!((cause.is_normal, cause.cure.is_none()), (is_normal, is_normal));
+        assert_eq!(cause.places[0].to_string(), "server.properties:2");
     }
 }

@@ -1,0 +1,88 @@
+//! Groups the clients that a harm affects by their fix, and finds each in the user's files.
+
+use failures::{Culprit, Cure, Kind};
+use import::origins::{Owner, Place};
+
+use crate::distinct::distinct;
+use crate::rows;
+use crate::setup::Setup;
+
+/// The clients that come to one harm, and need the same fix.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Cause {
+    pub kind: Kind,
+    /// Whether Kafka is meant to behave like this.
+    pub is_normal: bool,
+    /// Each with the place of the blamed value, or else its own. A topic stands for a producer that the setup lacks.
+    pub clients: Vec<(Owner, Option<Place>)>,
+    /// What the runs showed, in sentences.
+    pub explanations: Vec<String>,
+    /// How the runs differed from the files, such as "on three replicas".
+    pub condition: Option<&'static str>,
+    /// The usual fix. No search has tested it.
+    pub cure: Option<Cure>,
+    /// Where the blamed value is set, if it belongs to a topic or the cluster.
+    pub places: Vec<Place>,
+}
+
+/// The causes of a harm that was found. There is one report for each variant, the safest first.
+pub fn of(kind: Kind, setup: &Setup, reports: &[failures::Report]) -> Vec<Cause> {
+    let mut culprits = Vec::from_iter(reports[0].culprits.iter().filter(|it| it.kind == kind));
+    prefer(&mut culprits, |culprit| is_certain(culprit, setup, reports));
+    if matches!(kind, Kind::Unavailable | Kind::Undelivered) {
+        prefer(&mut culprits, |culprit| culprit.client.is_some());
+    }
+    let key = |it: &Culprit| (it.is_normal, it.cure.clone(), it.condition);
+    let cause = |shared| {
+        let alike = Vec::from_iter(culprits.iter().filter(|it| key(it) == shared));
+        let (is_normal, cure, condition) = shared;
+        let mut clients = distinct(alike.iter().map(|it| locate(it, setup)));
+        clients.sort_by(|(one, _), (other, _)| one.cmp(other));
+        let explanations = distinct(alike.iter().filter_map(|it| it.explanation.clone()));
+        let places = distinct(alike.iter().filter_map(|it| place_in_cluster(it, setup)));
+        Cause { kind, is_normal, clients, explanations, condition, cure, places }
+    };
+    distinct(culprits.iter().map(|it| key(it))).into_iter().map(cause).collect()
+}
+
+/// Keeps those that pass a test, unless none does.
+fn prefer(culprits: &mut Vec<&Culprit>, test: impl Fn(&Culprit) -> bool) {
+    if culprits.iter().any(|it| test(it)) {
+        culprits.retain(|it| test(it));
+    }
+}
+
+/// Whether the client comes to harm in every variant, and not through a stand-in for an unknown or refused value.
+fn is_certain(culprit: &Culprit, setup: &Setup, reports: &[failures::Report]) -> bool {
+    let owner = owner(culprit, setup);
+    let is_stand_in = |name: &String| {
+        let is_varied = rows::find(&owner, name).is_some_and(|row| setup.variants.rows.contains(&row));
+        !is_varied && setup.unknowns.iter().any(|it| it.owner == owner && it.name == *name)
+    };
+    let is_same = |other: &Culprit| (other.kind, &other.client) == (culprit.kind, &culprit.client);
+    reports.iter().all(|report| report.culprits.iter().any(is_same))
+        && setup.origins().gaps.iter().all(|gap| gap.cannot_start.as_ref() != Some(&owner))
+        && !culprit.blamed.as_ref().is_some_and(is_stand_in)
+}
+
+fn owner(culprit: &Culprit, setup: &Setup) -> Owner {
+    match culprit.client.clone() {
+        Some(name) if setup.scenario().producers.iter().any(|it| it.name == name) => Owner::Producer(name),
+        Some(name) => Owner::Consumer(name),
+        None => culprit.topic.clone().map_or(Owner::Cluster, Owner::Topic),
+    }
+}
+
+fn locate(culprit: &Culprit, setup: &Setup) -> (Owner, Option<Place>) {
+    let owner = owner(culprit, setup);
+    let of_value = culprit.blamed.as_ref().and_then(|name| setup.value(&owner, name)?.origin.place());
+    let place = of_value.or_else(|| Some(&setup.origins().declaration(&owner)?.place)).cloned();
+    (owner, place)
+}
+
+fn place_in_cluster(culprit: &Culprit, setup: &Setup) -> Option<Place> {
+    let (name, owners) = (culprit.blamed.as_ref()?, [Owner::Topic(culprit.topic.clone()?), Owner::Cluster]);
+    let value = owners.iter().find_map(|owner| setup.value(owner, name))?;
+    let declared = || [&value.owner, &Owner::Cluster].into_iter().find_map(|it| setup.origins().declaration(it));
+    value.origin.place().or_else(|| Some(&declared()?.place)).cloned()
+}
