@@ -1,131 +1,196 @@
-// The text that `logarium failures` prints: verdicts, findings, the setup, the files and the assumptions.
+// The text that `logarium failures` prints: each harm with its clients and a fix, and then the open questions.
 // @ts-check
+import { SITE, details, diff, grouped, place } from "./failures_report_details.js";
 import { counted } from "./problems.js";
-import { DEFAULT_PORT } from "./serve.js";
 
 /**
  * @typedef {import("../web/logarium.js").FailureReport} Report
- * @typedef {Report["findings"][number] | Report["otherFindings"][number]} Finding
- * @typedef {string[]} Section A heading and the lines below it. It is left out if it is empty.
+ * @typedef {Report["causes"][number]} Cause
+ * @typedef {{ isVerbose?: boolean, hasRemedies?: boolean, failOn?: string[] }} Options
+ * @typedef {object} Layout
+ * @property {boolean} isRoomy Whether it explains causes, and gives each client a line.
+ * @property {boolean} repeatsPaths Whether every client and question has its whole path, even if it was just named.
  */
 
-export const SITE = `http://127.0.0.1:${DEFAULT_PORT}/`;
-const RESULTS = ["found", "not-judged", "not-found"];
-const MARKS = { context: " ", removed: "-", added: "+" };
-const SKIPPED_LISTED_MAX = 8;
+const COLUMNS = 100;
+/** A screen of 30 lines, less those that the command adds about excluded files and its exit code. */
+const LINES = 28;
+/** @type {Layout[]} */
+const LAYOUTS = [
+  { isRoomy: true, repeatsPaths: true },
+  { isRoomy: false, repeatsPaths: true },
+  { isRoomy: false, repeatsPaths: false },
+];
+
+/** The worst harm first: what it means, and what to do if no config change is known to help. */
+const HARMS = {
+  lost: { meaning: "A record can be lost after it was reported as sent", advice: "keep records until you know that they arrived" },
+  duplicated: { meaning: "A record can be written twice", advice: "give records an id, and drop repeats when you read them" },
+  skipped: { meaning: "A consumer can skip a record", advice: "check for gaps in what you have processed" },
+  reordered: { meaning: "Records with the same key can change their order", advice: "number the records of each key" },
+  reprocessed: { meaning: "A consumer can process a record twice", advice: "make your processing idempotent" },
+  unavailable: { meaning: "Writes can stop for 30 s or more", advice: "add brokers and replicas" },
+  undelivered: { meaning: "A producer can give up on a record", advice: "handle failed sends in your code" },
+  rebalancing: { meaning: "A group can keep rebalancing", advice: "do less work between polls" },
+};
+
+/**
+ * The report, in the most detailed layout that fits on a screen. Every layout has all clients and questions.
+ * @param {Report} report
+ * @param {Options} options
+ */
+export function describe(report, options) {
+  const screens = LAYOUTS.map((layout) => screen(report, options, layout));
+  if (options.isVerbose) return `${details(report, Boolean(options.hasRemedies))}\n\n${screens[0].join("\n")}`;
+  return (screens.find((lines) => lines.length <= LINES) ?? screens[screens.length - 1]).join("\n");
+}
 
 /**
  * @param {Report} report
- * @param {boolean} hasRemedies
+ * @param {Options} options
+ * @param {Layout} layout
  */
-export function describe(report, hasRemedies) {
-  const found = [...report.findings, ...report.otherFindings];
-  const remediesHint = found.length > 0 && !hasRemedies ? " Add --remedies to look for config changes that help." : "";
-  const sections = [
-    verdicts(report),
-    ...found.map((it) => finding(it, "found", hasRemedies)),
-    ...report.kafkaBugs.map((it) => finding(it, "found only through a Kafka bug,", false)),
-    setup(report),
-    [`Run \`logarium serve\` to open the links.${remediesHint}`],
-    ...files(report.files),
-    section("Assumptions:", [...report.assumptions, report.caveat]),
-  ];
-  return sections.filter((lines) => lines.length > 0).map((lines) => lines.join("\n  ")).join("\n\n");
+function screen(report, options, layout) {
+  const failOn = options.failOn ?? [];
+  const listed = report.causes.filter(({ kind, isNormal }) => !isNormal || failOn.includes(kind));
+  const nameClient = clientNamer(layout);
+  const harms = grouped(listed, ({ kind }) => kind).map(([, causes]) => {
+    const { kind } = causes[0];
+    const finding = [...report.findings, ...report.otherFindings].find((it) => it.kind === kind);
+    return [
+      `${kind}: ${HARMS[kind].meaning}.${causes.every(({ isNormal }) => isNormal) ? " This is normal for Kafka." : ""}`,
+      ...causes.flatMap((cause) => causeLines(cause, cause.clients.map(nameClient), layout)),
+      ...(options.hasRemedies ? testedFix(finding?.remedy) : []),
+      ...(finding && failOn.includes(kind) ? [`  ${SITE}#/s/${finding.link}`] : []),
+    ];
+  });
+  const normal = normalLine(report.causes.filter((cause) => !listed.includes(cause)));
+  const sections = [...harms, [...normal, ...otherVerdicts(report)], questions(report, layout), hints(listed, options)];
+  return sections.filter((lines) => lines.length > 0).flatMap((lines, index) => (layout.isRoomy && index > 0 ? ["", ...lines] : lines));
 }
 
 /**
- * @param {string} heading
- * @param {string[]} lines
- * @returns {Section}
+ * Makes a function that names a client with its file and line.
+ * @param {Layout} layout
  */
-function section(heading, lines) {
-  return lines.length > 0 ? [heading, ...lines] : [];
-}
-
-/** @param {string[][]} rows */
-function table(rows) {
-  const widths = rows[0]?.map((_, column) => Math.max(...rows.map((row) => row[column].length)));
-  return rows.map((row) => row.map((cell, column) => cell.padEnd(widths[column])).join("  ").trimEnd());
-}
-
-/** @param {{ file?: string, line?: number }} located */
-function place({ file, line }) {
-  return file ? [file, line].filter(Boolean).join(":") : line ? `line ${line}` : "";
-}
-
-/** @param {Report} report */
-function verdicts(report) {
-  const entries = Object.entries(report.verdicts).sort(([, one], [, other]) => RESULTS.indexOf(one.result) - RESULTS.indexOf(other.result));
-  const rows = entries.map(([kind, { summary, tried }]) => [kind, tried ? `${summary}. ${tried}` : summary]);
-  const reasons = grouped(entries.filter(([, { reason }]) => reason), ([, { reason }]) => String(reason));
-  const explained = reasons.map(([reason, members]) => `${members.map(([kind]) => kind).join(", ")}: ${reason}`);
-  return section(`Verdicts after ${counted(report.runs, "fault schedule")}:`, [...table(rows), ...explained]);
+function clientNamer({ isRoomy, repeatsPaths }) {
+  const seen = new Set();
+  return (/** @type {Cause["clients"][number]} */ { role, name, file, line }) => {
+    const key = `${name} ${file}`;
+    const where = place({ file: seen.has(key) && !repeatsPaths ? file?.replace(/^.*\//, ".../") : file, line });
+    seen.add(key);
+    const who = (isRoomy || role === "topic") && !name.includes(role) ? `${role} ${name}` : name;
+    return where ? `${who} (${where})` : who;
+  };
 }
 
 /**
- * @template T
- * @param {T[]} items
- * @param {(item: T) => string} keyOf
- * @returns {[string, T[]][]}
+ * @param {Cause} cause
+ * @param {string[]} clients
+ * @param {Layout} layout
  */
-function grouped(items, keyOf) {
-  return [...new Set(items.map(keyOf))].map((key) => [key, items.filter((item) => keyOf(item) === key)]);
-}
-
-/**
- * @param {Finding} found
- * @param {string} how
- * @param {boolean} hasRemedies
- */
-function finding({ kind, faults, description, cause, advice, remedy, link }, how, hasRemedies) {
-  const lines = [...faults.map((fault, index) => `${index + 1}. ${fault}`), description, cause];
-  if (remedy) {
-    lines.push(`Fix: ${remedy.title}`, ...diff(remedy.fix));
-    lines.push(`With ${remedy.changes.join(", ")}: ${remedy.summary} ${remedy.cost}`);
-  } else if (advice || hasRemedies) {
-    lines.push(advice ?? "No config change was found that prevents this.");
+function causeLines({ kind, explanations, condition, fix, places }, clients, { isRoomy }) {
+  const where = fix && places.length > 0 ? ` in ${places.map(place).join(", ")}` : "";
+  const title = fix?.title ?? HARMS[kind].advice;
+  // A change in words, such as "transactions", may only repeat the title.
+  const changes = fix?.changes.filter((change) => !title.includes(change)).join(", ");
+  const conditions = condition ? [`Found ${condition}.`] : [];
+  if (!isRoomy) {
+    const list = clients.map((client, index) => client + (index < clients.length - 1 ? "," : "."));
+    return fill([...list, ...conditions, `Fix: ${changes || title}${where}.`], "  ");
   }
-  const heading = `${kind}: ${how} ${faults.length > 0 ? `with ${counted(faults.length, "fault")}` : "without any fault"}`;
-  return section(heading, [...lines.filter(Boolean), `Watch: ${SITE}#/s/${link}`]);
-}
-
-/** @param {NonNullable<Finding["remedy"]>["fix"]} lines */
-function diff(lines) {
-  return lines.flatMap((line, index) => {
-    const isElsewhere = place(line) && place(line) !== place(lines[index - 1] ?? {});
-    return [...(isElsewhere ? [`  ${place(line)}`] : []), `  ${MARKS[line.mark]} ${line.text}`];
-  });
-}
-
-/** @param {Report} report */
-function setup(report) {
-  const owners = grouped(report.setup, ({ role, owner }) => (role === owner ? role : `${role} ${owner}`));
-  const lines = owners.flatMap(([owner, values]) => [owner, ...table(values.map((it) => ["", it.name, it.value ?? "?", origin(it)]))]);
-  const unknown = report.setup.find((value) => value.origin === "unknown");
-  if (unknown) lines.push(`To supply an unknown value, add --set "${unknown.owner}/${unknown.name}=VALUE".`);
-  if (report.profiles.length > 0) lines.push(`Profiles for --profile: ${report.profiles.join(", ")}.`);
-  if (report.setupLink) lines.push(`Edit: ${SITE}#/check/${report.setupLink}`);
-  return section("Setup:", lines);
-}
-
-/** @param {Report["setup"][number]} value */
-function origin(value) {
-  if (value.origin === "read") return place(value) || "read";
-  const details = [value.detail, place(value)].filter(Boolean).join(", ");
-  return details ? `${value.origin} (${details})` : value.origin;
-}
-
-/** @param {Report["files"]} all */
-function files(all) {
-  const having = (/** @type {string} */ status) => all.filter((file) => file.status === status);
-  const skipped = grouped(having("skipped"), ({ reason }) => String(reason)).map(([reason, members]) => {
-    const names = members.slice(0, SKIPPED_LISTED_MAX).map(({ name }) => name);
-    return `${names.join(", ")}${members.length > names.length ? " and others" : ""}: ${reason}`;
-  });
   return [
-    section("Files read:", having("read").map(({ name }) => name)),
-    section("Files not read:", having("not-read").map(({ name, reason }) => `${name}: ${reason}`)),
-    having("not-read").length > 0 ? ["To judge without them, name only the other files, and give their values with --set."] : [],
-    section("Skipped:", skipped),
+    ...clients.flatMap((client) => fill([client], "  ")),
+    ...fill([...explanations, ...conditions], "    ", "    "),
+    ...fill([`Fix: ${changes ? `${title} (${changes})` : title}${where}.`], "    "),
   ];
+}
+
+/** @param {Report["findings"][number]["remedy"] | undefined} remedy */
+function testedFix(remedy) {
+  if (!remedy) return ["  No config change was found that prevents this everywhere."];
+  return [...fill([`Tested with ${remedy.changes.join(", ")}:`, remedy.summary], "  "), ...diff(remedy.fix).map((line) => `  ${line}`)];
+}
+
+/** @param {Cause[]} causes */
+function normalLine(causes) {
+  const phrases = causes.map(({ kind }) => `${kind} ${kind === "unavailable" ? "while most or all replicas are down" : "after a crash"}`);
+  return phrases.length > 0 ? [`Normal for Kafka: ${[...new Set(phrases)].join("; ")}.`] : [];
+}
+
+/**
+ * The kinds that were not found or not judged. The reason is given if no question stands for it.
+ * @param {Report} report
+ */
+function otherVerdicts(report) {
+  const asked = new Set(report.questions.flatMap(({ harms }) => harms));
+  const kinds = /** @type {Cause["kind"][]} */ (Object.keys(HARMS));
+  const verdicts = kinds.map((kind) => ({ kind, ...report.verdicts[kind] }));
+  const notFound = verdicts.filter(({ result }) => result === "not-found");
+  const byBug = notFound.filter(({ kind }) => report.kafkaBugs.some((bug) => bug.kind === kind));
+  const open = grouped(verdicts.filter(({ result }) => result === "not-judged"), ({ kind, reason }) => (asked.has(kind) ? "" : (reason ?? "")));
+  /** @type {(label: string, members: { kind: string }[], reason?: string) => string[]} */
+  const line = (label, members, reason = "") => (members.length > 0 ? fill([`${label}: ${members.map(({ kind }) => kind).join(", ")}.`, reason]) : []);
+  return [
+    ...line("Found only through a bug in Kafka", byBug),
+    ...line(`Not found in ${counted(report.runs, "run")} (not a proof)`, notFound.filter((it) => !byBug.includes(it))),
+    ...open.flatMap(([reason, members]) => line("Not judged", members, reason)),
+  ];
+}
+
+/**
+ * @param {Report} report
+ * @param {Layout} layout
+ */
+function questions({ questions: all }, { repeatsPaths }) {
+  if (all.length === 0) return [];
+  // --init writes the help for all other questions.
+  const helps = new Set(all.filter(({ stale }) => stale).map(({ help }) => help));
+  const paragraphs = [...(repeatsPaths ? all.map(({ text }) => [text]) : byPlace(all)), [...helps]];
+  const lines = paragraphs.flatMap((phrases) => fill(phrases, "  "));
+  return [`${counted(all.length, "question")} to answer in logarium.toml, which --init prepares:`, ...lines];
+}
+
+/**
+ * Paragraphs that list the places with the same questions, and then ask those once.
+ * @param {Report["questions"]} all
+ */
+function byPlace(all) {
+  const places = grouped(all, place).map(([where, asked]) => ({ where, asked, texts: asked.map(({ text }) => text.replace(` in ${where}`, "")) }));
+  return grouped(places, ({ texts }) => texts.join()).map(([, alike]) => {
+    const [{ where, asked, texts }] = alike;
+    if (!where || alike.length * asked.length === 1) return asked.map(({ text }) => text);
+    return [...alike.map((it, index) => it.where + (index < alike.length - 1 ? "," : ":")), ...texts];
+  });
+}
+
+/**
+ * @param {Cause[]} listed
+ * @param {Options} options
+ */
+function hints(listed, { isVerbose, hasRemedies, failOn }) {
+  const hasLinks = isVerbose || listed.some(({ kind }) => failOn?.includes(kind));
+  return fill([
+    listed.length > 0 && !hasRemedies ? "The fixes are untested; --remedies tests them." : "",
+    isVerbose ? "" : "--verbose shows all values, files and assumptions.",
+    hasLinks ? "Links replay a harm while `logarium serve` runs." : "",
+  ]);
+}
+
+/**
+ * Fills lines with phrases. Only a phrase that is longer than a line is broken, and never within a word or a path.
+ * @param {string[]} phrases
+ * @param {string} [indent]
+ * @param {string} [laterIndent]
+ */
+function fill(phrases, indent = "", laterIndent = indent && `${indent}  `) {
+  const pieces = phrases.flatMap((phrase) => (laterIndent.length + phrase.length > COLUMNS ? phrase.split(" ") : [phrase]));
+  /** @type {string[]} */
+  const lines = [];
+  for (const piece of pieces.filter(Boolean)) {
+    const last = lines.length - 1;
+    if (last >= 0 && lines[last].length + 1 + piece.length <= COLUMNS) lines[last] += ` ${piece}`;
+    else lines.push((last < 0 ? indent : laterIndent) + piece);
+  }
+  return lines;
 }

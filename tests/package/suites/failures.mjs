@@ -23,12 +23,32 @@ export async function run({ logarium, write, test }) {
     assert.doesNotMatch(stdout + linked, /PLACEHOLDER/);
   });
 
-  await test("the report has the faults, a remedy, a link and its limits", () => {
-    const { status, stdout } = search("--remedies");
+  await test("the verbose report has the faults, a remedy, a link and its limits", () => {
+    const { status, stdout } = search("--remedies", "--verbose");
     assert.match(stdout, /^Verdicts after 20 .*lost: found with \d fault.*\n {2}1\. .*With acks=all.*#\/s\/.*Setup:.*Files read:.*Assumptions:.*not a proof/s);
     assert.match(stdout, /producer\.properties:1\n +- acks=1\n +\+ acks=all/);
     assert.match(stdout, /acks +1 +producer\.properties:1/);
     assert.equal(status, 0);
+  });
+
+  await test("five clients fit on one screen, each with its place and a fix", () => {
+    const producer = (acks) => `key.serializer=org.apache.kafka.common.serialization.StringSerializer\nacks=${acks}\n`;
+    write("five/build.gradle", 'dependencies { implementation "org.apache.kafka:kafka-clients:4.1.0" }\n');
+    write("five/orders/producer.properties", producer(1));
+    write("five/refunds/producer.properties", producer(1));
+    write("five/clicks/producer.properties", producer(0));
+    write("five/audit/producer.properties", producer("all"));
+    write("five/mail/read.py", 'from confluent_kafka import Consumer\nc = Consumer({"group.id": "mail"})\nwhile True:\n  show(c.poll(1))\n');
+    const { status, stdout, stderr } = logarium("failures", "five", "--runs", "90", "--fail-on", "lost");
+    const lines = (stdout + stderr).trimEnd().split("\n");
+    assert.ok(lines.length <= 30, stdout);
+    assert.match(lines.filter((line) => line.length > 100).join("\n"), /^ +http:\S+#\/s\/\S+$/);
+    const section = (kind) => new RegExp(`^${kind}: .*(\\n .*)+`, "m").exec(stdout)[0];
+    assert.deepEqual(section("lost").match(/\w+(?=\/producer\.properties:2)/g).sort(), ["clicks", "orders", "refunds"]);
+    assert.match(section("lost"), /Fix: .*acks=all/);
+    for (const part of ["mail/read.py:2", "auto.offset.reset=earliest", "enable.auto.offset.store=false"]) assert.ok(section("skipped").includes(part), stdout);
+    assert.match(stdout, /^Normal for Kafka: reprocessed.*fixes are untested/ms);
+    assert.equal(status, 1);
   });
 
   await test("the report is the same for any number of workers", () => {
@@ -40,7 +60,7 @@ export async function run({ logarium, write, test }) {
 
   await test("harm that follows a bug in Kafka is reported apart, and does not set the exit code", () => {
     write("pipeline.toml", readFileSync(new URL("../../data/failures/skipped-marker.toml", import.meta.url)));
-    const { status, stdout } = logarium("failures", "pipeline.toml", "--runs", "70", "--fail-on", "duplicated");
+    const { status, stdout } = logarium("failures", "pipeline.toml", "--runs", "70", "--verbose", "--fail-on", "duplicated");
     assert.match(stdout, /duplicated: found only through a Kafka bug, with 1 fault.*KAFKA-20734/s);
     assert.match(stdout, /^ {2}duplicated .*bug/m);
     assert.equal(status, 0);

@@ -27,7 +27,7 @@ export async function run({ machine, project, bin, lesson, logarium, write, test
   await test("an unread file that configures Kafka gives exit code 3", () => {
     const script = "==> topics.sh <==\nkafka-topics.sh --create --topic carts\n";
     const { status, stdout, stderr } = piped(script, "failures", "shop/{app,ser}*", "-", "--runs", "4", "--fail-on", "lost");
-    assert.match(stdout, /lost +Not judged.*Files not read:\n {2}topics\.sh/s);
+    assert.match(stdout, /Not judged: lost.*to answer in logarium\.toml.*topics\.sh/s);
     assert.match(stderr, /Could not judge 1 kind that --fail-on lists: lost/);
     assert.equal(status, 3);
   });
