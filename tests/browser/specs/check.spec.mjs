@@ -1,8 +1,9 @@
 // "Check your setup": the form, files, verdicts, replays, storage and links.
-import { mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 import { expect, test } from "../fixtures.mjs";
+import { openScript } from "../playground_page.mjs";
 
 const SEARCHING = { timeout: 120_000 };
 const SECRET = "made-up-password-71";
@@ -73,6 +74,41 @@ test("a folder's values survive a reload and a link, and its text is not stored"
   await button(page, "Go back to the form").click();
   await expect(acks(page, "0")).toBeChecked();
   await expect(page).toHaveURL(/#\/check$/);
+});
+
+test("an answer survives a reload, is saved, and goes stale in a folder that has changed", { tag: "@failures" }, async ({ page, axe }, info) => {
+  const folder = info.outputPath("shop");
+  mkdirSync(folder, { recursive: true });
+  const openFolder = async (written) => {
+    writeFileSync(join(folder, "application.properties"), `spring.kafka.producer.acks=${written}`);
+    await button(page, "Drop or paste files").click();
+    await page.getByLabel("Choose a folder").setInputFiles(folder);
+    await expect(button(page, "application.properties")).toBeVisible();
+    await page.getByText("Notes and assumptions").click();
+    await page.getByLabel("Fault schedules").selectOption("100");
+  };
+  await page.goto("#/check");
+  await openFolder("${ACKS}");
+  const all = button(page.getByRole("group", { name: /^What is acks/ }), "all");
+  await all.press("Enter", SEARCHING);
+  await expect(acks(page, "all")).toBeChecked();
+  await expect(all).toBeFocused();
+  await page.reload();
+  const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Save logarium.toml").click()]);
+  await download.saveAs(join(folder, download.suggestedFilename()));
+  expect(readFileSync(join(folder, "logarium.toml"), "utf8")).toMatch(/^value = "all"/m);
+
+  await button(page, "Drop or paste files").click();
+  await button(page, "Start over").click();
+  await openFolder("0");
+  const stale = page.getByRole("group", { name: /logarium\.toml:\d+ is stale/ });
+  await expect(stale).toBeVisible();
+  await axe();
+  await button(stale, "remove").click();
+  await expect(acks(page, "0")).toBeChecked();
+  await button(page.locator("[data-kind=lost]"), "Watch").click(SEARCHING);
+  await button(page, "Open in playground").click();
+  await expect(await openScript(page)).toHaveValue(/^[\d.]+m?s\b/m);
 });
 
 test("the form fits a laptop and a phone, keeps bad input and takes a drop", { tag: "@failures" }, async ({ page, axe }) => {

@@ -13,12 +13,12 @@ use ui::unsaved::use_unload_warning;
 use wasm_bindgen::JsCast;
 use web_sys::{ClipboardEvent, DragEvent, Element, Event};
 use yew::{
-    Html, classes, component, hook, html, use_callback, use_effect_with, use_force_update, use_memo, use_node_ref,
-    use_state_eq,
+    Callback, Html, classes, component, hook, html, use_callback, use_effect_with, use_force_update, use_memo,
+    use_node_ref, use_state_eq,
 };
 
 use super::dropped;
-use super::failure_search::{Workspace, use_styles};
+use super::failure_search::{Answering, Workspace, use_styles};
 use folders::Chosen;
 use handle::{Page, State};
 
@@ -43,13 +43,24 @@ pub fn CheckPage() -> Html {
                 if let Some(obstacle) = obstacle(&page, &state) {
                     { obstacle }
                 } else {
-                    <Workspace setup={state.form.setup()} gives_way={replay.is_some()} {on_edit} {on_watch} />
+                    <Workspace setup={state.form.setup()} gives_way={replay.is_some()} answering={answering(&page, &state)} {on_edit} {on_watch} />
                 }
                 if state.shows_files { { files::dialog(&page, &state) } }
             </article>
             // The number of children stays the same, or Yew would rebuild the form and its search.
             { replay.unwrap_or_default() }
         </>
+    }
+}
+
+fn answering(page: &Page, state: &State) -> Answering {
+    let (answered, saved) = (page.clone(), page.clone());
+    Answering {
+        replies: state.form.replies().to_vec(),
+        has_answers: state.form.has_answers(),
+        open_button: files::picker(page, "Open logarium.toml", false),
+        on_answer: Callback::from(move |reply| answered.answer(reply)),
+        on_save: Callback::from(move |open: Vec<_>| saved.save_answers(&open)),
     }
 }
 

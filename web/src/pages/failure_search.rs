@@ -6,6 +6,7 @@ pub mod imports;
 mod job;
 mod marks;
 mod panel;
+mod questions;
 mod results;
 mod strip;
 mod value;
@@ -13,5 +14,6 @@ mod workspace;
 
 pub use marks::marks;
 pub use panel::{Panel, PanelProps, Variation};
+pub use questions::Answering;
 pub use results::focus_inside;
 pub use workspace::{Workspace, use_styles};

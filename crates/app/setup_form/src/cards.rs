@@ -6,6 +6,7 @@ use import::origins::{Origin, Owner, Side};
 use setup_check::{Setup, Value, names};
 
 use crate::controls::{self, Control};
+use crate::paths::short_place;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Card {
@@ -106,9 +107,9 @@ impl Row {
     }
 
     /// Where the value comes from, in a few words.
-    pub fn origin(&self) -> String {
+    pub fn origin(&self, setup: &Setup) -> String {
         match &self.value.origin {
-            Origin::Read(Some(place)) => without_folders(&place.to_string()).to_owned(),
+            Origin::Read(Some(place)) => short_place(place, &setup.origins().files),
             Origin::Read(None) => "read".to_owned(),
             Origin::Default(whose) => format!("{whose} default"),
             Origin::Assumed => "assumed".to_owned(),
@@ -116,8 +117,4 @@ impl Row {
             Origin::Unknown { cause, .. } => format!("Unknown: {cause}"),
         }
     }
-}
-
-pub fn without_folders(path: &str) -> &str {
-    path.trim_end_matches('/').rsplit('/').next().unwrap_or(path)
 }

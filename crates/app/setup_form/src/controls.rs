@@ -23,6 +23,8 @@ pub(crate) fn label(name: &str) -> &str {
         names::IDEMPOTENCE => "Idempotence",
         names::RETRIES => "Retries",
         names::HOST => "Host",
+        names::PRODUCTION => "Is the real cluster",
+        names::REPUBLISHES => "Sends what it reads",
         names::REPLICATION_FACTOR => "Replicas",
         names::MIN_ISR => "Min ISR",
         names::UNCLEAN => "Unclean election",
@@ -44,6 +46,7 @@ pub(crate) fn control(setup: &Setup, value: &Value) -> Control {
         names::IDEMPOTENCE | names::UNCLEAN | names::AUTO_COMMIT | names::AUTO_STORE => {
             Control::Segments(labelled(&[("false", "Off"), ("true", "On")]))
         }
+        names::PRODUCTION | names::REPUBLISHES => Control::Segments(labelled(&[("false", "No"), ("true", "Yes")])),
         names::REPLICATION_FACTOR | names::MIN_ISR | names::BROKERS | names::PARTITIONS => Control::Stepper,
         names::LIBRARY => menu(LIBRARIES.iter().map(|library| (library.id.into(), library_label(library))).collect()),
         names::HOST => menu(HOSTS.iter().map(|host| (host.id.into(), host.name.into())).collect()),

@@ -6,9 +6,10 @@ use engine::InputError;
 use import::file::{self, FileText};
 use import::origins::{File, FileStatus};
 use import::{Options, Pasted, Skipped};
-use setup_check::Setup;
+use setup_check::{Answers, Question, Setup};
 
 use crate::cards::Edit;
+use crate::questions::Reply;
 use crate::sources::Sources;
 
 type Reader = Box<dyn FnMut(&dyn Fn() -> bool) -> Option<Pasted>>;
@@ -24,6 +25,9 @@ pub struct Form {
     setup: Rc<Setup>,
     stage: Stage,
     sources: Sources,
+    answers: Answers,
+    /// The answers that were given on the page since their file was opened.
+    replies: Vec<Reply>,
     /// Why the last files could not be added at all.
     rejection: Option<InputError>,
     /// The files that the last ones replaced.
@@ -44,6 +48,8 @@ impl Form {
             setup: Rc::new(setup),
             stage: Stage::Current,
             sources: Sources::default(),
+            answers: Answers::default(),
+            replies: Vec::new(),
             rejection: None,
             replaced: Vec::new(),
             options: Options::default(),
@@ -62,8 +68,11 @@ impl Form {
         &self.setup
     }
 
-    pub fn files(&self) -> &[File] {
-        &self.files
+    /// The user's files, including that of the answers.
+    pub fn files(&self) -> Vec<File> {
+        let answers =
+            self.has_answers().then(|| File { name: Answers::FILE_NAME.to_owned(), status: FileStatus::Read });
+        self.files.iter().cloned().chain(answers).collect()
     }
 
     pub fn skipped_lines(&self) -> &[Skipped] {
@@ -115,7 +124,7 @@ impl Form {
     }
 
     pub fn can_remove(&self, name: &str) -> bool {
-        self.sources.names().any(|known| known == name)
+        self.sources.names().any(|known| known == name) || self.is_answers_file(name) && !self.sources.is_empty()
     }
 
     pub fn edit(&mut self, edit: &Edit) -> Result<(), InputError> {
@@ -123,11 +132,85 @@ impl Form {
         Ok(())
     }
 
+    pub fn replies(&self) -> &[Reply] {
+        &self.replies
+    }
+
+    pub fn has_answers(&self) -> bool {
+        !self.answers.is_empty()
+    }
+
+    fn is_answers_file(&self, name: &str) -> bool {
+        name == Answers::FILE_NAME && self.has_answers()
+    }
+
+    /// Answers a question, or reopens it. Nothing changes on an error.
+    pub fn answer(&mut self, reply: Reply) -> Result<(), InputError> {
+        let mut answers = self.answers.clone();
+        answers.answer(&reply.question, &reply.value)?;
+        if answers.profiles() == self.answers.profiles() {
+            (self.setup, self.answers) = (Rc::new(self.setup.with_answers(&answers)?), answers);
+        } else if self.sources.is_empty() {
+            return Err(InputError::new("answers.files", "To change the profile, add your files again."));
+        } else if let Some(unknown) = answers.profiles().iter().find(|it| !self.profiles.contains(it)) {
+            return Err(InputError::new("answers.profile", format!("Your files have no profile \"{unknown}\".")));
+        } else {
+            self.answers = answers;
+            self.choose_profile(None);
+        }
+        self.replies.retain(|old| old.question.id != reply.question.id);
+        self.replies.extend(Some(reply).filter(|it| !it.value.trim().is_empty() && it.question.stale.is_none()));
+        Ok(())
+    }
+
+    /// The text of `logarium.toml`, with these open questions and the unknown values that were set on the cards.
+    pub fn answers_file(&self, open: &[Question]) -> Result<String, InputError> {
+        Ok(self.answers.with_questions(&self.setup, open)?.with_edits_of(&self.setup)?.to_text())
+    }
+
+    /// The folder of the answers in one line, and then their text without secrets.
+    pub fn stored_answers(&self) -> String {
+        let text = self.answers.to_text();
+        let lines = text.lines().map(|line| secrets::redact(line).unwrap_or_else(|| line.to_owned()) + "\n");
+        format!("{}\n{}", self.answers.folder(), String::from_iter(lines))
+    }
+
+    /// Takes the answers that were stored with the setup, which already has their values.
+    pub fn restore_answers(&mut self, stored: &str) -> Result<(), InputError> {
+        let (folder, text) = stored.split_once('\n').unwrap_or_default();
+        self.answers = Answers::parse(text)?.in_folder(folder);
+        Ok(())
+    }
+
     /// Adds joined files. Each replaces the file with the same path.
-    pub fn add(&mut self, files: FileText) {
-        let replaced = self.sources.add(files);
+    pub fn add(&mut self, mut files: FileText) {
+        let opened = match Answers::take(&mut files) {
+            Ok(opened) => opened,
+            Err(error) => return self.reject(error),
+        };
+        if self.is_other_project(&files) {
+            (self.answers, self.replies) = Default::default();
+        }
+        let mut replaced = self.sources.add(files);
+        if let Some(opened) = opened {
+            if !opened.is_empty() {
+                let differs = self.has_answers() && opened.to_text().trim() != self.answers.to_text().trim();
+                replaced.extend(differs.then(|| Answers::FILE_NAME.to_owned()));
+                self.replies.clear();
+            }
+            self.answers = std::mem::take(&mut self.answers).followed_by(opened);
+        }
+
         self.start_reading();
         self.replaced = replaced;
+    }
+
+    /// Whether the setup was restored, and none of its files is among these.
+    fn is_other_project(&self, added: &FileText) -> bool {
+        let mut names = added.text.lines().filter_map(file::name_in_heading);
+        self.sources.is_empty()
+            && !self.files.is_empty()
+            && !names.any(|name| self.files.iter().any(|it| it.name == name))
     }
 
     /// Adds a text under a new name, or in place of an earlier paste. Returns the name.
@@ -140,6 +223,9 @@ impl Form {
     }
 
     pub fn remove(&mut self, name: &str) {
+        if self.is_answers_file(name) {
+            (self.answers, self.replies) = (Answers::default().in_folder(self.answers.folder()), Vec::new());
+        }
         self.sources.remove(name);
         if self.sources.is_empty() { *self = Form::new(Setup::blank()) } else { self.start_reading() }
     }
@@ -156,7 +242,11 @@ impl Form {
     }
 
     fn start_reading(&mut self) {
-        let reader = file::read_in_slices_with(Rc::new(self.sources.joined()), self.options.clone());
+        let mut options = self.options.clone();
+        if options.profiles.is_empty() {
+            options.profiles = self.answers.profiles();
+        }
+        let reader = file::read_in_slices_with(Rc::new(self.answers.leave_out(&self.sources.joined())), options);
         (self.stage, self.rejection, self.replaced) = (Stage::Reading(Box::new(reader)), None, Vec::new());
     }
 
@@ -167,7 +257,11 @@ impl Form {
         let gone = self.options.profiles.iter().filter(|chosen| !pasted.report.origins.profiles.contains(chosen));
         self.profiles.extend(gone.cloned());
         self.list_files(&pasted);
-        self.stage = match Setup::of_pasted(pasted) {
+        self.stage = match Setup::answered(pasted, &self.answers) {
+            Err(_) if self.sources.is_empty() && self.has_answers() => Stage::Refused(InputError::new(
+                "answers.files",
+                "Add the files or the folder that logarium.toml is about.",
+            )),
             Err(error) => Stage::Refused(error),
             Ok(mut setup) => {
                 if self.keeps_edits {

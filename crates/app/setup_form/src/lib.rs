@@ -4,6 +4,8 @@ pub mod cards;
 pub mod controls;
 pub mod form;
 pub mod imports;
+pub mod paths;
+pub mod questions;
 mod sources;
 #[cfg(test)]
 mod tests;

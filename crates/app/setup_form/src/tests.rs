@@ -2,13 +2,15 @@
 
 use engine::Scenario;
 use failures::{Kind, Options};
-use import::origins::{Origin, Owner, Side};
-use setup_check::{Check, Setup, Value, names};
+use import::origins::{File, FileStatus, Origin, Owner, Side};
+use setup_check::{Check, Question, Setup, Value, names};
 
 use crate::cards::{Card, Edit, Row};
 use crate::controls::Control;
 use crate::form::Form;
 use crate::imports::Imports;
+use crate::paths::short_name;
+use crate::questions::{self, Reply};
 use crate::verdicts::{Results, Status};
 
 const SIDES: [Side; 3] = [Side::Producer, Side::Cluster, Side::Consumer];
@@ -86,7 +88,7 @@ fn a_text_that_is_refused_can_be_removed() {
     assert!(form.refusal().is_some(), "{:?}", form.setup().scenario());
     assert!(form.why_unread("paste 1").is_some(), "{:?}", form.files());
     form.remove("paste 1");
-    assert_eq!((form.refusal(), form.files()), (None, [].as_slice()));
+    assert_eq!((form.refusal(), form.files()), (None, Vec::new()));
 }
 
 #[test]
@@ -100,6 +102,7 @@ fn a_finding_comes_first_and_its_card_shows_the_client_and_the_cause() {
     while check.step() {}
     let results = Results { report: &check.report(), progress: check.progress(), is_running: false };
     assert!(results.order().iter().is_sorted_by_key(|kind| results.status(results.verdict(*kind).unwrap())));
+    assert_eq!(results.causes(Kind::Lost).flat_map(|cause| &cause.clients).count(), 1);
     let finding = results.verdict(Kind::Lost).unwrap().finding.as_ref();
     let shown = |picked: Option<&Owner>| {
         let row = Card::new(form.setup(), Side::Producer, picked, finding).rows.remove(1);
@@ -129,4 +132,40 @@ fn an_unknown_stays_unknown_in_the_playground() {
     assert_eq!(origin(&known).place().map(|place| place.line), Some(2));
     unknown.producers[0].configs.insert("acks".to_owned(), "all".to_owned());
     assert_eq!(origin(&unknown), Origin::Set);
+}
+
+fn about_loss(form: &Form) -> Vec<Question> {
+    let mut check =
+        Check::new(Setup::clone(form.setup()), Options { runs: 12, ..Options::default() }).expect("it runs");
+    while check.step() {}
+    check.report().questions.into_iter().filter(|it| it.harms.contains(&Kind::Lost)).collect()
+}
+
+#[test]
+fn an_answer_is_saved_and_opened_and_goes_stale_when_its_file_changes() {
+    let project = format!("==> application.properties <==\n{UNKNOWN_ACKS}");
+    let (mut form, mut on_card, mut shown) = (pasted(&project), pasted(&project), Vec::new());
+    let open = about_loss(&form);
+    let reply = |value: &str| Reply { question: open[0].clone(), value: value.to_owned() };
+    assert!(form.answer(reply("some")).is_err() && !form.has_answers());
+    form.answer(reply("all")).unwrap();
+    questions::update(&mut shown, form.replies(), &[], false);
+    assert_eq!(shown, [reply("all")]);
+    on_card.edit(&set(acks(on_card.setup()), "all")).unwrap();
+    for saved in [form, on_card].map(|form| form.answers_file(&[]).unwrap()) {
+        let mut opened = pasted(&format!("==> logarium.toml <==\n{saved}\n# password=hunter2"));
+        paste(&mut opened, &project);
+        assert_eq!(acks(opened.setup()).value.as_deref(), Some("all"), "{saved}");
+        assert!(!opened.stored_answers().contains("hunter2"));
+        paste(&mut opened, &project.replace("${ACKS}", "1"));
+        let check = Check::new(Setup::clone(opened.setup()), Options::default()).unwrap();
+        assert!(check.report().questions[0].stale.is_some());
+    }
+}
+
+#[test]
+fn files_with_the_same_name_are_told_apart() {
+    let paths = ["shop/cart/src/main/app.yml", "shop/mail/src/main/app.yml", "shop/mail/send.py"];
+    let files = paths.map(|path| File { name: path.to_owned(), status: FileStatus::Read });
+    assert_eq!(paths.map(|path| short_name(path, &files)), ["cart/…/app.yml", "mail/…/app.yml", "send.py"]);
 }

@@ -1,7 +1,7 @@
 //! The order of the verdicts, and what is said about the search around them.
 
 use failures::{Kind, Phase, Progress};
-use setup_check::{Judgment, Obstacle, Report, Verdict};
+use setup_check::{Cause, Judgment, Obstacle, Report, Verdict};
 use units::count;
 
 /// How a verdict is shown, the most urgent first.
@@ -9,6 +9,8 @@ use units::count;
 pub enum Status {
     Found,
     NotJudged,
+    /// Found, but only in ways in which Kafka is meant to behave.
+    Normal,
     Searching,
     NotFound,
 }
@@ -29,11 +31,25 @@ impl<'a> Results<'a> {
     pub fn status(self, verdict: &Verdict) -> Status {
         let is_searching = self.is_running && self.progress.phase == Phase::Searching;
         match verdict.result {
+            Judgment::Found if self.is_normal(verdict.kind) => Status::Normal,
             Judgment::Found => Status::Found,
             Judgment::NotFound | Judgment::NotJudged(Obstacle::Unfinished) if is_searching => Status::Searching,
             Judgment::NotJudged(_) => Status::NotJudged,
             Judgment::NotFound => Status::NotFound,
         }
+    }
+
+    pub fn causes(self, kind: Kind) -> impl Iterator<Item = &'a Cause> {
+        self.report.causes.iter().filter(move |cause| cause.kind == kind)
+    }
+
+    fn is_normal(self, kind: Kind) -> bool {
+        self.causes(kind).next().is_some() && self.causes(kind).all(|cause| cause.is_normal)
+    }
+
+    /// Which values do the harm, if only one config was varied. Combinations of several are too long to read.
+    pub fn tried(self, verdict: &Verdict) -> Option<String> {
+        verdict.tried.clone().filter(|_| self.report.varied.len() == 1)
     }
 
     pub fn order(self) -> Vec<Kind> {

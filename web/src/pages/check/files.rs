@@ -26,7 +26,7 @@ pub fn dialog(page: &Page, state: &State) -> Html {
                     <p class="field-error">{ error }</p>
                 } else {
                     <p class="hint">
-                        { "Nothing is uploaded. This browser stores the values, but never the text of your files." }
+                        { "Nothing is uploaded. This browser stores the values and your answers, but never your code or configs." }
                         if form.starts_afresh() { <b>{ " What you add now starts a new setup, so add all of its files." }</b> }
                     </p>
                 }
@@ -49,7 +49,7 @@ pub fn logs_offer(state: &State) -> Html {
     if logs.is_empty() { Html::default() } else { log_files::offer(move || logs.clone()) }
 }
 
-fn picker(page: &Page, label: &'static str, takes_folder: bool) -> Html {
+pub fn picker(page: &Page, label: &'static str, takes_folder: bool) -> Html {
     let page = page.clone();
     let onchange = move |event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();

@@ -4,7 +4,7 @@
 
 use engine::InputError;
 use import::file::FileText;
-use import::repository::{BYTES_READ_MAX, Selection};
+use import::repository::{BYTES_READ_MAX, Selection, comes_first};
 use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
@@ -96,9 +96,9 @@ pub async fn read(chosen: Vec<Chosen>) -> Result<FileText, InputError> {
     selection.finish()
 }
 
-/// With the `.gitignore` files on top, the outermost first.
+/// With `logarium.toml` and the `.gitignore` files on top, the outermost first.
 fn stacked(mut chosen: Vec<Chosen>) -> Vec<Chosen> {
-    chosen.sort_by_key(|it| (it.path.ends_with("/.gitignore"), std::cmp::Reverse(it.path.len())));
+    chosen.sort_by_key(|it| (comes_first(&it.path), std::cmp::Reverse(it.path.len())));
     chosen
 }
 

@@ -5,9 +5,11 @@ use std::rc::Rc;
 
 use engine::InputError;
 use gloo_timers::callback::Timeout;
-use setup_check::Setup;
+use setup_check::{Answers, Question, Setup};
 use setup_form::cards::Edit;
 use setup_form::form::Form;
+use setup_form::questions::Reply;
+use ui::controls::save_file;
 use ui::frame_loop::{SLICE_MS, time_slice};
 use ui::router::{AddressBar, Location, Route};
 use ui::store;
@@ -18,6 +20,7 @@ use crate::pages::log_files::{self, LogFile};
 
 /// In session storage it is the tab's own setup, and in local storage the one that was changed last.
 const STORED: &str = "setup";
+const STORED_ANSWERS: &str = "setup-answers";
 
 /// A shared handle. Every change renders the page.
 #[derive(Clone)]
@@ -64,13 +67,16 @@ impl State {
         if !link.is_empty() {
             return State::new(Setup::from_link(&link).map_or_else(Form::refused, Form::new), link);
         }
-        let stored = store::get_in_tab(STORED).or_else(|| store::get(STORED)).map(|text| Setup::from_stored(&text));
-        let (setup, problem) = match stored {
-            Some(Ok(setup)) => (setup, None),
-            Some(Err(error)) => (Setup::blank(), Some(format!("{error} These are the defaults, not your last setup."))),
-            None => (Setup::blank(), None),
+        let get = if store::get_in_tab(STORED).is_some() { store::get_in_tab } else { store::get };
+        let restore = |text: String| {
+            let mut form = Form::new(Setup::from_stored(&text)?);
+            form.restore_answers(&get(STORED_ANSWERS).unwrap_or_default()).map(|()| form)
         };
-        State { problem, ..State::new(Form::new(setup), link) }
+        let (form, problem) = match get(STORED).map(restore).transpose() {
+            Ok(form) => (form, None),
+            Err(error) => (None, Some(format!("{error} These are the defaults, not your last setup."))),
+        };
+        State { problem, ..State::new(form.unwrap_or_else(|| Form::new(Setup::blank())), link) }
     }
 
     pub fn is_busy(&self) -> bool {
@@ -78,8 +84,9 @@ impl State {
     }
 
     fn save(&mut self) {
-        let text = self.form.setup().stored();
-        let saved = store::set_in_tab(STORED, Some(&text)).and(store::set(STORED, Some(&text)));
+        let set = |key, text: String| store::set_in_tab(key, Some(&text)).and(store::set(key, Some(&text)));
+        let saved =
+            set(STORED, self.form.setup().stored()).and_then(|()| set(STORED_ANSWERS, self.form.stored_answers()));
         self.problem = saved.err().map(|refused| {
             format!("This setup could not be saved, because {}. To keep it, press Share.", refused.reason())
         });
@@ -149,6 +156,25 @@ impl Page {
 
     pub fn edit(&self, edit: &Edit) -> Result<(), InputError> {
         self.change(|state| state.form.edit(edit).map(|()| state.save()))
+    }
+
+    pub fn answer(&self, reply: Reply) -> Result<(), InputError> {
+        self.change(|state| {
+            state.form.answer(reply)?;
+            if !state.form.is_reading() {
+                state.save();
+            }
+            Ok(())
+        })
+    }
+
+    /// Downloads `logarium.toml`.
+    pub fn save_answers(&self, open: &[Question]) {
+        let text = self.state().form.answers_file(open);
+        match text {
+            Ok(text) => save_file(Answers::FILE_NAME, "application/toml", &text),
+            Err(error) => self.change(|state| state.problem = Some(error.to_string())),
+        }
     }
 
     pub fn show_files(&self, is_shown: bool) {

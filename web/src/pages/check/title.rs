@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use import::origins::{File, FileStatus};
 use setup_check::Setup;
-use setup_form::cards::without_folders;
 use setup_form::form::Form;
+use setup_form::paths::short_name;
 use ui::controls::{Choice, Select, copy};
 use ui::icons::{Icon, icon};
 use ui::router::{Location, Route};
@@ -19,21 +19,21 @@ use crate::pages::play::Dialog;
 const CHIPS_MAX: usize = 3;
 
 pub fn title(page: &Page, state: &State) -> Html {
-    let form = &state.form;
-    let hint = match (form.starts_afresh(), form.files().is_empty()) {
+    let (form, files) = (&state.form, state.form.files());
+    let hint = match (form.starts_afresh(), files.is_empty()) {
         (true, false) => "Restored. New files start afresh.",
         (true, true) => "Files that you add replace these values.",
         (false, _) => "Set the values, or drop your files.",
     };
-    let having = |test: fn(&FileStatus) -> bool| Vec::from_iter(form.files().iter().filter(|file| test(&file.status)));
+    let having = |test: fn(&FileStatus) -> bool| Vec::from_iter(files.iter().filter(|file| test(&file.status)));
     let skipped = having(|status| matches!(status, FileStatus::Skipped(_))).len();
     let show_files = page.handler(|page| page.show_files(true));
     html! {
         <div class="setup-title">
             <h1>{ "Check your setup" }</h1>
             <p>{ hint }</p>
-            { chips(page, &having(|status| *status == FileStatus::Read), true) }
-            { chips(page, &having(|status| matches!(status, FileStatus::NotRead(_))), false) }
+            { chips(page, &files, &having(|status| *status == FileStatus::Read), true) }
+            { chips(page, &files, &having(|status| matches!(status, FileStatus::NotRead(_))), false) }
             if skipped > 0 { <button type="button" class="setup-chip" onclick={&show_files}>{ format!("{skipped} skipped") }</button> }
             if !form.profiles().is_empty() { { profile_picker(page, form) } }
             <button type="button" class="button setup-drop" onclick={show_files}>{ icon("M8 3.5v9M3.5 8h9") }{ "Drop or paste files" }</button>
@@ -42,7 +42,7 @@ pub fn title(page: &Page, state: &State) -> Html {
     }
 }
 
-fn chips(page: &Page, files: &[&File], is_read: bool) -> Html {
+fn chips(page: &Page, all: &[File], files: &[&File], is_read: bool) -> Html {
     let (label, sign) = if is_read { ("Read", Icon::Done) } else { ("Not read", Icon::Close) };
     let chip = |text: &str, title: Option<String>| {
         html! {
@@ -51,7 +51,7 @@ fn chips(page: &Page, files: &[&File], is_read: bool) -> Html {
         }
     };
     let named =
-        |file: &&File| chip(without_folders(&file.name), Some(format!("{}. {}", file.name, describe(&file.status))));
+        |file: &&File| chip(&short_name(&file.name, all), Some(format!("{}. {}", file.name, describe(&file.status))));
     html! {
         if !files.is_empty() {
             <div class="setup-chips" role="group" aria-label={label}>

@@ -4,8 +4,9 @@ use std::rc::Rc;
 
 use failures::{Finding, Remedy};
 use import::fix::{Line, Mark};
-use setup_check::{Setup, Verdict};
-use setup_form::cards::{Edit, without_folders};
+use setup_check::{Cause, Setup, Verdict};
+use setup_form::cards::Edit;
+use setup_form::paths::short_place;
 use setup_form::verdicts::Status;
 use ui::icons::icon;
 use yew::{AttrValue, Callback, Html, Properties, component, html, use_memo, use_state_eq};
@@ -18,6 +19,7 @@ pub struct DetailProps {
     pub setup: Rc<Setup>,
     pub verdict: Verdict,
     pub status: Status,
+    pub causes: Vec<Cause>,
     /// What to say while its finding has no remedy.
     pub without_remedy: AttrValue,
     /// What the search can miss.
@@ -42,7 +44,9 @@ pub fn Detail(props: &DetailProps) -> Html {
         (Status::Searching, _) => {
             ("Searching…", vec!["There is no verdict until all runs have been tried.".to_owned()])
         }
-        (Status::Found, Some(story)) => (story.headline.as_str(), [vec![story.cause.clone()], reason].concat()),
+        (Status::Found | Status::Normal, Some(story)) => {
+            (story.headline.as_str(), [vec![story.cause.clone()], reason].concat())
+        }
         (_, Some(story)) => {
             (verdict.summary.as_str(), [reason, vec![format!("{}. {}", story.headline, story.cause)]].concat())
         }
@@ -59,6 +63,7 @@ pub fn Detail(props: &DetailProps) -> Html {
                     </button>
                 }
                 { for paragraphs.into_iter().map(|paragraph| html! { <p>{ paragraph }</p> }) }
+                { affected(&props.causes, &props.setup) }
             </div>
             if let Some(finding) = finding {
                 { strip(&finding.story.strip) }
@@ -70,6 +75,17 @@ pub fn Detail(props: &DetailProps) -> Html {
             }
         </div>
     }
+}
+
+/// The clients in the user's files that the harm affects. The story is that of only one.
+fn affected(causes: &[Cause], setup: &Setup) -> Html {
+    let mut clients = Vec::from_iter(causes.iter().flat_map(|cause| &cause.clients));
+    clients.sort_by_key(|(owner, _)| owner);
+    clients.dedup_by_key(|(owner, _)| owner);
+    let names = Vec::from_iter(clients.into_iter().filter_map(|(owner, place)| {
+        Some(format!("{} ({})", owner.name(), short_place(place.as_ref()?, &setup.origins().files)))
+    }));
+    html! { if !names.is_empty() { <p>{ format!("This affects {}.", units::list(names)) }</p> } }
 }
 
 #[component]
@@ -98,21 +114,22 @@ fn Fix(props: &DetailProps) -> Html {
                 if !remedy.cost.is_empty() { <details><summary>{ "What it costs" }</summary><p>{ &remedy.cost }</p></details> }
                 if let Some(reason) = &*error { <p class="field-error" role="alert">{ reason }</p> }
             </div>
-            <pre tabindex="0" role="group" aria-label="The change">{ for lines.iter().map(diff_line) }</pre>
+            <pre tabindex="0" role="group" aria-label="The change">{ for lines.iter().map(|line| diff_line(line, &setup)) }</pre>
         </div>
     }
 }
 
-fn diff_line(line: &Line) -> Html {
+fn diff_line(line: &Line, setup: &Setup) -> Html {
     let (tag, sign) = match line.mark {
         Mark::Context => ("span", "  "),
         Mark::Removed => ("del", "- "),
         Mark::Added => ("ins", "+ "),
     };
-    let place = line.place.as_ref().map(ToString::to_string);
+    let place = line.place.as_ref();
+    let short = place.map(|place| short_place(place, &setup.origins().files)).unwrap_or_default();
     html! {
         <@{tag}>
-            <small title={place.clone()}>{ without_folders(place.as_deref().unwrap_or_default()) }</small>
+            <small title={place.map(ToString::to_string)}>{ short }</small>
             <span>{ sign }</span><code>{ &line.text }</code>
         </@>
     }

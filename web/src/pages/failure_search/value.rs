@@ -68,7 +68,7 @@ pub fn ValueRow(ValueRowProps { row, setup, on_edit }: &ValueRowProps) -> Html {
             <span aria-hidden="true">{ for row.label().split_inclusive('.').map(|word| html! { <>{ word }<wbr /></> }) }</span>
             { control(row, accept, onselect) }
             <span class={classes!("setup-origin", source)} title={origin.place().map(ToString::to_string)}>
-                { row.origin() }
+                { row.origin(setup) }
                 if row.is_blamed { <span class="hidden-visually">{ ", a cause of the selected finding" }</span> }
                 if row.can_undo {
                     <button type="button" class="icon" title="Undo" aria-label={format!("Undo {}", row.label())} onclick={undo}>{ Icon::Undo.html() }</button>

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use failures::{Finding, Kind, Options, Phase, Remedy};
 use import::origins::Side;
-use setup_check::Setup;
+use setup_check::{Setup, Verdict};
 use setup_form::verdicts::Results;
 use ui::icons::Icon;
 use yew::{
@@ -14,6 +14,7 @@ use yew::{
 use super::card::SetupCard;
 use super::detail::Detail;
 use super::job::{Job, Request, use_job};
+use super::questions::{Answering, Questions};
 use super::results::{self, focus_inside, use_steady_order};
 use super::value::OnEdit;
 
@@ -26,6 +27,9 @@ pub struct WorkspaceProps {
     /// Whether a finding is playing, for which the search slows down.
     pub gives_way: bool,
     pub on_edit: OnEdit,
+    /// Without it, no questions are asked.
+    #[prop_or_default]
+    pub answering: Option<Answering>,
     pub on_watch: Callback<Finding>,
     /// Takes a remedy, which otherwise is an edit.
     #[prop_or_default]
@@ -48,7 +52,7 @@ pub fn use_styles() {
 
 #[component]
 pub fn Workspace(props: &WorkspaceProps) -> Html {
-    let WorkspaceProps { setup, is_panel, gives_way, on_edit, on_watch, on_apply, on_result } = props;
+    let WorkspaceProps { setup, is_panel, gives_way, on_edit, on_watch, on_apply, on_result, .. } = props;
     let runs = use_state_eq(|| Options::default().runs);
     let options = Options { runs: *runs, ..Options::default() };
     let job = use_job(setup, Request { options, wants_remedies: true, gives_way: *gives_way });
@@ -72,11 +76,12 @@ pub fn Workspace(props: &WorkspaceProps) -> Html {
     let on_tried = Callback::from(move |()| focus_inside(&rows, "[aria-expanded=true]"));
     let row = |kind: Kind| {
         let (results, verdict) = (results?, results?.verdict(kind)?);
-        let status = results.status(verdict);
+        let (status, verdict) =
+            (results.status(verdict), &Verdict { tried: results.tried(verdict), ..verdict.clone() });
         let detail = (selected == Some(kind)).then(|| html! {
             <Detail {setup} verdict={verdict.clone()} {status} without_remedy={results.without_remedy(verdict).to_owned()}
                 caveat={results.report.search.caveat.clone()} {on_edit} {on_watch} on_apply={on_apply.clone()}
-                on_tried={&on_tried} on_focus={on_choose.reform(move |()| kind)} />
+                causes={Vec::from_iter(results.causes(kind).cloned())} on_tried={&on_tried} on_focus={on_choose.reform(move |()| kind)} />
         });
         Some(results::row(verdict, status, detail, &on_choose))
     };
@@ -93,8 +98,17 @@ pub fn Workspace(props: &WorkspaceProps) -> Html {
         Err(error) => html! { <p class="setup-obstacle field-error" role="alert">{ error.to_string() }</p> },
     };
     html! {
-        <div class={classes!("setup", is_panel.then_some("in-panel"))}>{ cards(props, finding, *chosen) }{ verdicts }</div>
+        <div class={classes!("setup", is_panel.then_some("in-panel"))}>
+            { cards(props, finding, *chosen) }{ questions(props, results) }{ verdicts }
+        </div>
     }
+}
+
+fn questions(props: &WorkspaceProps, results: Option<Results<'_>>) -> Html {
+    let Some(answering) = props.answering.clone() else { return Html::default() };
+    let open = results.map(|results| results.report.questions.clone()).unwrap_or_default();
+    let is_searching = results.is_some_and(|results| results.progress.phase == Phase::Searching);
+    html! { <Questions {answering} {open} {is_searching} /> }
 }
 
 fn results_of(job: &Job) -> Results<'_> {

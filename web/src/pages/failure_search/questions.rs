@@ -1,0 +1,122 @@
+//! The questions that stand between a setup and its verdicts, and the buttons for their file.
+
+use std::rc::Rc;
+
+use engine::InputError;
+use setup_check::Question;
+use setup_form::questions::{self, Reply};
+use ui::controls::{Choice, Select, TextField};
+use yew::{AttrValue, Callback, Html, Properties, classes, component, html, use_mut_ref, use_node_ref, use_state_eq};
+
+use super::results::focus_inside;
+
+/// More choices go into a menu.
+const BUTTONS_MAX: usize = 4;
+
+type OnAnswer = Callback<Reply, Result<(), InputError>>;
+
+/// What a page provides so that questions can be answered on it.
+#[derive(Clone, PartialEq)]
+pub struct Answering {
+    pub replies: Vec<Reply>,
+    /// Whether there is anything to save, even without a question.
+    pub has_answers: bool,
+    pub open_button: Html,
+    pub on_answer: OnAnswer,
+    /// Takes the open questions.
+    pub on_save: Callback<Vec<Question>>,
+}
+
+#[derive(PartialEq, Properties)]
+pub struct QuestionsProps {
+    pub answering: Answering,
+    pub open: Vec<Question>,
+    pub is_searching: bool,
+}
+
+#[component]
+pub fn Questions(QuestionsProps { answering, open, is_searching }: &QuestionsProps) -> Html {
+    let (list, has_asked, node) = (use_mut_ref(Vec::new), use_mut_ref(|| false), use_node_ref());
+    let mut list = list.borrow_mut();
+    questions::update(&mut list, &answering.replies, open, *is_searching);
+    *has_asked.borrow_mut() |= !list.is_empty();
+    if !*has_asked.borrow() && !answering.has_answers {
+        return Html::default();
+    }
+    let unanswered = Vec::from_iter(list.iter().filter(|it| it.value.is_empty()).map(|it| it.question.clone()));
+    let title = match unanswered.len() {
+        0 if *is_searching => "No open questions so far".to_owned(),
+        0 => "No open questions".to_owned(),
+        count => units::count(count, "open question"),
+    };
+    let (answer, section) = (answering.on_answer.clone(), node.clone());
+    let on_answer = Callback::from(move |reply: Reply| {
+        // The row of a stale answer is about to disappear with the focus on it.
+        if reply.question.stale.is_some() {
+            focus_inside(&section, "h2");
+        }
+        answer.emit(reply)
+    });
+    let row =
+        |reply: &Reply| html! { <Row key={reply.question.id.clone()} reply={reply.clone()} on_answer={&on_answer} /> };
+    html! {
+        <section class="setup-questions" aria-label="Questions" ref={node}>
+            <div>
+                <h2 tabindex="-1">{ title }</h2>
+                <p>{ "Save your answers in your repository, so that later checks can use them." }</p>
+                { answering.open_button.clone() }
+                <button type="button" class="button" onclick={answering.on_save.reform(move |_| unanswered.clone())}>{ "Save logarium.toml" }</button>
+            </div>
+            <ul>{ for list.iter().map(row) }</ul>
+        </section>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct RowProps {
+    reply: Reply,
+    on_answer: OnAnswer,
+}
+
+#[component]
+fn Row(RowProps { reply: Reply { question, value }, on_answer }: &RowProps) -> Html {
+    let error = use_state_eq(|| None::<String>);
+    let (asked, on_answer, refusal) = (question.clone(), on_answer.clone(), error.setter());
+    let accept = Callback::from(move |value: AttrValue| {
+        refusal.set(None);
+        on_answer.emit(Reply { question: asked.clone(), value: value.to_string() }).map_err(|error| error.to_string())
+    });
+    let (choose, refusal) = (accept.clone(), error.setter());
+    let onselect = Callback::from(move |value| refusal.set(choose.emit(value).err()));
+    let words = question.text.split('`').enumerate().map(|(index, words)| {
+        html! { if index % 2 == 1 { <code>{ words }</code> } else { { words } } }
+    });
+    html! {
+        <li class={classes!(question.stale.map(|_| "is-unknown"))}>
+            <p><b>{ for words }</b> if question.stale.is_none() { <small>{ &question.help }</small> }</p>
+            <div role="group" aria-label={question.text.replace('`', "")}>
+                { choices(&question.choices, value, &onselect) }
+                if question.takes_text { <TextField label="Answer" value={value.clone()} {accept} /> }
+            </div>
+            if let Some(reason) = &*error { <p class="field-error" role="alert">{ reason }</p> }
+        </li>
+    }
+}
+
+/// Pressing the chosen button again reopens the question.
+fn choices(all: &[String], chosen: &str, onselect: &Callback<AttrValue>) -> Html {
+    if all.len() > BUTTONS_MAX {
+        let listed = all.iter().map(|choice| Choice::new(choice.clone(), choice.clone()));
+        let choices: Rc<[Choice]> = [Choice::new("", "Choose…")].into_iter().chain(listed).collect();
+        return html! { <Select legend="Choices" quiet=true {choices} selected={chosen.to_owned()} {onselect} /> };
+    }
+    let button = |choice: &String| {
+        let is_chosen = choice == chosen;
+        let next = AttrValue::from(if is_chosen { String::new() } else { choice.clone() });
+        html! {
+            <button type="button" class={classes!("button", is_chosen.then_some("primary"))} aria-pressed={is_chosen.to_string()}
+                onclick={onselect.reform(move |_| next.clone())}>{ choice }</button>
+        }
+    };
+    all.iter().map(button).collect()
+}
