@@ -132,7 +132,10 @@ impl Player {
 
     /// The first run as it is now, to show a later one against.
     pub fn as_baseline(&self) -> Baseline {
-        Baseline { scenario: self.setup_of(self.timeline(0)), snapshot: self.snapshot(0, 0) }
+        /// The records of each partition that the overview compares.
+        const COMPARED_MAX: usize = 64;
+        let records = if self.view() == views::View::Overview { COMPARED_MAX } else { 0 };
+        Baseline { scenario: self.setup_of(self.timeline(0)), snapshot: self.snapshot(0, records) }
     }
 
     /// Shows the first run against an earlier one, unless their scenarios are the same.

@@ -31,7 +31,8 @@
 //! The layer `split-keys` marks the keys that are in several partitions, by the name `split`. The fact `split_keys`
 //! counts them in all topics, with or without that layer.
 //!
-//! The overview also has the names `group:G`, `hash`, `open` (the records of open transactions) and `lso`.
+//! The overview also has the names `group:G`, `hash`, `open` (the records of open transactions), `lso` and
+//! `rerouted` (the records of keys that went elsewhere before a setting changed).
 
 mod attention;
 mod backlog;
@@ -61,6 +62,7 @@ mod pipeline;
 mod producers;
 mod racks;
 mod rails;
+mod rerouted;
 mod routes;
 mod scale;
 mod spans;
@@ -138,7 +140,7 @@ fn draw_overview(input: &Input<'_>) -> Picture {
 
 fn measure(input: &Input<'_>, layers: Layers, has_switches: bool) -> f32 {
     Model::new(input, layers).map_or(viewkit::SIZE_MIN.height, |model| {
-        viewkit::header::measure(input, Layout::new(&model).needed_height(), has_switches, outcome::of(&model))
+        viewkit::header::measure(input, Layout::new(&model).needed_height(&model), has_switches, outcome::of(&model))
     })
 }
 

@@ -102,7 +102,7 @@ pub fn above(
 /// The subject's symptom, or else a refused member or the view's own outcome, [audited](Outcome::audited).
 pub fn shown_outcome(input: &Input<'_>, own: Outcome) -> Outcome {
     match &input.subject.symptom {
-        None => own.with_refused_member(input).audited(input.run()),
+        None => own.with_refused_member(input).audited_by_age(input.run(), &|harm| crate::harm::is_old(input, harm)),
         Some(symptom) if input.now < symptom.end => Outcome::neutral(&symptom.title),
         Some(symptom) if symptom.is_cured => Outcome::good(&symptom.result),
         Some(symptom) => Outcome::bad(&symptom.result),

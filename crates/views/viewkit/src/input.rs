@@ -84,7 +84,7 @@ pub struct Run<'a> {
 pub struct Baseline {
     /// With its settings applied.
     pub scenario: Scenario,
-    /// Its state when it was replaced, without records.
+    /// Its state when it was replaced. It has the newest records only for the overview.
     pub snapshot: Snapshot,
 }
 

@@ -124,7 +124,12 @@ impl Outcome {
     /// Adds what the view has not stated: a client that is down, the harms, and the error of a refused action. So no
     /// view can look healthier than the run is.
     #[must_use]
-    pub fn audited(mut self, run: &Run<'_>) -> Outcome {
+    pub fn audited(self, run: &Run<'_>) -> Outcome {
+        self.audited_by_age(run, &|_| false)
+    }
+
+    /// [`Outcome::audited`], where an old harm only colors the headline and is mentioned below it.
+    pub(crate) fn audited_by_age(mut self, run: &Run<'_>, is_old: &dyn Fn(Harm) -> bool) -> Outcome {
         if self.severity.is_fine() {
             self = self
                 .clients
@@ -138,7 +143,11 @@ impl Outcome {
                 vec![format!("Refused with {error}"), format!("Refused with {}", crate::sample::error_name(error))];
         }
         for harm in Harm::ALL {
-            if let Some(found) = harm::outcome(run.audit, harm).filter(|_| !self.harms.contains(&harm)) {
+            if let Some(mut found) = harm::outcome(run.audit, harm).filter(|_| !self.harms.contains(&harm)) {
+                if is_old(harm) && found.severity > self.severity {
+                    self.severity = found.severity;
+                    found.headline.insert(0, format!("Earlier, {}", found.headline[0]));
+                }
                 self = if found.severity > self.severity { found.and(self) } else { self.and(found) };
             }
         }

@@ -7,15 +7,17 @@ use std::rc::Rc;
 use engine::{Duration, Scenario, Time};
 use picture::{Action, Area, Item, Picture, Point, Size, check};
 use player::Player;
-use player::figures::Still;
+use player::figures::{FigureRun, Still};
 use views::{Subject, View};
 
 use crate::support::{frames, player_at, scenario};
 
 const PHONE: Size = Size::new(375.0, 600.0);
+const ARTICLE: Size = Size::new(638.0, 520.0);
+const BESIDE_SCRIPT: Size = Size::new(904.0, 516.0);
 const LAPTOP: Size = Size::new(1_340.0, 516.0);
 const MONITOR: Size = Size::new(1_894.0, 916.0);
-const SIZES: [Size; 4] = [PHONE, Size::new(638.0, 520.0), LAPTOP, MONITOR];
+const SIZES: [Size; 5] = [PHONE, ARTICLE, BESIDE_SCRIPT, LAPTOP, MONITOR];
 
 fn open(scenario: &Scenario, view: View, millis: u64) -> Player {
     let mut player = player_at(scenario, view, millis);
@@ -296,4 +298,47 @@ fn a_tap_unfolds_a_group_on_a_phone() {
     for id in ["consumer:A", "consumer:B", "tile:shipping:orders-2"] {
         assert!(folded.item(id).is_none() && unfolded.item(id).is_some(), "{id}");
     }
+}
+
+#[test]
+fn a_lane_beside_the_script_shows_four_records() {
+    let picture = after(&mut example(91_000), 0, BESIDE_SCRIPT);
+    let records = with_prefix(&picture, "record:").filter(|it| it.parent.as_deref() == Some("partition:orders-0"));
+    assert!(records.count() >= 4);
+}
+
+#[test]
+fn a_figure_in_an_article_has_three_columns_and_a_limited_height() {
+    for (partitions, height_max) in [(3, 440.0), (20, 530.0)] {
+        let text =
+            format!("overview until=12s\ntopic t partitions={partitions}\ntopic u partitions=3\ngroup A,B topics=t");
+        let text = format!("{text}\np send t alice,bob,dave every=1s\nq send u erin every=1s");
+        let picture = Still::new(&text, None, None).unwrap().picture(ARTICLE.width, None);
+        assert_eq!(check::flaws(&picture, &[]), []);
+        let [hash, topic, consumer] = ["hash:q", "topic:t", "consumer:A"].map(|id| area(&picture, id));
+        assert!(hash.right() < topic.x && topic.right() < consumer.x);
+        assert!(picture.size.height <= height_max, "{:?}", picture.size);
+    }
+}
+
+#[test]
+fn a_switch_names_and_marks_the_keys_that_it_sends_elsewhere() {
+    let text = "overview\ntopic t partitions=3\np send t dave,kai client=java | librdkafka";
+    let figure = figure::parse_with_configs(text).unwrap();
+    let [java, librdkafka] = [0, 1].map(|choice| FigureRun::new(&figure, &[choice]).unwrap());
+    let mut player = slices::at_once(java.open());
+    slices::at_once(librdkafka.show(&mut player, true));
+    let picture = after(&mut player, 0, ARTICLE);
+    assert_eq!(picture.facts["outcome.headline"], "dave now goes to another partition");
+    assert_eq!(with_prefix(&picture, "record:").filter(|it| it.tone_as("rerouted").is_some()).count(), 1);
+}
+
+#[test]
+fn repeated_work_leaves_the_headline_after_a_while_but_is_still_stated() {
+    let mut player = example(12_500);
+    press(&mut player, "crash@consumer:A");
+    assert_eq!(after(&mut player, 10_000, LAPTOP).facts["outcome.claim"], "reprocessed");
+    let later = after(&mut player, 15_000, LAPTOP);
+    assert_eq!(["outcome.claim", "outcome.color"].map(|fact| &later.facts[fact]), ["awaiting-commit", "amber"]);
+    assert!(label(&later, "outcome").contains("processed again"));
 }

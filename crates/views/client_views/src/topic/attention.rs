@@ -86,6 +86,8 @@ impl<'a> Attention<'a> {
         match self.rank(&ItemId::consumer(consumer.name)) {
             _ if model.is_focused(consumer.name) => Priority::Touched { rank: 0 },
             Some(rank) => Priority::Touched { rank },
+            // A member that has crashed holds up its partitions until its session expires.
+            None if consumer.wait.is_some() => group,
             None if model.layers.follows_user && consumer.now.is_some_and(actions::has_ended) => Priority::Idle,
             None => group,
         }

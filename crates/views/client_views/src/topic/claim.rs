@@ -7,6 +7,7 @@ use viewkit::split_keys::{Cause, SplitKey};
 use viewkit::{Outcome, Severity, harm, logs};
 
 use super::backlog;
+use super::rerouted::Rerouted;
 
 /// More split keys than this are not listed.
 const LISTED_KEYS_MAX: usize = 4;
@@ -22,6 +23,7 @@ pub enum Claim<'a> {
     Harmed { harm: Harm, audit: &'a Audit, has_share_group: bool },
     // The total is unknown if there are too many keys to follow.
     KeysSplit { keys: Vec<&'a SplitKey>, total: Option<u64>, cause: &'a Cause, reordered: u64 },
+    KeysRerouted { keys: &'a [Rerouted<'a>] },
     KeyLeftBehind { key: &'a str, partitions: [u32; 2] },
     // The audit does not judge records without a key, records of several producers, or consumers without a group.
     ReadOutOfOrder,
@@ -79,6 +81,7 @@ impl viewkit::Claim for Claim<'_> {
             Claim::Stalled { .. } => "stalled",
             Claim::Locked { .. } => "locked",
             Claim::KeysSplit { .. } => "keys-split",
+            Claim::KeysRerouted { .. } => "keys-rerouted",
             Claim::KeyLeftBehind { .. } => "key-left-behind",
             Claim::PartitionsUnused { .. } => "partitions-unused",
             Claim::OldMetadata { .. } => "old-metadata",
@@ -115,6 +118,7 @@ impl viewkit::Claim for Claim<'_> {
             Claim::Locked { records, holder } => locked(records, holder),
             Claim::Harmed { harm, audit, has_share_group } => harmed(harm, audit, has_share_group),
             Claim::KeysSplit { ref keys, total, cause, reordered } => keys_split(keys, total, cause, reordered),
+            Claim::KeysRerouted { keys } => keys_rerouted(keys),
             Claim::KeyLeftBehind { key, partitions } => key_left_behind(key, partitions),
             Claim::ReadOutOfOrder => Outcome::bad("Records were read out of order")
                 .because("Kafka keeps the order only within a partition.")
@@ -234,6 +238,19 @@ fn keys_split(keys: &[&SplitKey], total: Option<u64>, cause: &Cause, reordered: 
             .because("Records can be read out of order.")
     };
     Outcome { is_lasting: true, ..outcome }.or(format!("{which} {verb} split"))
+}
+
+/// Only the newest records are compared, so the keys are not counted.
+fn keys_rerouted(keys: &[Rerouted<'_>]) -> Outcome {
+    let names = engine::sorting::set(keys.iter().map(|it| logs::key_label(Some(it.key))));
+    let go = agree(names.len(), "goes to another partition", "go to other partitions");
+    let which = if names.len() <= LISTED_KEYS_MAX { units::list(names) } else { "Several keys".to_owned() };
+    let Rerouted { topic, key, before, now, .. } = keys[0];
+    let key = logs::key_label(Some(key));
+    Outcome::neutral(format!("{which} now {go}"))
+        .or("Keys go to other partitions")
+        .because(format!("In the previous run, {key} went to {topic}-{before} instead of {topic}-{now}."))
+        .because("Their records are outlined.")
 }
 
 fn key_left_behind(key: &str, [first, second]: [u32; 2]) -> Outcome {

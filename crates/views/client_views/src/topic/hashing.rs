@@ -14,7 +14,12 @@ use super::routes::{self, CHIP};
 
 /// The room between the producers and the logs, where they are stacked and where they are side by side.
 pub const ROW: f32 = 42.0;
-pub const COLUMN: Extent = Extent::new(188.0, 196.0);
+pub const COLUMN: Extent = Extent::new(132.0, 196.0);
+/// In a compact picture, the room below a producer's card, and how far below the card its wire runs.
+pub const FOOT: f32 = 2.0 * DROP + HEIGHT;
+pub const DROP: f32 = 16.0;
+/// The part of the column in which the wires run along the logs.
+const TRUNKS: f32 = 24.0;
 /// More records than this in one second are too many to read.
 pub const READABLE_PER_SECOND: usize = 6;
 const HEIGHT: f32 = 36.0;
@@ -32,9 +37,16 @@ struct Send<'a> {
 /// Two lines, each with its wordings from the longest to the shortest.
 struct Callout {
     lines: [Vec<String>; 2],
+    /// The lines for a callout that is too narrow for the hash's digits.
+    brief: Option<[Vec<String>; 2]>,
     tone: Tone,
     /// The place in the model of the producer that it is about.
     producer: Option<usize>,
+}
+
+/// The width of a callout in the column between the producers and the logs.
+pub fn width_in(column: Area) -> f32 {
+    WIDTH.min(column.width - TRUNKS)
 }
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, space: &mut Space) {
@@ -52,7 +64,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, space
     }
     let cards = layout.producers.shown.iter().filter(|(_, card)| !layout.is_of_consumer(*card));
     // A callout keeps off the wires of other producers, so close cards share one.
-    let callouts = match cards.clone().any(|(_, card)| card.height < HEIGHT + 30.0) {
+    let callouts = match !layout.is_compact && cards.clone().any(|(_, card)| card.height < HEIGHT + 30.0) {
         true => Vec::from_iter(callout(model, None)),
         false => cards.filter_map(|(place, _)| callout(model, Some(*place))).collect(),
     };
@@ -60,11 +72,15 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, space
         let place = callout.producer.unwrap_or(0);
         let Some(card) = layout.producers.of(place).filter(|card| !layout.is_of_consumer(*card)) else { continue };
         let chip = routes::waiting_place(layout, card, card);
-        let above = Area::around(point(chip.center().x, chip.y - 2.0 - HEIGHT / 2.0), WIDTH, HEIGHT);
-        let below = Area { y: 2.0 * card.center().y - above.bottom(), ..above };
-        let Some(area) = space.place([above, below]) else { continue };
+        let width = if layout.is_compact { card.width } else { width_in(room) };
+        let above = Area::around(point(chip.center().x, chip.y - 2.0 - HEIGHT / 2.0), width, HEIGHT);
+        let below = Area { y: chip.bottom() + 2.0, ..above };
+        let Some(area) = space.place((!layout.is_compact).then_some(above).into_iter().chain([below])) else {
+            continue;
+        };
         let edge = area.at(0.5, if area == above { 1.0 } else { 0.0 });
-        let stem = Part::line([edge, point(edge.x, card.center().y)], callout.tone.shade(Shade::Vivid), 1.0);
+        let wire = if layout.is_compact { routes::outlet(layout, card) } else { chip.center() };
+        let stem = Part::line([edge, wire], callout.tone.shade(Shade::Vivid), 1.0);
         picture.add(callout.item(format!("hash:{}", model.producers[place].name), area).with(stem));
     }
 }
@@ -86,7 +102,7 @@ fn callout(model: &Model<'_>, only: Option<usize>) -> Option<Callout> {
     }
     let Some(key) = model.selected_key() else {
         let lines = ["Select a record", "to see its hash"].map(|line| vec![line.to_owned()]);
-        return Some(Callout { lines, tone: Tone::Dim, producer: only });
+        return Some(Callout { lines, brief: None, tone: Tone::Dim, producer: only });
     };
     sends.find(|send| logs::key_of(send.record) == Some(key)).map(|send| Callout::of(model, &send))
 }
@@ -105,12 +121,13 @@ impl Callout {
         let lines = lines
             .unwrap_or_else(|| unhashed(key.map_or("No key to hash".to_owned(), |_| format!("{label} is not hashed"))));
         let producer = model.producers.iter().position(|it| *it.name == *send.record.producer);
-        Callout { lines, tone: model.key_style(key).tone, producer }
+        Callout { lines, brief: brief_arithmetic(&label, send.decision), tone: model.key_style(key).tone, producer }
     }
 
     fn item(&self, id: String, area: Area) -> Item {
+        let lines = self.brief.as_ref().filter(|_| area.width < WIDTH).unwrap_or(&self.lines);
         let line = |row: usize| {
-            let words = font::first_that_fits(&self.lines[row], font_size::SMALL, Face::Sans, area.width);
+            let words = font::first_that_fits(&lines[row], font_size::SMALL, Face::Sans, area.width);
             text(area.inset(0.0, 2.0).row(row, 2, 0.0).center(), words).size(font_size::SMALL).middle()
         };
         Item::new(id)
@@ -140,4 +157,12 @@ fn arithmetic(key: &str, explanation: &Explanation) -> Option<[Vec<String>; 2]> 
     let formula =
         |number: &str, operator: &str| format!("{bar}{number} {operator} {count}{bar} = {}", hashed.partition);
     Some([titles, vec![formula(&dividend, "mod"), formula(&dividend, "%"), formula("hash", "mod")]])
+}
+
+/// The same without the number, and so without what the library does about its sign.
+fn brief_arithmetic(key: &str, decision: &Decision) -> Option<[Vec<String>; 2]> {
+    let Decision::Hashed { explanation } = decision else { return None };
+    let partitioner::Decision::Hashed(hashed) = &explanation.decision else { return None };
+    let calls = [hashed.function.label(), "hash"].map(|function| format!("{function}({key})"));
+    Some([calls.into(), vec![format!("mod {} = {}", explanation.partitions, hashed.partition)]])
 }

@@ -10,7 +10,7 @@ use viewkit::{Countdown, font_size, gap};
 
 use super::layout::Layout;
 use super::model::Model;
-use super::{brokers, follow, routes, splits, transactions, waits};
+use super::{brokers, follow, rerouted, routes, splits, transactions, waits};
 use crate::idle;
 
 pub fn draw_backgrounds(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
@@ -66,7 +66,13 @@ pub fn name(layout: &Layout<'_>, topic: &str, number: u32) -> String {
 
 /// The point on a lane's lower edge where an offset begins. One that has scrolled out lies before their count.
 pub fn before_offset(lane: &Lane<'_>, offset: u64) -> Point {
-    let x = if offset < lane.first() { lane.row.x - 2.0 } else { lane.frame(offset..offset + 1).x };
+    let x = match () {
+        () if offset < lane.first() => lane.row.x - 2.0,
+        () if !lane.has_next && (1..=offset).contains(&lane.log.end) => {
+            lane.frame(lane.log.end - 1..lane.log.end).right()
+        }
+        () => lane.frame(offset..offset + 1).x,
+    };
     point(x, lane.slot(offset).bottom() + 3.0)
 }
 
@@ -207,6 +213,7 @@ fn restyle(model: &Model<'_>, layout: &Layout<'_>, lane: &Lane<'_>, mut item: It
     if model.layers.transactions && (key.is_none() || key != model.selected_key()) {
         item = transactions::mark(lane, entry, item);
     }
+    item = rerouted::mark(&model.rerouted, &lane.log, &entry.record, item);
     splits::mark(model, lane, entry, item).on_click(Action::Select(follow::name(key)))
 }
 

@@ -20,7 +20,7 @@ use viewkit::logs::{Lane, Overflow};
 use super::attention::Attention;
 use super::contents::Contents;
 use super::layers::CardForm;
-use super::model::Model;
+use super::model::{Model, WIDE_OVERVIEW};
 use super::{card, hashing, rails};
 
 /// Above and below everything.
@@ -30,6 +30,7 @@ const ADD_CONSUMER: f32 = 38.0;
 /// In a lower picture, clients stand beside even a single log, and a stacked one has no row for the hash.
 const LOW: f32 = 336.0;
 /// A picture that would be higher, or would fold things at any height, asks for the usual height instead.
+/// That height also keeps an overview in an article within 680 px, with its switches and its time bar.
 const HEIGHT_MAX: f32 = 1_800.0;
 const USUAL_HEIGHT: f32 = 468.0;
 
@@ -37,6 +38,8 @@ const USUAL_HEIGHT: f32 = 468.0;
 #[derive(Default)]
 pub struct Layout<'a> {
     pub is_beside: bool,
+    /// See [`Model::is_compact`].
+    pub is_compact: bool,
     /// The clients are listed above and below the logs, and their arrows run down the sides.
     pub has_rails: bool,
     /// There is one log, which gets the whole width and needs no name.
@@ -98,12 +101,12 @@ fn heading_height(model: &Model<'_>) -> f32 {
 impl<'a> Layout<'a> {
     pub fn new(model: &Model<'a>) -> Layout<'a> {
         let size = model.input.size;
-        let side = if model.layers.has_brief_cards() { 16.0 } else { 20.0 };
+        let side = if model.layers.has_brief_cards() || model.is_compact() { 16.0 } else { 20.0 };
         let page = size.area().inset(if size.is_narrow() { 8.0 } else { side }, MARGIN);
         let attention = Attention::new(model);
         let logs = Logs::new(model, &attention);
         let arrange = |page: Area| {
-            let mut layout = Layout { is_single: logs.is_single, ..Layout::default() };
+            let mut layout = Layout { is_single: logs.is_single, is_compact: model.is_compact(), ..Layout::default() };
             layout.is_beside = stands_beside(model, &logs, page);
             if layout.is_beside {
                 layout.beside(model, &attention, &logs, page);
@@ -119,11 +122,15 @@ impl<'a> Layout<'a> {
     }
 
     /// The height to ask for, given a layout that had unlimited room.
-    pub fn needed_height(&self) -> f32 {
+    pub fn needed_height(&self, model: &Model<'_>) -> f32 {
         let hides_lanes = self.topics.iter().any(|topic| topic.overflow.is_some() && !topic.hides_only_empty);
         let hides_cards = !self.producers.folded.is_empty() || !self.consumers.folded.is_empty();
         let height = self.bottom + MARGIN + gap::LARGE;
-        if hides_lanes || hides_cards || height > HEIGHT_MAX { height.min(USUAL_HEIGHT) } else { height }
+        if hides_lanes || hides_cards || height > HEIGHT_MAX || model.is_in_article() {
+            height.min(USUAL_HEIGHT)
+        } else {
+            height
+        }
     }
 
     fn beside(&mut self, model: &Model<'a>, attention: &Attention<'_>, logs: &Logs<'a, '_>, page: Area) {
@@ -153,7 +160,8 @@ impl<'a> Layout<'a> {
         self.producers.share_applications(model, &self.consumers);
         self.hashing = model.layers.hashing.then(|| Area { x: left.right(), width: middle.x - left.right(), ..left });
 
-        let cards_end = self.producers.bottom.max(self.consumers.bottom + button.height);
+        let hash = if self.is_compact { hashing::FOOT } else { 0.0 };
+        let cards_end = (self.producers.bottom + hash).max(self.consumers.bottom + button.height);
         footer.place(self, model, page, logs_end.max(cards_end));
         if let Some(button) = self.add_consumer.as_mut().filter(|_| model.input.subject.options.fits_content) {
             button.y = logs_end.max(cards_end) - button.height;
@@ -271,7 +279,7 @@ fn stands_beside(model: &Model<'_>, logs: &Logs<'_, '_>, page: Area) -> bool {
     match model.layers.cards {
         CardForm::Brief => !(size.is_narrow() || logs.is_single && clients::fit_in_rows(model, page.width)),
         CardForm::Detailed | CardForm::WithButtons => size.width >= 820.0 && (!logs.is_single || size.height < LOW),
-        CardForm::WithMenu => size.width >= 860.0,
+        CardForm::WithMenu => size.width >= WIDE_OVERVIEW || model.is_compact(),
     }
 }
 
@@ -285,6 +293,7 @@ fn columns(model: &Model<'_>, logs: &Logs<'_, '_>, page: Area) -> [Area; 3] {
         CardForm::Brief if !has_right => [Extent::new(46.0, 56.0), Extent::ZERO],
         CardForm::Brief => [Extent::new(26.0, 40.0), Extent::new(26.0, if has_crossings { 72.0 } else { 48.0 })],
         CardForm::Detailed | CardForm::WithButtons => [Extent::fixed(84.0), Extent::fixed(56.0)],
+        CardForm::WithMenu if model.is_compact() => [Extent::fixed(28.0), Extent::fixed(22.0)],
         CardForm::WithMenu => [hashing::COLUMN, Extent::new(26.0, page.width * 0.035)],
     };
     let [producers, consumers] = clients::column_widths(model, page.width);

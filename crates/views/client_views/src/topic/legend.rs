@@ -4,7 +4,7 @@ use picture::{Area, Face, Item, Part, Picture, Point, Tone, font, text};
 use viewkit::font_size;
 use viewkit::labels::Space;
 
-use super::{splits, tracks, transactions};
+use super::{rerouted, splits, tracks, transactions};
 
 const SAMPLE_WIDTH: f32 = 26.0;
 const MARGIN: f32 = 14.0;
@@ -12,8 +12,9 @@ const MARGIN: f32 = 14.0;
 /// The name of a mark's items, its meaning, and a sample of it.
 type Entry = (&'static str, &'static str, fn(Point) -> Vec<Part>);
 
-/// From right to left, so that the rarer marks move no others.
-const ENTRIES: [Entry; 4] = [
+/// From right to left, so that the rarer marks move no others. Only the result of a switch must always find room.
+const ENTRIES: [Entry; 5] = [
+    (rerouted::NAME, "Rerouted key", |at| vec![rerouted::outlined(Part::rect(Area::around(at, 16.0, 13.0), 4.0))]),
     (tracks::POSITION, "Consumer position", |at| vec![tracks::position_dot(at, Tone::Dim)]),
     (transactions::OPEN, "Open transaction", |at| transactions::open_chip(Area::around(at, 16.0, 13.0)).into()),
     (transactions::STABLE, "Last stable offset", |at| {

@@ -12,10 +12,13 @@ use super::model::{Consumer, Model, Producer};
 
 /// The height of a card in a row, which has its name and one more line.
 pub const IN_ROW: Extent = Extent::new(54.0, 61.0);
+const STATUS: Extent = Extent::new(16.0, 20.0);
 const PADDING: Extent = Extent::new(1.0, 5.0);
 
 /// The heights of the lines that a card wants under its name. Those that it lacks are zero.
 pub struct Wanted {
+    /// How far the card grows from its tightest lines to its roomiest, from 0 to 1.
+    growth: f32,
     status: Extent,
     rows: [Extent; 2],
     countdown: Extent,
@@ -36,15 +39,24 @@ pub fn of_producer(model: &Model<'_>, producer: &Producer<'_>) -> Wanted {
         model.run.last.producers.iter().any(|it| *it.name == *producer.name && it.transactional_id.is_some());
     let controls = Extent::new(25.0, 33.0).only_if(model.may_command());
     Wanted {
-        status: Extent::new(16.0, 20.0),
+        growth: growth(model),
+        status: STATUS,
         rows: [controls, controls.only_if(is_transactional)],
-        countdown: Extent::fixed(44.0).only_if(producer.wait.is_some()),
+        countdown: Extent::fixed(44.0).only_if(producer.wait.is_some() && !model.is_compact()),
     }
 }
 
-pub fn of_consumer(consumer: &Consumer<'_>) -> Wanted {
-    let countdown = Extent::new(24.0, 26.0).only_if(consumer.wait.is_some());
-    Wanted { status: Extent::ZERO, rows: [Extent::new(23.0, 27.0), Extent::ZERO], countdown }
+pub fn of_consumer(model: &Model<'_>, consumer: &Consumer<'_>) -> Wanted {
+    Wanted {
+        growth: growth(model),
+        status: STATUS.only_if(model.is_compact()),
+        rows: [Extent::new(23.0, 27.0), Extent::ZERO],
+        countdown: Extent::new(24.0, 26.0).only_if(consumer.wait.is_some() && !model.is_compact()),
+    }
+}
+
+fn growth(model: &Model<'_>) -> f32 {
+    if model.is_compact() { 0.35 } else { 1.0 }
 }
 
 impl Wanted {
@@ -52,7 +64,7 @@ impl Wanted {
 
     pub fn height(&self) -> Extent {
         let all = Wanted::NAME + self.status + self.rows[0] + self.rows[1] + self.countdown + PADDING;
-        Extent::new((Wanted::NAME + PADDING).min + self.rows[0].min.max(self.status.min), all.preferred)
+        Extent::new((Wanted::NAME + PADDING).min + self.rows[0].min.max(self.status.min), all.at(self.growth))
     }
 
     pub fn lines(&self, card: Area) -> Lines {

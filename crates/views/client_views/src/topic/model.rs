@@ -19,6 +19,7 @@ use viewkit::{Input, Run, Subject};
 use super::follow::Followed;
 use super::incidents::{self, Incident};
 use super::layers::Layers;
+use super::rerouted::{self, Rerouted};
 use super::spans::{self, Span};
 use super::waits::{self, Wait};
 use super::{producers, scale};
@@ -29,6 +30,11 @@ const TOGETHER_IN_FIGURE_MAX: (usize, usize) = (8, 24);
 /// With the backlog, a stream's logs are drawn to scale once one that is read is longer than this, or half if it is
 /// about the pace of consumers.
 const STREAMED_MAX: u64 = 24;
+
+/// From this width on, the overview has room for a column of hashes and for cards with controls beside its logs.
+pub const WIDE_OVERVIEW: f32 = 860.0;
+/// More producers than this, each above its hash, would make a compact overview too high.
+const COMPACT_PRODUCERS_MAX: usize = 3;
 
 /// A card shows what leaves no state behind for this many microseconds.
 pub const RECENT: u64 = 1_000_000;
@@ -51,6 +57,7 @@ pub struct Model<'a> {
     pub is_scaled: bool,
     pub layers: Layers,
     pub split_keys: Rc<SplitKeys>,
+    pub rerouted: Vec<Rerouted<'a>>,
     /// Either consumers or keys are colored. Consumers are if no keys are drawn, or several read the same records.
     pub colors_consumers: bool,
     pub followed: Option<Followed<'a>>,
@@ -269,6 +276,7 @@ impl<'a> Model<'a> {
             is_scaled,
             layers,
             split_keys: run.split_keys(),
+            rerouted: if layers.whole_system { rerouted::find(input) } else { Vec::new() },
             colors_consumers: false,
             followed: if is_scaled || layers.whole_system { None } else { Followed::new(input, &topics) },
             spans: Vec::new(),
@@ -538,6 +546,17 @@ impl<'a> Model<'a> {
     /// Whether the user may give commands.
     pub fn may_command(&self) -> bool {
         viewkit::buttons::has_any(self.input.subject)
+    }
+
+    /// Whether this is an overview without controls, about as wide as the text of an article.
+    pub fn is_in_article(&self) -> bool {
+        let size = self.input.size;
+        self.layers.has_menus() && !self.may_command() && !size.is_narrow() && size.width < WIDE_OVERVIEW
+    }
+
+    /// Whether such an overview keeps its three columns, with narrow cards and each hash below its producer.
+    pub fn is_compact(&self) -> bool {
+        self.is_in_article() && self.producers.len() <= COMPACT_PRODUCERS_MAX
     }
 
     /// Whether the focus names this client or group.

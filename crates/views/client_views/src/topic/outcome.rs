@@ -15,7 +15,7 @@ use units::{agree, count};
 use viewkit::logs::Log;
 use viewkit::sample::error_name;
 use viewkit::split_keys::Cause;
-use viewkit::{Claim as _, Input, Outcome};
+use viewkit::{Claim as _, Input, Outcome, harm};
 
 use super::backlog::{self, unprocessed};
 use super::claim::{Claim, Delay, Stall};
@@ -41,24 +41,44 @@ pub fn of(model: &Model<'_>) -> Outcome {
                 .into_iter()
                 .fold(split.outcome(), |line, lesser| line.and(lesser.outcome())),
         },
-        None => outage
-            .or_else(holdup)
-            .or_else(|| harmed(model, &Harm::ALL))
-            .or_else(|| follow::is_out_of_order(model).then_some(Claim::ReadOutOfOrder))
-            .or_else(|| unnoticed(model))
-            .or_else(|| passed_over(model))
-            .or_else(|| deleted_unread(model, &logs))
-            .or_else(|| unreplicated(model, &logs))
-            .or_else(|| behind(model, &logs))
-            .or_else(|| backlog(model, &logs))
-            .or_else(|| missed(model, &logs))
-            .or_else(|| key_left_behind(model, &logs))
-            .map_or_else(|| healthy(model, &logs), |claim| claim.outcome()),
+        None => match (outage.or_else(holdup), harmed(model, &Harm::ALL)) {
+            (Some(claim), _) => claim.outcome(),
+            // A harm lasts, and the playground's user goes on to try other things.
+            (None, Some(harm)) if model.input.subject.is_playground => {
+                harm.outcome().and(Outcome { detail: Vec::new(), ..flow(model, &logs) })
+            }
+            (None, Some(harm)) => harm.outcome(),
+            (None, None) => with_rerouted(model, flow(model, &logs)),
+        },
     };
     match switched_commit(&model.input) {
         Some(sentence) if outcome.harms.is_empty() => Outcome { detail: vec![sentence.to_owned()], ..outcome },
         _ => outcome,
     }
+}
+
+/// How the records are getting from the logs to the consumers.
+fn flow<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Outcome {
+    follow::is_out_of_order(model)
+        .then_some(Claim::ReadOutOfOrder)
+        .or_else(|| unnoticed(model))
+        .or_else(|| passed_over(model))
+        .or_else(|| deleted_unread(model, logs))
+        .or_else(|| unreplicated(model, logs))
+        .or_else(|| behind(model, logs))
+        .or_else(|| backlog(model, logs))
+        .or_else(|| missed(model, logs))
+        .or_else(|| key_left_behind(model, logs))
+        .map_or_else(|| healthy(model, logs), |claim| claim.outcome())
+}
+
+/// Adds the keys that a setting has sent elsewhere. They take the headline unless something is wrong.
+fn with_rerouted(model: &Model<'_>, outcome: Outcome) -> Outcome {
+    if model.rerouted.is_empty() {
+        return outcome;
+    }
+    let keys = Claim::KeysRerouted { keys: &model.rerouted }.outcome();
+    if outcome.severity.is_fine() { Outcome { clients: outcome.clients, ..keys } } else { outcome.and(keys) }
 }
 
 /// What the commit switch means, just after it has changed. Its effect shows only when a consumer crashes.
@@ -118,10 +138,10 @@ fn locked<'a>(model: &Model<'a>) -> Option<Claim<'a>> {
     Some(Claim::Locked { records: held, holder: model.input.subject.label(&now.name) })
 }
 
-/// The first of these harms that a record has suffered.
+/// The first of these harms that a record has suffered, unless it is old.
 fn harmed<'a>(model: &Model<'a>, harms: &[Harm]) -> Option<Claim<'a>> {
     let audit = model.run.audit;
-    let harm = *harms.iter().find(|harm| audit.count(**harm) > 0)?;
+    let harm = *harms.iter().find(|harm| audit.count(**harm) > 0 && !harm::is_old(&model.input, **harm))?;
     Some(Claim::Harmed { harm, audit, has_share_group: !model.run.last.share_consumers.is_empty() })
 }
 

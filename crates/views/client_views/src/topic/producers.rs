@@ -137,7 +137,7 @@ fn history(model: &Model<'_>, now: &ProducerSnapshot) -> Option<Status> {
         } else {
             format!("Transaction open for {}", seconds(age))
         };
-        return Some(Status::new(words, Tone::Dim).or("In a transaction").or("Open"));
+        return Some(Status::new(words, Tone::Dim).or("In a transaction").or("In transaction").or("Open"));
     }
     let is_start = |command: &Command| matches!(command, Command::Producer(spec) if *spec.name == *now.name);
     let start = run.past.iter().rfind(|event| waits::command(event).is_some_and(is_start))?.moment;
@@ -181,7 +181,7 @@ fn usual_status(model: &Model<'_>, now: &ProducerSnapshot) -> Status {
     } else {
         Status::new(format!("{kind} · {sent}"), Tone::Dim)
             .or(format!("{brief} · {sent}"))
-            .or(if model.layers.has_brief_cards() { brief } else { &sent })
+            .or(if model.layers.has_brief_cards() || model.is_compact() { brief } else { &sent })
             .or(sent)
             .or(now.sent_count.to_string())
     }

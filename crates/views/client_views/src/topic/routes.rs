@@ -13,7 +13,7 @@ use viewkit::logs::{self, Bundle, Lane, RecordIds};
 use super::layout::Layout;
 use super::model::{Model, Producer, writes};
 use super::producers::{has_ended, is_running};
-use super::{links, rails};
+use super::{hashing, links, rails};
 
 /// The width of a chip that waits on a wire or in a card.
 pub const CHIP: f32 = 66.0;
@@ -41,6 +41,7 @@ pub fn outlet(layout: &Layout<'_>, card: Area) -> Point {
         () if layout.has_rails => card.at(0.0, 0.5),
         () if !layout.is_beside => card.at(0.5, 1.0),
         () if layout.is_of_consumer(card) => card.at(0.0, 0.85),
+        () if layout.is_compact => card.at(0.5, 1.0),
         () => card.at(if card.x > layout.logs.x { 0.0 } else { 1.0 }, 0.5),
     }
 }
@@ -61,10 +62,10 @@ pub fn route(layout: &Layout<'_>, lane: &Lane<'_>, card: Area, offset: u64) -> V
 /// Where a record rests on its way from a card to a row.
 pub fn waiting_place(layout: &Layout<'_>, card: Area, row: Area) -> Area {
     if let Some(room) = layout.hashing.filter(|_| !layout.is_beside || card.x < layout.logs.x) {
-        let center = if layout.is_beside {
-            point(room.x + 86.0, card.center().y)
-        } else {
-            room.at(0.0, 0.5).offset(CHIP / 2.0, 0.0)
+        let center = match () {
+            () if layout.is_compact => card.at(0.5, 1.0).offset(0.0, hashing::DROP),
+            () if layout.is_beside => point(room.x + 4.0 + hashing::width_in(room) / 2.0, card.center().y),
+            () => room.at(0.0, 0.5).offset(CHIP / 2.0, 0.0),
         };
         return Area::around(center, CHIP, card.height.min(26.0));
     }
@@ -153,6 +154,10 @@ fn trunk(layout: &Layout<'_>, card: Area, row: Area) -> Option<Vec<Point>> {
     // Neighbors have trunks of their own.
     let rank = layout.producers.shown.iter().filter(|(_, other)| other.y < card.y).count();
     let x = to.x - 14.0 - 5.0 * (rank % 3) as f32;
+    if layout.is_compact {
+        let y = from.y + hashing::DROP;
+        return Some(vec![from, point(from.x, y), point(x, y), point(x, to.y), to]);
+    }
     Some(vec![from, point(x, from.y), point(x, to.y), to])
 }
 

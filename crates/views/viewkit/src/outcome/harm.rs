@@ -1,14 +1,26 @@
 //! The words and the badge for each harm that the audit finds.
 
 use audit::{Audit, Harm};
+use engine::Duration;
 use picture::{Area, Part, Point, font, marks};
 use units::{agree, count, grouped};
 
-use crate::{Outcome, Severity};
+use crate::{Input, Outcome, Severity};
+
+/// How long a harm that is only a warning keeps the playground's headline.
+const HEADLINE_TIME: Duration = Duration::from_secs(10);
 
 /// Processing a record again is what at-least-once delivery promises, so it is only a warning.
 pub fn severity(harm: Harm) -> Severity {
     if harm == Harm::Reprocessed { Severity::Warning } else { Severity::Bad }
+}
+
+/// Whether a harm leaves the headline to later events. Damage to the data never does, and neither does the result of a
+/// lesson or a figure.
+pub fn is_old(input: &Input<'_>, harm: Harm) -> bool {
+    input.subject.is_playground
+        && severity(harm) == Severity::Warning
+        && input.run().audit.findings(harm).last().is_some_and(|latest| latest.time + HEADLINE_TIME < input.now)
 }
 
 /// The outcome line for a harm, if any record has suffered it.

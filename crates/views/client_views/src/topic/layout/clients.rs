@@ -11,7 +11,7 @@ use crate::topic::attention::Attention;
 use crate::topic::card::{self, BRIEF};
 use crate::topic::layers::CardForm;
 use crate::topic::model::{Model, assigned};
-use crate::topic::{copies, menu_card};
+use crate::topic::{copies, hashing, menu_card};
 
 const CARDS_MAX: usize = 16;
 /// Between a card and its group's frame.
@@ -128,8 +128,11 @@ pub fn column_widths(model: &Model<'_>, page: f32) -> [Extent; 2] {
         }
         CardForm::Detailed => [part(0.17), part(0.22)],
         CardForm::WithButtons => [part(0.17), part(0.285)],
+        CardForm::WithMenu if model.is_compact() => {
+            name_widths(model).map(|name| Extent::fixed(name.min(page * 0.24).max(page * 0.18).max(104.0)))
+        }
         CardForm::WithMenu => {
-            [Extent::new(176.0, page.max(1_300.0) * 0.15), Extent::new(200.0, page.max(1_300.0) * 0.19)]
+            [Extent::new(176.0, page.max(1_300.0) * 0.15), Extent::new(186.0, page.max(1_300.0) * 0.19)]
         }
     }
 }
@@ -152,6 +155,7 @@ impl<'a, 'b> Band<'a, 'b> {
     fn new(model: &'b Model<'a>, flow: Flow, are_consumers: bool) -> Band<'a, 'b> {
         let gap = match (model.layers.cards, flow) {
             (CardForm::Brief, Flow::Row) => Extent::fixed(3.0 * FRAME),
+            (CardForm::WithMenu, Flow::Column) if model.is_compact() => Extent::new(3.0, gap::SMALL),
             (CardForm::WithMenu, Flow::Column) => Extent::new(3.0, gap::LARGE),
             _ => Extent::new(5.0, 10.0),
         };
@@ -181,7 +185,8 @@ impl<'a, 'b> Band<'a, 'b> {
                 (CardForm::Detailed, _) => band.usual_height([28.0, 36.0, 48.0]),
             };
             let rows = vec![band.row(height, attention.producer(model, producer))];
-            band.stack.sections.push(Section { rows, ..Section::default() });
+            let foot = Extent::fixed(hashing::FOOT).only_if(model.is_compact());
+            band.stack.sections.push(Section { rows, foot, ..Section::default() });
             band.teams.push(Team { reader: None, entries: vec![Some(place)] });
         }
         band
@@ -206,7 +211,7 @@ impl<'a, 'b> Band<'a, 'b> {
             for consumer in team.entries.iter().flatten().map(|place| &model.consumers[*place]) {
                 let height = match (model.layers.cards, flow) {
                     (CardForm::Brief, _) => Extent::new(BRIEF, BRIEF + list.height),
-                    (CardForm::WithMenu, Flow::Column) => menu_card::of_consumer(consumer).height(),
+                    (CardForm::WithMenu, Flow::Column) => menu_card::of_consumer(model, consumer).height(),
                     (CardForm::WithMenu, Flow::Row) => menu_card::IN_ROW,
                     (CardForm::WithButtons, _) => band.usual_height([40.0, 64.0, card::WITH_BUTTONS]),
                     (CardForm::Detailed, _) => band.usual_height([40.0, 60.0, 68.0]),

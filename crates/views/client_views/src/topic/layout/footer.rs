@@ -38,7 +38,7 @@ impl Footer {
         let can_spare = |height: f32| {
             room - height >= logs.legible_height() || (room - BROKERS / 2.0 < least && model.readers.is_empty())
         };
-        let row = if is_roomy && can_spare(44.0) { 44.0 } else { BROKERS };
+        let row = if is_roomy && !model.is_compact() && can_spare(44.0) { 44.0 } else { BROKERS };
         let racks = Racks::new(&model.input).map(|racks| racks.height() + gap::LARGE);
         let height = racks.filter(|height| room - height >= least).unwrap_or(row);
         let is_drawn = model.layers.whole_system

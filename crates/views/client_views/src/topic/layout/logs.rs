@@ -30,6 +30,9 @@ const MARKER_WIDTH: f32 = 43.0;
 /// The lowest lane without tracks, with its gap.
 const LANE_PITCH_MIN: f32 = 25.0;
 
+/// A narrower lane between the clients cannot spare an empty slot.
+const ROOMY_LANE: f32 = 440.0;
+
 /// The logs of all topics in view, and what does not depend on their room.
 pub struct Logs<'a, 'b> {
     model: &'b Model<'a>,
@@ -164,6 +167,7 @@ impl<'a, 'b> Logs<'a, 'b> {
     fn with_keys(&self, has_labels: bool) -> Detail {
         let (line, track) = match () {
             () if self.is_single => (112.0, 36.0),
+            () if self.model.is_compact() => (32.0, 24.0),
             () if self.model.layers.whole_system => ((self.model.input.size.width / 30.0).clamp(38.0, 56.0), 24.0),
             () => (62.0, 24.0),
         };
@@ -182,7 +186,7 @@ impl<'a, 'b> Logs<'a, 'b> {
         let (model, total) = (self.model, self.all.iter().map(|log| log.final_end).sum::<u64>());
         let lanes = self.ranks.iter().filter(|(priority, _)| *priority != Priority::Folded).count();
         let is_skewed = lanes >= 3 && self.slot_count - 1 > total / 2 && !model.layers.follows_user;
-        !model.is_scaled && (model.input.subject.options.fits_content || is_skewed)
+        !model.is_scaled && !model.is_in_article() && (model.input.subject.options.fits_content || is_skewed)
     }
 
     /// The most detail with which every lane fits a column, or else the least detail.
@@ -298,6 +302,7 @@ impl<'a, 'b> Logs<'a, 'b> {
         let slots = self.row(detail, column, detail.line.at(fitted.growth));
         let count = fitted.sections.iter().map(|section| section.rows.len()).sum();
         let cells = detail.wrapping.unwrap_or_else(|| self.cells(detail, slots, count));
+        let is_cramped = layout.is_beside && !self.model.layers.tracks && column.width < ROOMY_LANE;
         for section in &fitted.sections {
             let topic = &self.model.topics[section.index];
             let first: usize = self.model.topics[..section.index].iter().map(logs::Topic::lane_count).sum();
@@ -306,7 +311,9 @@ impl<'a, 'b> Logs<'a, 'b> {
                 let pitch = self.pitch(detail, first + number).at(fitted.growth);
                 let cells =
                     detail.wrapping.and_then(|cells| cells.wrapped(row, self.slot_count, pitch)).unwrap_or(cells);
-                layout.lanes.push(Lane { log, area: span.row_of(column), row, cells, has_next: true });
+                let has_next = !is_cramped
+                    || self.model.bundles.iter().any(|it| (it.topic, it.partition) == (log.topic, log.number));
+                layout.lanes.push(Lane { log, area: span.row_of(column), row, cells, has_next });
             }
             let rows = section.rows.iter().map(|(_, span)| *span).chain(section.note).map(|span| span.row_of(column));
             let (mut heading, mut note) =
