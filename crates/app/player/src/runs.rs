@@ -26,6 +26,8 @@ pub struct Runs {
     timelines: Vec<Timeline<RunStats>>,
     now: Time,
     horizon: Time,
+    /// The user has acted, or has played past the end of the time bar.
+    is_open_ended: bool,
     memory_limit: u64,
     revision: u64,
     /// The future has changed since the viewport last asked.
@@ -46,6 +48,7 @@ impl Runs {
             timelines,
             now: Time::ZERO,
             memory_limit: engine::limits::PLAYER_BYTES_MAX,
+            is_open_ended: false,
             revision: 0,
             is_edited: Cell::new(false),
             has_jumped: Cell::new(false),
@@ -105,6 +108,10 @@ impl Runs {
         self.horizon
     }
 
+    pub(crate) fn is_open_ended(&self) -> bool {
+        self.is_open_ended
+    }
+
     pub(crate) fn set_horizon(&mut self, horizon: Time) {
         self.horizon = horizon;
     }
@@ -116,6 +123,7 @@ impl Runs {
     /// Makes room on the time bar to see what follows from now.
     pub(crate) fn extend(&mut self) {
         self.extend_to(self.now + EXTENSION);
+        self.is_open_ended = true;
         self.is_edited.set(true);
     }
 
@@ -125,8 +133,7 @@ impl Runs {
             return false;
         }
         if self.now >= self.horizon {
-            self.horizon = self.now + EXTENSION;
-            self.is_edited.set(true);
+            self.extend();
         }
         true
     }

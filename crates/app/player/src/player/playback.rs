@@ -171,17 +171,19 @@ impl Player {
             self.runs.go(stop);
         }
         let is_attended = self.transport.count_time(elapsed_us);
-        let goes_on = has_arrived
-            && stop.is_none()
-            && self.mode() == PaceMode::Live
-            && is_attended
-            && self.runs.make_room_to_play();
+        let goes_on =
+            has_arrived && stop.is_none() && self.plays_past_end() && is_attended && self.runs.make_room_to_play();
         let finished = (has_arrived && !goes_on) || (self.is_playing() && self.runs.is_out_of_memory());
         if finished {
             self.pause();
             self.runs.touch();
         }
         Changed { revision: self.runs.revision(), moved, finished }
+    }
+
+    /// Whether the time bar grows as playing reaches its end. An example that nobody has touched rests on its result.
+    fn plays_past_end(&self) -> bool {
+        self.mode() == PaceMode::Live || (self.subject().is_playground && self.runs.is_open_ended())
     }
 
     pub(super) fn prepared_with_runs(&mut self) -> (&mut Viewport, &mut Runs) {

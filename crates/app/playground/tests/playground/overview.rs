@@ -117,3 +117,24 @@ fn a_consumer_without_a_group_switches_its_library() {
         assert!(page.card("consumer:dashboard").buttons().any(|button| button.is_on && button.label == library));
     }
 }
+
+#[test]
+fn begin_sends_no_record() {
+    let mut page = settled();
+    page.click("producer:checkout", "Commit");
+    let sent = |page: &Page| page.state().producers.iter().find(|it| &*it.name == "checkout").unwrap().sent_count;
+    let before = sent(&page);
+    page.click("producer:checkout", "Begin");
+    assert_eq!(sent(&page), before);
+}
+
+#[test]
+fn an_example_rests_at_its_end_only_once() {
+    let mut player = Page::example("transactions").player;
+    player.transport.set_speed(10_000);
+    for plays_on in [false, true] {
+        player.play();
+        (0..100).for_each(|_| _ = player.tick(100_000));
+        assert_eq!(player.is_playing(), plays_on, "at {}", player.now());
+    }
+}
