@@ -5,7 +5,8 @@ use engine::sorting::Order;
 use engine::timeline::TimedCommand;
 use engine::{Command, Duration, Moment, Scenario, Time};
 
-/// The commands of a run that start a client or change its pace, oldest first. The scenario's have sequence 0.
+/// The commands of a run that start a client or change its pace or the brokers', oldest first. The scenario's have
+/// sequence 0.
 #[derive(Clone, Debug, Default)]
 pub struct Starts(Vec<(Moment, Command)>);
 
@@ -20,6 +21,10 @@ fn client_of(command: &Command) -> Option<&str> {
     }
 }
 
+fn is_kept(command: &Command) -> bool {
+    client_of(command).is_some() || matches!(command, Command::SetBatchTime { .. })
+}
+
 impl Starts {
     pub fn new(scenario: &Scenario, commands: &[TimedCommand]) -> Starts {
         let scenario = scenario.chosen();
@@ -29,16 +34,14 @@ impl Starts {
         let mut all: Vec<_> = declared.map(|command| (Moment::default(), command)).collect();
         let scripted = scenario.script.iter().map(|it| (Moment { time: Time(it.at.0), sequence: 0 }, &it.command));
         let later = scripted.chain(commands.iter().map(|timed| (timed.moment, &*timed.command)));
-        all.extend(
-            later.filter(|(_, command)| client_of(command).is_some()).map(|(at, command)| (at, command.clone())),
-        );
+        all.extend(later.filter(|(_, command)| is_kept(command)).map(|(at, command)| (at, command.clone())));
         all.order_by_key(|(moment, _)| *moment);
         Starts(all)
     }
 
     /// Adds a command that has just been applied.
     pub fn note(&mut self, moment: Moment, command: &Command) {
-        if client_of(command).is_some() {
+        if is_kept(command) {
             let index = self.0.partition_point(|(earlier, _)| *earlier <= moment);
             self.0.insert(index, (moment, command.clone()));
         }
@@ -125,6 +128,14 @@ impl Starts {
         });
         let first = first.flatten().unwrap_or_default();
         (first, changed.unwrap_or(first))
+    }
+
+    /// The time that the cluster takes for a batch, if a command has set it. Zero means no limit.
+    pub fn batch_time(&self, now: Moment) -> Option<Duration> {
+        self.until(now).find_map(|command| match command {
+            Command::SetBatchTime { time, .. } => Some(time.unwrap_or_default()),
+            _ => None,
+        })
     }
 
     /// The member of a group that was started last.

@@ -72,6 +72,9 @@ fn outlet(model: &Model<'_>) -> Pipe {
     let is_cut = !model.partitions.is_empty() && model.partitions.iter().all(|partition| !partition.is_reachable);
     let time = model.run.scenario.cluster.batch_time.map_or(0, |time| time.0);
     let actions = model.scaling("batch_time", if time == 0 { FIRST_BATCH_TIME / 2 } else { time }, BATCH_TIMES, " us");
+    // As at the inlet, the stepper gives way once a card has set another value.
+    let latest = model.run.starts.batch_time(model.run.snapshot.moment).filter(|_| model.input.subject.is_playground);
+    let actions = actions.filter(|_| latest.is_none_or(|latest| latest.0 == time));
     let valve = is_cut.then_some((Icon::Cross, Tone::Bad)).or(model.is_stalled.then_some((Icon::Pause, Tone::Warn)));
     Pipe {
         name: ("out", "Out"),
