@@ -88,11 +88,12 @@ export function scenarios() {
 }
 
 export function selectFiles(paths, access) {
-  const { list, read } = access ?? {};
+  const { list, read, exclude = [] } = access ?? {};
   if (!Array.isArray(paths) || paths.some((path) => typeof path !== "string") || typeof list !== "function" || typeof read !== "function") {
     throw new LogariumError("options.invalid", "Expected an array of paths, and an object with the functions `list` and `read`.");
   }
-  return guard(() => api().api_select_files(paths, (folder) => [...list(folder)], (path, limit) => fileBytes(read(path, limit))));
+  if (!Array.isArray(exclude) || exclude.some((glob) => typeof glob !== "string")) throw new LogariumError("options.invalid", "`exclude` is an array of globs.");
+  return guard(() => api().api_select_files(paths, exclude, (folder) => [...list(folder)], (path, limit) => fileBytes(read(path, limit))));
 }
 
 export function importScenario(input) {

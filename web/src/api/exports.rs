@@ -60,7 +60,7 @@ functions! {
     fn api_identify_clients(bytes: &[u8], ends: &[u32], partitions: &[u32], count: Option<u32>) -> Result<String, JsValue> =
         identify::identify_clients;
     fn api_import_scenario(bytes: &[u8]) -> Result<String, JsValue> = import::import_scenario;
-    fn api_select_files(paths: &js_sys::Array, list: &js_sys::Function, read: &js_sys::Function) -> Result<String, JsValue> =
+    fn api_select_files(paths: &js_sys::Array, exclude: &js_sys::Array, list: &js_sys::Function, read: &js_sys::Function) -> Result<String, JsValue> =
         selection::select_files;
     fn api_compile_figure(text: &str, choices: &[u32]) -> Result<String, JsValue> = figures::compile_figure;
     fn api_check_draft(request: &str) -> Result<String, JsValue> = figures::check_draft;

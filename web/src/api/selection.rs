@@ -1,14 +1,17 @@
 //! `selectFiles`: walks files and folders through the caller's two functions, and joins those that configure Kafka.
 
-use import::repository::{BYTES_READ_MAX, Selection};
+use import::repository::{BYTES_READ_MAX, Selection, comes_first};
 use js_sys::{Array, Error, Function, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
 
 use super::error;
 
 /// The path of a folder ends with a slash. An error for one of `paths` is the caller's to handle.
-pub fn select_files(paths: &Array, list: &Function, read: &Function) -> Result<String, JsValue> {
+pub fn select_files(paths: &Array, exclude: &Array, list: &Function, read: &Function) -> Result<String, JsValue> {
     let mut selection = Selection::new();
+    for glob in exclude.iter().filter_map(|glob| glob.as_string()) {
+        selection.exclude(&glob).map_err(|error| error::to_js(&error))?;
+    }
     for path in paths.iter().filter_map(|path| path.as_string()) {
         if selection.is_full() {
             break;
@@ -36,11 +39,11 @@ fn walk(mut open: Vec<String>, list: &Function, read: &Function, selection: &mut
     }
 }
 
-/// The paths in a folder. The one to visit first, its `.gitignore`, is last.
+/// The paths in a folder. Those to visit first, such as its `.gitignore`, are last.
 fn entries(list: &Function, folder: &str) -> Result<Vec<String>, JsValue> {
     let names: Array = list.call1(&JsValue::NULL, &folder.into())?.dyn_into()?;
     let mut names: Vec<String> = names.iter().filter_map(|name| name.as_string()).collect();
-    names.sort_by_cached_key(|name| (name != ".gitignore", name.clone()));
+    names.sort_by_cached_key(|name| (!comes_first(name), name.clone()));
     Ok(names.iter().rev().map(|name| format!("{folder}{name}")).collect())
 }
 

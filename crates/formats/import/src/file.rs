@@ -57,6 +57,11 @@ pub fn name_in_heading(line: &str) -> Option<&str> {
     sections::heading(line).map(|title| Arrival::parse(title).0)
 }
 
+/// Whether this line of a joined text names a file that was skipped.
+pub fn is_skipped_heading(line: &str) -> bool {
+    matches!(sections::heading(line).map(Arrival::parse), Some((_, Arrival::Skipped(_))))
+}
+
 /// Gives each file in a paste a heading, so that it can be joined with others. Text without a name gets `name`.
 pub fn with_headings(name: &str, paste: &str) -> FileText {
     let mut lines = Vec::from_iter(paste.lines().map(str::to_string));

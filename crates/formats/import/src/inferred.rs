@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::draft::Draft;
 use crate::hosts::{DEFAULT_FACTOR, MIN_ISR, UNCLEAN};
-use crate::origins::{Origin, Owner, REPLICATION_FACTOR, Side};
+use crate::origins::{Origin, Owner, REPLICATION_FACTOR, REPUBLISHES, Side};
 use crate::report::Mention;
 use crate::sections::Section;
 
@@ -23,6 +23,17 @@ pub(crate) fn apply(sections: &[Section], draft: &mut Draft) {
         compare_brokers(name, draft);
     }
     inherit_factors(draft);
+    doubt_transactional_sends(draft);
+}
+
+/// A framework may commit a consumer's offsets in the transaction of the producer that it sends with.
+fn doubt_transactional_sends(draft: &mut Draft) {
+    if draft.producers.iter().any(|producer| producer.configs.contains_key(config_keys::names::TRANSACTIONAL_ID)) {
+        for entry in draft.report.origins.entries.iter_mut().filter(|entry| entry.name == REPUBLISHES) {
+            let cause = "a send that may be in a transaction with the offsets".to_string();
+            entry.origin = Origin::Unknown { cause, place: entry.origin.place().cloned() };
+        }
+    }
 }
 
 /// Makes a config unknown for the owners in the file of the line, or else for all.
@@ -40,7 +51,7 @@ fn apply_mention(&Mention { line, name, side, overrides }: &Mention, sections: &
     }
     if owners.is_empty() {
         let reason = format!("Line {} may set {name} for a client that was not read.", line - file.lines.start);
-        return draft.report.gap(&[side], file.about(&reason));
+        return draft.report.gap_in(file, &[side], &reason);
     }
     for owner in owners {
         let name = if owner == Owner::Cluster { broker_name(name) } else { name };

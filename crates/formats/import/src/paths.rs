@@ -91,3 +91,11 @@ pub(crate) fn is_code(path: &str) -> bool {
 pub(crate) fn may_share_module(left: &str, right: &str) -> bool {
     module(left).zip(module(right)).is_none_or(|(left, right)| left == right)
 }
+
+/// The file in which the user answers what cannot be read.
+pub const ANSWERS_FILE: &str = "logarium.toml";
+
+/// If the path is that of a `logarium.toml`, its folder, which is empty or ends with a slash.
+pub fn answers_folder(path: &str) -> Option<&str> {
+    path.strip_suffix(ANSWERS_FILE).filter(|folder| folder.is_empty() || folder.ends_with('/'))
+}

@@ -10,8 +10,8 @@ use crate::draft::Draft;
 use crate::options::Options;
 use crate::report::{Report, list, unreadable};
 use crate::{
-    alternatives, build, compose, controllers, describe, fix, formats, groups, lines, listings, logged, members,
-    reassignment, sections, spring, triage,
+    alternatives, build, compose, controllers, deployments, describe, fingerprints, fix, formats, groups, lines,
+    listings, logged, members, reassignment, sections, spring, triage,
 };
 
 /// Bytes of a text that is read.
@@ -97,6 +97,7 @@ async fn read_all(text: &str, options: Options) -> Pasted {
     }
     let mut draft = Draft { options, ..Draft::default() };
     let written: Vec<&str> = text.lines().collect();
+    draft.deployments = deployments::find(&written, &sections);
     let (code, of_code) = triage::take(&written, &mut lines, &sections, &mut draft.report).await;
     alternatives::choose(&mut lines, &sections, &mut draft.report).await;
     describe::read(&mut lines, &mut draft).await;
@@ -127,6 +128,7 @@ async fn read_all(text: &str, options: Options) -> Pasted {
         }
     };
     let mut report = draft.report.finish(&sections);
+    fingerprints::record(&written, &sections, &mut report.origins);
     fix::spelling::record(&text, &sections, &mut report.origins);
     Pasted { scenario, report }
 }

@@ -97,9 +97,18 @@ impl Report {
 
     /// Records that something which may configure these sides is not in the setup.
     pub(crate) fn gap(&mut self, sides: &[Side], reason: impl AsRef<str>) {
+        self.add_gap(None, sides, reason);
+    }
+
+    /// A gap that lies in one file.
+    pub(crate) fn gap_in(&mut self, section: &Section, sides: &[Side], cause: &str) {
+        self.add_gap(Some(section.name.clone()).filter(|name| !name.is_empty()), sides, section.about(cause));
+    }
+
+    fn add_gap(&mut self, file: Option<String>, sides: &[Side], reason: impl AsRef<str>) {
         let is_full = self.origins.gaps.len() >= NOTES_MAX;
         let reason = shorten(if is_full { "More was left out than can be listed." } else { reason.as_ref() });
-        let gap = Gap { sides: sides.to_vec(), reason, cannot_start: None };
+        let gap = Gap { sides: sides.to_vec(), reason, cannot_start: None, file: file.filter(|_| !is_full) };
         if !self.origins.gaps.contains(&gap) {
             self.origins.gaps.push(gap);
         }
@@ -113,7 +122,12 @@ impl Report {
 
     pub(crate) fn cannot_start(&mut self, client: &Owner, message: &str) {
         let reason = shorten(&format!("The client {} cannot start: {}.", client.name(), message.trim_end_matches('.')));
-        self.origins.gaps.push(Gap { sides: vec![client.side()], reason, cannot_start: Some(client.clone()) });
+        self.origins.gaps.push(Gap {
+            sides: vec![client.side()],
+            reason,
+            cannot_start: Some(client.clone()),
+            file: None,
+        });
     }
 
     /// The name of a file with this ending that belongs to the setup, and was not read.
@@ -170,7 +184,7 @@ pub(crate) fn unreadable(message: String) -> InputError {
     InputError::new("import.unreadable", message).hint(
         "Use the output of kafka-topics.sh or kafka-consumer-groups.sh with --describe, a broker's or client's \
          properties, a Compose, Strimzi or Terraform file, a Spring Boot or Quarkus config, a reassignment plan, \
-         or a scenario.",
+         the source code that creates a client, or a scenario.",
     )
 }
 

@@ -2,6 +2,9 @@
 
 mod conventions;
 mod ignore;
+mod patterns;
+mod scope;
+mod suspects;
 
 use std::collections::BTreeMap;
 
@@ -9,10 +12,14 @@ use engine::InputError;
 use source_code::{Effects, Language, SourceFile, Surface, manifests};
 
 use crate::file::{self, FileText};
+use crate::formats::is_valid_scenario;
 use crate::origins::Side;
 use crate::reading::{FILES_MAX, TEXT_BYTES_MAX};
 use crate::sections::{self, Arrival, IGNORED};
-use crate::{clues, paths};
+use crate::{clues, deployments, paths};
+pub use paths::{ANSWERS_FILE, answers_folder};
+pub use patterns::{EXCLUDED, Pattern, UNMATCHED, leave_out};
+use suspects::{Skip, Suspects};
 
 /// Bytes of a file in a folder.
 const FILE_BYTES_MAX: usize = 1024 * 1024;
@@ -24,12 +31,26 @@ const SEARCHED_BYTES_MAX: usize = 256 * 1024 * 1024;
 /// Skipped files and folders that are named, besides those that could hold a value.
 const SKIPPED_MAX: usize = 200;
 
+/// What happens to a path in a folder.
+#[derive(Debug, PartialEq)]
+pub(crate) enum Treatment {
+    Read,
+    /// It is skipped, and only searched for clients.
+    Probed(Skip),
+    Skipped(Skip),
+}
+
 /// The files that have been chosen so far. Paths may have slashes or backslashes.
 #[derive(Debug, Default)]
 pub struct Selection {
     /// The folder that the user chose, with a final slash.
     root: String,
+    first_root: Option<String>,
     rules: ignore::Rules,
+    scope: scope::Scope,
+    suspects: Suspects,
+    /// Why `logarium.toml` cannot be used.
+    answers_error: Option<InputError>,
     files: BTreeMap<String, (Arrival, FileText)>,
     skipped: BTreeMap<String, &'static str>,
     /// Code without clients, which is kept only if it affects code that has some.
@@ -45,45 +66,95 @@ impl Selection {
         Selection::default()
     }
 
+    /// Leaves out the paths that match a glob, even if they are named.
+    pub fn exclude(&mut self, glob: &str) -> Result<(), InputError> {
+        self.scope.excluded_by_option.push(Pattern::parse(glob)?);
+        Ok(())
+    }
+
     /// Names the folder that the next paths are in. It is read even if it is called `tests` or `docs`.
     pub fn start_folder(&mut self, path: &str) {
         self.root = normalized(&format!("{}/", path.trim_end_matches(['/', '\\'])));
+        self.first_root.get_or_insert_with(|| self.root.clone());
     }
 
-    /// Whether to read a file, or to enter a folder, whose path ends with a slash. Add `.gitignore` files first.
+    /// Whether to read a file, or to enter a folder, whose path ends with a slash. Add the files that [`comes_first`]
+    /// names before the others.
     pub fn wants(&mut self, path: &str) -> bool {
         let path = normalized(path);
-        if self.is_full() || conventions::is_data(&path) {
+        if self.is_full() {
             return false;
         }
-        let start = if path.starts_with(&self.root) { self.root.len() } else { 0 };
-        let ends = path.match_indices('/').map(|(at, _)| at + 1).chain([path.len()]);
-        for part in ends.filter(|end| *end > start).map(|end| &path[..end]) {
-            if let Some(cause) = self.why_skipped(part, start) {
-                if self.skipped.len() < SKIPPED_MAX || cause == IGNORED && paths::holds_variables(part) {
-                    self.skipped.insert(part.to_string(), cause);
-                }
-                return false;
+        let (is_wanted, (skipped, cause)) = match self.treatment(&path) {
+            _ if conventions::is_data(&path) => return false,
+            Treatment::Read => {
+                self.entries += 1;
+                return !self.is_full();
             }
+            Treatment::Probed(skip) => (self.suspects.wants(&skip, &path), skip),
+            Treatment::Skipped(skip) => (false, skip),
+        };
+        let limit = if cause == EXCLUDED { 2 * SKIPPED_MAX } else { SKIPPED_MAX };
+        if self.skipped.len() < limit || cause == IGNORED && paths::holds_variables(&skipped) {
+            self.skipped.insert(skipped, cause);
         }
-        self.entries += 1;
-        !self.is_full()
+        is_wanted || self.scope.includes_part_of(&path)
     }
 
-    fn why_skipped(&self, path: &str, start: usize) -> Option<&'static str> {
-        let (by_name, is_folder) = match path[start..].strip_suffix('/') {
-            Some(folder) => (conventions::of_folder(folder), true),
-            None if is_ignore_file(path) => return None,
-            None => (conventions::of_file(&path[start..]), false),
+    pub(crate) fn treatment(&mut self, path: &str) -> Treatment {
+        if answers_folder(path) == Some(&self.root) {
+            return Treatment::Read;
+        }
+        let start = if path.starts_with(&self.root) { self.root.len() } else { 0 };
+        let mut treatment = Treatment::Read;
+        for step in patterns::steps(path).filter(|step| step.len() > start) {
+            if self.scope.excludes(step, &self.root) {
+                return Treatment::Skipped((step.to_string(), EXCLUDED));
+            }
+            treatment = match (treatment, self.treatment_by_name(step, start)) {
+                _ if self.scope.includes(step) => Treatment::Read,
+                (Treatment::Read, own) => own,
+                (Treatment::Probed(outer), Treatment::Skipped(_)) => Treatment::Skipped(outer),
+                (Treatment::Probed(outer), _)
+                    if step.strip_suffix('/').is_some_and(conventions::is_vendored_package) =>
+                {
+                    Treatment::Skipped(outer)
+                }
+                (outer, _) => outer,
+            };
+        }
+        treatment
+    }
+
+    /// The treatment of a path, whatever that of the folders above it is.
+    fn treatment_by_name(&self, path: &str, start: usize) -> Treatment {
+        let folder = path[start..].strip_suffix('/');
+        let convention = match folder {
+            Some(folder) => conventions::of_folder(folder),
+            None if is_ignore_file(path) => return Treatment::Read,
+            None if answers_folder(path).is_some() => Some("applies only when its own folder is checked"),
+            None => conventions::of_file(&path[start..]),
         };
-        by_name.or_else(|| self.rules.ignore(path.trim_end_matches('/'), is_folder).then_some(IGNORED))
+        let is_ignored = self.rules.ignore(path.trim_end_matches('/'), folder.is_some());
+        let is_ambiguous = || folder.is_some_and(|folder| conventions::is_ambiguous(folder, is_ignored));
+        match convention {
+            Some(cause) if is_ambiguous() => Treatment::Probed((path.to_string(), cause)),
+            Some(cause) => Treatment::Skipped((path.to_string(), cause)),
+            None if is_ignored => Treatment::Probed((path.to_string(), IGNORED)),
+            None => Treatment::Read,
+        }
     }
 
     /// Adds a file that was found in a folder and is wanted. It is kept if it has to do with Kafka.
     pub fn add(&mut self, path: &str, bytes: &[u8]) {
         let path = normalized(path);
+        let decoded = file::decode(&bytes[..bytes.len().min(TEXT_BYTES_MAX)]);
+        if let Treatment::Probed(skip) = self.treatment(&path) {
+            return self.suspects.add(skip, path, &decoded.unwrap_or_default().text);
+        }
         self.searched_bytes += bytes.len();
-        match file::decode(&bytes[..bytes.len().min(TEXT_BYTES_MAX)]) {
+        match decoded {
+            _ if answers_folder(&path).is_some() => self.add_answers(&path, decoded),
             Ok(file) if is_ignore_file(&path) => self.rules.add(&path, &file.text),
             Ok(file) if manifests::is_manifest(&path) => {
                 if bytes.len() <= FILE_BYTES_MAX && !manifests::versions(&path, &file.text).is_empty() {
@@ -108,6 +179,13 @@ impl Selection {
     /// Adds a file that the user chose. It is read even if it is ignored or a test.
     pub fn add_named(&mut self, path: &str, bytes: &[u8]) {
         let path = normalized(path);
+        if answers_folder(&path).is_some() {
+            return self.add_answers(&path, file::decode(bytes));
+        }
+        if patterns::steps(&path).any(|step| self.scope.excludes(step, "")) {
+            self.skipped.insert(path, EXCLUDED);
+            return;
+        }
         match file::decode(bytes) {
             Ok(file) => self.keep(path, Arrival::Named, file),
             Err(mut error) => {
@@ -122,10 +200,26 @@ impl Selection {
         }
     }
 
+    fn add_answers(&mut self, path: &str, decoded: Result<FileText, InputError>) {
+        match decoded {
+            Ok(file) => {
+                self.scope.read(answers_folder(path).unwrap_or_default(), &file.text);
+                self.keep(path.to_string(), Arrival::Found, file);
+            }
+            Err(error) => {
+                self.answers_error = Some(InputError { message: format!("{path}: {}", error.message), ..error })
+            }
+        }
+    }
+
     /// Adds a wanted file or folder that could not be opened.
     pub fn add_unreadable(&mut self, path: &str, cause: &str) {
         let path = normalized(path);
-        if path.ends_with('/') || is_config_or_code(&path) {
+        // A folder that is skipped and locked, such as a database's volume, holds no source code.
+        let is_read = self.treatment(&path) == Treatment::Read;
+        if answers_folder(&path).is_some() {
+            self.add_answers(&path, Err(InputError::new("file.unreadable", format!("It cannot be opened: {cause}."))));
+        } else if path.ends_with('/') && is_read || is_config_or_code(&path) {
             let sides = vec![Side::Producer, Side::Cluster, Side::Consumer];
             let cause = format!("It cannot be opened: {}.", cause.trim_end_matches('.'));
             self.keep(path, Arrival::Unread { sides, cause }, FileText::default());
@@ -179,7 +273,12 @@ impl Selection {
 
     /// One text for [`file::read`]. Its headings also name what was skipped or could not be read.
     pub fn finish(mut self) -> Result<FileText, InputError> {
+        self.answers_error.take().map_or(Ok(()), Err)?;
         self.keep_bystanders();
+        let read = self.files.values().map(|(_, file)| file.text.as_str());
+        for (path, arrival) in std::mem::take(&mut self.suspects).finish(read) {
+            self.keep(path, arrival, FileText::default());
+        }
         if let Some((limit, what)) = self.excess() {
             let message = format!("There are more than {limit} {what}, which is the limit.");
             return Err(InputError::new("import.too_large", message).hint("Choose the folder of one application."));
@@ -189,10 +288,15 @@ impl Selection {
         {
             return Err(error);
         }
+        if self.files.is_empty() && self.skipped.values().any(|cause| *cause == EXCLUDED) {
+            return Err(InputError::new("import.empty", "No file configures Kafka, apart from any that are excluded."));
+        }
         if self.files.is_empty() {
             let error = InputError::new("import.empty", "No file configures Kafka.");
             return Err(error.hint("Tests, docs and ignored files are skipped. Name such a file to have it read."));
         }
+        self.mark_folder();
+        self.skipped.extend(self.scope.unmatched().map(|pattern| (format!("\"{pattern}\""), UNMATCHED)));
         for (path, cause) in self.skipped {
             self.files.entry(path).or_insert((Arrival::Skipped(cause.to_string()), FileText::default()));
         }
@@ -200,6 +304,20 @@ impl Selection {
         let texts = self.files.iter().map(|(path, (arrival, file))| arrival.heading(path) + &file.text + "\n");
         Ok(FileText { text: texts.collect(), note: notes.reduce(|all, note| format!("{all} {note}")) })
     }
+
+    /// Gives a folder without answers an empty `logarium.toml`, which tells the check what paths are relative to.
+    fn mark_folder(&mut self) {
+        let has_answers = self.files.keys().any(|path| answers_folder(path).is_some());
+        let is_scenario = self.files.len() == 1 && self.files.values().all(|(_, file)| is_valid_scenario(&file.text));
+        if let Some(root) = self.first_root.take().filter(|_| !has_answers && !is_scenario) {
+            self.keep(root + ANSWERS_FILE, Arrival::Found, FileText::default());
+        }
+    }
+}
+
+/// Whether a file decides which others are read.
+pub fn comes_first(path: &str) -> bool {
+    is_ignore_file(path) || answers_folder(path).is_some()
 }
 
 fn normalized(path: &str) -> String {
@@ -245,6 +363,7 @@ fn is_relevant(path: &str, text: &str) -> bool {
         || paths::holds_variables(path)
         || (is_mentioned || is_named) && paths::has_extension(path, &["properties", "yml", "yaml"])
         || text.contains("strimzi.io/")
+        || !deployments::of_file(path, &lines).is_empty()
         || !clues::of_file(path, &lines).is_empty()
 }
 

@@ -27,7 +27,7 @@ pub(crate) fn not_read(section: &Section, sides: &[Side], cause: &str, report: &
     let sides = Vec::from_iter(BTreeSet::from_iter(sides.iter().copied()));
     if !sides.is_empty() {
         set(section, FileStatus::NotRead(cause.to_string()), report);
-        report.gap(&sides, section.about(cause));
+        report.gap_in(section, &sides, cause);
     }
 }
 

@@ -7,7 +7,7 @@ use source_code::manifests;
 use crate::code::{self, Code};
 use crate::report::Report;
 use crate::sections::{Arrival, Section};
-use crate::{clues, paths, statuses, unsupported};
+use crate::{clues, deployments, paths, statuses, unsupported};
 
 /// Clears the lines that it takes. `written` are the same lines before they were cleaned.
 pub(crate) async fn take<'a>(
@@ -26,9 +26,10 @@ pub(crate) async fn take<'a>(
         match (&section.arrival, paths::other_language(&paths::extension(path)).or(script)) {
             (Arrival::Skipped(cause), _) if !has_text(section) => statuses::skip(section, cause, report),
             (Arrival::Unread { sides, cause }, _) => statuses::refuse(section, sides, cause, report),
-            _ if !has_text(section) => {}
+            _ if !has_text(section) || paths::answers_folder(path).is_some() => {}
             _ if paths::is_documentation(path) && !is_only_docs => statuses::skip(section, "documentation", report),
             _ if manifests::is_manifest(path) && !section.is_alone => code.add_manifest(section, own, report),
+            (Arrival::Found, _) if only_activates_profiles(path, own) => statuses::read(section, report),
             (_, Some(format)) => {
                 refusals.push(unsupported::refuse(format, section, &clues::of_file(path, own), report));
             }
@@ -43,5 +44,13 @@ pub(crate) async fn take<'a>(
         }
         lines.fill(String::new());
     }
+    code.trace_sends();
     (code, refusals)
+}
+
+fn only_activates_profiles(path: &str, lines: &[&str]) -> bool {
+    let is_config = paths::has_extension(path, &["properties", "yml", "yaml"]);
+    let may_configure =
+        || paths::holds_variables(path) || is_config && lines.iter().any(|it| clues::mentions_kafka(it));
+    !deployments::of_file(path, lines).is_empty() && !may_configure() && clues::of_file(path, lines).is_empty()
 }

@@ -56,6 +56,19 @@ pub(super) fn of_folder(path: &str) -> Option<&'static str> {
     causes.into_iter().find_map(|(applies, cause)| applies.then_some(cause))
 }
 
+/// Whether a skipped folder may be an application with an unlucky name. A build folder that Git ignores is not one.
+pub(super) fn is_ambiguous(path: &str, is_ignored: bool) -> bool {
+    let name = paths::split(path).1.to_lowercase();
+    VENDORED.contains(&name.as_str()) || name == "coverage" || BUILT.contains(&name.as_str()) && !is_ignored
+}
+
+/// Whether a package manager has filled this folder, as with `vendor/github.com` or `vendor/bundle`.
+pub(super) fn is_vendored_package(path: &str) -> bool {
+    let (parent, name) = paths::split(path);
+    let is_host = name.contains('.') && name == name.to_lowercase();
+    paths::split(parent).1 == "vendor" && (is_host || name == "bundle")
+}
+
 /// Why a file is skipped.
 pub(super) fn of_file(path: &str) -> Option<&'static str> {
     let name = paths::split(path).1;

@@ -8,6 +8,22 @@ use crate::paths;
 const RULES_MAX: usize = 2_000;
 const RULE_BYTES_MAX: usize = 256;
 
+/// The POSIX character classes, which the glob library lacks, as ranges.
+const CLASSES: [(&str, &str); 12] = [
+    ("[:alnum:]", "0-9A-Za-z"),
+    ("[:alpha:]", "A-Za-z"),
+    ("[:blank:]", " \t"),
+    ("[:cntrl:]", "\x01-\x1f\x7f"),
+    ("[:digit:]", "0-9"),
+    ("[:graph:]", "\"-~!"),
+    ("[:lower:]", "a-z"),
+    ("[:print:]", " -~"),
+    ("[:punct:]", ":-@!-/\\[-`\\{-~"),
+    ("[:space:]", " \t\n\r"),
+    ("[:upper:]", "A-Z"),
+    ("[:xdigit:]", "0-9A-Fa-f"),
+];
+
 /// By the folder of their file.
 #[derive(Debug, Default)]
 pub(super) struct Rules(BTreeMap<String, Vec<Rule>>);
@@ -30,6 +46,9 @@ impl Rule {
         let pattern = line.strip_prefix('!').unwrap_or(line).trim_end_matches('/');
         // Git has no alternatives in braces, and negates only once.
         let mut glob = pattern.trim_start_matches('/').replace('{', "\\{").replace('}', "\\}");
+        for (class, members) in CLASSES {
+            glob = glob.replace(class, members);
+        }
         if glob.starts_with('!') {
             glob.insert(0, '\\');
         }

@@ -3,7 +3,7 @@
 use crate::Pasted;
 use crate::origins::FileStatus;
 use crate::origins::Side::{self, Cluster, Consumer, Producer};
-use crate::repository::Selection;
+use crate::repository::{Selection, Treatment};
 
 const BROKER: (&str, &str) = ("server.properties", "default.replication.factor=3\nmin.insync.replicas=2");
 
@@ -69,12 +69,28 @@ fn ignore_rules_nest_and_negate_as_in_git() {
     let mut selection = Selection::new();
     selection.start_folder("tests");
     selection.add("tests/.gitignore", b"*.yml\r\n!keep.yml\n/top.py\nout/\n!out/a.py\na/**/z.py\n{b,c}.py\n\\#d.py \n");
-    selection.add("tests\\a\\.gitignore", b"!own.yml\nkeep.yml\n");
-    let wanted = ["keep.yml", "a/own.yml", "a/top.py", "b/out", "b.py", "src/main/java/test/build/LoadTest.java"];
-    let ignored = ["own.yml", "a/keep.yml", "top.py", "b/out/", "out/a.py", "a/z.py", "a/b/c/z.py", "#d.py"];
+    selection.add("tests\\a\\.gitignore", b"!own.yml\nkeep.yml\nv[[:digit:]][![:upper:][:punct:]].py\n");
+    let wanted = [
+        "a/vxa.py",
+        "a/v1A.py",
+        "a/v1_.py",
+        "keep.yml",
+        "a/own.yml",
+        "a/top.py",
+        "b/out",
+        "b.py",
+        "src/main/java/test/build/LoadTest.java",
+    ];
+    let ignored =
+        ["a/v1a.py", "own.yml", "a/keep.yml", "top.py", "b/out/", "out/a.py", "a/z.py", "a/b/c/z.py", "#d.py"];
     let others = ["src/test/A.java", "a_test.go", "vendor/a.go", "docs/a.py", "a.jar", ".env.example"];
     for path in wanted.iter().chain(&ignored).chain(&others) {
-        assert_eq!(selection.wants(&format!("tests/{path}")), wanted.contains(path), "{path}");
+        let full = format!("tests/{path}");
+        assert_eq!(
+            selection.wants(&full) && selection.treatment(&full) == Treatment::Read,
+            wanted.contains(path),
+            "{path}"
+        );
     }
 }
 
@@ -84,7 +100,8 @@ fn an_ignored_profile_makes_values_unknown_only_if_it_is_active() {
         let base = format!("spring.profiles.active={profile}\nspring.kafka.producer.acks=all");
         let pasted =
             found(&[(".gitignore", "*-local.*"), ("application.properties", &base), ("application-local.yml", "")]);
-        assert_eq!(pasted.report.origins.entries.iter().any(|it| it.origin.is_unknown()), is_unknown);
+        let entries = pasted.report.origins.entries;
+        assert_eq!(entries.iter().any(|it| it.name == "acks" && it.origin.is_unknown()), is_unknown);
     }
 }
 
