@@ -1,8 +1,10 @@
 // `logarium failures`: searches a repository, configs or a scenario for faults that harm the data.
 // @ts-check
+import { existsSync } from "node:fs";
 import process from "node:process";
 
 import { Failure, NotJudged, UsageError, errorCode, explain } from "./errors.js";
+import { answersPath, exclusions, writeAnswers } from "./failures_answers.js";
 import { describe } from "./failures_report.js";
 import { STANDARD_INPUT, expand, folderLister, readStandardInput, readStart } from "./operands.js";
 import { WORKERS_MAX, findFailuresInWorkers } from "./pool.js";
@@ -14,6 +16,8 @@ const RUNS_MAX = 100_000;
 const CLEAR_LINE = "\r\x1b[K";
 const INPUT_NAME = "(standard input)";
 
+/** @typedef {{ operands: string[], exclude: string[], draft?: string }} Sources `draft` is the file that --init writes. */
+
 /** @type {import("./main.js").Command} */
 export const failures = {
   usage: "FILE... [--fail-on KINDS] [--json]",
@@ -23,6 +27,9 @@ export const failures = {
   --fail-on KINDS   Exit with 1 if one of these is found, and with 3 if one is not judged:
                     ${KINDS.join(",")}.
   --strict          Also exit with 3 if the setup lacks a side that such a kind needs, such as a consumer.
+  --init            Write the open questions to logarium.toml in the folder, which later runs read.
+  --verbose         Print the whole report.
+  --exclude GLOB    Leave out these files or folders. May be repeated.
   --profile NAME    Activate a Spring or Quarkus profile. May be repeated.
   --set NAME=VALUE  Set a value of the setup. OWNER/NAME sets it for one client or topic. May be repeated.
   --json            Print the result, or the reason for a refusal, as JSON.
@@ -34,6 +41,9 @@ export const failures = {
   options: {
     "fail-on": { type: "string", multiple: true },
     strict: { type: "boolean" },
+    init: { type: "boolean" },
+    verbose: { type: "boolean" },
+    exclude: { type: "string", multiple: true },
     profile: { type: "string", multiple: true },
     set: { type: "string", multiple: true },
     json: { type: "boolean" },
@@ -45,20 +55,24 @@ export const failures = {
   async run(operands, values) {
     const forbidden = kindsOf(values["fail-on"] ?? []);
     if (values.strict && forbidden.length === 0) throw new UsageError("--strict needs --fail-on.");
+    const draft = values.init ? answersPath(expand(operands)) : undefined;
     const options = {
       runs: wholeNumber("runs", values.runs, 1, RUNS_MAX),
       seed: wholeNumber("seed", values.seed, 0, Number.MAX_SAFE_INTEGER),
       workers: wholeNumber("workers", values.workers, 1, WORKERS_MAX),
       remedies: Boolean(values.remedies),
+      init: Boolean(draft),
       profiles: itemsOf(values.profile ?? []),
       set: Object.fromEntries((values.set ?? []).map(assignment)),
     };
-    const report = await search(operands, options).catch((error) => {
+    const report = await search({ operands, exclude: values.exclude ?? [], draft }, options).catch((error) => {
       if (values.json && error instanceof Failure) printJson({ error: { code: errorCode(error.cause ?? {}) ?? "file.unreadable", message: error.message } });
       throw error;
     });
     if (values.json) printJson(report);
-    else console.log(printable(describe(report, options.remedies)));
+    else exclusions(report).forEach((line) => console.log(printable(line)));
+    if (draft) return writeAnswers(draft, report, values.json ? console.error : console.log);
+    if (!values.json) console.log(printable(describe(report, { isVerbose: values.verbose, hasRemedies: options.remedies, failOn: forbidden })));
     enforce(report, forbidden, values.strict);
   },
 };
@@ -115,20 +129,20 @@ function wholeNumber(name, text, min, max) {
 }
 
 /**
- * @param {string[]} operands
+ * @param {Sources} sources
  * @param {Parameters<typeof findFailuresInWorkers>[1]} options
  */
-async function search(operands, options) {
+async function search(sources, options) {
   const api = await loadApi();
   const show = (/** @type {string} */ line) => void (process.stderr.isTTY && process.stderr.write(CLEAR_LINE + line));
   try {
-    return await findFailuresInWorkers(await readSetup(api, operands), {
+    return await findFailuresInWorkers(await readSetup(api, sources), {
       ...options,
       onProgress: (runs, findings) => show(`Run ${runs}, found: ${findings.map(({ kind }) => kind).join(", ") || "nothing yet"}`),
     });
   } catch (error) {
     if (!(error instanceof api.LogariumError)) throw error;
-    throw new Failure(printable(`Cannot search ${operands.join(", ")}: ${explain(error)}`), { cause: error });
+    throw new Failure(printable(`Cannot search ${sources.operands.join(", ")}: ${explain(error)}`), { cause: error });
   } finally {
     show("");
   }
@@ -136,9 +150,9 @@ async function search(operands, options) {
 
 /**
  * @param {Awaited<ReturnType<typeof loadApi>>} api
- * @param {string[]} operands
+ * @param {Sources} sources
  */
-async function readSetup(api, operands) {
+async function readSetup(api, { operands, exclude, draft }) {
   // Sorted, so that the result does not depend on the order of the arguments.
   const paths = expand(operands).sort();
   const input = paths.includes(STANDARD_INPUT) ? await readStandardInput() : null;
@@ -151,8 +165,13 @@ async function readSetup(api, operands) {
       throw new Failure(paths.includes(path) ? `Cannot read ${path}: ${explain(error)}.` : explain(error));
     }
   };
-  return api.selectFiles(paths.map((path) => (path === STANDARD_INPUT ? INPUT_NAME : path)), {
+  /** The files that are not on disk. @type {Map<string, string | Uint8Array>} */
+  const virtual = new Map();
+  if (input) virtual.set(INPUT_NAME, input);
+  if (draft && !existsSync(draft)) virtual.set(draft, "");
+  return api.selectFiles([...virtual.keys(), ...paths.filter((path) => path !== STANDARD_INPUT)], {
+    exclude,
     list: (folder) => explained(folder, () => list(folder)),
-    read: (path, limit) => (input && path === INPUT_NAME ? input : explained(path, () => readStart(path, limit))),
+    read: (path, limit) => virtual.get(path) ?? explained(path, () => readStart(path, limit)),
   });
 }

@@ -29,12 +29,12 @@ export function failuresApi({ connect, json, refuseBadSeed, refuseOthers }) {
     /** @param {unknown} scenario @param {Options} [options] */
     constructor(scenario, options = {}) {
       if (typeof options !== "object") refuse("options.invalid", "options", "Options are an object, such as { runs: 100 }.");
-      const { runs, seed, remedies, profiles = [], set = {}, onProgress, ...others } = options ?? {};
-      refuseOthers("options", others, ["runs", "seed", "remedies", "profiles", "set", "onProgress"]);
+      const { runs, seed, remedies, profiles = [], set = {}, answers, init, onProgress, ...others } = options ?? {};
+      refuseOthers("options", others, ["runs", "seed", "remedies", "profiles", "set", "answers", "init", "onProgress"]);
       refuseBadSeed(seed);
-      refuseBadOptions({ runs, profiles, set, onProgress });
+      refuseBadOptions({ runs, profiles, set, answers, onProgress });
       const isText = typeof scenario === "string";
-      const request = JSON.stringify({ isText, runs, seed, remedies: Boolean(remedies), profiles, set: Object.entries(set) });
+      const request = JSON.stringify({ isText, runs, seed, remedies: Boolean(remedies), profiles, set: Object.entries(set), answers, init: Boolean(init) });
       const text = `${request}\n${isText ? scenario : json(scenario, "scenario")}`;
       this.#call = connect();
       this.#index = Number(this.#call("start", NO_SEARCH, text));
@@ -102,11 +102,12 @@ export function failuresApi({ connect, json, refuseBadSeed, refuseOthers }) {
 }
 
 /** @param {Options} options */
-function refuseBadOptions({ runs, profiles, set, onProgress }) {
+function refuseBadOptions({ runs, profiles, set, answers, onProgress }) {
   if (runs !== undefined && !(Number.isInteger(runs) && runs > 0 && runs <= RUNS_MAX)) {
     refuse("options.runs", "options.runs", `The number of runs is a whole number from 1 to ${RUNS_MAX}.`);
   }
   if (onProgress !== undefined && typeof onProgress !== "function") refuse("options.invalid", "options.onProgress", "`onProgress` must be a function.");
+  if (answers !== undefined && typeof answers !== "string") refuse("options.invalid", "options.answers", "`answers` is the text of a logarium.toml.");
   if (!Array.isArray(profiles) || !profiles.every((name) => typeof name === "string" && name.trim())) {
     refuse("options.profiles", "options.profiles", 'Profiles are a list of names, such as ["prod"].');
   }

@@ -62,6 +62,8 @@ export function selectFiles(
     list: (folder: string) => string[];
     /** The content of a file, of which only the first `limit` bytes are needed. */
     read: (path: string, limit: number) => string | Uint8Array;
+    /** Globs of paths to leave out, besides those that the folder's `logarium.toml` excludes. */
+    exclude?: string[];
   },
 ): string;
 
@@ -178,6 +180,8 @@ export interface LogIncident {
   events: LogEvent[];
   /** The index of the event that the headline is about. */
   mainEvent: number;
+  /** Set if the generation numbers prove more rebalances than `events` lists. */
+  generations?: { first: number; last: number; rebalances: number; durationMs: number | null };
   /** The final owners that the logs show, as in `{ "orders-0": "billing-1" }`. */
   owners: Record<string, string>;
 }
@@ -206,6 +210,10 @@ export interface FailureOptions {
   profiles?: string[];
   /** Values that replace those of the input, keyed by `NAME` or `OWNER/NAME` as in the report's `setup`. */
   set?: Record<string, string>;
+  /** The text of a `logarium.toml`. It replaces the one that `selectFiles` has found. */
+  answers?: string;
+  /** Adds `answers` to the report, and accepts files that show no client. */
+  init?: boolean;
   /** Called after each run. Return false to cancel and get what was found so far. */
   onProgress?: (runs: number, findings: Finding[]) => boolean | void;
 }
@@ -270,6 +278,29 @@ export interface SetupValue {
 export interface FailureReport {
   /** One for every kind. Read these before concluding anything from a missing finding. */
   verdicts: Record<Kind, Verdict>;
+  /** For each kind that was found, all clients that it affects, grouped by their fix. The worst kind comes first. */
+  causes: FailureCause[];
+  /** What keeps harms from being judged. Stale answers come first. */
+  questions: {
+    /** It stays the same when code moves within its file. */
+    id: string;
+    text: string;
+    /** Why it is asked, and how to answer it. */
+    help: string;
+    file?: string;
+    line?: number;
+    harms: Kind[];
+    /** Valid answers. A question about a number, a version or configs also takes others. */
+    choices: string[];
+    /** The line in `logarium.toml` of an answer that no longer fits the files. */
+    stale?: { line: number };
+  }[];
+  /** With the option `init`, the text of `logarium.toml` with the open questions added. */
+  answers?: string;
+  /** The files and folders that a pattern has left out. */
+  excluded: string[];
+  /** The patterns of `exclude` and `include` for which `selectFiles` found no path. */
+  unmatchedPatterns: string[];
   /** The values that the runs used. */
   setup: SetupValue[];
   /** The names of the unknown configs for which several values were tried. */
@@ -295,6 +326,23 @@ export interface FailureReport {
   faultKinds: string[];
   /** The limits of the search, in sentences. */
   caveat: string;
+}
+
+/** The clients that come to one harm for one cause. */
+export interface FailureCause {
+  kind: Kind;
+  /** Whether Kafka is meant to behave like this, as when a record is processed again after a crash. */
+  isNormal: boolean;
+  /** Each has the place of the value to change, or else its own. A topic is named if the setup lacks its producer. */
+  clients: { role: SetupValue["role"]; name: string; file?: string; line?: number }[];
+  /** What the runs showed, in sentences. */
+  explanations: string[];
+  /** How the runs differed from the files, such as "on three replicas". */
+  condition: string | null;
+  /** The usual fix, under the Java names of configs. Unlike a finding's `remedy`, it has not been tested. */
+  fix: { title: string; changes: string[] } | null;
+  /** Where to make the fix, if it belongs to a topic or the cluster. */
+  places: { file?: string; line: number }[];
 }
 
 /** A run that does harm, and no longer does if any one of its faults is removed. */

@@ -7,7 +7,7 @@ use failures::{Options, Phase, Progress, Runner};
 use import::file;
 use serde_json::json;
 use setup_check::messages::{finish, from_text, next_task, run};
-use setup_check::{Check, Setup};
+use setup_check::{Answers, Check, Setup};
 use wasm_bindgen::JsValue;
 
 use super::{catalog, error};
@@ -28,10 +28,14 @@ struct Request {
     remedies: bool,
     profiles: Vec<String>,
     set: Vec<(String, String)>,
+    answers: Option<String>,
+    init: bool,
 }
 
 struct Session {
     check: Check,
+    /// The answers to which the report adds its questions, if the script asked for that.
+    draft: Option<Answers>,
     /// The progress of which the script has last heard.
     told: Progress,
 }
@@ -39,12 +43,12 @@ struct Session {
 /// Calls a method of the search with this index. They share one export, because every export is in the first download.
 pub fn call(method: &str, index: usize, text: &str) -> Result<String, JsValue> {
     let result = SESSIONS.with_borrow_mut(|sessions| match (method, sessions.get_mut(index)) {
-        ("start", _) => start(text).map(|check| insert(sessions, check).to_string()),
+        ("start", _) => start(text).map(|session| insert(sessions, session).to_string()),
         ("run", _) => RUNNER.with_borrow_mut(|runner| run(runner, text)),
         ("step", Some(Some(session))) => Ok(session.step()),
         ("nextTask", Some(Some(session))) => Ok(next_task(&mut session.check).unwrap_or_default()),
         ("finish", Some(Some(session))) => finish(&mut session.check, text).map(|()| session.news()),
-        ("report", Some(Some(session))) => Ok(setup_check::json::report(&session.check).to_string()),
+        ("report", Some(Some(session))) => session.report(),
         ("free", Some(place)) => {
             *place = None;
             Ok(String::new())
@@ -55,11 +59,11 @@ pub fn call(method: &str, index: usize, text: &str) -> Result<String, JsValue> {
 }
 
 /// The first line is the request, and the rest is the scenario.
-fn start(text: &str) -> Result<Check, InputError> {
+fn start(text: &str) -> Result<Session, InputError> {
     let (request, scenario) = text.split_once('\n').unwrap_or_default();
-    let Request { is_text, runs, seed, remedies, profiles, set } = from_text(request, "options")?;
-    let mut setup =
-        if is_text { read_text(scenario, profiles)? } else { Setup::of_scenario(course::read_scenario(scenario)?.0)? };
+    let request: Request = from_text(request, "options")?;
+    let (mut setup, answers) = read(scenario, &request)?;
+    let Request { runs, seed, remedies, set, init, .. } = request;
     setup.set_all(&set)?;
     let default = Options::default();
     let options = Options { runs: runs.unwrap_or(default.runs), seed: seed.unwrap_or(default.seed), ..default };
@@ -67,28 +71,58 @@ fn start(text: &str) -> Result<Check, InputError> {
     if remedies {
         check.search_remedies();
     }
-    Ok(check)
+    Ok(Session { told: check.progress(), check, draft: init.then_some(answers) })
 }
 
 /// A single word names a shipped scenario. Anything else goes to the importer.
-fn read_text(text: &str, profiles: Vec<String>) -> Result<Setup, InputError> {
-    if text.contains([' ', '\n', '=', ':']) {
-        Setup::of_pasted(file::read_with(&file::decode(text.as_bytes())?, &import::Options { profiles }))
-    } else {
-        catalog::scenario(text).and_then(Setup::of_scenario)
+fn read(text: &str, request: &Request) -> Result<(Setup, Answers), InputError> {
+    let given = request.answers.as_deref().map(Answers::parse).transpose()?;
+    if request.is_text && text.contains([' ', '\n', '=', ':']) {
+        return read_files(text, given, request);
+    }
+    let scenario = if request.is_text { catalog::scenario(text)? } else { course::read_scenario(text)?.0 };
+    let setup = Setup::of_scenario(scenario)?;
+    match given {
+        Some(answers) => Ok((setup.with_answers(&answers)?, answers)),
+        None => Ok((setup, Answers::default())),
     }
 }
 
-fn insert(sessions: &mut Vec<Option<Session>>, check: Check) -> usize {
+/// Answers that are `given` replace those among the files.
+fn read_files(text: &str, given: Option<Answers>, request: &Request) -> Result<(Setup, Answers), InputError> {
+    let mut files = file::decode(text.as_bytes())?;
+    let found = Answers::take(&mut files)?;
+    let answers = given.map(|it| it.in_folder(found.as_ref().map_or("", Answers::folder))).or(found);
+    let (has_answers, answers) = (answers.is_some(), answers.unwrap_or_default());
+    let profiles = if request.profiles.is_empty() { answers.profiles() } else { request.profiles.clone() };
+    let pasted = file::read_with(&answers.leave_out(&files), &import::Options { profiles });
+    let setup = match (request.init, has_answers) {
+        (true, _) => Setup::drafted(pasted, &answers),
+        (false, true) => Setup::answered(pasted, &answers),
+        (false, false) => Setup::of_pasted(pasted),
+    };
+    Ok((setup?, answers))
+}
+
+fn insert(sessions: &mut Vec<Option<Session>>, session: Session) -> usize {
     let index = sessions.iter().position(Option::is_none).unwrap_or_else(|| {
         sessions.push(None);
         sessions.len() - 1
     });
-    sessions[index] = Some(Session { told: check.progress(), check });
+    sessions[index] = Some(session);
     index
 }
 
 impl Session {
+    fn report(&self) -> Result<String, InputError> {
+        let mut report = setup_check::json::report(&self.check);
+        if let Some(draft) = &self.draft {
+            report["answers"] =
+                draft.with_questions(self.check.setup(), &self.check.report().questions)?.to_text().into();
+        }
+        Ok(report.to_string())
+    }
+
     /// Works until a run has ended.
     fn step(&mut self) -> String {
         while self.check.step() && !self.has_new_run() {}

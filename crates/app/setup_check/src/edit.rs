@@ -6,10 +6,11 @@ use config_keys::Key;
 use engine::client::configs::canonical_name;
 use engine::client::libraries::{LIBRARIES, Library};
 use engine::limits::{BROKERS_MAX, PARTITIONS_MAX};
+use engine::pipeline::OUTPUT_TOPIC;
 use engine::scenario::{BrokerSpec, Brokers, Workload};
 use engine::{Duration, InputError, Scenario, Simulation};
 use import::hosts::HOSTS;
-use import::origins::{Entry, Origin, Origins, Owner};
+use import::origins::{Entry, Origin, Origins, Owner, Side};
 use moves::variation;
 use serde::{Deserialize, Serialize};
 use source_code::{Role, manifests};
@@ -89,6 +90,15 @@ pub fn configs<'a>(scenario: &'a Scenario, owner: &Owner) -> Option<&'a Configs>
         Owner::Topic(name) => scenario.topics.iter().find(|it| it.name == *name).map(|it| &it.configs),
         Owner::Cluster => Some(&scenario.cluster.configs),
         Owner::Consumer(name) => scenario.consumers.iter().find(|it| it.name == *name).map(|it| &it.configs),
+    }
+}
+
+/// Whether a scenario has no producer, or no consumer group.
+pub fn lacks(scenario: &Scenario, side: Side) -> bool {
+    let has_consumer_with = |name| scenario.consumers.iter().any(|spec| spec.configs.contains_key(name));
+    match side {
+        Side::Consumer => !has_consumer_with(GROUP_ID) && scenario.share_consumers.is_empty(),
+        _ => scenario.producers.is_empty() && !has_consumer_with(OUTPUT_TOPIC),
     }
 }
 

@@ -7,6 +7,7 @@
 mod answers;
 mod causes;
 mod check;
+mod distinct;
 mod edit;
 mod fix;
 pub mod json;
@@ -16,17 +17,17 @@ mod probes;
 mod questions;
 mod searches;
 mod setup;
+mod standing;
 mod table;
 mod variants;
 mod verdict;
 
-pub use answers::Answers;
+pub use answers::{Answers, Question};
 pub use causes::Cause;
 pub use check::{Check, Report};
 pub use config_keys::names;
 use config_keys::rows;
 pub use import::origins::{Origin, Owner};
-pub use questions::Question;
 pub use setup::Setup;
 pub use table::Value;
 pub use verdict::{Judgment, Obstacle, Verdict};

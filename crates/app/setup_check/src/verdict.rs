@@ -1,14 +1,17 @@
 //! Draws the verdict on one harm from the searches of all variants, and from what the setup leaves open.
 
 use engine::application::RESEND;
-use engine::pipeline::OUTPUT_TOPIC;
 use failures::{Finding, Kind};
 use import::origins::{Origin, Owner, Side};
 
-use crate::edit;
+use crate::answers::Answers;
+use crate::distinct::distinct;
+use crate::edit::{self, lacks};
 use crate::names::*;
+use crate::questions::OpenPoint;
 use crate::rows::{self, Row};
 use crate::setup::Setup;
+use crate::standing::Standing;
 use crate::table::Value;
 
 /// Values that a sentence names. The others are counted.
@@ -51,11 +54,16 @@ struct Doubt {
     obstacle: Obstacle,
     summary: String,
     reason: String,
+    points: Vec<OpenPoint>,
 }
 
 impl Doubt {
     fn new(obstacle: Obstacle, summary: impl Into<String>, reason: impl Into<String>) -> Doubt {
-        Doubt { obstacle, summary: summary.into(), reason: reason.into() }
+        Doubt { obstacle, summary: summary.into(), reason: reason.into(), points: Vec::new() }
+    }
+
+    fn about(self, points: impl IntoIterator<Item = OpenPoint>) -> Doubt {
+        Doubt { points: points.into_iter().collect(), ..self }
     }
 }
 
@@ -63,6 +71,7 @@ impl Doubt {
 pub struct Evidence<'a> {
     pub kind: Kind,
     pub setup: &'a Setup,
+    pub answers: &'a Standing,
     /// One for each variant.
     pub reports: &'a [failures::Report],
     pub runs: u32,
@@ -89,9 +98,31 @@ impl Evidence<'_> {
         let finding = self.reports.iter().flat_map(|report| &report.kafka_bugs).find(|it| it.kind == kind).cloned();
         let summary = match finding {
             Some(_) => "Only by a Kafka bug".to_owned(),
+            None if self.absent_side().is_some() => "Not found: there is no such client".to_owned(),
             None => format!("Not found in {}", units::count(self.runs, "run")),
         };
         Verdict { kind, result: Judgment::NotFound, summary, reason: self.assumed(), tried, finding }
+    }
+
+    /// What has to be answered before the harm can be judged, or before all clients that it affects are known.
+    pub fn open_points(&self, verdict: &Verdict) -> Vec<(Kind, OpenPoint)> {
+        if verdict.result == Judgment::NotFound {
+            return Vec::new();
+        }
+        let points = self.doubts(verdict.finding.is_some()).into_iter().flat_map(|doubt| doubt.points);
+        let open = points.filter(|point| verdict.result != Judgment::Found || self.may_hide_a_client(point));
+        open.map(|point| (self.kind, point)).collect()
+    }
+
+    /// Whether an answer could add a client to a harm that has been found for others.
+    fn may_hide_a_client(&self, point: &OpenPoint) -> bool {
+        let OpenPoint::Value(value) = point else { return matches!(point, OpenPoint::Gap(_)) };
+        let is_own = |it: &failures::Culprit| it.kind == self.kind && it.client.as_deref() == Some(value.owner.name());
+        let harmful = self.reports.iter().filter(|report| report.culprits.iter().any(is_own)).count();
+        let is_cleared = harmful == 0 && self.setup.variants.covers(&rows_of(&[value]));
+        let is_normal = self.reports.iter().flat_map(|it| &it.culprits).all(|it| it.kind != self.kind || it.is_normal);
+        let is_of_client = value.owner.side() != Side::Cluster && self.decides(value);
+        is_of_client && harmful < self.reports.len() && !is_cleared && !is_normal
     }
 
     /// That of the safest variant that has one.
@@ -155,22 +186,32 @@ impl Evidence<'_> {
         let matters =
             |side: &Side| rows::decided_by(*side).contains(&self.kind) && (!is_moot || *side == Side::Consumer);
         let mut doubts = Vec::new();
+        for stale in &self.answers.stale {
+            let reason = format!("The answer in {}:{} is stale.", Answers::FILE_NAME, stale.line);
+            doubts.push(
+                Doubt::new(Obstacle::Unknown, "an answer is stale", reason).about([OpenPoint::Stale(stale.clone())]),
+            );
+        }
         for gap in self.setup.origins().gaps.iter().filter(|gap| gap.sides.iter().any(matters)) {
             let cannot_start = gap.cannot_start.as_ref().map(|owner| format!("{} cannot start", owner.name()));
-            doubts.push(Doubt::new(
-                Obstacle::Unknown,
-                cannot_start.unwrap_or("a part was not read".into()),
-                &gap.reason,
-            ));
+            doubts.push(
+                Doubt::new(Obstacle::Unknown, cannot_start.unwrap_or("a part was not read".into()), &gap.reason)
+                    .about([OpenPoint::Gap(gap.clone())]),
+            );
         }
         if !is_moot {
             doubts.extend(self.doubt_from_unknowns(is_sometimes_found && self.is_finished));
-            let spots = self.reports.iter().flat_map(|it| &it.blind_spots).filter(|it| it.kinds.contains(&self.kind));
-            doubts.extend(spots.map(|spot| Doubt::new(Obstacle::Unknown, "the runs cannot show it", &spot.reason)));
+            for reason in self.blind_spots().filter(|reason| !self.answers.ignored.contains(reason)) {
+                let doubt = Doubt::new(Obstacle::Unknown, "the runs cannot show it", reason);
+                doubts.push(doubt.about([OpenPoint::BlindSpot(reason.clone())]));
+            }
         }
-        if let Some(side) = absent {
+        if let Some(side) = absent.filter(|side| !self.setup.effects().absent.contains(side)) {
             let missing = if side == Side::Producer { "no producer" } else { "no consumer group" };
-            doubts.push(Doubt::new(Obstacle::Absent, missing, format!("The setup has {missing}.")));
+            doubts.push(
+                Doubt::new(Obstacle::Absent, missing, format!("The setup has {missing}."))
+                    .about([OpenPoint::Absent(side)]),
+            );
         }
         doubts.extend(self.doubt_from_unseen_commits());
         if !self.is_finished && !is_moot {
@@ -180,25 +221,33 @@ impl Evidence<'_> {
         doubts
     }
 
+    fn blind_spots(&self) -> impl Iterator<Item = &String> {
+        self.reports
+            .iter()
+            .flat_map(|it| &it.blind_spots)
+            .filter(|it| it.kinds.contains(&self.kind))
+            .map(|it| &it.reason)
+    }
+
     /// Configs can turn auto-commit off, but only the application's code says when it commits instead.
     fn doubt_from_unseen_commits(&self) -> Option<Doubt> {
         let is_unseen = |it: &&Value| self.kind == Kind::Skipped && it.name == COMMIT && it.origin == Origin::Assumed;
-        let consumer = self.setup.values().iter().find(is_unseen)?.owner.name();
+        let unseen = Vec::from_iter(self.setup.values().iter().filter(is_unseen).cloned());
+        let consumer = unseen.first()?.owner.name();
         let reason = format!(
             "The setup does not show when {consumer} commits. The runs committed after the work; committing before it \
              can skip records. Add the code, or set {COMMIT_STYLE}=after."
         );
-        Some(Doubt::new(Obstacle::Absent, "depends on when your code commits", reason))
+        Some(
+            Doubt::new(Obstacle::Absent, "depends on when your code commits", reason)
+                .about(unseen.into_iter().map(OpenPoint::Value)),
+        )
     }
 
     fn absent_side(&self) -> Option<Side> {
-        let scenario = self.setup.scenario();
-        let has_consumer_with = |name| scenario.consumers.iter().any(|spec| spec.configs.contains_key(name));
-        if rows::decided_by(Side::Consumer).contains(&self.kind) {
-            (!has_consumer_with("group.id") && scenario.share_consumers.is_empty()).then_some(Side::Consumer)
-        } else {
-            (scenario.producers.is_empty() && !has_consumer_with(OUTPUT_TOPIC)).then_some(Side::Producer)
-        }
+        let side = if rows::decided_by(Side::Consumer).contains(&self.kind) { Side::Consumer } else { Side::Producer };
+        let keeps_own_offsets = side == Side::Consumer && self.setup.variants.has_standalone;
+        (lacks(self.setup.scenario(), side) && !keeps_own_offsets).then_some(side)
     }
 
     fn doubt_from_unknowns(&self, is_sometimes_found: bool) -> Option<Doubt> {
@@ -212,7 +261,10 @@ impl Evidence<'_> {
         let names = units::list_at_most(distinct(unknowns.iter().map(|it| &it.name)), NAMED_IN_SUMMARY_MAX);
         let alike = unknowns.chunk_by(|one, other| (&one.owner, &one.origin) == (&other.owner, &other.origin));
         let reason = format!("Unknown: {}.", units::list_at_most(alike.map(describe_unknown), NAMED_MAX));
-        Some(Doubt::new(Obstacle::Unknown, format!("depends on {names}"), reason))
+        Some(
+            Doubt::new(Obstacle::Unknown, format!("depends on {names}"), reason)
+                .about(unknowns.into_iter().cloned().map(OpenPoint::Value)),
+        )
     }
 
     /// The samples with and without the harm.
@@ -254,7 +306,9 @@ impl Evidence<'_> {
         let single = self.setup.values().iter().find(is_single).filter(|_| self.kind == Kind::Lost).map(|it| {
             format!("{} has one replica, so a failed disk loses its records. No run tries that.", it.owner.name())
         });
-        single.into_iter().chain(assumes).reduce(|first, second| format!("{first} {second}"))
+        let ignored = distinct(self.blind_spots().filter(|reason| self.answers.ignored.contains(reason)));
+        let limits = ignored.into_iter().map(|reason| format!("An answer ignores this limit: {reason}"));
+        single.into_iter().chain(assumes).chain(limits).reduce(|first, second| format!("{first} {second}"))
     }
 }
 
@@ -270,15 +324,4 @@ fn describe_unknown(values: &[&Value]) -> String {
         Origin::Unknown { cause, place: None } => format!("{subject} ({cause})"),
         _ => subject,
     }
-}
-
-/// The first of each, in order.
-pub fn distinct<T: PartialEq>(items: impl IntoIterator<Item = T>) -> Vec<T> {
-    let mut kept = Vec::new();
-    for item in items {
-        if !kept.contains(&item) {
-            kept.push(item);
-        }
-    }
-    kept
 }

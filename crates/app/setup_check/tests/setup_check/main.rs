@@ -40,9 +40,8 @@ fn finish(mut check: Check) -> Report {
     let report = check.report();
     for verdict in &report.verdicts {
         let is_asked = report.questions.iter().any(|question| question.harms.contains(&verdict.kind));
-        assert_eq!(
-            is_asked,
-            matches!(verdict.result, Judgment::NotJudged(_)),
+        assert!(
+            is_asked || !matches!(verdict.result, Judgment::NotJudged(_)),
             "{:?}: {:?}",
             verdict.kind,
             verdict.reason

@@ -59,6 +59,7 @@ const REFERENCE: &[Page] = &[
     page("imports", "Imports", "Build a cluster from tool output and configs."),
     page("source-code", "Source code", "Which client code is read, and what stays unknown."),
     page("setup-check", "Values and verdicts", "Where each value comes from, and when a harm is not judged."),
+    page("answers", "Answers in logarium.toml", "How to settle what the setup check cannot read."),
     page("failure-search", "Failure search", "The faults that it tries, and what it assumes."),
     page("logs", "Logs", "Which client and broker logs are read, and how a cause is named."),
     page("secrets", "Secrets", "What happens to credentials that you paste."),

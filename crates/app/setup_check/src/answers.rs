@@ -1,0 +1,211 @@
+//! `logarium.toml`, in which the user answers what cannot be read. See `docs/reference/answers.md`.
+//!
+//! An answer has a `subject`, and records what the `inventory` showed for it. `resolve` compares the two, and turns
+//! the answers that still hold into `effects` on the setup. Edits splice the text, so that comments survive.
+
+pub(crate) mod effects;
+pub(crate) mod inventory;
+mod parse;
+mod question;
+pub(crate) mod resolve;
+pub(crate) mod subject;
+mod write;
+
+use std::ops::Range;
+
+use engine::InputError;
+use import::file::{FileText, name_in_heading};
+use import::repository::{self, Pattern};
+
+use inventory::Inventory;
+pub use question::Question;
+use subject::{KEEP, REMOVE, Subject, YES};
+
+const READ: &str = "read";
+const VALUE: &str = "value";
+
+/// A key with its value.
+#[derive(Clone, Debug, PartialEq)]
+struct Field {
+    name: String,
+    value: String,
+    line: usize,
+    /// The bytes of the value in the file.
+    span: Range<usize>,
+}
+
+/// One table of the file.
+#[derive(Clone, Debug, PartialEq)]
+struct Answer {
+    subject: Subject,
+    line: usize,
+    /// The bytes from its header to its last value.
+    span: Range<usize>,
+    read: Option<Field>,
+    value: Option<Field>,
+    /// The values of the setup that it sets.
+    settings: Vec<Field>,
+}
+
+impl Answer {
+    fn word(&self) -> &str {
+        self.value.as_ref().map_or("", |field| &field.value)
+    }
+
+    fn is_open(&self) -> bool {
+        self.word().is_empty() && self.settings.is_empty()
+    }
+}
+
+/// A valid `logarium.toml`, and the folder that its paths are relative to.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Answers {
+    text: String,
+    /// Empty, or with a final slash.
+    folder: String,
+    excluded: Vec<Pattern>,
+    list: Vec<Answer>,
+}
+
+impl Answers {
+    pub const FILE_NAME: &str = repository::ANSWERS_FILE;
+
+    pub fn parse(text: &str) -> Result<Answers, InputError> {
+        import::file::check_size(text.len())?;
+        parse::file(&decode::pasted(text))
+    }
+
+    /// Takes the file out of a joined text. A folder without one gives empty answers.
+    pub fn take(joined: &mut FileText) -> Result<Option<Answers>, InputError> {
+        let (mut others, mut files, mut is_inside) = (String::new(), Vec::new(), false);
+        for line in joined.text.split_inclusive('\n') {
+            if let Some(name) = name_in_heading(line) {
+                let folder = repository::answers_folder(name).filter(|_| !import::file::is_skipped_heading(line));
+                is_inside = folder.is_some();
+                if let Some(folder) = folder {
+                    files.push((folder.to_owned(), String::new()));
+                    continue;
+                }
+            }
+            files.last_mut().filter(|_| is_inside).map_or(&mut others, |(_, text)| text).push_str(line);
+        }
+        if files.len() > 1 {
+            let paths = units::list(files.iter().map(|(folder, _)| format!("{folder}{}", Answers::FILE_NAME)));
+            let error =
+                InputError::new("answers.several", format!("A check uses one file of answers, but found {paths}."));
+            return Err(error.hint("Check each folder on its own."));
+        }
+        let Some((folder, text)) = files.pop() else { return Ok(None) };
+        let answers = Answers::parse(text.strip_suffix('\n').unwrap_or(&text))?.in_folder(&folder);
+        joined.text = others;
+        Ok(Some(answers))
+    }
+
+    /// Combines these with what [`Answers::take`] found in files that were added later.
+    #[must_use]
+    pub fn followed_by(self, next: Answers) -> Answers {
+        let keeps_folder = next.folder.is_empty() || next.is_empty() && !self.folder.is_empty();
+        let folder = if keeps_folder { self.folder.clone() } else { next.folder.clone() };
+        if next.is_empty() { self.in_folder(&folder) } else { next.in_folder(&folder) }
+    }
+
+    /// Other answers for the same folder.
+    pub fn with_text(&self, text: &str) -> Result<Answers, InputError> {
+        Ok(Answers::parse(text)?.in_folder(&self.folder))
+    }
+
+    #[must_use]
+    pub fn in_folder(self, folder: &str) -> Answers {
+        Answers { folder: folder.to_owned(), ..self }
+    }
+
+    pub fn folder(&self) -> &str {
+        &self.folder
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.text.trim().is_empty()
+    }
+
+    pub fn to_text(&self) -> String {
+        self.text.clone()
+    }
+
+    /// A joined text without the files that are excluded.
+    pub fn leave_out(&self, joined: &FileText) -> FileText {
+        repository::leave_out(joined, &self.folder, &self.excluded)
+    }
+
+    /// The profiles that run in production, if an answer names them.
+    pub fn profiles(&self) -> Vec<String> {
+        let names = self.find(&Subject::Profiles).map_or("", Answer::word).split([',', ' ']);
+        names.filter(|name| !name.is_empty()).map(str::to_owned).collect()
+    }
+
+    /// Whether the answers describe a client that no file needs to show.
+    pub(crate) fn adds_clients(&self) -> bool {
+        self.list.iter().any(|answer| {
+            matches!((&answer.subject, answer.word()), (Subject::Described(_), _) | (Subject::Missing(_), YES))
+        })
+    }
+
+    /// The line of the answer that names the profiles.
+    pub(crate) fn line_of_profiles(&self) -> Option<usize> {
+        self.find(&Subject::Profiles).map(|answer| answer.line)
+    }
+
+    /// Answers a question, or reopens it if the value is empty. Nothing changes on an error.
+    pub fn answer(&mut self, question: &Question, value: &str) -> Result<(), InputError> {
+        let (subject, value) = (&question.subject, value.trim());
+        let asked = self.with_question(question)?;
+        *self = match (question.stale, value) {
+            (Some(_), REMOVE) => asked.rewritten(subject, write::without)?,
+            (Some(_), KEEP) => asked.with_field(subject, READ, &question.reading)?,
+            _ => asked.with_field(subject, READ, &question.reading)?.with_field(subject, VALUE, value)?,
+        };
+        Ok(())
+    }
+
+    /// Adds the questions that the file lacks, and records what was read for open and new answers. A stale answer
+    /// stays stale.
+    pub(crate) fn updated(&self, inventory: &Inventory, questions: &[Question]) -> Result<Answers, InputError> {
+        let mut answers = self.clone();
+        if self.is_empty() {
+            answers = self.with_text(&write::template(&inventory.reading(&Subject::Cluster).unwrap_or_default()))?;
+        }
+        for Answer { subject, .. } in self.list.iter().filter(|answer| answer.read.is_none() || answer.is_open()) {
+            if let Some(reading) = inventory.reading(subject) {
+                answers = answers.with_field(subject, READ, &reading)?;
+            }
+        }
+        questions.iter().try_fold(answers, |answers, question| answers.with_question(question))
+    }
+
+    fn find(&self, subject: &Subject) -> Option<&Answer> {
+        self.list.iter().find(|answer| answer.subject == *subject)
+    }
+
+    fn with_question(&self, question: &Question) -> Result<Answers, InputError> {
+        if self.find(&question.subject).is_some() || question.stale.is_some() {
+            return Ok(self.clone());
+        }
+        let start = if self.is_empty() { write::template("") } else { self.text.clone() };
+        self.with_text(&format!("{}\n\n{}", start.trim_end(), write::question(question, &self.folder)))
+    }
+
+    fn with_field(&self, subject: &Subject, name: &str, value: &str) -> Result<Answers, InputError> {
+        if name == READ && !subject.has_reading() {
+            return Ok(self.clone());
+        }
+        self.rewritten(subject, |text, answer| write::with_field(text, answer, name, value))
+    }
+
+    fn rewritten(&self, subject: &Subject, edit: impl Fn(&str, &Answer) -> String) -> Result<Answers, InputError> {
+        self.find(subject).map_or_else(|| Ok(self.clone()), |answer| self.with_text(&edit(&self.text, answer)))
+    }
+}
+
+/// An error in a line of the file.
+pub(crate) fn invalid(line: usize, message: impl std::fmt::Display) -> InputError {
+    InputError::new("answers.invalid", format!("{}:{line}: {message}", Answers::FILE_NAME))
+}

@@ -1,0 +1,98 @@
+//! What the answers do to a setup. It is stored with the setup, and holds none of the file's comments.
+
+use import::origins::{Declaration, Entry, Gap, Origin, Owner, Place, Side, Syntax};
+use serde::{Deserialize, Serialize};
+
+use super::subject::{Address, Subject};
+use crate::edit::{self, Edit, Sourced};
+use crate::link;
+use crate::names::*;
+
+/// A client that only the answers show.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct AddedClient {
+    pub owner: Owner,
+    pub address: Address,
+    pub place: Place,
+}
+
+/// An answer that no longer fits the files.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Stale {
+    pub subject: Subject,
+    pub line: usize,
+    pub mismatch: Mismatch,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub enum Mismatch {
+    /// The reading differs from this recorded one.
+    Changed(String),
+    /// The answer does not say what was read.
+    Unrecorded,
+    /// The setup has no such subject.
+    Unmatched,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Effects {
+    pub folder: String,
+    pub clients: Vec<AddedClient>,
+    pub dismissed: Vec<Owner>,
+    /// The owners whose hidden configs the edits give in full.
+    pub revealed: Vec<Owner>,
+    pub closed_gaps: Vec<Gap>,
+    /// The limits of the search that the user accepts, each with its line.
+    pub ignored_limits: Vec<(Subject, usize)>,
+    /// The sides that really have no client.
+    pub absent: Vec<Side>,
+    /// Each edit with its line, in the order in which they apply.
+    pub edits: Vec<(Edit, usize)>,
+    pub stale: Vec<Stale>,
+}
+
+impl Effects {
+    /// Adds the clients, of which everything is unknown until further answers describe them.
+    pub fn add_clients(&self, Sourced { scenario, origins }: &mut Sourced) {
+        for AddedClient { owner, place, .. } in &self.clients {
+            match owner {
+                Owner::Producer(name) => scenario.producers.push(link::producer(name)),
+                _ => scenario.consumers.push(link::consumer(owner.name(), &failures::as_searched(scenario))),
+            }
+            let unknown = |cause: &str| Origin::Unknown { cause: cause.to_owned(), place: Some(place.clone()) };
+            origins.record(owner, LIBRARY, unknown("not read"));
+            if owner.side() == Side::Producer {
+                origins.record(owner, LIBRARY_VERSION, unknown("not read"));
+            }
+            let (syntax, unseen) = (Syntax::Keys { prefix: String::new() }, Some(unknown("its code is not read")));
+            origins.declarations.push(Declaration { owner: owner.clone(), place: place.clone(), syntax, unseen });
+        }
+    }
+
+    /// Whether the scenario differs from the one that was read, apart from the edits.
+    pub fn changes_clients(&self) -> bool {
+        !self.clients.is_empty() || !self.dismissed.is_empty()
+    }
+
+    /// Applies everything but the edits.
+    pub fn reshape(&self, setup: &mut Sourced) {
+        self.add_clients(setup);
+        for owner in &self.revealed {
+            let unseen = setup.unseen(owner).cloned();
+            let configs = edit::configs(&setup.scenario, owner);
+            // Topics inherit the doubt of the brokers. A config that the code names without a known value stays unknown.
+            let is_settled = |entry: &Entry| match owner {
+                Owner::Cluster => entry.owner.side() == Side::Cluster,
+                _ => entry.owner == *owner && configs.is_some_and(|configs| configs.contains_key(&entry.name)),
+            };
+            setup.origins.entries.retain(|entry| !is_settled(entry) || Some(&entry.origin) != unseen.as_ref());
+            setup.origins.declarations.iter_mut().filter(|it| it.owner == *owner).for_each(|it| it.unseen = None);
+        }
+        let (Sourced { scenario, origins }, stays) = (setup, |owner: &Owner| !self.dismissed.contains(owner));
+        scenario.producers.retain(|spec| stays(&Owner::Producer(spec.name.clone())));
+        scenario.consumers.retain(|spec| stays(&Owner::Consumer(spec.name.clone())));
+        origins.entries.retain(|entry| stays(&entry.owner));
+        origins.declarations.retain(|declaration| stays(&declaration.owner));
+        origins.gaps.retain(|gap| !self.closed_gaps.contains(gap) && gap.cannot_start.as_ref().is_none_or(stays));
+    }
+}

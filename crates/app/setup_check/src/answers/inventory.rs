@@ -1,0 +1,181 @@
+//! What the files show before any answer changes it: the address of each client, and the reading of each subject.
+//!
+//! Users have these texts in `logarium.toml`. Changing their wording makes their answers stale.
+
+use std::collections::BTreeSet;
+
+use import::origins::{Gap, Origin, Owner, Place, Side};
+
+use super::effects::Effects;
+use super::subject::{Address, Subject};
+use crate::distinct::distinct;
+use crate::edit::Sourced;
+use crate::names::*;
+use crate::table::{self, Value};
+
+pub struct Inventory {
+    folder: String,
+    /// The setup as it was read, with the clients that the answers add.
+    pub setup: Sourced,
+    values: Vec<Value>,
+    /// The consumers of one concurrent listener share an address.
+    pub clients: Vec<(Owner, Address)>,
+}
+
+impl Inventory {
+    pub fn new(given: &Sourced, effects: &Effects) -> Inventory {
+        let mut setup = Sourced { scenario: failures::declared(&given.scenario), origins: given.origins.clone() };
+        let producers = setup.scenario.producers.iter().map(|it| Owner::Producer(it.name.clone()));
+        let read =
+            Vec::from_iter(producers.chain(setup.scenario.consumers.iter().map(|it| Owner::Consumer(it.name.clone()))));
+        effects.add_clients(&mut setup);
+        let values = table::values(&setup).unwrap_or_default();
+        let mut inventory = Inventory { folder: effects.folder.clone(), setup, values, clients: Vec::new() };
+        let added = effects.clients.iter().map(|client| (client.owner.clone(), client.address.clone()));
+        inventory.clients = read.iter().map(|it| (it.clone(), inventory.locate(it, &read))).chain(added).collect();
+        inventory
+    }
+
+    /// Names a client by its file. Several in one file are told apart by their topics, or else by their order.
+    fn locate(&self, owner: &Owner, all: &[Owner]) -> Address {
+        let site = |owner: &Owner| {
+            let Place { file, line } = self.place(owner)?;
+            let topic = self.value(owner, TOPIC).filter(|it| matches!(it.origin, Origin::Read(_)));
+            Some((without_profile(file.as_deref()?), *line, topic.and_then(|it| it.value.as_deref())))
+        };
+        let Some(own) = site(owner) else { return Address(owner.clone()) };
+        let (file, topic) = (&own.0, own.2);
+        let sites = all.iter().filter(|other| other.side() == owner.side()).filter_map(site);
+        let in_file = BTreeSet::from_iter(sites.filter(|(other, ..)| other == file));
+        let suffix = match topic {
+            _ if in_file.len() == 1 => String::new(),
+            Some(name) if in_file.iter().filter(|(.., other)| *other == topic).count() == 1 => format!("#{name}"),
+            _ => format!("#{}", in_file.range(..=&own).count()),
+        };
+        Address::of_client(owner.side(), format!("{}{suffix}", self.relative(file)))
+    }
+
+    pub fn relative<'a>(&self, path: &'a str) -> &'a str {
+        path.strip_prefix(&self.folder).unwrap_or(path)
+    }
+
+    pub fn address(&self, owner: &Owner) -> Address {
+        self.clients.iter().find(|(own, _)| own == owner).map_or(Address(owner.clone()), |(_, it)| it.clone())
+    }
+
+    pub fn owners(&self, address: &Address) -> Vec<Owner> {
+        if address.0.side() == Side::Cluster {
+            return vec![address.0.clone()];
+        }
+        self.clients.iter().filter(|(_, own)| own == address).map(|(owner, _)| owner.clone()).collect()
+    }
+
+    pub fn place(&self, owner: &Owner) -> Option<&Place> {
+        self.setup.origins.declaration(owner).map(|declaration| &declaration.place)
+    }
+
+    /// The first line of an unread file that may configure Kafka.
+    pub fn place_of_unread(&self, file: &str) -> Place {
+        Place { file: Some(file.to_owned()), line: self.setup.origins.fingerprints.get(file).map_or(1, |it| it.line) }
+    }
+
+    pub fn subject_of(&self, gap: &Gap) -> Subject {
+        match (&gap.cannot_start, &gap.file) {
+            (Some(owner), _) => Subject::Configs(self.address(owner)),
+            (None, Some(file)) => Subject::Unread(self.relative(file).to_owned()),
+            (None, None) => self.limit(&gap.reason),
+        }
+    }
+
+    /// The subject for the description of a limit, in which clients are named by their addresses.
+    pub fn limit(&self, reason: &str) -> Subject {
+        let reason = self.portable(reason);
+        let address =
+            |word| self.clients.iter().find(|(owner, _)| owner.name() == word).map_or(word, |(_, it)| it.0.name());
+        Subject::Limit(Vec::from_iter(reason.split(' ').map(address)).join(" "))
+    }
+
+    pub fn gaps(&self, subject: &Subject) -> Vec<&Gap> {
+        self.setup.origins.gaps.iter().filter(|gap| self.subject_of(gap) == *subject).collect()
+    }
+
+    /// Whether a topic sets a value itself, and does not inherit it from the brokers.
+    pub fn is_topics_own(&self, owner: &Owner, name: &str) -> bool {
+        let origin = |owner, name| self.setup.origins.entry(owner, name).map(|entry| &entry.origin);
+        let inherited = origin(&Owner::Cluster, DEFAULT_FACTOR).or(self.setup.unseen(&Owner::Cluster));
+        let own = origin(owner, name).or(self.setup.unseen(owner)).filter(|own| Some(*own) != inherited);
+        *owner != Owner::Cluster && matches!(own, Some(Origin::Read(_) | Origin::Unknown { .. }))
+    }
+
+    /// What an answer about the subject records. It is `None` if the setup has no such subject.
+    pub fn reading(&self, subject: &Subject) -> Option<String> {
+        Some(match subject {
+            Subject::Value(address, name) => self.read_value(self.owners(address).first()?, name),
+            Subject::Configs(address) | Subject::Client(address) => self.read_owner(self.owners(address).first()?),
+            Subject::Unread(_) => {
+                let file = self.gaps(subject).first()?.file.as_ref()?;
+                let fingerprint = self.setup.origins.fingerprints.get(file);
+                fingerprint.map_or("not read".to_owned(), |it| format!("Kafka lines with checksum {:08x}", it.checksum))
+            }
+            Subject::Profiles => self.setup.origins.profiles.join(", "),
+            Subject::Cluster => {
+                let of_brokers =
+                    |it: &&Value| it.owner.side() == Side::Cluster && !self.is_topics_own(&it.owner, &it.name);
+                let read = self.values.iter().filter(of_brokers).filter(|it| matches!(it.origin, Origin::Read(_)));
+                distinct(read.map(|it| format!("{}={}", it.name, self.read_value(&it.owner, &it.name)))).join(", ")
+            }
+            Subject::Missing(_) | Subject::Limit(_) | Subject::Described(_) => String::new(),
+        })
+    }
+
+    fn value(&self, owner: &Owner, name: &str) -> Option<&Value> {
+        self.values.iter().find(|it| it.owner == *owner && it.name == name)
+    }
+
+    fn read_value(&self, owner: &Owner, name: &str) -> String {
+        let row = self.value(owner, name);
+        let value = self.setup.noted(owner, name).or(row.and_then(|it| it.value.as_deref())).unwrap_or_default();
+        match row.map(|it| &it.origin) {
+            Some(Origin::Read(_) | Origin::Set) => value.to_owned(),
+            Some(Origin::Default(_)) => format!("{value} by default"),
+            Some(Origin::Unknown { cause, .. }) => format!("unknown ({})", self.portable(cause)),
+            Some(Origin::Assumed) | None => "not set".to_owned(),
+        }
+    }
+
+    /// The values that an owner states. A routine upgrade of its library is not a change.
+    fn read_owner(&self, owner: &Owner) -> String {
+        let unseen = self.setup.unseen(owner);
+        let is_stated = |it: &&Value| {
+            let is_only_hidden = Some(&it.origin) == unseen && self.setup.origins.entry(owner, &it.name).is_none();
+            matches!(it.origin, Origin::Read(_) | Origin::Unknown { .. }) && !is_only_hidden
+        };
+        let names = self.values.iter().filter(|it| it.owner == *owner).filter(is_stated).map(|it| it.name.as_str());
+        let names = names.filter(|name| ![LIBRARY_VERSION, COMMIT_STYLE, PRODUCTION].contains(name));
+        let mut parts = Vec::from_iter(names.map(|name| format!("{name}={}", self.read_value(owner, name))));
+        if let Some(Origin::Unknown { cause, .. }) = unseen {
+            parts.push(format!("others unknown ({})", self.portable(cause)));
+        }
+        parts.join(", ")
+    }
+
+    fn portable(&self, text: &str) -> String {
+        without_folder(text, &self.folder).trim().to_owned()
+    }
+}
+
+/// Turns `application-prod.yml` into `application.yml`, because the active profile decides where a client is declared.
+fn without_profile(path: &str) -> String {
+    let name = path.rsplit('/').next().unwrap_or(path);
+    match (path.strip_suffix(name), name.strip_prefix("application-").and_then(|rest| rest.rsplit_once('.'))) {
+        (Some(folder), Some((_, extension @ ("properties" | "yml" | "yaml")))) => {
+            format!("{folder}application.{extension}")
+        }
+        _ => path.to_owned(),
+    }
+}
+
+/// Makes the paths in a sentence relative to a folder.
+pub fn without_folder(text: &str, folder: &str) -> String {
+    text.strip_prefix(folder).unwrap_or(text).replace(&format!(" {folder}"), " ").replace(&format!("({folder}"), "(")
+}

@@ -1,0 +1,133 @@
+//! What a question or an answer is about, in terms that do not depend on lines or on the working directory.
+
+use std::fmt;
+
+use import::origins::{Owner, Side};
+use serde::{Deserialize, Serialize};
+
+pub const PRODUCER: &str = "producer";
+pub const CONSUMER: &str = "consumer";
+pub const BOTH: &str = "both";
+pub const IGNORE: &str = "ignore";
+pub const DEFAULTS: &str = "defaults";
+pub const YES: &str = "yes";
+pub const NO: &str = "no";
+/// The two responses to a stale answer. They are never written to the file.
+pub const KEEP: &str = "keep";
+pub const REMOVE: &str = "remove";
+
+/// An owner as the file names it. A client is named by its path, because its name depends on the other clients.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Address(pub Owner);
+
+impl Address {
+    pub fn of_client(side: Side, name: String) -> Address {
+        Address(if side == Side::Producer { Owner::Producer(name) } else { Owner::Consumer(name) })
+    }
+
+    pub fn role(&self) -> &'static str {
+        match self.0 {
+            Owner::Producer(_) => PRODUCER,
+            Owner::Topic(_) => "topic",
+            Owner::Cluster => "cluster",
+            Owner::Consumer(_) => CONSUMER,
+        }
+    }
+}
+
+impl fmt::Display for Address {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match &self.0 {
+            Owner::Cluster => write!(out, "the cluster"),
+            owner => write!(out, "the {} {}", self.role(), owner.name()),
+        }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub enum Subject {
+    /// One value of the table.
+    Value(Address, String),
+    /// All configs that an owner gets from where we cannot see.
+    Configs(Address),
+    /// Whether a client counts.
+    Client(Address),
+    /// What a file or folder that was not read holds.
+    Unread(String),
+    /// Whether there are clients on a side where none was found.
+    Missing(Side),
+    Profiles,
+    /// A limit of the importer or the search, by its description.
+    Limit(String),
+    /// The table `[cluster]`.
+    Cluster,
+    /// A table `[[producer]]` or `[[consumer]]`.
+    Described(Address),
+}
+
+impl Subject {
+    /// The value of the key `about`.
+    pub fn about(&self) -> &str {
+        match self {
+            Subject::Value(_, name) => name,
+            Subject::Configs(_) => "configs",
+            Subject::Client(_) => "client",
+            Subject::Unread(_) => "unread",
+            Subject::Missing(Side::Producer) => "producers",
+            Subject::Missing(_) => "consumers",
+            Subject::Profiles => "profiles",
+            Subject::Limit(_) => "limit",
+            Subject::Cluster | Subject::Described(_) => "description",
+        }
+    }
+
+    pub fn address(&self) -> Option<&Address> {
+        match self {
+            Subject::Value(it, _) | Subject::Configs(it) | Subject::Client(it) | Subject::Described(it) => Some(it),
+            _ => None,
+        }
+    }
+
+    /// The key and the value that say which client, topic, file or limit is meant.
+    pub fn selector(&self) -> Option<(&'static str, &str)> {
+        match self {
+            Subject::Unread(path) => Some(("file", path)),
+            Subject::Limit(reason) => Some(("reason", reason)),
+            _ => self.address().filter(|it| it.0 != Owner::Cluster).map(|it| (it.role(), it.0.name())),
+        }
+    }
+
+    /// The only values that an answer can have. It is empty if the answer is free text.
+    pub fn words(&self) -> &'static [&'static str] {
+        match self {
+            Subject::Client(_) | Subject::Limit(_) => &[IGNORE],
+            Subject::Unread(_) => &[PRODUCER, CONSUMER, BOTH, IGNORE],
+            Subject::Missing(_) => &[NO, YES],
+            _ => &[],
+        }
+    }
+
+    /// Whether an answer records what was read.
+    pub fn has_reading(&self) -> bool {
+        !matches!(self, Subject::Missing(_) | Subject::Limit(_) | Subject::Described(_))
+    }
+
+    pub fn id(&self) -> String {
+        self.selector().map_or(self.about().to_owned(), |(key, value)| format!("{key}:{value}:{}", self.about()))
+    }
+}
+
+impl fmt::Display for Subject {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Subject::Value(address, name) => write!(out, "`{name}` of {address}"),
+            Subject::Configs(address) => write!(out, "the configs of {address}"),
+            Subject::Client(address) | Subject::Described(address) => write!(out, "{address}"),
+            Subject::Unread(path) => write!(out, "the unread {path}"),
+            Subject::Missing(_) => write!(out, "missing {}", self.about()),
+            Subject::Profiles => write!(out, "the profiles"),
+            Subject::Limit(_) => write!(out, "a limit"),
+            Subject::Cluster => write!(out, "the cluster"),
+        }
+    }
+}

@@ -1,0 +1,253 @@
+//! Turns each point that keeps a harm from being judged into a question that `logarium.toml` can answer.
+
+use engine::InputError;
+use engine::client::libraries::LIBRARIES;
+use failures::Kind;
+use import::origins::{Gap, Origin, Owner, Side};
+
+use crate::answers::effects::{Mismatch, Stale};
+use crate::answers::inventory::Inventory;
+use crate::answers::subject::{DEFAULTS, IGNORE, KEEP, REMOVE, Subject};
+use crate::answers::{Answers, Question};
+use crate::distinct::distinct;
+use crate::names::*;
+use crate::rows;
+use crate::setup::Setup;
+use crate::table::Value;
+
+/// One cause of a harm not being judged.
+#[derive(Clone, Debug, PartialEq)]
+pub enum OpenPoint {
+    Stale(Stale),
+    Gap(Gap),
+    Value(Value),
+    BlindSpot(String),
+    Absent(Side),
+}
+
+/// One question for each subject. A stale answer takes the place of the question that it answered.
+pub fn ask(setup: &Setup, stale: &[Stale], points: &[(Kind, OpenPoint)]) -> Vec<Question> {
+    if stale.is_empty() && points.is_empty() {
+        return Vec::new();
+    }
+    let asker = Asker { setup, inventory: setup.inventory() };
+    let mut questions = Vec::from_iter(stale.iter().map(|stale| asker.about_stale(stale)));
+    for (kind, point) in points {
+        let Some(question) = asker.about(point) else { continue };
+        match questions.iter_mut().find(|known| known.subject == question.subject) {
+            Some(known) if known.harms.contains(kind) => {}
+            Some(known) => known.harms.push(*kind),
+            None => questions.push(Question { harms: vec![*kind], ..question }),
+        }
+    }
+    questions.sort_by_key(|question| matches!(question.subject, Subject::Missing(_)));
+    questions
+}
+
+/// The questions that edits of the table have settled, each with its answer.
+fn settled_by_edits(setup: &Setup) -> Vec<(Question, String)> {
+    let settled = |Value { owner, name, value, .. }: &Value| {
+        let mut before = setup.clone();
+        before.unset(owner, name);
+        let unknown = before.value(owner, name).filter(|it| it.origin.is_unknown())?;
+        let asker = Asker { setup: &before, inventory: before.inventory() };
+        Some((asker.about_value(unknown, "The files do not show it."), value.clone()?))
+    };
+    setup.values().iter().filter(|it| setup.is_edited(&it.owner, &it.name)).filter_map(settled).collect()
+}
+
+impl Answers {
+    /// The file as `--init` writes it: with the questions that it lacks, and with the readings of new answers.
+    pub fn with_questions(&self, setup: &Setup, questions: &[Question]) -> Result<Answers, InputError> {
+        self.updated(&setup.inventory(), questions)
+    }
+
+    /// Adds an answer for each unknown value that has been set in the setup's table.
+    pub fn with_edits_of(mut self, setup: &Setup) -> Result<Answers, InputError> {
+        settled_by_edits(setup).iter().try_for_each(|(question, value)| self.answer(question, value))?;
+        Ok(self)
+    }
+}
+
+fn texts<'a>(words: impl IntoIterator<Item = &'a &'a str>) -> Vec<String> {
+    words.into_iter().map(|word| (*word).to_owned()).collect()
+}
+
+struct Asker<'a> {
+    setup: &'a Setup,
+    inventory: Inventory,
+}
+
+impl Asker<'_> {
+    fn question(&self, subject: Subject, text: impl Into<String>, help: impl Into<String>) -> Question {
+        let owners = subject.address().map(|address| self.inventory.owners(address)).unwrap_or_default();
+        Question {
+            id: subject.id(),
+            text: text.into(),
+            help: help.into(),
+            place: owners.first().and_then(|owner| self.inventory.place(owner)).cloned(),
+            harms: Vec::new(),
+            choices: texts(subject.words()),
+            takes_text: subject.words().is_empty(),
+            stale: None,
+            reading: self.inventory.reading(&subject).unwrap_or_default(),
+            subject,
+        }
+    }
+
+    fn about(&self, point: &OpenPoint) -> Option<Question> {
+        Some(match point {
+            OpenPoint::Stale(stale) => self.about_stale(stale),
+            OpenPoint::Gap(Gap { cannot_start: Some(owner), reason, .. }) => self.about_conflict(owner, reason),
+            OpenPoint::Gap(gap @ Gap { file: Some(file), .. }) => {
+                self.about_unread(self.inventory.subject_of(gap), file)
+            }
+            OpenPoint::Gap(Gap { reason, .. }) | OpenPoint::BlindSpot(reason) => {
+                let help = "With \"ignore\", the verdicts cover only what was searched.";
+                self.question(self.inventory.limit(reason), format!("{reason} Can this be ignored?"), help)
+            }
+            OpenPoint::Value(value) => self.about_unknown(value)?,
+            OpenPoint::Absent(side) => {
+                // The question about the unread file comes first, because the client may be in that file.
+                if self.setup.origins().gaps.iter().any(|gap| gap.file.is_some() && gap.sides.contains(side)) {
+                    return None;
+                }
+                let client = if *side == Side::Producer { "producer" } else { "consumer group" };
+                let help = "With \"yes\", further questions ask for its library and configs.";
+                self.question(Subject::Missing(*side), format!("No {client} was found. Is there one to check?"), help)
+            }
+        })
+    }
+
+    /// An owner in words, such as "the producer in producer.go:40".
+    fn name(&self, owner: &Owner) -> String {
+        let address = self.inventory.address(owner);
+        match self.inventory.place(owner).filter(|_| owner.side() != Side::Cluster) {
+            Some(place) => format!("the {} in {place}", address.role()),
+            None => address.to_string(),
+        }
+    }
+
+    fn about_unknown(&self, value @ Value { owner, origin, .. }: &Value) -> Option<Question> {
+        let origins = self.setup.origins();
+        if origins.gaps.iter().any(|gap| gap.cannot_start.as_ref() == Some(owner)) {
+            return None;
+        }
+        let cause = match origin {
+            Origin::Unknown { cause, place: Some(place) } => {
+                format!("Logarium cannot resolve this in {place} ({cause}).")
+            }
+            Origin::Unknown { cause, place: None } => format!("Logarium cannot resolve this ({cause})."),
+            _ => "The files do not show it.".to_owned(),
+        };
+        if origins.depends_on_profile(origin) {
+            let help = format!("{cause} Separate several profiles with commas.");
+            let question = self.question(Subject::Profiles, "Which profile is active in production?", help);
+            return Some(Question { choices: origins.profiles.clone(), place: origin.place().cloned(), ..question });
+        }
+        let hides = |owner: &&Owner| origins.declaration(owner).is_some_and(|it| it.unseen.as_ref() == Some(origin));
+        Some(match [owner, &Owner::Cluster].into_iter().find(hides) {
+            Some(owner) => self.about_configs(owner, origin, &cause),
+            None => self.about_value(value, &cause),
+        })
+    }
+
+    fn about_value(&self, Value { owner, name, .. }: &Value, cause: &str) -> Question {
+        let who = self.name(owner);
+        let (text, advice) = match name.as_str() {
+            LIBRARY => (format!("Which library does {who} use?"), " For a wrapper, name the library that it wraps."),
+            LIBRARY_VERSION => (
+                format!("Which version of its library does {who} use?"),
+                " Give a number, such as \"2.8.1\". For a framework or wrapper, give that of the Kafka client in it.",
+            ),
+            COMMIT => (format!("Does {who} commit a record before or after it has been processed?"), ""),
+            REPUBLISHES => (format!("Does {who} send records for those that it reads, outside a transaction?"), ""),
+            _ => (format!("What is `{name}` for {who}?"), ""),
+        };
+        let choices = match name.as_str() {
+            LIBRARY_VERSION => texts(&["newest"]),
+            LIBRARY => texts(LIBRARIES.iter().map(|library| &library.id)),
+            _ => texts(rows::find(owner, name).into_iter().flat_map(|row| row.samples)),
+        };
+        let subject = Subject::Value(self.inventory.address(owner), name.clone());
+        let takes_text = ![LIBRARY, ACKS, COMMIT].contains(&name.as_str()) && !choices.iter().any(|it| it == "true");
+        Question { choices, takes_text, ..self.question(subject, text, format!("{cause}{advice}")) }
+    }
+
+    fn about_configs(&self, owner: &Owner, unseen: &Origin, cause: &str) -> Question {
+        let hidden = self.setup.unknowns.iter().filter(|it| it.origin == *unseen && it.owner.side() == owner.side());
+        let example = match owner.side() {
+            Side::Producer => "acks=all retries=5",
+            Side::Cluster => "replication.factor=3 min.insync.replicas=2",
+            Side::Consumer => "auto.offset.reset=earliest enable.auto.commit=false",
+        };
+        let help = format!(
+            "{cause} These matter: {}. List those that are set, as in \"{example}\". The others keep their defaults.",
+            units::list(distinct(hidden.map(|it| &it.name)))
+        );
+        let text = format!("Which configs does {} set?", self.name(owner));
+        Question {
+            choices: texts(&[DEFAULTS]),
+            ..self.question(Subject::Configs(self.inventory.address(owner)), text, help)
+        }
+    }
+
+    fn about_conflict(&self, owner: &Owner, reason: &str) -> Question {
+        let text = format!("As it is read, {} cannot start. Which configs does it really have?", self.name(owner));
+        let help = format!("{reason} Fix the code, or list the configs that differ as NAME=VALUE pairs.");
+        self.question(Subject::Configs(self.inventory.address(owner)), text, help)
+    }
+
+    fn about_unread(&self, subject: Subject, file: &str) -> Question {
+        let gaps = self.inventory.gaps(&subject);
+        let sides = distinct(gaps.iter().flat_map(|gap| gap.sides.iter().copied()));
+        let mut help = distinct(gaps.iter().map(|gap| gap.reason.as_str())).join(" ");
+        if sides.contains(&Side::Cluster) {
+            help += " If it configures production's brokers or topics, give those values under [cluster] first.";
+        }
+        let place = Some(self.inventory.place_of_unread(file));
+        if sides == [Side::Cluster] {
+            let text = format!("{file} may configure brokers or topics. Can it be ignored?");
+            return Question { place, choices: texts(&[IGNORE]), ..self.question(subject, text, help) };
+        }
+        help += " If it has a client, further questions ask for its library and configs. Answer \"ignore\" if it is not \
+            deployed, or if your other answers cover what it sets.";
+        Question {
+            place,
+            ..self.question(subject, format!("Does {file} have a producer or consumer that was not read?"), help)
+        }
+    }
+
+    fn about_stale(&self, Stale { subject, line, mismatch }: &Stale) -> Question {
+        let now = self.inventory.reading(subject).unwrap_or_default();
+        let (problem, help) = match mismatch {
+            Mismatch::Changed(then) => (
+                format!("is stale: Logarium read \"{then}\", and now reads \"{now}\". Does it still hold?"),
+                "To keep it, delete its `read` line and run --init. Otherwise remove it.".to_owned(),
+            ),
+            Mismatch::Unrecorded => (
+                format!("does not record that Logarium reads \"{now}\". Does it hold?"),
+                "To keep it, run --init, which adds its `read` line.".to_owned(),
+            ),
+            Mismatch::Unmatched => (
+                "is stale: it matches nothing. Can it be removed?".to_owned(),
+                format!("Remove it, or correct it if something was renamed.{}", self.alternatives(subject)),
+            ),
+        };
+        let choices = texts(if *mismatch == Mismatch::Unmatched { &[REMOVE][..] } else { &[KEEP, REMOVE] });
+        let text = format!("The answer about {subject} in {}:{line} {problem}", Answers::FILE_NAME);
+        Question { stale: Some(*line), choices, takes_text: false, ..self.question(subject.clone(), text, help) }
+    }
+
+    /// A sentence that lists what an unmatched answer could have meant.
+    fn alternatives(&self, subject: &Subject) -> String {
+        let Some(wanted) = subject.address() else { return String::new() };
+        let addresses = distinct(self.setup.owners().iter().map(|owner| self.inventory.address(owner)));
+        let names = Vec::from_iter(addresses.iter().filter(|it| it.role() == wanted.role()).map(|it| it.0.name()));
+        if names.is_empty() {
+            String::new()
+        } else {
+            format!(" The {}s are: {}.", wanted.role(), suggest::listed(&names))
+        }
+    }
+}

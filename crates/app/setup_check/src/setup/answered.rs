@@ -1,0 +1,57 @@
+//! Builds a setup from files together with the user's answers.
+
+use engine::{InputError, Scenario};
+use import::Pasted;
+
+use super::{Input, Setup};
+use crate::answers::effects::Effects;
+use crate::answers::inventory::Inventory;
+use crate::answers::{Answers, invalid, resolve};
+
+impl Setup {
+    /// Like [`Setup::of_pasted`], but it also builds a setup whose only clients are unread or in the answers.
+    pub fn answered(pasted: Pasted, answers: &Answers) -> Result<Setup, InputError> {
+        let may_have_clients = !pasted.report.origins.gaps.is_empty() || answers.adds_clients();
+        let pasted = if may_have_clients { or_empty(pasted) } else { pasted };
+        let is_known = |name: &String| pasted.report.origins.profiles.contains(name);
+        let line = answers.line_of_profiles().filter(|_| !answers.profiles().iter().all(is_known));
+        let setup = Setup::of_pasted(pasted).map_err(|error| match line {
+            Some(line) if error.code == "import.profile" => invalid(line, error.message).hint(error.hint),
+            _ => error,
+        });
+        setup?.with_answers(answers)
+    }
+
+    /// The setup for `--init`. It accepts files that show nothing at all, and records the readings of new answers.
+    pub fn drafted(pasted: Pasted, answers: &Answers) -> Result<Setup, InputError> {
+        let setup = Setup::answered(or_empty(pasted), answers)?;
+        setup.with_answers(&answers.updated(&setup.inventory(), &[])?)
+    }
+
+    /// The same files and edits with other answers.
+    pub fn with_answers(&self, answers: &Answers) -> Result<Setup, InputError> {
+        let answered = resolve::effects(&self.input.given, answers)?;
+        let mut setup = Setup::derive(Input { answered, edits: Vec::new(), ..self.input.clone() })?;
+        if !self.input.edits.is_empty() {
+            let owners = setup.owners();
+            setup.keep_edits(self.input.edits.iter().filter(|edit| owners.contains(&edit.owner)));
+        }
+        Ok(setup)
+    }
+
+    pub(crate) fn effects(&self) -> &Effects {
+        &self.input.answered
+    }
+
+    pub(crate) fn inventory(&self) -> Inventory {
+        Inventory::new(&self.input.given, self.effects())
+    }
+}
+
+/// Replaces the refusal of files from which nothing could be built with an empty cluster.
+fn or_empty(mut pasted: Pasted) -> Pasted {
+    if pasted.scenario.as_ref().is_err_and(|error| ["import.unreadable", "import.empty"].contains(&error.code)) {
+        pasted.scenario = Ok(Scenario { name: "setup".to_owned(), ..Scenario::empty(3) });
+    }
+    pasted
+}

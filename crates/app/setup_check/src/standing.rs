@@ -1,0 +1,28 @@
+//! Completes the effects of the answers with what only the search shows: which of its limits were reached.
+
+use crate::answers::effects::{Mismatch, Stale};
+use crate::setup::Setup;
+
+pub struct Standing {
+    /// All stale answers, by line.
+    pub stale: Vec<Stale>,
+    /// The reasons of the blind spots that the user accepts.
+    pub ignored: Vec<String>,
+}
+
+impl Standing {
+    pub fn new(setup: &Setup, reports: &[failures::Report], is_finished: bool) -> Standing {
+        let (mut stale, mut ignored) = (setup.effects().stale.clone(), Vec::new());
+        for (subject, line) in &setup.effects().ignored_limits {
+            let inventory = setup.inventory();
+            let reasons = reports.iter().flat_map(|report| &report.blind_spots).map(|spot| spot.reason.clone());
+            let matching = Vec::from_iter(reasons.filter(|reason| inventory.limit(reason) == *subject));
+            if matching.is_empty() && is_finished {
+                stale.push(Stale { subject: subject.clone(), line: *line, mismatch: Mismatch::Unmatched });
+            }
+            ignored.extend(matching);
+        }
+        stale.sort_by_key(|answer| answer.line);
+        Standing { stale, ignored }
+    }
+}

@@ -1,0 +1,227 @@
+//! Questions, and the answers in `logarium.toml`.
+
+use std::collections::BTreeMap;
+
+use engine::InputError;
+use failures::{Kind, Options};
+use import::repository::Selection;
+use setup_check::Judgment::{Found, NotFound, NotJudged};
+use setup_check::{Answers, Check, Question, Report, Setup};
+
+use crate::{BROKER, finish, start};
+
+type Files<'a> = &'a [(&'a str, &'a str)];
+
+const SAFE: (&str, &str) = ("producer.properties", "acks=all\nenable.idempotence=true");
+const RUST: &str = "use rdkafka::producer::FutureProducer;\nlet out = config.set(\"acks\", \"all\").create();";
+const PYTHON: &str = "from kafka import KafkaProducer\nout = KafkaProducer(acks=0)\nout.send('carts', b'')";
+
+fn open_in(folder: &str, files: Files, answers: &str) -> Result<(Setup, Answers), InputError> {
+    let mut selection = Selection::new();
+    selection.start_folder(folder);
+    for (name, text) in [(Answers::FILE_NAME, answers)].iter().chain(files) {
+        let path = format!("{folder}/{name}");
+        if selection.wants(&path) {
+            selection.add(&path, text.as_bytes());
+        }
+    }
+    let mut joined = selection.finish()?;
+    let answers = Answers::take(&mut joined)?.expect("a folder has answers");
+    let pasted = import::file::read_with(&joined, &import::Options { profiles: answers.profiles() });
+    Ok((Setup::answered(pasted, &answers)?, answers))
+}
+
+fn open(files: Files, answers: &str) -> (Setup, Answers) {
+    open_in("shop", files, answers).unwrap_or_else(|error| panic!("{error}\n{files:?}\n{answers}"))
+}
+
+fn glance(setup: &Setup) -> Report {
+    finish(Check::new(setup.clone(), Options { runs: 3, ..Options::default() }).expect("the setup runs"))
+}
+
+fn stale(setup: &Setup) -> Vec<Question> {
+    start(setup).report().questions.into_iter().filter(|question| question.stale.is_some()).collect()
+}
+
+/// The text after `--init` has recorded what is read.
+fn recorded(files: Files, text: &str) -> String {
+    let (setup, answers) = open(files, text);
+    answers.with_questions(&setup, &[]).expect("the file stays valid").to_text()
+}
+
+fn values<'a>(setup: &'a Setup, name: &str) -> Vec<&'a str> {
+    setup.values().iter().filter(|it| it.name == name).filter_map(|it| it.value.as_deref()).collect()
+}
+
+#[test]
+fn a_few_answers_give_the_expected_verdict() {
+    #[derive(serde::Deserialize)]
+    struct Case {
+        harm: String,
+        is_found: bool,
+        /// The true answers, by the id of their question.
+        answers: BTreeMap<String, String>,
+        files: BTreeMap<String, String>,
+    }
+    for entry in std::fs::read_dir("../../../tests/data/answers").unwrap() {
+        let case: Case = toml::from_str(&std::fs::read_to_string(entry.unwrap().path()).unwrap()).unwrap();
+        let files = Vec::from_iter(case.files.iter().map(|(name, text)| (name.as_str(), text.as_str())));
+        let kind = Kind::ALL.into_iter().find(|kind| kind.name() == case.harm).unwrap();
+        let (mut text, mut count) = (String::new(), 0);
+        let result = loop {
+            let (setup, mut answers) = open(&files, &text);
+            let report = finish(start(&setup));
+            let NotJudged(_) = report.verdicts[kind as usize].result else {
+                break report.verdicts[kind as usize].result;
+            };
+            for question in report.questions.iter().filter(|question| question.harms.contains(&kind)) {
+                answers.answer(question, case.answers.get(&question.id).expect(&question.id)).unwrap();
+                count += 1;
+            }
+            text = answers.to_text();
+            assert!(count <= 5, "{text}");
+        };
+        assert_eq!(result, if case.is_found { Found } else { NotFound }, "{text}");
+    }
+}
+
+#[test]
+fn every_obstacle_can_be_answered() {
+    let cases: &[Files] = &[
+        &[BROKER],
+        &[("src/out.rs", RUST)],
+        &[SAFE, ("init.sh", "kafka-topics.sh --create --topic a")],
+        &[SAFE, ("main.tf", "module \"kafka\" {\n  source = \"./kafka\"\n}")],
+        &[SAFE, ("compose.yml", "services:\n  kafka:\n    image: apache/kafka\n    env_file: missing.env")],
+        &[SAFE, ("server.properties", "default.replication.factor=${RF}\nreplica.lag.time.max.ms=900000000")],
+        &[("producer.properties", "acks=1\nenable.idempotence=true")],
+        &[("consumer.properties", "group.id=g\nauto.offset.reset=earliest\nenable.auto.commit=false")],
+        &[("in.py", "from kafka import KafkaConsumer\nfor m in KafkaConsumer('a', **load()):\n    work(m)")],
+        &[
+            ("application.properties", "spring.kafka.bootstrap-servers=a:1"),
+            ("application-asia.properties", "spring.kafka.producer.retries=1"),
+            ("application-prod.properties", "spring.kafka.producer.retries=2"),
+        ],
+    ];
+    for files in cases {
+        let mut text = String::new();
+        let is_judged = (0..4).any(|_| {
+            let (setup, answers) = open(files, &text);
+            let report = glance(&setup);
+            let mut answers = answers.with_questions(&setup, &report.questions).unwrap();
+            assert_eq!(answers.with_questions(&setup, &report.questions).unwrap(), answers);
+            for question in &report.questions {
+                assert_eq!(question.stale, None, "{}", question.text);
+                answers.answer(question, question.choices.first().map_or("acks=all", String::as_str)).unwrap();
+            }
+            text = answers.to_text();
+            report.questions.is_empty()
+        });
+        assert!(is_judged && !text.contains("shop/"), "{files:?}\n{text}");
+    }
+}
+
+#[test]
+fn an_answer_goes_stale_when_the_reading_changes_but_not_when_code_moves() {
+    for (name, code, answer, (old, new)) in [
+        ("main.py", PYTHON, "producer = 'main.py'\nabout = 'acks'\nvalue = 'all'", ("=0", "=1")),
+        ("main.py", PYTHON, "producer = 'main.py'\nabout = 'client'\nvalue = 'ignore'", ("carts", "bills")),
+        ("out.rs", RUST, "file = 'out.rs'\nabout = 'unread'\nvalue = 'ignore'", ("all", "1")),
+    ] {
+        let written = format!("\u{feff}# Ours.\r\n\r\n[[answer]]\r\n{answer} # Checked.\r\n");
+        assert_eq!(stale(&open(&[SAFE, (name, code)], &written).0).len(), 1);
+        let text = recorded(&[SAFE, (name, code)], &written);
+        assert!(text.starts_with("# Ours.") && text.contains("# Checked.\nread = "), "{text}");
+
+        let (moved, _) = open_in(".", &[SAFE, (name, &format!("\n\n{code}"))], &text).unwrap();
+        assert!(stale(&moved).is_empty() && values(&moved, "acks").iter().all(|acks| *acks == "all"), "{text}");
+        assert_eq!(Setup::from_stored(&moved.stored()).unwrap(), moved);
+
+        let changed = code.replace(old, new);
+        for files in [&[SAFE, (name, changed.as_str())][..], &[SAFE]] {
+            let (setup, mut answers) = open(files, &recorded(files, &text));
+            let Report { questions, verdicts, .. } = glance(&setup);
+            assert!(questions[0].stale == Some(3) && verdicts.iter().all(|it| it.result != NotFound), "{text}");
+            answers.answer(&questions[0], &questions[0].choices[0]).unwrap();
+            assert_eq!(stale(&setup.with_answers(&answers).unwrap()), []);
+        }
+    }
+}
+
+#[test]
+fn the_examples_in_a_new_file_work() {
+    let files = [("src/orders.py", PYTHON), ("server.properties", "node.id=1\ndefault.replication.factor=1")];
+    let uncomment =
+        |line: &str| Some(line.strip_prefix("# ")?.to_owned() + "\n").filter(|it| it.parse::<toml::Table>().is_ok());
+    let text = String::from_iter(recorded(&files, "").lines().filter_map(uncomment));
+    let (setup, _) = open(&files, &recorded(&files, &text));
+    assert_eq!(stale(&setup), []);
+    for (name, value) in [("acks", "all"), ("replication.factor", "3"), ("min.insync.replicas", "2")] {
+        assert_eq!(values(&setup, name), [value; 2], "{name}");
+    }
+}
+
+#[test]
+fn the_cluster_does_not_hide_a_topics_own_config() {
+    let topic = "resource \"kafka_topic\" \"a\" {\n name = \"a\"\n partitions = 1\n replication_factor = 2\n}";
+    let (setup, _) = open(&[SAFE, ("main.tf", topic)], "[cluster]\nreplication.factor = 3\nmin.insync.replicas = 2");
+    assert_eq!([values(&setup, "replication.factor"), values(&setup, "min.insync.replicas")], [["2"]; 2]);
+}
+
+#[test]
+fn answered_configs_get_the_defaults_of_the_release() {
+    let code = "import org.apache.kafka.clients.producer.*;\nclass A { void a() { new KafkaProducer<>(load()); } }";
+    let files = [("A.java", code), ("build.gradle", "implementation 'org.apache.kafka:kafka-clients:2.8.1'")];
+    for (configs, acks) in [("defaults", "1"), ("enable.idempotence=true", "all")] {
+        let (setup, _) =
+            open(&files, &format!("[[answer]]\nproducer = 'A.java'\nabout = 'configs'\nvalue = '{configs}'"));
+        assert_eq!(values(&setup, "acks"), [acks]);
+    }
+}
+
+#[test]
+fn defaults_do_not_replace_a_config_that_the_code_names() {
+    let code = "from kafka import KafkaProducer\nc = {'acks': 0}\nc.update(load())\nout = KafkaProducer(**c)";
+    let (setup, _) = open(&[("a.py", code)], "[[answer]]\nproducer = 'a.py'\nabout = 'configs'\nvalue = 'defaults'");
+    assert!(glance(&setup).questions.iter().any(|question| question.id == "producer:a.py:acks"));
+}
+
+#[test]
+fn a_mistake_is_refused_with_its_line() {
+    let answer = |rest: &str| format!("[[answer]]\nproducer = 'producer.properties'\n{rest}");
+    for (text, line, part) in [
+        ("version = 2\nfuture = 1".to_owned(), 1, "Update"),
+        ("\nexlude = []".to_owned(), 2, "\"exclude\"?"),
+        ("exclude = ['[a']".to_owned(), 1, "pattern"),
+        ("[cluster]\nmin.insync.replica = 2".to_owned(), 2, "\"min.insync.replicas\"?"),
+        ("[producer]\nname = 'a'".to_owned(), 1, "[[producer]]"),
+        ("[[answer]]\nabout = 'profiles'\nvalue = 'prod'".to_owned(), 1, "prod"),
+        (answer("about = 'acks'\nvalue = all"), 4, "TOML"),
+        (answer("about = 'ack'"), 3, "\"acks\"?"),
+        (answer("about = 'acks'\nvaleu = 1"), 4, "\"value\"?"),
+        (answer("about = 'acks'\nvalue = 'most'"), 4, "acks"),
+        (answer("about = 'client'\nvalue = 'drop'"), 4, "ignore"),
+        (answer("about = 'configs'\nvalue = 'sasl.password=made-up'"), 4, "sasl.password"),
+        (answer("about = 'acks'\n").repeat(2), 4, "Line 1"),
+    ] {
+        let error = open_in(".", &[SAFE], &text).map(drop).expect_err(&text).to_string();
+        assert!(error.starts_with(&format!("logarium.toml:{line}: ")) && error.contains(part), "{error}");
+        assert!(!error.contains("made-up"));
+    }
+}
+
+#[test]
+fn a_skipped_path_with_a_client_needs_an_answer() {
+    let ignore = (".gitignore", "producer\ndist/");
+    for folder in ["services/vendor", "services/coverage", "cmd/producer"] {
+        let path = format!("{folder}/main.py");
+        for (key, gaps, producers) in [("# none", 1, 1), ("exclude", 0, 1), ("include", 0, 2)] {
+            let (setup, _) = open(&[ignore, SAFE, (&path, PYTHON)], &format!("{key} = ['{folder}']"));
+            assert_eq!((setup.origins().gaps.len(), setup.scenario().producers.len()), (gaps, producers), "{path}");
+        }
+    }
+    let harmless =
+        ["vendor/github.com/a/b.py", "vendor/tests/a.py", "dist/a.py", "node_modules/a.py"].map(|path| (path, PYTHON));
+    let files = [&[ignore, SAFE, ("target/classes/producer.properties", SAFE.1)], &harmless[..]].concat();
+    assert_eq!(open(&files, "").0.origins().gaps, []);
+}
