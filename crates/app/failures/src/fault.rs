@@ -4,6 +4,7 @@ use engine::disk::is_ephemeral;
 use engine::event::Name;
 use engine::scenario::{ProducerSpec, Workload};
 use engine::{Command, NodeId, Scenario, Time};
+use moves::actions::{self, Target, Verb};
 use serde::{Deserialize, Serialize};
 
 use crate::timing::PASSING_FAULT_MAX;
@@ -112,6 +113,34 @@ impl Effect {
         }
     }
 
+    /// The command of each of its moves, with the command that recovers from it.
+    fn commands(&self, scenario: &Scenario) -> Vec<[Option<Command>; 2]> {
+        let pair = |verbs: [Verb; 2], target: Target| verbs.map(|verb| verb.command(target.clone()));
+        let down = |verb| self.downed().iter().map(|id| pair([verb, Verb::Start], Target::Broker(*id))).collect();
+        let cut = |(from, to)| pair([Verb::CutLink, Verb::HealLink], Target::Link(from, to));
+        let end = |verb: Verb, name: &Name| [verb.command(Target::Client(name.to_string())), restart(scenario, name)];
+        let without_recovery = |command| vec![[Some(command), None]];
+        match self {
+            Effect::Kill(_) | Effect::LoseDisk(_) | Effect::LoseRack { .. } => down(Verb::Kill),
+            Effect::Stop(_) => down(Verb::Stop),
+            Effect::CutOff { .. } | Effect::DropMessage { .. } => self.links().into_iter().map(cut).collect(),
+            Effect::Disconnect(name) => without_recovery(Command::Disconnect { producer: name.to_string() }),
+            Effect::DropResponse(name) => without_recovery(engine::drop_response(name)),
+            Effect::Crash(name) => vec![end(Verb::Crash, name)],
+            Effect::Freeze(name) => vec![pair([Verb::Freeze, Verb::Unfreeze], Target::Client(name.to_string()))],
+            Effect::AddPartition { topic, count } => {
+                let workload = burst(scenario, topic, count - 1, RESTART_RECORDS as u32);
+                let restart = Command::Producer(ProducerSpec { workload, ..scenario.producers[0].clone() });
+                vec![[Some(actions::grow(topic, *count)), Some(restart)]]
+            }
+            Effect::Backlog { producer, topic, records } => {
+                let workload = burst(scenario, topic, 0, *records);
+                without_recovery(Command::SetWorkload { producer: producer.to_string(), workload })
+            }
+            Effect::Away(names) => names.iter().map(|name| end(Verb::Leave, name)).collect(),
+        }
+    }
+
     /// Whether the recovery from one would end a part of the other.
     fn overlaps(&self, other: &Effect) -> bool {
         let others = other.links();
@@ -151,41 +180,10 @@ impl TimedFault {
 
     /// Adds its commands to a list in time order, after those of the same time.
     pub fn schedule(&self, scenario: &Scenario, commands: &mut Vec<(Time, Command)>) {
-        let kill = |&broker: &u32| (Command::KillBroker { broker }, Some(Command::StartBroker { broker }));
-        let cut = |(from, to): (String, String)| {
-            (Command::CutLink { from: from.clone(), to: to.clone() }, Some(Command::HealLink { from, to }))
-        };
-        let pairs = match &self.effect {
-            Effect::Kill(broker) | Effect::LoseDisk(broker) => vec![kill(broker)],
-            &Effect::Stop(broker) => vec![(Command::StopBroker { broker }, Some(Command::StartBroker { broker }))],
-            Effect::LoseRack { brokers, .. } => brokers.iter().map(kill).collect(),
-            Effect::CutOff { .. } | Effect::DropMessage { .. } => self.effect.links().into_iter().map(cut).collect(),
-            Effect::Disconnect(name) => vec![(Command::Disconnect { producer: name.to_string() }, None)],
-            Effect::DropResponse(name) => vec![(engine::drop_response(name), None)],
-            Effect::Crash(name) => vec![(Command::Crash { client: name.to_string() }, restart(scenario, name))],
-            Effect::Freeze(name) => {
-                vec![(Command::Freeze { client: name.to_string() }, Some(Command::Thaw { client: name.to_string() }))]
-            }
-            Effect::AddPartition { topic, count } => {
-                let (partitions, workload) = (*count as i32, burst(scenario, topic, count - 1, RESTART_RECORDS as u32));
-                let restart = Command::Producer(ProducerSpec { workload, ..scenario.producers[0].clone() });
-                vec![(
-                    Command::CreatePartitions { topic: topic.to_string(), partitions, assignment: None },
-                    Some(restart),
-                )]
-            }
-            Effect::Backlog { producer, topic, records } => {
-                let workload = burst(scenario, topic, 0, *records);
-                vec![(Command::SetWorkload { producer: producer.to_string(), workload }, None)]
-            }
-            Effect::Away(names) => {
-                let close = |name: &Name| Command::CloseConsumer { consumer: name.to_string(), operation: None };
-                names.iter().map(|name| (close(name), restart(scenario, name))).collect()
-            }
-        };
-        for (fault, recovery) in pairs {
-            for entry in [(self.at, fault)].into_iter().chain(recovery.map(|command| (self.until, command))) {
-                commands.insert(commands.partition_point(|(time, _)| *time <= entry.0), entry);
+        for [fault, recovery] in self.effect.commands(scenario) {
+            for (due, command) in [(self.at, fault), (self.until, recovery)] {
+                let Some(command) = command else { continue };
+                commands.insert(commands.partition_point(|(time, _)| *time <= due), (due, command));
             }
         }
     }

@@ -131,7 +131,7 @@ pub struct Challenge {
 pub struct Action {
     /// The text of the button.
     pub label: String,
-    /// Moves from the table of moves, each as its id and its target, such as `roll partition:orders-1`.
+    /// Moves from the table of moves, each as its id, its target and its arguments, such as `roll partition:orders-1`.
     #[serde(default)]
     pub moves: Vec<String>,
     /// Commands that no move gives. They follow the moves.

@@ -1,8 +1,10 @@
 //! What a user can do to each thing in a run, as commands. Buttons, menus and cards all use these lists.
 
+mod arguments;
 mod cluster;
 mod consumers;
 mod links;
+pub mod placement;
 mod producers;
 mod protocols;
 pub mod removal;
@@ -13,14 +15,17 @@ mod verb;
 use engine::snapshot::ClientProcess;
 use engine::{Command, Snapshot};
 
-pub use cluster::{broker, hosted_topics, is_cut_off, partition, rack, throttle, topic};
+pub use arguments::{command_of, grow, subscribe};
+pub use cluster::{
+    broker, hosted_topics, is_cut_off, new_topic, partition, rack, throttle, topic, usual_replication_factor,
+};
 pub use consumers::{add_consumer, consumer, copy_consumer, has_ended, new_group, start_consumer, stop_consumer};
-pub use links::{isolation, link, link_fault};
+pub use links::{isolation, link, link_fault, on_links};
 pub use producers::{add_producer, begin, producer, record, restart_producer, write};
 pub use protocols::{ProtocolSwitch, library_switch, member_libraries, protocol_switch};
 pub use share_members::with_share_members;
 pub use starts::Starts;
-pub use verb::Verb;
+pub use verb::{Target, Verb};
 
 /// A run at the moment when the user acts.
 #[derive(Clone, Copy, Debug)]
@@ -48,6 +53,11 @@ impl Offer {
         Offer::new(verb, vec![command])
     }
 
+    /// A move whose command is in the table.
+    fn on(target: &Target, verb: Verb) -> Offer {
+        Offer::new(verb, Vec::from_iter(verb.command(target.clone())))
+    }
+
     fn unless(self, reason: Option<&'static str>) -> Offer {
         Offer { commands: reason.map_or(self.commands, Err), ..self }
     }
@@ -67,10 +77,6 @@ impl State<'_> {
 
 /// What can be done to the process of a client that has not ended.
 fn faults(name: &str, process: ClientProcess) -> [Offer; 2] {
-    let client = || name.to_owned();
-    let freeze = match process {
-        ClientProcess::Frozen => Offer::one(Verb::Unfreeze, Command::Thaw { client: client() }),
-        _ => Offer::one(Verb::Freeze, Command::Freeze { client: client() }),
-    };
-    [Offer::one(Verb::Crash, Command::Crash { client: client() }), freeze]
+    let freeze = if process == ClientProcess::Frozen { Verb::Unfreeze } else { Verb::Freeze };
+    [Verb::Crash, freeze].map(|verb| Offer::on(&Target::Client(name.to_owned()), verb))
 }

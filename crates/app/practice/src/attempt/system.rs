@@ -8,7 +8,7 @@ use std::rc::Rc;
 use course::Settings;
 use engine::scenario::{Scripted, WhenFull};
 use engine::{Command, Duration, InputError, Scenario, Simulation, Time};
-use moves::actions::{self, Starts, State, Verb};
+use moves::actions;
 use player::{Bindings, Player};
 
 use crate::field::refused;
@@ -73,7 +73,8 @@ impl System {
         let mut system = Player::new(vec![(self.scenario(Vec::new())?, Vec::new())])?;
         system.seek(Time(self.now.0));
         for written in &action.moves {
-            commands_of(written, &system)?.iter().try_for_each(|command| give(command, &mut system))?;
+            let command = actions::command_of(&template::fill(written, &self.values));
+            give(&command.ok_or_else(|| refused(&format!("\"{written}\" is not a move.")))?, &mut system)?;
         }
         for command in &action.commands {
             give(&template::typed(command, &self.values)?, &mut system)?;
@@ -162,27 +163,6 @@ impl System {
         }
         Ok(Readings(readings))
     }
-}
-
-/// The commands that a move such as `stop-sending producer:shop` stands for at this moment.
-fn commands_of(written: &str, system: &Player) -> Result<Vec<Command>, InputError> {
-    let (run, snapshot) = (system.timeline(0), &system.snapshot(0, 0));
-    let state = State { snapshot, last: snapshot, starts: &Starts::new(run.scenario(), run.commands()) };
-    let offer = written.split_once(' ').and_then(|(id, target)| {
-        let offers = match target.split_once(':')? {
-            ("producer", name) => actions::producer(state, name, None),
-            ("consumer", name) => actions::consumer(state, name),
-            ("topic", name) => actions::topic(state, name),
-            ("broker", id) => actions::broker(state, id.parse().ok()?),
-            ("partition", name) => {
-                let (topic, number) = name.rsplit_once('-')?;
-                actions::partition(state, topic, number.parse().ok()?)
-            }
-            _ => return None,
-        };
-        offers.into_iter().find(|offer| Some(offer.verb) == Verb::from_id(id))
-    });
-    offer.map_or(Err("That is not possible now."), |offer| offer.commands).map_err(refused)
 }
 
 fn give(command: &Command, system: &mut Player) -> Result<(), InputError> {

@@ -8,7 +8,9 @@ use engine::snapshot::BrokerState;
 use engine::{Command, NodeId, Snapshot};
 
 use crate::actions::consumers::has_group;
-use crate::actions::{Offer, State, Verb, add_producer, new_group};
+use crate::actions::{Offer, State, Target, Verb, add_producer, grow, new_group, on_links};
+
+const USUAL_REPLICAS: usize = 3;
 
 /// Whether the links of this broker to all other brokers and the controller are cut.
 pub fn is_cut_off(snapshot: &Snapshot, id: u32) -> bool {
@@ -30,30 +32,31 @@ pub fn hosted_topics(snapshot: &Snapshot, id: u32) -> impl Iterator<Item = &str>
 pub fn broker(state: State<'_>, broker: u32) -> Vec<Offer> {
     let snapshot = state.snapshot;
     let Some(own) = snapshot.brokers.iter().find(|other| other.id == broker) else { return Vec::new() };
-    let links = |command: fn(String, String) -> Command| {
+    let links = |verb: Verb| {
         let others = snapshot.brokers.iter().filter(|other| other.id != broker);
-        let others = others.map(|other| NodeId::Broker { id: other.id }).chain([NodeId::Controller]);
-        others.map(|other| command(NodeId::Broker { id: broker }.in_commands(), other.in_commands())).collect()
+        let others = Vec::from_iter(others.map(|other| NodeId::Broker { id: other.id }).chain([NodeId::Controller]));
+        Offer::new(verb, on_links(verb, &NodeId::Broker { id: broker }.in_commands(), &others, None))
     };
-    let kill = Offer::one(Verb::Kill, Command::KillBroker { broker });
+    let target = Target::Broker(broker);
+    let kill = Offer::on(&target, Verb::Kill);
     let mut offers = match own.state {
-        BrokerState::Running => vec![kill, Offer::one(Verb::Stop, Command::StopBroker { broker })],
+        BrokerState::Running => vec![kill, Offer::on(&target, Verb::Stop)],
         BrokerState::ShuttingDown => vec![kill],
-        BrokerState::Paused => vec![kill, Offer::one(Verb::Unfreeze, Command::ResumeBroker { broker })],
-        BrokerState::Stopped => vec![Offer::one(Verb::Start, Command::StartBroker { broker })],
+        BrokerState::Paused => vec![kill, Offer::on(&target, Verb::Unfreeze)],
+        BrokerState::Stopped => vec![Offer::on(&target, Verb::Start)],
     };
     if is_cut_off(snapshot, broker) {
-        offers.push(Offer::new(Verb::Reconnect, links(|from, to| Command::HealLink { from, to })));
+        offers.push(links(Verb::Reconnect));
     } else if own.state == BrokerState::Running {
-        offers.push(Offer::new(Verb::Isolate, links(|from, to| Command::CutLink { from, to })));
+        offers.push(links(Verb::Isolate));
     }
     if own.state == BrokerState::Running {
-        offers.push(Offer::one(Verb::Freeze, Command::PauseBroker { broker }));
+        offers.push(Offer::on(&target, Verb::Freeze));
         if own.fetches_held {
-            offers.push(Offer::one(Verb::FetchOnce, Command::FetchOnce { broker }));
-            offers.push(Offer::one(Verb::ResumeFetching, Command::ReleaseFetches { broker }));
+            offers.push(Offer::on(&target, Verb::FetchOnce));
+            offers.push(Offer::on(&target, Verb::ResumeFetching));
         } else if snapshot.brokers.len() > 1 {
-            offers.push(Offer::one(Verb::PauseFetching, Command::HoldFetches { broker }));
+            offers.push(Offer::on(&target, Verb::PauseFetching));
         }
     }
     offers
@@ -71,15 +74,28 @@ pub fn rack(state: State<'_>, rack: &str) -> Vec<Offer> {
     both.filter(|(_, commands)| !commands.is_empty()).map(|(verb, commands)| Offer::new(verb, commands)).collect()
 }
 
+/// The replication factor of a topic that is created now: three, if that many brokers are running.
+pub fn usual_replication_factor(snapshot: &Snapshot) -> i32 {
+    let running = snapshot.brokers.iter().filter(|broker| broker.state == BrokerState::Running);
+    running.count().clamp(1, USUAL_REPLICAS) as i32
+}
+
+/// The command that creates a topic with the usual replication factor.
+pub fn new_topic(snapshot: &Snapshot, name: &str, partitions: i32) -> Command {
+    Command::CreateTopic {
+        topic: name.to_owned(),
+        partitions: Some(partitions),
+        replication_factor: Some(usual_replication_factor(snapshot)),
+        assignment: None,
+        configs: BTreeMap::new(),
+    }
+}
+
 pub fn topic(state: State<'_>, name: &str) -> Vec<Offer> {
     let Some(topic) = state.snapshot.topics.iter().find(|topic| &*topic.name == name && !topic.is_internal) else {
         return Vec::new();
     };
-    let grow = Command::CreatePartitions {
-        topic: name.to_owned(),
-        partitions: topic.partitions.len() as i32 + 1,
-        assignment: None,
-    };
+    let grow = grow(name, topic.partitions.len() as u32 + 1);
     let group =
         (1..).map(|number| format!("group-{number}")).find(|group| !has_group(state, group)).unwrap_or_default();
     let [earliest, latest] = [true, false].map(|from_earliest| new_group(state, &group, name, from_earliest));
@@ -104,11 +120,11 @@ pub fn partition(state: State<'_>, topic: &str, partition: u32) -> Vec<Offer> {
             (own.replicas.first() != Some(&leader)).then(|| elect(Verb::ElectPreferred, ElectionKind::Preferred))
         }
     };
+    let target = Target::Partition(topic(), partition);
     let is_compacted = whole.configs.get("cleanup.policy").is_some_and(|policy| policy.contains("compact"));
-    let clean = is_compacted.then(|| Offer::one(Verb::Clean, Command::CleanLog { topic: topic(), partition }));
-    let roll = Offer::one(Verb::Roll, Command::RollSegment { topic: topic(), partition });
-    let delete =
-        Offer::one(Verb::DeleteRecords, Command::DeleteRecords { topic: topic(), partition, before_offset: -1 });
+    let clean = is_compacted.then(|| Offer::on(&target, Verb::Clean));
+    let roll = Offer::on(&target, Verb::Roll);
+    let delete = Offer::on(&target, Verb::DeleteRecords);
     [kill, election, Some(roll), clean, Some(delete)].into_iter().flatten().collect()
 }
 

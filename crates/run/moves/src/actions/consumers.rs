@@ -8,7 +8,7 @@ use engine::scenario::{ConsumerSpec, ShareConsumerSpec};
 use engine::snapshot::{ClientProcess, ConsumerSnapshot};
 use engine::{Command, Duration};
 
-use crate::actions::{Offer, State, Verb, faults};
+use crate::actions::{Offer, State, Target, Verb, faults};
 use crate::variation;
 use crate::variation::Protocol;
 
@@ -26,14 +26,9 @@ pub fn has_ended(consumer: &ConsumerSnapshot) -> bool {
 /// and a consumer without a group has nothing to leave, so these are killed. Wait for `close()` to return before
 /// starting it again.
 pub fn stop_consumer(consumer: &ConsumerSnapshot) -> Option<Command> {
-    let name = consumer.name.to_string();
-    match () {
-        () if has_ended(consumer) => None,
-        () if consumer.process == ClientProcess::Frozen || consumer.membership.is_none() => {
-            Some(Command::Crash { client: name })
-        }
-        () => Some(Command::CloseConsumer { consumer: name, operation: None }),
-    }
+    let can_leave = consumer.process != ClientProcess::Frozen && consumer.membership.is_some();
+    let verb = if can_leave { Verb::Leave } else { Verb::Crash };
+    verb.command(Target::Client(consumer.name.to_string())).filter(|_| !has_ended(consumer))
 }
 
 /// The command that starts a consumer as it was last started.
@@ -57,16 +52,14 @@ pub fn consumer(state: State<'_>, name: &str) -> Vec<Offer> {
         return offers;
     }
     let consumer = || name.to_owned();
-    offers.push(match own.is_paused {
-        true => Offer::one(Verb::ResumePolling, Command::ResumePoll { consumer: consumer() }),
-        false => Offer::one(Verb::StopPolling, Command::StopPoll { consumer: consumer() }),
-    });
+    let target = Target::Client(consumer());
+    offers.push(Offer::on(&target, if own.is_paused { Verb::ResumePolling } else { Verb::StopPolling }));
     let Some(membership) = &own.membership else {
         let is_at_start = own.positions.is_empty().then_some("The consumer has not read anything yet.");
         offers.push(Offer::new(Verb::Rewind, rewind(state, own)).unless(is_at_start));
         return offers;
     };
-    offers.insert(1, Offer::one(Verb::Leave, Command::CloseConsumer { consumer: consumer(), operation: None }));
+    offers.insert(1, Offer::on(&target, Verb::Leave));
     let (usual, current) = state.starts.processing(name, state.snapshot.moment);
     let (verb, time) =
         if current > usual { (Verb::SpeedUp, usual) } else { (Verb::SlowDown, Duration(usual.0 + SLOWDOWN.0)) };
@@ -76,7 +69,7 @@ pub fn consumer(state: State<'_>, name: &str) -> Vec<Offer> {
         offers
             .push(Offer::one(Verb::Rewind, Command::SeekToBeginning { consumer: consumer(), partitions: Vec::new() }));
         offers.push(Offer::one(Verb::SeekToEnd, Command::SeekToEnd { consumer: consumer(), partitions: Vec::new() }));
-        offers.push(Offer::one(Verb::CommitOffsets, Command::CommitSync { consumer: consumer(), offsets: None }));
+        offers.push(Offer::on(&target, Verb::CommitOffsets));
     }
     offers
 }

@@ -3,7 +3,7 @@
 use engine::event::LinkState;
 use engine::{Command, Duration, NodeId, Snapshot};
 
-use crate::actions::{Offer, Verb};
+use crate::actions::{Offer, Target, Verb};
 
 /// The delay of a link that is slowed down.
 const DELAY: Duration = Duration::from_millis(500);
@@ -15,30 +15,30 @@ pub fn link_fault<'a>(snapshot: &'a Snapshot, client: &NodeId, brokers: &[NodeId
     own.map(|link| &link.link).find(|state| **state != LinkState::Whole)
 }
 
-fn on_each(client: &NodeId, brokers: &[NodeId], command: fn(String, String) -> Command) -> Vec<Command> {
-    brokers.iter().map(|broker| command(client.in_commands(), broker.in_commands())).collect()
+/// The commands that cut, slow down or heal the links from one node to others.
+pub fn on_links(verb: Verb, from: &str, others: &[NodeId], delay: Option<Duration>) -> Vec<Command> {
+    let ends = others.iter().map(|other| (from.to_owned(), other.in_commands()));
+    let commands = ends.filter_map(|(from, to)| match verb {
+        Verb::SlowLink => Some(Command::SlowLink { from, to, delay: delay.unwrap_or(DELAY) }),
+        Verb::Isolate => Verb::CutLink.command(Target::Link(from, to)),
+        Verb::Reconnect => Verb::HealLink.command(Target::Link(from, to)),
+        _ => verb.command(Target::Link(from, to)),
+    });
+    commands.collect()
 }
 
 /// Cuts a client off from all brokers, or reconnects it.
 pub fn isolation(snapshot: &Snapshot, client: &NodeId) -> Offer {
     let brokers = Vec::from_iter(snapshot.brokers.iter().map(|broker| NodeId::Broker { id: broker.id }));
-    match link_fault(snapshot, client, &brokers) {
-        Some(LinkState::Cut) => {
-            Offer::new(Verb::Reconnect, on_each(client, &brokers, |from, to| Command::HealLink { from, to }))
-        }
-        _ => Offer::new(Verb::Isolate, on_each(client, &brokers, |from, to| Command::CutLink { from, to })),
-    }
+    let is_cut = link_fault(snapshot, client, &brokers) == Some(&LinkState::Cut);
+    let verb = if is_cut { Verb::Reconnect } else { Verb::Isolate };
+    Offer::new(verb, on_links(verb, &client.in_commands(), &brokers, None))
 }
 
 pub fn link(snapshot: &Snapshot, client: &NodeId, brokers: &[NodeId]) -> Vec<Offer> {
-    let offer =
-        |verb: Verb, command: fn(String, String) -> Command| Offer::new(verb, on_each(client, brokers, command));
+    let offer = |verb: Verb| Offer::new(verb, on_links(verb, &client.in_commands(), brokers, None));
     let fault = link_fault(snapshot, client, brokers);
     let is_cut = (fault == Some(&LinkState::Cut)).then_some("The link is already cut.");
     let is_healthy = fault.is_none().then_some("The link is neither cut nor slow.");
-    vec![
-        offer(Verb::CutLink, |from, to| Command::CutLink { from, to }).unless(is_cut),
-        offer(Verb::SlowLink, |from, to| Command::SlowLink { from, to, delay: DELAY }),
-        offer(Verb::HealLink, |from, to| Command::HealLink { from, to }).unless(is_healthy),
-    ]
+    vec![offer(Verb::CutLink).unless(is_cut), offer(Verb::SlowLink), offer(Verb::HealLink).unless(is_healthy)]
 }

@@ -1,13 +1,11 @@
 //! The actions on a producer.
 
-use std::collections::BTreeMap;
-
 use engine::scenario::{ProducerSpec, Workload};
 use engine::snapshot::{ClientProcess, ProducerSnapshot, ProducerState};
 use engine::transaction::ClientState;
 use engine::{Command, Duration, pipeline};
 
-use crate::actions::{Offer, State, Verb, faults};
+use crate::actions::{Offer, State, Target, Verb, faults};
 
 /// The keys that a new producer sends in turn.
 const KEYS: [&str; 6] = ["alice", "bob", "carol", "dave", "erin", "frank"];
@@ -28,15 +26,14 @@ pub fn add_producer(state: State<'_>, topic: &str) -> Offer {
 }
 
 fn new_producer(state: State<'_>, workload: Option<Workload>) -> ProducerSpec {
-    ProducerSpec {
-        name: state.unused_name((state.last.producers.len() + 1..).map(|number| format!("producer-{number}"))),
-        client: "java".to_owned(),
-        configs: BTreeMap::new(),
-        workload,
-        metadata_age: None,
-        random_start: None,
-        only: Vec::new(),
-    }
+    let name = state.unused_name((state.last.producers.len() + 1..).map(|number| format!("producer-{number}")));
+    ProducerSpec { workload, ..java_producer(name) }
+}
+
+/// An idle producer with default configs.
+pub(super) fn java_producer(name: String) -> ProducerSpec {
+    let (configs, workload, metadata_age, random_start, only) = Default::default();
+    ProducerSpec { name, client: "java".to_owned(), configs, workload, metadata_age, random_start, only }
 }
 
 /// Sends one record, or without a value a tombstone. It starts a producer if none is free to send it.
@@ -87,15 +84,12 @@ pub fn record(producer: &str, topic: &str, key: Option<&str>, value: Option<&str
 
 /// The calls that must come before a `send()`: a transactional producer may only send in a transaction.
 pub fn begin(producer: &ProducerSnapshot) -> Vec<Command> {
-    let name = || producer.name.to_string();
-    let begin = Command::BeginTransaction { producer: name() };
-    match producer.client_state {
-        Some(ClientState::Uninitialized) => {
-            vec![Command::InitTransactions { producer: name(), timeout_ms: None }, begin]
-        }
-        Some(ClientState::Ready) => vec![begin],
-        _ => Vec::new(),
-    }
+    let calls: &[Verb] = match producer.client_state {
+        Some(ClientState::Uninitialized) => &[Verb::Init, Verb::Begin],
+        Some(ClientState::Ready) => &[Verb::Begin],
+        _ => &[],
+    };
+    calls.iter().filter_map(|verb| verb.command(Target::Client(producer.name.to_string()))).collect()
 }
 
 /// Send writes the record that `send` holds, or else one with the next sample key to the producer's usual topic. The
@@ -127,14 +121,13 @@ pub fn producer(state: State<'_>, name: &str, send: Option<Command>) -> Vec<Offe
         offers.extend(faults(name, producer.process));
     }
     if obstacle.is_none() {
+        let target = Target::Client(name.to_owned());
         let has_no_acks = crate::variation::acks_of(producer) == "0";
         let reason = has_no_acks.then_some("With acks=0 the broker sends no response.");
         offers.push(Offer::one(Verb::DropResponse, engine::drop_response(name)).unless(reason));
-        offers.push(Offer::one(Verb::Close, Command::Close { producer: name.to_owned(), timeout_ms: None }));
+        offers.push(Offer::on(&target, Verb::Close));
         offers.extend(match spec.as_ref().and_then(|spec| spec.workload.as_ref()) {
-            Some(_) => {
-                Some(Offer::one(Verb::StopSending, Command::SetWorkload { producer: name.to_owned(), workload: None }))
-            }
+            Some(_) => Some(Offer::on(&target, Verb::StopSending)),
             None => workload.map(|_| Offer::one(Verb::ResumeSending, engine::resume_sending(name))),
         });
     }
@@ -168,7 +161,7 @@ fn sample_record(state: State<'_>, producer: &ProducerSnapshot, workload: Option
 fn calls(producer: &ProducerSnapshot, send: Option<Command>) -> Vec<Offer> {
     let send = send.map(|send| Offer::new(Verb::Send, [begin(producer), vec![send]].concat()));
     let Some(state) = producer.client_state else { return Vec::from_iter(send) };
-    let (name, timeout_ms) = (|| producer.name.to_string(), None);
+    let target = Target::Client(producer.name.to_string());
     let is_idle = matches!(state, ClientState::Uninitialized | ClientState::Ready);
     let must_abort = (state == ClientState::AbortableError).then_some("The transaction has failed. Abort it first.");
     let is_open = (state == ClientState::InTransaction).then_some("A transaction is already open.");
@@ -177,9 +170,8 @@ fn calls(producer: &ProducerSnapshot, send: Option<Command>) -> Vec<Offer> {
     let has_none = is_idle.then_some("No transaction is open. Send a record first.");
     let calls = [
         Offer::new(Verb::Begin, begin(producer)).unless(is_open.or(must_abort)),
-        Offer::one(Verb::Commit, Command::CommitTransaction { producer: name(), timeout_ms })
-            .unless(has_none.or(must_abort)),
-        Offer::one(Verb::Abort, Command::AbortTransaction { producer: name(), timeout_ms }).unless(has_none),
+        Offer::on(&target, Verb::Commit).unless(has_none.or(must_abort)),
+        Offer::on(&target, Verb::Abort).unless(has_none),
     ];
     send.map(|send| send.unless(must_abort)).into_iter().chain(calls).map(|offer| offer.unless(is_busy)).collect()
 }

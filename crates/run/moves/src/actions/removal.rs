@@ -4,7 +4,7 @@ use engine::scenario::ProducerSpec;
 use engine::snapshot::{ClientProcess, ConsumerSnapshot, ProducerSnapshot, ProducerState};
 use engine::{Command, Snapshot, pipeline};
 
-use crate::actions::{State, has_ended, restart_producer, start_consumer};
+use crate::actions::{State, Target, Verb, has_ended, restart_producer, start_consumer, subscribe};
 
 /// Whether a producer has closed. That of a pipeline goes with its consumer.
 pub fn is_removed_producer(snapshot: &Snapshot, producer: &ProducerSnapshot) -> bool {
@@ -52,9 +52,14 @@ pub fn consumer(state: State<'_>, consumer: &ConsumerSnapshot) -> Vec<Command> {
         _ => None,
     };
     let would_stay = membership.is_some_and(|own| own.instance.is_some() && !own.is_librdkafka);
-    let close = Command::CloseConsumer { consumer: name(), operation: would_stay.then(|| "LEAVE_GROUP".to_owned()) };
+    let close = if would_stay { Some(leave_group(name())) } else { Verb::Leave.command(Target::Client(name())) };
     let exit = membership.is_none().then(|| Command::Crash { client: name() });
-    revival.into_iter().chain([close]).chain(exit).collect()
+    revival.into_iter().chain(close).chain(exit).collect()
+}
+
+/// Closes a consumer so that it leaves its group, even if it is a static member.
+pub fn leave_group(consumer: String) -> Command {
+    Command::CloseConsumer { consumer, operation: Some("LEAVE_GROUP".to_owned()) }
 }
 
 /// Deletes a topic. Its clients give it up first, because their next metadata request would create it again.
@@ -97,7 +102,7 @@ fn unsubscribe(state: State<'_>, own: &ConsumerSnapshot, topic: &str) -> Vec<Com
     let partitions = Vec::from_iter(assigned.map(|at| format!("{}-{}", at.topic, at.partition)));
     let consumer = own.name.to_string();
     vec![match (topics.is_empty(), partitions.is_empty()) {
-        (false, _) => Command::Subscribe { consumer, topics, pattern: None, re2j: None },
+        (false, _) => subscribe(consumer, topics),
         (true, false) => Command::Assign { consumer, partitions },
         (true, true) => Command::Unsubscribe { consumer },
     }]

@@ -1,7 +1,27 @@
-//! The table of moves. The commands of each are its [`Offer`](super::Offer) in the state of a run.
+//! The table of moves. Where a row has no command, that depends on arguments, or on the state of the run as in an
+//! [`Offer`](super::Offer).
 
+use engine::Command;
+use engine::command::ElectionKind;
+
+/// What a move is made on.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Target {
+    Cluster,
+    Broker(u32),
+    Client(String),
+    Topic(String),
+    Partition(String, u32),
+    /// Its two ends, by their names in commands.
+    Link(String, String),
+}
+
+// A row's target and command are each used both as a pattern and as an expression, so the table reads both ways.
 macro_rules! moves {
-    ($($verb:ident = $id:literal, $label:literal, $spellings:literal;)*) => {
+    ($(
+        $verb:ident = $id:literal, $label:literal, $spellings:literal
+        $(, $target:ident $(($($name:ident),*))? => $command:ident $fields:tt)*;
+    )*) => {
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub enum Verb {
             $($verb),*
@@ -31,20 +51,38 @@ macro_rules! moves {
                     $(Verb::$verb => $spellings),*
                 }
             }
+
+            /// The command that its row has for this kind of target.
+            pub fn command(self, target: Target) -> Option<Command> {
+                match (self, target) {
+                    $($((Verb::$verb, Target::$target $(($($name),*))?) => Some(Command::$command $fields),)*)*
+                    _ => None,
+                }
+            }
+
+            /// The move whose row has this command.
+            pub fn of(command: Command) -> Option<(Verb, Target)> {
+                match command {
+                    $($(Command::$command $fields => Some((Verb::$verb, Target::$target $(($($name),*))?)),)*)*
+                    _ => None,
+                }
+            }
         }
     };
 }
 
-// The id, the label and the spellings of each move.
+// The id, the label and the spellings of each move, and its command for each kind of target.
 moves! {
-    Kill = "kill", "Kill", "crash kill die fail";
-    Stop = "stop", "Stop", "stop shut-down";
-    Start = "start", "Start", "start recover";
+    Kill = "kill", "Kill", "crash kill die fail", Broker(broker) => KillBroker { broker };
+    Stop = "stop", "Stop", "stop shut-down", Broker(broker) => StopBroker { broker };
+    Start = "start", "Start", "start recover", Broker(broker) => StartBroker { broker };
     Isolate = "isolate", "Isolate", "isolate disconnect";
     Reconnect = "reconnect", "Reconnect", "reconnect heal";
-    PauseFetching = "pause-fetching", "Pause fetching", "pause-fetching stop-fetching pause lag";
-    FetchOnce = "fetch-once", "Fetch once", "fetch-once fetch";
-    ResumeFetching = "resume-fetching", "Resume fetching", "resume-fetching resume";
+    PauseFetching = "pause-fetching", "Pause fetching", "pause-fetching stop-fetching pause lag",
+        Broker(broker) => HoldFetches { broker };
+    FetchOnce = "fetch-once", "Fetch once", "fetch-once fetch", Broker(broker) => FetchOnce { broker };
+    ResumeFetching = "resume-fetching", "Resume fetching", "resume-fetching resume",
+        Broker(broker) => ReleaseFetches { broker };
     FailRack = "fail-rack", "Fail rack", "fail crash kill";
     RestoreRack = "restore-rack", "Restore rack", "restore start restart recover";
     AddPartition = "add-partition", "Add a partition", "grow resize add-partition";
@@ -52,31 +90,41 @@ moves! {
     AddConsumer = "add-consumer", "Add a consumer", "join start rejoin read consume";
     KillLeader = "kill-leader", "Kill the leader", "kill-leader crash-leader";
     ElectUnclean = "elect-unclean", "Elect an unclean leader", "elect-unclean";
-    ElectPreferred = "elect-preferred", "Elect the preferred leader", "elect-preferred elect";
-    Roll = "roll", "Roll a segment", "roll roll-segment";
-    Clean = "clean", "Compact the log", "compact clean";
-    DeleteRecords = "delete-records", "Delete its records", "delete-records";
-    Crash = "crash", "Crash", "crash kill die fail";
+    ElectPreferred = "elect-preferred", "Elect the preferred leader", "elect-preferred elect",
+        Cluster => ElectLeaders { election: ElectionKind::Preferred, partitions: None };
+    Roll = "roll", "Roll a segment", "roll roll-segment",
+        Partition(topic, partition) => RollSegment { topic, partition };
+    Clean = "clean", "Compact the log", "compact clean", Partition(topic, partition) => CleanLog { topic, partition };
+    DeleteRecords = "delete-records", "Delete its records", "delete-records",
+        Partition(topic, partition) => DeleteRecords { topic, partition, before_offset: -1 };
+    Crash = "crash", "Crash", "crash kill die fail", Client(client) => Crash { client };
     Restart = "restart", "Restart", "restart start";
-    Freeze = "freeze", "Freeze", "freeze hang";
-    Unfreeze = "unfreeze", "Unfreeze", "thaw unfreeze wake";
-    Close = "close", "Close", "close";
+    Freeze = "freeze", "Freeze", "freeze hang",
+        Broker(broker) => PauseBroker { broker }, Client(client) => Freeze { client };
+    Unfreeze = "unfreeze", "Unfreeze", "thaw unfreeze wake",
+        Broker(broker) => ResumeBroker { broker }, Client(client) => Thaw { client };
+    Close = "close", "Close", "close", Client(producer) => Close { producer, timeout_ms: None };
     Send = "send", "Send", "send write produce";
-    Begin = "begin", "Begin", "begin begin-transaction";
-    Commit = "commit", "Commit", "commit commit-transaction";
-    Abort = "abort", "Abort", "abort abort-transaction rollback";
-    StopSending = "stop-sending", "Stop sending", "stop-sending stop pause";
+    Begin = "begin", "Begin", "begin begin-transaction", Client(producer) => BeginTransaction { producer };
+    Commit = "commit", "Commit", "commit commit-transaction",
+        Client(producer) => CommitTransaction { producer, timeout_ms: None };
+    Abort = "abort", "Abort", "abort abort-transaction rollback",
+        Client(producer) => AbortTransaction { producer, timeout_ms: None };
+    StopSending = "stop-sending", "Stop sending", "stop-sending stop pause",
+        Client(producer) => SetWorkload { producer, workload: None };
     ResumeSending = "resume-sending", "Resume sending", "resume-sending resume";
     SecondInstance = "second-instance", "Start a second instance", "";
     DropResponse = "drop-response", "Drop the next response", "drop-response lose-response drop-ack lose-ack";
-    Leave = "leave", "Leave", "leave close stop";
-    StopPolling = "stop-polling", "Stop polling", "stop-polling stall pause";
-    ResumePolling = "resume-polling", "Resume polling", "resume-polling resume";
+    Leave = "leave", "Leave", "leave close stop", Client(consumer) => CloseConsumer { consumer, operation: None };
+    StopPolling = "stop-polling", "Stop polling", "stop-polling stall pause", Client(consumer) => StopPoll { consumer };
+    ResumePolling = "resume-polling", "Resume polling", "resume-polling resume",
+        Client(consumer) => ResumePoll { consumer };
     SlowDown = "slow-down", "Slow down", "slow-down slow";
     SpeedUp = "speed-up", "Speed up", "speed-up";
     Rewind = "rewind", "Rewind", "rewind seek-to-beginning";
     SeekToEnd = "seek-to-end", "Seek to the end", "seek-to-end skip";
-    CommitOffsets = "commit-offsets", "Commit offsets", "commit commit-offsets";
+    CommitOffsets = "commit-offsets", "Commit offsets", "commit commit-offsets",
+        Client(consumer) => CommitSync { consumer, offsets: None };
     OwnId = "restart-own-id", "Restart with its own transactional.id", "";
     Tombstone = "tombstone", "Send a tombstone", "tombstone delete";
     RestartEager = "restart-eager", "Restart with Range", "";
@@ -89,17 +137,21 @@ moves! {
     UseEager = "use-eager", "Eager", "";
     UseCooperative = "use-cooperative", "Cooperative", "";
     UseConsumerProtocol = "use-consumer-protocol", "KIP-848", "";
-    CutLink = "cut-link", "Cut", "";
-    SlowLink = "slow-link", "Slow down", "";
-    HealLink = "heal-link", "Heal", "";
-    Init = "init", "Initialize transactions", "init init-transactions";
-    Flush = "flush", "Flush", "flush";
+    CutLink = "cut-link", "Cut", "cut-link", Link(from, to) => CutLink { from, to };
+    SlowLink = "slow-link", "Slow down", "slow-link";
+    HealLink = "heal-link", "Heal", "heal-link", Link(from, to) => HealLink { from, to };
+    Init = "init", "Initialize transactions", "init init-transactions",
+        Client(producer) => InitTransactions { producer, timeout_ms: None };
+    Flush = "flush", "Flush", "flush", Client(producer) => Flush { producer, timeout_ms: None };
     Seek = "seek", "Seek", "seek";
     Pause = "pause-partitions", "Pause partitions", "pause pauses";
     Resume = "resume-partitions", "Resume partitions", "resume resumes";
     Subscribe = "subscribe", "Subscribe", "subscribe";
+    Unsubscribe = "unsubscribe", "Unsubscribe", "unsubscribe", Client(consumer) => Unsubscribe { consumer };
+    Assign = "assign", "Assign", "assign";
+    LeaveGroup = "leave-group", "Leave the group", "leave-group";
     Set = "set", "Set", "set alter";
-    Delete = "delete", "Delete", "delete";
+    Delete = "delete", "Delete", "delete", Topic(topic) => DeleteTopic { topic };
     Reassign = "reassign", "Reassign", "reassign move";
     Stall = "stall", "Block all writes", "stall";
     Unstall = "unstall", "Accept writes again", "resume";
