@@ -6,6 +6,7 @@ mod configs;
 mod cursor;
 pub mod generic;
 mod layers;
+pub mod rates;
 mod rehearsal;
 mod restarts;
 mod resting;

@@ -27,12 +27,14 @@ use crate::problem::Reporter;
 use crate::scope::{Names, Scope};
 use crate::story::Story;
 
+pub use crate::compile::rates::{FullBatch, Pace};
 pub use crate::compile::{ENDLESS, numbered_values};
 pub use crate::syntax::quote;
 pub use choices::with_choices;
 pub use editing::{with_declaration, with_moves, without_inference};
 pub use export::of_run;
 pub use line::{Line, Term};
+pub use phrases::decimal_seconds;
 pub use scrub::without_secrets;
 pub use writer::Writer;
 

@@ -48,6 +48,12 @@ const ISOLATE: Syntax = verb(Verb::Isolate);
 const RECONNECT: Syntax = verb(Verb::Reconnect);
 const SPEED_UP: Syntax = verb(Verb::SpeedUp);
 const SET: Syntax = verb(Verb::Set);
+const FACTOR: (&str, Kind) = ("replication-factor rf", Kind::Number(1, engine::limits::BROKERS_MAX as u64));
+/// The other ends of links.
+const BROKERS: (&str, Kind) = ("brokers broker", BROKER_IDS);
+const CUT_LINK: Syntax = verb(Verb::CutLink).with(&[BROKERS], 1, 1);
+const SLOW_LINK: Syntax = verb(Verb::SlowLink).with(&[BROKERS, ("time by delay", Kind::Time)], 1, 2);
+const HEAL_LINK: Syntax = verb(Verb::HealLink).with(&[BROKERS], 1, 1);
 
 /// A declaration with a time, and the generic line. Neither is written after a name.
 pub const CREATE: Syntax = verb(Verb::Create);
@@ -71,12 +77,16 @@ const OF_PRODUCER: &[Syntax] = &[
     THAW,
     ISOLATE,
     RECONNECT,
+    CUT_LINK,
+    SLOW_LINK,
+    HEAL_LINK,
     WAIT,
 ];
 
 const OF_CONSUMER: &[Syntax] = &[
     verb(Verb::AddConsumer).with(CONSUMER, 0, 1),
     verb(Verb::Leave),
+    verb(Verb::LeaveGroup),
     verb(Verb::Restart).with(CONSUMER, 0, 0),
     verb(Verb::StopPolling),
     verb(Verb::ResumePolling),
@@ -86,12 +96,17 @@ const OF_CONSUMER: &[Syntax] = &[
     verb(Verb::Seek).with(&[("topic partition", Kind::Text), ("offset", OFFSET)], 2, 2),
     verb(Verb::CommitOffsets),
     verb(Verb::Subscribe).with(&[("topics topic", Kind::Text)], 1, 1),
+    verb(Verb::Unsubscribe),
+    verb(Verb::Assign).with(TARGETS, 1, 1),
     SPEED_UP,
     CRASH,
     FREEZE,
     THAW,
     ISOLATE,
     RECONNECT,
+    CUT_LINK,
+    SLOW_LINK,
+    HEAL_LINK,
     WAIT,
 ];
 
@@ -108,11 +123,15 @@ const OF_BROKER: &[Syntax] = &[
     verb(Verb::FetchOnce),
     verb(Verb::ResumeFetching),
     verb(Verb::SlowDown).with(TIME, 0, 1),
+    SET.with(&[MIN_ISR, UNSET], 0, 0),
     SPEED_UP,
     FREEZE,
     THAW,
     ISOLATE,
     RECONNECT,
+    CUT_LINK,
+    SLOW_LINK,
+    HEAL_LINK,
     WAIT,
 ];
 
@@ -121,7 +140,7 @@ const OF_RACK: &[Syntax] = &[verb(Verb::FailRack), verb(Verb::RestoreRack), WAIT
 /// A partition can do all but the first three. A topic does the others to each of its partitions.
 const OF_TOPIC: &[Syntax] = &[
     verb(Verb::AddPartition).with(&[PARTITIONS], 0, 1),
-    SET.with(&[PARTITIONS, MIN_ISR, UNSET], 0, 0),
+    SET.with(&[PARTITIONS, FACTOR, MIN_ISR, UNSET], 0, 0),
     verb(Verb::Delete),
     verb(Verb::KillLeader),
     verb(Verb::ElectPreferred),
@@ -129,12 +148,12 @@ const OF_TOPIC: &[Syntax] = &[
     verb(Verb::Roll),
     verb(Verb::Clean),
     verb(Verb::DeleteRecords).with(&[("before offset", OFFSET)], 0, 1),
-    verb(Verb::Reassign).with(&[("replicas to", BROKER_IDS), ("throttle", Kind::Rate)], 1, 1),
+    verb(Verb::Reassign).with(&[("replicas to", BROKER_IDS), ("throttle", Kind::Rate), FACTOR], 1, 1),
     WAIT,
 ];
 
 const OF_CLUSTER: &[Syntax] = &[
-    SET.with(&[DRAIN, MIN_ISR, UNSET], 0, 0),
+    SET.with(&[DRAIN, ("producer", Kind::Text), MIN_ISR, UNSET], 0, 0),
     verb(Verb::Stall),
     verb(Verb::Unstall),
     verb(Verb::Throttle).with(&[("throttle rate", Kind::Rate)], 1, 1),
@@ -151,6 +170,10 @@ impl Role {
 
     pub fn verbs(self) -> &'static [Syntax] {
         [OF_PRODUCER, OF_CONSUMER, OF_BROKER, OF_RACK, OF_TOPIC, &OF_TOPIC[3..], OF_CLUSTER][self as usize]
+    }
+
+    pub fn syntax(self, verb: Verb) -> Option<&'static Syntax> {
+        self.verbs().iter().find(|syntax| syntax.does == verb)
     }
 
     /// Also takes "joins" and "crashes".

@@ -227,6 +227,7 @@ pub const SEND: Table = &[
     ("partition", Number(0, PARTITIONS_MAX as u64 - 1)),
     ("burst", Number(1, BURST_MAX as u64)),
     ("after", Time),
+    ("spread", PARTITIONS.1),
 ];
 
 /// The options of the declaration with this keyword.

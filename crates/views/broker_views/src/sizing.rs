@@ -21,7 +21,7 @@ mod model;
 mod outcome;
 
 use engine::group::GroupEvent;
-use engine::{Command, Event, EventKind};
+use engine::{Event, EventKind};
 use picture::{Picture, marks};
 use viewkit::{Definition, Input, Outcome, Press, SIZE_MIN, click, header, side_by_side};
 
@@ -93,13 +93,7 @@ fn body(input: &Input<'_>, model: &Model<'_>, scale: u64) -> (Picture, Outcome) 
 }
 
 fn without_topic(input: &Input<'_>) -> Picture {
-    let create = Command::CreateTopic {
-        topic: "orders".to_owned(),
-        partitions: Some(3),
-        replication_factor: None,
-        assignment: None,
-        configs: std::collections::BTreeMap::new(),
-    };
+    let create = moves::actions::new_topic(input.run().snapshot, "orders", 3);
     let offer = input
         .subject
         .may_adjust("commands")

@@ -6,10 +6,10 @@ mod lane;
 mod overflow;
 mod wrapping;
 
+use engine::Snapshot;
 use engine::event::{Record, TopicPartition};
 use engine::snapshot::{LogRecord, PartitionSnapshot, TopicSnapshot};
 use engine::sorting::Order;
-use engine::{Command, Snapshot};
 use picture::{Area, Dash, Item, ItemId, Part, Picture, Tone, marks};
 
 pub use bundles::{Bundle, bundles};
@@ -172,14 +172,7 @@ pub fn keep_name(picture: &mut Picture, name: &str, area: Area, tone: Tone) {
 
 /// The picture of a cluster without a topic, with an offer to create one.
 pub fn no_topic(input: &Input<'_>) -> Picture {
-    let brokers = input.run().snapshot.brokers.len().clamp(1, 3) as i32;
-    let create = Command::CreateTopic {
-        topic: "orders".to_owned(),
-        partitions: Some(3),
-        replication_factor: Some(brokers),
-        assignment: None,
-        configs: Default::default(),
-    };
+    let create = moves::actions::new_topic(input.run().snapshot, "orders", 3);
     let action = if input.subject.is_playground { click::add("topic") } else { click::run(&[create]) };
     let offer = input.subject.may_adjust("commands").then(|| Press::CREATE_TOPIC.entry("Create a topic", action));
     let detail = "Producers write records to a topic, and consumers read them.";

@@ -141,8 +141,8 @@ fn a_goal_judges_the_run_and_not_the_moves() {
     let rows = learner.watch().moves;
     let labels = |row: usize| Vec::from_iter(rows[row].moves.iter().map(|(_, label)| label));
     assert_eq!(labels(0), labels(1), "the leader has the same buttons as a follower");
-    assert_eq!(learner.press("Broker 1", "Crash").unwrap().feedback.verdict, "Not solved yet.");
-    assert!(learner.press("Broker 1", "Crash").unwrap_err().contains("no effect"));
+    assert_eq!(learner.press("Broker 1", "Kill").unwrap().feedback.verdict, "Not solved yet.");
+    assert!(learner.press("Broker 1", "Kill").unwrap_err().contains("no effect"));
     learner.runner.hint(&mut learner.player);
     assert_eq!(learner.watch().feedback.detail, "Followers copy quickly.");
     learner.runner.try_again(&mut learner.player);
@@ -150,7 +150,7 @@ fn a_goal_judges_the_run_and_not_the_moves() {
     for (subject, label) in [send, ("Broker 3", "Pause fetching"), ("Broker 2", "Pause fetching"), send] {
         assert_eq!(learner.press(subject, label).unwrap().goal, Some(GoalState::Open));
     }
-    assert_eq!(learner.press("Broker 1", "Crash").unwrap().goal, Some(GoalState::Met));
+    assert_eq!(learner.press("Broker 1", "Kill").unwrap().goal, Some(GoalState::Met));
     assert_eq!(learner.score(), (1, 1));
 }
 

@@ -101,7 +101,7 @@ fn check(role: Role, config: &Setting, client: Option<&str>) -> Result<(), Diagn
             configs::validate_consumer(name, value)
         }
         Role::Topic => configs::validate_topic(name, value),
-        Role::Cluster
+        Role::Cluster | Role::Broker
             if configs::broker_definitions()
                 .iter()
                 .chain(engine::disk::DEFINITIONS)

@@ -1,10 +1,11 @@
 //! A run that only goes forward, with what a line needs to know about its past.
 
-use engine::scenario::Scripted;
+use engine::scenario::{ProducerSpec, Scripted};
 use engine::{Command, Duration, Event, InputError, Moment, Scenario, Simulation, Time, Timeline};
 use moves::actions::Starts;
 use run_stats::RunStats;
 
+use super::rates::FullBatch;
 use crate::limits::{self, Limits};
 use crate::scope::Names;
 
@@ -89,6 +90,12 @@ impl Cursor {
         }
         slices::pause().await;
         true
+    }
+
+    /// The full batch of a producer's latest stream, even if that has stopped.
+    pub fn full_batch(&self, producer: &str) -> Option<FullBatch> {
+        let workload = self.starts.last_workload(producer, self.moment());
+        FullBatch::of(&ProducerSpec { workload, ..self.starts.producer(producer, self.moment())? })
     }
 
     /// The entry of a script that gives a command here.

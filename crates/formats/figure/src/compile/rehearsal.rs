@@ -375,6 +375,7 @@ pub fn gap(act: &Act, next: &Act) -> (u64, u64) {
         }
         Verb::AddConsumer
         | Verb::Leave
+        | Verb::LeaveGroup
         | Verb::Restart
         | Verb::Kill
         | Verb::KillLeader

@@ -1,5 +1,6 @@
-//! Turns `send` into single records or a workload, and rates into the engine's terms.
+//! Turns `send` into single records or a workload.
 
+use config_keys::Key;
 use course::Diagnostic;
 use engine::limits::COMMANDS_MAX;
 use engine::scenario::Workload;
@@ -7,6 +8,7 @@ use engine::{Command, Duration};
 use moves::actions::{self, Verb};
 use units::{HOUR, SECOND};
 
+use super::rates::{FullBatch, Pace};
 use crate::options::{Options, SendOptions};
 use crate::story::{Act, Story};
 use crate::syntax::{Value, items};
@@ -17,12 +19,9 @@ const SINGLE_RECORDS_MAX: u64 = 100;
 pub const ENDLESS: u64 = 1_000_000_000;
 /// A workload without values repeats `v1` up to this number.
 const NUMBERED_VALUES: u64 = 99;
-/// From this many records per second, dropping the fraction of a rate changes it by less than 1%.
-const ROUNDED_RATE_MIN: u64 = 100;
-const SECONDS_PER_HOUR: u64 = HOUR / SECOND;
 const USUAL_SIZE: u64 = 1_024;
-const BATCH_HEADER_BYTES: u64 = 61;
-const RECORD_HEADER_BYTES: u64 = 9;
+/// librdkafka's limit, which a figure's `drain` assumes for every library.
+const BATCH_RECORDS_MAX: u32 = 10_000;
 
 /// By default, enough to send each key and each value once.
 fn record_count(send: &SendOptions<'_>) -> u64 {
@@ -85,8 +84,9 @@ pub fn records(story: &Story, act: &Act, producer: &str, encoding: Option<&str>,
 /// `None` if the records are sent one by one.
 pub fn workload(story: &Story, act: &Act, encoding: Option<&str>) -> Result<Option<Workload>, Diagnostic> {
     let send = act.options.of_send();
-    let has_workload_option =
-        act.is_stream() || send.skew_percent.or(send.per_transaction).or(send.burst).is_some() || send.after.is_some();
+    let has_workload_option = act.is_stream()
+        || send.skew_percent.or(send.per_transaction).or(send.burst).or(send.spread).is_some()
+        || send.after.is_some();
     let needs_workload = has_workload_option || record_count(&send) > SINGLE_RECORDS_MAX;
     if !needs_workload || !act.is(Verb::Send) {
         return Ok(None);
@@ -102,6 +102,7 @@ pub fn workload(story: &Story, act: &Act, encoding: Option<&str>) -> Result<Opti
     };
     let values = match send.values {
         _ if size.is_some() => Vec::new(),
+        Some(values) if values.text == "null" && !values.is_quoted => Vec::new(),
         Some(values) => values.items.clone(),
         None => numbered_values(),
     };
@@ -118,24 +119,17 @@ pub fn workload(story: &Story, act: &Act, encoding: Option<&str>) -> Result<Opti
         skew_percent: send.skew_percent,
         records_per_transaction: send.per_transaction,
         burst: send.burst,
+        partitions: send.spread,
         start: send.after.map(Duration),
         ..Workload::default()
     };
-    match pace(&send, size) {
-        Pace::Every(interval) => workload.every = Some(interval),
-        Pace::PerSecond(records) => workload.rate = Some(records),
-    }
+    pace(&send, size).apply(&mut workload);
     Ok(Some(workload))
 }
 
 /// The values of a stream that names none.
 pub fn numbered_values() -> Vec<String> {
     (1..=NUMBERED_VALUES).map(|number| format!("v{number}")).collect()
-}
-
-enum Pace {
-    Every(Duration),
-    PerSecond(u32),
 }
 
 /// Without `rate` or `every`, all records are sent in one second.
@@ -146,14 +140,9 @@ fn pace(send: &SendOptions<'_>, value_size: Option<u64>) -> Pace {
     let per_hour = match send.rate {
         Some(rate) if rate.is_in_bytes => (rate.per_hour / value_size.unwrap_or(USUAL_SIZE)).max(1),
         Some(rate) => rate.per_hour,
-        None => record_count(send) * SECONDS_PER_HOUR,
+        None => record_count(send) * (HOUR / SECOND),
     };
-    let per_second = per_hour / SECONDS_PER_HOUR;
-    if per_hour.is_multiple_of(SECONDS_PER_HOUR) || per_second >= ROUNDED_RATE_MIN {
-        Pace::PerSecond(u32::try_from(per_second).unwrap_or(u32::MAX))
-    } else {
-        Pace::Every(Duration(HOUR / per_hour))
-    }
+    Pace::of_records(per_hour, Duration(HOUR))
 }
 
 /// The time that a workload takes; `None` if it has no end.
@@ -166,15 +155,14 @@ pub fn length(workload: &Workload) -> Option<u64> {
     Some(sending.saturating_add(workload.start.unwrap_or_default().0))
 }
 
-/// The engine limits batches, so `drain` is converted with the number of records in a full one.
+/// The time for a batch of the story's first record at `drain`. Each config is that of the first producer that sets it.
 pub fn batch_time(story: &Story, options: &Options) -> Option<Duration> {
-    let drain = options.of_cluster().drain?;
-    let record_bytes = first_record_bytes(story);
-    let room = producer_config(story, "batch.size", 16_384).saturating_sub(BATCH_HEADER_BYTES);
-    let fitting = room / (record_bytes + RECORD_HEADER_BYTES);
-    let records = fitting.min(producer_config(story, "batch.num.messages", 10_000)).max(1);
-    let per_batch = if drain.is_in_bytes { records * record_bytes } else { records };
-    Some(Duration((per_batch.saturating_mul(HOUR) / drain.per_hour).max(1)))
+    let config = |key: Key| {
+        let text = story.producers.iter().find_map(|producer| producer.options.config_text(key.name()));
+        let default = (key == Key::BatchRecords).then_some(BATCH_RECORDS_MAX);
+        text.and_then(|text| text.parse().ok()).or(default).map(u64::from)
+    };
+    options.of_cluster().drain.map(|drain| FullBatch::new(first_record_bytes(story) as f64, &config).time_at(drain))
 }
 
 /// The key and the value of the story's first record.
@@ -184,10 +172,4 @@ fn first_record_bytes(story: &Story) -> u64 {
     let first_length = |list| items(list).first().map_or(0, |text| text.len() as u64);
     let unsized_bytes = send.values.map_or(USUAL_SIZE, |_| first_length(send.values));
     first_length(send.keys) + send.size.unwrap_or(unsized_bytes)
-}
-
-/// From the first producer that sets it.
-fn producer_config(story: &Story, name: &str, default: u32) -> u64 {
-    let text = story.producers.iter().find_map(|producer| producer.options.config_text(name));
-    u64::from(text.and_then(|text| text.parse().ok()).unwrap_or(default))
 }

@@ -3,14 +3,15 @@
 mod arrivals;
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 use course::Diagnostic;
 use engine::command::Reassignment;
 use engine::scenario::{ProducerSpec, Workload};
 use engine::snapshot::{BrokerState, ClientProcess};
-use engine::{Command, Duration, Simulation, Snapshot};
+use engine::{Command, Duration, NodeId, Simulation, Snapshot};
 use moves::actions;
-use moves::actions::{Offer, Starts, State, Verb};
+use moves::actions::{Offer, Starts, State, Target, Verb, placement, removal};
 use units::SECOND;
 
 use super::clients::{self, TRANSACTIONAL_ID};
@@ -20,6 +21,7 @@ use crate::options::{Options, Rate};
 use crate::problem::Reporter;
 use crate::story::{Act, Story};
 use crate::verbs::Role;
+use crate::vocabulary::DRAIN;
 
 /// What the application behind a client remembers.
 #[derive(Default)]
@@ -63,11 +65,11 @@ impl<'a> Stage<'a> {
             self.recall(act, name, cursor);
         }
         let arrivals = if self.story.infers { Vec::new() } else { self.arrivals(act, name, cursor)? };
-        Ok([arrivals, self.preparations(act, name, &cursor.simulation)].concat())
+        Ok([arrivals, self.preparations(act, name, &cursor.simulation)?].concat())
     }
 
-    fn preparations(&mut self, act: &Act, name: &str, simulation: &Simulation) -> Vec<Command> {
-        match (act.verb.does, act.role) {
+    fn preparations(&mut self, act: &Act, name: &str, simulation: &Simulation) -> Result<Vec<Command>, Diagnostic> {
+        Ok(match (act.verb.does, act.role) {
             (Verb::Begin | Verb::Send | Verb::Tombstone, _) => {
                 let spec = self.producer(name);
                 let own = self.clients.entry(name.to_owned()).or_default();
@@ -93,32 +95,34 @@ impl<'a> Stage<'a> {
                 }
             }
             (Verb::Clean, _) if self.story.infers && !self.story.acts.iter().any(|act| act.is(Verb::Roll)) => {
-                self.on_log(act, Verb::Roll, name, &simulation.snapshot(0))
+                self.on_log(act, Verb::Roll, name, &simulation.snapshot(0))?
             }
             (Verb::Reassign, _) if act.options.of_action().throttle.is_some() => {
-                let (mut snapshot, (topic, number)) = (simulation.snapshot(0), self.story.target(name));
-                let partitions =
-                    snapshot.topics.iter_mut().filter(|it| &*it.name == topic).flat_map(|it| &mut it.partitions);
-                for own in partitions.filter(|it| number.is_none_or(|number| number == it.partition)) {
-                    own.adding = replicas(act).into_iter().filter(|id| !own.replicas.contains(id)).collect();
+                let mut snapshot = simulation.snapshot(0);
+                for moved in self.reassignments(act, name, &snapshot)? {
+                    let topic = snapshot.topics.iter_mut().find(|it| *it.name == *moved.topic);
+                    let Some(own) = topic.and_then(|it| it.partitions.get_mut(moved.partition as usize)) else {
+                        continue;
+                    };
+                    own.adding = moved.replicas.into_iter().filter(|id| !own.replicas.contains(id)).collect();
                     own.replicas.extend(&own.adding);
                 }
                 throttle(act, &snapshot)
             }
             _ => Vec::new(),
-        }
+        })
     }
 
     /// Empty if the action makes no sense now.
     pub fn commands(&mut self, act: &Act, name: &str, cursor: &Cursor) -> Result<Vec<Command>, Diagnostic> {
-        let (does, client, simulation) = (act.verb.does, name.to_owned(), &cursor.simulation);
+        let (does, simulation) = (act.verb.does, &cursor.simulation);
         let infers = self.story.infers;
         if !infers && act.role == Role::Producer {
             self.recall(act, name, cursor);
         }
-        let links = |link: fn(String, String) -> Command| {
-            let brokers = simulation.snapshot(0).brokers;
-            Vec::from_iter(brokers.iter().map(|broker| link(name.to_owned(), format!("broker-{}", broker.id))))
+        let links = |ids: Vec<u32>| {
+            let brokers = Vec::from_iter(ids.into_iter().map(|id| NodeId::Broker { id }));
+            actions::on_links(does, name, &brokers, act.options.of_action().time.map(Duration))
         };
         let is_new = || !infers && !arrivals::exists(&simulation.snapshot(0), name);
         Ok(match (act.role, does) {
@@ -133,22 +137,24 @@ impl<'a> Stage<'a> {
                 let snapshot = &actions::with_share_members(simulation.snapshot(0));
                 commands_of(does, actions::consumer(State { snapshot, last: snapshot, starts: &cursor.starts }, name))
             }
+            (_, Verb::CutLink | Verb::SlowLink | Verb::HealLink) => links(ids(act.options.of_action().brokers)),
             (Role::Broker, verb) => on_broker(act, verb, names::broker(name).unwrap_or(0), &simulation.snapshot(0)),
             (Role::Rack, verb) => offered(&simulation.snapshot(0), verb, &|state| actions::rack(state, name)),
-            (Role::Topic | Role::Partition, _) => self.on_log(act, does, name, &simulation.snapshot(0)),
-            (Role::Cluster, _) => self.on_cluster(act, simulation),
-            (_, Verb::Freeze) => vec![Command::Freeze { client }],
-            (_, Verb::Unfreeze) => vec![Command::Thaw { client }],
+            (Role::Topic | Role::Partition, _) => self.on_log(act, does, name, &simulation.snapshot(0))?,
+            (Role::Cluster, _) => self.on_cluster(act, cursor)?,
+            (_, Verb::Freeze | Verb::Unfreeze) => from_table(does, name),
             (_, Verb::ResumeSending | Verb::ResumePolling) if is_frozen(&simulation.snapshot(0), name) => {
-                vec![Command::Thaw { client }]
+                from_table(Verb::Unfreeze, name)
             }
             (_, Verb::ResumeSending) if simulation.records_left(name) == Some(0) => Vec::new(),
-            (_, Verb::Isolate) => links(|from, to| Command::CutLink { from, to }),
-            (_, Verb::Reconnect) => links(|from, to| Command::HealLink { from, to }),
+            (_, Verb::Isolate | Verb::Reconnect) => {
+                links(simulation.snapshot(0).brokers.iter().map(|it| it.id).collect())
+            }
             (Role::Producer, _) => self.on_producer(act, name)?,
             (_, Verb::Rewind | Verb::SeekToEnd) => self.seek_all(act, name, &simulation.snapshot(0))?,
             (_, Verb::Pause | Verb::Resume) => Vec::from_iter(self.pause_or_resume(act, name, &simulation.snapshot(0))),
             (_, Verb::ResumePolling) => vec![resume(name, &simulation.snapshot(0))],
+            (_, Verb::Assign) => vec![self.assign(act, name, &simulation.snapshot(0))],
             _ => vec![self.on_consumer(act, name)?],
         })
     }
@@ -173,7 +179,7 @@ impl<'a> Stage<'a> {
             self.clients.entry(name.to_owned()).or_default().options.extend(&act.options);
         }
         let mut spec = self.producer(name)?;
-        let (own, producer, timeout_ms) = (self.clients.entry(name.to_owned()).or_default(), name.to_owned(), None);
+        let (own, producer) = (self.clients.entry(name.to_owned()).or_default(), name.to_owned());
         let is_transactional = spec.configs.contains_key(TRANSACTIONAL_ID);
         let encoding = act.options.of_producer().encoding.or(own.options.of_producer().encoding);
         let encoding = encoding.map(|encoding| encoding.value.to_owned());
@@ -206,7 +212,7 @@ impl<'a> Stage<'a> {
             Verb::StopSending | Verb::ResumeSending if own.stream.is_none() => return Ok(Vec::new()),
             Verb::StopSending => {
                 own.is_streaming = false;
-                Command::SetWorkload { producer, workload: None }
+                return Ok(from_table(Verb::StopSending, name));
             }
             Verb::ResumeSending => {
                 own.is_streaming = own.stream.as_ref().is_some_and(|it| sending::length(it).is_none());
@@ -221,16 +227,9 @@ impl<'a> Stage<'a> {
                 return Ok(actions::restart_producer(spec));
             }
             Verb::Begin => return Ok(own.begin(name)),
-            Verb::Commit => Command::CommitTransaction { producer, timeout_ms },
-            Verb::Abort => Command::AbortTransaction { producer, timeout_ms },
             Verb::DropResponse => engine::drop_response(name),
-            Verb::Close => Command::Close { producer, timeout_ms },
-            Verb::Crash => Command::Crash { client: producer },
-            Verb::Init if !std::mem::replace(&mut own.is_initialized, true) => {
-                Command::InitTransactions { producer, timeout_ms }
-            }
-            Verb::Flush => Command::Flush { producer, timeout_ms },
-            _ => return Ok(Vec::new()),
+            Verb::Init if std::mem::replace(&mut own.is_initialized, true) => return Ok(Vec::new()),
+            verb => return Ok(from_table(verb, name)),
         }])
     }
 
@@ -268,14 +267,23 @@ impl<'a> Stage<'a> {
         }
     }
 
+    fn assign(&self, act: &Act, name: &str, snapshot: &Snapshot) -> Command {
+        let partitions = act.options.of_send().topics.iter().flat_map(|target| {
+            let (topic, numbers) = self.partitions(target, snapshot);
+            numbers.map(move |number| format!("{topic}-{number}"))
+        });
+        Command::Assign { consumer: name.to_owned(), partitions: partitions.collect() }
+    }
+
     fn on_consumer(&mut self, act: &Act, name: &str) -> Result<Command, Diagnostic> {
+        if let Some(command) = from_table(act.verb.does, name).pop() {
+            return Ok(command);
+        }
         let (own, consumer, options) =
             (self.clients.entry(name.to_owned()).or_default(), name.to_owned(), &act.options);
         let usual = clients::processing(&own.options).unwrap_or_default();
         Ok(match act.verb.does {
-            Verb::Crash => Command::Crash { client: consumer },
-            Verb::Leave => Command::CloseConsumer { consumer, operation: None },
-            Verb::StopPolling => Command::StopPoll { consumer },
+            Verb::LeaveGroup => removal::leave_group(consumer),
             Verb::SlowDown => Command::SetProcessing {
                 consumer,
                 time: Duration(options.of_consumer().processing.unwrap_or(usual.0 + 3 * SECOND)),
@@ -283,13 +291,7 @@ impl<'a> Stage<'a> {
             Verb::SpeedUp => Command::SetProcessing { consumer, time: usual },
             Verb::Rewind => Command::SeekToBeginning { consumer, partitions: Vec::new() },
             Verb::SeekToEnd => Command::SeekToEnd { consumer, partitions: Vec::new() },
-            Verb::CommitOffsets => Command::CommitSync { consumer, offsets: None },
-            Verb::Subscribe => Command::Subscribe {
-                consumer,
-                topics: options.of_consumer().topics.to_vec(),
-                pattern: None,
-                re2j: None,
-            },
+            Verb::Subscribe => actions::subscribe(consumer, options.of_consumer().topics.to_vec()),
             Verb::Seek => {
                 let (topic, partition) = self.story.target(options.of_action().topic.unwrap_or_default());
                 Command::Seek {
@@ -306,47 +308,74 @@ impl<'a> Stage<'a> {
         })
     }
 
-    fn on_log(&self, act: &Act, does: Verb, name: &str, snapshot: &Snapshot) -> Vec<Command> {
-        let (name, number) = self.story.target(name);
-        let count = snapshot.topics.iter().find(|it| &*it.name == name).map_or(0, |it| it.partitions.len() as u32);
-        let (numbers, topic) = (number.map_or(0..count, |number| number..number + 1), || name.to_owned());
-        match does {
+    /// The partitions that the name of a topic or a partition stands for.
+    fn partitions<'n>(&self, name: &'n str, snapshot: &Snapshot) -> (&'n str, Range<u32>) {
+        let (topic, number) = self.story.target(name);
+        let count = snapshot.topics.iter().find(|it| &*it.name == topic).map_or(0, |it| it.partitions.len() as u32);
+        (topic, number.map_or(0..count, |number| number..number + 1))
+    }
+
+    fn on_log(&self, act: &Act, does: Verb, subject: &str, snapshot: &Snapshot) -> Result<Vec<Command>, Diagnostic> {
+        let ((name, numbers), own) = (self.partitions(subject, snapshot), act.options.of_action());
+        let topic = || name.to_owned();
+        let reassign = || {
+            let moved = self.reassignments(act, subject, snapshot);
+            moved.map(|partitions| Command::Reassign { partitions, allow_replication_factor_change: None })
+        };
+        Ok(match does {
             Verb::Set | Verb::AddPartition => {
-                let partitions = act.options.of_action().partitions.unwrap_or(count + 1) as i32;
-                let grows = act.grows() || act.options.of_action().partitions.is_some();
-                let grow = grows.then(|| Command::CreatePartitions { topic: topic(), partitions, assignment: None });
-                grow.into_iter().chain(alter(Some(topic()), &act.options)).collect()
+                let count = own.partitions.or(act.grows().then_some(numbers.end + 1));
+                let moved = own.replication_factor.map(|_| reassign()).transpose()?;
+                let grow = count.map(|count| actions::grow(name, count));
+                [moved, grow, alter(Some(topic()), None, &act.options)].into_iter().flatten().collect()
             }
-            Verb::Reassign => {
-                let partitions = numbers
-                    .map(|partition| Reassignment { topic: topic(), partition, replicas: replicas(act) })
-                    .collect();
-                vec![Command::Reassign { partitions, allow_replication_factor_change: None }]
-            }
+            Verb::Reassign => vec![reassign()?],
             Verb::DeleteRecords => {
-                let before_offset = act.options.of_action().before.map_or(-1, |offset| offset as i64);
+                let before_offset = own.before.map_or(-1, |offset| offset as i64);
                 numbers.map(|partition| Command::DeleteRecords { topic: topic(), partition, before_offset }).collect()
             }
-            Verb::Delete => vec![Command::DeleteTopic { topic: topic() }],
+            Verb::Delete => Vec::from_iter(does.command(Target::Topic(topic()))),
             verb => numbers
                 .flat_map(|number| offered(snapshot, verb, &|state| actions::partition(state, name, number)))
                 .collect(),
-        }
+        })
     }
 
-    fn on_cluster(&self, act: &Act, simulation: &Simulation) -> Vec<Command> {
-        let drain = |options| Command::SetBatchTime {
-            time: sending::batch_time(&self.story.opening(), options),
-            is_stalled: act.verb.does == Verb::Stall,
+    /// The new replicas of each partition: all listed brokers, unless the action gives a replication factor.
+    fn reassignments(&self, act: &Act, subject: &str, snapshot: &Snapshot) -> Result<Vec<Reassignment>, Diagnostic> {
+        let ((name, numbers), own) = (self.partitions(subject, snapshot), act.options.of_action());
+        let Some((factor, topic)) = own.replication_factor.zip(snapshot.topics.iter().find(|it| &*it.name == name))
+        else {
+            let moved = |partition| Reassignment { topic: name.to_owned(), partition, replicas: ids(own.replicas) };
+            return Ok(numbers.map(moved).collect());
         };
-        match act.verb.does {
-            Verb::Throttle => throttle(act, &simulation.snapshot(0)),
-            Verb::Set => alter(None, &act.options)
-                .into_iter()
-                .chain(act.options.of_cluster().drain.is_some().then(|| drain(&act.options)))
-                .collect(),
-            _ => vec![drain(&self.story.cluster)],
-        }
+        let all = placement::spread(snapshot, topic, &ids(own.replicas), factor.value)
+            .map_err(|message| factor.value_place.problem(message, "Use more brokers, or a lower factor."))?;
+        Ok(all.into_iter().filter(|moved| numbers.contains(&moved.partition)).collect())
+    }
+
+    fn on_cluster(&self, act: &Act, cursor: &Cursor) -> Result<Vec<Command>, Diagnostic> {
+        let limit = |time| Command::SetBatchTime { time, is_stalled: act.is(Verb::Stall) };
+        Ok(match act.verb.does {
+            Verb::Throttle => throttle(act, &cursor.simulation.snapshot(0)),
+            Verb::Set => {
+                let time = self.batch_time(&act.options, cursor)?;
+                let changes_limit = time.is_some() || act.options.unset().any(|name| name == DRAIN.0);
+                alter(None, None, &act.options).into_iter().chain(changes_limit.then(|| limit(time))).collect()
+            }
+            _ => vec![limit(self.batch_time(&self.story.cluster, cursor)?)],
+        })
+    }
+
+    /// The time for a batch at `drain`, which counts the records of a named producer as it runs now.
+    fn batch_time(&self, options: &Options, cursor: &Cursor) -> Result<Option<Duration>, Diagnostic> {
+        let own = options.of_cluster();
+        let Some(producer) = own.producer else { return Ok(sending::batch_time(&self.story.opening(), options)) };
+        let Some(batch) = cursor.full_batch(producer.value) else {
+            let message = format!("No producer named {} has sent a stream by then.", producer.value);
+            return Err(producer.value_place.problem(message, "Name one that sends with rate= or every=."));
+        };
+        Ok(own.drain.map(|drain| batch.time_at(drain)))
     }
 
     /// Whether records keep coming without end.
@@ -358,8 +387,13 @@ impl<'a> Stage<'a> {
 impl Client {
     fn begin(&mut self, name: &str) -> Vec<Command> {
         self.is_in_transaction = true;
-        vec![Command::BeginTransaction { producer: name.to_owned() }]
+        from_table(Verb::Begin, name)
     }
+}
+
+/// The command that the table of moves has for a client.
+fn from_table(verb: Verb, client: &str) -> Vec<Command> {
+    Vec::from_iter(verb.command(Target::Client(client.to_owned())))
 }
 
 /// A consumer that is polling already resumes all of its paused partitions.
@@ -377,6 +411,7 @@ fn on_broker(act: &Act, verb: Verb, broker: u32, snapshot: &Snapshot) -> Vec<Com
             return vec![Command::SlowDisk { broker, time: Duration(act.options.of_action().time.unwrap_or(SECOND)) }];
         }
         Verb::SpeedUp => return vec![Command::SlowDisk { broker, time: Duration::ZERO }],
+        Verb::Set => return Vec::from_iter(alter(None, Some(broker), &act.options)),
         Verb::Restart => Verb::Start,
         Verb::ResumeFetching if is_frozen => Verb::Unfreeze,
         verb => verb,
@@ -397,13 +432,14 @@ fn throttle(act: &Act, snapshot: &Snapshot) -> Vec<Command> {
     offered(snapshot, Verb::Throttle, &|state| vec![actions::throttle(state, rate)])
 }
 
-fn replicas(act: &Act) -> Vec<u32> {
-    act.options.of_action().replicas.iter().map(|id| *id as u32).collect()
+fn ids(numbers: &[u64]) -> Vec<u32> {
+    numbers.iter().map(|id| *id as u32).collect()
 }
 
-fn alter(topic: Option<String>, options: &Options) -> Option<Command> {
-    let (set, delete) = (configs::map(options), Vec::from_iter(options.unset().map(str::to_owned)));
-    (!set.is_empty() || !delete.is_empty()).then_some(Command::AlterConfigs { topic, broker: None, set, delete })
+fn alter(topic: Option<String>, broker: Option<u32>, options: &Options) -> Option<Command> {
+    let set = configs::map(options);
+    let delete = Vec::from_iter(options.unset().filter(|name| *name != DRAIN.0).map(str::to_owned));
+    (!set.is_empty() || !delete.is_empty()).then_some(Command::AlterConfigs { topic, broker, set, delete })
 }
 
 fn is_frozen(snapshot: &Snapshot, name: &str) -> bool {

@@ -49,7 +49,7 @@ pub fn around(story: &Story, solution: &[Act]) -> Vec<Offer> {
     for role in Role::ALL {
         let own = Vec::from_iter(solution.iter().filter(|act| act.role == role && act.verb.does != Verb::Wait));
         let Some(&first) = own.first() else { continue };
-        let others = likely_verbs(story, first).split(' ').filter_map(|word| role.verb(word));
+        let others = likely_verbs(story, first).iter().filter_map(|verb| role.syntax(*verb));
         let others = others.filter(|verb| own.iter().all(|act| act.verb.does != verb.does));
         let others = others.take(VERBS.saturating_sub(own.len()).max(1));
         let others = others.map(|verb| Act { verb, options: Options::default(), ..first.clone() });
@@ -83,19 +83,23 @@ pub fn wait(micros: u64, place: Place) -> Option<Act> {
     let (name, numbers) = ("time".to_owned(), vec![micros]);
     options.push(Some(Setting { name, place, value, numbers, rate: None, is_config: false, is_varied: false }));
     let (role, subjects) = (Role::Cluster, vec!["cluster".to_owned()]);
-    Some(Act { options, ..Act::new(place, role, subjects, role.verb("wait")?) })
+    Some(Act { options, ..Act::new(place, role, subjects, role.syntax(Verb::Wait)?) })
 }
 
-fn likely_verbs(story: &Story, act: &Act) -> &'static str {
+fn likely_verbs(story: &Story, act: &Act) -> &'static [Verb] {
     match act.role {
-        Role::Producer if story.view_id() == "transaction" => "commit abort crash restart flush",
-        Role::Producer => "flush restart crash drop-response",
-        Role::Consumer => "leave crash restart stop-polling rewind",
-        Role::Broker => "crash restart pause-fetching isolate stop",
-        Role::Rack => "fail restore",
-        Role::Topic | Role::Partition if story.view_id() == "storage" => "roll compact delete-records kill-leader",
-        Role::Topic | Role::Partition => "elect-preferred kill-leader elect-unclean roll",
-        Role::Cluster => "stall resume",
+        Role::Producer if story.view_id() == "transaction" => {
+            &[Verb::Commit, Verb::Abort, Verb::Crash, Verb::Restart, Verb::Flush]
+        }
+        Role::Producer => &[Verb::Flush, Verb::Restart, Verb::Crash, Verb::DropResponse],
+        Role::Consumer => &[Verb::Leave, Verb::Crash, Verb::Restart, Verb::StopPolling, Verb::Rewind],
+        Role::Broker => &[Verb::Kill, Verb::Restart, Verb::PauseFetching, Verb::Isolate, Verb::Stop],
+        Role::Rack => &[Verb::FailRack, Verb::RestoreRack],
+        Role::Topic | Role::Partition if story.view_id() == "storage" => {
+            &[Verb::Roll, Verb::Clean, Verb::DeleteRecords, Verb::KillLeader]
+        }
+        Role::Topic | Role::Partition => &[Verb::ElectPreferred, Verb::KillLeader, Verb::ElectUnclean, Verb::Roll],
+        Role::Cluster => &[Verb::Stall, Verb::Unstall],
     }
 }
 
@@ -133,7 +137,7 @@ fn with_other_numbers(story: &Story, act: &Act) -> Vec<Act> {
         return vec![act.clone()];
     };
     let step = (number / 4).max(1);
-    let grown = act.subjects.first().filter(|_| usual(act.verb.spellings) == "grow");
+    let grown = act.subjects.first().filter(|_| act.is(Verb::AddPartition));
     let least = grown.and_then(|name| find(&story.topics, name)).map_or(1, |topic| story.partition_count(topic) + 1);
     let below = ((number + act.place.line as u64) % 3).min(number.saturating_sub(least.into()) / step);
     let with = |place: u64| {
@@ -157,20 +161,27 @@ fn title(story: &Story, role: Role, name: &str) -> String {
     }
 }
 
+/// A move's label from the table. Arguments follow its spelling instead, as in "Grow to 6 partitions". A consumer that
+/// is added has a name already, so its button says "Join".
 pub fn label(act: &Act) -> String {
-    let verb = usual(act.verb.spellings);
-    let (mut words, mut destination, mut named) = (vec![verb.replace('-', " ")], None, Vec::new());
+    let verb = act.verb.does;
+    if act.options.0.is_empty() && verb != Verb::AddConsumer {
+        return verb.label().to_owned();
+    }
+    let (mut words, mut destination, mut named) = (vec![usual(verb.spellings()).replace('-', " ")], None, Vec::new());
     for setting in &act.options.0 {
         let (name, text) = (setting.name.as_str(), &setting.value.text);
         match (verb, name) {
-            ("send", "topic") | ("subscribe", _) => destination = Some(format!("to {text}")),
-            ("tombstone" | "seek", "topic") => destination = Some(format!("in {text}")),
-            ("grow", _) => words.push(format!("to {text} partitions")),
-            ("seek", _) => words.push(format!("to offset {text}")),
-            ("reassign", "replicas") => words.push(format!("to {text}")),
-            ("delete-records", _) => words.push(format!("before {text}")),
-            ("wait" | "slow-down", _) => words.extend(setting.numbers.iter().map(|micros| units::duration(*micros))),
-            ("throttle" | "pause" | "resume", _) | (_, "keys") => words.push(text.clone()),
+            (Verb::Send, "topic") | (Verb::Subscribe, _) => destination = Some(format!("to {text}")),
+            (Verb::Tombstone | Verb::Seek, "topic") => destination = Some(format!("in {text}")),
+            (Verb::AddPartition, _) => words.push(format!("to {text} partitions")),
+            (Verb::Seek, _) => words.push(format!("to offset {text}")),
+            (Verb::Reassign, "replicas") | (_, "brokers") => words.push(format!("to {text}")),
+            (Verb::DeleteRecords, _) => words.push(format!("before {text}")),
+            (Verb::Wait | Verb::SlowDown, _) => {
+                words.extend(setting.numbers.iter().map(|micros| units::duration(*micros)))
+            }
+            (Verb::Throttle | Verb::Pause | Verb::Resume | Verb::Assign, _) | (_, "keys") => words.push(text.clone()),
             _ => named.push(format!("{name}={text}")),
         }
     }

@@ -39,6 +39,8 @@ pub struct SizingOptions {
 pub struct ClusterOptions<'a> {
     pub racks: Option<Given<&'a Value>>,
     pub drain: Option<Rate>,
+    /// The producer whose records `drain` counts.
+    pub producer: Option<Given<&'a str>>,
     pub delay: Option<u64>,
     pub version: Option<KafkaVersion>,
 }
@@ -141,6 +143,8 @@ pub struct SendOptions<'a> {
     /// The delay before a stream's first record.
     pub after: Option<u64>,
     pub partition: Option<u32>,
+    /// The number of partitions that a stream writes to in turn.
+    pub spread: Option<u32>,
 }
 
 /// The arguments of the other verbs.
@@ -152,7 +156,10 @@ pub struct ActionOptions<'a> {
     pub before: Option<u64>,
     pub partitions: Option<u32>,
     pub replicas: &'a [u64],
+    pub replication_factor: Option<Given<usize>>,
     pub throttle: Option<Rate>,
+    /// The other ends of links.
+    pub brokers: &'a [u64],
 }
 
 impl Options {
@@ -201,6 +208,7 @@ impl Options {
             match setting.name.as_str() {
                 "racks" => cluster.racks = setting.given(&setting.value),
                 "drain" => cluster.drain = setting.rate,
+                "producer" => cluster.producer = setting.given(setting.text()),
                 "delay" => cluster.delay = Some(setting.number()),
                 "version" => cluster.version = KafkaVersion::from_text(setting.text()),
                 _ => {}
@@ -329,6 +337,7 @@ impl Options {
                 "every" => send.every = Some(setting.number()),
                 "count" => send.count = Some(setting.number()),
                 "size" => send.size = Some(setting.number()),
+                "spread" => send.spread = Some(setting.small_number()),
                 "burst" => send.burst = Some(setting.small_number()),
                 "after" => send.after = Some(setting.number()),
                 "skew" => send.skew_percent = Some(setting.small_number()),
@@ -350,6 +359,8 @@ impl Options {
                 "before" => action.before = Some(setting.number()),
                 "partitions" => action.partitions = Some(setting.small_number()),
                 "replicas" => action.replicas = &setting.numbers,
+                "replication-factor" => action.replication_factor = setting.given(setting.number() as usize),
+                "brokers" => action.brokers = &setting.numbers,
                 "throttle" => action.throttle = setting.rate,
                 _ => {}
             }

@@ -152,11 +152,14 @@ impl Reader<'_> {
         // A client that is not declared may have the name of a partition.
         let is_partition = self.role(word(1)) == Some(Role::Partition)
             && earlier.iter().flat_map(|it| &it.subjects).all(|name| name != word(1));
+        // A topic may be named like another thing's verb, as in `topic unsubscribes`.
+        let is_topic = is_one_of(word(0), "topic") && !is_known(0) && Role::Topic.verb(word(1)).is_none();
+        let is_name = !is_verb(word(1)) || (is_topic && !is_one_of(word(1), "send begin"));
         let (subject, verb) = match () {
             () if is_chained && is_partition && with_partitions(word(0)).is_some() => (None, 0),
             () if leads && has_object && (!is_chained || self.role(word(1)) != Some(Role::Topic)) => (Some(1), 0),
             () if leads || (is_chained && !is_known(0) && !is_verb(word(1)) && !is_one_of(word(0), NOUNS)) => (None, 0),
-            () if is_one_of(word(0), NOUNS) && terms.len() > 2 && !is_verb(word(1)) => (Some(1), 2),
+            () if is_one_of(word(0), NOUNS) && terms.len() > 2 && is_name => (Some(1), 2),
             () => (Some(0), 1),
         };
         let (mut subjects, place) = match (subject, earlier.last()) {
@@ -308,7 +311,7 @@ impl Reader<'_> {
             }
             let option = match usual(verb.options[index].0) {
                 "keys"
-                    if name == "send"
+                    if verb.does == Verb::Send
                         && words == 2
                         && picked.value.is_quoted
                         && !rest.iter().any(|it| is_one_of(&it.term.name, "value")) =>
@@ -316,8 +319,7 @@ impl Reader<'_> {
                     "value"
                 }
                 "group"
-                    if sentence.verb.starts_with(['c', 'C'])
-                        || is_one_of(&sentence.verb, "read reads")
+                    if is_one_of(&sentence.verb, "read reads consume consumes")
                         || self.role(&picked.value.items[0]) == Some(Role::Topic) =>
                 {
                     "topics"

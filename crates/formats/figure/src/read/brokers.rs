@@ -34,8 +34,10 @@ impl Needs {
             .map(|it| (&it.options, true))
             .chain(others.map(|it| (it, false)))
         {
-            for setting in
-                options.0.iter().filter(|it| matches!(it.name.as_str(), "replicas" | "leader" | "coordinator"))
+            for setting in options
+                .0
+                .iter()
+                .filter(|it| matches!(it.name.as_str(), "replicas" | "leader" | "coordinator" | "brokers"))
             {
                 let is_factor = is_topic && setting.numbers.len() == 1;
                 let list = if is_factor { &mut needs.counts } else { &mut needs.ids };

@@ -5,10 +5,8 @@ use engine::sorting::Order;
 use engine::{Command, Duration, Scenario};
 
 use crate::compile::ENDLESS;
+use crate::compile::rates::USUAL_INTERVAL;
 use crate::limits;
-
-/// The pace of a workload that sets none.
-const USUAL_INTERVAL: Duration = Duration::from_millis(500);
 
 pub fn is_same(one: &Command, other: &Command) -> bool {
     one == other || command(one.clone()) == command(other.clone())
@@ -49,6 +47,11 @@ pub fn command(mut command: Command) -> Command {
         Command::Producer(spec) => producer(spec),
         Command::Consumer(spec) => consumer(spec),
         Command::SetWorkload { workload: Some(own), .. } if !engine::resumes_sending(own) => workload(own),
+        Command::AlterTopicConfig { topic, name, value } => {
+            let set = engine::sorting::map(value.clone().map(|value| (name.clone(), value)));
+            let delete = Vec::from_iter(value.is_none().then(|| name.clone()));
+            return Command::AlterConfigs { topic: Some(topic.clone()), broker: None, set, delete };
+        }
         Command::Send { key_encoding, .. } => drop(key_encoding.take_if(|name| name == "text")),
         Command::Reassign { allow_replication_factor_change: is_allowed, .. } => _ = is_allowed.take_if(|is| *is),
         _ => {}

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use engine::command::ElectionKind;
+use engine::command::{ElectionKind, Reassignment};
 use engine::scenario::Workload;
+use engine::sorting::Order;
 use engine::{Command, Duration};
-use moves::actions::Verb;
+use moves::actions::{Target, Verb};
 
 use super::{Writer, clients, normal, quote};
 use crate::compile::{ENDLESS, numbered_values};
@@ -15,9 +16,13 @@ use crate::problem::Place;
 /// A shorter list is easier to read than its range.
 const RANGE_MIN: usize = 4;
 
+/// Microseconds as a decimal number of seconds.
+pub fn decimal_seconds(micros: u64) -> String {
+    units::decimal(micros, units::SECOND, 6).replace(',', "")
+}
+
 pub fn seconds(time: Duration) -> String {
-    let text = format!("{}.{:06}", time.0 / units::SECOND, time.0 % units::SECOND);
-    format!("{}s", text.trim_end_matches('0').trim_end_matches('.'))
+    format!("{}s", decimal_seconds(time.0))
 }
 
 pub fn duration(time: Duration) -> String {
@@ -70,52 +75,80 @@ pub fn propose(writer: &Writer, commands: &[&Command]) -> Vec<String> {
     phrases.extend(throttle(commands));
     phrases.extend(plain_moves(&command).into_iter().map(|(subject, verb)| action(&subject, verb)));
     phrases.extend(of_client(writer, &command).or_else(|| of_cluster(&command)));
-    phrases.extend(clients::starts(writer, &command));
+    phrases.extend(match &command {
+        Command::Reassign { partitions, .. } => reassignments(partitions),
+        Command::SetBatchTime { time: Some(time), .. } => drains(writer, *time),
+        _ => clients::starts(writer, &command),
+    });
+    phrases.extend(links(commands));
     phrases
 }
 
 /// The moves without arguments that may start with a command.
 fn plain_moves(command: &Command) -> Vec<(String, Verb)> {
-    let of_broker = |id: &u32, verb| vec![(format!("broker-{id}"), verb)];
     let of = |name: &str, verb| vec![(name.to_owned(), verb)];
+    if let Some((verb, target)) = Verb::of(command.clone()) {
+        return match target {
+            // A broker that starts may be a new one, which is declared instead.
+            Target::Broker(_) if verb == Verb::Start => Vec::new(),
+            Target::Broker(id) => of(&format!("broker-{id}"), verb),
+            Target::Cluster => of("cluster", verb),
+            Target::Client(name) | Target::Topic(name) => of(&name, verb),
+            Target::Partition(topic, number) => of(&format!("{topic}-{number}"), verb),
+            Target::Link(from, _) => of(&from, if verb == Verb::CutLink { Verb::Isolate } else { Verb::Reconnect }),
+        };
+    }
     match command {
-        Command::KillBroker { broker } => of_broker(broker, Verb::Kill),
-        Command::StopBroker { broker } => of_broker(broker, Verb::Stop),
-        Command::PauseBroker { broker } => of_broker(broker, Verb::Freeze),
-        Command::ResumeBroker { broker } => of_broker(broker, Verb::Unfreeze),
-        Command::HoldFetches { broker } => of_broker(broker, Verb::PauseFetching),
-        Command::FetchOnce { broker } => of_broker(broker, Verb::FetchOnce),
-        Command::ReleaseFetches { broker } => of_broker(broker, Verb::ResumeFetching),
-        Command::SlowDisk { broker, .. } => of_broker(broker, Verb::SpeedUp),
-        Command::CutLink { from, .. } => of(from, Verb::Isolate),
-        Command::HealLink { from, .. } => of(from, Verb::Reconnect),
-        Command::Crash { client } => of(client, Verb::Crash),
-        Command::Freeze { client } => of(client, Verb::Freeze),
-        Command::Thaw { client } => of(client, Verb::Unfreeze),
-        Command::InitTransactions { producer, .. } => of(producer, Verb::Init),
-        Command::BeginTransaction { producer } => of(producer, Verb::Begin),
-        Command::CommitTransaction { producer, .. } => of(producer, Verb::Commit),
-        Command::AbortTransaction { producer, .. } => of(producer, Verb::Abort),
-        Command::Flush { producer, .. } => of(producer, Verb::Flush),
-        Command::Close { producer, .. } => of(producer, Verb::Close),
-        Command::SetWorkload { producer, workload: None } => of(producer, Verb::StopSending),
+        Command::SlowDisk { broker, .. } => of(&format!("broker-{broker}"), Verb::SpeedUp),
         Command::SetWorkload { producer, .. } => of(producer, Verb::ResumeSending),
-        Command::CloseConsumer { consumer, .. } => of(consumer, Verb::Leave),
-        Command::StopPoll { consumer } => of(consumer, Verb::StopPolling),
-        Command::ResumePoll { consumer } => of(consumer, Verb::ResumePolling),
-        Command::CommitSync { consumer, .. } => of(consumer, Verb::CommitOffsets),
+        Command::CloseConsumer { consumer, .. } => of(consumer, Verb::LeaveGroup),
         Command::Seek { consumer, .. } | Command::SeekToBeginning { consumer, .. } => of(consumer, Verb::Rewind),
         Command::SeekToEnd { consumer, .. } => of(consumer, Verb::SeekToEnd),
         Command::SetProcessing { consumer, .. } => [of(consumer, Verb::SlowDown), of(consumer, Verb::SpeedUp)].concat(),
-        Command::DeleteTopic { topic } => of(topic, Verb::Delete),
-        Command::RollSegment { topic, partition } => of(&format!("{topic}-{partition}"), Verb::Roll),
-        Command::CleanLog { topic, partition } => of(&format!("{topic}-{partition}"), Verb::Clean),
         Command::ElectLeaders { election, partitions: Some(partitions) } => {
             let verb = if *election == ElectionKind::Unclean { Verb::ElectUnclean } else { Verb::ElectPreferred };
             partitions.iter().take(1).map(|it| (format!("{}-{}", it.topic, it.partition), verb)).collect()
         }
         other => engine::response_dropped_by(other).map_or_else(Vec::new, |name| of(name, Verb::DropResponse)),
     }
+}
+
+/// One phrase for the first commands that do the same to a node's links to brokers.
+fn links(commands: &[&Command]) -> Option<String> {
+    let parts = |command: &&Command| match command {
+        Command::CutLink { from, to } => Some((action(from, Verb::CutLink), to.clone(), None)),
+        Command::HealLink { from, to } => Some((action(from, Verb::HealLink), to.clone(), None)),
+        Command::SlowLink { from, to, delay } => Some((action(from, Verb::SlowLink), to.clone(), Some(*delay))),
+        _ => None,
+    };
+    let (head, _, delay) = parts(commands.first()?)?;
+    let alike = commands.iter().map_while(parts).take_while(|(own, _, time)| *own == head && *time == delay);
+    let brokers = list(alike.map(|(_, to, _)| to).take_while(|to| names::broker(to).is_some()));
+    Some(format!("{head} {brokers}{}", option("delay", delay.map(duration))))
+}
+
+fn reassignments(partitions: &[Reassignment]) -> Vec<String> {
+    let Some(first) = partitions.first() else { return Vec::new() };
+    let subject =
+        if partitions.len() == 1 { format!("{}-{}", first.topic, first.partition) } else { first.topic.clone() };
+    let mut brokers = Vec::new();
+    for id in partitions.iter().flat_map(|moved| &moved.replicas) {
+        if !brokers.contains(id) {
+            brokers.push(*id);
+        }
+    }
+    let listed = format!("{} {}", action(&subject, Verb::Reassign), list(brokers));
+    let factor = option("replication-factor", Some(first.replicas.len()));
+    vec![listed.clone(), action(&subject, Verb::Set) + &factor, listed + &factor]
+}
+
+/// The cluster's limit as a rate of each producer's records. The roundest rate is probably the one that was typed.
+fn drains(writer: &Writer, time: Duration) -> Vec<String> {
+    let producers = writer.cursor.names.producers.iter();
+    let mut rates =
+        Vec::from_iter(producers.filter_map(|it| Some((writer.cursor.full_batch(it)?.rate(time), quote(it)))));
+    rates.order_by_key(|(rate, _)| rate.replace('0', "").len());
+    rates.iter().map(|(rate, name)| format!("{} drain={rate} producer={name}", action("cluster", Verb::Set))).collect()
 }
 
 fn throttle(commands: &[&Command]) -> Option<String> {
@@ -134,8 +167,9 @@ fn of_cluster(command: &Command) -> Option<String> {
         Command::CreatePartitions { topic, partitions, .. } => {
             format!("{} {partitions}", action(topic, Verb::AddPartition))
         }
-        Command::AlterConfigs { topic, set, delete, .. } => {
-            action(topic.as_deref().unwrap_or("cluster"), Verb::Set)
+        Command::AlterConfigs { topic, broker, set, delete } => {
+            let owner = topic.clone().or(broker.map(|id| format!("broker-{id}")));
+            action(owner.as_deref().unwrap_or("cluster"), Verb::Set)
                 + &configs(set)
                 + &option("unset", Some(list(delete)))
         }
@@ -143,15 +177,7 @@ fn of_cluster(command: &Command) -> Option<String> {
             action(&format!("{topic}-{partition}"), Verb::DeleteRecords)
                 + &option("before", u64::try_from(*before_offset).ok())
         }
-        Command::Reassign { partitions, .. } => {
-            let first = partitions.first()?;
-            let subject = if partitions.len() == 1 {
-                format!("{}-{}", first.topic, first.partition)
-            } else {
-                first.topic.clone()
-            };
-            format!("{} {}", action(&subject, Verb::Reassign), list(&first.replicas))
-        }
+        Command::SetBatchTime { time: None, .. } => action("cluster", Verb::Set) + " unset=drain",
         Command::SlowDisk { broker, time } => {
             format!("{} {}", action(&format!("broker-{broker}"), Verb::SlowDown), duration(*time))
         }
@@ -177,6 +203,7 @@ fn of_client(writer: &Writer, command: &Command) -> Option<String> {
         Command::Subscribe { consumer, topics, .. } => {
             format!("{} {}", action(consumer, Verb::Subscribe), list(topics))
         }
+        Command::Assign { consumer, partitions } => format!("{} {}", action(consumer, Verb::Assign), list(partitions)),
         Command::Pause { consumer, partitions } => format!("{} {}", action(consumer, Verb::Pause), list(partitions)),
         Command::Resume { consumer, partitions } => format!("{} {}", action(consumer, Verb::Resume), list(partitions)),
         _ => return None,
@@ -198,6 +225,7 @@ pub fn stream(writer: &Writer, producer: &str, workload: &Workload) -> String {
     let values = if workload.values == numbered_values() { &[][..] } else { &workload.values };
     let parts = [
         records(&workload.keys, values),
+        option("value", (workload.values.is_empty() && workload.value_size.is_none()).then_some("null")),
         option("size", workload.value_size),
         option("every", workload.every.map(duration)),
         option("rate", workload.rate.map(|rate| format!("{rate}/s"))),
@@ -207,6 +235,7 @@ pub fn stream(writer: &Writer, producer: &str, workload: &Workload) -> String {
         option("skew", workload.skew_percent),
         option("per-transaction", workload.records_per_transaction),
         option("partition", workload.partition),
+        option("spread", workload.partitions),
         encoding(writer, &workload.key_encoding),
     ];
     format!("{} {}{}", action(producer, Verb::Send), quote(&workload.topic), parts.concat())

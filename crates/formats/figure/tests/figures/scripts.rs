@@ -1,7 +1,7 @@
 //! Timed declarations, `infer=off`, positions within an instant, and writing a run as text.
 
 use engine::{Command, Scenario, Time, Timeline};
-use figure::script::{Line, of_run, with_choices};
+use figure::script::{Line, Writer, of_run, with_choices};
 use run_stats::RunStats;
 
 use crate::{assert_hold, check, compile};
@@ -88,6 +88,9 @@ fn a_mistake_on_a_timed_line_is_named() {
         ("5s partition t-0 leader=2", "start of a run"),
         ("5s+x broker-1 crash", "not a valid time"),
         ("group A", "no topic"),
+        ("5s broker-1 cut-link", "missing its brokers"),
+        ("5s cluster set drain=5/s producer=p", "No producer named p"),
+        ("5s t reassign 1,2 rf=3", "3 replicas on 2 brokers"),
     ] {
         let errors = check(&format!("overview\n{line}")).expect_err(line);
         assert!(errors[0].message.contains(words) && errors[0].line == Some(2), "{line}: {errors:?}");
@@ -180,4 +183,23 @@ fn a_readers_choices_become_the_first_values() {
     }
     let chosen = with_choices(text, &[2]);
     assert!(chosen.contains("=12 | 6 | 3 # a | b\n") && chosen.ends_with("=12|6|3"), "{chosen}");
+}
+
+#[test]
+fn a_move_is_written_as_it_was_typed() {
+    const START: &str = "overview\ntopic t\nproducer p\nconsumer A";
+    let before = run(scenario(START), 1_500);
+    for line in [
+        "p cut-link broker-2",
+        "p slow-link broker-1,broker-3 delay=500ms",
+        "A heal-link broker-2",
+        "A unsubscribe",
+        "A assign t-0,t-2",
+        "p send t a value=null rate=5/s spread=2",
+    ] {
+        let (writer, mut live) = (Writer::new(&before, START), before.clone());
+        writer.commands(line).expect(line).into_iter().for_each(|command| _ = live.submit(command).expect(line));
+        let written = writer.lines(live.commands(), None);
+        assert_eq!(written[0].split_once(' ').map(|(_, phrase)| phrase), Some(line));
+    }
 }

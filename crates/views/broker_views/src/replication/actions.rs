@@ -130,7 +130,10 @@ pub fn of_minimum(model: &Model<'_>) -> Menu {
 /// A running producer cannot change its `acks`, so it is restarted.
 pub fn other_acks(model: &Model<'_>, producer: &ProducerSnapshot) -> Menu {
     let mut menu = Menu::new();
-    let spec = model.input.run().scenario.producers.iter().find(|spec| *spec.name == *producer.name);
+    let run = model.input.run();
+    // In the playground, a producer may have been added or changed since the start.
+    let latest = run.starts.producer(&producer.name, run.snapshot.moment).filter(|_| model.input.subject.is_playground);
+    let spec = latest.as_ref().or(run.scenario.producers.iter().find(|spec| *spec.name == *producer.name));
     // Transactions, and idempotence that was asked for, need `acks=all`.
     let is_bound = producer.transactional_id.is_some() || producer.configs.contains_key("enable.idempotence");
     for acks in ["0", "1", "all"].into_iter().filter(|acks| !is_bound && *acks != acks_of(producer)) {

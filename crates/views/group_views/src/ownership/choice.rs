@@ -120,18 +120,11 @@ pub fn group_offer(input: &Input<'_>) -> Option<Segment> {
     let run = input.run();
     let existing = run.snapshot.topics.iter().find(|topic| !topic.is_internal);
     let topic = existing.map_or("orders", |topic| &*topic.name).to_owned();
-    let create = |topic: &str, partitions: i32, replication_factor: Option<i32>| Command::CreateTopic {
-        topic: topic.to_owned(),
-        partitions: Some(partitions),
-        replication_factor,
-        assignment: None,
-        configs: BTreeMap::new(),
-    };
+    let create = |topic: &str, partitions| moves::actions::new_topic(run.snapshot, topic, partitions);
     // A cluster that is too small to create the offsets topic has no coordinator without help.
     let lacks_offsets = run.snapshot.brokers.len() < engine::brokers_needed(OFFSETS, &run.scenario.cluster) as usize
         && run.snapshot.topics.iter().all(|topic| &*topic.name != OFFSETS);
-    let creation =
-        [existing.is_none().then(|| create(&topic, 6, None)), lacks_offsets.then(|| create(OFFSETS, 50, Some(1)))];
+    let creation = [existing.is_none().then(|| create(&topic, 6)), lacks_offsets.then(|| create(OFFSETS, 50))];
     let is_free = |name: &String| {
         run.last.consumers.iter().all(|consumer| *consumer.name != **name)
             && run.last.producers.iter().all(|producer| *producer.name != **name)

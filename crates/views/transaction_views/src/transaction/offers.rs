@@ -43,13 +43,7 @@ pub fn add_producer(input: &Input<'_>) -> Option<Segment> {
     let name = input.run().state().unused_name(names);
     let existing = input.run().snapshot.topics.iter().find(|topic| !topic.is_internal);
     let topic = existing.map_or("orders", |topic| &topic.name);
-    let mut commands = Vec::from_iter(existing.is_none().then(|| Command::CreateTopic {
-        topic: topic.to_owned(),
-        partitions: Some(2),
-        replication_factor: None,
-        assignment: None,
-        configs: BTreeMap::new(),
-    }));
+    let mut commands = Vec::from_iter(existing.is_none().then(|| actions::new_topic(input.run().snapshot, topic, 2)));
     commands.extend(actions::restart_producer(ProducerSpec {
         name: name.clone(),
         client: "java".to_owned(),

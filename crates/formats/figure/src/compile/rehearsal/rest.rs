@@ -88,7 +88,7 @@ impl Watch {
         let transaction = config(options, "transaction.timeout.ms", 60) + 10 * SECOND;
         let session = config(options, "session.timeout.ms", 45).max(config(options, "consumer.session.timeout.ms", 45));
         let timeout = match (act.role, act.verb.does) {
-            (Role::Producer, Verb::Crash | Verb::Freeze | Verb::Isolate) => transaction,
+            (Role::Producer, Verb::Crash | Verb::Freeze | Verb::Isolate | Verb::CutLink) => transaction,
             (Role::Producer, _) if options.config("transaction.timeout.ms").is_some() => transaction,
             (Role::Producer, _) => config(options, "linger.ms", 0),
             (Role::Consumer, Verb::StopPolling) => config(options, "max.poll.interval.ms", 300),

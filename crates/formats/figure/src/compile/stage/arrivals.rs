@@ -7,10 +7,9 @@ use std::rc::Rc;
 
 use course::Diagnostic;
 use engine::scenario::{ConsumerSpec, ShareConsumerSpec};
-use engine::snapshot::BrokerState;
 use engine::transaction::ClientState;
 use engine::{Command, Snapshot};
-use moves::actions::Verb;
+use moves::actions::{self, Verb};
 use moves::variation;
 
 use super::Stage;
@@ -21,7 +20,6 @@ use crate::story::{Act, Thing, find, split_partition};
 use crate::verbs::Role;
 
 const USUAL_PARTITIONS: u32 = 3;
-const USUAL_REPLICAS: usize = 3;
 
 impl Stage<'_> {
     /// Takes what is known about a producer from the run, or from the line that first mentions it.
@@ -94,7 +92,7 @@ impl Stage<'_> {
         let (snapshot, topic) = (cursor.simulation.snapshot(0), act.options.of_topic());
         Ok(match act.role {
             Role::Topic if has_topic(&snapshot, name) && !act.options.0.is_empty() && topic.replicas.is_empty() => {
-                self.on_log(act, Verb::Set, name, &snapshot)
+                self.on_log(act, Verb::Set, name, &snapshot)?
             }
             Role::Topic => {
                 vec![create_topic(name, topic.partitions.unwrap_or(USUAL_PARTITIONS), &act.options, &snapshot)]
@@ -176,9 +174,8 @@ fn create_topic(name: &str, count: u32, options: &Options, snapshot: &Snapshot) 
     if options.of_topic().compact == Some(true) {
         configs.entry("cleanup.policy".to_owned()).or_insert("compact".to_owned());
     }
-    let running = snapshot.brokers.iter().filter(|broker| broker.state == BrokerState::Running).count();
     let (replication_factor, assignment) = match options.of_topic().replicas {
-        [] => (Some(running.clamp(1, USUAL_REPLICAS) as i32), None),
+        [] => (Some(actions::usual_replication_factor(snapshot)), None),
         [factor] => (Some(*factor as i32), None),
         ids => (None, Some(vec![ids.iter().map(|id| *id as u32).collect(); count as usize])),
     };
