@@ -4,13 +4,13 @@ use std::collections::BTreeSet;
 
 use engine::limits::PARTITIONS_MAX;
 use engine::{InputError, Snapshot};
-use figure::script::quote;
+use figure::script::{Pace, quote};
 use moves::actions::Starts;
 use moves::variation;
 use player::Player;
 
 use crate::cards::{MEMBERS_MAX, SAMPLE_KEYS};
-use crate::fields::{self, Entry, Field, Pace, Property, invalid};
+use crate::fields::{self, Entry, Field, Property, invalid};
 use crate::{commands, names};
 
 const TOPIC_NAMES: [&str; 3] = ["orders", "payments", "events"];
@@ -203,7 +203,7 @@ impl Form {
     /// The keys and the rate of a `send`.
     fn stream(&self) -> Result<String, InputError> {
         let keys = Vec::from_iter(fields::items(self.value(Property::Keys)).iter().map(|key| quote(key))).join(",");
-        let pace = match Pace::read(self.value(Property::Rate))? {
+        let pace = match fields::pace(self.value(Property::Rate))? {
             Some(Pace::PerSecond(rate)) => format!("rate={rate}/s"),
             Some(Pace::Every(interval)) => format!("every={}", fields::duration_text(interval).replace([' ', ','], "")),
             None => return Err(invalid("Enter a rate, such as 6000/s or every 2.5 ms.")),

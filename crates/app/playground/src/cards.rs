@@ -57,7 +57,7 @@ pub struct Card {
     pub detail: String,
     /// What is not modelled of its client library.
     pub caveat: Option<String>,
-    /// Where a group keeps its offsets.
+    /// Where a group keeps its offsets, or what cannot change about a broker.
     pub note: Option<String>,
     /// What Rename changes, if it has a name of its own.
     pub name: Option<String>,
@@ -163,7 +163,7 @@ pub fn card(player: &Player, snapshot: &Snapshot, id: &str, menu: &[Segment]) ->
     let id: ItemId = id.parse().ok()?;
     let state = State { snapshot, last: snapshot, starts: &starts(player) };
     let mut card = match id {
-        ItemId::Broker(id) | ItemId::BrokerPart(id, _) => cluster::broker(state, id),
+        ItemId::Broker(id) | ItemId::BrokerPart(id, _) => cluster::broker(player.timeline(0).scenario(), state, id),
         ItemId::Topic(name) => cluster::topic(state, &name),
         ItemId::Partition(name) => cluster::partition(state, &name),
         ItemId::Link { partition, client } => cluster::link(snapshot, &partition, &client),

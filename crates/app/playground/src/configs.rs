@@ -7,9 +7,9 @@ mod owner;
 mod rows;
 mod values;
 
-pub(crate) use change::commands;
 pub use change::{Edit, blamed, change};
 pub use owner::Owner;
+pub(crate) use owner::RACK;
 pub use rows::{Row, Sheet};
 
 /// When edited configs take effect.

@@ -9,10 +9,8 @@ use engine::event::TopicPartition;
 use engine::scenario::Scripted;
 use engine::timeline::TimedCommand;
 use engine::{Command, Duration, Moment, Scenario, Timeline};
-use figure::script::{Line, quote};
+use figure::script::{Line, decimal_seconds, quote};
 use player::{LessonRunner, Opening, Player, RunStats, Sandbox};
-
-use crate::fields::seconds;
 
 use crate::Workbench;
 
@@ -55,7 +53,7 @@ impl Embed {
         let state = |player: &Player| (player.runs.position(), player.timeline(0).trace_hash());
         if state(&shown) != state(player) {
             shown.seek(player.now());
-            attributes.push(("t", seconds(player.now().0)));
+            attributes.push(("t", decimal_seconds(player.now().0)));
         }
         let is_same = widget.settings() == runner.settings()
             && shown.timeline(0).commands().len() == player.timeline(0).commands().len()
@@ -136,7 +134,7 @@ pub fn figure_on_screen(bench: &Workbench, player: &Player) -> Result<String, St
     let text = bench.figure_text(player, player.view())?;
     let mut lines = Vec::from_iter(text.lines().map(str::to_owned));
     let is_rewound = !player.timeline(0).later_commands().is_empty() && player.now().0 > 0;
-    let at = is_rewound.then(|| ("at", format!("{}s", seconds(player.now().0))));
+    let at = is_rewound.then(|| ("at", format!("{}s", decimal_seconds(player.now().0))));
     // A figure can focus only on what its text names, so not on an internal topic.
     let is_named = |name: &str| text.split([' ', '\n', ',', '=', ';']).any(|word| word == name);
     let is_known = |part: &str| is_named(part) || TopicPartition::split(part).is_some_and(|(topic, _)| is_named(topic));

@@ -1,10 +1,8 @@
 //! The fields of cards and of the Add menu, and reading their values as people write them.
 
-use std::fmt;
-
-use engine::scenario::Workload;
 use engine::{Duration, InputError, Snapshot};
-use units::{HOUR, Rate, SECOND};
+use figure::script::Pace;
+use units::{HOUR, Rate};
 
 /// What a field sets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,6 +31,10 @@ pub enum Property {
     Config(&'static str),
     /// A config in milliseconds, which is typed with a unit.
     TimeConfig(&'static str),
+    /// A config in bytes, which is typed with a unit.
+    SizeConfig(&'static str),
+    /// A broker config that cannot change while the broker runs, so it is set from the start.
+    StaticConfig(&'static str),
 }
 
 /// How a value is entered. A choice is a value and its label.
@@ -108,75 +110,38 @@ pub(crate) fn duration(text: &str) -> Result<Duration, InputError> {
     units::parse_duration(text.trim()).map(Duration).ok_or_else(wrong)
 }
 
+pub(crate) fn size(text: &str) -> Result<u32, InputError> {
+    let size = units::parse_size(text).and_then(|size| u32::try_from(size).ok());
+    size.ok_or_else(|| invalid(format!("\"{text}\" is not a size. Write it like 500 B or 1 KiB.")))
+}
+
 /// The usual spelling of a duration, unless that would round it.
 pub(crate) fn duration_text(time: Duration) -> String {
     let short = units::short_duration(time.0);
     if units::parse_duration(&short) == Some(time.0) { short } else { time.to_string() }
 }
 
-/// Microseconds as a decimal number of seconds.
-pub(crate) fn seconds(micros: u64) -> String {
-    let seconds = format!("{}.{:06}", micros / 1_000_000, micros % 1_000_000);
-    seconds.trim_end_matches('0').trim_end_matches('.').to_owned()
-}
-
-/// How often a record is sent or accepted.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Pace {
-    PerSecond(u32),
-    Every(Duration),
-}
-
-impl Pace {
-    pub fn of(workload: &Workload) -> Pace {
-        let (burst, every) = (workload.burst.unwrap_or(1).max(1), workload.every.unwrap_or(Duration::from_millis(500)));
-        match workload.rate {
-            Some(rate) => Pace::PerSecond(rate.saturating_mul(burst)),
-            None if burst == 1 => Pace::Every(every),
-            None => Pace::of_records(burst.into(), every),
-        }
-    }
-
-    /// So many records in this time. From 100 a second, rounding changes a rate by less than 1%.
-    pub fn of_records(records: u64, time: Duration) -> Pace {
-        let (scaled, time) = (records.saturating_mul(SECOND), time.0.max(1));
-        match scaled.saturating_add(time / 2) / time {
-            rate if rate >= 100 || scaled.is_multiple_of(time) => Pace::PerSecond(rate.try_into().unwrap_or(u32::MAX)),
-            _ => Pace::Every(Duration(time / records)),
-        }
-    }
-
-    /// Reads `6000/s`, `30 records per minute` or `every 2.5 ms`. `None` for a blank or a rate of zero.
-    pub fn read(text: &str) -> Result<Option<Pace>, InputError> {
-        let words = text.to_lowercase().replace('/', " / ");
-        let words =
-            words.split_whitespace().filter(|word| !["record", "message", "msg"].contains(&word.trim_end_matches('s')));
-        let plain = String::from_iter(words.map(|word| if ["per", "a", "an"].contains(&word) { "/" } else { word }));
-        let interval = match plain.strip_prefix("every") {
-            Some(unit) if unit.starts_with(char::is_alphabetic) => format!("1{unit}"),
-            rest => rest.unwrap_or(&plain).to_owned(),
-        };
-        match (units::parse_rate(&plain, HOUR), units::parse_duration(&interval)) {
-            _ if text.trim().is_empty() => Ok(None),
-            (Some(Rate::Records(records)), _) => Ok((records > 0).then(|| Pace::of_records(records, Duration(HOUR)))),
-            (_, Some(micros @ 1..)) => Ok(Some(Pace::Every(Duration(micros)))),
-            _ => Err(invalid(format!("\"{text}\" is not a rate. Write it like 6000/s or every 2.5 ms."))),
-        }
-    }
-
-    pub fn time_for(self, records: u64) -> Duration {
-        match self {
-            Pace::PerSecond(rate) => Duration((records * SECOND / u64::from(rate)).max(1)),
-            Pace::Every(interval) => Duration(interval.0.saturating_mul(records)),
-        }
+/// Reads `6000/s`, `30 records per minute` or `every 2.5 ms`. `None` for a blank or a rate of zero.
+pub(crate) fn pace(text: &str) -> Result<Option<Pace>, InputError> {
+    let words = text.to_lowercase().replace('/', " / ");
+    let words =
+        words.split_whitespace().filter(|word| !["record", "message", "msg"].contains(&word.trim_end_matches('s')));
+    let plain = String::from_iter(words.map(|word| if ["per", "a", "an"].contains(&word) { "/" } else { word }));
+    let interval = match plain.strip_prefix("every") {
+        Some(unit) if unit.starts_with(char::is_alphabetic) => format!("1{unit}"),
+        rest => rest.unwrap_or(&plain).to_owned(),
+    };
+    match (units::parse_rate(&plain, HOUR), units::parse_duration(&interval)) {
+        _ if text.trim().is_empty() => Ok(None),
+        (Some(Rate::Records(records)), _) => Ok((records > 0).then(|| Pace::of_records(records, Duration(HOUR)))),
+        (_, Some(micros @ 1..)) => Ok(Some(Pace::Every(Duration(micros)))),
+        _ => Err(invalid(format!("\"{text}\" is not a rate. Write it like 6000/s or every 2.5 ms."))),
     }
 }
 
-impl fmt::Display for Pace {
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Pace::PerSecond(rate) => write!(out, "{rate}/s"),
-            Pace::Every(interval) => write!(out, "every {}", duration_text(*interval)),
-        }
+pub(crate) fn pace_text(pace: Pace) -> String {
+    match pace {
+        Pace::PerSecond(rate) => format!("{rate}/s"),
+        Pace::Every(interval) => format!("every {}", duration_text(interval)),
     }
 }

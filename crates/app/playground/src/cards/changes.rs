@@ -6,9 +6,9 @@ use moves::actions::{self, State, removal};
 use player::Player;
 
 use super::{gone, members, placement, producers, starts, workload};
-use crate::configs::{self, Edit, Owner};
+use crate::configs::{self, Edit, Owner, When};
 use crate::fields::{self, Property, invalid};
-use crate::{Entity, commands};
+use crate::{Change, Entity, commands};
 
 fn producer<'a>(snapshot: &'a Snapshot, name: &str) -> Result<&'a ProducerSnapshot, InputError> {
     snapshot.producers.iter().rfind(|producer| *producer.name == *name).ok_or_else(gone)
@@ -18,37 +18,48 @@ fn consumer<'a>(snapshot: &'a Snapshot, name: &str) -> Result<&'a ConsumerSnapsh
     snapshot.consumers.iter().rfind(|consumer| *consumer.name == *name).ok_or_else(gone)
 }
 
-/// The commands that give a field of an entity's card a new value at the playhead.
+/// The change that gives a field of an entity's card a new value.
 ///
 /// # Errors
 /// The text is invalid, or Kafka would refuse the change.
-pub fn configure(player: &Player, entity: &Entity, property: Property, text: &str) -> Result<Vec<Command>, InputError> {
-    let (run, snapshot, text) = (player.timeline(0), &player.snapshot(0, 0), text.trim());
+pub fn configure(player: &Player, entity: &Entity, property: Property, text: &str) -> Result<Change, InputError> {
+    let (run, text) = (player.timeline(0), text.trim());
+    let has_unit = !text.is_empty() && text.parse::<i64>().is_err();
+    let (name, value, when) = match property {
+        Property::TimeConfig(name) if has_unit => (name, fields::duration(text)?.millis().to_string(), When::Now),
+        Property::SizeConfig(name) if has_unit => (name, fields::size(text)?.to_string(), When::Now),
+        Property::Config(name) | Property::TimeConfig(name) | Property::SizeConfig(name) => {
+            (name, text.to_owned(), When::Now)
+        }
+        Property::StaticConfig(name) => (name, text.to_owned(), When::FromStart),
+        _ => return commands_for(player, entity, property, text).map(Change::Commands),
+    };
+    let owner = Owner::all(&run.snapshot(0)).into_iter().find(|owner| owner.is(entity)).ok_or_else(gone)?;
+    configs::change(run, &owner, when, &[Edit { name: name.to_owned(), value }])
+}
+
+/// The commands for a field that is not a config.
+fn commands_for(player: &Player, entity: &Entity, property: Property, text: &str) -> Result<Vec<Command>, InputError> {
+    let (run, snapshot) = (player.timeline(0), &player.snapshot(0, 0));
     let state = State { snapshot, last: snapshot, starts: &starts(player) };
     let checked = |command: Command| commands::check(run, &command).map(|()| placement::by_partition(command));
-    let set_config = |name: &str, value: String| {
-        let owner = Owner::all(&run.snapshot(0)).into_iter().find(|owner| owner.is(entity)).ok_or_else(gone)?;
-        configs::commands(run, &owner, &[Edit { name: name.to_owned(), value }])
-    };
-    match (entity, property) {
-        (_, Property::TimeConfig(name)) if !text.is_empty() && text.parse::<i64>().is_err() => {
-            set_config(name, fields::duration(text)?.millis().to_string())
-        }
-        (_, Property::Config(name) | Property::TimeConfig(name)) => set_config(name, text.to_owned()),
-        (Entity::Producer(name), _) => {
+    match entity {
+        Entity::Producer(name) => {
             let spec = state.starts.producer(name, snapshot.moment).ok_or_else(gone)?;
             let topic = producers::usual_topic(state, producer(snapshot, name)?)
                 .ok_or_else(|| invalid("Add a topic first."))?;
-            Ok(vec![workload::change(state, &spec, &topic, property, text)?])
+            let change = workload::change(state, &spec, &topic, property, text)?;
+            let drain = workload::keep_drain(player, state, &spec, &change);
+            Ok([change].into_iter().chain(drain).collect())
         }
-        (Entity::Consumer(name), _) => members::change_consumer(state, consumer(snapshot, name)?, property, text),
-        (Entity::Group(name), _) => members::change_group(state, name, property, text),
-        (Entity::Topic(name), _) => {
+        Entity::Consumer(name) => members::change_consumer(state, consumer(snapshot, name)?, property, text),
+        Entity::Group(name) => members::change_group(state, name, property, text),
+        Entity::Topic(name) => {
             let topic = snapshot.topics.iter().find(|topic| *topic.name == **name).ok_or_else(gone)?;
             checked(placement::change_topic(snapshot, topic, property, text)?)
         }
-        (Entity::Partition(topic, number), _) => checked(placement::move_partition(snapshot, topic, *number, text)?),
-        (Entity::Broker(_) | Entity::Link(..), _) => Err(gone()),
+        Entity::Partition(topic, number) => checked(placement::move_partition(snapshot, topic, *number, text)?),
+        Entity::Broker(_) | Entity::Link(..) => Err(gone()),
     }
 }
 

@@ -1,19 +1,24 @@
 //! The cards of brokers, topics, partitions and network links.
 
-use engine::event::LinkState;
+use std::collections::BTreeMap;
+
+use engine::event::{LinkState, Name};
 use engine::snapshot::{BrokerState, PartitionSnapshot, TopicSnapshot};
-use engine::{Duration, NodeId, Snapshot};
+use engine::{Duration, NodeId, Scenario, Snapshot};
 use moves::actions;
 use moves::actions::{State, Verb};
 
 use super::{Card, placement};
 use crate::Entity;
-use crate::fields::{self, Property};
+use crate::configs::{Owner, RACK};
+use crate::fields::{self, Field, Property};
 
 /// The partitions that a broker's card names; more are counted.
 const NAMED_MAX: usize = 4;
+const INHERITED: &str = "The brokers' default";
+const LARGEST_BATCH: &str = "message.max.bytes";
 
-pub fn broker(state: State<'_>, id: u32) -> Option<Card> {
+pub fn broker(scenario: &Scenario, state: State<'_>, id: u32) -> Option<Card> {
     let snapshot = state.snapshot;
     let broker = snapshot.brokers.iter().find(|broker| broker.id == id)?;
     let topics: Vec<_> = snapshot.topics.iter().filter(|topic| !topic.is_internal).collect();
@@ -28,7 +33,26 @@ pub fn broker(state: State<'_>, id: u32) -> Option<Card> {
         }
         BrokerState::Running => format!("Leader of {}", units::count(led.len(), "partition")),
     };
-    Some(Card::new(Entity::Broker(id), format!("Broker {id}"), detail).with_actions(actions::broker(state, id)))
+    let mut card = Card::new(Entity::Broker(id), format!("Broker {id}"), detail);
+    let about_rack = if Owner::Broker(id).initial(scenario).is_ok() {
+        card.fields.push(Property::StaticConfig(RACK).text("Rack", broker.rack.as_deref().unwrap_or_default(), "None"));
+        "A new rack applies from the start of the run."
+    } else {
+        "Here, only the initial brokers can have a rack."
+    };
+    card.note = Some(format!("Its id is stored with its data, and cannot change. {about_rack}"));
+    if broker.state == BrokerState::Running {
+        let largest = broker.configs.get(LARGEST_BATCH).map_or("", |value| value);
+        card.fields.push(time_field(&broker.configs, "Retention", "log.retention.ms"));
+        card.fields.push(Property::SizeConfig(LARGEST_BATCH).text("Largest batch", largest, INHERITED));
+    }
+    Some(card.with_actions(actions::broker(state, id)))
+}
+
+fn time_field(configs: &BTreeMap<Name, Name>, label: &'static str, name: &'static str) -> Field {
+    let value = configs.get(name).map_or("", |value| value);
+    let with_unit = value.parse().map(|millis| fields::duration_text(Duration::from_millis(millis)));
+    Property::TimeConfig(name).text(label, with_unit.as_deref().unwrap_or(value), INHERITED)
 }
 
 pub fn topic(state: State<'_>, name: &str) -> Option<Card> {
@@ -37,13 +61,8 @@ pub fn topic(state: State<'_>, name: &str) -> Option<Card> {
     let detail = format!("{partitions}, replication factor {}", topic.replication_factor);
     let mut card = Card::new(Entity::Topic(name.to_owned()), format!("Topic {name}"), detail);
     let config = |name: &str| topic.configs.get(name).map(|value| &**value);
-    let time = |label, name| {
-        let value = config(name).unwrap_or_default();
-        let with_unit = value.parse().map(|millis| fields::duration_text(Duration::from_millis(millis)));
-        Property::TimeConfig(name).text(label, with_unit.as_deref().unwrap_or(value), "The brokers' default")
-    };
-    let policies =
-        [("", "The brokers' default"), ("delete", "Delete"), ("compact", "Compact"), ("compact,delete", "Both")];
+    let time = |label, name| time_field(&topic.configs, label, name);
+    let policies = [("", INHERITED), ("delete", "Delete"), ("compact", "Compact"), ("compact,delete", "Both")];
     card.fields = placement::topic_fields(topic);
     card.fields.push(time("Retention", "retention.ms"));
     card.rare_fields = vec![

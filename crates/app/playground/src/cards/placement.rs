@@ -6,16 +6,13 @@ use engine::command::Reassignment;
 use engine::limits::PARTITIONS_MAX;
 use engine::snapshot::{PartitionSnapshot, TopicSnapshot};
 use engine::{Command, InputError, Snapshot};
+use moves::actions;
+use moves::actions::placement::{spread, target};
 
 use crate::fields::{self, Field, Property, invalid};
 
 /// A reassignment of more partitions stays one command.
 const LINES_MAX: usize = 12;
-
-/// A partition's replicas once its reassignment has finished.
-fn target(partition: &PartitionSnapshot) -> Vec<u32> {
-    partition.replicas.iter().copied().filter(|id| !partition.removing.contains(id)).collect()
-}
 
 fn replication_factor(topic: &TopicSnapshot) -> usize {
     topic.partitions.first().map_or(1, |partition| target(partition).len())
@@ -47,44 +44,22 @@ pub fn move_partition(snapshot: &Snapshot, topic: &str, partition: u32, text: &s
     Ok(Command::Reassign { partitions: vec![moved], allow_replication_factor_change: None })
 }
 
-/// New brokers get the replicas in turn, as with `kafka-reassign-partitions.sh --generate` without racks. A new
-/// replication factor keeps the existing replicas.
 pub fn change_topic(
     snapshot: &Snapshot,
     topic: &TopicSnapshot,
     property: Property,
     text: &str,
 ) -> Result<Command, InputError> {
-    let name = || topic.name.to_string();
-    let (brokers, factor) = match property {
+    let (listed, factor) = match property {
         Property::Partitions => {
-            let partitions = fields::count(text, "partitions", PARTITIONS_MAX as usize)? as i32;
-            return Ok(Command::CreatePartitions { topic: name(), partitions, assignment: None });
+            return Ok(actions::grow(&topic.name, fields::count(text, "partitions", PARTITIONS_MAX as usize)? as u32));
         }
         Property::Brokers => (broker_ids(snapshot, text)?, replication_factor(topic)),
-        _ => {
-            let running = Vec::from_iter(snapshot.brokers.iter().filter(|it| !it.is_fenced).map(|it| it.id));
-            let factor = fields::count(text, "replicas", running.len().max(1))?;
-            (running, factor)
-        }
+        _ => (Vec::new(), fields::count(text, "replicas", snapshot.brokers.len())?),
     };
-    if brokers.len() < factor {
-        return Err(invalid(format!(
-            "Each partition has {factor} replicas. List that many brokers, or lower Replicas first."
-        )));
-    }
-    let moved = topic.partitions.iter().map(|own| {
-        let kept = if property == Property::Brokers { Vec::new() } else { target(own) };
-        // With few partitions, longer steps reach every broker.
-        let first = own.partition as usize * brokers.len() / topic.partitions.len().min(brokers.len());
-        let others = brokers.iter().cycle().skip(first).take(brokers.len()).filter(|id| !kept.contains(id));
-        Reassignment {
-            topic: name(),
-            partition: own.partition,
-            replicas: kept.iter().chain(others).copied().take(factor).collect(),
-        }
-    });
-    Ok(Command::Reassign { partitions: moved.collect(), allow_replication_factor_change: None })
+    let partitions = spread(snapshot, topic, &listed, factor)
+        .map_err(|message| invalid(format!("{message} Use more brokers, or lower Replicas first.")))?;
+    Ok(Command::Reassign { partitions, allow_replication_factor_change: None })
 }
 
 /// Splits a reassignment, so that the script gets a short line for each partition.

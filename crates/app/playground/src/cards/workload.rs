@@ -79,7 +79,10 @@ pub fn change(
             (workload.value_size, workload.value, workload.values) = (Some(fields::size(text)?), None, Vec::new());
         }
         _ => {
-            let Some(pace) = fields::pace(text)? else { return Ok(Command::SetWorkload { producer, workload: None }) };
+            let Some(pace) = fields::pace(text)? else {
+                let stop = spec.workload.as_ref().map(|_| Command::SetWorkload { producer, workload: None });
+                return stop.ok_or_else(|| fields::invalid("The producer is already idle."));
+            };
             pace.apply(&mut workload);
             workload.burst = None;
         }

@@ -68,11 +68,7 @@ fn refuse_secrets(edits: &[Edit]) -> Result<(), InputError> {
 }
 
 /// The commands that apply the edits at the playhead.
-pub fn commands<O: Observer>(
-    timeline: &Timeline<O>,
-    owner: &Owner,
-    edits: &[Edit],
-) -> Result<Vec<Command>, InputError> {
+fn commands<O: Observer>(timeline: &Timeline<O>, owner: &Owner, edits: &[Edit]) -> Result<Vec<Command>, InputError> {
     refuse_secrets(edits)?;
     let (resets, sets): (Vec<&Edit>, Vec<&Edit>) = edits.iter().partition(|edit| edit.value.trim().is_empty());
     let set = BTreeMap::from_iter(sets.iter().map(|edit| (edit.name.clone(), edit.value.trim().to_string())));

@@ -11,7 +11,7 @@ use super::{Configs, When};
 use crate::Entity;
 
 /// A scenario has a field for this config, and rejects it among the others.
-const RACK: &str = "broker.rack";
+pub const RACK: &str = "broker.rack";
 
 /// Whose configs are edited.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -79,7 +79,7 @@ impl Owner {
     }
 
     /// Its configs in the initial state, and the library whose names they have.
-    pub(super) fn initial(&self, scenario: &Scenario) -> Result<(Configs, &'static Library), InputError> {
+    pub(crate) fn initial(&self, scenario: &Scenario) -> Result<(Configs, &'static Library), InputError> {
         let scenario = scenario.chosen();
         let java = |configs: &Configs| (configs.clone(), Library::of("java"));
         let found = match self {

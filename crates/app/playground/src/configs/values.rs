@@ -34,7 +34,9 @@ pub(super) fn current<O: Observer>(
             let snapshot = timeline.snapshot(0);
             let own = snapshot.brokers.iter().find(|broker| broker.id == *id).map(|broker| owned(&broker.configs));
             let of_all = ("Dynamic config of all brokers", owned(&snapshot.broker_defaults));
-            (own.unwrap_or_default(), vec![of_all, (of_cluster.0, owner.initial(scenario)?.0), of_cluster])
+            // A broker that joined later has no static configs of its own.
+            let initial = owner.initial(scenario).map(|(configs, _)| configs).unwrap_or_default();
+            (own.unwrap_or_default(), vec![of_all, (of_cluster.0, initial), of_cluster])
         }
         Owner::Topic(name) => described(ConfigsOf::Topic(name.clone()))?,
         Owner::Group(id) => described(ConfigsOf::Group(id.clone()))?,

@@ -54,7 +54,9 @@ fn mentions_at(line: &Line<'_>, index: usize) -> Vec<Mention> {
         (Some("group" | "share-group" | "pipeline"), "", 1) => vec![CLIENT, GROUP],
         (None, "", 0) if line.verb().is_some() => vec![TOPIC, CLIENT, GROUP],
         (None, "", _) if before == "join" => vec![GROUP],
-        (None, "", _) if ["send", "tombstone", "subscribe", "seek", "pause", "resume"].contains(&before) => vec![TOPIC],
+        (None, "", _) if ["send", "tombstone", "subscribe", "assign", "seek", "pause", "resume"].contains(&before) => {
+            vec![TOPIC]
+        }
         (_, "from" | "to" | "reads" | "input" | "output", _) => vec![TOPIC, CLIENT],
         (_, "client", _) if line.terms[0].value != "do" => Vec::new(),
         (_, option, _) => Vec::from_iter(mentions::in_field(option)),

@@ -8,10 +8,10 @@ use std::ops::Range;
 use engine::scenario::Scripted;
 use engine::timeline::{TimedCommand, by_time};
 use engine::{Command, Duration, InputError, Time};
+use figure::script::decimal_seconds;
 use player::{ConsoleEntry, Player};
 
 use super::{Line, Recording};
-use crate::fields::seconds;
 
 /// The shell's limit on `sleep` in one step.
 const SLEEP_MAX: Duration = Duration::from_secs(3_600);
@@ -60,9 +60,9 @@ impl Plan {
             let is_before = |it: &Repeatable| it.line.time < end || (it.line.time == end && it.index < step.lines);
             while let Some(Repeatable { line, end: done, commands, .. }) = lines.next_if(is_before) {
                 if line.time >= clock && done <= end && commands.end <= until && line.time.since(start) < SLEEP_MAX {
-                    action
-                        .console
-                        .extend((line.time > clock).then(|| format!("sleep {}", seconds(line.time.0 - clock.0))));
+                    action.console.extend(
+                        (line.time > clock).then(|| format!("sleep {}", decimal_seconds(line.time.0 - clock.0))),
+                    );
                     action.console.push(line.text.clone());
                     typed.push(commands);
                     clock = done;

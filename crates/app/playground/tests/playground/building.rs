@@ -3,6 +3,7 @@
 use engine::InputError;
 use picture::Action;
 use playground::additions::{Form, MENU};
+use playground::configs::{Owner, Sheet, When};
 use playground::fields::Field;
 use playground::{Opening, cards, names};
 use views::View;
@@ -38,8 +39,9 @@ fn field(page: &mut Page, id: &str, label: &str) -> Field {
 /// Enters a value on a card, and returns what the field shows a while later.
 fn enter(page: &mut Page, id: &str, label: &str, text: &str) -> Result<String, InputError> {
     let (entity, property) = (page.card(id).entity, field(page, id, label).property);
-    let commands = cards::configure(&page.player, &entity, property, text)?;
-    page.bench.give(&mut page.player, commands, None)?;
+    let change = cards::configure(&page.player, &entity, property, text)?;
+    page.bench.change(&mut page.player, change)?;
+    page.finish();
     page.wait(4);
     Ok(field(page, id, label).value)
 }
@@ -225,7 +227,7 @@ fn the_coordinators_box_leads_to_its_broker_in_the_middle_of_a_commit() {
 #[test]
 fn the_buffer_fills_at_given_rates() {
     let mut page = built(&["Topic", "Producer"]);
-    for (label, text) in [("Value size", "1 KiB"), ("Brokers accept", "6000/s"), ("Rate", "10000/s")] {
+    for (label, text) in [("Brokers accept", "6000/s"), ("Value size", "1 KiB"), ("Rate", "10000/s")] {
         assert_eq!(enter(&mut page, "producer:web-shop", label, text).unwrap(), text);
     }
     let before = page.state().producers[0].acknowledged_count;
@@ -237,6 +239,8 @@ fn the_buffer_fills_at_given_rates() {
         producer.acknowledged_count - before
     );
     assert!(producer.buffer.available_bytes < producer.buffer.total_bytes / 100);
+    page.player.set_view(views::View::Buffer);
+    assert!(page.picture(SIZES[1]).controls.iter().all(|control| control.label != "Broker time per batch"));
 }
 
 #[test]
@@ -291,4 +295,28 @@ fn new_brokers_stay_empty_until_a_reassignment() {
     remove(&mut page, "broker:1").unwrap();
     assert!(page.state().topics[0].partitions.iter().all(|partition| partition.isr.len() == 3));
     page.check("failures = 0").unwrap();
+}
+
+#[test]
+fn a_field_writes_a_short_line() {
+    let mut page = built(&["Topic, Partitions=13", "Producer", "Consumer group", "Broker"]);
+    for (id, label, text, line) in [
+        ("broker:2", "Rack", "east", "broker 2 rack=east"),
+        ("broker:2", "Retention", "2 h", "broker-2 set log.retention.ms=7200000"),
+        ("broker:2", "Retention", "", "broker-2 set unset=log.retention.ms"),
+        ("broker:4", "Largest batch", "2048", "broker-4 set message.max.bytes=2048"),
+        ("topic:orders", "Replicas", "2", "orders set replication-factor=2"),
+        ("topic:orders", "On brokers", "2, 3, 4", "orders reassign 2,3,4 replication-factor=2"),
+        ("producer:web-shop", "Brokers accept", "7000/s", "cluster set drain=7000/s producer=web-shop"),
+        ("producer:web-shop", "Brokers accept", "", "cluster set unset=drain"),
+        ("consumer:A", "Instance id", "pod", "A restart group.instance.id=pod"),
+    ] {
+        assert_eq!(enter(&mut page, id, label, text).unwrap(), text);
+        assert!(page.bench.script().text.contains(line), "{line}\n{}", page.bench.script().text);
+    }
+    remove(&mut page, "consumer:A").unwrap();
+    assert!(page.bench.script().text.contains("A leave-group"));
+    crate::random_moves::assert_agrees(&page, "fields");
+    assert!(page.card("broker:4").fields.iter().all(|field| field.label != "Rack"));
+    assert!(Sheet::new(page.player.timeline(0), &Owner::Broker(4), When::Now).is_ok());
 }

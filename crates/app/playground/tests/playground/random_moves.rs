@@ -1,14 +1,16 @@
-//! After any sequence of moves, the script compiles to the run that the moves made.
+//! After any sequence of moves, the script compiles to the run that the moves made. No move on a box or a card
+//! needs the generic line.
 
 use audit::Harm;
 use engine::{Duration, Time, Timeline};
+use figure::script::Line;
 use picture::{Action, ItemId};
 use player::RunStats;
 use playground::cards::{self, Card};
 use playground::commands::{Form, Prefill, SECTIONS};
 use playground::examples::EXAMPLES;
 use playground::fields::{Entry, Field};
-use playground::{Opening, additions, names};
+use playground::{Change, Opening, additions, names};
 use views::View;
 
 use crate::{Page, SIZES};
@@ -102,10 +104,9 @@ fn any_action(page: &mut Page, dice: &mut Dice) -> Option<Action> {
     dice.pick(actions.filter(|action| matches!(action, Action::Run(_) | Action::Set(..)))).cloned()
 }
 
-/// `None` if the move is refused.
-fn make_any_move(page: &mut Page, dice: &mut Dice) -> Option<()> {
-    let card = any_card(page, dice)?;
-    let commands = match dice.below(16) {
+/// Makes a move on a box, a card or the Add menu. `None` if it is refused.
+fn click_anything(page: &mut Page, card: &Card, dice: &mut Dice) -> Option<()> {
+    let change = match dice.below(13) {
         0..3 => {
             let line = dice.pick(additions::default_lines(&page.player))?;
             return page.bench.make(&mut page.player, &line).ok();
@@ -114,26 +115,42 @@ fn make_any_move(page: &mut Page, dice: &mut Dice) -> Option<()> {
             let action = any_action(page, dice)?;
             return page.bench.perform(&mut page.player, &action).ok();
         }
-        6 => {
-            return names::rename(&mut page.bench, &mut page.player, &card.entity, &format!("n{}", dice.below(99)))
-                .ok();
-        }
-        7 => {
-            page.player.run_console(dice.pick(SHELL)?);
-            return page.bench.follow(&page.player).then_some(());
-        }
-        8 => cards::remove(&page.player, &card.entity).ok()?,
-        9 => {
-            let entry = dice.pick(SECTIONS.iter().flat_map(|(_, entries)| *entries))?;
-            vec![Form::new(entry, &Prefill::new(&page.state(), Some(&card.entity))).command().ok()?]
-        }
-        10..12 => {
+        6 => Change::Commands(cards::remove(&page.player, &card.entity).ok()?),
+        7..9 => {
             let field = dice.pick(card.fields.iter().chain(&card.rare_fields))?;
             cards::configure(&page.player, &card.entity, field.property, &any_value(field, dice)?).ok()?
         }
-        _ => dice.pick(card.buttons().filter_map(crate::button_commands))?,
+        _ => {
+            let send = card.sender.as_ref().map(|sender| sender.send(&sender.proposed_key));
+            Change::Commands(dice.pick(card.buttons().filter_map(crate::button_commands).chain(send))?)
+        }
     };
-    page.bench.give(&mut page.player, commands, None).ok()
+    page.bench.change(&mut page.player, change).ok()
+}
+
+/// `None` if the move is refused.
+fn make_any_move(page: &mut Page, dice: &mut Dice) -> Option<()> {
+    let card = any_card(page, dice)?;
+    match dice.below(16) {
+        0 => names::rename(&mut page.bench, &mut page.player, &card.entity, &format!("n{}", dice.below(99))).ok(),
+        1 => {
+            page.player.run_console(dice.pick(SHELL)?);
+            page.bench.follow(&page.player).then_some(())
+        }
+        2 => {
+            let entry = dice.pick(SECTIONS.iter().flat_map(|(_, entries)| *entries))?;
+            let command = Form::new(entry, &Prefill::new(&page.state(), Some(&card.entity))).command().ok()?;
+            page.bench.give(&mut page.player, vec![command], None).ok()
+        }
+        _ => {
+            let before = page.bench.script().text.clone();
+            click_anything(page, &card, dice)?;
+            let after = &page.bench.script().text;
+            let generic = after.lines().find(|line| Line::new(line).is_generic() && !before.contains(line));
+            assert_eq!(generic, None, "{after}");
+            Some(())
+        }
+    }
 }
 
 fn move_playhead(page: &mut Page, dice: &mut Dice) {

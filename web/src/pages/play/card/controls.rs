@@ -5,6 +5,7 @@ use std::rc::Rc;
 use engine::{Command, InputError};
 use picture::{Action, MoveId, Segment};
 use player::Player;
+use playground::Change;
 use playground::cards::{self, Card, Place, Row, Sender, ViewLink};
 use playground::fields::{Entry, Field};
 use ui::controls::{Choice, Segments, Select, TextField};
@@ -17,6 +18,7 @@ use super::selected;
 use crate::pages::play::editor::error_text;
 use crate::pages::play::handle::Playground;
 
+type Changed = Result<Change, InputError>;
 type Commands = Result<Vec<Command>, InputError>;
 
 /// Each handler looks the card up again, because the run may have moved on.
@@ -43,7 +45,7 @@ impl Controls {
         let (controls, Field { property, label, value, entry }) = (self.clone(), field.clone());
         let accept = Callback::from(move |text: AttrValue| {
             controls.problem.set(None);
-            controls.give(Some(&format!("{label} changed")), &|player, card| {
+            controls.change(Some(&format!("{label} changed")), &|player, card| {
                 cards::configure(player, &card.entity, property, &text)
             })
         });
@@ -154,13 +156,18 @@ impl Controls {
         self.finish(result, cards::leads_on(button));
     }
 
-    /// `summary` is reported in place of several commands.
     fn give(&self, summary: Option<&str>, commands: &dyn Fn(&Player, &Card) -> Commands) -> Result<(), String> {
+        self.change(summary, &|player, card| commands(player, card).map(Change::Commands))
+    }
+
+    /// `summary` is reported in place of several commands.
+    fn change(&self, summary: Option<&str>, change: &dyn Fn(&Player, &Card) -> Changed) -> Result<(), String> {
         let Some((_, card)) = selected(&self.playground) else { return Ok(()) };
         let headline = summary.map(|summary| format!("{}: {summary}.", card.title));
-        let given = self.playground.update(|bench, player| match commands(player, &card)? {
-            commands if commands.is_empty() => Ok(()),
-            commands => bench.give(player, commands, headline),
+        let given = self.playground.update(|bench, player| match change(player, &card)? {
+            Change::Commands(commands) if commands.is_empty() => Ok(()),
+            Change::Commands(commands) => bench.give(player, commands, headline),
+            scenario @ Change::Scenario(_) => bench.change(player, scenario),
         });
         given.map_err(|error| error_text(&error))
     }
