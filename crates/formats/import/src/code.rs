@@ -3,6 +3,7 @@
 mod client;
 mod halves;
 mod releases;
+mod sends;
 mod snippets;
 mod wiring;
 
@@ -38,6 +39,7 @@ pub(crate) struct Code<'a> {
     /// The doubts of files that hold values, and no client.
     settings: Vec<(&'a Section, Doubt)>,
     effects: Vec<(&'a Section, Effects)>,
+    texts: Vec<(&'a Section, String)>,
     /// Files whose effects reach a client or a topic.
     affecting: Vec<&'a Section>,
     /// The letters of the Spring properties that the code refers to.
@@ -77,6 +79,7 @@ impl<'a> Code<'a> {
         let others = self.effects.iter().filter(|(other, own)| other.name != *name && effects.gather(own, &surface));
         let affecting = Vec::from_iter(others.map(|(other, _)| *other));
         let reading = source_code::read_among(&SourceFile { name, text, language }, &effects);
+        self.texts.push((section, text.clone()));
         for doubt in &reading.doubts {
             match reading.clients.is_empty() && !doubt.configs.is_empty() {
                 true => self.settings.push((section, doubt.clone())),
@@ -104,6 +107,15 @@ impl<'a> Code<'a> {
         self.clients.extend(reading.clients.into_iter().map(|found| Client::new(section, found, text)));
         self.topics.extend(reading.topics.into_iter().map(|topic| (section, topic)));
         None
+    }
+
+    /// Finds the consumers that send, once all files have been added.
+    pub fn trace_sends(&mut self) {
+        let texts = std::mem::take(&mut self.texts);
+        for index in 0..self.clients.len() {
+            self.clients[index].republishes =
+                sends::trace(&self.clients[index], &self.clients, &self.manifests, &texts);
+        }
     }
 
     pub fn has_clients(&self) -> bool {

@@ -7,6 +7,7 @@ use engine::limits::{PARTITIONS_MAX, TOPICS_MAX};
 use engine::scenario::{BrokerSpec, ConsumerSpec, ProducerSpec, Scripted};
 
 use crate::Report;
+use crate::deployments::Deployment;
 use crate::hosts::Host;
 use crate::lines::is_name_letter;
 use crate::names::{Config, ID_NAMES, is_in};
@@ -48,6 +49,7 @@ pub(crate) struct Draft {
     pub why_empty: Option<String>,
     /// The number of configs that have been read, which is limited.
     pub setting_count: usize,
+    pub deployments: Vec<Deployment>,
     pub options: Options,
     pub report: Report,
 }

@@ -87,9 +87,7 @@ pub(crate) async fn read(settings: Vec<Setting>, draft: &mut Draft) {
         let line = own.values().map(|config| config.line).min().unwrap_or(first_line);
         Channel { name, role, line, attributes: inherited.chain(own).collect() }.add(application.as_deref(), draft);
     }
-    if draft.producers.len() > before.0 && draft.consumers.len() > before.1 {
-        draft.report.note("Only code shows whether an incoming channel feeds an outgoing one, so none does here.");
-    }
+    clients::doubt_sends(before, draft);
 }
 
 /// An application can create its own clients from the `kafka.*` properties.

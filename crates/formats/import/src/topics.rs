@@ -111,6 +111,13 @@ pub(crate) fn connect_clients(draft: &mut Draft) {
     }
 }
 
+/// A consumer without a group cannot subscribe, and is assigned all partitions instead.
+pub(crate) fn assign_standalone_consumers(draft: &mut Draft) {
+    for consumer in draft.consumers.iter_mut().filter(|it| !it.configs.contains_key(config_keys::names::GROUP_ID)) {
+        consumer.assign.append(&mut consumer.subscribe);
+    }
+}
+
 /// A list of topic configs beside a client is about that client's topics.
 fn share_nameless_configs(names: &[String], draft: &mut Draft) {
     let Some(configs) = draft.topics.iter().find(|it| it.name == NAMELESS).map(|it| it.configs.clone()) else { return };

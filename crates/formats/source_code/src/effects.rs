@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::imports::{self, Import};
 use crate::language::Language;
+use crate::libraries::is_dotnet_framework_method;
 use crate::limits::{BYTES_MAX, NESTING_MAX};
 use crate::parser;
 use crate::tokens::{Token, tokenize, walk};
@@ -22,6 +23,8 @@ enum Effect {
     Changes { owner: String, name: String },
     /// It declares a method that returns before its work is done.
     Async { class: String, name: String },
+    /// It declares a method that has the name of a framework's.
+    Shadows(String),
 }
 
 /// The members that some files change, and their asynchronous methods.
@@ -78,6 +81,7 @@ impl Effects {
     pub fn gather(&mut self, other: &Effects, Surface { owners, words }: &Surface) -> bool {
         let reaches = |effect: &&Effect| match effect {
             Effect::Changes { owner, name } => owners.contains(&**owner) && words.contains(&**name),
+            Effect::Shadows(name) => words.contains(&**name),
             Effect::Async { class, name } => words.contains(&**class) && words.contains(&**name),
         };
         let before = self.0.len();
@@ -91,6 +95,19 @@ impl Effects {
 
     pub(crate) fn is_async(&self, method: &str) -> bool {
         self.0.iter().any(|it| matches!(it, Effect::Async { name, .. } if name == method))
+    }
+
+    pub(crate) fn shadows(&self, method: &str) -> bool {
+        self.0.iter().any(|it| matches!(it, Effect::Shadows(name) if name == method))
+    }
+
+    /// Adds the methods of a C# file that only look like a framework's, if the file builds its clients itself.
+    pub(crate) fn with_own_methods(&self, source: &str) -> Effects {
+        let mut all = self.clone();
+        if source.contains("ProducerBuilder<") || source.contains("ConsumerBuilder<") {
+            all.0.extend(Effects::of("own.cs", source).0.into_iter().filter(|it| matches!(it, Effect::Shadows(_))));
+        }
+        all
     }
 
     fn add_change(&mut self, owner: &str, name: &str) {
@@ -135,6 +152,7 @@ impl Effects {
     fn add_class(&mut self, class: &Class, mentions_kafka: bool) {
         let (mut members, bases) = (Vec::new(), class.bases.iter().take(NESTING_MAX));
         add_members(&class.body, true, &mut members);
+        self.0.extend(members.iter().filter(|it| is_dotnet_framework_method(it)).cloned().map(Effect::Shadows));
         for member in &members {
             // A subclass without a client of its own may be several levels below the class that has one.
             let is_general = !mentions_kafka && is_deciding(member);

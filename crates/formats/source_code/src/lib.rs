@@ -24,6 +24,6 @@ mod tree;
 pub use effects::{Effects, Surface};
 pub use language::Language;
 pub use reader::{SourceFile, read, read_among};
-pub use reading::{Client, Config, Doubt, Framework, Reading, Role, Topic, Unseen, Value};
+pub use reading::{Client, Config, Doubt, Framework, Handling, Reading, Role, Topic, Unseen, Value};
 pub use spelling::Spelled;
 pub use syntax::Syntax;

@@ -19,8 +19,10 @@ mod spring;
 mod tests;
 mod unsupported;
 mod work;
+mod workers;
 
 use crate::table::Library;
+pub(crate) use unsupported::is_dotnet_framework_method;
 
 /// Of two that match equally well, the first applies.
 pub(crate) static LIBRARIES: &[&Library] = &[

@@ -10,8 +10,8 @@ mod tests;
 mod version;
 mod xml;
 
-pub use releases::{Release, release};
-pub use version::Version;
+pub use releases::{Release, old_versions, release};
+pub use version::{Certainty, Version};
 
 type Reader = fn(&str) -> Vec<Version>;
 

@@ -51,6 +51,22 @@ pub struct Client {
     /// If set, the configs that are not listed are unknown. Listed ones that it may override are unknown already.
     pub unseen: Option<Unseen>,
     pub syntax: Syntax,
+    /// Whether it is a consumer that certainly runs without a group.
+    pub is_standalone: bool,
+    pub handling: Handling,
+}
+
+/// Whether a consumer sends records for those that it reads, as far as its own file shows.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub enum Handling {
+    /// It sends nothing, or commits its offsets in the same transaction.
+    #[default]
+    Contained,
+    Sends {
+        line: usize,
+    },
+    /// Its records reach code that was not followed, through the functions with these names if there are any.
+    Delegates(Vec<String>),
 }
 
 /// The cause of what is unseen in a file that only uses a client.

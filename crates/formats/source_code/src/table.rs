@@ -100,6 +100,8 @@ pub(crate) struct Usage<'a> {
     pub calls: Vec<Call<'a>>,
     /// Whether code outside the file can use the client: it is returned, exported or passed to something unseen.
     pub escapes: bool,
+    /// The blocks around its constructor, for each time that the constructor is reached.
+    pub made_in: Vec<&'a [(Block, usize)]>,
 }
 
 /// A call, an annotation with its `@`, or an assignment to a field of an unseen object, named as the field.
@@ -110,6 +112,10 @@ pub(crate) struct Call<'a> {
     pub path: &'a str,
     pub line: usize,
     pub is_on_client: bool,
+    /// Whether it is made on any producer of the file.
+    pub is_on_producer: bool,
+    /// Whether its function is known, so that the calls in it follow.
+    pub is_followed: bool,
     /// Keywords and the fields of objects have names, and positional arguments an empty one. A constant that is not in
     /// the table is unknown, with its dotted name as the cause. These values are raw, and may be secrets.
     pub arguments: Vec<(String, Value)>,

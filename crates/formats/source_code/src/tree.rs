@@ -143,3 +143,6 @@ impl<'a> Expression<'a> {
         Item { label: Label::None, value: self, line }
     }
 }
+
+/// The name of the call that marks the end of a Python comprehension, whose body runs many times.
+pub(crate) const REPEATED: &str = "@repeated";

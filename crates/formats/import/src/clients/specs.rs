@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use engine::application::COMMIT;
 use engine::client::libraries::Library;
 use engine::limits::{CONSUMERS_MAX, PRODUCERS_MAX};
 use engine::scenario::{ConsumerSpec, ProducerSpec, Workload};
@@ -10,7 +11,7 @@ use super::{Application, ROLE_IN_PREFIX};
 use crate::Report;
 use crate::draft::Draft;
 use crate::names::{self, Config, Role};
-use crate::origins::{LIBRARY, Origin, Origins, Owner, Side, Syntax, TOPIC};
+use crate::origins::{LIBRARY, Origin, Origins, Owner, REPUBLISHES, Side, Syntax, TOPIC};
 
 /// The group of a consumer that has no `group.id`.
 const GUESSED_GROUP: &str = "group";
@@ -83,7 +84,10 @@ impl Client<'_> {
     }
 
     fn add_consumers(&mut self, draft: &mut Draft) -> Vec<Owner> {
-        if self.values().get("group.id").is_none_or(String::is_empty) {
+        if self.application.is_standalone {
+            let cause = "it has no group, so a restart skips or repeats records unless it keeps its own offsets";
+            self.configs.insert(COMMIT.to_string(), Config::unknown(self.line, COMMIT, cause));
+        } else if self.values().get("group.id").is_none_or(String::is_empty) {
             let group = Config::implied(self.line, "group.id", GUESSED_GROUP, Origin::Assumed);
             self.configs.insert(group.name.clone(), group);
             draft.report.note(format!("The consumer has no group.id, so its group is called {GUESSED_GROUP}."));
@@ -140,6 +144,9 @@ impl Client<'_> {
         };
         origins.declare(owner, self.line, syntax, unseen.clone());
         origins.record(owner, LIBRARY, self.library.1.clone());
+        if let Some(origin) = self.application.republishes.clone().filter(|_| !self.application.is_standalone) {
+            origins.record_value(owner, REPUBLISHES, "true", origin);
+        }
         let is_named = pattern.is_some() || !topics.is_empty() && (self.role == Role::Producer || channel.is_some());
         let topic_line = self.application.topic_line.unwrap_or(self.line);
         origins.record(owner, TOPIC, if is_named { Origin::read(topic_line) } else { Origin::Assumed });

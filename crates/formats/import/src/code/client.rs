@@ -94,6 +94,7 @@ pub(super) struct Client<'a> {
     pub is_factory: bool,
     /// Whether it takes the place of the factory that Spring Boot would create.
     pub is_default_factory: bool,
+    pub republishes: Option<Origin>,
 }
 
 impl<'a> Client<'a> {
@@ -106,7 +107,7 @@ impl<'a> Client<'a> {
         };
         let is_factory = found.framework.is_some_and(|it| it == Framework::SpringFactory || text.contains(builder));
         let is_default_factory = is_factory && text.contains("@Bean") && beans.iter().any(|bean| text.contains(bean));
-        Client { section, found, is_factory, is_default_factory }
+        Client { section, found, is_factory, is_default_factory, republishes: None }
     }
 
     pub fn role(&self) -> Role {
@@ -141,6 +142,8 @@ impl<'a> Client<'a> {
             unseen: found.unseen.as_ref().map(|unseen| Origin::unknown(start + unseen.line, &unseen.cause)),
             topics: found.topics.iter().filter_map(|name| scope.topic(name)).collect(),
             channel: Some(self.name().to_string()),
+            is_standalone: found.is_standalone,
+            republishes: self.republishes.clone(),
             ..Application::default()
         }
     }

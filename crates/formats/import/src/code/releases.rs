@@ -1,12 +1,14 @@
 //! Gives each client the version of its library that the nearest manifest names, with that release's defaults.
+//!
+//! In a repository, a library or a producer's version that the files leave open is unknown.
 
 use std::collections::BTreeMap;
 
 use source_code::Role;
-use source_code::manifests::{Version, release};
+use source_code::manifests::{Certainty, Version, is_manifest, old_versions, release};
 
 use crate::draft::Draft;
-use crate::origins::{Declaration, LIBRARY_VERSION, Origin, Owner, Syntax};
+use crate::origins::{Declaration, LIBRARY, LIBRARY_VERSION, Origin, Owner, Syntax};
 use crate::paths;
 use crate::sections::{Arrival, Section};
 
@@ -16,6 +18,10 @@ const ALIASES: [(&str, &str); 3] = [
     ("retries", "message.send.max.retries"),
     ("linger.ms", "queue.buffering.max.ms"),
 ];
+
+/// Beginnings of the names of files that can pin a version, and are not read.
+const OTHER_BUILD_FILES: [&str; 8] =
+    ["setup.py", "setup.cfg", "Dockerfile", "Pipfile", "environment.y", "constraints", "build.sbt", "BUILD"];
 
 pub(super) struct Manifest<'a> {
     pub section: &'a Section,
@@ -40,14 +46,29 @@ pub(super) fn apply(manifests: &[Manifest], sections: &[Section], draft: &mut Dr
         .iter_mut()
         .filter_map(|it| Some((Owner::Consumer(it.name.clone()), it.client.as_mut()?, &mut it.configs)));
     let origins = &mut report.origins;
+    let has_build = sections.iter().any(is_build_file);
     for (owner, library, configs) in producers.chain(consumers) {
         let Some(Declaration { place, syntax, unseen, .. }) = origins.declaration(&owner).cloned() else { continue };
         let file = sections.iter().find(|section| section.has_line(place.line)).filter(|_| syntax != Syntax::Output);
-        let Some((line, version)) = file.and_then(|file| nearest(manifests, file, library)) else {
-            if origins.entry(&owner, LIBRARY_VERSION).is_none() {
-                origins.record(&owner, LIBRARY_VERSION, Origin::Assumed);
+        let resolved = file.map_or(Err(String::new()), |file| resolve(manifests, file, library));
+        let (line, version) = match resolved {
+            Ok(found) => found,
+            Err(_) if origins.entry(&owner, LIBRARY_VERSION).is_some() => continue,
+            Err(cause) => {
+                let file = file.filter(|file| has_build || file.arrival == Arrival::Found);
+                let is_guessed =
+                    origins.origin(&owner, LIBRARY) == Some(&Origin::Assumed) && !matches!(syntax, Syntax::Code(_));
+                if is_guessed && file.is_some_and(|file| paths::module(&file.name).is_none()) {
+                    origins.record(&owner, LIBRARY, Origin::unknown(place.line, "configs that fit several libraries"));
+                }
+                let matters = matches!(owner, Owner::Producer(_))
+                    && old_versions(library).is_some()
+                    && !asks_for_idempotence(configs);
+                let origin =
+                    if matters && file.is_some() { Origin::unknown(place.line, cause) } else { Origin::Assumed };
+                origins.record(&owner, LIBRARY_VERSION, origin);
+                continue;
             }
-            continue;
         };
         origins.record_value(&owner, LIBRARY_VERSION, version, Origin::read(line));
         let (release, is_idempotent) = (release(library, version), asks_for_idempotence(configs));
@@ -71,13 +92,32 @@ fn asks_for_idempotence(configs: &BTreeMap<String, String>) -> bool {
         || configs.get("enable.idempotence").is_some_and(|it| it.eq_ignore_ascii_case("true"))
 }
 
-/// The line in the whole text, and the version. A lock file is more exact than the manifest beside it.
-fn nearest<'a>(manifests: &'a [Manifest], file: &Section, library: &str) -> Option<(usize, &'a str)> {
+fn is_build_file(section: &Section) -> bool {
+    is_manifest(&section.name) || OTHER_BUILD_FILES.iter().any(|name| section.file_name().starts_with(name))
+}
+
+/// The line in the whole text and the version, or the cause of an unknown version.
+fn resolve<'a>(manifests: &'a [Manifest], file: &Section, library: &str) -> Result<(usize, &'a str), String> {
     let covering = manifests.iter().filter(|manifest| manifest.covers(file));
-    covering
-        .filter_map(|it| Some((it.section, it.versions.iter().find(|version| version.library == library)?)))
-        .max_by_key(|(section, _)| (paths::closeness(&section.name, &file.name), section.name.ends_with(".lock")))
-        .map(|(section, found)| (section.lines.start + found.line, found.version.as_str()))
+    let all = covering.flat_map(|it| it.versions.iter().map(|version| (it.section, version)));
+    let (unresolved, mut resolved): (Vec<_>, Vec<_>) =
+        all.filter(|(_, it)| it.library == library).partition(|(_, it)| it.certainty == Certainty::Unresolved);
+    // A lock file is more exact than the manifest beside it.
+    let rank = |section: &Section| (paths::closeness(&section.name, &file.name), section.name.ends_with(".lock"));
+    resolved.sort_by_key(|(section, it)| (rank(section), it.certainty == Certainty::Pinned));
+    let (section, nearest) = resolved.pop().ok_or("no manifest that was read gives the version")?;
+    let is_pinned = nearest.certainty == Certainty::Pinned;
+    if let Some((open, _)) = unresolved.first().filter(|_| !is_pinned) {
+        return Err(format!("{} takes the version from elsewhere", open.file_name()));
+    }
+    let disputes = |(other, it): &(&Section, &Version)| {
+        let may_win = !is_pinned || it.certainty == Certainty::Pinned && rank(other) == rank(section);
+        may_win && !release(library, &it.version).is_like(&release(library, &nearest.version))
+    };
+    if resolved.iter().any(disputes) {
+        return Err("the manifests of its build give different versions".to_owned());
+    }
+    Ok((section.lines.start + nearest.line, &nearest.version))
 }
 
 /// The folder of the nearest manifest above a file.

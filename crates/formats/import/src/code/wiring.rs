@@ -7,8 +7,9 @@ use super::client::{Client, Scope, SpringFile};
 use crate::clients::{self, Application};
 use crate::draft::Draft;
 use crate::names::{self, Config, Role};
-use crate::origins::Origin;
-use crate::spring;
+use crate::origins::{Origin, Side};
+use crate::sections::Arrival;
+use crate::{deciding, paths, spring, statuses};
 
 const ROLES: [Role; 2] = [Role::Producer, Role::Consumer];
 const ACK_MODE: &str = "spring.kafka.listener.ack-mode";
@@ -28,7 +29,17 @@ pub(super) fn add_configured(file: &SpringFile, in_code: &[&Client], draft: &mut
     draft.report.found(spring::SOURCE);
     for role in ROLES {
         let is_shown = in_code.iter().any(|it| it.role() == role && (it.is_default_factory || is_on_properties(it)));
-        if let Some(line) = line_of(role).filter(|_| !is_shown) {
+        // Properties of the listener container, or of all clients, do not show that a client exists.
+        let own = Vec::from_iter(configs.iter().filter(|it| it.role == Some(role) && it.is_set()));
+        let Some(line) = own.iter().map(|it| it.line).min().filter(|_| !is_shown) else { continue };
+        let is_deciding = own.iter().any(|it| deciding::named(&it.name).is_some());
+        let is_whole =
+            file.section.arrival == Arrival::Found || !is_deciding && paths::module(&file.section.name).is_some();
+        if is_whole {
+            let cause = format!("It configures a {}, but no code that uses these properties was found.", role.noun());
+            let side = if role == Role::Producer { Side::Producer } else { Side::Consumer };
+            statuses::not_read(file.section, &[side], &cause, &mut draft.report);
+        } else {
             let library = Some(("java", Origin::read(line)));
             clients::add(
                 of_role(configs, role),
@@ -83,7 +94,7 @@ fn distinct<'a>(mut users: Vec<&'a Client<'a>>) -> Vec<&'a Client<'a>> {
         let is_plain = user.found.unseen.is_none() && user.found.configs.iter().all(|it| it.name == ACK_MODE);
         let covers =
             |other: &&Client| !overrides(other) && user.found.topics.iter().all(|it| other.found.topics.contains(it));
-        if !is_plain || !kept.iter().any(covers) {
+        if !is_plain || user.republishes.is_some() || !kept.iter().any(covers) {
             kept.push(user);
         }
     }
@@ -104,6 +115,7 @@ fn add_layers(layers: &[&Client], scope: &Scope, draft: &mut Draft) {
             (application.topics, application.topic_line) = (top.topics, top.line);
         }
         application.channel = top.channel;
+        application.republishes = top.republishes.or(application.republishes);
         configs.extend(own);
     }
     let mode = configs.extract_if(.., |config| config.name == ACK_MODE).next();

@@ -137,8 +137,9 @@ impl Image {
     }
 
     /// Where the logs may be unless the service says so.
-    pub fn log_dirs(self) -> &'static str {
+    pub fn log_dirs(self, is_unconfigured: bool) -> &'static str {
         match self {
+            Image::Apache if is_unconfigured => "/tmp/kraft-combined-logs",
             Image::Confluent => "/var/lib/kafka/data",
             Image::Bitnami => "/bitnami/kafka/data",
             Image::Apache | Image::Other => "/var/lib/kafka/data,/tmp/kafka-logs,/tmp/kraft-combined-logs,/kafka/data",

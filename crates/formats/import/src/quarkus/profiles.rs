@@ -31,16 +31,22 @@ pub(super) fn applied(all: &[Setting], draft: &mut Draft) -> Applied {
     let profiles = active(all, chosen, report);
     let settings = merged(all.to_vec(), &profiles, report);
     let mut applied = Applied { variables: Variables::new(Syntax::Quarkus, &settings), profiles, settings };
+    let (deployments, unused) = (if chosen.is_empty() { &draft.deployments[..] } else { &[] }, &mut Report::default());
+    for rival in disputes::deployed(deployments, &names, report) {
+        let profiles = active(all, &rival.profiles, unused);
+        applied.compare_deployed(&rival, &merged(all.to_vec(), &profiles, unused), false);
+    }
     let selector = SELECTORS.iter().find_map(|name| all.iter().rfind(|setting| setting.name == *name));
     if chosen.is_empty() && !selector.is_some_and(|it| applied.variables.is_certain(&it.value)) {
         // Only `quarkus dev` activates this one.
         names.remove("dev");
-        let unused = &mut Report::default();
+
         for rival in disputes::rivals(names, report) {
             let profiles = active(all, std::slice::from_ref(&rival), unused);
             applied.compare(&rival, &merged(all.to_vec(), &profiles, unused), false);
         }
     }
+    applied.record_disputes(report);
     applied
 }
 

@@ -38,11 +38,13 @@ pub(super) async fn applied(documents: Vec<Vec<Setting>>, first_profile: Option<
     let settings = merged(documents.clone(), first_profile, &profiles, report).await;
     let has_defaults = documents.iter().flatten().all(|it| strip(&it.name, "spring.cloud.stream").is_none());
     let mut applied = Applied { variables: Variables::new(Syntax::Spring, &settings), profiles, settings };
-    let on_platform = documents.iter().filter(|document| needs_platform(document)).flatten();
-    let on_platform: Vec<Setting> = applied.settings.iter().chain(on_platform).cloned().collect();
-    applied.compare("on-cloud-platform", &on_platform, has_defaults);
+    let (deployments, unused) = (if chosen.is_empty() { &draft.deployments[..] } else { &[] }, &mut Report::default());
+    for rival in disputes::deployed(deployments, &names, report) {
+        let profiles = active(&documents, &[], &rival.profiles, unused);
+        let theirs = merged(documents.clone(), first_profile, &profiles, unused).await;
+        applied.compare_deployed(&rival, &theirs, has_defaults);
+    }
     if chosen.is_empty() && !is_activated(&documents, &applied.variables) {
-        let unused = &mut Report::default();
         for rival in disputes::rivals(names, report) {
             let profiles = active(&documents, &[], std::slice::from_ref(&rival), unused);
             let theirs = merged(documents.clone(), first_profile, &profiles, unused).await;
@@ -55,6 +57,10 @@ pub(super) async fn applied(documents: Vec<Vec<Setting>>, first_profile: Option<
         let general = merged(documents.clone(), first_profile, &profiles, unused).await;
         applied.compare(DEFAULT, &[applied.settings.clone(), general].concat(), has_defaults);
     }
+    applied.record_disputes(report);
+    let on_platform = documents.iter().filter(|document| needs_platform(document)).flatten();
+    let on_platform: Vec<Setting> = applied.settings.iter().chain(on_platform).cloned().collect();
+    applied.compare("on-cloud-platform", &on_platform, has_defaults);
     applied
 }
 

@@ -103,10 +103,12 @@ pub(super) async fn read(
     }
     // The first binding of a topic creates it, and its producer usually says more about it.
     bindings.sort_by_key(|binding| binding.role != Role::Producer);
+    let before = (draft.producers.len(), draft.consumers.len());
     for binding in bindings {
         pause().await;
         binding.add(unseen, draft);
     }
+    crate::clients::doubt_sends(before, draft);
     draft.report.note(
         "Each Spring Cloud Stream binding in the text becomes a client. Further instances, clients that only code \
          creates, listener retries and dead-letter topics are not simulated.",

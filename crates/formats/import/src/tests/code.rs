@@ -111,7 +111,7 @@ fn the_nearest_manifest_gives_the_release() {
     let pasted = found(&[("build.gradle", &new), ("shop/build.gradle", &old), config]);
     assert_eq!(origin(&pasted, "producer", LIBRARY_VERSION).place().unwrap().to_string(), "shop/build.gradle:1");
     assert_eq!(pasted.scenario.unwrap().producers[0].client, "java-2.4");
-    assert_eq!(*origin(&found(&[("bank/build.gradle", &old), config]), "producer", LIBRARY_VERSION), Origin::Assumed);
+    assert!(origin(&found(&[("bank/build.gradle", &old), config]), "producer", LIBRARY_VERSION).is_unknown());
 }
 
 #[test]

@@ -48,6 +48,9 @@ impl<'a> Flow<'a> {
             Some(_) => self.recorder.mark_followed(call),
             None => self.call_unseen(call),
         }
+        if self.effects.shadows(name) {
+            self.recorder.mark_followed(call);
+        }
         if result.is_none() && self.effects.is_async(name) {
             self.recorder.call(None, "@Async", &[]);
         }

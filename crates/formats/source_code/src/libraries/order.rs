@@ -1,6 +1,8 @@
 //! Whether a consumer commits before or after it processes a record, judged by the order of its calls.
 
-use super::work::{Purpose, collects, purpose};
+use super::work::{Purpose, collects, purpose, sends};
+use super::workers;
+use crate::reading::Handling;
 use crate::table::{Block, Call, Usage};
 
 /// More commits than this in one file are not put in order.
@@ -25,6 +27,8 @@ pub(super) struct PollLoop<'a> {
     calls: &'a [Call<'a>],
     purposes: Vec<Purpose>,
     poll: Option<usize>,
+    /// The line that starts several workers on this loop.
+    workers: Option<usize>,
 }
 
 fn has(blocks: Blocks, kinds: &[Block]) -> bool {
@@ -59,11 +63,9 @@ impl<'a> PollLoop<'a> {
     pub fn find(usage: &'a Usage<'a>, polls: &[&str]) -> Self {
         let calls = &usage.calls[..];
         let in_loop = calls.iter().rposition(|call| is_method(call, polls) && has(call.blocks, &[Block::Loop]));
-        PollLoop {
-            calls,
-            purposes: calls.iter().map(purpose).collect(),
-            poll: in_loop.or_else(|| calls.iter().position(|call| is_method(call, polls))),
-        }
+        let poll = in_loop.or_else(|| calls.iter().position(|call| is_method(call, polls)));
+        let workers = poll.and_then(|poll| workers::launch(usage, &calls[poll]));
+        PollLoop { calls, purposes: calls.iter().map(purpose).collect(), poll, workers }
     }
 
     pub fn poll(&self) -> Option<&'a Call<'a>> {
@@ -99,7 +101,31 @@ impl<'a> PollLoop<'a> {
 
     /// The line on which records are given to another thread.
     pub fn hand_off(&self) -> Option<usize> {
-        self.hand_off_in(self.handler()?)
+        self.workers.or_else(|| self.hand_off_in(self.handler()?))
+    }
+
+    /// What the poll loop sends.
+    pub fn handling(&self) -> Handling {
+        self.handler().map_or_else(|| self.delegation(), |handler| self.handling_in(&[handler]))
+    }
+
+    /// What the blocks that get the records send.
+    pub fn handling_in(&self, scopes: &[Blocks<'a>]) -> Handling {
+        let calls = || scopes.iter().flat_map(|scope| self.within(scope));
+        if let Some((_, send)) = calls().find(|(_, call)| sends(call)) {
+            return Handling::Sends { line: send.line };
+        }
+        if scopes.iter().any(|scope| self.hand_off_in(scope).is_some()) {
+            return self.delegation();
+        }
+        let unseen = calls().filter(|(at, call)| self.is_processing(*at) && !call.is_followed);
+        let names = Vec::from_iter(unseen.map(|(_, call)| call.name.to_owned()));
+        if names.is_empty() { Handling::Contained } else { Handling::Delegates(names) }
+    }
+
+    /// The handling of records whose way is not known, so that they may reach any send in the file.
+    fn delegation(&self) -> Handling {
+        Handling::Delegates(self.calls.iter().filter(|call| sends(call)).map(|call| call.name.to_owned()).collect())
     }
 
     /// The loop, or else the callback beside the poll.
@@ -157,7 +183,7 @@ impl<'a> PollLoop<'a> {
         let has_poll = self.poll().is_some_and(|poll| poll.blocks.starts_with(scope));
         let is_in_worker = self.poll().is_some_and(|poll| has(own_blocks(commit, poll), &[Block::Spawn]));
         let is_fed_by_loop = !has_poll && self.hand_off().is_some();
-        if is_in_worker || is_fed_by_loop || self.hand_off_before(scope, index).is_some() {
+        if self.workers.is_some() || is_in_worker || is_fed_by_loop || self.hand_off_before(scope, index).is_some() {
             return Timing::HandedOff;
         }
         if has(&commit.blocks[scope.len()..], &[Block::Finally]) || (has_poll && self.poll > Some(index)) {

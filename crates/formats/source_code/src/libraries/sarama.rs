@@ -1,6 +1,6 @@
 //! Sarama, which has one config struct for all of its clients.
 
-use super::commits::{COMMIT, ELSEWHERE, Methods, NO_METHODS, put_start};
+use super::commits::{COMMIT, ELSEWHERE, Methods, NO_METHODS, put_standalone, put_start};
 use super::entries::{config, consumer, ignored, library, producer, topic};
 use super::literals::name;
 use super::settings::*;
@@ -49,7 +49,7 @@ fn finish_producer(client: &mut Client) {
 /// It has no group, and starts at the offset that `ConsumePartition` is given.
 fn finish_partition_consumer(client: &mut Client, usage: &Usage) {
     client.configs.retain(|config| config.name == ISOLATION.name);
-    client.put_known(AUTO_COMMIT.name, "false", client.line);
+    put_standalone(client);
     let Some(call) = usage.calls.iter().find(|call| call.name == "ConsumePartition") else {
         return client.put_unknown(RESET.name, ELSEWHERE, client.line);
     };

@@ -55,6 +55,8 @@ pub(super) fn finish(client: &mut Client, usage: &Usage) {
     let calls = PollLoop::find(usage, &[]);
     let mut listeners = usage.calls.iter().filter(|call| call.name == LISTENER).peekable();
     client.syntax.use_line = listeners.peek().map(|listener| listener.line);
+    let own = listeners.clone().map(|listener| listener.blocks).filter(|blocks| usage.made_in.contains(blocks));
+    client.handling = calls.handling_in(&Vec::from_iter(own));
     if let Some(line) = listeners.find_map(|listener| calls.hand_off_in(listener.blocks)) {
         put_timing(client, Timing::HandedOff, line);
     } else if let Some((timing @ (Timing::Before | Timing::Between), call)) = calls.timing(&["acknowledge"]) {

@@ -183,3 +183,8 @@ pub(super) const DOTNET: Library = Library {
     },
     ..library("other-dotnet", &[Language::CSharp])
 };
+
+/// Whether a .NET framework is recognized by this name. Applications give their own extension methods such names too.
+pub(crate) fn is_dotnet_framework_method(name: &str) -> bool {
+    DOTNET.constructors.iter().any(|constructor| constructor.name == name)
+}

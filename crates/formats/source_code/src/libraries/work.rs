@@ -16,7 +16,8 @@ pub(super) enum Purpose {
 }
 
 const HAND_OFFS: &str = "<- @async submit runasync supplyasync thread startvirtualthread launch async create_task \
-    ensure_future run_coroutine_threadsafe apply_async put_nowait startnew queueuserworkitem go setimmediate nexttick";
+    ensure_future run_coroutine_threadsafe apply_async put_nowait startnew queueuserworkitem go setimmediate nexttick \
+    spawn start_new_thread map_async trygo";
 /// These hand off only when they are called on one of [`WORKERS`].
 const DISPATCHES: &str = "execute run put offer add push enqueue post schedule invoke writeasync trywrite";
 const WORKERS: [&str; 6] = ["executor", "executorservice", "pool", "queue", "channel.writer", "workers"];
@@ -38,6 +39,14 @@ const BOOKKEEPING: &str = "value key topic partition partitions offset timestamp
     markoffset commit acknowledge nack err errors errorf isinstance isempty isnotempty isrunning isstale istimeout \
     isfatal then catch let use for";
 const DECODERS: [&str; 4] = ["parse", "decode", "deserialize", "unmarshal"];
+
+const SENDS: &str = "send senddefault sendbatch send_and_wait send_batch sendmessage sendmessages produce produceasync \
+    producesync tryproduce producechannel writemessages input";
+
+/// Whether it sends a record to Kafka.
+pub(super) fn sends(call: &Call) -> bool {
+    call.name == "@SendTo" || call.is_on_producer && lists(SENDS, &call.name.to_ascii_lowercase())
+}
 
 fn lists(words: &str, word: &str) -> bool {
     words.split(' ').any(|listed| listed == word)

@@ -1,7 +1,7 @@
 //! Which version of kafka-clients a Maven or Gradle build gets.
 
 use super::number::Number;
-use super::version::Version;
+use super::version::{Certainty, Version};
 
 /// What can decide the version, the strongest first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -43,8 +43,10 @@ pub(super) struct Dependency<'a> {
 type Generations = &'static [([u32; 3], &'static str)];
 
 const SPRING_BOOT: Generations = &[([2, 2, 0], "2.x"), ([2, 6, 0], "3.0.0"), ([2, 6, 5], "3.x"), ([4, 0, 0], "4.x")];
-const SPRING_KAFKA: Generations = &[([2, 3, 0], "2.x"), ([2, 8, 0], "3.0.x"), ([2, 9, 0], "3.x"), ([4, 0, 0], "4.x")];
-const CONFLUENT: Generations = &[([5, 1, 0], "2.x"), ([7, 0, 0], "3.x"), ([8, 0, 0], "4.x")];
+const SPRING_KAFKA: Generations =
+    &[([2, 3, 0], "2.x"), ([2, 8, 0], "3.0.0"), ([2, 8, 4], "3.0.x"), ([2, 9, 0], "3.x"), ([4, 0, 0], "4.x")];
+/// That 7.0.0 and 7.0.1 lack the fix in 3.0.1 is inferred from their dates.
+const CONFLUENT: Generations = &[([5, 1, 0], "2.x"), ([7, 0, 0], "3.0.0"), ([7, 0, 2], "3.x"), ([8, 0, 0], "4.x")];
 
 impl Dependency<'_> {
     fn clients_version(&self) -> Option<String> {
@@ -60,8 +62,14 @@ impl Dependency<'_> {
     }
 }
 
-/// There is no version if the deciding dependency has one that cannot be read.
+/// The version that the strongest of the dependencies gives.
 pub(super) fn version(dependencies: &[Dependency]) -> Option<Version> {
     let deciding = dependencies.iter().min_by_key(|dependency| dependency.source)?;
-    Some(Version { library: "java", version: deciding.clients_version()?, line: deciding.line })
+    let version = deciding.clients_version();
+    let certainty = match deciding.source {
+        _ if version.is_none() => Certainty::Unresolved,
+        Source::Clients | Source::Property => Certainty::Pinned,
+        Source::SpringBoot | Source::Kafka | Source::SpringKafka => Certainty::Indirect,
+    };
+    Some(Version { library: "java", version: version.unwrap_or_default(), line: deciding.line, certainty })
 }

@@ -22,7 +22,7 @@ fn python_package(name: &str, requirement: &str, line: usize) -> Option<Version>
         "aiokafka" => ("aiokafka", number?),
         _ => return None,
     };
-    Some(Version { library, version, line })
+    Some(Version::pinned(library, version, line))
 }
 
 /// `name[extras] (>=1,<2); marker`
@@ -66,7 +66,7 @@ pub(super) fn npm(text: &str) -> Vec<Version> {
         for entry in Vec::from_iter(text.split('"')).windows(3).filter(|entry| entry[1].trim() == ":") {
             let Some(number) = Number::of_requirement(entry[2]) else { continue };
             let libraries = NPM.iter().filter(|(package, _)| *package == entry[0]);
-            versions.extend(libraries.map(|(_, library)| Version { library, version: number.to_string(), line }));
+            versions.extend(libraries.map(|(_, library)| Version::pinned(library, number.to_string(), line)));
         }
     }
     versions
@@ -86,7 +86,7 @@ pub(super) fn go(text: &str) -> Vec<Version> {
         };
         // A commit without a tag has the version 0.0.0.
         let number = Number::parse(words.next()?).filter(|number| number.0 != [0; 3])?;
-        Some((text.contains("=>"), Version { library, version: number.to_string(), line }))
+        Some((text.contains("=>"), Version::pinned(library, number.to_string(), line)))
     };
     let code = text.lines().map(|line| line.split("//").next().unwrap_or_default());
     let mut versions = Vec::<Version>::new();

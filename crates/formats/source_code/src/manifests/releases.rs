@@ -13,17 +13,29 @@ pub struct Release {
     pub defaults: Vec<ConfigDefault>,
 }
 
+impl Release {
+    /// Whether two releases have the same deciding defaults, as Java 3 and 4 do.
+    pub fn is_like(&self, other: &Release) -> bool {
+        self.defaults == other.defaults && (self.row == JAVA_2) == (other.row == JAVA_2)
+    }
+}
+
+const JAVA_2: &str = "java-2.4";
 const LEADER_ACKS: ConfigDefault = (Producer, "acks", "1");
 const NO_IDEMPOTENCE: ConfigDefault = (Producer, "enable.idempotence", "false");
 const NO_RETRIES: ConfigDefault = (Producer, "retries", "0");
 const SHORT_SESSION: ConfigDefault = (Consumer, "session.timeout.ms", "10000");
 
-/// Old defaults, each with the version that changed it.
+/// Old defaults, each with the version that changed it. Of two for one config, the older comes first.
 type History = &'static [([u32; 3], ConfigDefault)];
 
 /// Confluent's bindings have the version numbers of librdkafka.
-const LIBRDKAFKA: History =
-    &[([1, 0, 0], LEADER_ACKS), ([1, 5, 2], (Producer, "retries", "2")), ([1, 7, 0], SHORT_SESSION)];
+const LIBRDKAFKA: History = &[
+    ([1, 0, 0], LEADER_ACKS),
+    ([1, 5, 2], (Producer, "retries", "2")),
+    ([1, 0, 0], (Consumer, SHORT_SESSION.1, "30000")),
+    ([1, 7, 0], SHORT_SESSION),
+];
 
 const KAFKA_PYTHON: History =
     &[([3, 0, 0], LEADER_ACKS), ([3, 0, 0], NO_IDEMPOTENCE), ([2, 2, 0], NO_RETRIES), ([3, 0, 0], SHORT_SESSION)];
@@ -50,16 +62,28 @@ pub fn release(library: &str, version: &str) -> Release {
     let number = Number::parse(version).map_or([u32::MAX; 3], |number| number.0);
     if let Some((row, history)) = HISTORIES.iter().find(|(id, _)| *id == library) {
         let defaults = history.iter().filter(|(changed, _)| number < *changed).map(|(_, default)| *default);
-        return Release { row, defaults: defaults.collect() };
+        let mut defaults = Vec::from_iter(defaults);
+        defaults.dedup_by_key(|(_, name, _)| *name);
+        return Release { row, defaults };
     }
     let (row, default) = match number {
         // KIP-91 turned retries on.
-        [0 | 1, ..] | [2, 0, _] => ("java-2.4", Some(NO_RETRIES)),
-        [2, ..] => ("java-2.4", None),
+        [0 | 1, ..] | [2, 0, _] => (JAVA_2, Some(NO_RETRIES)),
+        [2, ..] => (JAVA_2, None),
         // KAFKA-13598: the new default had no effect.
         [3, 0 | 1, 0] => ("java-3", Some(NO_IDEMPOTENCE)),
         [3, ..] => ("java-3", None),
         _ => ("java", None),
     };
     Release { row, defaults: Vec::from_iter(default) }
+}
+
+/// A version from each earlier generation of a producer's defaults, the newer first. `None` if they never changed.
+pub fn old_versions(library: &str) -> Option<[&'static str; 2]> {
+    match HISTORIES.iter().find(|(id, _)| *id == library) {
+        Some((_, [])) => None,
+        Some(("kafka-python", _)) => Some(["2.2.0", "2.0.2"]),
+        Some(_) => Some(["1.4.2", "0.11.6"]),
+        None => Some(["2.8.2", "2.0.1"]),
+    }
 }

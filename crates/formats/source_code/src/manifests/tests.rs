@@ -20,9 +20,9 @@ fn maven_follows_properties_and_precedence() {
         (clients("<version>3.6.1</version><scope>test</scope>"), managed),
         (format!("<!-- {} -->", clients("<version>3.6.1</version>")), managed),
         (format!("<profiles>{}</profiles>", clients("<version>3.6.1</version>")), managed),
-        (clients("<version>[3.0,)</version>"), ""),
+        (clients("<version>[3.0,)</version>"), "2: java "),
         (clients("<version>${a}</version>") + "\n<properties><a>${b}</a><b>2.8.2</b></properties>", "3: java 2.8.2"),
-        (clients("<version>${a}</version>") + "<properties><a>${a}</a></properties>", ""),
+        (clients("<version>${a}</version>") + "<properties><a>${a}</a></properties>", "2: java "),
         ("<properties><kafka.version>3.1.0</kafka.version></properties>".to_owned(), "2: java 3.1.0"),
     ] {
         check("shop/pom.xml", &format!("<project>{boot}\n{rest}</project>"), expected);
@@ -40,7 +40,7 @@ fn gradle_follows_variables_and_catalogs() {
         ("api 'org.springframework.boot:spring-boot-starter-web'", ""),
         ("// api 'org.apache.kafka:kafka-clients:2.8.0'\n/*\napi 'org.apache.kafka:kafka-clients:2.8.0'\n*/", ""),
         ("testImplementation 'org.apache.kafka:kafka-clients:2.8.0'", ""),
-        ("api 'org.apache.kafka:kafka-clients:+'", ""),
+        ("api 'org.apache.kafka:kafka-clients:+'", "1: java "),
     ] {
         check("build.gradle", text, expected);
     }
@@ -87,6 +87,7 @@ fn old_releases_have_their_own_defaults() {
         ("kafka-python", "2.2.0", "kafka-python acks=1 enable.idempotence=false session.timeout.ms=10000"),
         ("kafka-python", "3.0.0", "kafka-python"),
         ("confluent-kafka-go", "1.4.2", "confluent-kafka-go retries=2 session.timeout.ms=10000"),
+        ("librdkafka", "0.11.6", "librdkafka acks=1 retries=2 session.timeout.ms=30000"),
         ("kafkajs", "1.16.0", "kafkajs"),
     ] {
         let release = release(library, version);

@@ -105,7 +105,7 @@ pub(super) fn nuget(text: &str) -> Vec<Version> {
         package.field(&["Include", "Update", "id"]).filter(|name| name.0.eq_ignore_ascii_case("Confluent.Kafka"))?;
         let (requirement, line) = properties.resolve(package.field(&["VersionOverride", "Version", "version"])?);
         let version = Number::of_requirement(requirement)?.to_string();
-        Some(Version { library: "confluent-kafka-dotnet", version, line: *line })
+        Some(Version::pinned("confluent-kafka-dotnet", version, *line))
     };
     elements.iter().filter_map(version).collect()
 }

@@ -5,7 +5,7 @@ use super::{Parser, Tokens, before, eat, eat_group, eat_word, parts, split, star
 use crate::language::Language;
 use crate::syntax::Form;
 use crate::tokens::{Kind, Token, find};
-use crate::tree::{Expression, Function, Item, Label, Statement, Step};
+use crate::tree::{Expression, Function, Item, Label, REPEATED, Statement, Step};
 
 const FALLBACKS: &[&str] = &["||", "??", "?:", "or"];
 
@@ -141,7 +141,9 @@ impl<'a> Parser<'a> {
                 self.braced_lambda(inner)
             }
             Kind::Group(_, inner) if self.language == Language::Python && find(inner, &["for"]).is_some() => {
-                Expression::Opaque(vec![self.expression(inner)])
+                let mark = Box::new(Expression::Name(REPEATED, first.line));
+                let mark = Expression::Chain(mark, vec![Step::Call(Vec::new(), first.line)]);
+                Expression::Opaque(vec![self.expression(inner), mark])
             }
             Kind::Group("{", inner) => {
                 Expression::Collection(self.fields(inner, self.language != Language::Python), first.line)

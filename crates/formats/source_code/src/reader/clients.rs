@@ -7,7 +7,7 @@ use super::sites::{Found, Site};
 use super::usage::{self, Handles};
 use crate::graph::Change;
 use crate::language::Language;
-use crate::reading::{Client, Config, Reading, Role, Topic, Value};
+use crate::reading::{Client, Config, Handling, Reading, Role, Topic, Value};
 use crate::syntax::{Form, Syntax};
 use crate::table::Arguments;
 
@@ -15,10 +15,11 @@ const TOPIC_CHARS_MAX: usize = 249;
 
 pub(super) fn finish(file: &File, found: &Found) -> Reading {
     let mut reading = Reading { doubts: found.doubts.clone(), ..Reading::default() };
+    let producers = Handles::of(&file.graph, &found.nodes_of(Role::Producer));
     for role in [Role::Producer, Role::Consumer] {
         let all = Handles::of(&file.graph, &found.nodes_of(role));
         let sites = found.clients.iter().filter(|(own, _)| *own == role && !file.is_exhausted());
-        reading.clients.extend(sites.map(|(_, site)| client(file, role, site, &all)));
+        reading.clients.extend(sites.map(|(_, site)| client(file, role, site, &all, &producers)));
     }
     reading.clients.sort_by_key(|client| client.line);
     for topic in found.topics.iter().flat_map(|site| topics(file, site)) {
@@ -29,7 +30,7 @@ pub(super) fn finish(file: &File, found: &Found) -> Reading {
     reading
 }
 
-fn client(file: &File, role: Role, site: &Site, all: &Handles) -> Client {
+fn client(file: &File, role: Role, site: &Site, all: &Handles, producers: &Handles) -> Client {
     let (graph, library, options) = (&file.graph, site.candidate.library, &site.options);
     let (scalars, own) = (Scalars { file, library }, Handles::of(graph, &site.nodes));
     let mut topics = options.topics.clone();
@@ -50,8 +51,10 @@ fn client(file: &File, role: Role, site: &Site, all: &Handles) -> Client {
         topics: topic_names(topics),
         unseen: options.unseen.clone(),
         syntax: Syntax { client: own.variable.clone(), ..syntax(file, site) },
+        is_standalone: false,
+        handling: Handling::default(),
     };
-    (library.finish)(&mut client, &usage::of(scalars, &own, all));
+    (library.finish)(&mut client, &usage::of(scalars, &own, all, producers));
     client
 }
 

@@ -17,6 +17,7 @@ const CLIENT_VERBS: [&str; 8] =
 /// The values and the variables that stand for some clients.
 #[derive(Default)]
 pub(super) struct Handles {
+    constructors: Vec<Id>,
     nodes: BTreeSet<Id>,
     names: BTreeSet<String>,
     pub variable: Option<String>,
@@ -24,7 +25,8 @@ pub(super) struct Handles {
 
 impl Handles {
     pub fn of(graph: &Graph, clients: &[Id]) -> Handles {
-        let mut handles = Handles { nodes: clients.iter().copied().collect(), ..Handles::default() };
+        let mut handles =
+            Handles { constructors: clients.to_vec(), nodes: clients.iter().copied().collect(), ..Handles::default() };
         for (id, node) in graph.nodes.iter().enumerate() {
             let is_handle = match &node.origin {
                 Origin::Either(options) => options.iter().any(|it| handles.nodes.contains(it)),
@@ -70,7 +72,7 @@ impl Handles {
     }
 }
 
-pub(super) fn of<'f>(scalars: Scalars<'f>, own: &Handles, all: &Handles) -> Usage<'f> {
+pub(super) fn of<'f>(scalars: Scalars<'f>, own: &Handles, all: &Handles, producers: &Handles) -> Usage<'f> {
     let graph = &scalars.file.graph;
     let is_client_verb = |call: &graph::Call| {
         let name = call.name.to_ascii_lowercase();
@@ -88,12 +90,15 @@ pub(super) fn of<'f>(scalars: Scalars<'f>, own: &Handles, all: &Handles) -> Usag
                 path: &call.path,
                 line: moment.line,
                 is_on_client,
+                is_on_producer: producers.receive(graph, call),
+                is_followed: call.followed_until.is_some(),
                 arguments,
                 blocks: &moment.blocks,
             });
         }
     }
-    Usage { escapes: own.escape(graph) || !calls.iter().any(|call| call.is_on_client), calls }
+    let made_in = own.constructors.iter().map(|id| &*graph[*id].moment.blocks).collect();
+    Usage { made_in, escapes: own.escape(graph) || !calls.iter().any(|call| call.is_on_client), calls }
 }
 
 fn arguments(scalars: Scalars, id: Id, is_outermost: bool) -> Vec<(String, Value)> {

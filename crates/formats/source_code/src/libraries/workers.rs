@@ -1,0 +1,40 @@
+//! Finds workers that poll one consumer side by side. The commit of each also covers the records that the others hold.
+
+use super::work::{Purpose, purpose};
+use crate::table::{Block, Call, Usage};
+use crate::tree::REPEATED;
+
+/// The line that starts such workers.
+pub(super) fn launch(usage: &Usage, poll: &Call) -> Option<usize> {
+    let is_shared = |block: &(Block, usize)| usage.made_in.iter().all(|made_in| !made_in.contains(block));
+    let outside_loops = poll.blocks.iter().rposition(|(kind, _)| *kind == Block::Loop)?;
+    let is_worker = |(kind, _): &&(Block, usize)| matches!(kind, Block::Function | Block::Lambda | Block::Spawn);
+    // A worker that makes its own consumer shares nothing.
+    let worker = poll.blocks[..outside_loops].iter().rfind(is_worker).filter(|block| is_shared(block))?;
+    let runs = usage.calls.iter().filter(|call| (call.line, call.name) == (poll.line, poll.name)).count();
+    let is_started_twice = runs > usage.made_in.len().max(1);
+    // Nothing calls the worker where we can see it, so any loop may.
+    let is_detached = poll.blocks.first() == Some(worker);
+    let repeats = |block: &(Block, usize)| {
+        block.0 == Block::Loop && is_shared(block) && (is_detached || poll.blocks.contains(block))
+    };
+    let is_launch = |previous: &Call, call: &Call| {
+        if let Some(spawn) = call.blocks.iter().position(|(kind, _)| *kind == Block::Spawn) {
+            let outside = &call.blocks[..spawn];
+            return !outside.contains(worker) && (is_started_twice || outside.iter().any(repeats));
+        }
+        match call.name {
+            _ if call.blocks.contains(worker) => false,
+            REPEATED => previous.blocks.contains(worker) || starts_thread(previous),
+            "gather" | "WhenAll" => is_started_twice,
+            _ => starts_thread(call) && (is_started_twice || call.blocks.iter().any(repeats)),
+        }
+    };
+    // The range of a comprehension stands between its body and its end.
+    let calls = Vec::from_iter(usage.calls.iter().filter(|call| call.name != "range"));
+    calls.windows(2).find(|pair| is_launch(pair[0], pair[1])).map(|pair| pair[1].line)
+}
+
+fn starts_thread(call: &Call) -> bool {
+    call.name != "<-" && purpose(call) == Purpose::HandOff
+}
