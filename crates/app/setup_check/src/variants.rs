@@ -7,6 +7,8 @@ use std::collections::BTreeSet;
 use engine::Scenario;
 
 use crate::edit::{Edit, Sourced};
+use crate::names::{COMMIT, LIBRARY_VERSION};
+use crate::probes::Probe;
 use crate::rows::{self, Row};
 use crate::table::Value;
 
@@ -20,6 +22,18 @@ type Combination = Vec<&'static str>;
 pub struct Variant {
     pub samples: Combination,
     pub scenario: Scenario,
+    pub probes: Vec<(Probe, Scenario)>,
+    /// The versions that the sample of `library.version` stands for.
+    versions: BTreeSet<String>,
+}
+
+impl Variant {
+    fn new(samples: Combination, varied: Sourced, unknowns: &[Value]) -> Variant {
+        let probes = Probe::ALL.into_iter().filter_map(|probe| Some((probe, probe.scenario(&varied)?))).collect();
+        let open = unknowns.iter().filter(|it| it.name == LIBRARY_VERSION);
+        let versions = open.filter_map(|it| varied.noted(&it.owner, &it.name)).map(String::from).collect();
+        Variant { samples, scenario: varied.scenario, probes, versions }
+    }
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -29,11 +43,15 @@ pub struct Variants {
     pub list: Vec<Variant>,
     /// Whether the list has every combination with which the clients start.
     is_complete: bool,
+    /// Whether a consumer without a group leaves open how it keeps its offsets. No sample stands for that.
+    pub has_standalone: bool,
 }
 
 impl Variants {
     /// `unvaried` is searched if no sample can be tried.
     pub fn new(setup: &Sourced, unknowns: &[Value], unvaried: &Scenario) -> Variants {
+        let (standalone, unknowns): (Vec<_>, Vec<_>) =
+            unknowns.iter().cloned().partition(|it| setup.is_standalone(&it.owner));
         let mut rows: Vec<&'static Row> = Vec::new();
         for row in unknowns.iter().filter_map(|it| rows::find(&it.owner, &it.name)) {
             if !row.samples.is_empty() && !rows.contains(&row) {
@@ -42,14 +60,15 @@ impl Variants {
         }
         let is_complete = combination_count(&rows) <= COMBINATIONS_MAX;
         let combinations = if is_complete { all_combinations(&rows) } else { side_by_side(&rows) };
-        let variant =
-            |samples: Combination| Some(Variant { scenario: vary(setup, unknowns, &rows, &samples)?, samples });
+        let variant = |samples: Combination| {
+            vary(setup, &unknowns, &rows, &samples).map(|varied| Variant::new(samples, varied, &unknowns))
+        };
         let mut list = Vec::from_iter(combinations.into_iter().filter(|it| !it.is_empty()).filter_map(variant));
         if list.is_empty() {
             rows.clear();
-            list.push(Variant { samples: Vec::new(), scenario: unvaried.clone() });
+            list.push(Variant { scenario: unvaried.clone(), ..Variant::new(Vec::new(), setup.clone(), &[]) });
         }
-        Variants { rows, list, is_complete }
+        Variants { rows, list, is_complete, has_standalone: !standalone.is_empty() }
     }
 
     /// Whether the list has every way in which these rows can be set.
@@ -59,13 +78,19 @@ impl Variants {
         let tried = BTreeSet::from_iter(self.list.iter().map(project));
         let possible = combination_count(&Vec::from_iter(columns.iter().map(|column| self.rows[*column])));
         rows.iter().all(|row| row.is_exhaustive && self.rows.contains(row))
+            && !(self.has_standalone && rows.iter().any(|row| row.name == COMMIT))
             && (self.is_complete || tried.len() == possible)
     }
 
     /// The samples of some rows in a variant, as in `acks=1, retries=0`.
     pub fn label(&self, variant: &Variant, rows: &[&'static Row]) -> String {
         let shown = self.rows.iter().zip(&variant.samples).filter(|(row, _)| rows.contains(row));
-        Vec::from_iter(shown.map(|(row, sample)| format!("{}={sample}", row.name))).join(", ")
+        let versions = Vec::from_iter(variant.versions.iter().cloned()).join("/");
+        let pair = |(row, sample): (&&Row, &&str)| match row.name {
+            LIBRARY_VERSION => format!("{LIBRARY_VERSION}={versions}"),
+            name => format!("{name}={sample}"),
+        };
+        Vec::from_iter(shown.map(pair)).join(", ")
     }
 }
 
@@ -86,14 +111,14 @@ fn side_by_side(rows: &[&Row]) -> Vec<Combination> {
 }
 
 /// An owner that cannot start with the samples stays as it is. `None` if a sample then applies to nobody.
-fn vary(setup: &Sourced, unknowns: &[Value], rows: &[&Row], samples: &[&str]) -> Option<Scenario> {
+fn vary(setup: &Sourced, unknowns: &[Value], rows: &[&Row], samples: &[&str]) -> Option<Sourced> {
     let edit = |Value { owner, name, .. }: &Value| {
         let column = rows.iter().position(|row| Some(*row) == rows::find(owner, name))?;
         Some(Edit::new(owner, name, samples[column]))
     };
     let edits = Vec::from_iter(unknowns.iter().filter_map(edit));
     if let Ok(varied) = setup.edited(&edits) {
-        return Some(varied.scenario);
+        return Some(varied);
     }
     let (mut varied, mut unused) = (setup.clone(), rows.to_vec());
     for of_owner in edits.chunk_by(|one, other| one.owner == other.owner) {
@@ -102,5 +127,5 @@ fn vary(setup: &Sourced, unknowns: &[Value], rows: &[&Row], samples: &[&str]) ->
             unused.retain(|row| of_owner.iter().all(|edit| Some(*row) != rows::find(&edit.owner, &edit.name)));
         }
     }
-    unused.is_empty().then_some(varied.scenario)
+    unused.is_empty().then_some(varied)
 }

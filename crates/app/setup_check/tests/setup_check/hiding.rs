@@ -1,9 +1,10 @@
-//! The property that hiding a value, or its whole file, never turns "found" into "not found".
+//! The property that hiding a value, a file or a version, or adding a developer's cluster, never turns
+//! "found" into "not found".
 
 use engine::rng::Stream;
 use setup_check::Judgment::{Found, NotFound};
 
-use crate::{finish, start, try_read};
+use crate::{finish, read_folder, start, try_read};
 
 /// A name, and a text in which each `<a|b>` is a deciding value with its choices.
 type Template = (&'static str, &'static str);
@@ -46,6 +47,23 @@ const CONSUMERS: &[Template] = &[
          c = Consumer({'group.id': 'g', 'auto.offset.reset': <'earliest'>, 'enable.auto.commit': <True|False>})",
     ),
 ];
+
+/// A producer, and the manifest with its version.
+const APPLICATIONS: &[[Template; 2]] = &[
+    [
+        ("send.py", "from kafka import KafkaProducer\np = KafkaProducer(<|acks=1|retries=3>)"),
+        ("requirements.txt", "kafka-python==<1.4.7|2.0.2|2.2.15>"),
+    ],
+    [
+        ("send.py", "from confluent_kafka import Producer\np = Producer({<|'acks': 1>})"),
+        ("requirements.txt", "confluent-kafka==<0.11.4|1.3.0|2.3.0>"),
+    ],
+    [
+        ("application.properties", "spring.kafka.producer.<acks=all|acks=1|batch-size=100>"),
+        ("build.gradle", "api 'org.apache.kafka:kafka-clients:<1.1.0|2.7.2|3.0.0>'"),
+    ],
+];
+const LAPTOP: Template = ("compose.yml", "services:\n  kafka:\n    image: <apache/kafka:4.1.0|bitnami/kafka:3.6>");
 
 fn placeholder(file: &str) -> &'static str {
     match file.rsplit('.').next() {
@@ -97,4 +115,24 @@ fn hiding_a_value_or_a_file_never_hides_a_harm() {
         }
     }
     assert!(compared > 10, "only {compared} findings were compared");
+}
+
+#[test]
+fn one_broker_or_a_hidden_version_never_hides_a_harm() {
+    let verdicts = |files: &[&(&str, String)]| {
+        finish(start(&read_folder(&Vec::from_iter(files.iter().map(|(name, text)| (*name, text.as_str())))))).verdicts
+    };
+    for (seed, [code, manifest]) in seeds::up_to(6).zip(APPLICATIONS.iter().cycle()) {
+        let mut random = Stream::new(seed, "laptop", "");
+        let mut choose = |piece: &'static str| pick(&mut random, &Vec::from_iter(piece.split('|')));
+        let [code, manifest, laptop] = [*code, *manifest, LAPTOP]
+            .map(|(name, text)| (name, String::from_iter(text.split(['<', '>']).map(&mut choose))));
+        let before = verdicts(&[&code, &manifest]);
+        assert!(before.iter().any(|verdict| verdict.result == Found));
+        for files in [&[&code, &manifest, &laptop][..], &[&code]] {
+            for (_, after) in before.iter().zip(verdicts(files)).filter(|(before, _)| before.result == Found) {
+                assert_ne!(after.result, NotFound, "{:?} with {manifest:?}: {files:#?}", after.kind);
+            }
+        }
+    }
 }

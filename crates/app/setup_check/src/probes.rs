@@ -1,0 +1,120 @@
+//! Further scenarios that are searched beside a setup, for harms that it cannot show as it is written.
+
+use engine::Scenario;
+use engine::pipeline::{OUTPUT_TOPIC, PRODUCER_PREFIX};
+use engine::scenario::{ConsumerSpec, TopicSpec};
+use failures::Kind;
+use import::origins::{Origin, Owner};
+
+use crate::edit::{Edit, Sourced};
+use crate::names::*;
+
+/// The topic that stands for whatever a consumer writes to.
+const OUTPUT: &str = "republished";
+
+/// Why a further scenario is searched.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Probe {
+    /// A developer's single broker cannot fail over, so it hides what `acks=1` loses in production.
+    ThreeReplicas,
+    /// A consumer that repeats its work also repeats its sends.
+    Republishing,
+}
+
+impl Probe {
+    pub const ALL: [Probe; 2] = [Probe::ThreeReplicas, Probe::Republishing];
+
+    /// Its scenario, if the setup calls for one.
+    pub fn scenario(self, setup: &Sourced) -> Option<Scenario> {
+        match self {
+            Probe::ThreeReplicas if !is_production_unknown(setup) => None,
+            Probe::ThreeReplicas => {
+                Some(setup.edited([&Edit::new(&Owner::Cluster, PRODUCTION, "false")]).ok()?.scenario)
+            }
+            Probe::Republishing => pipelines(setup),
+        }
+    }
+
+    /// Whether its findings of a kind count for the setup.
+    pub fn shows(self, kind: Kind) -> bool {
+        self == Probe::ThreeReplicas || kind == Kind::Duplicated
+    }
+
+    /// The sentence that is added to the cause of its findings.
+    pub fn remark(self) -> &'static str {
+        match self {
+            Probe::ThreeReplicas => "This run has three replicas, although your files have fewer.",
+            Probe::Republishing => "The output topic and its producer stand for your consumer's own sends.",
+        }
+    }
+
+    /// The sentences that are added to the report's assumptions.
+    pub fn assumption(self) -> String {
+        match self {
+            Probe::ThreeReplicas => format!(
+                "The clients are also searched on three replicas. Set {PRODUCTION}=true if your files describe the real cluster."
+            ),
+            Probe::Republishing => format!("A consumer that sends writes each record to a topic called {OUTPUT}."),
+        }
+    }
+}
+
+fn is_production_unknown(setup: &Sourced) -> bool {
+    setup.origins.entry(&Owner::Cluster, PRODUCTION).is_some_and(|entry| entry.origin.is_unknown())
+}
+
+/// Records that imported files do not say whether their cluster is the one that the clients use.
+pub fn doubt_production(given: &mut Sourced) {
+    let place = given.origins.declaration(&Owner::Cluster).map(|it| it.place.clone());
+    let cause = "fewer than three replicas, as on a developer's machine".to_owned();
+    given.origins.record(&Owner::Cluster, PRODUCTION, Origin::Unknown { cause, place });
+}
+
+/// Drops that doubt if there is no client, the topics have enough replicas, or the user has sized the cluster.
+pub fn settle_production(mut setup: Sourced) -> Sourced {
+    let has_clients = !setup.scenario.producers.is_empty() || !setup.scenario.consumers.is_empty();
+    let is_sized = setup.origins.entry(&Owner::Cluster, BROKERS).is_some_and(|it| it.origin == Origin::Set)
+        && crate::edit::broker_count(&setup.scenario) < crate::edit::USUAL_REPLICAS;
+    if is_production_unknown(&setup) && (!has_clients || is_sized || setup.small_topics().is_empty()) {
+        setup.origins.entries.retain(|entry| entry.name != PRODUCTION);
+    }
+    setup
+}
+
+/// The consumers that send, as pipelines on a default cluster. Producers and brokers are judged in the main search.
+fn pipelines(setup: &Sourced) -> Option<Scenario> {
+    let sends = |it: &ConsumerSpec| setup.noted(&Owner::Consumer(it.name.clone()), REPUBLISHES) == Some("true");
+    setup.scenario.consumers.iter().find(|it| sends(it))?;
+    let searched = failures::as_searched(&setup.scenario);
+    let topic = |name: &str| TopicSpec { name: name.to_owned(), replication_factor: Some(3), ..TopicSpec::default() };
+    let inputs = searched.topics.iter().map(|it| it.name.as_str()).filter(|name| *name != OUTPUT);
+    let empty = Scenario {
+        name: searched.name.clone(),
+        topics: inputs.chain([OUTPUT]).map(topic).collect(),
+        ..Scenario::empty(3)
+    };
+    let starts = |spec: &ConsumerSpec| {
+        engine::Simulation::new(&Scenario { consumers: vec![spec.clone()], ..empty.clone() }).is_ok()
+    };
+    // The pipeline's producer must add no duplicates of its own, and not every library has idempotence.
+    let without_duplicates = [(RETRIES, "0"), (IDEMPOTENCE, "true")];
+    let pipelines = searched
+        .consumers
+        .iter()
+        .filter(|it| sends(it))
+        .filter_map(|spec| without_duplicates.into_iter().map(|config| pipeline(spec, config)).find(starts));
+    let consumers = Vec::from_iter(pipelines);
+    (!consumers.is_empty()).then_some(Scenario { consumers, ..empty })
+}
+
+fn pipeline(consumer: &ConsumerSpec, (name, value): (&str, &str)) -> ConsumerSpec {
+    let mut spec = consumer.clone();
+    // A pipeline would turn auto-commit off by default, and cannot poll ahead.
+    if !spec.configs.contains_key(COMMIT) {
+        spec.configs.entry(AUTO_COMMIT.to_owned()).or_insert("true".to_owned());
+    }
+    spec.configs.remove(POLL_AHEAD);
+    spec.configs.insert(OUTPUT_TOPIC.to_owned(), OUTPUT.to_owned());
+    spec.configs.insert(format!("{PRODUCER_PREFIX}{name}"), value.to_owned());
+    spec
+}
