@@ -317,6 +317,8 @@ fn a_field_writes_a_short_line() {
     remove(&mut page, "consumer:A").unwrap();
     assert!(page.bench.script().text.contains("A leave-group"));
     crate::random_moves::assert_agrees(&page, "fields");
+    let titles = moves::variation::titles(&[&Opening::empty().scenario, page.player.timeline(0).scenario()]);
+    assert_eq!(titles.unwrap(), ["Broker 2 without a rack", "Broker 2 in rack east"]);
     assert!(page.card("broker:4").fields.iter().all(|field| field.label != "Rack"));
     assert!(Sheet::new(page.player.timeline(0), &Owner::Broker(4), When::Now).is_ok());
 }

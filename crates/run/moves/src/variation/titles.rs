@@ -1,17 +1,39 @@
 //! Titles compared runs by the variation that sets their scenarios apart.
 
 use engine::Scenario;
+use engine::scenario::{BrokerSpec, Brokers};
 
 use crate::variation::clients::{consumers, producers};
 use crate::variation::{Switch, current};
 
 /// A title for each scenario, from the first variation in which they all differ. `None` if there is none.
 pub fn titles(scenarios: &[&Scenario]) -> Option<Vec<String>> {
+    if let Some(titles) = rack_titles(scenarios) {
+        return Some(titles);
+    }
     scenarios.iter().flat_map(|scenario| names(scenario)).find_map(|name| {
         let values: Vec<Option<String>> = scenarios.iter().map(|scenario| current(scenario, &name)).collect();
         let differ = values.len() > 1 && (1..values.len()).all(|index| !values[..index].contains(&values[index]));
         differ.then(|| values.iter().map(|value| title(&name, value.as_deref().unwrap_or("default"))).collect())
     })
+}
+
+/// The titles of two scenarios in which exactly one broker has another rack.
+fn rack_titles(scenarios: &[&Scenario]) -> Option<Vec<String>> {
+    let [one, other] = scenarios else { return None };
+    let rack = |scenario, id| listed_brokers(scenario).iter().find(|broker| broker.id == id)?.rack.as_deref();
+    let ids = listed_brokers(one).iter().chain(listed_brokers(other)).map(|broker| broker.id);
+    let mut moved = ids.filter(|id| rack(one, *id) != rack(other, *id));
+    let id = moved.next().filter(|first| moved.all(|id| id == *first))?;
+    let title = |scenario| match rack(scenario, id) {
+        Some(rack) => format!("Broker {id} in rack {rack}"),
+        None => format!("Broker {id} without a rack"),
+    };
+    Some(vec![title(one), title(other)])
+}
+
+fn listed_brokers(scenario: &Scenario) -> &[BrokerSpec] {
+    if let Brokers::List(brokers) = &scenario.cluster.brokers { brokers } else { &[] }
 }
 
 /// A value as a list shows it, such as "Round-robin" or the name of a client library.
