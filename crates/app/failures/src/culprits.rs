@@ -4,9 +4,9 @@ use engine::client::libraries::Acks;
 use engine::pipeline::producer_name;
 
 use crate::configs::{InEffect, delivery, producers};
+use crate::cures;
 use crate::flows::{member_profile, producer_profile, topic_profile};
 use crate::names::{ACKS, COMMIT_STYLE, GROUP_ID, IDEMPOTENCE, RESET};
-use crate::remedy::cures;
 use crate::report::{Culprit, Finding, Kind};
 use crate::setup::Setup;
 

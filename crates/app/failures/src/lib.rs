@@ -10,6 +10,7 @@ mod commit_timer;
 mod configs;
 mod cue;
 mod culprits;
+mod cures;
 mod describe;
 mod explorer;
 mod fault;

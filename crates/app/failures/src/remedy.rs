@@ -2,10 +2,10 @@
 
 mod changes;
 mod cost;
-pub mod cures;
 
 pub use changes::apply;
 
+use crate::cures;
 use crate::explorer::Results;
 use crate::report::{Change, Cure, Finding, Kind, Remedy};
 
