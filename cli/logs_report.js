@@ -1,6 +1,6 @@
 // The text that `logarium logs` prints.
 // @ts-check
-import { SITE } from "./failures_report.js";
+import { SITE } from "./failures_report_details.js";
 import { counted, printable } from "./problems.js";
 
 /** The events that are listed, around the one in the headline. */

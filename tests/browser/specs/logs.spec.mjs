@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
 import { expect, test } from "../fixtures.mjs";
-import { fromScenarios, openFile, openScript } from "../playground_page.mjs";
+import { fromScenarios, openFile, script } from "../playground_page.mjs";
 
 test.use({ reducedMotion: "reduce" });
 
@@ -36,7 +36,7 @@ test("the example leads to its evidence and a simulation, and survives a cancell
 
   await button(page, "Recreate as a simulation").click();
   await page.getByRole("link", { name: "Open in playground" }).click();
-  await expect(await openScript(page)).toHaveValue(/invoicing/);
+  await expect(script(page)).toHaveValue(/invoicing/);
 });
 
 test("logs lead here from the playground, and reach neither the address nor storage", async ({ page }) => {
