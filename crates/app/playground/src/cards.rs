@@ -11,7 +11,7 @@ mod workload;
 
 use engine::{Command, InputError, Snapshot};
 use moves::actions::{Offer, Starts, State, Verb, library_switch};
-use picture::{ItemId, MoveId, Segment};
+use picture::{Action, Item, ItemId, MoveId, Picture, Segment};
 use player::Player;
 use views::{libraries, offer_entry};
 
@@ -176,6 +176,12 @@ pub fn card(player: &Player, snapshot: &Snapshot, id: &str, menu: &[Segment]) ->
     card.links.retain(|link| link.view != player.view());
     let more: Vec<_> = menu.iter().filter(|entry| !card.covers(entry)).cloned().collect();
     Some(more.into_iter().fold(card, Card::with_button))
+}
+
+/// The item with this id, or else one that stands for it, as a coordinator does for its broker.
+pub fn item_of<'a>(picture: &'a Picture, id: &str) -> Option<&'a Item> {
+    let selects_it = |item: &&Item| matches!(&item.click, Some(Action::Select(own)) if own == id);
+    picture.item(id).or_else(|| picture.items.iter().map(|item| &**item).find(selects_it))
 }
 
 /// The commands that restart a client, or its whole group, with another library of the catalogue.

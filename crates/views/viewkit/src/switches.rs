@@ -30,6 +30,14 @@ pub fn choice(
     input.subject.may_adjust(setting).then(|| Control::new(setting, label, kind))
 }
 
+/// Marks the selected value of a [`choice`] as the one that the run started with, and has changed since.
+pub fn outdated(mut control: Control) -> Control {
+    if let ControlKind::Segments(values) = &mut control.kind {
+        values.iter_mut().filter(|value| value.is_on).for_each(|value| value.label.push_str(" at first"));
+    }
+    control
+}
+
 /// A count from 1 to `max`. `None` if the subject does not allow the setting.
 pub fn count(input: &Input<'_>, setting: &str, label: &str, current: u32, max: u32) -> Option<Control> {
     let set = |count: u32| Action::Set(setting.to_owned(), count.to_string());

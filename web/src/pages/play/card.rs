@@ -5,7 +5,7 @@ mod title;
 
 use std::rc::Rc;
 
-use picture::{Action, Area, Item, Picture, Size};
+use picture::{Area, Size};
 use playground::Entity;
 use playground::cards::{self, Card, Place};
 use ui::figure::observe::use_resize;
@@ -43,18 +43,12 @@ pub fn Cards(props: &CardsProps) -> Html {
     html! { <ActionCard {key} outer={props.clone()} {id} {card} /> }
 }
 
-/// The item with this id, or else one that stands for it, as a coordinator does for its broker.
-fn item_of<'a>(picture: &'a Picture, id: &str) -> Option<&'a Item> {
-    let selects_it = |item: &&Item| matches!(&item.click, Some(Action::Select(own)) if own == id);
-    picture.item(id).or_else(|| picture.items.iter().map(|item| &**item).find(selects_it))
-}
-
 fn selected(playground: &Playground) -> Option<(Rc<str>, Rc<Card>)> {
     let session = playground.session();
     let id = session.selection().filter(|id| views::has_card(id))?;
     let (picture, snapshot) = (session.picture(), session.snapshot(0));
     let menu = match &picture {
-        Some(picture) => &item_of(picture, &id)?.menu[..],
+        Some(picture) => &cards::item_of(picture, &id)?.menu[..],
         None => &[],
     };
     let card = session.read(|player| cards::card(player, &snapshot, &id, menu))?;
@@ -157,7 +151,7 @@ fn anchor_and_room(props: &ActionCardProps, size: Size) -> Option<(Area, Area)> 
     let figure = props.outer.figure_box.cast::<Element>()?;
     let picture_box = figure.query_selector(".picture-box").ok()??;
     let top = (picture_box.get_bounding_client_rect().top() - figure.get_bounding_client_rect().top()) as f32;
-    let item = item_of(&picture, &props.id)?.bounds();
+    let item = cards::item_of(&picture, &props.id)?.bounds();
     let headline_end = top + picture.item("outcome").map_or(0.0, |outcome| outcome.bounds().bottom());
     Some((Area { y: item.y + top, ..item }, Area::new(0.0, headline_end, size.width, size.height - headline_end)))
 }

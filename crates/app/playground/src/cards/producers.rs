@@ -74,7 +74,8 @@ pub fn card(player: &Player, state: State<'_>, name: &str) -> Option<Card> {
         card.fields = workload::fields(state, spec.workload.as_ref());
         // Transactions need acks=all.
         card.fields.extend(producer.transactional_id.is_none().then(|| acks_field(producer)));
-        card.rare_fields = workload::volume_fields(player, state, &spec);
+        let section = if player.view() == views::View::Buffer { &mut card.fields } else { &mut card.rare_fields };
+        section.extend(workload::volume_fields(player, state, &spec));
         card = card.with(Place::Library, "Library", libraries::producer_entries(state, name));
         offers.push(actions::isolation(state.snapshot, &NodeId::Producer { name: name.into() }));
     }

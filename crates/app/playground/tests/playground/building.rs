@@ -241,6 +241,8 @@ fn the_buffer_fills_at_given_rates() {
     assert!(producer.buffer.available_bytes < producer.buffer.total_bytes / 100);
     page.player.set_view(views::View::Buffer);
     assert!(page.picture(SIZES[1]).controls.iter().all(|control| control.label != "Broker time per batch"));
+    assert!(page.picture(SIZES[1]).controls.iter().any(|control| control.label == "Set a limit"));
+    assert!(page.card("producer:web-shop").fields.iter().any(|field| field.label == "Brokers accept"));
 }
 
 #[test]
@@ -251,6 +253,16 @@ fn retention_empties_a_quiet_topic() {
     page.wait(330);
     let log = &page.state().topics[0].partitions[0];
     assert!(log.log_end_offset > 0 && log.log_start_offset == log.log_end_offset);
+}
+
+#[test]
+fn a_switch_says_that_its_config_has_been_altered() {
+    let mut page = built(&["Topic", "Producer"]);
+    page.player.set_view(views::View::Storage);
+    assert_eq!(page.selected("topic.segment.ms"), "7 d");
+    page.bench.make(&mut page.player, "orders set segment.ms=30000").unwrap();
+    page.wait(2);
+    assert_eq!(page.selected("topic.segment.ms"), "7 d at first");
 }
 
 #[test]

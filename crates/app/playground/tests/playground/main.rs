@@ -33,6 +33,14 @@ struct Page {
 }
 
 impl Page {
+    /// The label of the selected value of a switch.
+    fn selected(&mut self, id: &str) -> String {
+        let picture = self.picture(SIZES[1]);
+        let switch = picture.controls.iter().find(|control| control.id == id).expect(id);
+        let picture::ControlKind::Segments(values) = &switch.kind else { panic!("{id} is folded") };
+        values.iter().find(|value| value.is_on).expect("a value is selected").label.clone()
+    }
+
     fn open(opening: Opening) -> Page {
         let mut page = Page { bench: Workbench::default(), player: Workbench::blank_player() };
         page.player.set_reduced_motion(true);
@@ -64,7 +72,7 @@ impl Page {
     /// The card that a click on an item opens.
     fn card(&mut self, id: &str) -> Card {
         let picture = self.picture(SIZES[0]);
-        let item = picture.item(id).unwrap_or_else(|| panic!("{id} is not in the picture"));
+        let item = cards::item_of(&picture, id).unwrap_or_else(|| panic!("{id} is not in the picture"));
         assert!(item.click.is_some(), "{id} cannot be clicked");
         cards::card(&self.player, &self.state(), id, &item.menu).expect("it has a card")
     }

@@ -157,15 +157,18 @@ fn a_switch_changes_only_the_options_that_it_is_about() {
 }
 
 #[test]
-fn the_group_view_says_when_its_switches_only_describe_the_start() {
+fn the_group_view_follows_a_rolling_upgrade() {
     let mut page = open(SHOP);
     page.player.set_view(View::Group);
-    let says_so =
-        |page: &mut Page| format!("{:?}", page.picture(crate::SIZES[1]).item("values")).contains("At the start");
-    assert!(!says_so(&mut page));
-    make(&mut page, "A,B restart protocol=cooperative");
-    page.wait(5);
-    assert!(says_so(&mut page));
+    assert_eq!(page.selected("protocol"), "Eager");
+    for (member, expected) in [("A", "Eager: B · Cooperative: A"), ("B", "now: cooperative-sticky · Cooperative: A, B")]
+    {
+        make(&mut page, &format!("{member} restart protocol=cooperative"));
+        page.wait(8);
+        let caption = format!("{:?}", page.picture(crate::SIZES[1]).item("values"));
+        assert!(caption.contains(expected), "{caption}");
+        assert_eq!(page.selected("protocol"), "Eager at first");
+    }
 }
 
 #[test]

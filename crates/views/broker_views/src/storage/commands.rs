@@ -31,8 +31,11 @@ pub fn switches(model: &Model<'_>) -> Vec<Control> {
     };
     for (config, short, values) in offered {
         let setting = format!("topic.{config}");
-        let current = variation::current(scenario, &setting);
-        let switch = current.and_then(|current| switches::choice(model.input, &setting, config, values, &current));
+        let Some(initial) = variation::current(scenario, &setting) else { continue };
+        let mut switch = switches::choice(model.input, &setting, config, values, &initial);
+        if model.config(config).is_some_and(|value| value != initial) {
+            switch = switch.map(switches::outdated);
+        }
         controls.extend(switch.map(|switch| crate::buttons::compact(model.input, switch, short)));
     }
     controls

@@ -7,7 +7,7 @@ use engine::snapshot::{CallSnapshot, ClientProcess, ProducerSnapshot, ProducerSt
 use engine::transaction::{Call, WaitReason};
 use engine::{Command, KafkaError, Time};
 use moves::variation;
-use picture::{Action, Tone};
+use picture::{Action, ItemId, Tone};
 use viewkit::sample::partitions::{self, Partition};
 use viewkit::sample::{Level, is_refusal};
 use viewkit::{Input, Run};
@@ -184,6 +184,11 @@ impl<'a> Model<'a> {
     /// The id of an item, or a name or fact, for this run.
     pub fn id(&self, name: &str) -> String {
         if self.side == 0 { name.to_owned() } else { format!("run{}.{name}", self.side + 1) }
+    }
+
+    /// The action that opens the producer's card, on a page that has cards.
+    pub fn open_card(&self) -> Option<Action> {
+        self.input.subject.is_playground.then(|| Action::Select(ItemId::producer(self.name).to_string()))
     }
 
     /// Whether its memory is librdkafka's queue, which counts messages.

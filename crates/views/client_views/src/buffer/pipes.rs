@@ -1,9 +1,9 @@
 //! The pipes into and out of the pool, their rates, and the dots that move through them at those rates.
 
 use picture::{
-    Action, Area, ControlKind, Face, Icon, Item, Part, Picture, Point, Segment, Shade, Tone, font, point, text,
+    Action, Area, Control, ControlKind, Face, Icon, Item, Part, Picture, Point, Segment, Shade, Tone, font, point, text,
 };
-use viewkit::{font_size, gap, logs};
+use viewkit::{Press, font_size, gap, logs};
 
 use super::layout::{Layout, PIPE_Y};
 use super::model::{Model, State};
@@ -31,6 +31,8 @@ struct Pipe {
     /// What halves and doubles its setting, with their labels.
     actions: Option<[Option<Action>; 2]>,
     labels: [&'static str; 2],
+    /// The label of the button that opens the producer's card.
+    card_label: &'static str,
     /// The setting's name, its value and its unit.
     setting: (&'static str, String, &'static str),
 }
@@ -64,6 +66,7 @@ fn inlet(model: &Model<'_>) -> Pipe {
         },
         actions: rate.and_then(|rate| model.scaling("rate", rate, RATES, "")),
         labels: ["Send half as fast", "Send twice as fast"],
+        card_label: "Set the rate",
         setting: ("Send rate", units::grouped(rate.unwrap_or(0)), "sends/s"),
     }
 }
@@ -75,6 +78,8 @@ fn outlet(model: &Model<'_>) -> Pipe {
     // As at the inlet, the stepper gives way once a card has set another value.
     let latest = model.run.starts.batch_time(model.run.snapshot.moment).filter(|_| model.input.subject.is_playground);
     let actions = actions.filter(|_| latest.is_none_or(|latest| latest.0 == time));
+    // A first limit is easier to type as a rate than to reach in steps.
+    let actions = actions.filter(|_| time > 0 || model.open_card().is_none());
     let valve = is_cut.then_some((Icon::Cross, Tone::Bad)).or(model.is_stalled.then_some((Icon::Pause, Tone::Warn)));
     Pipe {
         name: ("out", "Out"),
@@ -84,6 +89,7 @@ fn outlet(model: &Model<'_>) -> Pipe {
         valve,
         actions: actions.map(|[less, more]| [less.filter(|_| time > 0), more]),
         labels: ["Make the brokers twice as fast", "Make the brokers half as fast"],
+        card_label: "Set a limit",
         setting: ("Broker time per batch", units::short_duration(time), "per batch"),
     }
 }
@@ -103,6 +109,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
         let label = format!("{}: {} records per second", pipe.name.1, units::grouped(pipe.rate));
         let item = Item::new(&id).with(Part::rect(body, 0.0).fill(pipe.tone.shade(Shade::Tint)));
         let area = stepper(picture, &pipe, &id, area, layout.is_wide);
+        picture.controls.extend(card_button(model, &pipe, area).filter(|_| layout.is_wide));
         let acknowledged = (!is_inlet).then(|| units::grouped(pipe.total));
         let words = if layout.is_wide { above(&pipe, area, acknowledged) } else { beside(&pipe, area, acknowledged) };
         let item = item.with_all(words).named(&id, pipe.tone).label(label);
@@ -115,6 +122,15 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
             picture.add(disc.with(Part::icon(icon, at, radius, Tone::Panel)).floating());
         }
     }
+}
+
+/// Leads to the producer's card, where rates are typed. It takes the place of a missing stepper.
+fn card_button(model: &Model<'_>, pipe: &Pipe, area: Area) -> Option<Control> {
+    let action = model.open_card().filter(|_| pipe.actions.is_none())?;
+    let (id, thread) = (format!("{}/card", model.id(pipe.name.0)), model.id("thread"));
+    let button = Control::new(id, pipe.card_label, ControlKind::button(action));
+    let place = Area::around(point(area.center().x, area.y + PIPE_Y + 34.0), button.natural_width(), 28.0);
+    Some(button.named(Press::CLICK.on(&thread).titled(&thread)).at(place))
 }
 
 /// Places the stepper of a pipe's setting, and returns the room that is left for the pipe's words.

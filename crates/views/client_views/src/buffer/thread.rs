@@ -74,7 +74,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let body = if is_tinted { marks::tinted_card(area, tone) } else { marks::card(area) };
     let failed = failure(model).map(|(name, count, _)| format!(" {count}: {name}.")).unwrap_or_default();
     let label = format!("Application thread of {}: {status}. {detail}.{failed}", model.input.subject.label(model.name));
-    let item = Item::new(model.id("thread")).with(body).named(model.id("thread"), tone);
+    let mut item = Item::new(model.id("thread")).with(body).named(model.id("thread"), tone);
+    item.click = model.open_card();
     picture.add(item.named(ItemId::producer(model.name), tone).label(label));
     if layout.is_wide { card(picture, model, area) } else { strip(picture, model, area) }
 }

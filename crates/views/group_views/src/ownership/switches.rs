@@ -1,6 +1,7 @@
 //! The switches in the header of both views.
 
-use config_keys::names::POLL_RECORDS;
+use config_keys::names::{GROUP_ID, POLL_RECORDS};
+use engine::snapshot::{ClientProcess, GroupSnapshot};
 use moves::variation::{self, Protocol};
 use picture::{Action, ButtonStyle, ButtonVariant, Control, ControlKind, Face, Item, Picture, Size, font, point, text};
 use viewkit::options::HEADLINE;
@@ -34,8 +35,10 @@ pub fn variations(input: &Input<'_>) -> Vec<Control> {
         let first = values.next()?;
         values.all(|other| other == first).then_some(first)?
     };
+    let has_migrated = migrated_group(input).is_some();
     let choice = |name: &str, label: &str, values: &[(&str, &str)]| {
-        switches::choice(input, name, label, values, &current(name)?)
+        let switch = switches::choice(input, name, label, values, &current(name)?)?;
+        Some(if has_migrated && matches!(name, "protocol" | "assignor") { switches::outdated(switch) } else { switch })
     };
     let assignors = current("protocol")
         .map(|protocol| if protocol == "consumer" { &SERVER_ASSIGNORS[..] } else { &CLASSIC_ASSIGNORS });
@@ -76,13 +79,34 @@ pub fn headline(input: &Input<'_>, current: Option<Measure>, default: Option<&st
     input.subject.may_adjust(HEADLINE).then(|| if default.is_some() { folded(control) } else { control })
 }
 
-/// Whether a member has restarted with another protocol. The switches show the one that the run started with.
-fn has_migrated(input: &Input<'_>) -> bool {
+/// The first group in which a member has restarted with another protocol.
+fn migrated_group<'a>(input: &Input<'a>) -> Option<&'a GroupSnapshot> {
     let run = input.run();
-    run.scenario.consumers.iter().filter(|first| run.scenario.includes(&first.only)).any(|first| {
+    let member = run.scenario.consumers.iter().filter(|first| run.scenario.includes(&first.only)).find(|first| {
         let latest = run.starts.consumer(&first.name, run.snapshot.moment);
         latest.is_some_and(|latest| Protocol::of_member(&latest) != Protocol::of_member(first))
-    })
+    })?;
+    let id = member.configs.get(GROUP_ID)?;
+    run.snapshot.groups.iter().find(|group| *group.group == **id)
+}
+
+/// The assignor that a group uses now, and the protocol of each member. The longer wording comes first.
+fn migration(input: &Input<'_>, group: &GroupSnapshot) -> [String; 2] {
+    let run = input.run();
+    let running = run.snapshot.consumers.iter().filter(|consumer| consumer.process == ClientProcess::Running);
+    let mut members = Vec::from_iter(running.filter_map(|it| run.starts.consumer(&it.name, run.snapshot.moment)));
+    members.retain(|member| member.configs.get(GROUP_ID).is_some_and(|id| **id == *group.group));
+    let assignor = if group.assignor.is_empty() { "none" } else { &group.assignor };
+    let short = format!("Assignor of {} now: {assignor}", group.group);
+    let mut long = short.clone();
+    for (protocol, label) in PROTOCOLS {
+        let users = members.iter().filter(|member| Protocol::of_member(member).text() == protocol);
+        let names = Vec::from_iter(users.map(|member| member.name.as_str()));
+        if !names.is_empty() {
+            long.push_str(&format!(" · {label}: {}", names.join(", ")));
+        }
+    }
+    [long, short]
 }
 
 /// Draws a picture above a line with the values of the switches that are folded into menus.
@@ -95,7 +119,7 @@ pub fn with_values(input: &Input<'_>, draw: &dyn Fn(&Input<'_>) -> (Picture, Out
     let Size { width, height } = input.size;
     let (mut picture, outcome) = draw(&Input { size: Size::new(width, height - CAPTION), ..*input });
     let wordings = [format!("Assignor: {assignor} · Membership: {membership}"), format!("{assignor} · {membership}")];
-    let wordings = wordings.map(|words| if has_migrated(input) { format!("At the start · {words}") } else { words });
+    let wordings = migrated_group(input).map_or(wordings, |group| migration(input, group));
     let words = font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, width - 24.0);
     picture.add(
         Item::new("values")
