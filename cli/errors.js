@@ -26,7 +26,7 @@ export class NotJudged extends Failure {
 export function explain(error) {
   const { errno, message, hint } = /** @type {NodeJS.ErrnoException & { hint?: string }} */ (error);
   if (errno !== undefined) return getSystemErrorMap().get(errno)?.[1] ?? message;
-  return hint ? `${message} ${hint}` : message;
+  return hint && !message.includes(hint) ? `${message} ${hint}` : message;
 }
 
 /**

@@ -90,7 +90,9 @@ function clientNamer({ isRoomy, repeatsPaths }) {
  * @param {Layout} layout
  */
 function causeLines({ kind, explanations, condition, fix, places }, clients, { isRoomy }) {
-  const where = fix && places.length > 0 ? ` in ${places.map(place).join(", ")}` : "";
+  const answers = places.filter(({ file }) => file?.split("/").at(-1) === "logarium.toml");
+  const cite = (/** @type {string} */ lead, /** @type {Cause["places"]} */ list) => (fix && list.length > 0 ? lead + list.map(place).join(", ") : "");
+  const where = cite(" in ", places.filter((it) => !answers.includes(it))) + cite(", then update ", answers);
   const title = fix?.title ?? HARMS[kind].advice;
   // A change in words, such as "transactions", may only repeat the title.
   const changes = fix?.changes.filter((change) => !title.includes(change)).join(", ");

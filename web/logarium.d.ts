@@ -341,7 +341,7 @@ export interface FailureCause {
   condition: string | null;
   /** The usual fix, under the Java names of configs. Unlike a finding's `remedy`, it has not been tested. */
   fix: { title: string; changes: string[] } | null;
-  /** Where to make the fix, if it belongs to a topic or the cluster. */
+  /** Where to make the fix, if it belongs to a topic or the cluster, and the answer in `logarium.toml` to update. */
   places: { file?: string; line: number }[];
 }
 

@@ -21,7 +21,7 @@ pub struct Cause {
     pub condition: Option<&'static str>,
     /// The usual fix. No search has tested it.
     pub cure: Option<Cure>,
-    /// Where the blamed value is set, if it belongs to a topic or the cluster.
+    /// Where the blamed value is set, if it belongs to a topic or the cluster, or comes from an answer.
     pub places: Vec<Place>,
 }
 
@@ -39,7 +39,8 @@ pub fn of(kind: Kind, setup: &Setup, reports: &[failures::Report]) -> Vec<Cause>
         let mut clients = distinct(alike.iter().map(|it| locate(it, setup)));
         clients.sort_by(|(one, _), (other, _)| one.cmp(other));
         let explanations = distinct(alike.iter().filter_map(|it| it.explanation.clone()));
-        let places = distinct(alike.iter().filter_map(|it| place_in_cluster(it, setup)));
+        let places =
+            distinct(alike.iter().flat_map(|it| [place_in_cluster(it, setup), place_of_answer(it, setup)]).flatten());
         Cause { kind, is_normal, clients, explanations, condition, cure, places }
     };
     distinct(culprits.iter().map(|it| key(it))).into_iter().map(cause).collect()
@@ -85,4 +86,10 @@ fn place_in_cluster(culprit: &Culprit, setup: &Setup) -> Option<Place> {
     let value = owners.iter().find_map(|owner| setup.value(owner, name))?;
     let declared = || [&value.owner, &Owner::Cluster].into_iter().find_map(|it| setup.origins().declaration(it));
     value.origin.place().or_else(|| Some(&declared()?.place)).cloned()
+}
+
+fn place_of_answer(culprit: &Culprit, setup: &Setup) -> Option<Place> {
+    let name = culprit.blamed.as_ref()?;
+    let owners = [owner(culprit, setup), Owner::Cluster].into_iter().chain(culprit.topic.clone().map(Owner::Topic));
+    owners.filter(|it| rows::find(it, name).is_some()).find_map(|it| setup.place_of_answer(&it, name))
 }

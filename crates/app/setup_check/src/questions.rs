@@ -6,7 +6,7 @@ use failures::Kind;
 use import::origins::{Gap, Origin, Owner, Side};
 
 use crate::answers::effects::{Mismatch, Stale};
-use crate::answers::inventory::Inventory;
+use crate::answers::inventory::{Inventory, without_checksum};
 use crate::answers::subject::{DEFAULTS, IGNORE, KEEP, REMOVE, Subject};
 use crate::answers::{Answers, Question};
 use crate::distinct::distinct;
@@ -185,7 +185,7 @@ impl Asker<'_> {
             "{cause} These matter: {}. List those that are set, as in \"{example}\". The others keep their defaults.",
             units::list(distinct(hidden.map(|it| &it.name)))
         );
-        let text = format!("Which configs does {} set?", self.name(owner));
+        let text = format!("Which configs does {} set, by their Java names?", self.name(owner));
         Question {
             choices: texts(&[DEFAULTS]),
             ..self.question(Subject::Configs(self.inventory.address(owner)), text, help)
@@ -193,8 +193,8 @@ impl Asker<'_> {
     }
 
     fn about_conflict(&self, owner: &Owner, reason: &str) -> Question {
-        let text = format!("As it is read, {} cannot start. Which configs does it really have?", self.name(owner));
-        let help = format!("{reason} Fix the code, or list the configs that differ as NAME=VALUE pairs.");
+        let text = format!("{reason} Which configs does {} really have?", self.name(owner));
+        let help = "Fix the code, or list the configs that differ as NAME=VALUE pairs, with their Java names.";
         self.question(Subject::Configs(self.inventory.address(owner)), text, help)
     }
 
@@ -207,7 +207,8 @@ impl Asker<'_> {
         }
         let place = Some(self.inventory.place_of_unread(file));
         if sides == [Side::Cluster] {
-            let text = format!("{file} may configure brokers or topics. Can it be ignored?");
+            let text =
+                format!("{file} may configure brokers or topics. Can it be ignored, once [cluster] has its values?");
             return Question { place, choices: texts(&[IGNORE]), ..self.question(subject, text, help) };
         }
         help += " If it has a client, further questions ask for its library and configs. Answer \"ignore\" if it is not \
@@ -219,10 +220,16 @@ impl Asker<'_> {
     }
 
     fn about_stale(&self, Stale { subject, line, mismatch }: &Stale) -> Question {
-        let now = self.inventory.reading(subject).unwrap_or_default();
+        let reading = self.inventory.reading(subject).unwrap_or_default();
+        let now = without_checksum(&reading);
+        let change = |then: &str| match subject {
+            _ if then != now => format!("Logarium read \"{then}\", and now reads \"{now}\""),
+            Subject::Unread(_) => "its Kafka code, or a value that it uses, has changed".to_owned(),
+            _ => "the code or config that it describes has changed".to_owned(),
+        };
         let (problem, help) = match mismatch {
             Mismatch::Changed(then) => (
-                format!("is stale: Logarium read \"{then}\", and now reads \"{now}\". Does it still hold?"),
+                format!("is stale: {}. Does it still hold?", change(without_checksum(then))),
                 "To keep it, delete its `read` line and run --init. Otherwise remove it.".to_owned(),
             ),
             Mismatch::Unrecorded => (

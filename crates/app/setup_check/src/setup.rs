@@ -6,7 +6,7 @@ use engine::scenario::TopicSpec;
 use engine::{Duration, InputError, Scenario};
 use failures::Finding;
 use import::Pasted;
-use import::fix::Line;
+use import::fix::{Line, Mark};
 use import::origins::{Entry, Origin, Origins, Owner};
 use secrets::Dropped;
 use serde::{Deserialize, Serialize};
@@ -279,7 +279,12 @@ impl Setup {
 
     /// A finding's remedy in the user's own syntax.
     pub fn fix(&self, finding: &Finding) -> Vec<Line> {
-        fix::lines(&self.remedy_edits(finding).unwrap_or_default(), &self.input.given)
+        let edits = self.remedy_edits(finding).unwrap_or_default();
+        let reminders = edits.iter().filter_map(|Edit { owner, name, value }| {
+            let place = Some(self.place_of_answer(owner, name)?);
+            Some(Line { place, mark: Mark::Context, text: format!("Then update this answer to {name}={value}.") })
+        });
+        fix::lines(&edits, &self.input.given).into_iter().chain(reminders).collect()
     }
 
     fn remedy_edits(&self, finding: &Finding) -> Result<Vec<Edit>, InputError> {

@@ -242,7 +242,7 @@ fn is_kafka_key(name: &str) -> bool {
     ends_with_any(name, &["kafka", "kafkaconfig", "kafkasettings", "kafkaoptions", "kafkavalues"])
 }
 
-fn names(line: &str) -> impl Iterator<Item = &str> {
+pub(crate) fn names(line: &str) -> impl Iterator<Item = &str> {
     let code = line.split(" # ").next().unwrap_or(line);
     code.split(|letter| !is_name_letter(letter)).map(|it| it.trim_matches(['.', '-', '_'])).filter(|it| !it.is_empty())
 }
@@ -253,7 +253,7 @@ fn find<'a>(table: &'a Names, name: &'a str) -> impl Iterator<Item = Side> + 'a 
 }
 
 /// Whether the last words of a name spell one of the endings. So `callbacks` does not end with `acks`.
-fn ends_with_any(name: &str, endings: &[&str]) -> bool {
+pub(crate) fn ends_with_any(name: &str, endings: &[&str]) -> bool {
     let bytes = name.as_bytes();
     let starts_word = |at: usize| {
         at == 0

@@ -14,6 +14,7 @@ mod code;
 mod compose;
 mod controllers;
 mod deciding;
+mod definitions;
 mod deployments;
 mod describe;
 mod disputes;

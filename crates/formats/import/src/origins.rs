@@ -185,6 +185,9 @@ pub struct Origins {
     /// The fingerprints of the files that leave a gap, by name.
     #[serde(default)]
     pub fingerprints: BTreeMap<String, Fingerprint>,
+    /// Checksums of the lines from which unknown values may come. An origin has one for each of its configs.
+    #[serde(default)]
+    pub checksums: Vec<(Origin, u32)>,
     /// The Spring and Quarkus profiles that could be chosen.
     pub profiles: Vec<String>,
     /// The causes of the unknown values on which profiles disagree.

@@ -89,7 +89,10 @@ async fn read_all(text: &str, options: Options) -> Pasted {
         return Pasted { scenario: Err(error), report: Report::default() };
     }
     let mut lines = lines::clean(&text).await;
-    let sections = sections::take(&mut lines);
+    let all_sections = sections::take(&mut lines);
+    let is_watched = |it: &sections::Section| it.arrival == sections::Arrival::Skipped(sections::WATCHED.to_owned());
+    let (watched, sections): (Vec<_>, Vec<_>) = all_sections.iter().cloned().partition(is_watched);
+    watched.into_iter().for_each(|section| lines[section.lines].fill(String::new()));
     let skipped = sections.iter().filter(|section| matches!(section.arrival, sections::Arrival::Skipped(_))).count();
     if sections.len() - skipped.min(FILES_MAX) > FILES_MAX + 1 {
         let message = format!("The text has more than {FILES_MAX} files, which is the limit.");
@@ -128,7 +131,7 @@ async fn read_all(text: &str, options: Options) -> Pasted {
         }
     };
     let mut report = draft.report.finish(&sections);
-    fingerprints::record(&written, &sections, &mut report.origins);
+    fingerprints::record(&written, &all_sections, &mut report.origins).await;
     fix::spelling::record(&text, &sections, &mut report.origins);
     Pasted { scenario, report }
 }

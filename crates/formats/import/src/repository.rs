@@ -15,8 +15,8 @@ use crate::file::{self, FileText};
 use crate::formats::is_valid_scenario;
 use crate::origins::Side;
 use crate::reading::{FILES_MAX, TEXT_BYTES_MAX};
-use crate::sections::{self, Arrival, IGNORED};
-use crate::{clues, deployments, paths};
+use crate::sections::{self, Arrival, IGNORED, WATCHED};
+use crate::{clues, deployments, fingerprints, paths};
 pub use paths::{ANSWERS_FILE, answers_folder};
 pub use patterns::{EXCLUDED, Pattern, UNMATCHED, leave_out};
 use suspects::{Skip, Suspects};
@@ -30,6 +30,11 @@ const ENTRIES_MAX: usize = 50_000;
 const SEARCHED_BYTES_MAX: usize = 256 * 1024 * 1024;
 /// Skipped files and folders that are named, besides those that could hold a value.
 const SKIPPED_MAX: usize = 200;
+/// Bytes of the files without Kafka that are searched for definitions: of each, and of all.
+const DROPPED_FILE_BYTES_MAX: usize = 64 * 1024;
+const DROPPED_BYTES_MAX: usize = 16 * 1024 * 1024;
+/// Such files are added until the text has this many bytes.
+const WATCHED_BYTES_MAX: usize = 1024 * 1024;
 
 /// What happens to a path in a folder.
 #[derive(Debug, PartialEq)]
@@ -55,6 +60,9 @@ pub struct Selection {
     skipped: BTreeMap<String, &'static str>,
     /// Code without clients, which is kept only if it affects code that has some.
     bystanders: BTreeMap<String, (Effects, FileText)>,
+    /// The texts of files without Kafka, which may still define a name that a client uses.
+    dropped: BTreeMap<String, String>,
+    dropped_bytes: usize,
     entries: usize,
     searched_bytes: usize,
     kept_bytes: usize,
@@ -162,6 +170,13 @@ impl Selection {
                 }
             }
             Ok(file) if !is_relevant(&path, &file.text) => {
+                if is_config_or_code(&path)
+                    && bytes.len() <= DROPPED_FILE_BYTES_MAX
+                    && self.dropped_bytes < DROPPED_BYTES_MAX
+                {
+                    self.dropped_bytes += bytes.len();
+                    self.dropped.insert(path.clone(), without_headings(file.clone()).text);
+                }
                 let effects = Effects::of(&path, &file.text);
                 if !effects.is_empty() {
                     self.bystanders.insert(path, (effects, file));
@@ -256,6 +271,27 @@ impl Selection {
         }
     }
 
+    /// Keeps the files on which answers may depend, the smallest first.
+    fn keep_watched(&mut self) {
+        if !self.files.keys().any(|path| answers_folder(path).is_some()) {
+            return;
+        }
+        let mut dropped = std::mem::take(&mut self.dropped);
+        dropped.retain(|path, _| !self.files.contains_key(path));
+        let kept = Vec::from_iter(self.files.iter().map(|(path, (_, file))| (path.as_str(), file.text.as_str())));
+        let mut watched = fingerprints::watched(&kept, &dropped);
+        watched.sort_by_key(|(_, text)| text.len());
+        for (path, text) in watched.into_iter().take(SKIPPED_MAX) {
+            if self.kept_bytes < WATCHED_BYTES_MAX {
+                self.keep(
+                    path.clone(),
+                    Arrival::Skipped(WATCHED.to_owned()),
+                    FileText { text: text.clone(), note: None },
+                );
+            }
+        }
+    }
+
     /// Whether a limit is exceeded, so that [`Selection::finish`] will refuse.
     pub fn is_full(&self) -> bool {
         self.excess().is_some()
@@ -296,6 +332,7 @@ impl Selection {
             return Err(error.hint("Tests, docs and ignored files are skipped. Name such a file to have it read."));
         }
         self.mark_folder();
+        self.keep_watched();
         self.skipped.extend(self.scope.unmatched().map(|pattern| (format!("\"{pattern}\""), UNMATCHED)));
         for (path, cause) in self.skipped {
             self.files.entry(path).or_insert((Arrival::Skipped(cause.to_string()), FileText::default()));

@@ -11,6 +11,8 @@ const NAME_BYTES_MAX: usize = 1_024;
 
 /// Why a file is skipped that may still be used when the setup runs.
 pub(crate) const IGNORED: &str = "ignored by .gitignore";
+/// Why a file is skipped whose text only enters the checksums of answers.
+pub(crate) const WATCHED: &str = "only watched for changes";
 const SIDES: [(Side, &str); 3] =
     [(Side::Producer, "producer"), (Side::Cluster, "cluster"), (Side::Consumer, "consumer")];
 

@@ -39,8 +39,8 @@ pub struct Effects {
     pub folder: String,
     pub clients: Vec<AddedClient>,
     pub dismissed: Vec<Owner>,
-    /// The owners whose hidden configs the edits give in full.
-    pub revealed: Vec<Owner>,
+    /// The owners whose hidden configs the edits give in full, each with the line of the answer.
+    pub revealed: Vec<(Owner, usize)>,
     pub closed_gaps: Vec<Gap>,
     /// The limits of the search that the user accepts, each with its line.
     pub ignored_limits: Vec<(Subject, usize)>,
@@ -54,6 +54,8 @@ pub struct Effects {
 impl Effects {
     /// Adds the clients, of which everything is unknown until further answers describe them.
     pub fn add_clients(&self, Sourced { scenario, origins }: &mut Sourced) {
+        let has_producer =
+            !scenario.producers.is_empty() || self.clients.iter().any(|it| it.owner.side() == Side::Producer);
         for AddedClient { owner, place, .. } in &self.clients {
             match owner {
                 Owner::Producer(name) => scenario.producers.push(link::producer(name)),
@@ -63,6 +65,8 @@ impl Effects {
             origins.record(owner, LIBRARY, unknown("not read"));
             if owner.side() == Side::Producer {
                 origins.record(owner, LIBRARY_VERSION, unknown("not read"));
+            } else if has_producer {
+                origins.record(owner, REPUBLISHES, unknown("not read"));
             }
             let (syntax, unseen) = (Syntax::Keys { prefix: String::new() }, Some(unknown("its code is not read")));
             origins.declarations.push(Declaration { owner: owner.clone(), place: place.clone(), syntax, unseen });
@@ -77,7 +81,7 @@ impl Effects {
     /// Applies everything but the edits.
     pub fn reshape(&self, setup: &mut Sourced) {
         self.add_clients(setup);
-        for owner in &self.revealed {
+        for (owner, _) in &self.revealed {
             let unseen = setup.unseen(owner).cloned();
             let configs = edit::configs(&setup.scenario, owner);
             // Topics inherit the doubt of the brokers. A config that the code names without a known value stays unknown.

@@ -13,11 +13,15 @@ use crate::edit::Sourced;
 use crate::names::*;
 use crate::table::{self, Value};
 
+/// What stands between the words of a reading and its checksum.
+const CHECKSUM: &str = " with checksum ";
+
 pub struct Inventory {
     folder: String,
     /// The setup as it was read, with the clients that the answers add.
     pub setup: Sourced,
     values: Vec<Value>,
+    added: Vec<Owner>,
     /// The consumers of one concurrent listener share an address.
     pub clients: Vec<(Owner, Address)>,
 }
@@ -30,7 +34,8 @@ impl Inventory {
             Vec::from_iter(producers.chain(setup.scenario.consumers.iter().map(|it| Owner::Consumer(it.name.clone()))));
         effects.add_clients(&mut setup);
         let values = table::values(&setup).unwrap_or_default();
-        let mut inventory = Inventory { folder: effects.folder.clone(), setup, values, clients: Vec::new() };
+        let added = effects.clients.iter().map(|client| client.owner.clone()).collect();
+        let mut inventory = Inventory { folder: effects.folder.clone(), setup, values, added, clients: Vec::new() };
         let added = effects.clients.iter().map(|client| (client.owner.clone(), client.address.clone()));
         inventory.clients = read.iter().map(|it| (it.clone(), inventory.locate(it, &read))).chain(added).collect();
         inventory
@@ -109,13 +114,37 @@ impl Inventory {
 
     /// What an answer about the subject records. It is `None` if the setup has no such subject.
     pub fn reading(&self, subject: &Subject) -> Option<String> {
+        let checksum = self.checksum(subject).map(|sum| format!("{CHECKSUM}{sum:08x}"));
+        Some(self.in_words(subject)? + &checksum.unwrap_or_default())
+    }
+
+    /// Sums up the lines that an answer stands in for. For a client in an unread file, those are the file's.
+    fn checksum(&self, subject: &Subject) -> Option<u32> {
+        let origins = &self.setup.origins;
+        let of_file = |file: &Option<String>| Some(origins.fingerprints.get(file.as_ref()?)?.checksum);
+        let (owner, name) = match subject {
+            Subject::Unread(_) => return of_file(&self.gaps(subject).first()?.file),
+            Subject::Value(address, name) => (self.owners(address).pop()?, Some(name)),
+            Subject::Configs(address) => (self.owners(address).pop()?, None),
+            _ => return None,
+        };
+        if self.added.contains(&owner) {
+            return of_file(&self.place(&owner)?.file);
+        }
+        let values = self.values.iter().filter(|it| it.owner == owner && name.is_none_or(|name| it.name == *name));
+        let unseen = self.setup.unseen(&owner).filter(|_| name.is_none());
+        let own = Vec::from_iter(values.map(|it| &it.origin).chain(unseen));
+        let sums = origins.checksums.iter().filter(|(origin, _)| own.contains(&origin)).map(|(_, sum)| *sum);
+        BTreeSet::from_iter(sums).into_iter().reduce(u32::wrapping_add)
+    }
+
+    fn in_words(&self, subject: &Subject) -> Option<String> {
         Some(match subject {
             Subject::Value(address, name) => self.read_value(self.owners(address).first()?, name),
             Subject::Configs(address) | Subject::Client(address) => self.read_owner(self.owners(address).first()?),
             Subject::Unread(_) => {
                 let file = self.gaps(subject).first()?.file.as_ref()?;
-                let fingerprint = self.setup.origins.fingerprints.get(file);
-                fingerprint.map_or("not read".to_owned(), |it| format!("Kafka lines with checksum {:08x}", it.checksum))
+                if self.setup.origins.fingerprints.contains_key(file) { "Kafka lines" } else { "not read" }.to_owned()
             }
             Subject::Profiles => self.setup.origins.profiles.join(", "),
             Subject::Cluster => {
@@ -151,7 +180,7 @@ impl Inventory {
             matches!(it.origin, Origin::Read(_) | Origin::Unknown { .. }) && !is_only_hidden
         };
         let names = self.values.iter().filter(|it| it.owner == *owner).filter(is_stated).map(|it| it.name.as_str());
-        let names = names.filter(|name| ![LIBRARY_VERSION, COMMIT_STYLE, PRODUCTION].contains(name));
+        let names = names.filter(|name| ![LIBRARY_VERSION, COMMIT_STYLE, PRODUCTION, REPUBLISHES].contains(name));
         let mut parts = Vec::from_iter(names.map(|name| format!("{name}={}", self.read_value(owner, name))));
         if let Some(Origin::Unknown { cause, .. }) = unseen {
             parts.push(format!("others unknown ({})", self.portable(cause)));
@@ -178,4 +207,8 @@ fn without_profile(path: &str) -> String {
 /// Makes the paths in a sentence relative to a folder.
 pub fn without_folder(text: &str, folder: &str) -> String {
     text.strip_prefix(folder).unwrap_or(text).replace(&format!(" {folder}"), " ").replace(&format!("({folder}"), "(")
+}
+
+pub fn without_checksum(reading: &str) -> &str {
+    reading.rsplit_once(CHECKSUM).map_or(reading, |(words, _)| words)
 }

@@ -133,7 +133,7 @@ impl Parser<'_> {
         if let Some(value) = value.as_ref().filter(|field| !field.value.is_empty()) {
             fields = settings(&subject, value)?;
         }
-        fields.iter().try_for_each(|field| check_setting(&subject, field))?;
+        fields.iter_mut().try_for_each(|field| check_setting(&subject, field))?;
         Ok(Answer { subject, line, span, read, value, settings: fields })
     }
 }
@@ -149,13 +149,20 @@ fn check_name(name: &str, line: usize, known: &[&str]) -> Result<(), InputError>
     Err(invalid(line, format!("`{name}` is not known here.")).hint(suggest::full_hint(name, known.iter().copied())))
 }
 
-fn check_setting(subject: &Subject, Field { name, value, line, .. }: &Field) -> Result<(), InputError> {
+/// Also corrects the case and the punctuation of the name.
+fn check_setting(subject: &Subject, Field { name, value, line, .. }: &mut Field) -> Result<(), InputError> {
     let owners = match subject.address() {
         None | Some(Address(Owner::Cluster)) => vec![Owner::Cluster, Owner::Topic(String::new())],
         Some(Address(owner)) => vec![owner.clone()],
     };
     if !(owners[0].side() == Side::Consumer && table::is_of_pipeline(name)) {
-        check_name(name, *line, &Vec::from_iter(owners.iter().flat_map(rows::of).map(|row| row.name)))?;
+        let known = || owners.iter().flat_map(rows::of).map(|row| row.name);
+        let letters = |name: &str| name.replace(['.', '_', '-'], "").to_lowercase();
+        let Some(meant) = known().find(|it| letters(it) == letters(name)) else {
+            let error = invalid(*line, format!("`{name}` is not known here. Configs need their Java names."));
+            return Err(error.hint(suggest::full_hint(name, known())));
+        };
+        meant.clone_into(name);
     }
     match value.is_empty() {
         true => Err(invalid(*line, format!("`{name}` needs a value."))),

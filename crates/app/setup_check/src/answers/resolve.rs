@@ -35,6 +35,7 @@ pub fn effects(given: &Sourced, answers: &Answers) -> Result<Effects, InputError
         }
     }
     resolver.checked()?;
+    resolver.effects.stale.sort_by_key(|stale| stale.line);
     Ok(resolver.effects)
 }
 
@@ -56,7 +57,7 @@ struct Resolver<'a> {
 }
 
 impl Resolver<'_> {
-    /// A stale answer keeps its clients, so that the answers about those clients do not go stale with it.
+    /// A stale answer keeps its clients, so that the answers about those clients still match them.
     fn add_clients(&mut self, answer: &Answer) {
         let here = Place { file: Some(format!("{}{}", self.effects.folder, Answers::FILE_NAME)), line: answer.line };
         match &answer.subject {
@@ -136,7 +137,7 @@ impl Resolver<'_> {
 
     /// The importer leaves out the defaults of an old release while configs are hidden. Setting the version adds them.
     fn reveal(&mut self, owner: &Owner, line: usize) {
-        self.effects.revealed.push(owner.clone());
+        self.effects.revealed.push((owner.clone(), line));
         let entry = self.given.origins.entry(owner, LIBRARY_VERSION).filter(|it| matches!(it.origin, Origin::Read(_)));
         let edit = entry.and_then(|it| Some(Edit::new(owner, LIBRARY_VERSION, it.value.as_ref()?)));
         self.effects

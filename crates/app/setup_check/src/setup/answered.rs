@@ -2,6 +2,7 @@
 
 use engine::{InputError, Scenario};
 use import::Pasted;
+use import::origins::{Origin, Owner, Place};
 
 use super::{Input, Setup};
 use crate::answers::effects::Effects;
@@ -41,6 +42,16 @@ impl Setup {
 
     pub(crate) fn effects(&self) -> &Effects {
         &self.input.answered
+    }
+
+    /// The place of the answer that sets a value, or that leaves it at its default.
+    pub(crate) fn place_of_answer(&self, owner: &Owner, name: &str) -> Option<Place> {
+        let Effects { edits, revealed, folder, .. } = self.effects();
+        let set = edits.iter().rfind(|(edit, _)| edit.owner == *owner && edit.name == name).map(|(_, line)| *line);
+        let is_read = self.value(owner, name).is_some_and(|it| matches!(it.origin, Origin::Read(_)));
+        let left = revealed.iter().find(|(own, _)| own == owner && !is_read).map(|(_, line)| *line);
+        let line = set.or(left).filter(|_| !self.is_edited(owner, name))?;
+        Some(Place { file: Some(format!("{folder}{}", Answers::FILE_NAME)), line })
     }
 
     pub(crate) fn inventory(&self) -> Inventory {

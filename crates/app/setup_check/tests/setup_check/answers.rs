@@ -225,3 +225,47 @@ fn a_skipped_path_with_a_client_needs_an_answer() {
     let files = [&[ignore, SAFE, ("target/classes/producer.properties", SAFE.1)], &harmless[..]].concat();
     assert_eq!(open(&files, "").0.origins().gaps, []);
 }
+
+#[test]
+fn an_answer_goes_stale_with_its_source_and_with_nothing_else() {
+    let python = |acks: &str| PYTHON.replace("=0", &format!("={acks}"));
+    let (fallback, constant) = (python("os.getenv('A', '1')"), python("tuning.LEVEL, ssl_context=tuning.PW"));
+    let dotnet = "using Confluent.Kafka;\nvar p = new ProducerBuilder<Null, string>(c.Get<ProducerConfig>()).Build();";
+    let json = r#"{"Kafka":{"SaslPassword":"made-up","Acks":"1"}}"#;
+    let make = "RF ?= 1\nall:\n\tkafka-topics.sh --create --replication-factor $(RF)";
+    let acks = "producer = 'one/a.py'\nabout = 'acks'\nvalue = 'all'";
+    let cases: [(Files, &str); 4] = [
+        (&[("one/a.py", &fallback)], acks),
+        (&[("one/a.py", &constant), ("one/tuning.py", "LOW = 1\nLEVEL = LOW\nPW = 'made-up'\nPAGE = 77")], acks),
+        (
+            &[("one/A.cs", dotnet), ("one/appsettings.json", json)],
+            "producer = 'one/A.cs'\nabout = 'configs'\nvalue = 'Acks=All EnableIdempotence=true'",
+        ),
+        (&[("one/Makefile", make)], "file = 'one/Makefile'\nabout = 'unread'\nvalue = 'ignore'"),
+    ];
+    let neighbor = [("two/a.py", &*constant), ("two/tuning.py", "LEVEL = 77\nRF = 77"), ("two/.env", "A=77")];
+    for (files, answer) in cases {
+        let files = [files, &neighbor].concat();
+        let text = recorded(&files, &format!("[[answer]]\n{answer}"));
+        for (old, new, count) in [("\n", "\n\n", 0), ("made-up", "other", 0), ("77", "78", 0), ("1", "0", 1)] {
+            let texts = Vec::from_iter(files.iter().map(|(_, text)| text.replace(old, new)));
+            let edited = Vec::from_iter(files.iter().zip(&texts).map(|((name, _), text)| (*name, text.as_str())));
+            let questions = stale(&open_in(".", &edited, &text).unwrap().0);
+            assert_eq!(questions.len(), count, "{edited:?}\n{text}");
+            assert!(questions.iter().all(|it| it.text.contains("has changed")), "{questions:?}");
+        }
+    }
+}
+
+#[test]
+fn added_clients_are_asked_about_and_cited_and_go_stale_with_their_file() {
+    let answer = |key, about, value| format!("[[answer]]\n{key} = 'a.rs'\nabout = '{about}'\nvalue = '{value}'\n");
+    let text = answer("producer", "configs", "acks=0 retries=0")
+        + &answer("producer", "library", "java-3")
+        + &answer("file", "unread", "both");
+    let text = recorded(&[("a.rs", RUST)], &text);
+    let report = finish(start(&open(&[("a.rs", RUST)], &text).0));
+    assert!(report.questions.iter().any(|it| it.id == "consumer:a.rs:republishes"));
+    assert!(report.causes.iter().flat_map(|it| &it.places).any(|it| it.to_string() == "shop/logarium.toml:4"));
+    assert_eq!(stale(&open(&[("a.rs", &RUST.replace("all", "1"))], &text).0).len(), 3);
+}

@@ -1,0 +1,111 @@
+//! Follows names to the lines that seem to define them, in any language or format. It never yields a value.
+
+use std::cell::OnceCell;
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::{clues, paths};
+
+const KEYWORDS: [&str; 9] = ["const", "var", "val", "def", "func", "fun", "function", "define", "ENV"];
+const STEPS_MAX: usize = 4;
+const STATEMENT_LINES_MAX: usize = 30;
+/// The limit on the lines that one search finds.
+const FOUND_MAX: usize = 2_000;
+
+fn words(line: &str) -> impl Iterator<Item = &str> {
+    line.split(|it: char| !it.is_alphanumeric() && it != '_').filter(|it| it.contains(char::is_alphabetic))
+}
+
+/// The name after a keyword such as `const`, or else the one before the first `=` or `:`.
+pub(crate) fn defined(line: &str) -> Option<&str> {
+    let (head, _) = line.split_once(['=', ':', '{']).unwrap_or((line, ""));
+    let is_keyword = |word: &&str| KEYWORDS.contains(word);
+    let declared = words(head).skip_while(|it| !is_keyword(it)).find(|it| !is_keyword(it));
+    let assigned = || words(head.split('(').next()?).last().filter(|_| head != line);
+    declared.or_else(assigned).filter(|name| clues::is_content(line) && !["if", "else", "for"].contains(name))
+}
+
+/// The line at an index, with the lines that are indented below it.
+pub(crate) fn statement<'a>(lines: &'a [&'a str], index: usize) -> impl Iterator<Item = &'a str> {
+    let indent = |line: &str| line.len() - line.trim_start().len();
+    let below = lines[index + 1..].iter().copied().filter(|line| clues::is_content(line));
+    let inner = below.take_while(move |line| indent(line) > indent(lines[index]));
+    [lines[index]].into_iter().chain(inner).take(STATEMENT_LINES_MAX)
+}
+
+pub(crate) struct Text<'a> {
+    pub path: &'a str,
+    pub lines: &'a [&'a str],
+    words: OnceCell<BTreeSet<&'a str>>,
+    /// The indices of the lines that define each name.
+    definitions: BTreeMap<&'a str, Vec<usize>>,
+}
+
+impl<'a> Text<'a> {
+    pub fn new(path: &'a str, lines: &'a [&'a str]) -> Text<'a> {
+        let mut definitions: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for (index, name) in lines.iter().enumerate().filter_map(|(index, line)| Some((index, defined(line)?))) {
+            definitions.entry(name).or_default().push(index);
+        }
+        Text { path, lines, words: OnceCell::new(), definitions }
+    }
+
+    /// Whether the text has the name of a file or folder, without its extension.
+    fn names(&self, path: &str) -> bool {
+        let all = || self.lines.iter().filter(|it| clues::is_content(it)).flat_map(|it| words(it)).collect();
+        let stem = paths::split(path).1.split('.').next().unwrap_or_default();
+        words(stem).next().is_some() && words(stem).all(|word| self.words.get_or_init(all).contains(word))
+    }
+
+    /// Whether a name here may be the one that another file defines. An everyday name needs an import.
+    fn shares(&self, name: &str, other: &str) -> bool {
+        let (folder, file) = paths::split(other);
+        let is_package =
+            paths::has_extension(file, &["go", "kt"]) || ["index.", "__init__."].iter().any(|it| file.starts_with(it));
+        !name.contains(char::is_lowercase)
+            || clues::is_deciding(name)
+            || self.names(other)
+            || is_package && (folder == paths::split(self.path).0 || self.names(folder))
+    }
+
+    /// Whether this file may take values from another. A file that is nearer to one of the `clients` is that client's.
+    pub fn may_use(&self, other: &str, clients: &BTreeSet<&str>) -> bool {
+        let shared = |path: &str| paths::closeness(&format!("/{path}"), &format!("/{other}")) - 1;
+        let (depth, folder) = (shared(self.path), paths::split(other).0);
+        let Some(branch) = folder.split_terminator('/').nth(depth) else { return true };
+        self.names(branch)
+            || paths::module(other).is_some_and(|module| paths::module(self.path) == Some(module))
+            || (self.names(other) || !paths::is_code(other)) && clients.iter().all(|client| shared(client) <= depth)
+    }
+
+    fn define(&self, name: &str) -> impl Iterator<Item = &'a str> {
+        self.definitions.get(name).into_iter().flatten().flat_map(|index| statement(self.lines, *index))
+    }
+
+    /// The lines that define the names in `seeds`, and the names in those lines, each with its path.
+    pub fn follow(&self, seeds: &[&'a str], others: &[&Text<'a>]) -> BTreeSet<(&'a str, &'a str)> {
+        let (mut found, mut seen) = (BTreeSet::new(), BTreeSet::new());
+        let mut open = Vec::from_iter(seeds.iter().map(|line| (self, *line)));
+        for _ in 0..STEPS_MAX {
+            for (text, line) in std::mem::take(&mut open) {
+                for name in words(&without_secrets(line)).filter(|name| seen.insert((text.path, name.to_string()))) {
+                    // A line such as `acks = settings.acks` only passes the name on.
+                    let is_source = |it| defined(it) == Some(name) && words(it).filter(|it| *it == name).count() == 1;
+                    let elsewhere = if text.define(name).any(is_source) { &[] } else { others };
+                    let defining = elsewhere.iter().copied().filter(|it| it.definitions.contains_key(name));
+                    for source in defining.filter(|it| text.shares(name, it.path)).chain([text]) {
+                        let lines = source.define(name).take(FOUND_MAX - found.len());
+                        open.extend(lines.filter(|it| found.insert((source.path, *it))).map(|it| (source, it)));
+                    }
+                }
+            }
+        }
+        found
+    }
+}
+
+/// A line up to its first secret, and the deciding configs after that.
+pub(crate) fn without_secrets(line: &str) -> String {
+    let Some(start) = secrets::redact(line) else { return line.to_owned() };
+    let configs = line.split(',').filter(|part| clues::is_deciding(part) && secrets::redact(part).is_none());
+    configs.fold(start, |all, part| format!("{all},{part}"))
+}
