@@ -1,6 +1,7 @@
 //! Adds the clients and topics that `source_code` finds. No line of code gets into the report.
 
 mod client;
+mod factories;
 mod halves;
 mod releases;
 mod sends;
@@ -11,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use engine::InputError;
 use slices::pause;
-use source_code::{Doubt, Effects, Language, Role, SourceFile, Surface, Topic, Value};
+use source_code::{Doubt, Effects, Language, Outline, Role, SourceFile, Surface, Topic, Value};
 
 use crate::draft::Draft;
 use crate::origins::{PARTITIONS, REPLICATION_FACTOR, Side, Syntax};
@@ -27,6 +28,8 @@ use snippets::{Kind, Snippet};
 
 /// The source in the report.
 const SOURCE: &str = "Source code";
+const HANDLERS_FINISH: &str = "A handler in which no queue or thread was seen is assumed to finish with a record before \
+    it returns. If it only queues the record, a crash can skip it.";
 
 /// What the source files and manifests of a text hold.
 #[derive(Default)]
@@ -75,9 +78,7 @@ impl<'a> Code<'a> {
                 return Some(unsupported::refuse(format, section, &clues::of_code(name, &snippet.lines), report));
             }
         };
-        let (surface, mut effects) = (Surface::of(name, text), Effects::default());
-        let others = self.effects.iter().filter(|(other, own)| other.name != *name && effects.gather(own, &surface));
-        let affecting = Vec::from_iter(others.map(|(other, _)| *other));
+        let (effects, affecting) = self.effects_on(name, text);
         let reading = source_code::read_among(&SourceFile { name, text, language }, &effects);
         self.texts.push((section, text.clone()));
         for doubt in &reading.doubts {
@@ -109,9 +110,66 @@ impl<'a> Code<'a> {
         None
     }
 
-    /// Finds the consumers that send, once all files have been added.
-    pub fn trace_sends(&mut self) {
+    /// What other files do to one, and which files those are.
+    fn effects_on(&self, name: &str, text: &str) -> (Effects, Vec<&'a Section>) {
+        let (surface, mut effects) = (Surface::of(name, text), Effects::default());
+        let others = self.effects.iter().filter(|(other, own)| other.name != name && effects.gather(own, &surface));
+        let affecting = Vec::from_iter(others.map(|(other, _)| *other));
+        (effects, affecting)
+    }
+
+    /// Reads a client again with its handlers and its config factory, and returns the index of that factory.
+    fn reread(&mut self, index: usize, texts: &[(&'a Section, String)], outlines: &[Outline]) -> Option<usize> {
+        let client = &self.clients[index];
+        let file = texts.iter().position(|(section, _)| std::ptr::eq(*section, client.section))?;
+        let (name, text) = (&client.section.name, &texts[file].1);
+        let source = SourceFile { name, text, language: Language::of_file(name)? };
+        let (known, _) = self.effects_on(name, text);
+        let mut effects = known.clone();
+        for handler in &client.found.handlers {
+            if let Some(way) = source_code::trace_hand_off(outlines, file, handler) {
+                effects.add_hand_off(handler);
+                self.affecting.extend(way.into_iter().filter(|at| *at != file).map(|at| texts[at].0));
+            }
+        }
+        let factory = factories::supply(client, &self.clients, &self.manifests, &mut effects);
+        if effects == known {
+            return None;
+        }
+        // One line makes several clients if it is reached with different configs.
+        let is_here = |it: &source_code::Client| (it.line, it.role) == (client.found.line, client.found.role);
+        let earlier = self.clients[..index].iter().filter(|it| it.section.name == *name && is_here(&it.found)).count();
+        let mut found = Vec::from_iter(source_code::read_among(&source, &effects).clients.into_iter().filter(is_here));
+        if earlier >= found.len() || factory.is_some() && found.len() > 1 {
+            return None;
+        }
+        self.clients[index].found = found.swap_remove(earlier);
+        let object = &self.clients[factory?];
+        self.clients[index].supplier = Some((object.section, object.found.factory.clone()?.configs));
+        factory
+    }
+
+    /// Follows handlers, config objects and sends between the files, once all have been added.
+    pub async fn link(&mut self, report: &mut Report) {
         let texts = std::mem::take(&mut self.texts);
+        let outlines = Vec::from_iter(texts.iter().map(|(section, text)| Outline::new(&section.name, text)));
+        let mut joined = BTreeSet::new();
+        for index in 0..self.clients.len() {
+            pause().await;
+            joined.extend(self.reread(index, &texts, &outlines));
+        }
+        for index in (0..self.clients.len()).rev() {
+            pause().await;
+            let object = self.clients[index].clone();
+            if object.found.is_bare && factories::absorb(&object, &mut self.clients, &self.manifests)
+                || joined.contains(&index)
+            {
+                self.clients.remove(index);
+            }
+        }
+        if self.clients.iter().any(|client| !client.found.handlers.is_empty()) {
+            report.note(HANDLERS_FINISH.to_string());
+        }
         for index in 0..self.clients.len() {
             self.clients[index].republishes =
                 sends::trace(&self.clients[index], &self.clients, &self.manifests, &texts);

@@ -6,10 +6,10 @@ mod patterns;
 mod scope;
 mod suspects;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use engine::InputError;
-use source_code::{Effects, Language, SourceFile, Surface, manifests};
+use source_code::{Effects, Language, Outline, SourceFile, Surface, manifests};
 
 use crate::file::{self, FileText};
 use crate::formats::is_valid_scenario;
@@ -178,7 +178,7 @@ impl Selection {
                     self.dropped.insert(path.clone(), without_headings(file.clone()).text);
                 }
                 let effects = Effects::of(&path, &file.text);
-                if !effects.is_empty() {
+                if Language::of_file(&path).is_some() && bytes.len() <= FILE_BYTES_MAX {
                     self.bystanders.insert(path, (effects, file));
                 }
             }
@@ -261,11 +261,33 @@ impl Selection {
         self.files.insert(path, (arrival, file));
     }
 
+    /// The files through which consumers hand their records to other threads.
+    fn hand_off_paths(&self) -> BTreeSet<String> {
+        let kept = self.files.iter().map(|(path, (_, file))| (path, &file.text));
+        let all = Vec::from_iter(kept.chain(self.bystanders.iter().map(|(path, (_, file))| (path, &file.text))));
+        let outlines = Vec::from_iter(all.iter().map(|(path, text)| Outline::new(path, text)));
+        let mut found = BTreeSet::new();
+        for (index, (name, text)) in all.iter().enumerate().take(self.files.len()) {
+            let Some(language) = Language::of_file(name) else { continue };
+            let clients = source_code::read(&SourceFile { name, text, language }).clients;
+            let handlers = BTreeSet::from_iter(clients.iter().flat_map(|client| &client.handlers));
+            let ways = handlers.into_iter().filter_map(|it| source_code::trace_hand_off(&outlines, index, it));
+            found.extend(ways.flatten().map(|at| all[at].0.clone()));
+        }
+        found
+    }
+
     fn keep_bystanders(&mut self) {
+        if self.bystanders.is_empty() {
+            return;
+        }
+        let hand_offs = self.hand_off_paths();
         let code = self.files.iter().filter(|(path, _)| Language::of_file(path).is_some());
         let surfaces = Vec::from_iter(code.map(|(path, (_, file))| Surface::of(path, &file.text)));
         let (mut bystanders, mut known) = (std::mem::take(&mut self.bystanders), Effects::default());
-        bystanders.retain(|_, (effects, _)| surfaces.iter().any(|surface| known.gather(effects, surface)));
+        bystanders.retain(|path, (effects, _)| {
+            surfaces.iter().any(|surface| known.gather(effects, surface)) || hand_offs.contains(path)
+        });
         for (path, (_, file)) in bystanders {
             self.keep(path, Arrival::Found, without_headings(file));
         }

@@ -44,7 +44,7 @@ pub(crate) async fn take<'a>(
         }
         lines.fill(String::new());
     }
-    code.trace_sends();
+    code.link(report).await;
     (code, refusals)
 }
 

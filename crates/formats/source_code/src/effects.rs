@@ -7,6 +7,7 @@ use crate::language::Language;
 use crate::libraries::is_dotnet_framework_method;
 use crate::limits::{BYTES_MAX, NESTING_MAX};
 use crate::parser;
+use crate::reading::{Config, Factory};
 use crate::tokens::{Token, tokenize, walk};
 use crate::tree::{Class, Statement, Target};
 
@@ -25,6 +26,8 @@ enum Effect {
     Async { class: String, name: String },
     /// It declares a method that has the name of a framework's.
     Shadows(String),
+    /// It declares the factory of a config, which is called by this dotted name.
+    Supplies(String, Factory),
 }
 
 /// The members that some files change, and their asynchronous methods.
@@ -49,7 +52,7 @@ impl<'a> Surface<'a> {
 }
 
 /// A file is imported under its own name, or that of its folder.
-fn module_names(path: &str) -> impl Iterator<Item = &str> {
+pub(crate) fn module_names(path: &str) -> impl Iterator<Item = &str> {
     path.rsplit_once('.').map_or(path, |(stem, _)| stem).rsplit(['/', '\\']).take(2)
 }
 
@@ -73,20 +76,32 @@ impl Effects {
         effects
     }
 
-    pub fn is_empty(&self) -> bool {
-        self.0.is_empty()
-    }
-
     /// Adds those of another file's effects that reach a surface, and returns whether any was new.
     pub fn gather(&mut self, other: &Effects, Surface { owners, words }: &Surface) -> bool {
         let reaches = |effect: &&Effect| match effect {
             Effect::Changes { owner, name } => owners.contains(&**owner) && words.contains(&**name),
+            Effect::Supplies(..) => false,
             Effect::Shadows(name) => words.contains(&**name),
             Effect::Async { class, name } => words.contains(&**class) && words.contains(&**name),
         };
         let before = self.0.len();
         self.0.extend(other.0.iter().filter(reaches).cloned());
         self.0.len() > before
+    }
+
+    pub fn add_hand_off(&mut self, handler: &str) {
+        self.0.insert(Effect::Async { class: ANY_OWNER.to_owned(), name: handler.to_owned() });
+    }
+
+    pub fn add_factory(&mut self, path: &str, factory: &Factory) {
+        self.0.insert(Effect::Supplies(path.to_owned(), factory.clone()));
+    }
+
+    pub(crate) fn supplied_by(&self, call: &str) -> Option<&[Config]> {
+        self.0.iter().find_map(|effect| match effect {
+            Effect::Supplies(path, factory) if path == call => Some(&factory.configs[..]),
+            _ => None,
+        })
     }
 
     pub(crate) fn changed(&self) -> impl Iterator<Item = &str> {

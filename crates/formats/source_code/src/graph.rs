@@ -18,6 +18,8 @@ pub(crate) struct Graph {
     pub spans: Vec<Range<usize>>,
     /// The fields whose value the file takes out again: the line that sets each, and its name.
     pub fields_read: Vec<(usize, String)>,
+    /// The new objects that functions without parameters return, each with the name of its function.
+    pub factories: BTreeMap<Id, String>,
 }
 
 pub(crate) struct Node {

@@ -6,6 +6,7 @@
 mod effects;
 mod flow;
 mod graph;
+mod handlers;
 mod imports;
 mod language;
 mod libraries;
@@ -22,8 +23,9 @@ mod tokens;
 mod tree;
 
 pub use effects::{Effects, Surface};
+pub use handlers::{Outline, trace_hand_off};
 pub use language::Language;
 pub use reader::{SourceFile, read, read_among};
-pub use reading::{Client, Config, Doubt, Framework, Handling, Reading, Role, Topic, Unseen, Value};
+pub use reading::{Client, Config, Doubt, Factory, Framework, Handling, Reading, Role, Topic, Unseen, Value};
 pub use spelling::Spelled;
 pub use syntax::Syntax;

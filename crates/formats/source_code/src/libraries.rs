@@ -23,6 +23,7 @@ mod workers;
 
 use crate::table::Library;
 pub(crate) use unsupported::is_dotnet_framework_method;
+pub(crate) use work::{Purpose, lists, purpose_by_name};
 
 /// Of two that match equally well, the first applies.
 pub(crate) static LIBRARIES: &[&Library] = &[

@@ -58,7 +58,8 @@ fn read_code(code: &str, language: Language, is_paste: bool, effects: &Effects) 
     }
     let tokens = tokens::tokenize(code, language)?;
     let program = parser::parse(&tokens, language)?;
-    let file = File::new(flow::follow(&program, language, &effects.with_own_methods(code))?, &tokens, language);
+    let effects = effects.with_own_methods(code);
+    let file = File::new(flow::follow(&program, language, &effects)?, effects, &tokens, language);
     let mut found = sites::find(&file);
     later::apply(&file, &mut found, is_paste);
     bare::find(&file, &mut found);

@@ -1,5 +1,7 @@
 //! What is read from a source file.
 
+use std::collections::BTreeSet;
+
 use serde::{Deserialize, Serialize};
 
 use crate::syntax::Syntax;
@@ -54,6 +56,18 @@ pub struct Client {
     /// Whether it is a consumer that certainly runs without a group.
     pub is_standalone: bool,
     pub handling: Handling,
+    /// The functions that may get a consumer's records, and that its own file does not show.
+    pub handlers: BTreeSet<String>,
+    /// Whether it is only a config object, which no constructor in its file takes.
+    pub is_bare: bool,
+    pub factory: Option<Factory>,
+}
+
+/// A function without parameters that always returns a new object with these configs.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Factory {
+    pub name: String,
+    pub configs: Vec<Config>,
 }
 
 /// Whether a consumer sends records for those that it reads, as far as its own file shows.
@@ -122,7 +136,7 @@ pub struct Topic {
     pub syntax: Syntax,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Config {
     pub line: usize,
     /// As the engine takes it for this library.
@@ -130,7 +144,7 @@ pub struct Config {
     pub value: Value,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Value {
     Known(String),
     /// Spring's `${a.b:default}`.

@@ -6,11 +6,20 @@ use setup_check::Setup;
 
 use crate::{judge, read_folder, start, with};
 
-/// Runs `set NAME=VALUE …`, `NAME is VALUE` or `HARM: VERDICT`, and returns the step as it would be true.
+/// Runs `set NAME=VALUE …`, `NAME is VALUE`, `clients: COUNT`, `assumes WORDS` or `HARM: VERDICT`, and returns the step as it would be true.
 fn perform(step: &str, setup: &mut Setup) -> String {
     if let Some(pairs) = step.strip_prefix("set ") {
         *setup = with(setup.clone(), &Vec::from_iter(pairs.split(' ').filter_map(|pair| pair.split_once('='))));
         return step.to_owned();
+    }
+    if step.starts_with("clients: ") {
+        return format!("clients: {}", setup.values().iter().filter(|it| it.name == "library").count());
+    }
+    if let Some(words) = step.strip_prefix("assumes ") {
+        return format!(
+            "assumes {}",
+            if setup.notes().concat().contains(words) { words } else { "nothing of the kind" }
+        );
     }
     if let Some((name, _)) = step.split_once(" is ") {
         let value = setup.values().iter().find(|it| it.name == name);

@@ -87,6 +87,7 @@ impl<'a> Scope<'a> {
     }
 }
 
+#[derive(Clone)]
 pub(super) struct Client<'a> {
     pub section: &'a Section,
     pub found: source_code::Client,
@@ -95,6 +96,8 @@ pub(super) struct Client<'a> {
     /// Whether it takes the place of the factory that Spring Boot would create.
     pub is_default_factory: bool,
     pub republishes: Option<Origin>,
+    /// The config object of another file that it takes.
+    pub supplier: Option<(&'a Section, Vec<source_code::Config>)>,
 }
 
 impl<'a> Client<'a> {
@@ -107,7 +110,7 @@ impl<'a> Client<'a> {
         };
         let is_factory = found.framework.is_some_and(|it| it == Framework::SpringFactory || text.contains(builder));
         let is_default_factory = is_factory && text.contains("@Bean") && beans.iter().any(|bean| text.contains(bean));
-        Client { section, found, is_factory, is_default_factory, republishes: None }
+        Client { section, found, is_factory, is_default_factory, republishes: None, supplier: None }
     }
 
     pub fn role(&self) -> Role {
@@ -119,7 +122,14 @@ impl<'a> Client<'a> {
     }
 
     pub fn configs(&self, scope: &Scope, report: &mut Report) -> Vec<Config> {
-        let mut configs = scope.configs(self.section, &self.found.configs, report);
+        let mut configs = Vec::new();
+        for own in &self.found.configs {
+            let is_same = |it: &&source_code::Config| (&it.name, &it.value) == (&own.name, &own.value);
+            let supplied =
+                self.supplier.as_ref().and_then(|(section, all)| Some((*section, all.iter().find(is_same)?)));
+            let (section, config) = supplied.unwrap_or((self.section, own));
+            configs.extend(scope.configs(section, std::slice::from_ref(config), report));
+        }
         configs.retain(|config| clients::role(config).is_none_or(|role| role == self.role()));
         configs.into_iter().map(|config| Config { role: Some(self.role()), ..config }).collect()
     }

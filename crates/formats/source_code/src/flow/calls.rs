@@ -123,6 +123,11 @@ impl<'a> Flow<'a> {
                         }
                     }
                     Origin::Text(_) | Origin::Number(_) => {}
+                    Origin::Name(ref name) | Origin::Member(_, ref name) if self.effects.is_async(name) => {
+                        let outside = self.recorder.enter(Some(Block::Lambda));
+                        self.recorder.call(None, "@Async", &[]);
+                        self.recorder.leave(outside);
+                    }
                     // A method reference, as in `overrides.forEach(props::put)`.
                     Origin::Member(map, _) if self.scopes.sees_fields && self.recorder.graph.is_collection(map) => {
                         let name = self.recorder.graph.path(value);
@@ -161,8 +166,12 @@ impl<'a> Flow<'a> {
         let outside = self.recorder.enter(is_callback.then_some(Block::Lambda));
         self.recorder.assume();
         self.recorder.now.entry = self.recorder.now.time;
+        let (function, first_new) = (self.closures[closure].function, self.recorder.graph.nodes.len());
         let result = self.inline(closure, &[], self.frame.subject);
         self.recorder.leave(outside);
+        if function.parameters.is_empty() && result? >= first_new {
+            self.recorder.graph.factories.insert(result?, function.name.to_owned());
+        }
         self.recorder.graph[result?].is_handed_on = true;
         result
     }

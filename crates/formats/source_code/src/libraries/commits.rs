@@ -93,6 +93,7 @@ impl Methods {
         if line_of(TRANSACTIONAL_COMMITS).is_none() {
             client.handling = poll_loop.handling();
         }
+        client.handlers = poll_loop.unseen_handlers();
         let needs_no_group = self.has_optional_group || line_of(&["assign"]).is_some() && !self.commits_ahead;
         if needs_no_group && client.omits(GROUP.name) && client.is_constructed() {
             put_standalone(client);
@@ -155,6 +156,7 @@ impl Methods {
             _ if (is_auto_commit_off || is_auto_store_off) && (escapes || poll_loop.poll().is_none()) => {
                 client.put_unknown(COMMIT, ELSEWHERE, client.line);
             }
+            _ if client.is_unknown(AUTO_COMMIT.name) => self.finish_automatic(client, poll_loop),
             _ => {}
         }
     }

@@ -1,8 +1,11 @@
 //! Whether a consumer commits before or after it processes a record, judged by the order of its calls.
 
+use std::collections::BTreeSet;
+
 use super::work::{Purpose, collects, purpose, sends};
 use super::workers;
-use crate::reading::Handling;
+use crate::graph::last_part;
+use crate::reading::{Handling, Value};
 use crate::table::{Block, Call, Usage};
 
 /// More commits than this in one file are not put in order.
@@ -102,6 +105,22 @@ impl<'a> PollLoop<'a> {
     /// The line on which records are given to another thread.
     pub fn hand_off(&self) -> Option<usize> {
         self.workers.or_else(|| self.hand_off_in(self.handler()?))
+    }
+
+    /// The functions that may get the records and were not followed, whether they are called or passed as callbacks.
+    pub fn unseen_handlers(&self) -> BTreeSet<String> {
+        let calls = self.within(self.handler().unwrap_or_default());
+        let unseen = calls.filter(|(at, call)| self.is_processing(*at) && !call.is_followed);
+        let mut names = BTreeSet::from_iter(unseen.map(|(_, call)| call.name.to_owned()));
+        let takers = self.calls.iter().filter(|call| matches!(call.name, "forEach" | "ForEach" | "EachRecord" | "run"));
+        for (_, argument) in takers.flat_map(|call| &call.arguments) {
+            if let Value::Unknown(path) = argument
+                && !path.contains(' ')
+            {
+                names.insert(last_part(path).to_owned());
+            }
+        }
+        names
     }
 
     /// What the poll loop sends.

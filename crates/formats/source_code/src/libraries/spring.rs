@@ -56,6 +56,7 @@ pub(super) fn finish(client: &mut Client, usage: &Usage) {
     let mut listeners = usage.calls.iter().filter(|call| call.name == LISTENER).peekable();
     client.syntax.use_line = listeners.peek().map(|listener| listener.line);
     let own = listeners.clone().map(|listener| listener.blocks).filter(|blocks| usage.made_in.contains(blocks));
+    client.handlers = calls.unseen_handlers();
     client.handling = calls.handling_in(&Vec::from_iter(own));
     if let Some(line) = listeners.find_map(|listener| calls.hand_off_in(listener.blocks)) {
         put_timing(client, Timing::HandedOff, line);

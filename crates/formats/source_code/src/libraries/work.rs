@@ -4,7 +4,7 @@ use crate::graph::last_part;
 use crate::table::Call;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Purpose {
+pub(crate) enum Purpose {
     Processing,
     /// Printing is the processing of a consumer that does nothing else.
     Output,
@@ -19,7 +19,7 @@ const HAND_OFFS: &str = "<- @async submit runasync supplyasync thread startvirtu
     ensure_future run_coroutine_threadsafe apply_async put_nowait startnew queueuserworkitem go setimmediate nexttick \
     spawn start_new_thread map_async trygo";
 /// These hand off only when they are called on one of [`WORKERS`].
-const DISPATCHES: &str = "execute run put offer add push enqueue post schedule invoke writeasync trywrite";
+const DISPATCHES: &str = "execute run put offer add push enqueue enqueueasync post schedule invoke writeasync trywrite";
 const WORKERS: [&str; 6] = ["executor", "executorservice", "pool", "queue", "channel.writer", "workers"];
 const WAITS: &str = "wait waitall whenall await awaitall joinall gather allof allsettled as_completed result";
 
@@ -48,7 +48,7 @@ pub(super) fn sends(call: &Call) -> bool {
     call.name == "@SendTo" || call.is_on_producer && lists(SENDS, &call.name.to_ascii_lowercase())
 }
 
-fn lists(words: &str, word: &str) -> bool {
+pub(crate) fn lists(words: &str, word: &str) -> bool {
     words.split(' ').any(|listed| listed == word)
 }
 
@@ -58,7 +58,13 @@ pub(super) fn collects(call: &Call) -> bool {
 }
 
 pub(super) fn purpose(call: &Call) -> Purpose {
-    let (name, path) = (call.name.to_ascii_lowercase(), call.path.to_ascii_lowercase());
+    let name = call.name.to_ascii_lowercase();
+    let is_getter = name.starts_with("get") && name != "get" && call.arguments.is_empty();
+    if call.is_on_client || is_getter { Purpose::Bookkeeping } else { purpose_by_name(call.name, call.path) }
+}
+
+pub(crate) fn purpose_by_name(name: &str, path: &str) -> Purpose {
+    let (name, path) = (name.to_ascii_lowercase(), path.to_ascii_lowercase());
     let receiver = path.rsplit_once('.').map_or("", |(receiver, _)| receiver);
     let is_on = |words| receiver.split('.').any(|part| lists(words, part.trim_start_matches('_')));
     let is_on_worker = WORKERS.iter().any(|worker| receiver.ends_with(worker)) || path == "task.run";
@@ -68,12 +74,12 @@ pub(super) fn purpose(call: &Call) -> Purpose {
     let is_measurement = ["metric", "counter", "histogram", "gauge"].iter().any(|it| receiver.contains(it))
         && !receiver.contains("service")
         && !receiver.contains("repo");
-    let is_getter = name.starts_with("get") && name != "get" && call.arguments.is_empty();
-    if call.is_on_client || is_signal || is_getter {
+    let is_on_future = receiver.contains("future") || last_part(receiver) == "submit";
+    if is_signal {
         Purpose::Bookkeeping
     } else if lists(HAND_OFFS, &name) || (is_on_worker && lists(DISPATCHES, &name)) {
         Purpose::HandOff
-    } else if lists(WAITS, &name) || (receiver.contains("future") && lists("get join", &name)) {
+    } else if lists(WAITS, &name) || (is_on_future && lists("get join", &name)) {
         Purpose::Wait
     } else if is_about_failure || only_decodes || name.starts_with(['@', ':']) || lists(BOOKKEEPING, &name) {
         Purpose::Bookkeeping

@@ -7,7 +7,7 @@ use super::sites::{Found, Site};
 use super::usage::{self, Handles};
 use crate::graph::Change;
 use crate::language::Language;
-use crate::reading::{Client, Config, Handling, Reading, Role, Topic, Value};
+use crate::reading::{Client, Config, Factory, Handling, Reading, Role, Topic, Value};
 use crate::syntax::{Form, Syntax};
 use crate::table::Arguments;
 
@@ -41,6 +41,9 @@ fn client(file: &File, role: Role, site: &Site, all: &Handles, producers: &Handl
             scalars.texts(argument, 0, &mut topics);
         }
     }
+    let is_bare = site.nodes.is_empty() && options.framework.is_none();
+    let mut objects = options.objects.iter().filter(|id| graph[**id].moment.line == site.line);
+    let function = objects.find_map(|id| graph.factories.get(id)).filter(|_| is_bare && options.unseen.is_none());
     let mut client = Client {
         role,
         line: site.line,
@@ -53,6 +56,9 @@ fn client(file: &File, role: Role, site: &Site, all: &Handles, producers: &Handl
         syntax: Syntax { client: own.variable.clone(), ..syntax(file, site) },
         is_standalone: false,
         handling: Handling::default(),
+        handlers: Default::default(),
+        is_bare,
+        factory: function.map(|name| Factory { name: name.clone(), configs: options.configs.clone() }),
     };
     (library.finish)(&mut client, &usage::of(scalars, &own, all, producers));
     client

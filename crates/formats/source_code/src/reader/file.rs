@@ -3,6 +3,7 @@
 use std::cell::{Cell, OnceCell};
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::effects::Effects;
 use crate::graph::{Graph, Id, ends_with, last_part};
 use crate::imports::{self, Import};
 use crate::language::Language;
@@ -13,6 +14,7 @@ use crate::tokens::{Kind, Token, walk};
 
 pub(super) struct File {
     pub graph: Graph,
+    pub effects: Effects,
     pub language: Language,
     /// The more common one.
     pub quote: char,
@@ -34,7 +36,7 @@ pub(super) struct Candidate {
 }
 
 impl File {
-    pub fn new(graph: Graph, tokens: &[Token], language: Language) -> File {
+    pub fn new(graph: Graph, effects: Effects, tokens: &[Token], language: Language) -> File {
         let (mut words, mut single_quotes) = (BTreeSet::new(), 0);
         walk(tokens, None, &mut |tokens, _| {
             for token in tokens {
@@ -59,6 +61,7 @@ impl File {
         }
         File {
             graph,
+            effects,
             language,
             quote: if has_single_quotes { '\'' } else { '"' },
             candidates,

@@ -99,7 +99,13 @@ impl<'f> Replay<'f> {
                     let parent = call.receiver.filter(is_config).map(|it| self.object(it, Some(&node.moment)));
                     Options { framework: constructor.framework, style: None, ..parent.unwrap_or_default() }
                 }
-                None => self.unseen(line, cause(graph, id)),
+                None => match self.file.effects.supplied_by(&call.path).filter(|_| call.arguments.is_empty()) {
+                    Some(configs) => {
+                        let configs = configs.iter().map(|config| Config { line, ..config.clone() }).collect();
+                        Options { configs, ..Options::default() }
+                    }
+                    None => self.unseen(line, cause(graph, id)),
+                },
             },
             _ => self.unseen(line, cause(graph, id)),
         }
