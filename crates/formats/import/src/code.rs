@@ -168,7 +168,7 @@ impl<'a> Code<'a> {
             }
         }
         if self.clients.iter().any(|client| !client.found.handlers.is_empty()) {
-            report.note(HANDLERS_FINISH.to_string());
+            report.note(HANDLERS_FINISH);
         }
         for index in 0..self.clients.len() {
             self.clients[index].republishes =
