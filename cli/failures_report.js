@@ -146,9 +146,11 @@ function otherVerdicts(report) {
  */
 function questions({ questions: all }, { repeatsPaths }) {
   if (all.length === 0) return [];
-  // --init writes the help for all other questions.
-  const helps = new Set(all.filter(({ stale }) => stale).map(({ help }) => help));
-  const paragraphs = [...(repeatsPaths ? all.map(({ text }) => [text]) : byPlace(all)), [...helps]];
+  // Stale answers come last, followed by their help. --init writes the help for all other questions.
+  const stale = all.filter((question) => question.stale);
+  const helps = new Set(stale.map(({ help }) => help));
+  const ordered = [...all.filter((question) => !question.stale), ...stale];
+  const paragraphs = [...(repeatsPaths ? ordered.map(({ text }) => [text]) : byPlace(ordered)), [...helps]];
   const lines = paragraphs.flatMap((phrases) => fill(phrases, "  "));
   return [`${counted(all.length, "question")} to answer in logarium.toml, which --init prepares:`, ...lines];
 }
