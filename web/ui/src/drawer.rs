@@ -204,7 +204,7 @@ pub fn use_inspector_for_selection(
         let subscription = session.listen(Rate::Table, move |_| {
             let selection = source.selection();
             let is_new = last.replace(selection.clone()) != selection;
-            let (view, has_cards) = source.read(|player| (player.view(), player.subject().is_playground));
+            let (view, has_cards) = source.read(|player| (player.view(), player.subject().options.opens_cards));
             let lacks_card = selection.is_some_and(|id| !(has_cards && views::has_card(&id)));
             if is_new && view == View::Cluster && lacks_card && is_wanted() {
                 drawer.dispatch(DrawerAction::Suggest(Some(Tab::Inspector)));

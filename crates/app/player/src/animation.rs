@@ -4,8 +4,6 @@
 //! time. During playback the real timelines follow from keyframe to keyframe, so panels and the API see the state that
 //! the picture has reached. A command or a change of view discards the animation.
 
-use std::rc::Rc;
-
 use engine::{Snapshot, Time, Timeline};
 use picture::{Picture, Size};
 use run_stats::RunStats;
@@ -58,9 +56,6 @@ pub struct Extent {
 /// Draws around a view. It is a trait so that lessons do not download the code that only figures need.
 pub trait Overlay {
     fn draw_view(&self, view: View, input: &Input<'_>) -> Picture;
-
-    /// A copy that gives stacked runs these heights at a width. `None` if it already does.
-    fn with_rows(&self, width: f32, heights: &[f32]) -> Option<Rc<dyn Overlay>>;
 }
 
 impl std::fmt::Debug for dyn Overlay + '_ {
@@ -134,7 +129,7 @@ impl Animation {
         let mut keyframes = animation.unpaced(definition, subject, (start, end), &stops);
         // Samples are evenly spaced already.
         let is_live = sampler.is_none()
-            && (mode == PaceMode::Live || (mode == PaceMode::Elastic && subject.is_playground && !is_lesson));
+            && (mode == PaceMode::Live || (mode == PaceMode::Elastic && subject.options.follows_user && !is_lesson));
         if is_live {
             keyframes = pacing::with_ticks(keyframes, start.time, definition.has_clock);
         } else if definition.has_clock {

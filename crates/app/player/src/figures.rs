@@ -1,6 +1,5 @@
 //! Plays figure text. Key maps and sketches need no simulation; the rest is a [`FigureRun`] on a [`crate::Player`].
 
-mod cropping;
 mod exercise;
 mod height;
 mod keys;

@@ -30,6 +30,7 @@ mod replay;
 mod runs;
 mod sampling;
 mod simulated;
+pub mod subjects;
 mod terminal;
 mod tile_drag;
 mod transport;

@@ -141,13 +141,6 @@ impl Viewport {
         self.redraw();
     }
 
-    /// Sets the heights of stacked runs at a width. Without any, they are equally high.
-    pub fn set_rows(&mut self, width: f32, heights: &[f32]) {
-        if let Some(overlay) = self.options.overlay.as_ref().and_then(|overlay| overlay.with_rows(width, heights)) {
-            self.swap_overlay(overlay);
-        }
-    }
-
     /// Takes the heights that were set on a copy.
     pub fn adopt_rows(&mut self, copy: &Viewport) {
         if let (Some(own), Some(measured)) = (&self.options.overlay, &copy.options.overlay)

@@ -63,7 +63,7 @@ impl Workbench {
     /// A player to use until something is opened.
     pub fn blank_player() -> Player {
         let mut player = Player::new(vec![(Scenario::empty(1), Vec::new())]).expect("an empty scenario is valid");
-        player.set_subject(views::Subject { is_playground: true, layers: Some(Vec::new()), ..Default::default() });
+        player.set_subject(views::Subject { layers: Some(Vec::new()), ..player::subjects::playground() });
         player
     }
 

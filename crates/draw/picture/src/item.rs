@@ -26,6 +26,10 @@ pub struct Item {
     pub menu: Vec<Segment>,
     /// What it counts because there is no room to draw it.
     pub omissions: Vec<Omission>,
+    /// What its words say, as data. The headline's claim comes first.
+    pub claims: Vec<Statement>,
+    /// The time in microseconds that the width of its body stands for.
+    pub duration_micros: Option<u64>,
     /// Whether it is painted above the items that do not float.
     pub floats: bool,
     /// Clockwise, in degrees.
@@ -47,6 +51,15 @@ pub struct Omission {
     pub count: u64,
     /// In the singular, such as "partition".
     pub noun: &'static str,
+}
+
+/// A claim in a form that does not depend on its wording.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Statement {
+    /// The kind of claim, such as `keys-split`.
+    pub id: String,
+    /// The names and numbers that it is about, each under the name of its field.
+    pub values: Vec<(String, String)>,
 }
 
 /// Hints for the tween. Without any, an item travels in a straight line, or fades in or out where it is.
@@ -80,6 +93,8 @@ impl Item {
             click: None,
             menu: Vec::new(),
             omissions: Vec::new(),
+            claims: Vec::new(),
+            duration_micros: None,
             floats: false,
             tilt: 0.0,
             opacity: 1.0,
@@ -127,6 +142,12 @@ impl Item {
     pub fn omitting(mut self, count: u64, noun: &'static str) -> Item {
         self.omissions.extend((count > 0).then_some(Omission { count, noun }));
         self
+    }
+
+    /// As a bar whose body is as wide as a time is long.
+    #[must_use]
+    pub fn lasting(self, micros: u64) -> Item {
+        Item { duration_micros: Some(micros), ..self }
     }
 
     /// Selected by a click.

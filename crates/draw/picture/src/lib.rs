@@ -31,7 +31,7 @@ pub use control::{ButtonStyle, ButtonVariant, Control, ControlKind};
 pub use font::Face;
 pub use geometry::{Area, Point, Size, along, curve, point};
 pub use icon::Icon;
-pub use item::{Item, Motion, Omission};
+pub use item::{Item, Motion, Omission, Statement};
 pub use item_id::{ItemId, UnknownItem};
 pub use mirror::Mirror;
 pub use move_id::{MoveId, MoveName};

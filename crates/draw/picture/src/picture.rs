@@ -74,6 +74,17 @@ impl Picture {
         Picture { size, ..Picture::default() }
     }
 
+    /// The areas of the visible items and the controls.
+    pub fn content(&self) -> impl Iterator<Item = Area> {
+        let items = self.items.iter().filter(|item| item.opacity > 0.0).map(|item| item.bounds());
+        items.chain(self.controls.iter().map(|control| control.area))
+    }
+
+    /// Where its content ends.
+    pub fn bottom(&self) -> f32 {
+        self.content().map(|area| area.bottom()).fold(0.0, f32::max)
+    }
+
     /// Adds an item above the others, but below those that float unless it floats too.
     pub fn add(&mut self, item: Item) {
         let place = if item.floats { self.items.len() } else { self.items.partition_point(|other| !other.floats) };

@@ -9,11 +9,16 @@ pub fn fitted(mut picture: Picture, size: Size) -> Picture {
     let factor = (size.width / picture.size.width).min(size.height / picture.size.height);
     let left = (size.width - picture.size.width * factor) / 2.0;
     let moved = |at: Point| point(left + at.x * factor, at.y * factor);
+    let scaled = |area: Area| Area::around(moved(area.center()), area.width * factor, area.height * factor);
     picture.size = size;
+    picture.controls.iter_mut().for_each(|control| control.area = scaled(control.area));
+    for motion in picture.items.iter_mut().map(|item| &mut Rc::make_mut(item).motion) {
+        motion.from.iter_mut().chain(&mut motion.via).chain(&mut motion.exit).for_each(|at| *at = moved(*at));
+    }
     for part in picture.items.iter_mut().flat_map(|item| &mut Rc::make_mut(item).parts) {
         match &mut part.shape {
             Shape::Rect(area, radius) | Shape::Hatch(area, radius) => {
-                *area = Area::around(moved(area.center()), area.width * factor, area.height * factor);
+                *area = scaled(*area);
                 *radius *= factor;
             }
             Shape::Circle(at, size) | Shape::Diamond(at, size) | Shape::Icon(_, at, size) => {

@@ -60,7 +60,7 @@ fn draw(input: &Input<'_>) -> Picture {
         }
         None => without_topic(input),
     };
-    side_by_side::draw(input, &one, SIZE_MIN.height)
+    side_by_side::draw(input, &one, |_| 400.0, SIZE_MIN.height)
 }
 
 fn body(input: &Input<'_>, model: &Model<'_>, scale: u64) -> (Picture, Outcome) {

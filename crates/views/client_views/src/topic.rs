@@ -140,7 +140,7 @@ fn draw_overview(input: &Input<'_>) -> Picture {
 
 fn measure(input: &Input<'_>, layers: Layers, has_switches: bool) -> f32 {
     Model::new(input, layers).map_or(viewkit::SIZE_MIN.height, |model| {
-        viewkit::header::measure(input, Layout::new(&model).needed_height(&model), has_switches, outcome::of(&model))
+        viewkit::header::measure(input, Layout::new(&model).needed_height(&model), has_switches)
     })
 }
 

@@ -6,7 +6,8 @@ use picture::{Picture, Size};
 use crate::beat::{Beat, Trace};
 use crate::input::Input;
 
-/// The smallest size that views lay themselves out for. Below it, a picture is its summary in words.
+/// The smallest size that views lay themselves out for. Below it, a picture is its summary in words,
+/// unless the view measures no more than that.
 pub const SIZE_MIN: Size = Size::new(300.0, 280.0);
 
 /// What a view consists of.
@@ -20,6 +21,6 @@ pub struct Definition {
     pub has_clock: bool,
     /// The resting picture.
     pub draw: fn(&Input<'_>) -> Picture,
-    /// The height that the first run needs at the input's width. Without it, a figure tries several heights.
+    /// The height that the whole run needs at the input's width. The input's height is unlimited.
     pub measure: Option<fn(&Input<'_>) -> f32>,
 }

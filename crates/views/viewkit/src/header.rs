@@ -1,16 +1,17 @@
 //! The top of every view: the outcome line on the left, and the switches on the right.
 //!
 //! Name: `outcome`. Facts: `outcome.headline`, `outcome.severity` (`good`, `warning` or `bad`) and `outcome.color`
-//! (`neutral` or `green`, which are both `good`, `amber` or `red`). A typed outcome adds `outcome.claim`.
+//! (`neutral` or `green`, which are both `good`, `amber` or `red`). The [`Claim`] adds `outcome.claim` and its fields.
 
 use std::rc::Rc;
 
 use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon, Picture, Size};
 
-use crate::{DETAILS, Input, Outcome, Press, Subject, switches};
+use crate::outcome::SharedClaim;
+use crate::{Claim, DETAILS, Input, Outcome, Press, Subject, switches};
 
-/// A lower picture has no room for the outcome's detail.
-const TWO_LINES_FROM: f32 = 340.0;
+/// A lower picture gives the room of the outcome's detail to its body, unless that has enough.
+pub(crate) const TWO_LINES_FROM: f32 = 340.0;
 /// From this height on, a narrow picture gives the switches a row of their own.
 const SWITCH_ROW_FROM: f32 = 430.0;
 const SWITCH_HEIGHT: f32 = 32.0;
@@ -34,10 +35,10 @@ struct Rows {
 }
 
 impl Rows {
-    fn new(subject: &Subject, size: Size, has_switches: bool) -> Rows {
+    fn new(subject: &Subject, size: Size, has_switches: bool, keeps_detail: bool) -> Rows {
         let has_own_row = size.is_narrow() && size.height >= SWITCH_ROW_FROM && has_switches;
         let (padding, lines) = match () {
-            () if size.height < TWO_LINES_FROM => (0.0, 28.0),
+            () if size.height < TWO_LINES_FROM && !keeps_detail => (0.0, 28.0),
             () if size.is_narrow() || size.height < SWITCH_ROW_FROM => (0.0, 44.0),
             () => (8.0, 44.0),
         };
@@ -47,15 +48,13 @@ impl Rows {
     }
 }
 
-/// The height of a picture whose body needs `body`. It is at least high enough for the outcome's detail, if there is one.
-pub fn measure(input: &Input<'_>, body: f32, has_switches: bool, outcome: Outcome) -> f32 {
-    let has_detail = !input.subject.options.hides_outcome && !shown_outcome(input, outcome).detail.is_empty();
-    let mut height = body.max(if has_detail { TWO_LINES_FROM } else { crate::SIZE_MIN.height });
-    // A higher picture has a higher header, in two steps.
-    for _ in 0..3 {
-        height = height.max(body + Rows::new(input.subject, Size::new(input.size.width, height), has_switches).height);
-    }
-    height.ceil()
+/// The height of a picture whose body needs `body`. The Details switch counts among the switches.
+pub fn measure(input: &Input<'_>, body: f32, has_switches: bool) -> f32 {
+    let with_header = |height| {
+        (body + Rows::new(input.subject, Size::new(input.size.width, height), has_switches, true).height).ceil()
+    };
+    // A higher picture has a higher header.
+    with_header(with_header(body))
 }
 
 /// Draws a view below its header. `switches` come from [`switches`], the most important first, and `layers` are the
@@ -68,7 +67,8 @@ pub fn above(
 ) -> Picture {
     switches.extend(details(input, layers));
     let size = input.size;
-    let Rows { padding, lines, has_own_row, blank, height } = Rows::new(input.subject, size, !switches.is_empty());
+    let Rows { padding, lines, has_own_row, blank, height } =
+        Rows::new(input.subject, size, !switches.is_empty(), input.subject.options.keeps_detail);
     switches.retain(|_| blank.is_none());
     let (mut picture, outcome) = body(&Input { size: Size::new(size.width, size.height - height), ..*input });
     picture.size = size;
@@ -103,16 +103,20 @@ pub fn above(
 pub fn shown_outcome(input: &Input<'_>, own: Outcome) -> Outcome {
     match &input.subject.symptom {
         None => own.with_refused_member(input).audited_by_age(input.run(), &|harm| crate::harm::is_old(input, harm)),
-        Some(symptom) if input.now < symptom.end => Outcome::neutral(&symptom.title),
-        Some(symptom) if symptom.is_cured => Outcome::good(&symptom.result),
-        Some(symptom) => Outcome::bad(&symptom.result),
+        Some(symptom) if input.now < symptom.end => {
+            SharedClaim::Symptom { text: &symptom.title, is_cured: None }.outcome()
+        }
+        Some(symptom) => SharedClaim::Symptom { text: &symptom.result, is_cured: Some(symptom.is_cured) }.outcome(),
     }
 }
 
 /// For a view that draws its [audited](Outcome::audited) outcome itself.
 pub fn add_facts(picture: &mut Picture, outcome: &Outcome) {
+    if let Some(claim) = &outcome.claim {
+        picture.fact("outcome.claim", &claim.id);
+        picture.facts.extend(claim.values.iter().map(|(field, value)| (format!("outcome.{field}"), value.clone())));
+    }
     picture.fact("outcome.headline", &outcome.headline[0]);
-    outcome.claim.into_iter().for_each(|claim| picture.fact("outcome.claim", claim));
     picture.fact("outcome.severity", outcome.severity.id());
     picture.fact("outcome.color", outcome.severity.color_name());
 }

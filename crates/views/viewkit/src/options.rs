@@ -36,8 +36,20 @@ pub struct Options {
     pub is_still: bool,
     /// The author has replaced or hidden the outcome line.
     pub hides_outcome: bool,
-    /// The height in pixels that each stacked run needs.
-    pub row_heights: Vec<u32>,
+    /// The outcome line keeps its detail in a low picture, because the body has all the room that it needs.
+    pub keeps_detail: bool,
+    /// All groups, topics or partitions are drawn together, instead of one at a time with a control to choose it.
+    pub shows_everything: bool,
+    /// What has happened stays drawn, for example as an arrow, so that the picture can be understood without motion.
+    pub leaves_trails: bool,
+    /// Selecting a thing opens its card, so everything that has actions can be selected, links too.
+    pub opens_cards: bool,
+    /// The picture turns to whatever the user has touched last, and old warnings give way to new events.
+    pub follows_user: bool,
+    /// Buttons and switches are offered even if the scenario does not call for them.
+    pub offers_all_moves: bool,
+    /// Every compared run is drawn, also by a view that has no layout of its own for comparing.
+    pub draws_all_runs: bool,
 }
 
 /// A measure of what rebalancing has cost.

@@ -1,35 +1,28 @@
 //! The outcome line: what has happened to the data, in green, amber or red. A plain description is neutral.
 
+mod claim;
 pub mod harm;
 mod refusal;
 
 use std::rc::Rc;
 
 use audit::Harm;
+use claim::Outage;
+pub use claim::{Claim, Context, SharedClaim};
 use engine::client::libraries::is_partitioner_only;
 use engine::snapshot::ClientProcess;
 pub use picture::Severity;
-use picture::{Area, Face, Item, Picture, Point, Shape, Tone, font, text};
+use picture::{Area, Face, Item, Picture, Point, Shape, Statement, Tone, font, text};
 
 use crate::{Run, Subject, font_size};
-
-/// What a view has found to be true of a run, as a value. Its color and its sentences are derived from it.
-pub trait Claim {
-    /// The fact `outcome.claim`. Goals and tests can depend on it, whatever the wording is.
-    fn id(&self) -> &'static str;
-
-    fn words(&self) -> Outcome;
-
-    fn outcome(&self) -> Outcome {
-        self.words().claiming(self.id())
-    }
-}
 
 /// Both texts are lists of wordings, longest first. The first one that fits is drawn.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Outcome {
-    /// The [id](Claim::id) of what the headline says.
-    pub claim: Option<&'static str>,
+    /// What the headline says.
+    pub claim: Option<Statement>,
+    /// The other claims that the detail mentions.
+    pub mentions: Vec<Statement>,
     pub severity: Severity,
     /// Without a full stop. The last wording should have at most 30 characters, for a phone.
     pub headline: Vec<String>,
@@ -49,6 +42,7 @@ impl Outcome {
     pub fn new(severity: Severity, headline: impl Into<String>) -> Outcome {
         Outcome {
             claim: None,
+            mentions: Vec::new(),
             severity,
             headline: vec![headline.into()],
             detail: Vec::new(),
@@ -84,12 +78,7 @@ impl Outcome {
 
     /// States a harm in the view's own words, which must include the audit's count.
     pub fn harm(harm: Harm, headline: impl Into<String>) -> Outcome {
-        Outcome { claim: Some(harm.name()), harms: vec![harm], ..Outcome::new(harm::severity(harm), headline) }
-    }
-
-    #[must_use]
-    fn claiming(self, id: &'static str) -> Outcome {
-        Outcome { claim: Some(id), ..self }
+        Outcome { harms: vec![harm], ..Outcome::new(harm::severity(harm), headline) }
     }
 
     /// Adds a shorter wording of the headline.
@@ -176,6 +165,7 @@ impl Outcome {
         let mentions = other.headline.iter().map(|headline| format!("{headline}.")).collect();
         details.extend(if other.harms.is_empty() { [self.detail, mentions] } else { [mentions, self.detail] }.concat());
         self.harms.extend(other.harms);
+        self.mentions.extend(other.claim.into_iter().chain(other.mentions));
         Outcome { detail: details, ..self }
     }
 
@@ -200,7 +190,8 @@ impl Outcome {
             text(area.at(0.0, 0.5).offset(indent, 0.0), words).size(detail_size).dim()
         });
         let headline = text(at.offset(Severity::INDENT, 0.0), headline).size(size).bold().tone(tone);
-        Item::new(id).with_all(icon).with(headline).with_all(detail).named("outcome", tone).label(self.sentence())
+        let line = Item { claims: self.claim.iter().chain(&self.mentions).cloned().collect(), ..Item::new(id) };
+        line.with_all(icon).with(headline).with_all(detail).named("outcome", tone).label(self.sentence())
     }
 }
 
@@ -212,26 +203,22 @@ fn lagging_leader(run: &Run<'_>) -> Option<Outcome> {
             let own = state.logs.iter().find(|log| Some(log.broker) == state.leader && !log.is_leader)?;
             state.logs.iter().any(|other| other.log_end_offset > own.log_end_offset).then_some(own.broker)
         })?;
-    let outcome = Outcome::warning(format!("Broker {elected} is taking over as a leader"))
-        .or("A leader is changing")
-        .claiming("leader-changing");
-    Some(outcome.because("It lacks records that another replica has.").because("It lacks some records."))
+    Some(SharedClaim::LeaderChanging { broker: elected }.outcome())
 }
 
 /// The warning about a client that has crashed, is frozen or has failed.
 fn client_down(run: &Run<'_>, name: &str, label: &str) -> Option<Outcome> {
-    let (role, work, process, has_failed) = match run.snapshot.consumers.iter().find(|it| &*it.name == name) {
-        Some(consumer) => ("consumer", "reads", consumer.process, consumer.error.is_some()),
-        None => ("producer", "sends", run.snapshot.producers.iter().rfind(|it| &*it.name == name)?.process, false),
+    let (is_producer, process, has_failed) = match run.snapshot.consumers.iter().find(|it| &*it.name == name) {
+        Some(consumer) => (false, consumer.process, consumer.error.is_some()),
+        None => (true, run.snapshot.producers.iter().rfind(|it| &*it.name == name)?.process, false),
     };
-    let (state, remedy) = match process {
-        ClientProcess::Crashed => ("has crashed", "restarts"),
-        ClientProcess::Frozen => ("is frozen", "resumes"),
-        ClientProcess::Running if has_failed => ("has failed", "restarts"),
+    let cause = match process {
+        ClientProcess::Crashed => Outage::Crashed,
+        ClientProcess::Frozen => Outage::Frozen,
+        ClientProcess::Running if has_failed => Outage::Failed,
         ClientProcess::Running => return None,
     };
-    let outcome = Outcome::warning(format!("{label} {state}")).or(format!("A {role} {state}")).claiming("client-down");
-    Some(outcome.because(format!("It {work} nothing until it {remedy}.")))
+    Some(SharedClaim::ClientDown { client: label, is_producer, cause }.outcome())
 }
 
 /// Redraws a picture's green outcome line as a neutral one. Its words and the facts stay.

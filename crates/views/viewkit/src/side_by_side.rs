@@ -1,97 +1,117 @@
 //! Draws a view once for each compared run: side by side, or one at a time with a switch where that is too narrow.
-//! The runs of a figure are stacked if they would be narrow and there is room.
+//! Runs with titles are stacked if they would be narrow and there is room.
 
 use std::rc::Rc;
 
 use picture::{Action, Area, Control, ControlKind, Item, Part, Picture, Segment, Shade, Size, Text, Tone, text};
 
-use crate::layout::UNLIMITED;
+use crate::layout::{Extent, UNLIMITED};
 use crate::options::SHOWN_RUN;
 use crate::{Input, SIZE_MIN, font_size};
-use crate::{Press, corner, crop, titles};
+use crate::{Press, corner, header, titles};
 
-/// The width from which a run of a figure gains little by being stacked.
-pub const WIDE: f32 = 480.0;
+/// The width from which a run gains little by being stacked.
+const WIDE: f32 = 480.0;
 /// The height of the line that names a run.
 const HEADING: f32 = 24.0;
 /// The height of the switch between runs.
 const SWITCH: f32 = 34.0;
 
+/// Finds the height that a view needs. See [`crate::Definition::measure`].
+pub type Measure = fn(&Input<'_>) -> f32;
+
 /// `height_min` is the least height that the view can be drawn at.
-pub fn draw(input: &Input<'_>, view: &dyn Fn(&Input<'_>) -> Picture, height_min: f32) -> Picture {
-    let one = |side: usize, size: Size| {
-        let runs = &input.runs[side..=side];
-        view(&Input { runs, size, cue: input.cue.filter(|_| side == 0), ..*input })
+pub fn draw(input: &Input<'_>, view: &dyn Fn(&Input<'_>) -> Picture, measure: Measure, height_min: f32) -> Picture {
+    let one = |side: usize, area: Area| {
+        let (runs, size) = (&input.runs[side..=side], Size::new(area.width, area.height));
+        draw_one(&Input { runs, size, cue: input.cue.filter(|_| side == 0), ..*input }, view, measure)
     };
     let (count, whole) = (input.runs.len(), input.size.area());
     if count == 1 {
-        return view(input);
+        return one(0, whole);
     }
     let group = input.run().last.groups.first().map_or("", |group| &group.group);
     let titles: Vec<String> = titles::of(input, group).into_iter().map(|title| title.name).collect();
-    let width = whole.width / count as f32;
-    let is_beside = width >= SIZE_MIN.width && whole.height - HEADING >= height_min;
-    let has_rows = !input.subject.titles.is_empty() && whole.height / count as f32 - HEADING >= height_min;
-    let cropped = |side, size| crop::draw(size, &|size| one(side, size));
-    if input.subject.is_figure()
-        && width < WIDE
-        && let Some(picture) = stacked(input.size, &titles, &row_heights(input), &cropped)
-    {
-        return picture;
-    }
     let mut picture = Picture::new(input.size);
-    if is_beside {
-        for (side, title) in titles.iter().enumerate() {
-            let (heading, body) = whole.column(side, count, 0.0).split_top(HEADING, 0.0);
-            picture.add(column_title(side, title, heading, body));
-            insert(&mut picture, one(side, Size::new(body.width, body.height)), body, side, title);
+    let rows = rows(input, measure, height_min);
+    if let Some(places) = rows.clone().or_else(|| columns(input, measure, height_min)) {
+        for (side, (title, place)) in titles.iter().zip(places).enumerate() {
+            let (heading, body) = place.split_top(HEADING, 0.0);
+            picture.add(if rows.is_some() {
+                row_title(side, title, heading)
+            } else {
+                column_title(side, title, heading, body)
+            });
+            insert(&mut picture, one(side, body), body, side, title);
         }
         return picture;
     }
-    if has_rows && let Some(picture) = stacked(input.size, &titles, &[], &one) {
-        return picture;
-    }
     if whole.height - SWITCH < height_min {
-        return first_of(count, one(0, input.size));
+        return first_of(count, one(0, whole));
     }
     let shown = input.subject.options.shown_run.min(count - 1);
     let (row, body) = whole.split_top(SWITCH, 0.0);
-    insert(&mut picture, one(shown, Size::new(body.width, body.height)), body, 0, &titles[shown]);
+    insert(&mut picture, one(shown, body), body, 0, &titles[shown]);
     picture.controls.push(switch(&titles, shown, row.inset(8.0, 2.0)));
     picture
 }
 
-/// If room is short, the highest gives way. Empty if they are unknown, or it would fall below the average.
-fn row_heights(input: &Input<'_>) -> Vec<f32> {
-    let mut heights: Vec<f32> = input.subject.options.row_heights.iter().map(|height| *height as f32).collect();
-    let excess = (heights.iter().sum::<f32>() - input.size.height).max(0.0);
-    match heights.iter_mut().max_by(|one, other| one.total_cmp(other)) {
-        Some(highest) if excess == 0.0 || *highest - excess >= input.size.height / input.runs.len() as f32 => {
-            *highest -= excess
-        }
-        _ => heights.clear(),
+/// Draws one picture. A low one keeps the outcome's detail if it is as high as it needs to be.
+pub fn draw_one(input: &Input<'_>, view: &dyn Fn(&Input<'_>) -> Picture, measure: Measure) -> Picture {
+    let Size { width, height } = input.size;
+    if height >= header::TWO_LINES_FROM || height + 0.5 < measure_one(input, width, measure) {
+        return view(input);
     }
-    heights
+    let mut subject = input.subject.clone();
+    subject.options.keeps_detail = true;
+    view(&Input { subject: &subject, ..*input })
 }
 
-/// The runs in rows, which share equally what their `heights` leave. `None` if the content of one does not fit.
-fn stacked(size: Size, titles: &[String], heights: &[f32], one: &dyn Fn(usize, Size) -> Picture) -> Option<Picture> {
-    let (mut picture, mut top) = (Picture::new(size), 0.0);
-    let share = (size.height - heights.iter().sum::<f32>()) / titles.len() as f32;
-    let highest = heights.iter().copied().fold(0.0, f32::max) + share;
-    for (side, title) in titles.iter().enumerate() {
-        let row = Area::new(0.0, top, size.width, heights.get(side).unwrap_or(&0.0) + share);
-        top = row.bottom();
-        let (heading, body) = row.split_top(HEADING, 0.0);
-        // A lower row is cut from a picture of the full height, so that all are laid out alike.
-        let full = (row.height < highest).then(|| one(side, Size::new(body.width, highest - HEADING)));
-        let cut = full.filter(|part| crop::bottom(part) <= body.height);
-        let own = || Some(one(side, Size::new(body.width, body.height))).filter(|part| part.size.height <= body.height);
-        let part = cut.or_else(own)?;
-        picture.add(row_title(side, title, heading));
-        insert(&mut picture, part, body, side, title);
+/// The height that all runs need together, if `one` measures a single run.
+pub fn measure(input: &Input<'_>, one: Measure) -> f32 {
+    match input.runs.len() {
+        1 => measure_one(input, input.size.width, one),
+        _ if prefers_rows(input) => heights(input, input.size.width, one).map(|height| height + HEADING).sum(),
+        count => heights(input, input.size.width / count as f32, one).fold(0.0, f32::max) + HEADING,
     }
-    Some(picture)
+}
+
+/// The height that one picture needs at a width.
+pub fn measure_one(input: &Input<'_>, width: f32, measure: Measure) -> f32 {
+    measure(&Input { size: Size::new(width.max(SIZE_MIN.width), UNLIMITED), ..*input })
+}
+
+fn heights(input: &Input<'_>, width: f32, measure: Measure) -> impl Iterator<Item = f32> {
+    input.runs.chunks(1).map(move |runs| measure_one(&Input { runs, ..*input }, width, measure))
+}
+
+fn prefers_rows(input: &Input<'_>) -> bool {
+    !input.subject.titles.is_empty() && input.size.width < WIDE * input.runs.len() as f32
+}
+
+/// The places of stacked runs, each as high as it needs to be. `None` if the runs are not stacked.
+fn rows(input: &Input<'_>, measure: Measure, height_min: f32) -> Option<Vec<Area>> {
+    let needs = prefers_rows(input).then(|| heights(input, input.size.width, measure))?;
+    let extents =
+        Vec::from_iter(needs.map(|height| Extent::new(height.min(height_min), height) + Extent::fixed(HEADING)));
+    let (total, mut rest) = (extents.iter().copied().sum::<Extent>(), input.size.area());
+    let (growth, spare) =
+        (total.growth_in(rest.height), (rest.height - total.preferred).max(0.0) / extents.len() as f32);
+    let next = |extent: &Extent| {
+        let (row, below) = rest.split_top(extent.at(growth) + spare, 0.0);
+        rest = below;
+        row
+    };
+    (total.min <= input.size.height + 0.5).then(|| extents.iter().map(next).collect())
+}
+
+/// The places of runs beside each other. `None` if they would be too narrow or too low.
+fn columns(input: &Input<'_>, measure: Measure, height_min: f32) -> Option<Vec<Area>> {
+    let (count, whole) = (input.runs.len(), input.size.area());
+    let (width, room) = (whole.width / count as f32, whole.height - HEADING);
+    let fits = width >= SIZE_MIN.width
+        && (room >= height_min || heights(input, width, measure).all(|height| height <= room + 0.5));
+    fits.then(|| (0..count).map(|side| whole.column(side, count, 0.0)).collect())
 }
 
 fn name(title: &str, area: Area) -> Text {
@@ -111,16 +131,9 @@ fn row_title(side: usize, title: &str, heading: Area) -> Item {
     Item::new(format!("run:{side}")).with(ground).with(name(title, band)).label(title)
 }
 
-/// The height that the highest run of a figure needs, at the width that it will get.
-pub fn measure(input: &Input<'_>, view: fn(&Input<'_>) -> f32) -> f32 {
-    let column = input.size.width / input.runs.len() as f32;
-    let size = Size::new(if column >= WIDE { column } else { input.size.width }.max(SIZE_MIN.width), UNLIMITED);
-    input.runs.chunks(1).map(|runs| view(&Input { runs, size, ..*input })).fold(0.0, f32::max)
-}
-
-/// The height that a figure needs to give each of its runs the height of `size`, and at least `width_min`.
-pub fn height_for(count: usize, size: Size, width_min: f32) -> f32 {
-    let rows = if size.width / count as f32 >= width_min { 1 } else { count };
+/// The height that gives each of several runs the height of `size`.
+pub fn height_for(count: usize, size: Size) -> f32 {
+    let rows = if size.width / count as f32 >= SIZE_MIN.width { 1 } else { count };
     (size.height + HEADING) * rows as f32
 }
 
@@ -130,7 +143,7 @@ fn first_of(count: usize, mut picture: Picture) -> Picture {
     let wordings = [note.clone(), format!("Run 1 of {count}"), format!("1/{count}")];
     let pill = corner::note(&picture, &wordings, Tone::Warn);
     picture.summary = format!("Only the first of {count} runs fits this height. {}", picture.summary);
-    picture.add(Item::new("run-note").with_all(pill).label(note));
+    picture.add(Item::new("run-note").with_all(pill).label(note).omitting(count as u64 - 1, "run"));
     picture
 }
 

@@ -4,18 +4,17 @@
 //! moves the items between them. To add a view, write a module with a `DEFINITION` and list it in `registry.rs`.
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
+mod cards;
 mod faults;
 mod no_coordinator;
-mod playground;
 mod registry;
 
 pub use broker_views::storage::{QUERY, parse_query};
+pub use cards::has_card;
 pub use client_views::offsets;
 pub use faults::with_fault_beats;
 pub use group_views::group::assignments;
-pub use playground::has_card;
 pub use registry::View;
-pub use viewkit::crop;
 pub use viewkit::libraries;
 pub use viewkit::options::{Headline, Options, SHOWN_RUN};
 pub use viewkit::{

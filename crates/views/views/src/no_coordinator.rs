@@ -29,9 +29,10 @@ pub fn explained(input: &Input<'_>, draw: &dyn Fn(&Input<'_>) -> Picture) -> Pic
     picture
 }
 
-/// The height of the band, which is 0 unless a coordinator is missing.
-pub fn height(input: &Input<'_>) -> f32 {
-    reason(input.runs).map_or(0.0, |reason| wrapped(&format!("{HEADING}: {reason}"), input.size.width).1)
+/// Adds the height of the band to that of a view, if a coordinator is missing.
+pub fn measure(input: &Input<'_>, view: f32) -> f32 {
+    let Some(reason) = reason(input.runs) else { return view };
+    view.max(SIZE_MIN.height) + wrapped(&format!("{HEADING}: {reason}"), input.size.width).1
 }
 
 /// The lines of the band, and its height.

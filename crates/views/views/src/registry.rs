@@ -8,9 +8,10 @@ use engine::{Command, Scenario};
 use group_views::{consumer, group, timeline};
 use picture::{Picture, Size, marks};
 use transaction_views::{pipeline, sequence, transaction};
-use viewkit::{Definition, Input, SIZE_MIN, Subject, side_by_side};
+use viewkit::side_by_side::{self, Measure};
+use viewkit::{Definition, Input, SIZE_MIN, Subject};
 
-use crate::{faults, no_coordinator, playground};
+use crate::{cards, faults, no_coordinator};
 
 const COUNT: usize = View::Board as usize + 1;
 static INSTALLED: [OnceLock<&Definition>; COUNT] = [const { OnceLock::new() }; COUNT];
@@ -189,31 +190,36 @@ impl View {
     /// Draws it; `None` if it is not installed yet.
     pub fn draw(self, input: &Input<'_>) -> Option<Picture> {
         let code = self.definition()?;
-        let draw = |input: &Input<'_>| faults::marked(input, &|input| self.draw_with(code.draw, input));
-        let shows_clients =
-            !matches!(self, View::Keys | View::Replication | View::Storage | View::Cluster | View::Sizing);
-        Some(if shows_clients { no_coordinator::explained(input, &draw) } else { draw(input) })
+        let draw = |input: &Input<'_>| faults::marked(input, &|input| self.draw_with(code, input));
+        Some(if self.shows_clients() { no_coordinator::explained(input, &draw) } else { draw(input) })
     }
 
-    /// The height that a figure needs at the input's width; `None` if the view cannot measure itself.
+    /// The height that it needs at the input's width; `None` if it is not installed yet.
     pub fn measure(self, input: &Input<'_>) -> Option<f32> {
-        let one = Size::new(input.size.width, side_by_side::measure(input, self.definition()?.measure?));
-        Some(self.height_for_wide_runs(input.subject, input.runs.len(), one) + no_coordinator::height(input))
+        let own = self.measure_with(self.definition()?.measure?, input);
+        Some(if self.shows_clients() { no_coordinator::measure(input, own) } else { own })
     }
 
-    /// The height that a figure needs for its runs, if one picture needs `size`.
+    fn shows_clients(self) -> bool {
+        !matches!(self, View::Keys | View::Replication | View::Storage | View::Cluster | View::Sizing)
+    }
+
+    fn measure_with(self, measure: Measure, input: &Input<'_>) -> f32 {
+        match self.is_drawn_per_run(input.subject) {
+            true => side_by_side::measure(input, measure),
+            false => side_by_side::measure_one(input, input.size.width, measure),
+        }
+    }
+
+    /// The height that compared runs need, if one picture needs `size`.
     pub fn height_for_runs(self, subject: &Subject, count: usize, size: Size) -> f32 {
-        self.height_for_sides(subject, count, size, SIZE_MIN.width)
-    }
-
-    /// The same if runs that would be narrow beside each other are stacked.
-    pub fn height_for_wide_runs(self, subject: &Subject, count: usize, size: Size) -> f32 {
-        self.height_for_sides(subject, count, size, side_by_side::WIDE)
-    }
-
-    fn height_for_sides(self, subject: &Subject, count: usize, size: Size, width_min: f32) -> f32 {
         let is_one_picture = count == 1 || (self.compares(subject) && !matches!(self, View::Pipeline | View::Sizing));
-        if is_one_picture { size.height } else { side_by_side::height_for(count, size, width_min) }
+        if is_one_picture { size.height } else { side_by_side::height_for(count, size) }
+    }
+
+    fn is_drawn_per_run(self, subject: &Subject) -> bool {
+        self == View::Cluster
+            || ((subject.options.draws_all_runs || !subject.titles.is_empty()) && !self.compares(subject))
     }
 
     /// Whether it lays out compared runs itself.
@@ -224,19 +230,19 @@ impl View {
         }
     }
 
-    fn draw_with(self, draw: fn(&Input<'_>) -> Picture, input: &Input<'_>) -> Picture {
+    fn draw_with(self, code: &Definition, input: &Input<'_>) -> Picture {
+        let (draw, measure) = (code.draw, code.measure.unwrap_or(|_| 520.0));
         if self == View::Board {
             // A summary in words could not be played, so a board shrinks as far as it can.
             return draw(input);
         }
-        if input.size.width >= SIZE_MIN.width && input.size.height >= SIZE_MIN.height {
-            let is_playground = input.subject.is_playground;
-            let draws_all = is_playground || !input.subject.titles.is_empty();
-            let one = |input: &Input<'_>| if is_playground { playground::selectable(draw(input)) } else { draw(input) };
-            return match self {
-                View::Cluster => side_by_side::draw(input, &one, cluster::HEIGHT_MIN),
-                _ if draws_all && !self.compares(input.subject) => side_by_side::draw(input, &one, SIZE_MIN.height),
-                _ => one(input),
+        let Size { width, height } = input.size;
+        if width >= SIZE_MIN.width && (height >= SIZE_MIN.height || height + 0.5 >= self.measure_with(measure, input)) {
+            let one = |input: &Input<'_>| cards::selectable(draw(input), input);
+            let height_min = if self == View::Cluster { cluster::HEIGHT_MIN } else { SIZE_MIN.height };
+            return match self.is_drawn_per_run(input.subject) {
+                true => side_by_side::draw(input, &one, measure, height_min),
+                false => side_by_side::draw_one(input, &one, measure),
             };
         }
         let whole = draw(&Input { size: SIZE_MIN, ..*input });

@@ -75,6 +75,7 @@ impl Watched {
             // As in a lesson, quiet periods are skipped.
             player.set_subject(Subject {
                 is_playground: false,
+                options: views::Options::default(),
                 selection: replay.selection,
                 faults: faults.iter().cloned().map(drawn).collect(),
                 ..player.subject().clone()

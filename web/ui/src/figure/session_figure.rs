@@ -77,7 +77,7 @@ fn SessionPicture(props: &FigureProps) -> Html {
     let surface = Surface::clone(&surface);
     use_effect_with((session.clone(), surface.clone()), |(session, surface)| {
         let surface = surface.clone();
-        surface.set_has_cards(session.read(|player| player.subject().is_playground));
+        surface.set_has_cards(session.read(|player| player.subject().options.opens_cards));
         let subscription = session.on_frame(move |session| {
             let Some(picture) = session.picture() else { return };
             let (is_animating, selection) =

@@ -70,12 +70,9 @@ impl ExerciseLesson {
 
     /// One height for all steps, so that the page does not move.
     pub async fn height(&self, width: f32) -> f32 {
-        let has_moves = |task: &Task| matches!(task, Task::Goal { .. });
-        let exercise = self.exercise();
-        let may_grow = !exercise.figure.switches().is_empty() || exercise.sections.iter().any(|it| has_moves(&it.task));
         let mut highest = 0.0_f32;
         for (run, player) in &self.ends {
-            highest = highest.max(run.height_of_step(player, width, may_grow).await);
+            highest = highest.max(run.height_in_slices(player, width).await);
         }
         highest
     }

@@ -9,9 +9,6 @@ pub const HEIGHTS: [f32; 6] = [280.0, 310.0, 340.0, 400.0, 460.0, 520.0];
 /// The heights that a figure grows to, if that shows all things of a kind that it would otherwise only count.
 pub const TALL_HEIGHTS: [f32; 11] =
     [600.0, 680.0, 760.0, 860.0, 960.0, 1_080.0, 1_200.0, 1_360.0, 1_540.0, 1_760.0, 2_000.0];
-/// The index of the height at which widgets show lessons.
-pub const ROOMY: usize = 3;
-
 /// What is wrong with a picture, the worst first. Less is better.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Shortfall {
@@ -55,12 +52,6 @@ pub fn omissions(picture: &Picture) -> Vec<Omission> {
         }
     }
     kinds
-}
-
-/// Whether a picture has the same words as a larger one, and is as legible.
-pub fn says_as_much(picture: &Picture, larger: &Picture) -> bool {
-    texts(picture).map(Text::content).eq(texts(larger).map(Text::content))
-        && check::flaws(picture, &[]).len() <= check::flaws(larger, &[]).len()
 }
 
 fn texts(picture: &Picture) -> impl Iterator<Item = &Text> {

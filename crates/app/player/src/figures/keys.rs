@@ -24,13 +24,22 @@ pub fn key_map(figure: &Figure, choices: &[usize], before: Option<&KeyMap>) -> R
 
 /// The height that a key map needs at a width.
 pub fn key_map_height(map: &KeyMap, words: &Words, width: f32) -> f32 {
-    let (lettering, draw) = (Lettering::new(words.clone()), |size| map.draw(size));
-    let bare = slices::at_once(height::lowest(&HEIGHTS, &TALL_HEIGHTS, &|height| draw(Size::new(width, height))));
-    let lettered = |height| lettering.draw(Size::new(width, height), Ground::new(KEY_MAP_LINE, &draw));
-    lettering.with_footer(bare + lettering.shift(width, KEY_MAP_LINE), &lettered)
+    let (lettering, bare) = (Lettering::new(words.clone()), Words { notes: Vec::new(), ..words.clone() });
+    let height = measure(map, width) + lettering.shift(width, KEY_MAP_LINE);
+    lettering.with_room_for_notes(height, &|height| key_map_picture(map, &bare, Size::new(width, height)))
+}
+
+fn measure(map: &KeyMap, width: f32) -> f32 {
+    slices::at_once(height::lowest(&HEIGHTS, &TALL_HEIGHTS, &|height| map.draw(Size::new(width, height))))
 }
 
 /// A key map with the author's words.
 pub fn key_map_picture(map: &KeyMap, words: &Words, size: Size) -> Picture {
-    Lettering::new(words.clone()).draw(size, Ground::new(KEY_MAP_LINE, &|size| map.draw(size)))
+    let ground = Ground {
+        line: KEY_MAP_LINE,
+        height_min: views::SIZE_MIN.height,
+        measure: &|| measure(map, size.width),
+        draw: &|size| map.draw(size),
+    };
+    Lettering::new(words.clone()).draw(size, ground)
 }

@@ -1,14 +1,12 @@
 //! Puts an author's heading and notes on any picture. Nothing here may reach the engine.
 
-use std::cell::Cell;
+use std::cell::{Cell, LazyCell};
 use std::rc::Rc;
 
 use figure::Words;
 use picture::{Area, Face, Item, Paragraph, Picture, Shape, Size};
-use views::crop;
 
-use super::height::HEIGHTS;
-use super::notes::{self, Rows};
+use super::notes;
 
 /// The height of a key map's outcome line.
 pub const KEY_MAP_LINE: f32 = 34.0;
@@ -20,26 +18,18 @@ const ROUNDS_MAX: usize = 4;
 pub struct Ground<'a> {
     /// The height at its top that is free without the outcome line.
     pub line: f32,
-    /// The least height that it can be drawn at.
+    /// The least height that it can fold to.
     pub height_min: f32,
+    /// Finds the height that it needs, which may be less than `height_min`.
+    pub measure: &'a dyn Fn() -> f32,
     pub draw: &'a dyn Fn(Size) -> Picture,
-}
-
-impl<'a> Ground<'a> {
-    pub fn new(line: f32, draw: &'a dyn Fn(Size) -> Picture) -> Ground<'a> {
-        Ground { line, height_min: HEIGHTS[0], draw }
-    }
 }
 
 #[derive(Clone, Debug, Default)]
 pub struct Lettering {
     pub words: Words,
-    /// The heights of stacked runs at each measured width.
-    rows: Vec<(f32, Vec<u32>)>,
     /// The last size, and the most that notes have needed below it. Keeping that stops a replay from jumping.
     footer: Cell<(Size, f32)>,
-    /// The height that the picture and its heading keep while the notes are measured.
-    floor: Cell<f32>,
 }
 
 /// Whether compared runs are drawn one below the other.
@@ -48,76 +38,56 @@ fn is_stacked(picture: &Picture) -> bool {
     titles.is_some_and(|(first, second)| second.bounds().y > first.bounds().bottom())
 }
 
+fn fitted(picture: Picture, size: Size) -> Picture {
+    let overflows = picture.size.height > size.height && picture.bottom() > size.height + 1.0;
+    if overflows { sketch::fitted(picture, size) } else { Picture { size, ..picture } }
+}
+
 impl Lettering {
     pub fn new(words: Words) -> Lettering {
         Lettering { words, ..Lettering::default() }
     }
 
-    pub fn rows_at(&self, width: f32) -> &[u32] {
-        self.rows.iter().find(|(own, _)| (own - width).abs() < 1.0).map_or(&[], |(_, heights)| heights)
-    }
-
-    /// A copy that gives stacked runs these heights at a width.
-    pub fn stacking(&self, width: f32, heights: &[f32]) -> Lettering {
-        let mut rows = self.rows.clone();
-        rows.retain(|(own, _)| (own - width).abs() >= 1.0);
-        if !heights.is_empty() {
-            rows.push((width, heights.iter().map(|height| *height as u32).collect()));
-        }
-        Lettering { rows, ..Lettering::new(self.words.clone()) }
-    }
-
+    /// The picture folds to make room for the words. If it cannot fold far enough, everything is scaled down.
     pub fn draw(&self, size: Size, ground: Ground<'_>) -> Picture {
-        let shift = self.shift(size.width, ground.line);
-        let mut footer = Some(self.footer.get()).filter(|(last, _)| *last == size).map_or(0.0, |(_, footer)| footer);
-        let height_min = ground.height_min.min(size.height - shift.min(0.0)).max(self.floor.get() - shift);
-        let above = |footer: f32| {
-            let height = (size.height - shift - footer).max(height_min);
+        let (shift, needed) = (self.shift(size.width, ground.line), LazyCell::new(ground.measure));
+        let within = |room: f32| {
+            let height = if room >= ground.height_min { room } else { needed.min(ground.height_min).max(room) };
             self.headed((ground.draw)(Size::new(size.width, height)), shift)
         };
-        let mut bare = above(footer);
         if self.words.notes.is_empty() {
-            return Picture { size, ..bare };
+            return fitted(within(size.height - shift), size);
         }
-        let mut picture = self.with_notes(&bare, Rows::Anywhere);
+        let above = |footer: f32| within(needed.min(size.height - shift - footer));
+        let mut footer = Some(self.footer.get()).filter(|(last, _)| *last == size).map_or(0.0, |(_, footer)| footer);
+        let mut bare = above(footer);
+        let mut picture = self.with_notes(&bare);
         for _ in 1..ROUNDS_MAX {
-            let needed = picture.size.height - bare.size.height;
-            let lower = (needed > footer).then(|| above(needed));
+            let taken = picture.size.height - bare.size.height;
+            let lower = (taken > footer && picture.size.height > size.height + 1.0).then(|| above(taken));
             let Some(lower) = lower.filter(|lower| is_stacked(lower) == is_stacked(&bare)) else { break };
-            (footer, bare) = (needed, lower);
-            picture = self.with_notes(&bare, Rows::Anywhere);
+            (footer, bare) = (taken, lower);
+            picture = self.with_notes(&bare);
         }
         self.footer.set((size, footer));
-        if crop::bottom(&picture) > size.height + 1.0 {
-            picture = self.with_notes(&bare, Rows::Below);
-        }
-        Picture { size, ..picture }
+        fitted(picture, size)
     }
 
     /// Adds the words to a finished picture, which grows by the room that they need.
     pub fn around(&self, picture: Picture) -> Picture {
         let shift = self.shift(picture.size.width, 0.0);
-        self.with_notes(&self.headed(picture, shift), Rows::Anywhere)
+        self.with_notes(&self.headed(picture, shift))
     }
 
-    fn with_notes(&self, bare: &Picture, rows: Rows) -> Picture {
+    fn with_notes(&self, bare: &Picture) -> Picture {
         let mut picture = bare.clone();
-        notes::add(&mut picture, &self.words.notes, rows);
+        notes::add(&mut picture, &self.words.notes);
         picture
     }
 
-    /// Adds the rows of notes to a height. `draw` must end in [`Lettering::draw`].
-    pub fn with_footer(&self, height: f32, draw: &dyn Fn(f32) -> Picture) -> f32 {
-        self.floor.set(height);
-        let mut footer = 0.0;
-        while !self.words.notes.is_empty() {
-            draw(height + footer);
-            if self.footer.get().1 <= footer {
-                break;
-            }
-            footer = self.footer.get().1;
-        }
-        (height + footer).ceil()
+    /// Adds the rows of notes to a height. Notes take free space first, so this draws the picture if there are any.
+    pub fn with_room_for_notes(&self, height: f32, draw_bare: &dyn Fn(f32) -> Picture) -> f32 {
+        if self.words.notes.is_empty() { height.ceil() } else { self.with_notes(&draw_bare(height)).size.height.ceil() }
     }
 
     /// How far the heading moves a picture down.

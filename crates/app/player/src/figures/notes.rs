@@ -23,14 +23,6 @@ const TITLE_HEIGHT: f32 = 32.0;
 const MARGIN: f32 = 12.0;
 const BADGE: f32 = 18.0;
 
-/// Where rows for notes may be added.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Rows {
-    Anywhere,
-    /// For a picture that cannot grow, so that only notes are cut off.
-    Below,
-}
-
 /// A place for a note.
 struct Callout {
     cost: f32,
@@ -40,15 +32,15 @@ struct Callout {
 }
 
 /// Adds the notes whose targets are drawn. The picture grows by the rows that they need.
-pub fn add(picture: &mut Picture, notes: &[Note], rows: Rows) {
+pub fn add(picture: &mut Picture, notes: &[Note]) {
     let mut footnotes = Vec::new();
     for (index, note) in notes.iter().enumerate() {
         let Some(target) = target::find(picture, note) else { continue };
         let item =
             Item::new(format!("figure-note:{index}")).label(format!("{}: {}", note.target, note.text)).floating();
         let space = Space::of(picture);
-        let in_rows = (rows == Rows::Anywhere).then(|| in_rows(picture, &space, &note.text, target));
-        let places = beside(&space, &note.text, target).into_iter().chain(in_rows.unwrap_or_default());
+        let in_rows = in_rows(picture, &space, &note.text, target);
+        let places = beside(&space, &note.text, target).into_iter().chain(in_rows);
         let Some(Callout { parts, gap, .. }) = places.min_by(|one, other| one.cost.total_cmp(&other.cost)) else {
             footnotes.push((item, note));
             continue;
@@ -63,12 +55,12 @@ pub fn add(picture: &mut Picture, notes: &[Note], rows: Rows) {
         picture.add(item.with_all(parts));
     }
     for (number, (item, note)) in (1..).zip(footnotes) {
-        add_footnote(picture, item, note, number, rows);
+        add_footnote(picture, item, note, number);
     }
 }
 
 /// A row below the target's run, tied to it by a number.
-fn add_footnote(picture: &mut Picture, item: Item, note: &Note, number: usize, rows: Rows) {
+fn add_footnote(picture: &mut Picture, item: Item, note: &Note, number: usize) {
     let Some(target) = target::find(picture, note) else { return };
     let title = Area { height: target.height.min(TITLE_HEIGHT), ..target };
     let free = Space::of(picture).near(title, Size::new(BADGE, BADGE), 0.0, REACH);
@@ -78,7 +70,7 @@ fn add_footnote(picture: &mut Picture, item: Item, note: &Note, number: usize, r
     picture.add(mark.floating());
     let words = for_row(picture, &note.text);
     let size = padded(&words);
-    let seam = gaps::end_of_run(picture, target).filter(|_| rows == Rows::Anywhere).unwrap_or(picture.size.height);
+    let seam = gaps::end_of_run(picture, target).unwrap_or(picture.size.height);
     gaps::open(picture, seam, size.height + 10.0);
     let row = Area::new(MARGIN + BADGE + 6.0, seam + 2.0, size.width, size.height);
     let number = badge(point(MARGIN + BADGE / 2.0, row.center().y), number);

@@ -6,7 +6,7 @@ use picture::Action;
 use views::{Subject, View};
 
 use super::report::FigureError;
-use super::words::{Content, height_with, set_words};
+use super::words::{height_with, set_words};
 use crate::animation::Rehearsal;
 use crate::annotations::Annotations;
 use crate::lesson::FORMATS;
@@ -175,16 +175,9 @@ impl FigureRun {
         slices::at_once(self.height_in_slices(player, width))
     }
 
-    /// [`FigureRun::height`] with pauses, because it draws dozens of pictures.
+    /// [`FigureRun::height`] with pauses.
     pub async fn height_in_slices(&self, player: &Player, width: f32) -> f32 {
-        let content = if player.timeline(0).commands().is_empty() { Content::Scripted } else { Content::Open };
-        height_with(player, &self.words, self.result(), width, content).await
-    }
-
-    /// [`FigureRun::height`] for a step of an exercise, which a learner's moves may add to.
-    pub(super) async fn height_of_step(&self, player: &Player, width: f32, may_grow: bool) -> f32 {
-        let content = if may_grow || !player.timeline(0).commands().is_empty() { Content::Open } else { Content::Step };
-        height_with(player, &self.words, self.result(), width, content).await
+        height_with(player, &self.words, self.result(), width).await
     }
 
     fn result(&self) -> Position {
@@ -211,7 +204,7 @@ impl FigureRun {
         options.headline = headline.as_deref().and_then(views::Headline::from_id).or(options.headline);
         options.shows_details |= layers.is_none();
         options.from = self.start();
-        options.fits_content = true;
+        crate::subjects::for_figure(options);
         options.is_still = !self.compiled.has_actions;
         Subject {
             focus: focus.clone(),

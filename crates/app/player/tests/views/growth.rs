@@ -92,7 +92,7 @@ fn the_articles_figures_leave_nothing_out() {
 fn the_playground_names_the_marks_of_thin_tracks() {
     let mut still = Still::new("topic\ntopic t partitions=6\ngroup A,B\np send t a,b,c", None, None).unwrap();
     let player = still.player().unwrap();
-    player.set_subject(views::Subject { is_playground: true, ..Default::default() });
+    player.set_subject(player::subjects::playground());
     let picture = still.picture(1_012.0, Some(440.0));
     assert!(picture.item("track-key").is_some());
     assert_eq!(check::flaws(&picture, &[]), []);

@@ -3,7 +3,7 @@
 use engine::{Scenario, Time};
 use picture::Action;
 use player::{PaceMode, Player};
-use views::{Subject, View};
+use views::View;
 
 use crate::support::{LAPTOP, player_at, scenario};
 
@@ -11,7 +11,7 @@ use crate::support::{LAPTOP, player_at, scenario};
 fn playing(view: View) -> Player {
     let quiet = Scenario { producers: Vec::new(), ..scenario("try-rebalances") };
     let mut player = player_at(&quiet, view, 12_000);
-    player.set_subject(Subject { is_playground: true, ..Subject::default() });
+    player.set_subject(player::subjects::playground());
     player.play();
     player
 }

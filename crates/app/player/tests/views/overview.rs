@@ -21,7 +21,7 @@ const SIZES: [Size; 5] = [PHONE, ARTICLE, BESIDE_SCRIPT, LAPTOP, MONITOR];
 
 fn open(scenario: &Scenario, view: View, millis: u64) -> Player {
     let mut player = player_at(scenario, view, millis);
-    player.set_subject(Subject { layers: Some(Vec::new()), is_playground: true, ..Subject::default() });
+    player.set_subject(Subject { layers: Some(Vec::new()), ..player::subjects::playground() });
     player
 }
 

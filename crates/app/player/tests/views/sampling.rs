@@ -45,7 +45,7 @@ pub fn flaws(name: &str, seed: u64, player: &mut Player, times: &dyn Fn(&mut Dic
             let size = dice.size();
             let flaws = catch_unwind(AssertUnwindSafe(|| flaws_at(player, view, time, size, &mut dice)));
             let flaws = flaws.unwrap_or_else(|_| vec!["panicked".into()]);
-            let mode = if player.subject().is_playground { " in the playground" } else { "" };
+            let mode = if player.subject().options.opens_cards { " in the playground" } else { "" };
             let place = format!("{file}, {}{mode}, {time}, {}x{}", view.id(), size.width, size.height);
             found.extend(flaws.iter().map(|flaw| format!("{place}, {flaw}")));
         }
@@ -65,7 +65,7 @@ pub fn assert_none(flaws: &[String]) {
 fn flaws_at(player: &mut Player, view: View, time: Time, size: Size, dice: &mut Dice) -> Vec<String> {
     player.pause();
     player.set_view(view);
-    player.set_subject(Subject { is_playground: dice.below(2) == 0, ..Subject::default() });
+    player.set_subject(if dice.below(2) == 0 { player::subjects::playground() } else { Subject::default() });
     player.seek(time);
     let mut found = Vec::new();
     let mut draw = |player: &mut Player, state: &str| {

@@ -55,3 +55,9 @@ pub fn frames(player: &mut Player, size: Size) -> Vec<Rc<Picture>> {
 pub fn is_chosen(id: &str) -> bool {
     std::env::var("VIEW").map_or(true, |ids| ids.split(',').any(|chosen| chosen == id))
 }
+
+/// What the outcome line claims, followed by the values of some fields, as in `lost 3`.
+pub fn claim(picture: &Picture, fields: &[&str]) -> String {
+    let fact = |field: &&str| picture.facts.get(&format!("outcome.{field}")).map_or("-", String::as_str);
+    Vec::from_iter(["claim"].iter().chain(fields).map(fact)).join(" ")
+}

@@ -33,7 +33,7 @@ subscribe = ["orders"]
 
 fn shop() -> Player {
     let mut player = player_at(&course::scenario_from_text(SHOP).expect("it is valid"), View::Topic, 3_500);
-    player.set_subject(Subject { layers: Some(Vec::new()), is_playground: true, ..Subject::default() });
+    player.set_subject(Subject { layers: Some(Vec::new()), ..player::subjects::playground() });
     player
 }
 

@@ -3,7 +3,7 @@
 use engine::{Duration, Time};
 use player::{FORMATS, Player};
 use serde_json::{Value, json};
-use views::{Subject, View};
+use views::View;
 
 use crate::support::{LAPTOP, player_at};
 use crate::transaction::picture;
@@ -15,7 +15,7 @@ script = [{ at = '1 s', command = { do = 'send', producer = 'web', topic = 'clic
 
 fn shop() -> Player {
     let mut player = player_at(&course::scenario_from_text(SHOP).expect("it is valid"), View::Transaction, 2_000);
-    player.set_subject(Subject { is_playground: true, ..Subject::default() });
+    player.set_subject(player::subjects::playground());
     player
 }
 

@@ -192,7 +192,7 @@ fn every_example_of_the_playground_is_legible_and_accounts_for_its_partitions() 
         let mut example = course::scenario_from_text(&text).expect("it is valid");
         example.duration = Some(Duration::from_secs(4));
         let mut player = player_at(&example, View::Transaction, 4_000);
-        player.set_subject(Subject { layers: Some(Vec::new()), is_playground: true, ..Subject::default() });
+        player.set_subject(Subject { layers: Some(Vec::new()), ..player::subjects::playground() });
         assert_legible(&mut player, &example.name);
         if example.name == "online-shop" {
             let (wide, narrow) = (picture(&mut player, HOME), picture(&mut player, SIZE_MIN));

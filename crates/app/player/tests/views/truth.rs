@@ -16,6 +16,7 @@ mod play;
 mod polling;
 mod repeats;
 mod screen;
+mod sentences;
 mod split_keys;
 mod state;
 mod subject;

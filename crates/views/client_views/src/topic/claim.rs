@@ -2,6 +2,7 @@
 
 use audit::{Audit, Harm};
 use engine::snapshot::ConsumerSnapshot;
+use serde::Serialize;
 use units::{agree, count, grouped};
 use viewkit::split_keys::{Cause, SplitKey};
 use viewkit::{Outcome, Severity, harm, logs};
@@ -12,35 +13,115 @@ use super::rerouted::Rerouted;
 /// More split keys than this are not listed.
 const LISTED_KEYS_MAX: usize = 4;
 
+#[derive(Serialize)]
+#[serde(tag = "claim", rename_all = "kebab-case")]
 pub enum Claim<'a> {
     NoTopic,
-    Offline { partitions: usize },
-    Unwritable { partitions: usize },
-    ConsumerFailed { consumer: &'a str, error: &'a str },
-    SendsFailed { producer: &'a str, sends: u64, error: String },
-    Stalled { partitions: usize, consumer: &'a str, cause: Stall },
-    Locked { records: usize, holder: &'a str },
-    Harmed { harm: Harm, audit: &'a Audit, has_share_group: bool },
+    Offline {
+        partitions: usize,
+    },
+    Unwritable {
+        partitions: usize,
+    },
+    ConsumerFailed {
+        consumer: &'a str,
+        error: &'a str,
+    },
+    SendsFailed {
+        producer: &'a str,
+        sends: u64,
+        error: String,
+    },
+    Stalled {
+        partitions: usize,
+        consumer: &'a str,
+        #[serde(skip)]
+        cause: Stall,
+    },
+    Locked {
+        records: usize,
+        holder: &'a str,
+    },
+    #[serde(skip)]
+    Harmed {
+        harm: Harm,
+        audit: &'a Audit,
+        has_share_group: bool,
+    },
     // The total is unknown if there are too many keys to follow.
-    KeysSplit { keys: Vec<&'a SplitKey>, total: Option<u64>, cause: &'a Cause, reordered: u64 },
-    KeysRerouted { keys: &'a [Rerouted<'a>] },
-    KeyLeftBehind { key: &'a str, partitions: [u32; 2] },
+    KeysSplit {
+        #[serde(skip)]
+        keys: Vec<&'a SplitKey>,
+        total: Option<u64>,
+        #[serde(skip)]
+        cause: &'a Cause,
+        reordered: u64,
+    },
+    KeysRerouted {
+        #[serde(skip)]
+        keys: &'a [Rerouted<'a>],
+    },
+    KeyLeftBehind {
+        key: &'a str,
+        partitions: [u32; 2],
+    },
     // The audit does not judge records without a key, records of several producers, or consumers without a group.
     ReadOutOfOrder,
-    PartitionsUnused { first: u32, partitions: usize },
-    OldMetadata { client: &'a str, is_producer: bool },
-    ConsumerError { consumer: &'a str, error: &'a str, summary: &'a str },
-    StartedLate { reader: String, records: u64 },
-    DeletedUnread { reader: String, records: u64 },
-    Missed { consumer: &'a str, records: u64 },
-    Unreplicated { records: u64 },
-    Unprocessed { reader: Option<String>, records: u64, polled: u64 },
-    Waiting { records: u64, reader: String, cause: Delay<'a> },
+    PartitionsUnused {
+        first: u32,
+        partitions: usize,
+    },
+    OldMetadata {
+        client: &'a str,
+        is_producer: bool,
+    },
+    ConsumerError {
+        consumer: &'a str,
+        error: &'a str,
+        summary: &'a str,
+    },
+    StartedLate {
+        reader: String,
+        records: u64,
+    },
+    DeletedUnread {
+        reader: String,
+        records: u64,
+    },
+    Missed {
+        consumer: &'a str,
+        records: u64,
+    },
+    Unreplicated {
+        records: u64,
+    },
+    Unprocessed {
+        reader: Option<String>,
+        records: u64,
+        polled: u64,
+    },
+    Waiting {
+        records: u64,
+        reader: String,
+        #[serde(skip)]
+        cause: Delay<'a>,
+    },
     // Where open transactions are drawn, waiting for one is ordinary.
-    AwaitingCommit { records: u64, reader: String },
-    ReadAgain { reader: String, records: u64 },
-    KeepingUp { records: u64, are_all_live: bool },
-    Stored { records: u64 },
+    AwaitingCommit {
+        records: u64,
+        reader: String,
+    },
+    ReadAgain {
+        reader: String,
+        records: u64,
+    },
+    KeepingUp {
+        records: u64,
+        are_all_live: bool,
+    },
+    Stored {
+        records: u64,
+    },
     Empty,
 }
 
@@ -69,36 +150,6 @@ pub enum Delay<'a> {
 }
 
 impl viewkit::Claim for Claim<'_> {
-    fn id(&self) -> &'static str {
-        match self {
-            Claim::NoTopic => "no-topic",
-            Claim::Harmed { harm, .. } => harm.name(),
-            Claim::ReadOutOfOrder => "read-out-of-order",
-            Claim::Offline { .. } => "offline",
-            Claim::Unwritable { .. } => "unwritable",
-            Claim::ConsumerFailed { .. } => "consumer-failed",
-            Claim::SendsFailed { .. } => "sends-failed",
-            Claim::Stalled { .. } => "stalled",
-            Claim::Locked { .. } => "locked",
-            Claim::KeysSplit { .. } => "keys-split",
-            Claim::KeysRerouted { .. } => "keys-rerouted",
-            Claim::KeyLeftBehind { .. } => "key-left-behind",
-            Claim::PartitionsUnused { .. } => "partitions-unused",
-            Claim::OldMetadata { .. } => "old-metadata",
-            Claim::ConsumerError { .. } => "consumer-error",
-            Claim::StartedLate { .. } => "started-late",
-            Claim::DeletedUnread { .. } => "deleted-unread",
-            Claim::Missed { .. } => "missed",
-            Claim::Unreplicated { .. } => "unreplicated",
-            Claim::Unprocessed { .. } => "unprocessed",
-            Claim::Waiting { .. } => "waiting",
-            Claim::AwaitingCommit { .. } => "awaiting-commit",
-            Claim::ReadAgain { .. } => "read-again",
-            Claim::KeepingUp { .. } => "keeping-up",
-            Claim::Stored { .. } | Claim::Empty => "stored",
-        }
-    }
-
     fn words(&self) -> Outcome {
         let some = |records: u64| count(records, "record");
         match *self {

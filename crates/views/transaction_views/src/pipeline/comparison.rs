@@ -48,7 +48,7 @@ pub fn stacked(input: &Input<'_>) -> Option<Picture> {
 
 /// The runs side by side or one at a time. A text needs the facts of all of them, whichever is drawn.
 pub fn unstacked(input: &Input<'_>) -> Picture {
-    let mut picture = side_by_side::draw(input, &super::single, viewkit::SIZE_MIN.height);
+    let mut picture = side_by_side::draw(input, &super::single, |_| 400.0, viewkit::SIZE_MIN.height);
     for side in 1..input.runs.len() {
         let facts = super::single(&Input { runs: &input.runs[side..=side], cue: None, ..*input }).facts;
         facts.into_iter().for_each(|(name, value)| picture.fact(of_run(side, name), value));

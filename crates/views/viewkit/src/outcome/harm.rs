@@ -3,11 +3,12 @@
 use audit::{Audit, Harm};
 use engine::Duration;
 use picture::{Area, Part, Point, font, marks};
+use serde::Serialize;
 use units::{agree, count, grouped};
 
-use crate::{Input, Outcome, Severity};
+use crate::{Claim, Input, Outcome, Severity};
 
-/// How long a harm that is only a warning keeps the playground's headline.
+/// How long a harm that is only a warning keeps a headline that follows the user.
 const HEADLINE_TIME: Duration = Duration::from_secs(10);
 
 /// Processing a record again is what at-least-once delivery promises, so it is only a warning.
@@ -15,10 +16,9 @@ pub fn severity(harm: Harm) -> Severity {
     if harm == Harm::Reprocessed { Severity::Warning } else { Severity::Bad }
 }
 
-/// Whether a harm leaves the headline to later events. Damage to the data never does, and neither does the result of a
-/// lesson or a figure.
+/// Whether a harm leaves the headline to later events. Damage to the data never does.
 pub fn is_old(input: &Input<'_>, harm: Harm) -> bool {
-    input.subject.is_playground
+    input.subject.options.follows_user
         && severity(harm) == Severity::Warning
         && input.run().audit.findings(harm).last().is_some_and(|latest| latest.time + HEADLINE_TIME < input.now)
 }
@@ -30,19 +30,35 @@ pub fn outcome(audit: &Audit, harm: Harm) -> Option<Outcome> {
 
 /// The outcome line for a harm that the audit has found.
 pub fn stated(audit: &Audit, harm: Harm) -> Outcome {
-    let number = audit.count(harm);
-    let (noun, what) = match harm {
-        Harm::Lost if audit.has_unacknowledged_loss() => ("record", "lost"),
-        Harm::Lost => ("acknowledged record", "lost"),
-        Harm::Duplicated if !is_one_copy_each(audit) => ("duplicate record", "written"),
-        Harm::Duplicated => ("record", "duplicated"),
-        Harm::Reordered => ("record", "reordered"),
-        Harm::Reprocessed => ("record", "processed again"),
-        Harm::Skipped => ("record", "skipped"),
-    };
-    let headline = format!("{} {} {what}", count(number, noun), agree(number, "was", "were"));
-    let short = format!("{} {what}", count(number, if harm == Harm::Lost { "record" } else { noun }));
-    Outcome::harm(harm, headline).or(short).or(format!("{} {}", grouped(number), harm.name()))
+    Harmed { claim: harm.name(), records: audit.count(harm), harm, audit }.outcome()
+}
+
+#[derive(Serialize)]
+struct Harmed<'a> {
+    claim: &'static str,
+    records: u64,
+    #[serde(skip)]
+    harm: Harm,
+    #[serde(skip)]
+    audit: &'a Audit,
+}
+
+impl Claim for Harmed<'_> {
+    fn words(&self) -> Outcome {
+        let Harmed { records: number, harm, audit, .. } = *self;
+        let (noun, what) = match harm {
+            Harm::Lost if audit.has_unacknowledged_loss() => ("record", "lost"),
+            Harm::Lost => ("acknowledged record", "lost"),
+            Harm::Duplicated if !is_one_copy_each(audit) => ("duplicate record", "written"),
+            Harm::Duplicated => ("record", "duplicated"),
+            Harm::Reordered => ("record", "reordered"),
+            Harm::Reprocessed => ("record", "processed again"),
+            Harm::Skipped => ("record", "skipped"),
+        };
+        let headline = format!("{} {} {what}", count(number, noun), agree(number, "was", "were"));
+        let short = format!("{} {what}", count(number, if harm == Harm::Lost { "record" } else { noun }));
+        Outcome::harm(harm, headline).or(short).or(format!("{} {}", grouped(number), harm.name()))
+    }
 }
 
 /// The audit counts extra copies. That is the number of duplicated records only if all copies are known to differ.

@@ -1,8 +1,9 @@
 //! The outcome line of a run in which a consumer cannot join its group.
 
 use audit::Refusal;
+use serde::Serialize;
 
-use super::{Outcome, Severity};
+use super::{Claim, Outcome, Severity};
 use crate::{Input, titles};
 
 impl Outcome {
@@ -22,22 +23,42 @@ fn refused_member(input: &Input<'_>) -> Option<Outcome> {
     let (index, run) = input.runs.iter().enumerate().find(|(_, run)| !run.audit.refusals().is_empty())?;
     let (refusals, first) = (run.audit.refusals(), run.audit.refusals().first()?);
     let error = first.error_name();
-    let who = match refusals.iter().filter(|other| other.error_name() == error).count() {
-        1 => input.subject.label(&first.consumer).to_owned(),
-        count => units::count(count, "consumer"),
-    };
     let is_common = input.runs.iter().all(|other| other.audit.refusals() == refusals);
-    let side = if is_common { String::new() } else { format!(" ({})", title(input, index, first)) };
-    let brief = format!("{who} cannot join{side}");
-    let mut outcome =
-        Outcome::bad(format!("{brief}: {error}")).or(brief).or("A consumer cannot join").claiming("join-refused");
-    // A narrow picture has room for the error's name only in the detail.
-    if !input.size.is_narrow() {
-        let message = first.error.message.trim_end_matches('.');
-        let first_sentence = message.split(". ").next().unwrap_or(message);
-        outcome = outcome.because(format!("{message}.")).because(format!("{first_sentence}."));
+    let claim = JoinRefused {
+        consumer: input.subject.label(&first.consumer),
+        consumers: refusals.iter().filter(|other| other.error_name() == error).count(),
+        error,
+        run: (!is_common).then(|| title(input, index, first)),
+        // A narrow picture has room for the error's name only in the detail.
+        message: (!input.size.is_narrow()).then(|| first.error.message.trim_end_matches('.')),
+    };
+    Some(claim.outcome())
+}
+
+#[derive(Serialize)]
+#[serde(tag = "claim", rename = "join-refused")]
+struct JoinRefused<'a> {
+    consumer: &'a str,
+    consumers: usize,
+    error: &'a str,
+    run: Option<String>,
+    #[serde(skip)]
+    message: Option<&'a str>,
+}
+
+impl Claim for JoinRefused<'_> {
+    fn words(&self) -> Outcome {
+        let JoinRefused { consumer, consumers, error, .. } = *self;
+        let who = if consumers == 1 { consumer.to_owned() } else { units::count(consumers, "consumer") };
+        let side = self.run.as_ref().map_or(String::new(), |title| format!(" ({title})"));
+        let brief = format!("{who} cannot join{side}");
+        let mut outcome = Outcome::bad(format!("{brief}: {error}")).or(brief).or("A consumer cannot join");
+        if let Some(message) = self.message {
+            let first_sentence = message.split(". ").next().unwrap_or(message);
+            outcome = outcome.because(format!("{message}.")).because(format!("{first_sentence}."));
+        }
+        outcome.because(format!("Kafka refuses the join with {error}.")).because(error)
     }
-    Some(outcome.because(format!("Kafka refuses the join with {error}.")).because(error))
 }
 
 fn title(input: &Input<'_>, index: usize, refusal: &Refusal) -> String {

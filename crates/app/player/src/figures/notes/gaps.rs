@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use picture::{Area, Picture, Shape};
-use views::crop;
 
 /// How far an arrow may end from what it connects.
 const ARROW_GAP: f32 = 6.0;
@@ -13,7 +12,7 @@ pub fn seams(picture: &Picture) -> Vec<f32> {
     let parts = picture.items.iter().filter(|item| item.opacity > 0.0).flat_map(|item| &item.parts);
     let arrows = parts.filter(|part| matches!(part.shape, Shape::Line(_, true)));
     let links = arrows.map(|arrow| arrow.bounds().inset(0.0, -ARROW_GAP));
-    let areas = Vec::from_iter(crop::content(picture).filter(|area| area.height > 0.0).chain(links));
+    let areas = Vec::from_iter(picture.content().filter(|area| area.height > 0.0).chain(links));
     let first = areas.iter().map(|area| area.bottom()).fold(f32::MAX, f32::min);
     let edges = areas.iter().flat_map(|area| [area.y, area.bottom()]);
     edges.filter(|y| *y >= first && !areas.iter().any(|area| area.y < *y && *y < area.bottom())).collect()

@@ -4,25 +4,32 @@ use audit::Harm;
 use engine::snapshot::ClientProcess;
 use picture::Tone;
 
-use super::claims;
 use super::screen::{Breach, Screen, own_id, pattern, words};
 use super::state::State;
+use super::{claims, sentences};
 
 pub fn check(screen: &Screen<'_>) -> Vec<Breach> {
     let Some(item) = screen.items.iter().find(|item| own_id(item) == "outcome") else { return Vec::new() };
     let (Some(line), Some(tone)) = (&item.label, item.tone_as("outcome")) else { return Vec::new() };
     let sentences: Vec<&str> = line.trim_end_matches('.').split(". ").flat_map(|it| it.split("; ")).collect();
     let mut rules = Vec::new();
+    for claim in &item.claims {
+        let verdicts: Vec<bool> = screen.states.iter().filter_map(|it| claims::judge(claim, it, screen)).collect();
+        if verdicts.contains(&false) && (tone == Tone::Good || !verdicts.contains(&true)) {
+            rules.push("false claim");
+        }
+    }
     for sentence in &sentences {
         // Good news is about every compared run, and bad news about any.
-        let verdicts: Vec<bool> = screen.states.iter().filter_map(|it| claims::judge(sentence, it, screen)).collect();
+        let verdicts: Vec<bool> =
+            screen.states.iter().filter_map(|it| sentences::judge(sentence, it, screen)).collect();
         if verdicts.contains(&false) && (tone == Tone::Good || !verdicts.contains(&true)) {
             rules.push("false claim");
         }
     }
     let headline = line.trim_end_matches('.').split(". ").next().unwrap_or_default();
     match tone {
-        Tone::Bad if headline.split("; ").all(|it| claims::judge(it, &screen.states[0], screen).is_none()) => {
+        Tone::Bad if item.claims.first().is_some_and(|it| claims::judge(it, &screen.states[0], screen).is_none()) => {
             rules.push("red without a known claim");
         }
         Tone::Bad | Tone::Warn => {}

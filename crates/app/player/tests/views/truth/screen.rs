@@ -48,7 +48,8 @@ impl<'a> Screen<'a> {
     /// Whether a control leads to a thing. That is not enough for a figure, which is saved without its controls.
     pub fn has_switch_to(&self, name: &str) -> bool {
         let mut actions = self.picture.controls.iter().flat_map(Control::actions);
-        !self.subject.is_figure() && actions.any(|action| matches!(action, Action::Focus(own) if own == name))
+        !self.subject.options.shows_everything
+            && actions.any(|action| matches!(action, Action::Focus(own) if own == name))
     }
 
     pub fn item(&self, id: &str) -> Option<&'a Item> {

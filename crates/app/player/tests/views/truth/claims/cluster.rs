@@ -1,0 +1,7 @@
+//! When the claims of the `cluster` view are true.
+
+use super::Said;
+
+pub fn judge(_said: &Said<'_>) -> Option<bool> {
+    None
+}

@@ -1,0 +1,7 @@
+//! When the claims of the `storage` view are true.
+
+use super::Said;
+
+pub fn judge(_said: &Said<'_>) -> Option<bool> {
+    None
+}

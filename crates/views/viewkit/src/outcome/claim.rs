@@ -1,0 +1,89 @@
+//! Typed outcomes, and the claims that any view can make.
+
+use picture::Statement;
+use serde::Serialize;
+use serde_json::Value;
+
+use super::Outcome;
+
+/// What a view has found to be true of a run, as a value. Its color and its sentences are derived from it.
+///
+/// It is an enum with `#[serde(tag = "claim", rename_all = "kebab-case")]`. The variant becomes the fact
+/// `outcome.claim`, and each name, number or flag in it becomes the fact `outcome.FIELD`.
+pub trait Claim: Serialize {
+    fn words(&self) -> Outcome;
+
+    /// The words together with the claim. A variant that takes its words from another claim stands for that one.
+    fn outcome(&self) -> Outcome {
+        let mut outcome = self.words();
+        outcome.claim.get_or_insert_with(|| statement(serde_json::to_value(self).unwrap_or_default()));
+        outcome
+    }
+}
+
+/// A field of a claim that only its wording needs. It does not become a fact.
+#[derive(Clone, Copy, Debug)]
+pub struct Context<T>(pub T);
+
+impl<T> Serialize for Context<T> {
+    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_unit()
+    }
+}
+
+fn statement(claim: Value) -> Statement {
+    let mut statement = Statement::default();
+    for (name, value) in claim.as_object().into_iter().flatten() {
+        match value {
+            Value::String(id) if name == "claim" => statement.id.clone_from(id),
+            Value::String(text) => statement.values.push((name.clone(), text.clone())),
+            Value::Number(_) | Value::Bool(_) => statement.values.push((name.clone(), value.to_string())),
+            _ => {}
+        }
+    }
+    statement
+}
+
+#[derive(Serialize)]
+#[serde(tag = "claim", rename_all = "kebab-case")]
+pub enum SharedClaim<'a> {
+    LeaderChanging { broker: u32 },
+    ClientDown { client: &'a str, is_producer: bool, cause: Outage },
+    // An incident's own words. The result is unknown until its run ends.
+    Symptom { text: &'a str, is_cured: Option<bool> },
+}
+
+/// Why a client does nothing.
+#[derive(Clone, Copy, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Outage {
+    Crashed,
+    Frozen,
+    Failed,
+}
+
+impl Claim for SharedClaim<'_> {
+    fn words(&self) -> Outcome {
+        match *self {
+            SharedClaim::LeaderChanging { broker } => {
+                Outcome::warning(format!("Broker {broker} is taking over as a leader"))
+                    .or("A leader is changing")
+                    .because("It lacks records that another replica has.")
+                    .because("It lacks some records.")
+            }
+            SharedClaim::ClientDown { client, is_producer, cause } => {
+                let (role, work) = if is_producer { ("producer", "sends") } else { ("consumer", "reads") };
+                let (state, remedy) = match cause {
+                    Outage::Crashed => ("has crashed", "restarts"),
+                    Outage::Frozen => ("is frozen", "resumes"),
+                    Outage::Failed => ("has failed", "restarts"),
+                };
+                let outcome = Outcome::warning(format!("{client} {state}")).or(format!("A {role} {state}"));
+                outcome.because(format!("It {work} nothing until it {remedy}."))
+            }
+            SharedClaim::Symptom { text, is_cured: None } => Outcome::neutral(text),
+            SharedClaim::Symptom { text, is_cured: Some(true) } => Outcome::good(text),
+            SharedClaim::Symptom { text, is_cured: Some(false) } => Outcome::bad(text),
+        }
+    }
+}

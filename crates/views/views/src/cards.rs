@@ -1,0 +1,19 @@
+//! Makes the things that have actions selectable, where selecting one opens its card.
+
+use std::rc::Rc;
+
+use picture::{Action, ItemId, Picture};
+use viewkit::Input;
+
+/// Whether the item with this id has a card of actions.
+pub fn has_card(id: &str) -> bool {
+    id.parse::<ItemId>().is_ok_and(|id| !matches!(id, ItemId::Rack(_) | ItemId::Key(_)))
+}
+
+pub fn selectable(mut picture: Picture, input: &Input<'_>) -> Picture {
+    let items = picture.items.iter_mut().filter(|_| input.subject.options.opens_cards);
+    for item in items.filter(|item| item.click.is_none() && item.label.is_some() && has_card(&item.id)) {
+        Rc::make_mut(item).click = Some(Action::Select(item.id.clone()));
+    }
+    picture
+}
