@@ -1,6 +1,6 @@
 //! Beats: the events that a view gives display time to. Everything between them is skipped.
 
-use engine::{Event, Scenario, Snapshot};
+use engine::{Event, EventKind, Scenario, Snapshot};
 use picture::{ItemId, Tone};
 
 use crate::input::{Archive, Cue, Subject};
@@ -23,6 +23,22 @@ pub struct Trace<'a> {
 }
 
 impl Trace<'_> {
+    /// The key moment of an event that every view words alike.
+    pub fn key_moment(&self, event: &Event) -> Option<(String, Tone)> {
+        use EventKind as Kind;
+        Some(match &event.kind {
+            Kind::BrokerStarted { broker } => self.broker_started(*broker),
+            Kind::BrokerStopped { broker, is_clean: true } => (format!("Broker {broker} shut down"), Tone::Warn),
+            Kind::BrokerStopped { broker, .. } => (format!("Broker {broker} crashed"), Tone::Bad),
+            Kind::PartitionsCreated { topic, after, .. } => {
+                (format!("{topic} grew to {after} partitions"), Tone::Accent)
+            }
+            Kind::TopicDeleted { topic } => (format!("{topic} was deleted"), Tone::Bad),
+            Kind::ConsumerFailed { consumer, .. } => (format!("{} failed", self.subject.label(consumer)), Tone::Bad),
+            _ => return None,
+        })
+    }
+
     /// The key moment of a broker's start.
     pub fn broker_started(&self, broker: u32) -> (String, Tone) {
         if engine::disk::is_ephemeral(&self.scenario.cluster, broker) {

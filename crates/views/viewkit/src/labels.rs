@@ -1,6 +1,8 @@
 //! The label placer: the free space in a picture, and the best place in it for a label or a note.
 
-use picture::{Area, Item, Part, Picture, Point, Shade, Shape, Size, Tone, point};
+use picture::{Area, Item, Part, Picture, Point, Shade, Shape, Size, Text, Tone, point};
+
+use crate::layout::UNLIMITED;
 
 /// The distance between the places that are tried.
 const GRID: f32 = 4.0;
@@ -13,8 +15,12 @@ const CROSSING_COST: f32 = 40.0;
 /// What a note would rather add to its distance than make the picture higher.
 const GROWTH_COST: f32 = 16.0;
 
+/// Some room, and what has been drawn in it.
+#[derive(Clone, Debug, Default)]
 pub struct Space {
     room: Area,
+    /// What a label keeps free to its left and right.
+    gap: f32,
     /// Text, controls and small shapes. Neither a note nor its pointer may touch them.
     marks: Vec<Area>,
     /// Short pieces of arrows and thick lines, which only a pointer may cross.
@@ -24,11 +30,33 @@ pub struct Space {
 }
 
 impl Space {
+    /// Empty room, which labels may not leave.
+    pub fn new(room: Area) -> Space {
+        Space { room, ..Space::default() }
+    }
+
+    /// Empty room without edges.
+    pub fn unbounded() -> Space {
+        Space::new(Area::default().inset(-UNLIMITED, -UNLIMITED))
+    }
+
+    /// Keeps labels off these areas too.
+    #[must_use]
+    pub fn avoiding(mut self, areas: impl IntoIterator<Item = Area>) -> Space {
+        self.marks.extend(areas);
+        self
+    }
+
+    /// Keeps labels this far from whatever is to their left and right.
+    #[must_use]
+    pub fn with_gap(self, gap: f32) -> Space {
+        Space { gap, ..self }
+    }
+
     /// The room that is left by everything in a picture but its backgrounds.
     pub fn of(picture: &Picture) -> Space {
-        let marks = picture.controls.iter().map(|control| control.area).collect();
-        let mut space =
-            Space { room: picture.size.area().inset(4.0, 2.0), marks, wires: Vec::new(), backdrops: Vec::new() };
+        let controls = picture.controls.iter().map(|control| control.area);
+        let mut space = Space::new(picture.size.area().inset(4.0, 2.0)).avoiding(controls);
         for item in picture.items.iter().filter(|item| item.opacity > 0.0) {
             if item.id.starts_with("figure-note") {
                 space.marks.push(item.parts[0].bounds());
@@ -40,16 +68,15 @@ impl Space {
 
     /// The room that is left by some items, each taken as a whole.
     pub fn between(room: Area, items: &[Item]) -> Space {
-        let marks = items.iter().map(|item| item.bounds().inset(-2.0, 0.0)).collect();
-        Space { room, marks, wires: Vec::new(), backdrops: Vec::new() }
+        Space::new(room).avoiding(items.iter().map(|item| item.bounds().inset(-2.0, 0.0)))
     }
 
     /// The room that is left by a picture's texts and controls. A label with a background may cover anything else.
     pub fn between_words(picture: &Picture) -> Space {
         let texts =
             picture.items.iter().flat_map(|item| &item.parts).filter(|part| matches!(part.shape, Shape::Text(_)));
-        let marks = texts.map(Part::bounds).chain(picture.controls.iter().map(|control| control.area)).collect();
-        Space { marks, ..Space::between(picture.size.area(), &[]) }
+        let controls = picture.controls.iter().map(|control| control.area);
+        Space::new(picture.size.area()).avoiding(texts.map(Part::bounds)).avoiding(controls)
     }
 
     /// Keeps labels off an area.
@@ -64,8 +91,16 @@ impl Space {
         Some(area)
     }
 
-    fn is_free(&self, area: Area) -> bool {
-        self.room.holds(area) && !self.marks.iter().chain(&self.wires).any(|taken| taken.overlaps(area))
+    /// Takes the first of these texts that is not empty and whose place is free.
+    pub fn place_text(&mut self, texts: impl IntoIterator<Item = Text>) -> Option<Text> {
+        texts.into_iter().find(|text| text.width() > 0.0 && self.place([text.bounds()]).is_some())
+    }
+
+    /// Whether a label could take this area.
+    pub fn is_free(&self, area: Area) -> bool {
+        let padded = area.inset(-self.gap, 0.0);
+        // What was placed last is the most likely to be in the way.
+        self.room.holds(area) && !self.marks.iter().rev().chain(&self.wires).any(|taken| taken.overlaps(padded))
     }
 
     fn add(&mut self, part: &Part) {

@@ -1,0 +1,70 @@
+//! A size and a typeface as one value, so that a line is measured in the style in which it is drawn.
+
+use picture::{Area, Face, Point, Text, font, text};
+
+use crate::font_size;
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Font {
+    pub size: f32,
+    pub face: Face,
+}
+
+impl Font {
+    pub const SMALL: Font = Font::sans(font_size::SMALL);
+    pub const SMALL_BOLD: Font = Font::bold(font_size::SMALL);
+    pub const BODY: Font = Font::sans(font_size::BODY);
+    pub const BODY_BOLD: Font = Font::bold(font_size::BODY);
+
+    pub const fn sans(size: f32) -> Font {
+        Font { size, face: Face::Sans }
+    }
+
+    pub const fn bold(size: f32) -> Font {
+        Font { size, face: Face::Bold }
+    }
+
+    pub const fn mono(size: f32) -> Font {
+        Font { size, face: Face::Mono }
+    }
+
+    pub fn width(self, words: &str) -> f32 {
+        font::width(words, self.size, self.face)
+    }
+
+    /// The width of the longest of some lines, or 0 without any.
+    pub fn widest(self, lines: impl IntoIterator<Item = impl AsRef<str>>) -> f32 {
+        lines.into_iter().map(|line| self.width(line.as_ref())).fold(0.0, f32::max)
+    }
+
+    pub fn text(self, at: Point, words: impl AsRef<str>) -> Text {
+        let mut line = text(at, words).size(self.size);
+        line.spans[0].face = self.face;
+        line
+    }
+
+    /// The first wording that fits `room`, or else the last one shortened.
+    pub fn choose(self, wordings: &[impl AsRef<str>], room: f32) -> String {
+        font::first_that_fits(wordings, self.size, self.face, room)
+    }
+
+    /// A line with the [chosen](Font::choose) wording.
+    pub fn fit(self, at: Point, wordings: &[impl AsRef<str>], room: f32) -> Text {
+        self.text(at, self.choose(wordings, room))
+    }
+
+    /// A line with the first wording that fits `room`. It is never shortened, which would falsify a number.
+    pub fn whole(self, at: Point, wordings: &[impl AsRef<str>], room: f32) -> Option<Text> {
+        wordings.iter().map(|wording| self.text(at, wording)).find(|line| line.width() <= room)
+    }
+
+    /// A line that [fits](Font::fit) an area, and starts at its left edge.
+    pub fn left(self, area: Area, wordings: &[impl AsRef<str>]) -> Text {
+        self.fit(area.at(0.0, 0.5), wordings, area.width)
+    }
+
+    /// A line that [fits](Font::fit) an area, in its center.
+    pub fn centered(self, area: Area, wordings: &[impl AsRef<str>]) -> Text {
+        self.fit(area.center(), wordings, area.width).middle()
+    }
+}

@@ -1,0 +1,75 @@
+//! The name of a partition and the color of a consumer, which are the same in every view of a run.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use engine::sorting::Order;
+use engine::{Scenario, Snapshot};
+use picture::{Tone, marks};
+
+use crate::{Input, Run, Subject, Trace};
+
+impl Run<'_> {
+    /// What a partition is called: "P0" if the run only ever has one topic, and otherwise "orders-0".
+    pub fn partition_name(&self, topic: &str, number: u32) -> String {
+        partition(self.scenario, self.last, topic, number)
+    }
+}
+
+impl Trace<'_> {
+    /// The same as [`Run::partition_name`].
+    pub fn partition_name(&self, topic: &str, number: u32) -> String {
+        partition(self.scenario, self.last, topic, number)
+    }
+}
+
+fn partition(scenario: &Scenario, last: &Snapshot, topic: &str, number: u32) -> String {
+    let is_internal = |name: &str| name.starts_with("__");
+    let declared = scenario.topics.iter().map(|spec| spec.name.as_str());
+    let mut topics = declared.chain(last.topics.iter().map(|state| &*state.name));
+    let is_only_topic = !is_internal(topic) && topics.all(|other| other == topic || is_internal(other));
+    if is_only_topic { short_partition(number) } else { format!("{topic}-{number}") }
+}
+
+/// The short form of a partition's name, for use under its topic's heading or where the name does not fit.
+pub fn short_partition(number: u32) -> String {
+    format!("P{number}")
+}
+
+/// The color of each consumer. A picture that colors something else draws its consumers in [`Tone::Ink`].
+#[derive(Clone, Debug, Default)]
+pub struct ConsumerTones<'a>(BTreeMap<&'a str, usize>);
+
+impl<'a> ConsumerTones<'a> {
+    /// Colors the consumers of some runs, each given by its scenario and its last state, in order of appearance.
+    pub fn new(runs: impl IntoIterator<Item = (&'a Scenario, &'a Snapshot)>, subject: &Subject) -> ConsumerTones<'a> {
+        let (mut names, mut seen) = (Vec::new(), BTreeSet::new());
+        for (scenario, last) in runs {
+            names.extend(scenario.consumers.iter().map(|spec| spec.name.as_str()));
+            names.extend(scenario.share_consumers.iter().map(|spec| spec.name.as_str()));
+            names.extend(last.consumers.iter().map(|consumer| &*consumer.name));
+            names.extend(last.share_consumers.iter().map(|consumer| &*consumer.name));
+        }
+        names.retain(|name| seen.insert(*name));
+        // Labels keep their colors, whichever consumer a scenario lists first.
+        let labelled = names.iter().take_while(|name| subject.labels.contains_key(**name)).count();
+        names[..labelled].order_by_key(|name| subject.label(name));
+        ConsumerTones::in_order(names)
+    }
+
+    /// Colors consumers that were observed outside a run.
+    pub fn in_order(names: Vec<&'a str>) -> ConsumerTones<'a> {
+        ConsumerTones(engine::sorting::map(names.into_iter().zip(0..)))
+    }
+
+    /// The color of the consumer with this name. Any other client has [`Tone::Ink`].
+    pub fn of(&self, name: &str) -> Tone {
+        self.0.get(name).map_or(Tone::Ink, |place| marks::member_tone(*place))
+    }
+}
+
+impl<'a> Input<'a> {
+    /// The colors of the consumers in all runs.
+    pub fn consumer_tones(&self) -> ConsumerTones<'a> {
+        ConsumerTones::new(self.runs.iter().map(|run| (run.scenario, run.last)), self.subject)
+    }
+}
