@@ -1,7 +1,13 @@
 // Main-thread CPU time for loading the example article and scrolling through its figures.
+import { launch } from "../browser/chromium.mjs";
+import { compare } from "./compare.mjs";
+import { serveSites } from "./sites.mjs";
+
+/** It has to be faster than the reference. */
+const RATIO_MAX = 1;
 
 /** A first visit, in seconds. */
-export async function articleTime(browser, base) {
+async function articleTime(browser, base) {
   const page = await browser.newPage({ viewport: { width: 1366, height: 680 } });
   const devtools = await page.context().newCDPSession(page);
   await devtools.send("Performance.enable", { timeDomain: "threadTicks" });
@@ -23,3 +29,8 @@ export async function articleTime(browser, base) {
   await page.close();
   return metrics.find(({ name }) => name === "ThreadTime").value;
 }
+
+const [sites, browser] = [await serveSites(), await launch()];
+await compare("main-thread s to load and scroll the example article", sites.bases, async (base) => ({ time: await articleTime(browser, base) }), RATIO_MAX);
+await browser.close();
+await sites.close();

@@ -24,7 +24,7 @@ export const inNewProcess = (url, ...args) => JSON.parse(execFileSync(process.ex
  * Measures two sides in alternation, and returns the medians of their times and of each pair's ratio.
  * `measure(side)` returns a `time`, and optionally a `note` on where it was spent.
  */
-export async function measurePairs([own, reference], measure) {
+export async function measurePairs([own, reference], measure, ratioMax = RATIO_MAX) {
   const sides = Object.entries({ own, reference });
   const pairs = [];
   let lead = 0;
@@ -35,13 +35,13 @@ export async function measurePairs([own, reference], measure) {
     sides.reverse();
     const ratio = pair.own.time / pair.reference.time;
     pairs.push({ ...pair, ratio });
-    lead += ratio <= RATIO_MAX ? 1 : -1;
+    lead += ratio <= ratioMax ? 1 : -1;
   }
   const ratio = median(pairs.map((pair) => pair.ratio));
   const time = median(pairs.map((pair) => pair.own.time));
   const referenceTime = median(pairs.map((pair) => pair.reference.time));
   const { note } = pairs.find((pair) => pair.own.time === time).own;
-  return { isMet: ratio <= RATIO_MAX, ratio, time, referenceTime, note, count: pairs.length };
+  return { isMet: ratio <= ratioMax, ratio, time, referenceTime, note, count: pairs.length };
 }
 
 function checked(result) {
@@ -50,12 +50,12 @@ function checked(result) {
 }
 
 /** Measures a target and prints its line. A miss sets the exit status. Without a second side, it only prints the time. */
-export async function compare(what, sides, measure) {
+export async function compare(what, sides, measure, ratioMax = RATIO_MAX) {
   if (sides.length === 1) return print("new", what, checked(await measure(sides[0])), "not in the reference");
-  const result = await measurePairs(sides, measure);
+  const result = await measurePairs(sides, measure, ratioMax);
   const { isMet, ratio, referenceTime, count } = result;
   if (!isMet) process.exitCode = 1;
-  const details = `reference ${referenceTime.toFixed(2)}; ratio ${ratio.toFixed(2)} in ${count} pairs, at most ${RATIO_MAX}`;
+  const details = `reference ${referenceTime.toFixed(2)}; ratio ${ratio.toFixed(2)} in ${count} pairs, at most ${ratioMax}`;
   print(isMet ? "met" : "MISSED", what, result, details);
 }
 

@@ -4,7 +4,6 @@
 import { readFileSync } from "node:fs";
 
 import { launch } from "../browser/chromium.mjs";
-import { articleTime } from "./article.mjs";
 import { compare, median } from "./compare.mjs";
 import { LESSONS, MORE_LESSONS, frameTimes, lessonTimes, tabTime } from "./frames.mjs";
 import { serveSites } from "./sites.mjs";
@@ -134,7 +133,6 @@ async function frames(what, scenario, view) {
   await compare(`main-thread ms a frame, ${what}, ${view} view`, sites.bases, async (base) => ({ time: await frameTime(base, scenario, view) }));
 }
 
-await compare("main-thread s to load and scroll the example article", sites.bases, async (base) => ({ time: await articleTime(browser, base) }));
 for (const slug of [...LESSONS, ...MORE_LESSONS]) {
   let ownIdleRenders = 0;
   await compare(`main-thread ms a frame, ${slug}`, sites.withLesson(slug), async (base) => {

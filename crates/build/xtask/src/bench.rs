@@ -23,7 +23,7 @@ use crate::{command, files, node_suite, site, wasm_target, workspace};
 const ON_ENGINE: [&str; 2] = ["--engine", "--engine-times"];
 
 /// The measurements of the published site: the option that selects each, the name of its report, and its script.
-const ON_SITE: [(&str, &str, &str); 9] = [
+const ON_SITE: [(&str, &str, &str); 10] = [
     ("--api", "shipped", "tests/bench/shipped.mjs"),
     ("--api", "failures", "tests/bench/failures.mjs"),
     ("--api", "workers", "tests/bench/workers.mjs"),
@@ -32,11 +32,13 @@ const ON_SITE: [(&str, &str, &str); 9] = [
     ("--frames", "frames", "tests/bench/run.mjs"),
     ("--frames", "tasks", "tests/bench/tasks.mjs"),
     ("--frames", "clicks", "tests/bench/clicks.mjs"),
+    ("--article", "article", "tests/bench/article.mjs"),
     ("--keys", "keys", "tests/bench/keys.mjs"),
 ];
 
 /// `--engine` measures only the engine's targets, `--engine-times` only its times against the reference release,
-/// `--api` only the JavaScript API, `--frames` only frames and long tasks, and `--keys` only the key lab.
+/// `--api` only the JavaScript API, `--frames` only frames and long tasks, `--article` only the example article,
+/// and `--keys` only the key lab.
 pub fn run(arguments: &[String]) -> Result<ExitCode> {
     let only = match arguments {
         [] => None,
@@ -44,7 +46,7 @@ pub fn run(arguments: &[String]) -> Result<ExitCode> {
             Some(option.as_str())
         }
         _ => bail!(
-            "bench takes one of --engine, --engine-times, --api, --frames and --keys, or no option; got {arguments:?}"
+            "bench takes one of --engine, --engine-times, --api, --frames, --article and --keys; got {arguments:?}"
         ),
     };
     let is_wanted = |option: &str| only.is_none_or(|only| only == option);
@@ -67,13 +69,13 @@ pub fn run(arguments: &[String]) -> Result<ExitCode> {
 }
 
 fn measure_site(toolchain: Toolchain, is_wanted: impl Fn(&str) -> bool) -> Result<bool> {
-    let reference = releases::build_reference_site()?;
     println!("building the site of this checkout");
     site::assemble(toolchain, Effort::Publish, &workspace::dist())?;
     let mut is_met = true;
     for (_, name, script) in ON_SITE.into_iter().filter(|(option, ..)| is_wanted(option)) {
         let mut node = node_suite::browser(script, &workspace::dist())?;
-        node.env("LOGARIUM_REFERENCE", &reference);
+        let reference = if name == "article" { releases::ARTICLE_REFERENCE } else { releases::REFERENCE };
+        node.env("LOGARIUM_REFERENCE", releases::build_site(reference)?);
         if name == "shipped" {
             node.env("LOGARIUM_BASELINE", baseline_site::build(toolchain)?);
         }

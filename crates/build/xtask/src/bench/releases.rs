@@ -1,4 +1,4 @@
-//! The two releases that speed is compared with, exported from the git history.
+//! The releases that speed is compared with, exported from the git history.
 //!
 //! Each gets today's benchmark sources, so that both sides of a ratio do the same work. Paths inside a release are those
 //! of its commit.
@@ -14,6 +14,8 @@ use crate::{command, files, tool_cache, workspace};
 pub const BASELINE: &str = "2b72a79";
 /// The release that every time is compared with. `tests/bench/compare.mjs` judges those ratios.
 pub const REFERENCE: &str = "e7902a8";
+/// The release that the example article has to load faster than.
+pub const ARTICLE_REFERENCE: &str = "ba7065d";
 /// The package with the engine's benchmarks.
 pub const WORKLOADS: &str = "tests/bench/workloads";
 
@@ -34,14 +36,14 @@ pub fn export_reference() -> Result<PathBuf> {
     Ok(folder)
 }
 
-/// Builds the reference's site with that release's own xtask, and returns its folder. It is built once.
-pub fn build_reference_site() -> Result<PathBuf> {
-    let folder = export(REFERENCE)?;
+/// Builds a release's site with that release's own xtask, and returns its folder. It is built once.
+pub fn build_site(commit: &str) -> Result<PathBuf> {
+    let folder = export(commit)?;
     let site = folder.join("dist");
     if site.is_dir() {
         return Ok(site);
     }
-    println!("building the site of {REFERENCE}");
+    println!("building the site of {commit}");
     let arguments = ["run", "--quiet", "--package", "xtask", "--target-dir", "target", "--", "build"];
     command::run(command::cargo().current_dir(&folder).args(arguments))?;
     Ok(site)
