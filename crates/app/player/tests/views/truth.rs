@@ -5,6 +5,8 @@
 
 mod blocking;
 mod claims;
+mod cut_text;
+mod durations;
 mod faults;
 mod generate;
 mod goals;
@@ -20,6 +22,7 @@ mod sentences;
 mod split_keys;
 mod state;
 mod subject;
+mod written;
 
 use std::collections::BTreeMap;
 use std::env;
@@ -76,7 +79,9 @@ fn saved_figures_are_drawn_truthfully() {
     let path = env::var("CASES").unwrap_or_else(|_| "tests/views/truth/cases.txt".to_owned());
     let file = std::fs::read_to_string(path).expect("the file of cases exists");
     let mut failures = Vec::new();
-    for (title, case) in cases(&file) {
+    for (title, case) in
+        cases(&file).filter(|(_, case)| case.split_whitespace().next().is_some_and(crate::support::is_chosen))
+    {
         let faults = faults::of(case).unwrap_or_else(|| panic!("{title}: the case cannot be played"));
         failures.extend(faults.iter().map(|(rule, example)| format!("{title}: {rule} {example}")));
     }

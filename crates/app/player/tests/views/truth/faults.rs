@@ -6,11 +6,13 @@ use std::panic::catch_unwind;
 use super::names::Names;
 use super::play::{self, Stop};
 use super::screen::{Breach, Screen};
-use super::{blocking, marks, outcome, ownership, polling, repeats, split_keys, subject};
+use super::{blocking, cut_text, durations, marks, outcome, ownership, polling, repeats, split_keys, subject, written};
 
 type Check = fn(&Screen<'_>) -> Vec<Breach>;
 
-const CHECKS: [Check; 8] = [
+const CHECKS: [Check; 10] = [
+    legibility,
+    durations::check,
     outcome::check,
     subject::check,
     marks::check,
@@ -28,18 +30,24 @@ pub type Faults = BTreeMap<&'static str, String>;
 pub fn of(case: &str) -> Option<Faults> {
     let Ok(stops) = catch_unwind(|| play::stops(case)) else { return Some([("panic", String::new())].into()) };
     let stops = stops?;
-    let (names, mut faults) = (Names::of(case, &stops), Faults::new());
+    let (names, mut faults) = (Names::of(case, &stops), Faults::from_iter(written::check(case, &stops[0])));
     for stop in &stops {
         for picture in &stop.pictures {
             let screens = Screen::all(stop, picture);
             let breaches =
                 screens.iter().flat_map(|it| CHECKS.map(|check| check(it)).into_iter().chain([names.check(it)]));
-            for (rule, example) in breaches.flatten().chain(changed_fact(stop, &picture.facts)) {
-                faults.entry(rule).or_insert_with(|| format!("at {}, {} px: {example}", stop.time, picture.size.width));
+            let cut = screens.iter().filter(|_| stop.is_result).flat_map(cut_text::check);
+            for (rule, example) in breaches.flatten().chain(cut).chain(changed_fact(stop, &picture.facts)) {
+                faults.entry(rule).or_insert_with(|| format!("at {}, {:?}: {example}", stop.time, picture.size));
             }
         }
     }
     Some(faults)
+}
+
+/// This also finds a picture that outgrows its measured height, because it is then scaled down.
+fn legibility(screen: &Screen<'_>) -> Vec<Breach> {
+    picture::check::flaws(screen.picture, &[]).iter().map(|flaw| ("illegible", flaw.to_string())).collect()
 }
 
 fn changed_fact(stop: &Stop, facts: &BTreeMap<String, String>) -> Option<Breach> {

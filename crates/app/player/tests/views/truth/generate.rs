@@ -52,6 +52,10 @@ pub fn figure(view: &str, dice: &mut Stream) -> String {
     if view == "overview" || (view == "topic" && author.one_in(2)) {
         author.split_keys(view);
     }
+    if view != "keys" && author.one_in(3) {
+        let topic = author.topic();
+        author.write(&["clerk send", topic, "order-1041 \"payout 14.50\""]);
+    }
     let text = author.lines.join("\n");
     if has_other_ids { with_other_broker_ids(&text) } else { text }
 }

@@ -17,10 +17,15 @@ const TIME_PER_PRESS: Duration = Duration::from_secs(4);
 /// A laptop, a column of text and a phone.
 const SIZES: [Size; 3] = [FORMATS[0].size, FORMATS[1].size, FORMATS[2].size];
 
+/// What a slide leaves for the picture.
+const SLIDE: Size = Size::new(958.0, 400.0);
+
 /// What is true at one moment, and what is drawn.
 pub struct Stop {
     pub view: &'static str,
     pub time: Time,
+    /// Whether the figure opens here, and nothing is still to come.
+    pub is_result: bool,
     /// What the picture was asked to show.
     pub subject: Subject,
     /// One for each compared run.
@@ -34,7 +39,9 @@ pub struct Stop {
 pub fn stops(case: &str) -> Option<Vec<Stop>> {
     let (run, mut player) = open(case)?;
     let sizes = SIZES.map(|size| Size::new(size.width, run.height(&player, size.width)));
-    let mut stops = vec![stop(&mut player, sizes)];
+    let mut opening = Stop { is_result: player.now() >= run.end(), ..stop(&mut player, sizes) };
+    opening.pictures.push(at_rest(&mut player, SLIDE));
+    let mut stops = vec![opening];
     if run.compiled.has_actions {
         player.to_start();
         stops.push(stop(&mut player, sizes));
@@ -103,7 +110,14 @@ fn stops_until(end: Time, player: &mut Player, sizes: [Size; 3]) -> Vec<Stop> {
 fn stop(player: &mut Player, sizes: [Size; 3]) -> Stop {
     let pictures = sizes.map(|size| at_rest(player, size)).into();
     let states = (0..player.sides()).map(|side| State::of(player.timeline(side), player.view())).collect();
-    Stop { view: player.view().id(), time: player.now(), subject: player.subject().clone(), states, pictures }
+    Stop {
+        view: player.view().id(),
+        time: player.now(),
+        is_result: false,
+        subject: player.subject().clone(),
+        states,
+        pictures,
+    }
 }
 
 fn at_rest(player: &mut Player, size: Size) -> Rc<Picture> {

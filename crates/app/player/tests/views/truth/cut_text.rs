@@ -1,0 +1,77 @@
+//! Text is never cut while its row has room.
+
+use picture::{Area, Item, Part, Shape, text};
+
+use super::screen::{Breach, Screen, own_id, texts};
+
+/// A row has room if this share of it, and at least this many pixels, are empty in one piece.
+const FREE_SHARE: f32 = 0.25;
+const FREE_MIN: f32 = 48.0;
+
+/// Only for the end of a run, because earlier pictures keep room for what is to come.
+pub fn check(screen: &Screen<'_>) -> Vec<Breach> {
+    let cut =
+        cut_needlessly(&screen.items, &Vec::from_iter(screen.picture.controls.iter().map(|control| control.area)));
+    cut.into_iter().map(|example| ("text cut in a row with room", example)).collect()
+}
+
+fn cut_needlessly(items: &[&Item], controls: &[Area]) -> Vec<String> {
+    let mut found = Vec::new();
+    for item in items {
+        let is_cut = |words: &&picture::Text| {
+            words.content().trim_matches('…').replace(" …", "").replace("… ", "").contains('…')
+        };
+        for words in texts(item).filter(is_cut) {
+            let area = Part::from(words.clone()).bounds();
+            // Tiles of one kind share their width, so the fullest of their rows decides.
+            let mut alike = items.iter().filter(|other| other.id != item.id && are_alike(item, other));
+            if has_room(items, controls, area)
+                && alike.all(|other| has_room(items, controls, other.parts[0].bounds().inset(2.0, 2.0)))
+            {
+                found.push(format!("\"{}\" in {}", words.content(), item.id));
+            }
+        }
+    }
+    found
+}
+
+fn are_alike(one: &Item, other: &Item) -> bool {
+    let width = |item: &Item| item.parts.first().map(|body| body.bounds().width.round());
+    own_id(one).split(':').next() == own_id(other).split(':').next() && width(one) == width(other)
+}
+
+/// The row of a text ends at the smallest box around it that is more than its own tile.
+fn has_room(items: &[&Item], controls: &[Area], words: Area) -> bool {
+    let parts = || items.iter().flat_map(|item| &item.parts).filter(|part| part.opacity > 0.0);
+    let whole = parts().map(Part::bounds).fold(words, Area::union);
+    let is_box = |part: &&Part| matches!(part.shape, Shape::Rect(area, _) if area.holds(words) && area.width > words.width + FREE_MIN);
+    let frame = parts()
+        .filter(is_box)
+        .map(Part::bounds)
+        .min_by(|one, other| one.width.total_cmp(&other.width))
+        .unwrap_or(whole);
+    let row = Area { x: frame.x, width: frame.width, ..words };
+    let marks = parts()
+        .map(Part::bounds)
+        .chain(controls.iter().copied())
+        .filter(|area| area.overlaps(row) && area.width < row.width);
+    let mut marks: Vec<Area> = marks.chain([words]).collect();
+    marks.sort_by(|one, other| one.x.total_cmp(&other.x));
+    let (mut end, mut widest) = (row.x, 0.0_f32);
+    for mark in marks {
+        (widest, end) = (widest.max(mark.x - end), end.max(mark.right()));
+    }
+    widest.max(row.right() - end) >= (row.width * FREE_SHARE).max(FREE_MIN)
+}
+
+#[test]
+fn a_cut_value_is_a_fault_only_in_a_lane_with_room() {
+    for (lane_width, faults) in [(400.0, 1), (130.0, 0)] {
+        let lane = Item::new("lane").with(Part::rect(Area::new(0.0, 0.0, lane_width, 40.0), 4.0));
+        let area = Area::new(30.0, 4.0, 66.0, 32.0);
+        let tile = Item::new("record")
+            .with(Part::rect(area, 4.0))
+            .with(text(area.center(), "payout of 14").middle().fit(60.0));
+        assert_eq!(cut_needlessly(&[&lane, &tile], &[]).len(), faults);
+    }
+}

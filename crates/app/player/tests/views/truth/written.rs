@@ -1,0 +1,48 @@
+//! Every partition that a figure writes to is drawn, or counted in the picture with a warning from `check`.
+
+use picture::Item;
+
+use super::play::Stop;
+use super::screen::{Breach, Screen, own_id};
+
+/// These views draw keys, requests, memory or rates, and no partitions' contents.
+const WITHOUT_LOGS: [&str; 4] = ["keys", "sequence", "buffer", "sizing"];
+
+/// For the picture that a figure opens on. A focus is the author's choice to leave the rest out.
+pub fn check(case: &str, stop: &Stop) -> Vec<Breach> {
+    if WITHOUT_LOGS.contains(&stop.view) || case.contains("focus=") {
+        return Vec::new();
+    }
+    let mut breaches = Vec::new();
+    for screen in stop.pictures.iter().flat_map(|picture| Screen::all(stop, picture)) {
+        let (missing, size) = (missing(&screen), screen.picture.size);
+        if missing.is_empty() {
+            continue;
+        }
+        let omissions = || screen.items.iter().flat_map(|item| &item.omissions);
+        let counted: u64 = omissions().filter(|it| it.noun == "partition").map(|it| it.count).sum();
+        // A topic, group or consumer that is counted stands for its partitions.
+        let counts_owner = omissions().any(|it| {
+            it.noun == "topic"
+                || (matches!(stop.view, "group" | "timeline" | "consumer") && matches!(it.noun, "group" | "consumer"))
+        });
+        if counted < missing.len() as u64 && !counts_owner {
+            breaches.push(("written partition neither drawn nor counted", format!("{missing:?} at {size:?}")));
+        } else if size == stop.pictures[1].size
+            && player::figures::check(case).problems.iter().all(|it| it.line != Some(1))
+        {
+            breaches.push(("written partition counted without a warning", format!("{missing:?}")));
+        }
+    }
+    breaches
+}
+
+fn missing(screen: &Screen<'_>) -> Vec<String> {
+    let is_drawn = |name: &String| {
+        let id = format!("partition:{name}");
+        let is_it = |item: &&Item| own_id(item) == id || (item.omissions.is_empty() && item.tone_as(&id).is_some());
+        screen.items.iter().any(is_it)
+    };
+    let written = screen.states[0].partitions().filter(|(_, log)| log.log_end_offset > 0);
+    written.map(|(name, _)| name).filter(|name| !is_drawn(name)).collect()
+}
