@@ -11,6 +11,7 @@ import { Memory } from "./widget/element_memory.js";
 import { Poster } from "./widget/element_poster.js";
 import { Readiness, contentKey, isKeysOnly } from "./widget/element_ready.js";
 import { followScheme } from "./widget/element_scheme.js";
+import { watchSlide } from "./widget/element_slide.js";
 import { adoptStyles, restoreStyles } from "./element_styles.js";
 import { Successor } from "./widget/element_successor.js";
 import { loadNextWhenIdle, stopWatchingNear, watchNear } from "./element_watch.js";
@@ -72,7 +73,7 @@ class LogariumWidget extends Base {
     this.#build();
     this.#checkAttributes();
     if (!this.#link) this.#parts.poster.show();
-    this.#stopWatching = [this.#memory.watch(), watchNear(this, () => this.#mount(this.#link)), onCrash(() => this.#crashed()), () => this.#stopFollowingScheme()];
+    this.#stopWatching = [this.#memory.watch(), watchSlide(this), watchNear(this, () => this.#mount(this.#link)), onCrash(() => this.#crashed()), () => this.#stopFollowingScheme()];
     this.#followScheme();
     this.#stopWatching.push(watchInlineLesson(this, (before, after) => this.attributeChangedCallback("script", before, after)));
   }

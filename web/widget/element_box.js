@@ -13,7 +13,7 @@ const HEIGHT_MAX = 4000;
 // With `fill`, a container that has no height of its own gets the default one.
 const RULES = `
   :host { display: block; }
-  :host([data-fence]) { margin-block: 1em; }
+  :host([data-fence]) { margin-block: min(1em, 20px); }
   :host([hidden]) { display: none; }
   :host([height="fill"]) { block-size: 100%; }
   .widget-box { position: relative; display: flex; flex-direction: column; min-block-size: var(--widget-height); }

@@ -7,6 +7,7 @@ mod left_out;
 mod lettering;
 mod notes;
 mod report;
+mod room;
 mod run;
 mod sketches;
 mod still;

@@ -141,22 +141,6 @@ impl Viewport {
         self.redraw();
     }
 
-    /// Takes the heights that were set on a copy.
-    pub fn adopt_rows(&mut self, copy: &Viewport) {
-        if let (Some(own), Some(measured)) = (&self.options.overlay, &copy.options.overlay)
-            && !Rc::ptr_eq(own, measured)
-        {
-            self.swap_overlay(Rc::clone(measured));
-        }
-    }
-
-    /// [`Viewport::set_overlay`] without a blend.
-    fn swap_overlay(&mut self, overlay: Rc<dyn Overlay>) {
-        self.options.overlay = Some(overlay);
-        self.cursor.iter_mut().for_each(Cursor::redraw);
-        self.touch();
-    }
-
     pub fn has_rehearsal(&self) -> bool {
         self.rehearsal.is_some()
     }

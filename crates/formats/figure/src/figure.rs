@@ -26,6 +26,7 @@ pub struct Figure {
     scope: Scope,
     view: &'static str,
     caption: Option<String>,
+    height_max: Option<u32>,
     is_key_map: bool,
     marks_offsets: bool,
     sketch: Option<WrittenSketch>,
@@ -80,10 +81,11 @@ fn parse_and(text: &str, scope: Scope, check: fn(&Story, &mut Reporter)) -> Resu
         report.error(Place::START.problem("The figure is empty.", "Start with a view, as in: keys alice,bob"));
     }
     if sketching::is_sketch(&statements) {
+        let height_max = sketching::height(&statements[0], &mut report);
         let sketch = Some(sketching::read(&statements, &prose, &mut report));
         words::check(&prose, 1, &mut report);
         let (view, caption, warnings) = (sketching::VIEW, sketching::caption(&statements), report.finish()?);
-        return Ok(Figure { prose, view, caption, sketch, warnings, ..Figure::default() });
+        return Ok(Figure { prose, view, caption, height_max, sketch, warnings, ..Figure::default() });
     }
     let variants = Variants { names: words::sides(&prose).to_vec(), ..Variants::find(&mut statements, &mut report) };
     words::check(&prose, variants.sides(), &mut report);
@@ -94,6 +96,7 @@ fn parse_and(text: &str, scope: Scope, check: fn(&Story, &mut Reporter)) -> Resu
         figure.view = sides[0].view_id();
         figure.caption =
             figure.caption.or(sides[0].options.of_figure().caption.filter(|it| !it.is_empty()).map(str::to_owned));
+        figure.height_max = sides[0].options.of_figure().height;
         figure.marks_offsets |= sides[0].consumers.iter().any(|it| it.options.of_consumer().rests());
         figure.is_key_map &= keys::suffices(&sides);
         if figure.view == "keys" {
@@ -117,6 +120,11 @@ impl Figure {
     /// Plain text.
     pub fn caption(&self) -> Option<&str> {
         self.caption.as_deref()
+    }
+
+    /// The greatest height of the whole figure in pixels, if the author has set one.
+    pub fn height_max(&self) -> Option<u32> {
+        self.height_max
     }
 
     /// The author's words that can name it: its heading, its caption, or its first step, question or goal.

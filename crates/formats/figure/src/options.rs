@@ -187,6 +187,9 @@ pub fn read(name: &str, picked: Picked<'_>, tables: &[Table], owner: &str) -> Re
                 value.items.iter().map(|item| choose(item, known)).collect::<Result<_, _>>().map_err(wrong)?;
             value.text = value.items[0].clone();
         }
+        Kind::Pixels(..) if picked.term.values.len() > 1 => {
+            return Err(place.problem(format!("A figure has only one {name}."), "Remove the other values."));
+        }
         Kind::Client => value.text = client(&value.text).map_err(wrong)?,
         Kind::Version => check_version(&value.text).map_err(wrong)?,
         Kind::Config => value.text = config_value(name, &value.text),
@@ -242,6 +245,7 @@ fn numbers(kind: Kind, value: &Value) -> Result<Vec<u64>, String> {
     let text = &value.text;
     Ok(vec![match kind {
         Kind::Number(least, most) => whole(text, least, most)?,
+        Kind::Pixels(least, most) => whole(text.strip_suffix("px").unwrap_or(text), least, most)?,
         Kind::Numbers(least, most) => return value.items.iter().map(|item| whole(item, least, most)).collect(),
         Kind::Time => time(text)?,
         Kind::Size => units::parse_size(text)

@@ -9,9 +9,12 @@ use course::{Diagnostic, Severity};
 use sketch::{Arrangement, Compromise, End, Kind, Sketch};
 
 use crate::names::{is_one_of, suggest};
+use crate::options::{self, Options};
 use crate::problem::{Place, Reporter};
 use crate::syntax::prose::Prose;
 use crate::syntax::{Statement, Term};
+use crate::variants::Picked;
+use crate::vocabulary::HEIGHT;
 use line::Line;
 
 pub use line::is_arrow;
@@ -38,6 +41,22 @@ pub fn caption(statements: &[Statement]) -> Option<String> {
     Some(last.terms[0].values[0].text.clone()).filter(|text| !text.is_empty())
 }
 
+/// Reads the only option that the first line can have.
+pub fn height(first: &Statement, report: &mut Reporter) -> Option<u32> {
+    let mut given = Options::default();
+    for term in &first.terms[1..] {
+        if !is_one_of(&term.name, HEIGHT.0) {
+            report.error(
+                term.place
+                    .problem("A sketch has no options except height.", "Write the rest on later lines, or remove it."),
+            );
+            break;
+        }
+        given.push(report.take(options::read(&term.name, Picked::new(term, &[], 0), &[&[HEIGHT]], "a sketch")));
+    }
+    given.of_figure().height
+}
+
 fn is_caption(statement: &Statement) -> bool {
     statement.terms[0].name == "caption"
 }
@@ -49,9 +68,6 @@ pub fn needs_run(place: Place, what: &str) -> Diagnostic {
 
 /// Names can be used above their declaration, so this reads things first, then their places, and then the rest.
 pub fn read(statements: &[Statement], prose: &[Prose], report: &mut Reporter) -> WrittenSketch {
-    if let Some(extra) = statements[0].terms.get(1) {
-        report.error(extra.place.problem("A sketch has no options.", "Write \"sketch\" on a line of its own."));
-    }
     for line in prose.iter().filter(|line| !matches!(line.keyword, "heading" | "note")) {
         report.error(needs_run(line.place, line.keyword));
     }

@@ -12,6 +12,8 @@ pub enum Kind {
     /// Between two bounds.
     Number(u64, u64),
     Numbers(u64, u64),
+    /// A number between two bounds, which may end in `px`.
+    Pixels(u64, u64),
     Time,
     Size,
     Rate,
@@ -103,6 +105,8 @@ pub const REPLICAS: (&str, Kind) = ("replicas replication-factor replication.fac
 pub const MIN_ISR: (&str, Kind) = ("min.insync.replicas min-isr", Config);
 /// The configs that are left at their defaults.
 pub const UNSET: (&str, Kind) = ("unset", Text);
+/// The same range as that of a widget's `height` attribute.
+pub const HEIGHT: (&str, Kind) = ("height", Kind::Pixels(200, 4_000));
 const CLIENT: (&str, Kind) = ("client library", Client);
 const ENCODING: (&str, Kind) = ("encoding key-encoding", Text);
 const TRANSACTIONS: (&str, Kind) = ("transactions transactional", Flag);
@@ -123,6 +127,7 @@ pub const FIGURE: Table = &[
     ("seed", Number(0, u32::MAX as u64)),
     ("caption title", Text),
     ("infer", Flag),
+    HEIGHT,
 ];
 
 pub const PANELS: &str = "describe log code strip hash-steps sign-rules key-bytes residue-wheel counter terminal";

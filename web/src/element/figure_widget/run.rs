@@ -43,7 +43,7 @@ pub async fn open(state: Rc<State>, mount: &Mount) -> Result<Rc<dyn Stage>, Figu
     let (player, run) = frame_loop::while_wanted(opening, &*mount.is_wanted).await.ok_or(Vec::new())??;
     let session = Session::new(player);
     let stage = RunStage {
-        _refitting: refit_after_first_command(&state, &session),
+        _refitting: refit_after_commands(&state, &session),
         state,
         run: run.into(),
         session,
@@ -54,12 +54,12 @@ pub async fn open(state: Rc<State>, mount: &Mount) -> Result<Rc<dyn Stage>, Figu
     Ok(Rc::new(stage))
 }
 
-/// A picture that is cropped to its script has no room for what a page's commands add.
-fn refit_after_first_command(state: &Rc<State>, session: &Session) -> Subscription {
-    let (state, watched, had_commands) = (Rc::clone(state), session.clone(), Cell::new(false));
+/// A picture that is measured for its script has no room for what a page's commands add.
+fn refit_after_commands(state: &Rc<State>, session: &Session) -> Subscription {
+    let (state, watched, fitted) = (Rc::clone(state), session.clone(), Cell::new(0));
     session.listen(Rate::Frame, move |_| {
-        let has_commands = watched.read(|player| !player.timeline(0).commands().is_empty());
-        if !had_commands.replace(has_commands) && has_commands {
+        let commands = watched.read(|player| player.timeline(0).commands().len());
+        if fitted.replace(commands) != commands {
             state.refit(None);
         }
     })
@@ -163,11 +163,7 @@ impl Stage for RunStage {
     fn height(&self, width: f32) -> Slices<'_, f32> {
         // The player may play on between the slices.
         let (run, copy) = (self.run(), self.session.read(Player::clone));
-        Slices::new(async move {
-            let height = run.height_in_slices(&copy, width).await;
-            self.session.read(|player| player.adopt_rows(&copy));
-            height
-        })
+        Slices::new(async move { run.height_in_slices(&copy, width).await })
     }
 
     fn pieces(self: Rc<Self>) -> Pieces {

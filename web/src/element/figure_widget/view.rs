@@ -56,8 +56,12 @@ pub fn FigureWidget(props: &FigureWidgetProps) -> Html {
         Rc::clone(&props.stage).pieces();
     let notices: Vec<String> = warnings.iter().map(ToString::to_string).collect();
     let refusal = state.refusal.borrow().clone();
+    let frame = use_node_ref();
+    use_effect_with((frame.clone(), state.figure.height_max()), |(frame, height)| {
+        set_length(frame, "--figure-height", *height)
+    });
     html! {
-        <>
+        <div class="figure-frame" ref={frame}>
             <figure class="figure-card widget-figure" part="stage" tabindex="-1">
                 { header }
                 <div class="widget-controls" part="controls">
@@ -71,7 +75,7 @@ pub fn FigureWidget(props: &FigureWidgetProps) -> Html {
             </figure>
             <Notices {notices} />
             <div class="widget-panels">{ panels }</div>
-        </>
+        </div>
     }
 }
 
@@ -133,9 +137,14 @@ async fn fit_in_slices(FigureWidgetProps { state, stage }: FigureWidgetProps, ro
 }
 
 fn set_height(room: &NodeRef, height: f32) {
-    if let Some(room) = room.cast::<HtmlElement>() {
+    set_length(room, "--picture-height", Some(height as u32));
+}
+
+/// Sets or removes a custom property. A host's content security policy may forbid the `style` attribute.
+fn set_length(node: &NodeRef, name: &str, pixels: Option<u32>) {
+    if let Some(element) = node.cast::<HtmlElement>() {
         // Only a computed style is read-only.
-        let _ = room.style().set_property("--picture-height", &format!("{}px", height as u32));
+        let _ = element.style().set_property(name, &pixels.map_or(String::new(), |pixels| format!("{pixels}px")));
     }
 }
 

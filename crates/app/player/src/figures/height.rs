@@ -2,7 +2,8 @@
 
 use std::cmp::Reverse;
 
-use picture::{Omission, Picture, Shape, Text, check};
+use super::left_out::omissions;
+use picture::{Picture, Shape, Text, check};
 
 /// The heights that are tried for one row of pictures.
 pub const HEIGHTS: [f32; 6] = [280.0, 310.0, 340.0, 400.0, 460.0, 520.0];
@@ -40,18 +41,6 @@ pub async fn lowest(usual: &[f32], tall: &[f32], draw: &dyn Fn(f32) -> Picture) 
         }
     }
     height
-}
-
-/// What a picture only counts, with one entry for each kind.
-pub fn omissions(picture: &Picture) -> Vec<Omission> {
-    let mut kinds: Vec<Omission> = Vec::new();
-    for omission in picture.items.iter().flat_map(|item| &item.omissions) {
-        match kinds.iter_mut().find(|kind| kind.noun == omission.noun) {
-            Some(kind) => kind.count += omission.count,
-            None => kinds.push(*omission),
-        }
-    }
-    kinds
 }
 
 fn texts(picture: &Picture) -> impl Iterator<Item = &Text> {

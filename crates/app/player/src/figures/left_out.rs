@@ -4,16 +4,16 @@ use course::{Diagnostic, Severity};
 use engine::{Command, Scenario};
 use figure::exercise::Exercise;
 use figure::{Figure, Note, Words};
-use picture::{Item, ItemId, Omission, Picture, Shape, Size};
+use picture::{Item, ItemId, Omission, Picture, Shape, font};
 use slices::at_once;
 use views::View;
 
 use super::exercise::slides::run_of;
-use super::height::omissions;
 use super::keys::{key_map, key_map_height, key_map_picture};
 use super::notes::target;
+use super::room;
 use super::run::FigureRun;
-use super::sketches::COLUMN;
+use super::sketches::{COLUMN, LetteredSketch};
 use crate::player::Player;
 
 const NAMES_MAX: usize = 4;
@@ -24,6 +24,9 @@ pub fn warnings(figure: &Figure) -> Vec<Diagnostic> {
         let sketch::Drawing { picture, compromises } = sketch::draw(&written.sketch, COLUMN);
         let mut warnings = Vec::from_iter(compromises.into_iter().map(|it| written.warning(it, COLUMN as u32)));
         warnings.dedup();
+        if let Some(whole) = LetteredSketch::of(figure).filter(|_| figure.height_max().is_some()) {
+            warnings.extend(of_scale(figure, &whole.picture(room::of_picture(figure, whole.height(COLUMN), false))));
+        }
         return [warnings, of_notes(&figure.words(None), &picture)].concat();
     }
     if figure.is_key_map() {
@@ -44,21 +47,46 @@ pub fn of_exercise(Exercise { figure, sections, .. }: &Exercise) -> Vec<Diagnost
         }
         run.words.notes.drain(..figure.words(None).notes.len());
         if !run.words.notes.is_empty() {
-            warnings.extend(of_notes(&run.words, &result(&run, &at_once(run.open()))));
+            warnings.extend(of_notes(&run.words, &result(figure, &run, &at_once(run.open()))));
         }
     }
     warnings
 }
 
-fn result(run: &FigureRun, player: &Player) -> Picture {
-    player.sketch(player.runs.position(), Size::new(COLUMN, run.height(player, COLUMN)))
+fn result(figure: &Figure, run: &FigureRun, player: &Player) -> Picture {
+    player
+        .sketch(player.runs.position(), room::of_picture(figure, run.height(player, COLUMN), run.compiled.has_actions))
 }
 
 fn of_key_map(figure: &Figure) -> Vec<Diagnostic> {
     let (Ok(map), words) = (key_map(figure, &[], None), figure.words(None)) else { return Vec::new() };
-    let picture = key_map_picture(&map, &words, Size::new(COLUMN, key_map_height(&map, &words, COLUMN)));
+    let picture = key_map_picture(&map, &words, room::of_picture(figure, key_map_height(&map, &words, COLUMN), false));
     let omitted = omissions(&picture).into_iter().map(|Omission { count, noun }| units::count(count, noun));
-    no_room(omitted.collect()).into_iter().chain(of_sides(&words, &picture)).chain(of_notes(&words, &picture)).collect()
+    let warnings = [no_room(figure, omitted.collect()), of_scale(figure, &picture), of_sides(&words, &picture)];
+    warnings.into_iter().flatten().chain(of_notes(&words, &picture)).collect()
+}
+
+/// What a picture only counts, with one entry for each kind.
+pub fn omissions(picture: &Picture) -> Vec<Omission> {
+    let mut kinds: Vec<Omission> = Vec::new();
+    for omission in picture.items.iter().flat_map(|item| &item.omissions) {
+        match kinds.iter_mut().find(|kind| kind.noun == omission.noun) {
+            Some(kind) => kind.count += omission.count,
+            None => kinds.push(*omission),
+        }
+    }
+    kinds
+}
+
+/// For a picture that had to be scaled down to the figure's `height`.
+fn of_scale(figure: &Figure, picture: &Picture) -> Option<Diagnostic> {
+    let height = figure.height_max()?;
+    let is_small =
+        |shape: &Shape| matches!(shape, Shape::Text(text) if text.spans.iter().any(|span| span.size < font::SIZE_MIN));
+    let is_illegible = picture.items.iter().flat_map(|item| &item.parts).any(|part| is_small(&part.shape));
+    let message =
+        format!("With height={height}, the picture is scaled down, and some of its text is smaller than 12 px.");
+    is_illegible.then(|| warning(message, "Raise the height, or leave something out."))
 }
 
 /// For the notes that have nothing to point at.
@@ -81,7 +109,7 @@ fn of_sides(words: &Words, picture: &Picture) -> Option<Diagnostic> {
 
 fn of_run(figure: &Figure, run: &FigureRun) -> Vec<Diagnostic> {
     let player = at_once(run.open());
-    let picture = result(run, &player);
+    let picture = result(figure, run, &player);
     let scenario = player.timeline(0).scenario();
     let past = scenario.script.iter().filter(|scripted| scripted.at < run.compiled.at);
     let commands: Vec<&Command> = past.map(|scripted| &scripted.command).collect();
@@ -96,7 +124,8 @@ fn of_run(figure: &Figure, run: &FigureRun) -> Vec<Diagnostic> {
         "topic" | "group" if has_focus => None,
         _ => Some(units::count(count, noun)),
     };
-    let mut warnings = Vec::from_iter(no_room(omissions(&picture).into_iter().filter_map(named).collect()));
+    let mut warnings = Vec::from_iter(no_room(figure, omissions(&picture).into_iter().filter_map(named).collect()));
+    warnings.extend(of_scale(figure, &picture));
     for names in passed_over(&picture, player.view(), scenario).into_iter().filter(|_| !has_focus) {
         let message = format!("The {} view does not draw {names}.", figure.view());
         warnings.push(warning(message, "It shows one at a time. Choose it with focus=, or use the topic view."));
@@ -143,9 +172,15 @@ fn of_standalone(figure: &Figure, picture: &Picture, scenario: &Scenario, comman
     Some(warning(message, "A consumer that assigns its own partitions is not a member of a group. Use the topic view."))
 }
 
-fn no_room(things: Vec<String>) -> Option<Diagnostic> {
-    let message = format!("At a width of {COLUMN} px, the picture has no room for {}.", units::list(&things));
-    (!things.is_empty()).then(|| warning(message, "Use fewer of them, or split the figure."))
+fn no_room(figure: &Figure, things: Vec<String>) -> Option<Diagnostic> {
+    let (limit, hint) = match figure.height_max() {
+        Some(height) => {
+            (format!(" and with height={height}"), "Raise the height, use fewer of them, or split the figure.")
+        }
+        None => (String::new(), "Use fewer of them, or split the figure."),
+    };
+    let message = format!("At a width of {COLUMN} px{limit}, the picture has no room for {}.", units::list(&things));
+    (!things.is_empty()).then(|| warning(message, hint))
 }
 
 fn warning(message: String, hint: &str) -> Diagnostic {

@@ -125,7 +125,8 @@ impl Still {
         }
     }
 
-    /// The picture with its caption, and without controls. By default it is as high as it needs to be.
+    /// The picture with its caption, and without controls. By default it is as high as it needs to be, up to
+    /// its `height`.
     pub fn picture(&self, width: f32, height: Option<f32>) -> Picture {
         let (size, caption) = self.layout(width, height);
         without_controls(with_caption(self.draw(size), &caption))
@@ -160,13 +161,14 @@ impl Still {
     async fn film_of_slides(&self, last: &Player, width: f32, height: Option<f32>) -> Film {
         let (mut shots, mut needed, mut below) = (Vec::new(), 0.0, 0.0);
         for slide in &self.slides {
-            let (mut player, caption) = (slide.run.open().await, caption(&slide.caption, width, height));
+            let (mut player, caption) =
+                (slide.run.open().await, caption(&slide.caption, width, height.or(self.height_max())));
             player.set_view(last.view());
             player.set_subject(last.subject().clone());
             (needed, below) = (slide.run.height(&player, width).max(needed), caption_height(&caption).max(below));
             shots.push((slide, player, caption));
         }
-        let (size, mut film) = (Size::new(width, height.map_or(needed, |height| height - below)), Film::default());
+        let (size, mut film) = (Size::new(width, self.view_height(height, below, &|| needed)), Film::default());
         for (slide, mut player, caption) in shots {
             go_back_to(slide.start, &mut player).await;
             let part = match slide.is_hidden {
@@ -210,14 +212,25 @@ impl Still {
     /// The size of the view, and the lines of the caption below it.
     fn layout(&self, width: f32, height: Option<f32>) -> (Size, Paragraph) {
         let words = self.slides.last().map(|slide| slide.caption.as_str()).or(self.figure.caption());
-        let lines = caption(words.unwrap_or_default(), width, height);
-        let height = match (height, &self.drawn) {
-            (Some(height), _) => height - caption_height(&lines),
-            (None, Drawn::Keys(map)) => key_map_height(map, &self.figure.words(None), width),
-            (None, Drawn::Sketch(sketch)) => sketch.height(width),
-            (None, Drawn::Run(both)) => both.0.height(&both.1, width),
+        let lines = caption(words.unwrap_or_default(), width, height.or(self.height_max()));
+        let needed = || match &self.drawn {
+            Drawn::Keys(map) => key_map_height(map, &self.figure.words(None), width),
+            Drawn::Sketch(sketch) => sketch.height(width),
+            Drawn::Run(both) => both.0.height(&both.1, width),
         };
-        (Size::new(width, height), lines)
+        (Size::new(width, self.view_height(height, caption_height(&lines), &needed)), lines)
+    }
+
+    /// The height above the caption. A height that is asked for overrides the figure's own limit.
+    fn view_height(&self, asked: Option<f32>, caption: f32, needed: &dyn Fn() -> f32) -> f32 {
+        match asked {
+            Some(height) => height - caption,
+            None => needed().min(self.height_max().unwrap_or(f32::INFINITY) - caption),
+        }
+    }
+
+    fn height_max(&self) -> Option<f32> {
+        self.figure.height_max().map(|height| height as f32)
     }
 
     fn draw(&self, size: Size) -> Picture {

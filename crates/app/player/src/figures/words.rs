@@ -12,6 +12,9 @@ use crate::animation::Overlay;
 use crate::player::Player;
 use crate::position::Position;
 
+/// A higher picture of a run folds.
+const RUN_HEIGHT_MAX: f32 = 2_000.0;
+
 /// Every later picture of the player has these words.
 pub fn set_words(player: &mut Player, words: &Words) {
     player.viewport().set_overlay(Some(Rc::new(Lettering::new(words.clone()))));
@@ -36,6 +39,7 @@ pub async fn height_with(player: &Player, words: &Words, result: Position, width
     if height == 0.0 {
         height = height::lowest(&HEIGHTS, &TALL_HEIGHTS, &draw).await;
     }
+    let height = height.min(RUN_HEIGHT_MAX * player.sides() as f32);
     lettering.with_room_for_notes(height + bare.shift(width, free_line(view, &subject)), &draw)
 }
 

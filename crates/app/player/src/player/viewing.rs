@@ -165,11 +165,6 @@ impl Player {
         self.prepared().sketch(position, size, Some(overlay)).unwrap_or_default()
     }
 
-    /// Takes the heights of stacked runs from a copy on which a figure's height was measured.
-    pub fn adopt_rows(&self, copy: &Player) {
-        self.viewport().adopt_rows(&copy.viewport());
-    }
-
     /// Looks ahead and draws the present picture, with pauses. Otherwise the next call that needs them does it at once.
     pub async fn prepare(&mut self) {
         if let Some((extent, definition)) = self.missing_animation() {

@@ -48,14 +48,15 @@ fn both_sides_are_drawn_at_any_width() {
 }
 
 #[test]
-fn a_figure_is_cropped_to_its_script_until_a_command_may_add_to_it() {
+fn a_figure_is_as_high_as_its_script_until_a_command_adds_to_it() {
     let run = run("group\ntopic t partitions=3\ngroup A,B,C\n10s D join\nheading none", &[]);
     let mut player = at_once(run.open());
     let size = Size::new(638.0, run.height(&player, 638.0));
     assert!(size.height < 220.0, "{size:?}");
     run.play(&mut player);
     assert!(frames(&mut player, size).iter().all(|frame| frame.item("consumer:A").is_some()));
-    player.act(None, &engine::Command::Crash { client: "A".into() }).unwrap();
+    let grow = engine::Command::CreatePartitions { topic: "t".into(), partitions: 60, assignment: None };
+    player.act(None, &grow).unwrap();
     assert!(run.height(&player, 638.0) > size.height);
 }
 
@@ -214,12 +215,12 @@ fn a_note_stays_with_its_side_while_the_figure_plays() {
 }
 
 #[test]
-fn the_search_for_a_height_can_be_interrupted_between_its_pictures() {
+fn measuring_a_height_takes_few_steps_and_can_be_interrupted() {
     let run = FigureRun::new(&figure::parse("cluster\ngroup A\np send t a,b").unwrap(), &[]).unwrap();
     let player = slices::at_once(run.open());
     let mut search = slices::Slices::new(run.height_in_slices(&player, 638.0));
     let (pauses, height) = (0..1_000).find_map(|pauses| Some((pauses, search.work(&|| false)?))).unwrap();
-    assert!(pauses >= 6, "{pauses}");
+    assert!((2..=3).contains(&pauses), "{pauses}");
     assert_eq!(height, run.height(&player, 638.0));
 }
 

@@ -24,6 +24,7 @@ mod group_aspects;
 mod group_claims;
 mod growth;
 mod headlines;
+mod heights;
 mod home_tabs;
 mod keys;
 mod layers;

@@ -18,7 +18,7 @@ use crate::{limits, parse_with_configs};
 /// How long a figure goes on after its last move, unless the playhead is later.
 pub const AFTERMATH: u64 = 10 * SECOND;
 /// The options of a first line that every view has.
-const OF_ANY_VIEW: [&str; 5] = ["seed", "from", "at", "until", "caption"];
+const OF_ANY_VIEW: [&str; 6] = ["height", "seed", "from", "at", "until", "caption"];
 /// How many of the newest records of each log are compared.
 const RECORDS_COMPARED: usize = 100;
 

@@ -1,0 +1,30 @@
+//! The room that a figure's picture has in an article's column. The lengths are those of `web/styles/widget.css`.
+
+use figure::Figure;
+use picture::{Face, Paragraph, Size};
+
+use super::sketches::COLUMN;
+
+/// The card's border and the picture's margins.
+const FRAME: f32 = 10.0;
+const TIME_BAR: f32 = 50.0;
+/// A row usually holds two switches.
+const SWITCH_ROW: f32 = 48.0;
+/// An exercise's card with a short task.
+const CARD: f32 = 130.0;
+const CAPTION_LINE: f32 = 22.5;
+const CAPTION_PADDING: f32 = 17.0;
+const PICTURE_MIN: f32 = 100.0;
+
+/// The size of a picture that needs a height, after the rest of the widget has taken its part of the figure's `height`.
+pub fn of_picture(figure: &Figure, needed: f32, has_time_bar: bool) -> Size {
+    let Some(height_max) = figure.height_max() else { return Size::new(COLUMN, needed) };
+    let caption = figure.caption().map_or(0.0, |words| {
+        Paragraph::new(words, 15.0, Face::Sans, COLUMN - 32.0).lines.len() as f32 * CAPTION_LINE + CAPTION_PADDING
+    });
+    let switches = figure.switches().len().div_ceil(2) as f32 * SWITCH_ROW;
+    let time_bar = if has_time_bar { TIME_BAR } else { 0.0 };
+    let card = if figure.is_exercise() { CARD } else { 0.0 };
+    let left = height_max as f32 - FRAME - caption - switches - time_bar - card;
+    Size::new(COLUMN, needed.min(left.max(PICTURE_MIN)))
+}
