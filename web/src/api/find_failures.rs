@@ -90,12 +90,12 @@ fn read(text: &str, request: &Request) -> Result<(Setup, Answers), InputError> {
 
 /// Answers that are `given` replace those among the files.
 fn read_files(text: &str, given: Option<Answers>, request: &Request) -> Result<(Setup, Answers), InputError> {
-    let mut files = file::decode(text.as_bytes())?;
+    let mut files = import::Files::split(file::decode(text.as_bytes())?);
     let found = Answers::take(&mut files)?;
     let answers = given.map(|it| it.in_folder(found.as_ref().map_or("", Answers::folder))).or(found);
     let (has_answers, answers) = (answers.is_some(), answers.unwrap_or_default());
     let profiles = if request.profiles.is_empty() { answers.profiles() } else { request.profiles.clone() };
-    let pasted = file::read_with(&answers.leave_out(&files), &import::Options { profiles });
+    let pasted = file::read_with(&answers.leave_out(files), &import::Options { profiles });
     let setup = match (request.init, has_answers) {
         (true, _) => Setup::drafted(pasted, &answers),
         (false, true) => Setup::answered(pasted, &answers),

@@ -22,7 +22,7 @@ pub fn select_files(paths: &Array, exclude: &Array, list: &Function, read: &Func
             selection.add_named(&path, &bytes(read, &path)?);
         }
     }
-    selection.finish().map(|file| file.text).map_err(|error| error::to_js(&error))
+    selection.finish().map(|files| files.joined().text).map_err(|error| error::to_js(&error))
 }
 
 fn walk(mut open: Vec<String>, list: &Function, read: &Function, selection: &mut Selection) {

@@ -8,5 +8,6 @@ pub mod figure;
 pub mod key_lab;
 pub mod panels;
 pub mod settings;
+pub mod setup;
 pub mod slider;
 pub mod storage;

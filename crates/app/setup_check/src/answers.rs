@@ -14,7 +14,8 @@ mod write;
 use std::ops::Range;
 
 use engine::InputError;
-use import::file::{FileText, name_in_heading};
+use import::Files;
+use import::file::FileText;
 use import::repository::{self, Pattern};
 
 use inventory::Inventory;
@@ -75,20 +76,9 @@ impl Answers {
         parse::file(&decode::pasted(text))
     }
 
-    /// Takes the file out of a joined text. A folder without one gives empty answers.
-    pub fn take(joined: &mut FileText) -> Result<Option<Answers>, InputError> {
-        let (mut others, mut files, mut is_inside) = (String::new(), Vec::new(), false);
-        for line in joined.text.split_inclusive('\n') {
-            if let Some(name) = name_in_heading(line) {
-                let folder = repository::answers_folder(name).filter(|_| !import::file::is_skipped_heading(line));
-                is_inside = folder.is_some();
-                if let Some(folder) = folder {
-                    files.push((folder.to_owned(), String::new()));
-                    continue;
-                }
-            }
-            files.last_mut().filter(|_| is_inside).map_or(&mut others, |(_, text)| text).push_str(line);
-        }
+    /// Takes the file out of a list. A folder without one gives empty answers.
+    pub fn take(all: &mut Files) -> Result<Option<Answers>, InputError> {
+        let mut files = all.take_answers();
         if files.len() > 1 {
             let paths = units::list(files.iter().map(|(folder, _)| format!("{folder}{}", Answers::FILE_NAME)));
             let error =
@@ -97,7 +87,7 @@ impl Answers {
         }
         let Some((folder, text)) = files.pop() else { return Ok(None) };
         let answers = Answers::parse(text.strip_suffix('\n').unwrap_or(&text))?.in_folder(&folder);
-        joined.text = others;
+
         Ok(Some(answers))
     }
 
@@ -132,8 +122,8 @@ impl Answers {
     }
 
     /// A joined text without the files that are excluded.
-    pub fn leave_out(&self, joined: &FileText) -> FileText {
-        repository::leave_out(joined, &self.folder, &self.excluded)
+    pub fn leave_out(&self, files: Files) -> FileText {
+        files.excluding(&self.folder, &self.excluded).joined()
     }
 
     /// The profiles that run in production, if an answer names them.

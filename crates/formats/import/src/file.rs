@@ -52,29 +52,6 @@ pub fn is_scenario(text: &str) -> bool {
     course::scenario_file::is_scenario(text) && (!is_doubtful() || is_valid_scenario(text))
 }
 
-/// The name of the file that starts after this line of a joined text.
-pub fn name_in_heading(line: &str) -> Option<&str> {
-    sections::heading(line).map(|title| Arrival::parse(title).0)
-}
-
-/// Whether this line of a joined text names a file that was skipped.
-pub fn is_skipped_heading(line: &str) -> bool {
-    matches!(sections::heading(line).map(Arrival::parse), Some((_, Arrival::Skipped(_))))
-}
-
-/// Gives each file in a paste a heading, so that it can be joined with others. Text without a name gets `name`.
-pub fn with_headings(name: &str, paste: &str) -> FileText {
-    let mut lines = Vec::from_iter(paste.lines().map(str::to_string));
-    let mut text = String::new();
-    for section in sections::take(&mut lines) {
-        let (body, is_named) = (lines[section.lines].join("\n"), !section.name.is_empty());
-        if is_named || !body.trim().is_empty() {
-            text += &format!("{}{body}\n", section.arrival.heading(if is_named { &section.name } else { name }));
-        }
-    }
-    FileText { text, note: None }
-}
-
 fn without_heading(text: &str) -> &str {
     text.split_once('\n').filter(|(first, _)| sections::heading(first).is_some()).map_or(text, |(_, rest)| rest)
 }
@@ -130,12 +107,4 @@ fn scenario_file(text: &str) -> Pasted {
         Ok(scenario)
     });
     Pasted { scenario, report }
-}
-
-/// Joins named files into one text that [`read`] builds into one setup. Their order does not matter.
-pub fn join(mut files: Vec<(String, FileText)>) -> FileText {
-    files.sort_by(|(a, _), (b, _)| a.cmp(b));
-    let texts = files.iter().map(|(name, file)| Arrival::Named.heading(name) + &file.text + "\n");
-    let notes = files.iter().filter_map(|(name, file)| Some(format!("{name}: {}", file.note.as_ref()?)));
-    FileText { text: texts.collect(), note: notes.reduce(|all, note| format!("{all} {note}")) }
 }

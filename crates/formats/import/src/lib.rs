@@ -20,6 +20,7 @@ mod describe;
 mod disputes;
 mod draft;
 pub mod file;
+mod files;
 mod fingerprints;
 pub mod fix;
 mod formats;
@@ -37,6 +38,7 @@ mod names;
 mod options;
 pub mod origins;
 mod paths;
+mod patterns;
 mod placeholders;
 mod plain;
 mod properties;
@@ -63,6 +65,7 @@ mod yaml;
 #[cfg(test)]
 mod tests;
 
+pub use files::Files;
 pub use merge::merge;
 pub use options::Options;
 pub use reading::{Pasted, Reading, read, read_if_recognized};

@@ -2,7 +2,6 @@
 
 mod conventions;
 mod ignore;
-mod patterns;
 mod scope;
 mod suspects;
 
@@ -12,13 +11,14 @@ use engine::InputError;
 use source_code::{Effects, Language, Outline, SourceFile, Surface, manifests};
 
 use crate::file::{self, FileText};
+use crate::files::Files;
 use crate::formats::is_valid_scenario;
 use crate::origins::Side;
 use crate::reading::{FILES_MAX, TEXT_BYTES_MAX};
 use crate::sections::{self, Arrival, IGNORED, WATCHED};
-use crate::{clues, deployments, fingerprints, paths};
+use crate::{clues, deployments, fingerprints, paths, patterns};
 pub use paths::{ANSWERS_FILE, answers_folder};
-pub use patterns::{EXCLUDED, Pattern, UNMATCHED, leave_out};
+pub use patterns::{EXCLUDED, Pattern, UNMATCHED};
 use suspects::{Skip, Suspects};
 
 /// Bytes of a file in a folder.
@@ -329,8 +329,8 @@ impl Selection {
         counts.into_iter().find(|(count, limit, _)| count > limit).map(|(_, limit, what)| (limit, what))
     }
 
-    /// One text for [`file::read`]. Its headings also name what was skipped or could not be read.
-    pub fn finish(mut self) -> Result<FileText, InputError> {
+    /// The chosen files, and those that were skipped or could not be read.
+    pub fn finish(mut self) -> Result<Files, InputError> {
         self.answers_error.take().map_or(Ok(()), Err)?;
         self.keep_bystanders();
         let read = self.files.values().map(|(_, file)| file.text.as_str());
@@ -359,9 +359,9 @@ impl Selection {
         for (path, cause) in self.skipped {
             self.files.entry(path).or_insert((Arrival::Skipped(cause.to_string()), FileText::default()));
         }
-        let notes = self.files.iter().filter_map(|(path, (_, file))| Some(format!("{path}: {}", file.note.as_ref()?)));
-        let texts = self.files.iter().map(|(path, (arrival, file))| arrival.heading(path) + &file.text + "\n");
-        Ok(FileText { text: texts.collect(), note: notes.reduce(|all, note| format!("{all} {note}")) })
+        let mut files = Files::default();
+        self.files.into_iter().for_each(|(path, (arrival, file))| files.push(&path, arrival, file));
+        Ok(files)
     }
 
     /// Gives a folder without answers an empty `logarium.toml`, which tells the check what paths are relative to.

@@ -26,7 +26,6 @@ const THIRD_PARTY: &[(&str, &[&str])] = &[
     ("player", &["serde", "serde_json"]),
     ("failures", &["regex-lite", "serde"]),
     ("setup_check", &["serde", "serde_json", "toml"]),
-    ("setup_form", &["serde", "serde_json"]),
     ("embedding", &["serde", "serde_json"]),
     ("practice", &["serde", "serde_json"]),
     ("playground", &["serde", "serde_json"]),

@@ -1,7 +1,7 @@
 //! The dialog that takes a paste, files or a folder, and says what became of each file.
 
 use import::origins::{File, FileStatus};
-use setup_form::form::Form;
+use presentation::setup::form::Form;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Event, Html, TargetCast, html};
 

@@ -3,7 +3,7 @@
 //! Folders are walked through `Reflect`, because each typed binding adds to the script that every page downloads.
 
 use engine::InputError;
-use import::file::FileText;
+use import::Files;
 use import::repository::{BYTES_READ_MAX, Selection, comes_first};
 use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
@@ -72,7 +72,7 @@ impl Chosen {
 }
 
 /// The files that matter, as one text.
-pub async fn read(chosen: Vec<Chosen>) -> Result<FileText, InputError> {
+pub async fn read(chosen: Vec<Chosen>) -> Result<Files, InputError> {
     let (mut selection, mut stack) = (Selection::new(), stacked(chosen));
     while let Some(next) = stack.pop().filter(|_| !selection.is_full()) {
         let path = &next.path;

@@ -5,10 +5,10 @@ use std::rc::Rc;
 
 use engine::InputError;
 use gloo_timers::callback::Timeout;
+use presentation::setup::cards::Edit;
+use presentation::setup::form::Form;
+use presentation::setup::questions::Reply;
 use setup_check::{Answers, Question, Setup};
-use setup_form::cards::Edit;
-use setup_form::form::Form;
-use setup_form::questions::Reply;
 use ui::controls::save_file;
 use ui::frame_loop::{SLICE_MS, time_slice};
 use ui::router::{AddressBar, Location, Route};
@@ -68,12 +68,12 @@ impl State {
             return State::new(Setup::from_link(&link).map_or_else(Form::refused, Form::new), link);
         }
         let get = if store::get_in_tab(STORED).is_some() { store::get_in_tab } else { store::get };
-        let restore = |text: String| {
-            let mut form = Form::new(Setup::from_stored(&text)?);
-            form.restore_answers(&get(STORED_ANSWERS).unwrap_or_default()).map(|()| form)
-        };
-        let (form, problem) = match get(STORED).map(restore).transpose() {
-            Ok(form) => (form, None),
+        let (form, problem) = match get(STORED).map(|text| Setup::from_stored(&text).map(Form::new)).transpose() {
+            Ok(None) => (None, None),
+            Ok(Some(mut form)) => {
+                let error = form.restore_answers(&get(STORED_ANSWERS).unwrap_or_default()).err();
+                (Some(form), error.map(|error| format!("{error} Your setup is restored, but not its file of answers.")))
+            }
             Err(error) => (None, Some(format!("{error} These are the defaults, not your last setup."))),
         };
         State { problem, ..State::new(form.unwrap_or_else(|| Form::new(Setup::blank())), link) }

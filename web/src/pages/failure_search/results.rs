@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use failures::{Kind, Phase, Progress};
+use presentation::setup::verdicts::{Results, Status};
 use setup_check::{Setup, Verdict};
-use setup_form::verdicts::{Results, Status};
 use ui::controls::{Choice, Select};
 use ui::icons::icon;
 use wasm_bindgen::JsCast;

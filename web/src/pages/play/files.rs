@@ -55,7 +55,7 @@ pub fn open(playground: &Playground, sheets: &UseReducerDispatcher<SheetState>, 
             Ok(text) if text.text.trim().is_empty() => playground.say(Err(format!("{} is empty.", file.name()))),
             Ok(text) if course::own::is_lesson(&text.text) => crate::pages::dropped::open(file),
             Ok(text) if !is_scenario(&text.text) => {
-                sheets.dispatch(SheetAction::Paste(file::join(vec![(file.name(), text)])))
+                sheets.dispatch(SheetAction::Paste(import::Files::named(vec![(file.name(), text)]).joined()))
             }
             Ok(text) => {
                 let Pasted { scenario, report } = file::read(&text);
@@ -80,7 +80,7 @@ pub async fn read_all(files: &[web_sys::File]) -> Result<FileText, InputError> {
         };
         texts.push((file.name(), read(file).await.map_err(named)?));
     }
-    Ok(file::join(texts))
+    Ok(import::Files::named(texts).joined())
 }
 
 async fn read(file: &web_sys::File) -> Result<FileText, InputError> {

@@ -25,9 +25,9 @@ fn open_in(folder: &str, files: Files, answers: &str) -> Result<(Setup, Answers)
             selection.add(&path, text.as_bytes());
         }
     }
-    let mut joined = selection.finish()?;
-    let answers = Answers::take(&mut joined)?.expect("a folder has answers");
-    let pasted = import::file::read_with(&joined, &import::Options { profiles: answers.profiles() });
+    let mut chosen = selection.finish()?;
+    let answers = Answers::take(&mut chosen)?.expect("a folder has answers");
+    let pasted = import::file::read_with(&chosen.joined(), &import::Options { profiles: answers.profiles() });
     Ok((Setup::answered(pasted, &answers)?, answers))
 }
 

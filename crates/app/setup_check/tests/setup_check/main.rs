@@ -27,7 +27,8 @@ fn read(files: &[(&str, &str)]) -> Setup {
 fn read_folder(files: &[(&str, &str)]) -> Setup {
     let mut selection = import::repository::Selection::new();
     files.iter().for_each(|(path, text)| selection.add(path, text.as_bytes()));
-    Setup::of_pasted(import::file::read(&selection.finish().expect("a file is kept"))).expect("the folder is read")
+    Setup::of_pasted(import::file::read(&selection.finish().expect("a file is kept").joined()))
+        .expect("the folder is read")
 }
 
 fn start(setup: &Setup) -> Check {

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use toml::de::DeTable;
 
-use super::patterns::Pattern;
+use crate::patterns::Pattern;
 
 #[derive(Debug, Default)]
 pub(super) struct Scope {

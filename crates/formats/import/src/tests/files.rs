@@ -1,10 +1,14 @@
 //! Several files as one setup.
 
 use super::{build, file, pairs, read};
-use crate::file::{FileText, join};
+use crate::Files;
+use crate::file::FileText;
 
 fn joined(files: &[(&str, &str)]) -> FileText {
-    join(files.iter().map(|(name, text)| (name.to_string(), FileText { text: text.to_string(), note: None })).collect())
+    Files::named(
+        files.iter().map(|(name, text)| (name.to_string(), FileText { text: text.to_string(), note: None })).collect(),
+    )
+    .joined()
 }
 
 #[test]

@@ -14,7 +14,7 @@ pub(super) fn found(files: &[(&str, &str)]) -> Pasted {
             selection.add(path, text.as_bytes());
         }
     }
-    crate::file::read(&selection.finish().expect("a file is kept"))
+    crate::file::read(&selection.finish().expect("a file is kept").joined())
 }
 
 pub(super) fn named(files: &[(&str, &str)]) -> Pasted {

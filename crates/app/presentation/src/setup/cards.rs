@@ -5,8 +5,8 @@ use failures::Finding;
 use import::origins::{Origin, Owner, Side};
 use setup_check::{Setup, Value, names};
 
-use crate::controls::{self, Control};
-use crate::paths::short_place;
+use super::controls::{self, Control};
+use super::paths::short_place;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Card {

@@ -5,13 +5,13 @@ use failures::{Kind, Options};
 use import::origins::{File, FileStatus, Origin, Owner, Side};
 use setup_check::{Check, Question, Setup, Value, names};
 
-use crate::cards::{Card, Edit, Row};
-use crate::controls::Control;
-use crate::form::Form;
-use crate::imports::Imports;
-use crate::paths::short_name;
-use crate::questions::{self, Reply};
-use crate::verdicts::{Results, Status};
+use super::cards::{Card, Edit, Row};
+use super::controls::Control;
+use super::form::Form;
+use super::imports::Imports;
+use super::paths::short_name;
+use super::questions::{self, Reply};
+use super::verdicts::{Results, Status};
 
 const SIDES: [Side; 3] = [Side::Producer, Side::Cluster, Side::Consumer];
 const ACKS_1: &str = "bootstrap.servers=localhost:9092\nacks=1";
@@ -168,4 +168,12 @@ fn files_with_the_same_name_are_told_apart() {
     let paths = ["shop/cart/src/main/app.yml", "shop/mail/src/main/app.yml", "shop/mail/send.py"];
     let files = paths.map(|path| File { name: path.to_owned(), status: FileStatus::Read });
     assert_eq!(paths.map(|path| short_name(path, &files)), ["cart/…/app.yml", "mail/…/app.yml", "send.py"]);
+}
+
+#[test]
+fn stored_answers_open_again_after_a_secret_was_cut_out_of_a_string() {
+    let mut form = pasted("==> logarium.toml <==\nexclude = [\"password=hunter2\"]");
+    let stored = form.stored_answers();
+    assert!(form.has_answers() && !stored.contains("hunter2"));
+    assert_eq!(form.restore_answers(&stored), Ok(()));
 }

@@ -6,7 +6,6 @@ pub mod form;
 pub mod imports;
 pub mod paths;
 pub mod questions;
-mod sources;
 #[cfg(test)]
 mod tests;
 pub mod verdicts;

@@ -2,9 +2,7 @@
 
 use engine::InputError;
 
-use crate::file::FileText;
 use crate::paths;
-use crate::sections::{self, Arrival};
 
 /// Why a path that the user has excluded is skipped.
 pub const EXCLUDED: &str = "excluded";
@@ -15,7 +13,7 @@ const PATTERN_BYTES_MAX: usize = 256;
 /// A glob. As in `.gitignore`, one without an inner slash matches a name at any depth.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Pattern {
-    pub(super) written: String,
+    pub(crate) written: String,
     glob: String,
     is_anchored: bool,
 }
@@ -34,36 +32,24 @@ impl Pattern {
     }
 
     /// Whether it matches this very path. The caller checks the folders above the path.
-    pub(super) fn matches(&self, path: &str) -> bool {
+    pub(crate) fn matches(&self, path: &str) -> bool {
         let path = path.trim_matches('/');
         fast_glob::glob_match(&self.glob, if self.is_anchored { path } else { paths::split(path).1 })
     }
 
+    /// Whether it matches a path, or a folder above it.
+    pub(crate) fn covers(&self, path: &str) -> bool {
+        steps(path).any(|step| self.matches(step))
+    }
+
     /// Whether it names something inside this folder.
-    pub(super) fn is_below(&self, folder: &str) -> bool {
+    pub(crate) fn is_below(&self, folder: &str) -> bool {
         folder.ends_with('/') && self.glob.starts_with(folder)
     }
 }
 
 /// The folders above a path, the outermost first and each with a final slash, and then the path itself.
-pub(super) fn steps(path: &str) -> impl Iterator<Item = &str> {
+pub(crate) fn steps(path: &str) -> impl Iterator<Item = &str> {
     let folders = path.match_indices('/').filter_map(|(at, _)| path.get(..=at));
     folders.chain(Some(path).filter(|path| !path.ends_with('/')))
-}
-
-/// A joined text in which the files that match, relative to `folder`, are listed as excluded.
-pub fn leave_out(joined: &FileText, folder: &str, patterns: &[Pattern]) -> FileText {
-    let matches = |path| steps(path).any(|step| patterns.iter().any(|pattern| pattern.matches(step)));
-    let (mut text, mut is_excluded) = (String::new(), false);
-    for line in joined.text.split_inclusive('\n') {
-        if let Some((path, arrival)) = sections::heading(line).map(Arrival::parse) {
-            is_excluded =
-                arrival != Arrival::Skipped(UNMATCHED.to_owned()) && path.strip_prefix(folder).is_some_and(matches);
-            text.extend(is_excluded.then(|| Arrival::Skipped(EXCLUDED.to_owned()).heading(path)));
-        }
-        if !is_excluded {
-            text.push_str(line);
-        }
-    }
-    FileText { text, note: joined.note.clone() }
 }

@@ -3,14 +3,13 @@
 use std::rc::Rc;
 
 use engine::InputError;
-use import::file::{self, FileText};
+use import::file;
 use import::origins::{File, FileStatus};
-use import::{Options, Pasted, Skipped};
+use import::{Files, Options, Pasted, Skipped};
 use setup_check::{Answers, Question, Setup};
 
-use crate::cards::Edit;
-use crate::questions::Reply;
-use crate::sources::Sources;
+use super::cards::Edit;
+use super::questions::Reply;
 
 type Reader = Box<dyn FnMut(&dyn Fn() -> bool) -> Option<Pasted>>;
 
@@ -24,7 +23,7 @@ enum Stage {
 pub struct Form {
     setup: Rc<Setup>,
     stage: Stage,
-    sources: Sources,
+    sources: Files,
     answers: Answers,
     /// The answers that were given on the page since their file was opened.
     replies: Vec<Reply>,
@@ -47,7 +46,7 @@ impl Form {
             files: setup.origins().files.clone(),
             setup: Rc::new(setup),
             stage: Stage::Current,
-            sources: Sources::default(),
+            sources: Files::default(),
             answers: Answers::default(),
             replies: Vec::new(),
             rejection: None,
@@ -171,7 +170,9 @@ impl Form {
     /// The folder of the answers in one line, and then their text without secrets.
     pub fn stored_answers(&self) -> String {
         let text = self.answers.to_text();
-        let lines = text.lines().map(|line| secrets::redact(line).unwrap_or_else(|| line.to_owned()) + "\n");
+        // Cutting a line inside a string would break the file, so such a line becomes a comment.
+        let harmless = |cut: String| if cut.matches(['"', '\'']).count() % 2 == 1 { format!("# {cut}") } else { cut };
+        let lines = text.lines().map(|line| secrets::redact(line).map_or_else(|| line.to_owned(), harmless) + "\n");
         format!("{}\n{}", self.answers.folder(), String::from_iter(lines))
     }
 
@@ -182,8 +183,8 @@ impl Form {
         Ok(())
     }
 
-    /// Adds joined files. Each replaces the file with the same path.
-    pub fn add(&mut self, mut files: FileText) {
+    /// Adds files. Each replaces the file with the same path.
+    pub fn add(&mut self, mut files: Files) {
         let opened = match Answers::take(&mut files) {
             Ok(opened) => opened,
             Err(error) => return self.reject(error),
@@ -206,11 +207,10 @@ impl Form {
     }
 
     /// Whether the setup was restored, and none of its files is among these.
-    fn is_other_project(&self, added: &FileText) -> bool {
-        let mut names = added.text.lines().filter_map(file::name_in_heading);
+    fn is_other_project(&self, added: &Files) -> bool {
         self.sources.is_empty()
             && !self.files.is_empty()
-            && !names.any(|name| self.files.iter().any(|it| it.name == name))
+            && !added.names().any(|name| self.files.iter().any(|it| it.name == name))
     }
 
     /// Adds a text under a new name, or in place of an earlier paste. Returns the name.
@@ -218,7 +218,7 @@ impl Form {
         let unused = || (1..).map(|number| format!("paste {number}")).find(|name| !self.can_remove(name));
         let name = replaced.or_else(unused).unwrap_or_default();
         self.sources.remove(&name);
-        self.add(file::with_headings(&name, text));
+        self.add(Files::pasted(&name, text));
         name
     }
 
@@ -246,7 +246,7 @@ impl Form {
         if options.profiles.is_empty() {
             options.profiles = self.answers.profiles();
         }
-        let reader = file::read_in_slices_with(Rc::new(self.answers.leave_out(&self.sources.joined())), options);
+        let reader = file::read_in_slices_with(Rc::new(self.answers.leave_out(self.sources.clone())), options);
         (self.stage, self.rejection, self.replaced) = (Stage::Reading(Box::new(reader)), None, Vec::new());
     }
 

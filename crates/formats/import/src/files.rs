@@ -1,0 +1,124 @@
+//! A list of the user's files. It is joined into one text only for the readers and for `selectFiles`.
+
+use crate::file::FileText;
+use crate::paths;
+use crate::patterns::{EXCLUDED, Pattern, UNMATCHED};
+use crate::sections::{self, Arrival};
+
+/// The texts may hold secrets, so they must stay in memory.
+#[derive(Clone, Debug, Default)]
+pub struct Files {
+    entries: Vec<Entry>,
+    /// On encodings that are a guess.
+    notes: Vec<String>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+struct Entry {
+    /// Empty for text that precedes the first heading.
+    name: String,
+    arrival: Arrival,
+    text: String,
+}
+
+impl Files {
+    /// Splits a text at its headings.
+    pub fn split(joined: FileText) -> Files {
+        let mut files = Files { notes: Vec::from_iter(joined.note), ..Files::default() };
+        files.push_text("", Arrival::Named, &joined.text);
+        files
+    }
+
+    /// The files in a paste, which comments may also separate. Text without a name gets `name`.
+    pub fn pasted(name: &str, paste: &str) -> Files {
+        let (mut lines, mut files) = (Vec::from_iter(paste.lines().map(str::to_string)), Files::default());
+        for section in sections::take(&mut lines) {
+            let (text, is_named) = (lines[section.lines].join("\n") + "\n", !section.name.is_empty());
+            if is_named || !text.trim().is_empty() {
+                files.push_text(if is_named { &section.name } else { name }, section.arrival, &text);
+            }
+        }
+        files
+    }
+
+    /// Files that the user chose. Their order does not matter.
+    pub fn named(mut chosen: Vec<(String, FileText)>) -> Files {
+        chosen.sort_by(|(one, _), (other, _)| one.cmp(other));
+        let mut files = Files::default();
+        chosen.into_iter().for_each(|(name, file)| files.push(&name, Arrival::Named, file));
+        files
+    }
+
+    pub(crate) fn push(&mut self, name: &str, arrival: Arrival, file: FileText) {
+        self.notes.extend(file.note.map(|note| format!("{name}: {note}")));
+        self.push_text(name, arrival, &(file.text + "\n"));
+    }
+
+    /// Each heading in the text starts another file.
+    fn push_text(&mut self, name: &str, arrival: Arrival, text: &str) {
+        let start = |(name, arrival): (&str, Arrival)| Entry { name: name.to_owned(), arrival, text: String::new() };
+        let mut entry = start((name, arrival));
+        for line in text.split_inclusive('\n') {
+            match sections::heading(line) {
+                Some(title) => self.entries.push(std::mem::replace(&mut entry, start(Arrival::parse(title)))),
+                None => entry.text.push_str(line),
+            }
+        }
+        self.entries.push(entry);
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.entries.is_empty()
+    }
+
+    pub fn names(&self) -> impl Iterator<Item = &str> {
+        self.entries.iter().map(|entry| entry.name.as_str())
+    }
+
+    /// Adds files in the place of those with the same names. Returns the names of those that have changed.
+    pub fn add(&mut self, added: Files) -> Vec<String> {
+        let old = self.entries.extract_if(.., |old| added.names().any(|name| name == old.name));
+        let replaced = old.filter(|old| !added.entries.contains(old)).map(|old| old.name).collect();
+        self.entries.extend(added.entries);
+        // The order in which files arrive must not change the setup.
+        self.entries.sort_by(|one, other| one.name.cmp(&other.name));
+        self.notes.retain(|note| !added.notes.contains(note));
+        self.notes.extend(added.notes);
+        replaced
+    }
+
+    pub fn remove(&mut self, name: &str) {
+        self.entries.retain(|entry| entry.name != name);
+    }
+
+    /// Removes each `logarium.toml` that is not skipped, and returns its folder and its text.
+    pub fn take_answers(&mut self) -> Vec<(String, String)> {
+        let folder = |entry: &Entry| {
+            paths::answers_folder(&entry.name)
+                .filter(|_| !matches!(entry.arrival, Arrival::Skipped(_)))
+                .map(str::to_owned)
+        };
+        let taken = self.entries.extract_if(.., |entry| folder(entry).is_some());
+        taken.filter_map(|entry| Some((folder(&entry)?, entry.text))).collect()
+    }
+
+    /// Lists the files that match a pattern, relative to `folder`, as excluded.
+    #[must_use]
+    pub fn excluding(mut self, folder: &str, patterns: &[Pattern]) -> Files {
+        let matches = |path: &str| !path.is_empty() && patterns.iter().any(|pattern| pattern.covers(path));
+        for entry in self.entries.iter_mut().filter(|entry| entry.arrival != Arrival::Skipped(UNMATCHED.to_owned())) {
+            if entry.name.strip_prefix(folder).is_some_and(matches) {
+                (entry.arrival, entry.text) = (Arrival::Skipped(EXCLUDED.to_owned()), String::new());
+            }
+        }
+        self
+    }
+
+    /// One text for [`crate::file::read`]. Its headings also name what was skipped or could not be read.
+    pub fn joined(&self) -> FileText {
+        let heading =
+            |entry: &Entry| if entry.name.is_empty() { String::new() } else { entry.arrival.heading(&entry.name) };
+        let text = self.entries.iter().map(|entry| heading(entry) + &entry.text).collect();
+        FileText { text, note: (!self.notes.is_empty()).then(|| self.notes.join(" ")) }
+    }
+}
