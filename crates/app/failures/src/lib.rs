@@ -6,6 +6,7 @@
 
 mod aim;
 mod blind_spots;
+mod brokers;
 mod commit_timer;
 mod configs;
 mod cue;
@@ -34,6 +35,7 @@ mod tasks;
 mod timing;
 mod trial;
 
+pub use brokers::add_brokers;
 pub use config_keys::{OF_READS, OF_WRITES, names};
 pub use options::{Options, RUNS_MAX};
 pub use report::{BlindSpot, Change, Culprit, Cure, Fault, Finding, Kind, Remedy, Replay, Report};

@@ -268,7 +268,7 @@ impl<'a> Scaler<'a> {
 
     /// One `server.properties` often stands for a whole cluster.
     fn add_brokers(&mut self, scenario: &mut Scenario) {
-        let mut all = brokers(scenario);
+        let all = brokers(scenario);
         let for_groups = self.has_groups.then(|| engine::brokers_needed(CONSUMER_OFFSETS, &scenario.cluster));
         let needed = BROKERS_MAX.min(for_groups.max(self.setup.number(DEFAULT_FACTOR)).unwrap_or(1) as usize);
         if all.len() < needed {
@@ -276,12 +276,8 @@ impl<'a> Scaler<'a> {
                 "The cluster has {needed} brokers instead of {}, as its replication factors require.",
                 all.len()
             ));
-            let ids = (1..).filter(|id| all.iter().all(|broker| broker.id != *id)).take(needed - all.len());
-            let added: Vec<BrokerSpec> = ids
-                .map(|id| BrokerSpec { id, rack: all[0].rack.as_ref().map(|_| format!("rack-{id}")), ..all[0].clone() })
-                .collect();
-            all.extend(added);
             scenario.cluster.brokers = Brokers::List(all);
+            crate::brokers::add_brokers(&mut scenario.cluster.brokers, needed as u32);
         }
     }
 

@@ -7,7 +7,7 @@ use engine::client::configs::canonical_name;
 use engine::client::libraries::{LIBRARIES, Library};
 use engine::limits::{BROKERS_MAX, PARTITIONS_MAX};
 use engine::pipeline::OUTPUT_TOPIC;
-use engine::scenario::{BrokerSpec, Brokers, Workload};
+use engine::scenario::{Brokers, Workload};
 use engine::{Duration, InputError, Scenario, Simulation};
 use import::hosts::HOSTS;
 use import::origins::{Entry, Origin, Origins, Owner, Side};
@@ -395,16 +395,10 @@ impl Sourced {
     }
 
     fn resize_cluster(&mut self, count: u32) {
+        failures::add_brokers(&mut self.scenario.cluster.brokers, count);
         match &mut self.scenario.cluster.brokers {
             Brokers::Count(own) => *own = count,
-            Brokers::List(brokers) => {
-                let taken = Vec::from_iter(brokers.iter().map(|broker| broker.id));
-                let model = brokers.first().cloned().unwrap_or_default();
-                let like_model =
-                    |id| BrokerSpec { id, rack: model.rack.as_ref().map(|_| format!("rack-{id}")), ..model.clone() };
-                brokers.extend((1..).filter(|id| !taken.contains(id)).map(like_model).take(count as usize));
-                brokers.truncate(count as usize);
-            }
+            Brokers::List(brokers) => brokers.truncate(count as usize),
         }
     }
 }

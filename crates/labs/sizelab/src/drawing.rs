@@ -27,6 +27,7 @@ struct Side {
     today: u32,
     need: u32,
     is_limit: bool,
+    is_producing: bool,
     tone: Tone,
 }
 
@@ -50,7 +51,15 @@ fn sides(sizing: &Sizing, plan: &Plan) -> Vec<Side> {
     let side = |(place, (name, rate, binds)): (usize, (&'static str, Option<Milli>, Binds))| {
         let need = sizing.partitions_for(rate?) as u32;
         let today = (Sizing { growth: Milli(1_000), ..*sizing }.partitions_for(rate?)).min(need.into()) as u32;
-        Some(Side { name, rate: rate?, today, need, is_limit: plan.binds == binds, tone: marks::member_tone(place) })
+        Some(Side {
+            name,
+            is_producing: place == 0,
+            rate: rate?,
+            today,
+            need,
+            is_limit: plan.binds == binds,
+            tone: marks::member_tone(place),
+        })
     };
     rates.into_iter().enumerate().filter_map(side).collect()
 }
@@ -139,7 +148,7 @@ fn add_card(picture: &mut Picture, sizing: &Sizing, side: &Side, area: Area) -> 
         text(line.at(1.0, 0.5), need).size(size).bold().end().tone(if side.is_limit { Tone::Ink } else { Tone::Dim });
 
     let (peak, growth, rate) = (sizing.peak, sizing.growth, side.rate);
-    let one = if side.name == "Producers" { "partition" } else { "consumer" };
+    let one = if side.is_producing { "partition" } else { "consumer" };
     let sums = [
         format!("{peak} MB/s peak × {growth} for growth ÷ {rate} MB/s per {one}"),
         format!("{peak} MB/s × {growth} ÷ {rate} MB/s"),

@@ -28,9 +28,9 @@ pub fn InputReport(props: &InputReportProps) -> Html {
         ("Lines with a key", parsed.rows.into()),
         ("Repeated keys", parsed.repeated_rows().into()),
         ("Blank lines", parsed.blank_lines.into()),
-        ("Skipped lines", parsed.skipped.count().into()),
     ];
-    let shown = facts.into_iter().filter(|(name, number)| *number > 0 || *name == "Skipped lines");
+    let shown =
+        facts.into_iter().filter(|(_, number)| *number > 0).chain([("Skipped lines", parsed.skipped.count().into())]);
     html! {
         <>
             if !parsed.notes.is_empty() {

@@ -2,10 +2,11 @@
 
 use engine::application::{OFFSET_STORE, POLL_AHEAD};
 use engine::pipeline::PRODUCER_PREFIX;
-use engine::scenario::{BrokerSpec, Brokers, ConsumerSpec, Plan, ProducerSpec};
+use engine::scenario::{Brokers, ConsumerSpec, Plan, ProducerSpec};
 use engine::{Command, InputError, Scenario};
 use moves::variation;
 
+use crate::brokers::add_brokers;
 use crate::configs::{commits_early, has_offset_store, pipeline_producer, poll_size};
 use crate::names::{
     AUTO_STORE, COMMIT_STYLE, DEFAULT_FACTOR, POLL_INTERVAL, POLL_RECORDS, REPLICATION_FACTOR, RETENTION_SIZE,
@@ -73,18 +74,6 @@ fn replicate(scenario: &mut Scenario, factor: u32) {
         if let Command::CreateTopic { partitions, replication_factor, assignment, .. } = &mut entry.command {
             *partitions = assignment.take_if(is_short).map(|it| it.len() as i32).or(*partitions);
             *replication_factor = replication_factor.map(|own| own.max(factor as i32));
-        }
-    }
-}
-
-fn add_brokers(brokers: &mut Brokers, needed: u32) {
-    match brokers {
-        Brokers::Count(count) => *count = needed.max(*count),
-        Brokers::List(list) => {
-            let Some(last) = list.iter().max_by_key(|broker| broker.id).cloned() else { return };
-            let ids = (last.id + 1..).take((needed as usize).saturating_sub(list.len()));
-            let rack = |id| last.rack.as_ref().map(|_| format!("rack-{id}"));
-            list.extend(ids.map(|id| BrokerSpec { id, rack: rack(id), ..last.clone() }));
         }
     }
 }

@@ -30,6 +30,8 @@ pub struct Row {
     pub fallback: String,
     /// Where the effective value comes from, and the default.
     pub origin: String,
+    /// Whether neither the owner nor anything that it inherits from sets a value.
+    pub is_default: bool,
     /// What the config is for; may be empty.
     pub summary: &'static str,
     /// All values, if there are only a few.
@@ -84,7 +86,7 @@ impl Sheet {
         let unlisted = own.keys().filter(|name| listed.iter().all(|row| row.name != **name));
         let unlisted: Vec<Row> =
             unlisted.map(|name| Row { own: own.get(name).cloned(), ..sheet.unlisted(name) }).collect();
-        let rank = |row: &Row| (row.own.is_none(), row.origin.starts_with("Default"), row.name.clone());
+        let rank = |row: &Row| (row.own.is_none(), row.is_default, row.name.clone());
         let rows = BTreeMap::from_iter(unlisted.into_iter().chain(listed).map(|row| (rank(&row), row)));
         sheet.rows = rows.into_values().collect();
         Ok(sheet)
@@ -219,6 +221,7 @@ fn fill(
         .or_else(|| inherited.iter().find_map(|(source, set)| Some((source.to_string(), set.get(&row.name)?))));
     let default = if row.fallback.is_empty() { "none" } else { row.fallback.as_str() };
     row.own = own.get(&row.name).cloned();
+    row.is_default = row.own.is_none() && fallback.is_none();
     row.origin = match &fallback {
         _ if row.own.is_some() => format!("Set here. Default: {default}"),
         Some((source, value)) => format!("{source}: {value}. Default: {default}"),

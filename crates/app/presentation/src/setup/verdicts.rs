@@ -1,5 +1,6 @@
 //! The order of the verdicts, and what is said about the search around them.
 
+use engine::sorting::Order;
 use failures::{Kind, Phase, Progress};
 use setup_check::{Cause, Judgment, Obstacle, Report, Verdict};
 use units::count;
@@ -54,7 +55,7 @@ impl<'a> Results<'a> {
 
     pub fn order(self) -> Vec<Kind> {
         let mut verdicts = Vec::from_iter(&self.report.verdicts);
-        verdicts.sort_by_key(|verdict| self.status(verdict));
+        verdicts.order_by_key(|verdict| self.status(verdict) as u32);
         verdicts.into_iter().map(|verdict| verdict.kind).collect()
     }
 

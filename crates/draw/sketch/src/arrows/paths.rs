@@ -148,12 +148,9 @@ pub fn angled(
 }
 
 /// Of the length and the bends. It is infinite if the line doubles back.
-fn angled_cost(mut points: &[Point]) -> f32 {
+fn angled_cost(points: &[Point]) -> f32 {
     let (mut cost, mut last) = (-BEND_COST, (0.0, 0.0));
-    while let [from, rest @ ..] = points
-        && let [to, ..] = rest
-    {
-        points = rest;
+    for (from, to) in points.iter().zip(points.iter().skip(1)) {
         let (across, down) = (to.x - from.x, to.y - from.y);
         let (length, onward) = ((across + down).abs(), across * last.0 + down * last.1);
         match onward {

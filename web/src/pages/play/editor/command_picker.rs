@@ -98,11 +98,25 @@ impl Draft {
     }
 }
 
+/// The run that a form's lists follow. The list of commands needs no snapshots of it.
+#[derive(Clone, PartialEq)]
+struct Watched {
+    session: Session,
+    shows_form: bool,
+}
+
+impl AsRef<Session> for Watched {
+    fn as_ref(&self) -> &Session {
+        &self.session
+    }
+}
+
 /// The content of the "Commands" dialog.
 #[component]
 pub fn CommandPicker(props: &CommandPickerProps) -> Html {
     let store = use_store(|| Picker::new(props));
-    let roster = use_selector(&props.session, Rate::Table, |session| Roster::new(&session.snapshot(0)));
+    let watched = Watched { session: props.session.clone(), shows_form: store.get().shows_form };
+    let roster = use_selector(&watched, Rate::Table, |it| it.shows_form.then(|| Roster::new(&it.session.snapshot(0))));
     let root = use_node_ref();
     use_effect_with((root.clone(), store.get().focus_moves), |(root, _)| {
         focus(root, &[FAILED_INPUT, "form:has(.field-error) [type=submit]", "input, select, textarea"]);
@@ -111,8 +125,8 @@ pub fn CommandPicker(props: &CommandPickerProps) -> Html {
     use_unload_warning(picker.shows_form);
     html! {
         <div class="editor command-picker" ref={root} onkeydown={keep_keys}>
-            { match picker.draft.as_ref().filter(|_| picker.shows_form) {
-                Some(draft) => form(&store, draft, &roster, props),
+            { match picker.draft.as_ref().zip(roster) {
+                Some((draft, roster)) => form(&store, draft, &roster, props),
                 None => list(&store, props),
             } }
         </div>

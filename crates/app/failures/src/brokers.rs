@@ -1,0 +1,17 @@
+//! Enlarges a cluster.
+
+use engine::scenario::{BrokerSpec, Brokers};
+
+/// Adds brokers until there are `needed`. Each is like the first, with the lowest free id and a rack of its own.
+pub fn add_brokers(brokers: &mut Brokers, needed: u32) {
+    match brokers {
+        Brokers::Count(count) => *count = needed.max(*count),
+        Brokers::List(list) => {
+            let (model, taken) =
+                (list.first().cloned().unwrap_or_default(), Vec::from_iter(list.iter().map(|broker| broker.id)));
+            let ids = (1..).filter(|id| !taken.contains(id)).take((needed as usize).saturating_sub(list.len()));
+            let rack = |id| model.rack.as_ref().map(|_| format!("rack-{id}"));
+            list.extend(ids.map(|id| BrokerSpec { id, rack: rack(id), ..model.clone() }));
+        }
+    }
+}
