@@ -53,5 +53,14 @@ test("reveal", async ({ example }) => {
       await expectFigure(page, FIGURES.group);
       await expect(page.locator("logarium-widget[figure]")).toBeInViewport({ ratio: 0.99 });
     });
+
+    await test.step("a tall figure folds to its slide, and keeps its caption and Play button", async () => {
+      const tall = "topic\ntopic orders partitions=24\np send orders k1..48\ncaption Many partitions.";
+      await page.locator("code.logarium").evaluate((code, text) => (code.textContent = text), tall);
+      const figure = page.locator("logarium-widget[figure]");
+      await expect(figure.getByText("Many partitions.")).toBeInViewport({ ratio: 0.99 });
+      await expect(figure.getByRole("button", { name: "Play", exact: true })).toBeInViewport({ ratio: 0.99 });
+      await expect(page.getByRole("heading", { name: "Consumer groups" })).toBeInViewport({ ratio: 0.99 });
+    });
   }
 });

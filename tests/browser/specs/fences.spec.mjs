@@ -79,3 +79,27 @@ test("the example article draws its twelve figures on a phone", { tag: "@downloa
   expect(log.requestsFor("/main.wasm")).toHaveLength(1);
   await axe();
 });
+
+const TALL = "topic orders partitions=12\nproducer p acks=1 | all\np send orders k1..24\ncaption Twelve partitions.";
+const fence = (firstLine) => `<pre><code class="language-logarium">${firstLine}\n${TALL}</code></pre>`;
+const bottomOf = (locator) => locator.evaluate((element) => element.getBoundingClientRect().bottom);
+
+test("a figure's height includes its switches, time bar and caption", async ({ course }) => {
+  const widget = await course(fence("topic height=450"));
+  await expect(widget.locator(".picture-svg")).toContainText(/more partitions/);
+  expect((await widget.boundingBox()).height).toBe(450);
+  expect(await bottomOf(widget.locator("figcaption"))).toBeLessThanOrEqual(await bottomOf(widget));
+  await expect(widget.getByRole("button", { name: "Play", exact: true })).toBeVisible();
+  await widget.evaluate((element) => element.setAttribute("height", "600"));
+  await expect.poll(async () => (await widget.locator("figure").boundingBox()).height).toBe(600);
+});
+
+test("a figure takes the room that the rest of its slide leaves", async ({ page, course }) => {
+  const slide = `<section><h2 style="margin: 0; height: 60px">Title</h2>${fence("topic")}<div>Below</div></section>`;
+  await course(`<div class="reveal"><div class="slides" style="height: 620px; transform: scale(0.8)">${slide}</div></div>`);
+  const unused = async () => Math.round((await bottomOf(page.locator(".slides"))) - (await bottomOf(page.getByText("Below", { exact: true }))));
+  for (const title of ["120px", "40px"]) {
+    await page.getByText("Title", { exact: true }).evaluate((element, height) => (element.style.height = height), title);
+    await expect.poll(async () => Math.abs(await unused())).toBeLessThanOrEqual(1);
+  }
+});
