@@ -3,7 +3,7 @@ import { loadTheRest } from "./loading/background.js";
 import { isPublishedSite } from "./build.js";
 import { afterPoster } from "./loading/downloads.js";
 import { instanceWith, onCrash } from "./instance.js";
-import { showPosters } from "./loading/site_poster.js";
+import { drawSeeds, showPosters } from "./loading/site_poster.js";
 import { isTooOld } from "./support.js";
 
 const root = document.getElementById("app");
@@ -27,6 +27,7 @@ if (!isTooOld()) start();
 
 async function start() {
   try {
+    drawSeeds();
     if (isPublishedSite) {
       applyStoredTheme();
       showPosters(root);

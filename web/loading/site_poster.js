@@ -16,12 +16,19 @@ const REAL = ":not(.site-poster, .site-poster *)";
 const PIECES = [".lesson-head", ".step", ".lesson-settings"];
 // The poster goes this long after the real figure has appeared, even if no picture with text is drawn in it.
 const DRAWING_MS = 1000;
-// As in `pages/practice/reload.rs`.
+// A random seed is below this, which keeps the address short.
 const SEEDS = 1000;
 const LESSON_ADDRESS = /^#\/learn\/([\w-]+)\/?(?:\?(.*))?$/;
 
 /** Takes away the poster that is shown or on its way. */
 let dismiss = () => {};
+
+/** Draws a seed for each address that is opened. An incident without one uses it, on its poster and in the app. */
+export function drawSeeds() {
+  const draw = () => (document.documentElement.dataset.seed = String(Math.floor(Math.random() * SEEDS)));
+  draw();
+  addEventListener("hashchange", draw);
+}
 
 /**
  * Shows the poster for the address now, and for every lesson and tab that is opened later.
@@ -68,18 +75,15 @@ function ofLesson(json, options, isFirstFrame) {
 }
 
 /**
- * The picture depends on the seed. If the address has none, this puts one there for the app.
+ * The picture depends on the seed. After a move, it would no longer be the app's.
  * @param {string} json
  */
 function ofIncident(json) {
   const { id, files, html, causes } = JSON.parse(json);
   const hasMoves = stored("sessionStorage", `challenge.${id}`) !== "";
   if (hasMoves) return { files, html, pictures: [] };
-  const [path, query] = location.hash.split("?");
-  const options = new URLSearchParams(query);
-  if (!options.has("seed")) options.set("seed", String(Math.floor(Math.random() * SEEDS)));
-  history.replaceState(history.state, "", `${path}?${options}`);
-  return { files, html, pictures: causes[Number(options.get("seed")) % causes.length] ?? [] };
+  const seed = new URLSearchParams(location.hash.split("?")[1]).get("seed") ?? document.documentElement.dataset.seed;
+  return { files, html, pictures: causes[Number(seed) % causes.length] ?? [] };
 }
 
 /** @param {HTMLElement} panel */

@@ -91,12 +91,12 @@ for (const address of Object.keys(VISITS.live).filter((address) => address.endsW
     await allow(VISITS.poster[address]);
     await page.goto(address.replace("?seed=0", ""));
     await shows(page, POSTER);
-    const [seeded, task] = [page.url(), await page.locator(".goal-task").textContent()];
+    const [seed, task] = [await page.locator("html").getAttribute("data-seed"), await page.locator(".goal-task").textContent()];
     await allow(VISITS.live[address]);
     await shows(page, LIVE);
     await expect(page.locator(".goal-task")).toHaveText(task);
     await expect(page.locator(".part-waiting")).toHaveCount(0);
-    expect(page.url(), "the app plays the cause that the poster showed").toBe(seeded);
+    await expect(page, "the app plays the cause that the poster showed").toHaveURL(new RegExp(`seed=${seed}$`));
 
     await page.getByRole("button", { name: "Show me" }).click();
     await expect(page.getByText("Loading the terminal")).toBeVisible();

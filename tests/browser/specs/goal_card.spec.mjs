@@ -30,3 +30,32 @@ test("Wait is offered although the solution does not wait", { tag: "@steps" }, a
   await step(page).getByRole("button", { name: "Wait", exact: true }).click();
   await expect(page.locator(".step-history .goal-tries li")).toHaveText([/^Wait/]);
 });
+
+for (const [name, viewport] of [["laptop", LAPTOP], ["phone", PHONE]]) {
+  test(`on a ${name}, the card reads situation, task, controls, reply, and a reply moves no control`, { tag: "@steps" }, async ({ page }) => {
+    await page.setViewportSize(viewport);
+    await openLesson(page, "exactly-once?step=crash-loop");
+    await speedUp(page);
+    const wait = step(page).getByRole("button", { name: "Wait", exact: true });
+    const before = await wait.boundingBox();
+    expect(before.height).toBeGreaterThanOrEqual(32);
+    await wait.click();
+    const tops = [];
+    for (const part of [".goal-text", ".goal-task", ".goal-controls", ".goal-reply"]) {
+      await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
+      tops.push((await page.locator(part).boundingBox()).y);
+    }
+    expect(tops).toEqual(tops.toSorted((one, other) => one - other));
+    expect(await wait.boundingBox()).toEqual(before);
+  });
+}
+
+test("earlier steps are folded, and a phone has large choices", { tag: "@steps" }, async ({ page }) => {
+  await openLesson(page, "share-the-work");
+  await pressNext(page);
+  await expect(page.locator(".step-earlier")).toBeHidden();
+  await page.getByText("Earlier steps").click();
+  await expect(page.locator(".step-earlier")).toBeVisible();
+  await page.setViewportSize(PHONE);
+  expect((await page.locator(".question-choices .button").first().boundingBox()).height).toBeGreaterThanOrEqual(44);
+});

@@ -106,7 +106,7 @@ const KEPT = {
     html: widget(`figure='${GOAL}'`),
     values: ["Consumer A: Leave", "Consumer B: Leave"],
     enter: press,
-    shows: (tab, name) => expect(tab.locator(".exercise-made")).toHaveText(name),
+    shows: (tab, name) => expect(tab.locator(".goal-shown")).toHaveText(name),
   },
   "a bundle": {
     bundle: widgetArticle("Reading", [["figure", QUESTION]]),

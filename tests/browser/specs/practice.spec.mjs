@@ -48,7 +48,7 @@ test.describe("practice", () => {
     await page.getByRole("combobox", { name: "Run a tool" }).selectOption({ label: "Describe the topic" });
     await expect(page.locator(".terminal")).toContainText("min.insync.replicas=3");
     await page.getByRole("button", { name: "All controls" }).click();
-    for (const control of await page.locator(".practice-means :is(select, .button, .segments label)").all()) {
+    for (const control of await page.locator(".goal-controls :is(select, .button, .segments label)").all()) {
       await expect(control).toBeInViewport({ ratio: 0.99 });
       expect((await control.boundingBox()).height).toBeGreaterThanOrEqual(44);
     }
@@ -60,6 +60,16 @@ test.describe("practice", () => {
     await page.getByRole("button", { name: "Another incident" }).click();
     await expect(page).toHaveURL(/seed=1$/);
     await expect(page.locator(".step-meter")).toHaveText("2 of 3 checks pass");
+  });
+
+  test("selecting a client in an incident shows its configs and errors, and no faults", async ({ page }) => {
+    await page.goto("#/learn/operations-drill?seed=3");
+    await expect(page.getByRole("button", { name: "Hint" })).toBeVisible();
+    await expect(page.locator(".site-poster")).toHaveCount(0);
+    const { x, y } = await page.locator('.picture-svg [data-names~="producer:shop"]').first().boundingBox();
+    await page.mouse.click(x + 12, y + 12);
+    await expect(page.locator(".inspector")).toContainText(/acks=all.*latest errors.*RecordTooLarge/);
+    await expect(page.getByRole("menu")).toHaveCount(0);
   });
 
   test("a widget reports each change to a challenge, and then its completion", async ({ page, course, axe }) => {
@@ -92,7 +102,7 @@ test.describe("practice", () => {
     await widget.getByRole("button", { name: "Try again" }).click();
     await expect(widget.getByLabel("buffer.memory")).toHaveValue("1048576");
     await widget.getByRole("button", { name: "Show me" }).click();
-    await expect(widget.locator(".practice-task")).toContainText("here after 2000 ms");
+    await expect(widget.locator(".goal-feedback")).toContainText("here after 2000 ms");
     await expect.poll(async () => (await heard(page)).at(-1)).toMatchObject({ kind: "complete", practice: "C9", correct: false, score: 0, max: 1 });
   });
 });

@@ -55,7 +55,8 @@ pub trait Stage {
 /// What a stage adds to the widget.
 #[derive(Default)]
 pub struct Pieces {
-    header: Html,
+    /// It receives the figure's switches, and places them.
+    header: Option<yew::Callback<Html, Html>>,
     locks_switches: bool,
     /// Whether the figure's text would give away an answer, and so must not open in the playground yet.
     hides_text: bool,

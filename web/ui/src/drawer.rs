@@ -4,6 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use course::Panel;
+use picture::ItemId;
 use player::Player;
 use snippets::Language;
 use views::View;
@@ -192,7 +193,8 @@ fn open_button(dock: Option<Element>) -> Option<HtmlElement> {
     dock?.query_selector("[aria-expanded=true]").ok()??.dyn_into().ok()
 }
 
-/// Opens the inspector when something without a card of actions is selected in the cluster view, if `is_wanted`.
+/// Opens the inspector when something without a card of actions is selected in the cluster view, or a client in an
+/// incident, if `is_wanted`.
 #[hook]
 pub fn use_inspector_for_selection(
     session: &Session,
@@ -205,8 +207,11 @@ pub fn use_inspector_for_selection(
             let selection = source.selection();
             let is_new = last.replace(selection.clone()) != selection;
             let (view, has_cards) = source.read(|player| (player.view(), player.subject().options.opens_cards));
+            let is_client = |id: &str| matches!(id.parse(), Ok(ItemId::Producer(_) | ItemId::Consumer(_)));
+            let is_examined =
+                selection.as_deref().is_some_and(is_client) && source.read(|player| player.subject().symptom.is_some());
             let lacks_card = selection.is_some_and(|id| !(has_cards && views::has_card(&id)));
-            if is_new && view == View::Cluster && lacks_card && is_wanted() {
+            if is_new && (is_examined || view == View::Cluster && lacks_card) && is_wanted() {
                 drawer.dispatch(DrawerAction::Suggest(Some(Tab::Inspector)));
             }
         });

@@ -5,8 +5,9 @@
 pub mod caption;
 pub mod command;
 pub mod drawer;
+pub mod frame;
 pub mod goal;
-mod goal_buttons;
+pub mod goal_card;
 pub mod handle;
 mod history;
 pub mod latest;

@@ -1,14 +1,11 @@
 //! What a lesson changes in any view's picture: it hides buttons, points at a control, and adds a callout.
 
-mod goal_line;
-
 use std::rc::Rc;
 
 use course::Callout;
-use picture::{Action, Area, Item, Part, Picture, Shape, Tone, point, text};
+use picture::{Action, Area, Item, ItemId, Part, Picture, Shape, Tone, point, text};
 
 use crate::offered::{self, keep_buttons};
-pub use goal_line::GoalLine;
 
 /// How the ids begin of the items that are only controls.
 const DRAWN_BUTTON: &str = "bolt:";
@@ -34,7 +31,8 @@ pub struct Annotations {
     pub callout: Option<Callout>,
     /// The learner's moves have not met the goal, so the outcome line must not look like success.
     pub is_goal_unmet: bool,
-    pub goal_line: Option<GoalLine>,
+    /// A click on a client selects it for the inspector, and opens no menu of faults.
+    pub examines_clients: bool,
     /// The settings that a goal's card has, so that the picture has no switch for them.
     pub in_card: Vec<String>,
     /// Those that it has only on a phone.
@@ -57,8 +55,13 @@ impl Annotations {
         if picture.size.width <= PHONE_WIDTH_MAX {
             offered::remove_switches(picture, &self.in_phone_card);
         }
-        if let Some(line) = &self.goal_line {
-            line.apply(picture);
+        if self.examines_clients {
+            let is_client =
+                |item: &&mut Rc<Item>| matches!(item.id.parse(), Ok(ItemId::Producer(_) | ItemId::Consumer(_)));
+            for client in picture.items.iter_mut().filter(is_client).map(Rc::make_mut) {
+                client.menu.clear();
+                client.click = Some(Action::Select(client.id.clone()));
+            }
         }
         if let Some(area) = self.hinted.as_ref().and_then(|action| offered::place_of(picture, action)) {
             picture.add(ring("hint", area, picture, Tone::Accent));

@@ -13,7 +13,7 @@ mod sketches;
 mod still;
 mod words;
 
-pub use exercise::{Card, CardChoice, CardMoves, ExerciseLesson, Feedback};
+pub use exercise::{AnswerChoice, ExerciseLesson, ExercisePage, Feedback};
 pub use keys::{key_map, key_map_height, key_map_picture};
 pub use report::{FigureError, text_of};
 pub use run::{FigureRun, Timing};

@@ -68,7 +68,7 @@ impl Film {
     pub(crate) async fn playing(mut player: Player, end: Position, size: Size) -> Film {
         (player.transport, player.terminal) = (Transport::default(), Terminal::default());
         player.set_reduced_motion(false);
-        let annotations = Annotations { hinted: None, goal_line: None, ..player.viewport().annotations().clone() };
+        let annotations = Annotations { hinted: None, ..player.viewport().annotations().clone() };
         player.viewport().set_annotations(Annotations { callout: None, ..annotations.clone() });
         player.play_to(end);
         player.prepare().await;

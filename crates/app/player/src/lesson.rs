@@ -9,13 +9,19 @@
 //! * `OpenGoal`: the learner's turns, their judging, the hint and "Show me".
 //! * `Questions`: which predictions are still to be asked.
 //! * `StepText`: the step's text, bound to a run.
+//!
+//! Imports point one way: `runner`, `goal`, `stage`, `opening`, `script`, and then data such as `attempt` and `card`.
+//! Exercises and challenges have the same [`Judgment`] and the same [`GoalPage`].
 
 mod acting;
 mod answers;
 mod asking;
+mod attempt;
 mod binding;
 mod board;
 mod by_hand;
+mod card;
+mod census;
 mod check;
 mod detour;
 mod director;
@@ -26,18 +32,23 @@ mod formats;
 mod goal;
 mod home_tab;
 mod journal;
+mod judgment;
 mod layers;
+mod made;
 mod needs;
 mod opening;
 mod own;
 mod own_run;
 mod page;
 mod path;
+mod place;
 mod poster;
 mod preview;
+mod proof;
 mod review;
 mod runner;
 mod sandbox;
+mod sandbox_runs;
 mod score;
 mod script;
 mod shown_config;
@@ -46,17 +57,20 @@ mod stage;
 mod subject;
 mod switching;
 mod text;
+mod tries;
 mod verdicts;
 
 pub use answers::Answers;
 pub use binding::{Bindings, Prose, shown_names};
+pub use card::{GoalButton, GoalButtons, GoalPage, GoalState, Reply, SliderPage};
+pub use census::{Census, Odds, census};
 pub use check::{check_lesson, check_opened};
 pub use director::{Director, Played, Playing};
 pub use figure_text::{figure_scenario, read_own};
 pub use formats::{FORMATS, Format};
-pub use goal::{Census, CheckResult, GoalButton, GoalButtons, GoalPage, GoalState, Odds, SliderPage, Try, census};
 pub use home_tab::HomeTab;
 pub use journal::Journal;
+pub use judgment::{CheckResult, Judgment};
 pub use opening::Opening;
 pub use own::Shipped;
 pub(crate) use own::check_length;
@@ -67,4 +81,5 @@ pub use review::{ReviewedStep, course_flaws, review};
 pub use runner::{LessonEvent, LessonRunner};
 pub use sandbox::Sandbox;
 pub use score::{Marks, Scorecard};
+pub use tries::Try;
 pub use verdicts::{Verdict, Verdicts};

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use course::suggest;
+use moves::actions::Verb;
 use picture::{Action, Area, Control, ControlKind, DropZone, Item, MoveId, MoveName, Picture, Segment};
 use views::Press;
 
@@ -17,9 +18,30 @@ pub struct Offered {
     pub alias: String,
     /// What the user reads on it. It is never matched against a file.
     pub label: String,
+    /// The label without the target that a button adds for screen readers: "Kill" for "Kill: Broker 1".
+    pub words: String,
     pub action: Action,
     /// The place of its control or item.
     pub area: Area,
+}
+
+impl Offered {
+    /// The kind and the name in a target such as `consumer:A`.
+    pub(crate) fn target(&self) -> Option<(&str, &str)> {
+        self.id.target.as_deref()?.split_once(':')
+    }
+}
+
+/// The text on a button that belongs to an item or a countdown. An icon stands for its verb.
+fn button_words(control: &Control) -> Option<&str> {
+    let (ControlKind::Button(action, _), Some(MoveName { id, .. })) = (&control.kind, &control.name) else {
+        return None;
+    };
+    match (action, control.text()) {
+        (Action::Skip(_), _) => Some(Press::SKIP.alias()),
+        (_, "") => Verb::from_id(id.verb).map(Verb::label),
+        (_, text) => id.target.is_some().then_some(text),
+    }
 }
 
 /// What a picture offers, controls first. Disabled buttons and text fields are left out.
@@ -32,7 +54,9 @@ pub fn offered(picture: &Picture) -> Vec<Offered> {
             _ => name,
         };
         if let Some(MoveName { id, alias }) = name {
-            all.push(Offered { id, alias, label: label.to_owned(), action: action.clone(), area });
+            let control = picture.controls.iter().find(|control| control.area == area);
+            let words = control.and_then(button_words).unwrap_or(label).to_owned();
+            all.push(Offered { id, alias, words, label: label.to_owned(), action: action.clone(), area });
         }
     };
     for Control { name, label, area, kind, .. } in &picture.controls {

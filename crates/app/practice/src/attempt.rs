@@ -6,9 +6,9 @@ mod system;
 
 use std::rc::Rc;
 
-use course::{GoalCheck, Move};
+use course::Move;
 use engine::{Duration, InputError};
-use player::{Bindings, CheckResult, GoalPage, GoalState, LessonRunner, Player};
+use player::{Bindings, CheckResult, GoalButton, GoalPage, GoalState, Judgment, LessonRunner, Player};
 
 use crate::field::refused;
 use crate::item::{Action, Challenge, Item};
@@ -26,8 +26,7 @@ pub struct Attempt {
     /// The goal as it was before a setting changed, which is shown until the replay ends.
     unjudged: Option<GoalPage>,
     scene: Scene,
-    hints_given: usize,
-    /// The labels of the buttons that were pressed.
+    /// The ids of the buttons that were pressed.
     pressed: Vec<String>,
 }
 
@@ -49,17 +48,12 @@ impl Attempt {
     pub fn new(item: Rc<Item>) -> Result<Attempt, InputError> {
         let system = System::new(item)?;
         let (goal, readings) = (&system.challenge.goal, system.measure()?);
-        let (text, checks) = (readings.prose(&goal.text, &mut Vec::new()), checks(&system, &readings));
-        let page = GoalPage { task: goal.task.clone(), text, checks, ..GoalPage::default() };
-        let mut attempt = Attempt {
-            system,
-            readings,
-            page,
-            unjudged: None,
-            scene: Scene::System,
-            hints_given: 0,
-            pressed: Vec::new(),
-        };
+        let text = readings.prose(&goal.text, &mut Vec::new());
+        let mut page = GoalPage { task: goal.task.clone(), text, has_hint: true, ..GoalPage::default() };
+        page.buttons.row = system.challenge.actions.iter().map(|it| GoalButton::new(&it.id, &it.label, "")).collect();
+        page.buttons.is_complete = true;
+        page.record(&judgment(&system, &readings));
+        let mut attempt = Attempt { system, readings, page, unjudged: None, scene: Scene::System, pressed: Vec::new() };
         attempt.scene = attempt.opening_scene();
         Ok(attempt)
     }
@@ -116,20 +110,15 @@ impl Attempt {
         self.scene = test.map_or(Scene::System, |test| Scene::Test(test, Start::Playing));
     }
 
-    /// The number of the hint that was shown last, from 1.
-    pub fn hints_given(&self) -> usize {
-        self.hints_given
-    }
-
     /// Shows the next paragraph of the goal's hint, and after the last one the first again.
     /// It highlights a control, in an incident only with the last paragraph.
     pub fn hint(&mut self) {
-        let hints: Vec<&str> = self.challenge().goal.hint.split("\n\n").collect();
-        let index = self.hints_given % hints.len();
-        let points = !self.is_incident() || index + 1 == hints.len();
-        let hint = format!("**Hint {} of {}.** {}", index + 1, hints.len(), hints[index]);
-        (self.page.hint, self.hints_given) = (Some(self.readings.prose(&hint, &mut Vec::new())), index + 1);
-        (self.page.hinted, self.page.reply) = (self.next_control().filter(|_| points), None);
+        let paragraphs: Vec<&str> = self.challenge().goal.hint.split("\n\n").collect();
+        let count = paragraphs.len();
+        let numbered = (1..).zip(paragraphs).map(|(number, text)| format!("**Hint {number} of {count}.** {text}"));
+        let hints: Vec<_> = numbered.map(|text| self.readings.prose(&text, &mut Vec::new())).collect();
+        let points = !self.is_incident() || self.page.hints_given % count + 1 == count;
+        self.page.give_hint(&hints, self.next_control().filter(|_| points));
     }
 
     /// The field or button for the first move of the solution that has not been made yet.
@@ -139,21 +128,12 @@ impl Attempt {
             Move::Set(id, value) => {
                 (self.system.with_value(id, value).ok()?.values != *self.values()).then(|| id.to_owned())
             }
-            Move::Press(name) => {
-                let label = &self.action(name)?.label;
-                let was_pressed = pressed.any(|other| other == label);
-                (!was_pressed).then(|| label.clone())
-            }
+            Move::Press(id) => pressed.all(|other| other != id).then(|| id.to_owned()),
             _ => None,
         })
     }
 
-    /// The challenge's own button with this label.
-    fn action(&self, name: &str) -> Option<&Action> {
-        self.challenge().actions.iter().find(|action| action.label == name)
-    }
-
-    /// Sets a field, presses the button with this label, runs a command line, or waits.
+    /// Sets a field, presses the button with this id, runs a command line, or waits.
     /// `terminal` gets the command lines and what they printed.
     ///
     /// # Errors
@@ -161,13 +141,13 @@ impl Attempt {
     pub fn make(&mut self, made: Move<'_>, terminal: &mut Player) -> Result<(), InputError> {
         let action = match made {
             Move::Set(id, value) => return self.switch(id, value),
-            Move::Press(name) => self.action(name).ok_or_else(|| refused("There is no such button."))?.clone(),
+            Move::Press(id) => self.challenge().action(id).ok_or_else(|| refused("There is no such button."))?.clone(),
             Move::Type(line) => Action { console: vec![line.to_owned()], ..Action::default() },
             Move::Wait => Action::default(),
         };
         self.clear_evidence(terminal);
-        self.judge(self.system.after(&action, terminal)?, Scene::Effect(self.system.now))?;
-        self.pressed.push(action.label);
+        self.judge(self.system.after(&action, terminal)?, Scene::Effect(self.system.now), &action.effect)?;
+        self.pressed.push(action.id);
         Ok(())
     }
 
@@ -193,7 +173,7 @@ impl Attempt {
         next.playback()?.replace(runner, player)?;
         player.replay_against(&earlier);
         self.clear_evidence(player);
-        next.unjudged = Some(GoalPage { reply: None, has_acted: true, ..self.page().clone() });
+        next.unjudged.insert(self.page().clone()).note_move();
         *self = next;
         Ok(())
     }
@@ -211,7 +191,7 @@ impl Attempt {
     pub fn adopt(&mut self, player: &Player) -> Result<(), InputError> {
         let (Some(first), now) = (player.timeline(0).commands().first(), self.system.now) else { return Ok(()) };
         let at = if self.watched().is_some() { now } else { now.max(Duration(first.moment.time.0)) };
-        self.judge(self.system.with_commands(player, at, None)?, Scene::Effect(at))
+        self.judge(self.system.with_commands(player, at, None)?, Scene::Effect(at), "")
     }
 
     /// "Show me": makes the moves of the solution on the untouched system.
@@ -259,7 +239,8 @@ impl Attempt {
     /// An incident shows its first failing test, or else the incident itself.
     fn switch(&mut self, id: &str, value: &str) -> Result<(), InputError> {
         let before = self.clone();
-        self.judge(self.system.with_value(id, value)?, Scene::System)?;
+        let field = before.challenge().fields.iter().find(|field| field.id == id);
+        self.judge(self.system.with_value(id, value)?, Scene::System, field.map_or("", |field| &field.effect))?;
         let mut tests = before.watched().into_iter().chain(0..self.challenge().tests.len());
         if self.is_incident() {
             self.scene = self.opening_scene();
@@ -272,17 +253,26 @@ impl Attempt {
     }
 
     /// Continues with a changed system, unless its tests cannot run. An incident is replayed against every change.
-    fn judge(&mut self, system: System, scene: Scene) -> Result<(), InputError> {
-        let (readings, page) = (system.measure()?, &mut self.page);
-        (page.checks, page.has_acted, page.hinted) = (checks(&system, &readings), true, None);
-        page.state = match page.checks.iter().all(|check| check.is_met) {
-            false => GoalState::Open,
-            true if page.shown.is_empty() => GoalState::Met,
-            true => GoalState::Shown,
-        };
-        page.reply = readings.reply(&system.challenge.goal);
-        if page.is_over() {
-            (page.reply, page.hint) = (None, None);
+    /// `effect` says what the changed control does.
+    fn judge(&mut self, system: System, scene: Scene, effect: &str) -> Result<(), InputError> {
+        let readings = system.measure()?;
+        let (before, mut now) = (judgment(&self.system, &self.readings), judgment(&system, &readings));
+        // A mistake that the system showed before says nothing about this move.
+        if !effect.is_empty() && (now.reply.is_none() || now.reply == before.reply) {
+            let is_same = now.checks.first() == before.checks.first();
+            let result = if is_same {
+                "Here, the result is the same as before."
+            } else {
+                "The result has changed, but a check still fails."
+            };
+            now.reply = Some(readings.prose(&format!("{effect} {result}"), &mut Vec::new()));
+        }
+        self.page.note_move();
+        self.page.record(&now);
+        match now.is_met() {
+            false => self.page.state = GoalState::Open,
+            true if self.page.shown.is_empty() => self.page.end(GoalState::Met),
+            true => self.page.end(GoalState::Shown),
         }
         let scene = if self.is_incident() { Scene::Test(0, Start::Playing) } else { scene };
         (self.system, self.readings, self.scene) = (system, readings, scene);
@@ -291,12 +281,10 @@ impl Attempt {
     }
 }
 
-fn checks(system: &System, readings: &Readings) -> Vec<CheckResult> {
-    let result = |check: &GoalCheck| match readings.check(check) {
-        result if result.found.is_empty() => {
-            CheckResult { found: "Part of the system is missing".to_owned(), ..result }
-        }
-        result => result,
-    };
-    system.challenge.goal.checks.iter().map(result).collect()
+fn judgment(system: &System, readings: &Readings) -> Judgment {
+    let mut judgment = Judgment::of(&system.challenge.goal, readings);
+    for check in judgment.checks.iter_mut().filter(|check| check.found.is_empty()) {
+        "Part of the system is missing".clone_into(&mut check.found);
+    }
+    judgment
 }

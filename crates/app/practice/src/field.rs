@@ -30,6 +30,9 @@ pub struct Field {
     /// Another value gives a topic other partitions or replicas from the start, which its control has to say.
     #[serde(default)]
     pub recreates_topic: bool,
+    /// What it does in Kafka. This is the reply to a change that none of the goal's mistakes is about.
+    #[serde(default)]
+    pub effect: String,
 }
 
 impl Field {

@@ -129,8 +129,13 @@ pub struct Challenge {
 #[derive(Clone, Debug, Default, PartialEq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Action {
+    /// What solutions and mistakes call it.
+    pub id: String,
     /// The text of the button.
     pub label: String,
+    /// See [`Field::effect`].
+    #[serde(default)]
+    pub effect: String,
     /// Moves from the table of moves, each as its id, its target and its arguments, such as `roll partition:orders-1`.
     #[serde(default)]
     pub moves: Vec<String>,
@@ -183,6 +188,11 @@ impl Challenge {
         self.tests.iter().position(|test| check.needs.keys().all(|name| has(test, name)))
     }
 
+    /// The button with this id.
+    pub fn action(&self, id: &str) -> Option<&Action> {
+        self.actions.iter().find(|action| action.id == id)
+    }
+
     /// Describes a move with its control's label.
     pub(crate) fn describe(&self, made: Move<'_>) -> String {
         match made {
@@ -191,7 +201,8 @@ impl Challenge {
                 let choice = field.and_then(|field| field.choices.iter().find(|choice| choice.0 == value));
                 format!("{}: {}", field.map_or(id, |field| &field.label), choice.map_or(value, |choice| &choice.1))
             }
-            Move::Press(words) | Move::Type(words) => words.to_owned(),
+            Move::Press(id) => self.action(id).map_or(id, |action| &action.label).to_owned(),
+            Move::Type(line) => line.to_owned(),
             Move::Wait => "Wait".to_owned(),
         }
     }

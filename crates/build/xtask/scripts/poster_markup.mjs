@@ -90,7 +90,8 @@ export function lessonPage(poster, page) {
  */
 export function incidentPage({ title, crumb }, { task, text }) {
   const heading = `<h2 class="goal-task"><small>Your turn </small><i class="goal-ring"></i><span>${escaped(task)}</span></h2>`;
-  const card = `<p class="step-meter"><span>&nbsp;</span></p>${stepText(`<div class="practice-task">${heading}${plainWords(text, {})}</div>`)}`;
+  const goal = `<div class="goal"><div class="goal-text">${plainWords(text, {})}</div><div class="goal-box">${heading}</div></div>`;
+  const card = `<p class="step-meter"><span>&nbsp;</span></p>${stepText(goal)}`;
   const stage = `<div class="incident-bar"></div><div class="poster-figure"></div><div class="time">${loading(' id="loading"')}</div>${drawer(false)}`;
   return `<article class="lesson practice site-poster">${header(title, crumb, "")}<div class="step practice-card has-goal">${card}</div>` +
     `<div class="practice-checks"></div><div class="lesson-stage figure-card practice-stage">${stage}</div></article>`;

@@ -55,7 +55,7 @@ pub struct Goal {
     /// Tiles for the learner to place, in place of the step's view. No time passes on a board.
     #[serde(default)]
     pub board: Option<Board>,
-    /// A slider with a chart of two costs. Their limits are the first two lines of the checklist.
+    /// A slider between two costs. Their limits are the first two lines of the checklist.
     #[serde(default)]
     pub slider: Option<Slider>,
 }
@@ -157,7 +157,7 @@ impl Goal {
         [&self.text, &self.hint].into_iter().chain(self.mistakes.iter().map(|mistake| &mistake.reply))
     }
 
-    /// Starts the checklist with the limits of the slider, so that the chart and the verdict cannot disagree.
+    /// Starts the checklist with the limits of the slider.
     pub(crate) fn check_costs(&mut self) {
         for (line, cost) in self.slider.iter().flat_map(Slider::costs).enumerate() {
             let found = format!("{{{}}}", cost.value);

@@ -10,7 +10,7 @@ use crate::{claim, lenient};
 
 const STOPS_MAX: usize = 40;
 
-/// A slider over the values of a setting or a move. Each try adds a point to a chart of two costs.
+/// A slider over the values of a setting or a move. Each try is listed with its two costs.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
@@ -27,9 +27,9 @@ pub struct Slider {
     /// Its values from left to right.
     #[cfg_attr(feature = "schema", schemars(with = "Vec<Value>"))]
     pub stops: Vec<Stop>,
-    /// The cost on the horizontal axis.
+    /// The first cost.
     pub x: Cost,
-    /// The cost on the vertical axis.
+    /// The second cost.
     pub y: Cost,
 }
 
@@ -45,7 +45,7 @@ pub struct Stop {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Cost {
-    /// Its name in the chart, in plain text.
+    /// Its name, in plain text.
     pub label: String,
     /// A binding without its braces. It must read as a number, which may have a unit.
     pub value: String,
@@ -58,7 +58,7 @@ pub struct Cost {
     /// Shown after a limit that has no unit of its own, such as `records/s`.
     #[serde(default)]
     pub unit: String,
-    /// Makes the axis logarithmic.
+    /// Accepted for older files. It has no effect.
     #[serde(default)]
     pub log: bool,
 }

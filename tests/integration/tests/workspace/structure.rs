@@ -1,4 +1,4 @@
-//! The top-level modules of each crate depend on each other in one direction.
+//! The top-level modules of each crate, and all files of the lesson runner, depend on each other in one direction.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -37,6 +37,25 @@ fn the_modules_of_a_crate_form_no_cycle() {
         broken.extend(cyclic.iter().map(|(module, used)| format!("{name}::{module} uses {used:?}")));
     }
     assert_none(&broken, "top-level modules depend on each other in one direction");
+}
+
+#[test]
+fn the_files_of_the_lesson_runner_form_no_cycle() {
+    let files = &crates()["app/player"];
+    let mut broken = Vec::new();
+    assert!(below(&["lesson".to_owned()], files).len() > 1, "the lesson runner has moved");
+    for (parent, _) in files.iter().filter(|(path, _)| path.first().is_some_and(|top| top == "lesson")) {
+        let cyclic = cyclic(graph(&below(parent, files)));
+        broken.extend(cyclic.iter().map(|(module, used)| format!("{}::{module} uses {used:?}", parent.join("::"))));
+    }
+    assert_none(&broken, "the files of the lesson runner import each other in one direction");
+}
+
+/// The files of a module, rewritten as if it were a crate.
+fn below(module: &[String], files: &[(Vec<String>, String)]) -> Vec<(Vec<String>, String)> {
+    let own = format!("outside::{}::", module.join("::"));
+    let rewritten = |code: &str| code.replace("crate::", "outside::").replace(&own, "crate::");
+    files.iter().filter_map(|(path, code)| Some((path.strip_prefix(module)?.to_vec(), rewritten(code)))).collect()
 }
 
 /// The crate's root counts as a module. What it only re-exports belongs to the module that defines it.

@@ -1,6 +1,6 @@
 //! The stage of a figure with steps, questions or goals. It is a part of its own, because it needs the lesson runner.
 
-mod card;
+mod header;
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -8,7 +8,7 @@ use std::rc::Rc;
 use embedding::options::Options;
 use figure::exercise::Move;
 use picture::Action;
-use player::figures::{Card, ExerciseLesson, FigureError};
+use player::figures::{ExerciseLesson, ExercisePage, FigureError};
 use player::{Answers, GoalState, LessonRunner, Opening, Player, Scorecard};
 use slices::Slices;
 use ui::figure::{Figure, TimeBar};
@@ -48,7 +48,7 @@ pub async fn open(state: Rc<State>, mount: &Mount) -> Result<Rc<dyn Stage>, Figu
     let Options { step, speed, is_resumed, .. } = mount.options.clone();
     let opening = LessonHandle::open_in_slices(Opening { step, ..exercise.opening() });
     let mut lesson = frame_loop::unless_unwanted(opening, &*mount.is_wanted).await.ok_or(Vec::new())??;
-    ui::figure::sheet::adopt(&mount.root, "exercise", || include_str!("exercise/card.css").to_owned());
+    ui::figure::sheet::adopt(&mount.root, "exercise", || include_str!("exercise/header.css").to_owned());
     let scorecard = Rc::new(RefCell::new(lesson.read(|runner, _| Scorecard::new(runner, is_resumed))));
     if let Some(earlier) = mount.answers.as_deref().and_then(Answers::from_json) {
         let opening = earlier.opening(exercise.opening());
@@ -77,8 +77,8 @@ pub async fn open(state: Rc<State>, mount: &Mount) -> Result<Rc<dyn Stage>, Figu
 }
 
 impl ExerciseStage {
-    fn card(&self) -> Card {
-        self.lesson.read(|runner, player| self.exercise.card(runner, player))
+    fn page(&self) -> ExercisePage {
+        self.lesson.read(|runner, player| self.exercise.page(runner, player))
     }
 
     /// Simulates a move in slices, after those that are under way.
@@ -87,14 +87,14 @@ impl ExerciseStage {
         if self.queue.borrow().len() > 1 {
             return;
         }
-        self.refused_in.set(self.card().number);
+        self.refused_in.set(self.page().number);
         let (exercise, state, queue) = (Rc::clone(&self.exercise), Rc::clone(&self.state), Rc::clone(&self.queue));
         self.lesson.apply_in_slices(async move |runner: &mut LessonRunner, player: &mut Player| {
             for made in (0..usize::MAX).map_while(|index| queue.borrow().get(index).copied()) {
                 let done = exercise.make(runner, player, made).await;
                 state.refusal.replace(done.err().map(|error| error.message));
                 // A further move would start another try before the learner has seen this one succeed.
-                if exercise.card(runner, player).goal == Some(GoalState::Met) {
+                if exercise.page(runner, player).goal_state() == Some(GoalState::Met) {
                     break;
                 }
             }
@@ -119,10 +119,6 @@ impl ExerciseStage {
         }
     }
 
-    fn try_again(&self) {
-        self.lesson.apply_in_slices(LessonRunner::try_again_in_slices);
-    }
-
     fn restart(&self) {
         self.lesson.apply_in_slices(async |runner: &mut LessonRunner, player: &mut Player| {
             runner.forget_in_slices(player).await;
@@ -145,7 +141,7 @@ impl Stage for ExerciseStage {
         if self.queue.borrow().is_empty() {
             self.lesson.session().finish_work();
         }
-        let switches = Move::switched(&self.card().switches, &self.queue.borrow());
+        let switches = Move::switched(&self.page().switches, &self.queue.borrow());
         for (switch, before) in switches.into_iter().enumerate() {
             let value = choices.map_or(0, |choices| choices[switch]);
             if value != before {
@@ -160,11 +156,11 @@ impl Stage for ExerciseStage {
     }
 
     fn pieces(self: Rc<Self>) -> Pieces {
-        let (card, exercise, session) = (self.card(), self.exercise.exercise(), self.lesson.session().clone());
+        let (page, exercise, session) = (self.page(), self.exercise.exercise(), self.lesson.session().clone());
         if self.lesson.state().wait.is_none() {
-            self.state.choices.replace(card.switches.clone());
+            self.state.choices.replace(page.switches.clone());
         }
-        self.state.refusal.borrow_mut().take_if(|_| self.refused_in.get() != card.number);
+        self.state.refusal.borrow_mut().take_if(|_| self.refused_in.get() != page.number);
         let (parts, label) =
             (view::bar_parts(&self.state.options.borrow()), session.read(|player| player.view().title()));
         let stage = Rc::clone(&self);
@@ -179,21 +175,22 @@ impl Stage for ExerciseStage {
         });
         let stage = Rc::clone(&self);
         let on_toggle_play = Callback::from(move |()| stage.toggle_play());
+        let stage = Rc::clone(&self);
         let compiled = &exercise.sections[0].scene.compiled;
-        let panels = if card.hides_picture { &[] } else { &compiled.panels[..] };
+        let panels = if page.hides_picture { &[] } else { &compiled.panels[..] };
         Pieces {
-            header: card::header(&self, &card),
-            locks_switches: !card.can_switch,
-            hides_text: exercise.figure.points() > 0 && !card.is_finished(),
+            header: Some(Callback::from(move |switches| header::header(&stage, &stage.page(), switches))),
+            locks_switches: !page.can_switch,
+            hides_text: exercise.figure.points() > 0 && !page.is_finished(),
             picture: html! {
-                if card.hides_picture {
+                if page.hides_picture {
                     <p class="exercise-cover">{ "The picture appears when you have answered." }</p>
                 } else {
                     <Figure session={session.clone()} {on_action} {label} />
                 }
             },
             panels: run::panels(&session, panels, self.state.generation.get()),
-            time_bar: html! { if compiled.has_actions && !card.hides_picture { <TimeBar {session} {parts} {on_toggle_play} /> } },
+            time_bar: html! { if compiled.has_actions && !page.hides_picture { <TimeBar {session} {parts} {on_toggle_play} /> } },
             warnings: exercise.warnings().to_vec(),
         }
     }
@@ -236,14 +233,14 @@ impl Driver for ExerciseStage {
     }
 
     fn turn(&self, forward: bool) -> bool {
-        let card = self.card();
-        if forward && card.goal != Some(GoalState::Showing) {
+        let page = self.page();
+        if forward && page.goal_state() != Some(GoalState::Showing) {
             self.lesson.apply(ExerciseLesson::skip);
         }
         // The result of an answer or a move is a stop of its own.
-        if forward && !card.is_pending && card.goal == self.card().goal {
+        if forward && !page.is_pending && page.goal_state() == self.page().goal_state() {
             self.lesson.take(handle::Move::Next);
-        } else if !forward && card.number > 1 {
+        } else if !forward && page.number > 1 {
             self.lesson.take(handle::Move::Back);
         }
         true

@@ -60,13 +60,13 @@ pub fn FigureWidget(props: &FigureWidgetProps) -> Html {
     use_effect_with((frame.clone(), state.figure.height_max()), |(frame, height)| {
         set_length(frame, "--figure-height", *height)
     });
+    let switches = (0..state.figure.switches().len()).map(|index| switch(props, index, locks_switches));
+    let switches = html! { <div class="widget-controls" part="controls">{ for switches }</div> };
+    let header = header.map_or(switches.clone(), |header| header.emit(switches));
     html! {
         <div class="figure-frame" ref={frame}>
             <figure class="figure-card widget-figure" part="stage" tabindex="-1">
                 { header }
-                <div class="widget-controls" part="controls">
-                    { for (0..state.figure.switches().len()).map(|index| switch(props, index, locks_switches)) }
-                </div>
                 if let Some(refusal) = refusal { <p class="widget-message" role="alert">{ refusal }</p> }
                 <div class="widget-picture" ref={room}>if *is_fitted { { picture } }</div>
                 { time_bar }

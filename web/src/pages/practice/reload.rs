@@ -8,8 +8,10 @@ use ui::store;
 use ui::unsaved::{self, Work};
 use yew::Callback;
 
-/// A random seed is below this, which keeps the address short.
-const SEEDS: f64 = 1_000.0;
+/// The seed that `site_poster.js` has drawn for this address, and whose picture a poster shows.
+fn drawn_seed() -> Option<u64> {
+    web_sys::window()?.document()?.document_element()?.get_attribute("data-seed")?.parse().ok()
+}
 
 fn key(id: &str) -> String {
     format!("challenge.{}", id.to_ascii_uppercase())
@@ -17,17 +19,13 @@ fn key(id: &str) -> String {
 
 /// Opens an item with this tab's moves. The seed is that of the address, else that of the moves, else random.
 pub async fn open(id: &str) -> Result<PracticeHandle, InputError> {
-    // A poster may put a seed into the address until the item has loaded.
     let prepared = ui::practice::files::load(id).await?;
     let saved = store::get_in_tab(&key(id));
     let seed = match Location::current().option("seed") {
         Some(text) => text.parse().map_err(|_| {
             InputError::new("practice.invalid", format!("The seed must be a whole number, not \"{text}\"."))
         })?,
-        None => saved
-            .as_ref()
-            .and_then(|text| Saved::from_json(text)?.seed)
-            .unwrap_or_else(|| (js_sys::Math::random() * SEEDS) as u64),
+        None => saved.as_ref().and_then(|text| Saved::from_json(text)?.seed).or_else(drawn_seed).unwrap_or_default(),
     };
     let handle = PracticeHandle::new(id, prepared, seed, Callback::noop())?;
     saved.iter().for_each(|saved| handle.restore(saved));

@@ -46,6 +46,9 @@ pub fn Caption(props: &CaptionProps) -> Html {
 
 pub fn caption(prose: &Prose, onhighlight: &Callback<Option<AttrValue>>) -> Html {
     let Prose { text, template, tones } = prose.clone();
+    if template.markdown.is_empty() {
+        return html! { if !text.is_empty() { <p dir="auto">{ text }</p> } };
+    }
     html! { <Caption {text} {template} {tones} {onhighlight} /> }
 }
 

@@ -1,24 +1,11 @@
 //! What came before the text on screen: the learner's tries on a goal, and the text of earlier steps.
 
 use player::{Prose, Try};
-use yew::{Html, classes, html};
+use yew::{Html, html};
 
+use super::goal_card::tries;
 use super::handle::LessonHandle;
 use crate::markdown;
-
-/// The latest try comes first, because the list may be cut short.
-pub fn tries(tries: &[Try]) -> Html {
-    let row = |tried: &Try| {
-        let cost = if tried.cost.is_empty() { String::new() } else { format!("(took {}) ", tried.cost) };
-        html! {
-            <li class={classes!(tried.is_met.then_some("met"), (!tried.is_judged).then_some("playing"))}>
-                <span>{ &tried.label }{ " " }<small>{ cost }</small></span>
-                <b>{ if tried.is_judged { tried.result.as_str() } else { "Playing…" } }</b>
-            </li>
-        }
-    };
-    html! { <ul class="goal-tries">{ for tries.iter().rev().map(row) }</ul> }
-}
 
 /// It fills the room that the step's text leaves in its column.
 pub fn history(lesson: &LessonHandle, tried: &[Try]) -> Html {
@@ -34,8 +21,7 @@ pub fn history(lesson: &LessonHandle, tried: &[Try]) -> Html {
         <div class="step-history">
             <div role="group" aria-label="So far" tabindex="0">
                 if !tried.is_empty() { <p class="history-title">{ "Your tries" }</p>{ tries(tried) } }
-                if !earlier.is_empty() { <p class="history-title">{ "Earlier" }</p> }
-                { for earlier }
+                if !earlier.is_empty() { <details><summary class="history-title">{ "Earlier steps" }</summary>{ for earlier }</details> }
             </div>
         </div>
     }

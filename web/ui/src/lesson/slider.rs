@@ -1,16 +1,14 @@
-//! A goal's slider with the chart of its tries. It loads with `Part::Slider`.
+//! A goal's slider. It loads with `Part::Slider`.
 
 use gloo_timers::callback::Timeout;
 use player::LessonRunner;
-use presentation::slider::chart::{Chart, Dot, REGION_LABEL};
-use presentation::slider::{Measured, Notch, SliderModel};
+use presentation::slider::{Notch, SliderModel};
 use web_sys::HtmlInputElement;
 use yew::{
     AttrValue, Callback, Event, Html, InputEvent, KeyboardEvent, PointerEvent, Properties, TargetCast, classes,
     component, html, use_mut_ref, use_state_eq,
 };
 
-use super::goal::checklist;
 use super::handle::{LessonHandle, use_lesson};
 
 /// A value counts as a try once the keys have rested for this long, so that the stops on the way to it do not.
@@ -32,7 +30,7 @@ fn Panel(props: &PanelProps) -> Html {
     let Some((goal, slider)) = state.page.goal.as_ref().and_then(|goal| Some((goal, goal.slider.as_ref()?))) else {
         return Html::default();
     };
-    let SliderModel { notches, position, points, chart, is_hinted } = SliderModel::new(goal, slider);
+    let SliderModel { notches, position, is_hinted } = SliderModel::new(goal, slider);
     let lesson = props.lesson.clone();
     let ontry = Callback::from(move |stop: Option<usize>| match stop {
         Some(stop) => lesson.apply(|runner, player| runner.slide(player, stop)).err().map(|error| error.to_string()),
@@ -41,21 +39,8 @@ fn Panel(props: &PanelProps) -> Html {
             None
         }
     });
-    let cost = |line: usize, arrow: &'static str| {
-        let check = checklist(goal.checks.get(line..=line).unwrap_or_default());
-        html! { <div class="slider-cost"><span aria-hidden="true">{ arrow }</span>{ check }</div> }
-    };
-    html! {
-        <div class="slider" key={state.page.step.clone().unwrap_or_default()}>
-            { cost(1, "↑") }
-            { drawn(&chart, &points) }
-            { cost(0, "→") }
-            <Field label={slider.written.label().to_owned()} {notches} {position} {is_hinted} {ontry} />
-            <ol class="hidden-visually" aria-label="Points in the chart">
-                { for points.iter().map(|point| html! { <li>{ &point.sentence }</li> }) }
-            </ol>
-        </div>
-    }
+    let key = state.page.step.clone().unwrap_or_default();
+    html! { <Field {key} label={slider.written.label().to_owned()} {notches} {position} {is_hinted} {ontry} /> }
 }
 
 #[derive(PartialEq, Properties)]
@@ -97,7 +82,7 @@ fn Field(props: &FieldProps) -> Html {
     let shown = held.unwrap_or(props.position);
     let value = props.notches.get(shown).map(|notch| notch.label.clone()).unwrap_or_default();
     html! {
-        <div aria-live="off">
+        <div class="slider" aria-live="off">
             <label class={classes!("slider-field", props.is_hinted.then_some("hinted"))}>
                 <span>{ props.label.clone() }<b aria-hidden="true">{ value.clone() }</b></span>
                 <input type="range" max={(props.notches.len() - 1).to_string()} value={shown.to_string()}
@@ -107,41 +92,5 @@ fn Field(props: &FieldProps) -> Html {
             </label>
             if let Some(error) = &*error { <p class="field-error" role="alert">{ error }</p> }
         </div>
-    }
-}
-
-fn percent(share: f32) -> String {
-    format!("{}%", (share * 1_000.0).round() / 10.0)
-}
-
-fn beside(dot: &Dot, words: &str) -> Html {
-    let Some(way) = dot.label else { return Html::default() };
-    html! { <text x={percent(dot.at.x)} y={percent(dot.at.y)} dx={way.x.to_string()} dy={way.y.to_string()}>{ words }</text> }
-}
-
-/// Percentages place everything, so the chart takes any size while its text keeps one.
-fn drawn(chart: &Chart, points: &[Measured]) -> Html {
-    let Chart { region, limits, region_label, limit_labels, dots } = chart;
-    let dot = |(dot, point): (&Dot, &Measured)| {
-        let at = dot.at;
-        html! {
-            <g class={classes!("slider-try", point.is_within_limits.then_some("met"), point.is_current.then_some("current"))}>
-                <title>{ &point.sentence }</title>
-                <circle cx={percent(at.x)} cy={percent(at.y)} r={if point.is_current { "5" } else { "3" }} />
-                { beside(dot, &point.caption) }
-            </g>
-        }
-    };
-    html! {
-        <svg class="slider-chart" aria-hidden="true">
-            <g class="slider-region">
-                <rect x={percent(region.x)} y={percent(region.y)} width={percent(region.width)} height={percent(region.height)} />
-                <line x1={percent(limits.x)} x2={percent(limits.x)} y2="100%" />
-                <line y1={percent(limits.y)} y2={percent(limits.y)} x2="100%" />
-                if let Some(at) = region_label { <text x={percent(at.x)} y={percent(at.y)}>{ REGION_LABEL }</text> }
-                <g class="slider-limits">{ for limit_labels.iter().map(|(end, words)| beside(end, words)) }</g>
-            </g>
-            { for dots.iter().zip(points).map(dot) }
-        </svg>
     }
 }

@@ -7,9 +7,10 @@ use std::rc::Rc;
 
 use course::{Form, Prediction};
 use player::{GoalState, LessonRunner, Page};
-use web_sys::{Element, HtmlElement};
-use yew::{AttrValue, Callback, Component, Context, Html, NodeRef, Properties, classes, html};
+use yew::{AttrValue, Callback, Component, Context, Html, Properties, classes, html};
 
+use super::frame::Frame;
+use super::goal_card::help;
 use super::handle::{LessonHandle, Move, Wait};
 use super::history::history;
 use super::question::Question;
@@ -67,12 +68,7 @@ pub struct StepCard {
     answered: Option<String>,
     is_waiting: bool,
     shows_closing: bool,
-    /// At any time since `rendered` last ran. Yew may update the card again before it runs.
-    had_focus: bool,
-    has_new_text: bool,
-    root: NodeRef,
-    text: NodeRef,
-    button: NodeRef,
+    frame: Frame,
     _watcher: Rc<dyn Fn()>,
 }
 
@@ -90,18 +86,14 @@ impl Component for StepCard {
             answered: None,
             is_waiting: false,
             shows_closing: false,
-            had_focus: false,
-            has_new_text: false,
-            root: NodeRef::default(),
-            text: NodeRef::default(),
-            button: NodeRef::default(),
+            frame: Frame::default(),
             _watcher: watcher,
         }
     }
 
     fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
         let lesson = &ctx.props().lesson;
-        self.had_focus |= self.has_focus();
+        self.frame.note_focus();
         let before = self.place();
         if matches!(message, Message::Next | Message::Back) {
             // What a button does depends on where the last press has led.
@@ -123,12 +115,12 @@ impl Component for StepCard {
             }
         }
         self.follow(lesson);
-        self.has_new_text |= self.place() != before;
+        self.frame.has_new_text |= self.place() != before;
         true
     }
 
     fn changed(&mut self, _: &Context<Self>, _: &StepCardProps) -> bool {
-        self.had_focus |= self.has_focus();
+        self.frame.note_focus();
         true
     }
 
@@ -142,11 +134,11 @@ impl Component for StepCard {
         let history = has_history.then(|| history(lesson, goal.map_or(&[], |goal| &goal.tries)));
         let can_go_back = page.can_go_back || self.shows_closing;
         html! {
-            <section class={classes!("step", is_open.then_some("has-goal"), is_turn.then_some("has-turn"))} part="steps" aria-label="Lesson step" ref={self.root.clone()}
+            <section class={classes!("step", is_open.then_some("has-goal"), is_turn.then_some("has-turn"))} part="steps" aria-label="Lesson step" ref={self.frame.root.clone()}
                 data-act={page.act.clone()} data-step={page.step.clone()} data-state={self.state_name()}
                 role={ctx.props().is_embedded.then_some("group")}>
                 { meter(page, self.shows_closing) }
-                <div class="step-text" role="group" aria-label="Step text" tabindex="0" ref={self.text.clone()}>
+                <div class="step-text" role="group" aria-label="Step text" tabindex="0" ref={self.frame.text.clone()}>
                     { ctx.props().preface.clone() }
                     <div aria-live="polite">{ self.content(ctx) }</div>
                 </div>
@@ -156,14 +148,9 @@ impl Component for StepCard {
                     <button type="button" class="button step-back" aria-label="Previous step"
                         aria-disabled={(!can_go_back).then_some("true")}
                         onclick={ctx.link().callback(|_| Message::Back)}>{ Icon::Back.html() }</button>
-                    if is_turn {
-                        <button type="button" class="button step-hint" onclick={lesson.handler(LessonRunner::hint)}>{ "Hint" }</button>
-                    }
-                    if goal.is_some_and(|goal| goal.has_acted || goal.is_over()) {
-                        <button type="button" class="button step-retry" onclick={lesson.handler(LessonRunner::try_again)}>{ "Try again" }</button>
-                    }
+                    { goal.map(|goal| help(goal, lesson.handler(LessonRunner::hint), lesson.handler(LessonRunner::try_again))) }
                     <button type="button" class={classes!("button", is_primary.then_some("primary"), "step-next")}
-                        ref={self.button.clone()} aria-busy={self.is_waiting.then_some("true")}
+                        ref={self.frame.button.clone()} aria-busy={self.is_waiting.then_some("true")}
                         onclick={ctx.link().callback(|_| Message::Next)}>
                         <span>{ self.label(ctx.props()) }</span>{ Icon::Forward.html() }
                         // Every goal has the same labels, and the focus stays here from one to the next.
@@ -175,17 +162,7 @@ impl Component for StepCard {
     }
 
     fn rendered(&mut self, _: &Context<Self>, _: bool) {
-        if let Some(text) = self.text.cast::<Element>().filter(|_| std::mem::take(&mut self.has_new_text)) {
-            text.set_scroll_top(0);
-        }
-        // The control that had the focus is gone, such as an answer or the reset button.
-        if std::mem::take(&mut self.had_focus)
-            && !self.has_focus()
-            && let Some(button) = self.button.cast::<HtmlElement>()
-        {
-            // A button can always take the focus.
-            let _ = button.focus();
-        }
+        self.frame.rendered();
     }
 }
 
@@ -203,10 +180,6 @@ impl StepCard {
     /// Changes when other text replaces the current one.
     fn place(&self) -> (String, Option<String>, Option<String>, bool) {
         (self.page.act.clone(), self.page.step.clone(), self.page.question.clone(), self.shows_closing)
-    }
-
-    fn has_focus(&self) -> bool {
-        self.root.cast::<Element>().is_some_and(|root| root.matches(":focus-within") == Ok(true))
     }
 
     fn state_name(&self) -> &'static str {

@@ -60,8 +60,8 @@ fn describe(session: &Session, side: usize, id: &str) -> Option<Html> {
         Ok(ItemId::Key(key)) => records::newest_of_key(session, snapshot, Some(&key)),
         Ok(ItemId::Partition(name)) => cluster::partition(session, side, &name),
         Ok(ItemId::Broker(id) | ItemId::BrokerPart(id, _)) => cluster::broker(session, side, id),
-        Ok(ItemId::Producer(name)) => clients::producer(session, snapshot, &name),
-        Ok(ItemId::Consumer(name)) => clients::consumer(snapshot, &name),
+        Ok(ItemId::Producer(name)) => clients::producer(session, side, snapshot, &name),
+        Ok(ItemId::Consumer(name)) => clients::consumer(session, side, snapshot, &name),
         Ok(ItemId::Group(name)) => groups::group(session, side, snapshot, &name),
         _ => describe_view_item(session, side, snapshot, id),
     }
@@ -131,5 +131,5 @@ fn items(rows: &[String], none: &'static str) -> Html {
     if rows.is_empty() {
         return text(none);
     }
-    html! { <ul>{ for rows.iter().map(|row| html! { <li key={row.clone()}>{ row }</li> }) }</ul> }
+    html! { <ul>{ for rows.iter().map(|row| html! { <li>{ row }</li> }) }</ul> }
 }

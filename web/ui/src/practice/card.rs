@@ -1,10 +1,10 @@
 //! The frame that questions, challenges and prompts share. It looks like a lesson's step.
 
 use practice::Link;
-use web_sys::{Element, HtmlElement};
-use yew::{AttrValue, Component, Context, Html, NodeRef, Properties, classes, html};
+use yew::{AttrValue, Component, Context, Html, Properties, classes, html};
 
 use crate::icons::Icon;
+use crate::lesson::frame::Frame;
 use crate::lesson::step::Onward;
 use crate::router::{Location, Route};
 use crate::unsaved::{Unsaved, Work};
@@ -20,29 +20,21 @@ pub struct CardProps {
     /// A button before it.
     #[prop_or_default]
     pub second: Option<Onward>,
-    /// An open goal's Hint button. The main button is then a plain one.
+    /// A goal's Hint and Try again.
     #[prop_or_default]
-    pub hint: Option<Onward>,
+    pub help: Html,
+    /// The main button is then a plain one.
+    #[prop_or_default]
+    pub has_open_goal: bool,
     /// In a widget the card is no landmark, because a page may have several widgets.
     pub is_embedded: bool,
     /// The text and the controls.
     pub children: Html,
 }
 
-/// The main button is one element throughout. It gets the focus when the control that had it is gone.
 #[derive(Default)]
 pub struct Card {
-    root: NodeRef,
-    text: NodeRef,
-    button: NodeRef,
-    had_focus: bool,
-    has_new_text: bool,
-}
-
-impl Card {
-    fn has_focus(&self) -> bool {
-        self.root.cast::<Element>().is_some_and(|root| root.matches(":focus-within") == Ok(true))
-    }
+    frame: Frame,
 }
 
 impl Component for Card {
@@ -54,24 +46,24 @@ impl Component for Card {
     }
 
     fn changed(&mut self, ctx: &Context<Self>, before: &CardProps) -> bool {
-        self.had_focus |= self.has_focus();
-        self.has_new_text |= ctx.props().place != before.place;
+        self.frame.note_focus();
+        self.frame.has_new_text |= ctx.props().place != before.place;
         true
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let CardProps { meter, button, second, hint, is_embedded, children, .. } = ctx.props();
+        let CardProps { meter, button, second, help, has_open_goal, is_embedded, children, .. } = ctx.props();
         let plain = |it: &Onward| html! { <button type="button" class="button" onclick={it.onclick.reform(|_| ())}>{ &it.label }</button> };
         html! {
-            <section class={classes!("step", "practice-card", hint.is_some().then_some("has-goal"))} part="steps" aria-label="Exercise" role={is_embedded.then_some("group")} ref={self.root.clone()}>
+            <section class={classes!("step", "practice-card", has_open_goal.then_some("has-goal"))} part="steps" aria-label="Exercise" role={is_embedded.then_some("group")} ref={self.frame.root.clone()}>
                 <p class="step-meter" role="status"><span>{ meter }</span></p>
-                <div class="step-text" role="group" aria-label="Exercise text" tabindex="0" ref={self.text.clone()}>
+                <div class="step-text" role="group" aria-label="Exercise text" tabindex="0" ref={self.frame.text.clone()}>
                     if *is_embedded && !is_sandboxed() { <Unsaved only={Work::Progress} /> }
                     { children.clone() }
                 </div>
                 <div class="step-buttons">
-                    { second.as_ref().map(plain) }{ hint.as_ref().map(plain) }
-                    <button type="button" class={classes!("button", "step-next", hint.is_none().then_some("primary"))} ref={self.button.clone()} onclick={button.onclick.reform(|_| ())}>
+                    { second.as_ref().map(plain) }{ help.clone() }
+                    <button type="button" class={classes!("button", "step-next", (!has_open_goal).then_some("primary"))} ref={self.frame.button.clone()} onclick={button.onclick.reform(|_| ())}>
                         <span>{ &button.label }</span>{ Icon::Forward.html() }
                     </button>
                 </div>
@@ -80,16 +72,7 @@ impl Component for Card {
     }
 
     fn rendered(&mut self, _: &Context<Self>, _: bool) {
-        if let Some(text) = self.text.cast::<Element>().filter(|_| std::mem::take(&mut self.has_new_text)) {
-            text.set_scroll_top(0);
-        }
-        if std::mem::take(&mut self.had_focus)
-            && !self.has_focus()
-            && let Some(button) = self.button.cast::<HtmlElement>()
-        {
-            // A button can always take the focus.
-            let _ = button.focus();
-        }
+        self.frame.rendered();
     }
 }
 

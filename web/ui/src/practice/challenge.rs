@@ -3,15 +3,15 @@
 use std::rc::Rc;
 
 use course::Move;
-use player::GoalState;
-use practice::{Action, Attempt, Field, Test};
+use player::GoalPage;
+use practice::{Attempt, Field, Test};
 use yew::{AttrValue, Callback, Html, classes, component, html, use_state};
 
 use super::card::{Card, button, links};
 use super::handle::{PracticeHandle, Task};
 use super::view::PracticeViewProps;
 use crate::controls::{Choice, Segments, Select, TextField};
-use crate::lesson::goal;
+use crate::lesson::goal_card::{GoalCard, checklist, help};
 use crate::prose;
 
 /// Choices whose labels are longer than this together go into a menu.
@@ -33,41 +33,36 @@ pub fn ChallengeCard(props: &PracticeViewProps) -> Html {
     } else {
         button("Show me", move || solving.with_console(PracticeHandle::solve))
     };
-    let can_retry = page.has_acted && !(page.is_over() && props.is_embedded());
-    let second = can_retry.then(|| button("Try again", move || restarting.restart()));
-    let hint = (!page.is_over()).then(|| button("Hint", move || hinting.hint()));
+    let help = help(page, Callback::from(move |_| hinting.hint()), Callback::from(move |_| restarting.restart()));
+    // At the end, a widget's main button starts again.
+    let help = if page.is_over() && props.is_embedded() { Html::default() } else { help };
+    // The checks are above the picture, where they play their tests.
+    let goal = GoalPage { checks: Vec::new(), ..page.clone() };
+    let explanation = attempt.explanation().map(|text| prose(&text)).unwrap_or_default();
     let (reseeding, problem) = (handle.clone(), handle.problem());
     let passing = page.checks.iter().filter(|check| check.is_met).count();
     let meter =
         format!("{}{passing} of {} checks pass", if page.is_over() { "Solved: " } else { "" }, page.checks.len());
     html! {
-        <Card {meter} place={(attempt.hints_given(), page.is_over())} button={main} {second} {hint} is_embedded={props.is_embedded()}>
+        <Card {meter} place={(0, page.is_over())} button={main} {help} has_open_goal={!page.is_over()} is_embedded={props.is_embedded()}>
             <button type="button" class="button practice-expand" aria-expanded={is_expanded.to_string()} onclick={toggle}>
                 { if is_expanded { "Back to the picture" } else { "All controls" } }
             </button>
-            <div class="practice-task" aria-live="polite">
-                { goal::task(page) }
-                if let Some(hint) = &page.hint { <div class="goal-hint">{ prose(&hint.text) }</div> }
-                { prose(attempt.explanation().as_ref().unwrap_or(&page.text.text)) }
-                if let Some(test) = attempt.watched().filter(|_| attempt.is_incident()) {
-                    <p class="incident-story"><b>{ "On screen: " }</b>{ &challenge.tests[test].story }</p>
-                }
-                if page.state == GoalState::Shown { <p class="goal-hint">{ page.shown.join(" → ") }</p> }
-            </div>
-            <div class="practice-means">
-                { for challenge.fields.iter().map(|one| field(handle, attempt, one)) }
-                <div class="practice-actions">{ for challenge.actions.iter().map(|one| action(handle, attempt, one)) }</div>
-                if attempt.is_incident() {
-                    <button type="button" class="text-link incident-another" onclick={move |_| reseeding.next_incident()}>{ "Another incident" }</button>
-                }
-                if page.is_over() || page.hint.is_some() { { links(&handle.item().links) } }
-            </div>
+            <GoalCard {goal} {explanation} onpress={onpress(handle.clone())}>
+                <div class="practice-means">{ for challenge.fields.iter().map(|one| field(handle, attempt, one)) }</div>
+            </GoalCard>
+            if let Some(test) = attempt.watched().filter(|_| attempt.is_incident()) {
+                <p class="incident-story"><b>{ "On screen: " }</b>{ &challenge.tests[test].story }</p>
+            }
+            if attempt.is_incident() {
+                <button type="button" class="text-link incident-another" onclick={move |_| reseeding.next_incident()}>{ "Another incident" }</button>
+            }
+            if page.is_over() || page.hint.is_some() { { links(&handle.item().links) } }
             <div class="practice-feedback">
                 if handle.is_waiting() {
                     <div class="step-waiting" role="status"><p>{ "Loading the terminal …" }</p><progress aria-hidden="true" /></div>
                 }
                 if let Some(problem) = problem { <p class="step-problem" role="alert">{ problem }</p> }
-                if let Some(reply) = &page.reply { <div class="goal-reply" role="status">{ prose(&reply.text) }</div> }
             </div>
         </Card>
     }
@@ -94,13 +89,18 @@ fn field(handle: &PracticeHandle, attempt: &Attempt, field: &Field) -> Html {
     html! { <div class={classes!("setting", field.recreates_topic.then_some("recreates"), hinted)}>{ control }</div> }
 }
 
-fn action(handle: &PracticeHandle, attempt: &Attempt, action: &Action) -> Html {
-    let (handle, label) = (handle.clone(), action.label.clone());
-    let class = classes!("button", attempt.page().hints_at(&label).then_some("hinted"));
-    let runs_a_tool = !action.console.is_empty();
-    let press = move |handle: &PracticeHandle| handle.make(Move::Press(&label));
-    let onclick = move |_| if runs_a_tool { handle.with_console(press.clone()) } else { press(&handle) };
-    html! { <button type="button" {class} {onclick}>{ &action.label }</button> }
+/// A press may have to wait for the console, so the handle shows its error.
+fn onpress(handle: PracticeHandle) -> Callback<String, Option<engine::InputError>> {
+    Callback::from(move |id: String| {
+        let runs_a_tool = !handle.item().challenge.as_ref()?.action(&id)?.console.is_empty();
+        let press = move |handle: &PracticeHandle| handle.make(Move::Press(&id));
+        if runs_a_tool {
+            handle.with_console(press);
+        } else {
+            press(&handle);
+        }
+        None
+    })
 }
 
 /// The checklist, with a button over each test's checks that plays the test.
@@ -109,7 +109,7 @@ pub fn checks(handle: &PracticeHandle, attempt: &Attempt) -> Html {
         let handle = handle.clone();
         html! {
             <div class="practice-test">
-                { goal::checklist(&attempt.checks_of(index)) }
+                { checklist(&attempt.checks_of(index)) }
                 <button type="button" title="Watch this test" aria-label={format!("Watch this test: {}", test.story)}
                     aria-current={(attempt.watched() == Some(index)).then_some("true")} onclick={move |_| handle.watch(Some(index))} />
             </div>

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use course::Move;
 use engine::InputError;
-use player::{GoalState, Marks, Player};
+use player::{Marks, Player};
 use practice::{Attempt, Entry, Item, Playback, Prepared, Quiz, Saved, Status};
 use serde::Serialize;
 use yew::{Callback, hook, use_effect_with, use_force_update};
@@ -259,8 +259,8 @@ impl PracticeHandle {
             }
             _ => return,
         };
-        if now.is_over() && !before.is_over() {
-            self.complete(now.state == GoalState::Met);
+        if let Some(is_won) = now.point().filter(|_| !before.is_over()) {
+            self.complete(is_won);
         }
         self.settle(Ok(()));
     }
@@ -322,9 +322,7 @@ impl PracticeHandle {
     pub fn restore(&self, text: &str) {
         let restored = match (&mut *self.0.task.borrow_mut(), Saved::from_json(text)) {
             (Task::Quiz(quiz), _) => quiz.restore(text).map(|()| quiz.result()),
-            (Task::Challenge(attempt), Some(saved)) => attempt
-                .restore(saved)
-                .map(|()| attempt.page().is_over().then(|| attempt.page().state == GoalState::Met)),
+            (Task::Challenge(attempt), Some(saved)) => attempt.restore(saved).map(|()| attempt.page().point()),
             _ => return,
         };
         // The page may have been left during the replay of the winning move.
@@ -364,8 +362,8 @@ impl PracticeHandle {
             _ => return Ok(()),
         };
         self.report(Report::Answered { part: 1, answer: Given::Fields(fields), is_right: page.is_over() });
-        if page.is_over() && !was_solved {
-            self.complete(page.state == GoalState::Met);
+        if let Some(is_won) = page.point().filter(|_| !was_solved) {
+            self.complete(is_won);
         }
         self.show()
     }

@@ -71,7 +71,9 @@ fn figure_section(props: &PracticeViewProps, lesson: &LessonHandle, drawer: &Use
     let on_toggle_play = Callback::from(move |()| playing.toggle_play());
     let panels = item.challenge.as_ref().map(|challenge| challenge.panels.clone());
     let tabs: Rc<[Tab]> = match panels {
-        Some(panels) if is_embedded => panels.into_iter().map(Tab::Panel).collect(),
+        Some(panels) if is_embedded => {
+            panels.into_iter().map(Tab::Panel).chain(item.incident.is_some().then_some(Tab::Inspector)).collect()
+        }
         Some(panels) => {
             let own = panels.into_iter().filter(|panel| *panel != Panel::Terminal).map(Tab::Panel);
             own.chain([Tab::Panel(Panel::Terminal), Tab::Events, Tab::Configs, Tab::Inspector]).collect()

@@ -1,7 +1,7 @@
 //! An exercise in figure text as a lesson, which a [`LessonRunner`] plays.
 
-mod card;
 mod lesson;
+mod page;
 pub(super) mod slides;
 
 use std::cell::RefCell;
@@ -19,7 +19,7 @@ use super::words::set_words;
 use crate::lesson::{Director, GoalState, LessonRunner, Opening, Played, Playing};
 use crate::player::Player;
 use crate::position::Position;
-pub use card::{Card, CardChoice, CardMoves, Feedback};
+pub use page::{AnswerChoice, ExercisePage, Feedback};
 use slides::run_of;
 
 /// An exercise that is ready to be played.

@@ -5,10 +5,11 @@ use engine::InputError;
 use picture::Action;
 use slices::at_once;
 
+use super::attempt::Turn;
 use super::board;
 use super::by_hand;
+use super::card::GoalState;
 use super::detour::Transition;
-use super::goal::{GoalState, Turn};
 use super::runner::LessonRunner;
 use crate::player::Player;
 use crate::position::Position;

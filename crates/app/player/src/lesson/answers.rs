@@ -3,7 +3,7 @@
 use course::Progress;
 use serde::{Deserialize, Serialize};
 
-use super::goal::GoalState;
+use super::card::GoalState;
 use super::journal::Journal;
 use super::opening::Opening;
 use super::runner::LessonRunner;

@@ -6,7 +6,7 @@
 use course::{Prediction, Settings};
 
 use super::binding;
-use super::path::Place;
+use super::place::Place;
 use super::stage::Stage;
 
 #[derive(Clone, Debug, Default)]

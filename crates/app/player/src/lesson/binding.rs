@@ -6,13 +6,11 @@ use audit::Audit;
 use course::goal::satisfies;
 use course::query::{Reading, Run};
 use course::template::replace_names;
-use course::{Callout, Goal, GoalCheck, Settings, Step, Template};
+use course::{Callout, Settings, Step, Template};
 use engine::sorting;
 use engine::{Scenario, Snapshot};
 use moves::variation;
 use picture::{Picture, Tone};
-
-use super::goal::CheckResult;
 
 /// What the names in a text are read from, all at the end of its step.
 pub struct Sources<'a> {
@@ -34,6 +32,13 @@ pub struct Prose {
     pub template: Template,
     /// The color of each `show:` name in the text.
     pub tones: BTreeMap<String, Tone>,
+}
+
+impl Prose {
+    /// Text that is shown as it is, and so needs no Markdown parser. It has no template.
+    pub fn plain(text: impl Into<String>) -> Prose {
+        Prose { text: text.into(), ..Prose::default() }
+    }
 }
 
 /// A step's heading and caption, with their bindings replaced.
@@ -123,20 +128,6 @@ pub trait Bindings {
             }
         }
         unmet
-    }
-
-    /// A line of a goal's checklist, judged by its `needs`.
-    fn check(&self, check: &GoalCheck) -> CheckResult {
-        let mut unbound = Vec::new();
-        let found = self.bind(&check.found, false, &mut unbound);
-        let found = if unbound.is_empty() { found } else { String::new() };
-        CheckResult { text: check.text.clone(), found, is_met: self.unmet(&check.needs).is_empty() }
-    }
-
-    /// The reply to the first of a goal's mistakes that the values show.
-    fn reply(&self, goal: &Goal) -> Option<Prose> {
-        let mistake = goal.mistakes.iter().find(|it| !it.reply.is_empty() && self.unmet(&it.when).is_empty())?;
-        Some(self.prose(&mistake.reply, &mut Vec::new()))
     }
 }
 

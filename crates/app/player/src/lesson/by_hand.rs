@@ -7,7 +7,7 @@ use engine::{Command, sorting};
 use picture::Action;
 use slices::at_once;
 
-use super::path::Place;
+use super::place::Place;
 use super::stage::Stage;
 use crate::offered;
 use crate::player::Player;

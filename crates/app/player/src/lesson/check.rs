@@ -1,5 +1,6 @@
 //! Checks a teacher's file: reads it, plays every step, and reports each problem with its line and a fix.
 
+mod finding;
 mod text;
 
 use course::own::{MISSPELLED_TOPIC, missing_coordinators};
@@ -9,24 +10,18 @@ use engine::sorting::Order;
 use engine::{Command, Event, EventKind, InputError, KafkaError, Time};
 
 use super::figure_text::read_own;
-use super::goal::prove_goal;
 use super::opening::Opening;
 use super::own::Shipped;
+use super::proof::prove_goal;
 use super::runner::{LessonEvent, LessonRunner};
 use super::script::restarts;
 use crate::player::Player;
+use finding::{Finding, finding};
 
 /// Failed commands of one step that are reported.
 const FAILURES_MAX: usize = 3;
 /// How Kafka's errors start that mean a mistake in the command, and not a fault in the cluster.
 const MISTAKES: [&str; 5] = ["UNKNOWN_TOPIC", "TOPIC_ALREADY", "INVALID_PART", "INVALID_REPLICA", "INVALID_CONFIG"];
-
-/// A problem of a step. Its path is relative to that step.
-type Finding = (Severity, InputError);
-
-fn finding(severity: Severity, field: &str, message: impl Into<String>, hint: impl Into<String>) -> Finding {
-    (severity, InputError::new("lesson.step", message).at(field).hint(hint))
-}
 
 /// Reads a file and plays it. `name` is the file's.
 pub fn check_lesson(name: &str, bytes: &[u8], shipped: Shipped<'_>) -> Report {

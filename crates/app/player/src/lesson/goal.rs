@@ -1,105 +1,35 @@
 //! The learner's turn: a goal's state, its hint, and "Show me".
 
-mod attempt;
 mod buttons;
 mod card_settings;
-mod census;
-mod directed;
 mod judging;
-mod made;
-mod proof;
-mod slider;
-mod tries;
 
-use course::{Control, Move};
+use std::rc::Rc;
+
+use course::{Control, Move, Slider};
 use engine::InputError;
 use moves::variation;
 use picture::Action;
 use slices::at_once;
 
+use super::attempt::{Attempt, Turn};
 use super::binding::{Bindings, Prose};
+use super::board;
+use super::card::{GoalPage, GoalState, SliderPage};
 use super::detour::{Signature, Transition, last_entry};
 use super::formats::FORMATS;
+use super::made::{MadeMove, MoveKind};
 use super::stage::Stage;
-use crate::annotations::GoalLine;
 use crate::offered::{hidden_switches, switch_for};
 use crate::player::Player;
 use crate::position::Position;
-pub(super) use attempt::{Attempt, Turn};
-pub use buttons::{GoalButton, GoalButtons};
 use card_settings::{SETTINGS_MAX, drop_spare_settings, gather_switches};
-pub use census::{Census, Odds, census};
-pub use judging::CheckResult;
-pub(super) use judging::is_met;
-use judging::{general_reply, judge};
-pub(super) use made::{MadeMove, MoveKind, difference, in_force};
-pub(super) use proof::{WAIT_MAX, prove_goal};
-pub use slider::SliderPage;
-pub(super) use tries::Tries;
-pub use tries::Try;
+pub(super) use judging::{is_met, judge};
 
 /// Moves of one attempt that are remembered.
 const MOVES_MAX: usize = 200;
-/// From this many lines of checks and controls, a card has room for only one text.
-const CROWDED_FROM: usize = 5;
 /// After this many moves more than the solution has, the card suggests starting over.
 const SPARE_MOVES: usize = 2;
-
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum GoalState {
-    /// It is the learner's turn.
-    #[default]
-    Open,
-    /// "Show me" is playing the solution.
-    Showing,
-    /// The learner has met it.
-    Met,
-    /// The solution has met it.
-    Shown,
-}
-
-/// What a page shows of a goal.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct GoalPage {
-    pub state: GoalState,
-    /// Plain text.
-    pub task: String,
-    pub text: Prose,
-    /// Present once the learner has asked for it.
-    pub hint: Option<Prose>,
-    /// The setting, or the label of the button, that the hint points at in the card.
-    pub hinted: Option<String>,
-    /// Why the last move did not work.
-    pub reply: Option<Prose>,
-    /// In plain text, for a move that has no `reply`.
-    pub general_reply: Option<String>,
-    pub checks: Vec<CheckResult>,
-    /// A turn is under way, so `checks` describes another moment than the picture.
-    pub is_pending: bool,
-    /// Oldest first. They stay over Try again and "Show me".
-    pub tries: Vec<Try>,
-    /// What the moves cost in simulated time. Empty if the goal is about settings.
-    pub clock: String,
-    /// A later move has changed what the terminal's last output describes.
-    pub is_output_stale: bool,
-    /// The moves that "Show me" has made, in plain text.
-    pub shown: Vec<String>,
-    /// The settings to choose from. The picture has no switch for them.
-    pub settings: Vec<Control>,
-    /// Those that a narrow picture hides in a menu, where a learner would not look.
-    pub hidden_settings: Vec<Control>,
-    /// The moves to choose from on a phone.
-    pub buttons: GoalButtons,
-    pub slider: Option<SliderPage>,
-    /// A command line to edit.
-    pub command: Option<String>,
-    /// The run has changed since the goal was set.
-    pub has_acted: bool,
-    /// The learner has given far more commands than the solution, and an early one may have put the goal out of reach.
-    pub is_astray: bool,
-    /// The goal's time is up.
-    pub is_late: bool,
-}
 
 /// The goal of the open step.
 #[derive(Clone, Debug, Default)]
@@ -109,14 +39,12 @@ pub(super) struct OpenGoal {
     hinted: Option<Action>,
     hint: Prose,
     /// The names in its texts that have no value.
-    unbound: Vec<String>,
+    pub unbound: Vec<String>,
     /// The number of commands after the last turn.
     commands: usize,
     /// The turns in which the learner gave commands. Unlike a switch, those cannot be taken back.
     lasting_moves: usize,
     judged: Option<Fingerprint>,
-    /// The last judgment of the learner's moves.
-    line: Option<GoalLine>,
 }
 
 /// Changes when a run has to be judged again.
@@ -140,35 +68,12 @@ impl Fingerprint {
 impl GoalPage {
     /// Shows the attempt and the tries as they are now.
     fn follow(&mut self, stage: &Stage) {
-        let (Some(goal), Some(attempt)) = (stage.written_goal(), &stage.taken.attempt) else { return };
-        let has_commands = goal.moves().any(|made| match made {
-            Move::Press(_) => !is_click(made) && goal.board.is_none(),
-            Move::Type(_) | Move::Wait => goal.within.is_some(),
-            Move::Set(..) => false,
-        });
-        let has_pressed = attempt.moves.iter().any(|made| made.kind == MoveKind::Command);
-        self.clock =
-            if (has_commands || has_pressed) && goal.slider.is_none() { attempt.clock() } else { String::new() };
+        let Some(attempt) = &stage.taken.attempt else { return };
+        self.clock = attempt.clock();
         self.is_output_stale =
             attempt.moves.iter().rfind(|made| made.changes_run()).is_some_and(|made| made.kind != MoveKind::Typed);
         self.tries.clone_from(&stage.opening.journal.tries.all);
-        self.slider.iter_mut().for_each(|slider| slider.follow(stage));
-    }
-
-    /// Whether the hint is shown and points at this setting or button.
-    pub fn hints_at(&self, name: &str) -> bool {
-        self.hint.is_some() && self.hinted.as_deref() == Some(name)
-    }
-
-    /// Whether a reply has to take the place of the text on a phone. The checklist then shows the target.
-    pub fn is_crowded(&self) -> bool {
-        let rows = self.settings.len() + self.hidden_settings.len() + usize::from(!self.buttons.row.is_empty());
-        self.slider.is_some() || (!self.checks.is_empty() && self.checks.len() + 2 * rows >= CROWDED_FROM)
-    }
-
-    /// Whether the explanation is shown.
-    pub fn is_over(&self) -> bool {
-        matches!(self.state, GoalState::Met | GoalState::Shown)
+        self.slider.iter_mut().for_each(|slider| slider.value = value_in_force(&slider.written, stage));
     }
 }
 
@@ -201,8 +106,14 @@ impl OpenGoal {
         }
         page.follow(stage);
         drop_spare_settings(&mut page.settings, SETTINGS_MAX, goal);
-        page.slider = SliderPage::enter(stage, &page.checks);
-        let hint = sources.prose(&goal.hint, &mut unbound);
+        page.slider = goal.slider.clone().map(|written| {
+            let value = value_in_force(&written, stage);
+            SliderPage { written: Rc::new(written), first_value: value.clone(), value }
+        });
+        // An exercise has no Markdown, and no control for a hint to point at.
+        let is_exercise = stage.opening.director.is_some();
+        let hint = if is_exercise { Prose::plain(&goal.hint) } else { sources.prose(&goal.hint, &mut unbound) };
+        page.has_hint = !is_exercise || !goal.hint.is_empty();
         let judged = Fingerprint { position: stage.taken.stop, ..Fingerprint::of(player) };
         if !attempt.is_solved && goal.switches().next().is_some() {
             let [.., narrow] = FORMATS;
@@ -222,7 +133,6 @@ impl OpenGoal {
             commands: judged.commands.count,
             lasting_moves: 0,
             judged: Some(judged),
-            line: None,
         })
     }
 
@@ -237,11 +147,6 @@ impl OpenGoal {
     /// The action whose control is highlighted.
     pub fn hinted(&self) -> Option<&Action> {
         self.hinted.as_ref()
-    }
-
-    /// The judgment of the learner's moves, while the run rests where it was made.
-    pub fn line(&self, player: &Player) -> Option<GoalLine> {
-        self.line.clone().filter(|_| !player.is_playing() && self.judged == Some(Fingerprint::of(player)))
     }
 
     /// Takes up the moves from before a reload. The run has those that changed it, and the others are made again.
@@ -287,7 +192,7 @@ impl OpenGoal {
             _ if is_from_outside => Some(MadeMove::typed()),
             Turn::Act(Action::Focus(_) | Action::Show(..)) => None,
             Turn::Act(Action::Select(_)) if !selects => None,
-            _ => Some(MadeMove::of(&stage.script(), stage.place.step, player, turn)),
+            _ => Some(stage.script().name_turn(stage.place.step, player, turn)),
         };
         self.make_move(stage, player, turn)?;
         if let (Some(made), Some(attempt)) = (made, &mut stage.taken.attempt) {
@@ -300,14 +205,29 @@ impl OpenGoal {
         }
         let only_looks = matches!(turn, Turn::Act(Action::Select(_) | Action::Focus(_) | Action::Show(..)));
         if !only_looks {
-            self.page.has_acted = true;
-            (self.page.reply, self.page.general_reply) = (None, None);
-            self.page.hint = None;
+            self.page.note_move();
             self.hinted = None;
             if self.page.state == GoalState::Showing {
                 self.page.state = GoalState::Open;
                 self.page.shown = Vec::new();
             }
+        }
+        Ok(())
+    }
+
+    /// Makes a move of the learner or of "Show me" in a run that comes from a director.
+    pub async fn direct(&mut self, stage: &mut Stage, player: &mut Player, id: &str) -> Result<(), InputError> {
+        if let (Some(director), Some(step), Some(attempt)) =
+            (&stage.opening.director, stage.place.step, &mut stage.taken.attempt)
+        {
+            let mut ids = &[id.to_owned()][..];
+            if self.page.state == GoalState::Showing {
+                self.page.shown.push(id.to_owned());
+                ids = &self.page.shown[attempt.moves.len()..];
+            }
+            attempt.direct(&**director, step, ids, player).await?;
+            self.judged = None;
+            self.page.note_move();
         }
         Ok(())
     }
@@ -364,10 +284,14 @@ impl OpenGoal {
                 Some(next) => self.show_move(stage, player, next).await,
                 None => {
                     let judgment = judge(stage, &written, player).await;
-                    // The solution gets a point in a slider's chart too.
+                    // The solution is listed with a slider's other values.
                     if let Some(attempt) = stage.taken.attempt.as_ref().filter(|_| written.slider.is_some()) {
                         stage.opening.journal.tries.begin(attempt, &Turn::Wait);
-                        stage.opening.journal.tries.judge(stage.taken.attempt.as_ref(), &judgment);
+                        stage.opening.journal.tries.judge(
+                            stage.taken.attempt.as_ref(),
+                            written.slider.as_ref(),
+                            &judgment,
+                        );
                         self.page.follow(stage);
                     }
                     self.page.checks = judgment.checks;
@@ -385,18 +309,16 @@ impl OpenGoal {
         self.judged = Some(Fingerprint::of(player));
         self.commands = Signature::of(player).count;
         self.page.has_acted |= has_selected || has_waited;
-        stage.opening.journal.tries.judge(stage.taken.attempt.as_ref(), &judgment);
+        stage.opening.journal.tries.judge(stage.taken.attempt.as_ref(), written.slider.as_ref(), &judgment);
         self.page.follow(stage);
-        // A board has its own headline, and is not judged until the learner asks.
-        let is_answered = self.page.has_acted && written.board.is_none();
-        self.line = is_answered.then(|| judgment.line(&written.task));
-        self.page.general_reply = general_reply(&self.page.checks, &judgment.checks).filter(|_| is_answered);
-        self.page.checks = judgment.checks;
-        self.page.is_late = judgment.is_late;
         self.page.is_astray = self.lasting_moves > written.solution.len() + SPARE_MOVES;
-        self.page.reply = judgment.reply.filter(|_| self.page.has_acted);
+        self.page.record(&judgment);
+        if board::is_unchecked(player) {
+            // A placement gets no reply until the learner asks.
+            (self.page.reply, self.page.shortfall) = (None, None);
+        }
         self.page.buttons.update(stage, player).await;
-        if judgment.unmet.is_empty() && self.page.state != GoalState::Shown {
+        if judgment.is_met() && self.page.state != GoalState::Shown {
             self.end(stage, player, GoalState::Met);
         }
     }
@@ -435,8 +357,7 @@ impl OpenGoal {
         // A solution that was replayed has given way to this one.
         attempt.is_solved = false;
         self.judged = Some(Fingerprint::of(player));
-        self.page.state = state;
-        self.page.hint = None;
+        self.page.end(state);
         self.hinted = None;
         stage.taken.start = attempt.start;
         stage.taken.stop = player.runs.position();
@@ -454,13 +375,21 @@ impl OpenGoal {
             Turn::Type(_) | Turn::Wait => None,
         };
         let hinted = written.moves().find_map(action);
-        self.page.hinted = if let Some(Action::Set(name, _)) = &hinted { Some(name.clone()) } else { None };
-        self.page.hint = Some(self.hint.clone());
-        self.page.reply = None;
+        let setting = if let Some(Action::Set(name, _)) = &hinted { Some(name.clone()) } else { None };
+        self.page.give_hint(std::slice::from_ref(&self.hint), setting);
         self.hinted = hinted;
     }
 }
 
 fn is_click(made: Move<'_>) -> bool {
     matches!(made, Move::Press(name) if views::Press::CLICK.begins(name))
+}
+
+/// A slider's value in the run on screen.
+fn value_in_force(slider: &Slider, stage: &Stage) -> Option<String> {
+    let Some(name) = &slider.setting else {
+        let mut moves = stage.taken.attempt.as_ref()?.moves.iter().rev();
+        return moves.find_map(|made| slider.value_in(&made.written)).map(str::to_owned);
+    };
+    stage.settings.get(name).or_else(|| variation::current(&stage.settings.apply(stage.scenario()).ok()?, name))
 }

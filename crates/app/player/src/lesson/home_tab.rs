@@ -1,6 +1,6 @@
 //! A sandbox as a tab of the home page, where it plays one event when it opens and after every switch.
 
-use engine::{Duration, InputError, Scenario, Time};
+use engine::{InputError, Scenario, Time};
 use picture::Action;
 
 use super::opening::Opening;
@@ -12,15 +12,6 @@ use crate::replay::EarlierRuns;
 
 /// The setting that has a stepper.
 const PARTITIONS: &str = "partitions";
-
-/// The part of a sandbox's run that its tab plays.
-#[derive(Debug, PartialEq, Eq)]
-pub(super) struct Highlight {
-    pub from: Time,
-    pub until: Time,
-    /// The longest that it may play when the tab opens.
-    pub display_max: Duration,
-}
 
 /// What a tab adds to the runner of its sandbox.
 #[derive(Debug)]

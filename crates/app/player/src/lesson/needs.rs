@@ -6,19 +6,10 @@ use views::View;
 
 use super::board::view_of;
 use super::opening::Opening;
-use super::path::Place;
-use super::runner::LessonRunner;
+use super::place::Place;
+use super::runner::{Deferred, LessonRunner};
 use super::script::uses_console;
 use crate::player::Player;
-
-/// A move that waits for the console, or for the view of a goal.
-#[derive(Clone, Copy, Debug)]
-pub(super) enum Deferred {
-    /// The step's button was pressed.
-    Advance,
-    /// A place was asked for, with its goal solved or open.
-    Enter(Place, bool),
-}
 
 impl Opening {
     /// The views that its act names up to the step that it opens on. The runner draws them to bind the text.

@@ -11,7 +11,7 @@ use views::View;
 
 use super::director::Director;
 use super::journal::Journal;
-use super::path::Place;
+use super::place::Place;
 use super::sandbox::Sandbox;
 use super::script::Script;
 use super::verdicts::Verdicts;

@@ -9,9 +9,9 @@ use engine::{InputError, Scenario, Time, limits};
 use slices::at_once;
 use views::View;
 
-use super::goal::WAIT_MAX;
 use super::layers;
 use super::opening::Opening;
+use super::proof::WAIT_MAX;
 use super::runner::LessonRunner;
 use super::script::{self, new_player};
 use crate::player::Player;

@@ -7,8 +7,10 @@ use course::{Settings, Step};
 use engine::InputError;
 
 use super::binding::shown_names;
-use super::goal::{GoalState, MadeMove, MoveKind, difference, in_force, is_met};
+use super::card::GoalState;
+use super::goal::is_met;
 use super::journal::{Journal, OwnSolution};
+use super::made::{MadeMove, MoveKind, difference, in_force};
 use super::opening::Opening;
 use super::runner::LessonRunner;
 use crate::player::Player;

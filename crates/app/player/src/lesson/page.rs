@@ -8,8 +8,8 @@ use picture::Tone;
 
 use super::asking::is_settled;
 use super::binding::Prose;
+use super::card::{GoalPage, GoalState};
 use super::detour::Transition;
-use super::goal::{GoalPage, GoalState};
 use super::runner::LessonRunner;
 use super::shown_config::shown_config;
 use super::stage::Stage;
@@ -127,7 +127,7 @@ impl LessonRunner {
         page
     }
 
-    /// The headings and captions that the learner has read on the way here, the latest first.
+    /// The headings and captions that the learner has read on the way here, in order.
     pub fn earlier_texts(&self) -> Vec<(&str, &Prose)> {
         let (here, path) = (self.stage.place, self.stage.path().places());
         self.text.earlier(&|place| path.contains(&place) && (place < here || place == here && self.questions.is_asking))

@@ -9,9 +9,9 @@ use picture::{Picture, Size, check};
 use slices::at_once;
 
 use super::binding::shown_names;
-use super::goal::prove_goal;
 use super::opening::Opening;
 use super::page::Page;
+use super::proof::prove_goal;
 use super::runner::LessonRunner;
 use super::script::uses_console;
 use super::text::bound_to;

@@ -14,9 +14,8 @@ use super::binding;
 use super::detour::{Detour, Transition};
 use super::goal::OpenGoal;
 use super::journal::Journal;
-use super::needs::Deferred;
 use super::opening::Opening;
-use super::path::Place;
+use super::place::Place;
 use super::sandbox::set_the_scene;
 use super::script::{self, Script, Taken};
 use super::stage::Stage;
@@ -40,6 +39,15 @@ pub enum LessonEvent {
         /// The correct answer.
         verdict: Verdict,
     },
+}
+
+/// A move that waits for the console, or for the view of a goal.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Deferred {
+    /// The step's button was pressed.
+    Advance,
+    /// A place was asked for, with its goal solved or open.
+    Enter(Place, bool),
 }
 
 /// An open lesson. It drives a [`Player`] that its caller owns, and may replace that player's runs.
@@ -103,7 +111,7 @@ impl LessonRunner {
         let written = runner.stage.written_view(&player);
         runner.stage.opening.view.take_if(|view| *view == written && saved.is_some());
         runner.update_for_place(&mut player, taken, true).await;
-        set_the_scene(&runner.stage.opening, &mut player).await;
+        set_the_scene(runner.stage.opening.sandbox, &mut player).await;
         if let Some((commands, moment)) = saved {
             runner.restore(&mut player, &given, &commands, moment)?;
         }

@@ -1,19 +1,20 @@
 //! The runs to play with on the home page, and in a widget that names only their view.
 
-use std::collections::BTreeMap;
-use std::rc::Rc;
+use engine::{Duration, Time};
+use views::View;
 
-use course::{Lesson, Settings};
-use engine::{Duration, InputError, Scenario, Time};
-use slices::at_once;
-use views::{Subject, View};
-
-use super::home_tab::Highlight;
-use super::opening::Opening;
-use super::runner::LessonRunner;
 use crate::pacing::PaceMode;
 use crate::player::Player;
 use crate::position::Position;
+
+/// The part of a sandbox's run that its tab plays.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) struct Highlight {
+    pub from: Time,
+    pub until: Time,
+    /// The longest that it may play when the tab opens.
+    pub display_max: Duration,
+}
 
 /// A run without steps and without an end. Its scenario sets the scene.
 #[derive(Debug, PartialEq, Eq)]
@@ -26,7 +27,7 @@ pub struct Sandbox {
     /// The settings that its picture has switches for.
     pub switches: &'static [&'static str],
     /// Otherwise it rests until the first press.
-    runs_by_itself: bool,
+    pub(super) runs_by_itself: bool,
     /// Otherwise it opens at the scenario's `duration`.
     opens_at_highlight: bool,
     pub(super) highlight: Highlight,
@@ -90,63 +91,11 @@ impl Sandbox {
     pub fn of_view(id: &str) -> Option<&'static Sandbox> {
         Sandbox::ALL.into_iter().find(|sandbox| sandbox.view.id() == id)
     }
-
-    /// What a [`LessonRunner`] opens, given the scenario that [`Sandbox::scenario`] names.
-    pub fn opening(&'static self, scenario: Scenario) -> Opening {
-        let owned = |name: &&str| (*name).to_owned();
-        let mut lesson = Lesson::around(self.scenario);
-        lesson.title = self.title.to_owned();
-        lesson.acts[0].view = Some(self.view.id().to_owned());
-        lesson.acts[0].layers = Some(self.layers.iter().map(owned).collect());
-        let mut scenarios = BTreeMap::new();
-        scenarios.insert(self.scenario.to_owned(), scenario);
-        Opening {
-            sandbox: Some(self),
-            has_reset: true,
-            adjustable: Some(self.switches.iter().chain(&["commands"]).map(owned).collect()),
-            ..Opening::new(Rc::new(lesson), scenarios)
-        }
-    }
-}
-
-impl LessonRunner {
-    /// Plays a sandbox that runs by itself, unless the user prefers reduced motion.
-    pub fn start_sandbox(&mut self, player: &mut Player) {
-        let is_motion_reduced = player.viewport().is_motion_reduced;
-        if self.stage.opening.sandbox.is_some_and(|sandbox| sandbox.runs_by_itself) && !is_motion_reduced {
-            player.play();
-        }
-    }
-
-    /// Returns to a sandbox's first picture under these settings, paused.
-    ///
-    /// # Errors
-    /// If the settings do not fit the scenario.
-    pub fn reset_sandbox(&mut self, player: &mut Player, settings: Settings) -> Result<(), InputError> {
-        at_once(self.replay_to(player, self.stage.place, settings))?;
-        player.set_subject(Subject { options: views::Options::default(), ..player.subject().clone() });
-        at_once(set_the_scene(&self.stage.opening, player));
-        Ok(())
-    }
-
-    /// The Reset button in a picture. A paused sandbox stays paused.
-    pub(super) fn press_reset(&mut self, player: &mut Player) -> Result<(), InputError> {
-        if self.stage.opening.sandbox.is_none() {
-            self.reset(player);
-            return Ok(());
-        }
-        let was_playing = player.is_playing();
-        self.reset_sandbox(player, self.stage.opening.settings.clone())?;
-        if was_playing {
-            self.start_sandbox(player);
-        }
-        Ok(())
-    }
 }
 
 /// Takes the new run of a sandbox to its first picture.
-pub(super) async fn set_the_scene(opening: &Opening, player: &mut Player) {
-    if let Some(sandbox) = opening.sandbox {
+pub(super) async fn set_the_scene(sandbox: Option<&Sandbox>, player: &mut Player) {
+    if let Some(sandbox) = sandbox {
         let end = player.timeline(0).horizon();
         let first = Position::after(if sandbox.opens_at_highlight { sandbox.highlight.from } else { end });
         player.runs.go_in_slices(first, None).await;

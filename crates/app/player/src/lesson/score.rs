@@ -3,8 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::asking;
-use super::goal::GoalState;
-use super::path::Place;
+use super::place::Place;
 use super::runner::LessonRunner;
 
 /// What has become of one point.
@@ -138,10 +137,7 @@ impl Point {
                 _ => (here >= self.place).then_some(false),
             };
         }
-        match runner.goal.as_ref().filter(|_| here == self.place).map(|goal| goal.page().state) {
-            Some(GoalState::Met) => Some(true),
-            Some(GoalState::Showing | GoalState::Shown) => Some(false),
-            Some(GoalState::Open) | None => (here > self.place).then_some(false),
-        }
+        let goal = runner.goal.as_ref().filter(|_| here == self.place);
+        goal.and_then(|goal| goal.page().point()).or((here > self.place).then_some(false))
     }
 }

@@ -1,5 +1,8 @@
 //! What the steps of an act do to a player, and where each of them ends.
 
+mod own_solutions;
+mod solving;
+
 use std::collections::BTreeSet;
 
 use course::condition::{EVENTS_SEEN_MAX, kind_of};
@@ -11,8 +14,8 @@ use moves::variation::{self, Added};
 use slices::{pause, pause_at_entry};
 use views::View;
 
+use super::attempt::Attempt;
 use super::director::Director;
-use super::goal::Attempt;
 use super::journal::OwnSolution;
 use crate::animation::Rehearsal;
 use crate::player::Player;

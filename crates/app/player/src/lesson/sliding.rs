@@ -4,7 +4,7 @@ use course::Move;
 use engine::InputError;
 use picture::Action;
 
-use super::goal::GoalState;
+use super::card::GoalState;
 use super::runner::LessonRunner;
 use crate::player::Player;
 
@@ -30,7 +30,7 @@ impl LessonRunner {
         self.press(player, &written)
     }
 
-    /// Judges the try that is still playing, so that it gets its point in the chart.
+    /// Judges the try that is still playing, so that it is listed with its result.
     fn finish_try(&mut self, player: &mut Player) {
         let is_showing = self.goal.as_ref().is_some_and(|goal| goal.page().state == GoalState::Showing);
         let Some(end) = self.stage.taken.attempt.as_ref().map(|it| it.end).filter(|_| !is_showing) else { return };

@@ -11,7 +11,8 @@ use slices::pause;
 use super::binding::Sources;
 use super::detour::Detour;
 use super::opening::Opening;
-use super::path::{Path, Place};
+use super::path::Path;
+use super::place::Place;
 use super::script::{Script, Taken};
 use crate::player::Player;
 use crate::position::Position;
@@ -84,7 +85,8 @@ impl Stage {
         let control = self.lesson().control(name).filter(|_| name.starts_with("choice."));
         let title = |value: &str| {
             let choice = control?.choices.iter().find(|choice| choice.value == value)?;
-            Some(format!("{} = {}", control?.label, choice.label()))
+            // A label may be a noun or the start of a sentence.
+            Some(format!("{} “{}”", control?.label, choice.label()))
         };
         let before = variation::current(player.timeline(0).scenario(), name).and_then(|before| title(&before));
         EarlierRuns { titles: before.zip(title(value)).map(Into::into), ..player.before_setting() }

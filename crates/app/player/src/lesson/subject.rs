@@ -5,12 +5,13 @@ use picture::{Action, ControlKind, Picture};
 use views::{BoardState, Headline, KeyStyles, Options, Subject, View};
 
 use super::board;
+use super::card::GoalPage;
 use super::formats::FORMATS;
-use super::goal::{GoalPage, OpenGoal};
+use super::goal::OpenGoal;
 use super::runner::LessonRunner;
 use super::script::Script;
 use super::stage::Stage;
-use crate::annotations::{Annotations, GoalLine};
+use crate::annotations::Annotations;
 use crate::offered::switch_for;
 use crate::player::Player;
 
@@ -201,12 +202,12 @@ impl LessonRunner {
         let is_true = self.has_ended(player) && self.mismatches(player).is_empty();
         let names = |controls: &[Control]| controls.iter().map(|control| control.setting.clone()).collect();
         let is_directed = self.stage.opening.director.is_some();
-        let goal_line = self.goal.as_ref().filter(|_| !is_directed).and_then(|goal| goal.line(player));
         Annotations {
             buttons: self.step().and_then(|step| step.buttons.as_ref()).or(self.act().buttons.as_ref()).cloned(),
             is_read_only: is_directed,
-            is_goal_unmet: self.has_open_goal() || matches!(goal_line, Some(GoalLine::Unmet(_))),
-            goal_line,
+            is_goal_unmet: self.has_open_goal()
+                || self.goal.as_ref().is_some_and(|goal| goal.page().shortfall.is_some()),
+            examines_clients: self.stage.opening.symptom.is_some(),
             in_card: self.card().map(|card| names(&card.settings)).unwrap_or_default(),
             in_phone_card: self.card().map(|card| names(&card.hidden_settings)).unwrap_or_default(),
             hinted: self.goal.as_ref().and_then(|goal| goal.hinted().cloned()),

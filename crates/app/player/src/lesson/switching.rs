@@ -6,8 +6,8 @@ use moves::variation;
 use picture::Action;
 use slices::at_once;
 
+use super::attempt::Turn;
 use super::by_hand;
-use super::goal::Turn;
 use super::runner::LessonRunner;
 use crate::conflicts::refuse_conflict;
 use crate::player::Player;

@@ -4,8 +4,8 @@ use course::Settings;
 use views::View;
 
 use super::binding::{self, Bindings, BoundText, Prose};
-use super::goal::{GoalPage, GoalState};
-use super::path::Place;
+use super::card::{GoalPage, GoalState};
+use super::place::Place;
 use super::stage::Stage;
 use crate::player::Player;
 use crate::position::Position;
@@ -30,9 +30,9 @@ impl StepText {
         }
     }
 
-    /// The headings and captions of the places that `is_wanted` accepts, the latest first.
+    /// The headings and captions of the places that `is_wanted` accepts, in order.
     pub fn earlier(&self, is_wanted: &dyn Fn(Place) -> bool) -> Vec<(&str, &Prose)> {
-        let wanted = self.earlier.iter().rev().filter(|(place, ..)| is_wanted(*place));
+        let wanted = self.earlier.iter().filter(|(place, ..)| is_wanted(*place));
         wanted.map(|(_, heading, caption)| (heading.as_str(), caption)).collect()
     }
 

@@ -7,7 +7,6 @@ use picture::{Action, Control, Picture, Shape, Tone};
 use run_stats::RunStats;
 
 use super::divergence::recreates_topic;
-use crate::annotations::GoalLine;
 use crate::conflicts::LINKED_CONFIGS;
 
 /// Harmed records that are named. The others are counted.
@@ -53,7 +52,6 @@ impl PreviousResult {
         let headline = picture.facts.get("outcome.headline").unwrap_or(&picture.summary);
         let sentence = picture.item("outcome").and_then(|item| item.label.as_deref());
         let detail = sentence.and_then(|sentence| sentence.strip_prefix(headline.as_str())?.strip_prefix(". "));
-        let detail = if GoalLine::has_moved_headline(picture) { sentence } else { detail };
         let [before, mut now] = named.unwrap_or_else(|| titles(earlier, later));
         if recreates_topic(earlier, later) && !now.is_empty() {
             now.push_str(", in a recreated topic");

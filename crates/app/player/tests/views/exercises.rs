@@ -5,8 +5,8 @@ use std::rc::Rc;
 use course::{Answer, Severity};
 use figure::exercise::{Move, Task};
 use picture::{Picture, Shape, Size};
-use player::figures::{self, Card, ExerciseLesson, Still};
-use player::{Answers, GoalState, LessonRunner, Player, Scorecard};
+use player::figures::{self, ExerciseLesson, ExercisePage, Still};
+use player::{Answers, GoalState, LessonRunner, Player, Prose, Reply, Scorecard};
 use slices::{Slices, at_once};
 
 const SIZE: Size = Size::new(640.0, 400.0);
@@ -33,7 +33,9 @@ impl Learner {
 
     /// Goes on from the stored answers, and expects the same card and score.
     fn reload(&mut self) {
-        let summary = |card: Card| (card.id, card.is_asking, card.choices, card.goal, card.made, card.switches);
+        let summary = |card: ExercisePage| {
+            (card.id, card.is_asking, card.choices, card.goal.map(|goal| (goal.state, goal.shown)), card.switches)
+        };
         let before = (summary(self.watch()), self.score());
         let Some(answers) = Answers::of(&self.runner, &self.player, self.scorecard.update(&self.runner), None) else {
             return;
@@ -48,37 +50,38 @@ impl Learner {
     }
 
     /// Waits until the picture rests.
-    fn watch(&mut self) -> Card {
+    fn watch(&mut self) -> ExercisePage {
         for _ in 0..2_000 {
             self.runner.settle(&mut self.player);
             self.scorecard.update(&self.runner);
             if !self.player.is_playing() {
-                return self.lesson.card(&self.runner, &self.player);
+                return self.lesson.page(&self.runner, &self.player);
             }
             self.player.tick(100_000);
         }
         panic!("it never rests");
     }
 
-    fn next(&mut self) -> Card {
+    fn next(&mut self) -> ExercisePage {
         self.runner.advance(&mut self.player);
         self.watch()
     }
 
-    fn answer(&mut self, choice: &str) -> Card {
+    fn answer(&mut self, choice: &str) -> ExercisePage {
         let id = self.watch().id;
         self.runner.answer(&mut self.player, &id, Some(Answer::choice(choice)));
         self.next()
     }
 
-    fn make(&mut self, made: Move) -> Result<Card, String> {
+    fn make(&mut self, made: Move) -> Result<ExercisePage, String> {
         at_once(self.lesson.make(&mut self.runner, &mut self.player, made)).map_err(|error| error.message)?;
         Ok(self.watch())
     }
 
-    fn press(&mut self, subject: &str, label: &str) -> Result<Card, String> {
-        let row = self.watch().moves.into_iter().find(|row| row.subject == subject).expect("it has a row");
-        self.make(row.moves.iter().find(|(_, own)| own == label).expect("it has a button").0)
+    fn press(&mut self, subject: &str, label: &str) -> Result<ExercisePage, String> {
+        let buttons = self.watch().goal.expect("it is a goal").buttons.row;
+        let button = buttons.iter().find(|it| it.target == subject && it.label == label).expect("it has a button");
+        self.make(Move::from_id(&button.id).expect("it is a move"))
     }
 
     fn score(&mut self) -> (usize, usize) {
@@ -123,7 +126,7 @@ fn a_learner_can_win_every_point() {
                 }
                 Task::Goal { solution, offers, .. } => {
                     assert!(offers.is_empty() || offers.len() >= solution.len() + 2, "{text}");
-                    let states = Vec::from_iter(solution.iter().map(|made| learner.make(*made).unwrap().goal));
+                    let states = Vec::from_iter(solution.iter().map(|made| learner.make(*made).unwrap().goal_state()));
                     assert_eq!(states.last(), Some(&Some(GoalState::Met)), "{text}");
                 }
             }
@@ -138,19 +141,23 @@ fn a_learner_can_win_every_point() {
 #[test]
 fn a_goal_judges_the_run_and_not_the_moves() {
     let mut learner = Learner::new(examples()[0]);
-    let rows = learner.watch().moves;
-    let labels = |row: usize| Vec::from_iter(rows[row].moves.iter().map(|(_, label)| label));
+    let buttons = learner.watch().goal.unwrap().buttons.row;
+    let rows = Vec::from_iter(buttons.chunk_by(|one, next| one.target == next.target));
+    let labels = |row: usize| Vec::from_iter(rows[row].iter().map(|button| &button.label));
     assert_eq!(labels(0), labels(1), "the leader has the same buttons as a follower");
-    assert_eq!(learner.press("Broker 1", "Kill").unwrap().feedback.verdict, "Not solved yet.");
+    assert!(learner.press("Broker 1", "Kill").unwrap().goal.unwrap().shortfall.is_some());
     assert!(learner.press("Broker 1", "Kill").unwrap_err().contains("no effect"));
     learner.runner.hint(&mut learner.player);
-    assert_eq!(learner.watch().feedback.detail, "Followers copy quickly.");
+    assert_eq!(
+        learner.watch().goal.unwrap().current_reply(),
+        Some(Reply::Hint(Prose::plain("Followers copy quickly.")))
+    );
     learner.runner.try_again(&mut learner.player);
     let send = ("Producer p", "Send b to orders");
     for (subject, label) in [send, ("Broker 3", "Pause fetching"), ("Broker 2", "Pause fetching"), send] {
-        assert_eq!(learner.press(subject, label).unwrap().goal, Some(GoalState::Open));
+        assert_eq!(learner.press(subject, label).unwrap().goal_state(), Some(GoalState::Open));
     }
-    assert_eq!(learner.press("Broker 1", "Kill").unwrap().goal, Some(GoalState::Met));
+    assert_eq!(learner.press("Broker 1", "Kill").unwrap().goal_state(), Some(GoalState::Met));
     assert_eq!(learner.score(), (1, 1));
 }
 
@@ -159,7 +166,10 @@ fn show_me_plays_the_solution_and_wins_nothing() {
     for (text, moves, switches) in [(examples()[0], 4, vec![]), (examples()[1], 0, vec![1])] {
         let mut learner = Learner::new(text);
         let card = learner.next();
-        assert_eq!((card.goal, card.made.len(), card.switches), (Some(GoalState::Shown), moves, switches));
+        assert_eq!(
+            (card.goal_state(), card.goal.unwrap().shown.len(), card.switches),
+            (Some(GoalState::Shown), moves, switches)
+        );
         assert_eq!(learner.score(), (0, 1));
     }
 }
@@ -313,7 +323,7 @@ fn a_switch_pauses_while_it_simulates() {
 #[test]
 fn a_topic_is_offered_only_more_partitions_than_it_has() {
     let text = "group\ntopic orders partitions=2\ngroup A,B,C\ngoal \"Give C work.\"\norders grow 3\nexpect idle=0";
-    let labels = Learner::new(text).watch().moves.into_iter().flat_map(|row| row.moves).map(|(_, label)| label);
+    let labels = Learner::new(text).watch().goal.unwrap().buttons.row.into_iter().map(|button| button.label);
     let grows = Vec::from_iter(labels.filter(|label| label.starts_with("Grow")));
     assert_eq!(grows, [3, 4, 5].map(|count| format!("Grow to {count} partitions")));
 }
@@ -335,7 +345,7 @@ fn a_reload_at_any_point_keeps_the_card_and_the_score() {
         D leave
         expect members=2"#,
     );
-    let moves: [fn(&mut Learner) -> Card; 8] = [
+    let moves: [fn(&mut Learner) -> ExercisePage; 8] = [
         |learner| learner.answer("2"),
         Learner::next,
         |learner| learner.make(Move::Switch(0, 1)).unwrap(),
@@ -349,5 +359,5 @@ fn a_reload_at_any_point_keeps_the_card_and_the_score() {
         make(&mut learner);
         learner.reload();
     }
-    assert_eq!((learner.watch().goal, learner.score()), (Some(GoalState::Shown), (2, 4)));
+    assert_eq!((learner.watch().goal_state(), learner.score()), (Some(GoalState::Shown), (2, 4)));
 }

@@ -93,6 +93,11 @@ impl Learner {
         self.rest()
     }
 
+    fn assert_headline_is_the_views(&mut self) {
+        let picture = self.player.picture(LAPTOP).expect("the view draws");
+        assert_eq!(self.headline(), picture.facts["outcome.headline"]);
+    }
+
     fn headline(&mut self) -> String {
         let picture = self.player.picture(LAPTOP).expect("the view draws");
         let mut parts = picture.item("outcome").expect("it has an outcome line").parts.iter();
@@ -150,15 +155,14 @@ fn the_difference_is_named_if_a_later_step_may_be_false() {
 #[test]
 fn tries_and_a_solved_run_outlast_a_reload() {
     let mut learner = Learner::new(FILE);
-    assert_eq!(learner.rest().goal.unwrap().clock, "Actions take up to 15 s.");
     learner.make("wait");
-    assert_eq!(learner.make("wait").clock, "Actions take up to 15 s. Used: 30 s.");
+    learner.make("wait");
     learner.runner.try_again(&mut learner.player);
     learner.make("producer.linger.ms=10");
     learner.make("kill@broker:1");
     let goal = learner.reload().goal.unwrap();
-    let rows: Vec<_> = goal.tries.iter().map(|it| (&*it.cost, &*it.result, it.moves.len())).collect();
-    assert_eq!((goal.state, rows), (GoalState::Met, vec![("30 s", "broker 1", 2), ("15 s", "Solved", 2)]));
+    let rows: Vec<_> = goal.tries.iter().map(|it| (&*it.result, it.moves.len())).collect();
+    assert_eq!((goal.state, rows), (GoalState::Met, vec![("broker 1", 2), ("Solved", 2)]));
     assert!(learner.make("producer.linger.ms=20").tries[2].is_met, "a try after the goal is met is judged");
     assert!(learner.opening.resume("{").is_err());
 }
@@ -176,10 +180,23 @@ fn the_previous_result_keeps_the_headline_that_its_detail_refers_to() {
     let (runner, player) = at_step("key-to-partition", "separate");
     let mut learner = Learner { opening: opening("key-to-partition"), runner, player };
     learner.make("partitions=10");
-    learner.headline();
+    let headline = learner.headline();
     learner.make("partitions=7");
-    let detail = learner.player.previous_result().unwrap().detail.clone();
-    assert!(detail.starts_with("Key shop-55 went to partition 4"), "{detail}");
+    assert_eq!(learner.player.previous_result().unwrap().headline, headline);
+}
+
+#[test]
+fn the_time_is_shown_only_under_a_deadline() {
+    assert_eq!(Learner::new(FILE).make("wait").clock, None);
+    let goal = Learner::new(&FILE.replace("play =", "within = '40 s'\nplay =")).make("wait");
+    assert_eq!(goal.clock.unwrap(), "Time left: 25 s. Each move takes 15 s.");
+}
+
+#[test]
+fn a_try_sets_its_target_apart_unless_the_verb_takes_it() {
+    assert_eq!(Learner::new(FILE).make("kill@broker:2").tries[0].label, "Kill broker 2");
+    let sent = Learner::new(FILE).make("send@producer:shop").tries.remove(0).label;
+    assert!(sent.ends_with(" (shop)"), "{sent}");
 }
 
 #[test]
@@ -192,23 +209,23 @@ fn a_shown_solution_keeps_the_controls_and_is_not_the_learners_after_a_reload() 
 }
 
 #[test]
-fn the_reply_and_the_headline_follow_the_unmet_check() {
+fn only_the_reply_names_the_unmet_check() {
     let mut learner = Learner::new(FILE);
     let goal = learner.make("wait");
-    assert_eq!(goal.general_reply.as_deref(), Some("Still to do: “Broker 2 leads” (so far: broker 1)."));
-    assert_eq!(learner.headline(), "Still to do: “Broker 2 leads” (so far: broker 1)");
+    assert!(goal.shortfall.unwrap().contains(&goal.checks[0].text));
+    learner.assert_headline_is_the_views();
     for format in FORMATS {
         assert_eq!(check::flaws(&learner.player.picture(format.size).unwrap(), &[]), []);
     }
     assert!(learner.make("kill@broker:1").is_output_stale);
-    assert!(learner.headline().starts_with("Solved"));
+    learner.assert_headline_is_the_views();
 }
 
 #[test]
 fn wait_is_offered_whatever_the_solution_and_checks_are_pending_during_its_turn() {
     let mut learner = Learner::new(&FILE.replace("solution = [", "solution = ['wait', "));
     let goal = learner.rest().goal.unwrap();
-    assert!(goal.buttons.can_wait && !goal.is_pending);
+    assert!(goal.buttons.row[0].id == "wait" && !goal.is_pending);
     assert_eq!(goal.buttons, Learner::new(FILE).rest().goal.unwrap().buttons);
     learner.runner.press(&mut learner.player, &goal.buttons.row[0].id).unwrap();
     assert!(learner.runner.page(&learner.player).goal.unwrap().is_pending);
@@ -247,7 +264,7 @@ fn a_setting_in_the_card_has_no_other_control() {
 }
 
 #[test]
-fn a_solved_goal_says_so_in_green_whatever_the_view_warns_of() {
+fn a_solved_goal_leaves_the_headline_to_the_view() {
     for (slug, step) in [("min-isr", "guarded"), ("poll-timeout", "relapse")] {
         let (runner, player) = at_step(slug, step);
         let solution = runner.step().unwrap().goal.clone().unwrap().solution;
@@ -255,9 +272,6 @@ fn a_solved_goal_says_so_in_green_whatever_the_view_warns_of() {
         for written in &solution {
             learner.make(written);
         }
-        let picture = learner.player.picture(LAPTOP).unwrap();
-        let picture::Shape::Text(headline) = &picture.item("outcome").unwrap().parts[2].shape else { panic!("{slug}") };
-        assert!(headline.content().starts_with("Solved") && !headline.content().contains("crash"), "{headline:?}");
-        assert_eq!(headline.spans[0].color.0, picture::Tone::Good, "{slug}");
+        learner.assert_headline_is_the_views();
     }
 }

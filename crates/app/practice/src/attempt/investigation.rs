@@ -14,16 +14,18 @@ impl Attempt {
     }
 
     /// In an incident, a test's headline is what its first failing check has found, or else its first check.
+    /// The limit on changes is a rule of the game, and is left to the card.
     pub(super) fn headed(&self, playback: Playback, test: usize) -> Playback {
-        let checks = self.checks_of(test);
-        let check = checks.iter().find(|check| !check.is_met).or(checks.first());
+        let (challenge, results) = (self.challenge(), &self.page().checks);
+        let is_measured = |check| challenge.test_of(check) == Some(test) && !check.needs.contains_key(CHANGES);
+        let measured = challenge.goal.checks.iter().zip(results).filter(|(check, _)| is_measured(*check));
+        let check = measured.map(|(_, result)| result).min_by_key(|result| result.is_met);
         let Some(check) = check.filter(|_| self.is_incident()) else { return playback };
-        let fails_elsewhere = check.is_met && !self.is_solved();
         playback.with_symptom(Symptom {
             title: if test == 0 { "Replay of the incident" } else { "Another test of the system" }.to_owned(),
             end: Time(self.system.span(&self.challenge().tests[test]).1.0),
-            result: if fails_elsewhere { "Passed, but another test fails" } else { &check.found }.to_owned(),
-            is_cured: self.is_solved(),
+            result: check.found.clone(),
+            is_cured: check.is_met,
         })
     }
 

@@ -56,7 +56,7 @@ impl Attempt {
         }
         let mut restored = Attempt { pressed, ..self.clone() };
         restored.page.shown = shown;
-        restored.judge(system, Scene::System)?;
+        restored.judge(system, Scene::System, "")?;
         restored.scene = restored.opening_scene();
         *self = restored;
         Ok(())

@@ -29,7 +29,7 @@ pub struct System {
     pub commands: Vec<Scripted>,
     /// How many moves have given commands.
     pub interventions: usize,
-    /// The label of the button that was the last move, if one was.
+    /// The id of the button that was the last move, if one was.
     pub last_button: String,
 }
 
@@ -89,7 +89,7 @@ impl System {
         });
         terminal.terminal.copy_transcript(&system.terminal);
         typed?;
-        Ok(System { last_button: action.label.clone(), ..self.with_commands(&system, self.now, action.wait)? })
+        Ok(System { last_button: action.id.clone(), ..self.with_commands(&system, self.now, action.wait)? })
     }
 
     /// Adds a player's commands to the script, the first of them at `at`.

@@ -78,7 +78,7 @@ fn c1_the_second_group_decides_the_count() {
 
 #[test]
 fn c2_racks_need_a_reassignment() {
-    check("C2", "----", &[("a=a; b=b; c=c", "----"), ("a=x; b=y; c=z; Generate a plan and execute it", "++++")]);
+    check("C2", "----", &[("a=a; b=b; c=c", "----"), ("a=x; b=y; c=z; generate-a-plan-and-execute-it", "++++")]);
 }
 
 #[test]
@@ -96,10 +96,10 @@ fn c3_every_config_is_needed() {
 #[test]
 fn c4_segments_have_to_roll() {
     let cases = [
-        ("topic=logins; value=43200000; Set this config", "+-"),
-        ("topic=logins; value=60000; Set this config", "+-"),
-        ("config=segment.ms; value=3600000; Set this config", "+-"),
-        ("topic=logins; config=segment.ms; value=3600000; Set this config", "++"),
+        ("topic=logins; value=43200000; set-this-config", "+-"),
+        ("topic=logins; value=60000; set-this-config", "+-"),
+        ("config=segment.ms; value=3600000; set-this-config", "+-"),
+        ("topic=logins; config=segment.ms; value=3600000; set-this-config", "++"),
     ];
     check("C4", "+-", &cases);
 }
@@ -107,23 +107,23 @@ fn c4_segments_have_to_roll() {
 #[test]
 fn c5_only_a_migration_in_the_right_order_is_safe() {
     let cases = [
-        ("Grow events to 12", "+-+-"),
-        ("acl=events; Create events.v2 with 12; Start a copier; Switch the producer; Switch the consumer", "++-+"),
-        ("Create events.v2 with 12; Start a copier; Switch the producer", "++--"),
-        ("acl=events.v2; Create events.v2 with 12; Start a copier; Switch the consumer; Switch the producer", "+++-"),
+        ("grow-events-to-12", "+-+-"),
+        ("acl=events; create-events-v2-with-12; start-a-copier; switch-the-producer; switch-the-consumer", "++-+"),
+        ("create-events-v2-with-12; start-a-copier; switch-the-producer", "++--"),
+        ("acl=events.v2; create-events-v2-with-12; start-a-copier; switch-the-consumer; switch-the-producer", "+++-"),
     ];
     check("C5", "-++-", &cases);
     let grown =
-        after(&Attempt::new(item("C5")).expect("it is valid"), "Grow events to 12; acl=events.v2").expect("moves");
+        after(&Attempt::new(item("C5")).expect("it is valid"), "grow-events-to-12; acl=events.v2").expect("moves");
     assert_eq!(fact(&grown, "outcome.severity"), "warning");
 }
 
 #[test]
 fn c6_the_throttle_has_to_fit_and_to_go() {
     let cases = [
-        ("Execute the move; Wait an hour; Run --verify", "+-+"),
-        ("throttle=50; Execute the move; Run --verify; Wait an hour; Wait an hour; Wait an hour", "++-"),
-        ("throttle=48; Execute the move; Wait an hour; Wait an hour; Wait an hour; Run --verify", "+++"),
+        ("execute-the-move; wait-an-hour; run-verify", "+-+"),
+        ("throttle=50; execute-the-move; run-verify; wait-an-hour; wait-an-hour; wait-an-hour", "++-"),
+        ("throttle=48; execute-the-move; wait-an-hour; wait-an-hour; wait-an-hour; run-verify", "+++"),
     ];
     check("C6", "--+", &cases);
 }
@@ -137,12 +137,12 @@ fn c7_follower_fetching_needs_both_sides() {
 #[test]
 fn c8_each_fault_has_its_own_fix() {
     let cases = [
-        ("transactions=on; partitioner=fnv1a_random; Compact balances", "+----"),
+        ("transactions=on; partitioner=fnv1a_random; compact-balances", "+----"),
         ("id=shard; partitioner=murmur2; block=1000; intake=slowed", "--+-+"),
         ("block=5000", "-----"),
         ("intake=slowed", "-----"),
         (
-            "transactions=on; id=shard; isolation=read_uncommitted; partitioner=murmur2; serializer=json; block=1000; intake=slowed; Compact balances; Rebuild balances",
+            "transactions=on; id=shard; isolation=read_uncommitted; partitioner=murmur2; serializer=json; block=1000; intake=slowed; compact-balances; rebuild-balances",
             "-+-++",
         ),
     ];
@@ -192,8 +192,8 @@ fn a_refused_change_leaves_the_attempt_as_it_was() {
         ("C9", "block=2 MiB", "a time such as"),
         ("C9", "memory=2 GiB", "from 16384 to 1073741824 bytes"),
         ("C3", "acks=2", "Choose one of the listed values."),
-        ("C5", "Create events.v2 with 12", "already exists"),
-        ("C5", "Grow events to 12", "TopicAuthorizationException"),
+        ("C5", "create-events-v2-with-12", "already exists"),
+        ("C5", "grow-events-to-12", "TopicAuthorizationException"),
     ] {
         let mut attempt = Attempt::new(item(id)).expect(id);
         attempt.show_solution(&mut terminal()).expect(id);
@@ -291,7 +291,7 @@ fn saved_moves_come_back_and_a_shown_solution_stays_shown() {
         attempt.restore(Saved::from_json(text).unwrap()).map(|()| attempt.page().clone())
     };
     assert!(start.save().is_none() && Saved::from_json("{").is_none());
-    let mut attempt = after(&start, "a=x; b=y; c=z; Generate a plan and execute it").unwrap();
+    let mut attempt = after(&start, "a=x; b=y; c=z; generate-a-plan-and-execute-it").unwrap();
     assert_eq!(restored(&attempt.save().unwrap()).as_ref(), Ok(attempt.page()));
     assert!(restored(&attempt.save().unwrap().replace("\"a\":", "\"gone\":")).is_err());
     attempt.show_solution(&mut terminal()).unwrap();

@@ -27,7 +27,7 @@ fn wins(start: &Attempt, moves: &str) -> bool {
 
 /// Every other value of every field, and every button.
 fn single_moves(start: &Attempt) -> Vec<String> {
-    let mut moves = Vec::from_iter(start.challenge().actions.iter().map(|action| action.label.clone()));
+    let mut moves = Vec::from_iter(start.challenge().actions.iter().map(|action| action.id.clone()));
     for field in &start.challenge().fields {
         let others = field.choices.iter().filter(|choice| choice.0 != field.value);
         moves.extend(others.map(|choice| format!("{}={}", field.id, choice.0)));
@@ -197,6 +197,23 @@ fn a_fix_returns_to_the_incident_and_clears_what_the_tools_printed() {
     assert_eq!(player.terminal.transcript().len(), 1);
     attempt.replay_with("min", "2", &mut runner, &mut player).unwrap();
     assert_eq!((attempt.is_solved(), attempt.watched(), player.terminal.transcript().len()), (true, Some(0), 0));
+}
+
+#[test]
+fn each_wrong_move_gets_a_reply_of_its_own_and_a_headline_about_kafka() {
+    for incident in ["I1", "I2", "I3", "I4"].map(|id| item(id).challenge.clone().unwrap()) {
+        assert!(incident.fields.iter().all(|field| !field.effect.is_empty()));
+        assert!(incident.actions.iter().all(|action| !action.effect.is_empty()));
+    }
+    let start = causes("I1").remove(1);
+    let replies = ["refresh=5000", "linger=0", "linger=0; refresh=5000"]
+        .map(|moves| after(&start, moves).unwrap().page().reply.clone().unwrap());
+    assert!(replies[0] != replies[1] && replies[0] == replies[2]);
+    let overdone = after(&start, "linger=0; refresh=5000; serializer=int64").unwrap();
+    let picture = show(&overdone.playback().unwrap()).1.picture(FORMATS[0].size).unwrap();
+    assert!(!overdone.is_solved());
+    assert_eq!(picture.facts["outcome.headline"], overdone.page().checks[0].found);
+    assert!(picture.item("producer:checkout").unwrap().menu.is_empty(), "a click only examines a client");
 }
 
 #[test]

@@ -68,9 +68,10 @@ fn without_name(value: &str, as_client: InputError) -> InputError {
     let meant = variation::SWITCHES
         .iter()
         .find_map(|switch| Some((switch.name, switch.values.iter().find(|(known, _)| is_meant(known))?.0)));
+    let clients: Vec<&str> = partitioner::clients().iter().map(|client| client.id).collect();
     match meant {
         Some((name, known)) => wrong("compare", value, "a comparison").hint(format!("Write \"{name}={known}\".")),
-        None if as_client.hint.starts_with("Did") => as_client,
+        None if suggest::nearest(value, &clients).is_some() => as_client,
         None => {
             let hint = format!("{} To compare another setting, write NAME=VALUE.", as_client.hint);
             as_client.hint(hint)

@@ -1,9 +1,12 @@
 //! Producers and readers in the inspector. Messages between them and the brokers are in the file above.
 
 use engine::Snapshot;
-use engine::event::Decision;
+use engine::event::{Decision, Event, NodeId};
 use engine::snapshot::{ClientProcess, PositionSnapshot, ProducerSnapshot};
+use moves::actions::Starts;
+use player::event_filter::{KindGroup, concerns, is_notable};
 use presentation::panels::inspector::buffer;
+use presentation::panels::log::sentence;
 use yew::{Html, html};
 
 use super::{facts, groups, items, shares, text};
@@ -11,8 +14,25 @@ use crate::panels::key_chip;
 use crate::panels::strip::client_name;
 use crate::session::Session;
 
+/// How many of a client's errors are listed.
+const ERRORS_MAX: usize = 3;
+/// How many of the latest events are searched for them.
+const SEARCHED_MAX: u64 = 20_000;
+
+fn starts(player: &player::Player, side: usize) -> Starts {
+    Starts::new(player.timeline(side).scenario(), player.timeline(side).commands())
+}
+
+/// A client's latest errors and warnings, as the event log words them.
+fn errors(session: &Session, side: usize, client: &NodeId) -> Html {
+    let is_own = |event: &Event| KindGroup::Errors.holds(event) && is_notable(event) && concerns(event, client);
+    let (first, snapshot) = (session.event_count(side).saturating_sub(SEARCHED_MAX), session.snapshot(side));
+    let line = |event: &Event| format!("{}: {}", units::clock(event.moment.time.0, 1), sentence(event, &snapshot));
+    items(&Vec::from_iter(session.recent_from(side, first, ERRORS_MAX, &is_own).iter().map(line)), "none")
+}
+
 /// A producer: what it knows, holds and was given.
-pub(super) fn producer(session: &Session, snapshot: &Snapshot, name: &str) -> Option<Html> {
+pub(super) fn producer(session: &Session, side: usize, snapshot: &Snapshot, name: &str) -> Option<Html> {
     let found: &ProducerSnapshot = snapshot.producers.iter().rev().find(|known| &*known.name == name)?;
     let client = partitioner::client(&found.client);
     let knows = found
@@ -40,9 +60,12 @@ pub(super) fn producer(session: &Session, snapshot: &Snapshot, name: &str) -> Op
     });
     let now = session.read(player::Player::now);
     let configs: Vec<String> = found.configs.iter().map(|(name, value)| format!("{name}={value}")).collect();
-    let mut rows = identity(found);
+    let workload = session.read(|player| starts(player, side).last_workload(name, player.timeline(side).moment()));
+    let mut rows = vec![("client", text(client_name(&found.client))), ("configs", items(&configs, "the defaults"))];
+    rows.extend(workload.and_then(|workload| workload.key_encoding).map(|encoding| ("key serializer", text(encoding))));
+    rows.push(("latest errors", errors(session, side, &NodeId::Producer { name: found.name.clone() })));
+    rows.extend(identity(found));
     rows.extend([
-        ("client", text(client_name(&found.client))),
         ("library", text(client.map_or("unknown", |client| client.library))),
         ("state", text(format!("{:?}", found.state).to_uppercase())),
         (
@@ -68,7 +91,6 @@ pub(super) fn producer(session: &Session, snapshot: &Snapshot, name: &str) -> Op
             "blocked calls",
             items(&found.calls.iter().map(|call| buffer::waits(&found.client, call, now)).collect::<Vec<_>>(), "none"),
         ),
-        ("config overrides", items(&configs, "none")),
     ]);
     Some(facts(text(format!("Producer {name}")), rows))
 }
@@ -108,7 +130,7 @@ fn held(found: &ProducerSnapshot) -> Vec<String> {
 }
 
 /// A reader or a member: where it stands and from where it reads.
-pub(super) fn consumer(snapshot: &Snapshot, name: &str) -> Option<Html> {
+pub(super) fn consumer(session: &Session, side: usize, snapshot: &Snapshot, name: &str) -> Option<Html> {
     if let Some(member) = snapshot.share_consumers.iter().find(|known| &*known.name == name) {
         return Some(shares::member(snapshot, member));
     }
@@ -120,11 +142,18 @@ pub(super) fn consumer(snapshot: &Snapshot, name: &str) -> Option<Html> {
     let positions: Vec<String> = reader.positions.iter().map(position).collect();
     let state = match (&reader.error, reader.is_paused) {
         (Some(error), _) => format!("failed with {error}"),
+        _ if reader.process == ClientProcess::Crashed => "crashed".to_owned(),
+        _ if reader.process == ClientProcess::Frozen => "frozen".to_owned(),
         (None, true) => "not polling".to_owned(),
         (None, false) => "polling".to_owned(),
     };
     let (near, far) = reader.read_bytes;
-    let mut rows = vec![("state", text(state))];
+    let spec = session.read(|player| starts(player, side).consumer(name, player.timeline(side).moment()));
+    let configs: Vec<String> =
+        spec.iter().flat_map(|spec| &spec.configs).map(|(name, value)| format!("{name}={value}")).collect();
+    let errors = errors(session, side, &NodeId::Consumer { name: reader.name.clone() });
+    let mut rows =
+        vec![("state", text(state)), ("latest errors", errors), ("configs", items(&configs, "the defaults"))];
     rows.extend(groups::membership(snapshot, reader));
     rows.extend([
         ("isolation.level", text(if reader.is_read_committed { "read_committed" } else { "read_uncommitted" })),

@@ -18,9 +18,10 @@ pub fn of(exercise: &Exercise) -> Lesson {
                 lesson.predictions.push(prediction(id.clone(), choices, *answer));
                 Step { ask: Some(id.clone()), ..step(id, false) }
             }
-            Task::Goal { solution, .. } => {
+            Task::Goal { solution, hint, .. } => {
                 let solution = solution.iter().map(|made| made.id()).collect();
-                Step { goal: Some(Goal { task: section.text.clone(), solution, ..Goal::default() }), ..step(id, true) }
+                let (task, hint) = (section.text.clone(), hint.clone().unwrap_or_default());
+                Step { goal: Some(Goal { task, hint, solution, ..Goal::default() }), ..step(id, true) }
             }
         });
     }

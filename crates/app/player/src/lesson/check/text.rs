@@ -1,10 +1,10 @@
 //! Checks the text of a played step: its bindings, its claims and its links.
 
-use course::{Step, markdown, query::state, suggest};
+use course::{Severity, Step, markdown, query::state, suggest};
 use engine::Snapshot;
 use picture::Picture;
 
-use super::{Finding, Severity, finding};
+use super::finding::{Finding, finding};
 use crate::lesson::formats::FORMATS;
 use crate::lesson::runner::LessonRunner;
 use crate::player::Player;

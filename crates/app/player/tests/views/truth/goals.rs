@@ -40,7 +40,6 @@ impl Learner {
     /// Makes a move, and reads the page once it has played.
     fn make(&mut self, action: &Action) -> Option<Breach> {
         let Learner { runner, player, chosen } = self;
-        let was_open = runner.page(player).goal?.state == GoalState::Open;
         runner.perform(player, action).ok()?;
         runner.settle(player);
         while player.is_animating() {
@@ -54,7 +53,7 @@ impl Learner {
             let current = variation::current(player.timeline(0).scenario(), name);
             chosen.extend(current.filter(|_| is_config && !value.is_empty()).map(|it| (name.clone(), it)));
         }
-        self.reset_setting().or_else(|| self.disagreement(was_open))
+        self.reset_setting().or_else(|| self.disagreement())
     }
 
     fn reset_setting(&self) -> Option<Breach> {
@@ -63,17 +62,14 @@ impl Learner {
         Some(("setting silently reset", name.clone()))
     }
 
-    /// A goal stays met while the learner tries other moves, so only the move that met it must not be denied.
-    fn disagreement(&mut self, was_open: bool) -> Option<Breach> {
+    /// The headline never quotes the card, and is not green while the card finds fault.
+    fn disagreement(&mut self) -> Option<Breach> {
         let goal = self.runner.page(&self.player).goal.filter(|goal| goal.has_acted)?;
         let picture = self.player.picture(LAPTOP)?;
         let line = texts(picture.item("outcome")?).next()?.content();
-        let disagrees = if goal.state == GoalState::Open || goal.checks.iter().any(|check| !check.is_met) {
-            line.starts_with("Solved") || picture.tone_of("outcome") == Some(Tone::Good)
-        } else {
-            let denies = ["Not yet", "Not solved", "The goal is not met"].iter().any(|words| line.starts_with(words));
-            denies && was_open
-        };
+        let is_unmet = goal.state == GoalState::Open || goal.checks.iter().any(|check| !check.is_met);
+        let quotes_card = goal.shortfall.iter().chain([&goal.task]).any(|words| line.contains(words));
+        let disagrees = quotes_card || (is_unmet && picture.tone_of("outcome") == Some(Tone::Good));
         disagrees.then_some(("headline disagrees with the goal", line))
     }
 }

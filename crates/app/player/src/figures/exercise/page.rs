@@ -4,27 +4,22 @@ use course::Answer;
 use figure::exercise::{Move, Offer, Reason, Task};
 
 use super::{ExerciseLesson, lesson};
-use crate::lesson::{GoalPage, GoalState, LessonRunner};
+use crate::lesson::{GoalButton, GoalPage, GoalState, LessonRunner};
 use crate::player::Player;
 
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Card {
+pub struct ExercisePage {
     /// Of the step, and of its prediction.
     pub id: String,
     /// From 1.
     pub number: usize,
     pub count: usize,
     pub text: String,
-    pub choices: Vec<CardChoice>,
+    pub choices: Vec<AnswerChoice>,
     pub is_asking: bool,
     pub hides_picture: bool,
     pub feedback: Feedback,
-    pub goal: Option<GoalState>,
-    pub has_hint: bool,
-    pub moves: Vec<CardMoves>,
-    /// The actions of this try, or of "Show me".
-    pub made: Vec<String>,
-    pub can_try_again: bool,
+    pub goal: Option<GoalPage>,
     /// The index of each switch's value.
     pub switches: Vec<usize>,
     pub can_switch: bool,
@@ -33,20 +28,14 @@ pub struct Card {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct CardChoice {
+pub struct AnswerChoice {
     pub text: String,
     pub is_chosen: bool,
     /// `None` until the run has shown it.
     pub is_right: Option<bool>,
 }
 
-/// The moves of one thing, with their labels.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct CardMoves {
-    pub subject: String,
-    pub moves: Vec<(Move, String)>,
-}
-
+/// What is said about an answer.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Feedback {
     /// Such as "Right."
@@ -57,12 +46,12 @@ pub struct Feedback {
 
 impl ExerciseLesson {
     /// What to show now.
-    pub fn card(&self, runner: &LessonRunner, player: &Player) -> Card {
+    pub fn page(&self, runner: &LessonRunner, player: &Player) -> ExercisePage {
         let (exercise, page) = (self.exercise(), runner.page(player));
         let is_asking = page.question.is_some();
         let index = lesson::section_of(&exercise, page.number - usize::from(!is_asking)).unwrap_or(0);
         let section = &exercise.sections[index];
-        let mut card = Card {
+        let mut shown = ExercisePage {
             id: lesson::id_of(index),
             number: index + 1,
             count: exercise.sections.len(),
@@ -70,38 +59,41 @@ impl ExerciseLesson {
             is_asking,
             switches: section.choices.clone(),
             can_switch: exercise.figure.points() == 0,
-            ..Card::default()
+            ..ExercisePage::default()
         };
         match (&section.task, &page.goal) {
             (Task::Ask { choices, answer, reason, hides_scene }, _) => {
-                card.hides_picture = is_asking && *hides_scene;
-                card.ask(runner, choices, *answer, reason);
+                shown.hides_picture = is_asking && *hides_scene;
+                shown.ask(runner, choices, *answer, reason);
             }
-            (Task::Goal { hint, offers, .. }, Some(goal)) => {
-                card.offer(offers, &Vec::from_iter(runner.moves().filter_map(Move::from_id)));
-                card.judge(goal, hint.as_deref());
+            (Task::Goal { offers, .. }, Some(goal)) => {
+                shown.offer(goal.clone(), offers, &Vec::from_iter(runner.moves().filter_map(Move::from_id)));
             }
             _ => {}
         }
-        if page.has_undone && card.feedback.is_good.is_none() && !card.can_try_again {
+        if page.has_undone && shown.feedback.is_good.is_none() && runner.moves().next().is_none() {
             let note = "This continues from the author's solution, which differs from yours.";
-            card.feedback.detail = format!("{} {note}", card.feedback.detail).trim_start().to_owned();
+            shown.feedback.detail = format!("{} {note}", shown.feedback.detail).trim_start().to_owned();
         }
-        card
+        shown
     }
 }
 
-impl Card {
+impl ExercisePage {
     /// Whether this is the last step, and its question or goal is no longer open.
     pub fn is_finished(&self) -> bool {
-        self.number == self.count && !self.is_asking && self.goal != Some(GoalState::Open)
+        self.number == self.count && !self.is_asking && self.goal_state() != Some(GoalState::Open)
+    }
+
+    pub fn goal_state(&self) -> Option<GoalState> {
+        self.goal.as_ref().map(|goal| goal.state)
     }
 
     fn ask(&mut self, runner: &LessonRunner, choices: &[String], answer: usize, Reason { fact, cause }: &Reason) {
         let (progress, slug) = (runner.progress(), &runner.lesson().slug);
         let (given, is_over) =
             (progress.answered(slug, &self.id), !self.is_asking && progress.is_complete(slug, &self.id));
-        self.choices.extend(choices.iter().enumerate().map(|(index, text)| CardChoice {
+        self.choices.extend(choices.iter().enumerate().map(|(index, text)| AnswerChoice {
             text: text.clone(),
             is_chosen: given == Some(&Answer::choice(text)),
             is_right: is_over.then_some(index == answer),
@@ -113,45 +105,31 @@ impl Card {
             None => fact.clone(),
         };
         self.feedback = match given {
-            _ if self.is_asking => neutral("", "Choose an answer."),
-            _ if !is_over => neutral("", "Watch what happens."),
-            None => neutral("", &detail),
+            _ if self.is_asking => neutral("Choose an answer."),
+            _ if !is_over => neutral("Watch what happens."),
+            None => neutral(&detail),
             Some(_) if self.choices[answer].is_chosen => Feedback { verdict: "Right.", is_good: Some(true), detail },
             Some(_) => Feedback { verdict: "Not quite.", is_good: Some(false), detail },
         };
     }
 
-    fn offer(&mut self, offers: &[Offer], made: &[Move]) {
+    /// Adds the exercise's moves to its goal's card.
+    fn offer(&mut self, mut goal: GoalPage, offers: &[Offer], made: &[Move]) {
+        let is_open = goal.state == GoalState::Open;
         for (index, Offer { subject, label, .. }) in offers.iter().enumerate() {
-            let button = (Move::Act(index), label.clone());
-            match self.moves.last_mut().filter(|row| row.subject == *subject) {
-                Some(row) => row.moves.push(button),
-                None => self.moves.push(CardMoves { subject: subject.clone(), moves: vec![button] }),
-            }
+            let button = GoalButton::new(&Move::Act(index).id(), label, subject);
+            goal.buttons.row.push(GoalButton { is_possible: is_open, ..button });
         }
+        goal.buttons.is_complete = true;
         let pressed =
             made.iter().filter_map(|made| if let Move::Act(index) = made { offers.get(*index) } else { None });
-        self.made = pressed.map(|offer| format!("{}: {}", offer.subject, offer.label)).collect();
+        goal.shown = pressed.map(|offer| format!("{}: {}", offer.subject, offer.label)).collect();
         (self.switches, self.can_switch) = (Move::switched(&self.switches, made), true);
-        self.can_try_again = !made.is_empty();
-    }
-
-    fn judge(&mut self, goal: &GoalPage, hint: Option<&str>) {
-        (self.goal, self.has_hint) = (Some(goal.state), hint.is_some() && goal.state == GoalState::Open);
-        self.is_pending = goal.state == GoalState::Open && goal.is_pending && self.can_try_again;
-        self.feedback = match (goal.state, hint.filter(|_| goal.hint.is_some())) {
-            (GoalState::Met, _) => Feedback { is_good: Some(true), ..neutral("Goal met.", "") },
-            (GoalState::Showing | GoalState::Shown, _) => neutral("One solution.", ""),
-            (_, Some(hint)) => neutral("Hint:", hint),
-            _ if self.is_pending => neutral("", "Watch what happens."),
-            _ if self.can_try_again && self.moves.is_empty() => neutral("Not solved yet.", "Try another setting."),
-            _ if self.can_try_again => neutral("Not solved yet.", "Make another move, or try again."),
-            _ if self.moves.is_empty() => neutral("Your turn.", "Change a setting."),
-            _ => neutral("Your turn.", "Make your moves with the buttons."),
-        };
+        self.is_pending = is_open && goal.is_pending && !made.is_empty();
+        self.goal = Some(goal);
     }
 }
 
-fn neutral(verdict: &'static str, detail: &str) -> Feedback {
-    Feedback { verdict, is_good: None, detail: detail.to_owned() }
+fn neutral(detail: &str) -> Feedback {
+    Feedback { detail: detail.to_owned(), ..Feedback::default() }
 }

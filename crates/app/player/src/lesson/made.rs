@@ -1,18 +1,13 @@
 //! A move that was made toward a goal, and the words for it.
 
-use course::Move;
+use course::{Lesson, Move, Slider};
 use moves::actions::Verb;
 use moves::variation;
 use picture::Action;
 use serde::{Deserialize, Serialize};
 use views::{Press, Subject};
 
-use super::attempt::Turn;
-use super::buttons::button;
-use crate::lesson::formats::FORMATS;
-use crate::lesson::script::Script;
-use crate::offered::{Offered, offered};
-use crate::player::Player;
+use crate::offered::Offered;
 
 /// The past tense and the participle of the verbs that take their target as an object.
 const VERBS: [(Verb, &str, &str); 13] = [
@@ -59,27 +54,6 @@ pub struct MadeMove {
 }
 
 impl MadeMove {
-    /// Names a turn that is about to be made.
-    pub fn of(script: &Script<'_>, index: Option<usize>, player: &Player, turn: &Turn) -> MadeMove {
-        let action = match turn {
-            Turn::Wait => return MadeMove::quoted(MoveKind::Time, "wait", "Wait"),
-            Turn::Type(_) => return MadeMove::typed(),
-            Turn::Act(Action::Set(name, value)) => return MadeMove::setting(script, index, name, value),
-            Turn::Act(action) => action,
-        };
-        let mut offers = offered(&player.sketch(player.runs.position(), FORMATS[0].size));
-        if offers.iter().all(|offer| offer.action != *action) {
-            // The card's moves are not all in the picture on screen.
-            offers = slices::at_once(script.offers(index, player));
-        }
-        match (offers.iter().rfind(|offer| offer.action == *action), kind_of(action)) {
-            (Some(offer), _) => MadeMove::pressed(offer, &offers, player.subject()),
-            (None, MoveKind::Command) => MadeMove::typed(),
-            (None, MoveKind::Time) => MadeMove::quoted(MoveKind::Time, "wait", "Wait"),
-            (None, kind) => MadeMove::quoted(kind, "", "Select"),
-        }
-    }
-
     pub fn typed() -> MadeMove {
         MadeMove::quoted(MoveKind::Typed, "$", "Command")
     }
@@ -89,28 +63,26 @@ impl MadeMove {
         // A click on a board is no name for its move, because it depends on the tile that is held.
         let is_second_tap = |it: &Offered| matches!(it.action, Action::Board(_)) && Press::CLICK.begins(it.id.verb);
         let offer = offers.iter().rfind(|it| it.action == offer.action && !is_second_tap(it)).unwrap_or(offer);
-        let button = button(offer, offers, subject);
-        let label = format!("{} {}", button.label, button.target);
-        let quoted = MadeMove::quoted(kind_of(&offer.action), &button.id, label.trim_end());
-        let object = offer.id.target.as_deref().and_then(|target| target.split_once(':')).map(|target| match target {
-            ("consumer" | "producer", name) => subject.label(name).to_owned(),
-            (kind, name) => format!("{kind} {name}"),
-        });
-        match VERBS.iter().find(|(verb, ..)| verb.id() == offer.id.verb).zip(object) {
-            Some(((_, past, participle), object)) => {
-                MadeMove { deed: format!("{past} {object}"), state: format!("{object} is {participle}"), ..quoted }
-            }
-            None => quoted,
+        let (id, (words, target)) = (offer.id.to_string(), words_and_target(offer, offers, subject));
+        let labelled = |label: &str| MadeMove::quoted(kind_of(&offer.action), &id, label);
+        match VERBS.iter().find(|(verb, ..)| verb.id() == offer.id.verb).zip(target_name(offer, subject)) {
+            Some(((_, past, participle), object)) => MadeMove {
+                deed: format!("{past} {object}"),
+                state: format!("{object} is {participle}"),
+                ..labelled(format!("{words} {target}").trim_end())
+            },
+            None if target.is_empty() => labelled(&words),
+            None => labelled(&format!("{words} ({target})")),
         }
     }
 
-    fn setting(script: &Script<'_>, index: Option<usize>, name: &str, value: &str) -> MadeMove {
+    pub fn setting(lesson: &Lesson, slider: Option<&Slider>, name: &str, value: &str) -> MadeMove {
         let kind = if name == views::QUERY { MoveKind::Choice } else { MoveKind::Setting };
         let written = format!("{name}={value}");
-        let slider = script.slider(index).filter(|slider| slider.controls(name));
+        let slider = slider.filter(|slider| slider.controls(name));
         let stop = slider.and_then(|it| Some((it.label(), it.stops[it.index_of(value)?].label.as_str())));
         let amount = with_unit(name, value);
-        let choice = script.lesson.control(name).map(|control| {
+        let choice = lesson.control(name).map(|control| {
             let choice = control.choices.iter().find(|choice| choice.value == value);
             (control.label.as_str(), choice.map_or(amount.as_str(), |choice| choice.label()))
         });
@@ -143,6 +115,27 @@ impl MadeMove {
     }
 }
 
+/// What a move acts on, such as "A" or "broker 1".
+fn target_name(offer: &Offered, subject: &Subject) -> Option<String> {
+    Some(match offer.target()? {
+        ("consumer" | "producer", name) => subject.label(name).to_owned(),
+        ("partition", name) => name.to_owned(),
+        (kind, name) => format!("{kind} {name}"),
+    })
+}
+
+/// What to call a move away from its place in the picture. The target is empty if the words say enough.
+pub fn words_and_target(offer: &Offered, offers: &[Offered], subject: &Subject) -> (String, String) {
+    // A button may say "Send fare" where the menu only says "Send".
+    let same = offers.iter().filter(|other| other.action == offer.action && other.id.verb == offer.id.verb);
+    let words = same.map(|other| &other.words).max_by_key(|words| words.len()).unwrap_or(&offer.words);
+    let has_rival = offers.iter().any(|other| other.words == *words && other.action != offer.action);
+    let is_on_process = matches!(offer.target(), Some(("consumer" | "producer" | "broker", _)));
+    // A countdown needs no target, and a move on a board names its own.
+    let needs_target = (has_rival || is_on_process) && !matches!(offer.action, Action::Skip(_) | Action::Board(_));
+    (words.clone(), target_name(offer, subject).filter(|_| needs_target).unwrap_or_default())
+}
+
 /// A time or a size as a picture's stepper shows it. Other values stay as they are.
 fn with_unit(name: &str, value: &str) -> String {
     let is_size = name.ends_with(".memory") || name.ends_with(".bytes") || name.ends_with("batch.size");
@@ -153,7 +146,7 @@ fn with_unit(name: &str, value: &str) -> String {
     }
 }
 
-fn kind_of(action: &Action) -> MoveKind {
+pub fn kind_of(action: &Action) -> MoveKind {
     match action {
         Action::Run(_) | Action::Insert(_) => MoveKind::Command,
         Action::Skip(_) | Action::Seek(..) => MoveKind::Time,
@@ -171,16 +164,12 @@ pub fn in_force(moves: &[MadeMove]) -> Vec<&MadeMove> {
 
 /// The last moves in a few words, such as "Send × 3, Kill broker 1".
 pub fn summary(moves: &[&MadeMove]) -> String {
-    last_labels(moves, 2 * NAMED_MAX)
-}
-
-fn last_labels(moves: &[&MadeMove], most: usize) -> String {
     let counted = |same: &[&MadeMove]| match same.len() {
         1 => same[0].label.clone(),
         count => format!("{} × {count}", same[0].label),
     };
     let labels: Vec<String> = moves.chunk_by(|one, next| one.label == next.label).map(counted).collect();
-    let skipped = labels.len().saturating_sub(most);
+    let skipped = labels.len().saturating_sub(2 * NAMED_MAX);
     format!("{}{}", if skipped > 0 { "… " } else { "" }, labels[skipped..].join(", "))
 }
 
@@ -202,7 +191,7 @@ pub fn difference(own: &[MadeMove], written: &[MadeMove], lead: &str) -> String 
         (Some(deeds), None) if has_words => format!("You also {deeds}. {lead}, that is left out."),
         (None, Some(states)) if has_words => format!("You needed fewer moves. {lead}, {states} as well."),
         _ => {
-            format!("Your moves differed. The lesson uses these: {}.", last_labels(&in_force(written), 2 * NAMED_MAX))
+            format!("Your moves differed. The lesson uses these: {}.", summary(&in_force(written)))
         }
     }
 }

@@ -5,13 +5,13 @@ use engine::{Duration, InputError};
 use picture::{Action, ControlKind, Picture};
 use slices::at_once;
 
-use super::Turn;
-use super::judging::judge;
-use crate::lesson::binding::Bindings;
-use crate::lesson::board;
-use crate::lesson::formats::{FORMATS, PHONE_WITH_LONG_TEXT};
-use crate::lesson::runner::LessonRunner;
-use crate::lesson::script::new_player;
+use super::attempt::Turn;
+use super::binding::Bindings;
+use super::board;
+use super::formats::{FORMATS, PHONE_WITH_LONG_TEXT};
+use super::goal::judge;
+use super::runner::LessonRunner;
+use super::script::new_player;
 use crate::offered::{find_move, offered, switch_for};
 use crate::player::Player;
 
@@ -29,7 +29,7 @@ fn flaw(field: &str, message: String, hint: &str) -> InputError {
 }
 
 /// What is wrong with a goal that has just been set. The paths are relative to its step.
-pub(in crate::lesson) fn prove_goal(runner: &LessonRunner, player: &Player, look: Look<'_>) -> Vec<InputError> {
+pub(super) fn prove_goal(runner: &LessonRunner, player: &Player, look: Look<'_>) -> Vec<InputError> {
     let (Some(goal), Some(open)) = (runner.stage.written_goal(), &runner.goal) else { return Vec::new() };
     if let Some(flaw) = board::flaw(player) {
         return vec![flaw];
@@ -98,7 +98,7 @@ fn wait_out(mut runner: LessonRunner, goal: &Goal, player: &mut Player) -> Optio
             continue;
         }
         let judgment = at_once(judge(&runner.stage, goal, player));
-        if judgment.unmet.is_empty() {
+        if judgment.is_met() {
             let message = format!("The goal is met without a move, at {}.", player.now());
             return Some(flaw("goal", message, "Ask for more in needs, or set a time limit with within."));
         } else if judgment.is_late {
@@ -170,7 +170,7 @@ fn has_control(runner: &LessonRunner, picture: &Picture, turn: &Turn) -> bool {
             Some(_) => name.starts_with("client"),
             None => {
                 let mut in_card =
-                    runner.goal.iter().flat_map(|goal| goal.page.settings.iter().chain(&goal.page.hidden_settings));
+                    runner.goal.iter().flat_map(|goal| goal.page().settings.iter().chain(&goal.page().hidden_settings));
                 in_card.any(|control| {
                     let has_value = control.choices.iter().any(|choice| choice.value == *value);
                     control.setting == *name && (control.choices.is_empty() || has_value)

@@ -1,10 +1,11 @@
 //! What the learner has tried on a goal, and what came of it.
 
+use course::Slider;
 use picture::{Action, BoardMove};
 use serde::{Deserialize, Serialize};
 
 use super::attempt::{Attempt, Turn};
-use super::judging::{CheckResult, Judgment};
+use super::judgment::{CheckResult, Judgment};
 use super::made::{MoveKind, in_force, summary};
 
 /// Older tries are forgotten.
@@ -17,8 +18,6 @@ pub struct Try {
     pub moves: Vec<String>,
     /// The last of them in words.
     pub label: String,
-    /// The simulated time that they took. Empty if they took none.
-    pub cost: String,
     pub result: String,
     pub checks: Vec<CheckResult>,
     pub is_met: bool,
@@ -62,20 +61,24 @@ impl Tries {
             MoveKind::Choice => last.label.clone(),
             _ => summary(&made),
         };
-        self.all.push(Try { moves, label, cost: attempt.time_used().unwrap_or_default(), ..Try::default() });
+        self.all.push(Try { moves, label, ..Try::default() });
     }
 
     /// Gives the attempt's try its result. Dragging a command changes that without a new move.
-    pub(super) fn judge(&mut self, attempt: Option<&Attempt>, judgment: &Judgment) {
+    pub(super) fn judge(&mut self, attempt: Option<&Attempt>, slider: Option<&Slider>, judgment: &Judgment) {
         let made = attempt.map(|attempt| in_force(&attempt.moves)).unwrap_or_default();
         let is_current = |tried: &&mut Try| tried.moves.iter().eq(made.iter().map(|made| &made.written));
         let Some(tried) = self.all.last_mut().filter(is_current) else { return };
-        (tried.is_judged, tried.is_met) = (true, judgment.unmet.is_empty());
+        (tried.is_judged, tried.is_met) = (true, judgment.is_met());
         tried.checks.clone_from(&judgment.checks);
+        let costs = slider.into_iter().flat_map(Slider::costs).zip(&judgment.checks);
+        let costs: Vec<String> = costs.map(|(cost, check)| format!("{}: {}", cost.label, check.found)).collect();
         tried.result = match judgment.checks.iter().find(|check| !check.is_met) {
+            _ if !costs.is_empty() => costs.join("\n"),
             _ if tried.is_met => "Solved".to_owned(),
+            // A bare number says nothing without its check.
             Some(check) if check.found.contains(' ') => check.found.clone(),
-            Some(check) => check.shortfall(),
+            Some(check) => format!("Not met: {}", check.text),
             None if judgment.is_late => "Out of time".to_owned(),
             None => "Not solved".to_owned(),
         };

@@ -4,49 +4,22 @@
 //! simulated time: the run so far is simulated again under the new setting.
 
 use course::{Move, Settings};
-use engine::{Duration, InputError, Time};
+use engine::{InputError, Time};
 use moves::variation;
 use picture::Action;
 use slices::pause;
 use views::{BoardState, Subject};
 
-use super::made::MadeMove;
+use super::{Script, Taken, new_player};
 use crate::animation::Rehearsal;
 use crate::annotations::Annotations;
+use crate::lesson::attempt::{Attempt, Turn};
+use crate::lesson::director::Director;
 use crate::lesson::formats::FORMATS;
-use crate::lesson::script::{Script, Taken, new_player};
-use crate::offered::{self, Offered};
+use crate::lesson::made::{MadeMove, MoveKind, kind_of};
+use crate::offered::{self, Offered, offered};
 use crate::player::Player;
 use crate::position::Position;
-
-/// Where the moves so far have led.
-#[derive(Clone, Debug)]
-pub struct Attempt {
-    pub settings: Settings,
-    /// Where the time bar begins.
-    pub start: Position,
-    /// When the goal was set.
-    pub opened: Time,
-    /// Where the current turn ends.
-    pub end: Position,
-    pub deadline: Option<Time>,
-    pub selection: Option<String>,
-    pub board: Option<BoardState>,
-    /// The whole solution has been replayed.
-    pub is_solved: bool,
-    pub moves: Vec<MadeMove>,
-    /// Whether the lesson's director, if it has one, finds that they meet the goal.
-    pub verdict: Option<bool>,
-    turn: Duration,
-}
-
-/// A move, ready to be made.
-#[derive(Clone, Debug)]
-pub enum Turn {
-    Act(Action),
-    Type(String),
-    Wait,
-}
 
 impl Attempt {
     pub fn make(&mut self, script: &Script<'_>, player: &mut Player, turn: &Turn) -> Result<(), InputError> {
@@ -99,27 +72,22 @@ impl Attempt {
         Ok(())
     }
 
-    /// The simulated time from when the goal was set to the end of this turn, if there is any.
-    pub fn time_used(&self) -> Option<String> {
-        (self.end.time > self.opened).then(|| units::short_duration(self.end.time.0 - self.opened.0))
-    }
-
-    /// What a command costs, and what the moves so far have cost. Empty if they take no time.
-    pub fn clock(&self) -> String {
-        let Some(cost) = (self.turn.0 > 0).then(|| units::short_duration(self.turn.0)) else { return String::new() };
-        let limit = self.deadline.map(|deadline| units::short_duration(deadline.0 - self.opened.0));
-        match (self.time_used(), limit) {
-            (Some(used), Some(limit)) => format!("Actions take up to {cost}. Used: {used} of {limit}."),
-            (Some(used), None) => format!("Actions take up to {cost}. Used: {used}."),
-            (None, Some(limit)) => format!("Actions take up to {cost}. You have {limit}."),
-            (None, None) => format!("Actions take up to {cost}."),
+    /// Makes further moves, and plays the last.
+    pub async fn direct(
+        &mut self,
+        director: &dyn Director,
+        step: usize,
+        ids: &[String],
+        player: &mut Player,
+    ) -> Result<(), InputError> {
+        let mut moves: Vec<String> = self.moves.iter().map(|made| made.written.clone()).collect();
+        moves.extend_from_slice(ids);
+        let played = director.play(step, &moves, player).await?;
+        (self.end, self.verdict) = (played.stop, Some(played.meets_goal));
+        for id in ids {
+            self.moves.push(MadeMove::quoted(MoveKind::Command, id, id));
         }
-    }
-
-    /// A turn stops at the deadline, so that a move made in time is judged in time.
-    fn end_of_turn(&self, from: Time) -> Position {
-        let end = from + self.turn;
-        Position::after(self.deadline.filter(|deadline| from < *deadline).map_or(end, |deadline| end.min(deadline)))
+        Ok(())
     }
 
     /// The run up to one turn after `here`, so that a turn is paced like a step.
@@ -188,7 +156,7 @@ impl Script<'_> {
     /// What the step's own picture offers on a laptop. Moves are looked up there, so they work on any screen.
     pub async fn offers(&self, index: Option<usize>, player: &Player) -> Vec<Offered> {
         let mut copy = self.with_all_buttons(index, player).await;
-        let mut offers = offered::offered(&copy.picture(FORMATS[0].size).unwrap_or_default());
+        let mut offers = offered(&copy.picture(FORMATS[0].size).unwrap_or_default());
         offers.extend(self.slider_offers(index, copy));
         offers
     }
@@ -211,6 +179,45 @@ impl Script<'_> {
         copy
     }
 
+    /// The stops of a slider over a move. `copy` draws the step's own picture, which leaves that move out.
+    fn slider_offers(&self, index: Option<usize>, mut copy: Player) -> Vec<Offered> {
+        let Some(slider) = self.slider(index).filter(|slider| slider.verb.is_some()) else { return Vec::new() };
+        let values: Vec<&str> = slider.stops.iter().map(|stop| stop.value.as_str()).collect();
+        let mut subject = copy.subject().clone();
+        subject.options.offer_values(slider.name(), &values);
+        subject.options.buttons = None;
+        copy.set_subject(subject);
+        copy.viewport().set_annotations(Annotations::default());
+        let at_stop = |offer: Offered| {
+            let stop = slider.stop_of(&offer.id.to_string())?;
+            Some(Offered { words: format!("{}: {}", slider.label(), stop.label), ..offer })
+        };
+        offered(&copy.picture(FORMATS[0].size).unwrap_or_default()).into_iter().filter_map(at_stop).collect()
+    }
+
+    /// Names a turn that is about to be made.
+    pub fn name_turn(&self, index: Option<usize>, player: &Player, turn: &Turn) -> MadeMove {
+        let action = match turn {
+            Turn::Wait => return MadeMove::quoted(MoveKind::Time, "wait", "Wait"),
+            Turn::Type(_) => return MadeMove::typed(),
+            Turn::Act(Action::Set(name, value)) => {
+                return MadeMove::setting(self.lesson, self.slider(index), name, value);
+            }
+            Turn::Act(action) => action,
+        };
+        let mut offers = offered(&player.sketch(player.runs.position(), FORMATS[0].size));
+        if offers.iter().all(|offer| offer.action != *action) {
+            // The card's moves are not all in the picture on screen.
+            offers = slices::at_once(self.offers(index, player));
+        }
+        match (offers.iter().rfind(|offer| offer.action == *action), kind_of(action)) {
+            (Some(offer), _) => MadeMove::pressed(offer, &offers, player.subject()),
+            (None, MoveKind::Command) => MadeMove::typed(),
+            (None, MoveKind::Time) => MadeMove::quoted(MoveKind::Time, "wait", "Wait"),
+            (None, kind) => MadeMove::quoted(kind, "", "Select"),
+        }
+    }
+
     /// A written move as a turn, and in words for the learner.
     pub async fn resolve(
         &self,
@@ -218,7 +225,7 @@ impl Script<'_> {
         player: &Player,
         written: Move<'_>,
     ) -> Result<(Turn, MadeMove), InputError> {
-        let named = |turn: Turn| (turn.clone(), MadeMove::of(self, index, player, &turn));
+        let named = |turn: Turn| (turn.clone(), self.name_turn(index, player, &turn));
         Ok(match written {
             Move::Wait => named(Turn::Wait),
             Move::Type(line) => named(Turn::Type(line.to_owned())),

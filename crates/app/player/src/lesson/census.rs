@@ -10,10 +10,10 @@ use moves::variation;
 use picture::{Action, ControlKind};
 use slices::at_once;
 
+use super::formats::FORMATS;
+use super::opening::Opening;
 use super::proof::play_out;
-use crate::lesson::formats::FORMATS;
-use crate::lesson::opening::Opening;
-use crate::lesson::runner::LessonRunner;
+use super::runner::LessonRunner;
 use crate::offered::{Offered, find_move, offered, switch_for};
 use crate::player::Player;
 
@@ -228,7 +228,7 @@ impl Trial {
 
     /// The choices in the card, the values of the solution, and the counts around those of a stepper or a field.
     fn card_settings(&self, goal: &Goal) -> Vec<(String, String)> {
-        let controls = self.runner.goal.as_ref().map_or(&[][..], |open| &open.page.settings);
+        let controls = self.runner.goal.as_ref().map_or(&[][..], |open| &open.page().settings);
         let mut settings = Vec::new();
         for control in controls {
             settings.extend(control.choices.iter().map(|choice| (control.setting.clone(), choice.value.clone())));

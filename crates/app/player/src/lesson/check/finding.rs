@@ -1,0 +1,11 @@
+//! What checking a step finds.
+
+use course::Severity;
+use engine::InputError;
+
+/// A problem of a step. Its path is relative to that step.
+pub type Finding = (Severity, InputError);
+
+pub fn finding(severity: Severity, field: &str, message: impl Into<String>, hint: impl Into<String>) -> Finding {
+    (severity, InputError::new("lesson.step", message).at(field).hint(hint))
+}

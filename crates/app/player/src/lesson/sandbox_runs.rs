@@ -1,0 +1,68 @@
+//! Opens, starts and resets the run of a sandbox.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use course::{Lesson, Settings};
+use engine::{InputError, Scenario};
+use slices::at_once;
+use views::Subject;
+
+use super::opening::Opening;
+use super::runner::LessonRunner;
+use super::sandbox::{Sandbox, set_the_scene};
+use crate::player::Player;
+
+impl Sandbox {
+    /// What a [`LessonRunner`] opens, given the scenario that [`Sandbox::scenario`] names.
+    pub fn opening(&'static self, scenario: Scenario) -> Opening {
+        let owned = |name: &&str| (*name).to_owned();
+        let mut lesson = Lesson::around(self.scenario);
+        lesson.title = self.title.to_owned();
+        lesson.acts[0].view = Some(self.view.id().to_owned());
+        lesson.acts[0].layers = Some(self.layers.iter().map(owned).collect());
+        let mut scenarios = BTreeMap::new();
+        scenarios.insert(self.scenario.to_owned(), scenario);
+        Opening {
+            sandbox: Some(self),
+            has_reset: true,
+            adjustable: Some(self.switches.iter().chain(&["commands"]).map(owned).collect()),
+            ..Opening::new(Rc::new(lesson), scenarios)
+        }
+    }
+}
+
+impl LessonRunner {
+    /// Plays a sandbox that runs by itself, unless the user prefers reduced motion.
+    pub fn start_sandbox(&mut self, player: &mut Player) {
+        let is_motion_reduced = player.viewport().is_motion_reduced;
+        if self.stage.opening.sandbox.is_some_and(|sandbox| sandbox.runs_by_itself) && !is_motion_reduced {
+            player.play();
+        }
+    }
+
+    /// Returns to a sandbox's first picture under these settings, paused.
+    ///
+    /// # Errors
+    /// If the settings do not fit the scenario.
+    pub fn reset_sandbox(&mut self, player: &mut Player, settings: Settings) -> Result<(), InputError> {
+        at_once(self.replay_to(player, self.stage.place, settings))?;
+        player.set_subject(Subject { options: views::Options::default(), ..player.subject().clone() });
+        at_once(set_the_scene(self.stage.opening.sandbox, player));
+        Ok(())
+    }
+
+    /// The Reset button in a picture. A paused sandbox stays paused.
+    pub(super) fn press_reset(&mut self, player: &mut Player) -> Result<(), InputError> {
+        if self.stage.opening.sandbox.is_none() {
+            self.reset(player);
+            return Ok(());
+        }
+        let was_playing = player.is_playing();
+        self.reset_sandbox(player, self.stage.opening.settings.clone())?;
+        if was_playing {
+            self.start_sandbox(player);
+        }
+        Ok(())
+    }
+}

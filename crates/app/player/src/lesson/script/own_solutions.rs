@@ -1,0 +1,61 @@
+//! Plays the learner's solutions in place of the written ones.
+
+use course::Settings;
+use engine::{InputError, Time};
+use moves::variation;
+
+use super::{Script, new_player, restarts};
+use crate::lesson::attempt::Attempt;
+use crate::lesson::journal::OwnSolution;
+use crate::lesson::made::MadeMove;
+use crate::player::Player;
+use crate::position::Position;
+
+impl Script<'_> {
+    pub fn own_solution(&self, index: usize) -> Option<&OwnSolution> {
+        self.solutions.iter().find(|solution| solution.step == self.act.steps[index].id)
+    }
+
+    /// The settings that solving a step's goal changes, in order.
+    pub fn solved_switches(&self, index: usize) -> Vec<(&str, &str)> {
+        match self.own_solution(index) {
+            Some(solution) => solution.moves.iter().filter_map(MadeMove::switch).collect(),
+            None => self.act.steps[index].goal.iter().flat_map(|goal| goal.switches()).collect(),
+        }
+    }
+
+    /// A step's `run_to`, moved by as much as the learner's solutions were slower or faster than the written ones.
+    pub fn shifted(&self, index: usize, until: Time) -> Time {
+        let first = self.act.steps[..=index].iter().rposition(restarts).unwrap_or(0);
+        let solutions = (first..index).filter_map(|earlier| self.own_solution(earlier));
+        solutions
+            .fold(until, |until, own| Time(until.0.saturating_add(own.end.time.0).saturating_sub(own.written_end.0)))
+    }
+
+    /// Puts the learner's run in place of an attempt that has just begun.
+    pub async fn restore_solution(
+        &self,
+        index: usize,
+        solution: &OwnSolution,
+        attempt: &mut Attempt,
+        player: &mut Player,
+    ) -> Result<(), InputError> {
+        let settings = self.settings(Some(index));
+        let (commands, end) = if *self.own == Settings::default() {
+            (solution.commands.clone(), Position::at(solution.end))
+        } else {
+            let solved = self.written_settings(Some(index)).apply(self.scenario)?;
+            let carried = variation::carry(&solved, &settings.apply(self.scenario)?, &solution.commands);
+            (carried, Position::after(solution.end.time))
+        };
+        let before = (settings != attempt.settings).then(|| player.as_baseline());
+        player.replace_runs(new_player(self.scenario, &settings, &commands)?);
+        player.runs.go_in_slices(end, None).await;
+        if before.is_some() {
+            player.show_against(before);
+        }
+        attempt.start = if attempt.start.time < end.time { Position::after(attempt.start.time) } else { end };
+        (attempt.settings, attempt.moves) = (settings, solution.moves.clone());
+        Ok(())
+    }
+}

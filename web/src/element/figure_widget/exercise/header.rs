@@ -1,0 +1,154 @@
+//! The text and the buttons above an exercise's picture. A button that cannot be used stays, and so keeps the focus.
+
+use std::rc::Rc;
+
+use course::Answer;
+use player::figures::{AnswerChoice, ExercisePage, Feedback};
+use player::{GoalState, LessonRunner};
+use ui::icons::Icon;
+use ui::lesson::goal_card::{GoalCard, help};
+use ui::lesson::handle::Move;
+use web_sys::HtmlElement;
+use yew::{Callback, Html, MouseEvent, classes, html};
+
+use super::ExerciseStage;
+use crate::element::running::Driver;
+
+pub fn header(stage: &Rc<ExerciseStage>, page: &ExercisePage, switches: Html) -> Html {
+    let Feedback { verdict, is_good, detail } = &page.feedback;
+    let is_running = stage.lesson.state().wait.is_some()
+        || stage.lesson.page().is_running
+        || page.goal_state() == Some(GoalState::Showing);
+    let state = match page.is_asking {
+        _ if is_running => "running",
+        true => "question",
+        false => "resting",
+    };
+    let moving = Rc::clone(stage);
+    // A move is simulated later, so the stage shows its error.
+    let onpress = Callback::from(move |id: String| {
+        moving.make(figure::exercise::Move::from_id(&id)?);
+        None::<engine::InputError>
+    });
+    html! {
+        <>
+            <div class="exercise" part="steps" data-step={page.id.clone()} data-state={state} tabindex="-1" ref={stage.heading.clone()}>
+                if let Some(goal) = &page.goal {
+                    <GoalCard goal={goal.clone()} {onpress}>{ switches.clone() }</GoalCard>
+                } else {
+                    <div class="exercise-row">
+                        <p class="exercise-text" dir="auto" aria-live="polite">{ &page.text }</p>
+                        if !page.choices.is_empty() {
+                            <div class="exercise-choices" role="group" aria-label="Your answer">
+                                { for page.choices.iter().map(|own| choice(stage, page, own)) }
+                            </div>
+                        }
+                    </div>
+                }
+                <div class="exercise-row">
+                    <p class="exercise-feedback" role="status">
+                        <b class={classes!(is_good.map(tone))}>{ *verdict }</b>{ " " }<span dir="auto">{ detail }</span>
+                    </p>
+                    { buttons(stage, page) }
+                </div>
+            </div>
+            if page.goal.is_none() { { switches } }
+        </>
+    }
+}
+
+fn tone(is_good: bool) -> &'static str {
+    if is_good { "is-right" } else { "is-wrong" }
+}
+
+fn on(stage: &Rc<ExerciseStage>, is_enabled: bool, act: impl Fn(&ExerciseStage) + 'static) -> Callback<MouseEvent> {
+    let stage = Rc::clone(stage);
+    Callback::from(move |_| {
+        // An impatient second press must not act on a step that has not been on screen.
+        if is_enabled && stage.lesson.state().wait.is_none() {
+            stage.state.refusal.take();
+            act(&stage);
+        }
+    })
+}
+
+fn choice(
+    stage: &Rc<ExerciseStage>,
+    page: &ExercisePage,
+    AnswerChoice { text, is_chosen, is_right }: &AnswerChoice,
+) -> Html {
+    let (id, answer) = (page.id.clone(), Answer::choice(text));
+    let onclick =
+        on(stage, page.is_asking, move |stage| stage.lesson.take(Move::Answer(id.clone(), Some(answer.clone()))));
+    let mark = is_right.filter(|is_right| *is_right || *is_chosen);
+    let icon = mark.map(|is_right| if is_right { Icon::Done.html() } else { Icon::Close.html() });
+    html! {
+        <button type="button" class={classes!("button", mark.map(tone))} aria-pressed={is_chosen.to_string()}
+            aria-disabled={(!page.is_asking).then_some("true")} {onclick}>{ icon.unwrap_or_default() }{ text }</button>
+    }
+}
+
+fn buttons(stage: &Rc<ExerciseStage>, page: &ExercisePage) -> Html {
+    let button = |class: &'static str, label: &str, is_enabled: bool, act: fn(&ExerciseStage)| {
+        let (is_disabled, onclick) = ((!is_enabled).then_some("true"), on(stage, is_enabled, act));
+        html! { <button type="button" class={classes!("button", class)} aria-disabled={is_disabled} {onclick}>{ label }</button> }
+    };
+    // A button that gives a point away never takes the place of one that does not.
+    let onward = match page.goal_state() {
+        _ if page.is_pending || page.goal_state() == Some(GoalState::Showing) => {
+            button("exercise-next", "Skip", true, next)
+        }
+        Some(GoalState::Open) => button("exercise-next", "Next", false, next),
+        _ if page.is_asking => button("exercise-next", "Next", false, next),
+        _ if page.number < page.count => button("exercise-next primary", "Next", true, next),
+        _ => button("exercise-next", "Start again", true, ExerciseStage::restart),
+    };
+    let hinted = Rc::clone(stage);
+    let on_hint = Callback::from(move |_| hinted.after_moves(LessonRunner::hint));
+    html! {
+        <div class="exercise-buttons">
+            <span class="exercise-score">{ progress(stage, page) }</span>
+            if let Some(goal) = &page.goal {
+                { help(goal, on_hint, on(stage, true, try_again)) }
+                { button("exercise-show", "Show me", goal.state == GoalState::Open, |stage| stage.lesson.take(Move::Next)) }
+            }
+            if page.count > 1 {
+                { button("exercise-back", "Back", page.number > 1, |stage| _ = stage.turn(false)) }
+                { onward }
+            }
+        </div>
+    }
+}
+
+fn next(stage: &ExerciseStage) {
+    let before = stage.page();
+    stage.turn(true);
+    let exercise = stage.exercise.exercise();
+    let asks =
+        exercise.sections.get(before.number).is_some_and(|it| matches!(it.task, figure::exercise::Task::Ask { .. }));
+    if asks && !before.is_pending {
+        focus_top(stage);
+    }
+}
+
+fn try_again(stage: &ExerciseStage) {
+    stage.lesson.apply_in_slices(LessonRunner::try_again_in_slices);
+    focus_top(stage);
+}
+
+/// Moves the focus so that Tab leads to the choices or the moves.
+fn focus_top(stage: &ExerciseStage) {
+    if let Some(top) = stage.heading.cast::<HtmlElement>() {
+        // An element with a tab index can always take the focus.
+        let _ = top.focus();
+    }
+}
+
+fn progress(stage: &ExerciseStage, page: &ExercisePage) -> String {
+    let marks = stage.lesson.read(|runner, _| stage.scorecard.borrow_mut().update(runner).clone());
+    match stage.lesson.page().is_finished && marks.max() > 0 {
+        true => format!("{} of {} right", marks.score(), marks.max()),
+        false if page.count > 1 => format!("Step {} of {}", page.number, page.count),
+        false => String::new(),
+    }
+}

@@ -1,0 +1,147 @@
+//! The card of a goal in a lesson, an exercise or a challenge: its situation, task, controls and reply, in that order.
+
+use course::Move;
+use engine::InputError;
+use player::{CheckResult, GoalButton, GoalButtons, GoalPage, GoalState, Reply, Try};
+use yew::{AttrValue, Callback, Html, MouseEvent, Properties, classes, component, html, use_effect_with, use_state_eq};
+
+use super::caption::caption;
+use crate::icons::Icon;
+
+#[derive(PartialEq, Properties)]
+pub struct GoalCardProps {
+    pub goal: GoalPage,
+    /// Takes the place of the reply once the goal is over.
+    #[prop_or_default]
+    pub explanation: Html,
+    /// Receives the id of a move's button, and returns why the move was refused.
+    pub onpress: Callback<String, Option<InputError>>,
+    /// Receives the `show:` name under the pointer or the focus.
+    #[prop_or_default]
+    pub onhighlight: Callback<Option<AttrValue>>,
+    /// The controls for settings.
+    pub children: Html,
+}
+
+/// The card keeps its elements from the first move to the explanation, so that no control loses the focus.
+#[component]
+pub fn GoalCard(props: &GoalCardProps) -> Html {
+    let GoalCardProps { goal, explanation, onpress, onhighlight, children } = props;
+    let refusal = use_state_eq(|| None::<String>);
+    let (outdated, refused, onpress) = (refusal.setter(), refusal.setter(), onpress.clone());
+    use_effect_with(goal.buttons.clone(), move |_| outdated.set(None));
+    let onpress = Callback::from(move |id| refused.set(onpress.emit(id).map(|error| error.to_string())));
+    let reply = goal.current_reply().map(|reply| match reply {
+        Reply::Hint(text) => ("goal-hint", text),
+        Reply::Mistake(text) => ("goal-reply", text),
+        Reply::Progress(text) => ("goal-reply progress", text),
+    });
+    let lists_moves = !goal.shown.is_empty() && (goal.state == GoalState::Showing || goal.buttons.is_complete);
+    html! {
+        <div class={classes!("goal", goal.is_over().then_some("over"), goal.is_pending.then_some("pending"))}>
+            <div class="goal-text">{ caption(&goal.text, onhighlight) }</div>
+            <div class="goal-box">
+                <div class="goal-target" aria-live="polite">
+                    { task(goal) }
+                    { checklist(&goal.checks) }
+                    if let Some(clock) = &goal.clock { <div class="goal-clock">{ clock }</div> }
+                </div>
+                <div class="goal-controls">{ children.clone() }{ buttons(goal, &onpress) }</div>
+                <div class="goal-feedback" aria-live="polite">
+                    if let Some(refusal) = &*refusal { <p class="field-error" role="alert">{ refusal }</p> }
+                    if lists_moves { <p class="goal-shown">{ goal.shown.join(" → ") }</p> }
+                    if let Some((class, text)) = reply { <div {class}>{ caption(&text, onhighlight) }</div> }
+                    if goal.is_over() {
+                        { explanation.clone() }
+                    } else if goal.is_late {
+                        <p class="goal-reply">{ "Time is up. Try again." }</p>
+                    }
+                </div>
+                if !goal.tries.is_empty() {
+                    <details class="goal-fold" aria-live="off"><summary>{ "Tries" }</summary>{ tries(&goal.tries) }</details>
+                }
+            </div>
+        </div>
+    }
+}
+
+/// Hint and Try again, each while it is of use. They go beside the button that leads on.
+pub fn help(goal: &GoalPage, onhint: Callback<MouseEvent>, onretry: Callback<MouseEvent>) -> Html {
+    html! {
+        <>
+            if goal.has_hint && goal.state == GoalState::Open {
+                <button type="button" class="button step-hint" onclick={onhint}>{ "Hint" }</button>
+            }
+            if goal.has_acted || goal.is_over() {
+                <button type="button" class="button step-retry" onclick={onretry}>{ "Try again" }</button>
+            }
+        </>
+    }
+}
+
+/// The task, with a ring that gets a tick once the goal is over.
+fn task(goal: &GoalPage) -> Html {
+    let state = match goal.state {
+        GoalState::Open => "Your turn",
+        GoalState::Showing => "One solution",
+        GoalState::Met => "Goal met",
+        GoalState::Shown => "Solution shown",
+    };
+    html! {
+        <h2 class={classes!("goal-task", goal.is_over().then_some("met"))}>
+            <small>{ state }{ " " }</small><i class="goal-ring">{ Icon::Done.html() }</i><span dir="auto">{ &goal.task }</span>
+        </h2>
+    }
+}
+
+pub fn checklist(checks: &[CheckResult]) -> Html {
+    let line = |CheckResult { text, found, is_met }: &CheckResult| {
+        html! {
+            <li class={classes!(is_met.then_some("met"))}>
+                { if *is_met { Icon::Done.html() } else { Icon::Close.html() } }
+                <span class="hidden-visually">{ if *is_met { "Met: " } else { "Not met: " } }</span>
+                <span>{ text }{ " " }</span><b>{ found }</b>
+            </li>
+        }
+    };
+    html! { if !checks.is_empty() { <ul class="goal-checks">{ for checks.iter().map(line) }</ul> } }
+}
+
+/// The moves. The style sheet hides those that are easy to press in the picture, but never Wait.
+fn buttons(goal: &GoalPage, onpress: &Callback<String>) -> Html {
+    let GoalButtons { row, is_essential, is_essential_on_laptop, is_complete } = &goal.buttons;
+    let button = |GoalButton { id, label, target, is_possible }: &GoalButton| {
+        let is_wait = Move::read(id) == Move::Wait;
+        let class = classes!("button", is_wait.then_some("goal-wait"), goal.hints_at(id).then_some("hinted"));
+        let (id, name) = (id.clone(), (*is_complete && !target.is_empty()).then(|| format!("{target}: {label}")));
+        let onclick = is_possible.then(|| onpress.reform(move |_: MouseEvent| id.clone()));
+        html! {
+            <button type="button" {class} aria-label={name} aria-disabled={(!is_possible).then_some("true")} {onclick}>
+                { label }if !is_complete { { " " }<b>{ target }</b> }
+            </button>
+        }
+    };
+    let of_target =
+        |same: &[GoalButton]| html! { <div><b>{ &same[0].target }</b><div>{ for same.iter().map(button) }</div></div> };
+    let (class, moves): (_, Html) = if *is_complete {
+        (classes!("goal-moves"), row.chunk_by(|one, next| one.target == next.target).map(of_target).collect())
+    } else {
+        let (on_phone, on_laptop) =
+            (is_essential.then_some("essential"), is_essential_on_laptop.then_some("on-laptop"));
+        (classes!("goal-buttons", on_phone, on_laptop), row.iter().map(button).collect())
+    };
+    html! { if !row.is_empty() { <div {class} role="group" aria-label="Moves">{ moves }</div> } }
+}
+
+/// The latest try comes first, because the list may be cut short.
+pub fn tries(tries: &[Try]) -> Html {
+    let row = |tried: &Try| {
+        html! {
+            <li class={classes!(tried.is_met.then_some("met"), (!tried.is_judged).then_some("playing"))}>
+                <span>{ &tried.label }{ " " }</span>
+                <b>{ if tried.is_judged { tried.result.as_str() } else { "Playing…" } }</b>
+            </li>
+        }
+    };
+    html! { <ul class="goal-tries">{ for tries.iter().rev().map(row) }</ul> }
+}
