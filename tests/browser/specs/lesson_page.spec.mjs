@@ -83,12 +83,12 @@ test.describe("text and picture", () => {
       await expect(page.locator(".picture-stepper output")).toContainText(count);
     }
     await page.locator(".figure").getByRole("button", { name: "librdkafka" }).click();
-    await expect(page.locator(".picture-svg")).toContainText("Partition 5");
+    await expect(page.locator(".picture-svg")).toContainText("P5");
     await expect(caption(page)).toContainText("librdkafka");
     await expect(caption(page)).not.toContainText(/\b(3|three) partitions/i);
     await button(page, "Reset the settings").click();
     await expect(caption(page)).toHaveText(original, { useInnerText: true });
-    await expect(page.locator(".picture-svg")).not.toContainText("Partition 5");
+    await expect(page.locator(".picture-svg")).not.toContainText("P5");
   });
 
   test("a setting that the step does not follow marks the text and offers a way back", async ({ page }) => {

@@ -8,6 +8,7 @@ pub fn playground() -> Subject {
         opens_cards: true,
         follows_user: true,
         offers_all_moves: true,
+        marks_split_keys: true,
         draws_all_runs: true,
         ..Options::default()
     };

@@ -169,10 +169,16 @@ impl Viewport {
         Some(picture)
     }
 
-    /// The height that the view needs for a subject at a position and a width, if it can measure itself.
-    pub fn measure(&mut self, position: Position, width: f32, subject: &Subject) -> Option<f32> {
+    /// The height that `measure` finds for a subject at a position and a width.
+    pub fn measure(
+        &mut self,
+        position: Position,
+        width: f32,
+        subject: &Subject,
+        measure: &dyn Fn(&views::Input<'_>) -> Option<f32>,
+    ) -> Option<f32> {
         let options = DrawOptions { size: Size::new(width, 0.0), subject, ..self.options.for_drawing() };
-        self.cursor.as_mut()?.animation.with_input(position, None, options, |input| options.view.measure(input))
+        self.cursor.as_mut()?.animation.with_input(position, None, options, measure)
     }
 
     /// The playhead has moved.

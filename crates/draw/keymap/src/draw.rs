@@ -1,13 +1,13 @@
 //! Divides the picture between the header, the lanes and the arithmetic.
 
-use std::ops::Range;
-
 use picture::{Action, Area, Item, Part, Picture, Segment, Size, Tone, marks, point};
 
+use crate::claim::Claim;
 use crate::controls::key_field;
-use crate::grid::{Grid, Row};
+use crate::grid::Grid;
 use crate::map::KeyMap;
 use crate::outcome::{Change, Outcome};
+use crate::overlay::Overlay;
 use crate::sending::{Bands, Progress};
 use crate::wording::Headline;
 use crate::{arithmetic, chips, header, lanes, wording};
@@ -16,26 +16,10 @@ use crate::{arithmetic, chips, header, lanes, wording};
 const SIZE_MIN: Size = Size::new(300.0, 280.0);
 /// From this width on, the key field is in the header and the arithmetic is a row of stages.
 const ROOMY: f32 = 900.0;
-
-/// What a simulation adds to the picture.
-pub trait Overlay {
-    /// May replace the headline with something more important.
-    fn revise(&self, _picture: &mut Picture, headline: Headline) -> Headline {
-        headline
-    }
-
-    /// May count the keys that were seen in some partitions, in place of those that the mapping puts there.
-    fn keys_in(&self, _partitions: Range<u32>) -> Option<usize> {
-        None
-    }
-
-    /// May draw in the line that names the producer. Returns the part of it that is left.
-    fn draw_wait(&self, _picture: &mut Picture, line: Area) -> Area {
-        line
-    }
-}
-
-impl Overlay for () {}
+/// The line that names the producer and the topic, and the gap below it.
+const CONTEXT: (f32, f32) = (16.0, 5.0);
+/// More height than any key map needs.
+const UNLIMITED: f32 = 16_384.0;
 
 impl KeyMap {
     /// The resting picture. A key has the id `key:TEXT` in every picture, so [`picture::tween`] slides it.
@@ -48,6 +32,16 @@ impl KeyMap {
         self.draw_sending(size, overlay, None)
     }
 
+    /// The height at which nothing is left out for lack of it.
+    pub fn measure(&self, width: f32) -> f32 {
+        let Some(outcome) = Outcome::of(self) else { return SIZE_MIN.height };
+        let size = Size::new(width.max(SIZE_MIN.width), UNLIMITED);
+        let [_, body, _] = divide(self, size);
+        let grid = Grid::new(&outcome, body, size.is_narrow());
+        let context = if header::has_context(&outcome, &grid) { CONTEXT.0 + CONTEXT.1 } else { 0.0 };
+        (size.height - body.height + context + grid.needed_height()).ceil().max(SIZE_MIN.height)
+    }
+
     /// With `progress`, the picture includes the producer and its hash if there is room.
     pub(crate) fn draw_sending(&self, size: Size, overlay: &dyn Overlay, progress: Option<Progress>) -> Picture {
         let Some(outcome) = Outcome::of(self) else {
@@ -57,7 +51,7 @@ impl KeyMap {
         };
         let summary = wording::summary(&outcome);
         let mut picture = if size.width < SIZE_MIN.width || size.height < SIZE_MIN.height {
-            marks::notice(size, &Headline::of(&outcome).label, &summary, None)
+            marks::notice(size, &Claim::of(&outcome).words()[0], &summary, None)
         } else {
             figure(&outcome, size, overlay, progress)
         };
@@ -67,38 +61,45 @@ impl KeyMap {
     }
 }
 
-fn figure(outcome: &Outcome<'_>, size: Size, overlay: &dyn Overlay, progress: Option<Progress>) -> Picture {
-    let mut picture = Picture::new(size);
+/// The places of the header, the lanes and the arithmetic.
+fn divide(map: &KeyMap, size: Size) -> [Area; 3] {
     let (is_narrow, is_roomy) = (size.is_narrow(), size.width >= ROOMY);
     let (margin, footer_height) = match (is_narrow, is_roomy) {
         (true, _) => (if size.width < 360.0 { 6.0 } else { 10.0 }, 46.0),
         (false, false) => (16.0, 52.0),
-        (false, true) => (24.0, if size.height >= 400.0 { 72.0 } else { 62.0 }),
+        (false, true) => (24.0, if size.height >= header::TALL { 72.0 } else { 62.0 }),
     };
     let (footer, above) =
         size.area().inset(margin, 0.0).split_bottom(footer_height, if is_narrow { 7.0 } else { 12.0 });
     let above = above.split_top(if is_narrow { 8.0 } else { 12.0 }, 0.0).1;
+    let (header, body) = above.split_top(header::height(map, size, above.width), 0.0);
+    [header, body, footer]
+}
+
+fn figure(outcome: &Outcome<'_>, size: Size, overlay: &dyn Overlay, progress: Option<Progress>) -> Picture {
+    let mut picture = Picture::new(size);
+    let (is_narrow, is_roomy) = (size.is_narrow(), size.width >= ROOMY);
+    let [above, body, footer] = divide(outcome.map, size);
     let is_opening = outcome.change == Change::None && progress.is_some_and(|progress| !progress.is_done());
-    let headline = if is_opening { Headline::while_sending(outcome) } else { Headline::of(outcome) };
-    let headline = overlay.revise(&mut picture, headline);
-    let body = match is_narrow {
+    let claim = if is_opening { Claim::Sending { keys: outcome.keys.len() } } else { Claim::of(outcome) };
+    let headline = overlay.revise(&mut picture, Headline::new(claim, outcome));
+    match is_narrow {
         true => header::add_narrow(&mut picture, outcome, &headline, above),
         false => header::add_wide(&mut picture, outcome, &headline, above, is_roomy),
-    };
+    }
     let lay_out = |area: Area| match progress.and_then(|progress| Bands::fitting(outcome, area, is_narrow, progress)) {
         Some((bands, grid)) => (Some(bands), grid),
         None => (None, Grid::new(outcome, area, is_narrow)),
     };
     let (mut bands, mut grid) = lay_out(body);
-    let (context, below) = body.split_top(16.0, 5.0);
+    let (context, below) = body.split_top(CONTEXT.0, CONTEXT.1);
     if header::has_context(outcome, &grid) {
         (bands, grid) = lay_out(below);
         let room = overlay.draw_wait(&mut picture, context);
         header::add_context(&mut picture, outcome, &grid, room);
     }
     let waiting_y = |key: usize| bands.as_ref()?.waiting_y(&grid, key);
-    let seen = |row: &Row| overlay.keys_in(row.partitions.clone());
-    lanes::add(&mut picture, outcome, &grid, &seen, &|key| waiting_y(key).is_none());
+    lanes::add(&mut picture, outcome, &grid, overlay, &|key| waiting_y(key).is_none());
     if let Some(bands) = &bands {
         bands.add(&mut picture, outcome, &grid);
     }

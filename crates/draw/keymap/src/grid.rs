@@ -10,6 +10,10 @@ use crate::outcome::{Change, Outcome};
 
 /// The least distance from one row to the next.
 const PITCH_MIN: f32 = 18.0;
+/// The pitch at which a row has its count of keys under its title, and the height that many rows share.
+const USUAL_PITCH: f32 = 46.0;
+const USUAL_HEIGHT: f32 = 368.0;
+const ROW_GAP_MAX: f32 = 8.0;
 const PITCH_MAX: f32 = 120.0;
 /// The same for a row of several partitions, in which each chip has its partition number under it.
 const RANGE_PITCH_MIN: f32 = 50.0;
@@ -37,6 +41,8 @@ pub struct Grid {
     pub overflow: Option<(f32, f32)>,
     pub chip_height: f32,
     pub font_size: f32,
+    /// The keys of a row stand side by side, instead of each having a column.
+    is_wrapped: bool,
 }
 
 pub struct Row {
@@ -83,13 +89,33 @@ impl Grid {
         let tallest = if is_narrow { 30.0 } else { 38.0 };
         let chip_height =
             if span > 1 { (height - 24.0).clamp(18.0, 30.0) } else { (height * 0.6).clamp(height.min(18.0), tallest) };
-        Grid { rows, columns: Vec::new(), span, title_width, overflow: None, chip_height, font_size: 12.0 }
+        Grid {
+            rows,
+            columns: Vec::new(),
+            span,
+            title_width,
+            overflow: None,
+            chip_height,
+            font_size: 12.0,
+            is_wrapped: false,
+        }
     }
 
     fn with_columns(mut self, outcome: &Outcome<'_>, area: Area, is_narrow: bool) -> Grid {
         let room = area.split_left(self.title_width, 0.0).1.split_right(if is_narrow { 2.0 } else { 8.0 }, 0.0).1;
         self.place_columns(outcome, room, is_narrow);
         self
+    }
+
+    /// The height that the rows need, given a grid that had unlimited room. Many rows are lower than a few.
+    pub fn needed_height(&self) -> f32 {
+        if self.span > 1 {
+            return USUAL_HEIGHT;
+        }
+        let count = self.rows.len() as f32;
+        let lines = self.columns.iter().map(|column| 2.0 * column.drop + LINE + ROW_GAP_MAX).fold(0.0, f32::max);
+        count
+            * (USUAL_HEIGHT / count).clamp(PITCH_MIN + 4.0, USUAL_PITCH).max(if self.is_wrapped { lines } else { 0.0 })
     }
 
     /// The index of the row that holds a partition.
@@ -132,7 +158,7 @@ impl Grid {
         if outcome.map.may_wrap && outcome.moved == 0 && self.span == 1 && total <= WRAPPED_MAX {
             let widest = (0..total).map(|key| width(key, 12.0, false)).fold(0.0, f32::max);
             if let Some(columns) = self.wrapped(outcome, room, widest + WRAPPED_GAP) {
-                (self.columns, self.chip_height) = (columns, LINE - WRAPPED_GAP);
+                (self.columns, self.chip_height, self.is_wrapped) = (columns, LINE - WRAPPED_GAP, true);
                 return;
             }
         }
@@ -227,7 +253,7 @@ fn rows(outcome: &Outcome<'_>, area: Area) -> (Vec<Row>, u32) {
     let total = ranges.len();
     let pitch_max = if map.may_wrap { PITCH_MAX.max(LINE * outcome.keys.len() as f32 / 2.0) } else { PITCH_MAX };
     let area = area.split_top(area.height.min(pitch_max * total as f32), 0.0).0;
-    let gap = (area.height / total as f32 / 9.0).clamp(2.0, 8.0);
+    let gap = (area.height / total as f32 / 9.0).clamp(2.0, ROW_GAP_MAX);
     let row = |(index, partitions)| Row { partitions, area: area.row(index, total, gap) };
     (ranges.into_iter().enumerate().map(row).collect(), span)
 }

@@ -1,28 +1,34 @@
 //! Draws what is above the lanes: the headline, the controls, and the line that names the producer and the topic.
 
 use picture::font::{self, Face};
-use picture::{Area, Item, ItemId, Picture, Point, Severity, Tone, text};
+use picture::{Area, Item, ItemId, Picture, Point, Severity, Size, Tone, text};
 use units::grouped;
 
 use crate::controls::{ControlRow, key_field};
 use crate::grid::Grid;
-use crate::map::Baseline;
+use crate::map::{Baseline, KeyMap};
 use crate::outcome::{Change, Outcome};
 use crate::wording::{self, Headline};
 
 /// Keys without a column whose names point at the note that counts them.
 const HIDDEN_NAMES_MAX: usize = 64;
 
-/// The headline with the controls beside it. Returns the room below.
-pub fn add_wide(
-    picture: &mut Picture,
-    outcome: &Outcome<'_>,
-    headline: &Headline,
-    area: Area,
-    has_field: bool,
-) -> Area {
-    let is_tall = picture.size.height >= 400.0;
-    let (header, rest) = area.split_top(if is_tall { 46.0 } else { 42.0 }, if is_tall { 10.0 } else { 4.0 });
+/// From this height on, a picture has more air around its header and its arithmetic.
+pub const TALL: f32 = 400.0;
+
+/// The height of a header of some width, with the gap below it.
+pub fn height(map: &KeyMap, size: Size, width: f32) -> f32 {
+    match size.is_narrow() {
+        true if ControlRow::fitting(map, width, false).width() > 0.0 => 89.0,
+        true => 51.0,
+        false if size.height >= TALL => 56.0,
+        false => 46.0,
+    }
+}
+
+/// The headline with the controls beside it.
+pub fn add_wide(picture: &mut Picture, outcome: &Outcome<'_>, headline: &Headline, area: Area, has_field: bool) {
+    let header = Area { height: if picture.size.height >= TALL { 46.0 } else { 42.0 }, ..area };
     let least = (header.width * 0.36).max(230.0);
     let row = ControlRow::fitting(outcome.map, header.width - least, has_field);
     let (controls, words) = header.split_right(row.width() + if has_field { 16.0 } else { 0.0 }, 10.0);
@@ -33,11 +39,10 @@ pub fn add_wide(
     let size = if has_field { 24.0 } else { 18.0 };
     add_headline(picture, headline, words.at(0.0, 0.0).offset(0.0, 13.0), size, words.width);
     add_subline(picture, outcome, &headline.detail, words.at(0.0, 1.0).offset(0.0, -7.0), 13.0, words.width);
-    rest
 }
 
-/// The headline with the key field beside it and the other controls below. Returns the room below.
-pub fn add_narrow(picture: &mut Picture, outcome: &Outcome<'_>, headline: &Headline, area: Area) -> Area {
+/// The headline with the key field beside it and the other controls below.
+pub fn add_narrow(picture: &mut Picture, outcome: &Outcome<'_>, headline: &Headline, area: Area) {
     let (mut title, rest) = area.split_top(28.0, 1.0);
     if let Some(mut field) = key_field(outcome.map, "Add key").filter(|_| area.width >= 310.0) {
         (field.area, title) = title.split_right(field.natural_width(), 6.0);
@@ -47,19 +52,17 @@ pub fn add_narrow(picture: &mut Picture, outcome: &Outcome<'_>, headline: &Headl
     let (subline, rest) = rest.split_top(16.0, 6.0);
     add_subline(picture, outcome, &headline.detail, subline.at(0.0, 0.5), 12.0, subline.width);
     let row = ControlRow::fitting(outcome.map, area.width, false);
-    if row.width() == 0.0 {
-        return rest;
+    if row.width() > 0.0 {
+        row.add(picture, Area { height: 32.0, ..rest });
     }
-    let (controls, rest) = rest.split_top(32.0, 6.0);
-    row.add(picture, controls);
-    rest
 }
 
 fn add_headline(picture: &mut Picture, headline: &Headline, at: Point, size: f32, room: f32) {
     let (tone, words) =
         (headline.severity.tone(), font::first_that_fits(&headline.result, size, Face::Bold, room - Severity::INDENT));
     let words = text(at.offset(Severity::INDENT, 0.0), words).size(size).bold().tone(tone);
-    let item = Item::new("outcome").with(words).with_all(headline.severity.icon(at, false));
+    let item = Item { claims: headline.claims.clone(), ..Item::new("outcome") };
+    let item = item.with(words).with_all(headline.severity.icon(at, false));
     picture.add(item.named("moved", tone).named("outcome", tone).label(&headline.label).cause());
 }
 

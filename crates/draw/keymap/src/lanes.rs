@@ -6,6 +6,7 @@ use units::{count, grouped};
 
 use crate::grid::{Grid, Row};
 use crate::outcome::{Change, Outcome};
+use crate::overlay::Overlay;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Kind {
@@ -32,12 +33,12 @@ pub fn id(outcome: &Outcome<'_>, row: &Row) -> String {
     if row.partitions.is_empty() { "undecided".to_owned() } else { outcome.map.partition_id(row.partitions.start) }
 }
 
-/// `seen` may give a row's count of keys. Otherwise it counts those that have arrived.
+/// The overlay may give a row's count of keys. Otherwise it counts those that have arrived.
 pub fn add(
     picture: &mut Picture,
     outcome: &Outcome<'_>,
     grid: &Grid,
-    seen: &dyn Fn(&Row) -> Option<usize>,
+    overlay: &dyn Overlay,
     has_arrived: &dyn Fn(usize) -> bool,
 ) {
     let mut tallies = vec![Tally::default(); grid.rows.len()];
@@ -56,7 +57,8 @@ pub fn add(
             spare.push(row.area);
             continue;
         }
-        picture.add(lane(outcome, grid, row, kind, seen(row).unwrap_or(tally.keys)));
+        let keys = overlay.keys_in(row.partitions.clone()).unwrap_or(tally.keys);
+        picture.add(lane(outcome, grid, row, kind, keys, overlay.partition_name(row.partitions.start)));
         if let Some((x, width)) = grid.overflow.filter(|_| !matches!(kind, Kind::Reserved | Kind::Gone)) {
             let area = Area::new(x, row.area.y, width, row.area.height);
             picture.add(bar(format!("more:{}", id(outcome, row)), area, tally, most));
@@ -91,7 +93,7 @@ fn titles(outcome: &Outcome<'_>, row: &Row, kind: Kind) -> [String; 2] {
     }
 }
 
-fn lane(outcome: &Outcome<'_>, grid: &Grid, row: &Row, kind: Kind, keys: usize) -> Item {
+fn lane(outcome: &Outcome<'_>, grid: &Grid, row: &Row, kind: Kind, keys: usize, name: Option<String>) -> Item {
     let outline = || Part::rect(row.area, 10.0).stroke(Tone::Wire, 1.0).dash(Dash::Dashed);
     let tinted = |tone: Tone| marks::lane(row.area).fill(tone.shade(Shade::Wash)).stroke(tone.shade(Shade::Soft), 1.0);
     let counted = count(keys, "key");
@@ -102,8 +104,11 @@ fn lane(outcome: &Outcome<'_>, grid: &Grid, row: &Row, kind: Kind, keys: usize) 
         Kind::Gone => (outline(), Tone::Faint, vec!["Does not exist".to_owned()]),
         Kind::Reserved => (outline(), Tone::Faint, vec!["Not added yet".to_owned()]),
     };
-    let titles = titles(outcome, row, kind);
+    let mut titles = titles(outcome, row, kind);
     let label = format!("{}: {}", titles[0], notes[0]);
+    if let Some(name) = name.filter(|_| kind != Kind::Undecided) {
+        titles[0] = if row.partitions.len() == 1 { name } else { titles[1].clone() };
+    }
     let mut item = Item::new(id(outcome, row)).with(body).with_all(words(grid, row.area, &titles, &notes, tone));
     let is_added = matches!(kind, Kind::New | Kind::Reserved);
     for partition in row.partitions.clone() {

@@ -19,6 +19,7 @@
 
 mod arithmetic;
 mod chips;
+mod claim;
 mod controls;
 mod demo;
 mod draw;
@@ -28,13 +29,14 @@ mod lanes;
 pub mod libraries;
 mod map;
 mod outcome;
+mod overlay;
 mod sending;
 mod settings;
 mod wording;
 
 pub use controls::client_controls;
 pub use demo::Demo;
-pub use draw::Overlay;
 pub use map::{Baseline, Controls, Key, KeyMap, Mapping, Producer, Route};
+pub use overlay::Overlay;
 pub use settings::SettingError;
 pub use wording::Headline;

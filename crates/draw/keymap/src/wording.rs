@@ -1,9 +1,10 @@
 //! The headline, the summary and the facts. Lists of wordings run from the longest to the shortest.
 
 use partitioner::KeyRule;
-use picture::{Picture, Severity};
+use picture::{Picture, Severity, Statement};
 use units::{count, grouped, list};
 
+use crate::claim::Claim;
 use crate::map::{Baseline, Mapping};
 use crate::outcome::{Change, Outcome, Placed};
 
@@ -55,6 +56,8 @@ fn key_list(outcome: &Outcome<'_>, has_moved: bool) -> String {
 /// The two lines above the keys. Each is a list of wordings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Headline {
+    /// What the result says, and then what the detail mentions.
+    pub claims: Vec<Statement>,
     pub severity: Severity,
     pub result: Vec<String>,
     pub detail: Vec<String>,
@@ -63,39 +66,10 @@ pub struct Headline {
 }
 
 impl Headline {
-    pub(crate) fn of(outcome: &Outcome<'_>) -> Headline {
-        let is_safe = outcome.undecided == 0 && (outcome.moved == 0 || outcome.is_repair());
-        let severity = match outcome.change {
-            _ if !is_safe => Severity::Warning,
-            Change::None => Severity::Neutral,
-            _ => Severity::Good,
-        };
-        let result = headline(outcome);
-        Headline { severity, label: result[0].clone(), result, detail: subline(outcome) }
-    }
-
-    pub(crate) fn while_sending(outcome: &Outcome<'_>) -> Headline {
-        let label = format!("Sending {}", count(outcome.keys.len(), "key"));
-        Headline { result: vec![label.clone()], label, ..Headline::of(outcome) }
-    }
-}
-
-/// The result in a few words.
-fn headline(outcome: &Outcome<'_>) -> Vec<String> {
-    let (total, moved) = (outcome.keys.len(), grouped(outcome.moved));
-    let (keys, partitions) = (count(total, "key"), count(outcome.map.mapping.partitions, "partition"));
-    let share = format!("{moved} of {}", grouped(total));
-    match (outcome.change, outcome.moved) {
-        _ if outcome.undecided == total => match outcome.map.mapping.client.key_rule {
-            KeyRule::NotReproducible(_) => vec!["The partitions are unknown".into(), "Unknown".into()],
-            _ => vec!["The key does not pick the partition".into(), "No fixed partition".into()],
-        },
-        (Change::None, _) => vec![format!("{keys} in {partitions}"), format!("{keys}, {partitions}"), keys],
-        (Change::Comparison, 0) if total > 1 => vec![format!("All {keys} agree"), "All keys agree".into()],
-        (Change::Comparison, _) => vec![format!("{moved} of {keys} differ"), format!("{share} differ")],
-        (_, 0) => vec!["No key moved".into()],
-        _ if outcome.is_repair() => vec!["Every key now matches Java".into(), "Keys match Java".into()],
-        _ => vec![format!("{moved} of {keys} moved"), format!("{share} moved")],
+    pub(crate) fn new(claim: Claim, outcome: &Outcome<'_>) -> Headline {
+        let severity = if outcome.undecided > 0 { Severity::Warning } else { claim.severity() };
+        let (claims, result) = (vec![claim.statement()], claim.words());
+        Headline { claims, severity, label: result[0].clone(), result, detail: subline(outcome) }
     }
 }
 
@@ -166,7 +140,7 @@ pub fn summary(outcome: &Outcome<'_>) -> String {
     let topic = map.topic.as_ref().map(|topic| format!(" of {topic}")).unwrap_or_default();
     let first = format!("{sender} sends {total} to {}{topic}.", count(now.partitions, "partition"));
     let second = match map.before().filter(|_| outcome.change != Change::None) {
-        _ if outcome.undecided == outcome.keys.len() => format!("{}.", headline(outcome)[0]),
+        _ if outcome.undecided == outcome.keys.len() => format!("{}.", Claim::of(outcome).words()[0]),
         Some(before) if outcome.moved == 0 => {
             format!("Every key is in the same partition as with {}.", difference(&before, now))
         }
@@ -208,6 +182,12 @@ pub fn add_facts(picture: &mut Picture, outcome: &Outcome<'_>) {
         Change::Comparison => "comparison",
     };
     picture.fact("change", change);
+    // A simulation has added the claim that it shows.
+    if !picture.facts.contains_key("outcome.claim") {
+        let Statement { id, values } = Claim::of(outcome).statement();
+        picture.fact("outcome.claim", id);
+        values.iter().for_each(|(field, value)| picture.fact(format!("outcome.{field}"), value));
+    }
     picture.fact("moved_keys", key_list(outcome, true));
     picture.fact("stayed_keys", key_list(outcome, false));
     let number_of = |partition: Option<u32>| partition.map_or("none".to_owned(), |partition| partition.to_string());

@@ -1,8 +1,8 @@
 //! Folds the partitions that stay empty into one row, unless the layer `empty-partitions` is on.
 
-use picture::{Face, Item, font, text};
+use picture::Item;
 use viewkit::logs::{Overflow, Topic};
-use viewkit::{Input, font_size};
+use viewkit::{Font, Input};
 
 /// Fewer empty partitions than this keep their lanes.
 const FOLDED_MIN: usize = 6;
@@ -22,13 +22,13 @@ pub fn unfolded(input: &Input<'_>, topic: &Topic<'_>) -> Option<Vec<u32>> {
 pub fn row(folded: &Overflow, topic: &Topic<'_>) -> Item {
     let mut item = folded.item(topic);
     let existing = folded.hidden.iter().filter(|number| (**number as usize) < topic.partition_count());
-    let names = Vec::from_iter(existing.map(|number| format!("P{number}")));
+    let names = Vec::from_iter(existing.map(|number| viewkit::names::short_partition(*number)));
     if names.is_empty() {
         return item;
     }
     let count = units::count(names.len(), "empty partition");
     let wordings = [format!("{count}: {}", units::list(&names)), count.clone()];
-    let wording = font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, folded.area.width - 20.0);
+    let wording = Font::SMALL.choose(&wordings, folded.area.width - 20.0);
     item.parts.truncate(1);
-    item.with(text(folded.area.at(0.0, 0.5).offset(10.0, 0.0), wording).size(font_size::SMALL).dim()).label(count)
+    item.with(Font::SMALL.text(folded.area.at(0.0, 0.5).offset(10.0, 0.0), wording).dim()).label(count)
 }

@@ -15,15 +15,15 @@ use keymap::{Baseline, Controls, Headline, KeyMap, Mapping, Overlay};
 use moves::actions;
 use moves::actions::Verb;
 use picture::{Action, Area, ControlKind, Item, ItemId, Picture, Segment, Tone, marks};
+use viewkit::buttons::is_listed;
 use viewkit::logs::Topic;
-use viewkit::{Beat, Definition, Input, Offers, Outcome, Press, Trace, click, gap, header, verb_entry};
+use viewkit::{Beat, Definition, Find, Input, Offers, Outcome, Press, Trace, click, gap, header, verb_entry};
 
 use self::source::Source;
-use viewkit::buttons::is_listed;
 
 pub const LAYERS: &[&str] = &[];
 
-pub const DEFINITION: Definition = Definition { keeps, beats, has_clock: false, draw, measure: None };
+pub const DEFINITION: Definition = Definition { keeps, beats, has_clock: false, draw, measure: Some(measure) };
 
 /// How long keys take to slide, and a record to reach its partition.
 const SLIDE_MILLIS: u32 = 1_000;
@@ -109,12 +109,18 @@ struct RunOverlay<'a> {
 
 impl Overlay for RunOverlay<'_> {
     fn revise(&self, picture: &mut Picture, headline: Headline) -> Headline {
-        let own = Outcome { headline: headline.result, detail: headline.detail, ..Outcome::new(headline.severity, "") };
+        let Headline { mut claims, severity, result, detail, label } = headline;
+        let own = Outcome { claim: claims.pop(), headline: result, detail, ..Outcome::new(severity, "") };
         let outcome = header::shown_outcome(self.input, own);
         header::add_facts(picture, &outcome);
         let is_own = outcome.harms.is_empty() && self.input.subject.symptom.is_none();
-        let label = if is_own { headline.label } else { outcome.sentence() };
-        Headline { severity: outcome.severity, result: outcome.headline, detail: outcome.detail, label }
+        let label = if is_own { label } else { outcome.sentence() };
+        claims.extend(outcome.claim.into_iter().chain(outcome.mentions));
+        Headline { claims, severity: outcome.severity, result: outcome.headline, detail: outcome.detail, label }
+    }
+
+    fn partition_name(&self, number: u32) -> Option<String> {
+        Some(self.input.run().partition_name(self.source.topic, number))
     }
 
     fn draw_wait(&self, picture: &mut Picture, line: Area) -> Area {
@@ -128,54 +134,65 @@ impl Overlay for RunOverlay<'_> {
     }
 }
 
-fn draw(input: &Input<'_>) -> Picture {
-    let run = input.run();
-    let sources = Source::all(run.scenario, run.snapshot, run.past);
-    let Some(source) = source::focused(&sources, input.subject.focus.as_deref()) else { return notice(input, None) };
-    let (keys, omitted) = collect::keys(source, run);
-    if keys.is_empty() {
-        return notice(input, Some(source));
-    }
-    let producer = source.producer(input.subject);
-    let last = run.last.topics.iter().find(|topic| *topic.name == *source.topic);
-    let reserved_partitions = last.map_or(0, |topic| topic.partitions.len() as u32).max(source.mapping.partitions);
-    // A setting changes the scenario, so it cannot change a count that a command sets later.
+fn measure(input: &Input<'_>) -> f32 {
+    let sources = Source::all(input.run().scenario, input.run().snapshot, input.run().past);
+    let source = source::focused(&sources, input.subject.focus.as_deref());
+    source.map_or(viewkit::SIZE_MIN.height, |source| key_map(input, source, &sources).measure(input.size.width))
+}
+
+/// The setting for a topic's partition count. It changes the scenario, so it cannot reach a count that a command sets.
+fn count_setting(input: &Input<'_>, source: &Source<'_>) -> Option<String> {
     let setting = if source.is_first_topic { "partitions".to_owned() } else { format!("partitions.{}", source.topic) };
-    let is_settable = source.declared_partitions == Some(reserved_partitions) && input.subject.may_adjust(&setting);
+    let count = (Topic::new(input.run(), source.topic).lane_count() as u32).max(source.mapping.partitions);
+    (source.declared_partitions == Some(count) && input.subject.may_adjust(&setting)).then_some(setting)
+}
+
+fn key_map(input: &Input<'_>, source: &Source<'_>, sources: &[Source<'_>]) -> KeyMap {
+    let (run, producer) = (input.run(), source.producer(input.subject));
+    let (keys, omitted) = collect::keys(source, run);
     // A switch also reaches a producer that the user has restarted.
     let is_declared = source.is_declared
         || (input.subject.declares_added() && run.scenario.producers.iter().any(|spec| spec.name == source.name));
-    let map = KeyMap {
+    KeyMap {
         selected: selection(input, source, &keys),
         keys,
         omitted,
         topic: Some(source.topic.to_owned()),
         mapping: source.mapping,
-        baseline: baseline(input, source, &sources),
+        baseline: baseline(input, source, sources),
         controls: Controls {
             client: is_declared && input.subject.may_adjust(&producer.client_setting),
-            partitions: is_settable
+            partitions: count_setting(input, source).is_some()
                 || (input.subject.may_adjust("commands") && is_listed(input.subject, Verb::AddPartition)),
             keys: is_declared && source.workload.is_some() && input.subject.may_adjust("keys"),
         },
         producer: Some(producer),
-        reserved_partitions,
+        reserved_partitions: Topic::new(run, source.topic).lane_count() as u32,
         shows_reserved: input.shows_future,
-        may_wrap: input.subject.is_figure(),
-    };
+        may_wrap: input.subject.options.shows_everything,
+    }
+}
+
+fn draw(input: &Input<'_>) -> Picture {
+    let sources = Source::all(input.run().scenario, input.run().snapshot, input.run().past);
+    let Some(source) = source::focused(&sources, input.subject.focus.as_deref()) else { return notice(input, None) };
+    let map = key_map(input, source, &sources);
+    if map.keys.is_empty() {
+        return notice(input, Some(source));
+    }
     let mut picture = map.draw_with(input.size, &RunOverlay { input, source });
     picture.fact("has_grown", if source.grown.is_some() { "yes" } else { "no" });
     add_menus(&mut picture, input, source, &sources);
     for control in &mut picture.controls {
-        if let ControlKind::Stepper { less, more, .. } = &mut control.kind {
-            if !is_settable {
-                (*less, *more) = (None, growth(input, source));
-                control.name = Some(Press::growing(source.topic));
-            }
-            for action in less.iter_mut().chain(more) {
-                if let Action::Set(name, _) = action {
-                    name.clone_from(&setting);
-                }
+        let ControlKind::Stepper { less, more, .. } = &mut control.kind else { continue };
+        let Some(setting) = count_setting(input, source) else {
+            (*less, *more) = (None, growth(input, source));
+            control.name = Some(Press::growing(source.topic));
+            continue;
+        };
+        for action in less.iter_mut().chain(more) {
+            if let Action::Set(name, _) = action {
+                name.clone_from(&setting);
             }
         }
     }
@@ -258,10 +275,8 @@ fn add_menus(picture: &mut Picture, input: &Input<'_>, source: &Source<'_>, sour
         topics.insert(0, verb_entry(Verb::AddPartition, grow));
     }
     let producers = others(|source| source.name.to_owned());
-    for (id, menu) in
-        [(ItemId::producer(source.name).to_string(), producers), (ItemId::topic(source.topic).to_string(), topics)]
-    {
-        if let Some(item) = picture.items.iter_mut().find(|item| item.id == id) {
+    for (id, menu) in [(ItemId::producer(source.name), producers), (ItemId::topic(source.topic), topics)] {
+        if let Some(item) = picture.items.iter_mut().find(|item| item.id == id.to_string()) {
             *item = Rc::new(menu.into_iter().fold((**item).clone(), Item::offers));
         }
     }
@@ -270,7 +285,7 @@ fn add_menus(picture: &mut Picture, input: &Input<'_>, source: &Source<'_>, sour
 /// Says what is missing, and offers a producer with keys.
 fn notice(input: &Input<'_>, source: Option<&Source<'_>>) -> Picture {
     let snapshot = input.run().snapshot;
-    let first = snapshot.topics.iter().find(|topic| !topic.is_internal).map(|topic| &*topic.name);
+    let first = snapshot.user_topics().next().map(|topic| &*topic.name);
     let existing = source.map(|source| source.topic).or(first);
     let topic = existing.unwrap_or("events").to_owned();
     let heading = match source {
@@ -278,13 +293,7 @@ fn notice(input: &Input<'_>, source: Option<&Source<'_>>) -> Picture {
         None if existing.is_some() => "No producer sends keys".to_owned(),
         None => "There is no topic yet".to_owned(),
     };
-    let create = existing.is_none().then(|| Command::CreateTopic {
-        topic: topic.clone(),
-        partitions: Some(3),
-        replication_factor: Some(1),
-        assignment: None,
-        configs: BTreeMap::new(),
-    });
+    let create = existing.is_none().then(|| actions::new_topic(snapshot, &topic, 3));
     let keys = (1..=6).map(|number| format!("user-{number}")).collect();
     let every = Some(engine::Duration::from_millis(500));
     let workload = Some(Workload { topic, keys, every, value: Some("login".to_owned()), ..Workload::default() });
@@ -301,9 +310,7 @@ fn notice(input: &Input<'_>, source: Option<&Source<'_>>) -> Picture {
         }),
     };
     let commands: Vec<Command> = create.into_iter().chain([send]).collect();
-    let offer = input
-        .subject
-        .may_adjust("commands")
-        .then(|| Press::ADD_KEYED_PRODUCER.entry("Send records with keys", click::run(&commands)));
+    let offer = Press::ADD_KEYED_PRODUCER.entry("Send records with keys", click::run(&commands));
+    let offer = input.subject.may_adjust("commands").then_some(offer);
     marks::notice(input.size, &heading, "This view shows which partition each key goes to.", offer)
 }

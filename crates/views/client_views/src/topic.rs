@@ -27,7 +27,7 @@
 //!
 //! Layers: `offsets` (on records and tracks; a single log always has them), `replicas` (the followers on each broker),
 //! `states` (the group's state and its rebalance callbacks) and `empty-partitions` (a lane for each, however many).
-//! A figure whose text is only about where records go implies `flow`, which leaves out the tracks.
+//! The layer `flow`, for a picture that is only about where records go, leaves out the tracks.
 //! The layer `split-keys` marks the keys that are in several partitions, by the name `split`. The fact `split_keys`
 //! counts them in all topics, with or without that layer.
 //!

@@ -4,11 +4,10 @@ use std::f32::consts::TAU;
 
 use engine::{Duration, Time};
 use picture::{
-    Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Face, Item, Part, Picture, Point, Shade, Tone,
-    font, text,
+    Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Item, Part, Picture, Point, Shade, Tone,
 };
 
-use crate::{Input, Press, font_size, gap};
+use crate::{Font, Input, Press, gap};
 
 /// A shorter wait is over before a button could be pressed.
 const SKIP_MIN: u64 = 10_000;
@@ -44,10 +43,9 @@ impl Countdown<'_> {
             false => Area::around(rest.center(), rest.width, rest.height.min(26.0)).split_right(width, gap::TIGHT),
         };
         picture.controls.extend(skip.filter(|_| width <= rest.width).map(|skip| skip.at(Area { width, ..button })));
-        let words = font::first_that_fits(&wordings, font_size::SMALL, Face::Bold, line.width);
         let item = Item::new(format!("countdown:{}", self.id))
             .with_all(self.ring(input.now, ring.center(), ring.width / 2.0 - 2.0))
-            .with(text(line.at(0.0, 0.5), words).size(font_size::SMALL).bold().tone(Tone::Warn));
+            .with(Font::SMALL_BOLD.left(line, &wordings).tone(Tone::Warn));
         picture.add(item.named("countdown", Tone::Warn).label(&wordings[0]).counting());
     }
 

@@ -1,8 +1,24 @@
 //! What several views read from an event.
 
+use engine::event::{Decision, Record, TopicPartition};
 use engine::{Command, Event, EventKind};
 
 /// The command that an event applies.
 pub fn command(event: &Event) -> Option<&Command> {
     if let EventKind::CommandApplied { command, .. } = &event.kind { Some(command) } else { None }
+}
+
+/// A record for which its producer has picked a partition.
+#[derive(Clone, Copy)]
+pub struct Sent<'a> {
+    pub event: &'a Event,
+    pub producer: &'a str,
+    pub record: &'a Record,
+    pub partition: &'a TopicPartition,
+    pub decision: &'a Decision,
+}
+
+pub fn sent(event: &Event) -> Option<Sent<'_>> {
+    let EventKind::RecordPartitioned { producer, record, partition, decision, .. } = &event.kind else { return None };
+    Some(Sent { event, producer, record, partition, decision })
 }

@@ -18,7 +18,7 @@ pub use lane::{Cells, Lane, RecordIds, key_width, record_chip};
 pub use overflow::Overflow;
 pub use wrapping::with_wrapped_logs;
 
-use crate::{Input, Press, Run, click};
+use crate::{Find, Input, Press, Run, click};
 
 /// A topic now and at the end of the look-ahead. It may be missing from either.
 #[derive(Clone, Copy, Debug)]
@@ -50,8 +50,7 @@ pub struct Log<'a> {
 impl<'a> Topic<'a> {
     /// The topic with this name.
     pub fn new(run: &Run<'a>, name: &'a str) -> Topic<'a> {
-        let find = |snapshot: &'a Snapshot| snapshot.topics.iter().find(|topic| &*topic.name == name);
-        Topic { name, now: find(run.snapshot), last: find(run.last) }
+        Topic { name, now: run.snapshot.topic(name), last: run.last.topic(name) }
     }
 
     /// How many partitions it has now.
@@ -62,6 +61,16 @@ impl<'a> Topic<'a> {
     /// How many partitions to reserve room for.
     pub fn lane_count(&self) -> usize {
         self.partition_count().max(self.last.map_or(0, |topic| topic.partitions.len()))
+    }
+
+    /// The logs of the partitions that exist now.
+    pub fn logs(self) -> impl Iterator<Item = Log<'a>> {
+        self.lanes().take(self.partition_count())
+    }
+
+    /// The logs to reserve room for.
+    pub fn lanes(self) -> impl Iterator<Item = Log<'a>> {
+        (0..self.lane_count() as u32).map(move |number| self.log(number))
     }
 
     /// The log of one partition.
@@ -127,7 +136,7 @@ impl Log<'_> {
 
 /// The topic that a focus names, by itself or by one of its partitions, and that partition.
 pub fn focused_topic<'a>(snapshot: &'a Snapshot, focus: &str) -> Option<(&'a str, Option<u32>)> {
-    let find = |name: &str| snapshot.topics.iter().find(|topic| &*topic.name == name).map(|topic| &*topic.name);
+    let find = |name: &str| snapshot.topic(name).map(|topic| &*topic.name);
     let by_partition = || TopicPartition::split(focus).and_then(|(topic, number)| Some((find(topic)?, Some(number))));
     find(focus).map(|topic| (topic, None)).or_else(by_partition)
 }
@@ -173,7 +182,7 @@ pub fn keep_name(picture: &mut Picture, name: &str, area: Area, tone: Tone) {
 /// The picture of a cluster without a topic, with an offer to create one.
 pub fn no_topic(input: &Input<'_>) -> Picture {
     let create = moves::actions::new_topic(input.run().snapshot, "orders", 3);
-    let action = if input.subject.is_playground { click::add("topic") } else { click::run(&[create]) };
+    let action = if input.subject.options.opens_cards { click::add("topic") } else { click::run(&[create]) };
     let offer = input.subject.may_adjust("commands").then(|| Press::CREATE_TOPIC.entry("Create a topic", action));
     let detail = "Producers write records to a topic, and consumers read them.";
     let title = if input.run().scenario.topics.is_empty() { "There is no topic yet" } else { "There is no topic" };

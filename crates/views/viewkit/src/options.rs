@@ -48,6 +48,8 @@ pub struct Options {
     pub follows_user: bool,
     /// Buttons and switches are offered even if the scenario does not call for them.
     pub offers_all_moves: bool,
+    /// Keys that are stored in more than one partition are marked, whichever layers are on.
+    pub marks_split_keys: bool,
     /// Every compared run is drawn, also by a view that has no layout of its own for comparing.
     pub draws_all_runs: bool,
 }

@@ -1,10 +1,10 @@
-//! The word for a client's role, which a figure does not repeat if the client's name has it.
+//! The word for a client's role, which is not repeated if the client's name has it.
 
 use crate::Subject;
 
 /// Whether the label of the client `name` says that it is a `role`, which is in lower case.
 pub fn is_in_label(subject: &Subject, name: &str, role: &str) -> bool {
-    subject.is_figure() && subject.label(name).to_ascii_lowercase().contains(role)
+    subject.label(name).to_ascii_lowercase().contains(role)
 }
 
 /// What precedes a producer's label in a title.

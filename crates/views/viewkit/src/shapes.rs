@@ -49,3 +49,16 @@ pub fn omitted(id: &str, area: Area, counts: &[(usize, &'static str)]) -> Item {
     let note = Item::new(id).with(line.dim()).label(words);
     counts.fold(note, |note, (count, noun)| note.omitting(*count as u64, noun))
 }
+
+/// The meaning of a small mark, and how to draw it around a point.
+pub type KeyEntry = (&'static str, fn(Point) -> Part);
+
+/// A line that explains marks.
+pub fn key(id: &str, line: Area, entries: &[KeyEntry]) -> Item {
+    let mut at = line.at(0.0, 0.5).offset(10.0, 0.0);
+    entries.iter().fold(Item::new(id), |item, (meaning, mark)| {
+        let (mark, words) = (mark(at), Font::SMALL.text(at.offset(9.0, 0.0), meaning).dim());
+        at.x = words.bounds().right() + 14.0;
+        item.with(mark).with(words)
+    })
+}

@@ -1,5 +1,6 @@
 //! The things that the user's latest actions were about. A view follows them, and folds them last.
 
+use crate::Find;
 use engine::event::TopicPartition;
 use engine::scenario::{ConsumerSpec, ProducerSpec, ShareConsumerSpec};
 use engine::{Command, Snapshot};
@@ -53,7 +54,7 @@ impl List<'_> {
             C::CommitTransaction { producer, .. } | C::AbortTransaction { producer, .. } => {
                 self.add(ItemId::producer(producer));
                 // Until the coordinator has the request, only the producer knows the partitions.
-                let client = self.snapshot.producers.iter().find(|it| *it.name == **producer);
+                let client = self.snapshot.producer(producer);
                 if let Some(client) = client.filter(|_| action.is_pending && action.partitions.is_empty()) {
                     self.partitions(&client.transaction_partitions);
                 }
@@ -172,13 +173,13 @@ impl List<'_> {
     }
 
     fn producer(&mut self, name: &str) {
-        let Some(producer) = self.snapshot.producers.iter().find(|it| &*it.name == name) else { return };
+        let Some(producer) = self.snapshot.producer(name) else { return };
         self.add(ItemId::producer(name));
         producer.metadata.keys().for_each(|topic| self.topic(topic));
     }
 
     fn consumer(&mut self, name: &str) {
-        let Some(consumer) = self.snapshot.consumers.iter().find(|it| &*it.name == name) else { return };
+        let Some(consumer) = self.snapshot.consumer(name) else { return };
         self.add(ItemId::consumer(name));
         if let Some(membership) = &consumer.membership {
             self.add(ItemId::group(&membership.group));

@@ -4,7 +4,6 @@ use figure::{Figure, Words};
 use keymap::{Baseline, Controls, KeyMap};
 use picture::{Picture, Size};
 
-use super::height::{self, HEIGHTS, TALL_HEIGHTS};
 use super::lettering::{Ground, KEY_MAP_LINE, Lettering};
 use super::report::FigureError;
 
@@ -25,12 +24,8 @@ pub fn key_map(figure: &Figure, choices: &[usize], before: Option<&KeyMap>) -> R
 /// The height that a key map needs at a width.
 pub fn key_map_height(map: &KeyMap, words: &Words, width: f32) -> f32 {
     let (lettering, bare) = (Lettering::new(words.clone()), Words { notes: Vec::new(), ..words.clone() });
-    let height = measure(map, width) + lettering.shift(width, KEY_MAP_LINE);
+    let height = map.measure(width) + lettering.shift(width, KEY_MAP_LINE);
     lettering.with_room_for_notes(height, &|height| key_map_picture(map, &bare, Size::new(width, height)))
-}
-
-fn measure(map: &KeyMap, width: f32) -> f32 {
-    slices::at_once(height::lowest(&HEIGHTS, &TALL_HEIGHTS, &|height| map.draw(Size::new(width, height))))
 }
 
 /// A key map with the author's words.
@@ -38,7 +33,7 @@ pub fn key_map_picture(map: &KeyMap, words: &Words, size: Size) -> Picture {
     let ground = Ground {
         line: KEY_MAP_LINE,
         height_min: views::SIZE_MIN.height,
-        measure: &|| measure(map, size.width),
+        measure: &|| map.measure(size.width),
         draw: &|size| map.draw(size),
     };
     Lettering::new(words.clone()).draw(size, ground)

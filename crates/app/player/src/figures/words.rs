@@ -25,16 +25,18 @@ pub async fn height_with(player: &Player, words: &Words, result: Position, width
     let (view, bare) = (player.view(), Lettering::new(Words { notes: Vec::new(), ..words.clone() }));
     let draw = |height| player.sketch_with(result, Size::new(width, height), &bare);
     let lettering = Lettering::new(words.clone());
-    if bare.draws_offsets(view) {
-        return lettering.with_room_for_notes(draw(HEIGHTS[0]).bottom() + offsets::GAP, &draw);
-    }
     let subject = bare.subject(player.subject());
     let mut height = 0.0_f32;
     let mut positions = vec![Position::after(subject.options.from), Position::after(player.runs.horizon()), result];
     positions.dedup();
     for position in positions {
         slices::pause().await;
-        height = height.max(player.prepared().measure(position, width, &subject).unwrap_or_default());
+        height = height.max(
+            player
+                .prepared()
+                .measure(position, width, &subject, &|input| bare.measure(view, input))
+                .unwrap_or_default(),
+        );
     }
     if height == 0.0 {
         height = height::lowest(&HEIGHTS, &TALL_HEIGHTS, &draw).await;
@@ -55,6 +57,10 @@ impl Lettering {
         subject
     }
 
+    fn measure(&self, view: View, input: &Input<'_>) -> Option<f32> {
+        if self.draws_offsets(view) { Some(offsets::measure(input)) } else { view.measure(input) }
+    }
+
     fn draws_offsets(&self, view: View) -> bool {
         self.words.marks_offsets && matches!(view, View::Topic | View::Overview)
     }
@@ -65,17 +71,13 @@ impl Overlay for Lettering {
         let subject = self.subject(input.subject);
         let sized = |size| Input { size, subject: &subject, ..*input };
         let usual = |input: &Input<'_>| view.draw(input).unwrap_or_default();
-        if self.draws_offsets(view) {
-            let draw = |size| offsets::draw(&sized(size), &usual);
-            let measure = || draw(input.size).bottom() + offsets::GAP;
-            return self
-                .draw(input.size, Ground { line: 0.0, height_min: f32::INFINITY, measure: &measure, draw: &draw });
-        }
         let ground = Ground {
             line: free_line(view, &subject),
             height_min: view.height_for_runs(&subject, input.runs.len(), Size { width: f32::INFINITY, ..SIZE_MIN }),
-            measure: &|| view.measure(&sized(input.size)).unwrap_or(input.size.height),
-            draw: &|size| usual(&sized(size)),
+            measure: &|| self.measure(view, &sized(input.size)).unwrap_or(input.size.height),
+            draw: &|size| {
+                if self.draws_offsets(view) { offsets::draw(&sized(size), &usual) } else { usual(&sized(size)) }
+            },
         };
         self.draw(input.size, ground)
     }

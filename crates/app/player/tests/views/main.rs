@@ -48,6 +48,7 @@ mod released;
 mod replay;
 mod replication;
 mod runner;
+mod same_names;
 mod sampling;
 mod sandbox;
 mod scores;

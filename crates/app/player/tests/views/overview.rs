@@ -10,7 +10,7 @@ use player::Player;
 use player::figures::{FigureRun, Still};
 use views::{Subject, View};
 
-use crate::support::{frames, player_at, scenario};
+use crate::support::{claim, frames, mentions, player_at, scenario};
 
 const PHONE: Size = Size::new(375.0, 600.0);
 const ARTICLE: Size = Size::new(638.0, 520.0);
@@ -187,7 +187,7 @@ fn a_duplicate_comes_before_split_keys() {
     press(&mut player, "drop-response@producer:mobile-app");
     let picture = after(&mut player, 70_000, LAPTOP);
     assert_eq!(picture.facts["outcome.claim"], "duplicated");
-    assert!(label(&picture, "outcome").contains("in two partitions"));
+    assert!(mentions(&picture, "keys-split"));
 }
 
 #[test]
@@ -329,7 +329,7 @@ fn a_switch_names_and_marks_the_keys_that_it_sends_elsewhere() {
     let mut player = slices::at_once(java.open());
     slices::at_once(librdkafka.show(&mut player, true));
     let picture = after(&mut player, 0, ARTICLE);
-    assert_eq!(picture.facts["outcome.headline"], "dave now goes to another partition");
+    assert_eq!(claim(&picture, &["key"]), "keys-rerouted dave");
     assert_eq!(with_prefix(&picture, "record:").filter(|it| it.tone_as("rerouted").is_some()).count(), 1);
 }
 
@@ -340,5 +340,5 @@ fn repeated_work_leaves_the_headline_after_a_while_but_is_still_stated() {
     assert_eq!(after(&mut player, 10_000, LAPTOP).facts["outcome.claim"], "reprocessed");
     let later = after(&mut player, 15_000, LAPTOP);
     assert_eq!(["outcome.claim", "outcome.color"].map(|fact| &later.facts[fact]), ["awaiting-commit", "amber"]);
-    assert!(label(&later, "outcome").contains("processed again"));
+    assert!(mentions(&later, "reprocessed"));
 }

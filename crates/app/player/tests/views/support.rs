@@ -61,3 +61,8 @@ pub fn claim(picture: &Picture, fields: &[&str]) -> String {
     let fact = |field: &&str| picture.facts.get(&format!("outcome.{field}")).map_or("-", String::as_str);
     Vec::from_iter(["claim"].iter().chain(fields).map(fact)).join(" ")
 }
+
+/// Whether the outcome line makes a claim, in its headline or in its detail.
+pub fn mentions(picture: &Picture, id: &str) -> bool {
+    picture.item("outcome").is_some_and(|line| line.claims.iter().any(|claim| claim.id == id))
+}

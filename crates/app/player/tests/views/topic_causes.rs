@@ -7,7 +7,7 @@ use picture::{Action, Picture, Size, Tone, check};
 use player::Player;
 use views::{Subject, View};
 
-use crate::support::player_at;
+use crate::support::{claim, mentions, player_at};
 
 const WIDE: Size = Size::new(1_340.0, 480.0);
 const PHONE: Size = Size::new(375.0, 480.0);
@@ -75,11 +75,11 @@ fn a_new_partition_waits_for_the_metadata_of_the_producer_and_then_of_the_group(
     for size in [WIDE, PHONE] {
         let mut player = shop();
         let grown = press(&mut player, "partitions", size);
-        assert_eq!(grown.facts["outcome.headline"], "Partition 3 is not used yet");
+        assert_eq!(claim(&grown, &["first", "partitions"]), "partitions-unused P3 1");
         let written = skip(&mut player, &grown, "skip:unused");
         assert_eq!(written.facts["knows.web"], "4");
         assert_eq!(written.facts["outcome.claim"], "keys-split");
-        assert!(label(&written, "outcome").contains("New partitions have no consumer yet"));
+        assert!(mentions(&written, "old-metadata"));
         assert!(label(&skip(&mut player, &written, "skip:metadata:A"), "consumer:A").contains("4 partitions"));
     }
 }
@@ -89,11 +89,11 @@ fn a_crash_waits_for_the_session_and_a_restart_repeats_the_uncommitted_records()
     for size in [WIDE, PHONE] {
         let mut player = shop();
         let crashed = press(&mut player, "consumer:A/crash", size);
-        assert_eq!(crashed.facts["outcome.headline"], "3 partitions are not being read");
-        assert!(label(&skip(&mut player, &crashed, "skip:session:A"), "outcome").contains("has no consumer"));
+        assert_eq!(claim(&crashed, &["partitions"]), "stalled 3");
+        assert_eq!(claim(&skip(&mut player, &crashed, "skip:session:A"), &["cause"]), "waiting no-consumer");
         press(&mut player, "consumer:A/crash", size);
         let restarted = at(&mut player, Time::from_millis(11_500), size);
-        assert_eq!(restarted.facts["outcome.headline"], "4 records were processed again");
+        assert_eq!(claim(&restarted, &["records"]), "reprocessed 4");
         assert!(size == PHONE || restarted.items.iter().any(|item| item.id.starts_with("harm:")));
     }
 }

@@ -4,7 +4,7 @@ use picture::{Action, Area, Picture, Size, Tone, check};
 use player::FORMATS;
 use views::View;
 
-use crate::support::{LAPTOP, at_step, frames, player_at, scenario};
+use crate::support::{LAPTOP, at_step, claim, frames, player_at, scenario};
 
 fn picture_at(slug: &str, step: &str) -> Picture {
     Picture::clone(&at_step(slug, step).1.picture(LAPTOP).expect("the view draws"))
@@ -95,7 +95,7 @@ fn selections_and_whole_logs_fit_every_size() {
 
 #[test]
 fn records_that_expire_before_they_are_read_are_reported() {
-    assert_eq!(picture_at("log-not-queue", "expired").facts["outcome.headline"], "2 records deleted unread");
+    assert_eq!(claim(&picture_at("log-not-queue", "expired"), &["records"]), "deleted-unread 2");
 }
 
 #[test]
@@ -123,7 +123,7 @@ fn a_consumer_that_resets_its_offset_shows_no_exception() {
 
 #[test]
 fn records_that_expired_unread_stay_in_the_outcome() {
-    assert_eq!(picture_at("log-not-queue", "long-enough").facts["outcome.headline"], "search missed 3 records");
+    assert_eq!(claim(&picture_at("log-not-queue", "long-enough"), &["consumer", "records"]), "missed search 3");
 }
 
 #[test]
@@ -203,7 +203,7 @@ fn skipped_records_have_no_trail() {
 
 #[test]
 fn an_offset_out_of_range_is_shown() {
-    assert_eq!(picture_at("log-not-queue", "too-late").facts["outcome.headline"], "Offset was reset");
+    assert_eq!(claim(&picture_at("log-not-queue", "too-late"), &[]), "consumer-error");
 }
 
 #[test]

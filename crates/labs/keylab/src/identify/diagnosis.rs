@@ -99,7 +99,13 @@ impl Diagnosis {
             summary: summary(samples, records)
                 + if notes.is_empty() { "" } else { " See the notes on your input below." },
             notes,
-            headline: Headline { severity: verdict.severity(), result: titles.into(), detail, label: title.clone() },
+            headline: Headline {
+                claims: Vec::new(),
+                severity: verdict.severity(),
+                result: titles.into(),
+                detail,
+                label: title.clone(),
+            },
             title,
             map: KeyMap { baseline, ..key_map(samples, mapping, best.certain) },
             seen: by_key(samples).map(|key| key.iter().map(|sample| sample.partition).collect()).collect(),

@@ -8,7 +8,7 @@ use engine::{Command, Event, EventKind, Scenario, Snapshot};
 use keymap::{Mapping, Producer};
 use partitioner::Client;
 use partitioner::encoding::Encoding;
-use viewkit::Subject;
+use viewkit::{Find, Subject};
 
 /// One producer and one topic that it writes to.
 pub struct Source<'a> {
@@ -116,7 +116,7 @@ impl<'a> Source<'a> {
             let Some(client) = running_client.or(history.spec.map(client)) else { continue };
             for (topic, workload, has_keys) in history.topics {
                 let declared_partitions = declared_partitions(scenario, topic);
-                let existing = snapshot.topics.iter().find(|known| *known.name == *topic);
+                let existing = snapshot.topic(topic);
                 let at_start = declared_partitions.filter(|_| snapshot.moment.time.0 == 0);
                 let Some(partitions) = existing.map(|topic| topic.partitions.len() as u32).or(at_start) else {
                     continue;

@@ -1,18 +1,23 @@
 //! One log as a row of numbered cells. A long one keeps its ends and the cells around each flag.
 
-use picture::{Area, Dash, Face, Item, ItemId, Part, Picture, Shade, Tone, font, marks, text};
+use picture::{Area, Dash, Item, ItemId, Part, Picture, Point, Shade, Text, Tone, marks, text};
 use viewkit::logs::{Log, key_of};
-use viewkit::{Run, font_size};
+use viewkit::shapes::{Pill, bracket};
+use viewkit::{Font, Input, Run, font_size};
 
-use super::flags::Flag;
+use super::flags::{self, Flag};
 
 const HEIGHT: f32 = 54.0;
 /// In a narrower lane, the name has a line of its own above the cells.
 const NAME_BESIDE_FROM: f32 = 400.0;
 const NAME_LINE: f32 = 20.0;
+/// The height of a bracket with its words.
+const BRACKET: f32 = 32.0;
 const PITCH: f32 = 46.0;
 
-pub struct Strip {
+pub struct Strip<'a> {
+    log: Log<'a>,
+    pub flags: Vec<Flag>,
     pub area: Area,
     name: Area,
     cells: Area,
@@ -21,44 +26,64 @@ pub struct Strip {
     offsets: Vec<u64>,
 }
 
-impl Strip {
+impl<'a> Strip<'a> {
     /// At the top of `column`, with cells that line up with those of `all` logs.
-    pub fn new(log: &Log<'_>, all: &[Log<'_>], flags: &[Flag], column: Area) -> Strip {
+    pub fn new(input: &Input<'_>, log: &Log<'a>, all: &[Log<'_>], mut column: Area, has_brackets: bool) -> Strip<'a> {
+        let mut flags = flags::of(input, log);
+        for flag in &mut flags {
+            flag.bracket.take_if(|(offsets, ..)| offsets.is_empty() || !has_brackets);
+        }
+        column.y += BRACKET * flags.iter().flat_map(|flag| &flag.bracket).count() as f32;
         let is_beside = column.width >= NAME_BESIDE_FROM;
         let area = Area { height: if is_beside { HEIGHT } else { HEIGHT + NAME_LINE }, ..column };
         let longest = all.iter().map(|log| log.final_end).max().unwrap_or(0);
-        let count_width = font::width(&units::count(longest, "record"), font_size::SMALL, Face::Sans) + 3.0;
-        let names = all.iter().map(|log| font::width(&log.name, font_size::BODY, Face::Bold));
+        let count_width = Font::SMALL.width(&units::count(longest, "record")) + 3.0;
+        let names = all.iter().map(|log| title(input.run(), log, area.center()).width());
         let (name, cells) = match is_beside {
-            true => area.inset(12.0, 8.0).split_left(names.fold(count_width, f32::max).min(170.0), 6.0),
+            true => area.inset(12.0, 8.0).split_left(names.fold(count_width, f32::max).min(area.width * 0.4), 6.0),
             false => area.inset(6.0, 8.0).split_top(NAME_LINE - 6.0, 6.0),
         };
-        let least = font::width(&"0".repeat(longest.to_string().len().max(2)), font_size::SMALL, Face::Bold) + 5.0;
+        let least = Font::SMALL_BOLD.width(&"0".repeat(longest.to_string().len().max(2))) + 5.0;
         let keys = all.iter().flat_map(|log| log.records).filter_map(|entry| key_of(&entry.record));
-        let roomy = keys.map(|key| font::width(key, font_size::SMALL, Face::Sans) + 12.0).fold(PITCH, f32::max);
+        let roomy = keys.map(|key| Font::SMALL.width(key) + 12.0).fold(PITCH, f32::max);
         let shared = cells.width / (longest + 1) as f32;
         let pitch = if shared >= least { shared.min(roomy.max(least)) } else { least + 8.0 };
         let mut marks: Vec<u64> = flags.iter().map(|flag| flag.offset).collect();
         marks.extend([log.start, log.final_end.saturating_sub(1).max(log.start)]);
         let offsets = around(&marks, (cells.width / pitch + 0.01) as u64);
         let widest = if shared >= least { pitch } else { pitch.max(roomy * 1.5) };
-        Strip { area, name, cells, pitch: widest.min(cells.width / offsets.len() as f32), offsets }
+        let pitch = widest.min(cells.width / offsets.len() as f32);
+        Strip { log: log.clone(), flags, area, name, cells, pitch, offsets }
     }
 
-    pub fn cell(&self, offset: u64) -> Area {
+    fn cell(&self, offset: u64) -> Area {
         let index = self.offsets.partition_point(|first| *first <= offset).saturating_sub(1);
         let gap = if self.pitch >= 32.0 { 5.0 } else { 2.0 };
         Area::new(self.cells.x + index as f32 * self.pitch, self.cells.y, self.pitch - gap, self.cells.height)
     }
 
-    pub fn draw(&self, picture: &mut Picture, run: &Run<'_>, log: &Log<'_>, flags: &[Flag]) {
+    /// Where a flag's arrow ends. Those of one offset share the width of its cell.
+    pub fn tip(&self, flag: &Flag) -> Point {
+        let peers = || self.flags.iter().filter(|it| it.offset == flag.offset);
+        let place = peers().take_while(|it| it.names != flag.names).count();
+        self.cell(flag.offset).at((place as f32 + 0.5) / peers().count() as f32, 1.0).offset(0.0, 4.0)
+    }
+
+    pub fn draw(&self, picture: &mut Picture, run: &Run<'_>) {
+        let (log, flags) = (&self.log, &self.flags);
+        for (index, (offsets, words, tone)) in flags.iter().rev().flat_map(|flag| &flag.bracket).enumerate() {
+            let (left, right) = (self.cell(offsets.start).x, self.cell(offsets.end - 1).right());
+            let row = Area { y: self.area.y - BRACKET * (index + 1) as f32, height: 18.0, ..self.area };
+            let line = Part::line(bracket(left, right, row.bottom() + 3.0, 7.0), *tone, 2.0);
+            let pill = Pill::near(left.midpoint(right), row, &[words]).tinted(*tone);
+            picture.add(Item::new(format!("bracket:{}:{index}", log.name)).with(line).with_all(pill));
+        }
         let (records, at) = (units::count(log.record_count, "record"), self.name.at(0.0, 0.5));
         let lines = match self.area.width >= NAME_BESIDE_FROM {
-            true => vec![
-                text(at.offset(0.0, -8.0), &log.name).bold(),
-                text(at.offset(0.0, 9.0), records).size(font_size::SMALL).dim(),
-            ],
-            false => vec![text(at, &log.name).bold().then(format!("  {records}")).size(font_size::SMALL).dim()],
+            true => {
+                vec![title(run, log, at.offset(0.0, -8.0)), Font::SMALL.text(at.offset(0.0, 9.0), records).dim()]
+            }
+            false => vec![title(run, log, at).then(format!("  {records}")).size(font_size::SMALL).dim()],
         };
         let lines = lines.into_iter().map(|line| line.fit(self.name.width));
         let lane = Item::new(log.id()).with(marks::lane(self.area)).with_all(lines).label(log.label());
@@ -73,6 +98,12 @@ impl Strip {
             }
         }
     }
+}
+
+/// A log's name, after that of its topic unless it includes that.
+fn title(run: &Run<'_>, log: &Log<'_>, at: Point) -> Text {
+    let name = run.partition_name(log.topic, log.number);
+    text(at, if name == log.name { name } else { format!("{} {name}", log.topic) }).bold()
 }
 
 /// The first offset of each cell, with as many around the marks as fit.
@@ -108,6 +139,6 @@ fn record(run: &Run<'_>, log: &Log<'_>, offset: u64, area: Area, tone: Option<To
     let item = item.named(format!("offset:{offset}"), Tone::Ink);
     let Some(key) = key else { return item };
     let ink = run.keys.of(Some(key)).tone;
-    let word = text(area.center().offset(0.0, 8.0), key).size(font_size::SMALL).middle().tone(ink);
+    let word = Font::SMALL.text(area.center().offset(0.0, 8.0), key).middle().tone(ink);
     item.with(word.fit(area.width - 2.0)).named(ItemId::key(key), ink)
 }

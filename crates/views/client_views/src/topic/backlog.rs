@@ -52,9 +52,9 @@ pub fn has_paused(consumer: &ConsumerSnapshot, log: &Log<'_>) -> bool {
 }
 
 /// The name of the only one, or their number.
-pub fn paused_words(consumer: &ConsumerSnapshot) -> String {
+pub fn paused_words(model: &Model<'_>, consumer: &ConsumerSnapshot) -> String {
     match paused(consumer) {
-        [only] => only.to_string(),
+        [only] => model.run.partition_name(&only.topic, only.partition),
         all => units::count(all.len(), "partition"),
     }
 }

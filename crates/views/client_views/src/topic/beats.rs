@@ -230,7 +230,8 @@ impl<'a> Seen<'a> {
             EventKind::Group(GroupEvent::RecordsReadAgain { .. }) => plain(Motion::Read, true),
             EventKind::PositionReset { .. } | EventKind::MetadataRefreshed { .. } => None,
             EventKind::LogStartMoved { partition, log_start_offset: start, .. } => {
-                let sentence = format!("Records below offset {start} were deleted from {partition}");
+                let name = trace.partition_name(&partition.topic, partition.partition);
+                let sentence = format!("Records below offset {start} were deleted from {name}");
                 let is_new = self.log_starts.insert(partition, *start) != Some(*start);
                 is_new.then_some((Motion::Jump, Some((sentence, Tone::Warn))))
             }
@@ -272,18 +273,8 @@ fn is_confirmed(command: &Command, layers: Layers) -> bool {
 }
 
 fn key_moment(event: &Event, trace: &Trace<'_>) -> Moment {
-    Some(match &event.kind {
-        EventKind::PartitionsCreated { topic, after, .. } => {
-            (format!("{topic} grew to {}", units::count(*after, "partition")), Tone::Accent)
-        }
-        EventKind::TopicDeleted { topic } => (format!("{topic} was deleted"), Tone::Bad),
-        EventKind::BrokerStopped { broker, is_clean: true } => (format!("Broker {broker} shut down"), Tone::Warn),
-        EventKind::BrokerStopped { broker, .. } => (format!("Broker {broker} crashed"), Tone::Bad),
-        EventKind::BrokerStarted { broker } => trace.broker_started(*broker),
-        EventKind::ConsumerFailed { consumer, .. } => (format!("{} failed", trace.subject.label(consumer)), Tone::Bad),
-        _ => {
-            let incident = incidents::of(event, trace.archive).filter(|incident| incident.tone == Tone::Bad)?;
-            (format!("{}: {}", trace.subject.label(incident.consumer), incident.wordings[0]), incident.tone)
-        }
+    trace.key_moment(event).or_else(|| {
+        let incident = incidents::of(event, trace.archive).filter(|incident| incident.tone == Tone::Bad)?;
+        Some((format!("{}: {}", trace.subject.label(incident.consumer), incident.wordings[0]), incident.tone))
     })
 }

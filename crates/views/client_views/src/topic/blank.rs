@@ -1,8 +1,8 @@
-//! The playground's overview of a cluster without a topic: a place for each kind of thing, with a button that adds one.
+//! The overview of a cluster without a topic: a place for each kind of thing, with a button that adds one.
 
 use moves::actions::Verb;
-use picture::{Area, ButtonStyle, ButtonVariant, Control, ControlKind, Dash, Item, Part, Picture, Tone, text};
-use viewkit::{Input, Press, click, font_size};
+use picture::{Area, ButtonStyle, ButtonVariant, Control, ControlKind, Dash, Item, Part, Picture, Tone};
+use viewkit::{Font, Input, Press, click};
 
 /// Below this width the places are stacked.
 const ROW_MIN: f32 = 520.0;
@@ -35,7 +35,7 @@ pub fn draw(input: &Input<'_>) -> Picture {
     ];
     for ((keyword, label, purpose, press), area) in places.into_iter().zip(areas) {
         let outline = Part::rect(area, 12.0).stroke(Tone::Wire, 1.0).dash(Dash::Dashed);
-        let purpose = text(area.center().offset(0.0, 13.0), purpose).size(font_size::BODY).dim().middle();
+        let purpose = Font::BODY.text(area.center().offset(0.0, 13.0), purpose).dim().middle();
         picture.add(Item::new(format!("blank:{keyword}")).with(outline).with(purpose));
         let kind = ControlKind::Button(click::add(keyword), ButtonStyle::text(label, ButtonVariant::Link));
         let button = Control::new(format!("blank:{keyword}/add"), label, kind).named(press);

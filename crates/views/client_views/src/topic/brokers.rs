@@ -5,11 +5,9 @@ use engine::snapshot::{BrokerSnapshot, BrokerState, PartitionSnapshot};
 use engine::sorting::Order;
 use moves::actions;
 use moves::actions::{Verb, removal};
-use picture::{
-    Area, Dash, Face, Icon, Item, ItemId, Part, Picture, Point, Shade, Swatch, Text, Tone, font, marks, text,
-};
+use picture::{Area, Dash, Icon, Item, ItemId, Part, Picture, Point, Shade, Swatch, Text, Tone, marks};
 use viewkit::logs::{self, Topic};
-use viewkit::{Input, Offers, font_size, gap};
+use viewkit::{Font, Input, Offers, font_size, gap, shapes};
 
 use super::layers::Layers;
 use super::racks::Racks;
@@ -63,7 +61,7 @@ pub fn without_topic(input: &Input<'_>, layers: Layers) -> Picture {
     let clients = units::list(clients.map(|(count, noun)| format!("+{}", units::count(count, noun))));
     if !clients.is_empty() {
         let words = if producers > 0 { clients } else { format!("{clients} with nothing to read") };
-        let note = text(input.size.area().at(0.5, 1.0).offset(0.0, -62.0), &words).size(font_size::SMALL);
+        let note = Font::SMALL.text(input.size.area().at(0.5, 1.0).offset(0.0, -62.0), &words);
         picture.add(Item::new("more-consumers").with(note.dim().middle()).label(words));
     }
     picture
@@ -87,14 +85,9 @@ pub fn draw(picture: &mut Picture, input: &Input<'_>, layers: Layers, topics: &[
 
 /// Names the marks of replicas, for a picture without a legend.
 pub fn key(area: Area) -> Item {
-    let (mut item, mut at) = (Item::new("replica-key"), area.at(0.0, 0.5).offset(10.0, 0.0));
-    for (role, words) in [(Role::Leader, "Partition leader"), (Role::InSync, "Follower")] {
-        let words = text(at.offset(9.0, 0.0), words).size(font_size::SMALL).dim();
-        item = item.with_all(replica(at, DOT, Replica { partition: 0, role, is_selected: false }));
-        at.x = words.bounds().right() + 12.0;
-        item = item.with(words);
-    }
-    item
+    let leader = |at| Part::circle(at, 4.0).fill(Tone::Ink);
+    let follower = |at| Part::circle(at, 4.0).stroke(Tone::Faint, 1.25);
+    shapes::key("replica-key", area, &[("Partition leader", leader), ("Follower", follower)])
 }
 
 /// Whether a broker joined during the run, and has stopped without a replica of any user's topic.
@@ -182,14 +175,13 @@ fn draw_card(
         Some(_) => input.subject.broker_titles(broker.id),
         None => [title, format!("B{}", broker.id)],
     };
-    let name = font::first_that_fits(&titles, size, Face::Bold, room.width);
-    let name = text(room.at(0.0, 0.5), name).size(size).bold().tone(tone);
+    let name = Font::bold(size).left(room, &titles).tone(tone);
     room = room.split_left(name.width(), gap::TIGHT).1;
     let led = replicas.iter().filter(|each| each.role == Role::Leader).count();
     let followed = replicas.len() - led;
     replicas.retain(|each| each.role == Role::Leader || layers.replicas);
     if let Some((word, _)) = trouble.filter(|_| room.width >= 150.0) {
-        let word = text(room.at(0.0, 0.5), word).size(font_size::SMALL).tone(tone);
+        let word = Font::SMALL.text(room.at(0.0, 0.5), word).tone(tone);
         room = room.split_left(word.width(), gap::MEDIUM).1;
         item = item.with(word);
     }
@@ -202,7 +194,7 @@ fn draw_card(
         return wait.countdown().draw(picture, input, Area::around(room.center(), room.width, 24.0));
     }
     if names_partitions(layers) {
-        return picture.add(item.with(leadership(topics, broker.id, room)));
+        return picture.add(item.with(leadership(input, topics, broker.id, room)));
     }
     picture.add(item.with_all(replica_marks(&replicas, topics, room)));
 }
@@ -228,7 +220,7 @@ fn replica_marks(replicas: &[Replica], topics: &[Topic<'_>], room: Area) -> Vec<
         return replicas.iter().enumerate().flat_map(|(index, each)| replica(at(index), pitch, *each)).collect();
     }
     let led = replicas.iter().filter(|each| each.role == Role::Leader).count();
-    let count = text(room.at(1.0, 0.5), format!("leads {led}")).size(font_size::SMALL).dim().end();
+    let count = Font::SMALL.text(room.at(1.0, 0.5), format!("leads {led}")).dim().end();
     Vec::from_iter((count.width() <= room.width).then(|| count.into()))
 }
 
@@ -237,20 +229,19 @@ fn names_partitions(layers: Layers) -> bool {
     layers.whole_system && !layers.replicas
 }
 
-fn leadership(topics: &[Topic<'_>], broker: u32, room: Area) -> Text {
-    let mut names = Vec::new();
-    for topic in topics.iter().filter_map(|topic| topic.now) {
-        let led = topic.partitions.iter().filter(|state| state.leader == Some(broker));
-        names.extend(led.map(|state| format!("{}-{}", topic.name, state.partition)));
-    }
+fn leadership(input: &Input<'_>, topics: &[Topic<'_>], broker: u32, room: Area) -> Text {
+    let led = topics
+        .iter()
+        .flat_map(|topic| topic.logs())
+        .filter(|log| log.state.is_some_and(|it| it.leader == Some(broker)));
+    let names = Vec::from_iter(led.map(|log| input.run().partition_name(log.topic, log.number)));
     let listed = match names.is_empty() {
         true if topics.is_empty() => "No partitions".to_owned(),
         true => "Leads no partition".to_owned(),
         false => format!("Leads {}", names.join(", ")),
     };
     let wordings = [listed, format!("Leads {}", units::count(names.len(), "partition")), String::new()];
-    let words = font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, room.width);
-    text(room.at(0.0, 0.5), words).size(font_size::SMALL).dim()
+    Font::SMALL.left(room, &wordings).dim()
 }
 
 fn replica(at: Point, pitch: f32, Replica { partition, role, is_selected }: Replica) -> [Part; 2] {
@@ -265,5 +256,5 @@ fn replica(at: Point, pitch: f32, Replica { partition, role, is_selected }: Repl
         Role::OutOfSync => (circle.stroke(Tone::Bad, 1.25).dash(Dash::Dashed), Tone::Bad),
     };
     let number = if pitch == NUMBERED { partition.to_string() } else { String::new() };
-    [circle, text(at, number).size(font_size::SMALL).bold().middle().tone(ink).into()]
+    [circle, Font::SMALL_BOLD.text(at, number).middle().tone(ink).into()]
 }

@@ -1,14 +1,15 @@
 //! The card of a producer or consumer: its name and state, its buttons, and what it waits for.
 
 use moves::actions::Verb;
-use picture::{Action, Area, Dash, Face, Icon, Item, Part, Picture, Segment, Tone, font, marks, text};
-use viewkit::{Input, Offers, Press, font_size};
+use picture::{Action, Area, Dash, Icon, Item, Part, Picture, Segment, Tone, marks};
+use viewkit::buttons::is_listed;
+use viewkit::labels::Space;
+use viewkit::{Font, Input, Offers, Press, font_size};
 
 use super::layout::Folded;
 use super::menu_card::{self, Lines};
 use super::model::Model;
 use super::waits::Wait;
-use viewkit::buttons::is_listed;
 
 /// From this width on, a line holds two things.
 const WIDE: f32 = 150.0;
@@ -42,6 +43,8 @@ impl Status {
 pub struct Client<'a> {
     pub id: String,
     pub name: &'a str,
+    /// What a screen reader says.
+    pub label: String,
     /// Follows the name if there is room.
     pub suffix: Option<&'a str>,
     pub tone: Tone,
@@ -103,21 +106,15 @@ impl Card {
 
     /// Keeps the right end of the lines free that would reach into `taken`.
     pub fn reserve(&mut self, taken: Area) {
+        let space = Space::unbounded().avoiding([taken]);
         let lines = [&mut self.name, &mut self.status, &mut self.body, &mut self.buttons];
-        for line in lines.into_iter().filter(|line| taken.width > 0.0 && line.overlaps(taken)) {
+        for line in lines.into_iter().filter(|line| !space.is_free(**line)) {
             line.width = (taken.x - line.x).max(0.0);
         }
     }
 
     /// Draws the card. `details` are for the [body](Card::body).
-    pub fn draw(
-        mut self,
-        picture: &mut Picture,
-        input: &Input<'_>,
-        client: &Client<'_>,
-        details: Vec<Part>,
-        label: String,
-    ) {
+    pub fn draw(mut self, picture: &mut Picture, input: &Input<'_>, client: &Client<'_>, details: Vec<Part>) {
         let body = match (client.status.tone, client.tone) {
             (Tone::Bad, _) => marks::tinted_card(self.area, Tone::Bad).stroke(Tone::Bad, 1.5),
             _ if client.has_ended => marks::card(self.area).dash(Dash::Dashed),
@@ -141,15 +138,17 @@ impl Card {
                 item = item.offers(Segment::new("Skip ahead", Action::Skip(wait.until.0)).named(name));
             }
             (None, Some(notice)) if has_body => {
-                let words = font::first_that_fits(&notice.wordings, font_size::SMALL, Face::Sans, self.body.width);
-                item = item.with(text(self.body.at(0.0, 0.5), words).size(font_size::SMALL).tone(notice.tone));
+                item = item.with(Font::SMALL.left(self.body, &notice.wordings).tone(notice.tone));
             }
             (None, None) => item = item.with_all(details),
             _ => {}
         }
         item.names.extend(brief_wait.map(|_| ("countdown".to_owned(), Tone::Warn)));
         let notes = client.notice.iter().chain(&countdown);
-        picture.add(item.label(notes.fold(label, |label, note| format!("{label}, {}", note.wordings[0]))).selectable());
+        picture.add(
+            item.label(notes.fold(client.label.clone(), |label, note| format!("{label}, {}", note.wordings[0])))
+                .selectable(),
+        );
         if let Some(wait) = client.wait.filter(|_| has_body) {
             wait.countdown().draw(picture, input, self.body);
         }
@@ -157,7 +156,7 @@ impl Card {
 
     fn place_buttons(&mut self, picture: &mut Picture, input: &Input<'_>, client: &Client<'_>, wait: Option<&Wait>) {
         let row = Area { x: self.buttons.x - 4.0, width: self.buttons.width + 4.0, ..self.buttons };
-        let has_own_row = !row.overlaps(self.status) && self.buttons.width > 0.0;
+        let has_own_row = row.y + 0.5 >= self.status.bottom() && self.buttons.width > 0.0;
         let skip = wait.filter(|_| has_own_row).and_then(|wait| wait.countdown().skip(input, "Skip"));
         let skip = skip.filter(|skip| skip.natural_width() + 36.0 <= row.width);
         let keep = match &skip {
@@ -181,20 +180,18 @@ impl Card {
         let size =
             if self.area.height >= 66.0 && self.area.width >= 200.0 { font_size::LARGE } else { font_size::BODY };
         let tone = if has_crashed { Tone::Bad } else { client.tone };
-        let mut title = text(room.at(0.0, 0.5), client.name).size(size).bold().tone(tone);
-        let words = |room: f32| font::first_that_fits(&status.wordings, font_size::SMALL, Face::Sans, room);
+        let mut title = Font::bold(size).text(room.at(0.0, 0.5), client.name).tone(tone);
+        let words = |room: f32| Font::SMALL.choose(&status.wordings, room);
         let state = if self.name == self.status {
             let state = words((room.width - title.width() - 4.0).max(room.width * 0.38));
-            let state = text(room.at(1.0, 0.5), state).size(font_size::SMALL).end();
+            let state = Font::SMALL.text(room.at(1.0, 0.5), state).end();
             room.width -= state.width() + 4.0;
             state
         } else {
-            text(self.status.at(0.0, 0.5), words(self.status.width)).size(font_size::SMALL)
+            Font::SMALL.text(self.status.at(0.0, 0.5), words(self.status.width))
         };
         let suffix = client.suffix.map(|suffix| format!(" · {suffix}"));
-        if let Some(suffix) =
-            suffix.filter(|it| title.width() + font::width(it, font_size::SMALL, Face::Sans) <= room.width)
-        {
+        if let Some(suffix) = suffix.filter(|it| title.width() + Font::SMALL.width(it) <= room.width) {
             title = title.then(suffix).size(font_size::SMALL).dim();
         }
         [title.fit(room.width).into(), state.tone(status.tone).into()].into_iter().chain(icon).collect()
@@ -209,11 +206,8 @@ pub fn draw_folded<'a>(
     notes: &[Folded],
     client: &dyn Fn(usize) -> (&'a str, Tone, bool),
 ) {
-    let focused = notes
-        .iter()
-        .flat_map(|note| &note.places)
-        .max()
-        .and_then(|last| (0..*last).find(|place| model.is_focused(client(*place).0)));
+    let last = notes.iter().flat_map(|note| &note.places).max();
+    let focused = last.and_then(|last| (0..*last).find(|place| model.is_focused(client(*place).0)));
     for (index, note) in notes.iter().enumerate() {
         let mut item =
             rest(noun, note.area, note.places.iter().map(|place| client(*place)).collect(), note.group_count);
@@ -232,7 +226,7 @@ pub fn draw_folded<'a>(
 /// Makes a note bring a client into sight. A short one says so, because "+2" would look like a button that adds two.
 fn unfolding(mut item: Item, note: &Folded, client: &str) -> Item {
     let (Some(omission), [_, caption]) = (item.omissions.first(), &mut item.parts[..]) else { return item };
-    let link = text(note.area.center(), format!("Show {} more", omission.count)).size(font_size::SMALL).middle();
+    let link = Font::SMALL.text(note.area.center(), format!("Show {} more", omission.count)).middle();
     if note.group_count == 0 && link.width() <= note.area.width {
         *caption = link.tone(Tone::Accent).into();
     }
@@ -247,14 +241,12 @@ pub fn rest(noun: &'static str, area: Area, hidden: Vec<(&str, Tone, bool)>, gro
     let longest =
         if group_count > 0 { format!("+{}, {brief}", units::count(group_count, "group")) } else { label.clone() };
     let wordings = [longest, brief, format!("{count} more"), format!("+{count}")];
-    let line = font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, area.width - 6.0);
     let mut item = Item::new(format!("more-{noun}s")).omitting(count as u64, noun);
     item.names = hidden.iter().map(|(name, tone, _)| (format!("{noun}:{name}"), *tone)).collect();
     match count {
         0 => item.with(Part::rect(area, 10.0)),
-        _ => item
-            .with(marks::lane(area))
-            .with(text(area.center(), line).size(font_size::SMALL).dim().middle())
-            .label(label),
+        _ => {
+            item.with(marks::lane(area)).with(Font::SMALL.centered(area.inset(3.0, 0.0), &wordings).dim()).label(label)
+        }
     }
 }

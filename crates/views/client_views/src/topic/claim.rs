@@ -1,13 +1,11 @@
 //! What the outcome line can claim, and the words for each claim. Clients are named by their labels.
 
 use audit::{Audit, Harm};
-use engine::snapshot::ConsumerSnapshot;
 use serde::Serialize;
 use units::{agree, count, grouped};
-use viewkit::split_keys::{Cause, SplitKey};
-use viewkit::{Outcome, Severity, harm, logs};
+use viewkit::split_keys::Cause;
+use viewkit::{Context, Outcome, Severity, harm, logs};
 
-use super::backlog;
 use super::rerouted::Rerouted;
 
 /// More split keys than this are not listed.
@@ -17,116 +15,50 @@ const LISTED_KEYS_MAX: usize = 4;
 #[serde(tag = "claim", rename_all = "kebab-case")]
 pub enum Claim<'a> {
     NoTopic,
-    Offline {
-        partitions: usize,
-    },
-    Unwritable {
-        partitions: usize,
-    },
-    ConsumerFailed {
-        consumer: &'a str,
-        error: &'a str,
-    },
-    SendsFailed {
-        producer: &'a str,
-        sends: u64,
-        error: String,
-    },
-    Stalled {
-        partitions: usize,
-        consumer: &'a str,
-        #[serde(skip)]
-        cause: Stall,
-    },
-    Locked {
-        records: usize,
-        holder: &'a str,
-    },
-    #[serde(skip)]
-    Harmed {
-        harm: Harm,
-        audit: &'a Audit,
-        has_share_group: bool,
-    },
-    // The total is unknown if there are too many keys to follow.
-    KeysSplit {
-        #[serde(skip)]
-        keys: Vec<&'a SplitKey>,
-        total: Option<u64>,
-        #[serde(skip)]
-        cause: &'a Cause,
-        reordered: u64,
-    },
-    KeysRerouted {
-        #[serde(skip)]
-        keys: &'a [Rerouted<'a>],
-    },
-    KeyLeftBehind {
-        key: &'a str,
-        partitions: [u32; 2],
-    },
+    Offline { partitions: usize },
+    Unwritable { partitions: usize },
+    ConsumerFailed { consumer: &'a str, error: &'a str },
+    SendsFailed { producer: &'a str, sends: u64, error: String },
+    Stalled { partitions: usize, consumer: &'a str, cause: Stall },
+    Locked { records: usize, holder: &'a str },
+    Harmed { harm: Context<Harm>, audit: Context<&'a Audit>, has_share_group: bool },
+    KeysSplit(KeysSplit<'a>),
+    KeysRerouted { keys: Context<&'a [Rerouted<'a>]>, key: &'a str, before: String, now: String },
+    KeyLeftBehind { key: &'a str, first: String, second: String },
     // The audit does not judge records without a key, records of several producers, or consumers without a group.
     ReadOutOfOrder,
-    PartitionsUnused {
-        first: u32,
-        partitions: usize,
-    },
-    OldMetadata {
-        client: &'a str,
-        is_producer: bool,
-    },
-    ConsumerError {
-        consumer: &'a str,
-        error: &'a str,
-        summary: &'a str,
-    },
-    StartedLate {
-        reader: String,
-        records: u64,
-    },
-    DeletedUnread {
-        reader: String,
-        records: u64,
-    },
-    Missed {
-        consumer: &'a str,
-        records: u64,
-    },
-    Unreplicated {
-        records: u64,
-    },
-    Unprocessed {
-        reader: Option<String>,
-        records: u64,
-        polled: u64,
-    },
-    Waiting {
-        records: u64,
-        reader: String,
-        #[serde(skip)]
-        cause: Delay<'a>,
-    },
+    PartitionsUnused { first: String, known: u32, partitions: usize },
+    OldMetadata { client: &'a str, is_producer: bool },
+    ConsumerError { consumer: &'a str, error: &'a str, summary: &'a str },
+    StartedLate { reader: String, records: u64 },
+    DeletedUnread { reader: String, records: u64 },
+    Missed { consumer: &'a str, records: u64 },
+    Unreplicated { records: u64 },
+    Unprocessed { reader: Option<String>, records: u64, polled: u64 },
+    Waiting { records: u64, reader: String, group: &'a str, cause: Delay },
     // Where open transactions are drawn, waiting for one is ordinary.
-    AwaitingCommit {
-        records: u64,
-        reader: String,
-    },
-    ReadAgain {
-        reader: String,
-        records: u64,
-    },
-    KeepingUp {
-        records: u64,
-        are_all_live: bool,
-    },
-    Stored {
-        records: u64,
-    },
+    AwaitingCommit { records: u64, reader: String },
+    ReadAgain { reader: String, records: u64 },
+    KeepingUp { records: u64, are_all_live: bool },
+    Stored { records: u64 },
     Empty,
 }
 
+#[derive(Serialize)]
+pub struct KeysSplit<'a> {
+    pub keys: Vec<&'a str>,
+    pub split: usize,
+    /// `None` if there are too many keys to follow.
+    pub total: Option<u64>,
+    /// The most partitions that one key is in.
+    pub partitions: usize,
+    pub cause: Context<&'a Cause>,
+    pub reordered: u64,
+}
+
 /// Why a member keeps partitions that it does not read.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Serialize)]
+#[serde(rename_all = "kebab-case")]
 pub enum Stall {
     NotPolling,
     Crashed,
@@ -135,18 +67,19 @@ pub enum Stall {
 }
 
 /// Why records wait to be read.
-#[derive(Clone, Copy)]
-pub enum Delay<'a> {
+#[derive(Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Delay {
     Rebalance,
     NotPolling,
-    Paused(&'a ConsumerSnapshot),
+    Paused { partitions: String },
     OpenTransaction,
     Queued,
     Behind,
     Slowest,
     OldMetadata,
     NoAssignment,
-    NoConsumer { records: u64 },
+    NoConsumer,
 }
 
 impl viewkit::Claim for Claim<'_> {
@@ -167,14 +100,14 @@ impl viewkit::Claim for Claim<'_> {
             }
             Claim::Stalled { partitions, consumer, cause } => stalled(partitions, consumer, cause),
             Claim::Locked { records, holder } => locked(records, holder),
-            Claim::Harmed { harm, audit, has_share_group } => harmed(harm, audit, has_share_group),
-            Claim::KeysSplit { ref keys, total, cause, reordered } => keys_split(keys, total, cause, reordered),
-            Claim::KeysRerouted { keys } => keys_rerouted(keys),
-            Claim::KeyLeftBehind { key, partitions } => key_left_behind(key, partitions),
+            Claim::Harmed { harm, audit, has_share_group } => harmed(harm.0, audit.0, has_share_group),
+            Claim::KeysSplit(ref split) => keys_split(split),
+            Claim::KeysRerouted { keys, key, ref before, ref now } => keys_rerouted(keys.0, key, [before, now]),
+            Claim::KeyLeftBehind { key, ref first, ref second } => key_left_behind(key, [first, second]),
             Claim::ReadOutOfOrder => Outcome::bad("Records were read out of order")
                 .because("Kafka keeps the order only within a partition.")
                 .because("Order holds only within a partition."),
-            Claim::PartitionsUnused { first, partitions } => unused(first, partitions),
+            Claim::PartitionsUnused { ref first, known, partitions } => unused(first, known, partitions),
             Claim::OldMetadata { client, is_producer } => old_metadata(client, is_producer),
             Claim::ConsumerError { consumer, error, summary } => {
                 Outcome::warning(summary).because(format!("{consumer}: {error}.")).because(error)
@@ -196,7 +129,7 @@ impl viewkit::Claim for Claim<'_> {
                 .because("The leader is waiting for an in-sync follower.")
                 .because("The leader waits for a follower."),
             Claim::Unprocessed { ref reader, records, polled } => unprocessed(reader.as_deref(), records, polled),
-            Claim::Waiting { records, ref reader, cause } => waiting(records, reader, cause),
+            Claim::Waiting { records, ref reader, ref cause, .. } => waiting(records, reader, cause),
             Claim::AwaitingCommit { records, ref reader } => awaiting_commit(records, reader),
             Claim::ReadAgain { ref reader, records } => {
                 Outcome::neutral(format!("{reader} has read {} again", some(records)))
@@ -264,13 +197,14 @@ fn harmed(harm: Harm, audit: &Audit, has_share_group: bool) -> Outcome {
     harm::stated(audit, harm).because(cause).because(brief)
 }
 
-fn keys_split(keys: &[&SplitKey], total: Option<u64>, cause: &Cause, reordered: u64) -> Outcome {
-    let (number, verb) = (keys.len() as u64, agree(keys.len(), "is", "are"));
+fn keys_split(claim: &KeysSplit<'_>) -> Outcome {
+    let KeysSplit { ref keys, split: number, total, partitions, cause: Context(cause), reordered } = *claim;
+    let verb = agree(number, "is", "are");
     let which = match total {
         Some(total) => format!("{} of {}", grouped(number), count(total, "key")),
         None => format!("At least {}", count(number, "key")),
     };
-    let places = if keys.iter().all(|key| key.places.len() == 2) { "two" } else { "several" };
+    let places = if partitions == 2 { "two" } else { "several" };
     let headline = format!("{which} {verb} now in {places} partitions");
     let reason = match cause {
         Cause::Libraries { before, after } => format!("{after} hashes keys differently from {before}"),
@@ -281,7 +215,7 @@ fn keys_split(keys: &[&SplitKey], total: Option<u64>, cause: &Cause, reordered: 
         let harm = format!("{} {} reordered.", count(reordered, "record"), agree(reordered, "was", "were"));
         Outcome::harm(Harm::Reordered, headline).because(format!("{reason}. {harm}")).because(harm)
     } else {
-        let names = engine::sorting::set(keys.iter().map(|key| logs::key_label(Some(&key.key))));
+        let names = engine::sorting::set(keys.iter().copied());
         let whose = if names.len() <= LISTED_KEYS_MAX { units::list(names) } else { "these keys".to_owned() };
         Outcome::warning(headline)
             .because(format!("{reason}, so records for {whose} can be read out of order."))
@@ -292,31 +226,29 @@ fn keys_split(keys: &[&SplitKey], total: Option<u64>, cause: &Cause, reordered: 
 }
 
 /// Only the newest records are compared, so the keys are not counted.
-fn keys_rerouted(keys: &[Rerouted<'_>]) -> Outcome {
+fn keys_rerouted(keys: &[Rerouted<'_>], key: &str, [before, now]: [&str; 2]) -> Outcome {
     let names = engine::sorting::set(keys.iter().map(|it| logs::key_label(Some(it.key))));
     let go = agree(names.len(), "goes to another partition", "go to other partitions");
     let which = if names.len() <= LISTED_KEYS_MAX { units::list(names) } else { "Several keys".to_owned() };
-    let Rerouted { topic, key, before, now, .. } = keys[0];
-    let key = logs::key_label(Some(key));
     Outcome::neutral(format!("{which} now {go}"))
         .or("Keys go to other partitions")
-        .because(format!("In the previous run, {key} went to {topic}-{before} instead of {topic}-{now}."))
+        .because(format!("In the previous run, {key} went to {before} instead of {now}."))
         .because("Their records are outlined.")
 }
 
-fn key_left_behind(key: &str, [first, second]: [u32; 2]) -> Outcome {
-    Outcome::warning(format!("{key} has records in P{first} and P{second}"))
+fn key_left_behind(key: &str, [first, second]: [&str; 2]) -> Outcome {
+    Outcome::warning(format!("{key} has records in {first} and {second}"))
         .or("A key is split")
         .because("The topic has grown, and old records stay where they are.")
         .because("The topic has grown.")
 }
 
-fn unused(first: u32, partitions: usize) -> Outcome {
+fn unused(first: &str, known: u32, partitions: usize) -> Outcome {
     let headline = match partitions {
-        1 => format!("Partition {first} is not used yet"),
+        1 => format!("{first} is not used yet"),
         _ => format!("{partitions} partitions are not used yet"),
     };
-    let known = count(first, "partition");
+    let known = count(known, "partition");
     Outcome::warning(headline)
         .because(format!("Producers still see {known}. Each finds out at its next metadata refresh."))
         .because("Producers must refresh their metadata.")
@@ -345,18 +277,18 @@ fn unprocessed(reader: Option<&str>, number: u64, polled: u64) -> Outcome {
         .because(format!("This includes {} already polled.", count(polled, "record")))
 }
 
-fn waiting(number: u64, reader: &str, cause: Delay<'_>) -> Outcome {
+fn waiting(number: u64, reader: &str, cause: &Delay) -> Outcome {
     let cause = match cause {
         Delay::Rebalance => format!("{reader} is rebalancing."),
         Delay::NotPolling => format!("{reader} is not polling."),
-        Delay::Paused(consumer) => format!("{reader} has paused {}.", backlog::paused_words(consumer)),
+        Delay::Paused { partitions } => format!("{reader} has paused {partitions}."),
         Delay::OpenTransaction => format!("{reader} waits for an open transaction."),
         Delay::Queued => "Any member can take the next one.".to_owned(),
         Delay::Behind => format!("{reader} has not caught up."),
         Delay::Slowest => format!("{reader} has the most left to read."),
         Delay::OldMetadata => format!("{reader} has not noticed a new partition."),
         Delay::NoAssignment => format!("{reader} is waiting for an assignment."),
-        Delay::NoConsumer { records } => format!("{reader} has no consumer for {}.", agree(records, "it", "them")),
+        Delay::NoConsumer => format!("{reader} has no consumer for {}.", agree(number, "it", "them")),
     };
     let records = count(number, "record");
     Outcome::warning(format!("{records} {} waiting to be read", agree(number, "is", "are")))
@@ -365,7 +297,7 @@ fn waiting(number: u64, reader: &str, cause: Delay<'_>) -> Outcome {
 }
 
 fn awaiting_commit(records: u64, consumer: &str) -> Outcome {
-    let mut outcome = waiting(records, consumer, Delay::OpenTransaction);
+    let mut outcome = waiting(records, consumer, &Delay::OpenTransaction);
     outcome.detail.insert(0, format!("{consumer} uses read_committed, so it waits for an open transaction."));
     Outcome { severity: Severity::Neutral, ..outcome }
 }

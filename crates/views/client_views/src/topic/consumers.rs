@@ -8,10 +8,11 @@ use engine::{Command, NodeId};
 use moves::actions;
 use moves::actions::Verb;
 
-use picture::{Area, Dash, Item, ItemId, Part, Picture, Point, Shade, Tone, curve, point, text};
+use picture::{Area, Dash, Item, ItemId, Part, Picture, Point, Shade, Tone, curve, point};
 use viewkit::logs::{self, Lane};
+use viewkit::names::short_partition;
 use viewkit::sample::error_name;
-use viewkit::{Offers, font_size, gap, role};
+use viewkit::{Find, Font, Offers, gap, role};
 
 use super::card::{self, Card, Client, Status};
 use super::layout::Layout;
@@ -97,13 +98,8 @@ fn status(model: &Model<'_>, layout: &Layout<'_>, consumer: &ConsumerSnapshot, h
         _ if consumer.is_paused && processing > usual => hindered("Slow, paused"),
         _ if consumer.is_paused => hindered("Not polling").or("Paused"),
         _ if !backlog::paused(consumer).is_empty() => {
-            let short = match backlog::paused(consumer) {
-                [only] if model.topics.len() == 1 && *only.topic == *model.topic().name => {
-                    format!("P{} paused", only.partition)
-                }
-                all => format!("{} paused", all.len()),
-            };
-            Status::new(format!("Paused {}", backlog::paused_words(consumer)), Tone::Warn).or(short).or("Paused")
+            let (which, count) = (backlog::paused_words(model, consumer), backlog::paused(consumer).len());
+            Status::new(format!("Paused {which}"), Tone::Warn).or(format!("{count} paused")).or("Paused")
         }
         _ if processing > usual => hindered("Slow"),
         _ if model.layers.whole_system && starts_later(model, consumer) => {
@@ -130,7 +126,7 @@ fn status(model: &Model<'_>, layout: &Layout<'_>, consumer: &ConsumerSnapshot, h
         }
         _ => {
             let owned = assigned(consumer).filter(|(topic, ..)| *topic == model.topic().name);
-            let owned: String = owned.map(|(_, number, _)| format!("P{number} ")).collect();
+            let owned: String = owned.map(|(_, number, _)| short_partition(number) + " ").collect();
             Status::new(format!("{owned}· lag {lag}"), Tone::Dim).or(format!("Lag {lag}")).or(lag.to_string())
         }
     }
@@ -162,8 +158,7 @@ fn progress(model: &Model<'_>, consumer: &ConsumerSnapshot, behind: u64) -> Stat
 /// Whether a consumer keeps up, for a card that shows its partitions as tiles.
 fn pace(model: &Model<'_>, consumer: &ConsumerSnapshot, lag: u64) -> Status {
     let is_held_back = |at: &PositionSnapshot| {
-        let log =
-            logs::Topic::new(model.run, &at.topic).now.and_then(|topic| topic.partitions.get(at.partition as usize));
+        let log = model.run.snapshot.partition(&at.topic, at.partition);
         log.is_some_and(|log| (log.last_stable_offset..log.high_watermark).contains(&at.position))
     };
     match lag {
@@ -199,12 +194,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         headings
             .extract_if(.., |group| group.whole.holds(*area))
             .for_each(|group| groups::draw(picture, model, layout, group));
-        let consumer = &model.consumers[*place];
-        let id = ItemId::consumer(consumer.name).to_string();
-        match consumer.now {
-            Some(now) => draw_card(picture, model, layout, *place, now, *area),
-            None => picture.add(logs::reserved(&id, *area, consumer.tone, model.input.shows_future)),
-        }
+        draw_card(picture, model, layout, *place, *area);
     }
     headings.into_iter().for_each(|group| groups::draw(picture, model, layout, group));
     let client = |place: usize| {
@@ -242,7 +232,7 @@ fn draw_wires(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
             true => Part::arrow(points, if model.colors_consumers { consumer.tone } else { neutral }, 1.5),
             false => Part::line(points, Tone::Wire, 1.5).dash(Dash::Dashed),
         };
-        match model.input.subject.is_playground {
+        match model.input.subject.options.opens_cards {
             true => links::item(model, &NodeId::Consumer { name: consumer.name.into() }, lane, wire),
             false => Item::new(id).with(wire),
         }
@@ -307,27 +297,28 @@ fn bent(from: Point, to: Point) -> Vec<Point> {
     points
 }
 
-fn draw_card(
-    picture: &mut Picture,
-    model: &Model<'_>,
-    layout: &Layout<'_>,
-    place: usize,
-    now: &ConsumerSnapshot,
-    area: Area,
-) {
+fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, place: usize, area: Area) {
     let consumer = &model.consumers[place];
+    let id = ItemId::consumer(consumer.name).to_string();
+    let Some(now) = consumer.now else {
+        return picture.add(logs::reserved(&id, area, consumer.tone, model.input.shows_future));
+    };
     let (is_brief, name) = (model.layers.has_brief_cards(), model.input.subject.label(consumer.name));
     let card = if is_brief { Card::brief(area) } else { Card::new(area, model.may_command()) };
     let room = Some(split(card.body).1).filter(|room| room.width > 0.0);
     // A heading names the group if there is only one.
     let group = consumer.group.filter(|group| *group != name && (model.readers.len() > 1 || !layout.is_beside));
     let is_concealed = model.conceals(ItemId::consumer(consumer.name));
+    let of_group = consumer.group.map(|group| format!(" of group {group}")).unwrap_or_default();
+    let partitions = units::count(assigned(now).count(), "partition");
+    let status = status(model, layout, now, room.is_some());
     let client = Client {
-        id: ItemId::consumer(consumer.name).to_string(),
+        id: id.clone(),
         name,
+        label: format!("Consumer {name}{of_group}: {partitions}, {}", status.wordings[0]),
         suffix: group.filter(|_| !is_brief && (!layout.is_single || room.is_none())),
         tone: if is_brief && assigned(now).next().is_none() { Tone::Dim } else { consumer.tone },
-        status: status(model, layout, now, room.is_some()),
+        status,
         has_ended: actions::has_ended(now) && !is_concealed,
         notice: notice(model, now).filter(|notice| !is_brief || notice.tone != Tone::Ink),
         // A brief card has one line, on which the state says more than the timeout that it leads to.
@@ -340,24 +331,14 @@ fn draw_card(
             false => &[CRASH, PACE, PAUSE, SEEK],
         },
     };
-    let group = consumer.group.map(|group| format!(" of group {group}")).unwrap_or_default();
-    let partitions = units::count(assigned(now).count(), "partition");
-    let label = format!("Consumer {name}{group}: {partitions}, {}", client.status.wordings[0]);
-    let id = client.id.clone();
     if model.layers.has_menus() {
         let (title, lines) = (title(model, place, area), menu_card::of_consumer(model, consumer).lines(area));
         let client = Client { name: &title, suffix: now.is_read_committed.then_some("read_committed"), ..client };
-        Card::with_menu(picture, &model.input, &client, area, lines).draw(
-            picture,
-            &model.input,
-            &client,
-            Vec::new(),
-            label,
-        );
+        Card::with_menu(picture, &model.input, &client, area, lines).draw(picture, &model.input, &client, Vec::new());
         tiles::draw_owned(picture, model, place, lines.rows[0]);
     } else {
-        let details = room.map(|room| assignment(model, layout, consumer, now, room)).unwrap_or_default();
-        card.draw(picture, &model.input, &client, details, label);
+        let details = room.map(|room| assignment(model, layout, consumer, room)).unwrap_or_default();
+        card.draw(picture, &model.input, &client, details);
     }
     let producer = layout.producers.shown.iter().find(|(_, other)| *other == area);
     if let Some(((place, _), item)) = producer.zip(picture.items.iter_mut().rfind(|item| item.id == id)) {
@@ -380,37 +361,23 @@ fn title(model: &Model<'_>, place: usize, card: Area) -> String {
 }
 
 /// A tile for each assigned partition if they fit, else their number. With one log, the group instead.
-fn assignment(
-    model: &Model<'_>,
-    layout: &Layout<'_>,
-    consumer: &Consumer<'_>,
-    now: &ConsumerSnapshot,
-    area: Area,
-) -> Vec<Part> {
-    let line = |words: String| vec![text(area.at(0.0, 0.5), words).size(font_size::SMALL).dim().fit(area.width).into()];
+fn assignment(model: &Model<'_>, layout: &Layout<'_>, consumer: &Consumer<'_>, area: Area) -> Vec<Part> {
+    let line = |words: String| vec![Font::SMALL.text(area.at(0.0, 0.5), words).dim().fit(area.width).into()];
     if layout.is_single {
         return line(consumer.group.map_or("Consumer".to_owned(), |group| format!("Group {group}")));
     }
-    if model.is_gone(now) {
-        return line("No partitions".to_owned());
-    }
+    let Some(now) = consumer.now.filter(|now| !model.is_gone(now)) else { return line("No partitions".to_owned()) };
     let shown = assigned(now).filter(|(name, ..)| model.topics.iter().any(|topic| topic.name == *name));
     let owned: Vec<_> = shown.collect();
     let is_mixed = owned.iter().any(|(topic, partition, _)| *topic != owned[0].0 || *partition >= 100);
     if is_mixed || owned.len() as f32 * (TILE + 3.0) > area.width + 3.0 {
         return line(units::count(owned.len(), "partition"));
     }
+    let fill = consumer.tone.shade(if model.colors_consumers { Shade::Strong } else { Shade::Wash });
     let tile = |(index, partition): (usize, u32)| {
         let tile = Area::new(area.x + (TILE + 3.0) * index as f32, area.y, TILE, area.height);
-        let number = text(tile.center(), format!("P{partition}")).size(font_size::SMALL).bold().middle();
-        [
-            Part::rect(tile, 6.0).fill(consumer.tone.shade(if model.colors_consumers {
-                Shade::Strong
-            } else {
-                Shade::Wash
-            })),
-            number.into(),
-        ]
+        let number = Font::SMALL_BOLD.text(tile.center(), short_partition(partition)).middle();
+        [Part::rect(tile, 6.0).fill(fill), number.into()]
     };
     owned.iter().map(|(_, partition, _)| *partition).enumerate().flat_map(tile).collect()
 }

@@ -5,8 +5,8 @@ use engine::EventKind;
 use engine::event::Record;
 use engine::share::ShareEvent;
 use picture::{Area, Face, font};
-use viewkit::font_size;
 use viewkit::logs::{self, Cells, Log};
+use viewkit::{events, font_size};
 
 use super::model::Model;
 
@@ -23,7 +23,7 @@ pub struct Contents {
     /// No record has a known content, so each shows only its offset.
     pub is_filler: bool,
     pub has_keys: bool,
-    /// Values stand under the keys. Those that a figure numbers by itself are left out.
+    /// Values stand under the keys. Default values such as `v1` are left out.
     pub has_values: bool,
     /// Harmed records need room for a badge above their key.
     pub has_badges: bool,
@@ -49,10 +49,7 @@ pub fn state_lines(model: &Model<'_>) -> usize {
 
 impl Contents {
     pub fn new(model: &Model<'_>, logs: &[Log<'_>]) -> Contents {
-        let sent = model.run.events().filter_map(|event| match &event.kind {
-            EventKind::RecordPartitioned { record, .. } => Some(&**record),
-            _ => None,
-        });
+        let sent = model.run.events().filter_map(events::sent).map(|sent| sent.record);
         let stored =
             logs.iter().flat_map(|log| log.records).filter(|entry| entry.origin.is_none()).map(|entry| &*entry.record);
         let records = Vec::from_iter(sent.take(SAMPLES_MAX).chain(stored.filter(|it| it.producer.is_empty())));

@@ -1,7 +1,7 @@
 //! The copies of records that consumers have read.
 
 use engine::snapshot::ConsumerSnapshot;
-use picture::marks::{self, Emphasis};
+use picture::marks::{self, Emphasis, KeyStyle};
 use picture::{Area, Item, Picture};
 use viewkit::{font_size, gap, logs};
 
@@ -49,13 +49,8 @@ fn list_copies(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, no
         let slot = Area::new(area.x + 6.0, y, width, card::COPY_PITCH - 3.0).column(index % columns, columns, 3.0);
         let (label, style) = (contents.copy_label(model, &read.record), model.key_style(logs::key_of(&read.record)));
         if let Some(lane) = layout.lane(&read.topic, read.partition).filter(|_| area.holds(slot)) {
-            let chip = marks::key_chip(
-                slot,
-                &label,
-                marks::KeyStyle { sign: None, ..style },
-                font_size::SMALL,
-                Emphasis::Plain,
-            );
+            let chip =
+                marks::key_chip(slot, &label, KeyStyle { sign: None, ..style }, font_size::SMALL, Emphasis::Plain);
             let copy = Item::new(format!("copy:{}:{}", now.name, index + 1)).with_all(chip);
             picture.add(copy.enters_from(lane.slot(read.offset).center()));
         }

@@ -7,9 +7,9 @@ use engine::snapshot::ProducerSnapshot;
 use engine::{Command, Event, EventKind};
 use moves::actions;
 use picture::marks::{self, Emphasis, KeyStyle};
-use picture::{Area, Face, Item, ItemId, Part, Picture, Shade, Swatch, Tone, font, text};
+use picture::{Area, Item, ItemId, Part, Picture, Shade, Swatch, Tone};
 use viewkit::logs::{self, Topic};
-use viewkit::{Input, Run, font_size, gap};
+use viewkit::{Font, Input, Run, events, font_size, gap};
 
 use super::layout::Layout;
 use super::model::{Consumer, Model};
@@ -59,12 +59,8 @@ impl<'a> Followed<'a> {
         let key = if selection == "keyless" || sender.is_some() { None } else { Some(ItemId::key_in(selection)?) };
         let partitions = topics.iter().filter_map(|topic| topic.now).flat_map(|topic| &topic.partitions);
         let stored = partitions.flat_map(|state| &state.records).map(|entry| &*entry.record);
-        let sent = run.events().filter_map(|event| match &event.kind {
-            EventKind::RecordPartitioned { record, partition, .. } => {
-                topics.iter().any(|topic| topic.name == &*partition.topic).then_some(&**record)
-            }
-            _ => None,
-        });
+        let is_shown = |name: &str| topics.iter().any(|topic| topic.name == name);
+        let sent = run.events().filter_map(events::sent).filter(|it| is_shown(&it.partition.topic)).map(|it| it.record);
         let preloaded = stored.filter(|record| record.producer.is_empty() && record.key.is_some());
         let mut followed = Followed { key, sender, numbers: BTreeMap::new(), label_width: 0.0 };
         for record in preloaded.chain(sent) {
@@ -74,11 +70,16 @@ impl<'a> Followed<'a> {
             let number = followed.numbers.len() + 1;
             followed.numbers.entry(record.id).or_insert(number);
             if number <= CHIPS_MAX {
-                let width = font::width(&wordings(record, number)[0], font_size::SMALL, Face::Bold);
+                let width = Font::SMALL_BOLD.width(&wordings(record, number)[0]);
                 followed.label_width = followed.label_width.max(if width <= LABEL_MAX { width } else { 0.0 });
             }
         }
         Some(followed)
+    }
+
+    /// The label of the key, or of the producer.
+    fn title(&self, model: &Model<'a>) -> &'a str {
+        self.sender.map_or(logs::key_label(self.key), |name| model.input.subject.label(name))
     }
 
     pub fn includes(&self, record: &Record) -> bool {
@@ -145,7 +146,7 @@ fn wordings(record: &Record, number: usize) -> [String; 5] {
 
 /// The number and the value of a followed record, as far as they fit.
 pub fn label(record: &Record, number: usize, size: f32, room: f32) -> String {
-    font::first_that_fits(&wordings(record, number), size, Face::Bold, room - 4.0)
+    Font::bold(size).choose(&wordings(record, number), room - 4.0)
 }
 
 /// The numbers of the most records that were read newest first. Others may have been read between them.
@@ -172,7 +173,7 @@ fn belongs(consumer: &Consumer<'_>, group: Option<&str>) -> bool {
 
 /// The groups in view. `None` stands for all consumers without one. If those share a log, each counts as a group.
 fn groups<'a>(model: &Model<'a>) -> Vec<Option<&'a str>> {
-    let mut logs = model.topics.iter().flat_map(|topic| (0..topic.lane_count() as u32).map(|number| topic.log(number)));
+    let mut logs = model.topics.iter().flat_map(|topic| topic.lanes());
     let share_log = logs.any(|log| model.readers_of(&log).filter(|it| !model.readers[*it].is_group).count() > 1);
     let mut groups = Vec::new();
     for consumer in &model.consumers {
@@ -202,11 +203,11 @@ pub fn rows_height(model: &Model<'_>) -> Option<f32> {
     (count > 0).then_some(ROW_PITCH * count as f32 - gap::SMALL)
 }
 
-/// Whose row it is, in a figure where that could be in doubt.
+/// Whose row it is, where that could be in doubt.
 fn reader_name(model: &Model<'_>, group: Option<&str>) -> Option<String> {
     let subject = model.input.subject;
     let members = Vec::from_iter(model.consumers.iter().filter(|it| belongs(it, group)).map(|it| it.name));
-    (subject.options.fits_content && members.len() < model.consumers.len()).then(|| match group {
+    (members.len() < model.consumers.len()).then(|| match group {
         Some(group) if members != [group] => format!("Group {group}"),
         _ => units::list(members.iter().map(|name| subject.label(name).to_owned())),
     })
@@ -255,8 +256,7 @@ fn latest_numbers(arrivals: &[Arrival<'_>]) -> String {
 /// The rows of read records, and the facts about the first.
 pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>) {
     let Some(followed) = &model.followed else { return };
-    let sender = followed.sender.map(|name| model.input.subject.label(name));
-    let (style, key) = (followed.style(model.run), sender.unwrap_or(logs::key_label(followed.key)));
+    let (style, key) = (followed.style(model.run), followed.title(model));
     let first = model.consumers.first().and_then(|first| first.group);
     picture.explain(Swatch::Filled, style.tone, format!("{key}, numbered in the order of sending"));
     logs::keep_name(picture, &name(followed.key), layout.heading(), style.tone);
@@ -272,21 +272,14 @@ pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>) {
     let groups = listed_groups(model);
     for (place, &group) in groups.iter().enumerate() {
         let row = area.row(place, groups.len(), gap::SMALL);
-        draw_row(picture, model, layout, group, key, row);
+        draw_row(picture, model, layout, group, row);
     }
 }
 
 /// The followed records in the order in which a group read them, and whether that is the order of sending.
-fn draw_row<'a>(
-    picture: &mut Picture,
-    model: &Model<'a>,
-    layout: &Layout<'a>,
-    group: Option<&str>,
-    key: &str,
-    area: Area,
-) {
+fn draw_row<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>, group: Option<&str>, area: Area) {
     let Some(followed) = &model.followed else { return };
-    let (style, sender) = (followed.style(model.run), followed.sender);
+    let (style, sender, key) = (followed.style(model.run), followed.sender, followed.title(model));
     let arrivals = followed.arrivals(model, group, model.run.past.iter());
     let (faults, numbers) = (faults(&arrivals), latest_numbers(&arrivals));
     let (head, row) = area.inset(8.0, 4.0).split_top(16.0, gap::TIGHT);
@@ -296,7 +289,7 @@ fn draw_row<'a>(
         (None, Some((first, last))) if last.number - first.number >= arrivals.len() => ("With a gap", Tone::Warn),
         (None, Some(_)) => ("In order", Tone::Good),
     };
-    let outcome = text(head.at(1.0, 0.5), verdict).size(font_size::BODY).bold().tone(tone).end();
+    let outcome = Font::BODY_BOLD.text(head.at(1.0, 0.5), verdict).tone(tone).end();
     let who = followed.key.or(sender).map_or("Keyless data", |_| key);
     let who =
         if sender.is_some() && model.layers.has_brief_cards() { format!("What {who} sent") } else { who.to_owned() };
@@ -308,7 +301,7 @@ fn draw_row<'a>(
     };
     let is_first = model.consumers.first().is_none_or(|first| belongs(first, group));
     let id = if is_first { "received".to_owned() } else { format!("received-by:{}", group.unwrap_or_default()) };
-    let title = text(head.at(0.0, 0.5), who).size(font_size::BODY).bold().tone(style.tone).then(rest);
+    let title = Font::BODY_BOLD.text(head.at(0.0, 0.5), who).tone(style.tone).then(rest);
     let item = Item::new(&id).with(marks::card(area)).with(title.size(font_size::SMALL).fit(head.width - 100.0));
     let item = item.with(outcome).named(&id, style.tone);
     picture.add(item.label(format!("Records of {key} as they were read: {numbers}. {verdict}")));
@@ -320,7 +313,7 @@ fn draw_row<'a>(
         let size = if slot.height >= 26.0 { font_size::BODY } else { font_size::SMALL };
         let own = layout.contents.filter(|contents| !contents.has_values).map(|it| it.label(model, read.record));
         let words = match own {
-            Some(own) => font::first_that_fits(&[own, format!("#{}", read.number)], size, Face::Bold, slot.width - 4.0),
+            Some(own) => Font::bold(size).choose(&[own, format!("#{}", read.number)], slot.width - 4.0),
             None => label(read.record, read.number, size, slot.width),
         };
         let mut chip = marks::key_chip(slot, &words, style, size, Emphasis::Edged);

@@ -2,8 +2,9 @@
 
 use engine::group::GroupState;
 use moves::actions::{self, Verb};
-use picture::{Area, Face, Item, ItemId, Part, Picture, Tone, font, marks, text};
-use viewkit::{Offers, font_size, gap, logs};
+use picture::{Area, Item, ItemId, Part, Picture, Tone};
+use viewkit::shapes::Pill;
+use viewkit::{Find, Font, Offers, font_size, gap, logs};
 
 use super::layout::{GroupBox, Layout};
 use super::model::Model;
@@ -13,12 +14,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, group
     match group.reader {
         None => picture.add(plain_heading(model, layout, group.heading)),
         Some(reader) if model.members(reader).next().is_none() => {
-            picture.add(logs::reserved(
-                &ItemId::group(model.readers[reader].name).to_string(),
-                group.whole,
-                Tone::Ink,
-                false,
-            ));
+            let id = ItemId::group(model.readers[reader].name).to_string();
+            picture.add(logs::reserved(&id, group.whole, Tone::Ink, false));
         }
         Some(reader) if model.layers.has_brief_cards() => picture.add(frame(model, layout, reader, group)),
         Some(reader) => draw_heading(picture, model, layout, reader, group),
@@ -33,7 +30,7 @@ fn plain_heading(model: &Model<'_>, layout: &Layout<'_>, area: Area) -> Item {
 fn draw_heading(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, reader: usize, group: &GroupBox) {
     let (name, mut room) = (model.readers[reader].name, header::line_of(group.heading));
     let id = ItemId::group(name).to_string();
-    let (state, tone) = match model.run.snapshot.groups.iter().find(|it| *it.group == *name).map(|it| it.state) {
+    let (state, tone) = match model.run.snapshot.group(name).map(|it| it.state) {
         Some(GroupState::Stable) => ("Stable", Tone::Good),
         Some(state @ (GroupState::Empty | GroupState::Dead)) => (state.name(), Tone::Dim),
         Some(_) => ("Rebalancing", Tone::Warn),
@@ -51,30 +48,19 @@ fn draw_heading(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, r
         }
         item = offers.attach(item).selectable();
     } else if tone == Tone::Warn || model.layers.states {
-        let badge;
-        (badge, room) = room.split_right(marks::pill_width(state, font_size::SMALL), gap::SMALL);
-        item = item.with_all(marks::pill(
-            Area::around(badge.center(), badge.width, 20.0),
-            state,
-            font_size::SMALL,
-            tone,
-            false,
-        ));
+        let badge = Pill::near(room.right(), Area::around(room.center(), room.width, 20.0), &[state]);
+        room = room.split_right(badge.area.width, gap::SMALL).1;
+        item = item.with_all(badge.tinted(tone));
     }
-    let title = |lead: &str| text(room.at(0.0, 0.5), lead).size(font_size::LARGE).dim().then(name).bold();
+    let title = |lead: &str| Font::sans(font_size::LARGE).text(room.at(0.0, 0.5), lead).dim().then(name).bold();
     let leads = if model.is_share_group(reader) { ["Share group ", "Share "] } else { ["Group "; 2] };
     let title =
         leads.map(title).into_iter().find(|it| it.width() <= room.width).unwrap_or_else(|| title("").fit(room.width));
     let beside = room.split_left(title.width(), gap::SMALL).1;
     picture.add(item.with(title));
     if model.layers.has_menus() {
-        tiles::draw_in_transit(
-            picture,
-            model,
-            layout,
-            reader,
-            group.transit.map_or(beside, |row| row.inset(11.0, 0.0)),
-        );
+        let row = group.transit.map_or(beside, |row| row.inset(11.0, 0.0));
+        tiles::draw_in_transit(picture, model, layout, reader, row);
     }
 }
 
@@ -86,7 +72,7 @@ fn frame(model: &Model<'_>, layout: &Layout<'_>, reader: usize, group: &GroupBox
     if is_share {
         wordings[1] = format!("Share: {name}");
     }
-    // A figure numbers the groups that its author has not named.
+    // Such a name is only a number, for a group that the author has not named.
     if name.starts_with("group-") {
         wordings[1] = if is_share { kind } else { name }.to_owned();
         if model.readers.len() == 1 {
@@ -94,15 +80,11 @@ fn frame(model: &Model<'_>, layout: &Layout<'_>, reader: usize, group: &GroupBox
         }
     }
     // The frames of one column are all worded as the longest name allows.
-    let width = |name: &str| font::width(name, font_size::SMALL, Face::Bold);
+    let width = |name: &str| Font::SMALL_BOLD.width(name);
     let column = layout.consumers.groups.iter().filter_map(|other| other.reader).filter(|_| layout.has_columns());
     let excess = column.map(|other| width(model.readers[other].name) - width(name)).fold(0.0, f32::max);
     let widest = group.heading.width - 4.0;
-    let words =
-        font::first_that_fits(&wordings, font_size::SMALL, Face::Bold, (widest - excess).max(width(name)).min(widest));
-    Item::new(&id)
-        .with(Part::rect(group.whole, 14.0).stroke(Tone::Wire, 1.25))
-        .with(text(group.heading.center(), words).size(font_size::SMALL).bold().middle())
-        .named(id, Tone::Ink)
-        .label(format!("{kind} {name}"))
+    let title = Font::SMALL_BOLD.fit(group.heading.center(), &wordings, (widest - excess).max(width(name)).min(widest));
+    let item = Item::new(&id).with(Part::rect(group.whole, 14.0).stroke(Tone::Wire, 1.25)).with(title.middle());
+    item.named(id, Tone::Ink).label(format!("{kind} {name}"))
 }

@@ -1,12 +1,13 @@
 //! The arithmetic that sends a record to its partition, beside the wire on which it travels.
 
-use engine::event::{Decision, Record};
-use engine::{Duration, Event, EventKind};
+use engine::event::Decision;
+use engine::{Duration, Event};
 use partitioner::{Explanation, SignRule};
-use picture::{Area, Face, Item, Part, Picture, Shade, Tone, font, point, text};
+use picture::{Area, Face, Item, Part, Picture, Shade, Tone, font, point};
+use viewkit::events::{self, Sent};
 use viewkit::labels::Space;
 use viewkit::layout::Extent;
-use viewkit::{font_size, gap, logs};
+use viewkit::{Font, font_size, gap, logs};
 
 use super::layout::Layout;
 use super::model::Model;
@@ -26,13 +27,6 @@ const HEIGHT: f32 = 36.0;
 const WIDTH: f32 = 164.0;
 /// How far back a producer's records are looked for.
 const EVENTS_MAX: usize = 4_000;
-
-struct Send<'a> {
-    event: &'a Event,
-    record: &'a Record,
-    partition: u32,
-    decision: &'a Decision,
-}
 
 /// Two lines, each with its wordings from the longest to the shortest.
 struct Callout {
@@ -89,14 +83,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, space
 fn callout(model: &Model<'_>, only: Option<usize>) -> Option<Callout> {
     let is_wanted = |sender: &str| only.is_none_or(|place| model.producers[place].name == sender);
     let is_past = |event: &&Event| model.input.cue.is_none_or(|cue| event.index <= cue.event);
-    let mut sends =
-        model.run.past.iter().rev().take(EVENTS_MAX).filter(is_past).filter_map(|event| match &event.kind {
-            EventKind::RecordPartitioned { record, producer: sender, partition, decision, .. } if is_wanted(sender) => {
-                Some(Send { event, record, partition: partition.partition, decision })
-            }
-            _ => None,
-        });
-    let is_recent = |send: Send<'_>| model.input.now <= send.event.moment.time + Duration::from_secs(1);
+    let recent = model.run.past.iter().rev().take(EVENTS_MAX).filter(is_past);
+    let mut sends = recent.filter_map(events::sent).filter(|sent| is_wanted(sent.producer));
+    let is_recent = |send: Sent<'_>| model.input.now <= send.event.moment.time + Duration::from_secs(1);
     if !sends.clone().nth(READABLE_PER_SECOND).is_some_and(is_recent) {
         return sends.next().map(|send| Callout::of(model, &send));
     }
@@ -108,11 +97,11 @@ fn callout(model: &Model<'_>, only: Option<usize>) -> Option<Callout> {
 }
 
 impl Callout {
-    fn of(model: &Model<'_>, send: &Send<'_>) -> Callout {
+    fn of(model: &Model<'_>, send: &Sent<'_>) -> Callout {
         let key = logs::key_of(send.record);
         let label = font::fit(logs::key_label(key), font_size::SMALL, Face::Sans, 80.0);
-        let unhashed =
-            |reason: String| [vec![reason, "Not hashed".to_owned()], vec![format!("Partition {}", send.partition)]];
+        let partition = model.run.partition_name(&send.partition.topic, send.partition.partition);
+        let unhashed = |reason: String| [vec![reason, "Not hashed".to_owned()], vec![format!("To {partition}")]];
         let lines = match send.decision {
             Decision::Explicit => Some(unhashed("Picked by hand".to_owned())),
             Decision::Hashed { explanation } => arithmetic(&label, explanation),
@@ -120,16 +109,13 @@ impl Callout {
         };
         let lines = lines
             .unwrap_or_else(|| unhashed(key.map_or("No key to hash".to_owned(), |_| format!("{label} is not hashed"))));
-        let producer = model.producers.iter().position(|it| *it.name == *send.record.producer);
+        let producer = model.place_of_producer(send.producer);
         Callout { lines, brief: brief_arithmetic(&label, send.decision), tone: model.key_style(key).tone, producer }
     }
 
     fn item(&self, id: String, area: Area) -> Item {
         let lines = self.brief.as_ref().filter(|_| area.width < WIDTH).unwrap_or(&self.lines);
-        let line = |row: usize| {
-            let words = font::first_that_fits(&lines[row], font_size::SMALL, Face::Sans, area.width);
-            text(area.inset(0.0, 2.0).row(row, 2, 0.0).center(), words).size(font_size::SMALL).middle()
-        };
+        let line = |row: usize| Font::SMALL.centered(area.inset(0.0, 2.0).row(row, 2, 0.0), &lines[row]);
         Item::new(id)
             .with(Part::rect(area, 8.0).fill(Tone::Panel).stroke(self.tone.shade(Shade::Vivid), 1.0))
             .with_all([line(0).tone(self.tone), line(1)])

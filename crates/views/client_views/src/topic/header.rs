@@ -4,16 +4,15 @@ use engine::{Command, Duration};
 use moves::actions;
 use moves::actions::Verb;
 use picture::{
-    Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Face, Item, ItemId, Picture, Segment, Text, Tone,
-    font, text,
+    Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Item, ItemId, Picture, Segment, Text, Tone,
 };
+use viewkit::buttons::is_listed;
 use viewkit::logs::{self, Topic};
-use viewkit::{Offers, Press, font_size, gap};
+use viewkit::{Font, Offers, Press, events, font_size, gap};
 
 use super::layout::{Layout, TopicBox};
 use super::model::Model;
-use super::{card, menu_card, pipeline, scale, waits};
-use viewkit::buttons::is_listed;
+use super::{card, menu_card, pipeline, scale};
 
 /// The room that controls leave to a topic's title.
 const TITLE_MIN: f32 = 104.0;
@@ -25,7 +24,7 @@ fn is_growing(model: &Model<'_>, topic: &Topic<'_>) -> bool {
     let (name, count) = (topic.name, topic.partition_count());
     let pending = model.run.past.iter().rev().take_while(|event| model.input.now < event.moment.time + ADMIN_TIMEOUT);
     model.run.refusal.is_none()
-        && pending.filter_map(waits::command).any(|command| match command {
+        && pending.filter_map(events::command).any(|command| match command {
             Command::CreatePartitions { topic, partitions, .. } => topic == name && *partitions as usize > count,
             _ => false,
         })
@@ -48,12 +47,12 @@ fn additions(model: &Model<'_>, topic: &Topic<'_>) -> Offers {
     })
 }
 
-/// The field that replaces the producers' keys. The playground has it in the keys and producer views.
+/// The field that replaces the producers' keys, unless each producer has a card for that.
 fn key_field(model: &Model<'_>) -> Option<Control> {
     let (subject, kind) =
         (model.input.subject, ControlKind::Field { setting: "keys".to_owned(), prefix: String::new() });
     let has_workload = model.run.scenario.producers.iter().any(|spec| spec.workload.is_some());
-    (has_workload && model.may_command() && subject.may_adjust("keys") && !subject.is_playground)
+    (has_workload && model.may_command() && subject.may_adjust("keys") && !subject.options.opens_cards)
         .then(|| Control::new("keys", "Other keys", kind))
 }
 
@@ -84,7 +83,7 @@ pub fn line_of(heading: Area) -> Area {
 /// The title above the producers, or above consumers without a group.
 pub fn column_title(model: &Model<'_>, kind: &str, count: usize, heading: Area) -> Text {
     let words = if count == 1 && model.layers.has_brief_cards() { kind.to_owned() } else { format!("{kind}s") };
-    let title = text(line_of(heading).at(0.0, 0.5), words).size(font_size::LARGE);
+    let title = Font::sans(font_size::LARGE).text(line_of(heading).at(0.0, 0.5), words);
     if model.layers.has_menus() { title.dim() } else { title.bold() }.fit(heading.width)
 }
 
@@ -194,7 +193,6 @@ fn draw_main(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, prod
 
 /// Takes the right end of `room` to say how to read the records.
 fn explain_records(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, room: &mut Area) {
-    let at = room.at(1.0, 0.5);
     // Other readers have their lag hatched.
     let has_window = layout.tracks.0 > 0
         && model.readers.len() == 1
@@ -202,22 +200,22 @@ fn explain_records(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>
     let is_about_appends = model.consumers.is_empty() && layout.lanes.iter().any(|lane| lane.log.end > 1);
     let with_gaps = layout.lanes.iter().map(|lane| &lane.log).find(|log| log.start + log.record_count < log.end);
     let note = match layout.contents {
-        Some(_) if model.is_scaled && model.readers.len() == 1 => text(at, "Records, with lag in color"),
-        Some(_) if model.is_scaled => text(at, "Number of records"),
+        Some(_) if model.is_scaled && model.readers.len() == 1 => "Records, with lag in color",
+        Some(_) if model.is_scaled => "Number of records",
         // The note stands beside the first topic's name.
-        Some(_) if with_gaps.is_some_and(|log| log.topic == model.topic().name) => text(at, "Gaps left by compaction"),
-        Some(_) if with_gaps.is_some() => text(at, "Compaction left gaps in a topic below"),
-        Some(contents) if has_window && !contents.has_values => text(at, "Hatched: records in flight"),
+        Some(_) if with_gaps.is_some_and(|log| log.topic == model.topic().name) => "Gaps left by compaction",
+        Some(_) if with_gaps.is_some() => "Compaction left gaps in a topic below",
+        Some(contents) if has_window && !contents.has_values => "Hatched: records in flight",
         Some(contents) if is_about_appends && !contents.has_values && (contents.has_keys || contents.is_filler) => {
-            text(at, "Newest on the right")
+            "Newest on the right"
         }
         Some(contents) if contents.is_filler => return,
-        Some(contents) if contents.has_values => text(at, "Key above value"),
-        Some(contents) if !contents.has_keys => text(at, "Records without keys"),
+        Some(contents) if contents.has_values => "Key above value",
+        Some(contents) if !contents.has_keys => "Records without keys",
         _ => return,
     };
-    let note = note.size(font_size::SMALL).dim().end();
-    if room.width - note.width() >= font::width(model.topic().name, 15.0, Face::Bold) + 56.0 {
+    let note = Font::SMALL.text(room.at(1.0, 0.5), note).dim().end();
+    if room.width - note.width() >= Font::bold(15.0).width(model.topic().name) + 56.0 {
         *room = room.split_right(note.width(), gap::MEDIUM).1;
         picture.add(Item::new("record-key").with(note));
     }
@@ -228,20 +226,18 @@ fn count_hidden_topics(picture: &mut Picture, model: &Model<'_>, room: &mut Area
     let count @ 1.. = model.hidden_topics() else { return };
     let wordings =
         [units::count(count, "more topic"), format!("+{}", units::count(count, "topic")), format!("+{count}")];
-    let spare = room.width - font::width(model.topic().name, 15.0, Face::Bold) - gap::MEDIUM;
-    let words = font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, spare.max(32.0));
-    let note = text(room.at(1.0, 0.5), words).size(font_size::SMALL).dim().end();
+    let spare = room.width - Font::bold(15.0).width(model.topic().name) - gap::MEDIUM;
+    let note = Font::SMALL.fit(room.at(1.0, 0.5), &wordings, spare.max(32.0)).dim().end();
     *room = room.split_right(note.width(), gap::MEDIUM).1;
     picture.add(Item::new("more-topics").omitting(count as u64, "topic").with(note).label(&wordings[0]));
 }
 
 fn title(model: &Model<'_>, topic: &Topic<'_>, area: Area, size: f32) -> Item {
     let partitions = units::count(topic.partition_count(), "partition");
-    let records = topic.now.iter().flat_map(|now| 0..now.partitions.len() as u32).map(|number| topic.log(number));
-    let records =
-        units::count(records.map(|log| log.record_count.min(log.end.saturating_sub(log.start))).sum::<u64>(), "record");
-    let lead = if area.width >= font::width(topic.name, size, Face::Bold) + 48.0 { "Topic " } else { "" };
-    let name = text(area.at(0.0, 0.5), lead).size(size).dim().then(topic.name).bold().fit(area.width);
+    let records: u64 = topic.logs().map(|log| log.record_count.min(log.end.saturating_sub(log.start))).sum();
+    let records = units::count(records, "record");
+    let lead = if area.width >= Font::bold(size).width(topic.name) + 48.0 { "Topic " } else { "" };
+    let name = Font::sans(size).text(area.at(0.0, 0.5), lead).dim().then(topic.name).bold().fit(area.width);
     let details = match topic.now {
         None => vec!["does not exist".to_owned(), String::new()],
         Some(_) if model.layers.whole_system => vec![String::new()],
@@ -250,8 +246,8 @@ fn title(model: &Model<'_>, topic: &Topic<'_>, area: Area, size: f32) -> Item {
         Some(_) if model.topics.len() == 1 || model.layers.contents => vec![partitions.clone(), String::new()],
         Some(_) => vec![format!("{partitions} with {records}"), records.clone(), String::new()],
     };
-    let detail = font::first_that_fits(&details, font_size::BODY, Face::Sans, area.width - name.width() - 4.0);
-    let detail = text(name.at.offset(name.width() + 4.0, 0.5), detail).dim();
+    let detail =
+        Font::BODY.fit(name.at.offset(name.width() + 4.0, 0.5), &details, area.width - name.width() - 4.0).dim();
     let id = ItemId::topic(topic.name).to_string();
     let label = format!("Topic {}: {partitions}, {records}", topic.name);
     Item::new(&id).with(name).with(detail).named(id, Tone::Ink).label(label)

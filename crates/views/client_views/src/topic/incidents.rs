@@ -84,7 +84,7 @@ impl Incident<'_> {
             EventKind::Group(GroupEvent::AssignmentChanged { consumer, owned }) => (consumer, !owned.is_empty()),
             EventKind::Group(GroupEvent::CommitReturned { consumer, .. }) => (consumer, self.is_commit),
             EventKind::RecordsRead { consumer, .. } => (consumer, now.0 >= self.time.0 + SHOWN_MIN),
-            _ => match super::waits::command(event) {
+            _ => match viewkit::events::command(event) {
                 Some(Command::Consumer(spec)) => (&spec.name, true),
                 Some(Command::Crash { client }) => (client, true),
                 _ => return false,

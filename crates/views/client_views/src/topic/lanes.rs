@@ -4,9 +4,10 @@ use std::rc::Rc;
 
 use engine::snapshot::LogRecord;
 use picture::marks::Emphasis;
-use picture::{Action, Area, Face, Item, ItemId, Part, Picture, Point, Shade, Shape, Tone, font, marks, point, text};
+use picture::{Action, Area, Item, ItemId, Part, Picture, Point, Shade, Shape, Tone, marks, point, text};
 use viewkit::logs::{self, Lane, RecordIds, Topic};
-use viewkit::{Countdown, font_size, gap};
+use viewkit::names::short_partition;
+use viewkit::{Countdown, Font, font_size, gap};
 
 use super::layout::Layout;
 use super::model::Model;
@@ -49,19 +50,10 @@ pub fn draw_backgrounds(picture: &mut Picture, model: &Model<'_>, layout: &Layou
     }
     if let Some(area) = layout.note {
         let note = format!("Positions of {} of {} groups and consumers", layout.tracks.0, model.readers.len());
-        let line = text(area.center(), &note).size(font_size::SMALL).dim().middle().fit(area.width);
-        picture.add(
-            Item::new("more-tracks")
-                .omitting((model.readers.len() - layout.tracks.0) as u64, "position")
-                .with(line)
-                .label(note),
-        );
+        let line = Font::SMALL.text(area.center(), &note).dim().middle().fit(area.width);
+        let hidden = model.readers.len() - layout.tracks.0;
+        picture.add(Item::new("more-tracks").omitting(hidden as u64, "position").with(line).label(note));
     }
-}
-
-/// What a partition's lane is called.
-pub fn name(layout: &Layout<'_>, topic: &str, number: u32) -> String {
-    if layout.has_full_names { format!("{topic}-{number}") } else { format!("P{number}") }
 }
 
 /// The point on a lane's lower edge where an offset begins. One that has scrolled out lies before their count.
@@ -88,7 +80,8 @@ fn tile<'a>(model: &Model<'a>, layout: &Layout<'_>, lane: &Lane<'a>) -> [Part; 2
     let (x, slot) = (lane.area.x + 4.0, lane.slot(0));
     let area = Area::new(x, slot.y, lane.row.x - x - 4.0, slot.height);
     if layout.has_full_names {
-        let label = text(area.at(0.0, 0.5).offset(4.0, 0.0), &log.name).size(lane.cells.font_size.min(font_size::BODY));
+        let name = model.run.partition_name(log.topic, log.number);
+        let label = text(area.at(0.0, 0.5).offset(4.0, 0.0), name).size(lane.cells.font_size.min(font_size::BODY));
         let label = if model.input.size.is_narrow() { label.size(font_size::SMALL) } else { label };
         return [Part::rect(area, 0.0), label.fit(area.width).into()];
     }
@@ -98,7 +91,7 @@ fn tile<'a>(model: &Model<'a>, layout: &Layout<'_>, lane: &Lane<'a>) -> [Part; 2
         (Some((place, _)), None) if model.colors_consumers => model.consumers[place].tone.shade(Shade::Strong),
         _ => Tone::Ink.shade(Shade::Wash),
     };
-    let label = text(area.center(), format!("P{}", log.number)).size(lane.cells.font_size.min(13.0)).bold().middle();
+    let label = text(area.center(), short_partition(log.number)).size(lane.cells.font_size.min(13.0)).bold().middle();
     [Part::rect(area, (area.height * 0.3).min(8.0)).fill(fill), label.fit(area.width + 4.0).into()]
 }
 
@@ -121,8 +114,7 @@ fn description(model: &Model<'_>, layout: &Layout<'_>, lane: &Lane<'_>) -> Optio
         (lane.row.width - 8.0, if lane.row.width >= 520.0 { font_size::HEADING } else { font_size::SMALL });
     let wordings = [fields.join("   "), fields.join(" "), fields[..2].join(" "), fields[0].clone()];
     let is_selected = brokers::is_selected(&model.input, lane.log.topic, state);
-    let wording = font::first_that_fits(&wordings, size, Face::Mono, room);
-    let line = text(lane.slot(0).at(0.0, 0.5).offset(8.0, 0.0), wording).size(size).mono();
+    let line = Font::mono(size).fit(lane.slot(0).at(0.0, 0.5).offset(8.0, 0.0), &wordings, room);
     let line = line.tone(if is_selected { Tone::Accent } else { Tone::Dim });
     let item = Item::new(format!("description:{}", lane.log.name)).with(line).label(fields.join(", "));
     Some(item.named(format!("next:{}", lane.log.name), Tone::Dim).inside(lane.log.id()))
@@ -132,7 +124,7 @@ fn description(model: &Model<'_>, layout: &Layout<'_>, lane: &Lane<'_>) -> Optio
 fn caption(layout: &Layout<'_>, lane: &Lane<'_>) -> Option<Item> {
     layout.contents.filter(|contents| contents.is_filler && layout.lanes.iter().all(|lane| lane.log.final_end == 0))?;
     let (id, slot) = (format!("next:{}", lane.log.name), lane.slot(0));
-    let words = text(slot.at(0.0, 0.5), format!("Partition {}", lane.log.number)).size(font_size::SMALL).dim();
+    let words = Font::SMALL.text(slot.at(0.0, 0.5), "Partition").dim();
     slot.holds(words.bounds()).then(|| Item::new(&id).with(words).named(&id, Tone::Dim))
 }
 
@@ -199,12 +191,8 @@ fn restyle(model: &Model<'_>, layout: &Layout<'_>, lane: &Lane<'_>, mut item: It
             item.parts.get_mut(2).filter(|_| numbered.is_some() || !contents.has_keys)
         {
             let tone = numbered.map_or(Tone::Ink, |(followed, _)| followed.style(model.run).tone);
-            *label = text(content.center(), contents.label(model, &entry.record))
-                .size(size)
-                .bold()
-                .middle()
-                .tone(tone)
-                .fit(content.width - 2.0);
+            *label =
+                Font::bold(size).centered(content.inset(1.0, 0.0), &[contents.label(model, &entry.record)]).tone(tone);
         }
         let value = text(content.at(0.5, 1.0).offset(0.0, 3.0), logs::value_of(&entry.record));
         item =
@@ -219,23 +207,17 @@ fn restyle(model: &Model<'_>, layout: &Layout<'_>, lane: &Lane<'_>, mut item: It
 
 pub fn draw_records(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: &mut RecordIds) {
     let lanes = || layout.lanes.iter().filter(|lane| lane.log.state.is_some());
-    lanes().for_each(|lane| {
-        picture.add(
-            description(model, layout, lane)
-                .or_else(|| caption(layout, lane))
-                .unwrap_or_else(|| next_slot(model, lane)),
-        )
-    });
+    for lane in lanes() {
+        let words = description(model, layout, lane).or_else(|| caption(layout, lane));
+        picture.add(words.unwrap_or_else(|| next_slot(model, lane)));
+    }
     model.main_topics().iter().for_each(|topic| explain_unused(picture, model, layout, topic));
     for lane in lanes() {
         let newest = lane.log.records.last().map(|entry| entry.appended);
         let is_newest = |entry: &LogRecord| Some(entry.appended) == newest && !entry.record.producer.is_empty();
         // Older records only slide along the lane.
         let is_landing = |entry: &LogRecord| is_newest(entry) && entry.appended.time == model.input.now;
-        let card_of = |entry: &LogRecord| {
-            let place = model.producers.iter().position(|producer| producer.name == &*entry.record.producer);
-            layout.producers.of(place?)
-        };
+        let card_of = |entry: &LogRecord| layout.producers.of(model.place_of_producer(&entry.record.producer)?);
         let lit = lane.log.records.last().filter(|entry| is_landing(entry)).and_then(|entry| {
             let (id, tone) =
                 (format!("{}@{}", lane.log.name, entry.offset), model.key_style(logs::key_of(&entry.record)).tone);

@@ -3,11 +3,12 @@
 use viewkit::Subject;
 
 /// What a client's card holds besides its name and its state.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub enum CardForm {
     /// All that a consumer has read, if that is little. The cards of a group share a frame.
     Brief,
     /// Its partitions, the records that it read last, and what it waits for.
+    #[default]
     Detailed,
     /// The same, and buttons for its calls and faults.
     WithButtons,
@@ -15,10 +16,10 @@ pub enum CardForm {
     WithMenu,
 }
 
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Default)]
 pub struct Layers {
     pub cards: CardForm,
-    /// Every topic, client and broker, whatever the focus is. Partitions have their full names.
+    /// Every topic, client and broker, whatever the focus is.
     pub whole_system: bool,
     /// What the user has just touched stays in sight.
     pub follows_user: bool,
@@ -48,7 +49,7 @@ pub struct Layers {
 
 impl Layers {
     pub fn of_topic(subject: &Subject) -> Layers {
-        let cards = match (viewkit::buttons::has_any(subject), subject.options.fits_content) {
+        let cards = match (viewkit::buttons::has_any(subject), subject.options.leaves_trails) {
             (true, _) => CardForm::WithButtons,
             (false, true) => CardForm::Brief,
             (false, false) => CardForm::Detailed,
@@ -57,9 +58,7 @@ impl Layers {
         let has_brief_cards = cards == CardForm::Brief;
         Layers {
             cards,
-            whole_system: false,
-            follows_user: subject.is_playground,
-            invites_building: false,
+            follows_user: subject.options.follows_user,
             offsets: subject.shows("offsets"),
             tracks: true,
             replicas: subject.shows("replicas"),
@@ -67,9 +66,8 @@ impl Layers {
             contents: has_brief_cards,
             backlog: has_brief_cards,
             unused_routes: !has_brief_cards,
-            hashing: false,
-            transactions: false,
-            split_keys: subject.is_playground || subject.names_layer("split-keys"),
+            split_keys: subject.options.marks_split_keys || subject.names_layer("split-keys"),
+            ..Layers::default()
         }
     }
 
@@ -81,17 +79,14 @@ impl Layers {
             cards: CardForm::WithMenu,
             whole_system: true,
             follows_user: true,
-            invites_building: subject.is_playground,
+            invites_building: subject.options.opens_cards,
             offsets: shows("offsets"),
             tracks: shows("offsets"),
             replicas: shows("replicas"),
-            states: false,
-            contents: false,
-            backlog: false,
-            unused_routes: false,
             hashing: true,
             transactions: true,
             split_keys: true,
+            ..Layers::default()
         }
     }
 

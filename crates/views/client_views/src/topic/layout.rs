@@ -30,7 +30,7 @@ const ADD_CONSUMER: f32 = 38.0;
 /// In a lower picture, clients stand beside even a single log, and a stacked one has no row for the hash.
 const LOW: f32 = 336.0;
 /// A picture that would be higher, or would fold things at any height, asks for the usual height instead.
-/// That height also keeps an overview in an article within 680 px, with its switches and its time bar.
+/// That height also keeps a condensed overview within 680 px, with its switches and its time bar.
 const HEIGHT_MAX: f32 = 1_800.0;
 const USUAL_HEIGHT: f32 = 468.0;
 
@@ -74,6 +74,8 @@ pub struct Layout<'a> {
     pub arrivals: Option<Area>,
     /// Where everything ends.
     bottom: f32,
+    /// How much the arrows have grown into spare room.
+    slack: f32,
 }
 
 /// A topic that has a heading.
@@ -125,8 +127,8 @@ impl<'a> Layout<'a> {
     pub fn needed_height(&self, model: &Model<'_>) -> f32 {
         let hides_lanes = self.topics.iter().any(|topic| topic.overflow.is_some() && !topic.hides_only_empty);
         let hides_cards = !self.producers.folded.is_empty() || !self.consumers.folded.is_empty();
-        let height = self.bottom + MARGIN + gap::LARGE;
-        if hides_lanes || hides_cards || height > HEIGHT_MAX || model.is_in_article() {
+        let height = self.bottom - self.slack + MARGIN + gap::LARGE;
+        if hides_lanes || hides_cards || height > HEIGHT_MAX || model.is_condensed() {
             height.min(USUAL_HEIGHT)
         } else {
             height
@@ -163,9 +165,6 @@ impl<'a> Layout<'a> {
         let hash = if self.is_compact { hashing::FOOT } else { 0.0 };
         let cards_end = (self.producers.bottom + hash).max(self.consumers.bottom + button.height);
         footer.place(self, model, page, logs_end.max(cards_end));
-        if let Some(button) = self.add_consumer.as_mut().filter(|_| model.input.subject.options.fits_content) {
-            button.y = logs_end.max(cards_end) - button.height;
-        }
     }
 
     fn stacked(&mut self, model: &Model<'a>, attention: &Attention<'_>, logs: &Logs<'a, '_>, page: Area) {
@@ -212,10 +211,11 @@ impl<'a> Layout<'a> {
         let (title, rest) = Area { height: page.height - footer.height(), ..column }.split_top(on_top, 0.0);
         let heights = share([producers.height(), above, plan.extent(), below, consumers.height()], rest.height);
         let [producers_height, above, logs_height, below, consumers_height] = heights;
-        let may_stretch = !model.input.subject.options.fits_content && !layers.has_menus();
+        let may_stretch = !layers.has_brief_cards() && !layers.has_menus();
         let spare = if may_stretch { rest.height - heights.iter().sum::<f32>() } else { 0.0 };
         let stretched = |arrow: f32| if arrow > 0.0 { arrow + (spare / 2.0).clamp(0.0, 30.0) } else { 0.0 };
 
+        self.slack = stretched(above) - above + stretched(below) - below;
         let (cards, rest) = rest.split_top(producers_height, stretched(above));
         self.hashing = has_hash_row.then(|| Area { y: cards.bottom(), height: above, ..lanes });
         let end = logs.place(self, &plan, Area { y: rest.y, height: logs_height.min(lanes.height), ..lanes });

@@ -1,7 +1,7 @@
 //! Explains the overview's marks at the top right, as far as the outcome line leaves room.
 
-use picture::{Area, Face, Item, Part, Picture, Point, Tone, font, text};
-use viewkit::font_size;
+use picture::{Area, Item, Part, Picture, Point, Tone};
+use viewkit::Font;
 use viewkit::labels::Space;
 
 use super::{rerouted, splits, tracks, transactions};
@@ -30,10 +30,10 @@ pub fn draw(picture: &mut Picture) {
         if picture.tone_of(name).is_none() {
             continue;
         }
-        let width = SAMPLE_WIDTH + font::width(meaning, font_size::SMALL, Face::Sans);
+        let width = SAMPLE_WIDTH + Font::SMALL.width(meaning);
         let Some(area) = space.place([Area::new(right - width, line.y - 8.0, width, 16.0)]) else { return };
         let start = area.at(0.0, 0.5).offset(SAMPLE_WIDTH, 0.0);
-        let words = text(start, meaning).size(font_size::SMALL).dim();
+        let words = Font::SMALL.text(start, meaning).dim();
         picture.add(Item::new(format!("legend:{name}")).with(words).with_all(sample(start.offset(-12.0, 0.0))));
         right = area.x;
     }

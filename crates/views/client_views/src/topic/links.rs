@@ -1,4 +1,4 @@
-//! In the playground, a wire stands for the network link between a client and a partition's leader.
+//! A wire that can be selected. It stands for the network link between a client and a partition's leader.
 
 use engine::NodeId;
 use engine::event::LinkState;

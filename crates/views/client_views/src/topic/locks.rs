@@ -5,34 +5,28 @@ use std::rc::Rc;
 use engine::EventKind;
 use engine::share::{AcknowledgeType, RecordState, ShareEvent};
 use engine::snapshot::{ConsumerSnapshot, InFlightRecord, SharePartitionSnapshot};
-use picture::{Area, Face, Icon, Item, Part, Picture, Shade, Swatch, Tone, font, text};
-use viewkit::font_size;
+use picture::{Area, Icon, Item, Part, Picture, Shade, Swatch, Tone};
+use viewkit::Font;
 use viewkit::logs::Lane;
 
 use super::contents::{LINE, state_lines};
 use super::layout::Layout;
-use super::model::Model;
+use super::model::{Consumer, Model};
 
 /// From this height on, a record has room for a line under its key.
 const LABELLED_MIN: f32 = 52.0;
 
-fn is_held_by(model: &Model<'_>, record: &InFlightRecord, consumer: &str) -> bool {
-    record.state == RecordState::Acquired && is_of(model, record, consumer)
-}
-
-fn is_of(model: &Model<'_>, record: &InFlightRecord, consumer: &str) -> bool {
-    model
-        .run
-        .snapshot
-        .share_consumers
-        .iter()
-        .any(|member| &*member.name == consumer && Some(&member.member) == record.member.as_ref())
+/// The consumer that holds a record, or has accepted it.
+fn member<'a, 'b>(model: &'b Model<'a>, record: &InFlightRecord) -> Option<&'b Consumer<'a>> {
+    let own = model.run.snapshot.share_consumers.iter().find(|it| Some(&it.member) == record.member.as_ref())?;
+    model.consumers.iter().find(|consumer| *consumer.name == *own.name)
 }
 
 /// The records that a consumer has locked.
 pub fn held<'a>(model: &Model<'a>, consumer: &ConsumerSnapshot) -> Vec<&'a InFlightRecord> {
     let records = model.run.snapshot.share_partitions.iter().flat_map(|share| &share.in_flight);
-    records.filter(|record| is_held_by(model, record, &consumer.name)).collect()
+    let locked = records.filter(|record| record.state == RecordState::Acquired);
+    locked.filter(|record| member(model, record).is_some_and(|it| *it.name == *consumer.name)).collect()
 }
 
 /// Marks the records of each log for one share group: the one in focus, or else the first.
@@ -46,7 +40,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
             lane.log.records.iter().any(|it| it.offset == offset && it.origin.is_some_and(|it| it.marker.is_some()))
         };
         let readable = visible.filter(|record| record.offset < lane.log.high_watermark && !is_marker(record.offset));
-        let repeats = if model.input.subject.options.fits_content { redeliveries(model, share) } else { Vec::new() };
+        let repeats = if model.input.subject.options.leaves_trails { redeliveries(model, share) } else { Vec::new() };
         for record in readable {
             if lines.is_some() {
                 tint(picture, model, lane, &record);
@@ -71,7 +65,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
 fn tint(picture: &mut Picture, model: &Model<'_>, lane: &Lane<'_>, record: &InFlightRecord) {
     let (name, parent) = (format!("offset:{}", record.offset), Some(lane.log.id()));
     let item = picture.items.iter_mut().find(|item| item.parent == parent && item.tone_as(&name).is_some());
-    let fill = match model.consumers.iter().find(|consumer| is_of(model, record, consumer.name)) {
+    let fill = match member(model, record) {
         Some(member) => member.tone.shade(Shade::Tint),
         None if record.state == RecordState::Available => Tone::Panel.into(),
         None => return,
@@ -86,10 +80,8 @@ fn tint(picture: &mut Picture, model: &Model<'_>, lane: &Lane<'_>, record: &InFl
 fn record_at(model: &Model<'_>, share: &SharePartitionSnapshot, offset: u64) -> Option<InFlightRecord> {
     if let Some(record) = share.in_flight.iter().find(|record| record.offset == offset) {
         let done = final_state(model, share, offset).filter(|(state, _)| *state == record.state);
-        return Some(InFlightRecord {
-            member: done.map_or(record.member.clone(), |(_, member)| member),
-            ..record.clone()
-        });
+        let member = done.map_or(record.member.clone(), |(_, member)| member);
+        return Some(InFlightRecord { member, ..record.clone() });
     }
     let (state, member) =
         if offset >= share.start_offset? { (RecordState::Available, None) } else { final_state(model, share, offset)? };
@@ -137,7 +129,7 @@ fn mark(
     delivery: Option<u16>,
     lines: Option<usize>,
 ) -> Item {
-    let holder = model.consumers.iter().find(|consumer| is_held_by(model, record, consumer.name));
+    let holder = member(model, record).filter(|_| record.state == RecordState::Acquired);
     let (icon, tone, state, short) = match record.state {
         RecordState::Available => (Icon::Clock, Tone::Dim, "available", "avail."),
         RecordState::Acquired => (Icon::Lock, holder.map_or(Tone::Dim, |holder| holder.tone), "acquired", "locked"),
@@ -165,29 +157,27 @@ fn mark(
     let badge = Area::around(center, size, size);
     item = item.with(Part::rect(badge, size / 2.0).fill(tone));
     item = item.with(Part::icon(icon, badge.center(), size * 0.65, Tone::Panel));
+    let again = delivery.map(|count| format!(", delivery {count}")).unwrap_or_default();
+    item = item.label(format!("Offset {}: {words}{again}", record.offset)).inside(lane.log.id());
     if let Some(lines) = lines {
         let line = |index: usize, wordings: &[&str], tone: Tone| {
             let at = slot.at(0.5, 1.0).offset(0.0, 3.0 - LINE * (lines - index) as f32);
-            let wording = font::first_that_fits(wordings, font_size::SMALL, Face::Sans, slot.width);
-            text(at, wording).size(font_size::SMALL).middle().tone(tone)
+            Font::SMALL.fit(at, wordings, slot.width).middle().tone(tone)
         };
-        let member = model.consumers.iter().find(|consumer| is_of(model, record, consumer.name));
-        let member = member.map(|it| (model.input.subject.label(it.name), it.tone));
+        let member = member(model, record).map(|it| (model.input.subject.label(it.name), it.tone));
         return item
             .with(line(0, &[state, short], tone))
             .with_all(member.map(|(name, tone)| line(1, &[&format!("by {name}"), name], tone)))
-            .with_all(delivery.map(|count| line(2, &[&format!("delivery {count}"), &format!("×{count}")], Tone::Warn)))
-            .label(format!("Offset {}: {words}", record.offset))
-            .inside(lane.log.id());
+            .with_all(
+                delivery.map(|count| line(2, &[&format!("delivery {count}"), &format!("×{count}")], Tone::Warn)),
+            );
     }
-    if let Some(count) = delivery {
-        let wordings = [format!("delivery {count}"), format!("×{count}")];
-        let wording = font::first_that_fits(&wordings, font_size::SMALL, Face::Bold, slot.width - 6.0);
-        let line = text(slot.at(0.5, 1.0).offset(0.0, -10.0), wording).size(font_size::SMALL).bold().middle();
-        let label = format!("Offset {}: {words}, delivery {count}", record.offset);
-        return item.with_all(is_tall.then(|| line.tone(Tone::Warn))).label(label).inside(lane.log.id());
-    }
-    let wording = font::first_that_fits(&[&words, state, short, ""], font_size::SMALL, Face::Sans, slot.width - 6.0);
-    let line = is_tall.then(|| text(slot.at(0.5, 1.0).offset(0.0, -10.0), wording).size(font_size::SMALL).middle());
-    item.with_all(line).label(format!("Offset {}: {words}", record.offset)).inside(lane.log.id())
+    let (at, room) = (slot.at(0.5, 1.0).offset(0.0, -10.0), slot.width - 6.0);
+    let line = match delivery {
+        Some(count) => {
+            Font::SMALL_BOLD.fit(at, &[format!("delivery {count}"), format!("×{count}")], room).tone(Tone::Warn)
+        }
+        None => Font::SMALL.fit(at, &[&words, state, short, ""], room),
+    };
+    item.with_all(is_tall.then(|| line.middle()))
 }

@@ -10,11 +10,11 @@ use engine::sorting::{self, Order};
 use engine::{Command, Event, EventKind, Scenario, Snapshot};
 use moves::actions;
 use moves::actions::removal::{is_removed_consumer, is_removed_producer};
-use picture::marks::{self, KeyStyle};
+use picture::marks::KeyStyle;
 use picture::{ItemId, Tone};
 use viewkit::logs::{self, Bundle, Log, Topic};
 use viewkit::split_keys::SplitKeys;
-use viewkit::{Input, Run, Subject};
+use viewkit::{Find, Input, Run, Subject, events};
 
 use super::follow::Followed;
 use super::incidents::{self, Incident};
@@ -26,7 +26,8 @@ use super::{producers, scale};
 
 /// Topics are drawn together up to this many, with this many partitions between them.
 const TOGETHER_MAX: (usize, usize) = (3, 12);
-const TOGETHER_IN_FIGURE_MAX: (usize, usize) = (8, 24);
+/// The same with the option to show everything.
+const EVERYTHING_MAX: (usize, usize) = (8, 24);
 /// With the backlog, a stream's logs are drawn to scale once one that is read is longer than this, or half if it is
 /// about the pace of consumers.
 const STREAMED_MAX: u64 = 24;
@@ -121,7 +122,7 @@ pub fn topics_in_view<'a>(
     layers: Layers,
     touched: &[ItemId],
 ) -> Vec<&'a str> {
-    let topics: Vec<_> = snapshot.topics.iter().filter(|topic| !topic.is_internal).collect();
+    let topics: Vec<_> = snapshot.user_topics().collect();
     let mut names: Vec<&str> = topics.iter().map(|topic| &*topic.name).collect();
     if layers.whole_system {
         return names;
@@ -131,8 +132,8 @@ pub fn topics_in_view<'a>(
     // The topic may be deleted by the time of the snapshot.
     let planned = scenario.topics.iter().map(|spec| spec.name.as_str()).find(|name| *name == named);
     if let Some(topic) = logs::focused_topic(snapshot, named).map(|(topic, _)| topic).or(planned)
-        // A figure gets that focus from any long stream, and is still about all its topics.
-        && !(subject.options.fits_content && focus.ends_with(scale::SUFFIX))
+        // That focus then sets the scale for all topics.
+        && !(subject.options.shows_everything && focus.ends_with(scale::SUFFIX))
     {
         return vec![topic];
     }
@@ -143,7 +144,7 @@ pub fn topics_in_view<'a>(
     used.extend(consumers.flat_map(reads).map(|(topic, _)| topic));
     used.extend(logs::focused_topic(snapshot, named).map(|(topic, _)| topic));
     names.order_by_key(|name| !used.contains(name));
-    let most = if subject.options.fits_content { TOGETHER_IN_FIGURE_MAX } else { TOGETHER_MAX };
+    let most = if subject.options.shows_everything { EVERYTHING_MAX } else { TOGETHER_MAX };
     if names.len() > most.0 || partitions > most.1 {
         if layers.follows_user && used.is_empty() {
             names.order_by_key(|name| touched.iter().position(|id| *id == ItemId::topic(name)).unwrap_or(usize::MAX));
@@ -160,7 +161,13 @@ pub fn topics_in_view<'a>(
 /// The commands that were given a moment ago, the latest first.
 pub fn recent_commands<'a>(input: &Input<'a>) -> impl Iterator<Item = &'a Command> + use<'a> {
     let now = input.now.0;
-    input.run().past.iter().rev().take_while(move |event| now < event.moment.time.0 + RECENT).filter_map(waits::command)
+    input
+        .run()
+        .past
+        .iter()
+        .rev()
+        .take_while(move |event| now < event.moment.time.0 + RECENT)
+        .filter_map(events::command)
 }
 
 fn group_of(consumer: &ConsumerSnapshot) -> Option<&str> {
@@ -244,7 +251,8 @@ impl<'a> Model<'a> {
         }
         let is_shown = |name: &str| topics.iter().any(|topic| topic.name == name);
         let is_missing = |name: &str| logs::focused_topic(run.last, name).is_none();
-        let producer_now = |last: &ProducerSnapshot| run.snapshot.producers.iter().find(|now| now.name == last.name);
+        let is_in_view = |used: &[&str]| used.iter().all(|it| is_missing(it)) || used.iter().any(|it| is_shown(it));
+        let producer_now = |last: &ProducerSnapshot| run.snapshot.producer(&last.name);
         let producer = |last: &'a ProducerSnapshot| Producer {
             name: &last.name,
             now: producer_now(last),
@@ -262,14 +270,8 @@ impl<'a> Model<'a> {
         let mut model = Model {
             input: *input,
             run,
-            choices: run.snapshot.topics.iter().filter(|topic| !topic.is_internal).map(|topic| &*topic.name).collect(),
-            producers: producers
-                .filter(|producer| {
-                    layers.whole_system
-                        || producer.topics.iter().all(|topic| is_missing(topic))
-                        || producer.topics.iter().any(|topic| is_shown(topic))
-                })
-                .collect(),
+            choices: run.snapshot.user_topics().map(|topic| &*topic.name).collect(),
+            producers: producers.filter(|it| layers.whole_system || is_in_view(&it.topics)).collect(),
             consumers: Vec::new(),
             readers: Vec::new(),
             bundles: logs::bundles(input).into_iter().filter(|bundle| is_shown(bundle.topic)).collect(),
@@ -299,8 +301,9 @@ impl<'a> Model<'a> {
         let specs: BTreeMap<&str, _> =
             sorting::map(run.scenario.consumers.iter().map(|spec| (spec.name.as_str(), spec)));
         let mut places = BTreeMap::new();
-        for (index, last) in run.last.consumers.iter().enumerate() {
-            let (name, tone) = (&*last.name, marks::member_tone(index));
+        let tones = self.input.consumer_tones();
+        for last in &run.last.consumers {
+            let (name, tone) = (&*last.name, tones.of(&last.name));
             let now = running.get(name).copied();
             let mut read = reads(last);
             read.extend(now.into_iter().flat_map(reads));
@@ -347,8 +350,7 @@ impl<'a> Model<'a> {
             && !self.consumers.is_empty()
             && run.last.share_consumers.is_empty()
             && run.scenario.producers.iter().any(|spec| spec.workload.is_some())
-            && (0..topic.lane_count() as u32)
-                .any(|number| topic.log(number).final_end > STREAMED_MAX / if self.is_about_pace() { 2 } else { 1 })
+            && topic.lanes().any(|log| log.final_end > STREAMED_MAX / if self.is_about_pace() { 2 } else { 1 })
     }
 
     fn choose_colors(&mut self) {
@@ -367,9 +369,6 @@ impl<'a> Model<'a> {
         if !self.colors_consumers {
             self.consumers.iter_mut().for_each(|consumer| consumer.tone = Tone::Ink);
             self.readers.iter_mut().for_each(|reader| reader.tone = Tone::Ink);
-        } else if self.layers.has_brief_cards() && self.readers.len() > 1 && self.run.last.share_consumers.is_empty() {
-            self.readers.iter_mut().enumerate().for_each(|(place, reader)| reader.tone = marks::member_tone(place));
-            self.consumers.iter_mut().for_each(|consumer| consumer.tone = marks::member_tone(consumer.reader));
         }
     }
 
@@ -441,10 +440,7 @@ impl<'a> Model<'a> {
 
     /// The logs of all partitions that exist now.
     pub fn logs(&self) -> Vec<Log<'a>> {
-        self.topics
-            .iter()
-            .flat_map(|topic| (0..topic.partition_count() as u32).map(|number| topic.log(number)))
-            .collect()
+        self.topics.iter().flat_map(|topic| topic.logs()).collect()
     }
 
     /// The topics that the user can add partitions to.
@@ -457,11 +453,15 @@ impl<'a> Model<'a> {
         if !self.layers.has_brief_cards() && !self.layers.has_menus() {
             return None;
         }
-        let last = self.run.last.producers.iter().find(|it| *it.name == *self.producers[producer].name)?;
+        let last = self.run.last.producer(self.producers[producer].name)?;
         let (subject, own) = (self.input.subject, engine::pipeline::consumer_of(last));
         let may_be_namesake = self.layers.has_brief_cards() && self.topics.len() > 1;
         let is_namesake = |name: &str| may_be_namesake && subject.label(name) == subject.label(&last.name);
         self.consumers.iter().position(|it| Some(it.name) == own || is_namesake(it.name))
+    }
+
+    pub fn place_of_producer(&self, name: &str) -> Option<usize> {
+        self.producers.iter().position(|producer| producer.name == name)
     }
 
     pub fn is_share_group(&self, reader: usize) -> bool {
@@ -497,12 +497,8 @@ impl<'a> Model<'a> {
         let is_stopped =
             |place: usize| self.consumers[place].now.is_none_or(|now| now.process != ClientProcess::Running);
         let has_incident = |place: usize| self.incidents.contains_key(self.consumers[place].name);
-        let owners = self
-            .positions
-            .get(&(number, topic))?
-            .iter()
-            .copied()
-            .filter(|(place, _)| self.consumers[*place].reader == reader);
+        let all = self.positions.get(&(number, topic))?.iter().copied();
+        let owners = all.filter(|(place, _)| self.consumers[*place].reader == reader);
         owners.min_by_key(|(place, _)| is_stopped(*place) || has_incident(*place))
     }
 
@@ -548,15 +544,15 @@ impl<'a> Model<'a> {
         viewkit::buttons::has_any(self.input.subject)
     }
 
-    /// Whether this is an overview without controls, about as wide as the text of an article.
-    pub fn is_in_article(&self) -> bool {
+    /// Whether this is an overview without controls, too narrow for a column of hashes but wider than a phone.
+    pub fn is_condensed(&self) -> bool {
         let size = self.input.size;
         self.layers.has_menus() && !self.may_command() && !size.is_narrow() && size.width < WIDE_OVERVIEW
     }
 
     /// Whether such an overview keeps its three columns, with narrow cards and each hash below its producer.
     pub fn is_compact(&self) -> bool {
-        self.is_in_article() && self.producers.len() <= COMPACT_PRODUCERS_MAX
+        self.is_condensed() && self.producers.len() <= COMPACT_PRODUCERS_MAX
     }
 
     /// Whether the focus names this client or group.

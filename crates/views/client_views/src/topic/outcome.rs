@@ -12,13 +12,13 @@ use moves::actions;
 use moves::variation;
 use picture::Tone;
 use units::{agree, count};
-use viewkit::logs::Log;
+use viewkit::logs::{Log, key_label};
 use viewkit::sample::error_name;
 use viewkit::split_keys::Cause;
-use viewkit::{Claim as _, Input, Outcome, harm};
+use viewkit::{Claim as _, Context, Find, Input, Outcome, harm};
 
 use super::backlog::{self, unprocessed};
-use super::claim::{Claim, Delay, Stall};
+use super::claim::{Claim, Delay, KeysSplit, Stall};
 use super::model::{Model, ignores, is_share};
 use super::spans::{Kind, Span};
 use super::waits::Timer;
@@ -43,8 +43,8 @@ pub fn of(model: &Model<'_>) -> Outcome {
         },
         None => match (outage.or_else(holdup), harmed(model, &Harm::ALL)) {
             (Some(claim), _) => claim.outcome(),
-            // A harm lasts, and the playground's user goes on to try other things.
-            (None, Some(harm)) if model.input.subject.is_playground => {
+            // A harm lasts, and the user goes on to try other things.
+            (None, Some(harm)) if model.input.subject.options.follows_user => {
                 harm.outcome().and(Outcome { detail: Vec::new(), ..flow(model, &logs) })
             }
             (None, Some(harm)) => harm.outcome(),
@@ -74,10 +74,10 @@ fn flow<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Outcome {
 
 /// Adds the keys that a setting has sent elsewhere. They take the headline unless something is wrong.
 fn with_rerouted(model: &Model<'_>, outcome: Outcome) -> Outcome {
-    if model.rerouted.is_empty() {
-        return outcome;
-    }
-    let keys = Claim::KeysRerouted { keys: &model.rerouted }.outcome();
+    let Some(first) = model.rerouted.first() else { return outcome };
+    let [before, now] = [first.before, first.now].map(|number| model.run.partition_name(first.topic, number));
+    let key = key_label(Some(first.key));
+    let keys = Claim::KeysRerouted { keys: Context(&model.rerouted), key, before, now }.outcome();
     if outcome.severity.is_fine() { Outcome { clients: outcome.clients, ..keys } } else { outcome.and(keys) }
 }
 
@@ -142,27 +142,30 @@ fn locked<'a>(model: &Model<'a>) -> Option<Claim<'a>> {
 fn harmed<'a>(model: &Model<'a>, harms: &[Harm]) -> Option<Claim<'a>> {
     let audit = model.run.audit;
     let harm = *harms.iter().find(|harm| audit.count(**harm) > 0 && !harm::is_old(&model.input, **harm))?;
-    Some(Claim::Harmed { harm, audit, has_share_group: !model.run.last.share_consumers.is_empty() })
+    let has_share_group = !model.run.last.share_consumers.is_empty();
+    Some(Claim::Harmed { harm: Context(harm), audit: Context(audit), has_share_group })
 }
 
 /// The cause is named only if the records prove the same one for every key.
 fn keys_split<'a>(model: &'a Model<'_>) -> Option<Claim<'a>> {
     let keys = Vec::from_iter(splits::warned(model));
     let cause = Some(&keys.first()?.cause).filter(|cause| keys.iter().all(|key| key.cause == **cause));
-    let total = model.split_keys.is_complete.then_some(model.split_keys.total);
-    Some(Claim::KeysSplit {
-        keys,
-        total,
-        cause: cause.unwrap_or(&Cause::Unknown),
+    Some(Claim::KeysSplit(KeysSplit {
+        keys: keys.iter().map(|it| key_label(Some(&it.key))).collect(),
+        split: keys.len(),
+        total: model.split_keys.is_complete.then_some(model.split_keys.total),
+        partitions: keys.iter().map(|key| key.places.len()).max()?,
+        cause: Context(cause.unwrap_or(&Cause::Unknown)),
         reordered: model.run.audit.count(Harm::Reordered),
-    })
+    }))
 }
 
 /// A topic has grown, and no producer has noticed.
 fn unused<'a>(model: &Model<'a>) -> Option<Claim<'a>> {
     model.main_topics().iter().find_map(|topic| {
-        let first = model.first_unused(topic)?;
-        Some(Claim::PartitionsUnused { first, partitions: topic.partition_count() - first as usize })
+        let known = model.first_unused(topic)?;
+        let first = model.run.partition_name(topic.name, known);
+        Some(Claim::PartitionsUnused { first, known, partitions: topic.partition_count() - known as usize })
     })
 }
 
@@ -245,10 +248,8 @@ fn unread<'a>(model: &Model<'a>, log: &Log<'a>, reader: usize) -> (u64, Option<&
     let lag = log.high_watermark.saturating_sub(position + delivered as u64);
     let next = log.records.iter().find(|entry| entry.offset == position);
     let is_fresh = lag < 3 && next.is_some_and(|entry| model.input.now.0 < entry.appended.time.0 + WAITING_AFTER);
-    (
-        if is_fresh { 0 } else { lag },
-        owner.and_then(|(place, _)| model.consumers[place].now).filter(|now| !model.is_gone(now)),
-    )
+    let owner = owner.and_then(|(place, _)| model.consumers[place].now).filter(|now| !model.is_gone(now));
+    (if is_fresh { 0 } else { lag }, owner)
 }
 
 /// Whether a reader will find new partitions at its next metadata refresh.
@@ -296,15 +297,17 @@ fn backlog<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Option<Claim<'a>> {
     }
     let started = model.consumers.iter().filter(|consumer| consumer.now.is_some()).map(|consumer| consumer.reader);
     let reader = started.max_by_key(|reader| lags[*reader].0).filter(|reader| lags[*reader].0 > 0)?;
-    let ((lag, _, slowest), title) = (lags[reader], model.reader_title(reader));
-    let group = model.run.snapshot.groups.iter().find(|group| &*group.group == model.readers[reader].name);
+    let ((.., slowest), title, name) = (lags[reader], model.reader_title(reader), model.readers[reader].name);
+    let group = model.run.snapshot.group(name);
     let is_open = model.run.snapshot.transactions.iter().any(|transaction| !transaction.partitions.is_empty());
     let is_rebalancing =
         group.is_some_and(|it| !matches!(it.state, GroupState::Stable | GroupState::Empty | GroupState::Dead));
     let slowest = slowest.filter(|_| !is_rebalancing);
     let cause = match slowest {
         Some(now) if now.is_paused || now.process != ClientProcess::Running => Delay::NotPolling,
-        Some(now) if !backlog::paused(now).is_empty() => Delay::Paused(now),
+        Some(now) if !backlog::paused(now).is_empty() => {
+            Delay::Paused { partitions: backlog::paused_words(model, now) }
+        }
         Some(now) if now.is_read_committed && is_open => Delay::OpenTransaction,
         Some(now) if is_share(now) => Delay::Queued,
         Some(_) if model.members(reader).count() == 1 => Delay::Behind,
@@ -315,13 +318,13 @@ fn backlog<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Option<Claim<'a>> {
         None if model.members(reader).any(|now| now.process == ClientProcess::Running && !model.is_gone(now)) => {
             Delay::NoAssignment
         }
-        None => Delay::NoConsumer { records: lag },
+        None => Delay::NoConsumer,
     };
     let reader = slowest.map_or(title, |now| model.input.subject.label(&now.name).to_owned());
     if model.layers.transactions && matches!(cause, Delay::OpenTransaction) {
         return Some(Claim::AwaitingCommit { records: waiting, reader });
     }
-    Some(Claim::Waiting { records: waiting, reader, cause })
+    Some(Claim::Waiting { records: waiting, reader, group: name, cause })
 }
 
 /// A key whose recent records are in two partitions of a topic that has grown, where split keys are not marked.
@@ -338,7 +341,8 @@ fn key_left_behind<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Option<Claim<'a>>
             homes.insert(key, log.number).filter(|it| *it != log.number).map(|it| (key, it, log.number))
         })
     })?;
-    Some(Claim::KeyLeftBehind { key, partitions: [first, second] })
+    let [first, second] = [first, second].map(|number| model.run.partition_name(topic, number));
+    Some(Claim::KeyLeftBehind { key, first, second })
 }
 
 /// A consumer has gone back in a log. Only its application knows whether that does harm.
@@ -375,7 +379,7 @@ fn healthy(model: &Model<'_>, logs: &[Log<'_>]) -> Outcome {
         0 if model.layers.has_menus() && model.may_command() && !model.producers.is_empty() => outcome
             .because("Try another library for a producer, or add a partition or a consumer.")
             .because("Try another library for a producer."),
-        0 if model.input.subject.is_playground && is_read => outcome
+        0 if model.input.subject.options.offers_all_moves && is_read => outcome
             .because("Try crashing a consumer, killing a broker or adding a partition.")
             .because("Try crashing a consumer."),
         0 => outcome,

@@ -5,33 +5,24 @@ use engine::transaction::ClientState;
 use engine::{Command, EventKind, Moment, Time};
 use moves::actions;
 use moves::actions::Verb;
-use picture::{Action, Area, Face, ItemId, Part, Picture, Tone, font, text};
+use picture::{Action, Area, ItemId, Part, Picture, Tone};
 use viewkit::buttons::is_listed;
 use viewkit::sample::error_name;
-use viewkit::{Claim as _, Input, Offers, Outcome, font_size, logs, role};
+use viewkit::{Claim as _, Font, Input, Offers, Outcome, events, logs, role};
 
 use super::card::{self, Card, Client, Status};
 use super::claim::Claim;
 use super::layout::Layout;
 use super::model::{Model, Producer, recent_commands, writes};
 use super::routes::{self, tray};
-use super::{menu_card, pipeline, waits};
+use super::{menu_card, pipeline};
 
 const PAUSE: &[Verb] = &[Verb::StopSending, Verb::ResumeSending];
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     routes::draw(picture, model, layout);
     for (place, area) in &layout.producers.shown {
-        let producer = &model.producers[*place];
-        let id = ItemId::producer(producer.name).to_string();
-        match producer.now {
-            Some(now) => {
-                if !layout.is_of_consumer(*area) {
-                    draw_card(picture, model, layout, producer, now, *area);
-                }
-            }
-            None => picture.add(logs::reserved(&id, *area, Tone::Ink, model.input.shows_future)),
-        }
+        draw_card(picture, model, layout, &model.producers[*place], *area);
     }
     let client = |place: usize| (model.producers[place].name, Tone::Ink, model.producers[place].now.is_some());
     card::draw_folded(picture, model, "producer", &layout.producers.folded, &client);
@@ -79,7 +70,7 @@ fn pending_drop<'a>(input: &Input<'a>) -> Option<&'a Command> {
     let is_traffic =
         |kind: &EventKind| matches!(kind, RecordPartitioned { .. } | BatchAppended { .. } | SendFailed { .. });
     let mut quiet = input.run().past.iter().rev().take_while(|event| !is_traffic(&event.kind));
-    quiet.find_map(waits::command).filter(|command| engine::response_dropped_by(command).is_some())
+    quiet.find_map(events::command).filter(|command| engine::response_dropped_by(command).is_some())
 }
 
 /// A producer's state, unless it is simply running.
@@ -97,6 +88,7 @@ pub fn status(input: &Input<'_>, producer: &ProducerSnapshot) -> Option<Status> 
     if let Some(word) = change {
         return Some(Status::new(format!("{word} · {sent} sent"), Tone::Accent).or(word));
     }
+    let offers = || Offers::of(input, |state| actions::producer(state, &producer.name, None));
     Some(match (producer.process, producer.state, producer.client_state) {
         (ClientProcess::Crashed, ..) => Status::new("Crashed", Tone::Bad),
         (ClientProcess::Frozen, ..) => Status::new("Frozen", Tone::Warn),
@@ -110,12 +102,7 @@ pub fn status(input: &Input<'_>, producer: &ProducerSnapshot) -> Option<Status> 
         (.., Some(ClientState::AbortingTransaction)) => Status::new("Aborting", Tone::Warn),
         _ if lost > 0 => Status::new(format!("{lost} lost"), Tone::Bad),
         _ if producer.failed_count > 0 => Status::new(format!("{} failed", producer.failed_count), Tone::Bad),
-        _ if Offers::of(input, |state| actions::producer(state, &producer.name, None))
-            .action(Verb::ResumeSending)
-            .is_some() =>
-        {
-            Status::new("Stopped", Tone::Dim)
-        }
+        _ if offers().action(Verb::ResumeSending).is_some() => Status::new("Stopped", Tone::Dim),
         _ => return None,
     })
 }
@@ -140,7 +127,7 @@ fn history(model: &Model<'_>, now: &ProducerSnapshot) -> Option<Status> {
         return Some(Status::new(words, Tone::Dim).or("In a transaction").or("In transaction").or("Open"));
     }
     let is_start = |command: &Command| matches!(command, Command::Producer(spec) if *spec.name == *now.name);
-    let start = run.past.iter().rfind(|event| waits::command(event).is_some_and(is_start))?.moment;
+    let start = run.past.iter().rfind(|event| events::command(event).is_some_and(is_start))?.moment;
     let before = run.starts.producer(&now.name, Moment { time: Time(start.time.0.checked_sub(1)?), ..start })?;
     let library = Some(library_name(&before.client)).filter(|library| *library != library_name(&now.client))?;
     if !model.may_command() {
@@ -149,11 +136,8 @@ fn history(model: &Model<'_>, now: &ProducerSnapshot) -> Option<Status> {
         return Some(Status::new(format!("{present}, was {library}"), Tone::Dim).or(present));
     }
     let words = format!("Switched from {library}");
-    Some(
-        Status::new(format!("{words} at {}", seconds(start.time.0)), Tone::Dim)
-            .or(words)
-            .or(format!("{} sent", now.sent_count)),
-    )
+    let dated = Status::new(format!("{words} at {}", seconds(start.time.0)), Tone::Dim);
+    Some(dated.or(words).or(format!("{} sent", now.sent_count)))
 }
 
 /// What kind of producer it is, and how much it has sent.
@@ -191,14 +175,13 @@ fn is_sending_in_transaction(now: &ProducerSnapshot) -> bool {
     is_running(now) && now.waiting_count == 0 && now.client_state == Some(ClientState::InTransaction)
 }
 
-fn draw_card(
-    picture: &mut Picture,
-    model: &Model<'_>,
-    layout: &Layout<'_>,
-    producer: &Producer<'_>,
-    now: &ProducerSnapshot,
-    area: Area,
-) {
+fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, producer: &Producer<'_>, area: Area) {
+    let id = ItemId::producer(producer.name).to_string();
+    let now = match producer.now {
+        None => return picture.add(logs::reserved(&id, area, Tone::Ink, model.input.shows_future)),
+        Some(_) if layout.is_of_consumer(area) => return,
+        Some(now) => now,
+    };
     let (mut card, name) = (Card::new(area, model.may_command()), model.input.subject.label(producer.name));
     if !layout.is_beside && area.holds(tray(model, area)) {
         card.reserve(tray(model, area).inset(-4.0, 0.0));
@@ -214,10 +197,8 @@ fn draw_card(
         state => history(model, now).or(state),
     };
     let label = format!("Producer {name}: {}", state.as_ref().unwrap_or(&usual).wordings[0]);
-    let details = (card.body.width > 0.0 && !model.layers.has_menus()).then(|| {
-        let words = font::first_that_fits(&usual.wordings, font_size::SMALL, Face::Sans, card.body.width);
-        Part::from(text(card.body.at(0.0, 0.5), words).size(font_size::SMALL).dim())
-    });
+    let details = (card.body.width > 0.0 && !model.layers.has_menus())
+        .then(|| Part::from(Font::SMALL.left(card.body, &usual.wordings).dim()));
     // A small card has one line, on which a record that was sent by hand must show.
     let is_send = |command: &Command| matches!(command, Command::Send { producer: name, .. } if name == producer.name);
     let has_sent = details.is_none()
@@ -228,8 +209,9 @@ fn draw_card(
     let send = model.followed.as_ref().and_then(|followed| followed.next_record(model, now));
     let only_closes = is_listed(model.input.subject, Verb::Close) && !is_listed(model.input.subject, Verb::Crash);
     let mut client = Client {
-        id: ItemId::producer(producer.name).to_string(),
+        id,
         name,
+        label,
         suffix: None,
         tone: pipeline::tone(model, now),
         status: state.unwrap_or(if details.is_some() { Status::new("", Tone::Dim) } else { usual }),
@@ -248,11 +230,11 @@ fn draw_card(
     if model.layers.has_menus() {
         let lines = menu_card::of_producer(model, producer).lines(area);
         let has_switch = menu_card::place_controls(picture, model, now, &client.offers, lines.rows);
-        // The playground's card always has the switch.
-        if !has_switch && !model.input.subject.is_playground {
+        // A card that opens always has the switch.
+        if !has_switch && !model.input.subject.options.opens_cards {
             client.menu = menu_card::libraries(model, producer.name);
         }
         card = Card::with_menu(picture, &model.input, &client, area, lines);
     }
-    card.draw(picture, &model.input, &client, Vec::from_iter(details), label);
+    card.draw(picture, &model.input, &client, Vec::from_iter(details));
 }

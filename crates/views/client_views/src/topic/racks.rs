@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use engine::snapshot::BrokerSnapshot;
-use picture::{Area, Item, ItemId, Part, Picture, Shade, Tone, text};
-use viewkit::{Input, font_size, gap};
+use picture::{Area, Item, ItemId, Part, Picture, Shade, Tone};
+use viewkit::{Font, Input, gap};
 
 const TITLE: f32 = 22.0;
 const CARD: f32 = 34.0;
@@ -44,8 +44,7 @@ impl<'a> Racks<'a> {
             let (frame, id) = (area.column(index, self.brokers.len(), gap::MEDIUM), ItemId::rack(name).to_string());
             let (head, body) = frame.inset(GAP, 0.0).split_top(TITLE, 0.0);
             let (body, title) = (body.split_bottom(GAP, 0.0).1, format!("Rack {name}"));
-            let words =
-                text(head.at(0.0, 0.52).offset(6.0, 0.0), &title).size(font_size::SMALL).bold().fit(head.width - 6.0);
+            let words = Font::SMALL_BOLD.text(head.at(0.0, 0.52).offset(6.0, 0.0), &title).fit(head.width - 6.0);
             let shape = Part::rect(frame, 12.0).fill(Tone::Ink.shade(Shade::Wash));
             picture.add(Item::new(&id).with(shape).with(words).named(id, Tone::Ink).label(title));
             let place = |index| match self.rows {

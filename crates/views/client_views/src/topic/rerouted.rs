@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use engine::Snapshot;
 use engine::event::Record;
 use picture::{Item, Part, Tone};
-use viewkit::Input;
 use viewkit::logs::{self, Log};
+use viewkit::{Find, Input};
 
 /// The name of every marked record.
 pub const NAME: &str = "rerouted";
@@ -22,7 +22,7 @@ pub struct Rerouted<'a> {
 
 /// The newest records, each with its topic and its partition.
 fn stored(snapshot: &Snapshot) -> impl Iterator<Item = (&str, u32, &Record)> {
-    let topics = snapshot.topics.iter().filter(|topic| !topic.is_internal);
+    let topics = snapshot.user_topics();
     let logs = topics.flat_map(|topic| topic.partitions.iter().map(|log| (&*topic.name, log)));
     logs.flat_map(|(topic, log)| log.records.iter().map(move |entry| (topic, log.partition, &*entry.record)))
 }

@@ -2,16 +2,18 @@
 
 use std::collections::BTreeSet;
 
+use engine::NodeId;
 use engine::event::Decision;
 use engine::snapshot::ProducerSnapshot;
-use engine::{EventKind, NodeId};
 use moves::actions;
 use picture::marks::{Emphasis, KeyStyle};
 use picture::{Area, Item, ItemId, Part, Picture, Point, Shade, Tone, curve, point};
+use viewkit::events::{self, Sent};
+use viewkit::labels::Space;
 use viewkit::logs::{self, Bundle, Lane, RecordIds};
 
 use super::layout::Layout;
-use super::model::{Model, Producer, writes};
+use super::model::{Model, writes};
 use super::producers::{has_ended, is_running};
 use super::{hashing, links, rails};
 
@@ -26,10 +28,9 @@ type Used<'a> = BTreeSet<(u32, &'a str, &'a str)>;
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let used = if model.layers.unused_routes { Used::new() } else { used_routes(model, layout) };
     for (place, card) in &layout.producers.shown {
-        let producer = &model.producers[*place];
-        let Some(now) = producer.now else { continue };
+        let Some(now) = model.producers[*place].now else { continue };
         if layout.elsewhere(model, &writes(model.run.scenario, now)).is_none() && !has_ended(now) {
-            draw_wires(picture, model, layout, &used, producer, *card);
+            draw_wires(picture, model, layout, &used, *place);
         }
         route_of_key(model, layout, now, *card).into_iter().for_each(|route| picture.add(route));
     }
@@ -72,11 +73,8 @@ pub fn waiting_place(layout: &Layout<'_>, card: Area, row: Area) -> Area {
     let inlet = layout.inlet(card, row);
     let gap = outlet(layout, card).x - inlet.x;
     let width = CHIP.min(gap.abs() - 2.0);
-    Area::around(
-        inlet.offset((width / 2.0 + 5.0).min(gap.abs() / 2.0) * gap.signum(), 0.0),
-        width,
-        row.height.min(28.0),
-    )
+    let center = inlet.offset((width / 2.0 + 5.0).min(gap.abs() / 2.0) * gap.signum(), 0.0);
+    Area::around(center, width, row.height.min(28.0))
 }
 
 /// The wire from a card above the log down to a slot.
@@ -135,11 +133,8 @@ fn used_routes<'a>(model: &Model<'a>, layout: &Layout<'a>) -> Used<'a> {
     for log in layout.lanes.iter().map(|lane| &lane.log) {
         used.extend(log.records.iter().map(|entry| (log.number, log.topic, &*entry.record.producer)));
     }
-    for event in model.run.past.iter().rev().take(EVENTS_MAX) {
-        if let EventKind::RecordPartitioned { producer, partition, .. } = &event.kind {
-            used.insert((partition.partition, &partition.topic, producer));
-        }
-    }
+    let sent = model.run.past.iter().rev().take(EVENTS_MAX).filter_map(events::sent);
+    used.extend(sent.map(|sent| (sent.partition.partition, &*sent.partition.topic, sent.producer)));
     used
 }
 
@@ -168,14 +163,8 @@ pub fn lit_wire(model: &Model<'_>, layout: &Layout<'_>, id: &str, card: Area, ro
     Some(Item::new(format!("lit:{id}")).with(line).cause())
 }
 
-fn draw_wires(
-    picture: &mut Picture,
-    model: &Model<'_>,
-    layout: &Layout<'_>,
-    used: &Used<'_>,
-    producer: &Producer<'_>,
-    card: Area,
-) {
+fn draw_wires(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, used: &Used<'_>, place: usize) {
+    let (producer, Some(card)) = (&model.producers[place], layout.producers.of(place)) else { return };
     let node = NodeId::Producer { name: producer.name.into() };
     let is_written = |lane: &&Lane<'_>| {
         let known = producer.now.and_then(|now| now.metadata.get(lane.log.topic));
@@ -215,7 +204,7 @@ fn draw_wires(
     if !folded.is_empty() {
         picture.add(Item::new(format!("folded-wires:{}", producer.name)).with_all(folded));
     }
-    if model.input.subject.is_playground {
+    if model.input.subject.options.opens_cards {
         let shared = layout.consumers.shown.iter().find(|(_, other)| *other == card);
         let owner =
             shared.map_or(ItemId::producer(producer.name), |(place, _)| ItemId::consumer(model.consumers[*place].name));
@@ -239,14 +228,8 @@ fn is_idle_copier(model: &Model<'_>, producer: &str) -> bool {
 fn route_of_key(model: &Model<'_>, layout: &Layout<'_>, producer: &ProducerSnapshot, card: Area) -> Option<Item> {
     let followed =
         model.followed.as_ref().filter(|_| layout.is_beside && model.layers.unused_routes && is_running(producer))?;
-    let (record, sent_to, decision) = model.run.past.iter().rev().find_map(|event| match &event.kind {
-        EventKind::RecordPartitioned { record, producer: sender, partition, decision, .. }
-            if *sender == producer.name && followed.includes(record) =>
-        {
-            Some((record, partition, decision))
-        }
-        _ => None,
-    })?;
+    let mut own = model.run.past.iter().filter_map(events::sent).filter(|sent| *sent.producer == *producer.name);
+    let Sent { record, partition: sent_to, decision, .. } = own.rfind(|sent| followed.includes(sent.record))?;
     let client = partitioner::client(&producer.client)?.with_configs(|name| producer.configs.get(name).map(|it| &**it));
     let partition = match decision {
         Decision::Hashed { .. } => client.partition(record.key.as_deref(), *producer.metadata.get(&sent_to.topic)?)?,
@@ -272,41 +255,32 @@ pub fn draw_bundles(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_
     let row_of = |bundle: &Bundle<'_>| lane_of(bundle).or_else(|| layout.folded_row(model, bundle.topic));
     let mut places: Vec<(Area, Area, Vec<&Bundle<'_>>)> = Vec::new();
     for bundle in &model.bundles {
-        let producer = model.producers.iter().position(|producer| producer.name == bundle.producer);
-        let Some((producer, card)) = producer.and_then(|place| Some((place, layout.producers.of(place)?))) else {
-            continue;
-        };
+        let Some(producer) = model.place_of_producer(bundle.producer) else { continue };
+        let Some(card) = layout.producers.of(producer) else { continue };
         let place = match row_of(bundle) {
             Some(row) if layout.is_beside || layout.hashing.is_some() => waiting_place(layout, card, row),
             _ if !layout.is_beside && layout.producers.has(producer) => tray(model, card),
             _ => continue,
         };
-        match places.iter_mut().find(|(other, ..)| other.overlaps(place)) {
+        match places.iter_mut().find(|(other, ..)| !Space::unbounded().avoiding([*other]).is_free(place)) {
             Some((.., bundles)) => bundles.push(bundle),
             None => places.push((place, card, vec![bundle])),
         }
     }
     for (index, (place, card, bundles)) in places.iter().enumerate() {
         let count: u64 = bundles.iter().map(|bundle| bundle.count).sum();
-        let newest = bundles.iter().filter_map(|bundle| bundle.records.first()).map(|(record, _)| *record);
-        let newest = newest.max_by_key(|record| (record.timestamp, record.id));
-        // A stream often sends at the very moment at which a figure opens.
-        if model.layers.has_brief_cards()
-            && model.input.cue.is_none()
-            && count == 1
-            && newest.is_some_and(|it| it.timestamp == model.input.now)
-        {
+        let sent_at = |bundle: &Bundle<'_>| bundle.records.first().map(|(record, _)| (record.timestamp, record.id));
+        let Some(latest) = bundles.iter().max_by_key(|bundle| sent_at(bundle)) else { continue };
+        let newest = latest.records.first().map(|(record, _)| *record);
+        // A stream often sends at the very moment at which a picture comes to rest.
+        let is_just_sent = count == 1 && newest.is_some_and(|it| it.timestamp == model.input.now);
+        if is_just_sent && model.layers.has_brief_cards() && model.input.cue.is_none() {
             continue;
         }
         let id = newest.map_or_else(|| format!("bundle:{index}"), |record| ids.claim(record));
         let (label, style) = match newest.filter(|_| count == 1).map(logs::key_of) {
             Some(key) => (logs::key_label(key).to_owned(), model.key_style(key)),
             None => (format!("× {count}"), KeyStyle::KEYLESS),
-        };
-        let Some(latest) =
-            bundles.iter().max_by_key(|it| it.records.first().map(|(record, _)| (record.timestamp, record.id)))
-        else {
-            continue;
         };
         let row = row_of(latest).unwrap_or(*place);
         lit_wire(model, layout, &id, *card, row, style.tone).into_iter().for_each(|lit| picture.add(lit));

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 use engine::sorting::Order;
-use picture::{Area, Color, Face, Item, ItemId, Part, Picture, Shade, Swatch, Tone, font, text};
-use viewkit::font_size;
+use picture::{Area, Color, Item, ItemId, Part, Picture, Shade, Swatch, Tone, text};
 use viewkit::logs::{self, Lane, Log};
+use viewkit::{Font, font_size};
 
 use super::backlog;
 use super::layout::Layout;
@@ -54,7 +54,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
             Part::line([slot.at(0.0, 0.85), slot.at(0.0, 1.0)], Tone::Panel, 1.0)
         };
         let ticks = log.start + 1..log.end;
-        let count = text(bar.at(1.0, 0.5).offset(5.0, 0.0), log.end.to_string()).size(font_size::SMALL).mono().dim();
+        let count = Font::SMALL.text(bar.at(1.0, 0.5).offset(5.0, 0.0), log.end.to_string()).mono().dim();
         picture.add(Item::new(format!("length:{}", log.name)).with(count.fit(COUNT_WIDTH - 5.0)));
         if is_ticked && log.end > log.start + 1 {
             picture.add(
@@ -72,9 +72,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
 
 /// A part of a bar, with the first wording that fits.
 fn stretch(id: String, area: Area, fill: Color, wordings: &[String]) -> Item {
-    let fits = |wording: &&String| {
-        area.height >= 16.0 && font::width(wording, font_size::BODY, Face::Bold) + 4.0 <= area.width
-    };
+    let fits = |wording: &&String| area.height >= 16.0 && Font::BODY_BOLD.width(wording) + 4.0 <= area.width;
     let label = text(area.center(), wordings.iter().find(fits).map_or("", String::as_str));
     Item::new(id).with(Part::rect(area, 4.0).fill(fill)).with(label.size(font_size::BODY).bold().middle())
 }
@@ -127,8 +125,8 @@ fn key_list(model: &Model<'_>, lane: &Lane<'_>, area: Area) -> Option<Item> {
     keys.order_by_key(|key| key.len());
     let wording = |count: usize| keys[..count].join(", ") + if count < keys.len() { " and others" } else { "" };
     let mut wordings = (1..=keys.len().min(KEYS_WITH_CONTENTS_MAX)).rev().map(wording);
-    let words = wordings.find(|words| font::width(words, font_size::SMALL, Face::Sans) + 8.0 <= area.width)?;
-    Some(Item::new(format!("keys:{}", lane.log.name)).with(text(area.center(), words).size(font_size::SMALL).middle()))
+    let words = wordings.find(|words| Font::SMALL.width(words) + 8.0 <= area.width)?;
+    Some(Item::new(format!("keys:{}", lane.log.name)).with(Font::SMALL.text(area.center(), words).middle()))
 }
 
 /// What the only group of a log has committed, and what it has read beyond that.

@@ -8,8 +8,8 @@ use engine::event::TopicPartition;
 use engine::group::GroupEvent;
 use engine::sorting::{self, Order};
 use engine::{Command, Event, EventKind};
-use picture::{Area, Face, Item, Part, Picture, Shade, Swatch, Tone, font, text};
-use viewkit::font_size;
+use picture::{Area, Item, Part, Picture, Shade, Swatch, Tone};
+use viewkit::Font;
 use viewkit::logs::{self, Log};
 
 use super::layout::Layout;
@@ -222,12 +222,8 @@ fn skipped<'a>(model: &Model<'a>, readers: &BTreeMap<&str, usize>) -> Vec<Span<'
         let has_filler = preloads.any(|preload| preload.partition == log.number && preload.records.is_some());
         let is_unknown = has_filler && (reads[reader] != reported[reader] || has_ended);
         let offsets = log.start..first.min(log.end);
-        (!is_unknown && !offsets.is_empty()).then_some(Span {
-            kind: Kind::BeforeStart,
-            reader: Some(reader),
-            partition,
-            offsets,
-        })
+        let span = Span { kind: Kind::BeforeStart, reader: Some(reader), partition, offsets };
+        (!is_unknown && !span.offsets.is_empty()).then_some(span)
     };
     first_reads.into_iter().filter_map(span).collect()
 }
@@ -239,13 +235,11 @@ fn band(area: Area, kind: Kind, wordings: &[String]) -> Vec<Part> {
         Part::rect(area, 6.0).fill(tone.shade(Shade::Wash)).stroke(tone, 1.5),
         Part::hatch(area, 6.0, tone.shade(Shade::Soft)).opacity(if kind == Kind::Replayed { 0.0 } else { 1.0 }),
     ];
-    let fits = |wording: &&String| {
-        font::width(wording, font_size::BODY, Face::Bold) + 10.0 <= area.width && area.height >= 16.0
-    };
-    if let Some(wording) = wordings.iter().find(fits) {
-        let label = text(area.center(), wording).size(font_size::BODY).bold().tone(tone).middle();
+    if let Some(label) =
+        Font::BODY_BOLD.whole(area.center(), wordings, area.width - 10.0).filter(|_| area.height >= 16.0)
+    {
         let plate = Area::around(area.center(), label.width() + 4.0, (area.height - 3.0).min(22.0));
-        parts.extend([Part::rect(plate, 5.0).fill(tone.shade(Shade::Wash)), label.into()]);
+        parts.extend([Part::rect(plate, 5.0).fill(tone.shade(Shade::Wash)), label.tone(tone).middle().into()]);
     }
     parts
 }
@@ -274,19 +268,20 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
             let label = format!("Offsets {} to {}: {}", span.offsets.start, span.offsets.end - 1, wordings[0]);
             picture.add(item.with_all(parts).named(kind.name(), kind.tone()).label(label).inside(lane.log.id()));
             if !drawn.contains(&kind) {
-                picture.explain(
-                    if kind == Kind::Replayed { Swatch::Outline } else { Swatch::Hatched },
-                    kind.tone(),
-                    kind.legend(),
-                );
+                let swatch = if kind == Kind::Replayed { Swatch::Outline } else { Swatch::Hatched };
+                picture.explain(swatch, kind.tone(), kind.legend());
                 drawn.push(kind);
             }
         }
     }
     for kind in [Kind::BeforeStart, Kind::Harmed(Harm::Reprocessed)] {
         logs::keep_name(picture, kind.name(), layout.logs, kind.tone());
-        let all = model.spans.iter().chain(&model.emptied);
-        let shown = all.filter(|span| span.kind.name() == kind.name() && span.partition.0 == model.topic().name);
-        picture.fact(kind.name(), shown.map(Span::count).sum::<u64>());
+        picture.fact(kind.name(), count(model, kind.name()));
     }
+}
+
+/// The records of the first topic that are in spans with this [name](Kind::name).
+pub fn count(model: &Model<'_>, name: &str) -> u64 {
+    let all = model.spans.iter().chain(&model.emptied);
+    all.filter(|span| span.kind.name() == name && span.partition.0 == model.topic().name).map(Span::count).sum()
 }

@@ -63,7 +63,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, space
 fn label(model: &Model<'_>, layout: &Layout<'_>, split: &SplitKey, space: &mut Space) -> Option<Item> {
     let lane = layout.lane(&split.topic, split.places.last()?.partition)?;
     let slot = lane.slot(first_in_sight(lane, &split.key)?);
-    let partitions = units::list(split.places.iter().map(|place| lanes::name(layout, &split.topic, place.partition)));
+    let partitions = units::list(split.places.iter().map(|it| model.run.partition_name(&split.topic, it.partition)));
     let key = logs::key_label(Some(&split.key));
     let wordings = [format!("{key} is in {partitions}"), format!("{key} is in {} partitions", split.places.len())];
     wordings.into_iter().find_map(|words| {
@@ -74,8 +74,7 @@ fn label(model: &Model<'_>, layout: &Layout<'_>, split: &SplitKey, space: &mut S
         let is_adjacent = area.y - slot.bottom() < 16.0 && area.contains(foot);
         let stem = is_adjacent.then(|| Part::line([slot.at(0.5, 1.0), foot], Tone::Warn, 1.5));
         let pill = marks::pill(area, &words, font_size::SMALL, Tone::Warn, false);
-        Some(
-            Item::new(format!("{NAME}-label:{key}")).with_all(pill).with_all(stem).named(NAME, Tone::Warn).label(words),
-        )
+        let item = Item::new(format!("{NAME}-label:{key}")).with_all(pill).with_all(stem);
+        Some(item.named(NAME, Tone::Warn).label(words))
     })
 }

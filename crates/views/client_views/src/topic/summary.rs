@@ -3,14 +3,14 @@
 use picture::Picture;
 
 use super::model::{Model, assigned, is_share};
-use super::{pipeline, producers};
+use super::{pipeline, producers, spans};
 
 /// Consumers that the summary names one by one.
 const NAMED_MAX: usize = 3;
 
 pub fn describe(picture: &mut Picture, model: &Model<'_>) {
     let topic = model.topic();
-    let logs: Vec<_> = (0..topic.partition_count() as u32).map(|number| topic.log(number)).collect();
+    let logs = Vec::from_iter(topic.logs());
     let records: u64 = logs.iter().map(|log| log.record_count).sum();
     let in_flight: u64 = model.bundles.iter().filter(|each| each.topic == topic.name).map(|each| each.count).sum();
     picture.fact("topic", topic.name);
@@ -65,7 +65,7 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>) {
         picture.summary = format!("The system has {}. {}", inventory(model), picture.summary);
     }
     for (fact, verb) in [("skipped", "skipped"), ("duplicates", "processed twice")] {
-        if let Some(count) = picture.facts.get(fact).filter(|count| *count != "0") {
+        if let count @ 1.. = spans::count(model, fact) {
             picture.summary += &format!(" Records {verb}: {count}.");
         }
     }

@@ -2,8 +2,8 @@
 
 use engine::group::{GroupEvent, GroupState};
 use engine::{Event, EventKind};
-use picture::{Area, Face, Item, ItemId, Part, Picture, Shade, Tone, font, text};
-use viewkit::{font_size, gap};
+use picture::{Area, Item, ItemId, Part, Picture, Shade, Tone};
+use viewkit::{Find, Font, gap};
 
 use super::layout::Layout;
 use super::model::{Model, assigned, is_share};
@@ -24,13 +24,13 @@ struct Tile<'a> {
 }
 
 /// Lines up the tiles that fit, and returns the rest of the row. Those of a single topic may go by their numbers.
-fn line_up<'a>(partitions: &[Partition<'a>], is_one_topic: bool, row: Area) -> (Vec<Tile<'a>>, Area) {
-    let width = |name: &str| font::width(name, font_size::SMALL, Face::Sans) + gap::LARGE;
+fn line_up<'a>(model: &Model<'_>, reader: usize, partitions: &[Partition<'a>], row: Area) -> (Vec<Tile<'a>>, Area) {
+    let width = |name: &str| Font::SMALL.width(name) + gap::LARGE;
     let fit =
         |names: &[String]| names.iter().map(|name| width(name) + gap::SMALL).sum::<f32>() <= row.width + gap::SMALL;
-    let mut names = Vec::from_iter(partitions.iter().map(|(topic, number)| format!("{topic}-{number}")));
-    if is_one_topic && !fit(&names) {
-        names = partitions.iter().map(|(_, number)| format!("P{number}")).collect();
+    let mut names = Vec::from_iter(partitions.iter().map(|(topic, number)| model.run.partition_name(topic, *number)));
+    if model.readers[reader].has_one_topic() && !fit(&names) {
+        names = partitions.iter().map(|(_, number)| viewkit::names::short_partition(*number)).collect();
     }
     let kept = if fit(&names) { 0.0 } else { COUNT_WIDTH + gap::SMALL };
     let (mut tiles, mut rest) = (Vec::new(), Area::around(row.center(), row.width, row.height.min(HEIGHT_MAX)));
@@ -52,15 +52,13 @@ impl Tile<'_> {
             if is_moving { (Tone::Ink.into(), Tone::Panel) } else { (Tone::Ink.shade(Shade::Wash), Tone::Ink) };
         Item::new(format!("tile:{holder}:{}-{}", self.partition.0, self.partition.1))
             .with(Part::rect(self.area, 6.0).fill(fill))
-            .with(text(self.area.center(), &self.name).size(font_size::SMALL).middle().tone(ink))
+            .with(Font::SMALL.text(self.area.center(), &self.name).middle().tone(ink))
             .floating()
     }
 }
 
 fn note(id: String, wordings: &[String], area: Area) -> Item {
-    let fits = |words: &&String| font::width(words, font_size::SMALL, Face::Sans) <= area.width;
-    let words = wordings.iter().find(fits).map_or("", String::as_str);
-    Item::new(id).with(text(area.at(0.0, 0.5), words).size(font_size::SMALL).dim())
+    Item::new(id).with(Font::SMALL.left(area, &[wordings, &[String::new()]].concat()).dim())
 }
 
 /// The member that reads a partition for its group.
@@ -75,7 +73,7 @@ pub fn draw_owned(picture: &mut Picture, model: &Model<'_>, place: usize, row: A
     let Some(now) = consumer.now.filter(|now| !model.is_gone(now)) else { return };
     let owned = Vec::from_iter(assigned(now).map(|(topic, number, _)| (topic, number)));
     let (reader, id) = (&model.readers[consumer.reader], ItemId::consumer(consumer.name).to_string());
-    let (tiles, rest) = line_up(&owned, reader.has_one_topic(), row);
+    let (tiles, rest) = line_up(model, consumer.reader, &owned, row);
     for tile in &tiles {
         let is_of_group =
             reader.is_group && !is_share(now) && owner(model, consumer.reader, tile.partition) == Some(place);
@@ -90,7 +88,7 @@ pub fn draw_owned(picture: &mut Picture, model: &Model<'_>, place: usize, row: A
 /// Draws the partitions that have no owner while their group rebalances.
 pub fn draw_in_transit<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'_>, reader: usize, row: Area) {
     let (run, group) = (model.run, &model.readers[reader]);
-    let state = run.snapshot.groups.iter().find(|it| *it.group == *group.name).map(|it| it.state);
+    let state = run.snapshot.group(group.name).map(|it| it.state);
     if model.is_share_group(reader) || matches!(state, None | Some(GroupState::Empty | GroupState::Dead)) {
         return;
     }
@@ -100,7 +98,7 @@ pub fn draw_in_transit<'a>(picture: &mut Picture, model: &Model<'a>, layout: &La
     let topics = model.topics.iter().filter(|topic| is_read(topic.name));
     let partitions = topics.flat_map(|topic| (0..topic.partition_count() as u32).map(|number| (topic.name, number)));
     let unowned = Vec::from_iter(partitions.filter(|partition| owner(model, reader, *partition).is_none()));
-    let (tiles, rest) = line_up(&unowned, group.has_one_topic(), row);
+    let (tiles, rest) = line_up(model, reader, &unowned, row);
     let mut next = None;
     for tile in &tiles {
         let holder = |event: &Event| holder_in(model, reader, tile.partition, event);

@@ -5,12 +5,11 @@ use std::ops::Range;
 
 use engine::EventKind;
 use engine::snapshot::SharePartitionSnapshot;
-use picture::{
-    Area, Color, Dash, Face, Icon, Item, Part, Picture, Point, Shade, Swatch, Tone, font, marks, point, text,
-};
-use viewkit::font_size;
+use picture::{Area, Color, Dash, Icon, Item, Part, Picture, Point, Shade, Swatch, Tone, marks, point};
 use viewkit::labels::Space;
 use viewkit::logs::{Lane, Log};
+use viewkit::shapes::{self, KeyEntry};
+use viewkit::{Font, font_size};
 
 use super::layout::{Layout, TRACK_LABELLED};
 use super::model::{Model, Reader};
@@ -40,8 +39,8 @@ struct Track<'a, 'b> {
     /// The latest stretch that the reader skipped or repeated. A log that is drawn to scale labels that itself.
     span: Option<&'b Span<'a>>,
     skipped: Vec<&'b Span<'a>>,
-    /// In a figure, the deleted records that the reader is known to have read. The bar leaves out the others.
-    read_deleted: Option<Vec<Range<u64>>>,
+    /// The deleted records that the reader is known to have read. The bar leaves out the others.
+    read_deleted: Vec<Range<u64>>,
     /// With the backlog, the first offset that the reader has yet to process, and the words for how many follow.
     behind: Option<(u64, String)>,
     /// With the backlog, a position is tinted, so that lag stands out.
@@ -79,11 +78,8 @@ pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>) {
         let mut marks = track.marks(is_terse);
         marks.extend(track.window_end(&marks));
         marks.extend(track.band_label(&marks));
-        track
-            .span_label(&marks, model)
-            .into_iter()
-            .chain(marks)
-            .for_each(|mark| picture.add(mark.inside(track.lane.log.id())));
+        let span = track.span_label(&marks, model);
+        span.into_iter().chain(marks).for_each(|mark| picture.add(mark.inside(track.lane.log.id())));
     }
     if tracks.iter().any(|track| track.position.is_some() && !track.is_labelled()) {
         picture.explain(Swatch::Dot, Tone::Dim, "Position");
@@ -91,7 +87,8 @@ pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>) {
     if tracks.iter().any(|track| track.committed.is_some() && !track.is_labelled()) {
         picture.explain(Swatch::Filled, Tone::Ink, "Committed offset");
     }
-    layout.key.into_iter().for_each(|area| picture.add(key(area)));
+    let entries: [KeyEntry; 2] = [("Position", |at| position_dot(at, Tone::Dim)), ("Committed offset", commit_tick)];
+    layout.key.into_iter().for_each(|area| picture.add(shapes::key("track-key", area, &entries)));
 }
 
 /// In place of tracks, draws each position on the edge of its log, before the record that is read next.
@@ -124,19 +121,6 @@ fn share_of<'a>(model: &Model<'a>, log: &Log<'_>, reader: &Reader<'_>) -> Option
     shares.find(|share| log.is(&share.partition) && &*share.group == reader.name)
 }
 
-/// Names the two marks of tracks that are too thin for labels.
-fn key(area: Area) -> Item {
-    let words = |at: Point, words: &str| text(at.offset(9.0, 0.0), words).size(font_size::SMALL).dim();
-    let dot = area.at(0.0, 0.5).offset(10.0, 0.0);
-    let position = words(dot, "Position");
-    let tick = point(position.bounds().right() + 16.0, dot.y);
-    Item::new("track-key")
-        .with(position)
-        .with(position_dot(dot, Tone::Dim))
-        .with(commit_tick(tick))
-        .with(words(tick, "Committed offset"))
-}
-
 pub fn position_dot(at: Point, tone: Tone) -> Part {
     Part::circle(at, 4.0).fill(tone)
 }
@@ -164,7 +148,7 @@ fn read_deleted(model: &Model<'_>, lane: &Lane<'_>, reader: usize) -> Vec<Range<
 
 impl<'a, 'b> Track<'a, 'b> {
     fn new(model: &'b Model<'a>, lane: &'b Lane<'a>, place: usize, line: usize, area: Area) -> Track<'a, 'b> {
-        let (reader, log, subject) = (&model.readers[place], &lane.log, model.input.subject);
+        let (reader, log) = (&model.readers[place], &lane.log);
         let share = share_of(model, log, reader);
         let committed = if reader.is_group { model.committed(reader.name, log) } else { None };
         let owner = model.owner(log, place).map(|(owner, offset)| (&model.consumers[owner], offset));
@@ -192,7 +176,7 @@ impl<'a, 'b> Track<'a, 'b> {
             reader,
             span,
             skipped,
-            read_deleted: subject.options.fits_content.then(|| read_deleted(model, lane, place)),
+            read_deleted: read_deleted(model, lane, place),
             key,
             line,
             reached,
@@ -227,15 +211,14 @@ impl<'a, 'b> Track<'a, 'b> {
 
     /// Where the bar resumes after the unread records before `offset`.
     fn resumes_at(&self, offset: u64) -> f32 {
-        let is_read = self.read_deleted.is_some() && offset >= self.lane.first() && self.reached > Some(offset);
+        let is_read = offset >= self.lane.first() && self.reached > Some(offset);
         if is_read { self.in_slot(offset, 0.0) } else { self.x(offset) }
     }
 
-    /// In a figure, the widest flag that leaves in sight where a reader began after deleted or skipped records.
+    /// The widest flag that leaves in sight where a reader began after deleted or skipped records.
     fn flag_limit(&self, position: u64) -> Option<f32> {
         let start = self.skipped.iter().map(|span| span.offsets.end).fold(self.lane.log.start, u64::max);
-        (self.read_deleted.is_some() && start > 0 && start < position)
-            .then(|| self.x(position) - self.resumes_at(start) - 5.0 * MARKER)
+        (start > 0 && start < position).then(|| self.x(position) - self.resumes_at(start) - 5.0 * MARKER)
     }
 
     /// Solid under what was read, and dotted over the lag. It holds the names of the marks that are missing.
@@ -249,9 +232,9 @@ impl<'a, 'b> Track<'a, 'b> {
             Part::line([point(from.min(to), y), point(to, y)], trail, width).opacity(if from < to { 1.0 } else { 0.0 })
         };
         let (mut read, mut from) = (Vec::new(), left);
-        if let Some(deleted) = self.read_deleted.as_ref().filter(|_| self.lane.log.start > self.lane.first()) {
+        if self.lane.log.start > self.lane.first() {
             let under = |it: &Range<u64>| stretch(self.in_slot(it.start, 0.0), self.in_slot(it.end, 0.0).min(reached));
-            read.extend(deleted.iter().map(under));
+            read.extend(self.read_deleted.iter().map(under));
             from = self.resumes_at(self.lane.log.start);
         }
         for span in &self.skipped {
@@ -302,10 +285,8 @@ impl<'a, 'b> Track<'a, 'b> {
             area.x = (x - MARKER).min(self.area.right() - area.width);
             let mut pill = marks::pill(area, words, font_size::SMALL, self.tone, false);
             pill[0] = self.flag(area);
-            let stem =
-                Part::arrow([point(x, area.center().y), point(x, self.lane.slot(end).bottom() + 2.0)], self.tone, 1.75);
             Space::between(self.area, others).place([area])?;
-            Some(Item::new(format!("window-end:{}", self.key)).with(stem).with_all(pill))
+            Some(Item::new(format!("window-end:{}", self.key)).with(self.arrow_to(end)).with_all(pill))
         })
     }
 
@@ -336,7 +317,7 @@ impl<'a, 'b> Track<'a, 'b> {
         let shifts = (0..32).flat_map(|step| [4.0, -4.0].map(|side| side * step as f32));
         let places = shifts.map(|shift| Area::around(band.center().offset(shift, 0.0), width, self.area.height - 4.0));
 
-        let is_near = |area: Area| self.window.is_none() || band.overlaps(area);
+        let is_near = |area: Area| self.window.is_none() || (area.x < band.right() && band.x < area.right());
         let area = Space::between(self.area, others).place(places.filter(|area| is_near(*area)))?;
         let pill = marks::pill(area, words, font_size::SMALL, tone, true);
         let name = if self.window.is_some() { "window" } else { "lag" };
@@ -346,9 +327,12 @@ impl<'a, 'b> Track<'a, 'b> {
     /// The arrow from a labelled position up to the record that is read next.
     fn stem(&self) -> Option<Item> {
         let (.., offset) = self.position.filter(|_| self.is_labelled())?;
+        Some(Item::new(format!("stem:{}", self.key)).with(self.arrow_to(offset)))
+    }
+
+    fn arrow_to(&self, offset: u64) -> Part {
         let (x, top) = (self.x(offset), self.lane.slot(offset).bottom() + 2.0);
-        let points = [point(x, self.area.center().y), point(x, top)];
-        Some(Item::new(format!("stem:{}", self.key)).with(Part::arrow(points, self.tone, 1.75)))
+        Part::arrow([point(x, self.area.center().y), point(x, top)], self.tone, 1.75)
     }
 
     /// An area of this width under an offset, within the track.
@@ -416,14 +400,10 @@ impl<'a, 'b> Track<'a, 'b> {
             () => 0.45,
         };
         let widest = room.width.min(self.area.width * share) - 16.0;
-        let named = font::width(&wordings[1], size, Face::Bold) + 1.0;
+        let named = Font::bold(size).width(&wordings[1]) + 1.0;
         let widest = self.flag_limit(offset).map_or(widest, |limit| widest.min(limit.max(named)));
-        let wording = font::first_that_fits(
-            &wordings[usize::from(!is_committed || self.behind.is_some() || self.is_paused)..],
-            size,
-            Face::Bold,
-            widest,
-        );
+        let wording = Font::bold(size)
+            .choose(&wordings[usize::from(!is_committed || self.behind.is_some() || self.is_paused)..], widest);
         let mut area = self.place(offset, marks::pill_width(&wording, size) - if is_committed { 6.0 } else { 0.0 });
         if self.window.is_some() {
             area.x = self.x(offset) + MARKER - area.width;
@@ -451,8 +431,8 @@ impl<'a, 'b> Track<'a, 'b> {
         let mut places = offsets.flat_map(|offset| {
             wordings.iter().map(move |wording| (wording, self.place(offset, marks::pill_width(wording, 12.0))))
         });
-        let mut space = Space::between(self.area, others);
-        let (wording, area) = places.find(|(_, area)| space.place([*area]).is_some())?;
+        let space = Space::between(self.area, others);
+        let (wording, area) = places.find(|(_, area)| space.is_free(*area))?;
         let pill = marks::pill(area, wording, 12.0, span.kind.tone(), false);
         Some(Item::new(format!("span:{}", self.key)).with_all(pill).named(span.kind.name(), span.kind.tone()))
     }
@@ -463,20 +443,13 @@ impl<'a, 'b> Track<'a, 'b> {
             return None;
         }
         let at = point(self.x(offset), self.area.center().y);
-        let mut space = Space::between(self.area, &[]);
-        taken.into_iter().for_each(|area| space.reserve(area));
-        [format!("committed {offset}"), offset.to_string()]
-            .into_iter()
-            .take(if self.is_quiet { 1 } else { 2 })
-            .find_map(|wording| {
-                let width = font::width(&wording, font_size::SMALL, Face::Sans) + 2.0;
-                let sides = [-1.0, 1.0]
-                    .map(|side| Area::around(at.offset(side * (MARKER - 1.0 + width / 2.0), 0.0), width, 15.0));
-                let area = space.place(sides)?;
-                Some([
-                    Part::rect(area, 4.0).fill(Color::LANE),
-                    text(area.center(), wording).size(font_size::SMALL).middle().tone(self.tone).into(),
-                ])
-            })
+        let wordings = [format!("committed {offset}"), offset.to_string()];
+        let sides = |words: &String| {
+            let shift = MARKER + Font::SMALL.width(words) / 2.0;
+            [-shift, shift].map(|shift| Font::SMALL.text(at.offset(shift, 0.0), words).middle().tone(self.tone))
+        };
+        let labels = wordings.iter().take(if self.is_quiet { 1 } else { 2 }).flat_map(sides);
+        let label = Space::new(self.area).avoiding(taken).with_gap(1.0).place_text(labels)?;
+        Some([Part::rect(label.bounds().inset(-1.0, 0.0), 4.0).fill(Color::LANE), label.into()])
     }
 }

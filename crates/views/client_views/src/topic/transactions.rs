@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use engine::snapshot::{Fate, LogRecord};
 use engine::transaction::MarkerKind;
-use picture::{Area, Dash, Face, Item, ItemId, Part, Picture, Point, Shade, Tone, font, marks, point, text};
-use viewkit::font_size;
+use picture::{Area, Dash, Item, ItemId, Part, Picture, Point, Shade, Tone, marks, point};
+use viewkit::Font;
 use viewkit::labels::Space;
 use viewkit::logs::Lane;
 
@@ -78,11 +78,11 @@ fn stable_line(model: &Model<'_>, layout: &Layout<'_>, lane: &Lane<'_>, space: &
     let foot = lanes::before_offset(lane, offset);
     let top = point(foot.x, lane.slot(offset).y - 3.0);
     let words = format!("Last stable offset {offset}");
-    let width = font::width(&words, font_size::SMALL, Face::Sans);
+    let width = Font::SMALL.width(&words);
     let below = [foot.x - width - 3.0, foot.x + 5.0].map(|x| lanes::below_topic(model, layout, lane, x, width));
     let label = space.place(below.into_iter().flatten().filter(|area| area.y - foot.y < 12.0));
     let line = Part::line([top, point(foot.x, label.map_or(foot.y, Area::bottom))], Tone::Ink, 2.0);
-    let caption = label.map(|area| text(area.center(), &words).size(font_size::SMALL).middle());
+    let caption = label.map(|area| Font::SMALL.text(area.center(), &words).middle());
     let item = Item::new(format!("{STABLE}:{}", lane.log.name)).with(line).with_all(caption);
     Some(item.named(STABLE, Tone::Ink).label(words).inside(lane.log.id()))
 }

@@ -7,8 +7,9 @@ use engine::snapshot::{BrokerSnapshot, BrokerState, ClientProcess, ConsumerSnaps
 use engine::{Command, Event, EventKind, NodeId, Time};
 use moves::{actions, variation};
 use picture::{ItemId, Tone};
+use viewkit::events::command;
 use viewkit::logs::Topic;
-use viewkit::{Countdown, Input};
+use viewkit::{Countdown, Find, Input};
 
 use super::card::Status;
 use super::model::Model;
@@ -91,13 +92,9 @@ pub fn of_broker(input: &Input<'_>, broker: &BrokerSnapshot) -> Option<Wait> {
     Some(Wait::new(Timer::Session, &ItemId::Broker(broker.id).to_string(), start.moment.time, end.moment.time))
 }
 
-pub fn command(event: &Event) -> Option<&Command> {
-    if let EventKind::CommandApplied { command, .. } = &event.kind { Some(command) } else { None }
-}
-
 fn session(model: &Model<'_>, consumer: &ConsumerSnapshot) -> Option<Wait> {
     let (run, membership, name) = (model.run, consumer.membership.as_ref()?, &*consumer.name);
-    let group = run.snapshot.groups.iter().find(|group| group.group == membership.group)?;
+    let group = run.snapshot.group(&membership.group)?;
     let until = match group.members.iter().find(|member| member.member == membership.member) {
         Some(member) => member.session_ends?,
         // The beat of the removal still has the countdown, so that it is seen to run out.
@@ -162,7 +159,7 @@ fn last_poll(model: &Model<'_>, consumer: &ConsumerSnapshot) -> Option<Time> {
 /// The refresh at which the leader of a classic group notices new partitions. In other groups the broker does.
 fn refresh(model: &Model<'_>, consumer: &ConsumerSnapshot) -> Option<Wait> {
     let (run, name, membership) = (model.run, &*consumer.name, consumer.membership.as_ref()?);
-    let group = run.snapshot.groups.iter().find(|group| group.group == membership.group)?;
+    let group = run.snapshot.group(&membership.group)?;
     if group.group_type != GroupType::Classic || group.leader.as_ref() != Some(&membership.member) {
         return None;
     }

@@ -4,20 +4,21 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 
 use audit::Harm;
+use engine::Time;
 use engine::event::{Record, RecordId};
 use engine::snapshot::{Fate, LogRecord};
 use engine::transaction::MarkerKind;
-use engine::{EventKind, Time};
 use picture::marks::{self, Emphasis, KeyStyle};
-use picture::{Area, Color, Dash, Face, Item, ItemId, Part, Picture, Shade, Shape, Text, Tone, font, point, text};
+use picture::{Area, Color, Dash, Item, ItemId, Part, Picture, Shade, Shape, Text, Tone, point, text};
 
 use super::{Log, key_label, key_of};
-use crate::{Input, Run, font_size, harm};
+use crate::labels::Space;
+use crate::{Font, Input, Run, events, font_size, harm};
 
 /// Slots in one lane, and in all lanes together. Very wide lanes may have twice as many together.
 const SLOTS_MAX: usize = 20;
 const ALL_SLOTS_MAX: usize = 160;
-/// A longer log scrolls even in a figure.
+/// A longer log scrolls instead of wrapping.
 const WRAPPED_SLOTS_MAX: u64 = 33;
 /// Keys that are measured to size the slots.
 const SAMPLES_MAX: usize = 32;
@@ -31,7 +32,7 @@ const STYLES: [(f32, f32); 3] = [(16.0, 8.0), (13.0, 5.0), (12.0, 3.0)];
 const UNNUMBERED: f32 = 1.0;
 
 /// The size and look of the slots, which all lanes of a picture share.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, Default)]
 pub struct Cells {
     pitch: f32,
     gap: f32,
@@ -48,7 +49,7 @@ pub struct Cells {
     fold: f32,
     /// Room under the key, for lines that a view adds.
     foot: f32,
-    colors_keys: bool,
+    is_uncolored: bool,
 }
 
 /// A log and its place.
@@ -82,14 +83,11 @@ impl RecordIds {
 
 /// The width at 12 px of the longest key in a sample of the run.
 pub fn key_width(run: &Run<'_>, logs: &[Log<'_>]) -> f32 {
-    let sent = run.events().filter_map(|event| match &event.kind {
-        EventKind::RecordPartitioned { record, .. } => Some(&**record),
-        _ => None,
-    });
     let preloaded = logs.iter().flat_map(|log| log.records.iter().rev().take(SLOTS_MAX)).map(|entry| &*entry.record);
     let preloaded = preloaded.filter(|record| record.producer.is_empty() && record.key.is_some());
+    let sent = run.events().filter_map(events::sent).map(|sent| sent.record);
     let keys = sent.take(SAMPLES_MAX).chain(preloaded.take(SAMPLES_MAX)).map(|record| key_label(key_of(record)));
-    keys.map(|key| font::width(key, font_size::SMALL, Face::Bold)).fold(24.0, f32::max)
+    keys.map(|key| Font::SMALL_BOLD.width(key)).fold(24.0, f32::max)
 }
 
 /// A chip outside a log. It has the parts of a chip in a log, so that one turns smoothly into the other.
@@ -114,7 +112,7 @@ impl Cells {
 
     fn in_style(style: (f32, f32), row: Area, key_width: f32, needed: u64, lanes: usize, has_offsets: bool) -> Cells {
         let ((font_size, gap), is_large) = (style, style == STYLES[0]);
-        let offset = font::width(&needed.to_string(), font_size::SMALL, Face::Mono);
+        let offset = Font::mono(font_size::SMALL).width(&needed.to_string());
         let lead = if !has_offsets {
             UNNUMBERED
         } else if row.height >= 44.0 {
@@ -134,42 +132,19 @@ impl Cells {
         let all_slots = if row.width >= 900.0 { 2 * ALL_SLOTS_MAX } else { ALL_SLOTS_MAX };
         let count = ((width / pitch + 0.01) as usize).min(SLOTS_MAX).min(all_slots / lanes.max(1)).max(1);
         let (pitch, count) = (pitch.min(width), count as u64);
-        let cells = Cells {
-            pitch,
-            gap,
-            count,
-            columns: count,
-            line_pitch: 0.0,
-            tight,
-            font_size,
-            lead,
-            fold: 0.0,
-            foot: 0.0,
-            colors_keys: true,
-        };
+        let cells = Cells { pitch, gap, tight, font_size, lead, ..Cells::to_scale(row, count) };
         if count >= needed {
             return cells;
         }
-        let fold = (font::width(&format!("+{needed}"), font_size::SMALL, Face::Mono) + 6.0).min(row.width / 2.0);
+        let fold = (Font::mono(font_size::SMALL).width(&format!("+{needed}")) + 6.0).min(row.width / 2.0);
         let count = (((width - fold) / tight) as u64).max(2).min(count);
         Cells { pitch: (width - fold) / count as f32, count, columns: count, fold, ..cells }
     }
 
     /// Slots without gaps or text, so that `needed` of them fill the row.
     pub fn to_scale(row: Area, needed: u64) -> Cells {
-        Cells {
-            pitch: row.width / needed as f32,
-            gap: 0.0,
-            count: needed,
-            columns: needed,
-            line_pitch: 0.0,
-            tight: 0.0,
-            font_size: 13.0,
-            lead: UNNUMBERED,
-            fold: 0.0,
-            foot: 0.0,
-            colors_keys: true,
-        }
+        let (pitch, font_size) = (row.width / needed as f32, font_size::BODY);
+        Cells { pitch, count: needed, columns: needed, font_size, lead: UNNUMBERED, ..Cells::default() }
     }
 
     /// Slots at least `least` wide, for a row whose height follows from them. Their offsets stand in a ruler above them.
@@ -178,7 +153,7 @@ impl Cells {
         let (width, tight) = (row.width + gap, least.min(row.width) + gap);
         // The slot of the next record may be narrower than the others.
         let is_whole = tight * (needed - 1) as f32 + tight.min(if needed > 10 { 28.0 } else { 22.0 }) <= width;
-        let fold = if is_whole { 0.0 } else { font::width(&format!("+{needed}"), font_size::SMALL, Face::Mono) + 6.0 };
+        let fold = if is_whole { 0.0 } else { Font::mono(font_size::SMALL).width(&format!("+{needed}")) + 6.0 };
         let count = if is_whole { needed } else { (((width - fold) / tight) as u64).max(2) };
         let pitch = ((width - fold) / count as f32).min(tight + 44.0).max(if is_whole { tight } else { 0.0 });
         let font_size = if is_whole && pitch >= tight * 1.1 { font_size::BODY } else { font_size::SMALL };
@@ -209,7 +184,7 @@ impl Cells {
     /// For a picture that colors something else. Keys still have their signs.
     #[must_use]
     pub fn uncolored(self) -> Cells {
-        Cells { colors_keys: false, ..self }
+        Cells { is_uncolored: true, ..self }
     }
 }
 
@@ -247,23 +222,16 @@ impl Lane<'_> {
             if self.cells.lead > 0.0 { 0.0 } else { ((self.row.height - self.cells.foot) * 0.28).clamp(17.0, 24.0) };
         let fold = if self.first() > 0 { self.cells.fold } else { 0.0 };
         let x = self.row.x + fold + self.cells.pitch * index as f32;
-        Area::new(
-            x,
-            top + ruler,
-            (self.cells.pitch - self.cells.gap).min(self.row.right() + 0.5 - x),
-            self.row.height - ruler,
-        )
+        let width = (self.cells.pitch - self.cells.gap).min(self.row.right() + 0.5 - x);
+        Area::new(x, top + ruler, width, self.row.height - ruler)
     }
 
     /// The box around the slots of offsets in one line, with their numbers and half of the gaps beside them.
     pub fn frame(&self, offsets: Range<u64>) -> Area {
         let width = self.cells.pitch * (offsets.end - offsets.start) as f32;
         let margin = self.cells.gap / 2.0;
-        Area {
-            x: self.slot(offsets.start).x - margin,
-            width,
-            ..self.line(self.line_of(offsets.start)).inset(0.0, -margin.min(2.5))
-        }
+        let line = self.line(self.line_of(offsets.start)).inset(0.0, -margin.min(2.5));
+        Area { x: self.slot(offsets.start).x - margin, width, ..line }
     }
 
     /// The slots that stay empty until the end of the look-ahead.
@@ -317,12 +285,11 @@ impl Lane<'_> {
         let (log, first) = (&self.log, self.first());
         let count = first.checked_sub(log.start).filter(|count| *count > 0)?;
         let at = point(self.row.x, self.slot(first).center().y);
-        let number = text(at, format!("+{count}")).size(font_size::SMALL).mono().dim().fit(self.cells.fold - 2.0);
+        let number = Font::SMALL.text(at, format!("+{count}")).mono().dim().fit(self.cells.fold - 2.0);
         let mut item =
             Item::new(format!("earlier:{}", log.name)).omitting(count, "offset").with(number).inside(log.id());
         if let Some(key) = log.records.iter().rfind(|entry| entry.offset < first).and_then(|it| key_of(&it.record)) {
-            item = item
-                .named(ItemId::key(key), if self.cells.colors_keys { run.keys.of(Some(key)).tone } else { Tone::Dim });
+            item = item.named(ItemId::key(key), self.style(run, Some(key)).tone);
         }
         Some(item.label(units::count(count, "earlier offset")))
     }
@@ -336,7 +303,7 @@ impl Lane<'_> {
         let badge = |right| Item::new(format!("harm:{}@{offset}", self.log.name)).with_all(harm::badge(harm, right));
         let corner = badge(content.at(1.0, 0.0).offset(0.0, if self.cells.lead > 0.0 { 2.0 } else { 7.0 }));
         let room = content.width - corner.bounds().width - 4.0;
-        if !corner.bounds().overlaps(key.bounds()) {
+        if Space::unbounded().avoiding([key.bounds()]).is_free(corner.bounds()) {
             return (corner.bounds().width <= self.slot(offset).width).then_some(corner);
         }
         if room < key.width().min(30.0) || content.height < 16.0 {
@@ -358,8 +325,8 @@ impl Lane<'_> {
         } else {
             ["next".to_owned(), String::new()]
         };
-        let word = font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, area.width - 2.0);
-        let word = text(area.center(), word).size(font_size::SMALL).middle().tone(tone.unwrap_or(Tone::Faint));
+        let word =
+            Font::SMALL.fit(area.center(), &wordings, area.width - 2.0).middle().tone(tone.unwrap_or(Tone::Faint));
         item.with(word).with_all((self.cells.lead == 0.0).then(|| self.offset(end)))
     }
 
@@ -380,12 +347,8 @@ impl Lane<'_> {
         } else {
             (point(slot.center().x, (self.line(self.line_of(offset)).y + slot.y) / 2.0 - 1.0), slot.width)
         };
-        text(at, if lead == UNNUMBERED { String::new() } else { offset.to_string() })
-            .size(font_size::SMALL)
-            .mono()
-            .dim()
-            .middle()
-            .fit(room)
+        let digits = if lead == UNNUMBERED { String::new() } else { offset.to_string() };
+        Font::mono(font_size::SMALL).text(at, digits).dim().middle().fit(room)
     }
 
     /// The part of a slot that is for its key.
@@ -402,10 +365,14 @@ impl Lane<'_> {
         body.chain(words).chain([self.offset(offset).into()]).collect()
     }
 
+    fn style(&self, run: &Run<'_>, key: Option<&str>) -> KeyStyle {
+        let style = run.keys.of(key);
+        if self.cells.is_uncolored { KeyStyle { tone: Tone::Dim, ..style } } else { style }
+    }
+
     fn record(&self, id: String, entry: &LogRecord, run: &Run<'_>, emphasis: Emphasis) -> Item {
         let (key, content) = (key_of(&entry.record), self.content(entry.offset));
-        let style = run.keys.of(key);
-        let style = if self.cells.colors_keys { style } else { KeyStyle { tone: Tone::Dim, ..style } };
+        let style = self.style(run, key);
         let mut item = Item::new(id).with_all(self.chip(entry.offset, key_label(key), style, emphasis));
         let mut label = format!("Offset {}: {}", entry.offset, key_label(key));
         if let Some(value) = entry.record.value.as_deref().filter(|value| !value.is_empty()) {
@@ -426,7 +393,7 @@ impl Lane<'_> {
         let (content, is_commit) = (self.content(offset), kind == MarkerKind::Commit);
         let radius = (content.height.min(content.width) / 2.0).min(20.0);
         let (word, tone) = if is_commit { ("commit", Tone::Good) } else { ("abort", Tone::Bad) };
-        let word_at = |at| text(at, word).size(font_size::SMALL).bold().tone(tone);
+        let word_at = |at| Font::SMALL_BOLD.text(at, word).tone(tone);
         let start = content.at(0.0, 0.5);
         let beside = |radius: f32| (start.offset(radius, 0.0), radius, word_at(start.offset(radius * 2.0 + 2.0, 0.0)));
         let small = radius.min((content.height - 13.0) / 2.0);
@@ -449,10 +416,9 @@ impl Lane<'_> {
     /// An offset whose record is gone.
     fn gap(&self, offset: u64, why: &str) -> Item {
         let (slot, content) = (self.slot(offset), self.content(offset));
-        let word = font::first_that_fits(&[why, "gone", ""], font_size::SMALL, Face::Sans, content.width - 2.0);
         Item::new(format!("gap:{}@{offset}", self.log.name))
             .with(Part::hatch(slot, 6.0, Tone::Ink.shade(Shade::Wash)))
-            .with(text(content.center(), word).size(font_size::SMALL).middle().dim())
+            .with(Font::SMALL.fit(content.center(), &[why, "gone", ""], content.width - 2.0).middle().dim())
             .with(self.offset(offset))
             .named(format!("deleted:{}", self.log.name), Tone::Dim)
             .label(format!("Offset {offset}: {why}"))
@@ -465,7 +431,7 @@ impl Lane<'_> {
         let (is_numbered, lines) =
             (self.cells.lead != UNNUMBERED, Area::around(content.center(), content.width * 0.45, 6.0));
         let line = |y: f32| Part::line([lines.at(0.0, y), lines.at(1.0 - y * 0.4, y)], Tone::Faint, 1.5);
-        let number = text(content.center(), offset.to_string()).size(self.cells.font_size).bold().middle();
+        let number = Font::bold(self.cells.font_size).text(content.center(), offset.to_string()).middle();
         let fits = !is_numbered && content.holds(number.bounds());
         Item::new(format!("stored:{}@{offset}", self.log.name))
             .with_all(body.into_iter().take(1))

@@ -1,9 +1,9 @@
 //! The row that stands for the partitions that have no lane of their own.
 
-use picture::{Area, Item, ItemId, Part, Shade, Tone, marks, text};
+use picture::{Area, Item, ItemId, Part, Shade, Tone, marks};
 
 use super::Topic;
-use crate::font_size;
+use crate::Font;
 
 /// Bars in the row. With more partitions, neighbors share a bar.
 const BARS_MAX: usize = 48;
@@ -26,16 +26,12 @@ impl Overflow {
         let partition = |number: &u32| topic.now?.partitions.get(*number as usize);
         let counts: Vec<u64> = self.hidden.iter().filter_map(partition).map(|state| state.record_count).collect();
         let mut item = Item::new("more-partitions").with(marks::lane(self.area));
-        item.names = self
-            .hidden
-            .iter()
-            .map(|number| (ItemId::partition_of(topic.name, *number).to_string(), Tone::Ink))
-            .collect();
+        item.names.extend(self.hidden.iter().map(|it| (ItemId::partition_of(topic.name, *it).to_string(), Tone::Ink)));
         if counts.is_empty() {
             return item;
         }
         let partitions = units::count(counts.len(), "more partition");
-        let caption = text(self.area.at(0.0, 0.5).offset(10.0, 0.0), &partitions).size(font_size::SMALL).dim();
+        let caption = Font::SMALL.text(self.area.at(0.0, 0.5).offset(10.0, 0.0), &partitions).dim();
         let caption = caption.fit(self.area.width - 20.0);
         let chart = self.area.inset(10.0, 3.0).split_left(caption.width(), 10.0).1;
         let sums: Vec<u64> = counts.chunks(counts.len().div_ceil(BARS_MAX)).map(|some| some.iter().sum()).collect();
@@ -46,9 +42,7 @@ impl Overflow {
             Part::rect(bar, 1.0).fill(Tone::Dim.shade(Shade::Strong))
         });
         let records = units::count(counts.iter().sum::<u64>(), "record");
-        item.with(caption)
-            .with_all(bars)
-            .omitting(counts.len() as u64, "partition")
-            .label(format!("{partitions} with {records}"))
+        let item = item.with(caption).with_all(bars).label(format!("{partitions} with {records}"));
+        item.omitting(counts.len() as u64, "partition")
     }
 }

@@ -1,10 +1,9 @@
 //! The cards of the producers or the consumers, as a row or a column that folds.
 
-use engine::EventKind;
 use engine::sorting::Order;
-use picture::{Area, Face, font};
+use picture::Area;
 use viewkit::layout::{self, Extent, FittedSection, Priority, Row, Section, Span, Stack};
-use viewkit::{font_size, gap};
+use viewkit::{Find, Font, events, gap};
 
 use super::{Layout, heading_height};
 use crate::topic::attention::Attention;
@@ -98,7 +97,7 @@ impl Cards {
 
 /// The widths that the names of the producers and of the consumers need.
 fn name_widths(model: &Model<'_>) -> [f32; 2] {
-    let width = |name: &str| font::width(model.input.subject.label(name), font_size::BODY, Face::Bold) + 14.0;
+    let width = |name: &str| Font::BODY_BOLD.width(model.input.subject.label(name)) + 14.0;
     let is_own = |place: &usize| model.input.size.is_narrow() || model.application(*place).is_none();
     let producers = (0..model.producers.len()).filter(is_own).map(|place| model.producers[place].name);
     let consumers = model.consumers.iter().flat_map(|it| [it.name, it.group.unwrap_or_default()]);
@@ -118,7 +117,7 @@ pub fn column_widths(model: &Model<'_>, page: f32) -> [Extent; 2] {
         CardForm::Brief => {
             let [producer, consumer] = name_widths(model);
             let (producer, consumer) = (producer.min(page * 0.25), consumer.min(page * 0.28) + 16.0);
-            let title = |name: &str| font::width(&format!("Group {name}"), font_size::SMALL, Face::Bold) + FRAME;
+            let title = |name: &str| Font::SMALL_BOLD.width(&format!("Group {name}")) + FRAME;
             let titled = model.consumers.iter().filter_map(|it| it.group).map(title).fold(116.0, f32::max).min(150.0);
             let spare = ((page - 608.0) * 0.1).clamp(0.0, 40.0);
             [
@@ -152,7 +151,7 @@ fn has_title(model: &Model<'_>, reader: usize, flow: Flow) -> bool {
 }
 
 impl<'a, 'b> Band<'a, 'b> {
-    fn new(model: &'b Model<'a>, flow: Flow, are_consumers: bool) -> Band<'a, 'b> {
+    fn new(model: &'b Model<'a>, flow: Flow, are_consumers: bool) -> Self {
         let gap = match (model.layers.cards, flow) {
             (CardForm::Brief, Flow::Row) => Extent::fixed(3.0 * FRAME),
             (CardForm::WithMenu, Flow::Column) if model.is_compact() => Extent::new(3.0, gap::SMALL),
@@ -166,12 +165,7 @@ impl<'a, 'b> Band<'a, 'b> {
     }
 
     /// A producer that is one application with any of the `consumers` gets no card of its own.
-    pub fn of_producers(
-        model: &'b Model<'a>,
-        attention: &Attention<'_>,
-        flow: Flow,
-        consumers: &Cards,
-    ) -> Band<'a, 'b> {
+    pub fn of_producers(model: &'b Model<'a>, attention: &Attention<'_>, flow: Flow, consumers: &Cards) -> Self {
         let mut band = Band::new(model, flow, false);
         for (place, producer) in model.producers.iter().enumerate() {
             if model.application(place).and_then(|consumer| consumers.of(consumer)).is_some() {
@@ -199,7 +193,7 @@ impl<'a, 'b> Band<'a, 'b> {
         flow: Flow,
         width: f32,
         beside: Option<f32>,
-    ) -> Band<'a, 'b> {
+    ) -> Self {
         let (mut band, count) = (Band::new(model, flow, true), model.consumers.len().max(1) as f32);
         let card_width =
             if flow == Flow::Row { ((width + FRAME) / count).min(280.0) - 3.0 * FRAME } else { width - 2.0 * FRAME };
@@ -299,7 +293,7 @@ impl<'a, 'b> Band<'a, 'b> {
     /// Folds a column to its headings, except for what the user has touched, unless the logs can well `spare` its
     /// height. It then takes only a part of the `room` that it shares with them.
     #[must_use]
-    pub fn within(mut self, spare: f32, room: f32) -> Band<'a, 'b> {
+    pub fn within(mut self, spare: f32, room: f32) -> Self {
         if self.height().preferred <= spare {
             return self;
         }
@@ -318,12 +312,8 @@ impl<'a, 'b> Band<'a, 'b> {
         let inner = area.inset(if has_frames { FRAME } else { 0.0 }, 0.0);
         let mut fitted = self.stack.fit(if self.flow == Flow::Row { inner.width } else { inner.height });
         let (above, below) = self.margins();
-        let row = Area::new(
-            inner.center().x - fitted.length / 2.0,
-            area.y + above,
-            fitted.length,
-            area.height - above - below,
-        );
+        let left = inner.center().x - fitted.length / 2.0;
+        let row = Area::new(left, area.y + above, fitted.length, area.height - above - below);
         let shifts = if layout.is_beside { self.level_with_logs(layout, &mut fitted, area) } else { Vec::new() };
         let area_of = |span: Span, shift: f32| match self.flow {
             Flow::Row => span.column_of(row),
@@ -357,8 +347,9 @@ impl<'a, 'b> Band<'a, 'b> {
             }
         }
         let mut note = section.note.map(area_of);
+        let has_cards = !section.rows.is_empty();
         match self.flow {
-            Flow::Column if section.rows.is_empty() => {
+            Flow::Column if !has_cards => {
                 let (right, left) = heading.split_right(COUNT_WIDTH.min(heading.width * 0.42), gap::SMALL);
                 (heading, note) = (left, Some(right.inset(0.0, 2.0)));
             }
@@ -379,13 +370,7 @@ impl<'a, 'b> Band<'a, 'b> {
         let places = team.entries.iter().flatten().copied().filter(|place| !cards.has(*place)).collect();
         cards.folded.extend(note.map(|area| Folded { area, places, group_count: 0 }));
         if heading.height > 0.0 {
-            cards.groups.push(GroupBox {
-                reader: team.reader,
-                whole,
-                heading,
-                transit,
-                has_cards: !section.rows.is_empty(),
-            });
+            cards.groups.push(GroupBox { reader: team.reader, whole, heading, transit, has_cards });
         }
     }
 
@@ -433,13 +418,8 @@ impl<'a, 'b> Band<'a, 'b> {
 
 /// Around the lanes that a producer writes to at any time.
 fn written_lanes(model: &Model<'_>, layout: &Layout<'_>, place: usize) -> Option<Area> {
-    let lanes = model.run.events().filter_map(|event| match &event.kind {
-        EventKind::RecordPartitioned { producer, partition, .. } if **producer == *model.producers[place].name => {
-            Some(layout.lane(&partition.topic, partition.partition)?.area)
-        }
-        _ => None,
-    });
-    lanes.reduce(Area::union)
+    let own = model.run.events().filter_map(events::sent).filter(|sent| sent.producer == model.producers[place].name);
+    own.filter_map(|sent| Some(layout.lane(&sent.partition.topic, sent.partition.partition)?.area)).reduce(Area::union)
 }
 
 /// The consumers by the heading or the frame that they share.
@@ -450,7 +430,7 @@ fn teams(model: &Model<'_>, flow: Flow) -> Vec<Team> {
         // Arrows do not cross if the members are in the order of their partitions.
         if model.layers.has_brief_cards() && flow == Flow::Column {
             members.order_by_key(|place| {
-                let last = model.run.last.consumers.iter().find(|it| *it.name == *model.consumers[*place].name);
+                let last = model.run.last.consumer(model.consumers[*place].name);
                 last.into_iter().flat_map(assigned).map(|(_, number, _)| number).fold(u32::MAX, u32::min)
             });
         }

@@ -53,15 +53,14 @@ impl Footer {
 
     /// Places the rows from `top` down. Where the user can add things, they stay at the bottom of the page instead.
     pub fn place(&self, layout: &mut Layout<'_>, model: &Model<'_>, page: Area, top: f32) {
-        let is_pinned = model.layers.has_controls() && !model.input.subject.options.fits_content;
-        let mut bottom = if is_pinned { page.bottom() - self.height() } else { top };
+        let mut bottom = if model.layers.has_controls() { page.bottom() - self.height() } else { top };
         [layout.arrivals, layout.brokers, layout.broker_key] =
             [self.arrivals, self.brokers, self.broker_key].map(|height| {
                 let row = Area { y: bottom + gap::LARGE, height: height - gap::LARGE, ..page };
                 bottom += height;
                 (height > 0.0).then_some(row)
             });
-        layout.bottom = bottom;
+        layout.bottom = top + self.height();
     }
 }
 

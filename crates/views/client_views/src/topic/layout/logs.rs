@@ -1,9 +1,9 @@
 //! The column of topics and their lanes. Where it is short of room, detail gives way before any lane folds.
 
-use picture::{Area, Face, font};
+use picture::Area;
 use viewkit::layout::{Extent, Priority, Row, Section, Stack};
 use viewkit::logs::{self, Cells, Lane, Log, Overflow};
-use viewkit::{font_size, gap};
+use viewkit::{Font, font_size, gap};
 
 use super::{Layout, TopicBox};
 use crate::idle;
@@ -82,7 +82,7 @@ impl<'a, 'b> Logs<'a, 'b> {
     pub fn new(model: &'b Model<'a>, attention: &Attention<'_>) -> Logs<'a, 'b> {
         let (mut all, mut priorities, mut topic_priorities) = (Vec::new(), Vec::new(), Vec::new());
         for topic in &model.topics {
-            let logs = Vec::from_iter((0..topic.lane_count() as u32).map(|number| topic.log(number)));
+            let logs = Vec::from_iter(topic.lanes());
             // The first topic has the controls and the facts, so it keeps a lane.
             let is_main = all.is_empty() && !model.layers.whole_system;
             let priority = if is_main { Priority::Touched { rank: 0 } } else { attention.topic(topic, &logs) };
@@ -181,12 +181,12 @@ impl<'a, 'b> Logs<'a, 'b> {
         }
     }
 
-    /// Scrolling would hide records for good in a picture that may grow, and hide that one log gets most of them.
+    /// Scrolling would hide records that are meant to stay drawn, or hide that one log gets most of them.
     fn may_wrap(&self) -> bool {
         let (model, total) = (self.model, self.all.iter().map(|log| log.final_end).sum::<u64>());
         let lanes = self.ranks.iter().filter(|(priority, _)| *priority != Priority::Folded).count();
         let is_skewed = lanes >= 3 && self.slot_count - 1 > total / 2 && !model.layers.follows_user;
-        !model.is_scaled && !model.is_in_article() && (model.input.subject.options.fits_content || is_skewed)
+        !model.is_scaled && !model.is_condensed() && (model.input.subject.options.leaves_trails || is_skewed)
     }
 
     /// The most detail with which every lane fits a column, or else the least detail.
@@ -253,10 +253,10 @@ impl<'a, 'b> Logs<'a, 'b> {
 
     /// The room for names such as `orders-0`, if they are wanted and leave most of a lane to the records.
     fn full_name_width(&self, lane: Area) -> Option<f32> {
-        let last_names =
-            self.model.topics.iter().map(|it| format!("{}-{}", it.name, it.lane_count().saturating_sub(1)));
+        let (run, topics) = (self.model.run, self.model.topics.iter());
+        let names = topics.map(|it| run.partition_name(it.name, it.lane_count().saturating_sub(1) as u32));
         let size = if self.model.input.size.is_narrow() { font_size::SMALL } else { font_size::BODY };
-        let width = last_names.map(|name| font::width(&name, size, Face::Sans)).fold(0.0, f32::max) + gap::LARGE;
+        let width = Font::sans(size).widest(names) + gap::LARGE;
         (self.model.layers.whole_system && width <= lane.width * 0.28).then_some(width)
     }
 

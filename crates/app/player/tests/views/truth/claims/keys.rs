@@ -2,6 +2,7 @@
 
 use super::Said;
 
-pub fn judge(_said: &Said<'_>) -> Option<bool> {
-    None
+pub fn judge(said: &Said<'_>) -> Option<bool> {
+    let has_count = |count: u64| said.state.topics().any(|topic| topic.partitions.len() as u64 == count);
+    (said.id() == "placed" && said.state.topics().next().is_some()).then(|| has_count(said.number("partitions")))
 }

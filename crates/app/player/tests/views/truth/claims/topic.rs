@@ -1,7 +1,38 @@
 //! When the claims of the `topic` view are true.
 
+use audit::Harm;
+use engine::snapshot::ClientProcess;
+
 use super::Said;
 
-pub fn judge(_said: &Said<'_>) -> Option<bool> {
-    None
+pub fn judge(said: &Said<'_>) -> Option<bool> {
+    let state = said.state;
+    Some(match said.id() {
+        "no-topic" => state.topics().all(|own| Some(&*own.name) != said.screen.fact("topic")),
+        "offline" => said.is_part_of("partitions", said.offline()),
+        "unwritable" => said.is_part_of("partitions", said.unwritable()),
+        "consumer-failed" => state.live_consumers().iter().all(|own| own.0 != said.text("consumer")),
+        "sends-failed" => said.is_part_of("sends", state.failed_sends()),
+        "stalled" if said.text("cause") == "crashed" => said.is("consumer", ClientProcess::Crashed),
+        "stalled" if said.text("cause") == "frozen" => said.is("consumer", ClientProcess::Frozen),
+        "waiting" if said.get("cause") == Some("no-consumer") => {
+            state.live_consumers().iter().all(|own| own.1 != Some(said.text("group")))
+        }
+        "keys-split" => counts_split_keys(said) && said.counts("reordered", Harm::Reordered),
+        "stored" | "keeping-up" => {
+            let counts =
+                state.partitions().map(|(_, own)| own.record_count.min(own.log_end_offset - own.log_start_offset));
+            said.is_part_of("records", counts.sum())
+        }
+        _ => return None,
+    })
+}
+
+/// Without a total, only the newest records were read.
+fn counts_split_keys(said: &Said<'_>) -> bool {
+    let split = Vec::from_iter(said.state.keys.iter().filter(|key| key.routed.len() > 1));
+    let partitions = split.iter().map(|key| key.stored.len()).max().unwrap_or(0);
+    said.get("total").is_none()
+        || ["split", "total", "partitions"].map(|field| said.number(field) as usize)
+            == [split.len(), said.state.keys.len(), partitions]
 }

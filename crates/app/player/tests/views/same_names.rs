@@ -1,0 +1,93 @@
+//! A partition has the same name in every view of a run, and a key or a consumer has the same color.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+use picture::{Picture, Shape, Size, Tone};
+use player::figures::Still;
+use regex_lite::Regex;
+use views::View;
+
+const GRAY: Tone = Tone::Series(11);
+const SIZES: [Size; 2] = [Size::new(1_340.0, 700.0), Size::new(640.0, 520.0)];
+
+const WITH_ONE_TOPIC: [&str; 4] = [
+    "topic orders partitions=3\ngroup B,A name=billing\ngroup C,D name=audit\np send orders ada,bob,eve",
+    "topic orders partitions=2\nconsumer solo\nshare-group v,w\ngroup A,B\np send orders eve,ada\n5s B join",
+    "topic orders partitions=2\nconsumer A\np begin\np send orders ada,bob\np commit\n3s orders grow 3",
+    "cluster brokers=3\ntopic orders partitions=3 replicas=1\ngroup A\np send orders ada,bob\n4s broker-1 crash",
+];
+const WITH_TWO_TOPICS: [&str; 2] = [
+    "topic orders,fares partitions=2\ngroup A topics=fares\ngroup B,C topics=orders\np send orders ada\np send fares bob",
+    "topic orders,fares partitions=2\nconsumer A topics=fares\npipeline app from=orders to=fares\np send orders ada,bob",
+];
+
+/// The end of a run in every view, as a figure and as the playground draw it.
+fn pictures(text: &str) -> Vec<(View, Rc<Picture>)> {
+    let mut still = Still::new(&format!("overview\n{text}"), None, None).expect("the figure is valid");
+    let (player, mut pictures) = (still.player().expect("it is simulated"), Vec::new());
+    for subject in [player.subject().clone(), player::subjects::playground()] {
+        player.set_subject(subject);
+        for view in View::ALL {
+            player.set_view(view);
+            for size in SIZES {
+                player.picture(size);
+                player.tick(2_000_000);
+                pictures.push((view, player.picture(size).expect("the view draws")));
+            }
+        }
+    }
+    pictures
+}
+
+/// The drawn texts that match a pattern. Code and file names, which are monospaced, are Kafka's and not ours.
+fn matching(pictures: &[(View, Rc<Picture>)], pattern: &str) -> BTreeSet<String> {
+    let (pattern, mut found) = (Regex::new(pattern).expect("the pattern is valid"), BTreeSet::new());
+    for (view, picture) in pictures {
+        for (item, part) in picture.items.iter().flat_map(|item| item.parts.iter().map(move |part| (item, part))) {
+            let Shape::Text(text) = &part.shape else { continue };
+            let words: String = text.spans.iter().filter(|it| !it.face.is_mono()).map(|it| &*it.content).collect();
+            found.extend(pattern.is_match(&words).then(|| format!("{}: {} says {words:?}", view.id(), item.id)));
+        }
+    }
+    found
+}
+
+/// The keys and consumers that have more than one color. Neutral tones and those of states do not count.
+fn recolored(pictures: &[(View, Rc<Picture>)]) -> Vec<String> {
+    let mut colors: BTreeMap<&str, BTreeMap<Tone, BTreeSet<&str>>> = BTreeMap::new();
+    for (view, picture) in pictures {
+        for (name, tone) in picture.items.iter().flat_map(|item| &item.names) {
+            if *tone != GRAY
+                && matches!(tone, Tone::Series(_) | Tone::Member(_))
+                && (name.starts_with("key:") || name.starts_with("consumer:"))
+            {
+                colors.entry(name).or_default().entry(*tone).or_default().insert(view.id());
+            }
+        }
+    }
+    assert!(!colors.is_empty());
+    colors.iter().filter(|(_, tones)| tones.len() > 1).map(|(name, tones)| format!("{name} is {tones:?}")).collect()
+}
+
+/// The result of a formula, as in "mod 3 = partition 2", is a number and not a name.
+fn check(runs: &[&str], name: &str, other_names: &str) {
+    let mut faults = BTreeSet::new();
+    for text in runs {
+        let pictures = pictures(text);
+        assert!(!matching(&pictures, name).is_empty(), "{text}");
+        faults.extend(matching(&pictures, other_names));
+        faults.extend(recolored(&pictures));
+    }
+    assert!(faults.is_empty(), "{}", Vec::from_iter(faults).join("\n"));
+}
+
+#[test]
+fn the_partitions_of_the_only_topic_go_by_their_numbers() {
+    check(&WITH_ONE_TOPIC, r"^P0$", r"(^|[^=]\W)[Pp]artition \d|orders-\d");
+}
+
+#[test]
+fn the_partitions_of_several_topics_are_named_after_them() {
+    check(&WITH_TWO_TOPICS, r"^orders-0$", r"(^|[^=]\W)[Pp]artition \d|(orders|fares) P\d");
+}

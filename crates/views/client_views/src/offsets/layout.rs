@@ -1,0 +1,94 @@
+//! Places the logs from top to bottom. Where room is short, brackets fold first, and then the logs without flags.
+
+use picture::{Area, point};
+use viewkit::Input;
+use viewkit::layout::{Span, spread};
+use viewkit::logs::{Log, Topic};
+
+use super::flags::{self, Card, Flag, Kind};
+use super::members;
+use super::strip::Strip;
+
+const LOGS_MAX: usize = 16;
+/// Between the flags of a row.
+const SPACING: f32 = 4.0;
+const NOTE: f32 = 20.0;
+
+#[derive(Default)]
+pub struct Layout<'a> {
+    pub strips: Vec<Strip<'a>>,
+    pub cards: Vec<Card>,
+    /// The name and the frame of each group beside the logs.
+    pub groups: Vec<(String, Area)>,
+    /// Where to count the logs that are left out, and their number.
+    pub note: Option<(Area, usize)>,
+    pub height: f32,
+}
+
+impl<'a> Layout<'a> {
+    pub fn new(input: &Input<'a>) -> Layout<'a> {
+        let run = input.run();
+        let mut logs = Vec::from_iter(run.scenario.topics.iter().flat_map(|spec| Topic::new(run, &spec.name).lanes()));
+        let (total, mut is_roomy) = (logs.len(), true);
+        if total > LOGS_MAX {
+            logs.retain(|log| !flags::of(input, log).is_empty());
+            logs.truncate(LOGS_MAX);
+        }
+        loop {
+            let layout = Layout::of_logs(input, &logs, total - logs.len(), is_roomy);
+            if layout.height <= input.size.height + 0.5 || logs.is_empty() {
+                return layout;
+            }
+            if !is_roomy {
+                logs.remove(logs.iter().rposition(|log| flags::of(input, log).is_empty()).unwrap_or(logs.len() - 1));
+            }
+            is_roomy = false;
+        }
+    }
+
+    fn of_logs(input: &Input<'a>, logs: &[Log<'a>], hidden: usize, is_roomy: bool) -> Layout<'a> {
+        let page = input.size.area().inset(if input.size.is_narrow() { 8.0 } else { 16.0 }, 2.0);
+        let beside = members::width(input, page.width).filter(|_| logs.len() > 1);
+        let (side, column) = beside.map_or((page, page), |width| page.split_right(width, members::GAP));
+        let (mut layout, mut top, mut wired) = (Layout::default(), page.y, Vec::new());
+        let gap = if is_roomy { 12.0 } else { 6.0 };
+        for (place, log) in logs.iter().enumerate() {
+            let strip = Strip::new(input, log, logs, Area { y: top, ..column }, is_roomy);
+            let (mut lane, mut below) = (strip.area, Vec::new());
+            for flag in strip.flags.iter().rev() {
+                if beside.is_some() && flag.kind == Kind::Position {
+                    lane.height += gap;
+                    let tip = strip.tip(flag);
+                    wired.push(Card::new(flag, side, vec![lane.at(1.0, 1.0), point(tip.x, lane.bottom()), tip]));
+                } else if beside.is_none() || flag.kind != Kind::LogEnd || place + 1 == logs.len() {
+                    below.insert(0, flag);
+                }
+            }
+            top = layout.place_flags(&strip, &below, lane, 1.5 * gap) + gap;
+            layout.strips.push(strip);
+        }
+        top = top.max(members::place(&wired, side, &mut layout.cards, &mut layout.groups));
+        let note = (hidden > 0).then_some((Area { y: top, height: NOTE, ..page }, hidden));
+        Layout { note, height: note.map_or(top, |(area, _)| area.bottom()), ..layout }
+    }
+
+    /// Places flags in rows below a lane, each as near to its offset as its neighbors allow. Returns where they end.
+    fn place_flags(&mut self, strip: &Strip<'_>, mut flags: &[&Flag], lane: Area, arrow: f32) -> f32 {
+        let mut bottom = lane.bottom();
+        while !flags.is_empty() {
+            let fits = |count: &usize| flags[..*count].iter().map(|it| it.width() + SPACING).sum::<f32>() <= lane.width;
+            let (own, rest) = flags.split_at((1..=flags.len()).take_while(fits).count().max(1));
+            let row = Area { y: bottom + arrow, height: own.iter().map(|it| it.height()).fold(0.0, f32::max), ..lane };
+            let wanted = |it: &&Flag| Span { start: strip.tip(it).x - it.width() / 2.0 - row.x, length: it.width() };
+            let mut spans = Vec::from_iter(own.iter().map(wanted));
+            spread(&mut spans, SPACING, row.width);
+            for (flag, span) in own.iter().zip(spans) {
+                let (area, tip) = (span.column_of(row), strip.tip(flag));
+                let tail = point(tip.x.clamp(area.x + 12.0, area.right() - 12.0), area.y);
+                self.cards.push(Card::new(flag, area, vec![tail, tip]));
+            }
+            (flags, bottom) = (rest, row.bottom());
+        }
+        bottom
+    }
+}
