@@ -2,7 +2,7 @@
 //!
 //! Records pass from the input logs through an application into its output topic. An application is the consumers of a
 //! group that have `app.output.topic` or `copy_to`. The focus may name its group, an instance, a topic or a partition.
-//! Compared runs are stacked. A figure is a `sheet`, which follows the records on to other applications and consumers.
+//! With `shows_everything`, the picture follows the records on to other applications and consumers.
 //!
 //! Layer: `epochs`, the transactional id and producer epoch of each instance. A lesson can also name `code`,
 //! `delivered` and `effects`, which are names too.
@@ -19,20 +19,24 @@
 mod application;
 mod beats;
 mod cells;
+mod claim;
 mod commit;
-mod comparison;
+
 mod effects;
 mod instances;
+mod lane;
 mod lanes;
 mod layout;
 mod model;
-mod sheet;
+
 mod steps;
 mod summary;
 mod waits;
 
+use std::rc::Rc;
+
 use picture::{Action, ButtonStyle, Control, ControlKind, Picture, Segment};
-use viewkit::{Definition, Input, Outcome, Press, header, switches};
+use viewkit::{Definition, Input, Outcome, Press, SIZE_MIN, header, side_by_side, switches};
 
 use application::Application;
 use layout::Layout;
@@ -42,21 +46,37 @@ pub const LAYERS: &[&str] = &["epochs"];
 pub const LESSON_LAYERS: &[&str] = &[crate::code::LAYER, effects::DELIVERED, effects::EFFECTS];
 
 pub const DEFINITION: Definition =
-    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw, measure: None };
+    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw, measure: Some(measure) };
 
 fn draw(input: &Input<'_>) -> Picture {
-    comparison::stacked(input).unwrap_or_else(|| comparison::unstacked(input))
+    let mut picture = side_by_side::draw(input, &draw_run, measure_run, SIZE_MIN.height);
+    // A text needs the facts of all runs, whichever is drawn.
+    for (number, runs) in (1..).zip(input.runs.chunks(1)).skip(1) {
+        let facts = draw_run(&Input { runs, cue: None, ..*input }).facts;
+        facts.into_iter().for_each(|(name, value)| picture.fact(format!("run{number}.{name}"), value));
+    }
+    picture
 }
 
-fn single(input: &Input<'_>) -> Picture {
+fn measure(input: &Input<'_>) -> f32 {
+    side_by_side::measure(input, measure_run)
+}
+
+fn measure_run(input: &Input<'_>) -> f32 {
+    let all = Application::all(input.run());
+    let Some(first) = Application::focused(&all, input.subject) else { return SIZE_MIN.height };
+    header::measure(input, Layout::new(&Model::chain(input, first, &all), &all).height, true)
+}
+
+fn draw_run(input: &Input<'_>) -> Picture {
     let all = Application::all(input.run());
     let Some(application) = Application::focused(&all, input.subject) else { return application::missing(input) };
-    let model = Model::new(input, application);
     let values = [("off", "Off"), ("on", "On")];
     let transactions = switches::choice(input, "transactions", "Transactions", &values, application.transactions());
     let switches = transactions.filter(|_| !application.is_copier).into_iter().chain(chooser(&all, application));
     let layers = if application.is_copier { &[] } else { LAYERS };
-    header::above(input, switches.collect(), layers, &|input| crate::code::beside(input, &|input| body(input, &model)))
+    let body = |input: &Input<'_>| body(&Model::chain(input, application, &all), &all);
+    header::above(input, switches.collect(), layers, &|input| crate::code::beside(input, &body))
 }
 
 /// A menu of the applications, if there are several.
@@ -71,23 +91,23 @@ fn chooser(all: &[Application], shown: &Application) -> Option<Control> {
     (all.len() > 1).then(|| Control::new("application", "Application", kind).named(Press::APPLICATION_MENU))
 }
 
-fn body(input: &Input<'_>, model: &Model<'_>) -> (Picture, Outcome) {
-    let mut picture = Picture::new(input.size);
-    if !sheet::draw(&mut picture, input, model.application) {
-        fill(&mut picture, input, model);
+fn body(chain: &[Model<'_>], all: &[Application]) -> (Picture, Outcome) {
+    let (mut picture, layout) = (Picture::new(chain[0].input.size), Layout::new(chain, all));
+    for (number, (model, stage)) in chain.iter().zip(&layout.stages).enumerate() {
+        let start = picture.items.len();
+        lanes::draw(&mut picture, model, stage);
+        commit::draw(&mut picture, model, stage);
+        let cards = instances::draw(&mut picture, model, stage);
+        cells::draw(&mut picture, model, stage, &cards);
+        // Ids without a name in them, such as `commit`, are the same for every application.
+        for item in picture.items[start..].iter_mut().filter(|_| number > 0).map(Rc::make_mut) {
+            for id in item.parent.iter_mut().chain([&mut item.id]).filter(|id| !id.contains(':')) {
+                *id = format!("{id}-{number}");
+            }
+        }
     }
-    let outcome = summary::outcome(model);
-    summary::describe(&mut picture, model, &outcome);
+    layout.lists.iter().for_each(|(list, area)| list.draw(&mut picture, *area));
+    let outcome = summary::outcome(&chain[0]);
+    summary::describe(&mut picture, &chain[0], &outcome);
     (picture, outcome)
-}
-
-/// Draws one application at any size.
-fn fill(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>) {
-    let (rows, size) = effects::place(input);
-    let layout = Layout::new(size, model);
-    let lanes = lanes::draw(picture, model, &layout, None);
-    commit::draw(picture, model, &layout, &lanes);
-    let cards = instances::draw(picture, model, &layout);
-    cells::draw(picture, model, &layout, &lanes, &cards);
-    rows.into_iter().for_each(|(layer, area)| effects::draw(picture, model, layer, area));
 }

@@ -8,7 +8,7 @@ use player::{FORMATS, LessonRunner, Opening, Player};
 use views::{SIZE_MIN, View};
 
 use crate::group::words;
-use crate::support::{LAPTOP, at_step, frames, player_at};
+use crate::support::{LAPTOP, at_step, claim, frames, player_at};
 
 pub fn example(name: &str) -> Scenario {
     let text =
@@ -70,7 +70,7 @@ fn a_crash_bills_orders_twice_and_transactions_make_the_same_crash_harmless() {
         figure.press("Restart: billing-app");
         let picture = figure.wait(6_000 + 1_000 * repeated as u64);
         assert_eq!((named(&picture, "duplicate"), &*picture.facts["outcome.severity"]), (repeated, "bad"));
-        assert!(picture.facts["outcome.headline"].starts_with(&format!("{repeated} invoice")));
+        assert_eq!(claim(&picture, &["records"]), format!("duplicated {repeated}"));
 
         figure.press("Transactions");
         figure.1.seek(Time::from_millis(millis));
@@ -107,7 +107,7 @@ fn a_record_travels_from_its_input_through_the_application() {
 }
 
 #[test]
-fn compared_runs_are_stacked_with_an_outcome_each() {
+fn compared_runs_stand_side_by_side_with_an_outcome_each() {
     let runs = ["pipeline-at-least-once", "pipeline-exactly-once"].map(|name| (example(name), Vec::new()));
     assert_eq!([0, 1].map(|side| View::suiting(&runs[side].0, [])[0]), [View::Group, View::Transaction]);
     let mut player = Player::new(runs.into()).expect("the runs are valid");
@@ -115,8 +115,8 @@ fn compared_runs_are_stacked_with_an_outcome_each() {
     player.seek(Time::from_millis(6_400));
     let picture = legible(&mut player);
     assert_eq!(["outcome.severity", "run2.outcome.severity"].map(|it| &*picture.facts[it]), ["bad", "good"]);
-    let [first, second] = ["outcome", "run2.outcome"].map(|id| picture.item(id).expect("an outcome").position());
-    assert_eq!(second, first.offset(0.0, LAPTOP.height / 2.0));
+    let [first, second] = ["outcome", "run-1/outcome"].map(|id| picture.item(id).expect("an outcome").position());
+    assert_eq!(second, first.offset(LAPTOP.width / 2.0, 0.0));
 }
 
 #[test]

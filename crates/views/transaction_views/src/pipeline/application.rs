@@ -6,7 +6,7 @@ use engine::scenario::ConsumerSpec;
 use engine::{Command, Duration, sorting};
 use moves::actions;
 use picture::{Picture, marks};
-use viewkit::{Input, Press, Run, Subject, click, logs};
+use viewkit::{Find, Input, Press, Run, Subject, click, logs};
 
 /// The consumers of one group that write to one topic.
 pub struct Application {
@@ -97,7 +97,7 @@ impl Application {
 /// The picture of a run without an application.
 pub fn missing(input: &Input<'_>) -> Picture {
     let run = input.run();
-    let topics = run.snapshot.topics.iter().filter(|topic| !topic.is_internal);
+    let topics = run.snapshot.user_topics();
     let is_written = |name: &str| {
         let mut partitions = run.last.topics.iter().filter(|it| &*it.name == name).flat_map(|it| &it.partitions);
         partitions.any(|partition| partition.log_end_offset > 0)

@@ -4,12 +4,12 @@ use audit::Harm;
 use engine::event::Record;
 use engine::snapshot::{Fate, LogRecord};
 use engine::transaction::MarkerKind;
-use picture::{Area, Dash, Face, Item, ItemId, Part, Picture, Point, Shade, Swatch, Tone, font, marks, point, text};
-use viewkit::font_size;
+use picture::{Area, Dash, Item, ItemId, Part, Picture, Point, Shade, Swatch, Tone, marks, point};
 use viewkit::logs::Log;
+use viewkit::{Font, font_size};
 
-use super::lanes::{Lane, Lanes};
-use super::layout::Layout;
+use super::lane::Lane;
+use super::layout::Stage;
 use super::model::{Model, Source, fate};
 use crate::badge::Badge;
 
@@ -28,27 +28,27 @@ struct Cell<'a> {
 }
 
 /// `cards` has the center of each instance's card, by the name of its producer.
-pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, lanes: &Lanes, cards: &[(&str, Point)]) {
+pub fn draw(picture: &mut Picture, model: &Model<'_>, stage: &Stage, cards: &[(&str, Point)]) {
+    let inputs = stage.input.lanes.iter();
     for cell in
-        lanes.inputs.iter().filter(|_| !lanes.is_chained).flat_map(|lane| cells(lane, &model.inputs[lane.index], true))
+        inputs.clone().filter(|_| !stage.is_chained).flat_map(|lane| cells(lane, &model.inputs[lane.index], true))
     {
         picture.add(cell.item(model, Some((cell.lane.index, cell.offset))));
     }
-    for cell in lanes.outputs.iter().flat_map(|lane| cells(lane, &model.outputs[lane.index], false)) {
+    for cell in stage.output.lanes.iter().flat_map(|lane| cells(lane, &model.outputs[lane.index], false)) {
         let source = cell.entry.and_then(|entry| model.source(&entry.record));
         let mut item = cell.item(model, source);
         if let Some(entry) = cell.entry.filter(|entry| model.input.now.0 < entry.appended.time.0 + FRESH) {
             let card = cards.iter().find(|(producer, _)| **producer == *entry.record.producer);
-            let card = card.map_or(layout.application.center(), |(_, center)| *center);
+            let card = card.map_or(stage.cards.center(), |(_, center)| *center);
             let origin = source.and_then(|(index, offset)| {
-                Some(lanes.inputs.iter().find(|lane| lane.index == index)?.cell(offset).center())
+                Some(inputs.clone().find(|lane| lane.index == index)?.cell(offset).center())
             });
+            let above = cell.lane.cell(cell.offset).at(0.5, -0.5);
             item = match cell.marker() {
-                Some(_) => item.enters_from(cell.lane.cell(cell.offset).at(0.5, -0.3)),
+                Some(_) => item.enters_from(above),
                 // The route also applies when the lane scrolls, so only the newest record has one.
-                None if is_arriving(model, entry) => {
-                    item.enters_from(origin.unwrap_or(layout.input.center())).via(cell.route_from(card, layout))
-                }
+                None if is_arriving(model, entry) => item.enters_from(origin.unwrap_or(card)).via([card, above]),
                 None => item.enters_from(card),
             };
         }
@@ -73,16 +73,6 @@ fn cells<'a>(lane: &'a Lane, log: &'a Log<'a>, is_input: bool) -> impl Iterator<
 }
 
 impl<'a> Cell<'a> {
-    /// The way from the application to its place. It passes above the earlier records of the lane.
-    fn route_from(&self, card: Point, layout: &Layout) -> Vec<Point> {
-        let above = self.lane.cell(self.offset).at(0.5, -0.55);
-        match layout.is_across {
-            true if self.offset == self.lane.offsets.start => vec![card],
-            true => vec![card, point(self.lane.cells.x - self.lane.pitch / 2.0, above.y), above],
-            false => vec![card, above],
-        }
-    }
-
     fn marker(&self) -> Option<MarkerKind> {
         self.entry?.origin?.marker
     }
@@ -101,24 +91,16 @@ impl<'a> Cell<'a> {
         let Some(marker) = self.marker() else { return self.record_item(item, model, source, area) };
         let is_commit = marker == MarkerKind::Commit;
         let (word, tone) = if is_commit { ("COMMIT", Tone::Good) } else { ("ABORT", Tone::Bad) };
-        let notes = self.lane.notes.filter(|_| !self.is_input);
         let owned = self.author(model).map(|name| format!("{name}: {}", word.to_ascii_lowercase()));
-        let owned = owned.filter(|words| font::width(words, font_size::SMALL, Face::Sans) <= self.lane.pitch);
-        let note = notes.map(|row| {
-            text(point(area.center().x, row.center().y), owned.as_deref().unwrap_or(word))
-                .size(font_size::SMALL)
-                .middle()
-                .tone(tone)
-        });
         item.with_all(marks::marker(area.center(), (area.width.min(area.height) / 2.0).min(21.0), is_commit))
-            .with_all(note.filter(|note| note.width() <= self.lane.pitch))
+            .with_all(self.note(&[owned.as_deref().unwrap_or(word), word], tone))
             .named(format!("marker:{word}"), tone)
             .label(format!("{word} marker at offset {}", self.offset))
     }
 
     /// The instance that wrote it, if there are several.
     fn author(&self, model: &Model<'a>) -> Option<String> {
-        let all = Some(&model.application.instances).filter(|all| model.is_sheet && all.len() > 1)?;
+        let all = Some(&model.application.instances).filter(|all| all.len() > 1)?;
         // A marker shares only its producer id with the records that it ends.
         let id = |entry: &LogRecord| entry.origin.map(|origin| origin.producer_id);
         let entry = self.entry?;
@@ -128,23 +110,27 @@ impl<'a> Cell<'a> {
         Some(model.input.subject.label(&instance.name).to_owned())
     }
 
-    /// The line above a record's key in a sheet.
+    /// The line above a record's key .
     fn title(&self, model: &Model<'a>, room: f32) -> String {
         let mut wordings = Vec::from_iter(self.author(model).map(|name| format!("by {name}")));
         wordings.extend([format!("offset {}", self.offset), self.offset.to_string()]);
-        font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, room)
+        Font::SMALL.choose(&wordings, room)
     }
 
-    /// The word under an output that does not count, or counts twice.
-    fn state_note(&self, fate: Option<Fate>, harm: Option<Harm>) -> Option<picture::Text> {
-        let (word, tone) = match (fate, harm) {
-            (Some(Fate::Aborted), _) => ("aborted", Tone::Dim),
-            (Some(Fate::Open), _) => ("open", Tone::Warn),
-            (_, Some(Harm::Duplicated)) => ("duplicate", Tone::Bad),
-            _ => return None,
-        };
+    /// A word under an output, if there is room for it.
+    fn note(&self, wordings: &[&str], tone: Tone) -> Option<picture::Text> {
         let at = point(self.lane.cell(self.offset).center().x, self.lane.notes.filter(|_| !self.is_input)?.center().y);
-        Some(text(at, word).size(font_size::SMALL).middle().tone(tone)).filter(|it| it.width() <= self.lane.pitch)
+        Some(Font::SMALL.whole(at, wordings, self.lane.pitch)?.middle().tone(tone))
+    }
+
+    /// The note on an output that does not count, or counts twice.
+    fn state_note(&self, fate: Option<Fate>, harm: Option<Harm>) -> Option<picture::Text> {
+        match (fate, harm) {
+            (Some(Fate::Aborted), _) => self.note(&["aborted"], Tone::Dim),
+            (Some(Fate::Open), _) => self.note(&["open"], Tone::Warn),
+            (_, Some(Harm::Duplicated)) => self.note(&["duplicate"], Tone::Bad),
+            _ => None,
+        }
     }
 
     fn record_item(&self, item: Item, model: &Model<'a>, source: Option<Source>, area: Area) -> Item {
@@ -155,7 +141,7 @@ impl<'a> Cell<'a> {
         let is_waiting = self.is_input && self.offset >= model.progress[self.lane.index].written;
         let is_aborted = fate == Some(Fate::Aborted);
         let key = record.and_then(|record| record.key_text.as_deref());
-        let plain = if model.colors_keys { model.run.keys.of(key).tone } else { PLAIN };
+        let plain = if model.colors_keys && key.is_some() { model.run.keys.of(key).tone } else { PLAIN };
         let tone = if is_repeated && !is_aborted { REPEATED } else { plain };
         let body = Part::rect(area, (area.height * 0.25).min(10.0));
         let filled = body.clone().fill(tone.shade(Shade::Tint));
@@ -171,20 +157,15 @@ impl<'a> Cell<'a> {
         // The badge of a repeated input is on its second output.
         let badge = harm.filter(|harm| *harm != Harm::Reprocessed);
         let badge = badge.map(|harm| Badge { harm, copies: source.map_or(0, |source| model.copies(source)) });
-        let has_noun = area.height >= 44.0;
+        let has_noun = area.height >= 43.0;
         let is_small = area.height < 32.0 || has_value;
-        let size = if !is_small && font::width(&tag, font_size::HEADLINE, Face::Bold) <= area.width - 4.0 {
-            font_size::HEADLINE
-        } else {
-            font_size::SMALL
-        };
+        let is_large = !is_small && Font::bold(font_size::HEADLINE).width(&tag) <= area.width - 4.0;
+        let size = if is_large { font_size::HEADLINE } else { font_size::SMALL };
         let drop = if has_noun { 10.0 } else { badge.map_or(0.0, |_| 3.0) };
-        let words = text(area.center().offset(0.0, drop), &tag).size(size).bold().middle().tone(tone);
-        let title = if model.is_sheet && (key.is_some() || has_value) { &self.title(model, area.width) } else { noun };
-        let kind =
-            text(area.center().offset(0.0, -9.0), title).size(font_size::SMALL).middle().tone(tone).fit(area.width);
-        let strike = Part::line([area.at(0.1, 0.88), area.at(0.9, 0.12)], Tone::Bad, 1.5);
-        let strike = strike.opacity(if model.is_sheet { 0.45 } else { 1.0 });
+        let words = Font::bold(size).text(area.center().offset(0.0, drop), &tag).middle().tone(tone);
+        let title = if key.is_some() || has_value { &self.title(model, area.width) } else { noun };
+        let kind = Font::SMALL.text(area.center().offset(0.0, -9.0), title).middle().tone(tone).fit(area.width);
+        let strike = Part::line([area.at(0.1, 0.88), area.at(0.9, 0.12)], Tone::Bad, 1.5).opacity(0.6);
         let corner = area.at(1.0, 0.0).offset(3.0, -1.5);
         let badge_parts = badge.map(|badge| badge.parts(corner)).map(|parts| match parts[0].bounds().width {
             width if width <= self.lane.pitch => parts,
@@ -193,7 +174,7 @@ impl<'a> Cell<'a> {
         let harmed = badge.map(|badge| format!(", {}", badge.word())).unwrap_or_default();
         let mut item = (item.with(body).with(words.fit(area.width - 2.0)).with_all(has_noun.then_some(kind)))
             .with_all(is_aborted.then_some(strike))
-            .with_all(self.state_note(fate, harm).filter(|_| model.is_sheet))
+            .with_all(self.state_note(fate, harm))
             .with_all(badge_parts.into_iter().flatten())
             .named(format!("record:{}@{}", self.log.name, self.offset), tone)
             .label(format!("{noun} {tag} at offset {}{state}{harmed}", self.offset));

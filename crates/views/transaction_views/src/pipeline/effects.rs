@@ -1,91 +1,122 @@
-//! The layers `delivered` and `effects`: the outputs that count, and every attempt to write one.
+//! Lists of outputs: those that count (`delivered`), every attempt (`effects`), and what each consumer has received.
 
 use engine::snapshot::{ConsumerSnapshot, Fate, LogRecord};
 use engine::sorting::Order;
-use picture::{Area, Face, Item, ItemId, Picture, Size, Tone, font, marks, text};
-use viewkit::{Input, font_size, gap};
+use picture::{Area, Item, ItemId, Part, Picture, Tone, marks};
+use viewkit::layout::{Extent, Priority, Row};
+use viewkit::{Font, font_size, gap};
 
-use super::model::{Model, Source, fate};
+use super::application::Application;
+use super::model::{Model, fate};
 
 pub const DELIVERED: &str = "delivered";
 pub const EFFECTS: &str = "effects";
-/// What the rest of the picture needs.
-const REST_MIN: f32 = 230.0;
-const PILL_MAX: f32 = 100.0;
 const TITLE_WIDTH: f32 = 138.0;
 /// The room for the count of those that do not fit.
 const EARLIER_WIDTH: f32 = 30.0;
 
-/// The place of each of these layers that is drawn, and the size that is left above them.
-pub fn place(input: &Input<'_>) -> (Vec<(&'static str, Area)>, Size) {
-    let (mut rest, mut rows) = (input.size.area(), Vec::new());
-    let (height, margin) = if input.size.is_narrow() { (22.0, 10.0) } else { (32.0, 20.0) };
-    for layer in [EFFECTS, DELIVERED] {
-        if input.subject.names_layer(layer) && rest.height - height >= REST_MIN {
-            let row;
-            (row, rest) = rest.split_bottom(height, 0.0);
-            rows.push((layer, row.inset(margin, height * 0.1)));
+#[derive(Clone, Copy)]
+pub struct List<'a> {
+    model: &'a Model<'a>,
+    kind: Kind<'a>,
+}
+
+#[derive(Clone, Copy)]
+enum Kind<'a> {
+    Delivered,
+    Effects,
+    Received(&'a ConsumerSnapshot),
+}
+
+impl<'a> List<'a> {
+    /// The layers that are named, and the consumers of the output that are not part of an application.
+    pub fn all(model: &'a Model<'a>, applications: &[Application]) -> Vec<List<'a>> {
+        let subject = model.input.subject;
+        let mut kinds = Vec::from_iter(subject.names_layer(DELIVERED).then_some(Kind::Delivered));
+        kinds.extend(subject.names_layer(EFFECTS).then_some(Kind::Effects));
+        let mut drawn = Vec::from_iter(applications.iter().flat_map(|it| &it.instances).map(|it| &*it.name));
+        for consumer in model.run.last.consumers.iter().filter(|_| subject.options.shows_everything) {
+            let reads_output = consumer.positions.iter().any(|at| *at.topic == *model.application.output);
+            if reads_output && !drawn.contains(&&*consumer.name) {
+                drawn.push(&consumer.name);
+                kinds.push(Kind::Received(consumer));
+            }
+        }
+        kinds.into_iter().map(|kind| List { model, kind }).collect()
+    }
+
+    pub fn row(&self) -> Row {
+        let (preferred, rank) = match self.kind {
+            Kind::Effects => (26.0, 0),
+            Kind::Delivered => (26.0, 1),
+            Kind::Received(_) => (72.0, 2),
+        };
+        Row { size: Extent::new(18.0, preferred), priority: Priority::Preferred { rank } }
+    }
+
+    fn holds(&self, entry: &LogRecord) -> bool {
+        match self.kind {
+            Kind::Effects => true,
+            Kind::Delivered => fate(entry).is_none_or(|fate| fate == Fate::Committed),
+            Kind::Received(consumer) => {
+                let now = self.model.run.snapshot.consumers.iter().filter(|it| it.name == consumer.name);
+                now.flat_map(|it| &it.recent).any(|it| it.offset == entry.offset && it.record.id == entry.record.id)
+            }
         }
     }
-    (rows, Size::new(rest.width, rest.height))
-}
 
-pub fn draw(picture: &mut Picture, model: &Model<'_>, layer: &str, area: Area) {
-    let mut outputs = model.derived.clone();
-    outputs.retain(|(_, entry)| layer == EFFECTS || fate(entry).is_none_or(|fate| fate == Fate::Committed));
-    let title = if layer == EFFECTS { "Side effects ran for" } else { "read_committed gets" };
-    let item = Item::new(layer).named(layer, Tone::Ink);
-    list(picture, model, (item, title), outputs, area, area.split_left(TITLE_WIDTH, 0.0).1);
-}
+    /// The id of its item, and the wordings of its title.
+    fn title(&self) -> (String, Vec<String>) {
+        match self.kind {
+            Kind::Effects => (EFFECTS.to_owned(), vec!["Side effects ran for".to_owned()]),
+            Kind::Delivered => (DELIVERED.to_owned(), vec!["read_committed gets".to_owned()]),
+            Kind::Received(consumer) => {
+                let level = if consumer.is_read_committed { "read_committed" } else { "read_uncommitted" };
+                let mut now = self.model.run.snapshot.consumers.iter().filter(|it| it.name == consumer.name);
+                let verb = if now.all(|it| it.recent.is_empty()) { "has received nothing" } else { "has received" };
+                let name = self.model.input.subject.label(&consumer.name);
+                let wordings = vec![format!("{name} ({level}) {verb}"), format!("{name} {verb}"), name.to_owned()];
+                (ItemId::consumer(&consumer.name).to_string(), wordings)
+            }
+        }
+    }
 
-/// The card of a consumer of the output, with what it has received.
-pub fn draw_consumer(picture: &mut Picture, model: &Model<'_>, consumer: &ConsumerSnapshot, area: Area) {
-    let now = model.run.snapshot.consumers.iter().filter(|it| it.name == consumer.name);
-    let read = now.flat_map(|it| &it.recent);
-    let mut outputs = model.derived.clone();
-    outputs.retain(|(_, entry)| read.clone().any(|it| it.offset == entry.offset && it.record.id == entry.record.id));
-    let level = if consumer.is_read_committed { "read_committed" } else { "read_uncommitted" };
-    let nothing = if read.count() == 0 { " nothing" } else { "" };
-    let title = format!("{} ({level}) has received{nothing}", model.input.subject.label(&consumer.name));
-    let id = ItemId::consumer(&consumer.name).to_string();
-    let item = Item::new(&id).with(marks::card(area)).named(id, Tone::Ink);
-    let (head, row) = area.inset(10.0, 6.0).split_top(18.0, gap::SMALL);
-    list(picture, model, (item, &title), outputs, head, row);
-}
+    /// Draws a title and a pill for each output, on a card or in one line. Outputs that repeat an input are red.
+    pub fn draw(&self, picture: &mut Picture, area: Area) {
+        let (model, (id, titles)) = (self.model, self.title());
+        let mut item = Item::new(&id).named(&id, Tone::Ink);
+        let (head, row) = if area.height >= 46.0 {
+            let (card, above) = area.split_bottom(area.height.min(58.0), 0.0);
+            let arrow = Part::arrow([0.0, 1.0].map(|y| above.at(0.0, y).offset(6.0, -3.0)), Tone::Ink, 2.0);
+            item = item.with(marks::card(card)).with_all((above.height >= 10.0).then_some(arrow));
+            Area::around(card.center(), card.width - 20.0, 42.0).split_top(18.0, gap::TIGHT)
+        } else {
+            let width = Font::SMALL_BOLD.left(area.column(0, 2, 0.0), &titles).width() + gap::SMALL;
+            Area::around(area.center(), area.width, area.height.min(26.0)).split_left(width.max(TITLE_WIDTH), 0.0)
+        };
+        let mut outputs = model.derived.clone();
+        outputs.retain(|(_, entry)| self.holds(entry));
+        outputs.order_by_key(|(_, entry)| entry.appended);
+        let room = row.width - EARLIER_WIDTH;
+        let fits = |words: &String| (Font::SMALL_BOLD.width(words) + 18.0) * outputs.len() as f32 <= room;
+        let contents: Option<Vec<_>> = outputs.iter().map(|(_, it)| model.contents(&it.record).filter(fits)).collect();
+        let keys = outputs.iter().map(|(source, it)| model.tag(Some(&it.record), Some(*source)));
+        let tags = contents.unwrap_or_else(|| keys.collect());
+        let pitch = (Font::SMALL_BOLD.widest(&tags) + 18.0).min(room);
+        let earlier = tags.len().saturating_sub((room / pitch) as usize);
 
-/// A title in `head`, and a pill for each output in `row`. Those that repeat an input are red.
-fn list(
-    picture: &mut Picture,
-    model: &Model<'_>,
-    (item, title): (Item, &str),
-    mut outputs: Vec<(Source, &LogRecord)>,
-    head: Area,
-    row: Area,
-) {
-    outputs.order_by_key(|(_, entry)| entry.appended);
-    let room = ((row.width - EARLIER_WIDTH) / outputs.len().max(1) as f32 - gap::TIGHT).min(PILL_MAX);
-    let fits = |words: &String| marks::pill_width(words, font_size::SMALL) <= room;
-    let contents: Option<Vec<String>> = outputs.iter().map(|(_, it)| model.contents(&it.record).filter(fits)).collect();
-    let tags = contents
-        .unwrap_or_else(|| outputs.iter().map(|(source, it)| model.tag(Some(&it.record), Some(*source))).collect());
-    let width =
-        tags.iter().map(|tag| marks::pill_width(tag, font_size::SMALL)).fold(row.height, f32::max).min(PILL_MAX);
-    let earlier = tags.len().saturating_sub(((row.width - EARLIER_WIDTH) / (width + gap::TIGHT)) as usize);
-
-    let count = (earlier > 0).then(|| text(row.at(0.0, 0.5), format!("+{earlier}")).size(font_size::SMALL).dim());
-    let list = if tags.is_empty() { "nothing".to_owned() } else { tags[earlier..].join(", ") };
-    let item = item.with(text(head.at(0.0, 0.5), title).size(font_size::SMALL).bold().fit(head.width)).with_all(count);
-    // A higher sheet would have no more room.
-    let (owner, omitted) = (item.id.clone(), if model.is_sheet { 0 } else { earlier as u64 });
-    picture.add(item.omitting(omitted, "record").label(format!("{title} {list}")));
-    let left = row.x + if earlier > 0 { EARLIER_WIDTH } else { 0.0 };
-    for (place, (source, entry)) in outputs.iter().enumerate().skip(earlier) {
-        let is_repeat = outputs[..place].iter().any(|(other, _)| other == source);
-        let cell = Area { x: left + (place - earlier) as f32 * (width + gap::TIGHT), width, ..row };
-        let tag = font::fit(&tags[place], font_size::SMALL, Face::Bold, width - 4.0);
-        let tone = if model.colors_keys { model.run.keys.of(entry.record.key_text.as_deref()).tone } else { Tone::Dim };
-        let pill = marks::pill(cell, &tag, font_size::SMALL, if is_repeat { Tone::Bad } else { tone }, is_repeat);
-        let id = format!("{owner}:{}.{}@{}", entry.record.id.producer, entry.record.id.number, entry.offset);
-        picture.add(Item::new(id).with_all(pill));
+        let count = (earlier > 0).then(|| Font::SMALL.text(row.at(0.0, 0.5), format!("+{earlier}")).dim());
+        let list = if tags.is_empty() { "nothing".to_owned() } else { tags[earlier..].join(", ") };
+        let item = item.with(Font::SMALL_BOLD.left(head, &titles)).with_all(count).omitting(earlier as u64, "offset");
+        picture.add(item.label(format!("{} {list}", titles[0])));
+        let left = row.x + if earlier > 0 { EARLIER_WIDTH } else { 0.0 };
+        for (place, (source, LogRecord { record, offset, .. })) in outputs.iter().enumerate().skip(earlier) {
+            let is_repeat = outputs[..place].iter().any(|(other, _)| other == source);
+            let cell = Area { x: left + (place - earlier) as f32 * pitch, width: pitch - gap::TIGHT, ..row };
+            let tone = if model.colors_keys { model.run.keys.of(record.key_text.as_deref()).tone } else { Tone::Dim };
+            let tone = if is_repeat { Tone::Bad } else { tone };
+            let pill = marks::pill(cell, &tags[place], font_size::SMALL, tone, is_repeat);
+            picture.add(Item::new(format!("{id}:{}.{}@{offset}", record.id.producer, record.id.number)).with_all(pill));
+        }
     }
 }

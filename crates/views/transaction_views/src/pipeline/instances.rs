@@ -6,49 +6,45 @@ use engine::transaction::{ClientState, TransactionEvent};
 use engine::{Event, EventKind, NodeId};
 use moves::actions;
 use moves::actions::Verb;
-use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Dash, Face, Icon, Item, ItemId, Part};
-use picture::{Picture, Point, Tone, font, marks, text};
+use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Dash, Icon, Item, ItemId, Part};
+use picture::{Picture, Point, Tone, marks};
 use viewkit::options::INSTANCE_PAGE;
-use viewkit::{Countdown, Offers, Press, font_size, gap};
+use viewkit::{Countdown, Font, Offers, Press, font_size, gap};
 
 use super::application::Instance;
-use super::layout::Layout;
+use super::layout::Stage;
 use super::model::Model;
 use super::waits;
 
-const GAP: f32 = gap::MEDIUM;
-const ROW_MIN: f32 = 22.0;
+const GAP: f32 = gap::TIGHT;
+const ROW_MIN: f32 = 21.0;
 
 /// A line of a card, with its wordings, longest first.
 struct Line(Icon, Tone, Vec<String>);
 
 /// Returns the center of each card, by the name of the instance's producer.
-pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout) -> Vec<(&'a str, Point)> {
-    let (all, mut area) = (&model.application.instances, layout.application);
-    let is_stacked = layout.is_across || model.is_sheet;
-    let capacity = |area: Area| {
-        let count = if is_stacked { (area.height + GAP) / 66.0 } else { (area.width + GAP) / 136.0 };
-        (count as usize).max(1)
-    };
+pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, stage: &Stage) -> Vec<(&'a str, Point)> {
+    let (all, mut area, (rows, columns)) = (&model.application.instances, stage.cards, stage.grid);
     let mut shown = &all[..];
-    if all.len() > capacity(area) {
+    if all.len() > rows * columns {
         let button;
-        (button, area) = if is_stacked { area.split_top(24.0, gap::TIGHT) } else { area.split_right(76.0, gap::TIGHT) };
-        let (size, subject) = (capacity(area), model.input.subject);
+        (button, area) = area.split_right(76.0, gap::TIGHT);
+
+        let (size, subject) = (rows * columns, model.input.subject);
         let focused = all.iter().position(|instance| subject.focus.as_ref() == Some(&instance.name)).unwrap_or(0);
         let page = subject.options.instance_page.unwrap_or(focused / size);
         let page = page % all.len().div_ceil(size);
         shown = &all[page * size..all.len().min((page + 1) * size)];
         let style = ButtonStyle::text(format!("{} more", all.len() - shown.len()), ButtonVariant::Link);
         let kind = ControlKind::Button(Action::Show(INSTANCE_PAGE.to_owned(), (page + 1).to_string()), style);
+        let id = if stage.is_chained { format!("{INSTANCE_PAGE}:{}", all[0].name) } else { INSTANCE_PAGE.to_owned() };
         picture
             .controls
-            .push(Control::new(INSTANCE_PAGE, "Show the next instances", kind).named(Press::NEXT_INSTANCES).at(button));
+            .push(Control::new(id, "Show the next instances", kind).named(Press::NEXT_INSTANCES).at(button));
     }
-    let split = if is_stacked { Area::row } else { Area::column };
     let mut centers = Vec::new();
     for (place, instance) in shown.iter().enumerate() {
-        let area = split(area, place, shown.len(), GAP);
+        let area = area.row(place / columns, rows, GAP).column(place % columns, columns.min(shown.len()), gap::MEDIUM);
         card(picture, model, instance, area);
         centers.push((instance.producer.as_str(), area.center()));
     }
@@ -71,15 +67,15 @@ fn card(picture: &mut Picture, model: &Model<'_>, instance: &Instance, area: Are
         offers
     });
     let (head, rest) = area.inset(10.0, if area.height >= 116.0 { 10.0 } else { 4.0 }).split_top(28.0, gap::TIGHT);
-    let keep = font::width(title, font_size::HEADING, Face::Bold).min(head.width - 60.0);
+    let keep = Font::bold(font_size::HEADING).width(title).min(head.width - 60.0);
     let head = offers.place(picture, (&id, title), &[&[Verb::Crash, Verb::Restart]], head, keep);
-    let name = text(head.at(0.0, 0.5), title).size(font_size::HEADING).bold().tone(tone).fit(head.width);
+    let name = Font::bold(font_size::HEADING).text(head.at(0.0, 0.5), title).tone(tone).fit(head.width);
     let item = Item::new(&id).with(body).with(name).label(format!("{title}: {}", status.2[0])).cause();
     let item = item.named(id.replace(' ', "-"), tone).named("app", tone);
     let crash = last_crash(model, instance);
     picture.add(offers.attach(if crash.is_some() { item.named("crash", Tone::Bad) } else { item }));
 
-    let count = ((rest.height / ROW_MIN) as usize).min(4);
+    let count = ((rest.height / ROW_MIN) as usize).clamp(1, 4);
     let rest = Area { height: rest.height.min(count as f32 * 26.0), ..rest };
     let mut waits = waits::of(model, instance);
     waits.truncate(if model.input.shows_future { count.saturating_sub(1).max(count.min(1)) } else { 0 });
@@ -91,16 +87,15 @@ fn card(picture: &mut Picture, model: &Model<'_>, instance: &Instance, area: Are
         .take(count - waits.len());
     let mut rows = (0..count).map(|row| (row, rest.row(row, count, 0.0)));
     for (Line(icon, tone, wordings), (row, area)) in lines.zip(&mut rows) {
-        let (at, words) =
-            (area.at(0.0, 0.5), font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, area.width - 24.0));
+        let (at, words) = (area.at(0.0, 0.5), Font::SMALL.choose(&wordings, area.width - 24.0));
         let item = Item::new(format!("status:{}:{row}", instance.name))
             .with(Part::icon(icon, at.offset(9.0, 0.0), 14.0, tone))
-            .with(text(at.offset(24.0, 0.0), words).size(font_size::SMALL).tone(tone));
+            .with(Font::SMALL.text(at.offset(24.0, 0.0), words).tone(tone));
         picture.add(item.label(&wordings[0]).inside(&id).cause());
     }
     for (wait, (_, area)) in waits.iter().zip(rows) {
         let id = format!("{}:{}", wait.id, instance.name);
-        Countdown { id: &id, what: wait.what, since: wait.since, until: wait.until }.draw(picture, model.input, area);
+        Countdown { id: &id, ..*wait }.draw(picture, model.input, area);
     }
 }
 
@@ -163,14 +158,10 @@ fn crash_line(model: &Model<'_>, instance: &Instance, crash: &Event, has_restart
     let own = model.derived.iter().filter(|(_, entry)| *entry.record.producer == *instance.producer);
     let last = own.filter(|(_, it)| it.record.timestamp <= crash.moment.time).max_by_key(|(_, it)| it.appended);
     let tag = last.map(|(source, entry)| model.tag(Some(&entry.record), Some(*source)));
-    let (icon, tone, verb) =
-        if has_restarted { (Icon::Restart, Tone::Dim, "Restarted") } else { (Icon::Bolt, Tone::Bad, "Crashed") };
-    if let Some(tag) = tag.as_ref().filter(|_| model.is_sheet && has_restarted) {
-        let crash = format!("Crashed after {tag}");
-        return Line(Icon::Bolt, Tone::Bad, vec![format!("{crash}, restarted"), crash, verb.to_owned()]);
-    }
-    let long = tag.map(|tag| format!("{verb} after {} {tag}", model.nouns.1));
-    Line(icon, tone, long.into_iter().chain([verb.to_owned()]).collect())
+    let end = if has_restarted { ", restarted" } else { "" };
+    let after = |tag: &String| [format!("{} {tag}{end}", model.nouns.1), format!("{tag}{end}"), tag.clone()];
+    let long = tag.iter().flat_map(after).map(|what| format!("Crashed after {what}"));
+    Line(Icon::Bolt, Tone::Bad, long.chain([if has_restarted { "Restarted" } else { "Crashed" }.to_owned()]).collect())
 }
 
 fn epoch(model: &Model<'_>, instance: &Instance) -> Option<Line> {
@@ -183,7 +174,7 @@ fn epoch(model: &Model<'_>, instance: &Instance) -> Option<Line> {
 
 /// Which inputs one of several instances reads.
 fn assignment(model: &Model<'_>, instance: &Instance) -> Option<Line> {
-    let consumer = model.consumer(instance).filter(|_| model.is_sheet && model.application.instances.len() > 1)?;
+    let consumer = model.consumer(instance).filter(|_| model.application.instances.len() > 1)?;
     let own = &consumer.positions;
     let names = units::list(own.iter().map(|at| format!("{}-{}", at.topic, at.partition)));
     let wordings = [names, units::count(own.len(), "partition")].map(|what| format!("Reads {what}"));
@@ -192,7 +183,7 @@ fn assignment(model: &Model<'_>, instance: &Instance) -> Option<Line> {
 }
 
 fn thawed(model: &Model<'_>, instance: &Instance) -> Option<Line> {
-    model.consumer(instance).filter(|it| model.is_sheet && it.process == ClientProcess::Running)?;
+    model.consumer(instance).filter(|it| it.process == ClientProcess::Running)?;
     let froze = model.run.past.iter().any(|event| {
         matches!(&event.kind, EventKind::Transaction(TransactionEvent::ClientFrozen { client: NodeId::Consumer { name } })
             if **name == *instance.name)

@@ -1,82 +1,151 @@
-//! Where the input, the application and the output go: left to right where there is room, and otherwise downward.
+//! The layout: downward from the input through a chain of applications to the lists of what came out.
 
-use picture::{Area, Size};
-use viewkit::logs::Log;
+use picture::Area;
+use viewkit::layout::{Extent, FittedSection, Priority, Row, Section, Span, Stack};
+use viewkit::{Find, gap};
 
+use super::application::Application;
+use super::effects::List;
+use super::lane::{self, Grid, Lane};
 use super::model::Model;
+use super::steps;
 
-/// The line above a topic's lanes.
-pub const HEADING: f32 = 22.0;
-/// The least room in which records flow left to right.
-pub const ACROSS_MIN: Size = Size::new(600.0, 130.0);
-const DOWNWARD_HEIGHT_MIN: f32 = 250.0;
-pub const WIDE: f32 = 860.0;
-/// The longest log that a figure continues on further lines.
-const WRAPPED_MAX: u64 = 32;
-/// About as many wrapped records fit the height of one lane.
-const RECORDS_PER_LANE: u64 = 8;
+/// The lines above a topic's lanes and below them, which hold its name and the committed offset.
+const LINE: f32 = 22.0;
+const CARD_MIN: f32 = 58.0;
+const GAP: Extent = Extent::new(gap::TIGHT, gap::LARGE);
+const ROWS_MAX: usize = 48;
 
-/// How many offsets of a log get a place if it wraps. `None` if it may only scroll.
-pub fn wrapped_length(model: &Model<'_>, log: &Log<'_>) -> Option<u64> {
-    let length = log.final_end.max(log.end).saturating_sub(log.start);
-    (model.input.subject.is_figure() && length <= WRAPPED_MAX).then_some(length)
+pub struct Layout<'a> {
+    /// One for each application of the chain, as far as they fit.
+    pub stages: Vec<Stage>,
+    pub lists: Vec<(List<'a>, Area)>,
+    /// The height at which nothing shrinks or folds.
+    pub height: f32,
 }
 
-/// The height that these logs can use, in lanes.
-fn depth(model: &Model<'_>, logs: &[Log<'_>]) -> usize {
-    let longest = logs.iter().filter_map(|log| wrapped_length(model, log)).fold(1, u64::max);
-    logs.len() * longest.div_ceil(RECORDS_PER_LANE) as usize
-}
-
-pub struct Layout {
-    pub is_across: bool,
-    /// The lanes of each side, without their heading.
-    pub input: Area,
-    pub output: Area,
-    pub application: Area,
-    /// The row below the input, for the committed offset.
+/// The places of one application.
+pub struct Stage {
+    pub input: Side,
+    /// The input is already drawn, as the output of the application before it.
+    pub is_chained: bool,
+    /// The row for the committed offset.
     pub flag: Area,
-    /// The row that says how offsets are committed. In a sheet, the application's steps.
-    pub caption: Area,
+    /// The room for the cards of the instances, and how many rows and columns of them it holds.
+    pub cards: Area,
+    pub grid: (usize, usize),
+    /// The application's steps, or else one line on how it commits.
+    pub steps: Area,
+    pub output: Side,
 }
 
-impl Layout {
-    pub fn new(size: Size, model: &Model<'_>) -> Layout {
-        let lanes = depth(model, &model.inputs).max(depth(model, &model.outputs));
-        if size.width >= WIDE || (size.width >= ACROSS_MIN.width && size.height < DOWNWARD_HEIGHT_MIN) {
-            Layout::across(size.area().inset(20.0, 4.0), lanes, model.application.instances.len())
+/// The input or the output of an application.
+pub struct Side {
+    pub heading: Area,
+    pub lanes: Vec<Lane>,
+    /// What its heading counts besides its own partitions and offsets, by noun.
+    pub others: Vec<(usize, &'static str)>,
+}
+
+/// How an application's cards and steps share its rows.
+#[derive(Clone, Copy)]
+struct Arrangement {
+    has_steps: bool,
+    /// The width of the steps if they stand beside the cards, and otherwise 0.
+    beside: f32,
+    columns: usize,
+}
+
+impl Arrangement {
+    fn new(width: f32, is_narrow: bool, has_steps: bool) -> Arrangement {
+        let (beside, card) = if has_steps { ((width * 0.58).min(400.0), 220.0) } else { (280.0, 136.0) };
+        let beside = if is_narrow { 0.0 } else { beside };
+        Arrangement { has_steps, beside, columns: (((width - beside) / card) as usize).max(1) }
+    }
+
+    /// The room for the steps below the cards.
+    fn foot(self) -> f32 {
+        if self.beside > 0.0 {
+            0.0
+        } else if self.has_steps {
+            steps::HEIGHT.preferred
         } else {
-            Layout::downward(size.area().inset(if size.is_narrow() { 10.0 } else { 20.0 }, 3.0), model)
+            LINE
         }
     }
 
-    fn across(all: Area, lanes: usize, instances: usize) -> Layout {
-        let gap = if all.height >= 260.0 { 22.0 } else { 8.0 };
-        let wanted = (lanes.max(instances) as f32 * 104.0).max(124.0) + HEADING + gap + 26.0;
-        let all = Area { y: all.y + (all.height - wanted).max(0.0) * 0.42, height: all.height.min(wanted), ..all };
-        let (row, rest) = all.split_bottom(26.0, gap);
-        let (width, arrow) = ((all.width * 0.23).clamp(170.0, 250.0), if all.width >= 800.0 { 28.0 } else { 18.0 });
-        let (input, rest) = rest.split_left((all.width - width - 2.0 * arrow) * 0.44, arrow);
-        let (application, output) = rest.split_left(width, arrow);
-        let [input, output] = [input, output].map(|side| side.split_top(HEADING, 0.0).1);
-        let (flag, caption) = row.split_left(input.width, arrow + width / 2.0 + 12.0);
-        Layout { is_across: true, input, output, application, flag, caption }
+    fn section(self, model: &Model<'_>) -> Section {
+        let count = model.application.instances.len();
+        let extra_lines = [count > 1, model.input.subject.shows("epochs"), !model.colors_keys];
+        let preferred = if extra_lines.into_iter().filter(|it| *it).count() > 1 { 106.0 } else { 90.0 };
+        let size = Extent::new(if self.has_steps { steps::HEIGHT.min } else { CARD_MIN }, preferred);
+        let rows = (0..count.div_ceil(self.columns)).map(|row| Row { size, priority: lane::priority(row) });
+        Section { heading: LINE, priority: Priority::Normal, rows: rows.collect(), foot: Extent::fixed(self.foot()) }
     }
+}
 
-    fn downward(all: Area, model: &Model<'_>) -> Layout {
-        let gap = ((all.height - 300.0) / 12.0).clamp(2.0, 10.0);
+impl<'a> Layout<'a> {
+    pub fn new(chain: &'a [Model<'a>], all: &[Application]) -> Layout<'a> {
+        let (size, subject) = (chain[0].input.size, chain[0].input.subject);
         // The arrow of the commit runs up the right margin.
-        let all = Area { width: all.width - 10.0, ..all };
-        let most = if model.input.subject.is_figure() { usize::MAX } else { 3 };
-        let (ins, outs) =
-            (depth(model, &model.inputs).clamp(1, most) as f32, depth(model, &model.outputs).min(most) as f32);
-        let card = if all.height >= 330.0 { 86.0 } else { 62.0 };
-        let room = (all.height - card - 2.0 * HEADING - 44.0 - 4.0 * gap).min((ins + outs) * 100.0);
-        let height = room * (ins / (ins + outs)).clamp(0.38, 0.62);
-        let (input, rest) = all.split_top(HEADING, 0.0).1.split_top(height, gap);
-        let (flag, rest) = rest.split_top(22.0, gap);
-        let (application, rest) = rest.split_top(card, gap + HEADING);
-        let (output, rest) = rest.split_top(room - height, gap);
-        Layout { is_across: false, input, output, application, flag, caption: rest.split_top(22.0, 0.0).0 }
+        let room = size.area().inset(if size.is_narrow() { 10.0 } else { 20.0 }, 2.0).split_right(10.0, 0.0).1;
+        let [full, compact] = [true, false].map(|has_steps| Arrangement::new(room.width, size.is_narrow(), has_steps));
+        let topic_min = LINE + lane::HEIGHT_MIN + 2.0 * GAP.min;
+        let stage_min = LINE + CARD_MIN + compact.foot() + 2.0 * GAP.min + topic_min;
+        let shown = &chain[..(((room.height - topic_min) / stage_min) as usize).clamp(1, chain.len())];
+        let mut grids = vec![Grid::new(&chain[0], &chain[0].inputs, room.width)];
+        grids.extend(shown.iter().map(|model| Grid::new(model, &model.outputs, room.width)));
+        let lists = List::all(&shown[shown.len() - 1], all);
+
+        let stack = |arrangement: Arrangement| {
+            let topic = |grid: &Grid<'_>| Section { heading: LINE, rows: grid.rows(), ..Section::default() };
+            let mut sections = vec![topic(&grids[0])];
+            sections
+                .extend(shown.iter().zip(&grids[1..]).flat_map(|(it, grid)| [arrangement.section(it), topic(grid)]));
+            sections.push(Section { rows: lists.iter().map(List::row).collect(), ..Section::default() });
+            Stack { sections, gap: GAP, note: 0.0, rows_max: ROWS_MAX }
+        };
+        // The steps fold before anything else has to be small. The code, where it is shown, says the same.
+        let has_steps = stack(full).extent().at(0.4) <= room.height && !subject.names_layer(crate::code::LAYER);
+        let arrangement = if has_steps { full } else { compact };
+        let fitted = stack(arrangement).fit(room.height.max(topic_min + stage_min));
+        let stretch = ((room.height - gap::LARGE) / fitted.length).clamp(1.0, 1.2);
+        let area = |span: Span| Span { start: span.start * stretch, length: span.length * stretch }.row_of(room);
+        let rows = |section: &FittedSection| Vec::from_iter(section.rows.iter().map(|(row, span)| (*row, area(*span))));
+
+        let side = |nth: usize| {
+            let section = &fitted.sections[2 * nth];
+            Side { heading: area(section.heading), lanes: grids[nth].lanes(&rows(section)), others: Vec::new() }
+        };
+        let stage = |nth: usize| {
+            let section = &fitted.sections[2 * nth + 1];
+            let (flag, body) = area(section.whole).split_top(LINE - 2.0, 2.0 + 3.0 * fitted.growth);
+            let (steps, cards) = match size.is_narrow() {
+                true => body.split_bottom(arrangement.foot() - 2.0, 2.0),
+                false => body.split_right(arrangement.beside, 0.0),
+            };
+            let height = if has_steps { steps.height.min(steps::HEIGHT.preferred) } else { LINE - 2.0 };
+            let steps = Area::around(steps.center().offset(7.0, 0.0), steps.width - 14.0, height);
+            let (count, rows) = (chain[nth].application.instances.len(), section.rows.len());
+            // The button for further instances takes the place of a column.
+            let columns = (arrangement.columns - usize::from(count > rows * arrangement.columns)).max(1);
+            let output = Side { others: vec![(count.saturating_sub(rows * columns), "consumer")], ..side(nth + 1) };
+            Stage { input: side(nth), is_chained: nth > 0, flag, cards, grid: (rows, columns), steps, output }
+        };
+        let mut stages = Vec::from_iter((0..shown.len()).map(stage));
+        let placed = fitted.sections.get(2 * shown.len() + 1).map(rows).unwrap_or_default();
+        let placed = Vec::from_iter(placed.into_iter().map(|(row, area)| (lists[row], area)));
+        if subject.options.shows_everything {
+            let others = [(lists.len() - placed.len(), "consumer"), (other_topics(shown), "topic")];
+            stages[shown.len() - 1].output.others.extend(others);
+        }
+        Layout { stages, lists: placed, height: fitted.length + gap::SMALL }
     }
+}
+
+/// How many topics have records, and are neither read nor written by these applications.
+fn other_topics(chain: &[Model<'_>]) -> usize {
+    let logs = chain.iter().flat_map(|model| model.inputs.iter().chain(&model.outputs));
+    let others = chain[0].run.snapshot.user_topics().filter(|topic| logs.clone().all(|log| *log.topic != *topic.name));
+    others.filter(|topic| topic.partitions.iter().any(|it| it.log_end_offset > 0)).count()
 }

@@ -2,11 +2,14 @@
 
 use engine::event::{Record, TopicPartition};
 use engine::snapshot::{ConsumerSnapshot, Fate, LogRecord};
-use engine::{EventKind, pipeline};
+use engine::transaction::TransactionEvent::{ClientCrashed, ClientFrozen};
+use engine::{Event, EventKind, pipeline};
 use viewkit::logs::{Log, Topic, has_own_value};
 use viewkit::{Input, Run};
 
 use super::application::{Application, Instance};
+
+const CHAIN_MAX: usize = 4;
 
 /// An input record: the index of its log in [`Model::inputs`], and its offset.
 pub type Source = (usize, u64);
@@ -35,8 +38,6 @@ pub struct Model<'a> {
     pub derived: Vec<(Source, &'a LogRecord)>,
     /// What to call an input record and an output record.
     pub nouns: (&'a str, &'a str),
-    /// Whether it is part of a [`super::sheet`].
-    pub is_sheet: bool,
     /// Whether records have the colors of their keys, because none will be repeated.
     pub colors_keys: bool,
 }
@@ -53,13 +54,29 @@ fn noun(topic: &str) -> Option<&str> {
 }
 
 impl<'a> Model<'a> {
-    pub fn new(input: &'a Input<'a>, application: &'a Application) -> Model<'a> {
+    /// An application, followed by those that are drawn with it because each reads the output of the one before.
+    pub fn chain(input: &'a Input<'a>, first: &'a Application, all: &'a [Application]) -> Vec<Model<'a>> {
+        let (mut chain, mut output) = (vec![Model::new(input, first)], &first.output);
+        while input.subject.options.shows_everything
+            && chain.len() < CHAIN_MAX
+            && chain.iter().all(|model| !model.application.inputs.contains(output))
+            && let Some(next) = all.iter().find(|it| it.inputs == [&**output])
+        {
+            chain.push(Model::new(input, next));
+            output = &next.output;
+        }
+        chain
+    }
+
+    fn new(input: &'a Input<'a>, application: &'a Application) -> Model<'a> {
         let run = input.run();
         let logs = |name: &'a String| {
             let topic = Topic::new(run, name);
             (0..topic.lane_count().max(1) as u32).map(move |number| topic.log(number))
         };
         let only_input = application.inputs.first().filter(|_| application.inputs.len() == 1);
+        let is_fault =
+            |it: &Event| matches!(it.kind, EventKind::Transaction(ClientCrashed { .. } | ClientFrozen { .. }));
         let mut model = Model {
             input,
             run,
@@ -68,8 +85,7 @@ impl<'a> Model<'a> {
             progress: Vec::new(),
             outputs: logs(&application.output).collect(),
             derived: Vec::new(),
-            is_sheet: false,
-            colors_keys: false,
+            colors_keys: !input.subject.may_adjust("commands") && !run.events().any(is_fault),
             nouns: (
                 only_input.and_then(|topic| noun(topic)).unwrap_or("input"),
                 noun(&application.output).unwrap_or("output"),
@@ -153,10 +169,10 @@ impl<'a> Model<'a> {
         self.run.snapshot.consumers.iter().rfind(|consumer| *consumer.name == *instance.name)
     }
 
-    /// The key and the value of a record, if a figure's author has given it a value.
+    /// The key and the value of a record, if values tell records apart. Those of a workload do not.
     pub fn contents(&self, record: &Record) -> Option<String> {
         let value = record.value.as_deref()?;
-        (self.input.subject.is_figure() && has_own_value(record))
+        (self.run.scenario.producers.iter().all(|it| it.workload.is_none()) && has_own_value(record))
             .then(|| record.key_text.as_deref().map_or_else(|| value.to_owned(), |key| format!("{key}: {value}")))
     }
 

@@ -1,32 +1,27 @@
 //! The steps of an application's loop, with a frame around those that a transaction makes atomic.
 
-use picture::{Area, Face, Item, Part, Picture, Shade, Tone, font, text};
-use viewkit::font_size;
+use picture::{Area, Item, Part, Picture, Point, Shade, Tone};
+use viewkit::Font;
+use viewkit::layout::Extent;
+use viewkit::shapes::Pill;
 
 use super::model::{Model, fate};
 
-const LINE: f32 = 22.0;
-pub const HEIGHT: f32 = 4.0 * LINE + 2.0;
+pub const HEIGHT: Extent = Extent::new(68.0, 90.0);
 
-fn line(area: Area, index: usize) -> Area {
-    Area { y: area.y + LINE * index as f32, height: LINE, ..area }
-}
-
-fn commits_first(model: &Model<'_>) -> bool {
-    model.application.commits_first && !model.application.is_transactional
-}
-
-/// The line of the step that commits the offset.
-pub fn commit_line(model: &Model<'_>, area: Area) -> Area {
-    line(area, if commits_first(model) { 2 } else { 3 })
-}
-
-pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
-    let application = model.application;
-    let (title, tone) = match application.is_transactional {
-        true => ("One transaction: both or neither", Tone::Good),
-        false => ("Two separate writes", Tone::Accent),
-    };
+/// Draws the steps, or in a lower area only how the offset is committed. Returns where the arrow of the commit starts.
+pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area, tone: Tone) -> Point {
+    let (application, outputs) = (model.application, units::plural(2_u32, model.nouns.1));
+    let item = Item::new("commit-caption").named("commit", tone);
+    if area.height < HEIGHT.min {
+        let wordings = match application.is_transactional {
+            true => [&format!("One COMMIT for offset and {outputs}"), "Committed together"].map(str::to_owned),
+            false => [&format!("Committed separately from {outputs}"), "Committed separately"].map(str::to_owned),
+        };
+        picture.add(item.with_all(Pill::near(area.right(), area, &wordings).tinted(tone)).label(&wordings[0]));
+        return area.at(1.0, 0.5);
+    }
+    let title = if application.is_transactional { "One transaction: both or neither" } else { "Two separate writes" };
     let has_transactions = model.inputs.iter().flat_map(|log| log.records).any(|entry| fate(entry).is_some());
     let level = match model.consumer(&application.instances[0]).filter(|_| has_transactions) {
         Some(consumer) if consumer.is_read_committed => " (read_committed)",
@@ -38,18 +33,20 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
         ("Transform and produce", format!("to {}", application.output)),
         ("Commit the offset", "to __consumer_offsets".to_owned()),
     ];
-    if commits_first(model) {
+    let commits_first = application.commits_first && !application.is_transactional;
+    if commits_first {
         steps.swap(1, 2);
     }
-    let start = |index: usize| line(area, index).at(0.0, 0.5).offset(10.0, 1.0);
-    let frame = Area { y: area.y + LINE, height: HEIGHT - LINE, ..area };
-    let mut item = Item::new("commit-caption")
+    let line = |index: usize| area.row(index, 4, 0.0);
+    let start = |index: usize| line(index).at(0.0, 0.5).offset(10.0, 0.0);
+    let frame = line(1).union(line(3));
+    let mut item = item
         .with(Part::rect(frame, 10.0).fill(tone.shade(Shade::Wash)).stroke(tone, 1.25))
-        .with(text(start(1), title).size(font_size::BODY).bold().tone(tone));
+        .with(Font::BODY_BOLD.text(start(1), title).tone(tone));
     for ((verb, place), (number, index)) in steps.into_iter().zip([(1, 0), (2, 2), (3, 3)]) {
         let wordings = [format!("{number}. {verb} {place}"), format!("{number}. {verb}")];
-        let words = font::first_that_fits(&wordings, font_size::BODY, Face::Sans, area.width - 14.0);
-        item = item.with(text(start(index), words));
+        item = item.with(Font::BODY.fit(start(index), &wordings, area.width - 14.0));
     }
-    picture.add(item.named("commit", tone).label(title));
+    picture.add(item.label(title));
+    line(if commits_first { 2 } else { 3 }).at(1.0, 0.5)
 }

@@ -12,12 +12,7 @@ use super::beats::RUNNING_OUT;
 use super::instances::producer;
 use super::model::Model;
 
-pub struct Wait {
-    pub id: &'static str,
-    pub what: &'static [&'static str],
-    pub since: Time,
-    pub until: Time,
-}
+type Wait = viewkit::Countdown<'static>;
 
 /// The one that ends first comes first.
 pub fn of(model: &Model<'_>, instance: &Instance) -> Vec<Wait> {

@@ -2,6 +2,10 @@
 
 use super::Said;
 
-pub fn judge(_said: &Said<'_>) -> Option<bool> {
-    None
+pub fn judge(said: &Said<'_>) -> Option<bool> {
+    let state = said.state;
+    (said.id() == "offline").then(|| {
+        said.partition("partition")
+            .is_none_or(|it| state.is_offline(it) || it.leader.is_some_and(|id| state.is_not_leading(id)))
+    })
 }

@@ -1,0 +1,156 @@
+//! The geometry of logs: the lines that each asks for, and the place of each offset.
+
+use std::ops::Range;
+
+use audit::Harm;
+use engine::sorting::Order;
+use picture::Area;
+use viewkit::layout::{Extent, Priority, Row};
+use viewkit::logs::Log;
+use viewkit::{Find, Font};
+
+use super::model::Model;
+
+pub const HEIGHT_MIN: f32 = 30.0;
+/// The room between the lines of a wrapped log.
+const LINE_GAP: f32 = 8.0;
+/// The longest log that continues on further lines. A longer one scrolls.
+const WRAPPED_MAX: u64 = 32;
+
+/// How the inputs or the outputs of an application divide their width.
+pub struct Grid<'a> {
+    model: &'a Model<'a>,
+    logs: &'a [Log<'a>],
+    /// The width of the lanes' names.
+    gutter: f32,
+    columns: u64,
+    /// The lines that the logs ask for, each with the place of its log.
+    lines: Vec<(usize, Priority)>,
+}
+
+pub struct Lane {
+    /// Its place among the model's inputs or outputs.
+    pub index: usize,
+    pub area: Area,
+    /// The row of its records, or the first of them if it wraps.
+    pub cells: Area,
+    /// The line below them, if there is room for one.
+    pub notes: Option<Area>,
+    pub pitch: f32,
+    /// The offsets that have a place.
+    pub offsets: Range<u64>,
+    /// The places in one line.
+    columns: u64,
+}
+
+/// Every section keeps its most important row, and then the sections take turns.
+pub fn priority(rank: usize) -> Priority {
+    if rank == 0 { Priority::Touched { rank: 0 } } else { Priority::Preferred { rank: rank.min(255) as u8 } }
+}
+
+/// What a lane is called. The only one needs no name.
+pub fn name(logs: &[Log<'_>], log: &Log<'_>) -> String {
+    match logs {
+        [first, .., last] if first.topic != last.topic => log.name.clone(),
+        [_, _, ..] => viewkit::names::short_partition(log.number),
+        _ => String::new(),
+    }
+}
+
+/// The width that a record needs. Outputs repeat the keys and values of the inputs.
+fn pitch(model: &Model<'_>, room: f32) -> f32 {
+    let logs = model.inputs.iter().filter_map(|log| model.run.last.partition(log.topic, log.number));
+    let records = logs.flat_map(|log| &log.records).take(64).map(|entry| &*entry.record);
+    let tags = records.filter_map(|it| model.contents(it).or_else(|| it.key_text.as_deref().map(str::to_owned)));
+    let title = Font::SMALL.widest([model.nouns.0, model.nouns.1, if room >= 390.0 { "offset 0" } else { "" }]);
+    (Font::SMALL_BOLD.widest(tags) + 12.0).max(title + 8.0).min(room).max(43.0)
+}
+
+impl<'a> Grid<'a> {
+    pub fn new(model: &'a Model<'a>, logs: &'a [Log<'a>], width: f32) -> Grid<'a> {
+        let gutter = Font::SMALL.widest(logs.iter().map(|log| name(logs, log))).min(width * 0.4) + 3.0;
+        let room = width - gutter - 10.0;
+        let columns = ((room / pitch(model, room)) as u64).max(1);
+        // The focus comes first, then partitions with duplicates, then those that get records.
+        let (subject, duplicates) = (model.input.subject, model.run.audit.findings(Harm::Duplicated));
+        let mut ranked = Vec::from_iter(logs.iter().enumerate());
+        ranked.order_by_key(|(_, log)| {
+            let is_harmed = duplicates.iter().any(|finding| log.is(&finding.partition));
+            (subject.focus.as_ref() != Some(&log.name), !is_harmed, log.final_end == 0)
+        });
+        let mut lines = Vec::new();
+        for (rank, (index, log)) in ranked.into_iter().enumerate() {
+            lines.push((index, if rank > 0 && log.final_end == 0 { Priority::Idle } else { priority(rank) }));
+            let length = log.final_end.saturating_sub(log.start);
+            if subject.options.leaves_trails && length <= WRAPPED_MAX {
+                lines.extend((1..length.div_ceil(columns)).map(|_| (index, Priority::Normal)));
+            }
+        }
+        lines.order_by_key(|(index, _)| *index);
+        Grid { model, logs, gutter, columns, lines }
+    }
+
+    pub fn rows(&self) -> Vec<Row> {
+        let usual = if self.lines.len() == 1 { 76.0 } else { 52.0 };
+        let size = |priority| Extent::new(HEIGHT_MIN, if priority == Priority::Idle { 0.0 } else { usual });
+        self.lines.iter().map(|&(_, priority)| Row { size: size(priority), priority }).collect()
+    }
+
+    /// The lanes that are made of those [rows](Grid::rows) that have a place.
+    pub fn lanes(&self, rows: &[(usize, Area)]) -> Vec<Lane> {
+        let logs = rows.chunk_by(|one, other| self.lines[one.0].0 == self.lines[other.0].0);
+        logs.map(|own| self.lane(self.lines[own[0].0].0, own[0].1.union(own[own.len() - 1].1), own.len())).collect()
+    }
+
+    fn lane(&self, index: usize, area: Area, lines: usize) -> Lane {
+        let has_notes = lines == 1 && area.height >= 62.0;
+        let inner = area.inset(5.0, if has_notes { (area.height - 48.0) / 4.0 } else { 4.0 });
+        let first_line = inner.split_left(self.gutter, 0.0).1.row(0, lines, LINE_GAP);
+        let cells = first_line.split_bottom(if has_notes { 13.0 } else { 0.0 }, 0.0).1;
+        let notes = has_notes.then(|| Area { y: cells.bottom() + 3.0, height: 15.0, ..cells });
+        let (log, count, columns) = (&self.logs[index], self.columns * lines as u64, self.columns);
+        let mut first = log.end.saturating_sub(count);
+        if std::ptr::eq(self.logs, &self.model.inputs[..]) {
+            // An input keeps what is not committed in sight, unless that would hide what was processed last.
+            let progress = self.model.progress[index];
+            let pending = progress.pending.min(progress.written).saturating_sub(1);
+            first = first.min(pending.max(progress.written.saturating_sub(count)));
+        }
+        let first = first.max(log.start);
+        Lane { index, area, cells, notes, pitch: cells.width / columns as f32, offsets: first..first + count, columns }
+    }
+}
+
+impl Lane {
+    pub fn wraps(&self) -> bool {
+        self.offsets.end - self.offsets.start > self.columns
+    }
+
+    pub fn lines(&self) -> impl Iterator<Item = Lane> {
+        self.offsets.clone().step_by(self.columns as usize).map(|first| self.line(first))
+    }
+
+    /// The line with an offset, or the nearest one, as a lane of its own.
+    pub fn line(&self, offset: u64) -> Lane {
+        let number = offset.min(self.offsets.end - 1).saturating_sub(self.offsets.start) / self.columns;
+        let first = self.offsets.start + number * self.columns;
+        let cells = Area { y: self.cells.y + number as f32 * (self.cells.height + LINE_GAP), ..self.cells };
+        Lane { cells, offsets: first..first + self.columns, ..*self }
+    }
+
+    /// The left edge of an offset's place, or the nearer end of the lane.
+    pub fn x(&self, offset: u64) -> f32 {
+        let Range { start, end } = self.line(offset).offsets;
+        self.cells.x + (offset.clamp(start, end) - start) as f32 * self.pitch
+    }
+
+    /// That edge, if it is in sight.
+    pub fn edge(&self, offset: u64) -> Option<f32> {
+        (self.offsets.start..=self.offsets.end).contains(&offset).then(|| self.x(offset))
+    }
+
+    pub fn cell(&self, offset: u64) -> Area {
+        Area { x: self.x(offset.min(self.offsets.end - 1)), width: self.pitch, ..self.line(offset).cells }
+            .inset(3.5, 0.0)
+    }
+}
