@@ -20,4 +20,6 @@ pub(crate) fn for_figure(options: &mut Options) {
     options.fits_content = true;
     options.shows_everything = true;
     options.leaves_trails = true;
+    options.summarizes_requests = true;
+    options.separates_roles = true;
 }

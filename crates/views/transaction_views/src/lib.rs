@@ -5,6 +5,7 @@ mod badge;
 mod call;
 mod code;
 mod deadline;
+mod halt;
 mod noun;
 mod owner;
 pub mod pipeline;

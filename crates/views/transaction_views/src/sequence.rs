@@ -4,9 +4,8 @@
 //! protocol. Any other focus shows records and transactions, and a transactional producer as the focus leaves out
 //! everyone who has no part in its transactions.
 //!
-//! A figure is drawn as in a textbook: level arrows in the order of sending, with their contents, and a lifeline for
-//! each coordinator and the transaction log. Its `Digest` leaves out what only sets the scene, unless it names the
-//! layer `setup`.
+//! Arrows are level and in the order of sending. Where room is short they move closer and lose their contents, before
+//! the earliest are only counted.
 //!
 //! Layers: `times` (of the rows), `waits` (the bars from a request to its response) and `sequence-numbers`.
 //! `followers` (their fetches, the high watermark and the ISR) is drawn only where it is named, or with "Details".
@@ -25,6 +24,7 @@
 mod arrows;
 mod batches;
 mod beats;
+mod caption;
 mod card;
 mod contents;
 mod controls;
@@ -45,17 +45,17 @@ mod scope;
 mod summary;
 mod timeouts;
 
-use engine::{Event, Time};
+use engine::Event;
 use moves::actions;
 use moves::actions::Verb;
-use picture::{Picture, marks};
-use viewkit::{Definition, Input, Offers, header, logs, verb_entry};
+use picture::{Picture, Size, marks};
+use viewkit::{Definition, Find, Input, Offers, header, logs, verb_entry};
 
 use card::Card;
 use digest::Digest;
 use excerpt::Excerpt;
-use frame::Frame;
-use interests::Interests;
+use frame::{Density, Frame};
+
 use participants::Participants;
 use placement::Placement;
 use scope::Scope;
@@ -64,7 +64,11 @@ pub const LAYERS: &[&str] = &["times", "waits", "sequence-numbers", "followers",
 pub const LESSON_LAYERS: &[&str] = &[crate::code::LAYER, "heartbeats"];
 
 pub const DEFINITION: Definition =
-    Definition { keeps: scope::keeps, beats: beats::of, has_clock: false, draw, measure: None };
+    Definition { keeps: scope::keeps, beats: beats::of, has_clock: false, draw, measure: Some(measure) };
+
+/// A diagram that would be higher than this scrolls instead, at the second height.
+const HEIGHT_MAX: f32 = 1_880.0;
+const SCROLLING_HEIGHT: f32 = 460.0;
 
 /// Everything that the parts of the picture are drawn from.
 struct Diagram<'a> {
@@ -73,65 +77,67 @@ struct Diagram<'a> {
     participants: Participants,
     excerpt: Excerpt<'a>,
     placement: Placement,
+    /// The height at which all rows are seen, if they fit.
+    height: Option<f32>,
     card: Option<Card<'a>>,
 }
 
 fn draw(input: &Input<'_>) -> Picture {
     let scope = Scope::new(input.run().scenario, input.run().last, input.subject);
     let switches = controls::switches(input, &scope);
-    header::above(input, switches, LAYERS, &|input| {
-        crate::code::beside(input, &|input| (body(input, &scope), outcome::of(input, &scope)))
-    })
+    let body = |input: &Input<'_>| (body(input, &scope), outcome::of(input, &scope));
+    let mut picture = header::above(input, switches, LAYERS, &|input| crate::code::beside(input, &body));
+    summary::facts(&mut picture, input, &scope);
+    picture
 }
 
-/// The past and the future that are drawn, and in a figure the digest that has chosen them.
-fn events<'a>(input: &Input<'a>, scope: &Scope) -> (Vec<&'a Event>, Vec<&'a Event>, Option<Digest>) {
-    let (run, from) = (input.run(), Time(scope::start(input.subject, input.now)));
-    let (mut past, mut future) = scope.nearby(input);
-    if !input.subject.is_figure() {
-        return (past, future, None);
+fn measure(input: &Input<'_>) -> f32 {
+    let scope = Scope::new(input.run().scenario, input.run().last, input.subject);
+    let whole_run =
+        Input { size: Size::new(input.size.width, HEIGHT_MAX), now: input.window.1, shows_future: true, ..*input };
+    let body = input.subject.options.leaves_trails.then(|| Diagram::new(&whole_run, &scope, None).height);
+    header::measure(input, body.flatten().unwrap_or(SCROLLING_HEIGHT), true).max(viewkit::SIZE_MIN.height)
+}
+
+impl<'a> Diagram<'a> {
+    fn new(input: &'a Input<'a>, scope: &Scope, card: Option<Card<'a>>) -> Diagram<'a> {
+        let (run, options) = (input.run(), &input.subject.options);
+        let mut events = scope.nearby(input);
+        let interests = interests::Interests::new(run.scenario, run.last, input.subject, input.now);
+        let digest = Digest::new(&events, run.archive, interests);
+        let is_in_time = |it: &Event| (digest.interests.from..=input.window.1).contains(&it.moment.time);
+        events.retain(|event| digest.shows(event) && (!options.summarizes_requests || is_in_time(event)));
+
+        let mut frame = Frame::new(input.size, card.is_some());
+        let mut participants = Participants::new(&events, digest, scope, run.last, input.subject);
+        participants.keep(frame.lanes_max(options.shows_everything));
+        participants.follow_pipeline(run.last);
+        participants.add_transaction_log(frame.rows.width - frame.gutter, run.last);
+        frame.lanes = participants.lanes.len();
+        frame.configs = if options.summarizes_requests { participants.configs(run) } else { Vec::new() };
+        let events_max = frame.rows.height / if options.leaves_trails { 2.0 } else { 4.0 };
+        let excerpt = Excerpt::new(input, &participants, &events, events_max as usize);
+
+        // A diagram that is expected to scroll keeps its words, unless it is very low.
+        let may_be_bare = options.leaves_trails || frame.rows.height < 300.0;
+        let mut densities = [Density::Roomy, Density::Tight].into_iter().chain(may_be_bare.then_some(Density::Bare));
+        let height = densities.find_map(|density| {
+            frame.set_density(density);
+            placement::height(&frame, &excerpt)
+        });
+        let placement = Placement::around_playhead(input, &frame, &excerpt, height.is_some() || options.leaves_trails);
+        Diagram { input, frame, participants, excerpt, placement, height, card }
     }
-    let interests = Interests::new(run.scenario, run.last, input.subject, from);
-    let digest = Digest::new(&[&past[..], &future].concat(), run.archive, interests);
-    for events in [&mut past, &mut future] {
-        events.retain(|event| (from..=input.window.1).contains(&event.moment.time) && digest.shows(event));
-    }
-    (past, future, Some(digest))
 }
 
 fn body(input: &Input<'_>, scope: &Scope) -> Picture {
-    let run = input.run();
-    let card = Card::selected(input);
-    let mut frame = Frame::new(input.size, card.is_some(), input.subject.is_figure());
-    let (past, future, digest) = events(input, scope);
-    let mut participants = Participants::new(&[&past[..], &future].concat(), digest, scope, run.last, input.subject);
-    if participants.lanes.is_empty() {
-        let detail = "Requests appear here as arrows as soon as a producer or consumer talks to a broker.";
-        let topic = run.snapshot.topics.iter().find(|topic| !topic.is_internal);
-        let offers = Offers::of(input, |state| Vec::from_iter(topic.map(|it| actions::add_producer(state, &it.name))));
-        let offer = offers.action(Verb::AddProducer).map(|action| verb_entry(Verb::AddProducer, action));
-        let mut picture = if topic.is_some() {
-            marks::notice(input.size, "No requests yet", detail, offer)
-        } else {
-            logs::no_topic(input)
-        };
-        summary::facts(&mut picture, input, scope);
-        return picture;
+    let diagram = Diagram::new(input, scope, Card::selected(input));
+    if diagram.participants.lanes.is_empty() {
+        return no_requests(input);
     }
-    participants.keep(frame.lanes_max());
-    participants.follow_pipeline(run.last);
-    participants.add_transaction_log(frame.rows.width - frame.gutter, run.last);
-    let configs = participants.configs(run);
-    frame.reserve_lines(configs.len());
-    let excerpt = Excerpt::new(input, &participants, (&past, &future), frame.rows_max());
-    let placement = Placement::around_playhead(input, &frame, &excerpt, participants.lanes.len());
-    frame.end_at(placement.bottom);
-    let diagram = Diagram { input, frame, participants, excerpt, placement, card };
-
-    let mut picture = Picture::new(input.size);
+    let mut picture = Picture { summary: summary::summary(&diagram, scope), ..Picture::new(input.size) };
     if diagram.frame.shows_rows {
         lanes::draw(&mut picture, &diagram);
-        lanes::configs(&mut picture, &diagram, &configs);
         arrows::draw(&mut picture, &diagram);
         rows::draw(&mut picture, &diagram);
         lanes::playhead(&mut picture, &diagram);
@@ -140,7 +146,13 @@ fn body(input: &Input<'_>, scope: &Scope) -> Picture {
     if let Some((card, area)) = diagram.card.as_ref().zip(diagram.frame.card) {
         card.draw(&mut picture, input, area);
     }
-    summary::facts(&mut picture, input, scope);
-    picture.summary = summary::summary(input, scope, &past);
     picture
+}
+
+fn no_requests(input: &Input<'_>) -> Picture {
+    let Some(topic) = input.run().snapshot.user_topics().next() else { return logs::no_topic(input) };
+    let detail = "Requests appear here as arrows as soon as a producer or consumer talks to a broker.";
+    let offers = Offers::of(input, |state| vec![actions::add_producer(state, &topic.name)]);
+    let offer = offers.action(Verb::AddProducer).map(|action| verb_entry(Verb::AddProducer, action));
+    marks::notice(input.size, "No requests yet", detail, offer)
 }

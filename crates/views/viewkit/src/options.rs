@@ -42,6 +42,11 @@ pub struct Options {
     pub shows_everything: bool,
     /// What has happened stays drawn, for example as an arrow, so that the picture can be understood without motion.
     pub leaves_trails: bool,
+    /// Requests are summarized: routine ones are left out, repeated ones share an arrow, and the others get the configs
+    /// and the waiting fetches that explain them.
+    pub summarizes_requests: bool,
+    /// A broker gets a lifeline for each of its roles, such as group coordinator, instead of one for its process.
+    pub separates_roles: bool,
     /// Selecting a thing opens its card, so everything that has actions can be selected, links too.
     pub opens_cards: bool,
     /// The picture turns to whatever the user has touched last, and old warnings give way to new events.

@@ -156,7 +156,7 @@ fn only_acks_all_waits_for_the_followers() {
 #[test]
 fn an_export_has_no_controls_and_acks_zero_is_only_sent() {
     let picture = export("sequence / producer p acks=0 vs 1 vs all / p send orders a");
-    assert_eq!(picture.facts["outcome.headline"], "1 record sent");
+    assert_eq!(crate::support::claim(&picture, &["acknowledged", "unconfirmed"]), "sends-completed 0 1");
     assert!(picture.items.iter().all(|item| !item.id.contains("bolt:") && !item.id.contains("grip:")));
 }
 

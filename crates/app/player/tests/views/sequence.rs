@@ -8,7 +8,7 @@ use player::{FORMATS, Player};
 use views::{SIZE_MIN, Subject, View};
 
 use crate::pipeline::{Figure, example};
-use crate::support::{LAPTOP, at_step, frames, player_at, scenario};
+use crate::support::{LAPTOP, at_step, claim, frames, player_at, scenario};
 
 fn commit_at(millis: u64) -> Player {
     let mut player = player_at(&scenario("crash-anywhere"), View::Sequence, millis);
@@ -98,7 +98,10 @@ fn dragging_the_playhead_moves_time_and_leaves_the_rows_in_place() {
     drag.move_to(&mut player, labelled(&before, "COMMIT at 41").position().y + 1.0);
     let after = resting(&mut player);
     assert!(labelled(&after, "COMMIT at 41").position().y < labelled(&after, "Playhead").position().y);
-    assert_eq!(labelled(&after, "driver-512 at 118").position(), labelled(&before, "driver-512 at 118").position());
+    assert_eq!(
+        labelled(&after, "driver-512 at offset 118").position(),
+        labelled(&before, "driver-512 at offset 118").position()
+    );
     assert_eq!(after.facts["requests.WriteTxnMarkers"], "2");
 }
 
@@ -162,10 +165,10 @@ fn a_dropped_response_duplicates_a_record_unless_the_producer_is_idempotent() {
     figure.press("Drop");
     labelled(&figure.wait(0), "Next ack will be lost");
     let picture = figure.wait(1_000);
-    assert_eq!(picture.facts["outcome.headline"], "1 record was duplicated");
+    assert_eq!(claim(&picture, &["records"]), "duplicated 1");
     assert!(crate::group::words(&picture).iter().any(|word| word == "2×"));
     figure.press("Idempotence");
-    labelled(&figure.wait(0), "recognized 1 retry");
+    assert_eq!(claim(&figure.wait(0), &["ignored"]), "sends-completed 1");
 }
 
 #[test]
@@ -198,4 +201,18 @@ fn a_retry_is_drawn_above_the_metadata_that_it_did_not_wait_for() {
     let picture = Still::new(text, None, None).expect("a valid figure").picture(640.0, None);
     let y = |words| labelled(&picture, words).position().y;
     assert!(y("Produce request from p to Broker 2") < y("Metadata response"));
+}
+
+#[test]
+fn a_low_diagram_folds_its_detail_before_it_counts_requests() {
+    let still = Still::new("sequence\np begin; send orders a; send payments b; commit", None, None).unwrap();
+    let [whole, tight, low] = [None, Some(460.0), Some(280.0)].map(|height| {
+        let picture = still.picture(900.0, height);
+        assert_eq!(check::flaws(&picture, &[]), [], "at {height:?}");
+        let names = picture.items.iter().flat_map(|item| &item.names);
+        let drawn = names.filter(|(name, _)| name.starts_with("request:")).count() as u64;
+        (drawn, picture.items.iter().flat_map(|item| &item.omissions).map(|it| it.count).sum::<u64>())
+    });
+    assert_eq!([whole, tight], [(9, 0); 2]);
+    assert!(low.1 > 0 && low.0 + low.1 == 9, "{low:?}");
 }

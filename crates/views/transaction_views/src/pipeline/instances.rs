@@ -1,9 +1,9 @@
 //! A card for each instance of the application: what it is doing, what it waits for, and Crash or Restart.
 
+use engine::Time;
 use engine::group::ClientMemberState;
 use engine::snapshot::{ClientProcess, ProducerSnapshot, ProducerState};
-use engine::transaction::{ClientState, TransactionEvent};
-use engine::{Event, EventKind, NodeId};
+use engine::transaction::ClientState;
 use moves::actions;
 use moves::actions::Verb;
 use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Dash, Icon, Item, ItemId, Part};
@@ -15,6 +15,7 @@ use super::application::Instance;
 use super::layout::Stage;
 use super::model::Model;
 use super::waits;
+use crate::halt::{self, Halt};
 
 const GAP: f32 = gap::TIGHT;
 const ROW_MIN: f32 = 21.0;
@@ -72,14 +73,14 @@ fn card(picture: &mut Picture, model: &Model<'_>, instance: &Instance, area: Are
     let name = Font::bold(font_size::HEADING).text(head.at(0.0, 0.5), title).tone(tone).fit(head.width);
     let item = Item::new(&id).with(body).with(name).label(format!("{title}: {}", status.2[0])).cause();
     let item = item.named(id.replace(' ', "-"), tone).named("app", tone);
-    let crash = last_crash(model, instance);
+    let crash = last(model, instance, Halt::Crash);
     picture.add(offers.attach(if crash.is_some() { item.named("crash", Tone::Bad) } else { item }));
 
     let count = ((rest.height / ROW_MIN) as usize).clamp(1, 4);
     let rest = Area { height: rest.height.min(count as f32 * 26.0), ..rest };
     let mut waits = waits::of(model, instance);
     waits.truncate(if model.input.shows_future { count.saturating_sub(1).max(count.min(1)) } else { 0 });
-    let history = crash.filter(|_| status.0 != Icon::Bolt).map(|event| crash_line(model, instance, event, true));
+    let history = crash.filter(|_| status.0 != Icon::Bolt).map(|time| crash_line(model, instance, time, true));
     let history = history.or_else(|| thawed(model, instance));
     let lines = [Some(status), assignment(model, instance), epoch(model, instance), history]
         .into_iter()
@@ -123,8 +124,8 @@ fn status(model: &Model<'_>, instance: &Instance) -> Line {
         _ if has_lost_producer(model, instance) => {
             line(Icon::Cross, Tone::Bad, &["Its producer is down", "No producer"])
         }
-        (ClientProcess::Crashed, _) => match last_crash(model, instance) {
-            Some(event) => crash_line(model, instance, event, false),
+        (ClientProcess::Crashed, _) => match last(model, instance, Halt::Crash) {
+            Some(time) => crash_line(model, instance, time, false),
             None => line(Icon::Bolt, Tone::Bad, &["Crashed"]),
         },
         (ClientProcess::Frozen, _) => line(Icon::Pause, Tone::Warn, &["Frozen"]),
@@ -146,17 +147,14 @@ fn status(model: &Model<'_>, instance: &Instance) -> Line {
     }
 }
 
-fn last_crash<'a>(model: &Model<'a>, instance: &Instance) -> Option<&'a Event> {
-    model.run.past.iter().rfind(|event| {
-        matches!(&event.kind, EventKind::Transaction(TransactionEvent::ClientCrashed { client: NodeId::Consumer { name } })
-            if **name == *instance.name)
-    })
+fn last(model: &Model<'_>, instance: &Instance, halt: Halt) -> Option<Time> {
+    halt::latest(model.input, &|kind| halt::of_consumer(kind) == Some((&*instance.name, halt)))
 }
 
 /// "Crashed after invoice 2".
-fn crash_line(model: &Model<'_>, instance: &Instance, crash: &Event, has_restarted: bool) -> Line {
+fn crash_line(model: &Model<'_>, instance: &Instance, crash: Time, has_restarted: bool) -> Line {
     let own = model.derived.iter().filter(|(_, entry)| *entry.record.producer == *instance.producer);
-    let last = own.filter(|(_, it)| it.record.timestamp <= crash.moment.time).max_by_key(|(_, it)| it.appended);
+    let last = own.filter(|(_, it)| it.record.timestamp <= crash).max_by_key(|(_, it)| it.appended);
     let tag = last.map(|(source, entry)| model.tag(Some(&entry.record), Some(*source)));
     let end = if has_restarted { ", restarted" } else { "" };
     let after = |tag: &String| [format!("{} {tag}{end}", model.nouns.1), format!("{tag}{end}"), tag.clone()];
@@ -184,9 +182,5 @@ fn assignment(model: &Model<'_>, instance: &Instance) -> Option<Line> {
 
 fn thawed(model: &Model<'_>, instance: &Instance) -> Option<Line> {
     model.consumer(instance).filter(|it| it.process == ClientProcess::Running)?;
-    let froze = model.run.past.iter().any(|event| {
-        matches!(&event.kind, EventKind::Transaction(TransactionEvent::ClientFrozen { client: NodeId::Consumer { name } })
-            if **name == *instance.name)
-    });
-    froze.then(|| Line(Icon::Pause, Tone::Warn, vec!["Froze, then woke up".to_owned()]))
+    last(model, instance, Halt::Freeze).map(|_| Line(Icon::Pause, Tone::Warn, vec!["Froze, then woke up".to_owned()]))
 }

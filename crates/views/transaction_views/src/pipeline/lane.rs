@@ -103,8 +103,8 @@ impl<'a> Grid<'a> {
     }
 
     fn lane(&self, index: usize, area: Area, lines: usize) -> Lane {
-        let has_notes = lines == 1 && area.height >= 62.0;
-        let inner = area.inset(5.0, if has_notes { (area.height - 48.0) / 4.0 } else { 4.0 });
+        let has_notes = lines == 1 && area.height >= 56.0;
+        let inner = area.inset(5.0, if has_notes { (area.height - 32.0) / 6.0 } else { 4.0 });
         let first_line = inner.split_left(self.gutter, 0.0).1.row(0, lines, LINE_GAP);
         let cells = first_line.split_bottom(if has_notes { 13.0 } else { 0.0 }, 0.0).1;
         let notes = has_notes.then(|| Area { y: cells.bottom() + 3.0, height: 15.0, ..cells });

@@ -18,7 +18,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area, tone: Tone) ->
             true => [&format!("One COMMIT for offset and {outputs}"), "Committed together"].map(str::to_owned),
             false => [&format!("Committed separately from {outputs}"), "Committed separately"].map(str::to_owned),
         };
-        picture.add(item.with_all(Pill::near(area.right(), area, &wordings).tinted(tone)).label(&wordings[0]));
+        let pill = Pill { area, ..Pill::near(area.x, area, &wordings) };
+        picture.add(item.with_all(pill.tinted(tone)).label(&wordings[0]));
         return area.at(1.0, 0.5);
     }
     let title = if application.is_transactional { "One transaction: both or neither" } else { "Two separate writes" };

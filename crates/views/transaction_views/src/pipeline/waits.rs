@@ -3,14 +3,15 @@
 use engine::group::{GroupEvent, GroupState};
 use engine::snapshot::{ClientProcess, GroupSnapshot};
 use engine::sorting::Order;
-use engine::transaction::{TransactionEvent, TransactionState};
-use engine::{Event, EventKind, NodeId, Time};
+use engine::transaction::TransactionState;
+use engine::{Event, EventKind};
 use moves::actions;
 
 use super::application::Instance;
 use super::beats::RUNNING_OUT;
 use super::instances::producer;
 use super::model::Model;
+use crate::halt;
 
 type Wait = viewkit::Countdown<'static>;
 
@@ -34,11 +35,6 @@ fn running_out<'a>(model: &Model<'a>) -> Option<&'a Event> {
     model.run.past.iter().rfind(|event| event.index == cue.event && event.moment.time == model.input.now)
 }
 
-/// The time of the latest event of a kind, or else now.
-fn latest(model: &Model<'_>, is_wanted: &dyn Fn(&EventKind) -> bool) -> Time {
-    model.run.past.iter().rfind(|event| is_wanted(&event.kind)).map_or(model.input.now, |event| event.moment.time)
-}
-
 /// The session of a member that sends no more heartbeats. `running` is the member id of the running process.
 fn session(model: &Model<'_>, instance: &Instance, group: &GroupSnapshot, running: Option<&str>) -> Option<Wait> {
     let shares_id = |other: &Instance| other.name != instance.name && other.client_id == instance.client_id;
@@ -54,15 +50,8 @@ fn session(model: &Model<'_>, instance: &Instance, group: &GroupSnapshot, runnin
         })
     });
     let until = silent.filter_map(|member| member.session_ends).chain(expired.map(|it| it.moment.time)).min()?;
-    let since = latest(model, &|kind| match kind {
-        EventKind::Transaction(
-            TransactionEvent::ClientCrashed { client } | TransactionEvent::ClientFrozen { client },
-        ) => {
-            matches!(client, NodeId::Consumer { name } if **name == *instance.name)
-        }
-        EventKind::Group(GroupEvent::ConsumerClosed { consumer }) => **consumer == *instance.name,
-        _ => false,
-    });
+    let is_own = |kind: &EventKind| halt::of_consumer(kind).is_some_and(|(name, _)| name == instance.name);
+    let since = halt::latest(model.input, &is_own).unwrap_or(model.input.now);
     let what: &[&str] = &["Old session expires", "Old session ends", "Session expires", "Session ends", "Expires"];
     Some(Wait { id: "session", what: if running.is_some() { what } else { &what[2..] }, since, until })
 }
@@ -71,10 +60,8 @@ fn session(model: &Model<'_>, instance: &Instance, group: &GroupSnapshot, runnin
 fn first_join(model: &Model<'_>, group: &GroupSnapshot) -> Option<Wait> {
     let is_delayed = group.state == GroupState::PreparingRebalance && group.members.iter().all(|it| it.is_joining);
     let until = group.due.filter(|_| is_delayed)?;
-    let since = latest(
-        model,
-        &|kind| matches!(kind, EventKind::Group(GroupEvent::MemberJoined { group: name, .. }) if *name == group.group),
-    );
+    let is_join = |kind: &EventKind| matches!(kind, EventKind::Group(GroupEvent::MemberJoined { group: it, .. }) if *it == group.group);
+    let since = halt::latest(model.input, &is_join).unwrap_or(model.input.now);
     Some(Wait { id: "join", what: &["The group starts", "Starts"], since, until })
 }
 

@@ -2,16 +2,18 @@
 
 use engine::NodeId;
 use engine::transaction::MarkerKind;
-use picture::{Action, Area, Color, Dash, Icon, Item, Part, Picture, Shade, Tone, marks, point, text};
-use viewkit::font_size;
+use picture::{Action, Area, Color, Dash, Icon, Item, Part, Picture, Shade, Tone, marks, point};
+use viewkit::Font;
 
 use super::Diagram;
+use super::caption::LINE;
 use super::excerpt::{Inferred, Message};
-use super::placement::{LINE, Route};
+use super::notes::Kind;
+use super::placement::Route;
 use super::scope::clock;
 use super::summary::name;
 
-/// How far along a level arrow its message rests while it is in flight.
+/// How far along an arrow its message rests while it is in flight.
 const IN_FLIGHT: f32 = 0.1;
 
 pub fn draw(picture: &mut Picture, diagram: &Diagram<'_>) {
@@ -19,8 +21,7 @@ pub fn draw(picture: &mut Picture, diagram: &Diagram<'_>) {
     if diagram.input.subject.shows("waits") {
         excerpt.messages.iter().for_each(|response| waits(picture, diagram, response));
     }
-    let routed =
-        || excerpt.messages.iter().zip(&placement.routes).filter_map(|(it, route)| Some((it, route.as_ref()?)));
+    let routed = || excerpt.messages.iter().filter_map(|it| Some((it, placement.spot(it.row?)?.route.as_ref()?)));
     routed().for_each(|(message, route)| arrow(picture, diagram, message, route));
     routed().for_each(|(message, route)| tag(picture, diagram, message, route));
 }
@@ -28,35 +29,29 @@ pub fn draw(picture: &mut Picture, diagram: &Diagram<'_>) {
 /// The id of a message's name, which is what a click selects.
 fn id(message: &Message<'_>) -> String {
     match message.sent.zip(message.inferred) {
-        Some(((write, _), Inferred::Retry)) => format!("event:{}:retry", write.index),
-        Some(((append, _), Inferred::NextFetch | Inferred::LongPoll)) => format!("event:{}:fetch", append.index),
+        Some((write, Inferred::Retry)) => format!("event:{}:retry", write.index),
+        Some((append, Inferred::NextFetch | Inferred::LongPoll)) => format!("event:{}:fetch", append.index),
         None => format!("message:{}:{}", message.view.id, message.view.api),
     }
 }
 
 /// Bars from a request to its response, on the lifeline of the broker that holds it and of a client that waits for it.
 fn waits(picture: &mut Picture, diagram: &Diagram<'_>, response: &Message<'_>) {
-    let Diagram { frame, excerpt, placement, participants, .. } = diagram;
-    let Some(request) = excerpt.request_of(response) else { return };
-    let row_of = |message: &Message<'_>| message.sent.map(|(_, row)| row);
-    if request.ends == row_of(response) || (frame.is_level && request.ended == Some(response.view.sent)) {
-        return;
-    }
+    let Diagram { frame, excerpt, placement, .. } = diagram;
+    let held = excerpt.request_of(response).filter(|request| request.ended != Some(response.view.sent));
+    let Some((request, (from, to))) = held.and_then(|it| Some((it, it.row.zip(response.row)?))) else { return };
     let y = |row: usize| match placement.spot(row) {
         Some(spot) => spot.area.center().y,
         None if row < placement.first => frame.rows.y,
         None => frame.rows.bottom(),
     };
     let is_client = !matches!(response.view.to, NodeId::Broker { .. }) && !response.is_lost;
-    let bars = [
-        ("held", request.lanes.1, request.ends.zip(row_of(response)), Tone::Faint),
-        ("waits", request.lanes.0, row_of(request).zip(response.ends).filter(|_| is_client), Tone::Accent),
-    ];
-    for (kind, lane, rows, tone) in bars {
-        let Some((top, bottom)) = rows.map(|(from, to)| (y(from), y(to))).filter(|(top, bottom)| top < bottom) else {
-            continue;
-        };
-        let (x, now) = (frame.x(lane, participants.lanes.len()) - 3.5, placement.playhead().clamp(top, bottom));
+    let (top, bottom) = (y(from), y(to));
+    let client = is_client.then_some(("waits", request.lanes.0, Tone::Accent));
+    for (kind, lane, tone) in
+        client.into_iter().chain([("held", request.lanes.1, Tone::Faint)]).filter(|_| top < bottom)
+    {
+        let (x, now) = (frame.x(lane) - 3.5, placement.playhead().clamp(top, bottom));
         let bar =
             |bottom: f32, shade: Shade| Part::rect(Area::new(x, top, 7.0, bottom - top), 3.5).fill(tone.shade(shade));
         picture.add(
@@ -65,91 +60,93 @@ fn waits(picture: &mut Picture, diagram: &Diagram<'_>, response: &Message<'_>) {
     }
 }
 
+/// The corners of an arrow. It bends down across the line of a crash that happens while its message is in flight.
+fn course(diagram: &Diagram<'_>, message: &Message<'_>, &Route { start, end, .. }: &Route) -> Vec<picture::Point> {
+    let later = diagram.excerpt.rows.iter().enumerate().skip(message.row.unwrap_or_default());
+    let mut meanwhile =
+        later.take_while(|(_, row)| row.moment.time < message.view.arrives && message.inferred.is_none());
+    let crash = meanwhile.find(|(_, row)| row.kind() == Some(Kind::Crash));
+    let Some(spot) = crash.and_then(|(index, _)| diagram.placement.spot(index)) else { return vec![start, end] };
+    let back = |distance: f32| end.toward(start, distance / end.distance(start));
+    let x = if message.is_lost { back(26.0).x } else { end.x };
+    vec![start, back(26.0), point(x, spot.area.bottom() + 3.0)]
+}
+
 fn arrow(picture: &mut Picture, diagram: &Diagram<'_>, message: &Message<'_>, route: &Route) {
     let (now, id, view) = (diagram.placement.playhead(), id(message), message.view);
-    let Route { start, end, .. } = *route;
+    let course = course(diagram, message, route);
+    let (start, corner, end) = (route.start, course[course.len() - 2], course[course.len() - 1]);
     let moment = diagram.input.run().snapshot.moment;
     // A frozen process does not take what has reached it.
     let has_arrived = view.arrives < moment.time || message.ended.is_some_and(|it| it <= moment);
-    let has_ended = end.y < now && (!diagram.frame.is_level || has_arrived);
-    let share = ((now - start.y) / (end.y - start.y).max(1.0)).clamp(0.0, 1.0);
-    let share = if diagram.frame.is_level && !has_ended { share * IN_FLIGHT } else { share };
-    let head = start.toward(end, share);
+    let (is_sent, head) = (start.y < now, start.toward(route.end, IN_FLIGHT));
+    let has_ended = is_sent && has_arrived;
     let is_selected = diagram.input.subject.selection.as_ref() == Some(&id);
     let width = if is_selected { 3.0 } else { 1.5 };
     let dash = if message.is_response() { Dash::Dashed } else { Dash::Solid };
-    let line = |to, color: Color, is_seen: bool| {
-        Part::line([start, to], color, width).dash(dash).opacity(f32::from(u8::from(is_seen)))
+    let line = |points: &[_], color: Color, is_seen: bool| {
+        Part::line(points, color, width).dash(dash).opacity(f32::from(u8::from(is_seen)))
     };
     let (faint, own) = (Tone::Faint.shade(Shade::Strong), message.tone.into());
     // The head is a part of its own, because it is never dashed.
-    let tip = [end.toward(start, 2.0 / end.distance(start).max(2.0)), end];
-    let tip =
-        (route.is_complete && !message.is_lost).then(|| Part::arrow(tip, if has_ended { own } else { faint }, width));
+    let tip = [end.toward(corner, 2.0 / end.distance(corner).max(2.0)), end];
+    let tip = (!message.is_lost).then(|| Part::arrow(tip, if has_ended { own } else { faint }, width));
+    let travelled = if has_ended { course.clone() } else { vec![start, if is_sent { head } else { start }] };
     let mut item = Item::new(format!("line:{id}"))
-        .with(line(end, faint, !has_ended))
-        .with(line(head, own, share > 0.0))
+        .with(line(&course, faint, !has_ended))
+        .with(line(&travelled, own, is_sent))
         .with_all(tip)
-        .with_all(diagram.frame.is_level.then(|| Part::circle(start, 2.5).fill(if share > 0.0 { own } else { faint })))
+        .with(Part::circle(start, 2.5).fill(if is_sent { own } else { faint }))
         .on_click(Action::Select(id.clone()));
     item = item
         .named(format!("{}:{}", if message.is_response() { "response" } else { "request" }, view.api), message.tone);
-    if message.is_lost && route.is_complete {
+    if message.is_lost {
         let tone = if has_ended { Tone::Bad } else { Tone::Faint };
         item = item.with(Part::icon(Icon::Cross, end, 14.0, tone)).named("lost", Tone::Bad);
     }
-    if route.tag.is_none() {
+    if route.caption.lines.is_empty() {
         item = item.label(spoken(diagram, message));
     }
-    picture.add(diagram.finish(item, message.sent.map(|(event, _)| event)));
-    if start.y < now && !has_ended {
+    picture.add(diagram.finish(item, message.sent));
+    if is_sent && !has_ended {
         let parts = match view.end.filter(|_| !view.markers.is_empty()) {
             Some(marker) => marks::marker(head, 9.0, marker == MarkerKind::Commit),
             None => vec![Part::circle(head, 5.5).fill(message.tone).stroke(Tone::Panel, 1.5)],
         };
         let dot = Item::new(format!("dot:{id}")).with_all(parts).on_click(Action::Select(id));
-        picture.add(dot.enters_from(start).exits_along([point(end.x, end.y.min(now))]).floating());
+        picture.add(dot.enters_from(start).exits_along(&course[1..]));
     }
 }
 
 fn tag(picture: &mut Picture, diagram: &Diagram<'_>, message: &Message<'_>, route: &Route) {
-    let Some((area, words)) = &route.tag else { return };
+    let Route { tag: area, caption, .. } = route;
+    let Some(rest) = caption.lines.first() else { return };
     let now = diagram.placement.playhead();
     let ground = if area.y > now { Color::LANE } else { Tone::Panel.into() };
     let tone = |tone: Tone| if route.start.y > now { Tone::Faint } else { tone };
-    let at = |line: usize| area.at(0.5, (line as f32 + 0.5) / route.lines.len().max(1) as f32);
-    let name = text(at(0), words).size(font_size::SMALL).middle().tone(tone(message.tone));
-    let is_quiet = (message.tone == Tone::Dim && !diagram.frame.is_level) || route.start.y > now;
-    let mut name = if is_quiet { name } else { name.bold() };
-    if let Some(rest) = route.lines.first().filter(|rest| !rest.is_empty()) {
-        name = name.then(rest).size(font_size::SMALL).tone(tone(Tone::Ink));
-    }
-    let below = route.lines.iter().enumerate().skip(1);
-    let below = below.map(|(nth, line)| text(at(nth), line).size(font_size::SMALL).middle().tone(tone(Tone::Ink)));
+    let at = |line: usize| area.at(0.5, (line as f32 + 0.5) / caption.lines.len() as f32);
+    let name = Font::SMALL.text(at(0), &caption.name).middle().tone(tone(message.tone));
+    let name = if route.start.y > now { name } else { name.bold() }.then(rest).tone(tone(Tone::Ink));
+    let below = caption.lines.iter().enumerate().skip(1);
+    let below = below.map(|(nth, line)| Font::SMALL.text(at(nth), line).middle().tone(tone(Tone::Ink)));
     let mut item = Item::new(id(message)).with(Part::rect(*area, 6.0)).label(spoken(diagram, message)).selectable();
     for line in [name].into_iter().chain(below) {
         // The measured width has slack, which would leave gaps in the arrow.
         let cover = Area::around(line.at, (line.width() * 0.91 + 6.0).min(area.width), LINE - 1.0);
         item = item.with(Part::rect(cover, 6.0).fill(ground)).with(line);
     }
-    picture.add(diagram.finish(item, message.sent.map(|(event, _)| event)));
+    picture.add(diagram.finish(item, message.sent));
 }
 
 fn spoken(diagram: &Diagram<'_>, message: &Message<'_>) -> String {
     let (input, view) = (diagram.input, message.view);
     let kind = if view.is_response { format!("response, {},", message.wordings[0]) } else { "request".to_owned() };
-    let (kind, sent) = match message.sent.zip(message.inferred) {
-        Some(((write, _), Inferred::Retry)) => ("retry", write.moment),
-        Some(((append, _), Inferred::NextFetch)) => ("request", append.moment),
-        Some(((_, row), Inferred::LongPoll)) => ("request", diagram.excerpt.rows[row].moment),
+    let (kind, sent) = match message.inferred.zip(message.ended) {
+        Some((inferred, moment)) => (if inferred == Inferred::Retry { "retry" } else { "request" }, moment),
         None => (&*kind, view.sent),
     };
     let [from, to] = [message.lanes.0, message.lanes.1].map(|lane| name(input, &diagram.participants.lanes[lane].node));
     let state = if sent > input.run().snapshot.moment { ", still to come" } else { "" };
-    format!(
-        "{}: {} {kind} from {from} to {to}{}{state}",
-        clock(sent.time),
-        view.api,
-        if message.is_lost { ", lost" } else { "" }
-    )
+    let lost = if message.is_lost { ", lost" } else { "" };
+    format!("{}: {} {kind} from {from} to {to}{lost}{state}", clock(sent.time), view.api)
 }

@@ -5,13 +5,12 @@ use engine::event::{BatchView, MessageView};
 use engine::snapshot::{LogRecord, RecordOrigin};
 use engine::transaction::MarkerKind;
 use engine::{Event, EventKind, NodeId, Snapshot};
-use viewkit::Run;
+use viewkit::{Find, Run};
 
 use crate::badge::Badge;
 
 fn log<'a>(snapshot: &'a Snapshot, batch: &BatchView) -> &'a [LogRecord] {
-    let topic = snapshot.topics.iter().find(|topic| topic.name == batch.partition.topic);
-    topic.and_then(|topic| topic.partitions.get(batch.partition.partition as usize)).map_or(&[], |it| &it.records)
+    snapshot.partition(&batch.partition.topic, batch.partition.partition).map_or(&[], |it| &it.records)
 }
 
 /// The worst harm so far to the records that an event has appended.
@@ -24,14 +23,6 @@ pub fn badge(run: &Run<'_>, event: &Event) -> Option<Badge> {
     // A consumer that repeats a record has not made the broker write it twice.
     let harm = harms.filter(|harm| *harm != Harm::Reprocessed).min()?;
     Some(Badge::in_log(harm, batch.records.first()?, log(run.snapshot, batch)))
-}
-
-/// Such as "sequence 3", if an idempotent producer sent the batch outside of a transaction.
-pub fn sequence_number(run: &Run<'_>, event: &Event) -> Option<String> {
-    let (EventKind::BatchAppended { batch, .. } | EventKind::DuplicateIgnored { batch, .. }) = &event.kind else {
-        return None;
-    };
-    Some(format!("sequence {}", origin(run, batch).filter(|origin| origin.fate.is_none())?.sequence?))
 }
 
 /// The producer id, epoch and sequence number under which a batch is in the log, now or later.

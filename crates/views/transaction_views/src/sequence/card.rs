@@ -1,12 +1,12 @@
 //! The card of the selection: the fields of a message, or the causes of an event.
 
+use engine::Event;
 use engine::event::MessageView;
-use engine::{Event, EventKind};
-use picture::{Action, Area, Control, Face, Item, Part, Picture, Segment, Tone, font, marks, point, text};
+use picture::{Action, Area, Control, Face, Item, Part, Picture, Segment, Tone, font, marks, point};
 use units::count;
-use viewkit::{Input, Press, font_size, gap};
+use viewkit::{Font, Input, Press, font_size, gap};
 
-use super::scope::clock;
+use super::scope::{clock, sent};
 use super::summary::name;
 
 const LINE: f32 = 16.0;
@@ -33,9 +33,7 @@ impl<'a> Card<'a> {
         let mut events = run.past.iter().chain(if input.shows_future { run.future } else { &[] });
         match kind {
             "message" => {
-                let is_it =
-                    |it: &&Event| matches!(&it.kind, EventKind::MessageSent { message } if message.id == number);
-                Some(Card { event: events.find(is_it)?, causes: None })
+                Some(Card { event: events.find(|it| sent(it).is_some_and(|it| it.id == number))?, causes: None })
             }
             "event" => {
                 let event = events.find(|event| event.index == number)?;
@@ -56,17 +54,17 @@ impl<'a> Card<'a> {
         let selection = input.subject.selection.clone().unwrap_or_default();
         let close = Press::CLOSE_CARD.entry("Close", Action::Select(selection));
         let close = button("close", close, |width| head.split_right(width, 0.0).0);
-        let message = match (&self.event.kind, &self.causes) {
-            (EventKind::MessageSent { message }, None) => Some(message),
-            _ => None,
-        };
+        let message = sent(self.event).filter(|_| self.causes.is_none());
         let kind = |message: &MessageView| if message.is_response { "response" } else { "request" };
         let titles = message.map_or_else(
             || [WHY.to_owned(), "Why?".to_owned()],
             |message| [format!("{} {}", message.api, kind(message)), message.api.to_string()],
         );
-        let title = font::first_that_fits(&titles, font_size::BODY, Face::Bold, head.width - close.area.width - 4.0);
-        let card = Item::new("card").with(marks::card(area)).with(text(head.at(0.0, 0.5), title).bold());
+        let card = Item::new("card").with(marks::card(area)).with(Font::BODY_BOLD.fit(
+            head.at(0.0, 0.5),
+            &titles,
+            head.width - close.area.width - 4.0,
+        ));
         picture.add(card.label(titles[0].clone()).cause());
         picture.controls.push(close);
         let Some(message) = message else { return self.draw_causes(picture, body) };
@@ -96,13 +94,8 @@ impl<'a> Card<'a> {
                 .with(Part::rect(area, 0.0))
                 .with_all((nth < causes.len()).then_some(link))
                 .with(Part::circle(dot, 4.0).fill(if nth == 0 { Tone::Ink } else { Tone::Accent }))
-                .with(text(at(0), &when).size(font_size::SMALL).bold().fit(area.width - 16.0))
-                .with_all(
-                    lines
-                        .iter()
-                        .enumerate()
-                        .map(|(line, words)| text(at(line + 1), words).size(font_size::SMALL).dim()),
-                )
+                .with(Font::SMALL_BOLD.text(at(0), &when).fit(area.width - 16.0))
+                .with_all(lines.iter().enumerate().map(|(line, words)| Font::SMALL.text(at(line + 1), words).dim()))
                 .on_click(Action::Seek(event.moment.time.0, event.moment.sequence));
             picture.add(item.label(format!("{when}: {sentence}")).inside("card"));
         }
@@ -113,8 +106,7 @@ impl<'a> Card<'a> {
 }
 
 fn remark(rest: Area, words: &str) -> Item {
-    let line =
-        text(point(rest.x + 16.0, rest.y + LINE / 2.0), words).size(font_size::SMALL).dim().fit(rest.width - 16.0);
+    let line = Font::SMALL.text(point(rest.x + 16.0, rest.y + LINE / 2.0), words).dim().fit(rest.width - 16.0);
     Item::new("card-remark").with(line).label(words).inside("card")
 }
 
@@ -128,10 +120,10 @@ fn draw_fields(picture: &mut Picture, input: &Input<'_>, message: &MessageView, 
             rest = rest.split_top(8.0, 0.0).1;
         }
         let at = |line: usize| point(rest.x, rest.y + LINE * (line as f32 + 0.5));
-        let key = text(at(0), field).size(font_size::SMALL).dim();
+        let key = Font::SMALL.text(at(0), field).dim();
         let key = if is_field { key.mono() } else { key }.fit(rest.width);
         // A value stands beside its name if it fits there, and below it otherwise.
-        let is_beside = key.width() + 10.0 + font::width(value, font_size::SMALL, Face::Sans) <= rest.width;
+        let is_beside = key.width() + 10.0 + Font::SMALL.width(value) <= rest.width;
         let lines = font::wrap(value, font_size::SMALL, Face::Sans, rest.width, 3);
         let height = LINE * if is_beside { 1.0 } else { (lines.len() + 1) as f32 } + 2.0;
         let left = route.len() + details.fields.len() - nth;
@@ -141,10 +133,7 @@ fn draw_fields(picture: &mut Picture, input: &Input<'_>, message: &MessageView, 
         let tone =
             if details.error.as_ref().is_some_and(|error| value.contains(error)) { Tone::Bad } else { Tone::Ink };
         let line = |(line, words): (usize, &String)| {
-            text(at(line + usize::from(!is_beside)).offset(rest.width, 0.0), words)
-                .size(font_size::SMALL)
-                .tone(tone)
-                .end()
+            Font::SMALL.text(at(line + usize::from(!is_beside)).offset(rest.width, 0.0), words).tone(tone).end()
         };
         let item = Item::new(format!("field:{nth}")).with(key).with_all(lines.iter().enumerate().map(line));
         picture.add(item.label(format!("{field}: {value}")).inside("card"));

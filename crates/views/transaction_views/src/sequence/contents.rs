@@ -1,9 +1,9 @@
-//! What a message carries, in a few words. A figure writes it on the arrow, because a saved picture cannot be clicked.
+//! What a message carries, in a few words for its arrow.
 
 use engine::event::{Api, MessageView};
 use engine::transaction::MarkerKind;
-use engine::{EventKind, MessageDetails, NodeId, Time};
-use viewkit::{Input, Run};
+use engine::{MessageDetails, NodeId, Time};
+use viewkit::{Find, Input, Run};
 
 use super::batches;
 use super::digest::{Digest, field};
@@ -143,13 +143,8 @@ impl Fields<'_> {
     }
 
     fn records(&self) -> Option<String> {
-        let records = || {
-            self.view
-                .batches
-                .iter()
-                .filter(|batch| batches::marker(self.run, batch).is_none())
-                .flat_map(|batch| batch.records.iter())
-        };
+        let written = self.view.batches.iter().filter(|batch| batches::marker(self.run, batch).is_none());
+        let records = || written.clone().flat_map(|batch| batch.records.iter());
         let keys: Vec<&str> = records().take(KEYS_MAX).filter_map(|it| it.key_text.as_deref()).collect();
         let count = records().count();
         (count > 0)
@@ -163,7 +158,7 @@ impl Fields<'_> {
 
     /// With one topic, `orders-2` is `P2`, as on the lifelines.
     fn shorten(&self, partitions: &str) -> String {
-        let mut topics = self.run.last.topics.iter().filter(|it| !it.is_internal);
+        let mut topics = self.run.last.user_topics();
         match (topics.next(), topics.next()) {
             (Some(only), None) => partitions.replace(&format!("{}-", only.name), "P").replace(", ", " "),
             _ => partitions.replace(", ", " "),
@@ -204,10 +199,7 @@ impl Fields<'_> {
     }
 
     fn sent(&self) -> impl Iterator<Item = &MessageView> {
-        self.run.events().filter_map(|event| match &event.kind {
-            EventKind::MessageSent { message } => Some(&**message),
-            _ => None,
-        })
+        self.run.events().filter_map(super::scope::sent)
     }
 
     /// The leader that a refusal names (KIP-951). It shows in a retry that goes there before any metadata arrives.
@@ -226,15 +218,10 @@ impl Fields<'_> {
     /// The fields have no leaders, but the request that a producer sends next shows whom it was told.
     fn leader(&self) -> Option<String> {
         let client = &self.view.to;
-        let next = self.run.events().find_map(|event| match &event.kind {
-            EventKind::MessageSent { message } if message.id > self.view.id => {
-                let is_own = message.from == *client || message.to == *client;
-                (is_own && matches!(message.api, Api::Produce | Api::Metadata)).then_some(message)
-            }
-            _ => None,
-        })?;
+        let mut later = self.sent().filter(|it| it.id > self.view.id && (it.from == *client || it.to == *client));
+        let next = later.find(|it| matches!(it.api, Api::Produce | Api::Metadata))?;
         let (NodeId::Broker { id }, true) = (&next.to, next.sent.time >= self.view.arrives) else { return None };
-        Some(format!("{} on broker {id}", next.batches.first()?.partition))
+        Some(format!("{} on broker {id}", self.shorten(&next.batches.first()?.partition.to_string())))
     }
 }
 

@@ -25,6 +25,13 @@ pub fn processes(input: &Input<'_>) -> Vec<(NodeId, bool)> {
     producers.chain(consumers).map(|(node, process)| (node, process == ClientProcess::Crashed)).chain(brokers).collect()
 }
 
+pub fn is_down(input: &Input<'_>, node: &NodeId) -> bool {
+    let producer =
+        input.run().snapshot.producers.iter().rfind(|it| *node == NodeId::Producer { name: it.name.clone() });
+    let other = || processes(input).iter().rfind(|(other, _)| other == node).is_some_and(|(_, is_down)| *is_down);
+    producer.map_or_else(other, |it| it.process == ClientProcess::Crashed)
+}
+
 /// `Verb::Crash` or `Verb::Restart`, with its action. It pauses, so that the changed future can be read.
 pub fn crash_or_restart(input: &Input<'_>, node: &NodeId) -> Option<(Verb, Action)> {
     let state = input.run().state();

@@ -1,4 +1,4 @@
-//! What a figure makes of the requests: it leaves out those that only set the scene, draws repeated ones once, and
+//! The summary of the requests: it leaves out those that only set the scene, draws repeated ones once, and
 //! tells the parts of a broker apart.
 
 use std::collections::BTreeMap;
@@ -74,14 +74,12 @@ fn services(api: Api, client: &NodeId, asked: &MessageDetails) -> (Service, Serv
 
 impl Digest {
     pub fn new(events: &[&Event], archive: &dyn Archive, interests: Interests) -> Digest {
-        let mut digest = Digest {
-            interests,
-            exchanges: Vec::new(),
-            places: BTreeMap::new(),
-            omits_setup: false,
-            clean_stops: Vec::new(),
-        };
-        digest.pair(events, archive);
+        let (exchanges, places, clean_stops) = Default::default();
+        let mut digest = Digest { interests, exchanges, places, omits_setup: false, clean_stops };
+        // Pairing replays the run for the fields of every message.
+        if interests.roles || !interests.everything {
+            digest.pair(events, archive);
+        }
         if !digest.interests.everything {
             (0..digest.exchanges.len()).for_each(|place| digest.judge(place));
         }
@@ -196,6 +194,9 @@ impl Digest {
 
     /// Those of the sender and the receiver.
     pub fn services(&self, message: &MessageView) -> (Service, Service) {
+        if !self.interests.roles {
+            return (Service::Main, Service::Main);
+        }
         let unpaired = || services(message.api, &message.to, &MessageDetails::default());
         let (client, server) = self.exchange(message).map_or_else(unpaired, |it| it.services);
         if message.is_response { (server, client) } else { (client, server) }

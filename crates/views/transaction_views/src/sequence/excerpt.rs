@@ -1,29 +1,29 @@
 //! The events near the playhead as rows on lifelines, and the messages between those rows.
 
 use std::collections::BTreeMap;
-use std::rc::Rc;
 
-use engine::event::{Api, MessageView, TopicPartition};
+use engine::event::{Api, MessageView};
 use engine::group::{ClientMemberState, GroupEvent, RemovalReason};
 use engine::transaction::TransactionEvent;
 use engine::{Event, EventKind, Moment, NodeId};
 use picture::Tone;
 use viewkit::Input;
 
+use super::frame::{Density, Frame};
 use super::long_polls::LongPoll;
 use super::notes::{self, Kind, Note};
 use super::participants::{Participants, TRANSACTION_LOG};
-use super::scope::is_routine;
+use super::scope::{is_routine, message_of, sent};
 use super::{batches, contents, followers, history};
 use crate::transaction::marker_tone;
 
-/// What one participant does at one moment: it may receive a message, note something, and send messages.
+/// An arrow to a lifeline, or a note on it.
 #[derive(Debug)]
 pub struct Row<'a> {
     pub lane: usize,
     pub moment: Moment,
     /// The place of the message that ends here.
-    pub arrival: Option<usize>,
+    pub message: Option<usize>,
     pub note: Option<(&'a Event, Note)>,
 }
 
@@ -32,10 +32,9 @@ pub struct Message<'a> {
     pub view: &'a MessageView,
     /// The lanes of its sender and its receiver.
     pub lanes: (usize, usize),
-    /// The event and the row at which it is sent, unless that was before the first row.
-    pub sent: Option<(&'a Event, usize)>,
-    /// The row at which it arrives or is lost.
-    pub ends: Option<usize>,
+    /// The event at which it is sent, unless that was before the first row.
+    pub sent: Option<&'a Event>,
+    pub row: Option<usize>,
     pub is_lost: bool,
     /// Set for a request that has no events of its own.
     pub inferred: Option<Inferred>,
@@ -44,7 +43,7 @@ pub struct Message<'a> {
     /// From the longest to the shortest.
     pub wordings: Vec<String>,
     pub tone: Tone,
-    /// What a level arrow says after its name.
+    /// What its arrow says after its name.
     pub contents: Vec<String>,
     /// When it arrives or is lost, if that is in sight.
     pub ended: Option<Moment>,
@@ -71,38 +70,30 @@ pub struct Excerpt<'a> {
     /// When the requests were sent that an earlier arrow stands for.
     pub repeats: Vec<engine::Time>,
     places: BTreeMap<u64, usize>,
-    /// The appends of followers whose next fetch is not drawn, each with the place of the response that it came from.
-    appends: Vec<(usize, &'a Event)>,
     /// The place of the message that arrived last.
     arrived: Option<usize>,
     long_polls: Vec<LongPoll<'a>>,
-    /// A message has one row, where it is sent.
-    is_level: bool,
 }
 
 impl<'a> Excerpt<'a> {
-    /// A row has up to three events, so this makes at least `rows` rows on either side if there are that many.
-    pub fn new(
-        input: &Input<'a>,
-        participants: &Participants,
-        (past, future): (&[&'a Event], &[&'a Event]),
-        rows: usize,
-    ) -> Excerpt<'a> {
+    /// Takes at most so many events from either side of the playhead.
+    pub fn new(input: &Input<'a>, participants: &Participants, events: &[&'a Event], most: usize) -> Excerpt<'a> {
+        let latest = input.run().past.last().map(|event| event.index);
+        let (past, future) = events.split_at(events.partition_point(|event| Some(event.index) <= latest));
         let shown = |event: &&'a Event| participants.lane_of(event).map(|_| *event);
-        let mut events: Vec<_> = past.iter().rev().filter_map(shown).take(rows * 3).collect();
+        let mut events: Vec<_> = past.iter().rev().filter_map(shown).take(most).collect();
         events.reverse();
         let happened = events.len();
-        events.extend(future.iter().filter_map(shown).take(rows * 3));
-        let is_cut = (happened == rows * 3, events.len() - happened == rows * 3);
-        let mut excerpt = Excerpt { is_cut, is_level: participants.digest.is_some(), ..Excerpt::default() };
-        if let Some(digest) = &participants.digest {
-            excerpt.repeats.extend(digest.repeats());
-            order_moments(&mut events);
+        events.extend(future.iter().filter_map(shown).take(most));
+        let is_cut = (happened == most, events.len() - happened == most);
+        let mut excerpt = Excerpt { is_cut, repeats: participants.digest.repeats().collect(), ..Excerpt::default() };
+        order_moments(&mut events);
+        if input.subject.options.summarizes_requests {
             excerpt.long_polls.extend(events.iter().filter_map(|it| LongPoll::answered_by(input.run(), it, &events)));
         }
         for (nth, event) in events.iter().copied().enumerate() {
             excerpt.add_long_polls(participants, event);
-            match crossed_response(&events[nth..]).filter(|_| excerpt.is_level) {
+            match crossed_response(&events[nth..]) {
                 Some(response) => excerpt.defer(input, participants, event, response),
                 None => excerpt.add(input, participants, event),
             }
@@ -115,87 +106,59 @@ impl<'a> Excerpt<'a> {
 
     fn add(&mut self, input: &Input<'a>, participants: &Participants, event: &'a Event) {
         let Some(lane) = participants.lane_of(event) else { return };
-        let fresh = Row { lane, moment: event.moment, arrival: None, note: None };
-        let is_open =
-            !self.is_level && self.rows.last().is_some_and(|row| row.lane == lane && row.moment == event.moment);
         let note = match &event.kind {
             EventKind::MessageSent { message } if participants.ends(message) == Some((lane, lane)) => {
                 Note::to_itself(message.api)
             }
             EventKind::MessageSent { message } => {
                 let place = self.message(input, participants, message);
-                if self.is_level {
-                    self.end(place, event.moment);
-                } else if !is_open {
-                    self.rows.push(fresh);
-                }
-                return self.messages[place].sent = Some((event, self.rows.len() - 1));
+                self.messages[place].sent = Some(event);
+                return self.add_row(place, event.moment);
             }
             EventKind::MessageArrived { message } | EventKind::MessageLost { message } => {
                 let place = self.message(input, participants, message);
                 self.mark_loss(input, event, place);
                 (self.arrived, self.messages[place].ended) = (Some(place), Some(event.moment));
-                if self.messages[place].ends.is_none() || !self.is_level {
-                    self.end(place, event.moment);
+                if self.messages[place].row.is_none() {
+                    self.add_row(place, event.moment);
                 }
-                if !self.is_level || self.messages[place].is_lost || !batches::is_discarded(input.run(), message) {
+                if self.messages[place].is_lost || !batches::is_discarded(input.run(), message) {
                     return;
                 }
                 notes::plain("Discards aborted records", Tone::Warn).or("Discards them")
             }
             // With a note on each follower, records would seem to pass from one follower to the next.
-            EventKind::BatchReplicated { .. } => {
-                let Some(place) = self.arrival_at(event) else { return };
-                return if self.is_level {
-                    self.add_next_fetch(place, event, event.moment)
-                } else {
-                    self.appends.push((place, event))
-                };
-            }
-            EventKind::FollowerHighWatermarkAdvanced { .. } => {
-                return self.pass_high_watermark(participants, event);
-            }
-            EventKind::Transaction(TransactionEvent::TransactionStateLogged { .. }) if self.is_level => {
-                return self.rows.push(log_write(input, participants, event, lane));
-            }
+            EventKind::BatchReplicated { log_end_offset, .. } => return self.add_next_fetch(event, *log_end_offset),
+            EventKind::FollowerHighWatermarkAdvanced { .. } => return self.pass_high_watermark(participants, event),
             _ => {
-                if !is_open && self.arrival_at(event).is_none() {
-                    self.add_retry(input, participants, event, lane);
-                    self.add_next_fetches(event, lane);
-                }
+                self.add_retry(input, participants, event, lane);
                 note(input, participants, event, lane)
             }
         };
-        let may_join = !self.is_level && note.kind != Kind::Crash;
-        match self
-            .rows
-            .last_mut()
-            .filter(|row| may_join && (row.lane, row.moment) == (lane, event.moment) && row.note.is_none())
-        {
-            Some(row) => row.note = Some((event, note)),
-            None => self.rows.push(Row { note: Some((event, note)), ..fresh }),
-        }
+        let lane = note.writer.and(participants.place(&TRANSACTION_LOG)).unwrap_or(lane);
+        self.rows.push(Row { lane, moment: event.moment, message: None, note: Some((event, note)) });
     }
 
-    /// Marks a message that the network has lost, or in a figure a response for which nobody waits any longer.
+    /// Marks a message that the network has lost, or a response for which nobody waits any longer.
     fn mark_loss(&mut self, input: &Input<'_>, end: &Event, place: usize) {
-        let request = self.request_of(&self.messages[place]).filter(|_| self.is_level);
+        let request = self.request_of(&self.messages[place]);
         let is_late = request.is_some_and(|it| history::has_timed_out(input.run(), it.view, end));
         let message = &mut self.messages[place];
         message.is_lost |= is_late || matches!(end.kind, EventKind::MessageLost { .. });
-        if message.is_lost && self.is_level {
+        if message.is_lost {
+            let is_plain = matches!(message.tone, Tone::Dim | Tone::Good) && message.is_response();
             message.tone = Tone::Bad;
             for name in &mut message.wordings {
-                let what = if name == "OK" { "response" } else { name.as_str() };
+                let what = if is_plain { "response" } else { name.as_str() };
                 *name = format!("{} {what}", if is_late { "Late" } else { "Lost" });
             }
         }
     }
 
-    /// Leaves the row of a level arrow to its arrival.
-    fn defer(&mut self, input: &Input<'a>, participants: &Participants, event: &'a Event, view: &'a Rc<MessageView>) {
+    /// Leaves the row of an arrow to its arrival.
+    fn defer(&mut self, input: &Input<'a>, participants: &Participants, event: &'a Event, view: &'a MessageView) {
         let place = self.message(input, participants, view);
-        self.messages[place].sent = Some((event, self.rows.len()));
+        self.messages[place].sent = Some(event);
         // A write that is drawn in between would seem to precede the acknowledgement.
         if view.api == Api::Produce {
             let trip = units::duration(view.arrives.since(view.sent.time).0);
@@ -205,7 +168,7 @@ impl<'a> Excerpt<'a> {
 
     /// Whether the time of a row is known. A waiting fetch was sent at some time before it.
     pub fn is_timed(&self, row: &Row<'_>) -> bool {
-        row.arrival.is_none_or(|place| self.messages[place].inferred != Some(Inferred::LongPoll))
+        row.message.is_none_or(|place| self.messages[place].inferred != Some(Inferred::LongPoll))
     }
 
     /// The place of the message whose arrival has caused an event.
@@ -213,21 +176,14 @@ impl<'a> Excerpt<'a> {
         self.arrived.filter(|place| self.messages[*place].ended == Some(event.moment))
     }
 
-    /// Adds the row that has the head of a message's arrow.
-    fn end(&mut self, place: usize, moment: Moment) {
-        self.messages[place].ends = Some(self.rows.len());
-        if self.is_level
-            && let Some((_, row)) = &mut self.messages[place].sent
-        {
-            *row = self.rows.len();
-        }
-        self.rows.push(Row { lane: self.messages[place].lanes.1, moment, arrival: Some(place), note: None });
+    fn add_row(&mut self, place: usize, moment: Moment) {
+        self.messages[place].row = Some(self.rows.len());
+        self.rows.push(Row { lane: self.messages[place].lanes.1, moment, message: Some(place), note: None });
     }
 
-    fn infer(&mut self, kind: Inferred, message: Message<'a>, (event, row): (&'a Event, usize), moment: Moment) {
-        let sent = Some((event, if self.is_level { self.rows.len() } else { row }));
-        self.messages.push(Message { sent, inferred: Some(kind), ended: Some(moment), ..message });
-        self.end(self.messages.len() - 1, moment);
+    fn infer(&mut self, kind: Inferred, message: Message<'a>, event: &'a Event, moment: Moment) {
+        self.messages.push(Message { sent: Some(event), inferred: Some(kind), ended: Some(moment), ..message });
+        self.add_row(self.messages.len() - 1, moment);
     }
 
     /// Adds the fetches that wait by this event, and the reason if it answers one.
@@ -244,11 +200,11 @@ impl<'a> Excerpt<'a> {
                 let mut message = Message::new(view, (fetcher, broker), vec!["Fetch".to_owned()], Tone::Ink);
                 message.contents.clone_from(contents);
                 self.places.insert(*request, self.messages.len());
-                self.infer(Inferred::LongPoll, message, (answer, 0), event.moment);
+                self.infer(Inferred::LongPoll, message, answer, event.moment);
             }
             if let Some(reason) = reason.as_ref().filter(|_| answer.index == event.index) {
                 let note = Some((event, notes::plain(reason.as_str(), Tone::Warn)));
-                self.rows.push(Row { lane: broker, moment: event.moment, arrival: None, note });
+                self.rows.push(Row { lane: broker, moment: event.moment, message: None, note });
             }
         }
         self.long_polls = polls;
@@ -277,100 +233,47 @@ impl<'a> Excerpt<'a> {
 
     /// Retries of `WriteTxnMarkers` have no events, so the one that succeeds is drawn from the marker that it writes.
     fn add_retry(&mut self, input: &Input<'a>, participants: &Participants, event: &'a Event, lane: usize) {
-        let Some(view) = retried_request(input, event) else { return };
+        let Some(view) = retried_request(input, event).filter(|_| self.arrival_at(event).is_none()) else { return };
         let Some(sender) = participants.coordinator(&view.from).filter(|sender| *sender != lane) else { return };
-        let (row, moment) = (self.rows.len(), event.moment);
-        if !self.is_level {
-            self.rows.push(Row { lane: sender, moment, arrival: None, note: None });
-        }
         let message =
             Message::new(view, (sender, lane), vec!["Retry".to_owned()], view.end.map_or(Tone::Ink, marker_tone));
-        self.infer(Inferred::Retry, message, (event, row), moment);
+        self.infer(Inferred::Retry, message, event, event.moment);
     }
 
-    /// A follower confirms an append by fetching again at once. Those requests have no events, so the ones that have
-    /// just arrived are drawn when the high watermark advances.
-    fn add_next_fetches(&mut self, event: &'a Event, leader: usize) {
-        let EventKind::HighWatermarkAdvanced { partition, .. } = &event.kind else { return };
-        for (place, append) in self.appends.clone() {
-            let Message { view, lanes: (from, _), .. } = self.messages[place];
-            let is_own = matches!(&append.kind, EventKind::BatchReplicated { partition: own, .. } if own == partition);
-            let has_just_arrived = event.moment.time.since(view.arrives) <= view.arrives.since(view.sent.time);
-            if from == leader && is_own && has_just_arrived {
-                self.appends.retain(|(other, _)| *other != place);
-                self.add_next_fetch(place, append, event.moment);
-            }
-        }
-    }
-
-    fn add_next_fetch(&mut self, response: usize, append: &'a Event, moment: Moment) {
-        let Message { view, lanes: (leader, follower), ends: Some(row), .. } = self.messages[response] else { return };
-        let EventKind::BatchReplicated { log_end_offset, .. } = &append.kind else { return };
+    /// A follower confirms an append by fetching again at once. Those requests have no events.
+    fn add_next_fetch(&mut self, append: &'a Event, log_end_offset: u64) {
+        let Some(response) = self.arrival_at(append) else { return };
+        let Message { view, lanes: (leader, follower), .. } = self.messages[response];
         // A paused follower fetches only on command, and those requests have events.
         if self.request_of(&self.messages[response]).is_some_and(|it| it.inferred.is_none()) {
             return;
         }
         // One request confirms all batches of a response.
-        if let Some(last) =
-            self.messages.last_mut().filter(|it| self.is_level && it.inferred.is_some() && it.view.id == view.id)
-        {
+        if let Some(last) = self.messages.last_mut().filter(|it| it.inferred.is_some() && it.view.id == view.id) {
             let is_one_partition = view.batches.iter().all(|it| it.partition == view.batches[0].partition);
             return last.contents = Vec::from_iter(is_one_partition.then(|| format!("offset {log_end_offset}")));
         }
-        let name = if self.is_level { "Fetch".to_owned() } else { format!("Fetch {log_end_offset}") };
-        let mut message = Message::new(view, (follower, leader), vec![name], Tone::Ink);
+        let mut message = Message::new(view, (follower, leader), vec!["Fetch".to_owned()], Tone::Ink);
         message.contents.push(format!("offset {log_end_offset}"));
-        self.infer(Inferred::NextFetch, message, (append, row), moment);
+        self.infer(Inferred::NextFetch, message, append, append.moment);
     }
 
     /// The place of a message, which is added if it is new.
-    fn message(&mut self, input: &Input<'a>, participants: &Participants, view: &'a Rc<MessageView>) -> usize {
+    fn message(&mut self, input: &Input<'a>, participants: &Participants, view: &'a MessageView) -> usize {
         let place = *self.places.entry(view.id).or_insert(self.messages.len());
         if place < self.messages.len() {
             return place;
         }
         let details = view.is_response.then(|| input.run().archive.details(view));
-        let is_tight = input.size.is_narrow() || (self.is_level && participants.lanes.len() > 4);
-        let (wordings, tone) = match details.as_ref().map(|details| &details.error) {
-            // These ask a client to wait or to rejoin, as part of the protocol.
-            Some(Some(error))
-                if self.is_level
-                    && matches!(
-                        &**error,
-                        "REBALANCE_IN_PROGRESS" | "MEMBER_ID_REQUIRED" | "CONCURRENT_TRANSACTIONS"
-                    ) =>
-            {
-                (vec![error.clone()], Tone::Warn)
-            }
-            Some(Some(error)) => (vec![error.clone()], Tone::Bad),
-            Some(None) if followers::is_fetch(view) && !view.batches.is_empty() => {
-                let words = if is_tight { "Records" } else { "Fetch response" };
-                (vec![words.to_owned()], Tone::Dim)
-            }
-            Some(None) if input.subject.is_figure() => {
-                (vec![answer(view, is_tight).to_owned()], if view.api == Api::Produce { Tone::Good } else { Tone::Dim })
-            }
-            // An empty fetch has no event, so this response is all that is seen of it.
-            Some(None) if !view.batches.is_empty() => (vec![view.api.to_string()], Tone::Dim),
-            Some(None) => (vec!["OK".to_owned()], Tone::Dim),
-            None if is_routine(view.api) => {
-                let name = view.api.to_string();
-                let short = name.rsplit("Group").next().unwrap_or_default().to_owned();
-                (vec![name, short], if self.is_level { Tone::Ink } else { Tone::Dim })
-            }
-            None => (
-                vec![view.api.to_string()],
-                view.end.filter(|_| !view.markers.is_empty()).map_or(Tone::Ink, marker_tone),
-            ),
-        };
-        let request = details.and_then(|details| details.request);
-        let contents = participants.digest.as_ref().map(|digest| contents::of(input, digest, view)).unwrap_or_default();
-        let mut message = Message {
-            request,
-            contents,
-            ..Message::new(view, participants.ends(view).unwrap_or_default(), wordings, tone)
-        };
-        if self.is_level && self.messages.iter().any(|earlier| is_retry(view, earlier.view)) {
+        let is_tight = input.size.is_narrow() || participants.lanes.len() > 4;
+        let (name, tone) = name(view, details.as_ref().and_then(|it| it.error.as_deref()), is_tight);
+        let short =
+            name.rsplit("Group").next().filter(|_| is_routine(view.api) && !view.is_response).map(str::to_owned);
+        let wordings = [name].into_iter().chain(short).collect();
+        let mut message = Message::new(view, participants.ends(view).unwrap_or_default(), wordings, tone);
+        message.request = details.and_then(|details| details.request);
+        message.contents = contents::of(input, &participants.digest, view);
+        if self.messages.iter().any(|earlier| is_retry(view, earlier.view)) {
             message.wordings.insert(0, "Produce (retry)".to_owned());
         }
         self.messages.push(message);
@@ -380,7 +283,7 @@ impl<'a> Excerpt<'a> {
     /// The row at which the latest `EndTxn` so far was sent.
     pub fn latest_end_txn(&self) -> Option<usize> {
         let requests = self.messages.iter().filter(|it| it.view.api == Api::EndTxn && !it.view.is_response);
-        requests.filter_map(|it| Some(it.sent?.1)).rfind(|row| *row < self.present)
+        requests.filter_map(|it| it.row).rfind(|row| *row < self.present)
     }
 
     /// The request that a response belongs to.
@@ -389,25 +292,26 @@ impl<'a> Excerpt<'a> {
     }
 }
 
-/// A state that a figure's coordinator writes: an arrow to the transaction log, or words if that has no lane.
-fn log_write<'a>(input: &Input<'_>, participants: &Participants, event: &'a Event, coordinator: usize) -> Row<'a> {
-    let log = participants.place(&TRANSACTION_LOG);
-    let mut note = Note { writer: log.map(|_| coordinator), ..note(input, participants, event, coordinator) };
-    if log.is_none() {
-        note.wordings.insert(0, format!("Txn log: {}", note.wordings[0]));
-    }
-    Row { lane: log.unwrap_or(coordinator), moment: event.moment, arrival: None, note: Some((event, note)) }
-}
-
 fn note(input: &Input<'_>, participants: &Participants, event: &Event, lane: usize) -> Note {
     let (run, titled) = (input.run(), participants.lanes[lane].only_partition().map(|(partition, _)| partition));
-    let mut note = Note::of(event, run.keys, &|partition: &TopicPartition| titled == Some(partition));
+    let mut note = Note::of(event, run.keys, &|it| run.partition_name(&it.topic, it.partition));
+    // The heading of the lifeline may name the partition already.
+    if let Some(own) = note.partition.as_ref().filter(|own| titled != Some(own)) {
+        note.wordings.insert(0, format!("{}: {}", run.partition_name(&own.topic, own.partition), note.wordings[0]));
+    }
+    let has_sequence = participants.digest.interests.idempotence && input.subject.shows("sequence-numbers");
     let usual = &note.wordings[0];
     let longer = match &event.kind {
-        _ if participants.digest.is_none() => batches::sequence_number(run, event)
-            .filter(|_| input.subject.shows("sequence-numbers"))
-            .map(|number| format!("{usual}, {number}")),
-        EventKind::SendFailed { records, .. } if usual.starts_with("Timeout") => {
+        EventKind::BatchAppended { batch, .. } | EventKind::DuplicateIgnored { batch, .. } if has_sequence => {
+            let origin = batches::origin(run, batch).filter(|origin| origin.fate.is_none());
+            origin.and_then(|it| Some(format!("{usual}, sequence {}", it.sequence?)))
+        }
+        // A coordinator writes a state along an arrow to the transaction log, or in words if that has no lane.
+        EventKind::Transaction(TransactionEvent::TransactionStateLogged { .. }) => {
+            note.writer = participants.place(&TRANSACTION_LOG).map(|_| lane);
+            (note.writer.is_none() && input.subject.options.separates_roles).then(|| format!("Txn log: {usual}"))
+        }
+        EventKind::SendFailed { records, error, .. } if error.exception.ends_with("TimeoutException") => {
             contents::since_send(records.iter().map(|it| it.timestamp), event.moment.time)
                 .map(|it| format!("{usual} {it}"))
         }
@@ -415,13 +319,9 @@ fn note(input: &Input<'_>, participants: &Participants, event: &Event, lane: usi
             note.tone = Tone::Bad;
             format!("{usual}{again}")
         }),
-        EventKind::BatchAppended { .. } => usual.rsplit_once(" at ").map(|(what, at)| format!("{what} at offset {at}")),
-        EventKind::Transaction(TransactionEvent::LastStableOffsetAdvanced { last_stable_offset, .. }) => {
-            Some(format!("Last stable offset {last_stable_offset}"))
-        }
         EventKind::Group(GroupEvent::MemberRemoved { member, reason: RemovalReason::SessionExpired, .. }) => {
             contents::member_name(run, member).and_then(|name| {
-                let silence = event.moment.time.since(participants.digest.as_ref()?.last_heard(name, event.moment)?);
+                let silence = event.moment.time.since(participants.digest.last_heard(name, event.moment)?);
                 Some(format!("{usual}: {} silent for {}", input.subject.label(name), units::duration(silence.0)))
             })
         }
@@ -433,11 +333,7 @@ fn note(input: &Input<'_>, participants: &Participants, event: &Event, lane: usi
     if let Some(longer) = longer {
         note.wordings.insert(0, longer);
     }
-    // The arrows are the point, and a state in between should not outshine them.
-    if participants.digest.is_some() && note.tone == Tone::Warn {
-        note.kind = Kind::Plain;
-    }
-    if participants.digest.is_some() && history::ends_initial_delay(run, event) {
+    if history::ends_initial_delay(run, event) {
         note.kind = Kind::InitialJoin;
     }
     Note { badge: batches::badge(run, event), ..note }
@@ -445,11 +341,8 @@ fn note(input: &Input<'_>, participants: &Participants, event: &Event, lane: usi
 
 /// The response that the first event sends, if its client sends another request while it is under way. Drawn where it
 /// is sent, it would seem to be known by then.
-fn crossed_response<'a>(events: &[&'a Event]) -> Option<&'a Rc<MessageView>> {
-    let sent = |event: &'a Event| match &event.kind {
-        EventKind::MessageSent { message } if message.api != Api::Fetch => Some(message),
-        _ => None,
-    };
+fn crossed_response<'a>(events: &[&'a Event]) -> Option<&'a MessageView> {
+    let sent = |event: &'a Event| sent(event).filter(|it| it.api != Api::Fetch);
     let response = sent(events.first()?).filter(|it| it.is_response && !matches!(it.to, NodeId::Broker { .. }))?;
     let arrival = events
         .iter()
@@ -467,8 +360,7 @@ fn is_retry(request: &MessageView, earlier: &MessageView) -> bool {
 /// With `acks=1` a leader answers the producer and its followers at the same moment. Drawn last, the producer's
 /// response would seem to wait for theirs. And a poll timeout precedes what the consumer does about it.
 fn order_moments(events: &mut [&Event]) {
-    let sends =
-        |event: &Event, api: Api| matches!(&event.kind, EventKind::MessageSent { message } if message.api == api);
+    let sends = |event: &Event, api: Api| sent(event).is_some_and(|it| it.api == api);
     for moment in events.chunk_by_mut(|one, other| one.moment == other.moment) {
         let [fetch, produce] = [Api::Fetch, Api::Produce].map(|api| moment.iter().position(|it| sends(it, api)));
         if let Some((fetch, produce)) = fetch.zip(produce).filter(|(fetch, produce)| fetch < produce) {
@@ -486,14 +378,24 @@ fn order_moments(events: &mut [&Event]) {
     }
 }
 
-/// What a successful response brings. A figure says it on the arrow, because a saved picture cannot be clicked.
-fn answer(response: &MessageView, is_tight: bool) -> &'static str {
-    match response.api {
-        Api::Metadata => "Leaders",
-        _ if response.batches.is_empty() => "OK",
-        Api::Fetch if !is_tight => "Fetch response",
-        _ => "Records",
+/// What an arrow is called, and its color. A successful response says what it brings.
+fn name(view: &MessageView, error: Option<&str>, is_tight: bool) -> (String, Tone) {
+    if !view.is_response {
+        return (view.api.to_string(), view.end.filter(|_| !view.markers.is_empty()).map_or(Tone::Ink, marker_tone));
     }
+    let (name, tone) = match (error, view.api) {
+        // These ask a client to wait or to rejoin, as part of the protocol.
+        (Some(it @ ("REBALANCE_IN_PROGRESS" | "MEMBER_ID_REQUIRED" | "CONCURRENT_TRANSACTIONS")), _) => {
+            (it, Tone::Warn)
+        }
+        (Some(error), _) => (error, Tone::Bad),
+        (_, Api::Metadata) => ("Leaders", Tone::Dim),
+        (_, Api::Produce) => ("OK", Tone::Good),
+        _ if view.batches.is_empty() => ("OK", Tone::Dim),
+        (_, Api::Fetch) if !is_tight => ("Fetch response", Tone::Dim),
+        _ => ("Records", Tone::Dim),
+    };
+    (name.to_owned(), tone)
 }
 
 /// The coordinator's request for the marker that this event appends, if that request was lost or refused earlier.
@@ -503,34 +405,16 @@ fn retried_request<'a>(input: &Input<'a>, event: &Event) -> Option<&'a MessageVi
     };
     let run = input.run();
     let id = run.last.transactions.iter().find(|known| known.producer_id == *producer_id)?.coordinator?;
-    let mut earlier = run.events().rev().skip_while(|other| other.index > event.index);
-    let (request, ended) = earlier.find_map(|other| match &other.kind {
-        EventKind::MessageArrived { message } | EventKind::MessageLost { message }
-            if message.markers.contains(partition) =>
-        {
-            Some((&**message, other.moment.time))
-        }
-        _ => None,
-    })?;
+    let ends = history::before(run, event.index).filter(|other| sent(other).is_none());
+    let mut ends = ends.filter_map(|other| Some((message_of(other)?, other.moment.time)));
+    let (request, ended) = ends.find(|(message, _)| message.markers.contains(partition))?;
     (ended < event.moment.time && request.from == NodeId::Broker { id }).then_some(request)
 }
 
 impl<'a> Message<'a> {
     fn new(view: &'a MessageView, lanes: (usize, usize), wordings: Vec<String>, tone: Tone) -> Message<'a> {
-        let (sent, ends, ended, inferred, request) = (None, None, None, None, None);
-        Message {
-            view,
-            lanes,
-            sent,
-            ends,
-            ended,
-            is_lost: false,
-            inferred,
-            request,
-            wordings,
-            tone,
-            contents: Vec::new(),
-        }
+        let (sent, row, ended, inferred, request) = (None, None, None, None, None);
+        Message { view, lanes, sent, row, ended, is_lost: false, inferred, request, wordings, tone, contents: vec![] }
     }
 
     pub fn is_response(&self) -> bool {
@@ -539,6 +423,10 @@ impl<'a> Message<'a> {
 }
 
 impl Row<'_> {
+    pub fn is_folded(&self, frame: &Frame) -> bool {
+        self.kind() == Some(Kind::Call) && frame.density != Density::Roomy
+    }
+
     pub fn kind(&self) -> Option<Kind> {
         self.note.as_ref().map(|(_, note)| note.kind)
     }

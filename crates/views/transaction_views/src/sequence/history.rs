@@ -7,7 +7,7 @@ use engine::{Event, EventKind};
 use viewkit::Run;
 
 /// From the latest to the earliest.
-fn before<'a>(run: &Run<'a>, index: u64) -> impl Iterator<Item = &'a Event> {
+pub fn before<'a>(run: &Run<'a>, index: u64) -> impl Iterator<Item = &'a Event> {
     run.events().rev().skip_while(move |it| it.index >= index)
 }
 

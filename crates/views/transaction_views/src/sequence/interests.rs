@@ -1,9 +1,9 @@
-//! What a figure is about, judging by what its text sets and does.
+//! What a run is about, judging by what its scenario sets and does.
 
 use std::collections::BTreeMap;
 
 use engine::{Command, EventKind, NodeId, Scenario, Snapshot, Time};
-use viewkit::{Run, Subject};
+use viewkit::{Find, Run, Subject};
 
 use super::followers;
 use super::scope::FEW_RECORDS;
@@ -16,12 +16,15 @@ const OUTCOME: [&str; 4] = ["message.bytes", "request.size", "max.block", "offse
 
 #[derive(Clone, Copy, Debug)]
 pub struct Interests {
+    /// Requests before this time are left out on purpose.
     pub from: Time,
+    /// The roles of a broker, each on its own lifeline.
+    pub roles: bool,
     /// Every single request.
     pub everything: bool,
     /// The layer `setup`.
     pub setup: bool,
-    /// How clients find their brokers: the figure has no other point.
+    /// How clients find their brokers: the run has no other point.
     pub lookups: bool,
     pub coordinators: bool,
     pub idempotence: bool,
@@ -35,11 +38,12 @@ pub struct Interests {
 }
 
 impl Interests {
-    pub fn new(scenario: &Scenario, last: &Snapshot, subject: &Subject, from: Time) -> Interests {
+    pub fn new(scenario: &Scenario, last: &Snapshot, subject: &Subject, now: Time) -> Interests {
         let commands = || scenario.script.iter().map(|it| &it.command);
         let sets = |name: &str| scenario.producers.iter().any(|it| it.configs.contains_key(name));
         let lost_response = commands().any(|it| engine::response_dropped_by(it).is_some());
-        let idempotence = lost_response || sets("enable.idempotence");
+        let is_summary = subject.options.summarizes_requests;
+        let idempotence = !is_summary || lost_response || sets("enable.idempotence");
         let configs = scenario.producers.iter().map(|it| &it.configs);
         let is_tuned = configs.chain(scenario.consumers.iter().map(|it| &it.configs)).any(|it| !notable(it).is_empty());
         let is_plain =
@@ -47,14 +51,16 @@ impl Interests {
         let has_one_party = last.producers.len() + usize::from(!last.consumers.is_empty()) == 1;
         let (setup, reading) = (subject.shows_extra("setup"), !last.consumers.is_empty() && has_records(last));
         Interests {
-            from,
-            everything: setup && !subject.names_layer("setup"),
+            from: if subject.options.from <= now { subject.options.from } else { Time::ZERO },
+            roles: subject.options.separates_roles,
+            everything: !is_summary || (setup && !subject.names_layer("setup")),
             setup,
             lookups: is_plain && has_one_party && !(is_tuned || idempotence || followers::are_shown(subject)),
             coordinators: !last.groups.is_empty() || !last.transactions.is_empty(),
             idempotence,
             lost_response,
-            sends: (sets("linger.ms") || sets("delivery.timeout.ms"))
+            sends: is_summary
+                && (sets("linger.ms") || sets("delivery.timeout.ms"))
                 && commands().filter(|it| matches!(it, Command::Send { .. })).count() as u64 <= FEW_RECORDS,
             reading,
             positions: reading && last.producers.is_empty(),
@@ -63,7 +69,7 @@ impl Interests {
 }
 
 pub fn has_records(last: &Snapshot) -> bool {
-    last.topics.iter().filter(|it| !it.is_internal).flat_map(|it| &it.partitions).any(|it| it.high_watermark > 0)
+    last.user_topics().flat_map(|it| &it.partitions).any(|it| it.high_watermark > 0)
 }
 
 fn notable(configs: &BTreeMap<String, String>) -> Vec<String> {

@@ -1,4 +1,4 @@
-//! The Fetch requests of consumers and followers. They have no events, so a figure draws each from its response.
+//! The Fetch requests of consumers and followers. They have no events, so each is drawn from its response.
 
 use config_keys::{Broker, Configured, Key};
 use engine::event::{Api, BatchView, MessageView};
@@ -24,10 +24,7 @@ impl<'a> LongPoll<'a> {
     /// Kafka repeats an empty fetch, where the simulation lets it wait. So the request is drawn as the last of those,
     /// at most `fetch.max.wait.ms` before its response.
     pub fn answered_by(run: &Run<'_>, event: &'a Event, events: &[&Event]) -> Option<LongPoll<'a>> {
-        let EventKind::MessageSent { message } = &event.kind else { return None };
-        if message.api != Api::Fetch || !message.is_response {
-            return None;
-        }
+        let message = super::scope::sent(event).filter(|it| it.api == Api::Fetch && it.is_response)?;
         let spec = match &message.to {
             NodeId::Consumer { name } => run.scenario.consumers.iter().find(|it| *it.name == **name),
             _ => None,
@@ -88,7 +85,7 @@ fn is_halted(run: &Run<'_>, node: &NodeId, index: u64) -> bool {
         }
         _ => None,
     };
-    run.events().rev().skip_while(|it| it.index >= index).find_map(halts).unwrap_or(false)
+    super::history::before(run, index).find_map(halts).unwrap_or(false)
 }
 
 /// The first batch of a response for a single partition.

@@ -28,6 +28,8 @@ pub enum Kind {
     /// A write to one of Kafka's own logs, or a marker: solid.
     Write,
     Plain,
+    /// Plain, and folded where room is short, because the requests that follow the call say as much.
+    Call,
     /// Plain, and the pause before it is explained as the wait for more members.
     InitialJoin,
     /// A line across the picture. The lifeline ends.
@@ -43,12 +45,14 @@ pub struct Note {
     pub tone: Tone,
     pub kind: Kind,
     pub names: Vec<String>,
+    /// The partition that it is about.
+    pub partition: Option<TopicPartition>,
     pub badge: Option<Badge>,
     /// The lane from which an arrow leads to it.
     pub writer: Option<usize>,
 }
 
-/// What only a figure writes on a lifeline, because it has no lesson text beside it to say so.
+/// The notes that explain what a participant does or notices, each with its site.
 pub fn remark(event: &Event) -> Option<(Site<'_>, Note)> {
     let producer = |name: &str| Site::Node(NodeId::Producer { name: name.into() });
     let consumer = |name: &str| Site::Process(NodeId::Consumer { name: name.into() });
@@ -66,7 +70,7 @@ pub fn remark(event: &Event) -> Option<(Site<'_>, Note)> {
             // The call may have waited for metadata or memory.
             let end = if event.moment.time > record.timestamp { " joins a batch" } else { "" };
             let key = record.key_text.as_deref().unwrap_or_default();
-            (producer(name), plain(format!("send({key}){end}"), Tone::Accent))
+            (producer(name), plain(format!("send({key}){end}"), Tone::Accent).kind(Kind::Call))
         }
         EventKind::BatchRetried { producer: name, error, .. } => match &*error.error {
             "REQUEST_TIMED_OUT" => (producer(name), plain("Request timed out", Tone::Warn)),
@@ -87,7 +91,7 @@ pub fn remark(event: &Event) -> Option<(Site<'_>, Note)> {
         EventKind::Transaction(TransactionEvent::ClientStateChanged { producer: name, state, .. }) => {
             let method = crate::call::call_into(*state)?.method();
             let verb = method.split('T').next().unwrap_or(method);
-            (producer(name), plain(format!("{method}()"), Tone::Accent).or(verb))
+            (producer(name), plain(format!("{method}()"), Tone::Accent).or(verb).kind(Kind::Call))
         }
         EventKind::CommandApplied { command, .. } => match &**command {
             Command::StopPoll { consumer: name } => (consumer(name), plain("Stops polling", Tone::Warn)),
@@ -99,14 +103,6 @@ pub fn remark(event: &Event) -> Option<(Site<'_>, Note)> {
             Command::ReleaseFetches { broker: id } => (broker(*id), plain("Fetches again", Tone::Accent)),
             _ => return None,
         },
-        EventKind::FollowerHighWatermarkAdvanced { broker: id, partition, high_watermark }
-            if !partition.topic.starts_with("__") =>
-        {
-            (
-                broker(*id),
-                plain(format!("High watermark {high_watermark}"), Tone::Accent).or(format!("HW {high_watermark}")),
-            )
-        }
         EventKind::Share(ShareEvent::RecordsAcquired { range, .. }) => on_range("Locks", range, Tone::Warn),
         EventKind::Share(ShareEvent::LocksExpired { range, .. }) => on_range("Lock expired:", range, Tone::Bad),
         EventKind::Share(ShareEvent::RecordsAcknowledged { range, acknowledgement, .. }) => {
@@ -127,7 +123,10 @@ fn usual_site(event: &Event) -> Option<Site<'_>> {
         EventKind::BatchAppended { broker, batch, .. } | EventKind::DuplicateIgnored { broker, batch, .. } => {
             is_users(&batch.partition).then(|| at_broker(broker))?
         }
-        EventKind::BatchReplicated { broker, partition, .. } => is_users(partition).then(|| at_broker(broker))?,
+        EventKind::BatchReplicated { broker, partition, .. }
+        | EventKind::FollowerHighWatermarkAdvanced { broker, partition, .. } => {
+            is_users(partition).then(|| at_broker(broker))?
+        }
         EventKind::HighWatermarkAdvanced { partition, .. }
         | EventKind::IsrChanged { partition, .. }
         | EventKind::LeaderElected { partition, leader_epoch: 1.., .. } => {
@@ -198,11 +197,12 @@ pub fn milestone(event: &Event) -> Option<Tone> {
         EventKind::Group(event) => matches!(event, GroupEvent::GroupStateChanged { .. }),
         kind => matches!(kind, EventKind::BrokerStopped { .. } | EventKind::SendFailed { .. }),
     };
-    is_milestone.then(|| Note::of(event, &KeyStyles::default(), &|_| true).tone)
+    is_milestone.then(|| Note::of(event, &KeyStyles::default(), &TopicPartition::to_string).tone)
 }
 
 pub fn plain(wording: impl Into<String>, tone: Tone) -> Note {
-    Note { wordings: vec![wording.into()], tone, kind: Kind::Plain, names: Vec::new(), badge: None, writer: None }
+    let wordings = vec![wording.into()];
+    Note { wordings, partition: None, tone, kind: Kind::Plain, names: Vec::new(), badge: None, writer: None }
 }
 
 fn failure(error: &KafkaError) -> Note {
@@ -210,11 +210,10 @@ fn failure(error: &KafkaError) -> Note {
     plain(name, Tone::Bad).or(name.trim_end_matches("Exception"))
 }
 
-/// Whether the heading of the lifeline names this partition already.
-type IsTitled<'a> = &'a dyn Fn(&TopicPartition) -> bool;
+type PartitionName<'a> = &'a dyn Fn(&TopicPartition) -> String;
 
 impl Note {
-    pub fn of(event: &Event, keys: &KeyStyles, is_titled: IsTitled<'_>) -> Note {
+    pub fn of(event: &Event, keys: &KeyStyles, name: PartitionName<'_>) -> Note {
         if let Some((_, note)) = remark(event) {
             return note;
         }
@@ -226,8 +225,8 @@ impl Note {
                     Some(key) if records.len() == 1 && !key.is_empty() => key.to_owned(),
                     _ => count(records.len(), "record"),
                 };
-                let note = plain(format!("{what} at {base_offset}"), keys.of(key).tone);
-                note.within(partition, is_titled).named(format!("record:{partition}@{base_offset}"))
+                let note = plain(format!("{what} at offset {base_offset}"), keys.of(key).tone).within(partition);
+                note.or(format!("{what} at {base_offset}")).named(format!("record:{partition}@{base_offset}"))
             }
             EventKind::RecordsRead { records, .. } => {
                 let tone = keys.of(records.first().and_then(|record| record.key_text.as_deref())).tone;
@@ -239,14 +238,14 @@ impl Note {
             }
             EventKind::HighWatermarkAdvanced { partition, high_watermark } => {
                 let note = plain(format!("High watermark {high_watermark}"), Tone::Accent);
-                note.or(format!("HW {high_watermark}")).within(partition, is_titled).named("high-watermark")
+                note.or(format!("HW {high_watermark}")).within(partition).named("high-watermark")
             }
             EventKind::IsrChanged { partition, before, isr, .. } => {
                 let tone = if isr.len() > before.len() { Tone::Good } else { Tone::Warn };
                 let note = plain(format!("{} in sync", count(isr.len(), "replica")), tone);
-                note.within(partition, is_titled).named("isr")
+                note.within(partition).named("isr")
             }
-            EventKind::LeaderElected { partition, .. } => plain("Elected", Tone::Accent).within(partition, is_titled),
+            EventKind::LeaderElected { partition, .. } => plain("Elected", Tone::Accent).within(partition),
             EventKind::CommandApplied { .. } => plain("Next ack will be lost", Tone::Warn).or("Drop a response"),
             EventKind::DuplicateIgnored { .. } => {
                 plain("Duplicate ignored", Tone::Warn).or("Duplicate").named("duplicate")
@@ -258,13 +257,13 @@ impl Note {
             EventKind::BrokerPaused { .. } => plain("Paused", Tone::Warn),
             EventKind::BrokerResumed { .. } => plain("Resumed", Tone::Accent),
             EventKind::BrokerFenced { .. } => plain("Declared dead (fenced)", Tone::Warn).or("Declared dead"),
-            EventKind::Transaction(inner) => Note::of_transaction(inner, is_titled),
-            EventKind::Group(inner) => Note::of_group(inner),
+            EventKind::Transaction(inner) => Note::of_transaction(inner),
+            EventKind::Group(inner) => Note::of_group(inner, name),
             other => plain(other.to_string(), Tone::Dim),
         }
     }
 
-    fn of_transaction(event: &TransactionEvent, is_titled: IsTitled<'_>) -> Note {
+    fn of_transaction(event: &TransactionEvent) -> Note {
         let tone = |state: &TransactionState| marker_of(*state).map_or(Tone::Dim, marker_tone);
         match event {
             TransactionEvent::TransactionStateLogged { state, .. } => {
@@ -274,11 +273,11 @@ impl Note {
             TransactionEvent::TransactionStateChanged { state, .. } => plain("Replicated", tone(state)),
             TransactionEvent::MarkerAppended { partition, marker, offset, .. } => {
                 let word = if *marker == MarkerKind::Commit { "COMMIT" } else { "ABORT" };
-                let note = plain(format!("{word} at {offset}"), marker_tone(*marker)).within(partition, is_titled);
+                let note = plain(format!("{word} at {offset}"), marker_tone(*marker)).within(partition);
                 note.kind(Kind::Write).named(format!("marker:{word}")).named(format!("marker:{partition}@{offset}"))
             }
-            TransactionEvent::LastStableOffsetAdvanced { last_stable_offset, .. } => {
-                plain(format!("LSO {last_stable_offset}"), Tone::Accent)
+            TransactionEvent::LastStableOffsetAdvanced { last_stable_offset: offset, .. } => {
+                plain(format!("Last stable offset {offset}"), Tone::Accent).or(format!("LSO {offset}"))
             }
             TransactionEvent::TransactionTimedOut { .. } => {
                 plain("Periodic check: timed out", Tone::Warn).or("Check: timed out").or("Timed out").named("timeout")
@@ -294,7 +293,7 @@ impl Note {
         }
     }
 
-    fn of_group(event: &GroupEvent) -> Note {
+    fn of_group(event: &GroupEvent, name: PartitionName<'_>) -> Note {
         match event {
             GroupEvent::GroupStateChanged { state, .. } => {
                 let tone = match state {
@@ -303,7 +302,9 @@ impl Note {
                     _ => Tone::Warn,
                 };
                 let note = plain(state.name(), tone).or(state.name().trim_end_matches("Rebalance"));
-                note.kind(Kind::Write).named(format!("state:{}", state.name()))
+                // The arrows are the point, and a state in between should not outshine them.
+                note.kind(if tone == Tone::Warn { Kind::Plain } else { Kind::Write })
+                    .named(format!("state:{}", state.name()))
             }
             GroupEvent::MemberRemoved { reason: RemovalReason::Left, .. } => plain("Member left", Tone::Dim),
             GroupEvent::MemberRemoved { reason: RemovalReason::SessionExpired, .. } => {
@@ -318,9 +319,6 @@ impl Note {
                     Callback::Revoked => ("Revokes", Tone::Warn),
                     Callback::Lost => ("Loses", Tone::Bad),
                 };
-                let is_one_topic = partitions.iter().all(|other| other.topic == partitions[0].topic);
-                let name =
-                    |it: &TopicPartition| if is_one_topic { format!("P{}", it.partition) } else { it.to_string() };
                 let listed: Vec<String> = partitions.iter().take(16).map(name).collect();
                 let number = partitions.len() as u64;
                 let note = plain(format!("{verb} {}", listed.join(" ")), tone);
@@ -349,11 +347,8 @@ impl Note {
         self
     }
 
-    fn within(mut self, partition: &TopicPartition, is_titled: IsTitled<'_>) -> Note {
-        if !is_titled(partition) {
-            self.wordings.insert(0, format!("{partition}: {}", self.wordings[0]));
-        }
-        self
+    fn within(self, partition: &TopicPartition) -> Note {
+        Note { partition: Some(partition.clone()), ..self }
     }
 
     fn kind(self, kind: Kind) -> Note {

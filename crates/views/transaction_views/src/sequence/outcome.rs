@@ -1,26 +1,73 @@
 //! The outcome line: how the transaction ends, what became of the writes, or the state of the group.
 
-use audit::Harm;
+use audit::{Audit, Harm};
 use engine::event::Api;
 use engine::group::GroupState;
-use engine::snapshot::{ClientProcess, ProducerSnapshot};
+use engine::snapshot::ClientProcess;
 use engine::transaction::MarkerKind;
 use engine::{Event, EventKind};
 use moves::variation::acks_of;
+use serde::Serialize;
 use units::{agree, count, grouped};
 use viewkit::sample::error_name;
-use viewkit::{Input, Outcome, harm};
+use viewkit::{Claim, Context, Input, Outcome, harm};
 
 use super::controls::processes;
 use super::scope::Scope;
 use super::summary::{Ending, name};
 
+#[derive(Serialize)]
+#[serde(tag = "claim", rename_all = "kebab-case")]
+enum SequenceClaim<'a> {
+    Transaction { result: &'a str, is_over: bool, ending: Context<Ending> },
+    RetryAppended { audit: Context<&'a Audit> },
+    SendsFailed { records: u64, error: String },
+    Unwritable { partitions: usize },
+    SendsCompleted { acknowledged: u64, unconfirmed: u64, ignored: usize },
+    NoMembers,
+    Assigned { unread: usize, is_rebalancing: bool },
+}
+
+impl Claim for SequenceClaim<'_> {
+    fn words(&self) -> Outcome {
+        match *self {
+            Self::Transaction { ending, .. } => transaction(ending.0),
+            Self::RetryAppended { audit } => harm::stated(audit.0, Harm::Duplicated)
+                .because("A response was lost, and the broker appended the retry too.")
+                .because("The retry was appended too."),
+            Self::SendsFailed { records, ref error } => {
+                Outcome::bad(format!("{} failed", count(records, "send"))).because(format!("The error is {error}."))
+            }
+            Self::Unwritable { partitions: number } => {
+                Outcome::warning(format!("{} cannot be written", count(number, "partition"))).or("Writes are held up")
+            }
+            Self::SendsCompleted { acknowledged, unconfirmed, ignored: 0 } => completed(acknowledged, unconfirmed),
+            Self::SendsCompleted { acknowledged, unconfirmed, ignored } => completed(acknowledged, unconfirmed)
+                .because(format!("The broker recognized {} and wrote nothing twice.", count(ignored, "retry")))
+                .because(format!("The broker ignored {}.", count(ignored, "duplicate"))),
+            Self::NoMembers => Outcome::warning("The group has no members").or("No members"),
+            Self::Assigned { unread, is_rebalancing } => {
+                let (number, verb) = (count(unread, "partition"), agree(unread, "is", "are"));
+                let outcome = match unread {
+                    0 => Outcome::good("Every partition has a consumer").or("All partitions owned"),
+                    _ => Outcome::warning(format!("{number} {verb} not being read")).or(format!("{number} unread")),
+                };
+                if is_rebalancing { outcome.because("The group is rebalancing.") } else { outcome }
+            }
+        }
+    }
+}
+
 pub fn of(input: &Input<'_>, scope: &Scope) -> Outcome {
-    let mut outcome = match (scope, Ending::of(input, scope)) {
+    let claim = match (scope, Ending::of(input, scope)) {
         (Scope::Group(name, ..), _) => group(input, name),
-        (_, Some(ending)) => transaction(ending),
+        (_, Some(ending)) => {
+            let is_over = matches!(ending, Ending::Ends(_, true));
+            SequenceClaim::Transaction { result: ending.words().0, is_over, ending: Context(ending) }
+        }
         _ => writes(input),
     };
+    let mut outcome = claim.outcome();
     let down: Vec<String> = processes(input).iter().filter(|it| it.1).map(|(node, _)| name(input, node)).collect();
     if !down.is_empty() {
         let who = [units::list_at_most(&down, 3), count(down.len(), "participant")];
@@ -48,41 +95,29 @@ fn transaction(ending: Ending) -> Outcome {
     outcome.or(short)
 }
 
-fn writes(input: &Input<'_>) -> Outcome {
+fn writes<'a>(input: &Input<'a>) -> SequenceClaim<'a> {
     let run = input.run();
     let is_lost = |event: &Event| matches!(&event.kind, EventKind::MessageLost { message } if message.is_response && message.api == Api::Produce);
-    if let Some(outcome) = harm::outcome(run.audit, Harm::Duplicated).filter(|_| run.past.iter().any(is_lost)) {
-        return outcome
-            .because("A response was lost, and the broker appended the retry too.")
-            .because("The retry was appended too.");
+    if run.audit.count(Harm::Duplicated) > 0 && run.past.iter().any(is_lost) {
+        return SequenceClaim::RetryAppended { audit: Context(run.audit) };
     }
-    let failed = run.audit.failed_sends();
-    if let Some(last) = failed.last() {
-        let number = count(failed.iter().map(|it| it.count).sum::<u64>(), "send");
-        return Outcome::bad(format!("{number} failed"))
-            .because(format!("The error is {}.", error_name(&last.last_error)));
+    if let failed @ [.., last] = &run.audit.failed_sends()[..] {
+        let records = failed.iter().map(|it| it.count).sum();
+        return SequenceClaim::SendsFailed { records, error: error_name(&last.last_error).to_owned() };
     }
-    let unwritable = audit::Availability::of(run.snapshot).unwritable.len();
-    if unwritable > 0 {
-        return Outcome::warning(format!("{} cannot be written", count(unwritable, "partition")))
-            .or("Writes are held up");
+    if let partitions @ 1.. = audit::Availability::of(run.snapshot).unwritable.len() {
+        return SequenceClaim::Unwritable { partitions };
     }
-    let outcome = completed(&run.snapshot.producers);
-    match run.past.iter().filter(|event| matches!(event.kind, EventKind::DuplicateIgnored { .. })).count() {
-        0 => outcome,
-        ignored => outcome
-            .because(format!("The broker recognized {} and wrote nothing twice.", count(ignored, "retry")))
-            .because(format!("The broker ignored {}.", count(ignored, "duplicate"))),
-    }
+    // A send with `acks=0` completes without a response, so nothing is known of its records.
+    let producers = |confirms| run.snapshot.producers.iter().filter(move |it| (acks_of(it) != "0") == confirms);
+    let [acknowledged, unconfirmed] = [true, false].map(|it| producers(it).map(|it| it.acknowledged_count).sum());
+    let ignored = run.past.iter().filter(|event| matches!(event.kind, EventKind::DuplicateIgnored { .. })).count();
+    SequenceClaim::SendsCompleted { acknowledged, unconfirmed, ignored }
 }
 
-/// A send with `acks=0` completes without a response, so nothing is known of its records.
-fn completed(producers: &[ProducerSnapshot]) -> Outcome {
-    let total = |is_confirmed: bool| -> u64 {
-        producers.iter().filter(|it| (acks_of(it) != "0") == is_confirmed).map(|it| it.acknowledged_count).sum()
-    };
+fn completed(acknowledged: u64, unconfirmed: u64) -> Outcome {
     let records = |number: u64| count(number, "record");
-    match (total(true), total(false)) {
+    match (acknowledged, unconfirmed) {
         (0, 0) => Outcome::neutral("No send has completed yet"),
         (0, sent) => Outcome::neutral(format!("{} sent", records(sent))).because("With acks=0 there is no response."),
         (acked, 0) => Outcome::good(format!("{} acknowledged", records(acked))).or(format!("{} acked", records(acked))),
@@ -93,21 +128,15 @@ fn completed(producers: &[ProducerSnapshot]) -> Outcome {
     }
 }
 
-fn group(input: &Input<'_>, name: &str) -> Outcome {
+fn group(input: &Input<'_>, name: &str) -> SequenceClaim<'static> {
     let state = input.run().snapshot;
     let Some(group) = state.groups.iter().find(|it| *it.group == *name && !it.members.is_empty()) else {
-        return Outcome::warning("The group has no members").or("No members");
+        return SequenceClaim::NoMembers;
     };
     let running = state.consumers.iter().filter(|it| it.process == ClientProcess::Running);
     let members = running.filter_map(|it| it.membership.as_ref()).filter(|it| *it.group == *name && !it.is_closed);
     let owned: usize = members.map(|member| member.owned.len()).sum();
     let topics = state.topics.iter().filter(|topic| group.members.iter().any(|it| it.topics.contains(&topic.name)));
-    let outcome = match topics.map(|topic| topic.partitions.len()).sum::<usize>().saturating_sub(owned) {
-        0 => Outcome::good("Every partition has a consumer").or("All partitions owned"),
-        unread => {
-            Outcome::warning(format!("{} {} not being read", count(unread, "partition"), agree(unread, "is", "are")))
-                .or(format!("{} unread", count(unread, "partition")))
-        }
-    };
-    if group.state == GroupState::Stable { outcome } else { outcome.because("The group is rebalancing.") }
+    let unread = topics.map(|topic| topic.partitions.len()).sum::<usize>().saturating_sub(owned);
+    SequenceClaim::Assigned { unread, is_rebalancing: group.state != GroupState::Stable }
 }

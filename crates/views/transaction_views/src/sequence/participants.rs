@@ -6,7 +6,7 @@ use engine::event::{Api, MessageView, Name, TopicPartition};
 use engine::sorting::Order;
 use engine::transaction::TransactionEvent;
 use engine::{Event, EventKind, NodeId, Snapshot};
-use viewkit::Subject;
+use viewkit::{Find, Subject};
 
 use super::digest::{Digest, Service};
 use super::notes::{self, Site};
@@ -50,13 +50,13 @@ pub struct Lane {
     pub nth: usize,
 }
 
-#[derive(Debug, Default)]
+#[derive(Debug)]
 pub struct Participants {
     pub lanes: Vec<Lane>,
     /// Participants for which there is no room.
     pub left_out: usize,
-    /// Only a figure has one.
-    pub digest: Option<Digest>,
+
+    pub digest: Digest,
     /// For each partition, the brokers that led it, each with the index of its election or first write.
     leaders: BTreeMap<TopicPartition, Vec<(u64, u32)>>,
     pub is_group: bool,
@@ -66,22 +66,15 @@ pub struct Participants {
 
 impl Participants {
     /// Everyone who sends or receives something in these events.
-    pub fn new(
-        events: &[&Event],
-        digest: Option<Digest>,
-        scope: &Scope,
-        last: &Snapshot,
-        subject: &Subject,
-    ) -> Participants {
+    pub fn new(events: &[&Event], digest: Digest, scope: &Scope, last: &Snapshot, subject: &Subject) -> Participants {
+        let (is_group, leaders) = (matches!(scope, Scope::Group(..)), BTreeMap::new());
         let mut participants =
-            Participants { digest, is_group: matches!(scope, Scope::Group(..)), ..Participants::default() };
+            Participants { lanes: Vec::new(), left_out: 0, digest, leaders, is_group, unseen_election: 0 };
         events.iter().for_each(|event| participants.note(event, last));
         if followers::are_shown(subject) {
             participants.add_followers(last);
         }
-        if subject.is_figure() {
-            events.iter().for_each(|event| participants.add_failover(event));
-        }
+        events.iter().for_each(|event| participants.add_failover(event));
         if let Scope::Records(Some(id)) = scope {
             // They get nothing until the transaction ends, and the lanes should not shift then.
             for consumer in last.consumers.iter().filter(|it| it.is_read_committed) {
@@ -96,9 +89,9 @@ impl Participants {
                 NodeId::Controller | NodeId::Admin => false,
             });
         }
-        // A figure lists its consumers as its text does.
+        // Consumers keep the order in which they were started.
         let listed = |lane: &Lane| match &lane.node {
-            NodeId::Consumer { name } if subject.is_figure() => last.consumers.iter().position(|it| it.name == *name),
+            NodeId::Consumer { name } => last.consumers.iter().position(|it| it.name == *name),
             _ => None,
         };
         participants.lanes.order_by_key(|lane| (lane.role, listed(lane)));
@@ -111,11 +104,9 @@ impl Participants {
 
     /// A follower that fetches nothing gets a lifeline too, since `acks=all` waits for it.
     fn add_followers(&mut self, last: &Snapshot) {
-        let replicas = |partition: &TopicPartition| {
-            let topic = last.topics.iter().find(|topic| topic.name == partition.topic && !topic.is_internal)?;
-            Some(&topic.partitions.get(partition.partition as usize)?.replicas)
-        };
-        let brokers: Vec<u32> = self.leaders.keys().filter_map(replicas).flatten().copied().collect();
+        let replicas =
+            |it: &TopicPartition| last.partition(&it.topic, it.partition).filter(|_| !it.topic.starts_with("__"));
+        let brokers: Vec<u32> = self.leaders.keys().filter_map(replicas).flat_map(|it| &it.replicas).copied().collect();
         for id in brokers {
             let lane = self.enter(&NodeId::Broker { id });
             lane.role = lane.role.min(Role::Follower);
@@ -124,14 +115,10 @@ impl Participants {
 
     /// A broker that stops, and its successor, explain the requests even if they get none.
     fn add_failover(&mut self, event: &Event) {
+        let is_news =
+            |partition| self.leaders.get(partition).and_then(|it| it.last()).is_some_and(|it| it.0 < event.index);
         match &event.kind {
-            EventKind::LeaderElected { partition, leader, .. }
-                if self
-                    .leaders
-                    .get(partition)
-                    .and_then(|it| it.last())
-                    .is_some_and(|(since, _)| *since < event.index) =>
-            {
+            EventKind::LeaderElected { partition, leader, .. } if is_news(partition) => {
                 self.write(event, *leader, partition, None);
             }
             _ if !(1..CROWD).contains(&self.lanes.len()) => {}
@@ -149,9 +136,7 @@ impl Participants {
     fn note(&mut self, event: &Event, last: &Snapshot) {
         match &event.kind {
             EventKind::MessageSent { message } => self.note_message(event, message, last),
-            EventKind::Transaction(TransactionEvent::ClientCrashed { client }) if self.digest.is_some() => {
-                _ = self.enter(client)
-            }
+            EventKind::Transaction(TransactionEvent::ClientCrashed { client }) => _ = self.enter(client),
             EventKind::Transaction(_) | EventKind::Group(_) if self.service_of(event) != Service::Main => {
                 if let Some(Site::Node(node @ NodeId::Broker { .. })) = notes::site(event) {
                     self.enter_as(&node, self.service_of(event));
@@ -180,7 +165,7 @@ impl Participants {
     }
 
     fn note_message(&mut self, event: &Event, message: &MessageView, last: &Snapshot) {
-        let services = self.services(message);
+        let services = self.digest.services(message);
         self.enter_as(&message.from, services.0);
         let receiver = self.enter_as(&message.to, services.1);
         let is_coordinated = is_of_groups(message.api) || matches!(message.api, Api::EndTxn | Api::AddPartitionsToTxn);
@@ -189,7 +174,7 @@ impl Participants {
         }
         // A leader may refuse every write, or only be read from.
         let server = if message.is_response { &message.from } else { &message.to };
-        let (NodeId::Broker { id }, Some(_)) = (server, &self.digest) else { return };
+        let NodeId::Broker { id } = server else { return };
         let may_be_follower = message.is_response && last.consumers.iter().any(|it| it.rack.is_some());
         for batch in message.batches.iter().filter(|_| !may_be_follower) {
             if !self.leaders.contains_key(&batch.partition) && !batch.partition.topic.starts_with("__") {
@@ -198,14 +183,10 @@ impl Participants {
         }
     }
 
-    fn services(&self, message: &MessageView) -> (Service, Service) {
-        self.digest.as_ref().map_or((Service::Main, Service::Main), |digest| digest.services(message))
-    }
-
     /// The part of a broker in which an event would happen.
     fn service_of(&self, event: &Event) -> Service {
         match &event.kind {
-            _ if self.digest.is_none() => Service::Main,
+            _ if !self.digest.interests.roles => Service::Main,
             EventKind::Transaction(TransactionEvent::MarkerAppended { partition, .. })
                 if partition.topic.starts_with("__") =>
             {
@@ -246,8 +227,7 @@ impl Participants {
     fn write(&mut self, event: &Event, broker: u32, partition: &TopicPartition, key: Option<Name>) {
         let leaders = self.leaders.entry(partition.clone()).or_default();
         if leaders.last().is_none_or(|(_, leader)| *leader != broker) {
-            let is_first = leaders.is_empty() && self.digest.is_some();
-            leaders.push((if is_first { self.unseen_election } else { event.index }, broker));
+            leaders.push((if leaders.is_empty() { self.unseen_election } else { event.index }, broker));
         }
         let lane = self.enter(&NodeId::Broker { id: broker });
         lane.role = lane.role.min(Role::Leader);
@@ -286,40 +266,29 @@ impl Participants {
         // A coordinator between the first consumer and the others keeps the arrows short.
         let brokers = self.lanes.iter().take_while(|lane| lane.role != Role::Consumer).count();
         if self.is_group && brokers < self.lanes.len() {
-            match self.lanes.iter().position(|lane| lane.role == Role::Coordinator).filter(|_| self.digest.is_some()) {
-                Some(first) => {
-                    let coordinators = self.lanes.iter().filter(|lane| lane.role == Role::Coordinator).count();
-                    self.lanes[first..=brokers].rotate_left(coordinators);
-                }
-                None => self.lanes[..=brokers].rotate_right(1),
-            }
+            self.lanes[..=brokers].order_by_key(|lane| lane.role == Role::Coordinator);
         }
     }
 
-    /// Starts a figure's lanes with a pipeline's source, input and consumer, so that its records flow to the right.
+    /// Starts the lanes with a pipeline's source, input and consumer, so that its records flow to the right.
     pub fn follow_pipeline(&mut self, last: &Snapshot) {
         let Some(name) = last.producers.iter().find_map(engine::pipeline::consumer_of) else { return };
-        let Some(consumer) =
-            last.consumers.iter().find(|it| *it.name == *name && self.digest.is_some() && !self.is_group)
-        else {
+        let Some(consumer) = last.consumers.iter().find(|it| *it.name == *name && !self.is_group) else {
             return;
         };
         let is_source = |name: &Name| {
             last.producers.iter().any(|it| it.name == *name && engine::pipeline::consumer_of(it).is_none())
         };
+        let is_input = |own: &TopicPartition| consumer.positions.iter().any(|it| it.topic == own.topic);
         let stage = |lane: &Lane| match &lane.node {
             NodeId::Producer { name } => is_source(name).then_some(0),
             NodeId::Consumer { name } => (*name == consumer.name).then_some(2),
-            _ => lane
-                .partitions
-                .iter()
-                .any(|(own, _)| consumer.positions.iter().any(|it| it.topic == own.topic))
-                .then_some(1),
+            _ => lane.partitions.iter().any(|(own, _)| is_input(own)).then_some(1),
         };
         self.lanes.order_by_key(|lane| stage(lane).unwrap_or(3_u8));
     }
 
-    /// Puts the log beside a figure's transaction coordinators, if there is room for one more lane.
+    /// Puts the log beside the transaction coordinators, if there is room for one more lane.
     pub fn add_transaction_log(&mut self, width: f32, last: &Snapshot) {
         let has_long_heading = last.consumers.iter().any(|it| it.is_read_committed);
         let most = (width / if has_long_heading { PITCH_WITH_LOG.1 } else { PITCH_WITH_LOG.0 }) as usize;
@@ -330,10 +299,10 @@ impl Participants {
         }
     }
 
-    /// The configs that a figure writes below the headings, each with the first and the last lane that has it.
+    /// The configs that are written below the headings, each with the first and the last lane that has it.
     pub fn configs(&self, run: &viewkit::Run<'_>) -> Vec<(String, usize, usize)> {
         let mut all: Vec<(String, usize, usize)> = Vec::new();
-        for (place, lane) in self.lanes.iter().enumerate().filter(|_| self.digest.is_some()) {
+        for (place, lane) in self.lanes.iter().enumerate() {
             for config in interests::configs(run, &lane.node, lane.partitions.first().map(|it| &*it.0.topic)) {
                 match all.iter_mut().find(|it| it.0 == config) {
                     Some(known) => known.2 = place,
@@ -345,13 +314,10 @@ impl Participants {
         all
     }
 
-    /// "Leader", or which one if the partition has had several.
-    pub fn leadership(&self, partition: &TopicPartition, broker: u32) -> &'static str {
-        match self.leaders.get(partition).map(Vec::as_slice) {
-            Some([_, .., (_, last)]) if *last == broker => "New leader",
-            Some([_, _, ..]) => "Old leader",
-            _ => "Leader",
-        }
+    /// Which leader a broker is, if the partition has had several.
+    pub fn change_of_leader(&self, partition: &TopicPartition, broker: u32) -> Option<&'static str> {
+        let [_, .., (_, last)] = self.leaders.get(partition)?[..] else { return None };
+        Some(if last == broker { "New leader" } else { "Old leader" })
     }
 
     pub fn leader_at(&self, partition: &TopicPartition, event: &Event) -> Option<u32> {
@@ -377,7 +343,7 @@ impl Participants {
 
     /// The lanes of the sender and the receiver.
     pub fn ends(&self, message: &MessageView) -> Option<(usize, usize)> {
-        let (from, to) = self.services(message);
+        let (from, to) = self.digest.services(message);
         self.place_of(&message.from, from).zip(self.place_of(&message.to, to))
     }
 
@@ -400,6 +366,10 @@ impl Participants {
 }
 
 impl Lane {
+    pub fn has_taken_over(&self, run: &viewkit::Run<'_>) -> bool {
+        self.takeover.zip(run.past.last()).is_some_and(|(at, last)| at <= last.index)
+    }
+
     /// What the ids of its items end in.
     pub fn id(&self) -> String {
         if self.service == Service::Main {

@@ -1,8 +1,9 @@
 //! What is written on the lifelines, the lines of crashes, long pauses, and the time of each row.
 
 use engine::{Event, EventKind};
-use picture::{Action, Area, Color, Dash, Face, Handle, Icon, Item, Part, Picture, Shade, Tone, font, point, text};
-use viewkit::font_size;
+use picture::{Action, Area, Color, Dash, Handle, Icon, Item, Part, Picture, Shade, Tone, point};
+use viewkit::Font;
+use viewkit::labels::Space;
 
 use super::excerpt::Row;
 use super::notes::{Kind, Note};
@@ -11,15 +12,13 @@ use super::scope::clock;
 use super::summary::name;
 use super::{Diagram, lanes};
 
-/// The distance between two times in the gutter.
-const TIME_PITCH: f32 = 16.0;
 /// The opacity of what has no part in the causes that are shown.
 const UNRELATED: f32 = 0.3;
 
 impl Diagram<'_> {
-    /// Whether this is a figure with nothing more to come, which needs no playhead.
+    /// Whether the rows are the trail of a run with nothing more to come, which needs no playhead.
     pub fn is_finished(&self) -> bool {
-        self.frame.is_level && self.excerpt.present == self.excerpt.rows.len()
+        self.input.subject.options.leaves_trails && self.excerpt.present == self.excerpt.rows.len()
     }
 
     /// Fades an item that has no part in the selected event, and lets an old one go as soon as the rows move.
@@ -34,34 +33,13 @@ impl Diagram<'_> {
 
 pub fn draw(picture: &mut Picture, diagram: &Diagram<'_>) {
     let Diagram { excerpt, placement, .. } = diagram;
-    let mut last_time = (f32::MIN, String::new());
+    times(picture, diagram);
     for (index, spot) in (placement.first..).zip(&placement.spots) {
         let (row, is_past) = (&excerpt.rows[index], index < excerpt.present);
         if let Some((y, micros)) = spot.wait {
             picture.add(wait(diagram, y, micros, row));
         }
-        let before = excerpt.rows[placement.first..index].iter().rfind(|it| excerpt.is_timed(it));
-        if excerpt.is_timed(row) && before.is_none_or(|it| it.moment != row.moment) {
-            let (y, time) = (spot.area.center().y, clock(row.moment.time));
-            let is_clear =
-                y - last_time.0 >= TIME_PITCH && (diagram.is_finished() || (y - placement.playhead()).abs() > 19.0);
-            let area = Area::new(0.0, y - 8.0, diagram.frame.gutter.max(16.0), 16.0);
-            // A goal's move names the first row of a millisecond by the start of this id.
-            let id = format!("time:{}ms:{}", row.moment.time.0 / 1_000, row.moment.sequence);
-            let mut stop = Item::new(id).with(Part::rect(area, 0.0));
-            if is_clear && time != last_time.1 && !diagram.frame.is_narrow() && diagram.input.subject.shows("times") {
-                stop = stop.with(
-                    text(area.at(0.0, 0.5).offset(12.0, 0.0), &time)
-                        .size(font_size::SMALL)
-                        .tone(Tone::Faint)
-                        .fit(diagram.frame.gutter.min(72.0) - 10.0),
-                );
-                last_time = (y, time);
-            }
-            let seek = Action::Seek(row.moment.time.0, row.moment.sequence);
-            picture.add(diagram.finish(stop.on_click(seek), None).opacity(1.0));
-        }
-        let Some((event, note)) = &row.note else { continue };
+        let Some((event, note)) = row.note.as_ref().filter(|_| !row.is_folded(&diagram.frame)) else { continue };
         let who = name(diagram.input, &diagram.participants.lanes[row.lane].node);
         let state = if is_past { "" } else { ", still to come" };
         let label = format!("{}: {who}, {}{state}", clock(row.moment.time), note.wordings[0]);
@@ -70,7 +48,7 @@ pub fn draw(picture: &mut Picture, diagram: &Diagram<'_>) {
         } else {
             if let Some(writer) = note.writer {
                 let end = spot.area.at(0.0, 0.5).offset(-2.0, 0.0);
-                let start = point(diagram.frame.x(writer, diagram.participants.lanes.len()), end.y);
+                let start = point(diagram.frame.x(writer), end.y);
                 let arrow = Part::arrow([start, end], if is_past { note.tone } else { Tone::Faint }, 1.5);
                 picture.add(diagram.finish(Item::new(format!("line:write:{}", event.index)).with(arrow), Some(event)));
             }
@@ -80,11 +58,33 @@ pub fn draw(picture: &mut Picture, diagram: &Diagram<'_>) {
     }
 }
 
+/// A stop for the playhead at the first row of each moment, with its time where that has room.
+fn times(picture: &mut Picture, diagram: &Diagram<'_>) {
+    let Diagram { input, frame, excerpt, placement, .. } = diagram;
+    let playhead = Area::new(0.0, placement.playhead() - 11.0, frame.gutter, 22.0);
+    let (mut space, mut last_time) = (Space::unbounded().avoiding((!diagram.is_finished()).then_some(playhead)), None);
+    let mut rows = Vec::from_iter(excerpt.rows[placement.first..].iter().zip(&placement.spots));
+    rows.retain(|(row, _)| excerpt.is_timed(row) && !row.is_folded(frame));
+    rows.dedup_by_key(|(row, _)| row.moment);
+    for (Row { moment, .. }, spot) in rows {
+        // An arrow's stop is level with its words, which sets it apart from that of its effect.
+        let y = spot.area.center().y - if spot.route.is_some() { 5.0 } else { 0.0 };
+        let (area, time) = (Area::new(0.0, y - 8.0, frame.gutter.max(16.0), 16.0), clock(moment.time));
+        // A goal's move names the first row of a millisecond by the start of this id.
+        let mut stop =
+            Item::new(format!("time:{}ms:{}", moment.time.millis(), moment.sequence)).with(Part::rect(area, 0.0));
+        let is_wanted = last_time.as_ref() != Some(&time) && !frame.is_narrow() && input.subject.shows("times");
+        if is_wanted && space.place([area]).is_some() {
+            stop = stop.with(Font::SMALL.left(area.split_left(9.0, 0.0).1, &[&time]).tone(Tone::Faint));
+            last_time = Some(time);
+        }
+        picture.add(diagram.finish(stop.on_click(Action::Seek(moment.time.0, moment.sequence)), None).opacity(1.0));
+    }
+}
+
 fn chip(event: &Event, note: &Note, spot: &Spot, is_past: bool) -> Item {
-    let (body, words) = (
-        Part::rect(spot.area, 7.0),
-        text(spot.area.center().offset(-note.badge_width() / 2.0, 0.0), &spot.words).size(font_size::SMALL).middle(),
-    );
+    let body = Part::rect(spot.area, 7.0);
+    let words = Font::SMALL.text(spot.area.center().offset(-note.badge_width() / 2.0, 0.0), &spot.words).middle();
     let (body, words) = match note.kind {
         _ if !is_past => {
             (body.fill(Tone::Panel).stroke(note.tone.shade(Shade::Vivid), 1.0).dash(Dash::Dashed), words.dim())
@@ -118,7 +118,7 @@ fn crash(picture: &mut Picture, diagram: &Diagram<'_>, (event, index): (&Event, 
     let item = Item::new(id)
         .with(Part::rect(area, 10.0).fill(ground).stroke(Tone::Bad.shade(Shade::Text), 1.0))
         .with(Part::icon(Icon::Bolt, point(area.x + 13.0, y), 12.0, ink))
-        .with(text(area.center().offset(7.0, 0.0), &spot.words).size(font_size::SMALL).bold().middle().tone(ink));
+        .with(Font::SMALL_BOLD.text(area.center().offset(7.0, 0.0), &spot.words).middle().tone(ink));
     picture.add(item.named("crash", Tone::Bad).label(label).on_click(click));
     if is_movable && area.right() < frame.rows.right() - 24.0 {
         picture.add(lanes::grip("crash", point(frame.rows.right() - 13.0, y), Tone::Bad, Handle::LastCommand));
@@ -134,13 +134,13 @@ fn wait(diagram: &Diagram<'_>, y: f32, micros: u64, row: &Row<'_>) -> Item {
     if row.kind() == Some(Kind::InitialJoin) {
         let reason = format!("{words}, the wait for more members ends");
         let wordings = [format!("{reason} (group.initial.rebalance.delay.ms)"), reason, words];
-        words = font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, area.width - 8.0);
+        words = Font::SMALL.choose(&wordings, area.width - 8.0);
     }
-    let width = (font::width(&words, font_size::SMALL, Face::Sans) + 4.0).max(110.0);
+    let width = (Font::SMALL.width(&words) + 4.0).max(110.0);
     let item = Item::new(format!("wait:{}", row.moment.sequence))
         .with(Part::rect(area, 0.0).fill(ground))
         .with(Part::hatch(area, 0.0, Tone::Ink.shade(Shade::Wash)))
         .with(Part::rect(Area::around(area.center(), width, 16.0), 0.0).fill(ground))
-        .with(text(area.center(), &words).size(font_size::SMALL).dim().middle().fit(width));
+        .with(Font::SMALL.text(area.center(), &words).dim().middle().fit(width));
     diagram.finish(item.label(words), None)
 }

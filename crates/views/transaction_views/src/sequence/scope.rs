@@ -1,8 +1,8 @@
-//! Which events the view is about: a group's protocol, or records and transactions. Only a figure with few records
+//! Which events the view is about: a group's protocol, or records and transactions. Only a run with few records
 //! has room for both.
 
 use engine::command::SCRIPT_FROM;
-use engine::event::{Api, BatchView, Name};
+use engine::event::{Api, BatchView, MessageView, Name};
 use engine::group::GroupEvent;
 use engine::{Event, EventKind, NodeId, Scenario, Snapshot, Time};
 use viewkit::{Input, Subject};
@@ -25,14 +25,25 @@ pub enum Scope {
     Records(Option<Name>),
 }
 
-pub fn keeps(event: &Event) -> bool {
+/// The message that an event sends.
+pub fn sent(event: &Event) -> Option<&MessageView> {
+    if let EventKind::MessageSent { message } = &event.kind { Some(message) } else { None }
+}
+
+/// The message that an event sends, delivers or loses.
+pub fn message_of(event: &Event) -> Option<&MessageView> {
     match &event.kind {
-        EventKind::MessageSent { message }
-        | EventKind::MessageArrived { message }
-        | EventKind::MessageLost { message } => {
-            let is_internal = |batch: &BatchView| batch.partition.topic.starts_with("__");
-            !followers::is_fetch(message) || message.batches.is_empty() || !message.batches.iter().all(is_internal)
-        }
+        EventKind::MessageArrived { message } | EventKind::MessageLost { message } => Some(message),
+        _ => sent(event),
+    }
+}
+
+pub fn keeps(event: &Event) -> bool {
+    if let Some(message) = message_of(event) {
+        let is_internal = |batch: &BatchView| batch.partition.topic.starts_with("__");
+        return !followers::is_fetch(message) || message.batches.is_empty() || !message.batches.iter().all(is_internal);
+    }
+    match &event.kind {
         EventKind::CommandApplied { number, .. } => *number < SCRIPT_FROM || notes::remark(event).is_some(),
         EventKind::ConfigChanged { .. } => true,
         _ => notes::site(event).is_some() || crate::code::keeps(event) || viewkit::poll_timeouts::is_stale_leave(event),
@@ -58,12 +69,10 @@ pub fn memberships(snapshot: &Snapshot) -> impl Iterator<Item = (&Name, &Name)> 
 
 impl Scope {
     pub fn new(scenario: &Scenario, last: &Snapshot, subject: &Subject) -> Scope {
-        let may_mix = subject.is_figure() && subject.focus.is_none() && super::interests::has_records(last);
-        let tunes_fetches = scenario
-            .consumers
-            .iter()
-            .flat_map(|it| it.configs.keys())
-            .any(|it| it.contains("fetch.") || it == "client.rack");
+        let may_mix =
+            subject.options.shows_everything && subject.focus.is_none() && super::interests::has_records(last);
+        let mut configs = scenario.consumers.iter().flat_map(|it| it.configs.keys());
+        let tunes_fetches = configs.any(|it| it.contains("fetch.") || it == "client.rack");
         let is_focus = |name: &str| subject.focus.as_deref() == Some(name);
         let mut ids = last.producers.iter().filter_map(|it| Some((&it.name, it.transactional_id.as_ref()?)));
         let is_about_records = ids.clone().next().is_some()
@@ -110,21 +119,16 @@ impl Scope {
     }
 
     /// The past and the future near the playhead. The range moves in long strides, so that the lanes rarely change.
-    pub fn nearby<'a>(&self, input: &Input<'a>) -> (Vec<&'a Event>, Vec<&'a Event>) {
+    pub fn nearby<'a>(&self, input: &Input<'a>) -> Vec<&'a Event> {
         let run = input.run();
         let (past, future) =
             (followers::visible(run.past, input.subject), followers::visible(run.future, input.subject));
         let count = past.clone().count();
         let stride = count / NEARBY;
         let ahead = if input.shows_future { (stride + 2) * NEARBY - count } else { 0 };
-        let past = past.skip(stride.saturating_sub(1) * NEARBY).filter(|event| self.holds(event));
-        (past.collect(), future.take(ahead).filter(|event| self.holds(event)).collect())
+        let past = past.skip(stride.saturating_sub(1) * NEARBY);
+        past.chain(future.take(ahead)).filter(|event| self.holds(event)).collect()
     }
-}
-
-/// Requests before this time are left out on purpose.
-pub fn start(subject: &Subject, now: Time) -> u64 {
-    if subject.options.from <= now { subject.options.from.0 } else { 0 }
 }
 
 /// "3.02 s", or less exactly in a long run.

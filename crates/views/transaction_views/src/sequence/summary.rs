@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 
 use engine::transaction::{MarkerKind, TransactionEvent, TransactionState};
 use engine::{Event, EventKind, NodeId};
-use picture::{Area, Dash, Face, Item, Picture, Swatch, Tone, font, point, text};
-use viewkit::{Input, font_size};
+use picture::{Area, Dash, Item, Picture, Swatch, Tone};
+use viewkit::{Font, Input};
 
-use super::scope::{Scope, clock};
+use super::scope::{Scope, clock, sent};
 use super::{Diagram, controls, followers, timeouts};
 use crate::transaction::marker_of;
 
@@ -80,18 +80,14 @@ impl Ending {
 /// How many requests were sent before the first row that is drawn.
 fn earlier_requests(diagram: &Diagram<'_>, scope: &Scope) -> u64 {
     let Diagram { input, excerpt, placement, participants, .. } = diagram;
-    let Some(first) = excerpt.rows.get(placement.first) else { return 0 };
-    let is_from_start = placement.first == 0
-        && !excerpt.is_cut.0
-        && followers::visible(input.run().past, input.subject).count() < 2 * super::scope::NEARBY;
-    if is_from_start {
-        return 0;
-    }
-    let is_request = |event: &&Event| matches!(&event.kind, EventKind::MessageSent { message } if !message.is_response);
+    let Some(first) = excerpt.rows.first() else { return 0 };
+    let is_request = |event: &&Event| sent(event).is_some_and(|it| !it.is_response) && scope.holds(event);
     let earlier = followers::visible(input.run().past, input.subject).take_while(|event| event.moment < first.moment);
-    let earlier = earlier.skip_while(|event| event.moment.time.0 < super::scope::start(input.subject, input.now));
-    earlier.filter(is_request).filter(|event| scope.holds(event) && participants.lane_of(event).is_some()).count()
-        as u64
+    let earlier = earlier.skip_while(|event| event.moment.time < participants.digest.interests.from).filter(is_request);
+    let cut = earlier.filter(|event| participants.digest.shows(event) && participants.lane_of(event).is_some());
+    let above =
+        excerpt.messages.iter().filter(|it| it.sent.is_some() && it.row.is_some_and(|row| row < placement.first));
+    (cut.count() + above.filter(|it| !it.is_response()).count()) as u64
 }
 
 pub fn footer(picture: &mut Picture, diagram: &Diagram<'_>, scope: &Scope) {
@@ -100,36 +96,39 @@ pub fn footer(picture: &mut Picture, diagram: &Diagram<'_>, scope: &Scope) {
     if let Some((countdown, broker)) = timeouts::next(input, scope) {
         let (lane, width) =
             (broker.and_then(|id| participants.place(&NodeId::Broker { id })), (rest.width - 110.0).min(340.0));
-        let x = lane.map_or(rest.right(), |lane| diagram.frame.x(lane, participants.lanes.len()) - 9.0);
+        let x = lane.map_or(rest.right(), |lane| diagram.frame.x(lane) - 9.0);
         let area = Area { x: x.max(rest.x + 110.0).min(rest.right() - width), width, ..rest };
         countdown.draw(picture, input, area);
         rest.width = area.x - rest.x - 4.0;
     }
-    let earlier = earlier_requests(diagram, scope);
+    let (earlier, noun) = match earlier_requests(diagram, scope) {
+        0 => (
+            excerpt.rows[..placement.first].iter().filter(|row| !row.is_folded(&diagram.frame)).count() as u64,
+            "event",
+        ),
+        count => (count, "request"),
+    };
     let has_later = placement.first + placement.spots.len() < excerpt.rows.len() || excerpt.is_cut.1;
-    let requests = (earlier > 0).then(|| units::count(earlier, "earlier request"));
-    let later = has_later.then(|| if earlier > 0 { "later ones" } else { "later requests" }.to_owned());
+    let requests = (earlier > 0).then(|| units::count(earlier, &format!("earlier {noun}")));
+    let later = has_later.then(|| "later requests".to_owned());
     let others = (participants.left_out > 0).then(|| units::count(participants.left_out, "participant"));
     let mut down = controls::processes(input);
     down.retain(|(node, is_down)| *is_down && participants.place(node).is_none());
     let down = (!down.is_empty()).then(|| match &down[..] {
-        _ if !input.subject.is_figure() => format!("{} crashed", down.len()),
         [(node, _)] => format!("{} (down)", name(input, node)),
         _ => format!("{} that are down", down.len()),
     });
-    let setup = participants.digest.as_ref().filter(|it| it.omits_setup).map(|_| "routine requests".to_owned());
+    let setup = participants.digest.omits_setup.then(|| "routine requests".to_owned());
     let missing: Vec<&str> =
-        [&down, &others, &requests, &later, &setup].into_iter().flatten().map(String::as_str).collect();
+        [&requests, &others, &down, &later, &setup].into_iter().flatten().map(String::as_str).collect();
     let said =
         if missing.is_empty() { "Not to scale".to_owned() } else { format!("Not shown: {}", missing.join(", ")) };
-    let short = missing.first().map_or(said.clone(), |first| format!("+ {first}"));
-    let shown = font::first_that_fits(&[said.as_str(), &short, ""], font_size::SMALL, Face::Sans, rest.width - 6.0);
-    let line = text(point(rest.x + 6.0, rest.center().y), shown).size(font_size::SMALL).tone(Tone::Faint);
-    let note = Item::new("left-out").with(line).label(said);
-    picture.add(
-        note.omitting(participants.left_out as u64, "participant")
-            .omitting(earlier.max(u64::from(diagram.frame.is_level && placement.first > 0)), "request"),
-    );
+    let mut wordings = vec![said.clone()];
+    wordings.extend((1..=missing.len()).rev().map(|count| format!("+ {}", missing[..count].join(", "))));
+    wordings.extend((earlier > 0).then(|| format!("+ {earlier} earlier")));
+    let line = Font::SMALL.whole(rest.at(0.0, 0.5).offset(6.0, 0.0), &wordings, rest.width - 6.0);
+    let note = Item::new("left-out").with_all(line.map(|it| it.tone(Tone::Faint))).label(said);
+    picture.add(note.omitting(participants.left_out as u64, "participant").omitting(earlier, noun));
     picture.explain(Swatch::Arrow(Dash::Solid), Tone::Ink, "Request");
     picture.explain(Swatch::Arrow(Dash::Dashed), Tone::Dim, "Response");
     if !diagram.is_finished() {
@@ -139,12 +138,8 @@ pub fn footer(picture: &mut Picture, diagram: &Diagram<'_>, scope: &Scope) {
 
 pub fn facts(picture: &mut Picture, input: &Input<'_>, scope: &Scope) {
     let mut requests = BTreeMap::new();
-    for event in input.run().past {
-        if let EventKind::MessageSent { message } = &event.kind
-            && !followers::is_fetch(message)
-        {
-            *requests.entry(message.api).or_insert(0) += usize::from(!message.is_response);
-        }
+    for message in input.run().past.iter().filter_map(sent).filter(|it| !followers::is_fetch(it)) {
+        *requests.entry(message.api).or_insert(0) += usize::from(!message.is_response);
     }
     requests.into_iter().for_each(|(api, count)| picture.fact(format!("requests.{api}"), count));
     let is_marker =
@@ -169,16 +164,14 @@ fn state_at_crash(input: &Input<'_>) -> Option<TransactionState> {
     None
 }
 
-pub fn summary(input: &Input<'_>, scope: &Scope, past: &[&Event]) -> String {
-    let crash = past.iter().rev().find_map(|event| match &event.kind {
+pub fn summary(Diagram { input, excerpt, .. }: &Diagram<'_>, scope: &Scope) -> String {
+    let crash = input.run().past.iter().rev().find_map(|event| match &event.kind {
         EventKind::Transaction(TransactionEvent::ClientCrashed { client }) => Some((client.clone(), event)),
         EventKind::BrokerStopped { broker, is_clean: false } => Some((NodeId::Broker { id: *broker }, event)),
         _ => None,
     });
-    let request = past.iter().rev().find_map(|event| match &event.kind {
-        EventKind::MessageSent { message } if !message.is_response => Some(message),
-        _ => None,
-    });
+    let drawn = excerpt.rows[..excerpt.present].iter().filter_map(|row| Some(excerpt.messages[row.message?].view));
+    let request = drawn.rev().find(|message| !message.is_response);
     let crash = crash.map(|(node, event)| format!("{} crashed at {}.", name(input, &node), clock(event.moment.time)));
     let request = request.map_or("No request has been sent yet.".to_owned(), |message| {
         let (from, to) = (name(input, &message.from), name(input, &message.to));

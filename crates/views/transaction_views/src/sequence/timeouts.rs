@@ -1,13 +1,14 @@
 //! The next timeout that the run is waiting for, as a countdown below the lifeline of the waiting node.
 
 use engine::snapshot::{BrokerState, ClientProcess};
-use engine::transaction::{TransactionEvent, TransactionState};
-use engine::{EventKind, NodeId, Time};
+use engine::transaction::TransactionState;
+use engine::{EventKind, NodeId};
 use moves::actions;
 use viewkit::{Countdown, Input};
 
 use super::scope::Scope;
 use crate::deadline;
+use crate::halt::{self, latest};
 
 /// With the broker that it belongs to.
 type Timeout = (Countdown<'static>, Option<u32>);
@@ -35,10 +36,8 @@ fn transaction(input: &Input<'_>, focus: Option<&str>) -> Option<Timeout> {
             return None;
         }
         let (since, until) = (open.started?, deadline::of(input, open)?.0);
-        Some((
-            Countdown { id: "transaction", what: &["The transaction times out", "Times out"], since, until },
-            open.coordinator,
-        ))
+        let what = &["The transaction times out", "Times out"];
+        Some((Countdown { id: "transaction", what, since, until }, open.coordinator))
     })
 }
 
@@ -50,17 +49,9 @@ fn session(input: &Input<'_>, group: &str) -> Option<Timeout> {
     let running: Vec<&str> = running.filter_map(|it| Some(&*it.membership.as_ref()?.member)).collect();
     let silent = group.members.iter().filter(|it| !it.is_joining && !running.contains(&&*it.member));
     let until = silent.filter_map(|member| member.session_ends).min()?;
-    let since = latest(input, &|kind| {
-        matches!(
-            kind,
-            EventKind::Transaction(TransactionEvent::ClientCrashed { .. } | TransactionEvent::ClientFrozen { .. })
-                | EventKind::Group(engine::group::GroupEvent::ConsumerClosed { .. })
-        )
-    })?;
-    Some((
-        Countdown { id: "session", what: &["A member's session expires", "Session expires"], since, until },
-        group.coordinator,
-    ))
+    let since = latest(input, &|kind| halt::of_consumer(kind).is_some())?;
+    let what = &["A member's session expires", "Session expires"];
+    Some((Countdown { id: "session", what, since, until }, group.coordinator))
 }
 
 /// A broker that is gone keeps its partitions until the controller fences it.
@@ -75,8 +66,4 @@ fn failover(input: &Input<'_>) -> Option<Timeout> {
         let what = &["The broker's session expires", "Failover"];
         Some((Countdown { id: "failover", what, since, until: fenced.moment.time }, Some(gone.id)))
     })
-}
-
-fn latest(input: &Input<'_>, is_wanted: &dyn Fn(&EventKind) -> bool) -> Option<Time> {
-    Some(input.run().past.iter().rfind(|event| is_wanted(&event.kind))?.moment.time)
 }
