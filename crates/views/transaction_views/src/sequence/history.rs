@@ -1,6 +1,5 @@
 //! What an event means in the light of earlier ones.
 
-use config_keys::{Configured, Key};
 use engine::event::{Api, BatchView, MessageView, Record};
 use engine::group::{GroupEvent, GroupState};
 use engine::{Event, EventKind};
@@ -14,7 +13,7 @@ pub fn before<'a>(run: &Run<'a>, index: u64) -> impl Iterator<Item = &'a Event> 
 /// What to add to the note on a read, if the consumer or its group has read those records before.
 pub fn repetition(run: &Run<'_>, event: &Event) -> Option<&'static str> {
     let EventKind::RecordsRead { consumer: reader, records, .. } = &event.kind else { return None };
-    let group = |name: &str| run.scenario.consumers.iter().find(|it| *it.name == *name)?.effective(Key::GroupId);
+    let group = |name: &str| run.scenario.consumers.iter().find(|it| *it.name == *name)?.configs.get("group.id");
     let own = group(reader);
     let was_read = |record: &Record| {
         before(run, event.index).any(|earlier| {
