@@ -41,17 +41,7 @@ pub fn timeline(incident: &Incident, selected: usize, width: f32) -> Option<Pict
     let whole = Area::new(gutter, ruler::HEIGHT, width - gutter, height);
     let (tail, area) = whole.split_right(if has_end { width * TAIL_SHARE } else { ruler::OVERHANG }, 0.0);
     let axis = window.axis().over(area);
-    let bars = Bars {
-        id: BARS,
-        ledger: &ledger,
-        roster: &roster,
-        axis,
-        area,
-        now: axis.to,
-        shows_future: false,
-        avoids: None,
-        is_diagram: false,
-    };
+    let bars = Bars { id: BARS, ledger: &ledger, roster: &roster, axis, area, now: axis.to, shows_future: false };
 
     picture.summary = format!("Who owned each partition. {}", legend::scope(incident, &window));
     picture.add(Item::new(BARS).with(Part::rect(area, 0.0)).label("Ownership, as far as the logs show it"));

@@ -3,7 +3,7 @@
 use boardlab::Placement;
 use moves::board::BoardKind;
 use picture::{Area, Face, Item, Part, Picture, Shade, Tone, font, text};
-use viewkit::font_size;
+use viewkit::{Font, font_size};
 
 use crate::model::Model;
 use crate::words;
@@ -36,7 +36,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
 }
 
 fn row(item: Item, model: &Model<'_>, (title, placement): (&str, &Placement), area: Area) -> Item {
-    let (inner, scores) = (area.inset(8.0, 3.0), words::scores(model, placement));
+    let (inner, [.., scores]) = (area.inset(8.0, 3.0), words::description(model, placement));
     let (line, rest) = if model.is_narrow {
         inner.split_top(17.0, 1.0)
     } else {
@@ -46,8 +46,8 @@ fn row(item: Item, model: &Model<'_>, (title, placement): (&str, &Placement), ar
     let size = if line.width < 360.0 { font_size::SMALL } else { font_size::BODY };
     let item = item
         .with(Part::rect(area, 8.0).fill(Tone::Ink.shade(Shade::Trace)))
-        .with(text(name.at(0.0, 0.5), title).size(size).bold().fit(name.width))
-        .with(text(result.at(0.0, 0.5), &scores).size(size).fit(result.width));
+        .with(Font::bold(size).text(name.at(0.0, 0.5), title).fit(name.width))
+        .with(Font::sans(size).text(result.at(0.0, 0.5), &scores).fit(result.width));
     if !model.state.is_solved {
         return item.label(format!("{title}: {scores}."));
     }
@@ -63,7 +63,7 @@ fn map(model: &Model<'_>, placement: &Placement, bins: &[Option<usize>], mut are
     let name_room = area.width / if model.kind == BoardKind::Revoke { 4.0 } else { 2.0 * bins.len() as f32 };
     let name = |bin| font::fit(&model.titles(bin)[1], size, Face::Bold, name_room);
     let padding = (area.width / 32.0).max(2.0 * GAP);
-    let name_width = |bin| font::width(&name(bin), size, Face::Bold) + padding;
+    let name_width = |bin| Font::bold(size).width(&name(bin)) + padding;
     let names: f32 = bins.iter().map(|bin| name_width(*bin)).sum();
     let pitch = ((area.width - names) / placement.len() as f32).min(TILE_WIDTH_MAX);
     let mut take = |width: f32| {
@@ -74,15 +74,14 @@ fn map(model: &Model<'_>, placement: &Placement, bins: &[Option<usize>], mut are
     let mut parts = Vec::new();
     for &bin in bins {
         let at = take(name_width(bin)).at(1.0, 0.5).offset(-GAP, 0.0);
-        parts.push(text(at, name(bin)).size(size).bold().tone(model.bin_tone(bin)).end().into());
+        parts.push(Font::bold(size).text(at, name(bin)).tone(model.bin_tone(bin)).end().into());
         for tile in model.puzzle.tiles_in(placement, bin) {
             let slot = take(pitch).inset(1.0, 0.0);
             let body = Part::rect(slot, 5.0).fill(model.tile_tone(tile).shade(Shade::Soft));
             let is_moved = model.minds_owners() && boardlab::is_moved(&model.puzzle, tile, bin);
             parts.push(if is_moved { body.stroke(Tone::Ink, 1.5) } else { body });
             let wordings = [words::abbreviation(model, tile), tile.partition.to_string()];
-            let words = font::first_that_fits(&wordings, size, Face::Sans, slot.width);
-            parts.push(text(slot.center(), words).size(size).middle().into());
+            parts.push(Font::sans(size).centered(slot, &wordings).into());
         }
     }
     parts

@@ -3,10 +3,10 @@
 use moves::actions::Verb;
 use moves::board::BoardKind;
 use picture::{
-    Action, Area, BoardMove, ButtonStyle, ButtonVariant, Control, ControlKind, Dash, Face, Item, Part, Picture, Shade,
-    Text, Tone, font, text,
+    Action, Area, BoardMove, ButtonStyle, ButtonVariant, Control, ControlKind, Dash, Item, Part, Picture, Shade, Text,
+    Tone,
 };
-use viewkit::{Press, font_size};
+use viewkit::{Font, Press, font_size};
 
 use crate::layout::{Cell, Layout, TARGET, TWO_LINES};
 use crate::model::Model;
@@ -42,14 +42,13 @@ fn bin(model: &Model<'_>, cell: &Cell) -> Item {
 fn label(model: &Model<'_>, cell: &Cell) -> Vec<Text> {
     let (indent, size) = if model.is_narrow { (7.0, font_size::BODY) } else { (12.0, font_size::HEADING) };
     let (at, room) = (cell.label.at(0.0, 0.5).offset(indent, 0.0), cell.label.width - indent);
-    let title = font::first_that_fits(&model.titles(cell.bin), size, Face::Bold, room);
-    let title = |at| text(at, &title).size(size).bold().tone(model.bin_tone(cell.bin));
+    let title = Font::bold(size).choose(&model.titles(cell.bin), room);
+    let title = |at| Font::bold(size).text(at, &title).tone(model.bin_tone(cell.bin));
     let details = details(model, cell.bin);
     if details.is_empty() || cell.label.height < TWO_LINES || room < TARGET {
         return vec![title(at)];
     }
-    let detail = font::first_that_fits(&details, font_size::SMALL, Face::Sans, room);
-    vec![title(at.offset(0.0, -size / 2.0)), text(at.offset(0.0, 10.0), detail).size(font_size::SMALL).dim()]
+    vec![title(at.offset(0.0, -size / 2.0)), Font::SMALL.fit(at.offset(0.0, 10.0), &details, room).dim()]
 }
 
 /// What matters most about a bin, the longest wording first.
@@ -78,7 +77,7 @@ fn details(model: &Model<'_>, place: Option<usize>) -> Vec<String> {
 fn rack_button(model: &Model<'_>, rack: &str, area: Area) -> Control {
     let is_down = model.state.failed_rack.as_deref() == Some(rack);
     let wordings = [format!("Fail rack {rack}"), format!("Fail {rack}"), "Fail".to_owned()];
-    let words = font::first_that_fits(&wordings, font_size::BODY, Face::Bold, area.width - 24.0);
+    let words = Font::BODY_BOLD.choose(&wordings, area.width - 24.0);
     let style = ButtonStyle::text(words, ButtonVariant::Toggle(is_down));
     let kind = ControlKind::Button(Action::Board(BoardMove::Fail(rack.to_owned())), style);
     Control::new(format!("fail:{rack}"), &wordings[0], kind)

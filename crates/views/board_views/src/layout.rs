@@ -21,6 +21,8 @@ pub struct Layout {
     pub cells: Vec<Cell>,
     /// The name of each rack, with the place of its button.
     pub racks: Vec<(String, Area)>,
+    /// The height that its rows need.
+    pub height: f32,
     tile: Size,
 }
 
@@ -65,7 +67,8 @@ impl Grid<'_> {
         if spare < 0.0 {
             return None;
         }
-        let (mut layout, mut rest) = (Layout { cells: Vec::new(), racks: Vec::new(), tile: self.tile }, area);
+        let mut layout = Layout { cells: Vec::new(), racks: Vec::new(), height: area.height - spare, tile: self.tile };
+        let mut rest = area;
         for (row, height) in rows.iter().zip(heights) {
             let (band, below) = rest.split_top(height + spare / rows.len() as f32, self.gap);
             rest = below;

@@ -6,20 +6,37 @@
 
 mod answers;
 mod bins;
+mod claim;
 mod header;
 mod layout;
 mod model;
 mod tiles;
 mod words;
 
-use picture::{Picture, marks};
+use picture::{Area, Picture, marks};
 use viewkit::{BOARD_ERROR, Definition, Input};
 
 use layout::Layout;
 use model::Model;
 
 pub const DEFINITION: Definition =
-    Definition { keeps: |_| false, beats: |_| Vec::new(), has_clock: false, draw, measure: None };
+    Definition { keeps: |_| false, beats: |_| Vec::new(), has_clock: false, draw, measure: Some(measure) };
+
+/// The header, the body below it, and the body's two parts: the bins and the answers.
+fn divide(input: &Input<'_>, model: &Model<'_>) -> [Area; 4] {
+    let (margin, gap) = if model.is_narrow { ((6.0, 3.0), 3.0) } else { ((16.0, 10.0), 10.0) };
+    let (top, body) = input.size.area().inset(margin.0, margin.1).split_top(layout::TARGET, gap);
+    let (bottom, above) = body.split_bottom(answers::height(model), gap);
+    [top, body, above, bottom]
+}
+
+fn measure(input: &Input<'_>) -> f32 {
+    let height = |model: Model<'_>| {
+        let [_, _, bins, _] = divide(input, &model);
+        Some(input.size.height - bins.height + Layout::new(&model, bins)?.height)
+    };
+    Model::new(input).ok().and_then(height).unwrap_or(viewkit::SIZE_MIN.height)
+}
 
 fn draw(input: &Input<'_>) -> Picture {
     let model = match Model::new(input) {
@@ -31,9 +48,7 @@ fn draw(input: &Input<'_>) -> Picture {
         }
     };
     let facts = boardlab::facts(&model.puzzle, &model.placement);
-    let (margin, gap) = if model.is_narrow { ((6.0, 3.0), 3.0) } else { ((16.0, 10.0), 10.0) };
-    let (top, body) = input.size.area().inset(margin.0, margin.1).split_top(layout::TARGET, gap);
-    let (bottom, above) = body.split_bottom(answers::height(&model), gap);
+    let [top, body, above, bottom] = divide(input, &model);
     let shared = Layout::new(&model, above).filter(|layout| model.state.is_solved || layout.suits_fingers());
     let has_answers = bottom.height > 0.0 && (shared.is_some() || model.state.is_solved);
     let layout = if has_answers { shared } else { Layout::new(&model, body) };

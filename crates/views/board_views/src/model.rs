@@ -2,7 +2,8 @@
 
 use boardlab::{Puzzle, TRAY, Tile};
 use moves::board::{BoardKind, Score};
-use picture::{Action, BoardMove, Point, Tone, marks, point};
+use picture::{Action, BoardMove, Point, Tone, point};
+use viewkit::names::ConsumerTones;
 use viewkit::{BoardState, Input, Subject};
 
 /// Hues that are easy to tell apart. Red is left to failures.
@@ -18,6 +19,7 @@ pub struct Model<'a> {
     /// The tile that the learner has picked up.
     pub held: Option<usize>,
     pub is_narrow: bool,
+    tones: ConsumerTones<'a>,
 }
 
 pub fn tile_id(tile: &Tile) -> String {
@@ -37,6 +39,7 @@ impl<'a> Model<'a> {
             placement: puzzle.placement(&state.placed),
             held: puzzle.tiles.iter().position(|tile| subject.selection == Some(tile_id(tile))),
             is_narrow: input.size.is_narrow(),
+            tones: input.consumer_tones(),
             puzzle,
         })
     }
@@ -87,7 +90,7 @@ impl<'a> Model<'a> {
     pub fn bin_tone(&self, bin: Option<usize>) -> Tone {
         match bin {
             _ if self.is_down(bin) => Tone::Bad,
-            Some(bin) if self.kind != BoardKind::Replicas => marks::member_tone(self.puzzle.bins[bin].seniority),
+            Some(bin) if self.kind != BoardKind::Replicas => self.tones.of(&self.puzzle.bins[bin].name),
             _ => Tone::Dim,
         }
     }

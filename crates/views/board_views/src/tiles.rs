@@ -2,10 +2,8 @@
 
 use boardlab::Tile;
 use moves::board::BoardKind;
-use picture::{
-    Action, Area, Dash, DropZone, Face, Icon, Item, Part, Picture, Segment, Shade, Size, Tone, font, point, text,
-};
-use viewkit::{Press, font_size};
+use picture::{Action, Area, Dash, DropZone, Icon, Item, Part, Picture, Segment, Shade, Size, Tone, point, text};
+use viewkit::{Font, Press, font_size};
 
 use crate::layout::{Cell, Layout, TWO_LINES};
 use crate::model::{Model, tile_id};
@@ -86,15 +84,14 @@ fn face(model: &Model<'_>, index: usize, area: Area) -> Vec<Part> {
         return vec![text(center, words::abbreviation(model, tile)).bold().middle().into()];
     }
     let size = (area.height * 0.3).round().max(font_size::LARGE);
-    let name = |at| Part::from(text(at, format!("P{}", tile.partition)).size(size).bold().middle());
+    let name = |at| Part::from(Font::bold(size).text(at, format!("P{}", tile.partition)).middle());
     let (upper, lower, note) = (center.offset(0.0, -8.0), center.offset(0.0, size * 0.6 + 0.5), note(model, index));
     if tile.is_leader {
         vec![name(upper), Part::icon(Icon::Crown, lower, 14.0, Tone::Ink)]
     } else if note.is_empty() {
         vec![name(center)]
     } else {
-        let note = font::first_that_fits(&note, font_size::SMALL, Face::Sans, area.width - 1.0);
-        vec![name(upper), text(lower, note).size(font_size::SMALL).middle().into()]
+        vec![name(upper), Font::SMALL.fit(lower, &note, area.width - 1.0).middle().into()]
     }
 }
 

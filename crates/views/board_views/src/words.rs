@@ -40,21 +40,41 @@ pub fn placing(model: &Model<'_>, index: usize, bin: Option<usize>) -> String {
     }
 }
 
-/// Such as "2 moved, 2 + 2 + 2".
-pub fn scores(model: &Model<'_>, placement: &Placement) -> String {
-    let phrase = |&score: &Score| {
-        let value = boardlab::score(&model.puzzle, placement, score);
-        match score {
-            Score::Imbalance => {
-                let counts: Vec<_> = boardlab::counts(&model.puzzle, placement).iter().map(usize::to_string).collect();
-                format!("{}{}", if model.kind == BoardKind::Revoke { "ends as " } else { "" }, counts.join("+"))
-            }
-            Score::Moved if model.kind == BoardKind::Replicas => format!("{value} copied"),
-            Score::Moved | Score::Separated | Score::Stopped => format!("{value} {}", score.id()),
-            Score::HighestLoad => format!("busiest {value}%"),
-            Score::Fragile => format!("{value} at risk"),
-            Score::Leaders => format!("busiest leads {value}"),
-        }
+/// A placement's scores as a sentence, as a short sentence, and as a list for a table: "2 moved, split 2+2+2".
+pub fn description(model: &Model<'_>, placement: &Placement) -> [String; 3] {
+    let clauses = Vec::from_iter(model.puzzle.board.shown_scores().iter().map(|it| clauses(model, placement, *it)));
+    [(0, ", and "), (1, "; "), (2, ", ")]
+        .map(|(form, link)| Vec::from_iter(clauses.iter().map(|it| it[form].as_str())).join(link))
+}
+
+/// One score in the three forms of a [`description`].
+fn clauses(model: &Model<'_>, placement: &Placement, score: Score) -> [String; 3] {
+    let (value, noun) = (boardlab::score(&model.puzzle, placement, score), noun(model));
+    let counted = |noun: &str, [one, several, listed]: [&'static str; 3]| {
+        let verb = units::agree(value, one, several);
+        [format!("{} {verb}", units::count(value, noun)), format!("{value} {verb}"), format!("{value} {listed}")]
     };
-    model.puzzle.board.shown_scores().iter().map(phrase).collect::<Vec<_>>().join(", ")
+    match score {
+        Score::Imbalance => {
+            let counts: Vec<_> = boardlab::counts(&model.puzzle, placement).iter().map(usize::to_string).collect();
+            let holders = if model.kind == BoardKind::Replicas { "brokers" } else { "consumers" };
+            let (list, sum) = (units::list(&counts), counts.join("+"));
+            [format!("the {holders} end up with {list} {noun}s"), format!("the split is {sum}"), format!("split {sum}")]
+        }
+        Score::Moved if model.kind == BoardKind::Replicas => counted(noun, ["is copied", "are copied", "copied"]),
+        Score::Moved => counted(noun, ["moves", "move", "moved"]),
+        Score::Stopped => counted(noun, ["stops", "stop", "stopped"]),
+        Score::Separated => counted("partition number", ["is separated", "are separated", "separated"]),
+        Score::Fragile => counted("partition", ["is at risk", "are at risk", "at risk"]),
+        Score::HighestLoad => [
+            format!("the busiest consumer gets {value}% of the records"),
+            format!("the busiest gets {value}%"),
+            format!("busiest {value}%"),
+        ],
+        Score::Leaders => [
+            format!("the busiest broker leads {}", units::count(value, "partition")),
+            format!("the busiest leads {value}"),
+            format!("busiest leads {value}"),
+        ],
+    }
 }

@@ -19,6 +19,7 @@ mod beats;
 mod buffer;
 mod calls;
 mod card;
+mod claim;
 mod controls;
 mod flags;
 mod history;
@@ -33,8 +34,8 @@ mod records;
 mod steps;
 mod timers;
 
-use picture::{Item, ItemId, Picture, Tone, marks, text};
-use viewkit::{Definition, Input, Outcome, Run, font_size, header};
+use picture::{Item, ItemId, Picture, marks};
+use viewkit::{Claim, Definition, Font, Input, Outcome, Run, header, shapes};
 
 use crate::ownership::group_offer;
 use layout::Layout;
@@ -43,7 +44,14 @@ use model::Model;
 pub const LAYERS: &[&str] = &[card::HEARTBEATS, timers::DEADLINE, calls::CALLBACKS];
 
 pub const DEFINITION: Definition =
-    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, draw, measure: None };
+    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, draw, measure: Some(measure) };
+
+fn measure(input: &Input<'_>) -> f32 {
+    let Some(group) = model::group_in_focus(input.run().last, input.subject) else { return viewkit::SIZE_MIN.height };
+    let model = Model::new(*input, group);
+    let has_switches = !controls::switches(&model).is_empty() || header::details(input, LAYERS).is_some();
+    header::measure(input, Layout::new(input.size, &model).preferred_height, has_switches)
+}
 
 fn draw(input: &Input<'_>) -> Picture {
     let run = input.run();
@@ -61,8 +69,8 @@ fn draw(input: &Input<'_>) -> Picture {
 fn body(input: &Input<'_>, model: &Model<'_>) -> (Picture, Outcome) {
     let mut picture = Picture::new(input.size);
     let layout = Layout::new(input.size, model);
-    let lanes: Vec<_> =
-        model.logs.iter().zip(&layout.lanes).map(|(log, area)| lanes::Lane::new(model, log, *area)).collect();
+    let lanes =
+        Vec::from_iter(layout.lanes.iter().map(|(log, area)| lanes::Lane::new(model, &model.logs[*log], *area)));
     for lane in &lanes {
         lane.draw(&mut picture, model);
         flags::draw(&mut picture, model, lane);
@@ -70,14 +78,14 @@ fn body(input: &Input<'_>, model: &Model<'_>) -> (Picture, Outcome) {
     for (member, area) in model.members.iter().zip(&layout.cards) {
         card::draw(&mut picture, model, member, *area, &lanes);
     }
-    if layout.has_bracket && model.is_diagram && model.members[0].poll.batch.is_empty() {
+    if layout.has_bracket && model.members[0].poll.batch.is_empty() {
         lanes[0].add_captions(&mut picture);
     } else if layout.has_bracket {
         batch::bracket(&mut picture, &model.members[0], &lanes[0], layout.cards[0]);
     }
     ledger::draw(&mut picture, model, &layout);
     footnote(&mut picture, model, &layout);
-    let outcome = outcome::of(model);
+    let outcome = outcome::of(model).outcome();
     outcome::describe(&mut picture, model, &outcome);
     (picture, outcome)
 }
@@ -87,20 +95,12 @@ fn footnote(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let Some(mut area) = layout.footnote else { return };
     if let Some(producer) = model.faulty_producer() {
         let words = format!("Producer {}", model.input.subject.label(producer));
-        let line = text(area.at(1.0, 0.5), &words).size(font_size::SMALL).dim().end().fit(area.width / 2.0);
+        let line = Font::SMALL.text(area.at(1.0, 0.5), &words).dim().end().fit(area.width / 2.0);
         area.width -= line.width() + 8.0;
         picture.add(Item::new(ItemId::producer(producer)).with(line).label(words));
     }
-    let mut hidden = vec![
-        (model.members.len() - layout.cards.len() + model.outsider_count(), "consumer"),
-        (model.logs.len() - layout.lanes.len(), "partition"),
-        (model.groups.len() - 1, "group"),
-    ];
-    hidden.retain(|(count, _)| *count > 0);
-    if !hidden.is_empty() {
-        let long = units::list(hidden.iter().map(|(count, noun)| units::count(*count, &format!("more {noun}"))));
-        let short = Vec::from_iter(hidden.iter().map(|(count, noun)| format!("+{}", units::count(*count, noun))));
-        let item = Item::new("more").with(records::note(area, &[&long, &short.join(", ")], Tone::Dim)).label(long);
-        picture.add(hidden.into_iter().fold(item, |item, (count, noun)| item.omitting(count as u64, noun)));
+    let hidden = model.hidden(layout.cards.len(), layout.lanes.len());
+    if hidden.iter().any(|(count, _)| *count > 0) {
+        picture.add(shapes::omitted("more", area, &hidden));
     }
 }

@@ -11,6 +11,8 @@ mod cost;
 mod inflow;
 mod ledger;
 pub mod others;
+mod pauses;
+pub mod pins;
 mod roster;
 mod stalls;
 mod startups;
@@ -20,7 +22,7 @@ pub mod topics;
 use engine::Time;
 use picture::{Area, Part, Picture, Shade, Swatch, Tone};
 
-pub use activities::{Activity, Change, Kind, TOGETHER, activities, changes, keeps};
+pub use activities::{Activity, Change, Kind, TOGETHER, activities, changes, keeps, process_change};
 pub use axis::Axis;
 pub use backlog::{Backlog, backlogs};
 pub use bars::Bars;
@@ -29,6 +31,7 @@ pub use choice::{Aspect, OFFSETS, group_of, group_offer, group_switch, groups_in
 pub use cost::{Cost, Measure};
 pub use inflow::Inflow;
 pub use ledger::{Ledger, Row, Span};
+pub use pauses::{Cause, Pause};
 pub use roster::Roster;
 
 /// The layer that extends the time axis over what is still to come.

@@ -6,8 +6,8 @@
 //! each total) and `heartbeats`. The option `headline` is `stopped`, `moved` or `unread`.
 //!
 //! Names: `records`, `countdown`, `heartbeats`,
-//! `run:N`, `total:N` (that run's totals), `unowned` (all totals), `change:N`, `consumer:NAME` and
-//! `bar:TOPIC-N`.
+//! `run:N`, `total:N` (that run's totals), `unowned` (all totals), `change:N`, `consumer:NAME`, and
+//! `bar:TOPIC-N` or `partition:TOPIC-N`.
 //!
 //! Facts: `group`, `partitions`, `runN.title`, and `runN.total`, `runN.stopped` and `runN.moved` for the whole axis.
 //! `runN.changeM.total`, `.stopped` and `.moved` count from one change to the next. `least` and `most` are the titles
@@ -19,17 +19,21 @@
 mod brackets;
 mod callout;
 mod heartbeats;
+mod layout;
 mod ruler;
 mod side;
 mod totals;
 
+use std::rc::Rc;
+
 use engine::Time;
 use engine::sorting::Order;
-use picture::{Action, Area, Dash, Face, Item, Part, Picture, Shape, Tone, font, point, text};
-use viewkit::{Definition, Input, Outcome, font_size, gap, header};
+use picture::{Action, Area, Control, Dash, Item, Part, Picture, Shape, Tone, point};
+use viewkit::{Definition, Font, Input, Outcome, font_size, gap, header};
 
 use crate::group::{self, HEARTBEATS, Model, harms, outcome, waits};
-use crate::ownership::{self, Axis, Bars, FUTURE, Inflow, Kind, Measure, Pace, Roster, others, switches};
+use crate::ownership::{self, Axis, Bars, Cause, FUTURE, Inflow, Kind, Measure, Pace, Roster, others, switches};
+use layout::Layout;
 use side::Side;
 
 const PACE: Pace = Pace { handover: 120, other: 40, turn: None, is_key: Kind::is_pinned };
@@ -44,176 +48,78 @@ pub const DEFINITION: Definition = Definition {
     beats: |trace| ownership::beats(trace, PACE),
     has_clock: true,
     draw,
-    measure: None,
+    measure: Some(measure),
 };
 
-/// The height of the pins and ticks above the runs.
-const RULER: f32 = 32.0;
-/// A larger group gets no line of members.
-const MEMBERS_MAX: usize = 30;
-/// Thinner rows do not show their records.
-const INFLOW_HEIGHT_MIN: f32 = 8.0;
-
-/// A figure with at most this many rows in a run grows until each has this height.
-const LEGIBLE: (f32, f32) = (24.0, 19.0);
-/// What the rows share on top of that, so that a few of them are thicker.
-const SLACK: f32 = 12.0;
-/// By default, the bracket of a session begins up to this long before a crash.
-const HEARTBEAT_MICROS: u64 = 3_000_000;
-
-/// Where the parts of the picture go.
-struct Layout {
-    /// The line of the members and their actions.
-    members: Option<Area>,
-    /// The room for records to the right of the rows.
-    inflow_width: f32,
-    ruler: Area,
-    /// The title's line and the rows of each run.
-    runs: Vec<(Area, Area)>,
-    /// The panel of totals. Without one, totals are in the titles' lines and explained in `footer`.
-    panel: Option<Area>,
-    footer: Area,
-    /// The form of a figure: bars at full width, with their counts in words and their timeouts.
-    is_diagram: bool,
-    /// There is room for brackets below the rows.
-    has_brackets: bool,
-    has_timeouts: bool,
-    is_cramped: bool,
+fn group_in_focus<'a>(input: &Input<'a>) -> Option<&'a str> {
+    input.runs.iter().find_map(|run| ownership::group_of(run.scenario, run.last, input.subject))
 }
 
-impl Layout {
-    fn new(input: &Input<'_>, sides: &[Side<'_>], models: &[Model<'_>]) -> Layout {
-        let (model, is_diagram) = (&models[0], input.subject.is_figure());
-        let (size, count) = (input.size, sides.len());
-        let all = size.area().inset(if size.width < 700.0 { 12.0 } else { 16.0 }, 4.0);
-        let has_room = size.height >= 140.0 + 90.0 * count as f32 && model.members.len() <= MEMBERS_MAX;
-        let has_members = has_room && input.subject.may_adjust("commands");
-        let (members, all) = if has_members { all.split_bottom(38.0, gap::MEDIUM) } else { (all, all) };
-        let rows = sides.iter().map(|side| side.ledger.rows.len()).max().unwrap_or(0) as f32;
-        let tallest = RULER + 24.0 + count as f32 * (36.0 + rows * (size.height / 11.0).max(44.0)).max(150.0);
-        let has_timeouts = models.iter().flat_map(|model| &model.activities).any(|it| brackets::expiry(it).is_some());
-        let rebalances = |model: &Model<'_>| model.activities.iter().any(|it| brackets::starts_rebalance(model, it));
-        let has_brackets =
-            is_diagram && all.height / count as f32 >= 110.0 && (has_timeouts || models.iter().any(rebalances));
-        let below = if has_brackets { brackets::HEIGHT + if count > 1 { gap::LARGE } else { 0.0 } } else { 0.0 };
-        let all = match is_diagram {
-            true => Area { height: all.height.min(RULER + 24.0 + count as f32 * (34.0 + below + rows * 34.0)), ..all },
-            false => all.inset(0.0, (all.height - tallest).max(0.0) / 2.0),
-        };
-        let has_panel = !is_diagram && !size.is_narrow() && (all.height - RULER) / count as f32 >= totals::BLOCK_MIN;
-        let (panel, rest) =
-            if has_panel { all.split_right((size.width * 0.275).clamp(196.0, 340.0), 16.0) } else { (all, all) };
-        let (footer, rest) = rest.split_bottom(if has_panel { 4.0 } else { 24.0 }, 0.0);
-        let (ruler, rest) = rest.split_top(if size.is_narrow() { RULER - 4.0 } else { RULER }, 0.0);
-        let title = if rest.height / count as f32 >= 135.0 { 34.0 } else { 24.0 };
-        let height = rest.height / count as f32 - title - below;
-        let gutter = sides.iter().map(|side| Bars::gutter(side.ledger, height)).fold(0.0, f32::max);
-        let has_stream = input.run().scenario.producers.iter().any(|producer| producer.workload.is_some());
-        let has_records =
-            (has_stream || !is_diagram) && !model.backlogs.is_empty() && height / rows >= INFLOW_HEIGHT_MIN;
-        let inflow_width = if has_records { (rest.width * if count > 1 { 0.09 } else { 0.15 }).max(52.0) } else { 0.0 };
-        let between = |area: Area| area.split_left(gutter, 0.0).1.split_right(inflow_width, 0.0).1;
-        let run = |index: usize| {
-            let (line, rows) = rest.row(index, count, 0.0).split_top(title, 0.0);
-            (line.split_bottom(24.0, 0.0).0, between(Area { height: rows.height - below, ..rows }))
-        };
-        let ruler = between(ruler);
-        Layout {
-            members: has_members.then_some(members),
-            inflow_width,
-            ruler,
-            runs: (0..count).map(run).collect(),
-            panel: has_panel.then_some(panel),
-            footer,
-            is_diagram,
-            has_brackets,
-            has_timeouts: has_timeouts && has_brackets,
-            is_cramped: is_diagram && (1.0..=LEGIBLE.0).contains(&rows) && height < rows * LEGIBLE.1 + SLACK,
-        }
-    }
+fn controls(input: &Input<'_>, group: &str) -> Vec<Control> {
+    let measure = Some(Measure::of(input.subject)).filter(|measure| *measure != Measure::Unowned);
+    let default = (input.subject.layers.is_none() && input.subject.symptom.is_none()).then(|| Measure::Unowned.title());
+    let own = [ownership::group_switch(input, group), switches::headline(input, measure, default)];
+    own.into_iter().flatten().chain(switches::variations(input)).collect()
+}
+
+/// Calls `visit` with the group's model in each run.
+fn with_models<T>(input: &Input<'_>, group: &str, visit: fn(&Input<'_>, &[Model<'_>]) -> T) -> T {
+    let roster = Roster::new(group, input.runs.iter().map(|run| (run.scenario, run.last)), input.subject);
+    let inputs: Vec<_> = input.runs.chunks(1).map(|runs| Input { runs, ..*input }).collect();
+    visit(input, &Vec::from_iter(inputs.iter().map(|input| Model::new(input, &roster))))
+}
+
+fn measure(input: &Input<'_>) -> f32 {
+    let Some(group) = group_in_focus(input) else { return viewkit::SIZE_MIN.height };
+    let runs = with_models(input, group, Layout::new).preferred_height;
+    let has_switches = !controls(input, group).is_empty() || header::details(input, LAYERS).is_some();
+    header::measure(input, runs + others::height(input, &[group]) + switches::values_height(input), has_switches)
 }
 
 fn draw(input: &Input<'_>) -> Picture {
-    let Some(group) = input.runs.iter().find_map(|run| ownership::group_of(run.scenario, run.last, input.subject))
-    else {
-        return ownership::no_group(input);
-    };
-    let mut controls = Vec::from_iter(ownership::group_switch(input, group));
-    let measure = Some(Measure::of(input.subject)).filter(|measure| *measure != Measure::Unowned);
-    controls.extend(switches::headline(
-        input,
-        measure,
-        (input.subject.layers.is_none() && input.subject.symptom.is_none()).then(|| Measure::Unowned.title()),
-    ));
-    controls.extend(switches::variations(input));
-    let body = |input: &Input<'_>| others::counted(input, &[group], &|input| draw_runs(input, group));
-    header::above(input, controls, LAYERS, &|input| switches::with_values(input, &body))
+    let Some(group) = group_in_focus(input) else { return ownership::no_group(input) };
+    let body = |input: &Input<'_>| others::counted(input, &[group], &|input| with_models(input, group, draw_runs));
+    header::above(input, controls(input, group), LAYERS, &|input| switches::with_values(input, &body))
 }
 
-fn draw_runs(input: &Input<'_>, group: &str) -> (Picture, Outcome) {
-    let roster = Roster::new(group, input.runs.iter().map(|run| (run.scenario, run.last)), input.subject);
-    let axis = Axis::new(input, group);
+fn draw_runs(input: &Input<'_>, models: &[Model<'_>]) -> (Picture, Outcome) {
+    let (roster, layout, mut picture) = (models[0].roster, Layout::new(input, models), Picture::new(input.size));
+    let axis = Axis::new(input, roster.group);
     let axis = if input.subject.shows(FUTURE) { axis } else { axis.until(input.now, u64::MAX) };
-    let inputs: Vec<_> = input.runs.chunks(1).map(|runs| Input { runs, ..*input }).collect();
-    let models: Vec<_> = inputs.iter().map(|input| Model::new(input, &roster)).collect();
-    let (sides, measure) = (Side::all(input, &models, axis), Measure::of(input.subject));
-    let layout = Layout::new(input, &sides, &models);
-    // Where a timeout is measured, lengths are the point.
-    let is_to_scale = layout.has_timeouts && measure.is_time();
-    let axis = if layout.is_diagram { fitted(axis, &sides, input.now, is_to_scale) } else { axis }.over(layout.ruler);
-    let (mut picture, mut is_dense) = (Picture::new(input.size), false);
-    picture.items.extend(layout.is_cramped.then(|| others::cramped().into()));
+    let sides = Side::all(input, models, axis);
+    let axis = with_whole_stops(axis, &sides).over(layout.ruler);
     layout.members.into_iter().for_each(|line| group::draw_strip(&mut picture, &models[0], line));
-    ruler::draw(&mut picture, input, &roster, &sides, axis, layout.ruler);
-    for ((side, model), &(mut line, rows)) in sides.iter().zip(&models).zip(&layout.runs) {
-        let inline = layout.panel.is_none().then(|| match layout.is_diagram {
-            true => totals::in_words(model, side, axis, line),
-            false => totals::inline(input, &roster, &sides, side, line),
-        });
-        line.width -= inline.as_ref().map_or(0.0, |totals| totals.bounds().width + 6.0);
-        if layout.panel.is_some() {
-            let spare = line.width - font::width(&side.title.name, font_size::TITLE, Face::Bold) - 12.0;
-            let (room, rest) = line.split_right(spare.clamp(0.0, 330.0), gap::MEDIUM);
-            let is_waiting = !waits::draw(&mut picture, model, room, &[], &format!("{}:", side.number)).is_empty();
-            line = if is_waiting { rest } else { line };
-        }
-        let title = title(input, side, line, !layout.is_diagram);
-        let spare = line.split_left(title.bounds().width, gap::LARGE).1;
-        picture.add(title);
-        inline.into_iter().for_each(|totals| picture.add(totals));
-        let (id, ledger, now) = (format!("bars{}", side.number), side.ledger, input.now);
-        let bars = Bars {
-            id: &id,
-            ledger,
-            roster: &roster,
-            axis,
-            area: rows,
-            now,
-            shows_future: false,
-            avoids: None,
-            is_diagram: layout.is_diagram,
-        };
-        is_dense |= bars.is_dense();
+    ruler::draw(&mut picture, input, roster, &sides, axis, layout.ruler);
+    let mut causes = Vec::new();
+    for (side, &(line, area)) in sides.iter().zip(&layout.runs) {
+        let (model, id) = (side.model, format!("bars{}", side.number));
+        let bars = Bars { id: &id, ledger: &model.ledger, roster, axis, area, now: input.now, shows_future: false };
+        let totals = totals::inline(&sides, side, &bars, line, layout.panel.is_some());
+        draw_title(&mut picture, side, line.split_right(totals.bounds().width, 6.0).1, layout.panel.is_some());
+        picture.add(totals);
         draw_records(&mut picture, model, &bars, layout.inflow_width);
-        describe_unread(&mut picture, model, side.number);
-        draw_bars(&mut picture, input, side, bars);
+        draw_bars(&mut picture, input, side, &bars);
         if layout.has_brackets {
             brackets::draw(&mut picture, model, &bars);
         }
         if input.subject.shows(HEARTBEATS) {
-            heartbeats::draw(&mut picture, model, &bars, spare);
+            heartbeats::draw(&mut picture, model, &bars);
         }
+        let is_dense = bars.is_dense();
+        causes.extend(bars.causes().into_iter().filter(|cause| !is_dense || cause.holder().is_some()));
     }
-    match layout.panel {
-        Some(panel) => totals::panel(&mut picture, input, &roster, &sides, panel),
-        None => draw_footer(&mut picture, &models, &layout, axis, is_dense),
+    layout.panel.into_iter().for_each(|panel| totals::panel(&mut picture, &sides, panel));
+    if let Some(line) = layout.footer
+        && (layout.panel.is_some() || models.iter().all(|it| waits::draw(&mut picture, it, line, &[], "").is_empty()))
+    {
+        draw_legend(&mut picture, roster, &causes, line);
     }
     let until = if input.shows_future { axis.to } else { input.now };
-    let ledgers: Vec<_> = sides.iter().map(|side| side.ledger).collect();
-    ownership::explain(&mut picture, &roster, &side::owners(&sides, axis, until), &ledgers, until);
+    let ledgers: Vec<_> = models.iter().map(|model| &model.ledger).collect();
+    ownership::explain(&mut picture, roster, &side::owners(&sides, axis, until), &ledgers, until);
     ownership::topics::add_key(&mut picture, &ledgers[0].topic_names());
-    describe(&mut picture, input, group, &sides);
-    (picture, headline(&models, &sides, measure))
+    describe(&mut picture, input, roster.group, &sides);
+    (picture, headline(models, &sides, Measure::of(input.subject)))
 }
 
 fn headline(models: &[Model<'_>], sides: &[Side<'_>], measure: Measure) -> Outcome {
@@ -225,33 +131,38 @@ fn headline(models: &[Model<'_>], sides: &[Side<'_>], measure: Measure) -> Outco
     harms::added(own, models, &names)
 }
 
-/// A wait that is under way, or else the key to the bars.
-fn draw_footer(picture: &mut Picture, models: &[Model<'_>], layout: &Layout, axis: Axis, is_dense: bool) {
-    if models.iter().all(|model| waits::draw(picture, model, layout.footer, &[], "").is_empty()) {
-        picture.add(match layout.is_diagram {
-            true => totals::legend(models, axis, is_dense, layout.footer),
-            false => totals::key(Measure::of(models[0].input.subject), layout.footer),
-        });
+/// Says what the stripes for these causes and the ticks mean, as far as that fits.
+fn draw_legend(picture: &mut Picture, roster: &Roster<'_>, causes: &[Cause], line: Area) {
+    let (mut item, mut room) = (Item::new("legend"), Area { y: line.y + 8.0, height: 12.0, ..line });
+    let keys = [
+        (Some(&Cause::NoOwner), "No owner"),
+        (causes.iter().find(|cause| **cause == Cause::Loading), "Owner loads its state"),
+        (causes.iter().find(|cause| cause.holder().is_some()), "Assigned, but not read"),
+        (causes.iter().find(|cause| cause.is_startup()), "Start-up"),
+    ];
+    for (cause, meaning) in keys {
+        let (swatch, rest) = room.split_left(20.0, gap::MEDIUM);
+        if let Some((cause, words)) = cause.zip(Font::SMALL.whole(rest.at(0.0, 0.5), &[meaning], rest.width)) {
+            room = rest.split_left(words.width(), gap::MEDIUM).1;
+            item = item.with_all(cause.stripes(roster, swatch)).with(words.dim());
+        }
     }
+    let ticks =
+        picture.tone_of(HEARTBEATS).and(Font::SMALL.whole(room.at(1.0, 0.5), &["Ticks: heartbeats"], room.width));
+    picture.add(item.with_all(ticks.map(|words| words.dim().end())));
 }
 
-/// The axis without the time in which the group forms, and with room for short stops.
-fn fitted(mut axis: Axis, sides: &[Side<'_>], now: Time, is_to_scale: bool) -> Axis {
-    let rows = || sides.iter().flat_map(|side| &side.ledger.rows);
-    let pins = sides.iter().flat_map(|side| &side.pins).map(|pin| pin.time);
-    let first_owned = rows().filter_map(|row| row.spans.iter().find(|span| span.owner.is_some())).map(|span| span.from);
-    let formed = first_owned.clone().filter(|time| *time <= axis.start).max().unwrap_or(axis.start);
-    let first_pin = pins.filter(|time| axis.holds(*time)).fold(Time::MAX, Time::min);
-    // The lead-in is needed only before something that happens early.
-    let lead_in = axis.start.since(axis.from).0;
-    let opening = first_owned.filter(|time| time.since(axis.start).0 <= lead_in).fold(axis.start, Time::max);
-    let shown_stops = rows().flat_map(|row| row.stops(true)).filter(|stop| stop.to > axis.start);
-    let first_change = shown_stops.map(|stop| stop.from).fold(first_pin.min(now), Time::min);
-    let margin = if is_to_scale { lead_in.max(HEARTBEAT_MICROS) } else { lead_in };
-    let opening = opening.min(Time(first_change.0.saturating_sub(margin)));
-    axis.from = formed.min(first_pin).max(opening).max(axis.from);
-    let stops = rows().flat_map(|row| row.stops(true)).filter(|stop| !is_to_scale && stop.to <= now);
-    axis.widening(stops.map(|stop| (stop.from, stop.to)))
+/// Moves the start of the axis past the time in which the group formed, and then back until it cuts no stop.
+fn with_whole_stops(mut axis: Axis, sides: &[Side<'_>]) -> Axis {
+    let ledgers = || sides.iter().map(|side| &side.model.ledger);
+    let first_owned = ledgers().flat_map(|ledger| &ledger.rows).filter_map(|row| Some(row.spans.first()?.from));
+    let formed = first_owned.filter(|time| *time <= axis.start).max().unwrap_or(axis.start);
+    let pins = sides.iter().flat_map(|side| &side.pins).map(|pin| pin.time).filter(|time| axis.holds(*time));
+    axis.from = pins.fold(formed, Time::min).max(axis.from);
+    while let Some(start) = ledgers().map(|ledger| ledger.outage_start(axis.from)).find(|start| *start < axis.from) {
+        axis.from = start;
+    }
+    axis
 }
 
 /// The records that arrive at the end of each row.
@@ -271,37 +182,42 @@ fn draw_records(picture: &mut Picture, model: &Model<'_>, bars: &Bars<'_>, width
     }
 }
 
-fn title(input: &Input<'_>, side: &Side<'_>, line: Area, has_detail: bool) -> Item {
-    let size = if input.size.is_narrow() { font_size::LARGE } else { font_size::TITLE };
-    let name = text(line.at(0.0, 0.5), &side.title.name).size(size).bold().fit(line.width);
-    let details = [if has_detail { side.title.detail.as_str() } else { "" }, ""];
-    let detail = font::first_that_fits(&details, font_size::BODY, Face::Sans, line.width - name.width() - 6.0);
-    let detail = text(name.at.offset((name.width() + 6.0).min(line.width), 0.5), detail).dim();
-    let id = format!("run:{}", side.number);
+/// A run's name, followed by its countdown or else by what sets it apart.
+fn draw_title(picture: &mut Picture, side: &Side<'_>, line: Area, has_countdown: bool) {
+    let size = if picture.size.is_narrow() { font_size::LARGE } else { font_size::TITLE };
+    let name = Font::bold(size).left(line, &[&side.title.name]);
+    let (id, mut rest) = (format!("run:{}", side.number), line.split_left(name.width(), 6.0).1);
+    let (room, left) = rest.split_right(rest.width.min(330.0), gap::MEDIUM);
+    if has_countdown && !waits::draw(picture, side.model, room, &[], &format!("{}:", side.number)).is_empty() {
+        rest = left;
+    }
+    let detail = Font::BODY.left(rest, &[side.title.detail.as_str(), ""]).dim();
     let label = format!("{}. {}", side.title.name, side.title.detail);
-    Item::new(&id).with(name).with(detail).named(id, Tone::Ink).label(label)
+    picture.add(Item::new(&id).with(name).with(detail).named(id, Tone::Ink).label(label));
 }
 
-fn draw_bars(picture: &mut Picture, input: &Input<'_>, side: &Side<'_>, bars: Bars<'_>) {
+fn draw_bars(picture: &mut Picture, input: &Input<'_>, side: &Side<'_>, bars: &Bars<'_>) {
     let (axis, rows, id) = (bars.axis, bars.area, bars.id);
     let upright = |x: f32| [point(x, rows.y), point(x, rows.bottom())];
-    let is_to_scale = axis.widened().next().is_none();
-    let click = is_to_scale.then_some(Action::SeekAlong(axis.from.0, axis.to.0));
-    picture.add(Item { click, ..Item::new(format!("{id}:axis")).with(Part::rect(rows, 0.0)) });
-    let callout = callout::all_stop(&bars).filter(|_| is_to_scale);
-    let bars = Bars { avoids: callout.as_ref().map(Item::bounds), ..bars };
+    let seek = Action::SeekAlong(axis.from.0, axis.to.0);
+    picture.add(Item::new(format!("{id}:axis")).with(Part::rect(rows, 0.0)).on_click(seek));
     let first = picture.items.len();
     bars.draw(picture, &format!("run:{}", side.number));
+    for item in picture.items[first..].iter_mut().map(Rc::make_mut) {
+        let partition =
+            item.names.iter().find_map(|(name, _)| Some(format!("partition:{}", name.strip_prefix("bar:")?)));
+        item.names.extend(partition.map(|name| (name, Tone::Ink)));
+    }
     let parts = picture.items[first..].iter().flat_map(|item| &item.parts);
     let mut labels: Vec<Area> = parts.filter(|part| matches!(part.shape, Shape::Text(_))).map(Part::bounds).collect();
     labels.order_by(|one, other| one.y.total_cmp(&other.y));
-    let past = side.pins.iter().filter(|pin| pin.time <= input.now).take(ruler::PINS_MAX);
+    let past = side.pins.iter().filter(|pin| (axis.from..=input.now).contains(&pin.time)).take(ruler::PINS_MAX);
     for (index, pin) in past.enumerate() {
         picture.add(Item::new(format!("{id}:guide:{index}")).with_all(guide(axis.x(pin.time), rows, &labels)));
     }
     let playhead = Item::new(format!("{id}:playhead")).with(Part::line(upright(axis.x(input.now)), Tone::Ink, 2.0));
     picture.add(playhead.opacity(if input.now < axis.to || !input.subject.shows(FUTURE) { 1.0 } else { 0.0 }));
-    callout.into_iter().for_each(|callout| picture.add(callout));
+    callout::draw(picture, bars, labels);
 }
 
 /// A dotted line down the rows, interrupted by the labels, which are in order from the top.
@@ -312,14 +228,8 @@ fn guide(x: f32, rows: Area, labels: &[Area]) -> Vec<Part> {
     pieces.map(|(top, end)| Part::line([point(x, top), point(x, end)], Tone::Dim, 1.5).dash(Dash::Dotted)).collect()
 }
 
-fn describe_unread(picture: &mut Picture, model: &Model<'_>, number: usize) {
-    let unread = model.ledger.measured(Measure::Unread, model.counted_from, Time::MAX, model.input.now);
-    picture.fact(format!("run{number}.unread"), unread.product_or_total());
-    picture.fact(format!("run{number}.unread.total"), unread.total());
-}
-
 fn describe(picture: &mut Picture, input: &Input<'_>, group: &str, sides: &[Side<'_>]) {
-    let partitions = sides[0].ledger.count();
+    let partitions = sides[0].model.ledger.count();
     picture.fact("group", group);
     picture.fact("partitions", partitions);
     let changes = sides.iter().map(|side| side.periods.len()).min().unwrap_or(0);
@@ -337,8 +247,11 @@ fn describe(picture: &mut Picture, input: &Input<'_>, group: &str, sides: &[Side
             picture.fact(format!("{prefix}{name}"), side.map_or("", |side| &side.title.name));
         }
     }
-    sides.iter().for_each(|side| picture.fact(format!("run{}.title", side.number), &side.title.name));
     for side in sides {
+        let unread = side.model.ledger.measured(Measure::Unread, side.model.counted_from, Time::MAX, input.now);
+        picture.fact(format!("run{}.title", side.number), &side.title.name);
+        picture.fact(format!("run{}.unread", side.number), unread.product_or_total());
+        picture.fact(format!("run{}.unread.total", side.number), unread.total());
         let latest = side.periods.last().map_or(side.total, |period| period.tally);
         picture.fact(format!("run{}.last.longest", side.number), units::duration(latest.cost.longest));
     }

@@ -5,7 +5,7 @@ use picture::{Action, Picture, Size, check};
 use player::{FORMATS, GoalPage, GoalState, LessonRunner, Opening, Player, TileDrag, check_lesson, offered};
 use views::View;
 
-use crate::support::{LAPTOP, at_step, frames, opening, scenario};
+use crate::support::{LAPTOP, at_step, claim, frames, opening, scenario};
 
 const FILE: &str = include_str!("../../../../../examples/my-board.toml");
 /// Each board, the scores that its task asks to minimize in this order, and its winning placements.
@@ -80,7 +80,7 @@ fn only_a_check_is_judged_and_only_a_win_shows_kafkas_placement() {
     let goal = press(&mut open, "place:orders-0@consumer:C");
     assert!(goal.reply.is_none() && goal.tries.is_empty() && label(&mut open, "answer:1").is_empty());
     assert!(press(&mut open, "check").reply.unwrap().text.contains("2, 3 and 1"));
-    assert_eq!(label(&mut open, "answer:1"), "Sticky: 2+2+2, 2 moved.");
+    assert_eq!(label(&mut open, "answer:1"), "Sticky: split 2+2+2, 2 moved.");
     assert_eq!(press(&mut open, "place:orders-3@consumer:C").state, GoalState::Open);
     let goal = press(&mut open, "check");
     assert_eq!((goal.state, goal.tries.len()), (GoalState::Met, 2));
@@ -118,9 +118,9 @@ fn a_tile_follows_the_pointer_and_lands_only_where_it_may() {
 fn a_rack_can_be_failed_before_and_after_the_repair() {
     let mut open = at_step("placement-and-locality", "one-per-rack");
     press(&mut open, "fail-rack@rack:b");
-    assert!(label(&mut open, "outcome").contains("acks=all fails on P1."));
+    assert_eq!(claim(&look(&mut open, LAPTOP), &["partitions"]), "below-min-isr P1");
     assert_eq!(press(&mut open, "place:trips-1.1@broker:1 check fail-rack@rack:b").state, GoalState::Met);
-    assert!(label(&mut open, "outcome").contains("rack b, every partition takes writes"));
+    assert_eq!(claim(&look(&mut open, LAPTOP), &["rack"]), "survives-rack b");
     assert!(!open.0.page(&open.1).has_diverged);
 }
 
@@ -171,7 +171,7 @@ fn a_partition_whose_replicas_all_fail_is_offline() {
         press(&mut open, &format!("place:trips-{number}.1@broker:1 place:trips-{number}.2@broker:2"));
     }
     press(&mut open, "fail-rack@rack:a");
-    assert!(label(&mut open, "outcome").contains("P0 is offline"));
+    assert_eq!(claim(&look(&mut open, LAPTOP), &["partition"]), "offline P0");
 }
 
 #[test]
@@ -208,4 +208,16 @@ fn a_teachers_board_is_checked() {
         let found = report(&FILE.replace(from, to));
         assert!(found.contains(message), "{to}: {found}");
     }
+}
+
+#[test]
+fn the_headline_describes_a_wrong_placement_without_judging_it() {
+    let mut open = at_step("cooperative-rebalance", "keep-going");
+    assert_ne!(press(&mut open, "place:orders-0@tray check").state, GoalState::Met);
+    let picture = look(&mut open, LAPTOP);
+    assert_eq!(claim(&picture, &["is_checked", "color"]), "placed true neutral");
+    assert_eq!(
+        picture.facts["outcome.headline"],
+        "1 partition stops, and the consumers end up with 2, 3 and 1 partitions"
+    );
 }

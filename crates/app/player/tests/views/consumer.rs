@@ -8,7 +8,7 @@ use player::FORMATS;
 use player::figures::Still;
 use views::{SIZE_MIN, View};
 
-use crate::support::{LAPTOP, at_step, player_at, scenario};
+use crate::support::{LAPTOP, at_step, claim, player_at, scenario};
 
 /// The laptop's picture, once every size is found legible and has the same facts.
 fn picture_at(scenario: &Scenario, millis: u64) -> Rc<Picture> {
@@ -35,8 +35,8 @@ fn records_are_finished_between_events() {
 #[test]
 fn the_same_crash_repeats_records_in_java_and_skips_one_in_librdkafka() {
     for (client, risk, harm) in [
-        ("java", "repeat dan and eve", "2 records were processed again: dan and eve"),
-        ("librdkafka", "skip finn", "1 record was skipped: finn"),
+        ("java", "crash-would-repeat dan and eve", "reprocessed 2"),
+        ("librdkafka", "crash-would-skip finn", "skipped 1"),
     ] {
         let mut scenario = scenario("committing-offsets");
         scenario.choices.insert("crash".to_owned(), "yes".to_owned());
@@ -45,8 +45,8 @@ fn the_same_crash_repeats_records_in_java_and_skips_one_in_librdkafka() {
         {
             moves::variation::apply(&mut scenario, name, value).unwrap();
         }
-        assert_eq!(picture_at(&scenario, 4_399).facts["outcome.headline"], format!("A crash now would {risk}"));
-        assert_eq!(picture_at(&scenario, 14_000).facts["outcome.headline"], harm);
+        assert_eq!(claim(&picture_at(&scenario, 4_399), &["keys"]), risk);
+        assert_eq!(claim(&picture_at(&scenario, 14_000), &["records"]), harm);
     }
 }
 
@@ -92,10 +92,9 @@ fn figure_says(text: &str, words: &str) -> bool {
 
 #[test]
 fn a_figure_is_about_the_poll_interval_only_if_it_sets_one() {
-    for (config, words) in [("", "processed, but not committed"), ("max.poll.interval.ms=10s", "has been in time")] {
+    for (config, expected) in [("", "uncommitted"), ("max.poll.interval.ms=10s", "polls-in-time")] {
         let text = format!("consumer\nconsumer A commit=manual {config}\np send orders a,b");
-        assert!(figure_says(&text, words), "{text}");
-        assert_eq!(figure_says(&text, "has been in time"), !config.is_empty());
+        assert_eq!(claim(&Still::new(&text, None, None).unwrap().picture(638.0, None), &[]), expected);
     }
 }
 

@@ -3,6 +3,7 @@
 use course::{Recording, Settings};
 use engine::{Duration, Scenario, Time};
 use picture::{Action, Picture, Shape, Size, Tone, check};
+use player::figures::Still;
 use player::{FORMATS, Player};
 use views::View;
 
@@ -182,4 +183,20 @@ fn a_comparison_that_opens_during_a_handover_shows_all_of_it() {
     let picture = at_step("protocol-race", "contest").1.picture(LAPTOP).expect("the view draws");
     assert!(words(&picture).contains(&"C joins".to_owned()));
     assert_eq!(picture.facts["run1.stopped"], "4");
+}
+
+#[test]
+fn a_longer_stop_is_never_narrower_in_any_run() {
+    let text = "timeline from=14s\ntopic orders partitions=6\ngroup A,B protocol=eager vs consumer\n16s C join";
+    let still = Still::new(text, None, None).expect("a valid figure");
+    for width in [341.0, 640.0, 960.0] {
+        let picture = still.picture(width, None);
+        assert!(red_width(&picture, "bars2:orders-2") > 3.0 * red_width(&picture, "bars1:orders-2"), "0.9 s and 8 ms");
+        let mut stops = Vec::from_iter(
+            picture.items.iter().filter_map(|it| Some((it.duration_micros?, it.parts[0].bounds().width))),
+        );
+        stops.sort_by_key(|(micros, _)| *micros);
+        assert!(stops.len() == 8 && stops.is_sorted_by(|brief, long| brief.1 <= long.1 + 0.01), "{stops:?}");
+        assert!(picture.item("bars1:callout:0").is_some(), "the short stop has its duration beside it");
+    }
 }

@@ -1,7 +1,7 @@
 //! What `poll()` returned, in three trays: waiting, being processed and done.
 
 use picture::{Area, Item, ItemId, Part, Picture, Tone, marks, point};
-use viewkit::gap;
+use viewkit::{Font, gap, shapes};
 
 use super::lanes::Lane;
 use super::log::Fate;
@@ -43,10 +43,10 @@ fn all_are(model: &Model<'_>, member: &Member<'_>, stage: Stage, fate: Fate) -> 
     })
 }
 
-/// Draws a tray, whose heading counts its records. Returns a place for each record that fits.
+/// Draws the tray of a stage, whose heading counts its records. Returns a place for each record that fits.
 fn tray(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, stage: Stage, area: Area) -> Vec<Area> {
     let count: u64 = member.batch.iter().filter(|held| held.stage == stage).map(|held| held.span.1 - held.span.0).sum();
-    let says = |fate: Fate| model.is_diagram && count > 0 && all_are(model, member, stage, fate);
+    let says = |fate: Fate| area.height >= HEADING_ABOVE_FROM && count > 0 && all_are(model, member, stage, fate);
     let titles = match stage {
         Stage::Waiting if says(Fate::Unprocessed) => ["Waiting, but committed", "Waiting"],
         Stage::Done if says(Fate::Uncommitted) && model.count(&[Fate::Uncommitted]) > count => {
@@ -64,22 +64,27 @@ fn tray(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, stage: St
     let full = format!("{}{number}", titles[0]);
     let bare = if stage != Stage::Active && titles[0] != titles[1] { titles[0].to_owned() } else { full.clone() };
     let wordings = [full, bare, format!("{}{number}", titles[1]), brief];
+    let item = Item::new(format!("tray:{}:{}", member.name, stage as u8)).named("batch", Tone::Ink);
+    let wordings = if is_single && area.height < HEADING_ABOVE_FROM { &[] } else { &wordings[..] };
+    add_tray(picture, member, item.label(format!("{}: {count}", titles[0])), area, wordings, count)
+}
+
+/// Draws a tray with a heading. Returns a place for each of `count` records that fits.
+pub fn add_tray(
+    picture: &mut Picture,
+    member: &Member<'_>,
+    item: Item,
+    area: Area,
+    wordings: &[String],
+    count: u64,
+) -> Vec<Area> {
     let inner = area.inset(3.0, if area.height >= 80.0 { 8.0 } else { 2.0 });
-    let mut heading = records::bold_note(inner, &wordings, if count > 0 { Tone::Ink } else { Tone::Dim });
-    let is_tall = area.height >= HEADING_ABOVE_FROM;
-    let room = if is_tall {
-        let (top, room) = inner.split_top(16.0, gap::TIGHT);
-        heading.at = top.center();
-        heading = heading.middle();
-        room
-    } else if is_single {
-        inner
-    } else {
-        inner.split_left(heading.width(), 0.0).1
+    let (top, room) = match area.height >= HEADING_ABOVE_FROM {
+        true => inner.split_top(16.0, gap::TIGHT),
+        false => inner.split_left(Font::SMALL_BOLD.left(inner, wordings).width() + 0.1, 0.0),
     };
-    let item = Item::new(format!("tray:{}:{}", member.name, stage as u8)).with(marks::lane(area));
-    let item = item.with_all((is_tall || !is_single).then_some(heading)).named("batch", Tone::Ink).tallying();
-    picture.add(item.label(format!("{}: {count}", titles[0])).inside(ItemId::consumer(member.name)));
+    let heading = Font::SMALL_BOLD.centered(top, wordings).tone(if count > 0 { Tone::Ink } else { Tone::Dim });
+    picture.add(item.with(marks::lane(area)).with(heading).tallying().inside(ItemId::consumer(member.name)));
     let shown = count.min((room.width / CHIP_MIN) as u64) as usize;
     let row = Area::around(room.center(), room.width.min(shown as f32 * CHIP_MAX), room.height.min(66.0));
     (0..shown).map(|index| row.column(index, shown, gap::SMALL)).collect()
@@ -106,7 +111,8 @@ fn fill(model: &Model<'_>, member: &Member<'_>, stage: Stage, slots: &[Area], la
         if let Some((since, until)) = member.progress.period.filter(|_| stage == Stage::Active) {
             let height = if area.height >= 56.0 { 5.0 } else { 2.0 };
             let line = area.inset(8.0, height - 1.0).split_bottom(height, 0.0).0;
-            chip = chip.with_all(records::bar(line, (model.input.now.since(since).0, until.since(since).0), Tone::Ink));
+            let share = model.input.now.since(since).0 as f32 / until.since(since).0.max(1) as f32;
+            chip = chip.with_all(shapes::progress(line, share, Tone::Ink));
         }
         let lane = lanes.iter().find(|lane| is_fresh && lane.log.partition == *partition);
         chip.motion.from = lane.map(|lane| lane.center_of(offset));
@@ -122,17 +128,15 @@ fn fill(model: &Model<'_>, member: &Member<'_>, stage: Stage, slots: &[Area], la
 /// Joins the batch in the log to the card below it.
 pub fn bracket(picture: &mut Picture, member: &Member<'_>, lane: &Lane<'_>, card: Area) {
     let Some((_, span)) = member.poll.batch.first() else { return };
-    let (span, top) = (lane.area_of(*span), lane.track.bottom() + 3.0);
-    let (middle, y) = (span.center().x, top + 7.0);
-    let brace = [point(span.x, top), point(span.x, y), point(span.right(), y), point(span.right(), top)];
+    let (span, y) = (lane.area_of(*span), lane.track.bottom() + 10.0);
+    let (middle, brace) = (span.center().x, shapes::bracket(span.x, span.right(), y, -7.0));
     let label = format!("poll() returned {}", units::count(member.batch_size(), "record"));
     let (left, right) = Area { y, height: card.y - y, ..card }.split_left(middle - card.x - 10.0, 20.0);
     let wordings = [label.as_str(), "poll()"];
-    let mut words = records::note(if left.width > right.width { left } else { right }, &wordings, Tone::Dim);
-    if left.width > right.width {
-        words.at = left.at(1.0, 0.5);
-        words = words.end();
-    }
+    let words = match left.width > right.width {
+        true => Font::SMALL.fit(left.at(1.0, 0.5), &wordings, left.width).dim().end(),
+        false => Font::SMALL.left(right, &wordings).dim(),
+    };
     let arrow = Part::arrow([point(middle, y), point(middle, card.y - 3.0)], Tone::Faint, 1.3);
     let item = Item::new("poll").with(Part::line(brace, Tone::Faint, 1.3)).with(arrow).with(words);
     picture.add(item.named("batch", Tone::Ink).label(label));

@@ -4,13 +4,12 @@ use std::collections::BTreeMap;
 
 use engine::event::Name;
 use engine::group::{ClientMemberState, GroupEvent, RemovalReason};
-use engine::transaction::TransactionEvent;
-use engine::{Event, EventKind, NodeId};
+use engine::{Event, EventKind};
 use picture::Tone;
 use viewkit::{Beat, Trace};
 
 use super::model::{group_in_focus, group_of};
-use crate::ownership::Roster;
+use crate::ownership::{Kind, Roster, process_change};
 
 const STEP_MILLIS: u32 = 250;
 const MOMENT_MILLIS: u32 = 600;
@@ -28,11 +27,10 @@ pub fn keeps(event: &Event) -> bool {
 /// A consumer, and the words that follow its name.
 fn incident(event: &EventKind) -> Option<(&Name, String, Tone)> {
     let (name, words, tone) = match event {
-        EventKind::Transaction(event) => match event {
-            TransactionEvent::ClientCrashed { client: NodeId::Consumer { name } } => (name, "crashed", Tone::Bad),
-            TransactionEvent::ClientFrozen { client: NodeId::Consumer { name } } => (name, "froze", Tone::Warn),
-            TransactionEvent::ClientThawed { client: NodeId::Consumer { name } } => (name, "woke up", Tone::Ink),
-            _ => return None,
+        EventKind::Transaction(_) => match process_change(event)? {
+            (name, Kind::Crashes) => (name, "crashed", Tone::Bad),
+            (name, Kind::Freezes) => (name, "froze", Tone::Warn),
+            (name, _) => (name, "woke up", Tone::Ink),
         },
         EventKind::ConsumerFailed { consumer, .. } => (consumer, "failed", Tone::Bad),
         EventKind::Group(event) => match event {

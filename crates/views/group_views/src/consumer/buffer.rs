@@ -3,40 +3,35 @@
 use config_keys::names::POLL_RECORDS;
 use engine::EventKind;
 use engine::event::TopicPartition;
-use picture::{Area, Item, ItemId, Part, Picture, Tone, marks, text};
-use viewkit::{font_size, gap};
+use picture::{Area, Item, ItemId, Part, Picture, Tone};
+use viewkit::Font;
 
 use super::log::{Fate, Stretch};
 use super::member::Member;
 use super::model::Model;
-use super::{records, steps};
+use super::{batch, records, steps};
 
 const WIDTH: f32 = 134.0;
 const ARROW: f32 = 44.0;
-const SHOWN_MAX: u64 = 3;
 
-/// Draws it in a figure that limits polls or fetches, if there is room. Returns the rest of the area.
+/// Draws it for a consumer that limits polls or fetches, if there is room. Returns the rest of the area.
 pub fn draw(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, area: Area) -> Area {
     let count = member.membership().map_or(0, |it| it.buffered_count);
     let mut configs = member.spec.iter().flat_map(|spec| spec.configs.keys());
-    let is_wanted = model.is_diagram && configs.any(|name| name == POLL_RECORDS || name.contains("fetch."));
+    let is_wanted = configs.any(|name| name == POLL_RECORDS || name.contains("fetch."));
     if !is_wanted || count == 0 || member.batch.is_empty() || area.width < 4.0 * WIDTH || area.height < 44.0 {
         return area;
     }
     let (tray, rest) = area.split_left(WIDTH, ARROW);
-    let (top, room) = tray.inset(3.0, 2.0).split_top(16.0, gap::TIGHT);
     let (title, edge) = (format!("Fetch buffer: {}", units::grouped(count)), tray.at(1.0, 0.5));
     let item = Item::new(format!("buffer:{}", member.name))
-        .with(marks::lane(tray))
-        .with(text(top.center(), &title).size(font_size::SMALL).bold().middle().fit(top.width))
         .with(Part::arrow([edge.offset(5.0, 0.0), edge.offset(ARROW - 5.0, 0.0)], Tone::Faint, 1.3))
-        .with(text(edge.offset(ARROW / 2.0, -14.0), "poll()").size(font_size::SMALL).middle());
-    picture.add(item.tallying().label(title).inside(ItemId::consumer(member.name)));
+        .with(Font::SMALL.text(edge.offset(ARROW / 2.0, -14.0), "poll()").middle());
+    let slots = batch::add_tray(picture, member, item.label(&title), tray, &[title, "Fetch buffer".to_owned()], count);
     if let Some((partition, first)) = first_record(model, member, count) {
-        let (place, shown) = (format!("fetched:{}", member.name), count.min(SHOWN_MAX));
-        for index in 0..shown {
-            let slot = room.column(index as usize, shown as usize, gap::SMALL);
-            let chip = records::chip(model, &place, (partition, first + index), Fate::Unread, slot);
+        for (offset, slot) in (first..).zip(slots) {
+            let chip =
+                records::chip(model, &format!("fetched:{}", member.name), (partition, offset), Fate::Unread, slot);
             picture.add(chip.inside(ItemId::consumer(member.name)));
         }
     }

@@ -2,9 +2,9 @@
 
 use engine::group::{Callback, CommitKind, GroupEvent};
 use engine::{Command, Event, EventKind};
-use picture::{Area, Face, Item, ItemId, Part, Tone, font, marks, text};
+use picture::{Area, Item, ItemId, Part, Tone, marks};
 use viewkit::sample::error_name;
-use viewkit::{font_size, gap};
+use viewkit::{Font, events, font_size, gap};
 
 use super::member::Member;
 use super::model::Model;
@@ -15,11 +15,6 @@ const CALLS_MAX: usize = 4;
 const STEP_MIN: f32 = 17.0;
 const STEP_MAX: f32 = 32.0;
 const SEPARATOR: &str = ", ";
-
-fn starts(event: &Event, name: &str) -> bool {
-    let EventKind::CommandApplied { command, .. } = &event.kind else { return false };
-    matches!(&**command, Command::Consumer(spec) if spec.name == name)
-}
 
 fn requested(command: &Command) -> Option<(&str, &'static str)> {
     Some(match command {
@@ -33,12 +28,9 @@ fn requested(command: &Command) -> Option<(&str, &'static str)> {
 }
 
 fn call(event: &Event, name: &str, shows_callbacks: bool) -> Option<(String, Tone)> {
-    let event = match &event.kind {
-        EventKind::CommandApplied { command, .. } => {
-            return requested(command).filter(|(own, _)| *own == name).map(|(_, call)| (call.to_owned(), Tone::Dim));
-        }
-        EventKind::Group(event) => event,
-        _ => return None,
+    let EventKind::Group(event) = &event.kind else {
+        let (own, call) = requested(events::command(event)?)?;
+        return (own == name).then(|| (call.to_owned(), Tone::Dim));
     };
     match event {
         GroupEvent::CallbackStarted { consumer, callback, partitions, is_librdkafka, .. }
@@ -68,17 +60,19 @@ pub struct Calls(Vec<(String, Tone)>);
 impl Calls {
     /// `None` if there are none.
     pub fn of(model: &Model<'_>, member: &Member<'_>) -> Option<Calls> {
-        let own = model.input.run().past.iter().rev().take_while(|event| !starts(event, member.name));
+        let starts =
+            |event: &Event| matches!(events::command(event), Some(Command::Consumer(it)) if it.name == member.name);
+        let own = model.input.run().past.iter().rev().take_while(|event| !starts(event));
         let shows_callbacks = model.input.subject.shows(CALLBACKS);
         let mut calls: Vec<_> =
             own.filter_map(|event| call(event, member.name, shows_callbacks)).take(CALLS_MAX).collect();
         calls.reverse();
-        // The usual calls of a lone or ended consumer say nothing in a figure, once they have returned.
+        // The usual calls of a lone or ended consumer add nothing to its history, once they have returned.
         let run = model.input.run();
         let mut current = run.past.iter().rev().take_while(|event| event.moment == run.snapshot.moment);
         let is_usual =
             |(words, tone): &(String, Tone)| *tone == Tone::Dim && (member.batch.is_empty() || !words.ends_with("()"));
-        let is_routine = model.is_diagram
+        let is_routine = model.input.subject.options.leaves_trails
             && (model.members.len() == 1 || !member.condition.is_alive())
             && calls.iter().all(is_usual)
             && current.all(|event| call(event, member.name, shows_callbacks).is_none());
@@ -107,9 +101,8 @@ impl Calls {
 
     fn line(&self, area: Area) -> Part {
         let last = self.0.len() - 1;
-        let fits =
-            |first: &usize| font::width(&self.joined_from(*first), font_size::SMALL, Face::Sans) + 1.0 <= area.width;
-        let mut line = text(area.at(0.0, 0.5), "").size(font_size::SMALL);
+        let fits = |first: &usize| Font::SMALL.width(&self.joined_from(*first)) + 1.0 <= area.width;
+        let mut line = Font::SMALL.text(area.at(0.0, 0.5), "");
         for (index, (words, tone)) in self.0.iter().enumerate().skip((0..last).find(fits).unwrap_or(last)) {
             line = line.then(format!("{words}{}", if index < last { SEPARATOR } else { "" })).tone(*tone);
         }

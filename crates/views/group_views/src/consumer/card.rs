@@ -2,14 +2,14 @@
 
 use config_keys::{Configured, Key};
 use moves::actions;
-use picture::{Area, Icon, Item, ItemId, Part, Picture, Shade, Tone, marks, text};
-use viewkit::{Offers, font_size, gap};
+use picture::{Area, Icon, Item, ItemId, Part, Picture, Shade, Tone, marks};
+use viewkit::{Font, Offers, font_size, gap};
 
 use super::calls::{CALLBACKS, Calls};
 use super::lanes::Lane;
 use super::member::{Condition, Member};
 use super::model::Model;
-use super::{batch, buffer, controls, history, records, timers};
+use super::{batch, buffer, controls, history, timers};
 use crate::ownership::Roster;
 
 pub const HEARTBEATS: &str = "heartbeats";
@@ -40,25 +40,19 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, area:
         _ => (Vec::new(), head),
     };
     let size = if is_roomy { font_size::HEADING } else { font_size::BODY };
-    let title = text(head.at(0.0, 0.5), &member.title).size(size).bold().fit(head.width * 0.6);
+    let title = Font::bold(size).text(head.at(0.0, 0.5), &member.title).fit(head.width * 0.6);
     let offers = Offers::of(&model.input, |state| actions::consumer(state, member.name));
     let beside = head.split_left(title.width(), 0.0).1;
     let buttons = controls::buttons(model.input.subject);
     let beside = offers.place(picture, (&id, &member.title), &buttons, beside, HEART_WIDTH);
 
     let (wordings, tone) = status(model, member);
-    let words = records::bold_note(Area { width: line.width * 0.62, ..line }, &wordings, tone);
+    let words = Font::SMALL_BOLD.left(Area { width: line.width * 0.62, ..line }, &wordings).tone(tone);
     line = line.split_left(words.width(), if wordings[0].is_empty() { 0.0 } else { gap::MEDIUM }).1;
     let body = if tone == Tone::Dim { marks::card(area) } else { marks::card(area).stroke(tone, 1.5) };
     let label = format!("{}. {}", member.title, wordings[0]);
-    let card = Item::new(&id)
-        .with(body)
-        .with_all(avatar)
-        .with(title)
-        .with(words)
-        .named(&id, Tone::Ink)
-        .label(label.trim_end());
-    let card = offers.attach(card.cause());
+    let card = Item::new(&id).with(body).with_all(avatar).with(title).with(words);
+    let card = offers.attach(card.named(&id, Tone::Ink).label(label.trim_end()).cause());
     picture.add(if card.menu.is_empty() { card } else { card.selectable() });
     if member.client.is_none() {
         return;
@@ -70,10 +64,11 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, area:
     let is_about_calls = model.input.subject.names_layer(CALLBACKS);
     let has_work = !member.batch.is_empty() || !(is_about_calls || member.poll.positions.is_empty());
     let calls = Calls::of(model, member);
-    // In a figure, the trays take part of a status line that is empty.
-    let lift = if model.is_diagram && calls.is_none() && wordings[0].is_empty() { line.height / 2.0 } else { 0.0 };
+    // The trays take part of a status line that is empty.
+    let lift = if calls.is_none() && wordings[0].is_empty() { line.height / 2.0 } else { 0.0 };
     let trays = Area { y: trays.y - lift, ..trays };
-    let history = (model.is_diagram && member.batch.is_empty()).then(|| history::item(model, member, trays)).flatten();
+    let has_history = model.input.subject.options.leaves_trails && member.batch.is_empty();
+    let history = has_history.then(|| history::item(model, member, trays)).flatten();
     if let Some(calls) = calls {
         // How a consumer lost its partitions says more than its empty trays.
         if !has_work && history.is_none() && member.condition != Condition::Crashed {
@@ -126,7 +121,7 @@ fn heart(model: &Model<'_>, member: &Member<'_>, area: Area) -> Item {
     let has_thread = member.membership().is_some_and(|it| it.is_librdkafka) || controls::library(member) == "java";
     let tuned = member.spec.as_ref().filter(|spec| spec.configs.contains_key(Key::SessionTimeout.name()));
     let timeout = tuned.and_then(|spec| spec.number(Key::SessionTimeout));
-    let timeout = timeout.filter(|_| model.is_diagram).map(|millis| units::short_duration(millis * 1_000));
+    let timeout = timeout.map(|millis| units::short_duration(millis * 1_000));
     let threaded = "Heartbeats, on their own thread";
     let timed = timeout.map_or(threaded.to_owned(), |time| format!("{threaded}. session.timeout.ms is {time}"));
     let (wordings, icon, tone) = match due {
@@ -139,7 +134,7 @@ fn heart(model: &Model<'_>, member: &Member<'_>, area: Area) -> Item {
     Item::new(format!("heartbeat:{}", member.name))
         .with(Part::circle(badge.center(), radius).fill(tone.shade(Shade::Tint)))
         .with(Part::icon(icon, badge.center(), radius + 2.0, tone))
-        .with(records::note(rest, &wordings, Tone::Dim))
+        .with(Font::SMALL.left(rest, &wordings).dim())
         .named(HEARTBEATS, tone)
         .label(wordings[0])
 }

@@ -37,18 +37,13 @@ pub fn switches(model: &Model<'_>) -> Vec<Control> {
     let (input, first) = (&model.input, &model.members[0]);
     let setting = format!("client.{}", model.group);
     let mut all = Vec::new();
-    // Only the playground varies the consumers that commands have added.
-    if input.subject.is_playground || variation::current(input.run().scenario, &setting).is_some() {
+
+    if input.subject.options.offers_all_moves || variation::current(input.run().scenario, &setting).is_some() {
         let libraries = [("java", "Java"), ("librdkafka", "librdkafka")];
         all.extend(switches::choice(input, &setting, "Client", &libraries, library(first)));
         let orders = [("auto", "Auto"), ("before", "Commit first"), ("after", "Process first")];
-        all.extend(switches::choice(
-            input,
-            "commit",
-            "Offset commits",
-            &orders,
-            first.commit_order().unwrap_or_default(),
-        ));
+        let order = first.commit_order().unwrap_or_default();
+        all.extend(switches::choice(input, "commit", "Offset commits", &orders, order));
     }
     all.extend(batch_size(model));
     all.extend(add_consumer(model));
@@ -59,7 +54,7 @@ pub fn switches(model: &Model<'_>) -> Vec<Control> {
 /// `max.poll.records`, where the picture is about the poll deadline.
 fn batch_size(model: &Model<'_>) -> Option<Control> {
     let (input, setting) = (&model.input, "consumer.max.poll.records");
-    let is_wanted = input.subject.is_playground || input.subject.names_layer(DEADLINE);
+    let is_wanted = input.subject.options.offers_all_moves || input.subject.names_layer(DEADLINE);
     let current = variation::current(input.run().scenario, setting).filter(|_| is_wanted)?;
     switches::choice(input, setting, POLL_RECORDS, &["10", "100", "500"].map(|size| (size, size)), &current)
 }

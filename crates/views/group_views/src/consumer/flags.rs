@@ -1,7 +1,9 @@
 //! The row above a log: its name, the committed offset, the owner's position, and what lies between them.
 
+use engine::sorting::Order;
 use picture::{Area, Item, Part, Picture, Tone, marks, point};
-use viewkit::{font_size, gap};
+use viewkit::labels::Space;
+use viewkit::{Font, font_size, gap, names};
 
 use super::lanes::Lane;
 use super::log::Fate;
@@ -9,7 +11,7 @@ use super::model::Model;
 use super::records;
 use crate::ownership::Roster;
 
-const LONG_WORDS_FROM: f32 = 600.0;
+const LONG_WORDS_FROM: f32 = 590.0;
 
 struct Flag {
     name: String,
@@ -30,32 +32,29 @@ fn flags(model: &Model<'_>, lane: &Lane<'_>) -> Vec<Flag> {
     // A consumer that has lost the partition keeps its position until it finds out.
     let holders = model.members.iter().filter_map(|member| Some((member, member.position(&lane.log.partition)?)));
     let position = holders.min_by_key(|(member, _)| member.condition.is_silent()).map(|(member, offset)| {
-        let initial = Roster::initial_of(model.input.subject.label(member.name));
+        let label = model.input.subject.label(member.name);
+        let name = if Font::SMALL_BOLD.width(label) <= lane.heading.width / 6.0 {
+            label.to_owned()
+        } else {
+            Roster::initial_of(label)
+        };
         let is_paused = member.has_paused(&lane.log.partition);
         let words = match model.members.len() {
             1 if is_paused => format!("Paused at {offset}"),
-            _ if is_paused => format!("{initial} paused at {offset}"),
+            _ if is_paused => format!("{name} paused at {offset}"),
             1 => format!("Position {offset}"),
-            _ if is_wide => format!("{initial}'s position {offset}"),
-            _ => format!("{initial} at {offset}"),
+            _ if is_wide => format!("{name}'s position {offset}"),
+            _ => format!("{name} at {offset}"),
         };
-        Flag {
-            name: format!("position:{}", member.name),
-            words,
-            offset,
-            tone: if is_paused { Tone::Warn } else { Tone::Ink },
-        }
+        let tone = if is_paused { Tone::Warn } else { Tone::Ink };
+        Flag { name: format!("position:{}", member.name), words, offset, tone }
     });
-    let mut flags: Vec<Flag> = committed.into_iter().chain(position).collect();
-    if !flags.is_sorted_by_key(|flag| flag.offset) {
-        flags.reverse();
-    }
     // Deleted records stay in the lane, to show what became of them.
     let offset = lane.log.start_offset;
-    if model.is_diagram && is_wide && offset > lane.window.0 {
-        let start = Flag { name: "start".to_owned(), words: format!("Log start {offset}"), offset, tone: Tone::Dim };
-        flags.insert(flags.iter().filter(|flag| flag.offset < offset).count(), start);
-    }
+    let start = Flag { name: "start".to_owned(), words: format!("Log start {offset}"), offset, tone: Tone::Dim };
+    let start = (is_wide && offset > lane.window.0).then_some(start);
+    let mut flags = Vec::from_iter([start, committed, position].into_iter().flatten());
+    flags.order_by_key(|flag| flag.offset);
     flags
 }
 
@@ -66,9 +65,13 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, lane: &Lane<'_>) {
     let (row, partition, flags) = (lane.heading, &lane.log.partition, flags(model, lane));
     let width_of = |flag: &Flag| (marks::pill_width(&flag.words, font_size::SMALL) - 6.0).min(row.width * 0.38);
     let mut needed: f32 = flags.iter().map(|flag| width_of(flag) + gap::TIGHT).sum();
-    let lead = if row.width >= LONG_WORDS_FROM { "Partition " } else { "" };
+    let (name, short) = (
+        model.input.run().partition_name(&partition.topic, partition.partition),
+        names::short_partition(partition.partition),
+    );
+    let name = if name == short { format!("{} {name}", partition.topic) } else { name };
     let room = Area { width: row.width - needed - gap::SMALL, ..row };
-    let title = records::bold_note(room, &[format!("{lead}{partition}")], Tone::Ink);
+    let title = Font::SMALL_BOLD.left(room, &[name, short]);
     let mut taken = vec![title.bounds()];
     picture.add(Item::new(format!("title:{partition}")).with(title));
     for (index, flag) in flags.iter().enumerate() {
@@ -92,21 +95,19 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, lane: &Lane<'_>) {
             .with_all(is_in_sight.then(|| Part::line(pole, flag.tone, 2.0)));
         picture.add(item.named(&flag.name, flag.tone).label(format!("{partition}: {}", flag.words)));
     }
-    picture.items.extend(risk(model, lane, &taken).map(Into::into));
+    picture.items.extend(risk(lane, &taken).map(Into::into));
 }
 
 /// The caption of the records that a crash would repeat or skip, if the flags leave room above them.
-fn risk(model: &Model<'_>, lane: &Lane<'_>, taken: &[Area]) -> Option<Item> {
+fn risk(lane: &Lane<'_>, taken: &[Area]) -> Option<Item> {
     let stretch = lane.log.within(lane.window).find(|it| matches!(it.fate, Fate::Uncommitted | Fate::Unprocessed))?;
     let span = lane.area_of((stretch.first, stretch.end));
-    let x = if model.is_diagram { span.x.max(taken[0].right()) } else { span.x };
-    let area = Area { x, width: if x > span.x { (span.right() - x).max(0.0) } else { span.width }, ..lane.heading }
-        .inset(6.0, 0.0);
+    let x = span.x.max(taken[0].right()) + 6.0;
     let wordings = match stretch.fate {
-        Fate::Uncommitted => ["Processed, not committed", "Not committed", ""],
-        _ => ["Committed, not processed", "Not processed", ""],
+        Fate::Uncommitted => ["Processed, not committed", "Not committed"],
+        _ => ["Committed, not processed", "Not processed"],
     };
-    let words = records::bold_note(area, &wordings, Tone::Warn);
-    let is_free = !words.content().is_empty() && taken.iter().all(|other| !other.overlaps(words.bounds()));
-    is_free.then(|| records::named(Item::new(format!("risk:{}", lane.log.partition)).with(words), stretch.fate))
+    let words = Font::SMALL_BOLD.whole(point(x, lane.heading.center().y), &wordings, span.right() - 6.0 - x);
+    let words = Space::unbounded().avoiding(taken.iter().copied()).place_text(words)?.tone(Tone::Warn);
+    Some(records::named(Item::new(format!("risk:{}", lane.log.partition)).with(words), stretch.fate))
 }

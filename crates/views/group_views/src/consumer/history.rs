@@ -1,9 +1,9 @@
-//! A consumer's steps as a chain with their times. A figure at rest has nothing else that shows how it got there.
+//! A consumer's steps as a chain with their times, which shows without motion how it got where it is.
 
 use std::ops::Range;
 
-use picture::{Area, Face, Icon, Item, ItemId, Part, Tone, font, marks, point, text};
-use viewkit::font_size;
+use picture::{Area, Icon, Item, ItemId, Part, Tone, marks, point, text};
+use viewkit::{Font, font_size};
 
 use super::member::Member;
 use super::model::Model;
@@ -21,8 +21,8 @@ fn time(step: &Step) -> String {
 
 /// The least width of a step, with its arrow.
 fn width(step: &Step) -> f32 {
-    let small = |words: &str| font::width(words, font_size::SMALL, Face::Sans);
-    let title = font::width(step.title, font_size::BODY, Face::Bold);
+    let small = |words: &str| Font::SMALL.width(words);
+    let title = Font::BODY_BOLD.width(step.title);
     (title.max(small(&step.detail).min(DETAIL_MAX)) + 3.0 + ARROW).max(small(&time(step)) + 2.0)
 }
 

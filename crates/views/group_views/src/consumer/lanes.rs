@@ -1,15 +1,17 @@
 //! A partition's log: single records, a page of them around the group's work, or a long log to scale.
 
 use audit::Span;
-use picture::{Area, Item, ItemId, Part, Picture, Point, Tone, marks, point};
-use viewkit::gap;
+use picture::{Area, Item, ItemId, Part, Picture, Point, Tone, marks};
+use viewkit::labels::Space;
+use viewkit::shapes::Pill;
+use viewkit::{Font, gap, shapes};
 
 use super::log::{Fate, Log, Stretch};
 use super::model::Model;
 use super::records;
 
 const CELL_MIN: f32 = 38.0;
-/// The same in a figure whose keys have at most two characters.
+/// The same where keys have at most two characters.
 const CELL_TIGHT: f32 = 26.0;
 const CELL_PAGED: f32 = 54.0;
 const CELL_MAX: f32 = 124.0;
@@ -36,10 +38,10 @@ impl<'a> Lane<'a> {
         let (mut window, length) = (log.extent, log.extent.1 - log.extent.0);
         let is_scaled = length > PAGED_MAX;
         let is_short = |offset: u64| model.key(&log.partition, offset).is_none_or(|key| key.len() <= 2);
-        let is_tight = model.is_diagram && !is_scaled && window.1 <= 100 && (window.0..window.1).all(is_short);
+        let is_tight = !is_scaled && window.1 <= 100 && (window.0..window.1).all(is_short);
         if !is_scaled && length as f32 * (if is_tight { CELL_TIGHT } else { CELL_MIN }) > cells.width {
             cells = cells.inset(STUB, 0.0);
-            window = page(log, ((cells.width / CELL_PAGED) as u64).max(2), model.is_diagram);
+            window = page(log, ((cells.width / CELL_PAGED) as u64).max(2));
         }
         cells.width = cells.width.min((window.1 - window.0) as f32 * CELL_MAX);
         Lane { log, heading, track, window, cells, is_scaled }
@@ -83,7 +85,8 @@ impl<'a> Lane<'a> {
             let count: u64 = self.log.within(span).map(Stretch::count).sum();
             if count > 0 {
                 let tone = if self.log.within(span).any(|it| it.fate.is_harm()) { Tone::Bad } else { Tone::Dim };
-                let words = records::note(Area { x, width: STUB - 2.0, ..self.cells }, &[format!("+{count}")], tone);
+                let words =
+                    Font::SMALL.left(Area { x, width: STUB - 2.0, ..self.cells }, &[format!("+{count}")]).tone(tone);
                 let label = format!("{} {side}", units::count(count, "record"));
                 let item = Item::new(format!("{side}:{partition}")).with(words).label(label);
                 picture.add(item.omitting(count, "offset").inside(&id));
@@ -93,18 +96,13 @@ impl<'a> Lane<'a> {
 
     /// Says below each stretch of records what has become of it.
     pub fn add_captions(&self, picture: &mut Picture) {
-        let (top, mut taken) = (self.track.bottom() + 2.0, Vec::<Area>::new());
+        let (row, mut space) = (Area { y: self.track.bottom() + 7.0, height: 20.0, ..self.track }, Space::unbounded());
         let stretches = || self.log.within(self.window).filter(|it| !self.is_scaled && it.fate != Fate::Unread);
         for stretch in stretches().filter(|it| it.fate.is_harm()).chain(stretches().filter(|it| !it.fate.is_harm())) {
-            let (span, tone) =
-                (self.area_of((stretch.first, stretch.end)).inset(2.0, 0.0), records::tone(stretch.fate));
-            let mut words = records::bold_note(self.track, &[records::meaning(stretch.fate)], tone);
-            let left = (span.center().x - words.width() / 2.0).min(self.track.right() - words.width());
-            words.at = point(left.max(self.track.x), top + 15.0);
-            if taken.iter().all(|other| !other.overlaps(words.bounds())) {
-                taken.push(words.bounds());
-                let brace = [(span.x, 0.0), (span.x, 5.0), (span.right(), 5.0), (span.right(), 0.0)];
-                let brace = Part::line(brace.map(|(x, y)| point(x, top + y)), tone, 1.3);
+            let (span, tone) = (self.area_of((stretch.first, stretch.end)), records::tone(stretch.fate));
+            let Pill { area, words } = Pill::near(span.center().x, row, &[records::meaning(stretch.fate)]);
+            if let Some(words) = space.place_text([Font::SMALL_BOLD.centered(area, &[words]).tone(tone)]) {
+                let brace = Part::line(shapes::bracket(span.x + 2.0, span.right() - 2.0, row.y, -5.0), tone, 1.3);
                 picture.add(Item::new(format!("caption:{}", stretch.first)).with(brace).with(words));
             }
         }
@@ -117,8 +115,7 @@ impl<'a> Lane<'a> {
             let count: u64 = alike.iter().map(|stretch| stretch.count()).sum();
             let label = format!("{} {}", units::grouped(count), records::meaning(fate));
             let wordings = [label.clone(), units::count(count, "record"), units::grouped(count), String::new()];
-            let mut words = records::note(area.inset(5.0, 0.0), &wordings, records::tone(fate)).middle();
-            words.at = area.center();
+            let words = Font::SMALL.centered(area.inset(5.0, 0.0), &wordings).tone(records::tone(fate));
             let earlier = bars.iter().filter(|(other, _)| *other == fate).count();
             let item = Item::new(format!("records:{}:{}:{earlier}", self.log.partition, fate as u8));
             bars.push((fate, item.with(records::body(area, fate)).with(words).label(label).inside(parent).tallying()));
@@ -130,10 +127,10 @@ impl<'a> Lane<'a> {
 }
 
 /// The offsets around the next record to process, or finally the first harmed one. The page turns by half of its size.
-fn page(log: &Log, size: u64, ends_on_harm: bool) -> Span {
+fn page(log: &Log, size: u64) -> Span {
     let (start, end) = log.extent;
     let next = log.stretches.iter().rfind(|it| !Fate::PENDING.contains(&it.fate)).map_or(start, |it| it.end);
-    let harmed = log.stretches.iter().find(|it| ends_on_harm && next == end && it.fate.is_harm());
+    let harmed = log.stretches.iter().find(|it| next == end && it.fate.is_harm());
     let (next, step) = (harmed.map_or(next, |it| it.first), size / 2);
     let first = start + ((next - start) / step).saturating_sub(1) * step;
     let first = first.min(end.saturating_sub(size)).max(start);

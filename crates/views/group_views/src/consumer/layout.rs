@@ -1,82 +1,81 @@
 //! Shares the picture among the logs, the consumers' cards and the ledger.
 
+use engine::sorting::Order;
 use picture::{Area, Size};
 use viewkit::gap;
+use viewkit::layout::Extent;
 
 use super::model::Model;
 
 /// Heights, each with its gap.
-const LANE_MIN: f32 = 42.0;
-const LANE_MAX: f32 = 108.0;
-const CARD_MIN: f32 = 94.0;
-const CARD_MAX: f32 = 290.0;
-/// A figure takes no more than these for a lane and a card.
-const DIAGRAM_MAX: (f32, f32) = (84.0, 132.0);
+const LANE: Extent = Extent::new(42.0, 62.0);
+const ONLY_LANE: Extent = Extent::new(42.0, 84.0);
+const CARD: Extent = Extent::new(94.0, 130.0);
 const BRACKET: f32 = 32.0;
-const FOOTNOTE: f32 = 16.0;
-const TWO_COLUMNS_FROM: f32 = 680.0;
+const FOOTNOTE: f32 = 18.0;
+/// The most lanes and rows of cards that a picture asks room for.
+const MEASURED_MAX: (usize, usize) = (12, 6);
+const TWO_COLUMNS_FROM: f32 = 590.0;
+const LEDGER_COLUMN_FROM: f32 = 800.0;
 
 pub struct Layout {
-    /// For the first logs and members of the model.
-    pub lanes: Vec<Area>,
+    /// The height at which nothing shrinks.
+    pub preferred_height: f32,
+    /// Each with the place of its log in the model.
+    pub lanes: Vec<(usize, Area)>,
+    /// For the first members of the model.
     pub cards: Vec<Area>,
-    /// A column on the right, or one line in a figure or a narrow picture.
+    /// A column on the right of a wide picture, and otherwise one line.
     pub ledger: Area,
     pub footnote: Option<Area>,
-    /// Whether there is room to join the only log to the first consumer, or in a figure for its captions.
+    /// Whether there is room below the only log, for its captions or to join it to the first consumer.
     pub has_bracket: bool,
 }
 
 impl Layout {
     pub fn new(size: Size, model: &Model<'_>) -> Layout {
-        let (ledger, mut main) = match size.width {
-            _ if model.is_diagram => {
-                let most = model.logs.len() as f32 * DIAGRAM_MAX.0 + model.members.len() as f32 * DIAGRAM_MAX.1;
-                let all = size.area().inset(if size.is_narrow() { 10.0 } else { 20.0 }, 4.0);
-                Area { height: all.height.min(most + BRACKET + 22.0), ..all }.split_bottom(22.0, gap::SMALL)
-            }
-            _ if size.is_narrow() => size.area().inset(10.0, 2.0).split_bottom(20.0, gap::SMALL),
-            ..860.0 => size.area().inset(20.0, 6.0).split_right(168.0, 14.0),
-            _ => size.area().inset(20.0, 10.0).split_right(204.0, 28.0),
-        };
         let (logs, members) = (model.logs.len(), model.members.len());
-        let columns = if main.width >= TWO_COLUMNS_FROM && !model.is_diagram { members.clamp(1, 2) } else { 1 };
-        let wanted = (logs, members.div_ceil(columns));
-        let has_others = model.groups.len() > 1 || model.outsider_count() > 0 || model.faulty_producer().is_some();
-        let mut footnote = None;
-        if has_others || fitting(main.height + gap::SMALL, wanted) != wanted {
-            let (line, rest) = main.split_bottom(FOOTNOTE, gap::TIGHT);
-            (footnote, main) = (Some(line), rest);
-        }
-        let has_bracket = match model.is_diagram {
-            true => logs == 1 && members > 0 && main.height >= 120.0 + 110.0 * members as f32,
-            false => (logs, members) == (1, 1) && main.height >= 300.0,
+        let all = size.area().inset(if size.is_narrow() { 10.0 } else { 20.0 }, 3.0);
+        // An incident needs the column, which marks repeated keys.
+        let has_column =
+            size.width >= LEDGER_COLUMN_FROM || (model.input.subject.symptom.is_some() && !size.is_narrow());
+        let (ledger, main) = if has_column {
+            all.split_right((size.width * 0.2).clamp(168.0, 204.0), 20.0)
+        } else {
+            all.split_bottom(20.0, 2.0)
         };
-        let between = if has_bracket { BRACKET } else { 0.0 };
-        let height = main.height + gap::SMALL - between;
-        let (lanes, rows) = fitting(height, wanted);
-        let growth = height / (lanes as f32 * LANE_MIN + rows as f32 * CARD_MIN);
-        let (lane, card) = ((LANE_MIN * growth).min(LANE_MAX), (CARD_MIN * growth).min(CARD_MAX));
-        let lane = if model.is_diagram && has_bracket { DIAGRAM_MAX.0 } else { lane };
-        let spacing = if growth > 1.5 && !model.is_diagram { gap::LARGE } else { gap::SMALL };
-        let top = main.y + lanes as f32 * lane + between;
-        let grid = Area { y: top, height: (main.bottom() - top).min(rows as f32 * (card + LANE_MIN)), ..main };
-        let lane_at = |index: usize| Area { y: main.y + index as f32 * lane, height: lane - spacing, ..main };
-        let card_at =
-            |index: usize| grid.row(index / columns, rows, spacing).column(index % columns, columns, gap::LARGE);
+        let lane = if logs == 1 { ONLY_LANE } else { LANE };
+        let extent = |(lanes, rows): (usize, usize)| lane * lanes + CARD * rows;
+        let is_crowded = members > 2 || extent((logs, members)).at(0.25) > main.height;
+        let columns = if is_crowded && main.width >= TWO_COLUMNS_FROM { members.clamp(1, 2) } else { 1 };
+        let wanted = (logs, members.div_ceil(columns));
+        let has_others = model.hidden(members, logs).iter().any(|it| it.0 > 0) || model.faulty_producer().is_some();
+        let has_footnote = has_others || extent(wanted).min > main.height;
+        let (footnote, main) = main.split_bottom(if has_footnote { FOOTNOTE } else { 0.0 }, 0.0);
+        let has_bracket = (logs, columns) == (1, 1) && main.height >= extent(wanted).at(0.5) + BRACKET;
+        let height = main.height - if has_bracket { BRACKET } else { 0.0 };
+
+        // Two rows of cards come before a second lane, and empty logs fold first.
+        let rows_beside = |lanes: usize| (((height - (lane * lanes).min) / CARD.min) as usize).min(wanted.1).max(1);
+        let mut shown = Vec::from_iter(0..logs);
+        shown.order_by_key(|log| model.logs[*log].extent.1 == 0 && (*log > 0 || model.input.subject.focus.is_none()));
+        shown.truncate(((height - (CARD * rows_beside(1).min(2)).min) / lane.min) as usize);
+        shown.order();
+        let (lanes, rows) = (shown.len(), rows_beside(shown.len()));
+        let zoom = (height / extent((lanes, rows)).preferred).clamp(1.0, 1.25);
+        let pitch = lane.at(extent((lanes, rows)).growth_in(height)) * zoom;
+        let grid = main.split_bottom(height - lanes as f32 * pitch, 0.0).0;
+        let grid = Area { height: grid.height.min(2.0 * (CARD * rows).preferred) - gap::SMALL, ..grid };
+        let lane_at = |index: usize| Area { y: main.y + index as f32 * pitch, height: pitch - gap::SMALL, ..main };
+        let card_at = |index| grid.row(index / columns, rows, gap::SMALL).column(index % columns, columns, gap::LARGE);
+        let measured = extent((lanes.min(MEASURED_MAX.0), rows.min(MEASURED_MAX.1)));
         Layout {
-            lanes: (0..lanes).map(lane_at).collect(),
+            preferred_height: size.height - height + measured.preferred,
+            lanes: shown.into_iter().zip((0..).map(lane_at)).collect(),
             cards: (0..members.min(rows * columns)).map(card_at).collect(),
             ledger,
-            footnote,
+            footnote: has_footnote.then_some(footnote),
             has_bracket,
         }
     }
-}
-
-/// How many of the lanes and of the rows of cards fit. Two rows come before a second lane.
-fn fitting(height: f32, (lanes, rows): (usize, usize)) -> (usize, usize) {
-    let rows_beside = |lanes: usize| (((height - lanes as f32 * LANE_MIN) / CARD_MIN) as usize).min(rows).max(1);
-    let lanes = (((height - rows_beside(1).min(2) as f32 * CARD_MIN) / LANE_MIN) as usize).min(lanes);
-    (lanes, rows_beside(lanes))
 }

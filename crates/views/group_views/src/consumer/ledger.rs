@@ -2,7 +2,7 @@
 
 use engine::sorting::Order;
 use picture::{Area, Icon, Item, ItemId, Part, Picture, Tone, marks, text};
-use viewkit::{font_size, gap};
+use viewkit::{Font, font_size, gap};
 
 use super::layout::Layout;
 use super::log::{Fate, Log, Stretch};
@@ -18,18 +18,17 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let area = layout.ledger;
     let share = format!("{} of {}", units::grouped(model.processed_count()), units::grouped(model.record_count()));
     let frame = Item::new(ID).named(ID, Tone::Ink).tallying().label(format!("Records processed: {share}"));
-    if picture.size.is_narrow() || model.is_diagram {
+    if area.height < 2.0 * TOTAL_HEIGHT {
         let (left, right) = area.inset(8.0, 0.0).split_left(area.width * 0.42, 0.0);
-        let words = records::bold_note(left, &[format!("Processed {share}"), share], Tone::Ink);
+        let words = Font::SMALL_BOLD.left(left, &[format!("Processed {share}"), share]);
         picture.add(frame.with(marks::lane(area)).with(words));
         return totals(picture, model, [0, 1].map(|index| right.column(index, 2, 14.0)));
     }
     let (head, rest) = area.inset(12.0, 6.0).split_top(28.0, gap::TIGHT);
     let (foot, list) = rest.split_bottom(2.0 * TOTAL_HEIGHT, gap::LARGE);
-    let title = text(head.at(0.0, 0.5), "Processed").size(font_size::LARGE).bold();
-    let room = head.split_left(title.width(), 0.0).1;
-    let mut share = records::note(room, &[share, units::grouped(model.processed_count())], Tone::Dim).end();
-    share.at = head.at(1.0, 0.5);
+    let title = Font::bold(font_size::LARGE).text(head.at(0.0, 0.5), "Processed");
+    let shares = [share, units::grouped(model.processed_count())];
+    let share = Font::SMALL.fit(head.at(1.0, 0.5), &shares, head.width - title.width()).dim().end();
     let rule = Part::line([0.0, 1.0].map(|x| foot.at(x, 0.0).offset(0.0, -3.0)), Tone::Line, 1.0);
     picture.add(frame.with(marks::card(area)).with(title).with(share).with(rule));
     if let Some(card) = layout.cards.first() {
@@ -48,7 +47,7 @@ fn totals(picture: &mut Picture, model: &Model<'_>, areas: [Area; 2]) {
         0 => ["Processed twice", "Twice"],
         _ => ["More than once", "Again"],
     };
-    let missed = match model.is_diagram && model.count(&[Fate::Skipped]) == 0 && model.count(&[Fate::Passed]) > 0 {
+    let missed = match model.count(&[Fate::Skipped]) == 0 && model.count(&[Fate::Passed]) > 0 {
         true => (["Passed over", "Passed"], &[Fate::Passed][..]),
         false => (["Never processed", "Never"], &[Fate::Skipped][..]),
     };
@@ -57,10 +56,8 @@ fn totals(picture: &mut Picture, model: &Model<'_>, areas: [Area; 2]) {
         let count = model.count(fates);
         let tone = if count > 0 { records::tone(fates[0]) } else { Tone::Dim };
         let number = text(area.at(1.0, 0.5), units::grouped(count)).bold().end().tone(tone).fit(area.width * 0.6);
-        let mut words = records::note(area.split_right(number.width(), 0.0).1, &wordings, tone);
-        if model.is_diagram {
-            words.at.x = number.bounds().x - words.width();
-        }
+        let room = area.split_right(number.width(), 4.0).1;
+        let words = Font::SMALL.fit(room.at(1.0, 0.5), &wordings, room.width).end().tone(tone);
         let item = Item::new(format!("total:{index}")).with(words).with(number).inside(ID).tallying();
         picture.add(records::named(item, fates[0]).label(format!("{}: {count}", wordings[0])));
     }
@@ -79,7 +76,7 @@ fn rows(picture: &mut Picture, model: &Model<'_>, area: Area) {
     if rows.len() > capacity {
         rows.order_by_key(|(_, it)| (!it.fate.is_harm(), records::tone(it.fate) == Tone::Dim));
         let hidden: u64 = rows.drain(capacity - 1..).map(|(_, stretch)| stretch.count()).sum();
-        let words = records::note(place(capacity - 1), &[units::count(hidden, "more record")], Tone::Dim);
+        let words = Font::SMALL.left(place(capacity - 1), &[units::count(hidden, "more record")]).dim();
         picture.add(Item::new("ledger:more").with(words));
     }
     for (index, (log, stretch)) in rows.into_iter().enumerate() {
@@ -104,15 +101,10 @@ fn row(item: Item, model: &Model<'_>, log: &Log, stretch: Stretch, area: Area) -
         1 => stretch.first.to_string(),
         _ => format!("{}–{}", stretch.first, stretch.end - 1),
     };
-    let prefix = match &model.logs[..] {
-        [_] => String::new(),
-        logs if logs.iter().all(|it| it.partition.topic == log.partition.topic) => {
-            format!("P{} ", log.partition.partition)
-        }
-        _ => format!("{} ", log.partition),
-    };
+    let name = model.input.run().partition_name(&log.partition.topic, log.partition.partition);
+    let prefix = if model.logs.len() == 1 { String::new() } else { name + " " };
     let names =
-        key.clone().map_or_else(|| vec![prefix + &offsets, units::count(stretch.count(), "record")], |key| vec![key]);
+        Vec::from_iter(key.clone().into_iter().chain([prefix + &offsets, units::count(stretch.count(), "record")]));
     let (icon, wordings) = match fate {
         _ if is_repeat => (Some((Icon::Alert, tone)), ["key again", "again"]),
         Fate::Unread => (None, ["not yet"; 2]),
@@ -132,8 +124,8 @@ fn row(item: Item, model: &Model<'_>, log: &Log, stretch: Stretch, area: Area) -
     let plate = records::body(area.inset(-5.0, 1.5), fate);
     let item = item
         .with(plate.opacity(if matches!(tone, Tone::Warn | Tone::Bad) { 1.0 } else { 0.0 }))
-        .with(records::bold_note(left, &names, if fate == Fate::Committed { Tone::Ink } else { tone }))
-        .with(records::note(right, &wordings, tone))
+        .with(Font::SMALL_BOLD.left(left, &names).tone(if fate == Fate::Committed { Tone::Ink } else { tone }))
+        .with(Font::SMALL.left(right, &wordings).tone(tone))
         .with_all(icon.map(|(icon, tone)| Part::icon(icon, mark.center(), 12.0, tone)))
         .label(format!("{}: {}", names[0], records::meaning(fate)));
     key.iter().fold(records::named(item.inside(ID), fate), |item, key| item.named(ItemId::key(key), tone))

@@ -1,10 +1,8 @@
 //! One partition as a group sees it: what has become of each record.
 
 use audit::{Processed, Span};
-use engine::Snapshot;
 use engine::event::TopicPartition;
-use engine::snapshot::PartitionSnapshot;
-use viewkit::Run;
+use viewkit::{Find, Run};
 
 use super::member::{Held, Member, Stage};
 
@@ -64,13 +62,9 @@ pub struct Log {
     pub exists: bool,
 }
 
-fn find<'a>(snapshot: &'a Snapshot, partition: &TopicPartition) -> Option<&'a PartitionSnapshot> {
-    snapshot.topics.iter().find(|topic| topic.name == partition.topic)?.partitions.get(partition.partition as usize)
-}
-
 impl Log {
     pub fn new(run: &Run<'_>, group: &str, partition: TopicPartition, members: &[Member<'_>]) -> Log {
-        let state = find(run.snapshot, &partition);
+        let [state, last] = [run.snapshot, run.last].map(|it| it.partition(&partition.topic, partition.partition));
         let (log_start, log_end) = state.map_or((0, 0), |state| (state.log_start_offset, state.high_watermark));
         let offsets = run.snapshot.group_offsets.iter().find(|offsets| &*offsets.group == group);
         let committed = offsets.and_then(|all| all.committed.iter().find(|it| it.0 == partition)).map(|it| it.1);
@@ -111,7 +105,7 @@ impl Log {
             }
         }
         let start = stretches.first().map_or(log_start, |stretch| stretch.first.min(log_start));
-        let end = find(run.last, &partition).map_or(0, |last| last.high_watermark).max(log_end).max(start);
+        let end = last.map_or(0, |last| last.high_watermark).max(log_end).max(start);
         Log { partition, start_offset: log_start, committed, stretches, extent: (start, end), exists: state.is_some() }
     }
 

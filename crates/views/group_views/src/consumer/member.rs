@@ -8,11 +8,13 @@ use engine::scenario::ConsumerSpec;
 use engine::simulation::evidence::PollLoop;
 use engine::snapshot::{ClientProcess, ConsumerSnapshot, MembershipSnapshot};
 use moves::variation;
-use viewkit::{Input, Run};
+use serde::Serialize;
+use viewkit::{Find, Input, Run};
 
 use crate::ownership::Roster;
 
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
 pub enum Condition {
     NotStarted,
     Crashed,
@@ -85,7 +87,7 @@ impl Condition {
 impl<'a> Member<'a> {
     pub fn new(input: &Input<'a>, group: &str, name: &'a str) -> Member<'a> {
         let run = input.run();
-        let client = run.snapshot.consumers.iter().find(|client| &*client.name == name);
+        let client = run.snapshot.consumer(name);
         let condition = client.map_or(Condition::NotStarted, |client| Condition::of(run, client));
         let poll = run.disks.evidence().poll_loop(name).filter(|_| condition.is_alive()).unwrap_or_default();
         let progress = client.map(|client| run.audit.progress(&client.name)).unwrap_or_default();

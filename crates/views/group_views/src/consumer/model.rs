@@ -5,7 +5,7 @@ use engine::event::TopicPartition;
 use engine::group::GroupType;
 use engine::snapshot::{ConsumerSnapshot, GroupSnapshot};
 use engine::sorting::Order;
-use viewkit::{Input, Run, Subject};
+use viewkit::{Find, Input, Run, Subject};
 
 use super::log::{Fate, Log, Stretch};
 use super::member::Member;
@@ -20,8 +20,6 @@ pub struct Model<'a> {
     /// Those that the focus or a fault names come first, here and in `logs`.
     pub members: Vec<Member<'a>>,
     pub logs: Vec<Log>,
-    /// The form of a figure: logs at full width, and a history on each card that has no batch.
-    pub is_diagram: bool,
 }
 
 /// A share group has neither positions nor committed offsets.
@@ -72,17 +70,26 @@ impl<'a> Model<'a> {
         partitions.order_by_key(|it| !(&*it.topic == focus || it.to_string() == focus || is_owned(it)));
         let logs = partitions.into_iter().map(|partition| Log::new(run, group, partition, &members)).collect();
         let groups = engine::sorting::set(run.last.consumers.iter().filter_map(group_of)).into_iter().collect();
-        Model { input, group, groups, members, logs, is_diagram: input.subject.is_figure() }
+        Model { input, group, groups, members, logs }
     }
 
     /// The coordinator's record of the group.
     pub fn coordinated(&self) -> Option<&'a GroupSnapshot> {
-        self.input.run().snapshot.groups.iter().find(|it| &*it.group == self.group)
+        self.input.run().snapshot.group(self.group)
     }
 
-    /// Share consumers, and consumers without a group.
-    pub fn outsider_count(&self) -> usize {
-        self.input.run().last.consumers.iter().filter(|client| group_of(client).is_none()).count()
+    /// What a picture with this many cards and lanes leaves out. Share consumers and those without a group have no card.
+    pub fn hidden(&self, cards: usize, lanes: usize) -> [(usize, &'static str); 3] {
+        let last = self.input.run().last;
+        let outsiders = last.consumers.iter().filter(|client| group_of(client).is_none()).count();
+        let written = last.user_topics().flat_map(|topic| &topic.partitions).filter(|log| log.high_watermark > 0);
+        let unread = written.count().saturating_sub(self.logs.iter().filter(|log| log.extent.1 > 0).count());
+        let partitions = self.logs.len() - lanes + if self.input.subject.options.shows_everything { unread } else { 0 };
+        [
+            (self.members.len() - cards + outsiders, "consumer"),
+            (partitions, "partition"),
+            (self.groups.len() - 1, "group"),
+        ]
     }
 
     pub fn faulty_producer(&self) -> Option<&'a str> {
@@ -107,12 +114,8 @@ impl<'a> Model<'a> {
 
     pub fn key(&self, partition: &TopicPartition, offset: u64) -> Option<String> {
         let run = self.input.run();
-        run.audit
-            .record_at(partition, offset, run.disks.evidence())?
-            .key_text
-            .as_deref()
-            .filter(|key| !key.is_empty())
-            .map(str::to_owned)
+        let record = run.audit.record_at(partition, offset, run.disks.evidence())?;
+        record.key_text.as_deref().filter(|key| !key.is_empty()).map(str::to_owned)
     }
 
     /// "dan and eve", if the records with these fates are few and their keys tell them apart.

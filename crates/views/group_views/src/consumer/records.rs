@@ -1,8 +1,8 @@
 //! How a record looks in the log, in a batch and in the ledger.
 
 use engine::event::TopicPartition;
-use picture::{Area, Dash, Face, Item, ItemId, Part, Shade, Text, Tone, font, text};
-use viewkit::font_size;
+use picture::{Area, Dash, Item, ItemId, Part, Shade, Tone};
+use viewkit::{Font, font_size};
 
 use super::log::Fate;
 use super::model::Model;
@@ -69,11 +69,10 @@ pub fn chip(
     area: Area,
 ) -> Item {
     let (key, number, room) = (model.key(partition, offset), offset.to_string(), area.width - 2.0);
-    // In a figure, an offset says more than a cut key.
-    let written =
-        key.as_ref().filter(|key| !model.is_diagram || font::width(key, font_size::SMALL, Face::Bold) <= room);
+    // An offset says more than a cut key.
+    let written = key.as_ref().filter(|key| Font::SMALL_BOLD.width(key) <= room);
     let name = written.unwrap_or(&number);
-    let is_roomy = area.height >= 44.0 && font::width(name, font_size::TITLE, Face::Bold) + 14.0 <= room.min(90.0);
+    let is_roomy = area.height >= 44.0 && Font::bold(font_size::TITLE).width(name) + 14.0 <= room.min(90.0);
     let size = if is_roomy && room >= 60.0 { font_size::TITLE } else { font_size::SMALL };
     let below = match fate {
         Fate::Twice => Some("2×"),
@@ -82,31 +81,12 @@ pub fn chip(
         _ => written.map(|_| number.as_str()),
     };
     let below = below.filter(|_| area.height >= TWO_LINES_FROM).map(|words| {
-        let line = text(area.center().offset(0.0, size / 2.0 + 2.0), words).size(font_size::SMALL).middle();
+        let line = Font::SMALL.text(area.center().offset(0.0, size / 2.0 + 2.0), words).middle();
         line.tone(if fate.is_harm() { Tone::Bad } else { Tone::Dim }).fit(room)
     });
     let at = area.center().offset(0.0, if below.is_some() { -8.0 } else { 0.0 });
-    let title = text(at, name).size(size).bold().middle().tone(tone(fate)).fit(room);
+    let title = Font::bold(size).text(at, name).middle().tone(tone(fate)).fit(room);
     let item = Item::new(format!("{place}:{partition}@{offset}")).with(body(area, fate)).with(title).with_all(below);
     let item = item.label(format!("{} at offset {offset}: {}", key.as_deref().unwrap_or("Record"), meaning(fate)));
     key.iter().fold(named(item, fate), |item, key| item.named(ItemId::key(key), tone(fate)))
-}
-
-/// The first wording that fits, in small type from the left of an area.
-pub fn note<S: AsRef<str>>(area: Area, wordings: &[S], tone: Tone) -> Text {
-    let words = font::first_that_fits(wordings, font_size::SMALL, Face::Sans, area.width);
-    text(area.at(0.0, 0.5), words).size(font_size::SMALL).tone(tone)
-}
-
-/// The same in bold.
-pub fn bold_note<S: AsRef<str>>(area: Area, wordings: &[S], tone: Tone) -> Text {
-    let words = font::first_that_fits(wordings, font_size::SMALL, Face::Bold, area.width);
-    text(area.at(0.0, 0.5), words).size(font_size::SMALL).bold().tone(tone)
-}
-
-/// A progress bar.
-pub fn bar(area: Area, (part, whole): (u64, u64), tone: Tone) -> [Part; 2] {
-    let width = area.width * (part as f32 / whole.max(1) as f32).min(1.0);
-    let rounded = |area: Area| Part::rect(area, area.height / 2.0);
-    [rounded(area).fill(Tone::Dim.shade(Shade::Tint)), rounded(Area { width, ..area }).fill(tone)]
 }

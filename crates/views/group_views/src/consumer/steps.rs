@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 use config_keys::{Configured, Key};
 use engine::event::TopicPartition;
 use engine::group::{Callback, ClientMemberState, GroupEvent};
-use engine::transaction::TransactionEvent;
-use engine::{Command, EventKind, NodeId, Time};
+use engine::{Command, EventKind, Time};
 use picture::Tone;
 
 use super::member::Member;
 use super::model::Model;
+use crate::ownership;
 
 /// A commit that arrives within this many microseconds of a poll may have been sent before it.
 const IN_FLIGHT: u64 = 50_000;
@@ -82,19 +82,21 @@ fn incident<'a>(model: &Model<'_>, event: &'a EventKind, time: Time) -> Option<(
         EventKind::PositionReset { consumer, position, error: Some(_), .. } => {
             step(consumer, "Reset", &format!("to offset {position}"), Tone::Bad)
         }
-        EventKind::Transaction(TransactionEvent::ClientCrashed { client: NodeId::Consumer { name } }) => {
-            step_of(Kind::Crash, name, "Crash", "", Tone::Bad)
-        }
-        EventKind::Transaction(TransactionEvent::ClientFrozen { client: NodeId::Consumer { name } }) => {
-            step(name, "Freeze", "", Tone::Warn)
-        }
+        EventKind::Transaction(_) => match ownership::process_change(event)? {
+            (name, ownership::Kind::Crashes) => step_of(Kind::Crash, name, "Crash", "", Tone::Bad),
+            (name, ownership::Kind::Freezes) => step(name, "Freeze", "", Tone::Warn),
+            _ => None,
+        },
         EventKind::Group(event) => match event {
             GroupEvent::CommitReturned { consumer, error: Some(_), .. } => step(consumer, "Commit", "fails", Tone::Bad),
             GroupEvent::ClientMemberStateChanged { consumer, state: ClientMemberState::Stale, .. } => {
                 step(consumer, "Timeout", "no poll()", Tone::Bad)
             }
             GroupEvent::CallbackStarted { consumer, callback, partitions, .. } if model.members.len() > 1 => {
-                let detail = named(partitions);
+                let detail = match &partitions[..] {
+                    [only] => model.input.run().partition_name(&only.topic, only.partition),
+                    all => named(all),
+                };
                 match callback {
                     _ if partitions.is_empty() => None,
                     Callback::Assigned => step(consumer, "Assigned", &detail, Tone::Good),

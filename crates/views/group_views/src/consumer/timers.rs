@@ -4,11 +4,10 @@ use config_keys::{Configured, Key};
 use engine::group::GroupType;
 use engine::{Duration, Time};
 use picture::{Area, Item, ItemId, Picture, Shade, Tone};
-use viewkit::{Countdown, gap};
+use viewkit::{Countdown, Font, gap, shapes};
 
 use super::member::{Condition, Member};
 use super::model::Model;
-use super::records;
 
 pub const DEADLINE: &str = "deadline";
 
@@ -28,7 +27,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, mut a
         return;
     }
     let missed = member.missed_deadline();
-    let is_wanted = input.subject.shows(DEADLINE) && (member.poll.polled.is_some() || !model.is_diagram);
+    let is_wanted = input.subject.shows(DEADLINE);
     if let Some(limit) = member.poll.interval_max.filter(|_| missed.is_some() || is_wanted) {
         let (left, right) = area.split_left(area.width * if area.width >= 600.0 { 0.6 } else { 0.44 }, 14.0);
         picture.add(deadline(input.now, member, limit, left).inside(ItemId::consumer(member.name)));
@@ -86,8 +85,8 @@ fn deadline(now: Time, member: &Member<'_>, limit: Duration, area: Area) -> Item
         area.split_top(15.0, 1.0)
     };
     Item::new(format!("deadline:{}", member.name))
-        .with_all(records::bar(rows.1, (elapsed.unwrap_or(0), limit.0), tone))
-        .with(records::note(rows.0, &wordings, if tone == Tone::Dim { Tone::Ink } else { tone }))
+        .with_all(shapes::progress(rows.1, elapsed.unwrap_or(0) as f32 / limit.0.max(1) as f32, tone))
+        .with(Font::SMALL.left(rows.0, &wordings).tone(if tone == Tone::Dim { Tone::Ink } else { tone }))
         .named(DEADLINE, Tone::Ink)
         .label(&wordings[0])
         .counting()
@@ -121,9 +120,9 @@ fn commit(now: Time, member: &Member<'_>, mut area: Area) -> Item {
                 true => ["Sent in the background", "In the background"],
                 false => ["Sent only inside poll()", "Only in poll()"],
             };
-            item = item.with(records::note(rest.inset(0.0, 3.0).row(1, 2, 0.0), &rule, Tone::Dim));
+            item = item.with(Font::SMALL.left(rest.inset(0.0, 3.0).row(1, 2, 0.0), &rule).dim());
             area = rest.inset(0.0, 3.0).row(0, 2, 0.0);
         }
     }
-    item.with(records::bold_note(area, &wordings, Tone::Accent)).label(&wordings[0])
+    item.with(Font::SMALL_BOLD.left(area, &wordings).tone(Tone::Accent)).label(&wordings[0])
 }

@@ -2,10 +2,13 @@
 
 use engine::Time;
 use engine::sorting::Order;
-use picture::{Action, Area, Face, Item, Part, Picture, Tone, font, marks, point, text};
-use viewkit::{font_size, gap};
+use picture::{Action, Area, Item, Part, Picture, Tone, point};
+use viewkit::labels::Space;
+use viewkit::shapes::Pill;
+use viewkit::{Font, font_size, gap};
 
 use super::model::Model;
+use crate::ownership::pins::{self, Pin};
 use crate::ownership::{self, Axis, Bars, Change, FUTURE, Kind, TOGETHER, topics};
 
 const TITLE: f32 = 20.0;
@@ -35,28 +38,18 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
     if !input.subject.has_reset || has_future {
         picture.add(seek);
     }
-    let (ledger, roster) = (&model.ledger, model.roster);
-    Bars {
-        id: "bars",
-        ledger,
-        roster,
-        axis,
-        area: rows,
-        now: input.now,
-        shows_future: input.shows_future && has_future,
-        avoids: None,
-        is_diagram: input.subject.is_figure(),
-    }
-    .draw(picture, "history");
+    let (ledger, roster, shows_future) = (&model.ledger, model.roster, input.shows_future && has_future);
+    Bars { id: "bars", ledger, roster, axis, area: rows, now: input.now, shows_future }.draw(picture, "history");
     pins.into_iter().for_each(|line| add_pins(picture, model, axis, line));
     let (x, clock) = (axis.x(input.now), if has_future { units::duration(input.now.0) } else { "Now".to_owned() });
-    let width = marks::pill_width(&clock, 12.0);
-    let pill = Area::around(point(axis.keep_inside(x, width), ticks.center().y + 1.5), width, 19.0);
-    for (time, label) in axis.ticks(pill.center().y).into_iter().filter(|(_, label)| !label.bounds().overlaps(pill)) {
+    let pill = Pill::near(x, Area { y: ticks.y + 3.0, height: 19.0, ..rows }, &[clock]);
+    let space = Space::unbounded().avoiding([pill.area]);
+    for (time, label) in axis.ticks(pill.area.center().y).into_iter().filter(|(_, label)| space.is_free(label.bounds()))
+    {
         picture.add(Item::new(format!("tick:{}", time.0)).with(label));
     }
-    let line = Part::line([point(x, rows.y - 1.0), point(x, pill.y + 2.0)], Tone::Ink, 2.0);
-    picture.add(Item::new("playhead").with(line).with_all(marks::pill(pill, &clock, 12.0, Tone::Ink, true)).counting());
+    let line = Part::line([point(x, rows.y - 1.0), point(x, pill.area.y + 2.0)], Tone::Ink, 2.0);
+    picture.add(Item::new("playhead").with(line).with_all(pill.solid(Tone::Ink)).counting());
 }
 
 /// The time without an owner in several wordings: since the latest change, if that is only a part of it, and in all.
@@ -81,18 +74,16 @@ fn sums(model: &Model<'_>) -> Vec<String> {
 fn heading(model: &Model<'_>, line: Area) -> Item {
     let size = if model.input.size.is_narrow() { font_size::SMALL } else { font_size::BODY };
     let (sums, has_future) = (sums(model), model.shows(FUTURE));
-    let mut written =
-        sums.iter().map(|sum| text(line.at(1.0, 0.5), sum).size(font_size::SMALL).bold().end().tone(Tone::Bad));
+    let mut written = sums.iter().map(|sum| Font::SMALL_BOLD.text(line.at(1.0, 0.5), sum).end().tone(Tone::Bad));
     let sum = written.find(|sum| has_future && sum.width() <= line.width - 84.0);
     let room = line.width - sum.as_ref().map_or(0.0, |sum| sum.width() + 4.0);
     let title = match model.hidden_count {
-        0 => font::first_that_fits(&["Who owns each partition", "Ownership"], size, Face::Bold, room),
-        count => font::first_that_fits(&[format!("{count} more members not shown")], size, Face::Bold, room),
+        0 => Font::bold(size).choose(&["Who owns each partition", "Ownership"], room),
+        count => Font::bold(size).choose(&[format!("{count} more members not shown")], room),
     };
-    let title = text(line.at(0.0, 0.5), title).size(size).bold();
+    let title = Font::bold(size).text(line.at(0.0, 0.5), title);
     let topics = [if has_future { topics::list(&model.ledger.topic_names()) } else { String::new() }, String::new()];
-    let topics = font::first_that_fits(&topics, font_size::BODY, Face::Sans, room - title.width() - 6.0);
-    let topics = text(title.at.offset(title.width(), 0.0), topics).dim();
+    let topics = Font::BODY.fit(title.at.offset(title.width(), 0.0), &topics, room - title.width() - 6.0).dim();
     let label = sums.first().map_or("Ownership over time".to_owned(), |sum| format!("Ownership over time. {sum}"));
     Item::new("history").with(title).with(topics).with_all(sum).named("history", Tone::Bad).counting().label(label)
 }
@@ -118,24 +109,20 @@ fn add_pins(picture: &mut Picture, model: &Model<'_>, axis: Axis, line: Area) {
         changes.reverse();
     }
     changes.order_by_key(|change| (!change.kind.is_change(), axis.opens_with(change.time), change.kind == Kind::Gets));
-    let mut taken: Vec<Area> = Vec::new();
-    for change in changes.iter().take(PINS_MAX) {
-        let tone = match change.members[..] {
+    let pin = |change: &Change| {
+        let tone = match change.kind {
             _ if change.time > input.now => Tone::Faint,
-            _ if change.kind == Kind::Crashes => Tone::Bad,
-            [member] => model.roster.tone(member),
-            _ => Tone::Dim,
+            Kind::Crashes => Tone::Bad,
+            _ => change.tone(model.roster),
         };
-        let (head, words) = (point(axis.x(change.time), line.y + 7.5), pin_label(model, change));
-        let label = |shift: f32| text(head.offset(shift, 0.0), &words).size(font_size::SMALL).bold().tone(tone);
-        let extent = |label: &picture::Text| label.bounds().union(Area::around(head, 10.0, 10.0));
-        let is_clear = |label: &picture::Text| {
-            line.holds(label.bounds()) && head.x >= line.x && !taken.iter().any(|other| other.overlaps(extent(label)))
-        };
-        let Some(label) = [label(8.0), label(-8.0).end()].into_iter().find(is_clear) else { continue };
-        taken.push(extent(&label));
-        let stem = Part::line([head, point(head.x, line.bottom())], tone, 1.5);
-        let pin = Item::new(format!("pin:{}:{words}", change.time.0)).with(Part::circle(head, 3.5).fill(tone));
-        picture.add(pin.with(stem).with(label));
-    }
+        Pin {
+            time: change.time,
+            wordings: vec![pin_label(model, change), change.brief(model.roster)],
+            tone,
+            is_solid: false,
+            names: Vec::new(),
+        }
+    };
+    let pins = Vec::from_iter(changes.iter().take(PINS_MAX).map(pin));
+    pins::place(&pins, axis, Area { height: 16.0, ..line }, line.bottom()).into_iter().for_each(|pin| picture.add(pin));
 }

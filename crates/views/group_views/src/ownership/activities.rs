@@ -2,11 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use engine::event::{NodeId, TopicPartition};
+use engine::event::{Name, NodeId, TopicPartition};
 use engine::group::{Callback, ClientMemberState, GroupEvent, RemovalReason};
 use engine::share::ShareEvent;
 use engine::transaction::TransactionEvent;
 use engine::{Command, Event, EventKind, Scenario, Time};
+use picture::Tone;
 
 use super::Roster;
 
@@ -109,6 +110,17 @@ enum About<'a> {
     Everybody,
 }
 
+/// The consumer whose process crashes, freezes or resumes in this event.
+pub fn process_change(event: &EventKind) -> Option<(&Name, Kind)> {
+    let EventKind::Transaction(event) = event else { return None };
+    match event {
+        TransactionEvent::ClientCrashed { client: NodeId::Consumer { name } } => Some((name, Kind::Crashes)),
+        TransactionEvent::ClientFrozen { client: NodeId::Consumer { name } } => Some((name, Kind::Freezes)),
+        TransactionEvent::ClientThawed { client: NodeId::Consumer { name } } => Some((name, Kind::Resumes)),
+        _ => None,
+    }
+}
+
 fn read(event: &EventKind) -> Option<(About<'_>, Kind)> {
     Some(match event {
         EventKind::Group(event) => return read_group(event),
@@ -118,18 +130,7 @@ fn read(event: &EventKind) -> Option<(About<'_>, Kind)> {
             Command::ResumePoll { consumer } => (About::Consumer(consumer), Kind::PollsAgain),
             _ => return None,
         },
-        EventKind::Transaction(event) => match event {
-            TransactionEvent::ClientCrashed { client: NodeId::Consumer { name } } => {
-                (About::Consumer(name), Kind::Crashes)
-            }
-            TransactionEvent::ClientFrozen { client: NodeId::Consumer { name } } => {
-                (About::Consumer(name), Kind::Freezes)
-            }
-            TransactionEvent::ClientThawed { client: NodeId::Consumer { name } } => {
-                (About::Consumer(name), Kind::Resumes)
-            }
-            _ => return None,
-        },
+        EventKind::Transaction(_) => return process_change(event).map(|(name, kind)| (About::Consumer(name), kind)),
         // First deliveries are too many to show one by one.
         EventKind::Share(
             ShareEvent::RecordsAcquired { range, delivery_count: 2.., .. }
@@ -251,6 +252,11 @@ pub struct Change {
 }
 
 impl Change {
+    /// The color of the member that it is about.
+    pub fn tone(&self, roster: &Roster<'_>) -> Tone {
+        if let [member] = self.members[..] { roster.tone(member) } else { Tone::Ink }
+    }
+
     /// "C joins", "2 give up".
     pub fn brief(&self, roster: &Roster<'_>) -> String {
         match self.members.len() {

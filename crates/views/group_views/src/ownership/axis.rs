@@ -1,10 +1,10 @@
 //! The time axis under ownership bars: where a time is, and which times get a label.
 
 use engine::group::GroupEvent;
-use engine::sorting::Order;
+
 use engine::{Duration, EventKind, Time};
-use picture::{Area, Text, point, text};
-use viewkit::{Input, font_size};
+use picture::{Area, Text, point};
+use viewkit::{Font, Input};
 
 /// An older join is not taken for the cause of a handover.
 const HANDOVER_MAX: Duration = Duration::from_secs(10);
@@ -16,11 +16,7 @@ const STEPS: [u64; 20] = [
 /// The least room for the label of a tick, on a short axis and on a long one.
 const TICK_PITCH: (f32, f32) = (38.0, 64.0);
 
-const WIDENED_MAX: usize = 8;
-/// What a widened interval adds to the axis, as a share of its length.
-const WIDENING: f32 = 0.14;
-
-/// A stretch of simulated time, laid over a stretch of pixels.
+/// A stretch of simulated time, laid evenly over a stretch of pixels, so that a longer time is never narrower.
 #[derive(Clone, Copy, Debug)]
 pub struct Axis {
     pub from: Time,
@@ -29,7 +25,6 @@ pub struct Axis {
     pub start: Time,
     left: f32,
     width: f32,
-    widened: [Option<(Time, Time)>; WIDENED_MAX],
 }
 
 impl Axis {
@@ -47,7 +42,7 @@ impl Axis {
 
     /// Exactly this stretch of time.
     pub fn between(from: Time, to: Time) -> Axis {
-        Axis { from, to, start: from, left: 0.0, width: 1.0, widened: [None; WIDENED_MAX] }
+        Axis { from, to, start: from, left: 0.0, width: 1.0 }
     }
 
     /// Only what has happened by `now`, and at most `length` microseconds of it.
@@ -74,33 +69,8 @@ impl Axis {
 
     /// Where a time is. Times outside the axis are at its ends.
     pub fn x(&self, time: Time) -> f32 {
-        self.left + self.width * self.reach(time) / self.reach(self.to).max(1.0)
-    }
-
-    /// How far along a time is, where the axis without its widenings has the length 1.
-    fn reach(&self, time: Time) -> f32 {
-        let share = |from: Time, to: Time| (time.min(to).since(from).0 as f64 / to.since(from).0.max(1) as f64) as f32;
-        self.widened().fold(share(self.from, self.to), |sum, (from, to)| sum + WIDENING * share(from, to))
-    }
-
-    /// With more room for those of the intervals that are too short to see, unless there are too many.
-    #[must_use]
-    pub fn widening(self, intervals: impl Iterator<Item = (Time, Time)>) -> Axis {
-        let shown = intervals.filter(|&(from, to)| self.from <= from && from < to && to <= self.to);
-        let (mut shown, mut axis) = (Vec::from_iter(shown.map(|(from, to)| (to.since(from).0, from, to))), self);
-        shown.order();
-        for (_, from, to) in shown {
-            if axis.reach(to) - axis.reach(from) < WIDENING / 6.0 {
-                let Some(free) = axis.widened.iter_mut().find(|place| place.is_none()) else { return self };
-                *free = Some((from, to));
-            }
-        }
-        axis
-    }
-
-    /// The intervals that are not to scale.
-    pub fn widened(&self) -> impl Iterator<Item = (Time, Time)> {
-        self.widened.iter().flatten().copied()
+        let share = time.min(self.to).since(self.from).0 as f64 / self.to.since(self.from).0.max(1) as f64;
+        self.left + self.width * share as f32
     }
 
     /// The place and the label of each tick, on the line at `y`. Labels at the ends stay inside the axis.
@@ -112,7 +82,7 @@ impl Axis {
         let step = listed.unwrap_or_else(|| longest.saturating_mul(least.div_ceil(longest).next_power_of_two()));
         let mut ticks: Vec<(Time, Text)> = Vec::new();
         for time in (self.from.0.div_ceil(step)..=self.to.0 / step).map(|number| Time(number * step)) {
-            let mut label = text(point(self.x(time), y), tick_label(time, step)).size(font_size::SMALL).dim().middle();
+            let mut label = Font::SMALL.text(point(self.x(time), y), tick_label(time, step)).dim().middle();
             label.at.x = self.keep_inside(label.at.x, label.width());
             if ticks.last().is_none_or(|(_, before)| before.bounds().right() + 2.0 < label.bounds().x) {
                 ticks.push((time, label));

@@ -3,10 +3,12 @@
 //! Stripes in a member's color mean that it has the partition but does not read it.
 
 use engine::Time;
-use picture::{Area, Color, Face, Item, Part, Picture, Shade, Text, Tone, font, point, text};
-use viewkit::font_size;
+use engine::sorting::Order;
+use picture::{Area, Color, Item, Part, Picture, Shade, Text, Tone, point};
+use viewkit::Font;
+use viewkit::labels::Space;
 
-use super::{Axis, Ledger, Roster, Row, Span, chart, unowned};
+use super::{Axis, Cause, Ledger, Pause, Roster, Row, Span, chart, pauses};
 
 /// Beyond these, the bars give way to a chart of counts.
 const ROWS_MAX: usize = 64;
@@ -16,13 +18,12 @@ const PITCH_MIN: f32 = 1.0;
 const PITCH_PLAIN: f32 = 4.0;
 /// The height of a line of 12 px text.
 const LINE: f32 = 14.4;
-/// However short a gap in ownership is, it is this wide.
-const GAP_WIDTH_MIN: f32 = 4.0;
+/// However short an interval is, it is this wide.
+const WIDTH_MIN: f32 = 4.0;
 /// Owners of one partition that get a stripe of its row.
 const SHARERS_MAX: usize = 4;
 /// The labels of rows abbreviate a topic with a longer name.
 const TOPIC_LENGTH_MAX: usize = 14;
-const LOADING: &str = "Loading";
 
 /// The bars of one run.
 #[derive(Clone, Copy)]
@@ -38,10 +39,6 @@ pub struct Bars<'a> {
     pub now: Time,
     /// Whether what is still to come is drawn, pale.
     pub shows_future: bool,
-    /// Room that labels leave free.
-    pub avoids: Option<Area>,
-    /// Owners are named alike in all rows, start-ups are drawn, and a duration measures only the stripes that it is on.
-    pub is_diagram: bool,
 }
 
 /// How many rows make a band that is high enough for a label.
@@ -53,7 +50,7 @@ fn band_size(ledger: &Ledger, height: f32) -> usize {
 fn band_label(ledger: &Ledger, first: usize, size: usize) -> String {
     let last = (first + size).min(ledger.rows.len()) - 1;
     let (start, end) = (&ledger.rows[first].partition, &ledger.rows[last].partition);
-    let is_named = !ledger.has_one_topic() && start.topic == end.topic && start.topic.len() <= TOPIC_LENGTH_MAX;
+    let is_named = !ledger.has_short_names && start.topic == end.topic && start.topic.len() <= TOPIC_LENGTH_MAX;
     let names = if is_named {
         [start.to_string(), end.partition.to_string()]
     } else {
@@ -66,32 +63,12 @@ fn band_label(ledger: &Ledger, first: usize, size: usize) -> String {
     }
 }
 
-/// What is written on a stop of this length, longest wording first.
-fn stop_wordings(keeper: Option<&str>, state: &str, length: String) -> Vec<String> {
-    match keeper {
-        Some(name) => {
-            vec![format!("Reserved for {name}, not read for {length}"), format!("Reserved · {length}"), length]
-        }
-        None if state == LOADING => vec![format!("{state} {length}"), length],
-        None => vec![format!("{state} for {length}"), length],
-    }
-}
-
-/// The color of a start-up's stripes, and the word for it.
-fn startup_look(row: &Row, span: &Span) -> (Tone, &'static str) {
-    (if row.opens_with(span) { Tone::Dim } else { Tone::Bad }, span.owner.map_or("Not assigned", |_| LOADING))
-}
-
 impl Bars<'_> {
     /// The room that the labels of rows need, if all rows share this height.
     pub fn gutter(ledger: &Ledger, height: f32) -> f32 {
         let (count, step) = (ledger.rows.len(), band_size(ledger, height));
         let labels = (0..count.min(ROWS_MAX)).step_by(step).map(|row| band_label(ledger, row, step));
-        labels
-            .chain([count.to_string()])
-            .map(|label| font::width(&label, font_size::SMALL, Face::Sans))
-            .fold(0.0, f32::max)
-            + 7.0
+        Font::SMALL.widest(labels.chain([count.to_string()])) + 7.0
     }
 
     /// Whether there is too much for a row per partition.
@@ -119,9 +96,9 @@ impl Bars<'_> {
             picture.add(if row.exists { item.label(self.describe(row)).inside(parent) } else { item });
         }
         let owners = Item::new(format!("{}:owners", self.id)).with(Part::rect(self.area, 0.0));
-        let durations = self.durations();
-        let is_clear = |label: &Text| durations.iter().all(|other| !other.bounds().overlaps(label.bounds()));
-        picture.add(owners.with_all(self.owner_labels().into_iter().filter(is_clear)));
+        let mut space = Space::unbounded();
+        let durations = self.durations(&mut space);
+        picture.add(owners.with_all(self.owner_labels().into_iter().filter(|label| space.is_free(label.bounds()))));
         durations.into_iter().for_each(|duration| picture.add(duration));
     }
 
@@ -148,132 +125,99 @@ impl Bars<'_> {
         bands.filter(|(_, band)| band.height >= LINE - 0.1)
     }
 
-    fn is_on_axis(&self, span: &Span) -> bool {
-        span.to > self.axis.from && span.from <= self.axis.to
+    /// The pauses of a row that are on the axis. The red ones come last, so that even the shortest is not covered.
+    pub fn pauses(&self, row: &Row) -> Vec<Pause> {
+        let mut pauses = pauses::of(row);
+        pauses.retain(|pause| pause.to > self.axis.from && pause.from <= self.axis.to);
+        pauses.order_by_key(|pause| pause.cause == Cause::NoOwner);
+        pauses
+    }
+
+    /// The causes of the pauses that have begun.
+    pub fn causes(&self) -> Vec<Cause> {
+        let pauses = self.ledger.rows.iter().flat_map(|row| self.pauses(row));
+        pauses.filter(|pause| pause.from <= self.now).map(|pause| pause.cause).collect()
     }
 
     fn spans<'r>(&self, row: &'r Row) -> &'r [Span] {
         row.within(Time(self.axis.from.0 + 1), self.axis.to)
     }
 
-    /// The part of a span that has passed by `until`.
-    fn extent(&self, row: usize, span: &Span, until: Time) -> Area {
-        let (lane, left) = (self.lane(row), self.axis.x(span.from.min(until)));
-        let least = if span.owner.is_none() && span.from <= until { GAP_WIDTH_MIN } else { 0.0 };
-        let width = (self.axis.x(span.to.min(until)) - left).max(least);
-        Area::new(left.min(lane.right() - width), lane.y, width, lane.height)
+    /// The part of an interval that has passed by `until`. Its width depends on nothing but its length.
+    pub fn extent(&self, row: usize, (from, to): (Time, Time), until: Time) -> Area {
+        let (lane, left) = (self.lane(row), self.axis.x(from.min(until)));
+        let width = (self.axis.x(to.min(until)) - left).max(if from <= until { WIDTH_MIN } else { 0.0 });
+        Area { x: left.min(lane.right() - width), width, ..lane }
     }
 
     /// Spans that have not begun are there with no width, so that a row keeps its parts and grows smoothly.
     fn parts(&self, index: usize, row: &Row, until: Time) -> Vec<Part> {
         let (mut parts, radius) = (Vec::new(), if self.pitch() >= LINE { 3.0 } else { 0.0 });
         for span in self.spans(row) {
-            let (area, count) = (self.extent(index, span, until), span.owners().count().min(SHARERS_MAX));
+            let area = self.extent(index, (span.from, span.to), until);
+            let count = span.owners().count().min(SHARERS_MAX);
             let stripe = |(place, member)| {
                 Part::rect(area.row(place, count, 0.0), radius).fill(self.roster.tone(member).shade(Shade::Soft))
             };
             parts.extend(span.owners().take(count).enumerate().map(stripe));
         }
-        for span in row.stops(true).chain(&row.reserved).filter(|span| self.is_on_axis(span)) {
-            let reserved = row.reserved.iter().find(|own| span.owner.is_none() && own.from == span.from);
-            let span = &Span { from: reserved.map_or(span.from, |own| own.to), ..span.clone() };
-            let area = self.extent(index, span, until);
-            let [fill, stripes] = match span.owner.map(|member| self.roster.tone(member)) {
-                _ if reserved.is_some() && span.from == span.to => continue,
-                Some(tone) => {
-                    let [fill, stripes] = super::reserved(area, 0.0, tone);
-                    [fill, stripes.opacity(if until > self.now { 0.2 } else { 1.0 })]
-                }
-                None => unowned(area, radius.min(2.0)),
-            };
-            let is_striped = span.from <= until && self.pitch() >= PITCH_PLAIN;
-            parts.extend([fill, if is_striped { stripes } else { stripes.opacity(0.0) }]);
-        }
-        for span in self.startups(row) {
-            // The gap before it stays visible, however short that is.
-            let gap = row.stops(false).find(|gap| (gap.from..gap.to).contains(&span.from));
-            let area = self.extent(index, span, until);
-            let overlap = gap.map_or(0.0, |gap| self.axis.x(gap.from) + GAP_WIDTH_MIN - area.x);
-            let area = area.split_left(overlap.min(area.width).max(0.0), 0.0).1;
-            let [fill, stripes] = super::reserved(area, 0.0, startup_look(row, span).0);
-            let cover = Part::rect(area, 0.0).fill(Tone::Panel);
-            parts.extend([cover, fill, stripes.opacity(if span.owner.is_some() { 0.8 } else { 0.25 })]);
+        for pause in self.pauses(row) {
+            let [fill, stripes] = pause.cause.stripes(self.roster, self.extent(index, (pause.from, pause.to), until));
+            let is_striped = pause.from <= until && self.pitch() >= PITCH_PLAIN;
+            let opacity = if until > self.now && pause.cause != Cause::NoOwner { 0.2 } else { stripes.opacity };
+            parts.extend([fill, stripes.opacity(if is_striped { opacity } else { 0.0 })]);
         }
         parts
     }
 
-    /// The start-ups of a row that are drawn.
-    fn startups<'r>(&self, row: &'r Row) -> Vec<&'r Span> {
-        row.startups.iter().filter(|span| self.is_diagram && self.is_on_axis(span)).collect()
-    }
-
-    /// The stops of a row. A diagram divides them where a reservation ends and where loading begins.
-    fn measured_stops(&self, row: &Row) -> Vec<Span> {
-        let mut stops = Vec::new();
-        for stop in row.stops(true) {
-            let divides = |own: &&Span| own.from == stop.from && own.from < own.to && own.to < stop.to.min(self.now);
-            match row.reserved.iter().find(divides).filter(|_| self.is_diagram && stop.owner.is_none()) {
-                Some(own) => stops.extend([own.clone(), Span { from: own.to, ..stop.clone() }]),
-                None => stops.push(stop.clone()),
-            }
-        }
-        for startup in self.startups(row) {
-            let around = stops.iter_mut().filter(|stop| (stop.from..stop.to).contains(&startup.from));
-            around.for_each(|stop| stop.to = startup.from);
-            stops.push(startup.clone());
-        }
-        stops
-    }
-
-    /// How long each stop has lasted, where all rows of a band share it and the label fits.
-    fn durations(&self) -> Vec<Item> {
+    /// An item for each pause that all rows of a band share. It says how long the pause has lasted, if that fits.
+    fn durations(&self, space: &mut Space) -> Vec<Item> {
         let (step, mut items) = (band_size(self.ledger, self.area.height), Vec::new());
-        let length = |span: &Span| units::duration(span.to.min(self.now).since(span.from).0);
+        let length = |pause: &Pause| units::duration(pause.to.min(self.now).since(pause.from).0);
         for (first, band) in self.bands() {
-            let row = &self.ledger.rows[first];
-            for span in self.measured_stops(row).iter().filter(|span| self.is_on_axis(span) && span.from < self.now) {
-                let is_same = |other: &Span| other.from == span.from && length(other) == length(span);
-                if !self.ledger.rows[first..].iter().take(step).all(|row| self.measured_stops(row).iter().any(is_same))
-                {
+            let rows = Vec::from_iter(self.ledger.rows[first..].iter().take(step).map(|row| self.pauses(row)));
+            for pause in rows[0].iter().filter(|pause| pause.from < pause.to.min(self.now)) {
+                let is_same = |other: &Pause| other.from == pause.from && length(other) == length(pause);
+                if !rows[1..].iter().all(|row| row.iter().any(is_same)) {
                     continue;
                 }
-                let area = Area { y: band.y, height: band.height, ..self.extent(first, span, self.now) };
-                let holder = span.owner.or_else(|| row.reserved.iter().find(|own| own.from == span.from)?.owner);
-                let startup =
-                    self.startups(row).into_iter().find(|own| own.from == span.from).map(|own| startup_look(row, own));
-                let (ink, fill) = match startup.map(|look| look.0).or(holder.map(|member| self.roster.tone(member))) {
-                    Some(tone) => (tone, tone.shade(Shade::Wash)),
-                    None => (Tone::Panel, Tone::Bad.into()),
-                };
-                let keeper =
-                    row.keeper(span, self.now).filter(|_| span.owner.is_none()).map(|member| self.roster.label(member));
-                let plain =
-                    if self.startups(row).iter().any(|own| own.from == span.to) { "No owner" } else { "Not read" };
-                let wordings = stop_wordings(keeper, startup.map_or(plain, |look| look.1), length(span)).into_iter();
-                let mut labels =
-                    wordings.map(|wording| text(area.center(), wording).size(font_size::SMALL).bold().middle());
-                let fits = |label: &Text| label.width() * 1.12 <= area.width && self.is_free(label.bounds());
-                let Some(label) = labels.find(fits) else { continue };
-                let plate = Area::around(area.center(), label.width() + 2.0, (band.height - 2.4).min(20.0));
-                let item = Item::new(format!("{}:stop:{first}:{}", self.id, span.from.0))
-                    .with(Part::rect(label.bounds(), 0.0));
-                items.push(item.with(Part::rect(plate, 0.0).fill(fill)).with(label.tone(ink)).counting());
+                let area =
+                    Area { y: band.y, height: band.height, ..self.extent(first, (pause.from, pause.to), self.now) };
+                let mut item =
+                    Item::new(format!("{}:stop:{first}:{}", self.id, pause.from.0)).with(Part::rect(area, 0.0));
+                let label =
+                    Font::SMALL_BOLD.whole(area.center(), &self.wordings(pause, length(pause)), area.width / 1.12);
+                if let Some(label) = space.place_text(label.map(Text::middle)) {
+                    let plate = Area::around(area.center(), label.width() + 2.0, (band.height - 2.4).min(20.0));
+                    let [plate, _] = pause.cause.stripes(self.roster, plate);
+                    let ink = if pause.cause == Cause::NoOwner { Tone::Panel } else { pause.cause.tone(self.roster) };
+                    item = item.with(plate).with(label.tone(ink));
+                }
+                items.push(item.lasting(pause.to.min(self.now).since(pause.from.max(self.axis.from)).0).counting());
             }
         }
         items
     }
 
-    fn is_free(&self, area: Area) -> bool {
-        self.avoids.is_none_or(|taken| !taken.overlaps(area))
+    /// What is written on a pause of this length, longest wording first.
+    fn wordings(&self, pause: &Pause, length: String) -> Vec<String> {
+        match pause.cause {
+            cause if cause.is_startup() && pause.from < self.axis.from => Vec::new(),
+            Cause::Reserved(member) => {
+                let long = format!("Reserved for {}, not read for {length}", self.roster.label(member));
+                vec![long, format!("Not read for {length}"), length]
+            }
+            Cause::NoOwner => vec![format!("No owner for {length}"), length],
+            Cause::Stalled(_) => vec![format!("Not read for {length}"), length],
+            Cause::Unassigned => vec![format!("Not assigned for {length}"), length],
+            Cause::Loading | Cause::FirstLoading => vec![format!("Loading {length}"), length],
+        }
     }
 
     fn row_labels(&self) -> Vec<Text> {
         let step = band_size(self.ledger, self.area.height);
         let label = |(first, band): (usize, Area)| {
-            text(band.at(0.0, 0.5).offset(-6.0, 0.0), band_label(self.ledger, first, step))
-                .size(font_size::SMALL)
-                .dim()
-                .end()
+            Font::SMALL.text(band.at(0.0, 0.5).offset(-6.0, 0.0), band_label(self.ledger, first, step)).dim().end()
         };
         self.bands().filter(|(first, _)| self.ledger.rows[*first].exists).map(label).collect()
     }
@@ -288,9 +232,8 @@ impl Bars<'_> {
                 if named.is_some_and(|named| named.owners().eq(span.owners())) {
                     continue;
                 }
-                let label = self
-                    .block(index, span, until.min(row.owned_until(span)))
-                    .and_then(|block| self.owner_label(block, span, !self.is_diagram && self.introduces(index, span)));
+                let block = self.block(index, span, until.min(row.owned_until(span)));
+                let label = block.and_then(|block| self.owner_label(block, span));
                 named = label.is_some().then_some(span);
                 labels.extend(label);
             }
@@ -300,7 +243,7 @@ impl Bars<'_> {
 
     /// The room for the label of a span; `None` if the row above has it, or if it is too thin.
     fn block(&self, index: usize, span: &Span, until: Time) -> Option<Area> {
-        let own = self.extent(index, span, until);
+        let own = self.extent(index, (span.from, span.to), until);
         if self.pitch() >= LINE {
             return Some(own);
         }
@@ -308,7 +251,7 @@ impl Bars<'_> {
             let mut spans = self.spans(self.ledger.rows.get(row)?).iter();
             let begins_alike = |other: &Span| other.from.max(self.axis.from) == span.from.max(self.axis.from);
             let other = spans.find(|other| other.owners().eq(span.owners()) && begins_alike(other))?;
-            Some(self.extent(row, other, until).width)
+            Some(self.extent(row, (other.from, other.to), until).width)
         };
         if index.checked_sub(1).and_then(alike).is_some() {
             return None;
@@ -318,27 +261,11 @@ impl Bars<'_> {
         (height >= LINE).then(|| Area::new(own.x, own.y, widths.into_iter().fold(own.width, f32::min), height))
     }
 
-    /// Whether a span opens its row, below a row that another member opens. It then says "Consumer A" and not just "A".
-    fn introduces(&self, index: usize, span: &Span) -> bool {
-        let above = index.checked_sub(1).and_then(|above| self.spans(&self.ledger.rows[above]).first());
-        span.from <= self.axis.from && span.sharers.is_empty() && above.is_none_or(|above| above.owner != span.owner)
-    }
-
-    fn owner_label(&self, block: Area, span: &Span, is_spelled_out: bool) -> Option<Text> {
-        let names = |name: &dyn Fn(usize) -> String| span.owners().map(name).collect::<Vec<_>>().join(", ");
-        let wordings = [
-            names(&|member| self.roster.title(member)),
-            names(&|member| self.roster.label(member).to_owned()),
-            names(&|member| self.roster.initial(member)),
-        ];
-        let labels = wordings.into_iter().skip(usize::from(!is_spelled_out)).map(|wording| {
-            let label = text(point(block.x + 7.0, block.center().y), wording).size(font_size::SMALL);
-            if span.from <= self.now { label.bold() } else { label.dim() }
-        });
-        let fitting = labels.filter(|label| label.width() + 9.0 <= block.width && self.is_free(label.bounds()));
-        let playhead = self.axis.x(self.now);
-        let is_struck = |label: &Text| (label.at.x..label.bounds().right()).contains(&playhead);
-        fitting.reduce(|long, short| if is_struck(&long) { short } else { long })
+    fn owner_label(&self, block: Area, span: &Span) -> Option<Text> {
+        let names = Vec::from_iter(span.owners().map(|member| self.roster.label(member))).join(", ");
+        let initials = Vec::from_iter(span.owners().map(|member| self.roster.initial(member))).join(", ");
+        let (font, tone) = if span.from <= self.now { (Font::SMALL_BOLD, Tone::Ink) } else { (Font::SMALL, Tone::Dim) };
+        Some(font.whole(point(block.x + 7.0, block.center().y), &[names, initials], block.width - 9.0)?.tone(tone))
     }
 
     /// The last few spans of a row, in words.

@@ -1,7 +1,8 @@
 //! What rebalancing cost, the measure of it that a picture features, and the words for it.
 
+use serde::Serialize;
 use viewkit::options::Headline;
-use viewkit::{Outcome, Subject};
+use viewkit::{Claim, Context, Outcome, Subject};
 
 /// What rebalancing cost in some interval.
 #[derive(Clone, Copy, Debug, Default)]
@@ -18,7 +19,8 @@ pub struct Cost {
     pub moved: usize,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
 pub enum Measure {
     Stopped,
     Moved,
@@ -43,7 +45,7 @@ impl Cost {
     }
 
     /// The time per stopped partition, if it is the same for all of them.
-    fn each(&self) -> Option<String> {
+    pub fn each(&self) -> Option<String> {
         Some(units::duration(self.longest)).filter(|longest| *longest == units::duration(self.shortest))
     }
 
@@ -74,13 +76,6 @@ impl Cost {
 }
 
 impl Measure {
-    /// Each with the id of its [`Headline`] and its label.
-    pub const CHOICES: [(Measure, &str, &str); 3] = [
-        (Measure::Stopped, "stopped", "Stopped"),
-        (Measure::Moved, "moved", "Moved"),
-        (Measure::Unread, "unread", "Time unread"),
-    ];
-
     pub fn chosen(subject: &Subject) -> Option<Measure> {
         subject.options.headline.map(|headline| match headline {
             Headline::Stopped => Measure::Stopped,
@@ -123,19 +118,40 @@ impl Measure {
 
     /// The headline for the costs of one to three named runs.
     pub fn outcome(self, runs: &[(&str, Cost)]) -> Outcome {
-        let verb = ["stopped", "moved", "lost its owner", "gone unread"][self as usize];
-        if runs.iter().all(|(_, cost)| if self == Measure::Moved { cost.moved == 0 } else { cost.stopped == 0 }) {
+        let has_cost =
+            runs.iter().any(|(_, cost)| if self == Measure::Moved { cost.moved > 0 } else { cost.stopped > 0 });
+        let claim = if has_cost {
+            CostClaim::Cost { measure: self, runs: Context(runs) }
+        } else {
+            CostClaim::NoCost { measure: self }
+        };
+        claim.outcome()
+    }
+}
+
+#[derive(Serialize)]
+#[serde(tag = "claim", rename_all = "kebab-case")]
+enum CostClaim<'a> {
+    NoCost { measure: Measure },
+    Cost { measure: Measure, runs: Context<&'a [(&'a str, Cost)]> },
+}
+
+impl Claim for CostClaim<'_> {
+    fn words(&self) -> Outcome {
+        let (CostClaim::NoCost { measure } | CostClaim::Cost { measure, .. }) = *self;
+        let CostClaim::Cost { runs: Context(runs), .. } = *self else {
+            let verb = ["stopped", "moved", "lost its owner", "gone unread"][measure as usize];
             return Outcome::good(format!("No partition has {verb}"));
-        }
-        let named = runs.iter().map(|(name, cost)| format!("{} ({name})", self.amount(*cost)));
-        let bare = Vec::from_iter(runs.iter().map(|(_, cost)| self.amount(*cost))).join(" vs ");
+        };
+        let named = runs.iter().map(|(name, cost)| format!("{} ({name})", measure.amount(*cost)));
+        let bare = Vec::from_iter(runs.iter().map(|(_, cost)| measure.amount(*cost))).join(" vs ");
         let amounts = match runs {
-            [(_, cost)] if self.is_time() => cost.phrases(),
+            [(_, cost)] if measure.is_time() => cost.phrases(),
             [_] => [bare.clone(), bare.clone()],
             _ => [Vec::from_iter(named).join(" vs "), bare.clone()],
         };
-        let word = ["Stopped", "Moved", "Unowned", "Unread"][self as usize];
-        let [long, short] = amounts.map(|amounts| format!("{}: {amounts}", self.title()));
-        Outcome::warning(long).or(short).or(format!("{word}: {bare}")).or(self.title())
+        let word = ["Stopped", "Moved", "Unowned", "Unread"][measure as usize];
+        let [long, short] = amounts.map(|amounts| format!("{}: {amounts}", measure.title()));
+        Outcome::warning(long).or(short).or(format!("{word}: {bare}")).or(measure.title())
     }
 }

@@ -54,6 +54,8 @@ pub struct Ledger {
     pub rows: Vec<Row>,
     /// A share group: a partition can have several owners.
     pub is_shared: bool,
+    /// The run has no other topic, so the names of partitions leave it out.
+    pub has_short_names: bool,
     topics: Vec<Topic>,
 }
 
@@ -68,14 +70,13 @@ impl Span {
 }
 
 impl Row {
+    fn new(partition: TopicPartition, spans: Vec<Span>, exists: bool) -> Row {
+        Row { partition, spans, stalls: Vec::new(), reserved: Vec::new(), startups: Vec::new(), exists }
+    }
+
     /// Its gaps in ownership, and optionally its stalls.
     pub fn stops(&self, has_stalls: bool) -> impl Iterator<Item = &Span> {
         self.spans.iter().filter(|span| span.owner.is_none()).chain(self.stalls.iter().filter(move |_| has_stalls))
-    }
-
-    /// Whether a start-up precedes its first owner. No cost includes such a one.
-    pub fn opens_with(&self, startup: &Span) -> bool {
-        self.spans.first().is_none_or(|first| startup.from < first.from)
     }
 
     /// The member for which all of a gap has been reserved, up to `now`.
@@ -115,20 +116,21 @@ impl Row {
 impl Ledger {
     pub fn new(run: &Run<'_>, roster: &Roster<'_>, activities: &[Activity<'_>]) -> Ledger {
         let is_shared = run.last.share_consumers.iter().any(|consumer| &*consumer.group == roster.group);
-        let mut ledger = Ledger { rows: Vec::new(), is_shared, topics: Vec::new() };
+        let mut ledger = Ledger { rows: Vec::new(), is_shared, has_short_names: true, topics: Vec::new() };
         let counts = partition_counts(run, roster);
         let prefixes = topics::prefixes(&counts.keys().map(|name| &**name).collect::<Vec<_>>());
         for ((name, &count), prefix) in counts.iter().zip(prefixes) {
             ledger.topics.push(Topic { name: name.clone(), first_row: ledger.rows.len(), count, prefix });
+            ledger.has_short_names &= run.partition_name(name, 0) == viewkit::names::short_partition(0);
             let now = run.snapshot.topics.iter().find(|topic| topic.name == *name);
-            ledger.rows.extend((0..count).map(|index| Row {
-                partition: TopicPartition { topic: name.clone(), partition: index as u32 },
-                spans: Vec::new(),
-                stalls: Vec::new(),
-                reserved: Vec::new(),
-                startups: Vec::new(),
-                exists: now.is_some_and(|topic| index < topic.partitions.len()),
-            }));
+            for index in 0..count {
+                let partition = TopicPartition { topic: name.clone(), partition: index as u32 };
+                ledger.rows.push(Row::new(
+                    partition,
+                    Vec::new(),
+                    now.is_some_and(|topic| index < topic.partitions.len()),
+                ));
+            }
         }
         if is_shared {
             ledger.add_shared(run, roster);
@@ -148,22 +150,16 @@ impl Ledger {
     /// Ownership that was observed outside a run, ordered by partition. Spans may leave holes where nothing is known.
     /// [`Ledger::find`] works only if no partition is missing.
     pub fn observed(partitions: Vec<(TopicPartition, Vec<Span>)>) -> Ledger {
-        let mut ledger = Ledger { rows: Vec::new(), is_shared: false, topics: Vec::new() };
+        let mut ledger = Ledger { rows: Vec::new(), is_shared: false, has_short_names: true, topics: Vec::new() };
         for (first_row, (partition, spans)) in partitions.into_iter().enumerate() {
             let name = partition.topic.clone();
             match ledger.topics.last_mut() {
                 Some(topic) if topic.name == name => topic.count += 1,
                 _ => ledger.topics.push(Topic { name, first_row, count: 1, prefix: String::new() }),
             }
-            ledger.rows.push(Row {
-                partition,
-                spans,
-                stalls: Vec::new(),
-                reserved: Vec::new(),
-                startups: Vec::new(),
-                exists: true,
-            });
+            ledger.rows.push(Row::new(partition, spans, true));
         }
+        ledger.has_short_names = ledger.has_one_topic();
         let prefixes = topics::prefixes(&ledger.topic_names());
         ledger.topics.iter_mut().zip(prefixes).for_each(|(topic, prefix)| topic.prefix = prefix);
         ledger

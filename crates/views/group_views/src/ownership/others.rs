@@ -1,9 +1,9 @@
-//! The line that counts the groups which a figure does not draw. A saved figure has no switch that leads to them.
+//! The line that counts the groups and topics which are not drawn, where no switch leads to them.
 
-use picture::{Area, Face, Item, Part, Picture, Size, font, point, text};
-use viewkit::{Input, Outcome, font_size};
+use picture::{Area, Item, Part, Picture, Size, point};
+use viewkit::{Find, Font, Input, Outcome};
 
-use super::groups_in;
+use super::{groups_in, groups_reading};
 
 const HEIGHT: f32 = 18.0;
 const MARGIN: f32 = 12.0;
@@ -13,24 +13,37 @@ pub fn cramped() -> Item {
     Item::new("cramped").with(Part::rect(Area::default(), 0.0)).omitting(1, "label")
 }
 
+/// The noun and the names of the other groups, or else of the topics with records that no group subscribes to.
+fn hidden<'a>(input: &Input<'a>, drawn: &[&str]) -> Option<(&'static str, Vec<&'a str>)> {
+    let run = input.subject.options.shows_everything.then(|| input.run())?;
+    let groups = groups_in(input).into_iter().filter(|group| !drawn.contains(group));
+    let subscribed = || run.last.consumers.iter().flat_map(|it| &it.membership).flat_map(|it| &it.topics);
+    let written = run.last.user_topics().filter(|topic| topic.partitions.iter().any(|log| log.log_end_offset > 0));
+    let is_unread = |topic: &&str| {
+        subscribed().all(|other| **other != **topic) && groups_reading(run.scenario, run.last, topic).is_empty()
+    };
+    let topics = Vec::from_iter(written.map(|topic| &*topic.name).filter(is_unread));
+    [("group", groups.collect()), ("topic", topics)].into_iter().find(|(_, names)| !names.is_empty())
+}
+
+/// The height that [`counted`] adds.
+pub fn height(input: &Input<'_>, drawn: &[&str]) -> f32 {
+    hidden(input, drawn).map_or(0.0, |_| HEIGHT)
+}
+
 /// Draws `body`, which shows the groups in `drawn`, and counts the others below it.
 pub fn counted(
     input: &Input<'_>,
     drawn: &[&str],
     body: &dyn Fn(&Input<'_>) -> (Picture, Outcome),
 ) -> (Picture, Outcome) {
-    let mut others = if input.subject.is_figure() { groups_in(input) } else { Vec::new() };
-    others.retain(|group| !drawn.contains(group));
-    if others.is_empty() {
-        return body(input);
-    }
+    let Some((noun, others)) = hidden(input, drawn) else { return body(input) };
     let Size { width, height } = input.size;
     let (mut picture, outcome) = body(&Input { size: Size::new(width, height - HEIGHT), ..*input });
-    let count = format!("{} not shown", units::count(others.len(), "more group"));
+    let count = format!("{} not shown", units::count(others.len(), &format!("more {noun}")));
     let wordings = [format!("{count}: {}", units::list(&others)), count];
-    let words = font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, width - 2.0 * MARGIN);
-    let line = text(point(MARGIN, height - HEIGHT / 2.0 - 1.0), words).size(font_size::SMALL).dim();
+    let line = Font::SMALL.fit(point(MARGIN, height - HEIGHT / 2.0 - 1.0), &wordings, width - 2.0 * MARGIN).dim();
     picture.size = input.size;
-    picture.add(Item::new("more-groups").omitting(others.len() as u64, "group").with(line).label(&wordings[0]));
+    picture.add(Item::new("more-groups").omitting(others.len() as u64, noun).with(line).label(&wordings[0]));
     (picture, outcome)
 }

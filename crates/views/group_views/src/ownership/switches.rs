@@ -3,9 +3,9 @@
 use config_keys::names::{GROUP_ID, POLL_RECORDS};
 use engine::snapshot::{ClientProcess, GroupSnapshot};
 use moves::variation::{self, Protocol};
-use picture::{Action, ButtonStyle, ButtonVariant, Control, ControlKind, Face, Item, Picture, Size, font, point, text};
+use picture::{Action, ButtonStyle, ButtonVariant, Control, ControlKind, Item, Picture, Size, point};
 use viewkit::options::HEADLINE;
-use viewkit::{Input, Outcome, Press, font_size, switches};
+use viewkit::{Find, Font, Input, Outcome, Press, switches};
 
 use super::cost::Measure;
 
@@ -62,20 +62,17 @@ pub fn variations(input: &Input<'_>) -> Vec<Control> {
 
 /// Picks the measure. `default` labels the headline that the view has without one.
 pub fn headline(input: &Input<'_>, current: Option<Measure>, default: Option<&str>) -> Option<Control> {
-    let segment = |measure: Option<Measure>, value: &str, label: &str| {
-        let press = match measure {
-            None => Press::HEADLINE_DEFAULT,
-            Some(Measure::Stopped) => Press::HEADLINE_STOPPED,
-            Some(Measure::Moved) => Press::HEADLINE_MOVED,
-            Some(Measure::Unread | Measure::Unowned) => Press::HEADLINE_UNREAD,
-        };
+    let measures = [
+        (Some(Measure::Stopped), Press::HEADLINE_STOPPED, "stopped", "Stopped"),
+        (Some(Measure::Moved), Press::HEADLINE_MOVED, "moved", "Moved"),
+        (Some(Measure::Unread), Press::HEADLINE_UNREAD, "unread", "Time unread"),
+    ];
+    let choices = default.map(|label| (None, Press::HEADLINE_DEFAULT, "", label)).into_iter().chain(measures);
+    let segments = choices.map(|(measure, press, value, label)| {
         press.entry(label, Action::Show(HEADLINE.to_owned(), value.to_owned())).chosen(measure == current)
-    };
-    let measures = Measure::CHOICES.map(|(measure, value, label)| segment(Some(measure), value, label));
-    let first = default.map(|label| segment(None, "", label));
+    });
     let control =
-        Control::new(HEADLINE, "Headline", ControlKind::Segments(first.into_iter().chain(measures).collect()))
-            .named(Press::HEADLINE_CHOICES);
+        Control::new(HEADLINE, "Headline", ControlKind::Segments(segments.collect())).named(Press::HEADLINE_CHOICES);
     input.subject.may_adjust(HEADLINE).then(|| if default.is_some() { folded(control) } else { control })
 }
 
@@ -87,7 +84,7 @@ fn migrated_group<'a>(input: &Input<'a>) -> Option<&'a GroupSnapshot> {
         latest.is_some_and(|latest| Protocol::of_member(&latest) != Protocol::of_member(first))
     })?;
     let id = member.configs.get(GROUP_ID)?;
-    run.snapshot.groups.iter().find(|group| *group.group == **id)
+    run.snapshot.group(id)
 }
 
 /// The assignor that a group uses now, and the protocol of each member. The longer wording comes first.
@@ -109,22 +106,25 @@ fn migration(input: &Input<'_>, group: &GroupSnapshot) -> [String; 2] {
     [long, short]
 }
 
-/// Draws a picture above a line with the values of the switches that are folded into menus.
-pub fn with_values(input: &Input<'_>, draw: &dyn Fn(&Input<'_>) -> (Picture, Outcome)) -> (Picture, Outcome) {
+/// The wordings of the line that gives the values of the switches which are folded into menus.
+fn values(input: &Input<'_>) -> Option<[String; 2]> {
     let value = |name: &str| variation::current(input.run().scenario, name).filter(|_| input.subject.may_adjust(name));
-    let has_room = input.runs.len() == 1 && input.size.height >= CAPTION_FROM;
-    let (Some(assignor), Some(membership), true) = (value("assignor"), value("membership"), has_room) else {
-        return draw(input);
-    };
+    let (assignor, membership) = (value("assignor")?, value("membership")?);
+    let wordings = [format!("Assignor: {assignor} · Membership: {membership}"), format!("{assignor} · {membership}")];
+    (input.runs.len() == 1).then(|| migrated_group(input).map_or(wordings, |group| migration(input, group)))
+}
+
+/// The height that [`with_values`] adds.
+pub fn values_height(input: &Input<'_>) -> f32 {
+    values(input).map_or(0.0, |_| CAPTION)
+}
+
+/// Draws a picture above the line of values.
+pub fn with_values(input: &Input<'_>, draw: &dyn Fn(&Input<'_>) -> (Picture, Outcome)) -> (Picture, Outcome) {
+    let Some(wordings) = values(input).filter(|_| input.size.height >= CAPTION_FROM) else { return draw(input) };
     let Size { width, height } = input.size;
     let (mut picture, outcome) = draw(&Input { size: Size::new(width, height - CAPTION), ..*input });
-    let wordings = [format!("Assignor: {assignor} · Membership: {membership}"), format!("{assignor} · {membership}")];
-    let wordings = migrated_group(input).map_or(wordings, |group| migration(input, group));
-    let words = font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, width - 24.0);
-    picture.add(
-        Item::new("values")
-            .with(text(point(width / 2.0, height - 9.0), words).size(font_size::SMALL).dim().middle())
-            .cause(),
-    );
+    let line = Font::SMALL.fit(point(width / 2.0, height - 9.0), &wordings, width - 24.0);
+    picture.add(Item::new("values").with(line.dim().middle()).cause());
     (picture, outcome)
 }

@@ -3,8 +3,9 @@
 use engine::group::{ClientMemberState, GroupEvent, GroupState, GroupType, RemovalReason};
 use engine::{EventKind, Time};
 use moves::variation;
-use picture::{Area, Face, Item, Part, Picture, Tone, font, point, text};
-use viewkit::font_size;
+use picture::{Area, Item, Part, Picture, Tone, point};
+use viewkit::labels::Space;
+use viewkit::{Font, shapes};
 
 use crate::group::Model;
 use crate::ownership::{Activity, Bars, Kind, Span, TOGETHER};
@@ -21,7 +22,7 @@ struct Bracket {
 }
 
 /// The timeout that expires in this activity: its config, what follows the member's name, and what did not come.
-pub fn expiry(activity: &Activity<'_>) -> Option<[&'static str; 3]> {
+fn expiry(activity: &Activity<'_>) -> Option<[&'static str; 3]> {
     match &activity.event.kind {
         EventKind::Group(GroupEvent::MemberRemoved { reason: RemovalReason::SessionExpired, .. }) => {
             Some(["session.timeout.ms", "'s session expires", "a heartbeat"])
@@ -38,9 +39,16 @@ fn new_state(activity: &Activity<'_>) -> Option<GroupState> {
     Some(*state)
 }
 
-/// Whether a classic group begins a rebalance that counts.
-pub fn starts_rebalance(model: &Model<'_>, activity: &Activity<'_>) -> bool {
-    new_state(activity) == Some(GroupState::PreparingRebalance) && activity.time() >= model.counted_from
+/// Whether a classic group begins a rebalance at `from` or later.
+pub fn starts_rebalance(activity: &Activity<'_>, from: Time) -> bool {
+    new_state(activity) == Some(GroupState::PreparingRebalance) && activity.time() >= from
+}
+
+/// Whether a run has brackets at some time. In an incident they would name the cause.
+pub fn are_needed(model: &Model<'_>) -> bool {
+    let from = model.ledger.outage_start(model.input.subject.options.from).max(model.counted_from);
+    let has_bracket = |it: &Activity<'_>| expiry(it).is_some() || starts_rebalance(it, from);
+    model.input.subject.symptom.is_none() && model.activities.iter().any(has_bracket)
 }
 
 /// The wait that ends in this activity. Only a classic member's own configs say how long it was.
@@ -75,12 +83,12 @@ fn is_second_round(earlier: &[Activity<'_>]) -> bool {
 }
 
 /// Each lasts until its assignment is in use, the group is empty, or the next one begins. A second round gets `reason`.
-fn rebalances(model: &Model<'_>, reason: &str) -> Vec<Bracket> {
+fn rebalances(model: &Model<'_>, counted_from: Time, reason: &str) -> Vec<Bracket> {
     let (past, mut brackets) = (model.past(), Vec::new());
     let ends = |it: &&Activity<'_>| new_state(it).is_some_and(|state| state != GroupState::CompletingRebalance);
-    for (index, start) in past.iter().enumerate().filter(|(_, it)| starts_rebalance(model, it)) {
+    for (index, start) in past.iter().enumerate().filter(|(_, it)| starts_rebalance(it, counted_from)) {
         let stable = past[index + 1..].iter().find(ends).map_or(model.input.now, Activity::time);
-        let next = model.activities.iter().skip(index + 1).find(|it| starts_rebalance(model, it));
+        let next = model.activities.iter().skip(index + 1).find(|it| starts_rebalance(it, counted_from));
         let (from, to) = (start.time(), taken_up(model, stable, next.map_or(Time::MAX, Activity::time)));
         let reason = if is_second_round(&past[..index]) { reason } else { "" };
         let (id, wordings) =
@@ -93,47 +101,32 @@ fn rebalances(model: &Model<'_>, reason: &str) -> Vec<Bracket> {
     brackets
 }
 
-/// Adds a bracket if it has room beside the others. Its label may slide to the right.
-fn place(items: &mut Vec<Item>, bars: &Bars<'_>, bracket: &Bracket) -> Option<()> {
+/// A bracket's item, if it has room beside the others. Its label may slide to the right.
+fn place(space: &mut Space, bars: &Bars<'_>, bracket: &Bracket) -> Option<Item> {
     let (left, right, top) = (bars.axis.x(bracket.from), bars.axis.x(bracket.to), bars.area.bottom() + 2.0);
-    let is_free = |area: Area| items.iter().flat_map(|it| &it.parts).all(|part| !part.bounds().overlaps(area));
-    let fits = |words: &&String| font::width(words, font_size::SMALL, Face::Bold) <= right - left;
-    let words = bracket.wordings.iter().find(fits).or(bracket.wordings.last())?;
-    let label = text(point(left, top + 17.0), words).size(font_size::SMALL).bold().middle().fit(bars.area.width);
-    // Only a timeout's label may be cut.
-    if bracket.tone == Tone::Dim && font::width(words, font_size::SMALL, Face::Bold) > bars.area.width {
-        return None;
-    }
-    let slid = |share: f32| {
-        let mut label = label.clone();
-        label.at.x = bars.axis.keep_inside((left + right) / 2.0 + share * label.width(), label.width());
-        label
-    };
-    let label =
-        [0.0, 0.125, 0.25, 0.375, 0.5].into_iter().map(slid).find(|label| is_free(label.bounds().inset(-4.0, 0.0)))?;
+    let words =
+        bracket.wordings.iter().find(|it| Font::SMALL_BOLD.width(it) <= right - left).or(bracket.wordings.last())?;
+    let width = Font::SMALL_BOLD.width(words) + 4.0;
+    let centers =
+        [0.0, 0.125, 0.25, 0.375, 0.5].map(|share| bars.axis.keep_inside((left + right) / 2.0 + share * width, width));
     // A bracket may begin where another ends.
-    if !is_free(Area::new(left + 3.0, top, (right - left - 6.0).max(1.0), 6.0)) {
-        return None;
-    }
-    let brace = [point(left, top), point(left, top + 6.0), point(right, top + 6.0), point(right, top)];
-    let item = Item::new(format!("{}:{}", bars.id, bracket.id)).label(&bracket.wordings[0]);
-    items.push(item.with(Part::line(brace, bracket.tone, 1.5)).with(label.tone(bracket.tone)));
-    Some(())
+    space.place([Area::new(left + 3.0, top, (right - left - 6.0).max(1.0), 6.0)])?;
+    let label = space.place(centers.map(|x| Area::around(point(x, top + 16.0), width, 14.0)))?;
+    let item = Item::new(format!("{}:{}", bars.id, bracket.id))
+        .with(Part::line(shapes::bracket(left, right, top + 6.0, -6.0), bracket.tone, 1.5))
+        .with(Font::SMALL_BOLD.text(label.center(), words).middle().tone(bracket.tone));
+    Some(item.label(&bracket.wordings[0]))
 }
 
 /// Timeouts come first. Rebalances are drawn only if all of them have room.
 pub fn draw(picture: &mut Picture, model: &Model<'_>, bars: &Bars<'_>) {
-    let mut items = Vec::new();
-    for bracket in model.past().iter().filter(|it| bars.axis.holds(it.time())).filter_map(|end| timeout(model, end)) {
-        place(&mut items, bars, &bracket);
-    }
-    let timeout_count = items.len();
-    for reason in [" waits for all to rejoin, then assigns", " waits for all to rejoin", " reassigns", ""] {
-        let mut shown = rebalances(model, reason).into_iter().filter(|it| bars.axis.from < it.to);
-        if shown.all(|bracket| place(&mut items, bars, &bracket).is_some()) {
-            break;
-        }
-        items.truncate(timeout_count);
-    }
-    items.into_iter().for_each(|item| picture.add(item));
+    let mut space = Space::new(picture.size.area());
+    let timeouts = model.past().iter().filter(|it| bars.axis.holds(it.time())).filter_map(|end| timeout(model, end));
+    timeouts.filter_map(|bracket| place(&mut space, bars, &bracket)).for_each(|item| picture.add(item));
+    let place_all = |reason: &str| -> Option<Vec<Item>> {
+        let (mut space, all) = (space.clone(), rebalances(model, model.counted_from.min(bars.axis.start), reason));
+        all.iter().filter(|it| bars.axis.from < it.to).map(|bracket| place(&mut space, bars, bracket)).collect()
+    };
+    let reasons = [" waits for all to rejoin, then assigns", " waits for all to rejoin", " reassigns", ""];
+    reasons.into_iter().find_map(place_all).into_iter().flatten().for_each(|item| picture.add(item));
 }

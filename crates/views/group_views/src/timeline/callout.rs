@@ -1,39 +1,53 @@
-//! Points out a moment at which every partition stopped, if it is too short to carry its own label.
+//! Points out the stops that are too short to carry their own duration.
 
-use picture::{Area, Item, Part, Shade, Tone, marks, point, text};
-use viewkit::font_size;
+use picture::{Area, Item, Part, Picture, Shade, Tone};
+use viewkit::Font;
+use viewkit::labels::Space;
 
-use crate::ownership::{Bars, Span};
+use crate::ownership::{Bars, Cost};
 
-/// A gap narrower than this has no room for its duration.
-const WIDTH_MAX: f32 = 36.0;
+/// A stop narrower than this has no room for its duration.
+const WIDTH_MAX: f32 = 34.0;
+const CALLOUTS_MAX: usize = 3;
+const ARROW: f32 = 16.0;
 
-/// The callout for the first such moment on the axis.
-pub fn all_stop(bars: &Bars<'_>) -> Option<Item> {
-    let (first, others) = bars.ledger.rows.split_first()?;
-    if others.is_empty() || bars.is_dense() || bars.area.height < 44.0 {
-        return None;
+/// Stops that are drawn below each other share a callout. It covers neither a stop nor one of the `labels`.
+pub fn draw(picture: &mut Picture, bars: &Bars<'_>, labels: Vec<Area>) {
+    let rows = if bars.is_dense() { &[] } else { &bars.ledger.rows[..] };
+    let (mut space, mut columns) = (Space::new(bars.area).avoiding(labels), Vec::<(Vec<Area>, Cost)>::new());
+    for (index, stop) in rows.iter().enumerate().flat_map(|(index, row)| row.stops(true).map(move |it| (index, it))) {
+        let area = bars.extent(index, (stop.from, stop.to), bars.now);
+        space.reserve(area);
+        if area.width < WIDTH_MAX && bars.axis.from <= stop.from && stop.to <= bars.now {
+            let place =
+                columns.iter().position(|(areas, _)| (areas[0].x - area.x).abs() < 4.0).unwrap_or(columns.len());
+            columns.extend((place == columns.len()).then(Default::default));
+            columns[place].0.push(area);
+            columns[place].1.add_stop(stop.to.since(stop.from).0);
+        }
     }
-    let (axis, is_gap) = (bars.axis, |span: &&Span| span.owner.is_none());
-    let is_shared = |gap: &&Span| {
-        let is_same =
-            |span: &Span| units::duration(span.to.since(span.from).0) == units::duration(gap.to.since(gap.from).0);
-        others.iter().all(|row| row.within(gap.from, gap.to).iter().filter(is_gap).any(is_same))
-    };
-    let is_short = |gap: &&Span| gap.to <= bars.now && axis.x(gap.to) - axis.x(gap.from) < WIDTH_MAX;
-    let gap = first.within(axis.from, bars.now).iter().filter(is_gap).filter(is_short).find(is_shared)?;
-    let length = match gap.to.since(gap.from).0 {
-        0 => "an instant".to_owned(),
-        micros => units::duration(micros),
-    };
-    let wording = format!("All {} stop for {length}", bars.ledger.rows.len());
-    let (tip, width) = (axis.x(gap.to) + 6.0, marks::pill_width(&wording, 12.0) - 6.0);
-    let pitch = bars.area.height / bars.ledger.rows.len() as f32;
-    let plate = Area::new(tip + 16.0, bars.area.y + pitch.max(12.0) - 10.5, width, 21.0);
-    let y = plate.center().y;
-    let item = Item::new(format!("{}:callout", bars.id))
-        .with(Part::rect(plate, 10.5).fill(Tone::Panel).stroke(Tone::Bad.shade(Shade::Soft), 1.0))
-        .with(text(plate.center(), wording).size(font_size::SMALL).bold().middle().tone(Tone::Bad))
-        .with(Part::arrow([point(plate.x, y), point(tip, y)], Tone::Bad, 1.5));
-    bars.area.holds(plate).then_some(item)
+    for (index, (stops, cost)) in columns.iter().enumerate().take(CALLOUTS_MAX) {
+        let length = cost.each().unwrap_or_else(|| format!("up to {}", units::duration(cost.longest)));
+        let is_all = rows.len() > 1 && stops.len() == rows.len() && stops.is_sorted_by(|one, next| one.y < next.y);
+        let mut wordings = is_all.then(|| format!("All {} stop for {length}", rows.len())).into_iter().chain([length]);
+        let parts = wordings.find_map(|words| stops.iter().find_map(|stop| beside(&mut space, *stop, &words)));
+        parts
+            .into_iter()
+            .for_each(|parts| picture.add(Item::new(format!("{}:callout:{index}", bars.id)).with_all(parts)));
+    }
+}
+
+/// A label with an arrow, to the right or the left of a stop.
+fn beside(space: &mut Space, stop: Area, words: &str) -> Option<[Part; 3]> {
+    let (width, height) = (Font::SMALL_BOLD.width(words) + 8.0, stop.height.clamp(14.4, 20.0));
+    [1.0, -1.0].into_iter().find_map(|side: f32| {
+        let at = |distance: f32| stop.center().offset(side * (stop.width / 2.0 + 2.0 + distance), 0.0);
+        space.place([Area::around(at((ARROW + width) / 2.0), ARROW + width, height)])?;
+        let plate = Area::around(at(ARROW + width / 2.0), width, height);
+        Some([
+            Part::rect(plate, height / 2.0).fill(Tone::Panel).stroke(Tone::Bad.shade(Shade::Soft), 1.0),
+            Font::SMALL_BOLD.text(plate.center(), words).middle().tone(Tone::Bad).into(),
+            Part::arrow([at(ARROW), at(0.0)], Tone::Bad, 1.5),
+        ])
+    })
 }

@@ -2,8 +2,8 @@
 
 use engine::event::{Api, NodeId};
 use engine::{Event, EventKind, Time};
-use picture::{Area, Item, Part, Picture, Point, Shape, Tone, point, text};
-use viewkit::font_size;
+use picture::{Item, Part, Picture, Tone, point};
+use viewkit::labels::Space;
 
 use crate::group::{HEARTBEATS, Model};
 use crate::ownership::{Bars, Kind, Row};
@@ -19,39 +19,27 @@ pub fn sender(event: &Event) -> Option<&str> {
     matches!(message.api, Api::Heartbeat | Api::ConsumerGroupHeartbeat | Api::ShareGroupHeartbeat).then_some(&**name)
 }
 
-fn tick(foot: Point, height: f32) -> Part {
-    Part::line([foot, foot.offset(0.0, -height)], Tone::Ink, 1.5)
-}
-
-/// Adds the ticks, and a key at the right end of `spare` if the picture has none yet and it fits.
-pub fn draw(picture: &mut Picture, model: &Model<'_>, bars: &Bars<'_>, spare: Area) {
+pub fn draw(picture: &mut Picture, model: &Model<'_>, bars: &Bars<'_>) {
     let recent = model.input.run().past.iter().rev().take_while(|event| event.moment.time >= bars.axis.from);
     let sent = recent.filter_map(|event| Some((event, bars.roster.place(sender(event)?)?)));
     let sent: Vec<_> = sent.take(HEARTBEATS_MAX + 1).collect();
     if sent.len() > HEARTBEATS_MAX || bars.ledger.rows.len() > ROWS_MAX || bars.is_dense() {
         return;
     }
-    let parts = picture.items.iter().flat_map(|item| &item.parts);
-    let labels: Vec<Area> = parts.filter(|part| matches!(part.shape, Shape::Text(_))).map(Part::bounds).collect();
-    // A tick on a label is hidden, not dropped, so that its item keeps its place.
-    let unless_on_label = |tick: Part| match labels.iter().any(|label| label.contains(tick.bounds().center())) {
-        true => tick.opacity(0.0),
-        false => tick,
-    };
+    let space = Space::between_words(picture);
     for (event, member) in sent {
         let time = event.moment.time;
         let rows = bars.ledger.rows.iter().enumerate().filter(|(_, row)| belongs_to(model, row, member, time));
-        let lanes = rows.map(|(index, _)| bars.lane(index));
-        let ticks = lanes.map(|lane| tick(point(bars.axis.x(time), lane.bottom()), (lane.height / 3.0).min(6.0)));
-        let item = Item::new(format!("{}:heartbeat:{}", bars.id, event.index)).with_all(ticks.map(unless_on_label));
+        let ticks = rows.map(|(index, _)| {
+            let foot = point(bars.axis.x(time), bars.lane(index).bottom());
+            let tick = Part::line([foot, foot.offset(0.0, -(bars.lane(index).height / 3.0).min(6.0))], Tone::Ink, 1.5);
+            // A tick on a label is hidden, not dropped, so that its item keeps its place.
+            if space.is_free(tick.bounds().inset(-1.0, 1.0)) { tick } else { tick.opacity(0.0) }
+        });
+        let item = Item::new(format!("{}:heartbeat:{}", bars.id, event.index)).with_all(ticks);
         if !item.parts.is_empty() {
             picture.add(item.named(HEARTBEATS, Tone::Ink));
         }
-    }
-    let key = text(spare.at(1.0, 0.5), "Ticks: heartbeats").size(font_size::SMALL).dim().end();
-    if key.width() <= spare.width && picture.items.iter().all(|item| !item.id.starts_with(HEARTBEATS)) {
-        // With an id for each run, it does not travel across the bars when a countdown displaces it.
-        picture.add(Item::new(format!("{HEARTBEATS}:{}", bars.id)).with(key));
     }
 }
 

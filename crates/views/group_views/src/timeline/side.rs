@@ -7,7 +7,7 @@ use viewkit::Input;
 use viewkit::titles::{self, Title};
 
 use crate::group::Model;
-use crate::ownership::{self, Axis, Change, Cost, Kind, Ledger, Measure, Span};
+use crate::ownership::{self, Axis, Change, Cost, Kind, Measure, Span};
 
 /// Changes that get totals of their own. The last one takes in all that follow.
 const PERIODS_MAX: usize = 8;
@@ -33,8 +33,8 @@ pub struct Side<'a> {
     /// From 1.
     pub number: usize,
     pub title: Title,
-    pub ledger: &'a Ledger,
-    /// What happens to members on the axis, the look-ahead included.
+    pub model: &'a Model<'a>,
+    /// What happens to members, the look-ahead included.
     pub pins: Vec<Change>,
     /// They cover the whole axis, so their costs add up to `total`.
     pub periods: Vec<Period>,
@@ -49,7 +49,7 @@ impl<'a> Side<'a> {
         let side = |(index, title): (usize, Title)| {
             let Model { ledger, activities, counted_from, .. } = &models[index];
             let mut pins = ownership::changes(activities, Kind::is_pinned);
-            pins.retain(|pin| axis.holds(pin.time));
+
             // The runs share their pins, so a member is said to leave only if it does so in all of them.
             for pin in pins.iter_mut().filter(|pin| pin.kind == Kind::Leaves) {
                 if shutdowns.iter().any(|other| other.time == pin.time && other.members == pin.members) {
@@ -67,15 +67,15 @@ impl<'a> Side<'a> {
                     peak: measure.value(if is_final { cost } else { ledger.measured(measure, from, to, horizon) }),
                 }
             };
-            let (periods, total) = (periods(&pins, *counted_from, &tally), tally(*counted_from, Time::MAX));
+            let (periods, total) = (periods(&pins, axis, *counted_from, &tally), tally(*counted_from, Time::MAX));
             let title = Title { name: input.subject.label(&title.name).to_owned(), ..title };
-            Side { number: index + 1, title, ledger, pins, periods, total }
+            Side { number: index + 1, title, model: &models[index], pins, periods, total }
         };
         titles::of(input, models[0].roster.group).into_iter().enumerate().map(side).collect()
     }
 }
 
-fn periods(pins: &[Change], start: Time, tally: &dyn Fn(Time, Time) -> Tally) -> Vec<Period> {
+fn periods(pins: &[Change], axis: Axis, start: Time, tally: &dyn Fn(Time, Time) -> Tally) -> Vec<Period> {
     // The removal of a member that has crashed or left belongs to that crash or leave.
     let mut gone = BTreeSet::new();
     let is_new = |pin: &&Change| match pin.kind {
@@ -86,7 +86,8 @@ fn periods(pins: &[Change], start: Time, tally: &dyn Fn(Time, Time) -> Tally) ->
         Kind::IsRemoved => !pin.members.iter().all(|member| gone.remove(member)),
         kind => kind.is_change(),
     };
-    let starts: Vec<&Change> = pins.iter().filter(is_new).take(PERIODS_MAX).collect();
+    let starts: Vec<&Change> =
+        pins.iter().filter(|pin| axis.holds(pin.time)).filter(is_new).take(PERIODS_MAX).collect();
     let period = |(index, change): (usize, &&Change)| {
         let from = if index == 0 { start } else { change.time.max(start) };
         let to = starts.get(index + 1).map_or(Time::MAX, |next| next.time);
@@ -97,7 +98,7 @@ fn periods(pins: &[Change], start: Time, tally: &dyn Fn(Time, Time) -> Tally) ->
 
 /// The members that have a bar in some run by `until`.
 pub fn owners(sides: &[Side<'_>], axis: Axis, until: Time) -> Vec<usize> {
-    let spans = sides.iter().flat_map(|side| &side.ledger.rows).flat_map(|row| row.within(axis.from, until));
+    let spans = sides.iter().flat_map(|side| &side.model.ledger.rows).flat_map(|row| row.within(axis.from, until));
     let mut owners = BTreeSet::new();
     // `collect` would first sort every span's owner, and most of them repeat.
     owners.extend(spans.flat_map(Span::owners));

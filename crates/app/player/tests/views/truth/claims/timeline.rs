@@ -2,6 +2,7 @@
 
 use super::Said;
 
-pub fn judge(_said: &Said<'_>) -> Option<bool> {
-    None
+/// The cost is checked by the rules on ownership. The present state is claimed as in the `group` view.
+pub fn judge(said: &Said<'_>) -> Option<bool> {
+    super::group::judge(said)
 }

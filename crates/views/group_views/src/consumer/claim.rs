@@ -1,0 +1,134 @@
+//! What the outcome line of the `consumer` view can claim, and the words for it.
+
+use audit::{Audit, Harm};
+use serde::Serialize;
+use units::{agree, count, grouped};
+use viewkit::{Claim, Context, Outcome, harm};
+
+use super::member::Condition;
+use crate::ownership::Roster;
+
+#[derive(Serialize)]
+#[serde(tag = "claim", rename_all = "kebab-case")]
+pub enum ConsumerClaim<'a> {
+    Harmed { finding: Context<(&'a Audit, Harm, Cause)>, keys: Option<String> },
+    Stalled { consumer: &'a str, consumers: usize, condition: Condition, uncommitted: u64 },
+    // These are repeats that the audit excuses.
+    Rewound { records: u64 },
+    BatchTooLong { consumer: &'a str },
+    Paused { partitions: usize },
+    PollsInTime { uncommitted: u64 },
+    CrashWouldSkip { records: u64, keys: Option<String> },
+    CrashWouldRepeat { records: u64, keys: Option<String> },
+    Uncommitted { records: u64 },
+    Repeating,
+    AllCommitted { records: u64 },
+    Progress { processed: u64, records: u64 },
+}
+
+/// Why records were skipped or processed again.
+#[derive(Clone, Copy)]
+pub enum Cause {
+    BackgroundCommit,
+    EarlyCommit,
+    LaterOffset,
+    CommitInPoll,
+    PollTimeout,
+    EarlierOffset,
+}
+
+impl Cause {
+    /// A long and a short wording.
+    fn wordings(self) -> [&'static str; 2] {
+        match self {
+            Cause::BackgroundCommit => [
+                "Auto-commit ran in the background, before the work was done.",
+                "A background commit overtook the work.",
+            ],
+            Cause::EarlyCommit => {
+                ["The crash came after the commit, and before the work was done.", "The commit came before the work."]
+            }
+            Cause::LaterOffset => ["The group resumed at a later offset."; 2],
+            Cause::CommitInPoll => [
+                "Auto-commit runs only inside poll(), so it stays behind the work.",
+                "Auto-commit waits for the next poll().",
+            ],
+            Cause::PollTimeout => [
+                "A consumer that exceeds max.poll.interval.ms cannot commit its batch.",
+                "A late consumer cannot commit its batch.",
+            ],
+            Cause::EarlierOffset => [
+                "The group resumed at an offset that it had already processed.",
+                "The group resumed at an earlier offset.",
+            ],
+        }
+    }
+}
+
+impl Claim for ConsumerClaim<'_> {
+    fn words(&self) -> Outcome {
+        match *self {
+            Self::Harmed { finding: Context((audit, harm, cause)), ref keys } => {
+                let mut outcome = harm::stated(audit, harm);
+                keys.iter().for_each(|keys| outcome.headline.insert(0, format!("{}: {keys}", outcome.headline[0])));
+                cause.wordings().into_iter().fold(outcome, Outcome::because)
+            }
+            Self::Stalled { consumer, consumers, condition, uncommitted } => {
+                let who = if consumers == 1 { Roster::title_of(consumer) } else { count(consumers, "consumer") };
+                let [long, short] = match condition {
+                    Condition::TimedOut => ["exceeded max.poll.interval.ms", "timed out"],
+                    Condition::Crashed => ["crashed"; 2],
+                    Condition::Failed => ["stopped with an error", "failed"],
+                    Condition::Frozen => ["froze"; 2],
+                    _ => ["stopped polling"; 2],
+                };
+                with_uncommitted(Outcome::warning(format!("{who} {long}")).or(format!("{who} {short}")), uncommitted)
+            }
+            Self::Rewound { records } => {
+                Outcome::warning(format!("The group went back and repeated {}", count(records, "record")))
+                    .or(format!("{} repeated", count(records, "record")))
+            }
+            Self::BatchTooLong { consumer } => {
+                let headline = format!("{}'s batch takes longer than max.poll.interval.ms", Roster::title_of(consumer));
+                Outcome::warning(headline).or("A batch outlasts the poll interval").or("A batch takes too long")
+            }
+            Self::Paused { partitions } => Outcome::warning(format!(
+                "{} {} paused",
+                count(partitions, "partition"),
+                agree(partitions, "is", "are")
+            )),
+            Self::PollsInTime { uncommitted } => {
+                with_uncommitted(Outcome::neutral("Every poll() has been in time"), uncommitted)
+            }
+            Self::CrashWouldSkip { records, ref keys } => crash_would("skip", records, keys.as_deref()),
+            Self::CrashWouldRepeat { records, ref keys } => crash_would("repeat", records, keys.as_deref()),
+            Self::Uncommitted { records } => {
+                let start = format!("{} {}", count(records, "record"), agree(records, "is", "are"));
+                Outcome::warning(format!("{start} processed, but not committed")).or(format!("{start} not committed"))
+            }
+            Self::Repeating => Outcome::warning("The group is repeating records"),
+            Self::AllCommitted { records } => {
+                let (all, verb) = (count(records, "record"), agree(records, "was", "were"));
+                Outcome::good(format!("{all} {verb} processed once and committed")).or(format!("{all} processed once"))
+            }
+            Self::Progress { processed: 0, .. } => {
+                Outcome::neutral("No record has been processed").or("Nothing is processed yet")
+            }
+            Self::Progress { processed, records } => {
+                Outcome::neutral(format!("{} of {} processed", grouped(processed), count(records, "record")))
+            }
+        }
+    }
+}
+
+fn crash_would(verb: &str, records: u64, keys: Option<&str>) -> Outcome {
+    let records = count(records, "record");
+    Outcome::warning(format!("A crash now would {verb} {}", keys.unwrap_or(&records)))
+        .or(format!("A crash would {verb} {records}"))
+}
+
+/// Adds the records that are processed but not committed, if any, as the detail.
+fn with_uncommitted(outcome: Outcome, records: u64) -> Outcome {
+    let wordings = ConsumerClaim::Uncommitted { records }.words().headline;
+    wordings.into_iter().filter(|_| records > 0).map(|words| words + ".").fold(outcome, Outcome::because)
+}

@@ -1,0 +1,73 @@
+//! The time in which a partition is not read, divided by cause, and the stripes for each cause.
+
+use engine::Time;
+use picture::{Area, Part, Tone};
+
+use super::{Roster, Row, reserved, unowned};
+
+/// Why a partition is not read.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Cause {
+    NoOwner,
+    /// The coordinator keeps it for this member, whose process has ended.
+    Reserved(usize),
+    /// This member owns it, but is frozen or does not poll.
+    Stalled(usize),
+    /// A new owner is in `onPartitionsAssigned`.
+    Loading,
+    /// It waits for its first assignment. No cost includes this, or the loading that follows.
+    Unassigned,
+    FirstLoading,
+}
+
+/// An interval in which a partition is not read, for one cause.
+#[derive(Clone, Copy)]
+pub struct Pause {
+    pub cause: Cause,
+    pub from: Time,
+    pub to: Time,
+}
+
+impl Cause {
+    /// The member that has the partition without reading it.
+    pub fn holder(self) -> Option<usize> {
+        if let Cause::Reserved(member) | Cause::Stalled(member) = self { Some(member) } else { None }
+    }
+
+    pub fn is_startup(self) -> bool {
+        matches!(self, Cause::Unassigned | Cause::FirstLoading)
+    }
+
+    pub fn tone(self, roster: &Roster<'_>) -> Tone {
+        self.holder().map_or(if self.is_startup() { Tone::Dim } else { Tone::Bad }, |member| roster.tone(member))
+    }
+
+    pub fn stripes(self, roster: &Roster<'_>, area: Area) -> [Part; 2] {
+        match (self, reserved(area, 0.0, self.tone(roster))) {
+            (Cause::NoOwner, _) => unowned(area, 0.0),
+            (Cause::Unassigned, [fill, stripes]) => [fill, stripes.opacity(0.25)],
+            (_, parts) => parts,
+        }
+    }
+}
+
+/// The pauses of a row. They do not overlap.
+pub fn of(row: &Row) -> Vec<Pause> {
+    let mut pauses = Vec::new();
+    for stop in row.stops(true) {
+        let (cause, mut from) = (stop.owner.map_or(Cause::NoOwner, Cause::Stalled), stop.from);
+        let reservations = row.reserved.iter().filter_map(|span| Some((span, Cause::Reserved(span.owner?))));
+        let parts = reservations.chain(row.startups.iter().map(|span| (span, Cause::Loading)));
+        for (part, own_cause) in parts.filter(|(part, _)| (stop.from..stop.to).contains(&part.from)) {
+            pauses.extend((from < part.from).then_some(Pause { cause, from, to: part.from }));
+            pauses.push(Pause { cause: own_cause, from: part.from.max(from), to: part.to.min(stop.to) });
+            from = part.to;
+        }
+        pauses.extend((from < stop.to || stop.from == stop.to).then_some(Pause { cause, from, to: stop.to }));
+    }
+    for span in row.startups.iter().filter(|span| row.spans.first().is_none_or(|first| span.from < first.from)) {
+        let cause = if span.owner.is_some() { Cause::FirstLoading } else { Cause::Unassigned };
+        pauses.push(Pause { cause, from: span.from, to: span.to });
+    }
+    pauses
+}

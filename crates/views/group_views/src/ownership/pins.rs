@@ -1,0 +1,46 @@
+//! Pins above a time axis, which say what happened when.
+
+use engine::Time;
+use picture::{Area, Item, Part, Tone, point};
+use viewkit::labels::Space;
+use viewkit::shapes::Pill;
+
+use super::Axis;
+
+pub struct Pin {
+    pub time: Time,
+    /// Its sentence and perhaps a brief form of it. The sentence with its time may precede those two.
+    pub wordings: Vec<String>,
+    pub tone: Tone,
+    pub is_solid: bool,
+    pub names: Vec<(String, Tone)>,
+}
+
+/// The pins that have room on a line, the first ones first. Their stems end at `foot`.
+pub fn place(pins: &[Pin], axis: Axis, line: Area, foot: f32) -> Vec<Item> {
+    let (mut space, mut items) = (Space::unbounded().with_gap(2.0), Vec::<Item>::new());
+    for pin in pins.iter().filter(|pin| axis.x(pin.time) >= line.x) {
+        let (x, sentence) = (axis.x(pin.time), &pin.wordings[pin.wordings.len().saturating_sub(2)]);
+        let Pill { area, words } = Pill::near(x, Area { width: line.width * 0.6, ..line }, &pin.wordings);
+        // What happens alike in several runs gets one pin, at the first run's time.
+        if items
+            .iter()
+            .any(|item| item.id.ends_with(&format!(":{sentence}")) && (item.position().x - x).abs() < area.width)
+        {
+            continue;
+        }
+        // A pin slides sideways over its stem to make room for a neighbor.
+        let is_close =
+            |other: &Pin| other.wordings != pin.wordings && (x..x + area.width * 1.5).contains(&axis.x(other.time));
+        let leanings = if pins.iter().any(is_close) { [-1.0, 0.0, 1.0] } else { [0.0, 1.0, -1.0] };
+        let places = leanings.map(|side| Pill::near(x + side * (area.width / 2.0 - 10.0), line, &[&words]).area);
+        let Some(area) = space.place(places) else { continue };
+        let pill = Pill { area, words };
+        let item = Item::new(format!("pin:{}:{sentence}", pin.time.0))
+            .with_all(if pin.is_solid { pill.solid(pin.tone) } else { pill.tinted(pin.tone) })
+            .with(Part::line([point(x, area.bottom() - 1.0), point(x, foot)], pin.tone, 1.5))
+            .label(format!("{} · {sentence}", units::duration(pin.time.0)));
+        items.push(Item { names: pin.names.clone(), ..item });
+    }
+    items
+}
