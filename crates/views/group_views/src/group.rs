@@ -1,8 +1,8 @@
 //! The `group` view: who owns which partition? A tile lifts off one member, waits unowned, and lands on another.
 //!
 //! Compared runs get a lane each, and so do the groups that read a topic in focus. The focus `load:GROUP` or
-//! `protocols:GROUP` replaces the bars, and `coordinator:GROUP` the whole picture. The modules `lanes`, `load`,
-//! `protocols` and `lookup` list the names and facts that they add.
+//! `protocols:GROUP` replaces the bars, and `coordinator:GROUP` the whole picture. The modules `lanes`, `tally`,
+//! `load`, `protocols` and `lookup` list the names and facts that they add.
 //!
 //! Layers: `heartbeats` (the coordinator and the wires to it), `history` (the bars), `epochs` (with the assignor and
 //! the group leader), `states` (the names of states and callbacks) and `future` (bars for the whole time bar and their
@@ -32,7 +32,7 @@ pub mod assignments;
 mod barrier;
 mod caches;
 mod cards;
-mod diagram;
+mod claim;
 pub(crate) mod harms;
 mod header;
 mod heartbeats;
@@ -44,24 +44,23 @@ mod lookup;
 mod member;
 mod menu;
 mod model;
-mod note;
 pub(crate) mod outcome;
 mod protocols;
 mod rows;
 mod status;
+mod tally;
 mod tiles;
 mod transit;
 pub(crate) mod waits;
 
-use std::rc::Rc;
-
 use engine::group::{ClientMemberState, GroupEvent, GroupState};
 use engine::{EventKind, Time};
-use picture::{Area, Picture};
-use viewkit::{Beat, Definition, Input, Outcome, Subject, Trace, gap};
+use picture::{Control, Picture};
+use viewkit::{Beat, Definition, Input, Subject, Trace};
 
-use crate::ownership::{self, Aspect, Backlog, FUTURE, Kind, Measure, Pace, Roster, others, switches};
-use layout::Layout;
+use crate::ownership::{self, Aspect, Backlog, FUTURE, Kind, Measure, Pace, others, switches};
+pub(crate) use cards::draw_strip;
+use lanes::Lanes;
 pub(crate) use model::Model;
 
 const PACE: Pace = Pace { handover: 1_000, other: 450, turn: None, is_key: |kind| kind != Kind::Other };
@@ -83,7 +82,7 @@ pub const DEFINITION: Definition = Definition {
     beats,
     has_clock: true,
     draw,
-    measure: None,
+    measure: Some(measure),
 };
 
 /// Whether a layer was asked for by name, and not as one of all.
@@ -99,82 +98,47 @@ fn beats(trace: &Trace<'_>) -> Vec<Beat> {
     if Aspect::of(trace.subject) == Aspect::Coordinator { lookup::beats(trace) } else { ownership::beats(trace, pace) }
 }
 
-/// Whether it lays out compared runs itself. A figure draws the coordinator's picture once for each.
+/// Whether it lays out compared runs itself. The other aspects are drawn once for each run.
 pub fn compares(subject: &Subject) -> bool {
-    !subject.is_figure() || Aspect::of(subject) != Aspect::Coordinator
+    Aspect::of(subject) == Aspect::Ownership
+}
+
+/// The switches in the header.
+fn controls(input: &Input<'_>, group: &str) -> Vec<Control> {
+    let mut controls = Vec::from_iter(ownership::group_switch(input, group));
+    if Aspect::of(input.subject) != Aspect::Coordinator {
+        controls.extend(switches::variations(input));
+        controls.extend(switches::headline(input, Measure::chosen(input.subject), Some("Being read now")));
+        controls.extend(viewkit::header::details(input, DETAIL_LAYERS));
+    }
+    controls
+}
+
+fn measure(input: &Input<'_>) -> f32 {
+    let Some(group) = ownership::group_of(input.run().scenario, input.run().last, input.subject) else {
+        return viewkit::SIZE_MIN.height;
+    };
+    let lanes = lanes::choose(input, group);
+    let groups = Vec::from_iter(lanes.iter().map(|lane| lane.roster.group));
+    let body = match Aspect::of(input.subject) {
+        Aspect::Coordinator => lookup::height(input.size),
+        _ => Lanes::new(input, &lanes).height() + others::height(input, &groups) + switches::values_height(input),
+    };
+    viewkit::header::measure(input, body, !controls(input, group).is_empty())
 }
 
 fn draw(input: &Input<'_>) -> Picture {
-    let run = input.run();
-    let Some(group) = ownership::group_of(run.scenario, run.last, input.subject) else {
+    let Some(group) = ownership::group_of(input.run().scenario, input.run().last, input.subject) else {
         return ownership::no_group(input);
     };
-    let mut controls = Vec::from_iter(ownership::group_switch(input, group));
-    let aspect = Aspect::of(input.subject);
-    if aspect == Aspect::Coordinator {
-        return viewkit::header::above(input, controls, &[], &|input| lookup::draw(input, group));
-    }
-    controls.extend(switches::variations(input));
-    controls.extend(switches::headline(input, Measure::chosen(input.subject), Some("Being read now")));
-    viewkit::header::above(input, controls, DETAIL_LAYERS, &|input| {
-        switches::with_values(input, &|input| diagram::draw(input, group, &|| draw_members(input, group, aspect)))
+    viewkit::header::above(input, controls(input, group), &[], &|input| match Aspect::of(input.subject) {
+        Aspect::Coordinator => lookup::draw(input, group),
+        _ => switches::with_values(input, &|input| {
+            let lanes = lanes::choose(input, group);
+            let groups = Vec::from_iter(lanes.iter().map(|lane| lane.roster.group));
+            others::counted(input, &groups, &|input| Lanes::new(input, &lanes).draw())
+        }),
     })
-}
-
-/// A line of the members with their actions, for the timeline.
-pub(crate) fn draw_strip(picture: &mut Picture, model: &Model<'_>, line: Area) {
-    let (button, line) =
-        line.split_right(if model.input.size.is_narrow() { 32.0 } else { layout::ADD_WIDTH }, gap::MEDIUM);
-    cards::draw_strip(picture, model, line);
-    menu::add_button(picture, model, button);
-}
-
-fn draw_members<'a>(input: &Input<'a>, group: &'a str, aspect: Aspect) -> (Picture, Outcome) {
-    let lanes = (aspect == Aspect::Ownership).then(|| lanes::draw(input, group)).flatten();
-    lanes.unwrap_or_else(|| others::counted(input, &[group], &|input| draw_group(input, group, aspect)))
-}
-
-fn draw_group<'a>(input: &Input<'a>, group: &'a str, aspect: Aspect) -> (Picture, Outcome) {
-    let run = input.run();
-    let roster = Roster::new(group, [(run.scenario, run.last)], input.subject);
-    let model = Model::new(input, &roster);
-    let layout = Layout::new(input.size, &model);
-    let mut picture = Picture::new(input.size);
-    if model.shows(HEARTBEATS) {
-        heartbeats::draw(&mut picture, &model, &layout);
-    }
-    header::draw(&mut picture, &model, &layout);
-    // Countdowns choose their places before the barrier's label does, but are painted over its line and the trails.
-    let mut countdowns = Picture::new(input.size);
-    let taken = waits::draw(&mut countdowns, &model, layout.waits, &layout.cards, "");
-    cards::draw(&mut picture, &model, &layout);
-    menu::add_button(&mut picture, &model, layout.add);
-    picture.controls.extend(countdowns.controls);
-    match aspect {
-        Aspect::Load => load::draw(&mut picture, &model, layout.history),
-        Aspect::Protocols => protocols::draw(&mut picture, &model, layout.history),
-        _ if model.shows(HISTORY) => history::draw(&mut picture, &model, layout.history),
-        Aspect::Ownership | Aspect::Coordinator => {}
-    }
-    let slots = tiles::Slots::new(&model, &layout);
-    tiles::draw(&mut picture, &model, &layout, &slots);
-    transit::draw(&mut picture, &model, &layout, &slots);
-    barrier::draw(&mut picture, &model, &layout, &taken);
-    countdowns.items.into_iter().for_each(|item| picture.add(Rc::unwrap_or_clone(item)));
-    ownership::topics::add_key(&mut picture, &model.ledger.topic_names());
-    described(picture, &model)
-}
-
-/// Gives the picture of one group its legend, summary, facts and outcome.
-fn described(mut picture: Picture, model: &Model<'_>) -> (Picture, Outcome) {
-    let input = model.input;
-    let shown = model.members.iter().filter(|member| member.has_started || input.shows_future);
-    let shown: Vec<usize> = shown.map(|member| member.place).collect();
-    let until = if input.shows_future { model.axis.to } else { input.now };
-    ownership::explain(&mut picture, model.roster, &shown, &[&model.ledger], until);
-    picture.summary = summary(model);
-    add_facts(&mut picture, model);
-    (picture, harms::added(outcome::of(model), std::slice::from_ref(model), &[]))
 }
 
 fn summary(model: &Model<'_>) -> String {
@@ -191,26 +155,17 @@ fn summary(model: &Model<'_>) -> String {
     }
     let (reserved, unowned): (Vec<usize>, Vec<usize>) =
         model.unowned().into_iter().partition(|&row| model.partitions[row].keeper.is_some());
-    if !reserved.is_empty() {
-        let verb = units::agree(reserved.len(), "is", "are");
-        sentences.push(format!("{} {verb} reserved.", model.ledger.list(&reserved)));
-    }
-    if !unowned.is_empty() {
-        let verb = units::agree(unowned.len(), "has", "have");
-        sentences.push(format!("{} {verb} no owner.", model.ledger.list(&unowned)));
+    for (rows, one, several) in [(reserved, "is reserved", "are reserved"), (unowned, "has no owner", "have no owner")]
+    {
+        let state = units::agree(rows.len(), one, several);
+        sentences.extend((!rows.is_empty()).then(|| format!("{} {state}.", model.ledger.list(&rows))));
     }
     sentences.join(" ")
 }
 
-/// How many partitions each member has: "4 and 2".
-fn split(model: &Model<'_>) -> String {
-    let present = model.members.iter().filter(|member| member.record.is_some());
-    units::list(present.map(|member| member.held.len().to_string()))
-}
-
 /// How even the assignment is, and whether it suits a join of the group's topics.
 fn add_balance_facts(picture: &mut Picture, model: &Model<'_>) {
-    let counts = model.members.iter().filter(|member| member.record.is_some()).map(|member| member.held.len());
+    let counts = model.joined().map(|member| member.held.len());
     picture.fact("imbalance", counts.clone().max().unwrap_or(0) - counts.min().unwrap_or(0));
     // Rows of one topic are in order, so a partition number is at most the length of this list.
     let (mut first_owners, mut separated) = (Vec::new(), 0);
@@ -230,11 +185,10 @@ fn add_facts(picture: &mut Picture, model: &Model<'_>) {
     picture.fact("state", model.state().name());
     picture.fact("epoch", model.group.map_or(0, |group| group.epoch));
     picture.fact("assignor", model.group.map_or("", |group| &group.assignor));
-    picture.fact("split", split(model));
+    picture.fact("split", model.split());
     add_balance_facts(picture, model);
     picture.fact("members", model.group.map_or(0, |group| group.members.len()));
-    let joined = model.members.iter().filter(|member| member.record.is_some());
-    picture.fact("running", joined.filter(|member| member.client.is_running() && !member.client.is_paused).count());
+    picture.fact("running", model.joined().filter(|it| it.client.is_running() && !it.client.is_paused).count());
     picture.fact("partitions", model.ledger.count());
     picture.fact("owned", model.owned_count());
     picture.fact("unowned", unowned.len());

@@ -107,6 +107,17 @@ fn every_group_of_a_figure_is_drawn_or_counted() {
 }
 
 #[test]
+fn lanes_that_do_not_fit_are_counted_and_keep_their_facts() {
+    let groups = ["a", "b", "c", "d", "e", "f"].map(|name| format!("group {name}1,{name}2 name={name}")).join("\n");
+    let still = Still::new(&format!("group\ntopic t partitions=2\n{groups}"), None, None).unwrap();
+    let [whole, low] = [None, Some(300.0)].map(|height| still.picture(900.0, height));
+    assert!(whole.items.iter().all(|item| item.omissions.is_empty()));
+    let drawn = low.items.iter().filter(|item| item.id.ends_with("/coordinator")).count() as u64;
+    assert_eq!(drawn + item(&low, "folded").omissions[0].count, 6);
+    assert_eq!((check::flaws(&low, &[]), low.facts), (Vec::new(), whole.facts));
+}
+
+#[test]
 fn skip_ahead_stands_over_its_own_consumer() {
     for (members, width) in [(3, 638.0), (3, 1_284.0), (5, 1_012.0)] {
         let picture = look(&mut player_at(&crowd(members, 6), View::Group, 22_000), Size::new(width, 480.0));

@@ -9,7 +9,7 @@ use player::{LessonRunner, Player, Sandbox};
 use views::{Subject, View};
 
 use crate::group::{holder, item, look, words};
-use crate::support::{LAPTOP, at_step, player_at, scenario};
+use crate::support::{LAPTOP, at_step, claim, player_at, scenario};
 
 const SIZES: [Size; 3] = [Size::new(1_284.0, 450.0), Size::new(638.0, 480.0), Size::new(351.0, 470.0)];
 
@@ -73,7 +73,8 @@ fn backlog(picture: &Picture) -> u64 {
 fn a_crashed_member_keeps_its_partitions_until_its_session_expires() {
     let mut tab = Tab::open();
     let first = tab.after(0);
-    for phrase in ["2 partitions are not being read", "Crashed 14 s ago", "B's session expires in 31 s", "14 unread"] {
+    assert_eq!(claim(&first, &["unread", "cause", "consumers"]), "not-read 2 crashed B");
+    for phrase in ["Crashed 14 s ago", "B's session expires in 31 s", "14 unread"] {
         assert_says(&first, phrase);
     }
     assert_eq!(["A", "B"].map(|name| first.tone_of(&format!("heartbeat:{name}")).is_some()), [true, false]);
@@ -81,7 +82,7 @@ fn a_crashed_member_keeps_its_partitions_until_its_session_expires() {
     assert_eq!((holder(&last, "partition:orders-2"), backlog(&last) / 4), (Some("B"), 22));
     assert_eq!(holder(&tab.after(1), "partition:orders-2"), None);
     let recovered = tab.after(15_000);
-    assert_says(&recovered, "All 6 partitions are being read");
+    assert_eq!(claim(&recovered, &["partitions"]), "all-read 6");
     assert_says(&recovered, "in total over 2 partitions");
     assert!(backlog(&recovered) < 2);
 }
@@ -91,7 +92,8 @@ fn a_restarted_member_waits_for_its_old_session() {
     for protocol in ["eager", "cooperative", "consumer"] {
         let mut tab = Tab::healthy(&[("protocol", protocol)]);
         tab.press("Crash: Consumer B").after(1_000);
-        assert_says(&tab.press("Restart: Consumer B").after(6_000), "B restarted as a new member");
+        let picture = tab.press("Restart: Consumer B").after(6_000);
+        assert_eq!(claim(&picture, &["cause", "consumers"]), "not-read old-session B");
         assert_eq!(tab.press("Skip ahead: B's old session expires").after(16_000).facts["split"], "2, 2 and 2");
     }
 }
@@ -118,7 +120,7 @@ fn each_timeout_takes_effect_when_its_countdown_ends() {
     ] {
         let mut tab = Tab::healthy(settings);
         for label in presses {
-            assert_says(&tab.press(label).after(1_000), "being read");
+            assert_eq!(claim(&tab.press(label).after(1_000), &[]), "not-read");
         }
         let before = tab.press(&format!("Skip ahead: {countdown}")).after(0);
         assert_ne!(before.facts["unread"], "0", "{presses:?}");
@@ -132,7 +134,7 @@ fn an_empty_group_starts_again_after_the_initial_delay() {
     for name in ["A", "B", "C"] {
         tab.press(&format!("Leave: Consumer {name}"));
     }
-    assert_says(&tab.after(5_000), "No consumer is running");
+    assert_eq!(claim(&tab.after(5_000), &["cause"]), "not-read none-running");
     tab.press("Restart: Consumer A").after(500);
     assert_eq!(tab.press("Skip ahead: Initial rebalance delay ends").after(0).facts["state"], "PreparingRebalance");
     assert_eq!(tab.after(50).facts["state"], "Stable");
@@ -142,7 +144,7 @@ fn an_empty_group_starts_again_after_the_initial_delay() {
 fn records_pile_up_at_a_slow_member() {
     let mut tab = Tab::healthy(&[]);
     let picture = tab.press("Slow down on consumer:B").after(12_000);
-    assert_says(&picture, "B is falling behind");
+    assert_eq!(claim(&picture, &["consumer"]), "falling-behind B");
     assert!((19..=21).contains(&backlog(&picture)), "24 have arrived, and 4 are processed: {}", backlog(&picture));
 }
 
@@ -271,5 +273,5 @@ fn the_lookup_takes_a_group_id_and_lets_its_coordinator_be_killed() {
     player.set_subject(Subject { adjustable: None, ..player.subject().clone() });
     let mut tab = Tab(runner, player);
     assert!(tab.after(0).controls.iter().any(|control| control.id == "consumer.group.id"));
-    assert_says(&tab.press("Kill: Broker 1").after(10), "The group has no coordinator");
+    assert_eq!(claim(&tab.press("Kill: Broker 1").after(10), &[]), "no-coordinator");
 }

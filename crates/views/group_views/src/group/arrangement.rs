@@ -5,207 +5,239 @@ use viewkit::gap;
 
 use super::menu::BUTTONS;
 
-/// The height of the name and status under the tiles of a full card.
-pub const FOOTER: f32 = 46.0;
-/// The same above the tiles of a compact card, and the margin around those.
-pub const CAPTION: f32 = 40.0;
-pub const PADDING: f32 = 4.5;
+/// Past this many tiles and cards together, a card shows a count instead of tiles.
+const ITEMS_MAX: usize = 260;
+/// The smallest tile that has room for a note such as "reserved" below its name.
+pub const TILE: Size = Size::new(59.0, 38.0);
+/// A tile only grows beyond this for the sake of its text.
+const TILE_MAX: Size = Size::new(104.0, 68.0);
+/// The smallest card that has a line for its buttons and another for its status.
+pub const TALL_CARD: Size = Size::new(132.0, 92.0);
+
+/// Equal cells in rows.
+#[derive(Clone, Copy, Default)]
+pub struct Grid {
+    pub columns: usize,
+    pub rows: usize,
+    pub cell: Size,
+    gap: f32,
+}
+
+impl Grid {
+    /// `count` cells that fill the room. Small cells have less than `gap` between them.
+    fn new(room: Area, count: usize, columns: usize, gap: f32) -> Grid {
+        let rows = count.max(1).div_ceil(columns);
+        let gap = ((room.width / columns as f32).min(room.height / rows as f32) / 13.0).clamp(1.0, gap);
+        let cell = room.row(0, rows, gap).column(0, columns, gap);
+        Grid { columns, rows, gap, cell: Size::new(cell.width, cell.height) }
+    }
+
+    /// The largest `count` tiles that fit. Tiles that have the `wanted` size are preferred to any others.
+    pub fn fit(room: Area, count: usize, wanted: Size, most: Size) -> Grid {
+        let with_rows = |rows: usize| {
+            let grid = Grid::new(room, count, count.max(1).div_ceil(rows), gap::MEDIUM);
+            let Size { width, height } = grid.cell;
+            let widest = most.width.min(height * 2.2).max(wanted.width);
+            Grid { cell: Size::new(width.min(widest), height.min(most.height).min(width)), ..grid }
+        };
+        let score = |grid: Grid| grid.score() * if grid.cell.area().holds(wanted.area()) { 4.0 } else { 1.0 };
+        let better = |best: Grid, other: Grid| if score(other) > score(best) * 1.05 { other } else { best };
+        (2..=count.min(32)).map(with_rows).fold(with_rows(1), better)
+    }
+
+    /// How legible its cells are, as a length.
+    fn score(&self) -> f32 {
+        (self.cell.width / 1.4).min(self.cell.height)
+    }
+
+    /// The room that all of its cells take.
+    pub fn size(&self) -> Size {
+        let extent = |cell: f32, count: usize| (cell + self.gap) * count as f32 - self.gap;
+        Size::new(extent(self.cell.width, self.columns), extent(self.cell.height, self.rows))
+    }
+
+    /// A cell of the grid, which starts at the left edge of `room` and is centered in its height.
+    pub fn place(&self, room: Area, index: usize) -> Area {
+        let all = Area { x: room.x, ..Area::around(room.center(), self.size().width, self.size().height) };
+        all.row(index / self.columns, self.rows, self.gap).column(index % self.columns, self.columns, self.gap)
+    }
+}
 
 /// How much a card shows.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub enum Style {
-    /// Tiles above an avatar, the name, the epoch and the status.
+    /// Tiles above the name and the status.
     Full,
-    /// The name, the status and the buttons on one line, above the tiles.
-    Stacked,
     /// The name and the status, with the tiles beside them.
     Row,
-    /// The name and the status, centered above the tiles.
-    Compact,
-    /// The name above the tiles.
+    /// Tiles above the name.
     Named,
     /// Only the tiles.
     #[default]
     Bare,
 }
 
-/// Equal tiles in rows.
-#[derive(Clone, Copy)]
-pub struct Grid {
-    pub columns: usize,
-    pub rows: usize,
-    pub tile: Size,
-    gap: f32,
-}
-
-impl Grid {
-    /// The largest `count` tiles that fit.
-    pub fn fit(room: Area, count: usize, most: Size) -> Grid {
-        let with_rows = |rows: usize| {
-            let columns = count.max(1).div_ceil(rows);
-            let (width, height) = (room.width / columns as f32, room.height / rows as f32);
-            let gap = (width.min(height) / 8.0).clamp(1.0, 8.0);
-            let width = ((room.width + gap) / columns as f32 - gap).clamp(0.0, most.width);
-            let height = ((room.height + gap) / rows as f32 - gap).clamp(0.0, most.height);
-            Grid { columns, rows, gap, tile: Size::new(width.min(height * 2.2), height.min(width)) }
-        };
-        let better = |best: Grid, other: Grid| if other.score() > best.score() * 1.05 { other } else { best };
-        (2..=count.min(32)).map(with_rows).fold(with_rows(1), better)
-    }
-
-    /// `count` tiles of this size in even rows, or smaller ones if those do not fit.
-    pub fn of(room: Area, count: usize, tile: Size) -> Grid {
-        let across = ((room.width + gap::SMALL) / (tile.width + gap::SMALL)) as usize;
-        let rows = count.div_ceil(across.max(1)).max(1);
-        let grid = Grid { columns: count.div_ceil(rows), rows, tile, gap: gap::SMALL };
-        if grid.size().height <= room.height { grid } else { Grid::fit(room, count, tile) }
-    }
-
-    /// One row of `count` cells that fills the room, for tiles with their records.
-    pub fn fill(room: Area, count: usize) -> Option<Grid> {
-        let gap = (room.width / count as f32 / 16.0).clamp(3.0, 8.0);
-        let tile = Size::new(room.column(0, count, gap).width.min(320.0), room.height.min(280.0));
-        (tile.width >= 22.0 && tile.height >= 16.0).then_some(Grid { columns: count, rows: 1, tile, gap })
-    }
-
-    fn score(&self) -> f32 {
-        (self.tile.width / 1.4).min(self.tile.height)
-    }
-
-    /// The room that all of its tiles take.
-    pub fn size(&self) -> Size {
-        let extent = |tile: f32, count: usize| (tile + self.gap) * count as f32 - self.gap;
-        Size::new(extent(self.tile.width, self.columns), extent(self.tile.height, self.rows))
-    }
-
-    pub fn count(&self) -> usize {
-        self.columns * self.rows
-    }
-
-    /// A tile of the grid that is centered in `room`.
-    pub fn cell(&self, room: Area, index: usize) -> Area {
-        let all = Area::around(room.center(), self.size().width, self.size().height);
-        all.row(index / self.columns, self.rows, self.gap).column(index % self.columns, self.columns, self.gap)
-    }
-}
-
-impl Style {
-    pub fn least(self, has_buttons: bool) -> Size {
-        match self {
-            Style::Full => Size::new(if has_buttons { 132.0 } else { 150.0 }, 92.0),
-            Style::Stacked => Size::new(190.0, 49.0),
-            Style::Row if has_buttons => Size::new(220.0, 24.0),
-            Style::Row => Size::new(176.0, 38.0),
-            Style::Named | Style::Compact => Size::new(44.0, 40.0),
-            Style::Bare => Size::new(0.0, 0.0),
-        }
-    }
-
-    /// The room for tiles on a card.
-    pub fn slots(self, card: Area, has_buttons: bool) -> Area {
-        match self {
-            Style::Full => {
-                let padding = (card.width.min(card.height * 2.0) / 20.0).min(12.0);
-                let inner = card.inset(padding, padding);
-                Area { height: card.height - padding - FOOTER - 8.0, ..inner }
-            }
-            Style::Stacked => {
-                card.inset(6.0, (card.height / 16.0).min(6.0)).split_top(Style::top_line(card).height, gap::TIGHT).1
-            }
-            Style::Row => {
-                let inner = card.inset(7.0, (card.height / 8.0).min(8.0));
-                let rest = inner.split_left(Style::words_width(card, has_buttons), gap::SMALL).1;
-                rest.split_right(if has_buttons { BUTTONS.1 } else { 0.0 }, 0.0).1
-            }
-            Style::Compact => card.inset(PADDING, PADDING).split_top(CAPTION - PADDING, 0.0).1,
-            Style::Named => card.inset(4.0, 4.0).split_top(15.0, 1.0).1,
-            Style::Bare => card.inset((card.width / 10.0).min(3.0), (card.height / 10.0).min(3.0)),
-        }
-    }
-
-    /// The room for the name and the status on a row.
-    pub fn words_width(card: Area, has_buttons: bool) -> f32 {
-        if has_buttons { (card.width * 0.28).clamp(72.0, 200.0) } else { (card.width * 0.36).clamp(92.0, 200.0) }
-    }
-
-    /// The line above the tiles of a stacked card.
-    pub fn top_line(card: Area) -> Area {
-        card.inset(6.0, (card.height / 16.0).min(6.0)).split_top((card.height * 0.42).clamp(24.0, 32.0), 0.0).0
-    }
-}
-
-/// Cards in columns and rows.
-#[derive(Clone, Copy)]
-pub struct Arrangement {
-    pub style: Style,
-    pub columns: usize,
-    pub rows: usize,
-    gap: f32,
-    pub grid: Grid,
-}
-
-impl Arrangement {
-    pub fn card(&self, zone: Area, index: usize) -> Area {
-        zone.row(index / self.columns, self.rows, self.gap).column(index % self.columns, self.columns, self.gap)
-    }
+/// The parts of one card.
+#[derive(Clone, Copy, Default)]
+pub struct Frame {
+    pub card: Area,
+    /// The room for the avatar, the name and the status.
+    pub caption: Area,
+    pub has_avatar: bool,
+    /// A line of its own for the status, below the buttons.
+    pub status: Option<Area>,
+    pub buttons: Option<Area>,
+    /// The room for tiles.
+    pub slots: Area,
 }
 
 /// What has to be arranged.
+#[derive(Clone, Copy, Default)]
 pub struct Demand {
-    pub zone: Area,
     pub count: usize,
+    /// The slots that a card needs now.
     pub capacity: usize,
-    pub tile_max: Size,
-    pub is_narrow: bool,
+    /// The slots that a card keeps room for. While it needs more, its tiles shrink.
+    pub reserved: usize,
+    /// The tiles and cards in the whole picture.
+    pub item_count: usize,
+    /// The size at which a tile has room for all of its text.
+    pub tile: Size,
+    pub name_width: f32,
+    /// The cards should form one column, and not one row.
+    pub is_column: bool,
     pub has_buttons: bool,
+    /// Slots should have room for the records of their partition.
+    pub has_records: bool,
+}
+
+/// Cards in columns and rows, and the slots that each of them has.
+#[derive(Clone, Copy, Default)]
+pub struct Arrangement {
+    pub style: Style,
+    pub cards: Grid,
+    /// `None` if cards show counts.
+    pub slots: Option<Grid>,
+    pub has_records: bool,
 }
 
 impl Demand {
-    /// The arrangement in this style with the largest tiles. Cards that all border on the transit area are preferred.
-    fn best(&self, style: Style, capacity: usize) -> Option<Arrangement> {
-        let arrange = |columns: usize| {
-            let rows = self.count.div_ceil(columns);
-            let (width, height) = (self.zone.width / columns as f32, self.zone.height / rows as f32);
-            let gap = (width.min(height) / 13.0).clamp(1.0, 16.0);
-            let card = self.zone.row(0, rows, gap).column(0, columns, gap);
-            let fits = card.width >= style.least(self.has_buttons).width
-                && card.height >= style.least(self.has_buttons).height;
-            fits.then(|| Arrangement {
-                style,
-                columns,
-                rows,
-                gap,
-                grid: Grid::fit(style.slots(card, self.has_buttons), capacity, self.tile_max),
-            })
-        };
-        let score = |cards: &Arrangement| {
-            let borders_transit = if self.is_narrow { cards.columns == 1 } else { cards.rows == 1 };
-            cards.grid.score() * if borders_transit { if self.has_buttons { 3.0 } else { 1.4 } } else { 1.0 }
-        };
-        let is_tight = |columns: &usize| self.count.div_ceil(self.count.div_ceil(*columns)) == *columns;
-        (1..=self.count).filter(is_tight).filter_map(arrange).max_by(|one, other| score(one).total_cmp(&score(other)))
+    /// The style, the number of columns and the height of a card, if the height is unlimited.
+    fn preferred(&self, width: f32) -> (Style, usize, f32) {
+        let style = if self.is_column && !self.has_buttons { Style::Row } else { Style::Full };
+        let least =
+            if self.has_buttons { TALL_CARD.width } else { self.name_width.max(self.tile.width).max(88.0) + 10.0 };
+        let across = |room: f32, each: f32, gap: f32| (((room + gap) / (each + gap)) as usize).max(1);
+        let rows = self.count.div_ceil(if self.is_column { 1 } else { across(width, least, gap::LARGE) });
+        let columns = self.count.div_ceil(rows);
+        let frame = self.frame(style, Area::new(0.0, 0.0, width, 200.0).column(0, columns, gap::LARGE));
+        let tiles = if self.item_count <= ITEMS_MAX { self.reserved } else { 1 };
+        let lines = tiles.div_ceil(across(frame.slots.width, self.tile.width, gap::MEDIUM));
+        let slots =
+            if self.has_records && !self.is_column { 110.0 } else { lines as f32 * (TILE.height + gap::MEDIUM) };
+        (style, columns, frame.card.height - frame.slots.height + slots)
     }
 
-    /// The richest arrangement that fits, and whether it has a tile for each partition.
-    pub fn arrange(&self, allows_tiles: bool) -> Option<(Arrangement, bool)> {
-        let worded = || {
-            let styles = [Style::Full, Style::Stacked, Style::Row, Style::Named].into_iter();
-            styles.skip(usize::from(self.is_narrow)).filter(|style| self.has_buttons || *style != Style::Stacked)
+    /// The height at which no tile has to shrink.
+    pub fn height(&self, width: f32) -> f32 {
+        let (_, columns, card) = self.preferred(width);
+        (card + gap::LARGE) * self.count.div_ceil(columns) as f32 - gap::LARGE
+    }
+
+    /// Divides a card.
+    pub fn frame(&self, style: Style, card: Area) -> Frame {
+        let padding = (card.width / 40.0).clamp(4.0, 10.0).min(card.width / 10.0);
+        let inner = card.inset(padding, padding.max(6.0).min(card.height / 14.0));
+        let mut frame = Frame { card, slots: inner, ..Frame::default() };
+        match style {
+            Style::Full => {
+                if self.has_buttons && card.height >= TALL_CARD.height && card.width < 330.0 {
+                    let (status, rest) = inner.split_bottom(16.0, gap::TIGHT);
+                    (frame.status, frame.slots) = (Some(status), rest);
+                }
+                let height = if frame.status.is_some() { 26.0 } else { (card.height * 0.42).clamp(24.0, 34.0) };
+                (frame.caption, frame.slots) = frame.slots.split_bottom(height, (card.height / 24.0).min(gap::MEDIUM));
+                frame.has_avatar = self.has_buttons || inner.width >= self.name_width.max(120.0) + 40.0;
+                if self.has_buttons {
+                    let is_roomy = inner.width >= if frame.status.is_some() { 144.0 } else { 240.0 };
+                    let (buttons, rest) = frame.caption.split_right(if is_roomy { BUTTONS.0 } else { BUTTONS.1 }, 0.0);
+                    (frame.buttons, frame.caption) = (Some(buttons), rest);
+                }
+            }
+            Style::Row => {
+                let least = if self.has_buttons { 72.0 } else { self.name_width.min(card.width / 2.0).max(92.0) };
+                let (caption, rest) = inner.split_left((card.width * 0.3).min(200.0).max(least), gap::SMALL);
+                let (buttons, slots) = rest.split_right(if self.has_buttons { BUTTONS.1 } else { 0.0 }, 0.0);
+                frame = Frame { caption, slots, buttons: self.has_buttons.then_some(buttons), ..frame };
+            }
+            Style::Named => (frame.caption, frame.slots) = inner.split_bottom(15.0, 1.0),
+            Style::Bare => {}
+        }
+        frame
+    }
+
+    /// The cards in some columns, if they are large enough for the style.
+    fn in_columns(&self, zone: Area, style: Style, columns: usize, capacity: usize) -> Option<Arrangement> {
+        let cards = Grid::new(zone, self.count, columns, gap::LARGE);
+        let holds = |width: f32, height: f32| cards.cell.width >= width && cards.cell.height >= height;
+        let fits = match (style, self.has_buttons) {
+            (Style::Full, true) => holds(TALL_CARD.width, TALL_CARD.height) || holds(190.0, 49.0),
+            (Style::Full, false) => holds(92.0, 76.0) && !self.is_column,
+            (Style::Row, true) => holds(220.0, 24.0),
+            (Style::Row, false) => holds(176.0, 38.0),
+            (Style::Named, _) => holds(44.0, 40.0),
+            (Style::Bare, _) => true,
         };
-        let tiled = |style: Style, least: f32| {
-            let cards = allows_tiles.then(|| self.best(style, self.capacity)).flatten();
-            cards.filter(|cards| cards.grid.score() >= least).map(|cards| (cards, true))
+        let slots = || Grid::fit(self.frame(style, cards.cell.area()).slots, capacity, self.tile, TILE_MAX);
+        fits.then(|| Arrangement { style, cards, slots: Some(slots()), has_records: false })
+    }
+
+    /// The arrangement in this style with the largest tiles. Cards in one line are preferred.
+    fn best(&self, zone: Area, style: Style, capacity: usize) -> Option<Arrangement> {
+        let bonus = if self.has_buttons { 3.0 } else { 1.4 };
+        let score = |it: &Arrangement| it.score() * if it.is_one_line(self.is_column) { bonus } else { 1.0 };
+        let tight = (1..=self.count).filter(|columns| self.count.div_ceil(self.count.div_ceil(*columns)) == *columns);
+        let fitting = tight.filter_map(|columns| self.in_columns(zone, style, columns, capacity));
+        fitting.max_by(|one, other| score(one).total_cmp(&score(other)))
+    }
+
+    /// The preferred arrangement, or else the richest that fits. Cards are no taller than their content needs.
+    pub fn arrange(&self, zone: Area) -> Arrangement {
+        const WORDED: &[Style] = &[Style::Full, Style::Row, Style::Named];
+        let (style, columns, height) = self.preferred(zone.width);
+        let is_legible = |it: &Arrangement, least: f32| self.item_count <= ITEMS_MAX && it.score() >= least;
+        let tiled = |styles: &[Style], least: f32| {
+            styles.iter().filter_map(|style| self.best(zone, *style, self.capacity)).find(|it| is_legible(it, least))
         };
-        let counted = |style: Style| self.best(style, 1).map(|cards| (cards, false));
+        let counted = |style: &Style| Some(Arrangement { slots: None, ..self.best(zone, *style, 1)? });
         // Smaller tiles are a fair price for buttons.
-        let with_buttons = |least: f32| {
-            worded().filter(|style| self.has_buttons && *style != Style::Named).find_map(|style| tiled(style, least))
-        };
-        (with_buttons(15.0).or_else(|| with_buttons(9.0)))
-            .or_else(|| worded().find_map(|style| tiled(style, 17.0)))
-            .or_else(|| worded().find_map(|style| tiled(style, 6.0)))
-            .or_else(|| worded().find_map(counted))
-            .or_else(|| tiled(Style::Bare, 5.0))
-            .or_else(|| counted(Style::Bare))
+        let with_buttons = if self.has_buttons { &WORDED[..2] } else { &[] };
+        let mut found = (self.in_columns(zone, style, columns, self.capacity))
+            .filter(|it| it.cards.cell.height + gap::MEDIUM >= height && is_legible(it, 17.0))
+            .or_else(|| tiled(with_buttons, 15.0).or_else(|| tiled(with_buttons, 9.0)))
+            .or_else(|| tiled(WORDED, 17.0).or_else(|| tiled(WORDED, 6.0)))
+            .or_else(|| WORDED.iter().find_map(counted))
+            .or_else(|| tiled(&[Style::Bare], 5.0).or_else(|| counted(&Style::Bare)))
+            .unwrap_or_default();
+        let room = self.frame(found.style, found.cards.cell.area()).slots;
+        let most = Area::new(0.0, 0.0, room.width.min(320.0 * self.capacity as f32), room.height.min(280.0));
+        let filled = Grid::new(most, self.capacity, self.capacity, gap::LARGE);
+        if self.has_records && found.slots.is_some() && filled.score() >= 16.0 {
+            (found.slots, found.has_records) = (Some(filled), true);
+        }
+        let spare = room.height - found.slots.map_or(TILE_MAX, |slots| slots.size()).height;
+        found.cards.cell.height -= spare.min(found.cards.cell.height - height).max(0.0);
+        found
+    }
+}
+
+impl Arrangement {
+    fn score(&self) -> f32 {
+        self.slots.map_or(0.0, |slots| slots.score())
+    }
+
+    /// Whether every card borders on the transit area, so that a trail crosses no other card.
+    pub fn is_one_line(&self, is_column: bool) -> bool {
+        if is_column { self.cards.columns == 1 } else { self.cards.rows == 1 }
     }
 }

@@ -5,14 +5,14 @@
 
 use assignlab::{Assignor, Outcome, Settings, Step, TopicPartition};
 use engine::sorting::Order;
-use picture::{Area, Face, Item, ItemId, Part, Picture, Size, Tone, font, marks, text};
-use viewkit::{font_size, gap};
+use picture::{Area, Item, ItemId, Part, Picture, Size, Tone, marks};
+use viewkit::{Font, gap};
 
+use super::arrangement::{Demand, Frame, Grid, TILE};
 use super::cards::{self, Card};
-use super::lanes;
-use super::layout::Layout;
 use super::status::Status;
 use super::tiles::{self, Look, TileLabel};
+use super::{lanes, rows, tally};
 use crate::ownership::{Roster, topics};
 
 /// The assignors that one picture compares.
@@ -57,8 +57,7 @@ pub fn draw(settings: &Settings, assignors: &[Assignor], size: Size) -> Picture 
     let sentence = |lane: &Lane<'_>| format!("{}: {}.", lane.assignor.title(), lane.results()[0]);
     let summary = lanes.iter().map(sentence).collect::<Vec<_>>().join(" ");
     let positions = positions(settings, &lanes);
-    let all = size.area().inset(if size.width < 700.0 { 10.0 } else { 20.0 }, if size.is_narrow() { 3.0 } else { 7.0 });
-    let (footer, all) = all.split_bottom(21.0, 3.0);
+    let (footer, all) = rows::within_margins(size).split_bottom(21.0, 3.0);
     if positions.is_empty() {
         return marks::notice(size, "The group is empty", "Add a consumer and a topic.", None);
     }
@@ -66,37 +65,27 @@ pub fn draw(settings: &Settings, assignors: &[Assignor], size: Size) -> Picture 
         return marks::notice(size, "Partition assignments", &summary, None);
     }
 
-    let counts: Vec<usize> =
-        lanes.iter().flat_map(|lane| positions.iter().map(|position| lane.held(position).len())).collect();
-    let (capacity, item_count) =
-        (counts.iter().copied().fold(1, usize::max), counts.iter().sum::<usize>() + counts.len());
-    let mut picture = Picture { summary, ..Picture::new(size) };
-    let mut has_tiles = false;
+    let counts = lanes.iter().flat_map(|lane| positions.iter().map(|position| lane.held(position).len()));
+    let (count, capacity) = (positions.len(), counts.clone().fold(1, usize::max));
+    let item_count = counts.sum::<usize>() + count * lanes.len();
+    let name_width = Font::BODY_BOLD.widest(positions.iter().map(|position| position.label));
+    let demand =
+        Demand { count, capacity, reserved: capacity, item_count, tile: TILE, name_width, ..Demand::default() };
+    let title = if size.is_narrow() { 24.0 } else { 29.0 };
+    let zone = |index: usize| all.row(index, lanes.len(), gap::SMALL).split_top(title, 0.0).1;
+    let (arranged, mut picture) = (demand.arrange(zone(0)), Picture { summary, ..Picture::new(size) });
     for (index, lane) in lanes.iter().enumerate() {
-        let (line, zone) =
-            all.row(index, lanes.len(), gap::SMALL).split_top(if size.is_narrow() { 24.0 } else { 29.0 }, 0.0);
-        let layout = Layout::only_cards(zone, positions.len(), capacity, item_count);
+        let frame = |card: usize| demand.frame(arranged.style, arranged.cards.place(zone(index), card));
         let mut drawn = Picture::new(size);
-        lane.add_title(
-            &mut drawn,
-            Area { y: layout.cards.first().map_or(zone.y, |card| card.y) - line.height, ..line },
-        );
-        for (card, position) in positions.iter().enumerate().take(layout.cards.len()) {
-            lane.add_card(&mut drawn, position, &layout, card);
-            lane.add_tiles(&mut drawn, position, &layout, card);
+        lane.add_title(&mut drawn, Area { y: frame(0).card.y - title, height: title, ..all });
+        for (card, position) in positions.iter().enumerate() {
+            lane.add_card(&mut drawn, position, frame(card), arranged.slots);
         }
-        has_tiles = layout.grid.is_some();
         let place = Assignor::ALL.iter().position(|assignor| *assignor == lane.assignor).unwrap_or(index);
         lanes::merge(&mut picture, drawn, place + 1);
     }
-    let has_moves = has_tiles && lanes.iter().any(|lane| !lane.outcome.moves.is_empty());
-    let note = font::first_that_fits(
-        &notes(&topics::keyed(&topics, &picture), has_moves),
-        font_size::SMALL,
-        Face::Sans,
-        footer.width,
-    );
-    picture.add(Item::new("footer").with(text(footer.at(0.0, 0.5), note).size(font_size::SMALL).dim()));
+    let has_moves = arranged.slots.is_some() && lanes.iter().any(|lane| !lane.outcome.moves.is_empty());
+    picture.add(tally::key(footer, &topics::keyed(&topics, &picture), has_moves));
     picture
 }
 
@@ -111,13 +100,6 @@ fn positions<'a>(settings: &'a Settings, lanes: &[Lane<'_>]) -> Vec<CardPosition
     let has_unassigned = lanes.iter().any(|lane| !lane.outcome.unassigned(plan).is_empty());
     let unassigned = has_unassigned.then_some(CardPosition { label: UNASSIGNED, member: None, tone: Tone::Faint });
     ids.iter().enumerate().map(position).filter(is_shown).chain(unassigned).collect()
-}
-
-/// The line under the lanes, from the longest wording to the shortest.
-fn notes(names: &[String], has_moves: bool) -> Vec<String> {
-    let list = if names.is_empty() { "There is no topic.".to_owned() } else { topics::list(names) + "." };
-    let moves = "Outlined tiles changed owner.";
-    if has_moves { vec![format!("{list} {moves}"), moves.to_owned()] } else { vec![list] }
 }
 
 impl Lane<'_> {
@@ -177,14 +159,10 @@ impl Lane<'_> {
     }
 
     fn add_title(&self, lane: &mut Picture, line: Area) {
-        let (name, size) =
-            (self.assignor.title(), if lane.size.is_narrow() { font_size::BODY } else { font_size::TITLE });
-        let title = text(line.at(0.0, 0.5), name).size(size).bold().fit(line.width * 0.6);
-        let room = line.split_left(title.width(), gap::SMALL).1;
-        let label = format!("{name}. {}", self.outcome.sentence(&self.step.plan));
-        lane.add(Item::new("coordinator").with(title).label(label));
+        let (title, room) = tally::title(lane.size, line, self.assignor.title());
+        lane.add(title.label(format!("{}. {}", self.assignor.title(), self.outcome.sentence(&self.step.plan))));
         let squares = if self.settings.has_links { 0 } else { self.outcome.moves.len() };
-        lane.add(lanes::tally(room, size, &self.results(), squares));
+        lane.add(tally::tally(room, &self.results(), squares));
         lane.fact("moved", self.outcome.moves.len());
     }
 
@@ -217,24 +195,24 @@ impl Lane<'_> {
         }
     }
 
-    fn add_card(&self, lane: &mut Picture, position: &CardPosition<'_>, layout: &Layout, card: usize) {
-        let (held, area, tone) = (self.held(position), layout.cards[card], position.member.map(|_| position.tone));
-        let status = Status { wordings: self.status(position, &held), call: None, alarm: None };
-        let (label, held_count) = (position.label, held.len());
-        let content = Card { label, status: &status, role: None, held_count, area, tone: tone.unwrap_or(Tone::Faint) };
+    fn add_card(&self, lane: &mut Picture, position: &CardPosition<'_>, frame: Frame, slots: Option<Grid>) {
+        let (held, label, tone) = (self.held(position), position.label, position.member.map(|_| position.tone));
+        let status = Status { wordings: self.status(position, &held), ..Status::default() };
+        let card = Card { label, status: &status, role: None, frame, tone: tone.unwrap_or(Tone::Faint) };
         let spoken = format!("{}: {}. {}", Roster::title_of(label), self.list(&held), status.wordings[0]);
-        let item = Item::new(ItemId::consumer(label)).with(cards::body(area, tone)).with_all(content.content(layout));
+        let item = Item::new(ItemId::consumer(label)).with(cards::body(frame.card, tone));
+        let item = card.fill(item, slots.map(|slots| slots.place(frame.slots, 0)), held.len());
         // A card has to be there before tiles can land on it.
         lane.add(item.label(spoken).inside("coordinator").cause());
         lane.fact(format!("owns.{label}"), self.list(&held));
+        slots.into_iter().for_each(|slots| self.add_tiles(lane, position, frame.slots, slots));
     }
 
     /// The tiles on a card. If the settings ask for it, a line joins partitions that have the same number.
-    fn add_tiles(&self, lane: &mut Picture, position: &CardPosition<'_>, layout: &Layout, card: usize) {
+    fn add_tiles(&self, lane: &mut Picture, position: &CardPosition<'_>, room: Area, slots: Grid) {
         let (plan, mut previous) = (&self.step.plan, None::<(u32, Area)>);
         for (slot, own) in self.held(position).into_iter().enumerate() {
-            let Some(area) = layout.slot(card, slot) else { return };
-            let topic = own.topic as usize;
+            let (area, topic) = (slots.place(room, slot), own.topic as usize);
             let partition = engine::event::TopicPartition {
                 topic: plan.topics[topic].name.as_str().into(),
                 partition: own.partition,
@@ -245,14 +223,8 @@ impl Lane<'_> {
                 Some(_) if self.has_arrived(position, own) => (Look::Moved(position.tone), "moved here"),
                 Some(_) => (Look::Owned(position.tone), "assigned"),
             };
-            let inscription = TileLabel {
-                partition: &partition,
-                short,
-                has_one_topic: plan.topics.len() == 1,
-                topic,
-                note: None,
-                is_spelled: false,
-            };
+            let inscription =
+                TileLabel { partition: &partition, name: plan.label(own), short, topic, notes: Vec::new() };
             let mut tile = tiles::inscribed(&inscription, area, look);
             // In a share group, a partition has a tile on the card of each of its consumers.
             if self.outcome.owners(own).next() != position.member {

@@ -1,12 +1,13 @@
 //! The synchronization barrier of a classic group: no partition passes it until every member has rejoined.
 
 use engine::group::{GroupState, GroupType};
-use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Tone, font, point, text};
-use viewkit::font_size;
+use picture::{Area, Dash, Icon, Item, Part, Picture, Tone};
+use viewkit::Font;
+use viewkit::labels::Space;
 
+use super::STATES;
 use super::layout::Layout;
 use super::model::Model;
-use super::{STATES, note};
 
 /// Its label keeps clear of the countdowns in `taken`.
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, taken: &[Area]) {
@@ -36,23 +37,18 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, taken: &[
     let wordings = reasons.map(|reason| format!("Barrier: {reason}"));
     let item = item.with(Part::line(ends, Tone::Dim, 4.0)).label(&wordings[0]);
     if layout.is_narrow {
-        let word =
-            text(layout.transit.at(0.5, 1.0).offset(0.0, -8.0), "Barrier").size(font_size::SMALL).bold().middle().dim();
-        return picture.add(item.with(word));
+        let word = Font::SMALL_BOLD.text(layout.transit.at(0.5, 1.0).offset(0.0, -8.0), "Barrier");
+        return picture.add(item.with(word.middle().dim()));
     }
-    let strip = if layout.waits == strip { note::widest_gap(strip, taken) } else { strip };
-    if strip.width < 90.0 {
-        return picture.add(item);
-    }
-    let wording = font::first_that_fits(
-        &[&wordings[0], &wordings[1], &"Barrier".to_owned()],
-        12.0,
-        Face::Bold,
-        strip.width - 30.0,
-    );
-    let width = font::width(&wording, font_size::SMALL, Face::Bold) + 30.0;
-    let plate = Area::around(point(strip.right() - width / 2.0, strip.center().y), width, 21.0);
-    let words = text(plate.at(0.0, 0.5).offset(27.0, 0.0), wording).size(font_size::SMALL).bold().tone(Tone::Panel);
+    let wordings = [wordings[0].as_str(), &wordings[1], "Barrier"];
+    let plates = wordings.iter().flat_map(|wording| {
+        let width = Font::SMALL_BOLD.width(wording) + 30.0;
+        let ends = [strip.right()].into_iter().chain(taken.iter().map(|area| area.x - 14.0));
+        ends.map(move |end| Area::new(end - width, strip.center().y - 10.5, width, 21.0))
+    });
+    let mut space = Space::new(strip).avoiding(taken.iter().copied()).with_gap(8.0);
+    let Some(plate) = space.place(plates) else { return picture.add(item) };
+    let words = Font::SMALL_BOLD.left(plate.split_left(27.0, 0.0).1, &wordings).tone(Tone::Panel);
     let lock = Part::icon(Icon::Lock, plate.at(0.0, 0.5).offset(15.0, -0.5), 14.0, Tone::Panel);
     picture.add(item.with(Part::rect(plate, 10.5).fill(Tone::Dim)).with(lock).with(words));
 }

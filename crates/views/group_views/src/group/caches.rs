@@ -2,8 +2,8 @@
 //!
 //! Simplified: the engine has no application state, so a cache is inferred from the handovers on the axis.
 
-use picture::{Area, Dash, Face, Item, Part, Picture, Tone, font, text};
-use viewkit::font_size;
+use picture::{Area, Dash, Item, Part, Picture, Tone};
+use viewkit::Font;
 
 use super::model::Model;
 use super::{CACHES, CLEARED_CACHES, is_named};
@@ -27,8 +27,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, member: usize, row: usize,
         true => (Tone::Bad, Dash::Dashed, ["Cache lost", "Cold", ""]),
         false => (Tone::Dim, Dash::Solid, ["Cached", "Warm", ""]),
     };
-    let words = font::first_that_fits(&wordings, font_size::SMALL, Face::Bold, area.width);
-    let words = has_words.then(|| text(area.center(), words).size(font_size::SMALL).bold().middle().tone(tone));
+    let words = Font::SMALL_BOLD.choose(&wordings, area.width);
+    let words = has_words.then(|| Font::SMALL_BOLD.text(area.center(), words).middle().tone(tone));
     let partition = &model.ledger.rows[row].partition;
     let chip = Item::new(format!("cache:{partition}@{}", model.roster.names[member]))
         .with(Part::rect(area, 4.0).fill(Tone::Panel).stroke(tone, 1.0).dash(dash))

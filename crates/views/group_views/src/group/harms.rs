@@ -23,11 +23,11 @@ pub fn added(own: Outcome, models: &[Model<'_>], titles: &[&str]) -> Outcome {
     let shortest = format!("{}.", if is_headline { &own.headline[0] } else { short });
     let detail = [whole].iter().chain(&partial).chain([&shortest]).map(|line| line.trim().to_owned()).collect();
     if !is_headline {
-        return Outcome { detail, harms: found.harms, ..own };
+        return Outcome { detail, ..own.and(found) };
     }
     let mut headline = vec![format!("{}; {long}", own.headline[0])];
     headline.extend(own.headline.iter().map(|state| format!("{state}; {short}")).chain([short.clone()]));
-    Outcome { headline, detail, ..found }
+    Outcome { headline, detail, ..found.and(own) }
 }
 
 /// A harm in the first run that has it, with its cause. The run is named unless all have suffered alike.

@@ -2,8 +2,8 @@
 
 use engine::EventKind;
 use engine::group::{GroupEvent, GroupState, GroupType};
-use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Tone, font, marks, text};
-use viewkit::{font_size, gap};
+use picture::{Area, Dash, Icon, Item, Part, Picture, Tone, marks, text};
+use viewkit::{Font, font_size, gap};
 
 use super::arrangement::Style;
 use super::layout::Layout;
@@ -16,10 +16,20 @@ const ARROW: f32 = 24.0;
 const WORDS_MIN: f32 = 350.0;
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
-    if !model.shows(STATES) {
-        let has_line = model.shows(EPOCHS);
-        return picture.add(if has_line { coordinator(model, layout, layout.header) } else { badge(model, layout) });
+    match () {
+        () if layout.has_badge => picture.add(badge(model, layout)),
+        () if layout.has_title => {}
+        () if model.shows(STATES) => draw_states(picture, model, layout),
+        () if model.shows(EPOCHS) => picture.add(coordinator(model, layout, layout.header)),
+        () => {
+            // In the basic form, the coordinator is only the root of the tree for screen readers.
+            let root = Item::new("coordinator").with(Part::rect(layout.header, 0.0)).named("coordinator", Tone::Ink);
+            picture.add(root.label(format!("Group {}", model.roster.group)));
+        }
     }
+}
+
+fn draw_states(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let state = model.state();
     let mut cycle = match model.protocol() {
         _ if matches!(state, GroupState::Empty | GroupState::Dead) => vec![state],
@@ -36,13 +46,11 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let (mut rest, mut others) = (states.inset(0.0, 1.0), Item::new("states"));
     for (index, &other) in cycle.iter().enumerate() {
         let (area, after) = rest.split_left(pill_width(other), ARROW);
-        if index > 0 {
-            others =
-                others.with(Part::icon(Icon::Arrow, area.at(0.0, 0.5).offset(-ARROW / 2.0, 0.0), 13.0, Tone::Faint));
-        }
+        let arrow = Part::icon(Icon::Arrow, area.at(0.0, 0.5).offset(-ARROW / 2.0, 0.0), 13.0, Tone::Faint);
         let outline = Part::rect(area, 13.0).stroke(Tone::Wire, 1.0).dash(Dash::Dashed);
         let name = if other == state { "" } else { other.name() };
-        others = others.with(outline).with(text(area.center(), name).middle().dim());
+        others =
+            others.with_all((index > 0).then_some(arrow)).with(outline).with(text(area.center(), name).middle().dim());
         rest = after;
         if other == state {
             let tone = if state == GroupState::Stable { Tone::Good } else { Tone::Ink };
@@ -56,18 +64,14 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     }
 }
 
-/// The coordinator without its details. In the basic form it is only the root of the tree for screen readers.
-pub fn badge(model: &Model<'_>, layout: &Layout) -> Item {
-    let item = Item::new("coordinator").named("coordinator", Tone::Ink);
-    if !layout.has_badge {
-        return item.with(Part::rect(layout.header, 0.0)).label(format!("Group {}", model.roster.group));
-    }
-    let (title, size) =
-        if layout.is_narrow { ("Coordinator", font_size::SMALL) } else { ("Group coordinator", font_size::LARGE) };
-    let broker = model.group.and_then(|group| group.coordinator).filter(|_| layout.style == Style::Compact);
-    let item = broker.into_iter().fold(item, |item, id| item.named(format!("broker:{id}"), Tone::Ink));
-    let title = broker.map_or(title.to_owned(), |id| format!("{title}: broker {id}"));
-    let title = text(layout.hub.center().offset(10.0, 0.0), title).size(size).bold().middle();
+/// The coordinator without its details.
+fn badge(model: &Model<'_>, layout: &Layout) -> Item {
+    let mut item = Item::new(if layout.has_title { "hub" } else { "coordinator" }).named("coordinator", Tone::Ink);
+    let broker = model.group.and_then(|group| group.coordinator);
+    item.names.extend(broker.map(|id| (format!("broker:{id}"), Tone::Ink)));
+    let long = format!("Group coordinator{}", broker.map(|id| format!(": broker {id}")).unwrap_or_default());
+    let size = if layout.is_narrow { font_size::SMALL } else { font_size::LARGE };
+    let title = Font::bold(size).centered(layout.hub.split_left(20.0, 0.0).1, &[long.as_str(), "Coordinator"]);
     let crown = Part::icon(Icon::Crown, title.at.offset(-title.width() / 2.0 - 8.0, 0.0), size + 2.0, Tone::Ink);
     let body = Part::rect(layout.hub, 9.0).fill(Tone::Panel).stroke(Tone::Wire, 1.0);
     menu::for_group(item.with(body).with(crown).with(title).label("Group coordinator"), model)
@@ -94,21 +98,18 @@ fn coordinator(model: &Model<'_>, layout: &Layout, area: Area) -> Item {
     let count = model.group.filter(|group| group.epoch > 0 && model.shows(EPOCHS)).map(|group| {
         format!("{} {}", if group.group_type == GroupType::Classic { "generation" } else { "epoch" }, group.epoch)
     });
-    let join = |parts: &[Option<String>]| parts.iter().flatten().cloned().collect::<Vec<_>>().join(" · ");
-    let group = Some(format!("Group {name}"));
-    let assignor =
-        model.group.filter(|group| !group.assignor.is_empty()).map(|group| format!("{} assignor", group.assignor));
+    let (group, round) = (format!("Group {name}"), round(model));
+    let strategy = model.group.map(|group| &*group.assignor).filter(|name| !name.is_empty());
+    let assignor = strategy.map(|name| format!("{name} assignor"));
+    let [count, assignor, round] = [&count, &assignor, &round].map(Option::as_deref);
+    let join = |parts: &[Option<&str>]| Vec::from_iter(parts.iter().flatten().copied()).join(" · ");
     let mut details = vec![
-        join(&[group.clone(), count.clone(), assignor.clone(), round(model)]),
-        join(&[count.clone(), assignor.clone(), round(model)]),
-        join(&[round(model).or(count.clone()), assignor]),
-        join(&[
-            round(model).or(count.clone()),
-            model.group.map(|group| group.assignor.to_string()).filter(|name| !name.is_empty()),
-        ]),
-        join(&[group, count.clone()]),
-        join(&[Some(name.to_owned()), count.clone()]),
-        count.unwrap_or_default(),
+        join(&[Some(&group), count, assignor, round]),
+        join(&[count, assignor, round]),
+        join(&[round.or(count), assignor]),
+        join(&[round.or(count), strategy]),
+        join(&[Some(name), count]),
+        join(&[count]),
         String::new(),
     ];
     let (room, size) =
@@ -116,15 +117,13 @@ fn coordinator(model: &Model<'_>, layout: &Layout, area: Area) -> Item {
     let label =
         format!("Group coordinator{}. {}", broker.map(|id| format!(" on broker {id}")).unwrap_or_default(), details[0]);
     let mut titles = vec!["Group coordinator".to_owned(), "Coordinator".to_owned()];
-    if layout.style == Style::Bare {
+    if layout.arrangement.style == Style::Bare {
         let consumers = units::count(model.members.len(), "consumer");
         titles = vec![format!("Coordinator of {consumers}"), consumers];
         details = [&format!("Group {name} · one box per consumer"), "one box each", ""].map(str::to_owned).to_vec();
     }
-    let title = font::first_that_fits(&titles, size, Face::Bold, (room - 70.0).max(room.min(112.0)));
-    let title = text(area.at(0.0, 0.5).offset(24.0, 0.0), title).size(size).bold();
-    let detail = font::first_that_fits(&details, font_size::BODY, Face::Sans, room - title.width() - 2.0);
-    let detail = text(title.at.offset(title.width() + 2.0, 0.5), detail).dim();
+    let title = Font::bold(size).fit(area.at(0.0, 0.5).offset(24.0, 0.0), &titles, (room - 70.0).max(room.min(112.0)));
+    let detail = Font::BODY.fit(title.at.offset(title.width() + 2.0, 0.5), &details, room - title.width() - 2.0).dim();
     let crown = Part::icon(Icon::Crown, area.at(0.0, 0.5).offset(9.0, 0.0), 17.0, Tone::Ink);
 
     let item = Item::new("coordinator").with(crown).with(title).with(detail).named("coordinator", Tone::Ink);

@@ -2,8 +2,8 @@
 //!
 //! A real heartbeat takes milliseconds. To be seen, a heart sets out early and arrives when the heartbeat is due.
 
-use picture::{Area, Dash, Icon, Item, Part, Picture, Point, Shade, Tone, along, point, text};
-use viewkit::font_size;
+use picture::{Area, Dash, Icon, Item, Part, Picture, Point, Shade, Tone, along, point};
+use viewkit::Font;
 
 use super::layout::Layout;
 use super::member::Member;
@@ -14,8 +14,8 @@ const FLIGHT: f32 = 2_000_000.0;
 const RADIUS: f32 = 10.0;
 const WIRES_MAX: usize = 16;
 
-pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
-    let wired = model.members.iter().zip(&layout.cards).take(WIRES_MAX);
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[Area]) {
+    let wired = model.members.iter().zip(cards).take(WIRES_MAX);
     let wired = wired.filter(|(member, _)| member.record.or(member.old_record).is_some());
     let (mut hearts, mut first) = (Vec::new(), None);
     for (member, &card) in wired {
@@ -35,7 +35,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     }
     let first = first.filter(|_| layout.has_badge && !layout.is_narrow && !hearts.is_empty());
     let caption = first.map(|card| point(card.center().x.min(layout.hub.x) - 14.0, layout.hub.center().y));
-    let caption = caption.map(|at| text(at, "Heartbeats").size(font_size::SMALL).dim().end());
+    let caption = caption.map(|at| Font::SMALL.text(at, "Heartbeats").dim().end());
     if let Some(caption) = caption.filter(|caption| caption.bounds().x >= 0.0) {
         picture.add(Item::new("heartbeats").with(caption));
     }

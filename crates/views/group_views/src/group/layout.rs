@@ -1,224 +1,182 @@
-//! Where the header, the transit area, the cards and the bars go.
+//! The rows of one group's lane: its title, the coordinator, the transit area, the cards and the panel below them.
 
 use engine::group::GroupType;
-use picture::{Area, Size};
-use viewkit::gap;
+use picture::{Area, Point, Size, point};
+use viewkit::layout::{Extent, share};
+use viewkit::{Font, gap};
 
-use super::arrangement::{Arrangement, Demand, Grid, Style};
+use super::arrangement::{Arrangement, Demand, Frame, TALL_CARD, TILE};
+use super::menu::ADD_WIDTH;
 use super::model::Model;
-use super::{EPOCHS, HEARTBEATS, HISTORY, STATES};
+use super::{EPOCHS, HEARTBEATS, HISTORY, STATES, rows};
 use crate::ownership::{Aspect, FUTURE};
 
-/// Past this many tiles and cards together, a card shows a count instead of tiles.
-pub const ITEMS_MAX: usize = 260;
 /// The width of the column in which a phone shows partitions without an owner.
 const TRANSIT_WIDTH: f32 = 54.0;
-/// Room for the title, the pins and the ticks around the bars.
-const HISTORY_CHROME: f32 = 64.0;
-/// The width that "+ Consumer" needs.
-pub const ADD_WIDTH: f32 = 102.0;
 /// With more partitions than this, their records are not drawn.
 const INFLOWS_MAX: usize = 24;
+/// The height of a line for the barrier or for countdowns.
+const LINE: f32 = 26.0;
+/// From this height of a lane above its panel, countdowns with buttons do not have to interrupt the barrier.
+const WAITS_APART_FROM: f32 = 323.0;
+/// The cards of a larger group shrink even if there is room.
+const CARDS_HEIGHT_MAX: f32 = 900.0;
 
-/// From this height of the cards and the transit area, countdowns do not have to interrupt the barrier.
-const WAITS_APART_FROM: f32 = 290.0;
-
-/// The places of everything.
+/// What a lane has and, once it is [placed](Layout::place), where. A part that it lacks has no height.
 #[derive(Default)]
 pub struct Layout {
+    /// A title and a tally take the place of the transit area, so a tile without an owner waits in the slot it had.
+    pub has_title: bool,
+    /// The coordinator is only a badge, without its epoch and states.
+    pub has_badge: bool,
+    /// The transit area is beside the cards, and not above them.
     pub is_narrow: bool,
-    /// The coordinator's line. It has no height in the basic form.
+    pub demand: Demand,
+    /// The heights of the title, the header, the transit area, the line of countdowns and the cards.
+    rows: [Extent; 5],
+    pub title: Area,
+    /// The coordinator's line.
     pub header: Area,
     /// Where the wires from the members end.
     pub hub: Area,
-    /// The coordinator is only a badge at `hub`, without its epoch and states.
-    pub has_badge: bool,
-    /// Epochs or state names are shown, which need more room for text.
-    pub has_details: bool,
+    /// Where partitions without an owner wait.
+    pub transit: Area,
+    /// The strip between the transit area and the cards.
+    pub barrier: Area,
     /// The line for countdowns.
     pub waits: Area,
     /// The button that adds a member.
     pub add: Area,
-    pub has_buttons: bool,
-    /// Slots have room for the records of their partition.
-    pub has_records: bool,
-    /// Where partitions without an owner wait: above the cards, or beside them on a phone.
-    pub transit: Area,
-    /// The strip between the transit area and the cards.
-    pub barrier: Area,
-    pub history: Area,
-    pub cards: Vec<Area>,
-    pub style: Style,
-    /// The slots of every card. `None` if cards show counts.
-    pub grid: Option<Grid>,
-    /// Whether every card borders on the transit area, so that a trail crosses no other card.
-    pub borders_transit: bool,
-    /// The largest that a tile gets.
-    pub tile_max: Size,
-    /// One of several groups in the picture. It has only cards: a tile without an owner waits in the slot it had.
-    pub is_lane: bool,
-    /// Tiles say "orders-3" even if there is only one topic.
-    pub spells_topics: bool,
+    /// The room for the cards.
+    zone: Area,
+    pub arrangement: Arrangement,
+    /// The bars, or the panel that replaces them.
+    pub panel: Area,
 }
 
 impl Layout {
-    pub fn new(size: Size, model: &Model<'_>) -> Layout {
-        let (is_narrow, count) = (size.is_narrow(), model.members.len().max(1));
-        let all = size.area().inset(
-            if is_narrow {
-                8.0
-            } else if size.width < 700.0 {
-                12.0
-            } else {
-                20.0
-            },
-            4.0,
-        );
+    /// Chooses the rows for one of `models`, and divides the width of `room`.
+    pub fn new(model: &Model<'_>, models: &[Model<'_>], room: Area) -> Layout {
+        let (subject, is_alone) = (model.input.subject, models.len() == 1);
         let has_details = model.shows(STATES) || model.shows(EPOCHS);
-        let has_badge = model.shows(HEARTBEATS) && !has_details;
-        let has_buttons = model.input.subject.may_adjust("commands");
-        let (header, rest) = all.split_top(
-            if has_badge {
-                30.0
-            } else if has_details {
-                26.0
-            } else {
-                0.0
-            },
-            3.0,
-        );
-        let (history, body) = rest.split_bottom(history_height(size, model), if is_narrow { 3.0 } else { gap::LARGE });
-        let scale = (size.height / 480.0).clamp(1.0, 1.6);
-        let tile_max = if is_narrow { Size::new(56.0, 46.0) } else { Size::new(96.0 * scale, 64.0 * scale) };
-        let has_records = (1..=INFLOWS_MAX).contains(&model.backlogs.len());
-        let mut layout = Layout {
-            is_narrow,
-            header,
-            has_badge,
-            has_details,
-            has_buttons,
-            has_records,
-            history,
-            tile_max,
-            ..Layout::default()
-        };
-        let has_transit = has_badge || !model.input.subject.options.is_still || !model.unowned().is_empty();
-        let zone = if is_narrow {
-            layout.split_narrow(body, has_transit)
-        } else {
-            let has_barrier = has_badge && model.protocol() == GroupType::Classic;
-            layout.split_wide(body, size, count, has_transit, has_barrier)
-        };
-        let demand = Demand { zone, count, capacity: model.capacity(), tile_max, is_narrow, has_buttons };
-        let tile_count = if model.ledger.is_shared { count * demand.capacity } else { model.ledger.rows.len() };
-        if let Some((cards, has_tiles)) = demand.arrange(tile_count + count <= ITEMS_MAX) {
-            layout.place(cards, has_tiles, &demand);
+        let panel = if is_alone { panel_height(model) } else { 0.0 };
+        // In a narrow picture, wires run through the transit area.
+        let has_side_wires = model.shows(HEARTBEATS) && model.input.size.is_narrow();
+        let needs_transit = has_details || has_side_wires || panel > 0.0;
+        let has_title = !is_alone || (subject.options.shows_everything && !needs_transit);
+        let is_narrow = model.input.size.is_narrow() && !has_title;
+        let has_badge = model.shows(HEARTBEATS) && !has_details && (is_alone || !has_side_wires);
+        let has_transit = !has_title && (has_badge || !subject.options.is_still || !model.unowned().is_empty());
+        let demand = Demand { is_column: is_narrow, ..demand(model, models, room, has_title) };
+        let mut layout = Layout { has_title, has_badge, is_narrow, demand, zone: room, ..Layout::default() };
+        if is_narrow {
+            (layout.transit, layout.zone) = room.split_right(if has_transit { TRANSIT_WIDTH } else { 0.0 }, 0.0);
+            (layout.barrier, layout.zone) = layout.zone.split_right(8.0, 0.0);
+        } else if demand.has_buttons && is_alone {
+            let spare = room.width - 165.0 * demand.count as f32;
+            let width = if spare >= ADD_WIDTH { (room.width * 0.125).clamp(ADD_WIDTH, spare) } else { 32.0 };
+            (layout.add, layout.zone) = room.split_right(width, gap::LARGE);
         }
+        layout.panel.height = panel;
+        layout.rows = [
+            Extent::new(22.0, 28.0).only_if(has_title),
+            if has_badge { Extent::fixed(33.0) } else { Extent::fixed(29.0).only_if(has_details && is_alone) },
+            match has_transit {
+                _ if is_narrow => Extent::ZERO,
+                true => Extent::new(34.0, if has_badge { 38.0 } else { 52.0 }),
+                false => Extent::fixed(16.0).only_if(has_badge),
+            },
+            Extent::fixed(if is_narrow { LINE + gap::SMALL } else { LINE }).only_if(has_badge || !has_title),
+            Extent::new(40.0, demand.height(layout.zone.width).min(CARDS_HEIGHT_MAX)),
+        ];
         layout
     }
 
-    /// Places what surrounds the cards on a phone, and returns the room for them.
-    fn split_narrow(&mut self, body: Area, has_transit: bool) -> Area {
-        let (line, rest) = body.split_bottom(26.0, gap::SMALL);
-        let (transit, rest) = rest.split_right(if has_transit { TRANSIT_WIDTH } else { 0.0 }, 0.0);
-        let (barrier, zone) = rest.split_right(8.0, 0.0);
-        (self.transit, self.barrier, self.hub) = (transit, barrier, self.header);
-        (self.add, self.waits) = line.split_left(if self.has_buttons { ADD_WIDTH } else { 0.0 }, gap::MEDIUM);
+    /// The lane's height. At its minimum, only the title and the cards are left.
+    pub fn extent(&self) -> Extent {
+        let [title, .., cards] = self.rows;
+        Extent::new((title + cards).min, self.rows.into_iter().sum::<Extent>().preferred + self.panel.height)
+    }
+
+    /// Divides the height of `lane`. The panel shrinks first, and the cards get what the other rows leave.
+    pub fn place(&mut self, model: &Model<'_>, lane: Area) {
+        let shortage = (self.extent().preferred - lane.height).max(0.0);
+        let panel = (self.panel.height - shortage).max(self.panel.height.min(least_panel_height(model)));
+        let (panel, body) = lane.split_bottom(panel, 0.0);
+        self.panel = panel.split_top(if self.is_narrow { 3.0 } else { gap::LARGE }, 0.0).1;
+        if self.has_title && shortage > LINE && lane.height < 190.0 {
+            self.has_badge = false;
+            self.rows[1..4].fill(Extent::ZERO);
+        }
+        let [title, header, transit, mut line, _] = share(self.rows, body.height);
+        let has_barrier =
+            self.has_badge && !self.has_title && !self.is_narrow && model.protocol() == GroupType::Classic;
+        if has_barrier && self.demand.has_buttons && body.height >= WAITS_APART_FROM {
+            line += LINE;
+        }
+        self.zone.height = (body.height - title - header - transit - line).max(0.0);
+        self.arrangement = self.demand.arrange(self.zone);
+
+        // What is left over goes above and below the cards. Only a title stays with them.
+        let mut rest = body.inset(0.0, (self.zone.height - self.arrangement.cards.size().height) / 2.0);
+        (self.title, rest) = rest.split_top(title, 0.0);
+        self.header = if self.has_title { rest } else { body }.split_top(header - 3.0, 0.0).0;
+        if self.is_narrow {
+            self.place_narrow(body.split_top(header, 0.0).1);
+        } else {
+            (self.transit, rest) = rest.split_top(header, 0.0).1.split_top(transit, 0.0);
+            self.place_wide(rest.split_top(line, 0.0));
+        }
+    }
+
+    fn place_narrow(&mut self, body: Area) {
+        let (line, rest) = body.split_bottom(LINE, gap::SMALL);
+        for column in [&mut self.zone, &mut self.barrier, &mut self.transit] {
+            (column.y, column.height) = (rest.y, rest.height);
+        }
+        (self.add, self.waits) = line.split_left(if self.demand.has_buttons { ADD_WIDTH } else { 0.0 }, gap::MEDIUM);
+        self.hub = self.header;
         if self.has_badge {
             (self.hub, self.waits) = self.header.split_right(110.0, gap::SMALL);
-            self.add.width = zone.width;
+            self.add.width = self.zone.width;
         }
-        zone
     }
 
-    /// The same in a wide picture.
-    fn split_wide(&mut self, body: Area, size: Size, count: usize, has_transit: bool, has_barrier: bool) -> Area {
-        let height = (size.height * if self.has_badge { 0.09 } else { 0.12 }).clamp(34.0, 100.0);
-        let (transit, rest) = body.split_top(if has_transit { height } else { 0.0 }, 0.0);
-        let (barrier, mut zone) = rest.split_top(26.0, 0.0);
-        (self.transit, self.barrier, self.waits) = (transit, barrier, barrier);
-        if has_barrier && body.height >= WAITS_APART_FROM {
-            (self.waits, zone) = zone.split_top(barrier.height, 0.0);
-        }
-        if self.has_buttons {
-            let spare = zone.width - 165.0 * count as f32;
-            let width = if spare >= ADD_WIDTH { (zone.width * 0.125).clamp(ADD_WIDTH, spare) } else { 32.0 };
-            (self.add, zone) = zone.split_right(width, (zone.width / 90.0).min(14.0));
+    fn place_wide(&mut self, (lines, rest): (Area, Area)) {
+        (self.barrier, self.waits) = (lines.split_top(LINE, 0.0).0, Area { y: rest.y - LINE, height: LINE, ..lines });
+        for column in [&mut self.zone, &mut self.add] {
+            (column.y, column.height) = (rest.y, rest.height);
         }
         self.hub = match self.has_badge {
-            true => Area { x: zone.center().x - 88.0, width: 176.0, ..self.header },
+            true => Area { x: self.zone.center().x - 125.0, width: 250.0, ..self.header },
             false => Area { width: 19.0, height: 20.0, ..self.header },
         };
-        zone
     }
 
-    /// Only cards, with `capacity` slots each, for one of `lanes` groups.
-    pub fn lane(zone: Area, model: &Model<'_>, capacity: usize, lanes: usize, shows_records: bool) -> Layout {
-        let count = model.members.len().max(1);
-        let tile_count = if model.ledger.is_shared { count * capacity } else { model.ledger.rows.len() };
-        let has_records = shows_records && (1..=INFLOWS_MAX / lanes).contains(&model.backlogs.len());
-        let layout = Layout { has_records, ..Layout::default() };
-        let layout = layout.with_cards(zone, count, capacity, (tile_count + count) * lanes);
-        Layout { has_buttons: layout.style == Style::Full && model.input.subject.may_adjust("commands"), ..layout }
+    /// The parts of the card with this number.
+    pub fn frame(&self, card: usize) -> Frame {
+        self.demand.frame(self.arrangement.style, self.arrangement.cards.place(self.zone, card))
     }
 
-    /// `count` cards with `capacity` slots each, in a picture that has `item_count` tiles and cards in all.
-    pub fn only_cards(zone: Area, count: usize, capacity: usize, item_count: usize) -> Layout {
-        Layout::default().with_cards(zone, count, capacity, item_count)
-    }
-
-    fn with_cards(self, zone: Area, count: usize, capacity: usize, item_count: usize) -> Layout {
-        let tile_max = Size::new(104.0, 76.0);
-        let demand = Demand { zone, count, capacity, tile_max, is_narrow: false, has_buttons: false };
-        let mut layout = Layout { tile_max, is_lane: true, ..self };
-        if let Some((cards, has_tiles)) = demand.arrange(item_count <= ITEMS_MAX) {
-            layout.place(cards, has_tiles, &demand);
-        }
-        Layout { borders_transit: false, ..layout }
-    }
-
-    /// Cards are no taller than their content needs; what is left over goes above and below them.
-    fn place(&mut self, mut cards: Arrangement, has_tiles: bool, demand: &Demand) {
-        let card = cards.card(demand.zone, 0);
-        let room = cards.style.slots(card, self.has_buttons);
-        let filled = Grid::fill(room, demand.capacity).filter(|_| self.has_records && has_tiles);
-        (self.has_records, cards.grid) = (filled.is_some(), filled.unwrap_or(cards.grid));
-        let spare = (room.height - cards.grid.size().height - 12.0).max(0.0);
-        let spare = spare.min(card.height - cards.style.least(self.has_buttons).height) * cards.rows as f32;
-        let zone = demand.zone.inset(0.0, spare / 2.0);
-        if !self.is_narrow {
-            self.transit.y += spare / 2.0;
-            self.barrier.y += spare / 2.0;
-            self.waits.y += spare / 2.0;
-            self.add = self.add.inset(0.0, spare / 2.0);
-        }
-        self.cards = (0..demand.count).map(|index| cards.card(zone, index)).collect();
-        self.style = cards.style;
-        self.grid = has_tiles.then_some(cards.grid);
-        self.borders_transit = if self.is_narrow { cards.columns == 1 } else { cards.rows == 1 };
-    }
-
-    /// A slot of a card; `None` if the card has no such slot.
+    /// A slot of a card; `None` if cards show counts.
     pub fn slot(&self, card: usize, index: usize) -> Option<Area> {
-        let grid = self.grid.filter(|grid| index < grid.count())?;
-        let room = self.style.slots(*self.cards.get(card)?, self.has_buttons);
-        let width = if matches!(self.style, Style::Bare | Style::Compact) { room.width } else { grid.size().width };
-        Some(grid.cell(Area { width, ..room }, index))
+        Some(self.arrangement.slots?.place(self.frame(card).slots, index))
     }
 
-    /// The same on a card with `count` occupied slots, which a compact card centers.
-    pub fn slot_among(&self, card: usize, index: usize, count: usize) -> Option<Area> {
-        let mut slot = self.slot(card, index)?;
-        if self.style == Style::Compact {
-            let columns = self.grid?.columns;
-            slot.x += (self.slot(card, columns - 1)?.x - self.slot(card, count.clamp(1, columns) - 1)?.x) / 2.0;
-        }
-        Some(slot)
+    /// Converts a point to or from coordinates in which `x` runs along the transit area.
+    pub fn turn(&self, at: Point) -> Point {
+        if self.is_narrow { point(at.y, at.x) } else { at }
+    }
+
+    /// Where a tile that leaves a slot enters the transit area; `None` if it might cross another card on its way.
+    pub fn exit(&self, slot: Area) -> Option<Point> {
+        let exit = self.turn(point(self.turn(slot.center()).x, self.turn(self.transit.at(0.0, 1.0)).y));
+        (!self.has_title && self.arrangement.is_one_line(self.is_narrow)).then_some(exit)
     }
 
     /// A slot's tile, and the lane for its records: above the tile or, in a low slot, beside it.
     pub fn split_slot(&self, slot: Area) -> (Area, Option<Area>) {
-        let (tile, lane) = match self.has_records {
+        let (tile, lane) = match self.arrangement.has_records {
             true if slot.height >= 54.0 => slot.split_bottom((slot.height * 0.25).clamp(24.0, 52.0), 0.0),
             true if slot.width >= 56.0 => slot.split_left((slot.width * 0.32).clamp(28.0, 64.0), 0.0),
             _ => return (slot, None),
@@ -227,17 +185,56 @@ impl Layout {
     }
 }
 
-/// The height of the bars, or of the panel that replaces them.
-fn history_height(size: Size, model: &Model<'_>) -> f32 {
-    let count = model.members.len();
-    let is_crowded = count > if size.is_narrow() { 3 } else { 6 };
-    let most = size.height * if is_crowded || size.height < 370.0 { 0.33 } else { 0.41 };
-    let wanted = HISTORY_CHROME + model.ledger.rows.len().max(1) as f32 * (size.height / 20.0).max(24.0);
+fn demand(model: &Model<'_>, models: &[Model<'_>], room: Area, has_title: bool) -> Demand {
+    let (subject, count, lanes) = (model.input.subject, model.members.len().max(1), models.len());
+    // The same group in compared runs gets tiles of one size.
+    let peers = || models.iter().filter(|it| it.roster.group == model.roster.group);
+    let alike = || peers().filter(|it| it.members.len() == model.members.len());
+    let capacity = alike().map(Model::capacity).fold(1, usize::max);
+    let tile_count = if model.ledger.is_shared { count * capacity } else { model.ledger.rows.len() };
+    let is_roomy = room.width >= 160.0 * count as f32 && room.height >= (TALL_CARD.height + 32.0) * lanes as f32;
+    // The groups of one topic each get every record. Other titled lanes are about where the tiles are.
+    let is_about_records = !has_title || (subject.focus.is_some() && peers().count() == 1);
+    Demand {
+        count,
+        capacity,
+        reserved: if model.shows(FUTURE) { capacity } else { alike().map(Model::final_capacity).fold(1, usize::max) },
+        item_count: (tile_count + count) * lanes,
+        tile: Size::new(peers().map(|it| text_width(it, has_title)).fold(TILE.width, f32::max), TILE.height),
+        name_width: Font::BODY_BOLD.widest(model.members.iter().map(|it| model.roster.label(it.place))),
+        is_column: false,
+        has_buttons: subject.may_adjust("commands") && (lanes == 1 || is_roomy),
+        has_records: is_about_records && (1..=INFLOWS_MAX / lanes).contains(&model.backlogs.len()),
+    }
+}
+
+/// The width that a tile needs for its name, and for that of any member that it may come from.
+fn text_width(model: &Model<'_>, has_title: bool) -> f32 {
+    let has_moves = (has_title || model.marks_moves())
+        && model.ledger.cost(model.counted_from, model.axis.to, model.axis.to).moved > 0;
+    let origins = model.members.iter().filter(|_| has_moves).map(|it| format!("from {}", model.roster.label(it.place)));
+    let names = (0..model.ledger.rows.len()).map(|row| model.partition_name(row));
+    Font::SMALL_BOLD.widest(names.chain(origins)) + 6.0
+}
+
+/// The height of the bars, or of the panel that replaces them, if there is room.
+fn panel_height(model: &Model<'_>) -> f32 {
+    let bars = model.ledger.rows.len().clamp(1, 16) as f32;
     match () {
-        () if Aspect::of(model.input.subject) != Aspect::Ownership => most,
+        () if Aspect::of(model.input.subject) != Aspect::Ownership => rows::height(model) + gap::LARGE,
         () if !model.shows(HISTORY) => 0.0,
-        () if model.shows(FUTURE) => wanted.min(most),
-        () if size.is_narrow() && count > 6 => 70.0,
-        () => wanted.min(size.height * 0.245),
+        () if model.shows(FUTURE) => 80.0 + bars * 20.0,
+        () => 60.0 + bars * 16.0,
+    }
+}
+
+/// The height that the panel keeps even if the cards have to shrink.
+fn least_panel_height(model: &Model<'_>) -> f32 {
+    let (size, count) = (model.input.size, model.members.len());
+    let is_crowded = count > if size.is_narrow() { 3 } else { 6 } || size.height < 370.0;
+    match model.shows(FUTURE) || Aspect::of(model.input.subject) != Aspect::Ownership {
+        true => size.height * if is_crowded { 0.345 } else { 0.43 },
+        false if size.is_narrow() && count > 6 => 73.0,
+        false => size.height * 0.26,
     }
 }

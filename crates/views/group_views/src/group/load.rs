@@ -3,8 +3,8 @@
 //! Names: `load` and `load:NAME`. Facts: `load.NAME`, `load.TOPIC-N` and `highest_load`, such as "68%".
 
 use engine::sorting::Order;
-use picture::{Area, Dash, Face, Item, ItemId, Part, Picture, Shade, Tone, font, point, text};
-use viewkit::font_size;
+use picture::{Area, Dash, Item, ItemId, Part, Picture, Shade, Tone, point, text};
+use viewkit::{Font, font_size};
 
 use super::member::Member;
 use super::model::Model;
@@ -13,7 +13,7 @@ use super::rows;
 /// With more partitions than this, a member's bar is not divided.
 const SEGMENTS_MAX: usize = 48;
 /// Room for the percentage at the end of a bar.
-const FIGURE: f32 = 54.0;
+const PERCENT_WIDTH: f32 = 54.0;
 
 /// Each partition's share of the records, by row of the ledger.
 fn shares(model: &Model<'_>) -> Vec<f32> {
@@ -37,12 +37,12 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
     let part = |row: usize| shares[row] / model.partitions[row].owners.len().max(1) as f32;
     let load = |member: &Member<'_>| member.held.iter().map(|&row| part(row)).sum::<f32>();
     let (title, area) = area.split_top(rows::TITLE, 0.0);
-    let title = rows::add_clock(picture, model.input.now, title);
+    let title = rows::add_clock(picture, model.input, title);
     let wordings = match shares.iter().any(|share| *share > 0.0) {
         true => ["Each member's share of the records", "Share of the records"],
         false => ["No records have been written yet", "No records yet"],
     };
-    let heading = text(title.at(0.0, 0.5), font::first_that_fits(&wordings, font_size::LARGE, Face::Bold, title.width));
+    let heading = text(title.at(0.0, 0.5), Font::bold(font_size::LARGE).choose(&wordings, title.width));
     picture
         .add(Item::new("load").with(heading.size(font_size::LARGE).bold()).named("load", Tone::Ink).label(wordings[0]));
 
@@ -53,7 +53,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
         shown.truncate(count);
     }
     for (member, room) in shown.iter().zip(rows::add(picture, model, &shown, area)) {
-        let track = room.split_right(FIGURE, 0.0).1;
+        let track = room.split_right(PERCENT_WIDTH, 0.0).1;
         let is_divided = shares.len() <= SEGMENTS_MAX && !model.ledger.is_shared;
         picture.add(bar(model, member, load(member), track, is_divided));
         let mut left = track.x;
@@ -81,8 +81,9 @@ fn bar(model: &Model<'_>, member: &Member<'_>, load: f32, track: Area, is_divide
         return item.with(lane.stroke(Tone::Wire, 1.0).dash(Dash::Dashed));
     }
     let filled = Part::rect(Area { width: track.width * load, ..track }, 6.0).fill(tone.shade(Shade::Strong));
-    let figure =
-        text(point(track.right() + FIGURE, track.center().y), percent(load)).size(font_size::HEADING).bold().end();
+    let figure = Font::bold(font_size::HEADING)
+        .text(point(track.right() + PERCENT_WIDTH, track.center().y), percent(load))
+        .end();
     let label = format!("{} gets {} of the records", model.roster.title(member.place), percent(load));
     let item = item.with(lane.fill(Tone::Ink.shade(Shade::Trace))).with_all((!is_divided).then_some(filled));
     item.with(figure.tone(tone)).label(label).inside("load")
@@ -91,7 +92,7 @@ fn bar(model: &Model<'_>, member: &Member<'_>, load: f32, track: Area, is_divide
 fn segment(model: &Model<'_>, row: usize, tone: Tone, area: Area) -> Item {
     let partition = &model.ledger.rows[row].partition;
     let body = area.inset((area.width / 4.0).min(1.0), 0.0);
-    let label = |content: &str| text(area.center(), content).size(font_size::SMALL).bold().middle();
+    let label = |content: &str| Font::SMALL_BOLD.text(area.center(), content).middle();
     let name = Some(label(&model.ledger.short(row))).filter(|name| body.holds(name.bounds()));
     Item::new(format!("share:{partition}"))
         .with(Part::rect(body, (body.width / 2.0).min(6.0)).fill(tone.shade(Shade::Strong)))

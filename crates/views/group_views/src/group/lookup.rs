@@ -15,9 +15,10 @@ use engine::group::GroupEvent;
 use engine::internal_partition::{hash_of, partition_for};
 use engine::snapshot::{BrokerState, PartitionSnapshot};
 use engine::{Event, EventKind, Scenario, Snapshot};
-use picture::{Area, Control, ControlKind, Face, Icon, Item, Part, Picture, Tone, font, marks, text};
-use viewkit::{Beat, Input, Outcome, Press, Trace, font_size, gap};
+use picture::{Area, Control, ControlKind, Face, Icon, Item, Part, Picture, Size, Tone, font, marks, text};
+use viewkit::{Beat, Claim, Find, Font, Input, Outcome, Press, Trace, gap};
 
+use super::claim::GroupClaim;
 use super::rows;
 use crate::ownership::{self, Aspect, OFFSETS, Roster};
 
@@ -64,7 +65,7 @@ impl Lookup<'_> {
 }
 
 fn partitions(snapshot: &Snapshot) -> &[PartitionSnapshot] {
-    snapshot.topics.iter().find(|topic| &*topic.name == OFFSETS).map_or(&[], |topic| &topic.partitions)
+    snapshot.topic(OFFSETS).map_or(&[], |topic| &topic.partitions)
 }
 
 /// The size of the offsets topic, or its default size in a run that never creates it.
@@ -135,6 +136,11 @@ fn phase(input: &Input<'_>, group: &str) -> LookupPhase {
     }
 }
 
+/// The height at which the picture has all of its labels.
+pub fn height(size: Size) -> f32 {
+    if size.is_narrow() { 280.0 } else { 350.0 }
+}
+
 pub fn draw(input: &Input<'_>, group: &str) -> (Picture, Outcome) {
     let (run, size) = (input.run(), input.size);
     let count = partition_count(run.last);
@@ -142,7 +148,7 @@ pub fn draw(input: &Input<'_>, group: &str) -> (Picture, Outcome) {
     let lookup =
         Lookup { input, group, phase: phase(input, group), count, partitions: partitions(run.snapshot), number };
     let mut picture = Picture::new(size);
-    let all = size.area().inset(if size.width < 700.0 { 12.0 } else { 20.0 }, 4.0);
+    let all = rows::within_margins(size);
     let all = all.inset(0.0, (all.height - 560.0).max(0.0) / 2.0);
     let (header, rest) = all.split_top(28.0, gap::SMALL);
     let (formula, rest) = rest.split_top((rest.height * 0.2).max(52.0), 0.0);
@@ -151,32 +157,12 @@ pub fn draw(input: &Input<'_>, group: &str) -> (Picture, Outcome) {
     let result = add_formula(&mut picture, &lookup, formula);
     let slot = strip::draw(&mut picture, &lookup, topic, result);
     brokers::draw(&mut picture, &lookup, cluster, slot);
-    describe(&mut picture, &lookup);
-    (picture, outcome(&lookup))
-}
-
-fn outcome(lookup: &Lookup<'_>) -> Outcome {
-    let mut offsets = lookup.input.run().snapshot.group_offsets.iter();
-    let stored = offsets.find(|offsets| &*offsets.group == lookup.group).map_or(&[][..], |offsets| &offsets.committed);
-    match lookup.leader(lookup.number) {
-        _ if lookup.phase < LookupPhase::Leader => {
-            Outcome::warning("The coordinator is not known yet").or("No coordinator yet")
-        }
-        Some(id) => {
-            let outcome = Outcome::neutral(format!("Broker {id} is the coordinator"));
-            outcome.because(match stored {
-                [(_, offset)] => format!("It holds the committed offset {offset}."),
-                _ => format!("It holds {} for this group.", units::count(stored.len(), "committed offset")),
-            })
-        }
-        None => Outcome::bad("The group has no coordinator")
-            .or("No coordinator")
-            .because("Its members cannot join or commit offsets."),
-    }
+    let outcome = describe(&mut picture, &lookup).outcome();
+    (picture, outcome)
 }
 
 fn add_header(picture: &mut Picture, lookup: &Lookup<'_>, line: Area) {
-    let mut line = rows::add_clock(picture, lookup.input.now, line);
+    let mut line = rows::add_clock(picture, lookup.input, line);
     let kind = ControlKind::button(Aspect::Ownership.show(lookup.group));
     let mut back = Control::new("members", "Show the members", kind).named(Press::SHOW_MEMBERS);
     if let (true, ControlKind::Button(_, style)) = (lookup.input.size.is_narrow(), &mut back.kind) {
@@ -206,8 +192,7 @@ fn add_formula(picture: &mut Picture, lookup: &Lookup<'_>, area: Area) -> Area {
     let (mut rest, mut before) = (area, None::<Area>);
     for (name, share, phase, caption, value) in stations {
         let (card, after) = rest.split_left((area.width - gap * 2.0) * share, gap);
-        let heading =
-            text(card.at(0.5, 0.27), &caption).size(font_size::SMALL).mono().dim().middle().fit(card.width - 4.0);
+        let heading = Font::SMALL.text(card.at(0.5, 0.27), &caption).mono().dim().middle().fit(card.width - 4.0);
         let arrow = before.map(|_| Part::icon(Icon::Arrow, card.at(0.0, 0.5).offset(-gap / 2.0, 0.0), 13.0, Tone::Dim));
         let item = Item::new(name).with(marks::card(card)).with(heading).with_all(arrow).named(name, Tone::Accent);
         let is_known = lookup.phase >= phase;
@@ -228,7 +213,8 @@ fn hash(group: &str) -> String {
     hash_of(group).to_string().replace('-', "−")
 }
 
-fn describe(picture: &mut Picture, lookup: &Lookup<'_>) {
+/// Adds the facts and the summary, and returns the claim.
+fn describe(picture: &mut Picture, lookup: &Lookup<'_>) -> GroupClaim<'static> {
     let (group, number, leader) = (lookup.group, lookup.number, lookup.leader(lookup.number));
     let groups = lookup.input.run().snapshot.groups.iter();
     let neighbors = groups.filter(|other| other.partition as usize == number && &*other.group != group);
@@ -241,7 +227,8 @@ fn describe(picture: &mut Picture, lookup: &Lookup<'_>) {
     picture.fact("neighbors", if neighbors.is_empty() { "none".to_owned() } else { units::list(&neighbors) });
     let snapshot = lookup.input.run().snapshot;
     let stored = snapshot.group_offsets.iter().filter(|it| &*it.group == group).flat_map(|it| &it.committed);
-    picture.fact("committed", stored.map(|(_, offset)| *offset).sum::<u64>());
+    let committed = Vec::from_iter(stored.map(|(_, offset)| *offset));
+    picture.fact("committed", committed.iter().sum::<u64>());
     picture.fact("brokers.down", snapshot.brokers.iter().filter(|broker| !lookup.is_up(broker.id)).count());
     let hashes = format!("Group {group} hashes to partition {number} of {OFFSETS}.");
     picture.summary = match leader {
@@ -251,4 +238,9 @@ fn describe(picture: &mut Picture, lookup: &Lookup<'_>) {
         Some(id) => format!("{hashes} Its leader, broker {id}, is the coordinator."),
         None => format!("{hashes} That partition has no running leader, so the group has no coordinator."),
     };
+    match leader {
+        _ if lookup.phase < LookupPhase::Leader => GroupClaim::CoordinatorUnknown,
+        Some(broker) => GroupClaim::Coordinator { broker, committed },
+        None => GroupClaim::NoCoordinator,
+    }
 }

@@ -13,6 +13,8 @@ use crate::ownership::Aspect;
 const MENUS_MAX: usize = 24;
 /// A group can grow to two consumers more than it has partitions, within these bounds.
 const MEMBERS_MAX: (usize, usize) = (8, 24);
+/// The width that "+ Consumer" needs.
+pub const ADD_WIDTH: f32 = 102.0;
 /// The room of Leave and Crash, with Crash as a word and as an icon.
 pub const BUTTONS: (f32, f32) = (118.0, 90.0);
 
@@ -29,12 +31,16 @@ fn add_member(model: &Model<'_>) -> Option<Action> {
 /// "+ Consumer", or "+" in a narrow place.
 pub fn add_button(picture: &mut Picture, model: &Model<'_>, area: Area) {
     let style = ButtonStyle::text(if area.width >= 100.0 { "+ Consumer" } else { "+" }, ButtonVariant::Placeholder);
-    let button = |action| {
-        Control::new("add", Verb::AddConsumer.label(), ControlKind::Button(action, style))
-            .named(Press::of(Verb::AddConsumer))
-            .at(area)
-    };
-    picture.controls.extend(add_member(model).map(button));
+    let Some(action) = add_member(model).filter(|_| area.width > 0.0) else { return };
+    let button = Control::new("add", Verb::AddConsumer.label(), ControlKind::Button(action, style));
+    picture.controls.push(button.named(Press::of(Verb::AddConsumer)).at(area));
+}
+
+/// Puts that button at the right end of a line, and returns the rest of the line.
+pub fn end_with_add_button(picture: &mut Picture, model: &Model<'_>, line: Area) -> Area {
+    let (button, rest) = line.split_right(if picture.size.is_narrow() { 32.0 } else { ADD_WIDTH }, gap::MEDIUM);
+    add_button(picture, model, button);
+    rest
 }
 
 /// The coordinator's item, with a menu to add a member and to show another aspect.
@@ -96,7 +102,8 @@ pub fn for_member(
         .filter_map(|verbs| offers.button(&item.id, &title, verbs))
         .collect();
     let item = offers.attach(item);
-    let Some(mut room) = room else { return item };
+    let Some(room) = room else { return item };
+    let mut room = Area::around(room.center(), room.width, room.height.clamp(24.0, 30.0));
     // A lesson that lists this button first gives it the whole room.
     let first_listed = model.input.subject.options.buttons.iter().flatten().next().map(String::as_str);
     if first_listed.is_some_and(|written| Press::of(Verb::StopPolling).begins(written))

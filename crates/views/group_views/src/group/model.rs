@@ -5,11 +5,11 @@ use engine::Time;
 use engine::group::{Callback, GroupState, GroupType};
 use engine::snapshot::GroupSnapshot;
 use engine::sorting::Order;
-use viewkit::Input;
+use viewkit::{Find, Input};
 
 use super::member::{self, Member};
 use crate::ownership::{
-    Activity, Axis, Backlog, FUTURE, Kind, Ledger, Roster, Row, Span, TOGETHER, activities, backlogs,
+    Activity, Aspect, Axis, Backlog, FUTURE, Kind, Ledger, Measure, Roster, Row, Span, TOGETHER, activities, backlogs,
 };
 
 /// Members beyond this many get no card.
@@ -19,7 +19,7 @@ const DEPARTED_MAX: usize = 2;
 /// A partition that is being read shows its count of unread records from this many on.
 const PILE_MIN: u64 = 4;
 
-/// The members that a figure starts with have joined by then. What they hand to each other is not marked as moved.
+/// The members that a run starts with have joined by then. What they hand to each other is not marked as moved.
 const FORMED: Time = Time(1_000_000);
 
 /// Where a partition is. Members are given by their place in the roster.
@@ -88,7 +88,7 @@ impl<'a> Model<'a> {
             ledger,
             axis,
             activities,
-            group: run.snapshot.groups.iter().find(|group| &*group.group == roster.group),
+            group: run.snapshot.group(roster.group),
             members: Vec::new(),
             hidden_count: 0,
             partitions: Vec::new(),
@@ -304,8 +304,41 @@ impl<'a> Model<'a> {
     pub fn has_moved(&self, row: usize, since: Time) -> bool {
         let before = self.ledger.rows[row].owner_before(since.max(self.counted_from));
         let owners = &self.partitions[row].owners;
-        let is_forming = self.input.subject.is_figure() && since < FORMED;
-        !is_forming && before.is_some_and(|before| !owners.is_empty() && !owners.contains(&before))
+        since >= FORMED && before.is_some_and(|before| !owners.is_empty() && !owners.contains(&before))
+    }
+
+    /// Whether the tiles that have moved or were added stay marked, even without a tally that counts them.
+    pub fn marks_moves(&self) -> bool {
+        let subject = self.input.subject;
+        subject.options.leaves_trails
+            || Measure::chosen(subject) == Some(Measure::Moved)
+            || Aspect::of(subject) == Aspect::Load
+    }
+
+    /// What every view calls the partition in a row.
+    pub fn partition_name(&self, row: usize) -> String {
+        let partition = &self.ledger.rows[row].partition;
+        self.input.run().partition_name(&partition.topic, partition.partition)
+    }
+
+    /// The members that the coordinator counts.
+    pub fn joined(&self) -> impl Iterator<Item = &Member<'a>> + Clone {
+        self.members.iter().filter(|member| member.record.is_some())
+    }
+
+    /// How many partitions each member has: "4 and 2".
+    pub fn split(&self) -> String {
+        units::list(self.joined().map(|member| member.held.len().to_string()))
+    }
+
+    /// The most tiles on one card at the end of the axis.
+    pub fn final_capacity(&self) -> usize {
+        let mut counts = vec![0; self.roster.names.len()];
+        for row in &self.ledger.rows {
+            let last = row.spans.iter().rfind(|span| span.owner.is_some() && span.from <= self.axis.to);
+            last.into_iter().flat_map(|span| span.owners()).for_each(|member| counts[member] += 1);
+        }
+        counts.into_iter().fold(1, usize::max)
     }
 
     /// The number of a member's card.

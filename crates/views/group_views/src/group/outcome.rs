@@ -1,23 +1,24 @@
-//! The outcome line of a group: which partitions are being read, and why the others are not.
+//! Decides the outcome: which partitions are being read, and why the others are not.
 
 use audit::Harm;
 use engine::Time;
 use engine::group::{ClientMemberState, GroupState, GroupType};
 use engine::snapshot::ClientProcess;
-use units::{agree, count};
-use viewkit::{Outcome, switches};
+use viewkit::{Claim, Outcome, switches};
 
+use super::claim::{Cause, GroupClaim, Remark};
 use super::member::Member;
 use super::model::Model;
+use super::{APPLICATIONS, HISTORY, TURNS, harms, is_named};
 use crate::ownership::{Backlog, Cost, Measure};
 
 /// A slow member with this many unread records is falling behind.
 const BEHIND: u64 = 4;
 
 /// The chosen measure of the latest rebalance, or else the present state.
-pub fn of(model: &Model<'_>) -> Outcome {
-    let mut present = present(model);
-    if let Some(protocol) = switches::just_switched(model.input, "protocol") {
+pub fn of(models: &[Model<'_>], titles: &[&str]) -> Outcome {
+    let (input, mut present) = (models[0].input, worst(models, titles));
+    if let Some(protocol) = switches::just_switched(input, "protocol").filter(|_| models.len() == 1) {
         let rule = match protocol.as_str() {
             "eager" => "Every rebalance stops all partitions.",
             "cooperative" => "Only moving partitions stop, in two rounds.",
@@ -25,10 +26,15 @@ pub fn of(model: &Model<'_>) -> Outcome {
         };
         present.detail = vec![format!("The same actions, replayed with this protocol. {rule}"), rule.to_owned()];
     }
-    match Measure::chosen(model.input.subject) {
-        Some(measure) => with_state(measure.outcome(&[("", latest_cost(model))]), &present),
-        None => present,
+    let lanes = || titles.iter().copied().zip(models);
+    if let Some(measure) = Measure::chosen(input.subject) {
+        let costs = Vec::from_iter(lanes().map(|(title, model)| (title, latest_cost(model))));
+        present = with_state(measure.outcome(&costs), &present);
+    } else if present.severity.is_fine() && models.len() > 1 && !input.subject.titles.is_empty() {
+        // Runs that the author has named are there to be told apart, even if all of them are healthy.
+        present = lanes().find_map(|(title, model)| uneven(model, Some(title))).map_or(present, |it| it.outcome());
     }
+    harms::added(present, models, titles)
 }
 
 /// A headline about a cost, with the present state as its detail.
@@ -36,22 +42,21 @@ pub fn with_state(cost: Outcome, present: &Outcome) -> Outcome {
     let whole = present.detail.iter().map(|detail| format!("{}. {detail}", present.headline[0]));
     let whole = whole.filter(|_| !present.severity.is_fine());
     let detail = whole.chain(present.headline.iter().map(|headline| format!("{headline}."))).collect();
-    Outcome { severity: cost.severity.max(present.severity), detail, ..cost }
+    Outcome { severity: cost.severity.max(present.severity), detail, ..cost.and(present.clone()) }
 }
 
 /// The cost since the latest change of membership, or since the start of an outage that was going on then.
-pub fn latest_cost(model: &Model<'_>) -> Cost {
+fn latest_cost(model: &Model<'_>) -> Cost {
     let since = model.ledger.outage_start(model.latest_change()).max(model.counted_from);
     model.ledger.measured(Measure::Unread, since, Time::MAX, model.input.now)
 }
 
 /// The present state of the group that is worst off, with its name if the others differ.
 pub fn worst(models: &[Model<'_>], names: &[&str]) -> Outcome {
-    let mut all: Vec<Outcome> = models.iter().map(present).collect();
-    let totals = Vec::from_iter(models.iter().map(|model| model.ledger.count().to_string()));
-    if all.iter().all(|own| own.severity.is_fine()) && totals.iter().any(|total| *total != totals[0]) {
-        let each = Vec::from_iter(totals.iter().zip(names).map(|(total, name)| format!("{total} ({name})")));
-        return Outcome::good(format!("All partitions are read: {}", units::list(each))).or("All partitions are read");
+    let mut all = Vec::from_iter(models.iter().map(|model| present(model).outcome()));
+    let lanes = Vec::from_iter(names.iter().copied().zip(models.iter().map(|model| model.ledger.count())));
+    if all.iter().all(|own| own.severity.is_fine()) && lanes.iter().any(|(_, total)| *total != lanes[0].1) {
+        return GroupClaim::AllLanesRead { lanes }.outcome();
     }
     let index =
         (0..all.len()).rev().max_by_key(|&index| (all[index].severity, models[index].unread().len())).unwrap_or(0);
@@ -65,191 +70,109 @@ pub fn worst(models: &[Model<'_>], names: &[&str]) -> Outcome {
     worst
 }
 
-fn present(model: &Model<'_>) -> Outcome {
-    let (total, rows) = (model.ledger.count(), model.unread());
-    if let Some(outcome) =
-        rows.is_empty().then(|| model.members.iter().find_map(|member| expelled(model, member))).flatten()
-    {
-        return outcome;
+fn present<'a>(model: &Model<'a>) -> GroupClaim<'a> {
+    let (partitions, rows) = (model.ledger.count(), model.unread());
+    if !rows.is_empty() {
+        let blamed = model.members.iter().find_map(|member| Some((fault(model, member)?, vec![member.place])));
+        let (cause, members) = blamed.unwrap_or_else(|| (handover(model, &rows), model.awaited()));
+        return GroupClaim::NotRead { unread: rows.len(), partitions, cause, consumers: model.roster.list(&members) };
     }
-    let outcome = match rows.len() {
-        _ if total == 0 => {
-            return Outcome::warning("There is nothing to read").because("The group's topics do not exist.");
-        }
-        0 => return shortfall(model).or_else(|| imbalance(model)).unwrap_or_else(|| reading(model)),
-        all if all == total => Outcome::warning("No partition is being read"),
-        some => Outcome::warning(format!("{} {} not being read", count(some, "partition"), agree(some, "is", "are")))
-            .or(format!("{} not read", count(some, "partition"))),
-    };
-    let blamed = model.members.iter().find_map(|member| fault(model, member));
-    Outcome { detail: blamed.unwrap_or_else(|| handover(model, &rows)).to_vec(), ..outcome }
+    // The reading of the others would hide that a member is out of the group against its will.
+    if let Some(out) = model.members.iter().find(|it| it.client.error.is_some() || is_stale(it)) {
+        return GroupClaim::MemberOut { consumer: model.roster.label(out.place), error: out.client.error };
+    }
+    let is_about_assignor = is_named(model.input.subject, TURNS) && model.state() == GroupState::Stable;
+    shortfall(model).or(uneven(model, None).filter(|_| is_about_assignor)).unwrap_or_else(|| reading(model))
 }
 
-/// A member is out of the group against its will, which the others' reading would hide.
-fn expelled(model: &Model<'_>, member: &Member<'_>) -> Option<Outcome> {
-    let (client, name) = (&member.client, model.roster.label(member.place));
-    let cause = match client.error {
-        Some(error) => format!("It failed with {error}."),
-        None if client.state == ClientMemberState::Stale && !client.has_ended() => {
-            "It exceeded max.poll.interval.ms.".to_owned()
-        }
-        None => return None,
-    };
-    Some(Outcome::warning(format!("{name} is out of the group")).or("A consumer is out").because(cause))
+fn is_stale(member: &Member<'_>) -> bool {
+    member.client.state == ClientMemberState::Stale && !member.client.has_ended()
 }
 
 /// The application that reads the fewest partitions, unless it reads all. Labels such as "Billing 1" and "Billing 2"
 /// are one application.
-fn shortfall(model: &Model<'_>) -> Option<Outcome> {
-    if !super::is_named(model.input.subject, super::APPLICATIONS) {
-        return None;
-    }
+fn shortfall<'a>(model: &Model<'a>) -> Option<GroupClaim<'a>> {
     let is_suffix = |sign: char| sign.is_ascii_digit() || matches!(sign, ' ' | '-');
-    let application = |member: &Member<'_>| model.roster.label(member.place).trim_end_matches(is_suffix);
-    let started = || model.members.iter().filter(|member| member.has_started);
-    let held = |name: &str| started().filter(|own| application(own) == name).map(|own| own.held.len()).sum::<usize>();
-    let name = started().rev().map(application).min_by_key(|name| held(name))?;
-    let (read, total) = (held(name), model.ledger.count());
-    (read < total).then(|| {
-        Outcome::warning(format!("{name} reads {read} of {}", count(total, "partition")))
-            .or(format!("{name} misses records"))
-            .because("It shares its group.id with another application.")
-            .because("It shares its group.id.")
-    })
+    let name_of = |member: &Member<'_>| model.roster.label(member.place).trim_end_matches(is_suffix);
+    let started = || model.members.iter().filter(|it| it.has_started && is_named(model.input.subject, APPLICATIONS));
+    let held = |name: &str| started().filter(|own| name_of(own) == name).map(|own| own.held.len()).sum::<usize>();
+    let application = started().rev().map(name_of).min_by_key(|name| held(name))?;
+    let (read, partitions) = (held(application), model.ledger.count());
+    (read < partitions).then_some(GroupClaim::SharedGroupId { application, read, partitions })
 }
 
-/// Where the picture is about the assignor, counts that differ by more than one are its result.
-fn imbalance(model: &Model<'_>) -> Option<Outcome> {
-    if !super::is_named(model.input.subject, super::TURNS) || model.state() != GroupState::Stable {
-        return None;
-    }
-    let members = || model.members.iter().filter(|member| member.record.is_some());
-    let (most, fewest) = (members().max_by_key(|it| it.held.len())?, members().min_by_key(|it| it.held.len())?);
-    let share = |member: &Member<'_>| format!("{} has {}", model.roster.label(member.place), member.held.len());
-    (most.held.len() > fewest.held.len() + 1).then(|| {
-        Outcome::warning("The assignment is uneven").because(format!(
-            "{} partitions, and {}.",
-            share(most),
-            share(fewest)
-        ))
-    })
+/// The claim that one member has at least two partitions more than another.
+fn uneven<'a>(model: &Model<'a>, run: Option<&'a str>) -> Option<GroupClaim<'a>> {
+    let ends = [model.joined().max_by_key(|it| it.held.len())?, model.joined().min_by_key(|it| it.held.len())?];
+    let ([most, fewest], owners) = (ends.map(|it| it.held.len()), ends.map(|it| model.roster.label(it.place)));
+    (most > fewest + 1).then_some(GroupClaim::Uneven { run, most, fewest, owners })
 }
 
-fn reading(model: &Model<'_>) -> Outcome {
+fn reading<'a>(model: &Model<'a>) -> GroupClaim<'a> {
+    let (input, partitions) = (model.input, model.ledger.count());
     let unread = |member: &Member<'_>| member.held.iter().filter_map(|&row| model.pile(row)).sum::<u64>();
     if let Some(slow) = model.members.iter().find(|member| member.is_slow && unread(member) >= BEHIND) {
-        return Outcome::warning(format!("{} is falling behind", model.roster.label(slow.place)))
-            .because("Records arrive faster than it processes them.");
+        return GroupClaim::FallingBehind { consumer: model.roster.label(slow.place) };
     }
-    let outcome = match model.ledger.count() {
-        1 => Outcome::good("The partition is being read"),
-        2 => Outcome::good("Both partitions are being read"),
-        all => Outcome::good(format!("All {all} partitions are being read")),
+    let idle = model.joined().filter(|it| it.client.is_running() && it.target.is_empty() && !model.ledger.is_shared);
+    let idle = Vec::from_iter(idle.map(|member| member.place));
+    let has_pile = model.members.iter().any(|member| unread(member) >= 2 * BEHIND);
+    let cost_since = |time: Time| model.ledger.measured(Measure::Unread, time, Time::MAX, input.now);
+    let remark = match () {
+        () if partitions == 0 => return GroupClaim::NoTopic,
+        () if model.state() != GroupState::Stable => Some(Remark::Rebalancing),
+        () if !idle.is_empty() => Some(Remark::Idle { count: idle.len(), consumers: model.roster.list(&idle) }),
+        // This warning would hide the one about repeated records.
+        () if has_pile && input.run().audit.count(Harm::Reprocessed) == 0 => {
+            return GroupClaim::RecordsWaiting {
+                records: model.backlogs.iter().map(Backlog::unread).sum(),
+                partitions,
+            };
+        }
+        () if !model.shows(HISTORY) && !input.subject.may_adjust("protocol") => None,
+        () if cost_since(model.latest_change().max(model.counted_from)).stopped == 0 => None,
+        // It counts from the change itself, so that protocols can be compared.
+        () => Some(Remark::LastChange(cost_since(model.latest_change()))),
     };
-    let outcome = outcome.or("All partitions are read");
-    if model.state() != GroupState::Stable {
-        return outcome.because("A rebalance is in progress.");
-    }
-    let is_idle =
-        |member: &&Member<'_>| member.record.is_some() && member.client.is_running() && member.target.is_empty();
-    let idle: Vec<usize> = model.members.iter().filter(is_idle).map(|member| member.place).collect();
-    if !idle.is_empty() && !model.ledger.is_shared {
-        return outcome.because(format!("No partition is left for {}.", model.roster.list(&idle))).because(format!(
-            "{} {} idle.",
-            count(idle.len(), "consumer"),
-            agree(idle.len(), "is", "are")
-        ));
-    }
-    let waiting: u64 = model.backlogs.iter().map(Backlog::unread).sum();
-    // A warning here would hide the one about repeated records.
-    if model.members.iter().any(|member| unread(member) >= 2 * BEHIND)
-        && model.input.run().audit.count(Harm::Reprocessed) == 0
-    {
-        return Outcome::warning(format!("{} are waiting", count(waiting, "record")))
-            .because(format!("{}.", outcome.headline[0]));
-    }
-    // From the change itself, so that the figure can be compared between protocols.
-    let cost_since = |time: Time| model.ledger.measured(Measure::Unread, time, Time::MAX, model.input.now);
-    let is_on_time_bar = cost_since(model.latest_change().max(model.counted_from)).stopped > 0;
-    if !is_on_time_bar || !(model.shows(super::HISTORY) || model.input.subject.may_adjust("protocol")) {
-        return outcome;
-    }
-    let cost = cost_since(model.latest_change());
-    let [long, short] = cost.phrases();
-    outcome
-        .because(format!("Unread since the last change: {long}; {} moved.", cost.moved))
-        .because(format!("Unread since the last change: {short}."))
-        .because(format!("Last change: {} unread.", cost.total()))
+    GroupClaim::AllRead { partitions, remark }
 }
 
-/// Why a member keeps partitions from being read, in a long and a short wording.
-fn fault(model: &Model<'_>, member: &Member<'_>) -> Option<[String; 2]> {
-    let client = &member.client;
+/// Why a member keeps partitions from being read.
+fn fault(model: &Model<'_>, member: &Member<'_>) -> Option<Cause> {
     let holds = !member.held.is_empty() || model.partitions.iter().any(|place| place.keeper == Some(member.place));
     let has_lost_some = model.partitions.iter().any(|place| place.origin == Some(member.place));
-    let wordings = match client.process {
-        _ if member.old_record.is_some_and(|old| !old.assigned.is_empty() || model.is_at_barrier()) => [
-            "restarted as a new member. The group waits for its old session to expire.",
-            "must wait for its old session.",
-        ],
-        ClientProcess::Running if client.state == ClientMemberState::Stale && !client.has_ended() => {
-            ["exceeded max.poll.interval.ms.", "polled too late."]
+    Some(match member.client.process {
+        _ if member.old_record.is_some_and(|old| !old.assigned.is_empty() || model.is_at_barrier()) => {
+            Cause::OldSession
         }
-        ClientProcess::Frozen if member.record.is_none() && has_lost_some => {
-            ["is frozen, and the coordinator has removed it.", "is frozen and was removed."]
-        }
+        ClientProcess::Running if is_stale(member) => Cause::PollTimeout,
+        ClientProcess::Frozen if member.record.is_none() && has_lost_some => Cause::Removed,
         _ if !holds => return None,
-        ClientProcess::Crashed => [
-            "crashed, but it keeps its partitions until its session expires.",
-            "crashed, but its session is still open.",
-        ],
-        ClientProcess::Frozen => ["is frozen, so it neither reads nor sends heartbeats.", "is frozen."],
-        _ if client.is_closed => [
-            "is a static member, so it keeps its partitions until its session expires.",
-            "is static and is expected back.",
-        ],
-        _ if client.is_paused => ["is still running, but it has stopped calling poll().", "is not calling poll()."],
-        _ if !client.paused.is_empty() => ["has paused partitions with pause().", "has called pause()."],
+        ClientProcess::Crashed => Cause::Crashed,
+        ClientProcess::Frozen => Cause::Frozen,
+        _ if member.client.is_closed => Cause::Static,
+        _ if member.client.is_paused => Cause::NotPolling,
+        _ if !member.client.paused.is_empty() => Cause::Paused,
         _ => return None,
-    };
-    Some(wordings.map(|wording| format!("{} {wording}", model.roster.label(member.place))))
+    })
 }
 
-/// The same where no member is at fault.
-fn handover(model: &Model<'_>, rows: &[usize]) -> [String; 2] {
-    let (awaited, places) = (model.awaited(), || rows.iter().map(|&row| &model.partitions[row]));
-    let wordings = match () {
-        () if places().any(|place| place.is_offline) => {
-            ["A partition cannot be read while its leader is down.", "A leader is down."]
-        }
-        () if model.members.iter().all(|member| !member.has_started || member.client.has_ended()) => {
-            ["No consumer is running."; 2]
-        }
-        () if model.group.is_none_or(|group| group.members.is_empty()) => {
-            let had_members = places().any(|place| place.origin.is_some());
-            [if had_members { "The group has no members." } else { "No consumer has joined the group yet." }; 2]
-        }
-        () if !awaited.is_empty() => {
-            let list = model.roster.list(&awaited);
-            return [format!("The rebalance is waiting for {list} to rejoin."), format!("Waiting for {list}.")];
-        }
-        () if model.state() == GroupState::PreparingRebalance => {
-            ["The coordinator waits for more members before the first assignment.", "Waiting for more members."]
-        }
-        () if places().any(|place| place.loader.is_some()) => [
-            "A consumer has to load each partition that it is assigned before it reads.",
-            "Consumers are loading their partitions.",
-        ],
-        () if model.input.cue.is_some_and(|cue| cue.phase > 0) => ["Partitions are being assigned."; 2],
-        () if model.state() == GroupState::Stable
-            && places().all(|place| place.unowned_since.is_none() && place.destination.is_none()) =>
-        {
-            ["The current assignment does not cover every partition.", "Not every partition is assigned."]
-        }
-        () if model.protocol() == GroupType::Classic => {
-            ["The members are waiting for the new assignment.", "Waiting for the assignment."]
-        }
-        () => ["A new owner learns of a partition at its next heartbeat.", "Waiting for a heartbeat."],
-    };
-    wordings.map(str::to_owned)
+/// Why the partitions in `rows` are not read, if no member is at fault.
+fn handover(model: &Model<'_>, rows: &[usize]) -> Cause {
+    let places = || rows.iter().map(|&row| &model.partitions[row]);
+    let is_empty = model.group.is_none_or(|group| group.members.is_empty());
+    let is_unwanted = places().all(|place| place.unowned_since.is_none() && place.destination.is_none());
+    match model.state() {
+        _ if places().any(|place| place.is_offline) => Cause::LeaderDown,
+        _ if model.members.iter().all(|member| !member.has_started || member.client.has_ended()) => Cause::NoneRunning,
+        _ if is_empty && places().any(|place| place.origin.is_some()) => Cause::Emptied,
+        _ if is_empty => Cause::NoneJoined,
+        _ if !model.awaited().is_empty() => Cause::Barrier,
+        GroupState::PreparingRebalance => Cause::InitialDelay,
+        _ if places().any(|place| place.loader.is_some()) => Cause::Loading,
+        _ if model.input.cue.is_some_and(|cue| cue.phase > 0) => Cause::Assigning,
+        GroupState::Stable if is_unwanted => Cause::Uncovered,
+        _ if model.protocol() == GroupType::Classic => Cause::Syncing,
+        _ => Cause::Heartbeat,
+    }
 }

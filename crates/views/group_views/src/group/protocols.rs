@@ -8,8 +8,8 @@
 use config_keys::{Configured, Key};
 use engine::client::libraries::{Assignor, Library};
 use engine::group::GroupType;
-use picture::{Area, Face, Item, Picture, Tone, font, marks, text};
-use viewkit::{font_size, gap};
+use picture::{Area, Item, Picture, Tone, marks, text};
+use viewkit::{Font, font_size, gap};
 
 use super::member::Member;
 use super::model::Model;
@@ -73,12 +73,11 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
     }
     picture.fact("cooperative", cooperative);
     let (title, area) = area.split_top(rows::TITLE + 2.0, gap::TIGHT);
-    let title = rows::add_clock(picture, model.input.now, title);
+    let title = rows::add_clock(picture, model.input, title);
     let (size, pill_width) =
         (if model.input.size.is_narrow() { font_size::BODY } else { font_size::HEADING }, marks::pill_width);
     let room = title.width - pill_width(COOPERATIVE, size);
-    let lead = font::first_that_fits(&["The group uses", "Group:", ""], size, Face::Bold, room);
-    let lead = text(title.at(0.0, 0.5), lead).size(size).bold();
+    let lead = Font::bold(size).fit(title.at(0.0, 0.5), &["The group uses", "Group:", ""], room);
     let pill = title.split_left(lead.width(), 0.0).1;
     let pill = Area { width: pill_width(used, size).min(pill.width), ..pill.inset(0.0, 1.0) };
     let item = Item::new("protocol").with_all(marks::pill(pill, used, size, tone(used), true)).with(lead);
@@ -128,7 +127,7 @@ fn add_row(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, used: 
         _ if names == [COOPERATIVE] => ["Cooperative: revokes only what moves", "Cooperative", ""],
         _ => ["Eager: revokes everything", "Eager", ""],
     };
-    let note = text(end, font::first_that_fits(&manner, size, Face::Bold, room.width)).size(size).bold().end();
+    let note = Font::bold(size).fit(end, &manner, room.width).end();
     let label = format!("{} supports {}. {}", model.roster.title(member.place), units::list(&names), manner[0]);
     picture.add(row.with_all(lead).with(note).label(label).inside("protocol"));
 }

@@ -1,8 +1,7 @@
 //! What the panels without a time axis share: a clock, and a labelled row for each member.
 
-use engine::Time;
-use picture::{Area, Face, Item, Picture, Tone, font, marks, text};
-use viewkit::{font_size, gap};
+use picture::{Area, Item, Picture, Size, Tone, marks, text};
+use viewkit::{Font, Input, gap, shapes};
 
 use super::member::Member;
 use super::model::Model;
@@ -12,9 +11,23 @@ pub const TITLE: f32 = 28.0;
 /// The least and the most height of a row.
 const ROW: (f32, f32) = (20.0, 52.0);
 
+/// The room that the margins of a picture leave.
+pub fn within_margins(size: Size) -> Area {
+    let margin = if size.width < 700.0 { 12.0 } else { 20.0 };
+    size.area().inset(if size.is_narrow() { 8.0 } else { margin }, 4.0)
+}
+
+/// The height of a panel with a title and a row for each member.
+pub fn height(model: &Model<'_>) -> f32 {
+    TITLE + ROW.1 + 28.0 * model.members.len().min(32) as f32
+}
+
 /// Adds the simulated time at the right end of a line, and returns what is left of the line.
-pub fn add_clock(picture: &mut Picture, now: Time, line: Area) -> Area {
-    let clock = units::duration(now.0);
+pub fn add_clock(picture: &mut Picture, input: &Input<'_>, line: Area) -> Area {
+    if input.subject.options.is_still {
+        return line;
+    }
+    let clock = units::duration(input.now.0);
     let (room, rest) =
         line.split_right(marks::pill_width("000.0 s", 12.0).max(marks::pill_width(&clock, 12.0)), gap::MEDIUM);
     let pill = marks::pill(Area::around(room.center(), room.width, 19.0), &clock, 12.0, Tone::Dim, false);
@@ -37,17 +50,17 @@ pub fn add(picture: &mut Picture, model: &Model<'_>, shown: &[&Member<'_>], area
         true => model.roster.label(member.place).to_owned(),
         false => model.roster.title(member.place),
     };
-    let widest = shown.iter().map(|member| font::width(&name(member), font_size::BODY, Face::Bold)).fold(0.0, f32::max);
+    let widest = shown.iter().map(|member| Font::BODY_BOLD.width(&name(member))).fold(0.0, f32::max);
     let (mut labels, mut rooms) = (Item::new("rows"), Vec::new());
     for (index, member) in shown.iter().enumerate() {
-        let (left, room) = area.row(index, count, 0.0).split_left(widest.min(area.width * 0.28), gap::MEDIUM);
+        let (left, room) = area.row(index, count, 0.0).split_left(widest.min(area.width * 0.45), gap::MEDIUM);
         let label = text(left.at(0.0, 0.5), name(member)).bold().tone(model.roster.tone(member.place));
         labels = labels.with_all((member.has_started || model.input.shows_future).then(|| label.fit(left.width)));
         rooms.push(Area::around(room.center(), room.width, (room.height - 4.0).min(room.height * 0.8)));
     }
-    let note = format!("and {others} more");
-    let note =
-        (others > 0).then(|| text(area.row(count - 1, count, 0.0).at(0.0, 0.5), note).size(font_size::SMALL).dim());
-    picture.add(labels.with_all(note).omitting(others as u64, "consumer"));
+    picture.add(labels);
+    if others > 0 {
+        picture.add(shapes::omitted("more-rows", area.row(count - 1, count, 0.0), &[(others, "consumer")]));
+    }
     rooms
 }

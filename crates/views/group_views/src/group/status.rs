@@ -3,27 +3,27 @@
 use engine::group::{Callback, ClientMemberState, GroupState, GroupType};
 use engine::snapshot::ClientProcess;
 use picture::{Icon, Tone};
+use viewkit::Find;
 
-use super::STATES;
 use super::member::Member;
 use super::model::Model;
+use super::{EPOCHS, HEARTBEATS, STATES};
 use crate::ownership::Kind;
 
-/// The shortest wordings of the two usual statuses.
-pub const IDLE: &str = "Idle";
-pub const READING: &str = "Reading";
-
 /// The same status in several wordings, the longest first.
+#[derive(Default)]
 pub struct Status {
     pub wordings: Vec<String>,
     /// The listener call behind it, which is shown instead where it fits.
     pub call: Option<String>,
     /// What is wrong, if something is.
     pub alarm: Option<(Icon, Tone)>,
+    /// No partition is left for the member.
+    pub is_idle: bool,
 }
 
 fn plain<const N: usize>(wordings: [&str; N]) -> Status {
-    Status { wordings: wordings.map(str::to_owned).to_vec(), call: None, alarm: None }
+    Status { wordings: wordings.map(str::to_owned).to_vec(), ..Status::default() }
 }
 
 fn alarm<const N: usize>(icon: Icon, tone: Tone, wordings: [&str; N]) -> Status {
@@ -38,7 +38,7 @@ pub fn of(model: &Model<'_>, member: &Member<'_>) -> Status {
     let short = if member.client.is_paused { "Slow, busy" } else { "Slow" };
     let wordings =
         status.wordings.iter().map(|wording| format!("Slow · {wording}")).chain([short.to_owned()]).collect();
-    Status { wordings, call: None, alarm: status.alarm.or(Some((Icon::Clock, Tone::Warn))) }
+    Status { wordings, call: None, alarm: status.alarm.or(Some((Icon::Clock, Tone::Warn))), ..status }
 }
 
 fn activity(model: &Model<'_>, member: &Member<'_>) -> Status {
@@ -56,9 +56,35 @@ fn activity(model: &Model<'_>, member: &Member<'_>) -> Status {
             0 if model.state() != GroupState::Stable || !member.target.is_empty() => {
                 plain(["Waiting for an assignment", "Waiting"])
             }
-            0 => plain(["Idle: it has no partition", IDLE]),
-            count => plain([&format!("Reads {}", units::count(count, "partition")), READING]),
+            0 => Status {
+                is_idle: true,
+                ..remark(model, member, "Idle").unwrap_or(plain(["Idle: it has no partition", "No partition", "Idle"]))
+            },
+            count => remark(model, member, "Reading")
+                .unwrap_or(plain([&format!("Reads {}", units::count(count, "partition")), "Reading"])),
         })
+}
+
+/// What sets a member apart: that it leads, its subscription, or its configs. `usual` is for a card without room.
+fn remark(model: &Model<'_>, member: &Member<'_>, usual: &str) -> Option<Status> {
+    let (group, record, is_classic) = (model.group?, member.record?, member.client.is_classic);
+    let topics = Vec::from_iter(record.topics.iter().map(|topic| &**topic)).join(", ");
+    let is_mixed = model.joined().any(|other| other.client.is_classic != is_classic);
+    let client = model.input.run().snapshot.consumer(model.roster.names[member.place]);
+    Some(match client.and_then(|it| it.rack.as_ref()) {
+        _ if model.shows(HEARTBEATS) && !model.shows(EPOCHS) && group.leader.as_ref() == Some(&record.member) => {
+            plain(["Group leader: runs the assignor", "Group leader", usual])
+        }
+        _ if group.members.iter().any(|other| other.topics != record.topics) => {
+            let count = units::count(record.topics.len(), "topic");
+            plain([&format!("Subscribes to {topics}"), &format!("Topics: {topics}"), &topics, &count])
+        }
+        _ if is_mixed && is_classic => plain(["Classic protocol", "Classic"]),
+        _ if is_mixed => plain(["Consumer protocol", "KIP-848"]),
+        Some(rack) => plain([&format!("In rack {rack}"), rack, usual]),
+        None if record.instance.is_some() => plain(["Static member", "Static"]),
+        None => return None,
+    })
 }
 
 fn trouble(model: &Model<'_>, member: &Member<'_>) -> Option<Status> {

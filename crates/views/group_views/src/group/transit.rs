@@ -1,14 +1,15 @@
 //! The transit area above or beside the cards: partitions without an owner, and the trails that show where they travel.
 
 use engine::sorting::Order;
-use picture::{Area, Dash, Item, Part, Picture, Point, Size, Tone, curve, point, text};
-use viewkit::font_size;
+use picture::{Area, Dash, Item, Part, Picture, Point, Size, Tone, curve, point};
+use viewkit::labels::Space;
+use viewkit::layout::{Span, spread};
+use viewkit::{Font, font_size};
 
 use super::arrangement::Grid;
 use super::layout::Layout;
 use super::model::Model;
-use super::note;
-use super::tiles::{Look, Slots, tile};
+use super::tiles::{self, Slots};
 use crate::ownership::unowned;
 
 /// With more tiles in transit, trails would tangle.
@@ -16,7 +17,7 @@ const TRAILS_MAX: usize = 3;
 /// With more tiles in transit, they line up instead of hovering near their slots.
 const HOVERING_MAX: usize = 16;
 /// The room that the note needs beside the tiles.
-const NOTE_WIDTH: f32 = 150.0;
+const NOTE_WIDTH: f32 = 200.0;
 
 /// A partition in transit, with the slots that it is between.
 struct Flight {
@@ -29,9 +30,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, slots: &S
     let mut rows = model.unowned();
     rows.retain(|&row| model.partitions[row].is_in_transit());
     let end = |member: Option<usize>, row: usize| {
-        let member = member?;
-        let card = layout.style.slots(*layout.cards.get(model.card_of(member)?)?, layout.has_buttons);
-        Some((slots.find(model, layout, member, row).unwrap_or(card), model.roster.tone(member)))
+        let slot = slots.find(model, layout, member?, row).unwrap_or(layout.frame(model.card_of(member?)?).slots);
+        Some((slot, model.roster.tone(member?)))
     };
     let flight = |&row: &usize| {
         let place = &model.partitions[row];
@@ -40,98 +40,58 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, slots: &S
     let mut flights: Vec<Flight> = rows.iter().map(flight).collect();
     let room = if layout.is_narrow { layout.transit.inset(4.0, 19.0) } else { layout.transit.inset(0.0, 3.0) };
     let mut taken = Vec::new();
-    match places(model, layout, room, &mut flights) {
-        Some(places) => {
-            for (flight, area) in flights.iter().zip(places) {
-                let has_trails = layout.borders_transit && flights.len() <= TRAILS_MAX - usize::from(layout.is_narrow);
-                let trails = if has_trails { trails(model, layout, flight, area) } else { Vec::new() };
-                taken.push(trails.iter().map(Item::bounds).fold(area, Area::union));
-                trails.into_iter().for_each(|trail| picture.add(trail));
-                picture.add(flying(model, layout, flight, area, flights.len()));
-            }
-        }
-        None => {
-            let pile = pile(model, layout, room, &rows);
-            taken.push(pile.bounds());
-            picture.add(pile);
-        }
+    let has_trails =
+        layout.arrangement.is_one_line(layout.is_narrow) && rows.len() <= TRAILS_MAX - usize::from(layout.is_narrow);
+    for (area, flight) in places(model, layout, room, &mut flights).into_iter().flatten().zip(&flights) {
+        let trails = if has_trails { trails(model, layout, flight, area) } else { Vec::new() };
+        taken.push(trails.iter().map(Item::bounds).fold(area, Area::union));
+        trails.into_iter().for_each(|trail| picture.add(trail));
+        picture.add(flying(model, layout, flight, area, flights.len()));
     }
-    picture.add(note::item(model, layout, &rows, &taken));
+    if taken.len() < rows.len() {
+        let pile = pile(model, layout, room, &rows);
+        taken.push(pile.bounds());
+        picture.add(pile);
+    }
+    picture.add(note(model, layout, &rows, &taken));
 }
 
-/// Where each tile waits; `None` if there are too many for a tile each.
+/// Where each tile waits: halfway between its slots, or in rows if there are many. `None` if they do not fit.
 fn places(model: &Model<'_>, layout: &Layout, room: Area, flights: &mut [Flight]) -> Option<Vec<Area>> {
-    if flights.is_empty() {
-        return Some(Vec::new());
+    let resting = if layout.arrangement.has_records { Size::new(48.0, 32.0) } else { layout.arrangement.slots?.cell };
+    let most = Size::new(resting.width.max(44.0).min(room.height * 1.5), resting.height.max(32.0));
+    let is_crowded = flights.len() > TRAILS_MAX && !layout.is_narrow;
+    let room = room.split_right(if is_crowded { NOTE_WIDTH } else { 0.0 }, 0.0).1;
+    let grid = Grid::fit(room, flights.len(), layout.demand.tile, most);
+    if flights.len() > HOVERING_MAX || if layout.is_narrow { grid.columns > 1 } else { grid.rows > 1 } {
+        return (grid.cell.height >= 4.0).then(|| (0..flights.len()).map(|index| grid.place(room, index)).collect());
     }
-    let resting = if layout.has_records { Size::new(48.0, 32.0) } else { layout.grid?.tile };
-    let most = Size::new(resting.width.max(44.0).min(layout.tile_max.width), resting.height.max(32.0));
-    let most = if layout.is_narrow { most } else { Size::new(most.width.min(room.height * 1.5), most.height) };
-    let line = if layout.is_narrow { room } else { room.split_right(NOTE_WIDTH + 50.0, 0.0).1 };
-    let grid = Grid::fit(line, flights.len(), most);
-    let is_one_line = if layout.is_narrow { grid.columns == 1 } else { grid.rows == 1 };
-    if is_one_line && flights.len() <= HOVERING_MAX {
-        let tile = Size::new(grid.tile.width.min(resting.width.max(32.0)), grid.tile.height);
-        let hovering = hover(model, layout, room, flights, tile);
-        if layout.is_narrow || note::widest_gap(room, &hovering).width >= NOTE_WIDTH {
-            return Some(hovering);
-        }
-    }
-    let line = if layout.is_narrow { line } else { Area { width: grid.size().width, ..line } };
-    (grid.tile.height >= 4.0).then(|| (0..flights.len()).map(|index| grid.cell(line, index)).collect())
-}
-
-/// Each tile halfway between its slots, pushed aside just enough to clear its neighbors.
-fn hover(model: &Model<'_>, layout: &Layout, room: Area, flights: &mut [Flight], tile: Size) -> Vec<Area> {
-    let along = |at: Point| if layout.is_narrow { at.y } else { at.x };
-    let length = if layout.is_narrow { tile.height } else { tile.width };
-    let (start, end) = (along(room.at(0.0, 0.0)) + length / 2.0, along(room.at(1.0, 1.0)) - length / 2.0);
+    let along = |at: Point| layout.turn(at).x;
+    let (start, length) = (along(room.at(0.0, 0.0)), along(point(grid.cell.width, grid.cell.height)));
     let wish = |flight: &Flight| {
         let from = flight.from.or(flight.to).map_or(start, |(slot, _)| along(slot.center()));
         let to = flight.to.filter(|_| !model.is_at_barrier()).map_or(from, |(slot, _)| along(slot.center()));
-        (from + to) / 2.0
+        (from + to - length) / 2.0 - start
     };
     flights.order_by(|one, other| wish(one).total_cmp(&wish(other)));
-    let pitch = (length + 5.0).min((end - start) / (flights.len() as f32 - 1.0).max(1.0)).max(length);
-    // The mean of pushing all tiles forward and pushing all of them back keeps a crowd centered on its wishes.
-    let last = flights.len() - 1;
-    let within = |(index, flight): (usize, &Flight)| {
-        wish(flight).min(end - pitch * (last - index) as f32).max(start + pitch * index as f32)
-    };
-    let mut forward: Vec<f32> = flights.iter().enumerate().map(within).collect();
-    let mut back = forward.clone();
-    for index in 1..=last {
-        forward[index] = forward[index].max(forward[index - 1] + pitch);
-        back[last - index] = back[last - index].min(back[last - index + 1] - pitch);
-    }
-    let place = |(forward, back): (f32, f32)| {
-        let at = (forward + back) / 2.0;
-        let center = if layout.is_narrow { point(room.center().x + 4.0, at) } else { point(at, room.center().y) };
-        Area::around(center, tile.width, tile.height)
-    };
-    forward.into_iter().zip(back).map(place).collect()
+    let mut spans = Vec::from_iter(flights.iter().map(|flight| Span { start: wish(flight), length }));
+    let reach = along(point(room.width, room.height));
+    spread(&mut spans, (reach / flights.len() as f32 - length).min(5.0), reach);
+    let middle = layout.turn(room.center().offset(4.0, 0.0)).y;
+    let center = |span: &Span| layout.turn(point(start + span.start + length / 2.0, middle));
+    Some(spans.iter().map(|span| Area::around(center(span), grid.cell.width, grid.cell.height)).collect())
 }
 
 fn flying(model: &Model<'_>, layout: &Layout, flight: &Flight, area: Area, count: usize) -> Item {
-    let (place, partition) = (&model.partitions[flight.row], &model.ledger.rows[flight.row].partition);
-    let Some(since) = place.unowned_since else {
-        return tile(model, flight.row, area, Look::Unassigned)
-            .label(format!("{partition}, not assigned"))
-            .inside("unowned");
-    };
+    let since = model.partitions[flight.row].unowned_since;
     let tilt = match count {
+        _ if since.is_none() || count > HOVERING_MAX => 0.0,
         ..=TRAILS_MAX => 6.0,
-        _ if count <= HOVERING_MAX => [-3.0, 3.0][flight.row % 2],
-        _ => 0.0,
+        _ => [-3.0, 3.0][flight.row % 2],
     };
-    let item = tile(model, flight.row, area, Look::Unowned).named("unowned", Tone::Bad).tilted(tilt).cause();
-    let item = item.label(format!("{partition}, no owner")).inside("unowned");
     // It leaves its card first, and then heads for its place.
-    match flight.from.filter(|_| since == model.input.now && layout.borders_transit) {
-        Some((slot, _)) if layout.is_narrow => item.via([point(layout.transit.x, slot.center().y)]),
-        Some((slot, _)) => item.via([point(slot.center().x, layout.transit.bottom())]),
-        None => item,
-    }
+    let exit = flight.from.filter(|_| since == Some(model.input.now)).and_then(|(slot, _)| layout.exit(slot));
+    tiles::waiting(model, flight.row, area).tilted(tilt).via(exit.as_slice()).inside("unowned")
 }
 
 /// A solid line from the slot that a tile has left, and a dotted arrow to the one that it is due in.
@@ -151,21 +111,15 @@ fn trails(model: &Model<'_>, layout: &Layout, flight: &Flight, tile: Area) -> Ve
 
 /// A curve from a slot, straight out of its card, to the near side of a tile.
 fn route(layout: &Layout, slot: Area, tile: Area) -> Vec<Point> {
-    let center = tile.center();
-    if layout.is_narrow {
-        let start = point(slot.right() + 3.0, slot.center().y);
-        let reach = (start.y - center.y).clamp(-tile.height / 2.0, tile.height / 2.0);
-        let is_level = (start.y - center.y).abs() < tile.height / 2.0 + 4.0;
-        let end = if is_level { point(tile.x, center.y + reach * 0.6) } else { center.offset(0.0, reach) };
-        let corner = point(end.x, start.y);
-        return curve([start, start.toward(corner, 0.6), end.toward(corner, 0.6), end]);
-    }
-    let start = point(slot.center().x, slot.y.min(layout.barrier.bottom() + 16.0) - 3.0);
-    let reach = (start.x - center.x).clamp(-tile.width / 2.0, tile.width / 2.0);
-    let is_below = (start.x - center.x).abs() < tile.width / 2.0 + 4.0;
-    let end = if is_below { point(center.x + reach * 0.6, tile.bottom()) } else { center.offset(reach, 0.0) };
+    let top = point(slot.center().x, slot.y.min(layout.barrier.bottom() + 16.0) - 3.0);
+    let start = layout.turn(if layout.is_narrow { slot.at(1.0, 0.5).offset(3.0, 0.0) } else { top });
+    let (center, near) = (layout.turn(tile.center()), layout.turn(tile.at(0.0, 1.0)));
+    let half = (near.x - center.x).abs();
+    let reach = (start.x - center.x).clamp(-half, half);
+    let is_opposite = (start.x - center.x).abs() < half + 4.0;
+    let end = if is_opposite { point(center.x + reach * 0.6, near.y) } else { center.offset(reach, 0.0) };
     let corner = point(start.x, end.y);
-    curve([start, start.toward(corner, 0.75), end.toward(corner, 0.6), end])
+    curve([start, start.toward(corner, 0.7), end.toward(corner, 0.6), end].map(|at| layout.turn(at)))
 }
 
 /// One tile with a count, for all partitions in transit.
@@ -173,15 +127,39 @@ fn pile(model: &Model<'_>, layout: &Layout, room: Area, rows: &[usize]) -> Item 
     let (width, height) = (room.width.min(68.0), room.height.min(44.0));
     let center = if layout.is_narrow { room.center() } else { point(room.x + width / 2.0, room.center().y) };
     let area = Area::around(center, width, height);
-    let count = text(center, rows.len().to_string())
-        .size(font_size::HEADING)
-        .bold()
-        .middle()
-        .tone(Tone::Panel)
-        .fit(width - 4.0);
+    let count = Font::bold(font_size::HEADING).centered(area, &[rows.len().to_string()]).tone(Tone::Panel);
     let is_awaited = rows.iter().any(|&row| model.partitions[row].unowned_since.is_some());
     let tone = if is_awaited { Tone::Bad } else { Tone::Dim };
     let [body, stripes] = unowned(area, 9.0);
     let patch = Part::rect(count.bounds(), 4.0).fill(tone);
-    Item::new("pile").with_all([body.fill(tone), stripes, patch]).with(count).named("unowned", Tone::Bad)
+    let pile = Item::new("pile").with_all([body.fill(tone), stripes, patch]).with(count);
+    pile.named("unowned", Tone::Bad).omitting(rows.len() as u64, "partition")
+}
+
+/// Says for how long the partitions in `rows` have not been read, clear of their tiles and trails in `taken`.
+fn note(model: &Model<'_>, layout: &Layout, rows: &[usize], taken: &[Area]) -> Item {
+    let (room, now) = (layout.transit, model.input.now);
+    // The first part never moves, so the note changes in place and does not travel across the tiles.
+    let anchor = Part::rect(Area::around(room.center(), 0.0, 0.0), 0.0);
+    let item = Item::new("unowned").with(anchor).named("unowned", Tone::Bad).counting();
+    let Some(top) = taken.iter().map(|area| area.y).reduce(f32::min) else { return item };
+    let since = rows.iter().filter_map(|&row| model.partitions[row].unowned_since).min();
+    let bound = if rows.iter().all(|&row| model.partitions[row].unowned_since == since) { "" } else { "up to " };
+    let (tone, heading) = match since {
+        Some(since) => (Tone::Bad, format!("Not read for {bound}{}", units::duration(now.since(since).0))),
+        None => (Tone::Dim, "Not assigned".to_owned()),
+    };
+    let line = if layout.is_narrow {
+        Some(Font::SMALL.text(point(room.center().x + 3.0, (top - 11.0).max(room.y + 8.0)), "No owner").middle())
+    } else {
+        let places = [heading.as_str(), "No owner"].into_iter().flat_map(|words| {
+            let at = move |x: f32| Font::bold(font_size::LARGE).text(point(x, room.center().y), words);
+            taken.iter().rev().flat_map(move |area| [at(area.right() + 14.0), at(area.x - 14.0).end()])
+        });
+        Space::new(room).avoiding(taken.iter().copied()).with_gap(8.0).place_text(places)
+    };
+    let parts = line.map(|line| [Part::rect(line.bounds(), 4.0).fill(Tone::Panel), line.tone(tone).into()]);
+    // It appears together with the first tile that lifts.
+    let item = if since == Some(now) { item.cause() } else { item };
+    item.with_all(parts.into_iter().flatten()).label(heading).inside("coordinator")
 }

@@ -4,8 +4,9 @@ use engine::group::{ClientMemberState, GroupState, GroupType};
 use engine::snapshot::ClientProcess;
 use engine::sorting::Order;
 use engine::{Duration, Time};
-use picture::{Area, Face, Item, Part, Picture, Tone, font};
-use viewkit::{Countdown, font_size};
+use picture::{Area, Item, Part, Picture, Tone};
+use viewkit::labels::Space;
+use viewkit::{Countdown, Font};
 
 use super::HEARTBEATS;
 use super::member::Member;
@@ -30,7 +31,7 @@ pub struct Wait {
     id: String,
     /// The member that it is about.
     member: Option<usize>,
-    what: [String; 2],
+    what: Vec<String>,
     since: Time,
     until: Time,
 }
@@ -38,7 +39,8 @@ pub struct Wait {
 impl Wait {
     /// Each of the wordings follows the member's name.
     fn of(model: &Model<'_>, member: usize, kind: &str, what: [&str; 2], (since, until): (Time, Time)) -> Wait {
-        let what = [format!("{}{}", model.roster.label(member), what[0]), model.roster.initial(member) + what[1]];
+        let ([long, short], name) = (what, model.roster.label(member));
+        let what = vec![format!("{name}{long}"), format!("{name}{short}"), model.roster.initial(member) + short];
         Wait { id: format!("{kind}:{}", model.roster.names[member]), member: Some(member), what, since, until }
     }
 }
@@ -118,13 +120,8 @@ fn barrier(model: &Model<'_>, timeouts: &[Wait]) -> Option<Wait> {
         () if timeouts.iter().any(outlasts) => ["The rebalance times out", "Timeout"],
         () => return None,
     };
-    Some(Wait {
-        id: "barrier".to_owned(),
-        member: None,
-        what: what.map(str::to_owned),
-        since: model.latest_change(),
-        until,
-    })
+    let what = what.map(str::to_owned).to_vec();
+    Some(Wait { id: "barrier".to_owned(), member: None, what, since: model.latest_change(), until })
 }
 
 /// The timeouts that are running, the earliest first. Without any, the next step of a rebalance.
@@ -152,11 +149,10 @@ fn stretch_above(card: Area, line: Area) -> Area {
 
 /// Draws the waits that fit on a line, each above its member's card. Returns the room that they take.
 pub fn draw(picture: &mut Picture, model: &Model<'_>, line: Area, cards: &[Area], prefix: &str) -> Vec<Area> {
-    let mut taken: Vec<Area> = Vec::new();
+    let (mut space, mut taken) = (Space::unbounded(), Vec::new());
     for wait in all(model).iter().filter(|_| line.width >= WIDTH_MIN) {
         let is_long = wait.until.since(wait.since) > Duration::from_secs(99);
-        let width =
-            font::width(&wait.what[0], font_size::SMALL, Face::Bold) + CHROME + if is_long { 16.0 } else { -8.0 };
+        let width = Font::SMALL_BOLD.width(&wait.what[0]) + CHROME + if is_long { 16.0 } else { -8.0 };
         let width = width - if model.input.subject.may_adjust("commands") { 0.0 } else { SKIP_WIDTH };
         let card = wait.member.and_then(|member| cards.get(model.card_of(member)?));
         let line = card.filter(|_| !model.input.size.is_narrow()).map_or(line, |card| stretch_above(*card, line));
@@ -169,13 +165,13 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, line: Area, cards: &[Area]
         };
         let x = card.map_or(line.x, |card| card.center().x - indent).min(line.right() - width).max(line.x);
         let area = Area { x, width, ..line };
-        if taken.iter().any(|other| other.overlaps(area)) {
+        if space.place([area]).is_none() {
             continue;
         }
         let id = format!("{prefix}{}", wait.id);
         picture.add(Item::new(format!("plate:{id}")).with(Part::rect(area.inset(-2.0, 2.0), 9.0).fill(Tone::Panel)));
         let since = wait.since.min(Time(wait.until.0.saturating_sub(RING_MIN)));
-        let what = wait.what.each_ref().map(String::as_str);
+        let what = Vec::from_iter(wait.what.iter().map(String::as_str));
         Countdown { id: &id, what: &what, since, until: wait.until }.draw(picture, model.input, area);
         if wait.until.since(model.input.now) < SKIP_MIN {
             picture.controls.retain(|control| !area.holds(control.area));

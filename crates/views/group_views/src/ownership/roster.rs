@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 
 use engine::sorting::Order;
 use engine::{Scenario, Snapshot};
-use picture::{ItemId, Tone, marks};
+use picture::{ItemId, Tone};
 use viewkit::Subject;
+use viewkit::names::ConsumerTones;
 
 use super::choice::memberships;
 
@@ -16,8 +17,7 @@ const LISTED_MAX: usize = 3;
 pub struct Roster<'a> {
     pub group: &'a str,
     pub names: Vec<&'a str>,
-    /// Colors that are taken by other groups in the same picture.
-    pub tones_taken: usize,
+    tones: ConsumerTones<'a>,
     places: BTreeMap<&'a str, usize>,
     subject: &'a Subject,
 }
@@ -26,10 +26,11 @@ impl<'a> Roster<'a> {
     /// The members of `group` in any of these runs, each given by its scenario and its last state.
     pub fn new(
         group: &'a str,
-        runs: impl IntoIterator<Item = (&'a Scenario, &'a Snapshot)>,
+        runs: impl IntoIterator<Item = (&'a Scenario, &'a Snapshot)> + Clone,
         subject: &'a Subject,
     ) -> Roster<'a> {
-        let mut roster = Roster { group, names: Vec::new(), tones_taken: 0, places: BTreeMap::new(), subject };
+        let tones = ConsumerTones::new(runs.clone(), subject);
+        let mut roster = Roster { group, names: Vec::new(), tones, places: BTreeMap::new(), subject };
         let all = runs.into_iter().flat_map(|(scenario, last)| memberships(scenario, last));
         for (name, _) in all.filter(|(_, own)| *own == group) {
             roster.places.entry(name).or_insert_with(|| {
@@ -37,7 +38,7 @@ impl<'a> Roster<'a> {
                 roster.names.len() - 1
             });
         }
-        // Labels keep their order, and so their colors, whichever member a scenario lists first.
+        // Labels keep their order, whichever member a scenario lists first.
         if roster.names.iter().all(|name| subject.labels.contains_key(*name)) {
             roster.names.order_by_key(|name| subject.label(name));
             roster.places = roster.names.iter().copied().zip(0..).collect();
@@ -49,7 +50,7 @@ impl<'a> Roster<'a> {
     pub fn observed(group: &'a str, names: Vec<&'a str>, subject: &'a Subject) -> Roster<'a> {
         let mut places = BTreeMap::new();
         places.extend(names.iter().copied().zip(0..));
-        Roster { group, names, tones_taken: 0, places, subject }
+        Roster { group, tones: ConsumerTones::in_order(names.clone()), names, places, subject }
     }
 
     pub fn place(&self, name: &str) -> Option<usize> {
@@ -57,7 +58,7 @@ impl<'a> Roster<'a> {
     }
 
     pub fn tone(&self, member: usize) -> Tone {
-        marks::member_tone(self.tones_taken + member)
+        self.tones.of(self.names[member])
     }
 
     /// Its item's id, and its name for captions.

@@ -3,8 +3,8 @@
 use engine::sorting::Order;
 use moves::actions;
 use moves::actions::Verb;
-use picture::{Area, Dash, Face, Icon, Item, ItemId, Part, Picture, Tone, font, marks, point, text};
-use viewkit::{Offers, font_size};
+use picture::{Area, Dash, Icon, Item, ItemId, Part, Picture, Tone, marks, point};
+use viewkit::{Find, Font, Offers, font_size, shapes};
 
 use super::{Lookup, LookupPhase};
 use crate::ownership::unowned;
@@ -29,9 +29,7 @@ pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area, slot: Area) 
     ids.order();
     let (note, area) = area.split_bottom(if total > most { 16.0 } else { 0.0 }, 0.0);
     if total > most {
-        let more =
-            text(note.at(1.0, 0.6), format!("{most} of {total} brokers shown")).size(font_size::SMALL).dim().end();
-        picture.add(Item::new("brokers").with(more));
+        picture.add(shapes::omitted("brokers", note, &[(total - most, "broker")]));
     }
     let is_found = lookup.phase == LookupPhase::Leader;
     for (index, &id) in ids.iter().enumerate() {
@@ -85,15 +83,9 @@ fn broker(lookup: &Lookup<'_>, id: u32, card: Area, title_room: f32, is_follower
         (point(content_area.x + 9.0, (card.y + content_area.y) / 2.0), if card.width < 160.0 { 13.0 } else { 15.0 });
     let [long, short] = lookup.input.subject.broker_titles(id);
     let titles = [format!("{long}{}", if is_up { "" } else { " is down" }), long, short];
-    let title = font::first_that_fits(&titles, size, Face::Bold, title_room - 20.0);
-    let title = text(at.offset(12.0, 0.0), title).size(size).bold().tone(tone);
+    let title = Font::bold(size).fit(at.offset(12.0, 0.0), &titles, title_room - 20.0).tone(tone);
     let roles = follower_role(lookup, id);
-    let role = text(
-        content_area.center(),
-        font::first_that_fits(&roles, font_size::BODY, Face::Sans, content_area.width - 4.0),
-    )
-    .dim()
-    .middle();
+    let role = Font::BODY.fit(content_area.center(), &roles, content_area.width - 4.0).dim().middle();
     let outline = Part::rect(content_area, 9.0).stroke(Tone::Faint, 1.0).dash(Dash::Dashed);
     let replica = is_follower.then(|| [outline, role.into()]).into_iter().flatten();
     let item = Item::new(&name).with(body).with(Part::icon(icon, at, 15.0, tone)).with(title).with_all(replica);
@@ -109,7 +101,7 @@ fn add_group(picture: &mut Picture, lookup: &Lookup<'_>, card: Area, slot: Area)
     let dash = if is_led { Dash::Solid } else { Dash::Dotted };
     picture.add(Item::new("leader").with(Part::rect(slot, 0.0)).with(Part::arrow(route, tone, 2.0).dash(dash)).cause());
 
-    let group = lookup.input.run().snapshot.groups.iter().find(|group| &*group.group == lookup.group);
+    let group = lookup.input.run().snapshot.group(lookup.group);
     let status = group.filter(|_| is_led).map_or([String::new(), String::new(), String::new()], |group| {
         let members = units::count(group.members.len(), "member");
         [format!("{} · {members}", group.state.name()), members, String::new()]
@@ -119,9 +111,8 @@ fn add_group(picture: &mut Picture, lookup: &Lookup<'_>, card: Area, slot: Area)
     let (room, is_tall) = (content_area.width - 6.0, content_area.height >= 76.0);
     let size = if room >= 170.0 && content_area.height >= 42.0 { font_size::TITLE } else { font_size::SMALL };
     let at = content_area.center().offset(0.0, if is_tall { 4.0 } else { -8.0 });
-    let title = text(at, font::first_that_fits(&titles, size, Face::Bold, room)).size(size).bold();
-    let status = text(at.offset(0.0, size + 4.0), font::first_that_fits(&status, font_size::SMALL, Face::Sans, room))
-        .size(font_size::SMALL);
+    let title = Font::bold(size).fit(at, &titles, room);
+    let status = Font::SMALL.fit(at.offset(0.0, size + 4.0), &status, room);
     let sign = Part::icon(if is_led { Icon::Crown } else { Icon::Cross }, at.offset(0.0, -24.0), 22.0, Tone::Panel);
     let [body, stripes] = unowned(content_area, 9.0);
     let item = Item::new("coordinator").with(body.fill(tone)).with(stripes.opacity(if is_led { 0.0 } else { 0.2 }));

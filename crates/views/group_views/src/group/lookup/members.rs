@@ -1,8 +1,8 @@
 //! The group's consumers, above the id that they look up.
 
 use moves::actions::has_ended;
-use picture::{Area, Face, Item, Picture, font, marks, text};
-use viewkit::{font_size, gap};
+use picture::{Area, Item, Picture, marks};
+use viewkit::{Font, font_size, gap};
 
 use super::{Lookup, LookupPhase};
 use crate::ownership::Roster;
@@ -25,8 +25,8 @@ pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, line: Area) {
         None => ("Looking for the coordinator with FindCoordinator".to_owned(), "Searching".to_owned()),
     };
     let (pill, rest) = line.inset(0.0, 2.0).split_left(width(title), gap::MEDIUM);
-    let status = font::first_that_fits(&[long.as_str(), short.as_str(), ""], font_size::BODY, Face::Sans, rest.width);
+    let status = Font::BODY.choose(&[long.as_str(), short.as_str(), ""], rest.width);
     let item = Item::new(&id).with_all(marks::pill(pill, title, font_size::BODY, roster.tone(0), is_running));
-    let item = item.with(text(rest.at(0.0, 0.5), status)).named(id, roster.tone(0));
+    let item = item.with(Font::BODY.text(rest.at(0.0, 0.5), status)).named(id, roster.tone(0));
     picture.add(item.label(format!("{}. {long}", titles[0])));
 }

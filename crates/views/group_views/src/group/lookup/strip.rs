@@ -1,7 +1,8 @@
 //! The partitions of `__consumer_offsets` in a row, each in its leader's color, with the group's own picked out.
 
 use picture::{Area, Item, Part, Picture, Shade, Tone, point, text};
-use viewkit::font_size;
+use viewkit::labels::Space;
+use viewkit::{Font, font_size};
 
 use super::{Lookup, LookupPhase, brokers};
 use crate::ownership::{OFFSETS, unowned};
@@ -19,26 +20,24 @@ pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area, source: Area
     let is_found = lookup.phase >= LookupPhase::Partition;
     let has_leaders = cell(0).width >= 10.0 && area.bottom() - bar.bottom() >= 36.0;
 
+    let space = Space::unbounded().avoiding(is_found.then_some(slot));
     let mut item = Item::new("offsets").with(Part::rect(bar, 3.0).fill(Tone::Ink.shade(Shade::Trace)));
     for number in (0..lookup.partitions.len().min(lookup.count)).filter(|_| lookup.count <= CELLS_MAX) {
         let color = lookup.leader(number).map_or(Tone::Bad.into(), |id| brokers::tone(id).shade(Shade::Soft));
         let (area, is_led) = (cell(number), lookup.leader(number).is_some());
-        let label = |content: String| text(area.center(), content).size(font_size::SMALL).middle();
+        let label = |content: String| Font::SMALL.text(area.center(), content).middle();
         let fits = area.holds(label("8".repeat(lookup.count.to_string().len())).bounds());
-        let is_shown = fits && !(is_found && slot.overlaps(area));
+        let is_shown = fits && space.is_free(area);
         let label = label(number.to_string()).tone(if is_led { Tone::Ink } else { Tone::Panel });
         item = item.with(Part::rect(area, 2.0).fill(color)).with_all(is_shown.then_some(label));
-        let leader = lookup.leader(number).filter(|_| !(is_found && slot.overlaps(area)) && has_leaders);
+        let leader = lookup.leader(number).filter(|_| space.is_free(area) && has_leaders);
         let below = |id: u32| {
-            text(area.at(0.5, 1.0).offset(0.0, 9.0), id.to_string())
-                .size(font_size::SMALL)
-                .middle()
-                .tone(brokers::tone(id))
+            Font::SMALL.text(area.at(0.5, 1.0).offset(0.0, 9.0), id.to_string()).middle().tone(brokers::tone(id))
         };
         item = item.with_all(leader.map(below).filter(|id| id.width() <= area.width));
     }
     if has_leaders {
-        let key = |side| text(bar.at(side, 1.0).offset(0.0, 25.0), "Leader").size(font_size::SMALL).dim();
+        let key = |side| Font::SMALL.text(bar.at(side, 1.0).offset(0.0, 25.0), "Leader").dim();
         item = item.with(if is_found && x < bar.center().x { key(1.0).end() } else { key(0.0) });
     }
     // The caption keeps to the side that the arrow does not come down on.
@@ -62,7 +61,7 @@ pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area, source: Area
     let is_lost = lookup.partition().is_some() && lookup.leader(lookup.number).is_none();
     let [body, stripes] = unowned(slot, 8.0);
     let name =
-        text(slot.center(), format!("P{}", lookup.number)).size(font_size::HEADING).bold().middle().tone(Tone::Panel);
+        Font::bold(font_size::HEADING).text(slot.center(), format!("P{}", lookup.number)).middle().tone(Tone::Panel);
     let led = lookup.leader(lookup.number).map_or(Tone::Accent, brokers::tone);
     let item =
         item.with(body.fill(if is_lost { Tone::Bad.into() } else { led.shade(Shade::Text) }).stroke(Tone::Panel, 2.0));

@@ -1,0 +1,114 @@
+//! The title of a lane, and the count of the tiles that changed owner since the latest change of membership.
+//!
+//! Names: `run:N` and `group:ID` (the title), and `moved:N` (the count).
+
+use picture::{Area, Item, ItemId, Part, Picture, Size, Tone, point};
+use viewkit::{Font, font_size, gap};
+
+use super::arrangement::Grid;
+use super::layout::Layout;
+use super::model::Model;
+use super::{menu, tiles, waits};
+use crate::ownership::topics;
+
+/// Moves that get a square each beside their count.
+const SQUARES_MAX: usize = 8;
+/// Members whose counts are listed.
+const LISTED_MAX: usize = 4;
+
+/// Adds the title. Beside it go the partitions that no card has, or else a countdown, or else the tally.
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, name: &str, number: usize) {
+    let (item, room) = title(picture.size, layout.title, name);
+    let item = item.named(format!("run:{number}"), Tone::Ink).named(ItemId::group(model.roster.group), Tone::Ink);
+    let item = if layout.has_badge { item } else { item.named("coordinator", Tone::Ink) };
+    picture.add(menu::for_group(item.label(format!("{name}. {}", result(model)[0])), model));
+
+    let mut rows = model.unowned();
+    let has_slot = |row: usize| layout.arrangement.slots.is_some() && model.partitions[row].origin.is_some();
+    rows.retain(|&row| model.partitions[row].is_in_transit() && !has_slot(row));
+    let grid = Grid::fit(room.inset(0.0, 2.0), rows.len(), layout.demand.tile, Size::new(48.0, 26.0));
+    let has_tiles = !rows.is_empty() && grid.rows == 1 && grid.cell.width >= 12.0;
+    for (index, &row) in rows.iter().enumerate().filter(|_| has_tiles) {
+        let area = grid.place(room.split_right(grid.size().width, 0.0).0, index);
+        picture.add(tiles::waiting(model, row, area).inside("coordinator"));
+    }
+    let may_wait = rows.is_empty() && !layout.has_badge && !model.input.subject.may_adjust("commands");
+    let end = room.split_right(room.width.min(240.0), 0.0).0;
+    let count = match has_tiles || (may_wait && !waits::draw(picture, model, end, &[], "").is_empty()) {
+        true => tally(room, &[], 0),
+        false => tally(room, &wordings(model, name), moved(model)).omitting(rows.len() as u64, "partition"),
+    };
+    picture.add(count.named(format!("moved:{number}"), Tone::Ink));
+}
+
+/// A lane's title, and the room beside it.
+pub fn title(size: Size, line: Area, name: &str) -> (Item, Area) {
+    let title = Font::bold(if size.is_narrow() { font_size::BODY } else { font_size::TITLE }).left(line, &[name]);
+    let room = line.split_left(title.width(), 0.0).1;
+    (Item::new("coordinator").with(title), room.split_right(room.width - gap::SMALL, 0.0).0)
+}
+
+/// Whether a group has a default name such as "group-1".
+pub fn is_numbered(group: &str) -> bool {
+    group.starts_with("group-")
+}
+
+/// The result after the topics that the group reads. It names the group if the title does not.
+fn wordings(model: &Model<'_>, title: &str) -> Vec<String> {
+    let (group, topics, [long, short]) = (model.roster.group, model.ledger.topic_names(), result(model));
+    let read = format!("{}: {long}", topics::list(&topics));
+    let named = (!is_numbered(group) && !title.ends_with(group)).then(|| format!("Group {group} · {read}"));
+    let of_topics = named.into_iter().chain([read, format!("{}: {short}", units::list(&topics))]);
+    of_topics.filter(|_| !topics.is_empty()).chain([long, short]).collect()
+}
+
+/// The number of partitions that the latest change of membership has moved.
+pub fn moved(model: &Model<'_>) -> usize {
+    let since = model.latest_change();
+    (0..model.partitions.len()).filter(|&row| model.has_moved(row, since)).count()
+}
+
+/// What came of a lane's latest rebalance, in a long and a short wording.
+pub fn result(model: &Model<'_>) -> [String; 2] {
+    let partitions = |count: usize| units::count(count, "partition");
+    match (moved(model), model.owned_count(), model.unowned().len()) {
+        (0, 0, all) => [units::count(all, "unassigned partition"), format!("{all} unassigned")],
+        (0, _, 0) if (2..=LISTED_MAX).contains(&model.members.len()) && model.members[1].record.is_some() => {
+            [format!("{} partitions", model.split()), model.split()]
+        }
+        (0, owned, 0) => [partitions(owned), partitions(owned)],
+        (0, _, unowned) if model.partitions.iter().filter(|place| place.keeper.is_some()).count() == unowned => {
+            [format!("{} reserved", partitions(unowned)), format!("{unowned} reserved")]
+        }
+        (0, _, unowned) => [format!("{} without an owner", partitions(unowned)), format!("{unowned} unowned")],
+        (moved, ..) => [format!("{} moved", partitions(moved)), format!("{moved} moved")],
+    }
+}
+
+/// The first of the wordings that fits at the right end of `room`, and a square for each move.
+pub fn tally(room: Area, wordings: &[String], moved: usize) -> Item {
+    let size = if room.width >= 640.0 { font_size::TITLE } else { font_size::BODY };
+    let pitch = size + 3.0;
+    let count = if moved <= SQUARES_MAX && moved as f32 * pitch <= room.width - 66.0 { moved } else { 0 };
+    let line = room.split_right(count as f32 * pitch, gap::TIGHT).1;
+    let words = Font::bold(size).whole(line.at(1.0, 0.5), wordings, line.width);
+    let words = words.map(|words| words.end().tone(if moved > 0 { Tone::Ink } else { Tone::Dim }));
+    let square = |index: usize| {
+        let center = point(room.right() - pitch * index as f32 - size / 2.0, room.center().y);
+        Part::rect(Area::around(center, size - 1.0, size - 1.0), 3.0).fill(Tone::Ink)
+    };
+    Item::new("moved").with(Part::rect(room, 0.0)).with_all(words).with_all((0..count).map(square))
+}
+
+/// The line under several lanes, which names the topics and explains the outlines.
+pub fn key(line: Area, topics: &[String], has_moves: bool) -> Item {
+    const MOVES: &str = "A thick outline marks a move";
+    let names = Vec::from_iter(engine::sorting::set(topics.iter().map(String::as_str)));
+    let list = if names.is_empty() { "There is no topic".to_owned() } else { topics::list(&names) };
+    let wordings = match has_moves {
+        true if names.len() == 1 => vec![format!("{list}. {MOVES}"), MOVES.to_owned()],
+        true => vec![format!("{list}. {MOVES}"), list, units::list(&names)],
+        false => vec![list, units::list(&names)],
+    };
+    Item::new("footer").with(Font::SMALL.left(line, &wordings).dim())
+}
