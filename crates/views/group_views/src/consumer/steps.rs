@@ -54,11 +54,11 @@ impl Step {
     }
 }
 
-fn named(partitions: &[impl ToString]) -> String {
-    match partitions {
-        [only] => only.to_string(),
-        all => units::count(all.len(), "partition"),
-    }
+/// The name of one partition or topic, or the number of several.
+fn named(model: &Model<'_>, partitions: &[impl ToString]) -> String {
+    let [only] = partitions else { return units::count(partitions.len(), "partition") };
+    let known = model.logs.iter().map(|log| &log.partition).find(|it| it.to_string() == only.to_string());
+    known.map_or(only.to_string(), |it| model.input.run().partition_name(&it.topic, it.partition))
 }
 
 /// The consumer that an event happens to, and its step.
@@ -72,8 +72,10 @@ fn incident<'a>(model: &Model<'_>, event: &'a EventKind, time: Time) -> Option<(
             Command::Seek { consumer, offset, .. } => step(consumer, "seek()", &format!("to {offset}"), Tone::Warn),
             Command::SeekToBeginning { consumer, .. } => step(consumer, "Seek", "to start", Tone::Warn),
             Command::SeekToEnd { consumer, .. } => step(consumer, "Seek", "to end", Tone::Warn),
-            Command::Pause { consumer, partitions } => step(consumer, "pause()", &named(partitions), Tone::Warn),
-            Command::Resume { consumer, partitions } => step(consumer, "resume()", &named(partitions), Tone::Good),
+            Command::Pause { consumer, partitions } => step(consumer, "pause()", &named(model, partitions), Tone::Warn),
+            Command::Resume { consumer, partitions } => {
+                step(consumer, "resume()", &named(model, partitions), Tone::Good)
+            }
             Command::CloseConsumer { consumer, .. } => step(consumer, "close()", "", Tone::Warn),
             Command::StopPoll { consumer } if time > Time::ZERO => step(consumer, "Stop", "polling", Tone::Warn),
             Command::Consumer(spec) => step_of(Kind::Start, &spec.name, "Start", "", Tone::Good),
@@ -93,10 +95,7 @@ fn incident<'a>(model: &Model<'_>, event: &'a EventKind, time: Time) -> Option<(
                 step(consumer, "Timeout", "no poll()", Tone::Bad)
             }
             GroupEvent::CallbackStarted { consumer, callback, partitions, .. } if model.members.len() > 1 => {
-                let detail = match &partitions[..] {
-                    [only] => model.input.run().partition_name(&only.topic, only.partition),
-                    all => named(all),
-                };
+                let detail = named(model, partitions);
                 match callback {
                     _ if partitions.is_empty() => None,
                     Callback::Assigned => step(consumer, "Assigned", &detail, Tone::Good),

@@ -189,6 +189,7 @@ impl Bars<'_> {
                     Font::SMALL_BOLD.whole(area.center(), &self.wordings(pause, length(pause)), area.width / 1.12);
                 if let Some(label) = space.place_text(label.map(Text::middle)) {
                     let plate = Area::around(area.center(), label.width() + 2.0, (band.height - 2.4).min(20.0));
+                    space.reserve(plate);
                     let [plate, _] = pause.cause.stripes(self.roster, plate);
                     let ink = if pause.cause == Cause::NoOwner { Tone::Panel } else { pause.cause.tone(self.roster) };
                     item = item.with(plate).with(label.tone(ink));

@@ -34,7 +34,7 @@ pub fn draw(bars: &Bars<'_>, picture: &mut Picture, parent: &str) {
     }
     let red = columns(bars, bars.now, is_red).into_iter().flat_map(|column| unowned(column, 0.0));
     let all = units::count(bars.ledger.count(), "partition");
-    let wordings = [format!("Red shows how many of the {all} had no owner"), format!("Red: no owner, of {all}")];
+    let wordings = [format!("Red shows how many of the {all} had no owner"), format!("{all}. Red: no owner")];
     let note = Font::SMALL.fit(point(area.x + 8.0, area.y + 10.0), &wordings, area.width - 16.0).dim();
     let plate = Part::rect(note.bounds().inset(-3.0, 0.0), 4.0).fill(Tone::Panel);
     let note = (area.height >= 20.0).then(|| [plate, note.into()]).into_iter().flatten();

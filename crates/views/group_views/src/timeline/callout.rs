@@ -18,7 +18,8 @@ pub fn draw(picture: &mut Picture, bars: &Bars<'_>, labels: Vec<Area>) {
     for (index, stop) in rows.iter().enumerate().flat_map(|(index, row)| row.stops(true).map(move |it| (index, it))) {
         let area = bars.extent(index, (stop.from, stop.to), bars.now);
         space.reserve(area);
-        if area.width < WIDTH_MAX && bars.axis.from <= stop.from && stop.to <= bars.now {
+        let is_whole = rows[index].stops(true).filter(|it| it.from <= stop.to && stop.from <= it.to).count() == 1;
+        if is_whole && area.width < WIDTH_MAX && bars.axis.from <= stop.from && stop.to <= bars.now {
             let place =
                 columns.iter().position(|(areas, _)| (areas[0].x - area.x).abs() < 4.0).unwrap_or(columns.len());
             columns.extend((place == columns.len()).then(Default::default));
@@ -29,7 +30,8 @@ pub fn draw(picture: &mut Picture, bars: &Bars<'_>, labels: Vec<Area>) {
     for (index, (stops, cost)) in columns.iter().enumerate().take(CALLOUTS_MAX) {
         let length = cost.each().unwrap_or_else(|| format!("up to {}", units::duration(cost.longest)));
         let is_all = rows.len() > 1 && stops.len() == rows.len() && stops.is_sorted_by(|one, next| one.y < next.y);
-        let mut wordings = is_all.then(|| format!("All {} stop for {length}", rows.len())).into_iter().chain([length]);
+        let all = if rows.len() == 2 { "Both".to_owned() } else { format!("All {}", rows.len()) };
+        let mut wordings = is_all.then(|| format!("{all} stop for {length}")).into_iter().chain([length]);
         let parts = wordings.find_map(|words| stops.iter().find_map(|stop| beside(&mut space, *stop, &words)));
         parts
             .into_iter()
