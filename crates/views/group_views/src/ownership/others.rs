@@ -1,17 +1,12 @@
 //! The line that counts the groups and topics which are not drawn, where no switch leads to them.
 
-use picture::{Area, Item, Part, Picture, Size, point};
+use picture::{Item, Picture, Size, point};
 use viewkit::{Find, Font, Input, Outcome};
 
 use super::{groups_in, groups_reading};
 
 const HEIGHT: f32 = 18.0;
 const MARGIN: f32 = 12.0;
-
-/// Draws nothing, and makes a figure grow until its labels have room.
-pub fn cramped() -> Item {
-    Item::new("cramped").with(Part::rect(Area::default(), 0.0)).omitting(1, "label")
-}
 
 /// The noun and the names of the other groups, or else of the topics with records that no group subscribes to.
 fn hidden<'a>(input: &Input<'a>, drawn: &[&str]) -> Option<(&'static str, Vec<&'a str>)> {
