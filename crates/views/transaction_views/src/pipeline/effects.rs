@@ -102,7 +102,7 @@ impl<'a> List<'a> {
         let contents: Option<Vec<_>> = outputs.iter().map(|(_, it)| model.contents(&it.record).filter(fits)).collect();
         let keys = outputs.iter().map(|(source, it)| model.tag(Some(&it.record), Some(*source)));
         let tags = contents.unwrap_or_else(|| keys.collect());
-        let pitch = (Font::SMALL_BOLD.widest(&tags) + 18.0).min(room);
+        let pitch = (Font::SMALL_BOLD.widest(&tags) + 11.0).max(26.0).min(room);
         let earlier = tags.len().saturating_sub((room / pitch) as usize);
 
         let count = (earlier > 0).then(|| Font::SMALL.text(row.at(0.0, 0.5), format!("+{earlier}")).dim());

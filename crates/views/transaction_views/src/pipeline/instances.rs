@@ -79,13 +79,14 @@ fn card(picture: &mut Picture, model: &Model<'_>, instance: &Instance, area: Are
     let count = ((rest.height / ROW_MIN) as usize).clamp(1, 4);
     let rest = Area { height: rest.height.min(count as f32 * 26.0), ..rest };
     let mut waits = waits::of(model, instance);
-    waits.truncate(if model.input.shows_future { count.saturating_sub(1).max(count.min(1)) } else { 0 });
+    waits.truncate(if model.input.shows_future { (count - 1).max(1) } else { 0 });
     let history = crash.filter(|_| status.0 != Icon::Bolt).map(|time| crash_line(model, instance, time, true));
     let history = history.or_else(|| thawed(model, instance));
-    let lines = [Some(status), assignment(model, instance), epoch(model, instance), history]
-        .into_iter()
-        .flatten()
-        .take(count - waits.len());
+    // A trail keeps the crash, even in place of an ordinary status.
+    let is_replaced = count == 1 && status.1 == Tone::Dim && model.input.subject.options.leaves_trails;
+    let lines = [Some(status), assignment(model, instance), epoch(model, instance), history];
+    let skipped = if is_replaced && lines[3].is_some() { 3 } else { 0 };
+    let lines = lines.into_iter().skip(skipped).flatten().take(count - waits.len());
     let mut rows = (0..count).map(|row| (row, rest.row(row, count, 0.0)));
     for (Line(icon, tone, wordings), (row, area)) in lines.zip(&mut rows) {
         let (at, words) = (area.at(0.0, 0.5), Font::SMALL.choose(&wordings, area.width - 24.0));

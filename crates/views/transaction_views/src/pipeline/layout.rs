@@ -139,7 +139,7 @@ impl<'a> Layout<'a> {
             let others = [(lists.len() - placed.len(), "consumer"), (other_topics(shown), "topic")];
             stages[shown.len() - 1].output.others.extend(others);
         }
-        Layout { stages, lists: placed, height: fitted.length + gap::SMALL }
+        Layout { stages, lists: placed, height: fitted.length + gap::SMALL + gap::MEDIUM }
     }
 }
 

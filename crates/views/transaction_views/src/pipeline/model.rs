@@ -75,6 +75,7 @@ impl<'a> Model<'a> {
             (0..topic.lane_count().max(1) as u32).map(move |number| topic.log(number))
         };
         let only_input = application.inputs.first().filter(|_| application.inputs.len() == 1);
+        let input_noun = only_input.and_then(|topic| noun(topic)).unwrap_or("input");
         let is_fault =
             |it: &Event| matches!(it.kind, EventKind::Transaction(ClientCrashed { .. } | ClientFrozen { .. }));
         let mut model = Model {
@@ -86,10 +87,7 @@ impl<'a> Model<'a> {
             outputs: logs(&application.output).collect(),
             derived: Vec::new(),
             colors_keys: !input.subject.may_adjust("commands") && !run.events().any(is_fault),
-            nouns: (
-                only_input.and_then(|topic| noun(topic)).unwrap_or("input"),
-                noun(&application.output).unwrap_or("output"),
-            ),
+            nouns: (input_noun, noun(&application.output).unwrap_or("output")),
         };
         let entries = model.outputs.iter().flat_map(|log| log.records);
         model.derived = entries.filter_map(|entry| Some((model.source(&entry.record)?, entry))).collect();

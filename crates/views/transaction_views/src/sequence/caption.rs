@@ -1,5 +1,6 @@
 //! The words of an arrow, broken into lines.
 
+use engine::event::Api;
 use picture::{Face, Tone, font};
 use viewkit::Font;
 
@@ -29,10 +30,12 @@ impl Caption {
             lines: vec![format!(" {}", phrases[..count].join(", ")).trim_end().to_owned()],
         };
         let within = |room: f32| in_one_line(phrases.len()).wrapped(message, (room - 4.0).max(104.0), most);
+        // A part of an assignment or of a list of offsets would be taken for all of it.
+        let fewest = if matches!(message.view.api, Api::Produce | Api::EndTxn) { 1 } else { phrases.len() };
         let fitting = match frame.density {
             Density::Roomy => Some(within(pitch)).filter(|it| it.lines.len() <= 2 && it.width() <= pitch),
             Density::Bare if message.tone == Tone::Dim && message.view.batches.is_empty() => Some(Caption::default()),
-            _ => (1..=phrases.len()).map(in_one_line).take_while(|it| it.width() + STUBS <= length).last(),
+            _ => (fewest..=phrases.len()).map(in_one_line).take_while(|it| it.width() + STUBS <= length).last(),
         };
         fitting.unwrap_or_else(|| if frame.density == Density::Roomy { within(length) } else { in_one_line(0) })
     }

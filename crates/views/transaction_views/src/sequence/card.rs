@@ -60,11 +60,8 @@ impl<'a> Card<'a> {
             || [WHY.to_owned(), "Why?".to_owned()],
             |message| [format!("{} {}", message.api, kind(message)), message.api.to_string()],
         );
-        let card = Item::new("card").with(marks::card(area)).with(Font::BODY_BOLD.fit(
-            head.at(0.0, 0.5),
-            &titles,
-            head.width - close.area.width - 4.0,
-        ));
+        let title = Font::BODY_BOLD.left(head.split_right(close.area.width, 4.0).1, &titles);
+        let card = Item::new("card").with(marks::card(area)).with(title);
         picture.add(card.label(titles[0].clone()).cause());
         picture.controls.push(close);
         let Some(message) = message else { return self.draw_causes(picture, body) };

@@ -83,7 +83,7 @@ impl Fields<'_> {
         match self.view.api {
             Api::FindCoordinator => vec![self.say("for ", "key")],
             Api::InitProducerId => vec![self.say("for ", "transactional_id")],
-            Api::AddPartitionsToTxn => vec![self.say("", "partitions")],
+            Api::AddPartitionsToTxn => vec![self.say("", "partitions").map(|it| self.shorten(&it))],
             Api::EndTxn => vec![end, self.say("epoch ", "producer_epoch")],
             Api::JoinGroup => vec![self.say("instance ", "group_instance_id")],
             Api::SyncGroup => self.get("assignments").unwrap_or_default().split(']').map(|it| self.share(it)).collect(),

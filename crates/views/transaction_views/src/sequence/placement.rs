@@ -16,8 +16,9 @@ const WAIT_HEIGHT: f32 = 18.0;
 const WAIT_MIN: u64 = 5_000_000;
 /// A longer pause leaves a gap between roomy rows.
 const GAP_MIN: u64 = 40_000;
-/// The playhead's share of the height while the future fills the rest, and while a prediction hides it.
-const PLAYHEAD_SHARE: (f32, f32) = (0.45, 0.8);
+/// The playhead's share of the height while the future fills the rest.
+const PLAYHEAD_SHARE: f32 = 0.4;
+const PAST_HEIGHT_MIN: f32 = 96.0;
 
 #[derive(Debug, Default)]
 pub struct Spot {
@@ -101,11 +102,11 @@ impl Placement {
             let floor = survey[..count].last().map_or(0.0, |spot| spot.floor);
             survey[..count].iter().position(|spot| floor - spot.area.y <= room).unwrap_or(0)
         };
-        let share = if input.shows_future { PLAYHEAD_SHARE.0 } else { PLAYHEAD_SHARE.1 };
-        // The past also gets the room that the future does not need.
+        // The last row ends the picture if that leaves enough of the past in sight.
         let below = PLAYHEAD_HEIGHT + if *present < rows.len() { 2.0 * LINE } else { 0.0 };
-        let first =
-            first_within(*present, frame.rows.height * share).min(first_within(rows.len(), frame.rows.height - below));
+        let last = first_within(rows.len(), frame.rows.height - below);
+        let has_past = last <= first_within(*present, PAST_HEIGHT_MIN);
+        let first = if has_past { last } else { first_within(*present, frame.rows.height * PLAYHEAD_SHARE) };
         // `EndTxn` decides a transaction, so it stays in sight for as long as the playhead fits below it.
         let decisive = excerpt.latest_end_txn().filter(|row| *row < first);
         decisive.into_iter().chain(first..=*present).find_map(from).unwrap_or_default()
@@ -144,10 +145,8 @@ impl Placer<'_> {
         while y < self.floor + 8.0 * LINE && !all.clone().all(|area| self.space.is_free(lowered(area, y))) {
             y += 1.0;
         }
-        for area in marks {
-            self.space.reserve(lowered(*area, y));
-            self.floor = self.floor.max(area.bottom() + y);
-        }
+        marks.iter().for_each(|area| self.space.reserve(lowered(*area, y)));
+        self.floor = marks.iter().chain(&ahead).fold(self.floor, |floor, area| floor.max(area.bottom() + y));
         y
     }
 

@@ -101,11 +101,9 @@ pub fn footer(picture: &mut Picture, diagram: &Diagram<'_>, scope: &Scope) {
         countdown.draw(picture, input, area);
         rest.width = area.x - rest.x - 4.0;
     }
+    let above = excerpt.rows[..placement.first].iter().filter(|row| !row.is_folded(&diagram.frame));
     let (earlier, noun) = match earlier_requests(diagram, scope) {
-        0 => (
-            excerpt.rows[..placement.first].iter().filter(|row| !row.is_folded(&diagram.frame)).count() as u64,
-            "event",
-        ),
+        0 => (above.count() as u64, "event"),
         count => (count, "request"),
     };
     let has_later = placement.first + placement.spots.len() < excerpt.rows.len() || excerpt.is_cut.1;
