@@ -59,7 +59,9 @@ fn wordings(model: &Model<'_>, title: &str) -> Vec<String> {
     let read = format!("{}: {long}", topics::list(&topics));
     let named = (!is_numbered(group) && !title.ends_with(group)).then(|| format!("Group {group} · {read}"));
     let of_topics = named.into_iter().chain([read, format!("{}: {short}", units::list(&topics))]);
-    of_topics.filter(|_| !topics.is_empty()).chain([long, short]).collect()
+    // Lanes that all show the chosen group need not repeat its name and its topics.
+    let may_differ = model.input.subject.options.shows_everything || model.input.subject.focus.is_some();
+    of_topics.filter(|_| may_differ && !topics.is_empty()).chain([long, short]).collect()
 }
 
 /// The number of partitions that the latest change of membership has moved.
