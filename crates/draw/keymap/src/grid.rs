@@ -133,7 +133,7 @@ impl Grid {
 
     fn place_columns(&mut self, outcome: &Outcome<'_>, room: Area, is_narrow: bool) {
         let (total, gap) = (outcome.keys.len(), if is_narrow { 1.5 } else { 5.0 });
-        let longest = if is_narrow { 96.0 } else { 190.0 };
+        let longest = (room.width / total as f32 - gap - 0.1).max(if is_narrow { 96.0 } else { 190.0 });
         let shortest: f32 = if self.span > 1 { 44.0 } else { 34.0 };
         let width = |key: usize, size: f32, has_sign: bool| {
             let key = outcome.keys[key].key.shown();

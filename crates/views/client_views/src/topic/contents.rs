@@ -13,7 +13,8 @@ use super::model::Model;
 /// The pitch of the lines under a key.
 pub const LINE: f32 = 16.0;
 const SAMPLES_MAX: usize = 96;
-const WIDTH_MAX: f32 = 190.0;
+/// A wider record is cut, unless its log has room to spare.
+const WIDTH_MAX: f32 = 196.0;
 /// The room for the state of a share group's record.
 const STATE_WIDTH: f32 = 62.0;
 const SHORT_STATE_WIDTH: f32 = 40.0;
@@ -34,6 +35,8 @@ pub struct Contents {
     pub width: f32,
     /// The latter with the least padding and abbreviated states.
     pub tight_width: f32,
+    /// The width at which no record is cut.
+    whole_width: f32,
     /// The height of the lines under a key.
     pub foot: f32,
 }
@@ -56,7 +59,7 @@ impl Contents {
         let has_keys = records.iter().any(|record| record.key.is_some());
         let has_values = has_keys && records.iter().any(|record| logs::has_own_value(record));
         let mut contents = Contents { is_filler: records.is_empty(), has_keys, has_values, ..Contents::default() };
-        let width = |words: &str, face: Face| font::width(words, font_size::SMALL, face).min(WIDTH_MAX) + 6.0;
+        let width = |words: &str, face: Face| font::width(words, font_size::SMALL, face) + 6.0;
         let end = logs.iter().map(|log| log.final_end).fold(10, u64::max);
         contents.width = width(&end.to_string(), Face::Mono);
         contents.copies_values = has_values
@@ -68,6 +71,7 @@ impl Contents {
             contents.width =
                 width(if has_values { logs::value_of(record) } else { "" }, Face::Sans).max(contents.width);
         }
+        (contents.whole_width, contents.width) = (contents.width, contents.width.min(WIDTH_MAX));
         let harms = [Harm::Duplicated, Harm::Reordered, Harm::Reprocessed, Harm::Skipped];
         contents.has_badges =
             model.run.last.share_consumers.is_empty() && harms.into_iter().any(|harm| model.run.audit.count(harm) > 0);
@@ -88,9 +92,10 @@ impl Contents {
     /// the next record would otherwise be alone on its line.
     pub fn slot_width(&self, row: Area, needed: u64) -> f32 {
         let wraps = |width: f32| Cells::fitted(row, width, needed, false, 0.0).wrapped(row, needed, 0.0).is_some();
+        let spare = (row.width - 28.0) / (needed - 1).max(1) as f32 - 3.0;
         let columns = ((row.width + 3.0) / (self.width + 3.0)) as u64;
         match () {
-            () if !wraps(self.width) => self.width,
+            () if !wraps(self.width) => self.whole_width.min(spare).max(self.width),
             () if !wraps(self.tight_width) => self.tight_width,
             () if columns > 3 && needed % columns == 1 => row.width / columns as f32,
             () => self.width,

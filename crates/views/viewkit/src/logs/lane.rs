@@ -120,7 +120,9 @@ impl Cells {
         } else {
             offset + 7.0
         };
-        let key = key_width.min(if row.width < 380.0 { 56.0 } else { 84.0 }) * font_size / 12.0;
+        // A long key is cut only if the log would otherwise scroll.
+        let (scale, spare) = (font_size / 12.0, (row.width + gap) / needed as f32 - gap - lead - 5.0);
+        let key = (key_width * scale).min(spare.max(scale * if row.width < 380.0 { 56.0 } else { 84.0 }));
         let tight = (lead + key + 4.5).max(offset + 4.0) + gap;
         let (full, width) = (tight + 22.0, row.width + gap);
         let whole = width / needed as f32;
