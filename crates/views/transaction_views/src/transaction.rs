@@ -2,7 +2,6 @@
 //!
 //! The focus may be a producer or a transactional id, which leaves out other ids, or a topic or partition, which comes
 //! first. Many producers are drawn as tiles, and a run in which a transaction times out gets a gauge at the top.
-//! A figure is laid out as a `sheet`, which has all calls and states, and a bracket over each transaction.
 //!
 //! Layers: `calls` (each producer's calls and its request to the coordinator), `coordinator-log` (its entries, and the
 //! wires to their markers), `epochs`, `offsets` (the last stable offset by name, and offsets instead of words under the
@@ -14,8 +13,7 @@
 //! Names for captions: `producer:NAME` (with dashes for spaces), `epoch:NAME`, `call:NAME` (its latest call),
 //! `coordinator`, `state:PrepareCommit` (and the other states), `partition:fares-2`, `lso:fares-2`, `key:KEY`,
 //! `record:fares-2@40`, `marker:fares-2`, `marker:COMMIT`, `marker:ABORT`, `fence`, `rejected`, `consumer:NAME`,
-//! `consumers:read_committed`, `consumers:read_uncommitted`, `producers` (all of them) and `timeout`. With `calls` or
-//! `coordinator-log`, consumers give way to a rejected write unless the picture is wide.
+//! `consumers:read_committed`, `consumers:read_uncommitted`, `producers` (all of them) and `timeout`.
 //!
 //! Facts: `state`, `epoch`, `decision` (`PrepareCommit` or `PrepareAbort`), `marker` (`COMMIT` or `ABORT`),
 //! `markers_due`, `markers_in_flight`, `markers_written` (around the playhead, in a long run), `rejected` (partitions
@@ -30,15 +28,17 @@ mod call_list;
 mod calls;
 mod card;
 mod chips;
+mod claim;
 mod consumer_set;
 mod consumers;
 mod coordinator;
+mod detail;
 mod entries;
 mod excerpt;
 mod fleet;
-mod flow;
 mod guides;
 mod lane;
+mod lane_layout;
 mod layers;
 mod layout;
 mod markers;
@@ -50,30 +50,28 @@ mod participants;
 mod partition;
 mod producers;
 mod rates;
-mod sheet;
 mod slots;
 mod sources;
 mod spans;
 mod stable;
-mod state_list;
 mod state_log;
 mod timeout;
 mod uneven;
 mod writes;
 
-use picture::{Item, Picture, Tone, marks};
-use viewkit::{Definition, Input, Outcome, corner, header};
+use picture::{Control, Picture, marks};
+use viewkit::{Definition, Input, Outcome, SIZE_MIN, header};
 
 pub(crate) use chips::marker_tone;
 use lane::Track;
-use layout::Layout;
+use layout::{Columns, Seat};
 use model::Model;
 pub(crate) use state_log::marker_of;
 
 pub use layers::{LAYERS, LESSON_LAYERS};
 
 pub const DEFINITION: Definition =
-    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw, measure: None };
+    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw, measure: Some(measure) };
 
 fn draw(input: &Input<'_>) -> Picture {
     if input.run().last.producers.is_empty() {
@@ -82,87 +80,52 @@ fn draw(input: &Input<'_>) -> Picture {
         let offer = offers::add_producer(input);
         return marks::notice(input.size, "No transactional producer", detail, offer);
     }
-    let switch = offers::switch(input);
-    let has_switch = switch.is_some();
-    header::above(input, switch.into_iter().chain(offers::size_switch(input)).collect(), LAYERS, &|input| {
-        crate::code::beside(input, &|input| body(input, has_switch))
-    })
+    header::above(input, switches(input), LAYERS, &|input| crate::code::beside(input, &body))
 }
 
-fn body(input: &Input<'_>, has_switch: bool) -> (Picture, Outcome) {
-    let mut model = Model::new(input, has_switch);
+fn switches(input: &Input<'_>) -> Vec<Control> {
+    offers::switch(input).into_iter().chain(offers::size_switch(input)).collect()
+}
+
+fn measure(input: &Input<'_>) -> f32 {
+    if input.run().last.producers.is_empty() {
+        return SIZE_MIN.height;
+    }
+    let has_switches = !switches(input).is_empty() || header::details(input, LAYERS).is_some();
+    header::measure(input, Columns::new(&Model::new(input)).height(), has_switches)
+}
+
+fn body(input: &Input<'_>) -> (Picture, Outcome) {
+    let model = Model::new(input);
+    let layout = Columns::new(&model).layout();
     let mut picture = Picture::new(input.size);
-    let sheet = model.is_sheet.then(|| sheet::arrange(&model)).flatten();
-    if model.is_sheet && sheet.is_none() {
-        model.is_sheet = false;
-        picture.add(Item::new("cramped").omitting(1, "detail"));
-    }
-    let mut layout = sheet.unwrap_or_else(|| Layout::new(&model, input.size));
-    // The outcome must not depend on which lanes fit.
-    let outcome = outcome::outcome(&model);
-    if layout.overflow.is_some() && overflow::choose_lanes(&mut model, layout.lanes.len()) {
-        layout = Layout::new(&model, input.size);
-    }
-    if let Some((timeout, area)) = model.timeout.as_ref().zip(layout.gauge) {
-        picture.add(timeout.draw(area, layout.has_axis));
-    } else if let Some((rates, area)) = model.rates.as_ref().zip(layout.gauge) {
-        rates.draw(&mut picture, area);
-    }
-    if model.is_sheet {
-        sources::draw(&mut picture, &model, layout.sources);
+    match (&model.timeout, &model.rates) {
+        (Some(timeout), _) if layout.gauge.height > 0.0 => picture.add(timeout.draw(layout.gauge)),
+        (None, Some(rates)) => rates.draw(&mut picture, layout.gauge),
+        _ => {}
     }
     let cards = producers::draw(&mut picture, &model, layout.producers);
     let origin = |producer: &str| {
-        let card = model.participants.place(producer).and_then(|place| cards[place]);
-        match card {
-            Some(card) if layout.has_columns() => card.at(1.0, 0.45),
-            _ => card.unwrap_or(layout.producers).at(0.5, 1.0),
-        }
+        let card = model.participants.place(producer).and_then(|place| cards[place]).unwrap_or(layout.producers);
+        if layout.seat == Seat::LeftOfLanes { card.at(1.0, 0.45) } else { card.at(0.5, 1.0) }
     };
-    flow::draw_wires(&mut picture, &model, &layout, &cards);
+    guides::draw_wires(&mut picture, &model, &layout, &cards);
     let outlets = coordinator::draw(&mut picture, &model, &layout);
-    let tracks: Vec<_> = model
-        .partitions
-        .iter()
-        .zip(&layout.lanes)
-        .map(|(partition, lane)| Track::new(&model, partition, *lane))
-        .collect();
+    let tracks = Vec::from_iter(layout.lanes.iter().map(|(place, lane)| Track::new(&model, *place, *lane)));
     for track in &tracks {
         track.draw(&mut picture, origin);
         spans::draw(&mut picture, track);
-        if model.is_sheet && layout.has_wires {
-            guides::draw_inlet(&mut picture, track, layout.producers);
-        }
+        guides::draw_inlet(&mut picture, track, layout.producers);
+        let mut header = writes::draw(&mut picture, track, origin);
+        markers::draw(&mut picture, track, &layout, &outlets, &mut header);
+        stable::draw(&mut picture, track, &mut header);
     }
-    if let Some(area) = layout.marker_key {
-        guides::draw_key(&mut picture, &tracks, area);
-    }
-    for track in &tracks {
-        let is_header_taken = writes::draw(&mut picture, track, origin);
-        markers::draw(&mut picture, track, &layout, &outlets, !is_header_taken);
-    }
-    if let Some(area) = layout.overflow {
-        picture.add(overflow::row(&model, &model.partitions[tracks.len()..], area));
-    }
+    guides::draw_key(&mut picture, &tracks, layout.marker_key);
+    layout.overflow.into_iter().for_each(|area| picture.add(overflow::row(&model, &tracks, area)));
     for (consumers, &area) in model.consumer_sets.iter().zip(&layout.consumers) {
         consumers::Card { model: &model, consumers, tracks: &tracks, area }.draw(&mut picture);
     }
-    count_hidden_consumers(&mut picture, &model, &layout);
+    sources::draw(&mut picture, &model, layout.sources);
     model.describe(&mut picture);
-    (picture, outcome)
-}
-
-fn count_hidden_consumers(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
-    let hidden: usize = model.consumer_sets.iter().skip(layout.consumers.len()).map(|set| set.names.len()).sum();
-    if hidden > 0 {
-        let words = format!("+{}", units::count(hidden, "consumer"));
-        let wordings = [format!("{words} not shown"), words];
-        picture.add(
-            Item::new("more-consumers")
-                .floating()
-                .omitting(hidden as u64, "consumer")
-                .with_all(corner::note(picture, &wordings, Tone::Dim))
-                .label(&wordings[0]),
-        );
-    }
+    (picture, outcome::outcome(&model))
 }

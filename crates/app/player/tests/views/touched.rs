@@ -110,7 +110,7 @@ fn the_cards_and_the_headline_follow_the_producer_that_was_used_last() {
     give(&mut player, json!({ "do": "abort_transaction", "producer": "d" }));
     let drawn = picture(&mut player, FORMATS[2].size);
     assert!(drawn.item("producer:d").is_some());
-    assert!(drawn.facts["outcome.headline"].contains("aborted"), "{:?}", drawn.facts);
+    assert_eq!(drawn.facts["outcome.claim"], "aborted");
 }
 
 #[test]
@@ -126,7 +126,7 @@ fn equal_records_are_the_same_work_only_after_a_takeover() {
         commands[1..].rotate_left(usize::from(!is_replaced));
         commands.into_iter().for_each(|command| give(&mut player, command));
         player.seek(Time::from_millis(20_200));
-        let headline = &picture(&mut player, LAPTOP).facts["outcome.headline"];
-        assert_eq!(headline.contains("same records"), is_replaced, "{headline}");
+        let claim = &picture(&mut player, LAPTOP).facts["outcome.claim"];
+        assert_eq!(claim == "same-records", is_replaced, "{claim}");
     }
 }

@@ -406,7 +406,6 @@ fn the_timeout_gauge_ends_at_one_of_the_coordinators_checks() {
 fn a_figure_fits_a_laptop_and_has_its_timeout_to_scale() {
     let draw = |text: &str| player::figures::Still::new(text, None, None).expect("a figure").picture(1012.0, None);
     assert!(draw("transaction\nconsumer C\np begin; send t a; send u b; commit").size.height <= 520.0);
-    // Without calls and offsets, a figure has the layout of a lesson.
     for view in ["transaction", "transaction layers=timeout"] {
         let late = draw(&format!("{view}\nproducer p transaction.timeout.ms=2000\np begin; send t a; crash"));
         let [_, beyond, bar, ..] = &late.item("timeout").expect("a gauge").parts[..] else { panic!("no bar") };
@@ -422,4 +421,12 @@ fn records_are_held_only_for_a_consumer_that_reads_them() {
         let still = player::figures::Still::new(&text, None, None).expect("a figure");
         assert_eq!(still.picture(640.0, None).facts["held"], held);
     }
+}
+
+#[test]
+fn a_transaction_over_two_topics_fits_a_slide() {
+    let text = "transaction\nconsumer C isolation=read_committed\nconsumer D\np begin; send t a; send u b; commit";
+    let slide = player::figures::Still::new(text, None, None).expect("a figure").picture(900.0, Some(400.0));
+    assert_eq!(check::flaws(&slide, &["marker:t-0", "marker:u-0", "consumer:C", "consumer:D"]), []);
+    assert!(slide.items.iter().all(|item| item.omissions.is_empty()));
 }

@@ -7,7 +7,7 @@ use picture::{Action, Picture, Size, check};
 use player::{FORMATS, LessonRunner, Player, Sandbox};
 use views::{SIZE_MIN, Subject, View};
 
-use crate::support::{LAPTOP, at_step, frames, player_at, scenario};
+use crate::support::{LAPTOP, at_step, claim, frames, player_at, scenario};
 use crate::transaction::{choosing, is_hatched, item, one_transaction, picture, picture_at, says};
 
 const HOME: Size = Size::new(1_284.0, 450.0);
@@ -55,20 +55,20 @@ fn assert_legible(player: &mut Player, place: &str) {
     }
 }
 
-fn outcome(picture: &Picture) -> [&str; 3] {
-    ["outcome.headline", "outcome.severity", "read_committed"].map(|name| &*picture.facts[name])
+fn outcome(picture: &Picture) -> [String; 3] {
+    [claim(picture, &["key"]), picture.facts["outcome.severity"].clone(), picture.facts["read_committed"].clone()]
 }
 
 #[test]
 fn the_buttons_commit_and_abort_one_trip_after_another_until_the_logs_scroll() {
     let mut tab = Tab::open();
     let first = tab.press(&[]);
-    assert_eq!(outcome(&first), ["Trip 3 is written but not committed", "warning", "2"]);
+    assert_eq!(outcome(&first), ["open trip 3", "warning", "2"]);
     assert!(["Epoch", "LSO", "broker", "Prepare"].iter().all(|jargon| !says(&first, jargon)));
-    assert_eq!(outcome(&tab.press(&["Commit"])), ["Trip 3 is committed", "good", "4"]);
-    assert_eq!(outcome(&tab.press(&["Send fare", "Abort"])), ["Trip 4 was aborted", "good", "4"]);
+    assert_eq!(outcome(&tab.press(&["Commit"])), ["committed trip 3", "good", "4"]);
+    assert_eq!(outcome(&tab.press(&["Send fare", "Abort"])), ["aborted trip 4", "good", "4"]);
     let last = tab.press(&["Send payout", "Send fare", "Commit"]);
-    assert_eq!(outcome(&last), ["Trip 5 is committed", "good", "6"]);
+    assert_eq!(outcome(&last), ["committed trip 5", "good", "6"]);
     assert!(last.item("earlier:fares-0").is_some());
     assert!(picture(&mut tab.1, PHONE).item("earlier:read_uncommitted:fares").is_some());
     let places = |picture: &Picture| -> Vec<_> {
@@ -83,24 +83,24 @@ fn the_buttons_commit_and_abort_one_trip_after_another_until_the_logs_scroll() {
 #[test]
 fn a_restart_retries_the_trip_which_charges_twice_only_without_transactions() {
     let mut tab = Tab::open();
-    assert_eq!(outcome(&tab.press(&["Crash"])), ["Trip 3 is stuck in an open transaction", "warning", "2"]);
-    assert_eq!(outcome(&tab.press(&["Restart"])), ["Trip 3 was aborted", "good", "2"]);
-    assert_eq!(outcome(&tab.press(&["Send fare", "Send payout", "Commit"])), ["Trip 3 is committed", "good", "4"]);
+    assert_eq!(outcome(&tab.press(&["Crash"])), ["stuck trip 3", "warning", "2"]);
+    assert_eq!(outcome(&tab.press(&["Restart"])), ["aborted trip 3", "good", "2"]);
+    assert_eq!(outcome(&tab.press(&["Send fare", "Send payout", "Commit"])), ["committed trip 3", "good", "4"]);
     let mut tab = Tab::open();
-    assert_eq!(outcome(&tab.press(&["off"])), ["Trip 2 has a fare but no payout", "bad", "5"]);
+    assert_eq!(outcome(&tab.press(&["off"])), ["half-written trip 2", "bad", "5"]);
     let twice = tab.press(&["Send fare", "Crash", "Restart", "Send fare", "Send payout"]);
-    assert_eq!(outcome(&twice), ["The fare of trip 4 was written twice", "bad", "8"]);
+    assert_eq!(outcome(&twice), ["written-twice trip 4", "bad", "8"]);
     assert!(says(&twice, "2×") && matches!(action(&twice, "Commit"), Action::Refuse(_)));
-    assert_eq!(outcome(&tab.press(&["on"]))[..2], ["Trip 4 is committed", "good"]);
+    assert_eq!(outcome(&tab.press(&["on"]))[..2], ["committed trip 4", "good"]);
 }
 
 #[test]
 fn the_producer_can_go_on_after_a_timeout() {
     for recovery in [&[][..], &["Abort"], &["Commit", "Restart"]] {
         let mut tab = Tab::open();
-        assert_eq!(outcome(&tab.press(&["Skip ahead"])), ["Trip 3 timed out and was aborted", "warning", "2"]);
+        assert_eq!(outcome(&tab.press(&["Skip ahead"])), ["timed-out trip 3", "warning", "2"]);
         let last = tab.press(&[recovery, &["Send fare", "Send payout", "Commit"]].concat());
-        assert_eq!(outcome(&last), ["Trip 3 is committed", "good", "4"], "after {recovery:?}");
+        assert_eq!(outcome(&last), ["committed trip 3", "good", "4"], "after {recovery:?}");
     }
 }
 
@@ -119,19 +119,19 @@ fn the_countdown_ends_at_the_check_that_aborts() {
 #[test]
 fn a_second_instance_fences_the_frozen_one() {
     let mut tab = Tab::open();
-    assert_eq!(outcome(&tab.press(&["Freeze", "Start a second instance"])), ["Producer is fenced", "good", "2"]);
+    assert_eq!(outcome(&tab.press(&["Freeze", "Start a second instance"])), ["fenced -", "good", "2"]);
     assert!(says(&tab.press(&["Unfreeze", "Send fare"]), "Rejected"));
     let last = tab.press(&["Send fare: producer-2", "Send payout: producer-2", "Commit: producer-2"]);
-    assert_eq!(outcome(&last), ["Trip 3 is committed", "good", "4"]);
+    assert_eq!(outcome(&last), ["committed trip 3", "good", "4"]);
 }
 
 #[test]
 fn in_the_lessons_a_bug_is_red_and_its_fix_green_with_the_producers_in_the_same_places() {
     let [half, twice, fixed] =
         ["between", "second", "redo"].map(|step| picture(&mut at_step("two-sends-one-crash", step).1, LAPTOP));
-    assert_eq!(outcome(&half), ["trip-9001 has a fare but no payout", "bad", "1"]);
-    assert_eq!(outcome(&twice), ["The fare of trip-9001 was written twice", "bad", "3"]);
-    assert_eq!(outcome(&fixed), ["trip-9001 is committed", "good", "2"]);
+    assert_eq!(outcome(&half), ["half-written trip-9001", "bad", "1"]);
+    assert_eq!(outcome(&twice), ["written-twice trip-9001", "bad", "3"]);
+    assert_eq!(outcome(&fixed), ["committed trip-9001", "good", "2"]);
     assert_eq!(outcome(&picture_at(&choosing("zombie-fencing", &[("stall", "20 s")]), 35_000)), outcome(&twice));
     for id in ["producer:fare-writer", "producer:fare-writer-b"] {
         let look = |picture: &Picture| (item(picture, id).position().x < LAPTOP.width / 2.0, picture.tone_of(id));
@@ -206,7 +206,7 @@ fn every_example_of_the_playground_is_legible_and_accounts_for_its_partitions() 
 #[test]
 fn committing_half_a_trip_is_no_success_and_a_switch_says_that_it_replays() {
     let mut tab = Tab::open();
-    assert_eq!(outcome(&tab.press(&["Send fare", "Commit"]))[..2], ["Trip 4 has a fare but no payout", "warning"]);
+    assert_eq!(outcome(&tab.press(&["Send fare", "Commit"]))[..2], ["half-written trip 4", "warning"]);
     assert!(says(&tab.press(&["off"]), "replayed without transactions"));
 }
 
@@ -228,4 +228,12 @@ fn tiny_transactions_look_worse_than_those_of_a_good_size() {
     let bar = |picture: &Picture, id: &str| item(picture, id).parts[1].bounds().width;
     assert!(bar(&tiny, "throughput") * 5.0 < bar(&good, "throughput") && bar(&tiny, "delay") < bar(&good, "delay"));
     assert_eq!([&tiny, &good].map(|it| &*it.facts["outcome.severity"]), ["warning", "good"]);
+}
+
+#[test]
+fn the_widget_shows_whole_values() {
+    let mut tab = Tab::open();
+    for width in (900..1_300_u16).step_by(20) {
+        assert!(!says(&picture(&mut tab.1, Size::new(width.into(), 480.0)), "…"), "at {width} px");
+    }
 }

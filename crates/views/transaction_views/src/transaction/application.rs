@@ -201,13 +201,13 @@ impl Cursor {
         (0..outputs.len()).min_by_key(|output| self.next[*output]).unwrap_or(0)
     }
 
-    /// The words for what it is doing, and the job that follows them.
-    pub fn activity(&self, is_in_transaction: bool) -> (&'static str, u64) {
+    /// The words for what it is doing, long and short, and the job that follows them.
+    pub fn activity(&self, is_in_transaction: bool) -> ([&'static str; 2], u64) {
         match () {
-            () if self.end() > self.first => ("Working on", self.end() - 1),
-            () if is_in_transaction && !self.has_timed_out => ("Beginning", self.first),
-            () if self.has_attempted(self.first) => ("Will retry", self.first),
-            () => ("Ready for", self.first),
+            () if self.end() > self.first => (["Working on\u{a0}", "On\u{a0}"], self.end() - 1),
+            () if is_in_transaction && !self.has_timed_out => (["Beginning\u{a0}", "On\u{a0}"], self.first),
+            () if self.has_attempted(self.first) => (["Will retry\u{a0}", "Retry\u{a0}"], self.first),
+            () => (["Ready for\u{a0}", "Next:\u{a0}"], self.first),
         }
     }
 }

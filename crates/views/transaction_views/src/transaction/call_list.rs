@@ -1,8 +1,8 @@
 //! The lines of code in a producer's card.
 
 use engine::transaction::Call;
-use picture::{Area, Icon, Item, ItemId, Part, Picture, Shade, Tone, point, text};
-use viewkit::font_size;
+use picture::{Area, Icon, Item, ItemId, Part, Picture, Shade, Tone, point};
+use viewkit::{Font, font_size};
 
 use super::calls::{self, Line};
 use super::chips::first_fitting;
@@ -15,9 +15,8 @@ pub const LINE: f32 = 19.0;
 /// The latest calls, the newest highlighted.
 pub fn draw(picture: &mut Picture, model: &Model<'_>, place: usize, area: Area) {
     let name = &*model.participants.producers[place].name;
-    let lines = if model.is_sheet { &calls::listing(name, model.past, &[]) } else { &model.calls[place] };
+    let lines = calls::listing(name, model.past, &[]);
     let rows = ((area.height / LINE) as usize).max(1);
-    let rows = if area.height >= 88.0 && !model.is_sheet { rows.min((area.height / 22.0) as usize) } else { rows };
     let shown = &lines[lines.len().saturating_sub(rows)..];
     for (row, line) in shown.iter().enumerate() {
         let is_last = row + 1 == shown.len();
@@ -30,14 +29,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, place: usize, area: Area) 
         };
         let item = Item::new(format!("call:{}", line.event))
             .with(Part::rect(cell, 7.0).fill(tone.shade(Shade::Tint)).opacity(if is_last { 0.8 } else { 0.0 }))
-            .with_all(line_parts(
-                line,
-                cell.inset(7.0, 0.0),
-                tone,
-                is_last,
-                model.shows_epochs(),
-                shown_id(model, name),
-            ))
+            .with_all(line_parts(model, name, line, cell.inset(7.0, 0.0), tone, is_last))
             .label(words)
             .cause()
             .inside(ItemId::producer(name));
@@ -51,14 +43,8 @@ fn shown_id(model: &Model<'_>, name: &str) -> Option<u64> {
     model.producer(name)?.producer_id.filter(|_| model.input.subject.names_layer("ids"))
 }
 
-fn line_parts(
-    line: &Line<'_>,
-    area: Area,
-    tone: Tone,
-    is_last: bool,
-    shows_epochs: bool,
-    id: Option<u64>,
-) -> Vec<Part> {
+fn line_parts(model: &Model<'_>, name: &str, line: &Line<'_>, area: Area, tone: Tone, is_last: bool) -> Vec<Part> {
+    let (shows_epochs, id) = (model.shows_epochs(), shown_id(model, name));
     let method = line.call.method();
     let verb = method.trim_end_matches("Transactions").trim_end_matches("Transaction").trim_end_matches("To");
     let code = match (line.count, line.key) {
@@ -68,16 +54,11 @@ fn line_parts(
     };
     let size = if area.width >= 240.0 && area.height >= 21.0 { font_size::BODY } else { font_size::SMALL };
     let styled = |code: &str| {
-        let code = text(area.at(0.0, 0.5), code).size(size).mono();
+        let code = Font::sans(size).text(area.at(0.0, 0.5), code).mono();
         if is_last { code.bold().tone(tone) } else { code.dim() }
     };
-    let note = |word: &str| {
-        text(area.at(1.0, 0.5), word).size(font_size::SMALL).end().tone(if is_last || shows_epochs {
-            tone
-        } else {
-            Tone::Dim
-        })
-    };
+    let ink = if is_last || shows_epochs { tone } else { Tone::Dim };
+    let note = |word: &str| Font::SMALL.text(area.at(1.0, 0.5), word).end().tone(ink);
     if let Some(exception) = line.exception() {
         // "KafkaException" would say nothing without its suffix.
         let short = exception.strip_suffix("Exception").filter(|stem| stem.len() > 8).unwrap_or(exception);

@@ -3,7 +3,7 @@
 use engine::snapshot::{ClientProcess, ProducerSnapshot, ProducerState};
 use engine::transaction::{Call, ClientState};
 use picture::{Area, Dash, Face, Icon, Item, ItemId, Part, Picture, Tone, font, marks, text};
-use viewkit::{font_size, gap};
+use viewkit::{Font, font_size, gap};
 
 use super::application::{self, Cursor, Output};
 use super::chips::{capitalized, first_fitting};
@@ -76,15 +76,15 @@ impl Rows {
         buttons: &Buttons,
         area: Area,
     ) -> Rows {
-        let (has_list, is_tall) = (model.layers.calls, area.height >= 120.0 && area.width >= 240.0 && !model.is_sheet);
+        let (has_list, is_tall) =
+            (model.layers.calls, area.height >= 120.0 && area.width >= 240.0 && !model.layers.calls);
         let inner = match () {
-            () if is_tall && !has_list && area.height >= 170.0 => area.inset(14.0, 13.0),
+            () if is_tall && area.height >= 170.0 => area.inset(14.0, 13.0),
             () if !has_list && area.height >= 170.0 => area.inset(10.0, 10.0),
-            () if is_tall || (!has_list && area.height >= 76.0) => area.inset(6.0, 6.0),
+            () if !has_list && area.height >= 76.0 => area.inset(6.0, 6.0),
             () => area.inset(4.0, 2.5),
         };
-        let (mut header, mut body) =
-            inner.split_top(if is_tall || (!has_list && area.height >= 76.0) { 28.0 } else { 24.0 }, 0.0);
+        let (mut header, mut body) = inner.split_top(if !has_list && area.height >= 76.0 { 28.0 } else { 24.0 }, 0.0);
         let name =
             font::width(model.title(&producer.name), if is_tall { 15.0 } else { 13.0 }, Face::Bold).min(130.0) + 20.0;
         let width = buttons.calls_width().filter(|width| *width <= inner.width);
@@ -97,13 +97,8 @@ impl Rows {
             _ => 0.0,
         };
         let inline = width.filter(|width| height == 0.0 && body.height >= 16.0 && width + name <= inner.width);
-        let epoch = match model.layers.epochs && producer.transactional_id.is_some() {
-            true => {
-                font::width(&epoch_words(producer), epoch_size(model, is_tall), Face::Bold)
-                    + if is_tall { 16.0 } else { 8.0 }
-            }
-            false => 0.0,
-        };
+        let has_epoch = model.layers.epochs && producer.transactional_id.is_some();
+        let epoch = if has_epoch { marks::pill_width(&epoch_words(producer), font_size::SMALL) - 6.0 } else { 0.0 };
         // A name that has its row to itself needs no gap for what would follow it.
         let spare = if has_list || inline.is_some() || epoch > 0.0 { 0.0 } else { 14.0 };
         header = buttons.place_process(picture, header, name + inline.unwrap_or(epoch) - spare);
@@ -133,10 +128,6 @@ fn epoch_words(producer: &ProducerSnapshot) -> String {
     format!("Epoch {}", producer.producer_epoch.unwrap_or(0))
 }
 
-fn epoch_size(model: &Model<'_>, is_tall: bool) -> f32 {
-    if is_tall && model.shows_epochs() { 14.0 } else { 12.0 }
-}
-
 struct Card<'a> {
     model: &'a Model<'a>,
     place: usize,
@@ -154,47 +145,39 @@ impl Card<'_> {
         }];
         if let Some(pill) = rows.epoch {
             let tone = if model.shows_epochs() { model.participants.tone(&producer.name) } else { Tone::Dim };
-            parts.extend(marks::pill(
-                pill,
-                &epoch_words(producer),
-                epoch_size(model, rows.is_tall),
-                tone,
-                model.shows_epochs(),
-            ));
+            parts.extend(marks::pill(pill, &epoch_words(producer), font_size::SMALL, tone, model.shows_epochs()));
         }
         let size = if rows.is_tall { font_size::HEADING } else { font_size::BODY };
         if model.layers.calls {
             parts.extend(title(model, producer, rows.title, size, shows_id));
             let words = if producer.sent_count > 0 { "No recent calls" } else { "No calls yet" };
-            let words = text(rows.body.at(0.0, 0.0).offset(7.0, (rows.body.height / 2.0).min(12.0)), words)
-                .size(font_size::SMALL)
-                .dim();
+            let words =
+                Font::SMALL.text(rows.body.at(0.0, 0.0).offset(7.0, (rows.body.height / 2.0).min(12.0)), words).dim();
             parts.extend(model.calls[self.place].is_empty().then(|| words.into()));
             return parts;
         }
         let is_inline = rows.body.height < 16.0;
-        let name = text(rows.title.at(0.0, 0.5), model.title(&producer.name))
-            .size(size)
-            .bold()
+        let name = Font::bold(size)
+            .text(rows.title.at(0.0, 0.5), model.title(&producer.name))
             .tone(model.participants.tone(&producer.name));
-        let room = rows.title.width * if is_inline { 0.55 } else { 1.0 };
-        let with_role = model.is_sheet.then(|| name.clone().then("\u{a0}\u{a0}producer").dim());
+        let room = rows.title.width;
+        let with_role = (!is_inline && !model.has_buttons && model.title(&producer.name) == &*producer.name)
+            .then(|| name.clone().then("\u{a0}\u{a0}producer").dim());
         let name = first_fitting(with_role, room).unwrap_or_else(|| name.fit(room));
         let line =
             if is_inline { rows.title.split_left(name.width(), gap::SMALL).1 } else { rows.body.inset(3.0, 0.0) };
         let number = producer.producer_id.filter(|_| model.input.subject.names_layer(PRODUCER_IDS));
         let id = id_of(producer).filter(|_| model.layers.ids).map(|id| format!("ID: {id}"));
         let id = id.or(number.map(|number| format!("PID {number}")));
-        let id = id.map(|id| text(line.at(1.0, 0.5), id).size(font_size::SMALL).end());
+        let id = id.map(|id| Font::SMALL.text(line.at(1.0, 0.5), id).end());
         let id = first_fitting(id, line.width - 50.0);
         let line = Area { width: line.width - id.as_ref().map_or(0.0, |id| id.width() + 2.0), ..line };
         parts.extend(id.map(Part::from));
-        let ((lead, words, tone), size) = (self.status(), if rows.is_tall { 13.0 } else { 12.0 });
+        let (([lead, brief], words, tone), size) = (self.status(), if rows.is_tall { 13.0 } else { 12.0 });
         let status =
-            |lead: &str| text(line.at(0.0, 0.5), lead).size(size).dim().then(&words).size(size).bold().tone(tone);
-        let brief = lead.replace("Working on", "On").replace("Ready for", "Next:");
-        let status = first_fitting([status(&lead)], line.width).unwrap_or_else(|| status(&brief).fit(line.width));
-        parts.extend([name.into(), status.into()]);
+            |lead: &str| Font::sans(size).text(line.at(0.0, 0.5), lead).dim().then(&words).size(size).bold().tone(tone);
+        let status = first_fitting([status(lead), status(brief), status("")], line.width);
+        parts.extend([name].into_iter().chain(status).map(Part::from));
         parts
     }
 
@@ -213,8 +196,8 @@ impl Card<'_> {
         Some(words.to_owned())
     }
 
-    /// What it is doing: plain words, then emphasized ones and their color.
-    fn status(&self) -> (String, String, Tone) {
+    /// What it is doing: plain words in a long and a short form, then emphasized ones and their color.
+    fn status(&self) -> ([&'static str; 2], String, Tone) {
         let (run, producer) = (self.model.input.run(), self.producer);
         let is_open = producer.client_state == Some(ClientState::InTransaction);
         let is_automatic = engine::pipeline::consumer_of(producer).is_some()
@@ -228,7 +211,7 @@ impl Card<'_> {
             (Some((word, tone, _)), ..) => (capitalized(word), tone),
             (_, Some(call), _) => (call, Tone::Accent),
             _ if producer.client_state == Some(ClientState::AbortableError) => ("Must abort".to_owned(), Tone::Bad),
-            (.., Some(output)) if !is_automatic && !self.model.is_sheet => {
+            (.., Some(output)) if !is_automatic && self.model.has_buttons => {
                 let key = output.key(job);
                 // A key gets its color when it is first sent.
                 let tone = if self.cursor.has_attempted(job) && !self.model.colors_producers() {
@@ -236,12 +219,12 @@ impl Card<'_> {
                 } else {
                     Tone::Ink
                 };
-                return (format!("{lead}\u{a0}"), key, tone);
+                return (lead, key, tone);
             }
             _ if is_open => ("In a transaction".to_owned(), Tone::Warn),
             _ => (format!("{} sent", units::count(producer.sent_count, "record")), Tone::Dim),
         };
-        (String::new(), words, tone)
+        ([""; 2], words, tone)
     }
 }
 
@@ -277,21 +260,20 @@ fn title(model: &Model<'_>, producer: &ProducerSnapshot, room: Area, size: f32, 
     let label = model.title(&producer.name);
     let is_alone = model.participants.producers.len() == 1;
     let ink = if is_alone { Tone::Ink } else { model.participants.tone(&producer.name) };
-    let start = |word: &str, size: f32| text(room.at(0.0, 0.5), word).size(size).bold().tone(ink);
+    let start = |word: &str, size: f32| Font::bold(size).text(room.at(0.0, 0.5), word).tone(ink);
     let after =
         |title: &str, word: &str| start(title, size).then(format!("\u{a0}\u{a0}{word}")).size(font_size::BODY).dim();
     let condition = condition(producer);
     let whole = match (condition, id_of(producer)) {
         (Some((word, tone, _)), _) => Some(after(label, word).bold().tone(tone)),
         _ if is_alone => (label != "Producer").then(|| after("Producer", label)),
-        (_, Some(id)) if model.is_sheet && (id == label || crate::owner::of_id(model.input, id).is_some()) => {
+        (_, Some(id)) if id == label || crate::owner::of_id(model.input, id).is_some() => {
             Some(after(label, "producer"))
         }
-        (_, Some(id)) if model.is_sheet => Some(after(label, &format!("ID: {id}"))),
-        (_, Some(id)) => (shows_id && id != label).then(|| after(label, id)),
+        (_, Some(id)) => shows_id.then(|| after(label, &format!("ID: {id}"))),
         (_, None) => (!model.participants.ids.is_empty()).then(|| after(label, "no transactions")),
     };
-    let shared = id_of(producer).filter(|_| model.is_sheet && model.participants.has_shared_id && condition.is_some());
+    let shared = id_of(producer).filter(|_| shows_id && model.participants.has_shared_id && condition.is_some());
     let fuller = whole.clone().zip(shared).map(|(whole, id)| whole.then(format!("\u{a0}\u{a0}ID: {id}")).dim());
     if let Some(whole) = first_fitting(fuller.into_iter().chain(whole), room.width) {
         return vec![whole.into()];

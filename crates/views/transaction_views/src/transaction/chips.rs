@@ -4,8 +4,8 @@ use engine::event::Record;
 use engine::event::internal::InternalRecord;
 use engine::snapshot::Fate;
 use engine::transaction::MarkerKind;
-use picture::{Area, Face, Icon, Part, Shade, Text, Tone, font, point, text};
-use viewkit::font_size;
+use picture::{Area, Icon, Part, Shade, Text, Tone};
+use viewkit::{Font, logs};
 
 use super::model::Model;
 
@@ -21,10 +21,9 @@ pub fn marker_tone(kind: MarkerKind) -> Tone {
 
 /// The first line of a chip: the key, or the group of a committed offset.
 pub fn key_of(record: &Record) -> &str {
-    match (record.internal.as_deref(), record.key_text.as_deref()) {
-        (Some(InternalRecord::Offset(commit)), _) => &commit.group,
-        (_, Some("")) => "\"\"",
-        (_, key) => key.unwrap_or("no key"),
+    match record.internal.as_deref() {
+        Some(InternalRecord::Offset(commit)) => &commit.group,
+        _ => logs::key_label(record.key_text.as_deref()),
     }
 }
 
@@ -40,9 +39,9 @@ pub fn value_of(record: &Record) -> String {
 /// The color of a record: its key's, or its producer's where the transactions of a few ids interleave.
 pub fn tone_of(model: &Model<'_>, record: &Record) -> Tone {
     match model.colors_producers() {
-        _ if model.is_sheet && matches!(record.internal.as_deref(), Some(InternalRecord::Group(_))) => Tone::Faint,
+        _ if matches!(record.internal.as_deref(), Some(InternalRecord::Group(_))) => Tone::Faint,
         true => model.participants.tone(&record.producer),
-        false if model.is_sheet && record.internal.is_some() => Tone::Accent,
+        false if record.internal.is_some() => Tone::Accent,
         false => model.input.run().keys.of(record.key_text.as_deref()).tone,
     }
 }
@@ -52,15 +51,27 @@ pub fn first_fitting(lines: impl IntoIterator<Item = Text>, room: f32) -> Option
     lines.into_iter().find(|line| line.width() <= room)
 }
 
-fn second_line(model: &Model<'_>, record: &Record, is_aborted: bool, room: f32) -> String {
-    let value =
-        if is_aborted && !model.labels_fates() && !model.is_sheet { "aborted".to_owned() } else { value_of(record) };
-    let is_long = model.is_sheet && font::width(&value, font_size::SMALL, Face::Sans) > room;
-    match record.internal.as_deref().filter(|_| is_long) {
+/// The lines of a chip. A value that does not fit is left out, and a key that does not fit takes both lines.
+fn lines(record: &Record, area: Area) -> [String; 2] {
+    let (key, room, has_two) = (key_of(record), area.width - 6.0, area.height >= 34.0);
+    let brief = match record.internal.as_deref() {
         Some(InternalRecord::Offset(commit)) => format!("at {}", commit.offset),
         Some(InternalRecord::Group(_)) => "state".to_owned(),
-        _ => value,
-    }
+        _ if room >= 100.0 => Font::SMALL.choose(&[value_of(record)], room),
+        _ => String::new(),
+    };
+    let font = if has_two { Font::SMALL } else { Font::SMALL_BOLD };
+    let value = [value_of(record), brief].into_iter().find(|it| font.width(it) <= room).unwrap_or_default();
+    let is_cut = Font::SMALL_BOLD.width(key) > room;
+    let lines = match key.rsplit_once(['-', '_', ' ']) {
+        _ if area.height < 15.0 || (is_cut && area.width < 34.0) => ["", ""],
+        Some((start, end)) if is_cut && has_two && record.internal.is_none() => [start, end],
+        _ if has_two => [key, &value],
+        // With room for one line, a committed offset says more than the name of its group.
+        _ if record.internal.is_some() && !value.is_empty() => [&value, ""],
+        _ => [key, ""],
+    };
+    lines.map(str::to_owned)
 }
 
 /// A record: hatched while its transaction is open, gray and struck through once it is aborted. There are always the
@@ -71,28 +82,9 @@ pub fn chip(model: &Model<'_>, area: Area, record: &Record, fate: Option<Fate>) 
     let tone = if is_aborted { Tone::Faint } else { tone_of(model, record) };
     let radius = (area.height.min(area.width) * 0.25).min(11.0);
     let fill = if is_open || is_aborted { Tone::Panel.into() } else { tone.shade(Shade::Tint) };
-    let is_short = model.is_sheet && font::width(key_of(record), font_size::SMALL, Face::Bold) + 6.0 <= area.width;
-    let has_text = (area.width >= 34.0 || is_short) && area.height >= 15.0;
-    let face = if model.is_flow() || model.is_sheet { Face::Sans } else { Face::Mono };
-    let value = second_line(model, record, is_aborted, area.width - 8.0);
-    let has_value = has_text
-        && area.height >= 34.0
-        && !value.is_empty()
-        && font::width(&value, 12.0, face).min(72.0) <= area.width - 8.0;
-    // With room for one line, a committed offset says more than the name of its group.
-    let is_offset = matches!(record.internal.as_deref(), Some(InternalRecord::Offset(_))) && !is_aborted;
-    let key = match () {
-        () if !has_text => "",
-        () if is_offset && !has_value && font::width(&value, font_size::SMALL, Face::Bold) + 6.0 <= area.width => {
-            &value
-        }
-        () => key_of(record),
-    };
-    // A key that is too wide takes the line of the value too.
-    let is_cut = model.is_sheet && area.height >= 34.0 && !is_short && record.internal.is_none();
-    let halves = key.rsplit_once(['-', '_', ' ']).filter(|_| is_cut);
-    let (key, value, has_value) = halves.map_or((key, &*value, has_value), |(start, end)| (start, end, true));
-    let key_width = font::width(key, 1.0, Face::Bold).max(0.1);
+    let [key, value] = &lines(record, area);
+    let (has_text, has_value) = (!key.is_empty(), !value.is_empty());
+    let key_width = Font::bold(1.0).width(key).max(0.1);
     let size = ((area.width - 36.0) / key_width)
         .min(area.height * if has_value { 0.31 } else { 0.5 })
         .clamp(12.0, if area.height >= 34.0 { 17.0 } else { 13.0 })
@@ -100,20 +92,12 @@ pub fn chip(model: &Model<'_>, area: Area, record: &Record, fate: Option<Fate>) 
     let has_sign = style.sign.is_some() && (!has_text || key_width * size + 22.0 <= area.width);
     let lead = if has_sign && has_text { size } else { 0.0 };
     let key_at = area.at(0.5, if has_value { 0.31 } else { 0.5 }).offset(lead / 2.0, 0.0);
-    let key =
-        text(key_at, key).size(size).bold().middle().tone(tone).fit(area.width - lead - if is_cut { 1.0 } else { 6.0 });
+    let key = Font::bold(size).text(key_at, key).middle().tone(tone).fit(area.width - lead - 1.0);
     let half = key.width() / 2.2;
     let sign_at = key_at.offset(if has_text { -half - size * 0.6 } else { 0.0 }, 0.0);
-    let value = text(area.at(0.5, 0.72), if has_value { value } else { "" })
-        .size(if size >= 16.0 { font_size::BODY } else { font_size::SMALL })
-        .middle();
-    let value = if face.is_mono() { value.mono() } else { value };
-    let reach = if has_text { half } else { area.width * 0.35 };
+    let value = Font::SMALL.fit(area.at(0.5, 0.72), &[value], area.width - 4.0).middle();
     // A line along a key of one letter would hide it.
-    let strike = match model.is_sheet {
-        true => [area.at(0.06, 0.92), area.at(0.94, 0.08)],
-        false => [point(key_at.x - reach, key_at.y), point(key_at.x + reach, key_at.y)],
-    };
+    let strike = [area.at(0.06, 0.92), area.at(0.94, 0.08)];
     let stripes = tone.shade(if has_text { Shade::Tint } else { Shade::Soft });
     let shown = |is_shown: bool| if is_shown { 1.0 } else { 0.0 };
     vec![
@@ -121,8 +105,8 @@ pub fn chip(model: &Model<'_>, area: Area, record: &Record, fate: Option<Fate>) 
         Part::hatch(area, radius, stripes).stroke(stripes, 3.0).opacity(shown(is_open)),
         Part::icon(style.sign.unwrap_or(Icon::Key(0)), sign_at, 9.0, tone).opacity(shown(has_sign)),
         key.into(),
-        value.tone(if is_aborted || halves.is_some() { tone } else { Tone::Ink }).fit(area.width - 8.0).into(),
-        Part::line(strike, tone, 1.25).opacity(shown(is_aborted) * if model.is_sheet { 0.4 } else { 1.0 }),
+        value.tone(if is_aborted { tone } else { Tone::Ink }).into(),
+        Part::line(strike, tone, 1.25).opacity(shown(is_aborted) * 0.5),
     ]
 }
 

@@ -1,11 +1,12 @@
 //! A card for each isolation level, with the records that its consumers have received from each topic.
 
 use audit::Harm;
-use picture::{Area, Dash, Face, Item, ItemId, Part, Picture, Tone, font, marks, point, text};
-use viewkit::{font_size, gap};
+use picture::{Area, Dash, Item, ItemId, Part, Picture, Tone, marks, point};
+use viewkit::{Font, font_size, gap};
 
 use super::chips::{self, capitalized, first_fitting};
 use super::consumer_set::{ConsumerSet, Delivery, Receipt};
+use super::detail::Detail;
 use super::lane::Track;
 use super::model::Model;
 use crate::badge::Badge;
@@ -19,9 +20,9 @@ const CHIP_MIN: f32 = 18.0;
 /// The room for the number of records that have scrolled out.
 const FOLD: f32 = 30.0;
 
-/// The height of a row of records in a sheet, with its gap.
-const SHEET_ROW: f32 = 32.0;
-/// The room that a sheet keeps for saying why records have not been received.
+/// The height of a row of records with its gap.
+const ROW: f32 = 32.0;
+/// The room for saying why records have not been received.
 const REASON_WIDTH: f32 = 170.0;
 
 /// The card of one consumer set.
@@ -67,30 +68,36 @@ fn topics<'a>(model: &'a Model<'_>, consumers: Option<&ConsumerSet<'_>>) -> Vec<
 
 fn key_width(model: &Model<'_>) -> f32 {
     let all = model.partitions.iter().flat_map(|one| one.records.values()).filter(|record| record.internal.is_none());
-    all.map(|record| font::width(chips::key_of(record), font_size::SMALL, Face::Bold)).fold(26.0, f32::max)
+    all.map(|record| Font::SMALL_BOLD.width(chips::key_of(record))).fold(26.0, f32::max)
 }
 
-/// The room for the name of a topic before its records, in a sheet.
-fn label_width(model: &Model<'_>) -> f32 {
-    let widths =
-        topics(model, None).into_iter().map(|topic| font::width(topic, font_size::SMALL, Face::Sans) + gap::LARGE);
-    if widths.len() > 1 { widths.fold(0.0, f32::max).min(model.input.size.width * 0.3) } else { 0.0 }
-}
-
-/// The height of a card in a sheet that has room for the records of the whole run.
-pub fn sheet_height(model: &Model<'_>, consumers: &ConsumerSet<'_>, width: f32) -> f32 {
-    30.0 + SHEET_ROW * sheet_rows(model, width).min(3.0) * topics(model, Some(consumers)).len() as f32
-}
-
-/// The rows that the longest topic needs in such a card.
-pub fn sheet_rows(model: &Model<'_>, width: f32) -> f32 {
+/// The room for the name of a topic before its records. In a narrow card the name is above them, if anywhere.
+fn label_width(model: &Model<'_>, width: f32) -> f32 {
     let topics = topics(model, None);
+    let label = Font::SMALL.widest(&topics) + gap::LARGE;
+    if topics.len() > 1 && width - label >= REASON_WIDTH { label } else { 0.0 }
+}
+
+/// The height of a card. In full, it has room for the records of the whole run.
+pub fn height(model: &Model<'_>, width: f32, detail: Detail) -> f32 {
+    let (all, label) = (topics(model, None), label_width(model, width - 12.0));
+    let sections = model.consumer_sets.iter().map(|set| topics(model, Some(set)).len()).fold(1, usize::max) as f32;
     let count = |topic: &&str| {
         let lanes = model.partitions.iter().filter(|one| *one.at.topic == **topic);
-        lanes.map(|one| (one.final_offset - one.first_offset).saturating_sub(one.markers.len() as u64)).sum::<u64>()
+        lanes.map(|one| one.length().saturating_sub(one.markers.len() as u64)).sum::<u64>()
     };
-    let length = topics.iter().map(count).fold(0, u64::max) as f32 * (key_width(model) + 30.0) + REASON_WIDTH;
-    (length / (width - 18.0 - label_width(model))).ceil()
+    let room = width - 12.0 - label;
+    let records = all.iter().map(count).fold(1, u64::max) as f32 / (room / (key_width(model) + 30.0)).floor().max(1.0);
+    let reasons = if model.layers.pending { (REASON_WIDTH / room).min(1.0) } else { 0.0 };
+    let rows = if model.has_buttons { 1.0 } else { (records + reasons).ceil().min(3.0) };
+    let heading = if all.len() > 1 && label == 0.0 { 16.0 } else { 0.0 };
+    match detail {
+        Detail::Least => 26.0,
+        Detail::Compact if model.has_buttons && model.foreground.len() == 1 => 26.0 + 20.0 * sections.min(2.0),
+        Detail::Compact => 46.0,
+        Detail::Plain | Detail::Annotated => 26.0 + sections * (22.0 + heading),
+        Detail::Full | Detail::Roomy => 30.0 + sections * (rows * ROW + heading),
+    }
 }
 
 impl Card<'_> {
@@ -106,10 +113,8 @@ impl Card<'_> {
             _ => units::count(consumers.names.len(), "consumer"),
         };
         let (inner, size, title_height) = match area.height {
-            _ if self.model.is_sheet => (area.inset(9.0, 2.0), 13.0, 26.0),
-            150.0.. if area.width >= 240.0 => (area.inset(14.0, 11.0), 15.0, 30.0),
-            100.0.. if area.width >= 200.0 => (area.inset(9.0, 5.0), 13.0, 22.0),
-            _ => (area.inset(5.0, 3.0), 12.0, 19.0),
+            150.0.. if self.model.has_buttons && area.width >= 240.0 => (area.inset(14.0, 11.0), 15.0, 30.0),
+            _ => (area.inset(6.0, 3.0), 12.0, 20.0),
         };
         let (header, list) = inner.split_top(title_height, 0.0);
         // A consumer that the lesson has named is called by that name, and its isolation level comes second.
@@ -121,12 +126,11 @@ impl Card<'_> {
         };
         let note = if name != consumers.level() && self.model.participants.ids.is_empty() { &who } else { note };
         let named = format!("{} {}", units::plural(consumers.names.len(), "consumer"), consumers.names.join(", "));
-        let note = if self.model.is_sheet && name == consumers.level() { &named } else { note };
-        let title = text(header.at(0.0, 0.45), name).size(size).bold().tone(tone).fit(header.width);
+        let note = if !self.model.has_buttons && name == consumers.level() { &named } else { note };
+        let title = Font::bold(size).text(header.at(0.0, 0.45), name).tone(tone).fit(header.width);
         let number = consumers.received + self.initial(None);
         let counts = [format!("{number} received"), format!("got {number}"), number.to_string()];
-        let counts =
-            counts.map(|count| text(header.at(1.0, 0.45), count).size(font_size::SMALL).bold().end().tone(tone));
+        let counts = counts.map(|count| Font::SMALL_BOLD.text(header.at(1.0, 0.45), count).end().tone(tone));
         let count = first_fitting(counts, header.width - title.width() - 2.0)
             .filter(|_| self.model.layers.pending || !consumers.is_complete || list.height < CHIP_MIN);
         let room = header.width - count.as_ref().map_or(0.0, |count| count.width() + 4.0);
@@ -155,50 +159,49 @@ impl Card<'_> {
         let is_own = |lane: usize| {
             self.consumers.reads[lane] && topic.is_none_or(|topic| *model.partitions[lane].at.topic == *topic)
         };
-        let expected = (0..model.partitions.len()).filter(|lane| is_own(*lane));
-        let expected: usize = expected.map(|lane| model.partitions[lane].records.len()).sum();
-        let key = key_width(model);
-        if let Some(topic) = topic.filter(|_| needs_heading && model.is_sheet) {
-            let label;
-            (label, area) = area.split_left(label_width(model), 0.0);
-            let name = text(point(label.x, label.y + 13.0), topic).size(font_size::SMALL).dim().fit(label.width);
-            picture.add(Item::new(format!("heading:{id}")).with(name));
-        } else if let Some(topic) = topic.filter(|_| needs_heading || (area.height >= 100.0 && !model.is_sheet)) {
-            area = heading(picture, &id, topic, area, 2.0 * key + 16.0);
+        let receipts = || self.consumers.receipts.iter().filter(|receipt| is_own(receipt.lane));
+        if let Some(topic) = topic.filter(|_| needs_heading) {
+            let (label, line) = (label_width(model, area.width), area.height.min(26.0));
+            let is_above = area.height >= CHIP_MIN + 16.0 && (label == 0.0 || model.has_buttons);
+            let heading;
+            (heading, area) = if is_above { area.split_top(16.0, 0.0) } else { area.split_left(label, 0.0) };
+            let name = Font::SMALL.left(Area { height: heading.height.min(line), ..heading }, &[topic, ""]);
+            picture.add(Item::new(format!("heading:{id}")).with(name.dim()));
         }
-        let gap = if area.width >= 220.0 && area.height >= 28.0 { 6.0 } else { 2.0 };
-        let fitting = |padding: f32| ((area.width + gap) / (key + padding + gap)).floor().max(1.0);
-        let longest = model.partitions.iter().map(|one| one.records.len()).fold(expected, usize::max);
-        let columns = if longest as f32 <= fitting(24.0) && area.width >= 220.0 { fitting(24.0) } else { fitting(6.5) };
-        let needed = expected + if model.layers.pending { columns as usize } else { 0 };
-        let rows = needed.div_ceil(columns as usize).min(((area.height + gap) / (CHIP_MIN + gap)) as usize);
-        let height = area.row(0, rows.clamp(1, ROWS_MAX), gap).height.min(if model.is_flow() { 32.0 } else { 44.0 });
-        let width = area.column(0, columns as usize, gap).width.min(key + 48.0);
-        let (mut width, height) = if model.is_sheet { (key + 24.0, SHEET_ROW - 6.0) } else { (width, height) };
+        // Records get narrower, and then lower, before any of them scrolls out.
+        let lanes = (0..model.partitions.len()).filter(|lane| is_own(*lane));
+        let expected: usize = lanes.map(|lane| model.partitions[lane].records.len()).sum();
+        let (key, gap) = (key_width(model), if area.width >= 220.0 { gap::SMALL } else { gap::TIGHT });
+        let columns = |width: f32| (((area.width + gap) / (width + gap)) as usize).max(1);
+        let paddings = [36.0, 24.0].into_iter().skip(usize::from(model.layers.pending));
+        let fitting = paddings.map(|padding| key + padding).find(|width| expected <= columns(*width));
+        let mut width = fitting.unwrap_or(key + 8.0).min(area.width);
+        let rows = expected.div_ceil(columns(width)) + usize::from(model.layers.pending);
+        let height =
+            area.row(0, rows.min(((area.height + gap) / (CHIP_MIN + gap)) as usize).max(1), gap).height.min(ROW - 4.0);
         area.height = area.height.min(ROWS_MAX as f32 * (height + gap));
         let mut cells = Cells { area, row: Area { height, ..area }, gap };
 
-        let receipts = || self.consumers.receipts.iter().filter(|receipt| is_own(receipt.lane));
         let received: Vec<_> = receipts().filter(|receipt| receipt.delivery == Delivery::Received).collect();
         let initial = self.initial(topic);
         if let Some(cell) = (initial > 0).then(|| cells.take(124.0)).flatten() {
-            let words = text(cell.center(), units::count(initial, "initial record")).size(font_size::SMALL).dim();
+            let words = Font::SMALL.text(cell.center(), units::count(initial, "initial record")).dim();
             picture
                 .add(Item::new(format!("initial:{id}")).with(marks::lane(cell)).with(words.middle().fit(cell.width)));
         } else if (self.consumers.received == 0 && !model.layers.pending)
-            || (model.is_sheet && self.consumers.is_complete && receipts().next().is_none())
+            || (self.consumers.is_complete && receipts().next().is_none())
         {
-            let words = text(cells.row.at(0.0, 0.5), "Nothing yet").size(font_size::SMALL).dim().fit(area.width);
+            let words = Font::SMALL.text(cells.row.at(0.0, 0.5), "Nothing yet").dim().fit(area.width);
             picture.add(Item::new(format!("empty:{id}")).with(words));
         }
         let mut hidden = 0;
         if received.len() > cells.capacity(width) {
             width = width.min(area.width - FOLD - gap);
-            let fold = cells.take(if columns >= 3.0 { width } else { FOLD }).unwrap_or(area);
+            let fold = cells.take(FOLD).unwrap_or(area);
             hidden = received.len().saturating_sub(cells.capacity(width));
             let word = if self.consumers.is_complete { format!("+{hidden}") } else { "…".to_owned() };
             let item = Item::new(format!("earlier:{id}")).with(marks::lane(fold));
-            picture.add(item.with(text(fold.center(), word).size(font_size::SMALL).dim().middle()));
+            picture.add(item.with(Font::SMALL.text(fold.center(), word).dim().middle()));
         }
         for (index, receipt) in received.iter().enumerate().skip(hidden) {
             let Some(cell) = cells.take(width) else { break };
@@ -209,7 +212,7 @@ impl Card<'_> {
         }
     }
 
-    /// How many of the records that a topic starts with they have read. Only a sheet counts them.
+    /// How many of the records that a topic starts with they have read.
     fn initial(&self, topic: Option<&str>) -> u64 {
         let (model, consumers) = (self.model, self.consumers);
         let lanes = model.partitions.iter().zip(&consumers.reads).filter_map(|(one, is_read)| is_read.then_some(one));
@@ -217,7 +220,7 @@ impl Card<'_> {
         let kept: u64 = lanes.filter_map(|one| one.first_offset.checked_sub(one.state?.log_start_offset)).sum();
         let members = model.input.run().snapshot.consumers.iter().filter(|it| consumers.names.contains(&&*it.name));
         let read = members.map(|it| it.read_count).fold(0, u64::max).saturating_sub(consumers.received);
-        if model.is_sheet { kept.min(read) } else { 0 }
+        if model.input.subject.options.shows_everything { kept.min(read) } else { 0 }
     }
 
     /// Says why records have not been received.
@@ -226,12 +229,12 @@ impl Card<'_> {
             let own = receipts.iter().filter(|receipt| receipt.delivery == delivery);
             let keys: Vec<_> = own.map(|receipt| chips::key_of(&receipt.record.record)).collect();
             let listed = format!("{}: {}", wordings[0], keys.join(", "));
-            let all = (self.model.is_sheet && keys.len() <= 4).then_some(&*listed).into_iter().chain(wordings);
-            let mut place = |word| Some((word, cells.take(font::width(word, font_size::SMALL, Face::Sans) + 8.0)?));
+            let all = (keys.len() <= 4).then_some(&*listed).into_iter().chain(wordings);
+            let mut place = |word| Some((word, cells.take(Font::SMALL.width(word) + 8.0)?));
             let Some((word, cell)) = all.filter(|_| !keys.is_empty()).find_map(&mut place) else { continue };
             let outline = Part::rect(cell, cell.height * 0.25).stroke(Tone::Faint, 1.0).dash(Dash::Dashed).opacity(0.7);
             let item = Item::new(format!("{id}:{delivery:?}")).with(outline).inside(self.id());
-            picture.add(item.with(text(cell.center(), word).size(font_size::SMALL).dim().middle()).label(wordings[0]));
+            picture.add(item.with(Font::SMALL.text(cell.center(), word).dim().middle()).label(wordings[0]));
         }
     }
 
@@ -239,7 +242,7 @@ impl Card<'_> {
     fn repeat(&self, receipt: &Receipt<'_>, cell: Area) -> Vec<Part> {
         let (record, badge) = (&receipt.record.record, Badge { harm: Harm::Duplicated, copies: 2 });
         let rest = Area { width: cell.width - badge.width() - 2.0, ..cell };
-        let has_badge = rest.width >= font::width(chips::key_of(record), font_size::SMALL, Face::Bold).max(26.0) + 8.0;
+        let has_badge = rest.width >= Font::SMALL_BOLD.width(chips::key_of(record)).max(26.0) + 8.0;
         let mut parts = chips::chip(self.model, if has_badge { rest } else { cell }, record, None);
         parts.push(Part::rect(cell, cell.height * 0.25).stroke(Tone::Bad, 2.0));
         if has_badge {
@@ -261,7 +264,9 @@ impl Card<'_> {
             .inside(self.id())
             .awaiting(partition.latest_marker().filter(|_| self.consumers.is_read_committed))
             .floating();
-        let Some(track) = self.tracks.get(receipt.lane).filter(|_| !is_scrolling) else { return item };
+        let Some(track) = self.tracks.iter().find(|it| it.partition.at == partition.at && !is_scrolling) else {
+            return item;
+        };
         // It enters through the side that faces the lanes, and so never crosses the other card.
         let gate = match self.area.x >= track.lane.band.right() {
             true => point(self.area.x - cell.width / 2.0, cell.center().y),
@@ -278,16 +283,3 @@ const REASONS: [(Delivery, [&str; 2]); 4] = [
     (Delivery::Skipped, ["Skips aborted ones", "Skipped"]),
     (Delivery::NotFetched, ["Not fetched yet", "Not fetched"]),
 ];
-
-/// Names a topic above its records, or else before them if that leaves `keep`. Returns the room for the records.
-fn heading(picture: &mut Picture, id: &str, topic: &str, area: Area, keep: f32) -> Area {
-    let name = capitalized(topic.rsplit(['-', '.']).next().filter(|word| word.ends_with('s')).unwrap_or(topic));
-    let (line, rest) = match () {
-        () if area.height >= CHIP_MIN + 16.0 => area.split_top((area.height * 0.4).clamp(16.0, 22.0), 0.0),
-        () if area.width - 56.0 >= keep => area.split_left(54.0, gap::TIGHT),
-        () => return area,
-    };
-    let words = font::first_that_fits(&[format!("{name} received"), name], font_size::SMALL, Face::Sans, line.width);
-    picture.add(Item::new(format!("heading:{id}")).with(text(line.at(0.0, 0.5), words).size(font_size::SMALL).dim()));
-    rest
-}

@@ -1,116 +1,150 @@
-//! The entries of the coordinator's log, as boxes in its card.
+//! The coordinator's log in its card: a list, or one row of boxes where that shows more.
 
 use engine::transaction::TransactionState;
-use picture::{Area, Color, Dash, Face, Item, Part, Shade, Tone, font, text};
-use viewkit::{font_size, gap};
+use picture::{Area, Dash, Item, Part, Picture, Shade, Text, Tone};
+use viewkit::{Font, font_size, gap};
 
-use super::chips::{first_fitting, marker_tone};
-use super::coordinator::ID;
+use super::call_list::LINE;
+use super::chips::marker_tone;
 use super::model::Model;
 use super::state_log::{Entry, EntryStatus, is_decision, marker_of};
 
-const GAP: f32 = gap::MEDIUM;
+/// The entries of one transactional id that a card keeps room for, at most.
+const ENTRIES_MAX: usize = 12;
+/// The lines above a whole list: the name of the log, and the id that is its key.
+const HEAD_LINES: usize = 2;
 
-/// The font size, and a slot for each entry that is shown: all of the run if they fit, or else the latest.
-pub fn places<'a>(model: &'a Model<'a>, row: Area) -> (f32, Vec<(&'a Entry<'a>, Area)>) {
+/// An entry with its place. Markers leave from those that are decisions.
+pub struct Outlet<'a> {
+    pub entry: &'a Entry<'a>,
+    pub area: Area,
+}
+
+fn columns(width: f32) -> usize {
+    if width >= 570.0 { 2 } else { 1 }
+}
+
+/// The lines of a list of the whole run.
+pub fn lines(model: &Model<'_>, width: f32) -> usize {
+    let known = model.input.run().last.transactions.iter();
+    let own = known.filter(|it| model.participants.ids.contains(&*it.transactional_id));
+    let count = if model.has_buttons { 4 } else { own.map(|it| it.log.len().min(ENTRIES_MAX)).sum() };
+    HEAD_LINES + count.clamp(1, 2 * ENTRIES_MAX).div_ceil(columns(width))
+}
+
+/// The heading if it has room, and a place for each entry that is shown: all of the run, or else the latest.
+pub fn places<'a>(model: &'a Model<'a>, area: Area) -> (Option<Item>, Vec<Outlet<'a>>) {
     let entries = &model.log.entries;
-    let pitch = |entry: &Entry<'_>, size: f32| {
-        let least = match entry.state {
-            TransactionState::Ongoing if entry.partitions.len() >= 10 => 86.0,
-            TransactionState::Ongoing => 72.0,
-            _ if model.participants.ids.len() > 1 || model.is_fleet() => 72.0,
-            _ => 52.0,
-        };
-        font::width(entry.state.name(), size, Face::Bold).max(least) + size - 4.0 + GAP
-    };
-    let span = |size: f32| entries.iter().map(|entry| pitch(entry, size)).sum::<f32>();
-    let whole = [14.0, 13.0, 12.0]
-        .into_iter()
-        .filter(|size| row.height >= 40.0 || *size <= 12.0)
-        .find(|size| span(*size) - GAP <= row.width);
-    let size = whole.unwrap_or(if row.height >= 44.0 && row.width >= 520.0 { 13.0 } else { 12.0 });
-    let scale = if whole.is_some() { ((row.width + GAP) / span(size)).min(1.3) } else { 1.0 };
     let present = entries.iter().take_while(|entry| entry.status != EntryStatus::Future).count();
-    let mut room = row.width + GAP;
+    let least =
+        if model.participants.ids.len() > 1 { Font::SMALL.widest(&model.participants.ids).min(140.0) } else { 66.0 };
+    let pitch = |entry: &Entry<'_>| Font::SMALL_BOLD.width(entry.state.name()).max(least) + 8.0 + gap::SMALL;
+    let scale = area.width / entries.iter().map(pitch).sum::<f32>();
+    let rows = ((area.height + 0.1) / LINE) as usize;
+    let is_whole = rows >= lines(model, area.width) && !model.has_buttons;
+    if is_whole || (scale < 1.0 && rows >= 3 && area.width < 440.0) {
+        let head = if is_whole { HEAD_LINES } else { 0 };
+        let (rows, columns, list) = (rows - head, columns(area.width), area.split_top(head as f32 * LINE, 0.0).1);
+        let cell = |place: usize| Area {
+            y: list.y + LINE * (place % rows) as f32,
+            height: LINE,
+            ..list.column(place / rows, columns, gap::LARGE)
+        };
+        let shown = entries[present.saturating_sub(rows * columns)..].iter().zip((0..rows * columns).map(cell));
+        return (is_whole.then(|| heading(model, area)), shown.map(|(entry, area)| Outlet { entry, area }).collect());
+    }
+    let mut room = area.width;
     let fitting = entries[..present].iter().rev().take_while(|entry| {
-        room -= pitch(entry, size);
+        room -= pitch(entry);
         room >= -0.1
     });
-    let first = present - fitting.count();
-    let mut x = row.x;
+    let mut row = Area::around(area.center(), area.width, area.height.min(56.0));
     let slot = |entry: &'a Entry<'a>| {
-        let area = Area::new(x, row.y, pitch(entry, size) * scale - GAP, row.height);
-        x = area.right() + GAP;
-        row.holds(area).then_some((entry, area))
+        let width = Some(pitch(entry) * scale.clamp(1.0, 1.5) - gap::SMALL).filter(|width| *width <= row.width)?;
+        let (area, rest) = row.split_left(width, gap::SMALL);
+        row = rest;
+        Some(Outlet { entry, area })
     };
-    (size, entries[first..].iter().map_while(slot).collect())
+    (None, entries[present - fitting.count()..].iter().map_while(slot).collect())
+}
+
+fn heading(model: &Model<'_>, area: Area) -> Item {
+    let [first, second] = [0.0, LINE].map(|y| Area { y: area.y + y, height: LINE, ..area }.inset(4.0, 0.0));
+    let logs = model.log.transactions.iter().map(|known| format!(" · __transaction_state-{}", known.partition));
+    let title = Font::SMALL_BOLD.left(first, &["Transaction log"]);
+    let log = Font::SMALL.choose(&[&String::from_iter(logs), ""], first.width - title.width());
+    let key = |id: &&str| match crate::owner::of_id(model.input, id) {
+        Some(owner) => format!("the transactional.id of {owner}"),
+        None => format!("transactional.id={id}"),
+    };
+    let ids = &model.participants.ids;
+    let keys = [format!("For {}", units::list(ids.iter().map(key))), units::count(ids.len(), "transactional ID")];
+    Item::new("state-key").with(title.then(log).dim()).with(Font::SMALL.left(second, &keys).dim())
 }
 
 pub fn tone_of(entry: &Entry<'_>) -> Tone {
     marker_of(entry.state).map_or(Tone::Ink, marker_tone)
 }
 
-pub fn state(model: &Model<'_>, entry: &Entry<'_>, item: Item, slot: Area, size: f32) -> Item {
-    let (tone, name, body) = (tone_of(entry), entry.state.name(), Part::rect(slot, 9.0_f32.min(slot.height * 0.25)));
-    let item = item.named(format!("state:{name}"), tone);
+/// Draws an entry as a line of the list, or as a box.
+pub fn draw(picture: &mut Picture, model: &Model<'_>, turn: usize, &Outlet { entry, area }: &Outlet<'_>) {
+    let (tone, name, id) = (tone_of(entry), entry.state.name(), entry.transactional_id);
+    let (item, state) = match entry.is_written() {
+        true => (Item::new(format!("state:{id}@{}", entry.offset)), ""),
+        false => (Item::new(format!("state-slot:{turn}")), ", not written yet"),
+    };
+    let (item, is_line) = (item.named(format!("state:{name}"), tone).cause(), area.height <= LINE);
+    let body = Part::rect(area, (area.height * 0.25).min(9.0));
     let (body, ink, second_ink) = match (entry.status, is_decision(entry.state)) {
-        (EntryStatus::Future, _) => return item.with(body.stroke(Tone::Line, 1.0).dash(Dash::Dashed)),
+        (EntryStatus::Future, _) => return picture.add(item.with(body.stroke(Tone::Line, 1.0).dash(Dash::Dashed))),
         (EntryStatus::Due, _) => (body.stroke(Tone::Faint, 1.0).dash(Dash::Dashed), Tone::Dim, Tone::Dim),
         (EntryStatus::Replicated, true) => (body.fill(tone), Tone::Panel, Tone::Panel),
         (EntryStatus::Appended, true) => (body.fill(tone.shade(Shade::Tint)).stroke(tone, 1.0), tone, tone),
-        _ => (
-            body.fill(Color::from(Tone::Panel)).stroke(Tone::Wire, 1.0),
-            Tone::Ink,
-            if tone == Tone::Ink { Tone::Dim } else { tone },
-        ),
+        _ => (if is_line { body } else { body.stroke(Tone::Wire, 1.0) }, tone, Tone::Dim),
     };
-    let details = details(model, entry);
-    let lines =
-        details.iter().map(|detail| text(slot.at(0.5, 0.72), detail).size(font_size::SMALL).middle().tone(second_ink));
-    let id = (model.participants.ids.len() > 1)
-        .then(|| lines.clone().next_back().map(|line| line.fit(slot.width - 6.0)))
-        .flatten();
-    let detail = first_fitting(lines, slot.width - 4.0).or(id).filter(|_| slot.height >= 36.0);
-    // Entries that differ only in their epoch show that, where there is room for one line.
-    let is_takeover =
-        detail.is_none() && entry.state == TransactionState::Empty && model.is_fleet() && model.shows_epochs();
-    let shown = if is_takeover {
-        font::first_that_fits(&[format!("Epoch {}", entry.epoch), name.to_owned()], size, Face::Sans, slot.width - 4.0)
+    let (inner, details) = (area.inset(3.0, 0.0), details(model, entry));
+    let (title, detail) = if is_line {
+        let offset = Font::mono(font_size::SMALL).text(inner.at(0.0, 0.5), format!("{}\u{a0}", entry.offset));
+        let title = offset.tone(second_ink).then(name).bold();
+        let detail = Font::SMALL.whole(inner.at(1.0, 0.5), &details, inner.width - title.width() - gap::SMALL);
+        (title, detail.map(Text::end))
     } else {
-        name.to_owned()
+        let detail = Font::SMALL.whole(area.at(0.5, 0.72), &details, inner.width).filter(|_| area.height >= 35.0);
+        // Entries that differ only in their epoch show that, where there is room for one line.
+        let is_takeover =
+            detail.is_none() && entry.state == TransactionState::Empty && model.is_fleet() && model.shows_epochs();
+        let words = if is_takeover { &format!("Epoch {}", entry.epoch) } else { name };
+        let title =
+            Font::SMALL_BOLD.fit(area.at(0.5, if detail.is_some() { 0.3 } else { 0.5 }), &[words, name], inner.width);
+        (title.middle(), detail.map(Text::middle))
     };
-    let title = text(slot.at(0.5, if detail.is_some() { 0.31 } else { 0.5 }), shown).size(size).middle().tone(ink);
-    let label = format!(
-        "{name} for {}, epoch {}{}",
-        entry.transactional_id,
-        entry.epoch,
-        if entry.is_written() { "" } else { ", not written yet" }
-    );
-    item.with(body)
-        .with(if is_decision(entry.state) { title.bold() } else { title })
-        .with_all(detail)
-        .label(label)
-        .inside(ID)
+    let item = item.with(body).with(title.tone(ink)).with_all(detail.map(|detail| detail.tone(second_ink)));
+    picture.add(item.label(format!("{name} for {id}, epoch {}{state}", entry.epoch)).inside("coordinator"));
 }
 
-/// The second line of an entry, in wordings from long to short.
+/// What an entry means, in wordings from long to short.
 fn details(model: &Model<'_>, entry: &Entry<'_>) -> Vec<String> {
-    match () {
-        () if model.participants.ids.len() > 1 => vec![entry.transactional_id.to_owned()],
-        () if model.shows_epochs() => vec![format!("Epoch {}", entry.epoch)],
-        () => progress(entry),
-    }
-}
-
-/// How far the transaction is with this entry, in wordings from long to short.
-pub fn progress(entry: &Entry<'_>) -> Vec<String> {
+    let (id, epoch, has_epochs) = (entry.transactional_id, entry.epoch, model.layers.epochs);
+    let before = model.log.written().rfind(|it| it.transactional_id == id && it.offset < entry.offset);
+    let known = before.filter(|it| it.state == TransactionState::Ongoing).map_or(&[][..], |it| it.partitions);
+    let added = entry.partitions.iter().filter(|at| !known.contains(at));
+    let added = units::list(added.map(|at| model.input.run().partition_name(&at.topic, at.partition)));
     let wordings: &[&str] = match entry.state {
-        TransactionState::Ongoing => return vec![units::count(entry.partitions.len(), "partition")],
-        TransactionState::Empty | TransactionState::Dead => &[],
+        _ if model.shows_epochs() => &[&format!("Epoch {epoch}")],
+        TransactionState::Empty => &[&format!("Producer id {}, epoch {epoch}", entry.producer_id)],
+        TransactionState::Ongoing => &[&format!("Adds {added}"), &units::count(entry.partitions.len(), "partition")],
+        TransactionState::Dead => &[],
         _ if entry.status == EntryStatus::Due => &["After the markers", "Next"],
-        _ if !is_decision(entry.state) => &["Markers written", "Done"],
+        state if !is_decision(state) => &["Markers written", "Done"],
         _ if entry.status == EntryStatus::Appended => &["Replicating"],
+        _ if has_epochs && before.is_some_and(|it| it.epoch < epoch) => {
+            &[&format!("Final, raises the epoch to {epoch}"), &format!("Final, epoch {epoch}"), "Decided"]
+        }
         _ => &["The decision is final", "Decided"],
     };
-    wordings.iter().map(|word| (*word).to_owned()).collect()
+    if model.participants.ids.len() == 1 {
+        return wordings.iter().map(ToString::to_string).collect();
+    }
+    let owner = crate::owner::of_id(model.input, id).unwrap_or(id);
+    wordings.iter().map(|words| format!("{owner}: {words}")).chain([owner.to_owned()]).collect()
 }

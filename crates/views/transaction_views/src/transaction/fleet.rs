@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use engine::snapshot::ProducerSnapshot;
 use engine::transaction::ClientState;
 use picture::{Area, Face, Icon, Item, Part, Shade, Tone, font, point, text};
-use viewkit::{font_size, gap};
+use viewkit::{Font, font_size};
 
 use super::calls::Line;
 use super::card::condition;
@@ -15,26 +15,6 @@ use super::participants::id_of;
 
 /// Up to this many producers have cards with their calls.
 pub const CARDS_MAX: usize = 4;
-/// Tiles that are drawn, at most.
-const TILES_MAX: usize = 24;
-/// The smallest tile, and a comfortable one.
-const TILE_MIN: (f32, f32) = (76.0, 34.0);
-const TILE: (f32, f32) = (170.0, 56.0);
-const GAP: f32 = gap::SMALL;
-
-/// Up to `count` tiles, in the arrangement that comes closest to the comfortable size.
-pub fn grid(area: Area, count: usize) -> Vec<Area> {
-    let fitting = |room: f32, least: f32| (((room + GAP) / (least + GAP)) as usize).max(1);
-    let (columns_max, rows_max) = (fitting(area.width, TILE_MIN.0), fitting(area.height, TILE_MIN.1));
-    let count = count.min(columns_max * rows_max).min(TILES_MAX);
-    let comfort = |columns: &usize| {
-        (area.width / *columns as f32 / TILE.0).min(area.height / count.div_ceil(*columns) as f32 / TILE.1)
-    };
-    let choices = count.div_ceil(rows_max)..=columns_max;
-    let columns = choices.max_by(|one, other| comfort(one).total_cmp(&comfort(other))).unwrap_or(columns_max);
-    let (rows, gap) = (count.div_ceil(columns), if comfort(&columns) > 1.1 { 2.0 * GAP } else { GAP });
-    (0..count).map(|place| area.row(place / columns, rows, gap).column(place % columns, columns, gap)).collect()
-}
 
 /// For each of these producers, whether another one holds a newer epoch of its transactional id.
 pub fn superseded(producers: &[Option<&ProducerSnapshot>]) -> Vec<bool> {
@@ -102,8 +82,7 @@ pub fn tile(
         .bold()
         .fit(inner.width);
     let epoch = producer.producer_epoch.filter(|_| id_of(producer).is_some() && model.layers.epochs);
-    let epoch =
-        epoch.map(|epoch| text(row(0).at(1.0, 0.5), format!("Epoch {epoch}")).size(font_size::SMALL).end().tone(tone));
+    let epoch = epoch.map(|epoch| Font::SMALL.text(row(0).at(1.0, 0.5), format!("Epoch {epoch}")).end().tone(tone));
     let epoch = first_fitting(epoch, inner.width - name.width() - 4.0);
     let id = id_of(producer).unwrap_or("no transactions");
     // Without the protocol, the ids are what the tiles are compared by.
@@ -111,12 +90,12 @@ pub fn tile(
     if is_about_ids && rows < 3 {
         wordings = vec![font::fit(id, font_size::SMALL, Face::Bold, inner.width - 16.0)];
     }
-    let id = text(row(1).at(0.0, 0.5), id).size(font_size::SMALL).mono();
+    let id = Font::SMALL.text(row(1).at(0.0, 0.5), id).mono();
     let sizes = [17.0, 14.0, font_size::SMALL].into_iter().filter(|size| is_about_ids && size * 1.15 <= row(1).height);
     let large = first_fitting(sizes.map(|size| id.clone().size(size).bold()), inner.width);
     let id = (rows == 3).then(|| large.unwrap_or_else(|| id.dim().fit(inner.width)));
     let at = point(inner.x + 16.0, row(rows - 1).center().y);
-    let lines = wordings.iter().map(|wording| text(at, wording).size(font_size::SMALL).bold().tone(tone));
+    let lines = wordings.iter().map(|wording| Font::SMALL_BOLD.text(at, wording).tone(tone));
     let shade = if tone == Tone::Dim { Shade::Trace } else { Shade::Wash };
     item.with(Part::rect(area, 9.0).fill(tone.shade(shade)).stroke(tone.shade(Shade::Strong), 1.25))
         .with(Part::icon(icon, at.offset(-10.0, 0.0), 12.0, tone))

@@ -1,26 +1,32 @@
-//! What helps to read a sheet: arrows from a lone producer to the partitions that it wrote, and a key to the markers.
+//! What helps to read the picture: arrows along which records flow, and a key to the markers.
 
 use engine::snapshot::LogRecord;
 use engine::transaction::MarkerKind;
-use picture::{Area, Item, Part, Picture, Tone, point, text};
-use viewkit::{font_size, gap};
+use picture::{Area, Dash, Item, Part, Picture, Point, Tone, point};
+use viewkit::{Font, gap};
 
 use super::chips::{marker_tone, marker_word};
 use super::lane::Track;
+use super::layout::{Layout, Seat};
+use super::model::Model;
 use super::partition::marker_in;
 
 /// The room to the left of the lanes for the arrows.
 pub const INLET: f32 = 26.0;
-pub const KEY_HEIGHT: f32 = 22.0;
 
-/// Markers and committed offsets get no arrow: coordinators write them.
+/// The key explains the markers at which brackets end.
+pub fn key_height(model: &Model<'_>) -> f32 {
+    if model.has_brackets() && model.partitions.iter().any(|it| !it.markers.is_empty()) { 22.0 } else { 0.0 }
+}
+
+/// An arrow from the producer above to a lane that it wrote. Markers and committed offsets come from coordinators.
 pub fn draw_inlet(picture: &mut Picture, track: &Track<'_>, producer: Area) {
     let is_sent = |it: &LogRecord| {
         marker_in(it).is_none()
             && it.record.internal.is_none()
             && track.model.participants.place(&it.record.producer).is_some()
     };
-    if track.partition.log().iter().any(is_sent) {
+    if (producer.x + 1.0..producer.right()).contains(&track.lane.band.x) && track.partition.log().iter().any(is_sent) {
         let (x, y) = (producer.x + 10.0, track.lane.cells.center().y);
         let route = [point(x, producer.bottom()), point(x, y), point(track.lane.band.x + 3.0, y)];
         picture.add(Item::new(format!("inlet:{}", track.partition.name)).with(Part::arrow(route, Tone::Dim, 1.5)));
@@ -34,14 +40,51 @@ pub fn draw_key(picture: &mut Picture, tracks: &[Track<'_>], area: Area) {
         let has_kind = |track: &Track<'_>| {
             track.slots.iter().any(|(offset, _)| track.partition.record(offset).and_then(marker_in) == Some(kind))
         };
-        if tracks.iter().any(has_kind) {
+        if area.height > 0.0 && tracks.iter().any(has_kind) {
             let detail = if area.width >= 500.0 { " (control record)" } else { "" };
-            let words = text(at.offset(12.0, 0.0), format!("{} marker{detail}", marker_word(kind)))
-                .size(font_size::SMALL)
-                .dim();
+            let words = Font::SMALL.text(at.offset(12.0, 0.0), format!("{} marker{detail}", marker_word(kind))).dim();
             let sign = Part::diamond(at, 7.0).fill(marker_tone(kind));
             at.x = words.bounds().right() + 2.0 * gap::LARGE;
             picture.add(Item::new(format!("legend:{}", marker_word(kind))).with(sign).with(words));
         }
     }
+}
+
+/// Connects the producers to the coordinator and the lanes, and the lanes to the consumers, if they are side by side.
+pub fn draw_wires(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[Option<Area>]) {
+    if layout.seat != Seat::LeftOfLanes {
+        return;
+    }
+    let ends = |side: f32| -> Vec<Point> {
+        layout.lanes.iter().map(|(_, lane)| point(lane.band.at(side, 0.0).x, lane.cells.center().y)).collect()
+    };
+    // A card's wire runs straight to a lane that is level with it.
+    let port = |card: &Area, side: f32| {
+        let level = ends(0.0).into_iter().find(|end| (end.y - card.center().y).abs() < card.height * 0.4);
+        point(card.at(side, 0.0).x, level.unwrap_or(card.center()).y)
+    };
+    let producers: Vec<_> = cards.iter().flatten().map(|card| port(card, 1.0)).collect();
+    let consumers: Vec<_> = layout.consumers.iter().map(|card| port(card, 0.0)).collect();
+    let link = Part::line([layout.producers.at(0.5, 1.0), layout.coordinator.at(0.5, 0.0)], Tone::Wire, 1.5);
+    let link = if model.participants.ids.is_empty() { link.dash(Dash::Dotted) } else { link };
+    let wires = [junction(&producers, &ends(0.0)), junction(&ends(1.0), &consumers)];
+    picture.add(Item::new("wires").with(link).with_all(wires.concat()));
+}
+
+/// Joins every source to every target through one point, so that no two of them look like a pair.
+fn junction(sources: &[Point], targets: &[Point]) -> Vec<Part> {
+    let (Some(first), Some(last), Some(target)) = (sources.first(), sources.last(), targets.first()) else {
+        return Vec::new();
+    };
+    let x = |share: f32| first.toward(*target, share).x;
+    let waist = point(x(0.4), if targets.len() == 1 { target.y } else { first.toward(*last, 0.5).y });
+    let bend = |from: Point, x: f32, to: Point| {
+        let mut points = vec![from, point(x, from.y), point(x, to.y), to];
+        points.dedup();
+        points
+    };
+    let inward = sources.iter().map(|from| Part::line(bend(*from, x(0.2), waist), Tone::Faint, 1.25));
+    inward
+        .chain(targets.iter().map(|to| Part::arrow(bend(waist, x(0.6), to.offset(-3.0, 0.0)), Tone::Faint, 1.25)))
+        .collect()
 }

@@ -2,12 +2,13 @@
 
 use engine::snapshot::{ClientProcess, Fate, LogRecord, ProducerSnapshot};
 use engine::transaction::MarkerKind;
-use picture::{Area, Dash, Item, ItemId, Part, Picture, Point, Shade, Shape, Text, Tone, marks, point, text};
-use viewkit::{font_size, gap, harm};
+use picture::{Area, Dash, Item, ItemId, Part, Picture, Point, Shade, Shape, Text, Tone, marks, point};
+use viewkit::labels::Space;
+use viewkit::{Find, Font, font_size, gap, harm};
 
 use super::chips::{self, first_fitting, marker_tone, marker_word};
+use super::lane_layout::Lane;
 use super::layers::PRODUCER_IDS;
-use super::layout::Lane;
 use super::model::Model;
 use super::partition::{Partition, fate, marker_in};
 use super::slots::Slots;
@@ -28,19 +29,14 @@ pub struct Track<'a> {
 
 impl<'a> Track<'a> {
     /// Lays a partition out in its lane.
-    pub fn new(model: &'a Model<'a>, partition: &'a Partition<'a>, lane: Lane) -> Track<'a> {
+    pub fn new(model: &'a Model<'a>, place: usize, lane: Lane) -> Track<'a> {
+        let partition = &model.partitions[place];
         let size =
             if lane.header.height >= 26.0 && lane.header.width >= 440.0 { font_size::TITLE } else { font_size::BODY };
         let at = point(lane.header.x + 2.0, lane.header.bottom() - (lane.header.height / 2.0).min(size * 0.9));
         let slots = Slots::new(model, partition, &lane);
-        let mut title = title(model, partition, at, size, lane.header.width);
-        if let count @ 1.. = slots.earlier(partition) - slots.folded(partition) {
-            title = title
-                .then(format!("\u{a0}· {count} earlier"))
-                .size(font_size::SMALL)
-                .dim()
-                .fit(lane.header.width - 4.0);
-        }
+        let title =
+            title(model, partition, slots.earlier(partition) - slots.folded(partition), (at, size), lane.header.width);
         let aside = lane.header.split_left(title.width() + 2.0, gap::LARGE).1;
         Track { model, partition, lane, slots, aside, title }
     }
@@ -55,20 +51,19 @@ impl<'a> Track<'a> {
         (slot.height / 2.0 + if slot.height >= 48.0 { 3.0 } else { 0.0 }).min(slot.width / 2.0).min(32.0)
     }
 
-    /// A line in the header, as close to starting at `x` as the title allows; `None` if no wording fits.
-    pub fn note(&self, wordings: &[&str], x: f32, tone: Tone) -> Option<Text> {
-        let size = if self.lane.header.height >= 26.0 { font_size::BODY } else { font_size::SMALL };
-        let lines = wordings.iter().map(|word| text(self.title.at, word).size(size).bold().tone(tone).end());
-        let line = first_fitting(lines, self.aside.width - 2.0)?;
-        let right = (x.max(self.aside.x) + line.width()).min(self.aside.right() - 2.0);
-        Some(Text { at: point(right, self.title.at.y), ..line })
+    /// A line in the free part of the header, as close to starting at `x` as it can be; `None` if no wording fits.
+    pub fn note(&self, header: &mut Space, wordings: &[&str], x: f32, tone: Tone) -> Option<Text> {
+        header.place_text(wordings.iter().flat_map(|words| {
+            let (width, last) = (Font::SMALL_BOLD.width(words), self.aside.right() - 4.0);
+            let starts = [x, x - width - 32.0, f32::MAX, 0.0].map(|x| x.min(last - width).max(self.aside.x));
+            starts.map(|x| Font::SMALL_BOLD.text(point(x, self.title.at.y), words).tone(tone))
+        }))
     }
 
-    /// Draws everything but the markers in the log. `origin` says where a producer's records come from.
+    /// Draws the log without its markers. `origin` says where a producer's records come from.
     pub fn draw(&self, picture: &mut Picture, origin: impl Fn(&str) -> Point) {
         let (partition, band) = (self.partition, self.lane.band);
         let edge = self.slots.edge(partition.stable_offset());
-        let tag = if self.has_stable_offset() { stable::tag(self, edge) } else { Area::default() };
         let label = format!(
             "Partition {}, last stable offset {}, log end offset {}",
             partition.name,
@@ -82,7 +77,8 @@ impl<'a> Track<'a> {
         if let Some(area) = self.slots.fold {
             picture.add(self.fold(area));
         }
-        let mut taken = f32::MIN;
+        let flags = stable::flags(self).into_iter().flatten().map(|flag| flag.area);
+        let mut footer = Space::new(self.lane.footer.inset(-4.0, 0.0)).avoiding(flags).with_gap(2.0);
         for (offset, slot) in self.slots.iter() {
             let record = partition.record(offset);
             match record.filter(|_| offset >= partition.first_offset) {
@@ -91,26 +87,18 @@ impl<'a> Track<'a> {
                 None => self.placeholder(picture, offset, slot),
             }
             if self.lane.ruler.height > 0.0 && offset < partition.end_offset() {
-                let number = text(point(slot.center().x, self.lane.ruler.center().y), offset.to_string())
-                    .size(font_size::SMALL)
-                    .mono()
-                    .dim()
-                    .middle();
-                picture.add(Item::new(partition.item_id("ruler", offset)).with(number.fit(slot.width)));
+                let number = number(offset, point(slot.center().x, self.lane.ruler.y + 7.0));
+                picture
+                    .add(Item::new(partition.item_id("ruler", offset)).with_all(first_fitting([number], slot.width)));
             }
             let is_due = offset == partition.next_marker_offset() && self.model.marker_due(partition).is_some();
-            if let Some(line) = self
-                .footer(offset, record, slot, tag)
-                .filter(|line| (offset < partition.end_offset() || is_due) && line.bounds().x >= taken)
+            if (offset < partition.end_offset() || is_due)
+                && let Some(line) = footer.place_text(self.labels(offset, slot))
             {
-                taken = line.bounds().right() + if self.model.labels_fates() { 0.0 } else { 7.0 };
                 picture.add(Item::new(partition.item_id("offset", offset)).with(line));
             }
         }
         self.nothing_written().into_iter().for_each(|item| picture.add(item));
-        if self.has_stable_offset() {
-            stable::draw(picture, self, edge, tag);
-        }
     }
 
     /// An empty slot in a partition that gets no record in the whole run, once a producer has crashed.
@@ -119,8 +107,7 @@ impl<'a> Track<'a> {
         let has_crashed = |one: &&ProducerSnapshot| {
             self.model.producer(&one.name).is_some_and(|now| now.process == ClientProcess::Crashed)
         };
-        let is_idle = partition.first_offset == partition.final_offset && partition.arriving.is_empty();
-        if !is_idle
+        if !partition.is_idle()
             || self.model.partitions.iter().filter(|other| other.at.topic == partition.at.topic).count() > 1
             || self.model.marker_due(partition).is_some()
             || !self.model.participants.producers.iter().any(has_crashed)
@@ -129,34 +116,23 @@ impl<'a> Track<'a> {
         }
         let (cells, x) = (self.lane.cells, self.slots.edge(partition.end_offset()) + 8.0);
         let slot = Area::new(x, cells.y, (cells.right() - x).min(140.0), cells.height);
-        let wordings =
-            ["Nothing written", "Empty"].map(|word| text(slot.center(), word).size(font_size::SMALL).bold().middle());
-        let words = first_fitting(wordings, slot.width - 4.0).filter(|_| slot.height >= 16.0)?;
+        let words = Font::SMALL_BOLD
+            .whole(slot.center(), &["Nothing written", "Empty"], slot.width - 4.0)
+            .filter(|_| slot.height >= 16.0)?;
         let outline = Part::rect(slot, (slot.height * 0.22).min(10.0)).stroke(Tone::Bad, 1.25).dash(Dash::Dashed);
-        Some(Item::new(format!("nothing:{}", partition.name)).with(outline).with(words.tone(Tone::Bad)))
-    }
-
-    /// Without transactions the last stable offset holds nothing back, so it is not drawn.
-    pub fn has_stable_offset(&self) -> bool {
-        !self.model.participants.ids.is_empty()
+        Some(Item::new(format!("nothing:{}", partition.name)).with(outline).with(words.middle().tone(Tone::Bad)))
     }
 
     /// The lane stands in for records and markers that have no slot yet.
     fn with_future_names(&self, mut item: Item) -> Item {
         let partition = self.partition;
         let has_slot = |offset: &u64| self.model.shows_future() && self.slots.get(*offset).is_some();
-        let is_outlined = self.model.marker_due(partition).is_some();
-        if let Some((_, kind)) = partition
-            .markers
-            .range(partition.end_offset()..)
-            .next()
-            .filter(|(offset, _)| !has_slot(offset) && !is_outlined)
-        {
+        let next = partition.markers.range(partition.end_offset()..).next().filter(|(offset, _)| !has_slot(offset));
+        if let (Some((_, kind)), None) = (next, self.model.marker_due(partition)) {
             item = self.named_marker(item, *kind);
         }
-        for (_, record) in
-            partition.records.range(partition.end_offset()..).filter(|(offset, _)| !has_slot(offset)).take(4)
-        {
+        let coming = partition.records.range(partition.end_offset()..);
+        for (_, record) in coming.filter(|(offset, _)| !has_slot(offset)).take(4) {
             item = item.named(ItemId::key(chips::key_of(record)), chips::tone_of(self.model, record));
         }
         item
@@ -210,8 +186,7 @@ impl<'a> Track<'a> {
             Part::diamond(slot.center(), self.marker_radius(slot) - 1.0).stroke(tone, 1.0).dash(Dash::Dashed)
         };
         if partition.is_cleaned(offset) {
-            let word =
-                first_fitting([text(slot.center(), "removed").size(font_size::SMALL).dim().middle()], slot.width - 4.0);
+            let word = first_fitting([Font::SMALL.text(slot.center(), "removed").dim().middle()], slot.width - 4.0);
             let item = item.with(body.stroke(Tone::Faint, 1.0).dash(Dash::Dotted)).with_all(word);
             let item = item.named(partition.item_id("record", offset), Tone::Dim).inside(self.id());
             picture.add(item.label(format!("Offset {offset}: removed by compaction")));
@@ -236,9 +211,8 @@ impl<'a> Track<'a> {
         let partition = self.partition;
         let count = self.slots.folded(partition);
         let is_open = partition.open_from().is_some_and(|start| start < self.slots.first);
-        let line = |y: f32, word: &str| {
-            text(area.center().offset(0.0, y), word).size(font_size::SMALL).middle().fit(area.width - 4.0)
-        };
+        let line =
+            |y: f32, word: &str| Font::SMALL.text(area.center().offset(0.0, y), word).middle().fit(area.width - 4.0);
         let lines = if area.height >= 34.0 {
             vec![line(-8.0, &count.to_string()), line(8.0, if is_open { "more" } else { "earlier" }).dim()]
         } else {
@@ -259,43 +233,34 @@ impl<'a> Track<'a> {
             .inside(self.id())
     }
 
-    /// The offset under a slot, with its epoch where that matters, moved aside or left out for the tag.
-    fn footer(&self, offset: u64, record: Option<&LogRecord>, slot: Area, tag: Area) -> Option<Text> {
-        let footer = Some(self.lane.footer).filter(|footer| footer.height > 0.0)?;
-        if self.model.labels_fates() {
-            return self.fate_label(record?, slot);
+    /// What may stand under a slot, best first: its fate, or its offset with its epoch where that matters.
+    fn labels(&self, offset: u64, slot: Area) -> Vec<Text> {
+        let (model, record) = (self.model, self.partition.record(offset));
+        let at = point(slot.center().x, self.lane.footer.center().y);
+        if model.labels_fates() {
+            let font = if slot.height >= 44.0 { Font::SMALL_BOLD } else { Font::SMALL };
+            let fate = record.and_then(|record| self.fate_label(record, slot));
+            return Vec::from_iter(fate.map(|(word, tone)| font.text(at, word).middle().tone(tone)));
         }
-        let at = point(slot.center().x, footer.center().y);
-        let number = text(at, offset.to_string()).size(font_size::SMALL).mono().dim().middle();
         let mut lines = Vec::new();
-        if let Some((record, origin)) = record
-            .and_then(|record| Some((record, record.origin?)))
-            .filter(|(_, origin)| origin.is_transactional && self.model.shows_epochs())
+        if let Some(LogRecord { origin: Some(origin), record, .. }) = record
+            && origin.is_transactional
+            && model.shows_epochs()
         {
-            let tone = origin.marker.map_or_else(|| self.model.participants.tone(&record.record.producer), marker_tone);
-            if self.model.layers.offsets {
-                let (open, close) = if self.model.is_sheet { ("(epoch", ")") } else { ("Epoch", "") };
-                lines.push(number.clone().then(format!("\u{a0}{open} {}{close}", origin.epoch)).bold().tone(tone));
-            }
-            let epoch = |word| text(at, format!("{word} {}", origin.epoch)).size(font_size::SMALL).bold().middle();
-            lines.push(epoch("Epoch").tone(tone));
-            // A bare offset among epochs would read as one of them.
-            lines.extend((!self.model.layers.offsets).then(|| epoch("Ep.").tone(tone)));
+            let tone = origin.marker.map_or_else(|| model.participants.tone(&record.producer), marker_tone);
+            let both = number(offset, at).then(format!("\u{a0}(epoch {})", origin.epoch)).bold().tone(tone);
+            let epoch = |word| Font::SMALL_BOLD.text(at, format!("{word} {}", origin.epoch)).middle().tone(tone);
+            lines.extend(model.layers.offsets.then_some(both).into_iter().chain(["Epoch", "Ep."].map(epoch)));
+            lines.retain(|line| line.width() <= slot.width + 12.0);
         }
-        lines.retain(|line| line.width() <= slot.width + 12.0);
-        let placed = lines.into_iter().chain([number]).map(|line| {
-            let shift = if line.bounds().overlaps(tag) { tag.right() + 4.0 - line.bounds().x } else { 0.0 };
-            (Text { at: at.offset(shift, 0.0), ..line }, shift)
-        });
-        placed
-            .filter(|(line, shift)| *shift == 0.0 || line.bounds().right() <= slot.right())
-            .map(|(line, _)| line)
-            .find(|line| footer.holds(line.bounds()))
+        // The second place is clear of the flag of the last stable offset.
+        lines.extend([number(offset, at), number(offset, point(slot.right(), at.y)).end()]);
+        lines
     }
 
     /// What has become of a record, or the kind of a marker.
-    fn fate_label(&self, record: &LogRecord, slot: Area) -> Option<Text> {
-        let (word, tone) = match (marker_in(record), fate(record)) {
+    fn fate_label(&self, record: &LogRecord, slot: Area) -> Option<(String, Tone)> {
+        Some(match (marker_in(record), fate(record)) {
             (Some(kind), _) if slot.width < 50.0 => (marker_word(kind).to_ascii_lowercase(), marker_tone(kind)),
             (Some(kind), _) => (marker_word(kind).to_owned(), marker_tone(kind)),
             (_, Some(Fate::Open)) => ("open".to_owned(), Tone::Warn),
@@ -305,37 +270,34 @@ impl<'a> Track<'a> {
                 (format!("PID {}, seq {}", origin.producer_id, origin.sequence?), Tone::Ink)
             }
             _ => (format!("no {}", noun(self.model.uneven.missing_topic(record)?)), Tone::Bad),
-        };
-        let line =
-            text(point(slot.center().x, self.lane.footer.center().y), word).size(font_size::SMALL).middle().tone(tone);
-        Some(if slot.height >= 44.0 { line.bold() } else { line })
-            .filter(|line| self.lane.footer.inset(-4.0, 0.0).holds(line.bounds()))
+        })
     }
 }
 
-/// The name of a partition, then as far as they fit its leader and how much of its topic the picture has.
-fn title(model: &Model<'_>, partition: &Partition<'_>, at: Point, size: f32, width: f32) -> Text {
-    let (topic, room) = (&partition.at.topic, width * 0.55);
-    let total =
-        model.input.run().snapshot.topics.iter().find(|one| one.name == *topic).map_or(0, |one| one.partitions.len());
-    let lanes = || model.partitions.iter().filter(|other| other.at.topic == *topic);
+fn number(offset: u64, at: Point) -> Text {
+    Font::mono(font_size::SMALL).text(at, offset.to_string()).dim().middle()
+}
+
+/// The name of a partition, then as far as they fit its leader, how much of its topic is drawn, and its earlier offsets.
+fn title(model: &Model<'_>, partition: &Partition<'_>, earlier: u64, (at, size): (Point, f32), width: f32) -> Text {
+    let (run, topic) = (model.input.run(), &partition.at.topic);
     let then =
         |title: &Text, words: &str| title.clone().then(format!("\u{a0}\u{a0}{words}")).size(font_size::SMALL).dim();
-    let is_spelled_out = model.is_flow() && (total == 1 || width >= 440.0);
-    let mut title = text(at, if is_spelled_out { &**topic } else { &partition.name }).size(size).bold();
-    if is_spelled_out && width >= 440.0 {
-        title = then(&title, &format!("partition {}", partition.at.partition));
-    }
+    let name = run.partition_name(topic, partition.at.partition);
+    let name = if name == partition.name { name } else { format!("{topic} {name}") };
+    let count = (earlier > 0).then(|| format!("· {earlier} earlier"));
+    let title = Font::bold(size).fit(at, &[name], width - Font::SMALL.widest(&count) - 14.0);
     let leader = match partition.state.map(|state| state.leader) {
         Some(Some(broker)) if model.layers.brokers => Some(then(&title, &format!("on broker {broker}"))),
         Some(None) => Some(then(&title, "no leader").tone(Tone::Bad)),
         _ => None,
     };
-    let title = first_fitting(leader, room.min(width - 210.0)).unwrap_or_else(|| title.fit(room));
-    let is_excerpt = (model.is_flow() || model.input.subject.is_playground)
-        && lanes().count() < total
-        && lanes().next().is_some_and(|first| first.at == partition.at);
+    let title = first_fitting(leader, width - 190.0).unwrap_or(title);
+    let total = run.snapshot.topic(topic).map_or(0, |one| one.partitions.len());
+    let lanes = Vec::from_iter(model.partitions.iter().filter(|other| other.at.topic == *topic));
     let shares =
-        ["partitions shown", "shown"].map(|words| then(&title, &format!("({} of {total} {words})", lanes().count())));
-    first_fitting(shares, width * 0.62).filter(|_| is_excerpt).unwrap_or(title)
+        ["partitions shown", "shown"].map(|words| then(&title, &format!("({} of {total} {words})", lanes.len())));
+    let is_excerpt = lanes.len() < total && lanes[0].at == partition.at;
+    let title = first_fitting(shares, width - 240.0).filter(|_| is_excerpt).unwrap_or(title);
+    count.map(|count| then(&title, &count)).unwrap_or(title)
 }

@@ -1,295 +1,237 @@
 //! Where the producers, the coordinator, the lanes and the consumers go.
 //!
-//! One producer sits beside its coordinator, above the lanes. Several producers fill the top row, and the coordinator
-//! moves below the lanes, so that writes come from above and markers from below. The basic form is arranged by
-//! [`flow`].
+//! The width decides which of them are side by side. The height decides the [`Detail`]: every part says how high it is
+//! at each step, and the rows grow together from the last step that fits toward the next.
 
-use picture::{Area, Size, point};
+use picture::{Area, ItemId};
 use viewkit::gap;
+use viewkit::layout::{Extent, Priority, Row, Section, Stack, share};
 
-use super::flow;
+use super::detail::Detail;
+use super::lane_layout::{self, Lane};
 use super::model::Model;
-use super::rates::STRIP_HEIGHT;
-use super::timeout::{AXIS, Timeout};
+use super::partition::Partition;
+use super::{consumers, coordinator, guides, producers, rates, sources, timeout};
 
 /// Wider pictures are centered.
 const WIDTH_MAX: f32 = 1400.0;
-/// The height of a lane with its title: the least, and the most.
-const PITCH: (f32, f32) = (41.0, 140.0);
-/// The most in the basic form.
-const FLOW_PITCH_MAX: f32 = 190.0;
-/// Lanes that are drawn in full, at most.
-const LANES_MAX: usize = 8;
-const FIGURE_LANES_MAX: usize = 24;
+/// The widths from which two parts, and three, fit side by side.
+const TWO_COLUMNS: f32 = 560.0;
+const THREE_COLUMNS: f32 = 900.0;
+/// The room above and below the rows.
+const PADDING: f32 = 4.0;
 /// The height of the row that stands for the other partitions.
 const OVERFLOW: f32 = 26.0;
-/// The height of the row that says that there are no transactions.
-pub const NO_COORDINATOR: f32 = 32.0;
+/// A lower picture gives the room of the timeout's gauge to the subject.
+const GAUGE_FROM: f32 = 300.0;
 
-/// The places of everything in the picture.
-#[derive(Default)]
+/// Where the coordinator is.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Seat {
+    BesideProducers,
+    AboveLanes,
+    /// Writes come from above, and markers from below.
+    BelowLanes,
+    /// Below the producers, in a column from which records flow to the right.
+    LeftOfLanes,
+}
+
+/// The places of everything in the picture. What is folded has no height.
 pub struct Layout {
-    /// For the gauge, if the model has one and the picture has room for it.
-    pub gauge: Option<Area>,
-    /// Whether that includes a line below the gauge of a timeout.
-    pub has_axis: bool,
-    /// For the input of a pipeline, in a sheet.
-    pub sources: Option<Area>,
+    pub gauge: Area,
+    /// For the input of a pipeline.
+    pub sources: Area,
     pub producers: Area,
     pub coordinator: Area,
+    pub seat: Seat,
     /// The strip between the coordinator and the lanes along which markers travel.
     pub bus: Area,
     /// The strip to the right of the lanes along which they travel on.
     pub gutter: Area,
-    /// For the first partitions of the model.
-    pub lanes: Vec<Lane>,
+    /// The lanes, each with the place of its partition in the model.
+    pub lanes: Vec<(usize, Lane)>,
     /// For the other partitions, if there are any.
     pub overflow: Option<Area>,
-    /// For the names of the markers, in a sheet.
-    pub marker_key: Option<Area>,
-    /// For each consumer set; empty where a rejected write needs their room.
+    pub marker_key: Area,
+    /// For each consumer set.
     pub consumers: Vec<Area>,
-    pub is_coordinator_below: bool,
-    /// Whether wires lead from the coordinator to its markers.
-    pub has_wires: bool,
 }
 
-/// The places within one lane.
-#[derive(Clone, Copy)]
-pub struct Lane {
-    /// The title on the left, and whatever is arriving on the right.
-    pub header: Area,
-    /// The background of the log.
-    pub band: Area,
-    /// The offsets above the records, where the footer has words; usually without height.
-    pub ruler: Area,
-    /// The brackets over transactions. Only a sheet has them.
-    pub spans: Option<Area>,
-    /// The row of records.
-    pub cells: Area,
-    /// The row of offsets; without height in a flat lane.
-    pub footer: Area,
-    /// Room below the band for the label of the last stable offset.
-    pub margin: Area,
-    /// Room beside the band for a rejected write. Without it, the write bounces off the top.
-    pub side: Option<Area>,
+/// The horizontal places of the parts, which do not depend on the height.
+pub struct Columns<'a> {
+    model: &'a Model<'a>,
+    seat: Seat,
+    whole: Area,
+    producers: Area,
+    coordinator: Area,
+    lanes: Area,
+    /// `None` if the consumers share a row at the bottom.
+    consumers: Option<Area>,
 }
 
-impl Layout {
-    /// Depends only on what stays the same during a run.
-    pub fn new(model: &Model<'_>, size: Size) -> Layout {
-        let is_coordinator_below =
-            !model.is_flow() && (model.participants.producers.len() > 1 || model.has_rejections());
-        let padding = if size.is_narrow() {
-            point(8.0, 4.0)
-        } else if size.width < 860.0 {
-            point(12.0, 5.0)
-        } else {
-            point(20.0, if model.is_flow() { 14.0 } else { 8.0 })
+impl<'a> Columns<'a> {
+    pub fn new(model: &'a Model<'a>) -> Columns<'a> {
+        let size = model.input.size;
+        let area = size.area().inset((size.width * 0.019).clamp(8.0, 20.0), PADDING);
+        let whole = Area::around(area.center(), area.width.min(WIDTH_MAX), area.height);
+        let (width, longest) = (whole.width, model.partitions.iter().map(Partition::length).fold(0, u64::max));
+        let has_several = model.foreground.len() > 1;
+        let needs_whole_width = model.input.subject.options.shows_everything && longest > 6;
+        let seat = match () {
+            () if model.is_flow() && width >= THREE_COLUMNS && !needs_whole_width => Seat::LeftOfLanes,
+            () if model.has_wires() && (has_several || model.has_rejections()) => Seat::BelowLanes,
+            () if width >= TWO_COLUMNS && !has_several => Seat::BesideProducers,
+            () => Seat::AboveLanes,
         };
-        let height_max = 480.0 + PITCH.1 * model.partitions.len().saturating_sub(1) as f32;
-        let area = size.area().inset(padding.x, padding.y);
-        let area = Area::around(area.center(), area.width.min(WIDTH_MAX), area.height.min(height_max));
-        let has_axis = model.timeout.as_ref().is_some_and(Timeout::needs_axis) && area.height >= 300.0 + AXIS;
-        let height = if area.height >= 420.0 { 42.0 } else { 30.0 };
-        let gauge = area.split_top(if has_axis { height + AXIS } else { height }, area.height * 0.025);
-        let (gauge, area) = match model.timeout.is_some() || model.rates.is_some() {
-            true if model.timeout.is_none() && area.height >= 300.0 + STRIP_HEIGHT => {
-                let (_, rest) = gauge.1.split_top(STRIP_HEIGHT, 0.0);
-                (Some(Area { height: gauge.0.height + STRIP_HEIGHT, ..gauge.0 }), rest)
+        let gap = if seat == Seat::LeftOfLanes { (width * 0.1 - 72.0).clamp(28.0, 56.0) } else { gap::LARGE };
+        let (mut producers, mut coordinator, mut lanes) = (whole, whole, whole);
+        match seat {
+            Seat::LeftOfLanes => {
+                (producers, lanes) = whole.split_left((width * 0.23).clamp(226.0, 256.0), gap);
+                coordinator = producers;
             }
-            true if area.height >= 300.0 => (Some(gauge.0), gauge.1),
-            // The rates are what such a picture is about.
-            true if model.timeout.is_none() && area.height >= 240.0 => (Some(gauge.0), gauge.1),
-            _ => (None, area),
-        };
-        let mut layout =
-            Layout { gauge, has_axis, is_coordinator_below, has_wires: !model.is_flow(), ..Layout::default() };
-        let rest = match () {
-            () if model.is_flow() => flow::arrange(&mut layout, model, area),
-            () if size.is_narrow() => layout.stack(model, area),
-            () => layout.spread(model, area),
-        };
-        layout.place_lanes(model, rest, size.is_narrow());
-        layout
-    }
-
-    /// Whether the producers are to the left of the lanes.
-    pub fn has_columns(&self) -> bool {
-        self.lanes.first().is_some_and(|lane| lane.band.x > self.producers.right())
-    }
-
-    /// The wide layout. Returns the room for the lanes and the gutter.
-    fn spread(&mut self, model: &Model<'_>, area: Area) -> Area {
-        let is_crowded =
-            model.is_fleet() || model.partitions.len() > 2 || (self.is_coordinator_below && model.partitions.len() > 1);
-        let top_height = match model.is_fleet() {
-            true => (area.height - 226.0).clamp(area.height * 0.34, area.height * 0.42).min(260.0),
-            false => (area.height * if is_crowded { 0.26 } else { 0.33 }).clamp(50.0, 150.0),
-        };
-        let (top, rest) = area.split_top(top_height, 0.0);
-        let bus_height = if area.height < 330.0 || is_crowded { 16.0 } else { (area.height * 0.075).min(38.0) };
-        let middle;
-        if self.is_coordinator_below {
-            self.producers = top;
-            let height = (area.height * if is_crowded { 0.19 } else { 0.22 }).clamp(54.0, 130.0);
-            let (coordinator, rest) =
-                rest.split_bottom(if model.participants.ids.is_empty() { NO_COORDINATOR } else { height }, 0.0);
-            let (bus, rest) = rest.split_bottom(
-                if model.partitions.len() == 1 { (area.height * 0.09).clamp(28.0, 44.0) } else { 16.0 },
-                0.0,
-            );
-            (self.coordinator, self.bus, middle) = (coordinator, bus, rest.split_top(8.0, 0.0).1);
-        } else {
-            let gap = if area.width >= 860.0 { 84.0 } else { 28.0 };
-            let width = match model.participants.ids.is_empty() {
-                true => area.width - gap - 240.0,
-                false => (area.width * 0.35).clamp(232.0, 360.0),
-            };
-            (self.producers, self.coordinator) = top.split_left(width, gap);
-            (self.bus, middle) = rest.split_top(bus_height, 0.0);
+            Seat::BesideProducers if model.has_wires() => {
+                let arrow = if width >= THREE_COLUMNS { 84.0 } else { 26.0 };
+                (producers, coordinator) = whole.split_left((width * 0.35).clamp(254.0, 360.0), arrow);
+            }
+            Seat::BesideProducers => (coordinator, producers) = whole.split_right((width * 0.37).max(222.0), 20.0),
+            _ => {}
         }
+        let is_short_pair = !model.is_flow() && model.partitions.len() > 1 && longest <= 4 && !model.has_rejections();
+        let has_column = width >= if is_short_pair { TWO_COLUMNS } else { THREE_COLUMNS };
+        let consumers = (has_column && !needs_whole_width && !model.consumer_sets.is_empty()).then(|| {
+            let column;
+            (column, lanes) = lanes.split_right((width * 0.222).clamp(170.0, 300.0), gap);
+            column
+        });
+        Columns { model, seat, whole, producers, coordinator, lanes, consumers }
+    }
+
+    /// The height at which nothing is folded.
+    pub fn height(&self) -> f32 {
+        self.rows(Detail::Full).iter().sum::<f32>() + 2.0 * PADDING
+    }
+
+    /// The heights of the rows from the top, each with its gap. They have their names in [`Columns::layout`].
+    fn rows(&self, detail: Detail) -> [f32; 8] {
+        let model = self.model;
+        let gauge = match (&model.timeout, &model.rates) {
+            (Some(_), _) if detail > Detail::Least || self.whole.height >= GAUGE_FROM => timeout::HEIGHT,
+            (None, Some(_)) => rates::height(detail),
+            _ => 0.0,
+        };
+        let producers = producers::height(model, self.producers.width, detail);
+        let coordinator = coordinator::height(model, self.coordinator.width, detail);
+        let (bus, lanes) = (self.bus(), self.lanes_height(detail));
+        let [top, above, middle, below] = match self.seat {
+            Seat::BesideProducers => [producers.max(coordinator) + gap::SMALL, bus - gap::SMALL, lanes, 0.0],
+            Seat::AboveLanes => [producers + gap::SMALL, coordinator + bus, lanes, 0.0],
+            Seat::BelowLanes => [producers + gap::SMALL, 0.0, lanes, bus + coordinator],
+            Seat::LeftOfLanes => [0.0, 0.0, lanes.max(producers + 82.0), 0.0],
+        };
         let count = model.consumer_sets.len();
-        if count == 0 || (model.has_rejections() && area.width < 900.0) {
-            return middle;
-        }
-        let width = if area.width >= 900.0 && !model.has_rejections() { (area.width * 0.29).min(340.0) } else { 164.0 };
-        let (column, lanes) = middle.split_right(width, if model.has_rejections() { gap::LARGE } else { 0.0 });
-        self.consumers = (0..count).map(|place| column.row(place, count, gap::MEDIUM)).collect();
-        lanes
+        let card = |area: Area| consumers::height(model, area.width, detail) + gap::SMALL;
+        let (middle, bottom) = match self.consumers {
+            Some(column) => (middle.max(card(column) * count as f32), 0.0),
+            None if count > 0 => (middle, card(self.whole.column(0, count, gap::MEDIUM))),
+            None => (middle, 0.0),
+        };
+        let sources = if detail >= Detail::Plain { sources::height(model) } else { 0.0 };
+        let key = if detail >= Detail::Full { guides::key_height(model) } else { 0.0 };
+        [gauge, sources, top, above, middle, below, bottom, key]
     }
 
-    /// The phone layout. Returns the room for the lanes and the gutter.
-    fn stack(&mut self, model: &Model<'_>, mut area: Area) -> Area {
-        let count = if model.has_rejections() { 0 } else { model.consumer_sets.len() };
-        let is_one_lane = model.partitions.len() <= 1;
-        let spare = (area.height - 384.0).max(0.0);
-        if count > 0 {
-            let height = match area.height {
-                330.0.. => 66.0 + spare * 0.15,
-                280.0.. => 46.0,
-                _ => 26.0,
+    fn bus(&self) -> f32 {
+        if self.model.has_wires() { 12.0 } else { gap::SMALL }
+    }
+
+    /// The most partitions that get a lane, which limits the cost of a picture.
+    fn lanes_max(&self) -> usize {
+        if self.model.input.subject.options.shows_everything { 24 } else { 8 }
+    }
+
+    fn lanes_height(&self, detail: Detail) -> f32 {
+        let partitions = &self.model.partitions;
+        let flat = match detail {
+            Detail::Least => return partitions.len().min(2) as f32 * lane_layout::FLAT,
+            Detail::Compact => partitions.iter().filter(|it| !it.is_idle()).count().clamp(2, self.lanes_max() / 2),
+            _ => return self.stack(detail).extent().preferred,
+        };
+        flat.min(partitions.len()) as f32 * lane_layout::FLAT + if flat < partitions.len() { OVERFLOW } else { 0.0 }
+    }
+
+    /// The lanes. The one in focus stays longest, then those that the user touched last, then those with records.
+    fn stack(&self, detail: Detail) -> Stack {
+        let model = self.model;
+        let is_focus = |one: &Partition<'_>| Some(&one.name) == model.input.subject.focus.as_ref();
+        // A click on the overflow focuses its first partition, and then pages through the empty ones too.
+        let is_paging = model.partitions.first().is_some_and(is_focus);
+        let row = |one: &Partition<'_>| {
+            let is_own = |item: &ItemId| matches!(item, ItemId::Partition(name) if *name == one.name);
+            let priority = match model.input.run().touched.iter().position(is_own) {
+                _ if is_focus(one) => Priority::Touched { rank: 0 },
+                Some(place) => Priority::Touched { rank: u8::try_from(place + 1).unwrap_or(u8::MAX) },
+                None if is_paging || !one.is_idle() => Priority::Preferred { rank: 0 },
+                None if one.final_offset > 0 => Priority::Normal,
+                None => Priority::Idle,
             };
-            let (row, rest) = area.split_bottom(height, gap::SMALL);
-            self.consumers = (0..count).map(|place| row.column(place, count, gap::MEDIUM)).collect();
-            area = rest;
-        }
-        let is_roomy = is_one_lane && area.height >= 290.0;
-        let top_height = match model.participants.producers.len() {
-            // Four rows of tiles.
-            13.. if model.is_fleet() && area.height >= 330.0 => (area.height * 0.41).max(148.0),
-            _ if model.is_fleet() => area.height * 0.41,
-            1 if is_roomy => 84.0,
-            2.. if is_roomy || area.height >= 360.0 => 102.0,
-            3.. if area.height >= if is_one_lane { 230.0 } else { 290.0 } => 96.0,
-            1 if area.height >= 265.0 => 76.0,
-            _ => 48.0,
+            Row { size: Extent::new(lane_layout::FLAT, lane_layout::height(model, one, detail)), priority }
         };
-        let coordinator_height = if model.participants.ids.is_empty() {
-            NO_COORDINATOR
-        } else if model.is_fleet() {
-            52.0
-        } else if area.height >= 360.0 {
-            76.0
-        } else if area.height >= 290.0 {
-            66.0
-        } else {
-            52.0
-        };
-        let (producers, rest) = area.split_top(top_height + spare * 0.25, gap::MEDIUM);
-        self.producers = producers;
-        let lanes;
-        if self.is_coordinator_below {
-            let (coordinator, rest) = rest.split_bottom(coordinator_height, 0.0);
-            (self.bus, lanes) = rest.split_bottom(if is_one_lane { 28.0 } else { 10.0 }, 0.0);
-            self.coordinator = coordinator;
-        } else {
-            let (coordinator, rest) = rest.split_top(coordinator_height, 0.0);
-            (self.bus, lanes) = rest.split_top(10.0, 0.0);
-            self.coordinator = coordinator;
-        }
-        lanes
+        let section = Section { rows: model.partitions.iter().map(row).collect(), ..Section::default() };
+        Stack { sections: vec![section], gap: Extent::ZERO, note: OVERFLOW, rows_max: self.lanes_max() }
     }
 
-    fn place_lanes(&mut self, model: &Model<'_>, area: Area, is_narrow: bool) {
-        let total = model.partitions.len();
-        let has_own_route = self.is_coordinator_below && total == 1;
-        let has_side = has_own_route && model.has_rejections() && area.width >= 600.0;
-        let gutter_width = match () {
-            () if model.is_flow() => 0.0,
-            () if has_side => (area.width * 0.3).clamp(190.0, 300.0),
-            () if has_own_route => {
-                if self.consumers.is_empty() || is_narrow {
-                    0.0
-                } else {
-                    16.0
-                }
-            }
-            () if is_narrow => 40.0,
-            () => (area.width * 0.13).clamp(48.0, 88.0),
-        };
-        let (gutter, mut rest) = area.split_right(gutter_width, 0.0);
-        self.gutter = gutter;
-        let mut count = total;
-        let most = if model.input.subject.is_figure() { FIGURE_LANES_MAX } else { LANES_MAX };
-        if total > most || (total > 1 && total as f32 * PITCH.0 > rest.height) {
-            let (overflow, above) = rest.split_bottom(OVERFLOW, gap::TIGHT);
-            (self.overflow, rest) = (Some(overflow), above);
-            count = ((rest.height / PITCH.0) as usize).clamp(1, most.min(total - 1));
-        }
-        let pitch = (rest.height / count.max(1) as f32).min(if model.is_flow() { FLOW_PITCH_MAX } else { PITCH.1 });
-        let rows = Area::around(rest.center(), rest.width, pitch * count as f32);
-        let lane = |place: usize| {
-            let bounces_off_top = model.partitions[place].ever_rejects && !has_side && !model.is_flow();
-            let lane = Lane::new(
-                model,
-                rows.row(place, count, 0.0),
-                bounces_off_top,
-                !self.is_coordinator_below && !is_narrow,
-            );
-            Lane {
-                side: has_side
-                    .then(|| Area::new(gutter.x, lane.header.y, gutter.width, self.bus.bottom() - lane.header.y)),
-                ..lane
-            }
-        };
-        self.lanes = (0..count).map(lane).collect();
+    /// The heights of the rows in the room that there is.
+    fn fit(&self) -> [f32; 8] {
+        const MIDDLE: usize = 4;
+        let (room, steps) = (self.whole.height, Detail::ALL.map(|detail| self.rows(detail)));
+        let step = steps.iter().rposition(|rows| rows.iter().sum::<f32>() <= room + 0.01).unwrap_or(0);
+        let next = (step + 1).min(steps.len() - 1);
+        let extent = |row: usize| Extent::new(steps[step][row], steps[next][row]).only_if(steps[step][row] > 0.0);
+        let mut heights = share(std::array::from_fn(extent), room);
+        // If even the first step is too high, more lanes fold.
+        heights[MIDDLE] -= (heights.iter().sum::<f32>() - room).max(0.0);
+        heights
     }
-}
 
-impl Lane {
-    fn new(model: &Model<'_>, area: Area, bounces_off_top: bool, may_have_margin: bool) -> Lane {
-        let header_height = if bounces_off_top {
-            (area.height * 0.44).clamp(20.0, 66.0)
-        } else {
-            (area.height * 0.24).clamp(18.0, 32.0)
+    pub fn layout(&self) -> Layout {
+        let (model, mut y) = (self.model, self.whole.y);
+        let [gauge, sources, top, above, middle, below, bottom, marker_key] = self.fit().map(|height| {
+            y += height;
+            Area { y: y - height, height, ..self.whole }
+        });
+        let cell = |column: Area, row: Area| Area { y: row.y, height: row.height, ..column };
+        let mut producers = cell(self.producers, top.split_bottom(gap::SMALL, 0.0).1);
+        let (bus, coordinator) = match self.seat {
+            Seat::BesideProducers => (above, cell(self.coordinator, producers)),
+            Seat::AboveLanes => above.split_bottom(self.bus(), 0.0),
+            Seat::BelowLanes => below.split_top(self.bus(), 0.0),
+            Seat::LeftOfLanes => {
+                let column = cell(self.producers, middle).split_top(middle.height.min(480.0), 0.0).0;
+                let is_roomy = model.foreground.len() == 1 && column.height >= 320.0;
+                let card;
+                (card, producers) =
+                    if is_roomy { column.split_bottom(116.0, 30.0) } else { column.split_bottom(70.0, 12.0) };
+                (above, card)
+            }
         };
-        let (header, rest) = area.split_top(header_height, 0.0);
-        let margin_height = match area.height {
-            160.0.. if may_have_margin => 34.0,
-            116.0.. if may_have_margin => 20.0,
-            _ => 2.0,
+        let count = model.consumer_sets.len();
+        let card = |place: usize| match self.consumers {
+            Some(column) => cell(column, middle).row(place, count, gap::SMALL),
+            None => bottom.split_top(gap::SMALL, 0.0).1.column(place, count, gap::MEDIUM),
         };
-        let (margin, band) = rest.split_bottom(margin_height, 0.0);
-        let (footer, cells) = band.split_bottom(
-            match band.height {
-                76.0.. => 22.0,
-                46.0.. => 18.0,
-                _ => 0.0,
-            },
-            0.0,
-        );
-        let padding = (band.height * 0.14 - 4.0).clamp(2.0, 10.0);
-        let has_ruler = model.labels_fates() && band.height >= 94.0;
-        let (ruler, cells) = cells.split_top(if has_ruler { 16.0 } else { 0.0 }, 0.0);
-        let ruler = Area { y: ruler.y + padding / 2.0, ..ruler };
-        let below = if footer.height > 0.0 { 0.0 } else { padding };
-        let cells = Area::new(
-            cells.x + padding.max(4.0),
-            cells.y + padding,
-            cells.width - 2.0 * padding.max(4.0),
-            cells.height - padding - below,
-        );
-        Lane { header, band, ruler, cells, footer, margin, spans: None, side: None }
+        let is_straight = self.seat == Seat::BelowLanes && model.partitions.len() == 1;
+        let wires = if model.has_wires() && !is_straight { (self.whole.width * 0.055).clamp(32.0, 64.0) } else { 0.0 };
+        let (gutter, logs) = cell(self.lanes, middle).split_right(wires, 0.0);
+        let has_inlets = model.input.subject.options.leaves_trails && self.seat == Seat::BesideProducers;
+        let logs = logs.split_left(if has_inlets { guides::INLET } else { 0.0 }, 0.0).1;
+        let is_full = logs.height <= self.lanes_height(Detail::Full) + 1.0;
+        let fitted = self.stack(if is_full { Detail::Full } else { Detail::Roomy }).fit(logs.height);
+        let rows = fitted.sections.iter().flat_map(|section| &section.rows);
+        let lanes = rows.map(|&(place, span)| (place, Lane::new(model, &model.partitions[place], span.row_of(logs))));
+        let note = fitted.note.or_else(|| fitted.sections.first()?.note);
+        let (lanes, overflow) = (lanes.collect(), note.map(|span| span.row_of(logs).inset(0.0, 1.0)));
+        let (seat, consumers) = (self.seat, (0..count).map(card).collect());
+        Layout { gauge, sources, producers, coordinator, seat, bus, gutter, lanes, overflow, marker_key, consumers }
     }
 }

@@ -18,9 +18,6 @@ use super::timeout::Timeout;
 use super::uneven::Uneven;
 use super::{excerpt, fleet};
 
-/// The most partitions that a sheet has lanes for.
-const SHEET_LANES_MAX: usize = 8;
-
 /// The state of the transactions at one moment.
 pub struct Model<'a> {
     pub input: &'a Input<'a>,
@@ -29,10 +26,10 @@ pub struct Model<'a> {
     /// See [`excerpt::history`].
     pub history: Vec<&'a Event>,
     pub layers: Layers,
-    /// Whether the header has the Transactions switch.
-    pub has_switch: bool,
-    /// Whether it has the layout of [`super::sheet`].
-    pub is_sheet: bool,
+    /// Whether the user can give commands. The look-ahead then changes with each one, so no height may depend on it.
+    pub has_buttons: bool,
+    /// The most calls that one producer lists during the run.
+    pub calls_max: usize,
     pub uneven: Uneven,
     pub participants: Participants<'a>,
     /// The places of the producers that should have a card. The others only supply traffic.
@@ -50,7 +47,7 @@ pub struct Model<'a> {
 
 impl<'a> Model<'a> {
     /// Reads the first run.
-    pub fn new(input: &'a Input<'a>, has_switch: bool) -> Model<'a> {
+    pub fn new(input: &'a Input<'a>) -> Model<'a> {
         let run = &excerpt::near(input.run());
         let participants = Participants::new(run.last, excerpt::events(input.run()), input.subject);
         let partitions = partition::partitions(&participants, run, excerpt::ends(input.run()));
@@ -59,6 +56,7 @@ impl<'a> Model<'a> {
         let is_foreground = |place: &usize| {
             let producer = participants.producers[*place];
             layers.has_protocol()
+                || input.subject.options.shows_everything
                 || participants.ids.is_empty()
                 || id_of(producer).is_some()
                 || run.starts.last_workload(&producer.name, run.last.moment).is_none()
@@ -67,13 +65,14 @@ impl<'a> Model<'a> {
         for producer in &run.snapshot.producers {
             participants.place(&producer.name).into_iter().for_each(|place| running[place] = Some(producer));
         }
-        let mut model = Model {
-            is_sheet: false,
+        let listed = participants.producers.iter().take(if layers.calls { fleet::CARDS_MAX } else { 0 });
+        Model {
+            has_buttons: input.subject.may_adjust("commands"),
+            calls_max: listed.map(|one| calls::listing(&one.name, run.past, run.future).len()).fold(1, usize::max),
             input,
             past: run.past,
             history: excerpt::history(input.run()),
             layers,
-            has_switch,
             uneven: Uneven::new(&participants, &partitions, run),
             foreground: (0..participants.producers.len()).filter(is_foreground).collect(),
             is_superseded: fleet::superseded(&running),
@@ -84,17 +83,21 @@ impl<'a> Model<'a> {
             consumer_sets: consumer_set::consumer_sets(&partitions, run),
             partitions,
             participants,
-        };
-        model.is_sheet = input.subject.is_figure()
-            && (layers.has_protocol() || layers.offsets)
-            && model.rates.is_none()
-            && !model.is_fleet()
-            && model.participants.producers.len() <= fleet::CARDS_MAX
-            && model.partitions.len() <= SHEET_LANES_MAX;
-        if model.is_sheet {
-            model.partitions.iter_mut().for_each(Partition::skip_group_states);
         }
-        model
+    }
+
+    pub fn has_transactions(&self) -> bool {
+        !self.participants.ids.is_empty()
+    }
+
+    /// Whether the coordinator shows its log, from which wires lead to the markers.
+    pub fn has_wires(&self) -> bool {
+        self.layers.coordinator_log && self.has_transactions()
+    }
+
+    /// Whether each transaction leaves a bracket over its records.
+    pub fn has_brackets(&self) -> bool {
+        self.input.subject.options.leaves_trails && !self.labels_fates() && !self.is_fleet()
     }
 
     /// A producer as it is now; `None` before it starts.
@@ -102,11 +105,11 @@ impl<'a> Model<'a> {
         self.input.run().snapshot.producers.iter().rfind(|producer| &*producer.name == name)
     }
 
-    /// The place of the producer that the user acted on last. Only the playground follows it.
+    /// The place of the producer that the user acted on last, if the picture follows the user.
     pub fn followed_producer(&self) -> Option<usize> {
         let place =
             |item: &ItemId| if let ItemId::Producer(name) = item { self.participants.place(name) } else { None };
-        self.input.run().touched.iter().find_map(place).filter(|_| self.input.subject.is_playground)
+        self.input.run().touched.iter().find_map(place).filter(|_| self.input.subject.options.follows_user)
     }
 
     /// Whether there are so many producers that each is drawn as a tile.
@@ -116,20 +119,19 @@ impl<'a> Model<'a> {
         self.foreground.len() > most
     }
 
-    /// Whether it has the layout of [`super::flow`].
+    /// Whether this is the basic form, in which records only flow from a few producers to the consumers.
     pub fn is_flow(&self) -> bool {
-        !self.layers.has_protocol() && !self.is_fleet() && !self.is_sheet
+        !self.layers.has_protocol() && !self.is_fleet()
     }
 
     /// Whether records have the colors of their producers, and not of their keys.
     pub fn colors_producers(&self) -> bool {
-        let writers = if self.is_sheet { self.participants.producers.len() } else { self.participants.ids.len() };
-        (writers > 1 || (self.layers.ids && self.is_flow())) && !self.is_fleet()
+        (self.participants.ids.len() > 1 || (self.layers.ids && self.is_flow())) && !self.is_fleet()
     }
 
     /// Whether words such as "open" and "COMMIT" take the place of the offsets under the log.
     pub fn labels_fates(&self) -> bool {
-        !self.layers.offsets && !self.shows_epochs() && !self.is_sheet
+        !self.layers.offsets && !self.shows_epochs()
     }
 
     /// Whether what the look-ahead knows is outlined.

@@ -12,7 +12,7 @@ use moves::variation;
 use picture::{
     Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon, ItemId, MoveName, Picture, Segment,
 };
-use viewkit::{Input, Menu, Offers, Press, click, gap, switches};
+use viewkit::{Find, Input, Menu, Offers, Press, click, gap, switches};
 
 use super::application::{Cursor, Output, first_key};
 use super::model::Model;
@@ -34,14 +34,14 @@ pub fn size_switch(input: &Input<'_>) -> Option<Control> {
     switches::choice(input, SETTING, "Records per transaction", &["1", "10", "100", "500"].map(|it| (it, it)), &current)
 }
 
-/// Adds a transactional producer, and a topic if there is none. Outside the playground, it also commits one record.
+/// Adds a transactional producer, and a topic if there is none. Unless the user has all moves, it commits a record.
 pub fn add_producer(input: &Input<'_>) -> Option<Segment> {
     if !input.subject.may_adjust("commands") {
         return None;
     }
     let names = std::iter::once("writer".to_owned()).chain((2..).map(|number: u32| format!("writer-{number}")));
     let name = input.run().state().unused_name(names);
-    let existing = input.run().snapshot.topics.iter().find(|topic| !topic.is_internal);
+    let existing = input.run().snapshot.user_topics().next();
     let topic = existing.map_or("orders", |topic| &topic.name);
     let mut commands = Vec::from_iter(existing.is_none().then(|| actions::new_topic(input.run().snapshot, topic, 2)));
     commands.extend(actions::restart_producer(ProducerSpec {
@@ -53,7 +53,7 @@ pub fn add_producer(input: &Input<'_>) -> Option<Segment> {
         random_start: None,
         only: Vec::new(),
     }));
-    if !input.subject.is_playground {
+    if !input.subject.options.offers_all_moves {
         commands.push(Command::BeginTransaction { producer: name.clone() });
         commands.push(actions::record(&name, topic, Some(&first_key(topic)), Some(&name), Some(0)));
         commands.push(Command::CommitTransaction { producer: name, timeout_ms: None });
@@ -114,7 +114,7 @@ impl Buttons {
         let all = sending(cursor.next_output(outputs));
         let send = all.button(&item, title, &[Verb::Send]);
         // The buttons stay in place while transactions are switched off.
-        let keeps_endings = send.is_some() && model.is_flow() && model.has_switch;
+        let keeps_endings = send.is_some() && model.is_flow() && switch(model.input).is_some();
         let endings = [("commit", Verb::Commit), ("abort", Verb::Abort)].into_iter().filter_map(|(id, verb)| {
             let refusal = || button(id, verb, Action::Refuse(NO_TRANSACTION.to_owned()), ButtonVariant::Plain);
             all.button(&item, title, &[verb]).or_else(|| keeps_endings.then(refusal))
@@ -166,7 +166,7 @@ impl Buttons {
             return row;
         }
         let (more_area, mut rest) = row.split_right(more.natural_width(), GAP);
-        let is_crash = process.text() == Verb::Crash.label();
+        let is_crash = matches!(&process.kind, ControlKind::Button(_, style) if style.variant == ButtonVariant::Plain);
         let has_text = room >= icon_width + 78.0;
         if let ControlKind::Button(_, style) = &mut process.kind {
             style.icon = if is_crash { Some(Icon::Bolt) } else { (!has_text).then_some(Icon::Restart) };

@@ -3,26 +3,24 @@
 use audit::UnevenWrite;
 use engine::snapshot::{ClientProcess, ProducerSnapshot, ProducerState, TransactionSnapshot};
 use engine::transaction::{ClientState, MarkerKind, TransactionEvent, TransactionState};
-use engine::{Event, EventKind, NodeId, Time};
-use viewkit::{Outcome, Severity, switches};
+use engine::{Event, EventKind, NodeId};
+use viewkit::{Claim as _, Outcome, switches};
 
-use super::chips::{capitalized, marker_word};
+use super::claim::{Claim, Gap, Halt};
 use super::model::Model;
 use super::participants::id_of;
 use super::partition::{Partition, fate};
-use super::rates::Rates;
 use super::state_log::{is_decision, marker_of};
-use crate::noun::noun;
 
 /// A longer key does not fit in a headline.
 const KEY_MAX: usize = 16;
 
 pub fn outcome(model: &Model<'_>) -> Outcome {
-    if let Some(outcome) = received_twice(model) {
-        return outcome;
+    if let Some(claim) = received_twice(model) {
+        return claim.outcome();
     }
     let steady = model.rates.as_ref().filter(|rates| rates.is_steady);
-    let outcome = steady.map_or_else(|| of_the_data(model), Rates::outcome);
+    let outcome = steady.map_or_else(|| of_the_data(model), |rates| rates.claim().outcome());
     let detail = match switches::just_switched(model.input, "transactions").as_deref() {
         Some("off") => [
             "The same actions, replayed without transactions: nothing can be aborted.",
@@ -38,38 +36,35 @@ pub fn outcome(model: &Model<'_>) -> Outcome {
 }
 
 /// Transactions protect nobody if every consumer also reads aborted records. Harm in the log itself comes first.
-fn received_twice(model: &Model<'_>) -> Option<Outcome> {
+fn received_twice<'a>(model: &'a Model<'_>) -> Option<Claim<'a>> {
     let [consumers] = &model.consumer_sets[..] else { return None };
     let repeat = consumers.receipts.iter().rfind(|receipt| consumers.repeats_aborted(receipt))?;
-    let (key, what) = (repeat.record.record.key_text.as_deref()?, noun(&model.partitions[repeat.lane].at.topic));
-    let who = if let [name] = consumers.names[..] { model.input.subject.label(name) } else { "Consumers" };
-    let outcome = Outcome::bad(format!("{who} received the {what} of {key} twice"))
-        .or("A record was received twice")
-        .because("The first attempt was aborted, but read_uncommitted delivers it too.")
-        .because("read_uncommitted gets aborted records.");
-    model.uneven.latest_harm().is_none().then_some(outcome)
+    let (key, topic) = (repeat.record.record.key_text.as_deref()?, &model.partitions[repeat.lane].at.topic);
+    let consumer = if let [name] = consumers.names[..] { Some(model.input.subject.label(name)) } else { None };
+    model.uneven.latest_harm().is_none().then_some(Claim::ReceivedTwice { consumer, key, topic })
 }
 
 fn of_the_data(model: &Model<'_>) -> Outcome {
     let is_open = |known: &&TransactionSnapshot| known.state == TransactionState::Ongoing;
     let oldest = model.log.transactions.iter().copied().filter(is_open).min_by_key(|known| known.started);
-    let mut present = match followed(model).or(oldest).or(model.log.latest()) {
+    let claim = match followed(model).or(oldest).or(model.log.latest()) {
         _ if model.participants.ids.is_empty() => without_transactions(model),
-        Some(known) => fenced(model, known).unwrap_or_else(|| Transaction::new(model, known).outcome()),
+        Some(known) => fenced(model, known).unwrap_or_else(|| latest_transaction(model, known)),
         None => idle(model),
     };
-    if let Some(write) = model.uneven.unfinished().filter(|_| present.severity.is_fine()) {
-        present = Outcome { severity: Severity::Warning, ..uneven(model, write) };
-    }
+    let unfinished = model.uneven.unfinished().filter(|_| claim.words().severity.is_fine());
+    let claim = unfinished.map_or(claim, |write| uneven(model, write));
+    let mut present = claim.outcome();
     // An explanation could answer an open prediction.
     if !model.input.shows_future {
         present.detail.clear();
     }
     let Some(write) = model.uneven.latest_harm() else { return present };
-    let mut harm = uneven(model, write);
+    let mut harm = uneven(model, write).outcome();
     // The harm stays in the headline while later transactions come and go.
     let has_news = !model.participants.ids.is_empty() || model.uneven.unfinished().is_some();
-    if has_news && !present.headline[0].starts_with(&subject(&write.key)) {
+    if has_news && claim.key() != Some(&write.key) {
+        harm.mentions.extend(present.claim);
         harm.detail = present.headline.iter().map(|headline| format!("{headline}.")).collect();
     }
     harm
@@ -83,73 +78,28 @@ fn followed<'a>(model: &Model<'a>) -> Option<&'a TransactionSnapshot> {
     (known.state != TransactionState::Empty && !is_blocked).then_some(known)
 }
 
-/// A key at the start of a sentence. Only a phrase, such as "trip 3", is capitalized.
-fn subject(key: &str) -> String {
-    if key.contains(' ') { capitalized(key) } else { key.to_owned() }
-}
-
-fn half_written(write: &UnevenWrite) -> [String; 2] {
-    let [present, missing] = [true, false].map(|is_there| {
-        write
-            .copies
-            .iter()
-            .find(|(_, copies)| (*copies > 0) == is_there)
-            .map_or(String::new(), |(topic, _)| noun(topic))
-    });
-    let (key, article) = (subject(&write.key), if present.starts_with(['a', 'e', 'i', 'o']) { "an" } else { "a" });
-    [format!("{key} has {article} {present} but no {missing}"), format!("{key} has no {missing}")]
-}
-
-fn uneven(model: &Model<'_>, write: &UnevenWrite) -> Outcome {
-    let repeated = write.copies.iter().find(|(_, copies)| *copies > 1);
-    let [long, short] = repeated.map_or_else(
-        || half_written(write),
-        |(topic, copies)| {
-            let times = if *copies == 2 { "twice".to_owned() } else { format!("{copies} times") };
-            let long = format!("The {} of {} was written {times}", noun(topic), write.key);
-            [long, format!("{} written {times}", subject(&write.key))]
-        },
-    );
-    let is_restarted = model.input.subject.may_adjust("commands")
-        && model.input.run().snapshot.producers.iter().all(|producer| producer.sent_count == 0);
-    let [cause, brief] = match (repeated.is_some(), model.participants.ids.is_empty()) {
-        (true, true) => [
-            "The new process started over, and nothing takes back the first attempt.",
-            "Nothing takes back the first attempt.",
-        ],
-        (true, false) => [
-            "Both attempts were committed. Kafka cannot tell that they are the same work.",
-            "Both attempts were committed.",
-        ],
-        (false, true) if is_restarted => [
-            "The new process starts this work over. Send its first record again.",
-            "It starts over: send the first record again.",
-        ],
-        (false, true) => [
-            "Without a transaction, each record is final on its own, even if the rest never follows.",
-            "Without a transaction, each record is final.",
-        ],
-        (false, false) => {
-            ["The transaction was committed with only one of the two records.", "Only one of the two was committed."]
-        }
-    };
-    Outcome::bad(long).or(short).because(cause).because(brief)
-}
-
-fn without_transactions(model: &Model<'_>) -> Outcome {
-    if let Some([long, short]) = model.uneven.unfinished().map(half_written) {
-        return Outcome::warning(long + " yet").or(short + " yet").because("A crash now would leave it half written.");
+fn uneven<'a>(model: &Model<'_>, write: &'a UnevenWrite) -> Claim<'a> {
+    let (key, is_committed) = (&*write.key, model.has_transactions());
+    if let Some((topic, copies)) = write.copies.iter().find(|(_, copies)| *copies > 1) {
+        return Claim::WrittenTwice { key, topic, copies: u64::from(*copies), is_committed };
     }
-    if let Some(outcome) = model.partitions.iter().find_map(|partition| doubled(model, partition)) {
-        return outcome;
-    }
-    let outcome = match model.partitions.iter().any(|partition| partition.end_offset() > partition.first_offset) {
-        true => Outcome::neutral("Each record is written on its own").or("Records are written singly"),
-        false => Outcome::neutral("Nothing is written yet"),
+    let topic = |is_there: bool| write.copies.iter().find(|it| (it.1 > 0) == is_there).map_or("", |it| &*it.0);
+    let is_restarted = model.has_buttons && model.input.run().snapshot.producers.iter().all(|it| it.sent_count == 0);
+    let cause = match (is_committed, write.is_abandoned) {
+        (true, true) => Gap::CommittedAlone,
+        (true, false) => Gap::CommittedEarly,
+        (false, true) if is_restarted => Gap::Restarted,
+        (false, true) => Gap::Abandoned,
+        (false, false) => Gap::NotSentYet,
     };
-    outcome
-        .because("Without a transaction, consumers get each record at once.")
-        .because("Consumers get each record at once.")
+    Claim::HalfWritten { key, present: topic(true), missing: topic(false), cause }
+}
+
+fn without_transactions<'a>(model: &'a Model<'_>) -> Claim<'a> {
+    let has_records = model.partitions.iter().any(|partition| partition.end_offset() > partition.first_offset);
+    let unfinished = model.uneven.unfinished().map(|write| uneven(model, write));
+    let news = unfinished.or_else(|| model.partitions.iter().find_map(|partition| doubled(model, partition)));
+    news.unwrap_or(Claim::NoTransactions { has_records })
 }
 
 /// Whether a producer started while another one was frozen.
@@ -168,29 +118,23 @@ fn has_replaced(model: &Model<'_>, new: &str, old: &str) -> bool {
 
 /// A producer and its replacement take turns writing equal records. Workloads repeat by design, so equal records alone
 /// prove nothing, and the audit finds no duplicates.
-fn doubled(model: &Model<'_>, partition: &Partition<'_>) -> Option<Outcome> {
+fn doubled<'a>(model: &'a Model<'_>, partition: &Partition<'a>) -> Option<Claim<'a>> {
     let mut records = partition.log().iter().rev().map(|entry| &entry.record);
     let last = records.next().filter(|last| last.key.is_some() && last.value.is_some())?;
     let mut equal = records.filter(|it| it.key == last.key && it.value == last.value);
     let other = equal.next().filter(|it| it.producer != last.producer)?;
     let [old, new] = if other.id.producer < last.id.producer { [other, last] } else { [last, other] };
-    (equal.any(|it| it.producer == last.producer) && has_replaced(model, &new.producer, &old.producer)).then(|| {
-        let names = [old, new].map(|it| model.title(&it.producer));
-        Outcome::warning(format!("{} write the same records", units::list(names)))
-            .or("Two producers, same records")
-            .because("Without a transactional ID, neither is fenced.")
-    })
+    (equal.any(|it| it.producer == last.producer) && has_replaced(model, &new.producer, &old.producer))
+        .then(|| Claim::SameRecords { old: model.title(&old.producer), new: model.title(&new.producer) })
 }
 
-fn idle(model: &Model<'_>) -> Outcome {
-    match model.calls.iter().find_map(|lines| lines.last()?.exception()) {
-        Some(exception) => Outcome::warning("No transaction has begun").because(format!("A call threw {exception}.")),
-        None => Outcome::neutral("No transaction is open").because("One opens with the first record that is sent."),
-    }
+fn idle<'a>(model: &Model<'a>) -> Claim<'a> {
+    let exception = model.calls.iter().find_map(|lines| lines.last()?.exception());
+    exception.map_or(Claim::Idle, |exception| Claim::NotBegun { exception })
 }
 
 /// Fencing is the news from a takeover until the next transaction, and again whenever the old producer tries something.
-fn fenced(model: &Model<'_>, known: &TransactionSnapshot) -> Option<Outcome> {
+fn fenced<'a>(model: &'a Model<'_>, known: &TransactionSnapshot) -> Option<Claim<'a>> {
     let all = model.participants.producers.iter().zip(&model.is_superseded);
     let zombies = all.filter_map(|(one, is_superseded)| model.producer(&one.name).filter(|_| *is_superseded));
     let zombies: Vec<_> = zombies.filter(|one| one.process != ClientProcess::Crashed).collect();
@@ -202,134 +146,57 @@ fn fenced(model: &Model<'_>, known: &TransactionSnapshot) -> Option<Outcome> {
     };
     let is_news = known.state == TransactionState::Empty;
     if zombies.len() > 1 && (is_news || model.is_fleet()) {
-        let share = format!("{} of {}", zombies.len(), model.started());
-        let outcome = Outcome::bad(format!("{share} producers are fenced")).or(format!("{share} are fenced"));
-        return Some(outcome.because("Only the newest producer of an ID can write."));
+        return Some(Claim::ManyFenced { fenced: zombies.len(), producers: model.started() });
     }
     let zombie = zombies.iter().find(has_tried).or(zombies.last().filter(|_| is_news))?;
-    let outcome = Outcome::neutral(format!("{} is fenced", model.title(&zombie.name)))
-        .because("A newer producer has its transactional ID, so it can no longer commit anything.");
-    Some(outcome.because("A newer producer has its transactional ID."))
+    Some(Claim::Fenced { producer: model.title(&zombie.name) })
 }
 
-/// The latest transaction of one id.
-struct Transaction<'a> {
-    model: &'a Model<'a>,
-    known: &'a TransactionSnapshot,
-    started: Time,
-    /// What the headline calls it: its key, if it has only one.
-    name: String,
-    has_records: bool,
+/// What has become of the latest transaction of one id.
+fn latest_transaction<'a>(model: &'a Model<'a>, known: &'a TransactionSnapshot) -> Claim<'a> {
+    let started = known.log.iter().rev().find_map(|entry| entry.started).unwrap_or_default();
+    let keys = |partition: &'a Partition<'a>| {
+        let records = partition.log().iter().filter(move |record| {
+            let is_own = record.origin.is_some_and(|origin| origin.producer_id == known.producer_id);
+            is_own && fate(record).is_some() && record.appended.time >= started && record.record.internal.is_none()
+        });
+        records.map(|record| (&partition.at.topic, record.record.key_text.as_deref()))
+    };
+    let mut keys = model.partitions.iter().flat_map(keys);
+    let first = keys.next();
+    let only = first.filter(|first| keys.all(|other| other.0 != first.0)).and_then(|(_, key)| key);
+    let key = only.filter(|key| (1..=KEY_MAX).contains(&key.len()));
+    let explain_abort = |event: &&Event| match &event.kind {
+        _ if event.moment.time <= started => None,
+        EventKind::Transaction(TransactionEvent::TransactionTimedOut { transactional_id, limit, .. }) => {
+            (*transactional_id == known.transactional_id).then_some(Claim::TimedOut { key, limit_micros: limit.0 })
+        }
+        EventKind::Transaction(TransactionEvent::ClientStateChanged { producer, state, .. }) => {
+            let is_own = id_of(model.producer(producer)?) == Some(&known.transactional_id);
+            is_own.then_some(Claim::Aborted { key, is_taken_over: *state == ClientState::Initializing })
+        }
+        _ => None,
+    };
+    match known.log.iter().rev().find_map(|entry| marker_of(entry.state?)) {
+        _ if known.state == TransactionState::Ongoing => open(model, &known.transactional_id, key, first.is_some()),
+        Some(kind) if is_decision(known.state) => Claim::Decided { key, commits: kind == MarkerKind::Commit },
+        Some(MarkerKind::Commit) => Claim::Committed { key },
+        Some(_) => model.history.iter().find_map(explain_abort).unwrap_or(Claim::Aborted { key, is_taken_over: false }),
+        None => idle(model),
+    }
 }
 
-impl<'a> Transaction<'a> {
-    fn new(model: &'a Model<'a>, known: &'a TransactionSnapshot) -> Transaction<'a> {
-        let started = known.log.iter().rev().find_map(|entry| entry.started).unwrap_or_default();
-        let keys = |partition: &'a Partition<'a>| {
-            let records = partition.log().iter().filter(move |record| {
-                let is_own = record.origin.is_some_and(|origin| origin.producer_id == known.producer_id);
-                is_own && fate(record).is_some() && record.appended.time >= started && record.record.internal.is_none()
-            });
-            records.map(|record| (&partition.at.topic, record.record.key_text.as_deref()))
-        };
-        let mut keys = model.partitions.iter().flat_map(keys);
-        let first = keys.next();
-        let only = first.filter(|first| keys.all(|other| other.0 != first.0)).and_then(|(_, key)| key);
-        let name = only.filter(|key| (1..=KEY_MAX).contains(&key.len()));
-        let name = name.map_or_else(|| "The transaction".to_owned(), subject);
-        Transaction { model, known, started, name, has_records: first.is_some() }
-    }
-
-    fn outcome(&self) -> Outcome {
-        let (name, state) = (&self.name, self.known.state);
-        let ending = self.known.log.iter().rev().find_map(|entry| marker_of(entry.state?));
-        match ending {
-            _ if state == TransactionState::Ongoing => self.open(),
-            Some(kind) if is_decision(state) => {
-                let verb = if kind == MarkerKind::Commit { "committing" } else { "aborting" };
-                Outcome::warning(format!("{name} is {verb}"))
-                    .because(format!(
-                        "The coordinator has decided, and each partition gets its {} marker.",
-                        marker_word(kind)
-                    ))
-                    .because("Each partition gets a marker.")
-            }
-            Some(MarkerKind::Commit) => Outcome::good(format!("{name} is committed"))
-                .or("Committed")
-                .because("The COMMIT markers release its records to read_committed consumers.")
-                .because("read_committed can now read it."),
-            Some(MarkerKind::Abort) => self.aborted(),
-            None => idle(self.model),
-        }
-    }
-
-    fn has_id(&self, producer: &ProducerSnapshot) -> bool {
-        id_of(producer) == Some(&self.known.transactional_id)
-    }
-
-    fn open(&self) -> Outcome {
-        let (model, name) = (self.model, &self.name);
-        let producers = model.participants.producers.iter().filter_map(|one| model.producer(&one.name));
-        let owner = producers.filter(|one| self.has_id(one)).max_by_key(|one| one.producer_epoch);
-        let fault = owner.and_then(|owner| match owner.process {
-            ClientProcess::Crashed => Some("crashed"),
-            ClientProcess::Frozen => Some("is frozen"),
-            ClientProcess::Running if owner.producer_epoch.is_none() => Some("is restarting"),
-            ClientProcess::Running => (owner.state == ProducerState::Closed).then_some("has closed"),
-        });
-        if let Some(fault) = fault {
-            let place = if name.ends_with("transaction") { "" } else { " in an open transaction" };
-            return Outcome::warning(format!("{name} is stuck{place}"))
-                .or(format!("{name} is stuck"))
-                .because(format!(
-                    "Its producer {fault}. read_committed waits until a restart or the timeout aborts it."
-                ))
-                .because(format!("Its producer {fault}, so read_committed waits."));
-        }
-        let state = if self.has_records { "written but not committed" } else { "open" };
-        let outcome = Outcome::warning(format!("{name} is {state}")).or(format!("{name} is open"));
-        if model.consumer_sets.iter().any(|consumers| consumers.held() > 0) {
-            let outcome = outcome.because("Until it ends, read_committed also waits for the records behind it.");
-            return outcome.because("It also holds back the records behind it.");
-        }
-        let is_manual = owner.is_some_and(|owner| engine::pipeline::consumer_of(owner).is_none());
-        if is_manual && model.is_flow() && model.input.subject.may_adjust("commands") {
-            let outcome = outcome.because("Commit, abort or crash, and watch what each consumer receives.");
-            return outcome.because("Commit, abort or crash, and see who gets it.");
-        }
-        outcome.because("read_committed waits for it to end.")
-    }
-
-    fn aborted(&self) -> Outcome {
-        let (model, name) = (self.model, &self.name);
-        let aborted = || Outcome::neutral(format!("{name} was aborted")).or("Aborted");
-        let mut since = model.history.iter().filter(|event| event.moment.time > self.started);
-        let explained = since.find_map(|event| match &event.kind {
-            EventKind::Transaction(TransactionEvent::TransactionTimedOut { transactional_id, limit, .. })
-                if *transactional_id == self.known.transactional_id =>
-            {
-                let cause = format!("Nobody committed it within {}", units::short_duration(limit.0));
-                let outcome =
-                    Outcome::warning(format!("{name} timed out and was aborted")).or(format!("{name} timed out"));
-                Some(outcome.because(format!("{cause}. read_committed skips it and moves on.")).because(cause + "."))
-            }
-            EventKind::Transaction(TransactionEvent::ClientStateChanged { producer, state, .. })
-                if model.producer(producer).is_some_and(|one| self.has_id(one)) =>
-            {
-                match state {
-                    ClientState::Initializing => Some(
-                        aborted()
-                            .because("A new process took over, so the coordinator aborted what the old one left open.")
-                            .because("A new process took over, and can retry it."),
-                    ),
-                    _ => Some(aborted()),
-                }
-            }
-            _ => None,
-        });
-        explained
-            .unwrap_or_else(aborted)
-            .because("It stays in the log. read_committed skips it, but read_uncommitted does not.")
-            .because("Only read_committed skips it.")
-    }
+fn open<'a>(model: &Model<'_>, id: &str, key: Option<&'a str>, has_records: bool) -> Claim<'a> {
+    let producers = model.participants.producers.iter().filter_map(|one| model.producer(&one.name));
+    let owner = producers.filter(|one| id_of(one) == Some(id)).max_by_key(|one| one.producer_epoch);
+    let halt = owner.and_then(|owner| match owner.process {
+        ClientProcess::Crashed => Some(Halt::Crashed),
+        ClientProcess::Frozen => Some(Halt::Frozen),
+        ClientProcess::Running if owner.producer_epoch.is_none() => Some(Halt::Restarting),
+        ClientProcess::Running => (owner.state == ProducerState::Closed).then_some(Halt::Closed),
+    });
+    let holds_back = model.consumer_sets.iter().any(|consumers| consumers.held() > 0);
+    let is_manual = owner.is_some_and(|owner| engine::pipeline::consumer_of(owner).is_none());
+    let awaits_user = is_manual && model.is_flow() && model.has_buttons;
+    halt.map_or(Claim::Open { key, has_records, holds_back, awaits_user }, |cause| Claim::Stuck { key, cause })
 }

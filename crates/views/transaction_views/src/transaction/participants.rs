@@ -3,18 +3,18 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use engine::event::{Name, TopicPartition};
-use engine::snapshot::{PartitionSnapshot, ProducerSnapshot};
+use engine::snapshot::{ProducerSnapshot, TopicSnapshot};
 use engine::sorting::{self, Order};
 use engine::transaction::TransactionEvent;
 use engine::{Event, EventKind, Snapshot};
 use picture::{Tone, marks};
-use viewkit::Subject;
+use viewkit::{Find, Subject};
 
 use super::layers::Layers;
 
 /// Partitions that are shown although nothing is written to them, at most.
 const IDLE_PARTITIONS: usize = 2;
-/// In the playground and the basic form, a topic with up to this many partitions is shown whole.
+/// In the basic form, and where the picture follows the user, a topic with up to this many partitions is shown whole.
 const WHOLE_TOPIC_MAX: usize = 6;
 /// In the basic form, more partitions than this in all would crowd out those that were written to.
 const WHOLE_TOPICS_MAX: usize = 8;
@@ -50,7 +50,7 @@ impl<'a> Participants<'a> {
         };
         let ids: BTreeSet<&str> =
             sorting::set(producers.iter().filter(|one| is_main(one)).filter_map(|one| id_of(one)));
-        let written = written_by(events);
+        let (written, shows_all) = (written_by(events), subject.options.shows_everything && chosen.is_none());
         let own = |one: &ProducerSnapshot| {
             [Some(&one.name), one.transactional_id.as_ref()]
                 .into_iter()
@@ -61,7 +61,7 @@ impl<'a> Participants<'a> {
                 .collect::<Vec<_>>()
         };
         let mut touched: BTreeSet<&TopicPartition> =
-            sorting::set(producers.iter().filter(|one| is_main(one)).flat_map(|one| own(one)));
+            sorting::set(producers.iter().filter(|one| is_main(one) || shows_all).flat_map(|one| own(one)));
         let known = last.transactions.iter().filter(|known| ids.contains(&*known.transactional_id));
         touched.extend(known.clone().flat_map(|known| &known.partitions));
         let remembered = remembering(last, &known.map(|known| known.producer_id).collect());
@@ -70,18 +70,20 @@ impl<'a> Participants<'a> {
         touched.extend(&read);
         let focused = focus.and_then(TopicPartition::split);
         let focused = focused.map(|(topic, partition)| TopicPartition { topic: topic.into(), partition });
-        touched.extend(focused.iter().filter(|at| find(last, at).is_some()));
-        let siblings =
-            if subject.is_playground || !layers.has_protocol() { small_topics(last, &touched) } else { Vec::new() };
-        if subject.is_playground || siblings.len() <= WHOLE_TOPICS_MAX {
+        touched.extend(focused.iter().filter(|at| last.partition(&at.topic, at.partition).is_some()));
+        let siblings = if subject.options.follows_user || !layers.has_protocol() {
+            small_topics(last, &touched)
+        } else {
+            Vec::new()
+        };
+        if subject.options.follows_user || siblings.len() <= WHOLE_TOPICS_MAX {
             touched.extend(&siblings);
         }
         // A producer without transactions matters where its records queue up behind an open one.
         producers
             .retain(|one| is_main(one) || (id_of(one).is_none() && own(one).iter().any(|at| touched.contains(at))));
         let has_shared_id = producers.iter().filter(|one| is_main(one) && id_of(one).is_some()).count() > ids.len();
-        let is_colored =
-            layers.calls || layers.epochs || layers.ids || ids.len() > 1 || (layers.offsets && subject.is_figure());
+        let is_colored = layers.calls || layers.epochs || layers.ids || ids.len() > 1;
         let places = producers.iter().enumerate().map(|(place, one)| (&*one.name, place)).collect();
         Participants { partitions: in_order(last, &touched, focus), producers, ids, has_shared_id, places, is_colored }
     }
@@ -119,29 +121,18 @@ fn latest_instances(last: &Snapshot) -> Vec<&ProducerSnapshot> {
 
 /// All partitions of the small topics that are written to, or of the first topic while nothing is.
 fn small_topics(last: &Snapshot, touched: &BTreeSet<&TopicPartition>) -> Vec<TopicPartition> {
-    let mut partitions = Vec::new();
-    for (index, topic) in last.topics.iter().filter(|topic| !topic.is_internal).enumerate() {
-        let is_used = touched.iter().any(|at| at.topic == topic.name) || (touched.is_empty() && index == 0);
-        if is_used && topic.partitions.len() <= WHOLE_TOPIC_MAX {
-            partitions.extend(
-                topic
-                    .partitions
-                    .iter()
-                    .map(|one| TopicPartition { topic: topic.name.clone(), partition: one.partition }),
-            );
-        }
-    }
-    partitions
+    let is_used = |topic: &&TopicSnapshot| touched.is_empty() || touched.iter().any(|at| at.topic == topic.name);
+    let used = last.user_topics().filter(is_used).take(touched.len().max(1));
+    used.filter(|topic| topic.partitions.len() <= WHOLE_TOPIC_MAX).flat_map(partitions_of).collect()
+}
+
+fn partitions_of(topic: &TopicSnapshot) -> impl Iterator<Item = TopicPartition> {
+    topic.partitions.iter().map(|one| TopicPartition { topic: topic.name.clone(), partition: one.partition })
 }
 
 /// The `transactional.id` of a producer.
 pub fn id_of(producer: &ProducerSnapshot) -> Option<&str> {
     producer.transactional_id.as_deref()
-}
-
-/// The state of a partition, if it exists.
-pub fn find<'a>(snapshot: &'a Snapshot, at: &TopicPartition) -> Option<&'a PartitionSnapshot> {
-    snapshot.topics.iter().find(|topic| topic.name == at.topic)?.partitions.get(at.partition as usize)
 }
 
 /// Partitions by the producer or the transactional id that writes to them.
@@ -190,13 +181,12 @@ fn read_beside(last: &Snapshot, touched: &BTreeSet<&TopicPartition>) -> Vec<Topi
 fn in_order(last: &Snapshot, touched: &BTreeSet<&TopicPartition>, focus: Option<&str>) -> Vec<TopicPartition> {
     let mut topics: Vec<_> = last.topics.iter().filter(|topic| !touched.is_empty() || !topic.is_internal).collect();
     topics.order_by_key(|topic| topic.is_internal);
-    let all = topics.iter().flat_map(|topic| {
-        topic.partitions.iter().map(|one| TopicPartition { topic: topic.name.clone(), partition: one.partition })
-    });
+    let all = topics.into_iter().flat_map(partitions_of);
     let mut partitions: Vec<_> = if touched.is_empty() {
         all.take(IDLE_PARTITIONS).collect()
     } else {
-        let deleted = touched.iter().filter(|at| find(last, at).is_none()).map(|at| (*at).clone());
+        let deleted =
+            touched.iter().filter(|at| last.partition(&at.topic, at.partition).is_none()).map(|at| (*at).clone());
         all.filter(|at| touched.contains(at)).chain(deleted).collect()
     };
     let is_focus = |at: &TopicPartition| {

@@ -7,9 +7,9 @@ use engine::event::{Api, BatchView, MessageView, Record, TopicPartition};
 use engine::snapshot::{Fate, LogRecord, PartitionSnapshot};
 use engine::transaction::{MarkerKind, TransactionEvent};
 use engine::{Event, EventKind, KafkaError, NodeId};
-use viewkit::Run;
+use viewkit::{Find, Run};
 
-use super::participants::{self, Participants};
+use super::participants::Participants;
 
 /// Errors with which a leader refuses a write that belongs to no valid transaction.
 const REJECTIONS: [&str; 5] = [
@@ -116,13 +116,14 @@ pub fn partitions<'a>(
     }
     for (partition, now) in tracker.partitions.iter_mut().zip(present) {
         (partition.arriving, partition.rejection, partition.is_skipped, partition.has_ignored_duplicate) = now;
+        partition.skip_group_states();
     }
     tracker.partitions
 }
 
 impl<'a> Partition<'a> {
     fn new(at: &TopicPartition, run: &Run<'a>) -> Partition<'a> {
-        let state = participants::find(run.snapshot, at);
+        let state = run.snapshot.partition(&at.topic, at.partition);
         let end = state.map_or(0, |state| state.log_end_offset);
         let is_from_run = |record: &&LogRecord| {
             record.origin.is_some_and(|origin| origin.is_transactional)
@@ -135,7 +136,7 @@ impl<'a> Partition<'a> {
             first_offset: state
                 .and_then(|state| state.records.iter().find(is_from_run))
                 .map_or(end, |first| first.offset),
-            final_offset: participants::find(run.last, at).map_or(0, |last| last.log_end_offset).max(end),
+            final_offset: run.last.partition(&at.topic, at.partition).map_or(0, |last| last.log_end_offset).max(end),
             records: BTreeMap::new(),
             markers: BTreeMap::new(),
             arriving: Vec::new(),
@@ -163,6 +164,16 @@ impl<'a> Partition<'a> {
         let is_known = self.log().len() as u64 == state.record_count
             || self.log().first().is_some_and(|oldest| oldest.offset < offset);
         is_known && offset < state.log_end_offset && self.record(offset).is_none()
+    }
+
+    /// How many offsets are written during the run.
+    pub fn length(&self) -> u64 {
+        self.final_offset.saturating_sub(self.first_offset)
+    }
+
+    /// Whether nothing is sent to it during the run.
+    pub fn is_idle(&self) -> bool {
+        self.length() == 0 && !self.ever_rejects && self.arriving.is_empty()
     }
 
     /// The log end offset.
@@ -201,7 +212,7 @@ impl<'a> Partition<'a> {
     }
 
     /// Treats the records with which a group formed like those from before the run.
-    pub fn skip_group_states(&mut self) {
+    fn skip_group_states(&mut self) {
         let is_state = |it: &LogRecord| matches!(it.record.internal.as_deref(), Some(InternalRecord::Group(_)));
         while self.record(self.first_offset).is_some_and(is_state) {
             self.first_offset += 1;

@@ -3,10 +3,12 @@
 use engine::snapshot::ClientProcess;
 use engine::transaction::{TransactionEvent, TransactionState};
 use engine::{Duration, Event, EventKind, Time};
-use picture::{Area, Color, Item, Part, Picture, Shade, Tone, text};
-use viewkit::{Outcome, Run, font_size};
+use picture::{Area, Color, Item, Part, Picture, Shade, Tone};
+use viewkit::{Font, Run, font_size, shapes};
 
 use super::chips::first_fitting;
+use super::claim::Claim;
+use super::detail::Detail;
 use super::participants::Participants;
 
 /// The delay that fills its bar. It is fixed, so that runs with different sizes share a scale.
@@ -14,8 +16,12 @@ const DELAY_FULL: Duration = Duration::from_secs(4);
 /// The share of its demand, in percent, below which a producer counts as held back.
 const KEEPING_UP: u64 = 75;
 /// What the strip of transactions adds to the height of the bars, and the most that it draws.
-pub const STRIP_HEIGHT: f32 = 42.0;
+const STRIP_HEIGHT: f32 = 42.0;
 const SPANS_MAX: usize = 100;
+
+pub fn height(detail: Detail) -> f32 {
+    if detail == Detail::Least { 34.0 } else { 36.0 + STRIP_HEIGHT }
+}
 
 pub struct Rates {
     /// Records per second that the workload tries to send.
@@ -88,20 +94,12 @@ impl Rates {
     }
 
     /// Replaces the state of the latest transaction, which changes too often to be read.
-    pub fn outcome(&self) -> Outcome {
-        let (rate, delay) = (units::count(self.throughput, "record"), units::short_duration(self.delay));
-        if self.throughput * 100 < self.demand * KEEPING_UP {
-            Outcome::warning(format!("Only {rate} a second"))
-                .or("Falling behind")
-                .because("The producer cannot send while it commits.")
-        } else if self.delay >= Duration::from_secs(1).0 {
-            Outcome::warning(format!("Consumers wait up to {delay}"))
-                .or(format!("{delay} delay"))
-                .because("No record is delivered before its commit.")
-        } else {
-            Outcome::good(format!("{rate} a second"))
-                .or(format!("{rate}/s"))
-                .because(format!("Consumers wait up to {delay}."))
+    pub fn claim(&self) -> Claim<'static> {
+        let (throughput, delay_micros) = (self.throughput, self.delay);
+        match () {
+            () if throughput * 100 < self.demand * KEEPING_UP => Claim::FallingBehind { throughput },
+            () if delay_micros >= Duration::from_secs(1).0 => Claim::Delayed { delay_micros },
+            () => Claim::KeepingUp { throughput, delay_micros },
         }
     }
 
@@ -124,14 +122,15 @@ impl Rates {
         let blocks = |it: &Span| [block(it.opened, it.decided, sending), block(it.decided, it.replaced, waiting)];
         let count = units::count(spans.len(), "transaction");
         let wordings = [format!("{count} over time: sending (blue), then committing"), count];
-        let titles = wordings.iter().map(|words| text(line.at(0.0, 0.45), words).size(font_size::SMALL).dim());
+        let titles = wordings.iter().map(|words| Font::SMALL.text(line.at(0.0, 0.45), words).dim());
         let item = Item::new("transactions").with(Part::rect(track, 0.0).fill(Tone::Dim.shade(Shade::Wash)));
         item.with_all(first_fitting(titles, line.width)).with_all(spans.iter().flat_map(blocks)).label(&wordings[1])
     }
 
     /// Two bars side by side, above the strip if there is room for it.
     pub fn draw(&self, picture: &mut Picture, mut area: Area) {
-        if area.height > STRIP_HEIGHT + 20.0 {
+        area.height -= 4.0;
+        if area.height > STRIP_HEIGHT + 28.0 {
             let strip;
             (strip, area) = area.split_bottom(STRIP_HEIGHT - 4.0, 4.0);
             picture.add(self.strip(strip));
@@ -146,13 +145,9 @@ impl Rates {
         for (place, (name, wordings, share, tone)) in bars.into_iter().enumerate() {
             let (line, track) = area.column(place, 2, 16.0).split_top(area.height * 0.58, 0.0);
             let size = if area.height >= 40.0 && area.width >= 600.0 { font_size::HEADING } else { font_size::SMALL };
-            let titles = wordings.iter().map(|words| text(line.at(0.0, 0.45), words).size(size).bold().tone(tone));
+            let titles = wordings.iter().map(|words| Font::bold(size).text(line.at(0.0, 0.45), words).tone(tone));
             let item = Item::new(name)
-                .with(Part::rect(track, 4.0).fill(Tone::Dim.shade(Shade::Wash)))
-                .with(
-                    Part::rect(Area { width: track.width * share.min(1.0), ..track }, 4.0)
-                        .fill(tone.shade(Shade::Vivid)),
-                )
+                .with_all(shapes::progress(track, share, tone))
                 .with_all(first_fitting(titles, line.width));
             picture.add(item.named(name, tone).label(&wordings[0]));
         }

@@ -3,8 +3,8 @@
 use engine::snapshot::LogRecord;
 use engine::transaction::{MarkerKind, TransactionEvent};
 use engine::{Event, EventKind};
-use picture::{Area, Dash, Item, Part, Picture, Tone, point, text};
-use viewkit::font_size;
+use picture::{Area, Dash, Item, Part, Picture, Tone, point};
+use viewkit::Font;
 
 use super::chips::first_fitting;
 use super::lane::Track;
@@ -12,16 +12,16 @@ use super::model::Model;
 use super::partition::marker_in;
 use super::state_log::is_decision;
 
-const ROW: f32 = 24.0;
+const ROW: f32 = 22.0;
 
 /// Transactions of different ids can interleave, so each id has a row.
 pub fn height(model: &Model<'_>) -> f32 {
-    ROW * model.participants.ids.len() as f32
+    if model.has_brackets() { ROW * model.participants.ids.len() as f32 } else { 0.0 }
 }
 
 pub fn draw(picture: &mut Picture, track: &Track<'_>) {
-    let Some(area) = track.lane.spans else { return };
-    for (row, id) in track.model.participants.ids.iter().enumerate() {
+    let area = track.lane.spans;
+    for (row, id) in track.model.participants.ids.iter().enumerate().filter(|_| area.height > 0.0) {
         let Some(known) = track.model.log.transactions.iter().find(|it| *it.transactional_id == **id) else { continue };
         let is_own = |record: &&LogRecord| record.origin.is_some_and(|it| it.producer_id == known.producer_id);
         let own = |(offset, slot)| Some((track.partition.record(offset).filter(is_own)?, slot));
@@ -42,7 +42,7 @@ fn bracket(track: &Track<'_>, members: &[(&LogRecord, Area)], y: f32) -> Option<
     };
     let producer = &first.record.producer;
     let (names, ink) = match number(model, first) {
-        _ if model.colors_producers() => {
+        _ if model.participants.producers.len() > 1 => {
             let name = model.title(producer);
             ([format!("Transaction of {name}: "), format!("{name}: ")], model.participants.tone(producer))
         }
@@ -50,7 +50,7 @@ fn bracket(track: &Track<'_>, members: &[(&LogRecord, Area)], y: f32) -> Option<
         None => (["Transaction: ".to_owned(), String::new()], tone),
     };
     let wordings = [&*names[0], &*names[1], ""]
-        .map(|name| text(point(start.x, y - 11.0), format!("{name}{state}")).size(font_size::SMALL).bold().tone(ink));
+        .map(|name| Font::SMALL_BOLD.text(point(start.x, y - 11.0), format!("{name}{state}")).tone(ink));
     // The transaction may begin among the offsets that have scrolled out.
     let id = |record: &LogRecord| record.origin.map(|origin| origin.producer_id);
     let before = track.partition.log().iter().rfind(|it| it.offset < first.offset && id(it) == id(first));

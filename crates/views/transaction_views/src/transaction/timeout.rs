@@ -2,10 +2,10 @@
 
 use engine::transaction::{TransactionEvent, TransactionState};
 use engine::{Event, EventKind};
-use picture::{Area, Item, Part, Point, Shade, Text, Tone, point, text};
-use viewkit::{Countdown, Input, font_size};
+use picture::{Area, Item, Part, Shade, Tone, point};
+use viewkit::shapes::{Pill, progress};
+use viewkit::{Countdown, Font, Input};
 
-use super::chips::first_fitting;
 use super::excerpt;
 use super::model::Model;
 use super::participants::Participants;
@@ -13,17 +13,17 @@ use super::state_log::marker_of;
 
 /// Where the limit is on the gauge, at most. The rest is for the time until the coordinator next checks.
 const LIMIT_AT: f32 = 0.8;
-/// The height of the line below a gauge that names its limit.
-pub const AXIS: f32 = 18.0;
+/// The height of the gauge: a line of text, the bar, and the name of the limit.
+pub const HEIGHT: f32 = 48.0;
 /// With more checks than this within the limit, they are not marked.
 const CHECKS_MAX: u64 = 12;
 
 /// Counts down to the next abort: the coordinator's first check after an open transaction's timeout.
 pub fn countdown(model: &Model<'_>) -> Option<Countdown<'static>> {
-    // In a still picture, a timeout that nobody has set or will reach only distracts.
+    // In a picture that is read without motion, a timeout that nobody has set or will reach only distracts.
     let is_set =
         model.input.run().scenario.producers.iter().any(|it| it.configs.contains_key("transaction.timeout.ms"));
-    if model.is_sheet && model.timeout.is_none() && !is_set {
+    if model.input.subject.options.leaves_trails && model.timeout.is_none() && !is_set {
         return None;
     }
     let open =
@@ -86,75 +86,33 @@ impl Timeout {
         Some(Timeout { limit, aborted_after, open_for, has_expired: expired.is_some(), checks })
     }
 
-    /// Where the limit is on a gauge that has room for this much time.
-    fn limit_at(&self, longest: u64) -> f32 {
-        LIMIT_AT.min(0.97 * self.limit as f32 / longest.max(1) as f32)
-    }
-
-    /// Whether the abort is so late that the limit moves toward the title, and is better named below the bar.
-    pub fn needs_axis(&self) -> bool {
-        self.limit_at(self.aborted_after) < LIMIT_AT
-    }
-
-    /// A mark for each of the coordinator's checks.
-    fn ticks(&self, track: Area, limit_at: f32) -> impl Iterator<Item = Part> {
-        let times =
-            self.checks.into_iter().flat_map(|(first, every)| (0..2 * CHECKS_MAX).map(move |nth| first + nth * every));
-        let shares =
-            times.map(move |time| time as f32 / self.limit.max(1) as f32 * limit_at).filter(|share| *share < 1.0);
-        shares.map(move |share| Part::line([track.at(share, 0.0), track.at(share, 1.0)], Tone::Dim, 1.5))
-    }
-
-    /// The limit, ending at `at`, and how often it is checked. With an `axis`, the limit goes there.
-    fn notes(&self, at: Point, room: f32, size: f32, axis: Option<(Area, f32)>) -> [Option<Text>; 2] {
-        let limit = units::duration(self.limit);
-        let limits = [format!("transaction.timeout.ms: {limit}"), format!("Timeout: {limit}"), limit];
+    /// A bar that grows toward the limit and turns red beyond it. Its one scale has room for all the time until the abort.
+    pub fn draw(&self, area: Area) -> Item {
+        let (line, rest) = area.split_top(17.0, 0.0);
+        let (track, axis) = rest.split_top(12.0, 0.0);
+        let open_for = self.open_for.unwrap_or(0);
+        let whole = (self.limit.max(1) as f32 / LIMIT_AT).max(self.aborted_after.max(open_for) as f32 * 1.03);
+        let late = track.split_left(track.width * self.limit as f32 / whole, 0.0).1;
+        let tone = if self.has_expired || open_for > self.limit { Tone::Bad } else { Tone::Warn };
+        let (time, ink) = match self.open_for {
+            Some(_) => (format!("Open for {}", units::duration(open_for)), tone),
+            None => ("No open transaction".to_owned(), Tone::Dim),
+        };
+        let (verdict, limit) = (if self.has_expired { ", aborted" } else { "" }, units::duration(self.limit));
+        let title = Font::BODY_BOLD.left(line, &[&time]).tone(ink).then(verdict).bold().tone(ink);
         let checked = self.checks.map(|(_, every)| format!("Checked every {}", units::short_duration(every)));
-        let note = |wording: String| text(at, wording).size(size).end();
-        let Some((axis, x)) = axis else {
-            let both = checked.map(|checked| format!("{checked} · {}", limits[0]));
-            return [first_fitting(both.into_iter().chain(limits).map(note), room), None];
-        };
-        let label = text(at, &limits[0]).size(size).middle().fit(axis.width);
-        let x = x.max(axis.x + label.width() / 2.0).min(axis.right() - label.width() / 2.0);
-        [first_fitting(checked.map(note), room), Some(Text { at: point(x, axis.center().y + 2.0), ..label })]
-    }
-
-    /// A bar that grows toward the limit and turns red beyond it, under a line of text. It has room for all the time
-    /// until the abort.
-    pub fn draw(&self, area: Area, has_axis: bool) -> Item {
-        let (axis, area) = area.split_bottom(if has_axis { AXIS } else { 0.0 }, 0.0);
-        let limit_at = self.limit_at(self.aborted_after.max(self.open_for.unwrap_or(0)));
-        let (line, track) = area.split_top(area.height * 0.58, 0.0);
-        let size = if area.height >= 40.0 { font_size::HEADING } else { font_size::SMALL };
-        let share = self.open_for.unwrap_or(0) as f32 / self.limit.max(1) as f32 * limit_at;
-        let late = track.split_left(track.width * limit_at, 0.0).1;
-        let tone = if self.has_expired || share > limit_at { Tone::Bad } else { Tone::Warn };
-        let time = self.open_for.map(|open_for| format!("Open for {}", units::duration(open_for)));
-        let time = time.unwrap_or_else(|| "No open transaction".to_owned());
-        let verdict = if self.has_expired { ", aborted" } else { "" };
-        let ink = if self.open_for.is_some() { tone } else { Tone::Dim };
-        let title = text(line.at(0.0, 0.45).offset(2.0, 0.0), &time).size(size).bold().tone(ink);
-        let title = title.then(verdict).size(size).bold().tone(ink);
-        let limit = units::duration(self.limit);
-        let (right, mark) = match has_axis || limit_at < LIMIT_AT {
-            true => (track.right(), [track.y, track.bottom() + 3.0]),
-            false => (late.x, [line.y + 2.0, track.bottom()]),
-        };
-        let (at, room) = (point(right - 6.0, title.at.y), right - title.bounds().right() - 12.0);
-        let notes = self.notes(at, room, size.min(13.0), has_axis.then_some((axis, late.x)));
-        let radius = track.height * 0.3;
+        let checked = Font::SMALL.whole(line.at(1.0, 0.5), checked.as_slice(), line.width - title.width() - 12.0);
+        let name = Pill::near(late.x, axis, &[format!("transaction.timeout.ms: {limit}")]);
+        let checks =
+            self.checks.iter().flat_map(|(first, every)| (0..2 * CHECKS_MAX).map(move |nth| first + nth * every));
+        let ticks = checks.map(|time| time as f32 / whole).filter(|share| *share < 1.0);
+        let [ground, bar] = progress(track, open_for as f32 / whole, tone);
         Item::new("timeout")
-            .with(Part::rect(track, radius).fill(Tone::Dim.shade(Shade::Wash)))
-            .with(Part::rect(late, radius).fill(Tone::Bad.shade(Shade::Wash)))
-            .with(
-                Part::rect(Area { width: track.width * share.min(1.0), ..track }, radius)
-                    .fill(tone.shade(Shade::Vivid)),
-            )
-            .with(Part::line(mark.map(|y| point(late.x, y)), Tone::Ink, 2.0))
-            .with(title)
-            .with_all(notes.into_iter().flatten())
-            .with_all(self.ticks(track, limit_at))
+            .with_all([ground, Part::rect(late, 6.0).fill(Tone::Bad.shade(Shade::Tint)), bar])
+            .with(Part::line([point(late.x, track.y), point(late.x, axis.y + 3.0)], Tone::Ink, 2.0))
+            .with_all([title, Font::SMALL.centered(name.area, &[name.words])])
+            .with_all(checked.map(|note| note.end()))
+            .with_all(ticks.map(|share| Part::line([track.at(share, 0.0), track.at(share, 1.0)], Tone::Dim, 1.5)))
             .counting()
             .named("timeout", tone)
             .label(format!("{time}{verdict}. The transaction timeout is {limit}"))

@@ -1,0 +1,77 @@
+//! The rows within one lane. As it gets lower, it loses its flags, then its brackets, then its offsets.
+
+use picture::Area;
+use viewkit::{Find, gap};
+
+use super::detail::Detail;
+use super::model::Model;
+use super::partition::Partition;
+use super::spans;
+
+/// The height of a lane with only a title and keys, and of one with values and offsets too.
+pub const FLAT: f32 = 41.0;
+const PLAIN: f32 = 76.0;
+const FLAGS: f32 = 22.0;
+
+/// The places within one lane. A row that is folded has no height.
+#[derive(Clone, Copy)]
+pub struct Lane {
+    /// The title on the left, and whatever is arriving on the right.
+    pub header: Area,
+    /// The background of the log.
+    pub band: Area,
+    /// The brackets over transactions.
+    pub spans: Area,
+    /// The offsets above the records, where the footer has words.
+    pub ruler: Area,
+    pub cells: Area,
+    pub footer: Area,
+    /// The row below the band for the flag of the last stable offset.
+    pub flags: Area,
+    /// Room beside the lane for the fence and a rejected write.
+    pub side: Option<Area>,
+}
+
+/// Among many lanes, only those that a transaction holds back to the end have a row of flags.
+fn flags_height(model: &Model<'_>, partition: &Partition<'_>) -> f32 {
+    let last = model.input.run().last.partition(&partition.at.topic, partition.at.partition);
+    let stays_open = last.is_some_and(|last| last.last_stable_offset < last.high_watermark) && !model.has_buttons;
+    if model.has_transactions() && (model.partitions.len() <= 2 || stays_open) { FLAGS } else { 0.0 }
+}
+
+pub fn height(model: &Model<'_>, partition: &Partition<'_>, detail: Detail) -> f32 {
+    let annotated = PLAIN + gap::TIGHT + spans::height(model) + flags_height(model, partition);
+    match detail {
+        _ if partition.is_idle() && model.partitions.len() > 2 => FLAT,
+        Detail::Least | Detail::Compact => FLAT,
+        Detail::Plain => PLAIN + gap::TIGHT,
+        Detail::Annotated => annotated,
+        Detail::Full => annotated + gap::SMALL,
+        Detail::Roomy => annotated + if model.is_flow() { 84.0 } else { 44.0 },
+    }
+}
+
+impl Lane {
+    pub fn new(model: &Model<'_>, partition: &Partition<'_>, area: Area) -> Lane {
+        let side_width = if partition.ever_rejects { (area.width * 0.28).clamp(96.0, 240.0) } else { 0.0 };
+        let (side, area) = area.split_bottom(gap::TIGHT, 0.0).1.split_right(side_width, 0.0);
+        let mut plain = area.height;
+        let [spans, flags] = [spans::height(model), flags_height(model, partition)].map(|wanted| {
+            let granted = if plain - wanted >= PLAIN - 1.0 { wanted } else { 0.0 };
+            plain -= granted;
+            granted
+        });
+        let (header, rest) = area.split_top((plain * 0.24).clamp(18.0, 36.0), 0.0);
+        let (flags, band) = rest.split_bottom(flags, 0.0);
+        let (spans, log) = band.split_top(spans, 0.0);
+        let padding = (log.height * 0.14 - 4.0).clamp(2.0, 10.0);
+        let (footer, log) = match log.height {
+            46.0.. => log.split_bottom((log.height * 0.28).clamp(18.0, 22.0), 0.0),
+            _ => log.split_bottom(0.0, padding),
+        };
+        let has_ruler = model.labels_fates() && log.height >= 72.0;
+        let log = log.split_top(padding, 0.0).1.inset(padding.max(4.0), 0.0);
+        let (ruler, cells) = log.split_top(if has_ruler { 18.0 } else { 0.0 }, 0.0);
+        Lane { header, band, spans, ruler, cells, footer, flags, side: partition.ever_rejects.then_some(side) }
+    }
+}
