@@ -1,13 +1,12 @@
-//! A pipeline generates the name and the transactional id of its producer. A figure uses the author's name instead.
+//! A pipeline generates the name and the transactional id of its producer. A picture uses the author's name instead.
 
 use engine::pipeline;
 use viewkit::Input;
 
-/// What a figure calls the pipeline that owns this producer, if one does.
+/// What the author calls the pipeline that owns this producer, if one does.
 pub fn of<'a>(input: &'a Input<'_>, producer: &str) -> Option<&'a str> {
-    let subject = input.subject.is_figure().then_some(input.subject)?;
     let producer = input.run().last.producers.iter().find(|it| *it.name == *producer)?;
-    pipeline::consumer_of(producer).map(|name| subject.label(name))
+    pipeline::consumer_of(producer).map(|name| input.subject.label(name))
 }
 
 /// The same for a transactional id.

@@ -134,10 +134,19 @@ impl Card<'_> {
         let count = first_fitting(counts, header.width - title.width() - 2.0)
             .filter(|_| self.model.layers.pending || !consumers.is_complete || list.height < CHIP_MIN);
         let room = header.width - count.as_ref().map_or(0.0, |count| count.width() + 4.0);
-        let title =
-            first_fitting([title.clone().then(format!("\u{a0}\u{a0}{note}")).size(font_size::SMALL).dim()], room)
-                .unwrap_or(title);
-        let card = Item::new(self.id()).with(marks::card(area)).with(title).with_all(count).named(self.id(), tone);
+        // A narrow card has its note at the bottom, if that is free.
+        let footnote = Font::SMALL.whole(list.at(0.0, 1.0).offset(0.0, -8.0), &[note], list.width);
+        let has_foot = area.height >= height(self.model, area.width, Detail::Full) + 16.0;
+        let whole =
+            first_fitting([title.clone().then(format!("\u{a0}\u{a0}{note}")).size(font_size::SMALL).dim()], room);
+        let footnote = footnote.filter(|_| has_foot && whole.is_none()).map(picture::Text::dim);
+        let (title, list) =
+            (whole.unwrap_or(title), list.split_bottom(if footnote.is_some() { 16.0 } else { 0.0 }, 0.0).1);
+        let card = Item::new(self.id())
+            .with(marks::card(area))
+            .with(title)
+            .with_all(count.into_iter().chain(footnote))
+            .named(self.id(), tone);
         let card =
             consumers.names.iter().take(NAMED_MAX).fold(card, |card, name| card.named(ItemId::consumer(name), tone));
         let received = units::count(consumers.received, "record");

@@ -86,7 +86,7 @@ impl<'a> Track<'a> {
                 Some(record) => picture.add(self.record(record, slot).enters_from(origin(&record.record.producer))),
                 None => self.placeholder(picture, offset, slot),
             }
-            if self.lane.ruler.height > 0.0 && offset < partition.end_offset() {
+            if self.lane.ruler.height >= 1.0 && offset < partition.end_offset() {
                 let number = number(offset, point(slot.center().x, self.lane.ruler.y + 7.0));
                 picture
                     .add(Item::new(partition.item_id("ruler", offset)).with_all(first_fitting([number], slot.width)));
@@ -252,6 +252,10 @@ impl<'a> Track<'a> {
             let epoch = |word| Font::SMALL_BOLD.text(at, format!("{word} {}", origin.epoch)).middle().tone(tone);
             lines.extend(model.layers.offsets.then_some(both).into_iter().chain(["Epoch", "Ep."].map(epoch)));
             lines.retain(|line| line.width() <= slot.width + 12.0);
+            // A bare offset among epochs would read as one of them.
+            if !model.layers.offsets {
+                return lines;
+            }
         }
         // The second place is clear of the flag of the last stable offset.
         lines.extend([number(offset, at), number(offset, point(slot.right(), at.y)).end()]);

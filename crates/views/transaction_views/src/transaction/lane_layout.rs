@@ -13,7 +13,7 @@ pub const FLAT: f32 = 41.0;
 const PLAIN: f32 = 76.0;
 const FLAGS: f32 = 22.0;
 
-/// The places within one lane. A row that is folded has no height.
+/// The places within one lane. A row that is folded is less than a pixel high.
 #[derive(Clone, Copy)]
 pub struct Lane {
     /// The title on the left, and whatever is arriving on the right.

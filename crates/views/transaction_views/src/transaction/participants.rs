@@ -50,7 +50,7 @@ impl<'a> Participants<'a> {
         };
         let ids: BTreeSet<&str> =
             sorting::set(producers.iter().filter(|one| is_main(one)).filter_map(|one| id_of(one)));
-        let (written, shows_all) = (written_by(events), subject.options.shows_everything && chosen.is_none());
+        let written = written_by(events);
         let own = |one: &ProducerSnapshot| {
             [Some(&one.name), one.transactional_id.as_ref()]
                 .into_iter()
@@ -61,7 +61,7 @@ impl<'a> Participants<'a> {
                 .collect::<Vec<_>>()
         };
         let mut touched: BTreeSet<&TopicPartition> =
-            sorting::set(producers.iter().filter(|one| is_main(one) || shows_all).flat_map(|one| own(one)));
+            sorting::set(producers.iter().filter(|one| is_main(one)).flat_map(|one| own(one)));
         let known = last.transactions.iter().filter(|known| ids.contains(&*known.transactional_id));
         touched.extend(known.clone().flat_map(|known| &known.partitions));
         let remembered = remembering(last, &known.map(|known| known.producer_id).collect());

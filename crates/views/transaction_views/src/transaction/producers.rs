@@ -23,7 +23,7 @@ fn card_sizes(model: &Model<'_>) -> (Size, f32) {
     match () {
         () if model.is_fleet() => (Size::new(76.0, 34.0), 150.0),
         () if !buttons::has_any(model.input.subject) => (Size::new(150.0, 45.0), 196.0),
-        () => (Size::new(220.0, if model.layers.calls { 48.0 } else { 62.0 }), 300.0),
+        () => (Size::new(220.0, if model.layers.calls { 48.0 } else { 62.0 }), 400.0),
     }
 }
 
@@ -59,13 +59,8 @@ pub fn height(model: &Model<'_>, width: f32, detail: Detail) -> f32 {
         (true, true) => 57.0 + LINE * detail.lines(4) as f32,
         (true, false) => 30.0 + LINE * detail.lines(model.calls_max.min(CALLS_MAX)) as f32,
         (false, true) if detail == Detail::Roomy && width < 280.0 => 260.0 / count.min(2) as f32,
-        (false, true) => {
-            if detail <= Detail::Plain && width >= 280.0 {
-                62.0
-            } else {
-                88.0
-            }
-        }
+        (false, true) if detail <= Detail::Plain && width >= 280.0 => 62.0,
+        (false, true) => 88.0,
         (false, false) => 50.0,
     };
     let is_whole = count.min(rows * columns) >= model.participants.producers.len();

@@ -61,7 +61,8 @@ impl Slots {
             Slots::fill(start..end, row, gap, &|offset| if is_marker(offset) { marker } else { record })
         };
         let [key, text] = text_widths(model, partition, row.height);
-        let label = if lane.footer.height > 0.0 && (model.shows_epochs() || model.labels_fates()) { 70.0 } else { 0.0 };
+        let label =
+            if lane.footer.height >= 1.0 && (model.shows_epochs() || model.labels_fates()) { 70.0 } else { 0.0 };
         let marker = Extent::new(row.height.clamp(20.0, DENSE), (row.height * 1.3).max(label));
         let gap = Extent::new(3.0, (row.height * 0.25).max(6.0));
         // Where the user writes the log, slots keep their size. About three transactions of one record fill the row.
@@ -92,7 +93,7 @@ impl Slots {
                 gap.min,
             );
         }
-        let record = Extent::new(text.min(share), (text + row.height).max(label));
+        let record = Extent::new(text.min(share), (text + row.height).max(104.0));
         let growth = (others + record * records + (old + gap) * olds as usize).growth_in(row.width - TAIL);
         let extent = |offset: u64| match offset {
             _ if offset < start => old,

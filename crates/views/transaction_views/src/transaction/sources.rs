@@ -1,6 +1,7 @@
-//! What a lone pipeline reads: a row for each input partition, above the card of its producer.
+//! A row above the producers for each partition that has records but no lane, such as a pipeline's input.
 
 use engine::event::TopicPartition;
+use engine::snapshot::LogRecord;
 use picture::{Area, Item, ItemId, Part, Picture, Tone, marks, text};
 use viewkit::{Find, Font, corner, font_size, gap};
 
@@ -16,24 +17,48 @@ const ARROW: f32 = 20.0;
 const ROWS_MAX: usize = 3;
 const SLOT: f32 = 96.0;
 
-/// The input partitions that have records by the end and no lane of their own.
+/// The partitions that have records by the end and no lane of their own. A focus keeps only a pipeline's input.
 fn partitions(model: &Model<'_>) -> Vec<TopicPartition> {
-    let (run, [producer]) = (model.input.run(), &model.participants.producers[..]) else { return Vec::new() };
-    let spec = engine::pipeline::consumer_of(producer).and_then(|name| run.starts.consumer(name, run.last.moment));
-    let topics =
-        spec.filter(|_| model.input.subject.options.shows_everything).map(|spec| spec.subscribe).unwrap_or_default();
-    let mut found = Vec::new();
-    for topic in run.last.topics.iter().filter(|topic| topics.iter().any(|name| **name == *topic.name)) {
-        for log in topic.partitions.iter().filter(|log| !log.records.is_empty()) {
-            let at = TopicPartition { topic: topic.name.clone(), partition: log.partition };
-            found.extend((!model.participants.partitions.contains(&at)).then_some(at));
-        }
+    let (subject, mut found) = (model.input.subject, Vec::new());
+    for topic in model.input.run().last.user_topics() {
+        let written = topic.partitions.iter().filter(|log| {
+            (subject.options.shows_everything && log.log_end_offset > 0) || !writers(model, &log.records).is_empty()
+        });
+        found.extend(written.map(|log| TopicPartition { topic: topic.name.clone(), partition: log.partition }));
     }
+    found.retain(|at| !model.participants.partitions.contains(at) && (subject.focus.is_none() || is_input(model, at)));
     found
 }
 
+/// The producers of these records that have no card.
+fn writers<'a>(model: &Model<'a>, log: &[LogRecord]) -> Vec<&'a str> {
+    let names = model.input.run().snapshot.producers.iter().map(|it| &*it.name);
+    let others = names.filter(|name| model.participants.place(name).is_none());
+    others.filter(|name| log.iter().any(|it| *it.record.producer == **name)).collect()
+}
+
+/// Counts the partitions that have no row, and their producers.
+fn count(picture: &mut Picture, model: &Model<'_>, partitions: &[TopicPartition]) {
+    let logs = partitions.iter().filter_map(|at| model.input.run().last.partition(&at.topic, at.partition));
+    let producers = engine::sorting::set(logs.flat_map(|log| writers(model, &log.records)));
+    for (count, noun) in
+        [(partitions.len(), "partition"), (producers.len(), "producer")].into_iter().filter(|it| it.0 > 0)
+    {
+        let wordings = [format!("+{}", units::count(count, noun))];
+        let note = Item::new(format!("other-{noun}s")).with_all(corner::note(picture, &wordings, Tone::Dim));
+        picture.add(note.floating().omitting(count as u64, noun).label(&wordings[0]));
+    }
+}
+
+fn is_input(model: &Model<'_>, at: &TopicPartition) -> bool {
+    let run = model.input.run();
+    let consumers = model.participants.producers.iter().filter_map(|it| engine::pipeline::consumer_of(it));
+    let specs = consumers.filter_map(|name| run.starts.consumer(name, run.last.moment));
+    specs.flat_map(|spec| spec.subscribe).any(|topic| *topic == *at.topic)
+}
+
 pub fn height(model: &Model<'_>) -> f32 {
-    let count = partitions(model).len();
+    let count = if model.input.subject.options.shows_everything { partitions(model).len() } else { 0 };
     if (1..=ROWS_MAX).contains(&count) { count as f32 * ROW + ARROW } else { 0.0 }
 }
 
@@ -41,13 +66,7 @@ pub fn height(model: &Model<'_>) -> f32 {
 pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
     let partitions = partitions(model);
     if area.height == 0.0 {
-        if !partitions.is_empty() {
-            let wordings =
-                [format!("+{}", units::count(partitions.len(), "input partition")), format!("+{}", partitions.len())];
-            let note = Item::new("more-inputs").with_all(corner::note(picture, &wordings, Tone::Dim)).floating();
-            picture.add(note.omitting(partitions.len() as u64, "partition").label(&wordings[0]));
-        }
-        return;
+        return count(picture, model, &partitions);
     }
     let area = area.split_bottom(ARROW, 0.0).1;
     for (place, at) in partitions.iter().enumerate() {
@@ -57,11 +76,15 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
         let pitch =
             (Font::SMALL_BOLD.widest(records.iter().map(|it| chips::key_of(&it.record))) + 16.0).clamp(SLOT, 270.0);
         let hidden = records.len().saturating_sub(((band.width - gap::MEDIUM) / pitch) as usize);
-        let (name, role) = (at.to_string(), if hidden > 0 { "input, newest records" } else { "input" });
-        let title = text(header.at(0.0, 0.5).offset(2.0, 0.0), &name).bold().then(format!("\u{a0}\u{a0}{role}"));
+        let (name, role) = (at.to_string(), if is_input(model, at) { "input" } else { "no transactions" });
+        let from = String::from_iter(writers(model, log).iter().map(|it| format!(" · from {}", model.title(it))));
+        let earlier = if hidden > 0 { format!(" · {hidden} earlier") } else { String::new() };
+        let title = text(header.at(0.0, 0.5), model.input.run().partition_name(&at.topic, at.partition)).bold();
+        let title = title.then(format!("\u{a0}\u{a0}{role}{from}{earlier}"));
         let title = title.size(font_size::SMALL).dim().fit(header.width - 4.0);
-        let lane = Item::new(ItemId::partition(&name)).with(marks::lane(band)).with(title);
-        picture.add(lane.named(ItemId::partition(&name), Tone::Ink).label(format!("Input partition {name}")));
+        let lane =
+            Item::new(ItemId::partition(&name)).with(marks::lane(band)).with(title).omitting(hidden as u64, "record");
+        picture.add(lane.named(ItemId::partition(&name), Tone::Ink).label(format!("Partition {name}, {role}")));
         for (nth, entry) in records[hidden..].iter().enumerate() {
             let cell = Area::new(band.x + gap::MEDIUM + nth as f32 * pitch, band.y + 5.0, pitch - gap::MEDIUM, 24.0);
             let offset = Font::SMALL.text(cell.at(0.5, 1.0).offset(0.0, 10.0), entry.offset.to_string());
@@ -73,5 +96,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
         }
     }
     let tail = area.at(0.0, 1.0).offset(SLOT / 2.0 + gap::MEDIUM / 2.0, 1.0);
-    picture.add(Item::new("input-arrow").with(Part::arrow([tail, tail.offset(0.0, ARROW - 3.0)], Tone::Dim, 1.5)));
+    if partitions.iter().all(|at| is_input(model, at)) {
+        picture.add(Item::new("input-arrow").with(Part::arrow([tail, tail.offset(0.0, ARROW - 3.0)], Tone::Dim, 1.5)));
+    }
 }

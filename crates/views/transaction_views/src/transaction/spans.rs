@@ -42,12 +42,14 @@ fn bracket(track: &Track<'_>, members: &[(&LogRecord, Area)], y: f32) -> Option<
     };
     let producer = &first.record.producer;
     let (names, ink) = match number(model, first) {
-        _ if model.participants.producers.len() > 1 => {
+        _ if model.participants.producers.len() > 1 && first.record.internal.is_none() => {
             let name = model.title(producer);
             ([format!("Transaction of {name}: "), format!("{name}: ")], model.participants.tone(producer))
         }
-        Some(number) => ([format!("Transaction {number}: "), format!("T{number}: ")], tone),
-        None => (["Transaction: ".to_owned(), String::new()], tone),
+        Some(number) if model.participants.producers.len() == 1 => {
+            ([format!("Transaction {number}: "), format!("T{number}: ")], tone)
+        }
+        _ => (["Transaction: ".to_owned(), String::new()], tone),
     };
     let wordings = [&*names[0], &*names[1], ""]
         .map(|name| Font::SMALL_BOLD.text(point(start.x, y - 11.0), format!("{name}{state}")).tone(ink));

@@ -18,18 +18,20 @@ fn offsets(track: &Track<'_>) -> [u64; 2] {
 /// first one, among its offsets.
 pub fn flags(track: &Track<'_>) -> [Option<Pill>; 2] {
     let (lane, [stable, watermark], is_named) = (&track.lane, offsets(track), track.model.layers.offsets);
-    let row = if lane.flags.height > 0.0 || !is_named { lane.flags } else { lane.footer };
+    let row = if lane.flags.height >= 1.0 || !is_named { lane.flags } else { lane.footer };
     let words = match () {
-        () if row.height == 0.0 || !track.model.has_transactions() => return [None, None],
+        () if row.height < 1.0 || !track.model.has_transactions() => return [None, None],
         () if !is_named => vec![PLAIN_WORDS.to_owned()],
         () if row == lane.footer => vec![format!("LSO {stable}")],
         () if stable == watermark => vec![format!("LSO {stable} = high watermark")],
         () if row.width < 350.0 => vec![format!("LSO {stable}"), format!("HW {watermark}")],
         () => vec![format!("Last stable offset (LSO) {stable}"), format!("High watermark {watermark}")],
     };
+    // The flag leaves the last marker free for a wire from below.
+    let points_left = row == lane.flags && (stable < watermark || !is_named);
     let span = |(words, offset): (&String, u64)| {
         let (length, x) = ((Font::SMALL_BOLD.width(words) + 10.0).min(row.width), track.slots.edge(offset) - row.x);
-        Span { start: if offset == stable && row == lane.flags { x + 1.0 - length } else { x - 1.0 }, length }
+        Span { start: if offset == stable && points_left { x + 1.0 - length } else { x - 1.0 }, length }
     };
     let mut spans = Vec::from_iter(words.iter().zip([stable, watermark]).map(span));
     spans[0].start = spans[0].start.max(0.0);
@@ -64,7 +66,7 @@ pub fn draw(picture: &mut Picture, track: &Track<'_>, header: &mut Space) {
     if high.is_some() {
         mark("hw", "High watermark", watermark, Tone::Dim, &high);
     }
-    if model.layers.offsets && lane.flags.height > 0.0 && watermark < end {
+    if model.layers.offsets && lane.flags.height >= 1.0 && watermark < end {
         let note = track.note(header, &[&format!("Log end offset {end}")], track.slots.edge(end) - 50.0, Tone::Dim);
         let line = line(end, lane.band.bottom(), Tone::Dim).dash(Dash::Dashed);
         picture.add(Item::new(format!("log-end:{}", partition.name)).with(line).with_all(note));
@@ -74,7 +76,7 @@ pub fn draw(picture: &mut Picture, track: &Track<'_>, header: &mut Space) {
         model.partitions[0].at == partition.at && model.partitions.iter().all(|it| it.open_from().is_none());
     let words = match (model.layers.offsets, low.is_some(), partition.open_from().is_some()) {
         (true, false, _) => &format!("LSO {stable}"),
-        (true, true, true) if lane.spans.height == 0.0 && track.slots.edge(stable) > track.aside.x => PLAIN_WORDS,
+        (true, true, true) if lane.spans.height < 1.0 && track.slots.edge(stable) > track.aside.x => PLAIN_WORDS,
         (false, false, is_open) if is_open || is_example => PLAIN_WORDS,
         _ => return,
     };

@@ -112,7 +112,7 @@ fn rejected(picture: &mut Picture, track: &Track<'_>, side: Area, rejection: Rej
     let room = side.split_left(FENCE, 2.0).1;
     let word = Font::bold(15.0).text(point(room.center().x, area.y - 12.0), "Rejected").middle().tone(Tone::Bad);
     let reason = Font::SMALL.whole(point(word.at.x, area.bottom() + 11.0), &reasons, room.width);
-    let reason = reason.filter(|_| lane.footer.height > 0.0).map(|reason| reason.middle().dim());
+    let reason = reason.filter(|_| lane.footer.height >= 1.0).map(|reason| reason.middle().dim());
     let (y, reach) = (area.center().y, (area.x - room.x - 3.0).min(14.0));
     let spark =
         |way: f32| Part::line([point(room.x, y + way * 6.0), point(room.x + reach, y + way * reach)], Tone::Bad, 2.0);

@@ -16,8 +16,8 @@ mod topic;
 mod transaction;
 
 use audit::Harm;
-use engine::snapshot::{ClientProcess, Fate, PartitionSnapshot};
-use engine::transaction::TransactionState;
+use engine::snapshot::{ClientProcess, PartitionSnapshot};
+
 use picture::Statement;
 
 use super::screen::Screen;
@@ -116,17 +116,5 @@ impl Said<'_> {
         let producers = self.state.snapshot.producers.iter();
         let waiting = producers.filter(|it| it.configs.get("acks").is_none_or(|acks| &**acks != "0"));
         waiting.map(|producer| producer.acknowledged_count).sum()
-    }
-
-    fn has_transaction(&self, state: TransactionState) -> bool {
-        self.state.snapshot.transactions.iter().any(|transaction| transaction.state == state)
-    }
-
-    /// The records with a key, aborted ones aside, in the topic of a noun such as "fare".
-    fn copies(&self, key: &str, noun: &str) -> usize {
-        let records =
-            self.state.partitions().filter(|(name, _)| name.starts_with(noun)).flat_map(|(_, it)| &it.records);
-        let kept = records.filter(|it| it.origin.is_none_or(|origin| origin.fate != Some(Fate::Aborted)));
-        kept.filter(|it| it.record.key_text.as_deref() == Some(key)).count()
     }
 }
