@@ -22,4 +22,5 @@ pub(crate) fn for_figure(options: &mut Options) {
     options.leaves_trails = true;
     options.summarizes_requests = true;
     options.separates_roles = true;
+    options.hides_default_limits = true;
 }

@@ -195,8 +195,8 @@ pub fn focus(story: &Story) -> Result<Option<String>, Diagnostic> {
 
 fn usual_focus(story: &Story) -> Option<String> {
     match story.view_id() {
-        "storage" if story.partitions.len() > 1 => Some(format!("{}@all", story.partitions[0].name)),
-        "replication" | "storage" => story.partitions.first().map(|partition| partition.name.clone()),
+        "storage" => story.partitions.first().map(|partition| format!("{}@all", partition.name)),
+        "replication" => story.partitions.first().map(|partition| partition.name.clone()),
         // Skew and lag only show where whole logs are drawn to scale.
         "topic" => {
             let mut sends = story.acts.iter().map(|act| act.options.of_send());

@@ -1,18 +1,18 @@
 //! The `storage` view: where are the bytes? It shows the log directory of one replica, by default the leader.
 //!
 //! The focus may name a topic, a partition, or a replica such as `orders-0@2` for the one on broker 2. With
-//! a topic or `orders-0@all`, a figure lists the files of the other partitions too.
+//! a topic or `orders-0@all`, `shows_everything` adds the other partitions that were written to.
 //!
 //! The selection picks the picture: `files`, `retention`, `compaction`, or a
 //! lookup such as `offset:52000` or `timestamp:1767224601000`, which `/1` or `/2` stops after that step. Without one, a
 //! compacted topic opens on compaction, a topic with retention configs of its own on retention, and any other on files.
 //!
 //! Layers: `indexes` (each segment's offsets and index files), `figures` (the numbers under the retention picture),
-//! `zones` (the clean and dirty parts of a compacted log) and `table` (what a consumer has built from it). A figure
-//! whose sides would open on different pictures names `compaction` or `retention` as a layer, and all draw that one.
+//! `zones` (the clean and dirty parts of a compacted log) and `table` (what a consumer has built from it). Compared
+//! runs that would open on different pictures all draw `compaction` or `retention` if it is named as a layer.
 //!
 //! Every picture has the name `partition:T-N` and the facts `picture` (`files`, `lookup`, `retention` or `compaction`),
-//! `segments` and `records`. Figures add the names `log-start`, `local-log-start` and `offset:N`.
+//! `segments` and `records`. Where they apply, there are the names `log-start`, `local-log-start` and `offset:N`.
 //!
 //! | Picture | Names | Facts |
 //! |---|---|---|
@@ -22,6 +22,7 @@
 //! | Compaction | `record:OFFSET`, `key:KEY`, `tombstone`, `gap`, `active`, `closed`, `clean`, `dirty`, `lso`, `latest`, `table`, `countdown`, `rejected`, `consumer:NAME` | `gaps`, `tombstones`, `stale`, `records.KEY`, `values.KEY` |
 
 mod beats;
+mod claim;
 mod commands;
 mod compaction;
 mod folder;
@@ -36,53 +37,112 @@ mod waits;
 mod widgets;
 mod wording;
 
-use picture::{Picture, Size};
-use viewkit::{Definition, Input, Outcome, header, logs};
+use std::rc::Rc;
 
-use model::Model;
+use picture::{Area, Item, Picture};
+use viewkit::layout::{Extent, Priority, Row, Section, Stack};
+use viewkit::{Claim as _, Definition, Input, gap, header, logs, shapes};
+
+use claim::Claim;
+use model::{Model, Replica};
 use query::Query;
 pub use query::{QUERY, parse_query};
+use toolbar::Toolbar;
 
 pub const LAYERS: &[&str] = &["indexes", "figures", "zones", "table"];
 
+/// Further partitions are only counted.
+const PARTITIONS_MAX: usize = 6;
+
 pub const DEFINITION: Definition =
-    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, draw, measure: None };
+    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, draw, measure: Some(measure) };
+
+fn measure(input: &Input<'_>) -> f32 {
+    let Some(own) = Model::new(input) else { return viewkit::SIZE_MIN.height };
+    let model = own.in_shared_picture();
+    let has_switches = !commands::switches(&own).is_empty() || header::details(input, &[model.query.layer()]).is_some();
+    let room = Toolbar::new(&model, input.size).below;
+    let logs = stack(&model, &model.others(), room).extent().preferred;
+    header::measure(input, input.size.height - room.height + logs, has_switches)
+}
 
 fn draw(input: &Input<'_>) -> Picture {
-    let Some(model) = Model::new(input) else { return logs::no_topic(input) };
-    let shared = model.in_shared_picture();
-    let layers: &[&str] = match shared.as_ref().unwrap_or(&model).query {
-        Query::Files | Query::Lookup(..) => &["indexes"],
-        Query::Retention => &["figures"],
-        Query::Compaction => &["zones"],
-    };
-    header::above(input, commands::switches(&model), layers, &|input| {
-        let (own, outcome) = body(&model, input.size);
-        let Some(shared) = &shared else { return (own, outcome) };
+    let Some(own) = Model::new(input) else { return logs::no_topic(input) };
+    let model = own.in_shared_picture();
+    header::above(input, commands::switches(&own), &[model.query.layer()], &|input| {
+        let (mut picture, others) = (Picture::new(input.size), model.others());
+        let room = Toolbar::new(&model, input.size).draw(&mut picture, &model);
+        draw_logs(&mut picture, &model, &others, room);
         // The facts and the outcome of a run do not depend on what it is compared with.
-        let mut picture = body(shared, input.size).0;
-        picture.facts = own.facts;
-        (picture, outcome)
+        let mut outcome = describe(&mut picture, &own).outcome();
+        if !others.is_empty() {
+            outcome.headline.iter_mut().for_each(|headline| *headline += &format!(" ({})", own.title()));
+        }
+        outcome.detail.retain(|_| input.shows_future || own.is_down());
+        (picture, crate::receipt::confirmed(input, outcome))
     })
 }
 
-fn body(model: &Model<'_>, size: Size) -> (Picture, Outcome) {
-    let mut picture = Picture::new(size);
-    let body = toolbar::draw(&mut picture, model);
-    let mut outcome = match model.query {
-        Query::Files => folder::draw(&mut picture, model, body),
-        Query::Lookup(target, steps) => lookup::draw(&mut picture, model, body, target, steps),
-        Query::Retention => retention::draw(&mut picture, model, body),
-        Query::Compaction => compaction::draw(&mut picture, model, body),
+/// A row for the chosen partition, which never folds, and one for each of the others. A lookup is about one log only.
+fn stack(model: &Model<'_>, others: &[Replica<'_>], room: Area) -> Stack {
+    let extent = |model: &Model<'_>| match model.query {
+        Query::Files => folder::extent(model, room.width),
+        Query::Lookup(..) => lookup::HEIGHT,
+        Query::Retention => retention::extent(model),
+        Query::Compaction => compaction::extent(model, room.width),
     };
+    let own = extent(model);
+    let size = Extent { min: own.min.min(room.height - widgets::NOTE - gap::LARGE), ..own };
+    let other = |(place, replica): (usize, &Replica<'_>)| {
+        if place >= PARTITIONS_MAX || matches!(model.query, Query::Lookup(..)) {
+            return Row { size: Extent::ZERO, priority: Priority::Folded };
+        }
+        Row { size: extent(&model.beside(*replica)) + Extent::fixed(toolbar::ROW), priority: Priority::Normal }
+    };
+    let rows = [Row { size, priority: Priority::Touched { rank: 0 } }].into_iter().chain((1..).zip(others).map(other));
+    let sections = vec![Section { rows: rows.collect(), ..Section::default() }];
+    Stack { sections, gap: Extent::fixed(gap::SMALL), note: widgets::NOTE, rows_max: PARTITIONS_MAX }
+}
+
+fn draw_logs(picture: &mut Picture, model: &Model<'_>, others: &[Replica<'_>], room: Area) {
+    let fitted = (!others.is_empty()).then(|| stack(model, others, room).fit(room.height).sections.pop());
+    let Some(section) = fitted.flatten() else { return draw_log(picture, model, room) };
+    draw_log(picture, model, section.rows[0].1.row_of(room));
+    for (place, span) in &section.rows[1..] {
+        let (other, mut part) = (model.beside(others[place - 1]), Picture::new(picture.size));
+        let (heading, area) = span.row_of(room).split_top(toolbar::ROW, 0.0);
+        picture.add(toolbar::title(&other, heading));
+        draw_log(&mut part, &other, area);
+        for item in part.items.into_iter().map(Rc::unwrap_or_clone) {
+            let (id, parent) = (format!("{}/{}", other.name, item.id), item.parent.as_ref().map(|_| other.id()));
+            picture.add(Item { id, parent, click: None, ..item });
+        }
+    }
+    if let Some(note) = section.note {
+        let hidden = others.len() + 1 - section.rows.len();
+        picture.add(shapes::omitted("more-partitions", note.row_of(room), &[(hidden, "partition")]));
+    }
+}
+
+fn draw_log(picture: &mut Picture, model: &Model<'_>, area: Area) {
+    match model.query {
+        Query::Files => folder::draw(picture, model, area),
+        Query::Lookup(target, steps) => lookup::draw(picture, model, area, target, steps),
+        Query::Retention => retention::draw(picture, model, area),
+        Query::Compaction => compaction::draw(picture, model, area),
+    }
+}
+
+/// Adds the facts and the summary, and decides the outcome.
+fn describe(picture: &mut Picture, model: &Model<'_>) -> Claim {
     picture.fact("picture", model.query.name());
     picture.fact("segments", model.log.segments.len());
     picture.fact("records", model.record_count());
-    if model.is_down() {
-        outcome = Outcome::bad(format!("Broker {} is down", model.log.broker))
-            .because("Its files do not change until it starts.");
-    } else if !model.input.shows_future {
-        outcome.detail.clear();
-    }
-    (picture, crate::receipt::confirmed(model.input, outcome))
+    let claim = match model.query {
+        Query::Files => folder::describe(picture, model),
+        Query::Lookup(target, steps) => lookup::describe(picture, model, target, steps),
+        Query::Retention => retention::describe(picture, model),
+        Query::Compaction => compaction::describe(picture, model),
+    };
+    if model.is_down() { Claim::BrokerDown { broker: model.log.broker } } else { claim }
 }

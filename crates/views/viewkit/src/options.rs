@@ -47,6 +47,8 @@ pub struct Options {
     pub summarizes_requests: bool,
     /// A broker gets a lifeline for each of its roles, such as group coordinator, instead of one for its process.
     pub separates_roles: bool,
+    /// A limit, such as `segment.ms`, is drawn only if the scenario sets it.
+    pub hides_default_limits: bool,
     /// Selecting a thing opens its card, so everything that has actions can be selected, links too.
     pub opens_cards: bool,
     /// The picture turns to whatever the user has touched last, and old warnings give way to new events.

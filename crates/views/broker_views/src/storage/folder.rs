@@ -1,127 +1,194 @@
-//! The files picture: a card for each segment, and how close the active one is to rolling.
+//! The files picture: a row for each segment, as in a directory listing, and how close the active one is to rolling.
 
 mod batches;
-mod listing;
 
-use engine::EventKind;
+use engine::event::RollReason;
 use engine::log_view::SegmentView;
 use picture::{Area, Picture, Tone};
 use units::{bytes, count, grouped};
-use viewkit::{Outcome, gap, logs};
+use viewkit::layout::Extent;
+use viewkit::{Font, gap, logs, shapes};
 
+use super::claim::Claim;
 use super::model::Model;
+use super::pins::{self, Pin};
 use super::segment::{self, Role};
 use super::waits;
-use super::widgets::{ACTIVE, Gauge};
+use super::widgets::{ACTIVE, Gauge, NOTE, file_name, line};
 use super::wording::{elapsed, period, roll_cause};
+use batches::Bars;
 
-/// The smallest card, side by side and stacked.
-const WIDTH_MIN: f32 = 180.0;
-const HEIGHT_MIN: f32 = 70.0;
-/// Without its index files.
-const BARE_HEIGHT_MIN: f32 = 46.0;
-const HEIGHT_MAX: f32 = 310.0;
-const SLOTS_MAX: usize = 6;
+const SEGMENTS_MAX: usize = 12;
+const HEADING: Extent = Extent::new(18.0, 24.0);
+/// The room above and below a row's content, and between rows.
+const PADDING: Extent = Extent::new(3.0, 6.0);
+/// How much higher than it needs to be a bar may get.
+const STRETCH_MAX: f32 = 24.0;
+/// The countdown folds before the rows get less room than this.
+const ROWS_MIN: f32 = 160.0;
 
-pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) -> Outcome {
-    if model.is_diagram {
-        draw_diagram(picture, model, body);
-    } else {
-        draw_cards(picture, model, body);
+/// What the picture consists of, before it is given a height.
+struct Listing<'a> {
+    model: &'a Model<'a>,
+    /// The newest segments.
+    bars: Bars<'a>,
+    /// The base offsets of the segments that are still to come.
+    coming: Vec<u64>,
+    gauges: Vec<Gauge<'static>>,
+    gauges_height: f32,
+    countdown_height: f32,
+}
+
+impl<'a> Listing<'a> {
+    fn new(model: &'a Model<'a>, width: f32) -> Listing<'a> {
+        let all = &model.log.segments;
+        let bars = Bars::new(model, &all[all.len().saturating_sub(SEGMENTS_MAX)..], width - 20.0);
+        let mut coming = Vec::new();
+        for (base, _) in model.run.future.iter().filter_map(|event| model.replica.rolled(event)) {
+            // A log that is truncated or recreated rolls at the same offsets again.
+            let is_new = Some(&base) > coming.last().or(all.last().map(|active| &active.base_offset));
+            coming.extend((is_new && all.len() + coming.len() < SEGMENTS_MAX).then_some(base));
+        }
+        let gauges = all.last().filter(|_| model.is_chosen).map_or(Vec::new(), |active| gauges(model, active));
+        let lines = if model.input.size.is_narrow() { gauges.len() } else { gauges.len().min(1) };
+        let waits = model.has_obsolete_segment() || (model.is_chosen && model.is_about("segment.ms"));
+        let gauges_height = lines as f32 * (Gauge::HEIGHT + gap::SMALL);
+        Listing {
+            model,
+            bars,
+            coming,
+            gauges,
+            gauges_height,
+            countdown_height: if waits { waits::HEIGHT } else { 0.0 },
+        }
     }
-    picture.summary = format!(
-        "The directory of {} on broker {} holds {} in {}.",
-        model.name,
-        model.log.broker,
-        count(model.record_count(), "record"),
-        count(model.log.segments.len(), "segment"),
-    );
+
+    fn pins(&self, place: usize) -> Vec<Pin> {
+        let base = |place: usize| self.bars.segments.get(place).map_or(u64::MAX, |segment| segment.base_offset);
+        pins::within(self.model, if place == 0 { 0 } else { base(place) }..base(place + 1))
+    }
+
+    fn row(&self, place: usize) -> Extent {
+        HEADING + self.bars.height + PADDING * 3 + Extent::fixed(pins::HEIGHT).only_if(!self.pins(place).is_empty())
+    }
+
+    /// The number of segments before a row.
+    fn older(&self, place: usize) -> usize {
+        self.model.log.segments.len() - self.bars.segments.len() + place
+    }
+
+    /// The height of some rows, with the note on older segments.
+    fn rows(&self, first: usize, end: usize) -> Extent {
+        Extent::fixed(NOTE).only_if(self.older(first) > 0) + (first..end).map(|place| self.row(place)).sum()
+    }
+
+    /// Draws the newest segments that fit, and outlines of those to come. Returns the room that is left.
+    fn draw_rows(&self, picture: &mut Picture, mut room: Area) -> Area {
+        let (model, stored) = (self.model, self.bars.segments.len());
+        let fits = |first: usize, end: usize| self.rows(first, end).min <= room.height + 0.1;
+        let first = (0..stored).find(|first| fits(*first, stored)).unwrap_or(stored);
+        let end = (stored..=stored + self.coming.len()).rfind(|end| fits(first, *end)).unwrap_or(stored);
+        let (rows, older) = (self.rows(first, end), self.older(first));
+        let stretch = ((room.height - rows.preferred) / (end - first).max(1) as f32).clamp(0.0, STRETCH_MAX);
+        let growth = rows.growth_in(room.height);
+        if older > 0 {
+            let note = shapes::omitted("more-segments", Area { height: NOTE, ..room }, &[(older, "segment")]);
+            let names = model.log.segments[..older]
+                .iter()
+                .rev()
+                .take(SEGMENTS_MAX)
+                .map(|it| format!("segment:{}", it.base_offset));
+            picture.add(names.fold(note.named("closed", Tone::Dim), |note, name| note.named(name, Tone::Ink)));
+            room = room.split_top(NOTE, 0.0).1;
+        }
+        for place in first..end {
+            let (padding, area) = (PADDING.at(growth), Area { height: self.row(place).at(growth) + stretch, ..room });
+            room = room.split_top(area.height, 0.0).1;
+            let area = area.split_bottom(padding, 0.0).1;
+            let Some(segment) = self.bars.segments.get(place) else {
+                picture.add(logs::reserved(
+                    &format!("segment:{}", self.coming[place - stored]),
+                    area,
+                    Tone::Ink,
+                    model.input.shows_future,
+                ));
+                continue;
+            };
+            let (title, rest) = area.inset(10.0, padding).split_top(HEADING.at(growth) - 2.0 * growth, 2.0 * growth);
+            let (bar, pin_row) = rest.split_top(self.bars.height.at(growth) + stretch, 10.0);
+            draw_card(picture, model, segment, area, title);
+            self.bars.draw(picture, model, place, bar);
+            let tip = |offset| bar.at(0.0, 1.0).offset(self.bars.x(place, offset, 0.5), 1.0);
+            pins::draw(picture, &self.pins(place), pin_row, &model.id(), &tip);
+        }
+        room
+    }
+}
+
+pub fn extent(model: &Model<'_>, width: f32) -> Extent {
+    let listing = Listing::new(model, width);
+    let rows = listing.rows(0, listing.bars.segments.len().max(1) + listing.coming.len());
+    rows + Extent::fixed(listing.gauges_height) + Extent::new(0.0, listing.countdown_height)
+}
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) {
+    let listing = Listing::new(model, body.width);
+    let spare = body.height - listing.gauges_height - listing.rows(0, listing.bars.segments.len()).min.min(ROWS_MIN);
+    let countdown = if spare >= listing.countdown_height { listing.countdown_height } else { 0.0 };
+    let rest = listing.draw_rows(picture, body.split_bottom(listing.gauges_height + countdown, 0.0).1);
+    let ((gauges, below), count) = (rest.split_top(listing.gauges_height, 0.0), listing.gauges.len());
+    for (place, gauge) in listing.gauges.iter().enumerate() {
+        let area = if model.input.size.is_narrow() {
+            gauges.row(place, count, 0.0)
+        } else {
+            gauges.column(place, count, 28.0)
+        };
+        picture.add(gauge.item(Area { height: Gauge::HEIGHT, ..area }).inside(model.id()));
+    }
+    if let Some(deadline) = waits::deletion(model, None).filter(|_| countdown > 0.0) {
+        deadline.draw(picture, model, Area { height: countdown, ..below });
+    }
+}
+
+/// Draws a segment's frame, with its files and its state in the `title`.
+fn draw_card(picture: &mut Picture, model: &Model<'_>, segment: &SegmentView, area: Area, title: Area) {
+    let endings = if model.input.subject.shows("indexes") { segment::endings_width(segment) } else { 0.0 };
+    let name = file_name(title.at(0.0, 0.5), segment.base_offset, ".log", (title.width - endings - 54.0).max(80.0));
+    let (rest, (word, _, tone)) = (title.split_left(name.width(), 0.0).1, segment::state_of(segment));
+    let mut rolls = model.run.past.iter().filter_map(|event| model.replica.rolled(event));
+    let state = match rolls.rfind(|(base, _)| !segment.is_active && base.checked_sub(1) == segment.last_offset) {
+        None | Some((_, RollReason::Command)) => format!("{word} segment"),
+        Some((_, reason)) => format!("Closed by {}", roll_cause(reason)),
+    };
+    let size = bytes(segment.size_bytes);
+    let wordings = [format!("{state} · {size}"), format!("{word} · {size}"), word.to_owned()];
+    let (status, files) = rest.split_right((rest.width - endings).clamp(0.0, 230.0), 0.0);
+    let status = line(status.at(1.0, 0.5), &wordings, Font::SMALL_BOLD, status.width).end().tone(tone);
+    picture.add(segment::card(model, segment, area, Role::Plain).with(name).with(status));
+    if endings > 0.0 {
+        segment::name_files(picture, segment, files, Role::Plain);
+    }
+}
+
+pub fn describe(picture: &mut Picture, model: &Model<'_>) -> Claim {
+    let (records, segments) = (model.record_count(), model.log.segments.len());
+    let contents = format!("{} in {}", count(records, "record"), count(segments, "segment"));
+    picture.summary = format!("The directory of {} on broker {} holds {contents}.", model.name, model.log.broker);
     if let Some(active) = model.log.segments.last() {
         picture.summary += &format!(" The active segment starts at offset {}.", grouped(active.base_offset));
         picture.fact("active_base", active.base_offset);
         picture.fact("age_ms", age_ms(model, active));
     }
-    outcome(model)
-}
-
-fn draw_diagram(picture: &mut Picture, model: &Model<'_>, body: Area) {
-    let mut gauges = model.log.segments.last().map_or(Vec::new(), |active| gauges_of(model, active).into());
-    gauges.retain(|(config, _)| model.sets(config));
-    let deletion = waits::deletion(model, None).filter(|_| model.has_obsolete_segment());
-    let pitch = Gauge::HEIGHT + gap::MEDIUM;
-    let below = (gauges.len() + usize::from(deletion.is_some())) as f32 * pitch;
-    let y = listing::draw(picture, model, body.split_bottom(below, 0.0).1);
-    let row = |place: usize| Area { y: y + place as f32 * pitch, height: Gauge::HEIGHT, ..body };
-    for (place, (_, gauge)) in gauges.iter().enumerate() {
-        picture.add(gauge.item(row(place)).inside(model.id()));
-    }
-    if let Some(deletion) = deletion {
-        deletion.draw(picture, model, row(gauges.len()));
-    }
-    listing::draw_other_partitions(picture, model, body.split_top(y + below - body.y, 0.0).1);
-}
-
-fn draw_cards(picture: &mut Picture, model: &Model<'_>, body: Area) {
-    let (segments, is_stacked) = (&model.log.segments, model.input.size.is_narrow());
-    // A log that is truncated or recreated rolls at the same offsets again.
-    let mut newest = segments.last().map(|segment| segment.base_offset);
-    let mut coming: Vec<u64> = model.run.future.iter().filter_map(|event| model.replica.rolled(event)).collect();
-    coming.retain(|base| {
-        let is_new = Some(*base) > newest;
-        newest = newest.max(Some(*base));
-        is_new
-    });
-    let gauges_height = if is_stacked { Gauge::HEIGHT * 2.0 + 4.0 } else { Gauge::HEIGHT };
-    let gap = if is_stacked { 4.0 } else { 14.0 };
-    let height_max = if model.input.subject.shows("indexes") { HEIGHT_MAX } else { 170.0 };
-    let body = body.inset(0.0, if is_stacked { 0.0 } else { (body.height - height_max - 92.0).max(0.0) / 2.0 });
-    // In a low picture, the gauge of its age must stand in for the countdown.
-    let is_low = model.input.subject.shows("indexes") && body.height < if is_stacked { 305.0 } else { 290.0 };
-    let body = if is_low { body } else { waits::draw_below(picture, model, waits::roll(model), body) };
-    let (gauges, cards) = body.split_bottom(gauges_height, if is_stacked { gap::MEDIUM } else { 22.0 });
-    let height_min = if model.input.subject.shows("indexes") { HEIGHT_MIN } else { BARE_HEIGHT_MIN };
-    let fitting = if is_stacked { (cards.height + gap) / (height_min + gap) } else { cards.width / (WIDTH_MIN + gap) };
-    let slots = (segments.len() + coming.len()).min((fitting as usize).min(SLOTS_MAX)).max(2);
-    let slot = |place: usize| if is_stacked { cards.row(place, slots, gap) } else { cards.column(place, slots, gap) };
-    let shown = segment::window(segments.len(), slots, None);
-    let first = usize::from(shown.start > 0);
-    if shown.start > 0 {
-        picture.add(segment::more(model, shown.start, slot(0)));
-    }
-    for (place, segment) in (first..).zip(&segments[shown.clone()]) {
-        segment::draw(picture, model, segment, slot(place), Role::Plain);
-    }
-    for (nth, place) in (first + shown.len()..slots).take(coming.len() + 1).enumerate() {
-        let id = coming.get(nth).map_or("next-segment".to_owned(), |base| format!("segment:{base}"));
-        picture.add(logs::reserved(&id, slot(place), Tone::Ink, true));
-    }
-    if let Some(active) = segments.last() {
-        for (place, (_, gauge)) in gauges_of(model, active).iter().enumerate() {
-            let area = if is_stacked { gauges.row(place, 2, gap::SMALL) } else { gauges.column(place, 2, 28.0) };
-            picture.add(gauge.item(area).inside(model.id()));
-        }
-    }
-}
-
-fn outcome(model: &Model<'_>) -> Outcome {
-    let (number, segments) = (model.record_count(), count(model.log.segments.len(), "segment"));
-    let records = count(number, "record");
-    let outcome = Outcome::neutral(format!("{records} {} stored in {segments}", units::agree(number, "is", "are")))
-        .or(format!("{records} in {segments}"))
-        .or(segments);
-    let roll = model.run.past.iter().rfind(|event| model.replica.rolled(event).is_some());
-    let Some(EventKind::SegmentRolled { reason, .. }) = roll.map(|event| &event.kind) else {
-        return outcome.because("New records go to the active segment.");
-    };
-    outcome.because(format!("The last roll was caused by {}.", roll_cause(*reason)))
+    let last_roll = model.run.past.iter().rev().find_map(|event| Some(model.replica.rolled(event)?.1));
+    Claim::Stored { records, segments, last_roll }
 }
 
 fn age_ms(model: &Model<'_>, active: &SegmentView) -> i64 {
     model.first_timestamp(active).map_or(0, |first| model.now_ms().saturating_sub(first))
 }
 
-/// Each with its config.
-fn gauges_of(model: &Model<'_>, active: &SegmentView) -> [(&'static str, Gauge<'static>); 2] {
+/// How close the active segment is to each limit that the picture is about.
+fn gauges(model: &Model<'_>, active: &SegmentView) -> Vec<Gauge<'static>> {
     let (size, size_max) = (bytes(active.size_bytes), model.number("segment.bytes").unwrap_or(i64::MAX));
     let by_size = Gauge {
         id: "size",
@@ -139,5 +206,6 @@ fn gauges_of(model: &Model<'_>, active: &SegmentView) -> [(&'static str, Gauge<'
         share: age as f32 / age_max as f32,
         tone: ACTIVE,
     };
-    [("segment.bytes", by_size), ("segment.ms", by_age)]
+    let gauges = [("segment.bytes", by_size), ("segment.ms", by_age)];
+    gauges.into_iter().filter_map(|(config, gauge)| model.is_about(config).then_some(gauge)).collect()
 }

@@ -5,12 +5,14 @@ mod search;
 
 use picture::{Area, Face, Item, Part, Picture, Point, Shade, Swatch, Tone, font, marks, point, text};
 use units::count;
-use viewkit::{Outcome, font_size, gap, logs};
+use viewkit::layout::Extent;
+use viewkit::{Font, font_size, gap, logs};
 
+use super::claim::Claim;
 use super::model::Model;
 use super::query::{Query, STEPS, Target};
 use super::segment::{self, Role};
-use super::widgets::{SEARCH, line};
+use super::widgets::{SEARCH, line, note};
 use super::wording::offsets;
 use search::Search;
 
@@ -19,8 +21,9 @@ const BESIDE_MIN: f32 = 760.0;
 const HEADING_WIDTH: f32 = 186.0;
 /// How far the number and title of a step reach, where they stand above its row.
 const TITLE_WIDTH: f32 = 146.0;
-/// From this width of its row on, a diagram of a lookup by time has a card for each index.
+/// From this width of its row on, a lookup by time has a card for each index.
 const BOTH_INDEXES_MIN: f32 = 540.0;
+pub const HEIGHT: Extent = Extent::new(190.0, 376.0);
 const HEIGHT_MAX: f32 = 470.0;
 
 /// The heading and the content of one step.
@@ -50,12 +53,12 @@ fn rows(body: Area) -> [Row; 3] {
     })
 }
 
-pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area, target: Target, steps: u8) -> Outcome {
+pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area, target: Target, steps: u8) {
     let (rows, search) = (rows(body), Search::new(model, target));
     let chosen = draw_segments(picture, model, rows[0].content, search.as_ref());
     let (Some(search), Some(chosen)) = (search, chosen) else {
         picture.add(heading(model, rows[0], (1, target), None, true));
-        return draw_miss(picture, model, target, rows[1].content.union(rows[2].content));
+        return draw_miss(picture, &miss(model, target), rows[1].content.union(rows[2].content));
     };
     for (step, row) in (1..=STEPS).zip(rows) {
         picture.add(heading(model, row, (step, target), Some(&search), step <= steps));
@@ -69,7 +72,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area, target: Target
     let mut way = vec![start];
     if steps >= 2 {
         let row = rows[1].content;
-        let second = search.position_entry().filter(|_| model.is_diagram && row.width >= BOTH_INDEXES_MIN);
+        let second = search.position_entry().filter(|_| row.width >= BOTH_INDEXES_MIN);
         let (right, left) = row.split_right(row.width / 4.0, gap::LARGE);
         let (area, remarks) = if second.is_some() { (left, Vec::new()) } else { (row, search.second_lookup()) };
         let mut entry = files::draw_index(picture, &search, area, remarks);
@@ -91,23 +94,33 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area, target: Target
     let dot = Item::new(format!("dot:{}", target.short())).with(dot);
     picture.add(dot.enters_from(start).via(way).floating());
     picture.explain(Swatch::Filled, SEARCH, "Read by the lookup");
-    search.describe(picture, steps);
-    search.outcome(steps)
+}
+
+pub fn describe(picture: &mut Picture, model: &Model<'_>, target: Target, steps: u8) -> Claim {
+    let Some(search) = Search::new(model, target) else {
+        picture.summary = miss(model, target);
+        return Claim::NotFound { target: target.short() };
+    };
+    search.describe(picture, steps)
 }
 
 /// Returns the card of the segment that the search picks.
 fn draw_segments(picture: &mut Picture, model: &Model<'_>, area: Area, search: Option<&Search<'_>>) -> Option<Area> {
     let segments = &model.log.segments;
-    let (pitch, fewest) = if model.is_diagram { (118.0, 1) } else { (250.0, 2) };
-    let slots = ((area.width / pitch) as usize).clamp(3, 6).min(segments.len().max(fewest));
-    let shown = segment::window(segments.len(), slots, search.map(|search| search.place));
+    let slots = ((area.width / 118.0) as usize).clamp(3, 6).min(segments.len());
+    // The segments around the one that is picked get a card, or else the newest. One slot counts the others.
+    let cards = slots - usize::from(slots < segments.len());
+    let hidden = segments.len() - cards;
+    let first = search.map_or(hidden, |search| search.place.saturating_sub(cards / 2).min(hidden));
     let slot = |place: usize| area.column(place, slots, if area.width >= 500.0 { 10.0 } else { gap::SMALL });
-    if shown.len() < segments.len() {
-        let place = if shown.start > 0 { 0 } else { slots - 1 };
-        picture.add(segment::more(model, segments.len() - shown.len(), slot(place)));
+    if hidden > 0 {
+        let area = slot(if first > 0 { 0 } else { cards });
+        let wordings = [count(hidden, "more segment"), format!("{hidden} more")];
+        let item = Item::new("more-segments").with(marks::lane(area)).label(&wordings[0]).inside(model.id());
+        picture.add(item.with(note(area.center(), &wordings, area.width - 8.0).middle()));
     }
     let mut chosen = None;
-    for (column, place) in (usize::from(shown.start > 0)..).zip(shown) {
+    for (column, place) in (usize::from(first > 0)..).zip(first..first + cards) {
         let search = search.filter(|search| search.place == place);
         let role = search.map_or(Role::PassedOver, |search| Role::Chosen(search.target.index()));
         segment::draw(picture, model, &segments[place], slot(column), role);
@@ -146,32 +159,24 @@ fn heading(
     let left = at.offset(radius + 7.0, 0.0);
     let mut item = Item::new(format!("step:{step}"))
         .with(Part::circle(at, radius).fill(tone.shade(Shade::Text)))
-        .with(text(at, step.to_string()).size(font_size::SMALL).bold().middle().tone(Tone::Panel))
-        .with(text(left, title).size(size).bold().tone(if is_on { Tone::Ink } else { Tone::Faint }));
+        .with(Font::SMALL_BOLD.text(at, step.to_string()).middle().tone(Tone::Panel))
+        .with(Font::bold(size).text(left, title).tone(if is_on { Tone::Ink } else { Tone::Faint }));
     if is_on && is_beside {
-        let lines = font::wrap(
-            &detail,
-            font_size::SMALL,
-            Face::Sans,
-            area.right() - left.x,
-            ((area.height - 32.0) / 17.0) as usize,
-        );
+        let fitting = ((area.height - 32.0) / 17.0) as usize;
+        let lines = font::wrap(&detail, font_size::SMALL, Face::Sans, area.right() - left.x, fitting);
         let place = |nth: usize| left.offset(0.0, 22.0 + 17.0 * nth as f32);
-        item = item
-            .with_all(lines.iter().enumerate().map(|(nth, line)| text(place(nth), line).size(font_size::SMALL).dim()));
+        item = item.with_all(lines.iter().enumerate().map(|(nth, line)| Font::SMALL.text(place(nth), line).dim()));
     } else if step == 1 {
         let wordings = [format!("Looking for {wanted}"), wanted];
-        item = item.with(
-            line(point(area.right(), at.y), &wordings, font_size::BODY, Face::Bold, area.width - 150.0)
-                .end()
-                .tone(SEARCH),
-        );
+        item = item
+            .with(line(point(area.right(), at.y), &wordings, Font::BODY_BOLD, area.width - 150.0).end().tone(SEARCH));
     }
     let label = if is_on { format!("{title}. {detail}") } else { title.to_owned() };
     item.label(label).inside(model.id()).on_click(Query::Lookup(target, step).action())
 }
 
-fn draw_miss(picture: &mut Picture, model: &Model<'_>, target: Target, area: Area) -> Outcome {
+/// Says why a lookup has found nothing.
+fn miss(model: &Model<'_>, target: Target) -> String {
     let log = &model.log;
     let missing = match target {
         Target::Offset(offset) if (log.log_start_offset..log.local_log_start_offset).contains(&offset) => {
@@ -180,13 +185,15 @@ fn draw_miss(picture: &mut Picture, model: &Model<'_>, target: Target, area: Are
         Target::Offset(_) => format!("Offset {} is not in this log.", target.short()),
         Target::Timestamp(_) => format!("No record is as new as {}.", target.short()),
     };
-    picture.summary = match log.log_end_offset > log.local_log_start_offset {
+    match log.log_end_offset > log.local_log_start_offset {
         true => format!("{missing} The disk holds {}.", offsets(log.local_log_start_offset, log.log_end_offset - 1)),
         false => format!("{missing} The disk holds no records."),
-    };
-    let lines = font::wrap(&picture.summary, font_size::BODY, Face::Sans, area.width - 24.0, 4);
+    }
+}
+
+fn draw_miss(picture: &mut Picture, sentence: &str, area: Area) {
+    let lines = font::wrap(sentence, font_size::BODY, Face::Sans, area.width - 24.0, 4);
     let at = |nth: usize| area.center().offset(0.0, (nth as f32 - (lines.len() - 1) as f32 / 2.0) * 20.0);
     let words = lines.iter().enumerate().map(|(nth, line)| text(at(nth), line).middle());
-    picture.add(Item::new("miss").with(marks::lane(area)).with_all(words).label(picture.summary.clone()));
-    Outcome::warning(format!("{} was not found on the disk", target.short())).or("Not on the disk")
+    picture.add(Item::new("miss").with(marks::lane(area)).with_all(words).label(sentence));
 }

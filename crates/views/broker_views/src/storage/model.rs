@@ -1,12 +1,14 @@
 //! Which replica the storage view shows, and what it reads about it.
 
+use std::rc::Rc;
+
 use engine::config_view::ConfigEntry;
-use engine::event::{DeleteReason, TopicPartition};
+use engine::event::{DeleteReason, RollReason, TopicPartition};
 use engine::log_view::{BatchInSegment, LogView, SegmentView};
 use engine::snapshot::{BrokerState, PartitionSnapshot, TopicSnapshot};
 use engine::{Event, EventKind, Snapshot};
 use picture::ItemId;
-use viewkit::{Input, Run, Subject, logs};
+use viewkit::{Find, Input, Run, Subject, logs};
 
 use super::query::Query;
 
@@ -23,18 +25,18 @@ pub struct Replica<'a> {
     pub broker: u32,
 }
 
+#[derive(Clone)]
 pub struct Model<'a> {
     pub input: &'a Input<'a>,
     pub run: &'a Run<'a>,
     pub replica: Replica<'a>,
-    /// Such as `orders-7`.
+    /// The name of the directory, such as `orders-7`.
     pub name: String,
-    pub log: LogView,
+    pub log: Rc<LogView>,
     pub query: Query,
-    /// The picture can grow and must speak without a lesson: it gives every segment and record room for its words, and
-    /// leaves out the limits that the topic does not set.
-    pub is_diagram: bool,
-    configs: Vec<ConfigEntry>,
+    /// The outcome line and the controls are about this replica. Others are drawn without gauges and legends.
+    pub is_chosen: bool,
+    configs: Rc<Vec<ConfigEntry>>,
 }
 
 impl<'a> Replica<'a> {
@@ -44,7 +46,7 @@ impl<'a> Replica<'a> {
         let (focus, wanted) = focus.split_once('@').map_or((focus, None), |(name, broker)| (name, broker.parse().ok()));
         let focus = logs::focused_topic(now, focus);
         let first_used = |topic: &TopicSnapshot| {
-            let later = last.topics.iter().find(|later| later.name == topic.name).unwrap_or(topic);
+            let later = last.topic(&topic.name).unwrap_or(topic);
             later.partitions.iter().position(|partition| partition.log_end_offset > 0)
         };
         let mut topics = now.topics.iter().filter(|it| focus.map_or(!it.is_internal, |(name, _)| name == &*it.name));
@@ -60,10 +62,10 @@ impl<'a> Replica<'a> {
         partition.topic == self.topic.name && partition.partition == self.partition.partition
     }
 
-    /// The base offset of the segment that an event opens in this replica.
-    pub fn rolled(&self, event: &Event) -> Option<u64> {
-        let EventKind::SegmentRolled { broker, partition, base_offset, .. } = &event.kind else { return None };
-        (*broker == self.broker && self.is_of(partition)).then_some(*base_offset)
+    /// The base offset of the segment that an event opens in this replica, and the reason.
+    pub fn rolled(&self, event: &Event) -> Option<(u64, RollReason)> {
+        let EventKind::SegmentRolled { broker, partition, base_offset, reason, .. } = &event.kind else { return None };
+        (*broker == self.broker && self.is_of(partition)).then_some((*base_offset, *reason))
     }
 }
 
@@ -73,13 +75,13 @@ impl<'a> Model<'a> {
         Some(Model::of(input, Replica::pick(run.snapshot, run.last, input.subject)?))
     }
 
-    pub fn of(input: &'a Input<'a>, replica: Replica<'a>) -> Model<'a> {
-        let (run, is_diagram) = (input.run(), input.subject.is_figure());
+    fn of(input: &'a Input<'a>, replica: Replica<'a>) -> Model<'a> {
+        let run = input.run();
         let (topic, number) = (&*replica.topic.name, replica.partition.partition);
         // A broker creates the directory a moment after the controller creates the partition.
-        let log = run.disks.log(replica.broker, topic, number).unwrap_or_else(|| empty_log(replica));
-        let (name, configs) = (format!("{topic}-{number}"), run.disks.topic_configs(topic));
-        let mut model = Model { input, run, replica, name, log, query: Query::Files, is_diagram, configs };
+        let log = run.disks.log(replica.broker, topic, number).unwrap_or_else(|| empty_log(replica)).into();
+        let (name, configs) = (format!("{topic}-{number}"), Rc::new(run.disks.topic_configs(topic)));
+        let mut model = Model { input, run, replica, name, log, query: Query::Files, is_chosen: true, configs };
         let is_limited = |name: &&str| replica.topic.configs.get(*name).is_some_and(|value| &**value != "-1");
         model.query = match input.subject.selection.as_deref().and_then(Query::parse) {
             Some(query) => query,
@@ -90,17 +92,43 @@ impl<'a> Model<'a> {
         model
     }
 
-    /// The same replica in the picture that a figure's layers call for, if that is not its own.
-    pub fn in_shared_picture(&self) -> Option<Model<'a>> {
+    /// The same replica in the picture that the layers call for.
+    pub fn in_shared_picture(&self) -> Model<'a> {
         let subject = self.input.subject;
         let query = match self.query {
-            _ if !self.is_diagram || subject.selection.as_deref().and_then(Query::parse).is_some() => return None,
-            Query::Compaction => return None,
+            own if subject.selection.as_deref().and_then(Query::parse).is_some() => own,
             _ if subject.names_layer("compaction") || subject.names_layer("table") => Query::Compaction,
             Query::Files if subject.names_layer("retention") => Query::Retention,
-            _ => return None,
+            own => own,
         };
-        Some(Model { query, ..Model::of(self.input, self.replica) })
+        Model { query, ..self.clone() }
+    }
+
+    /// The leaders of the other partitions that belong in the picture: those in focus that the run writes to.
+    pub fn others(&self) -> Vec<Replica<'a>> {
+        let (subject, mut others) = (self.input.subject, Vec::new());
+        let focus = subject.focus.as_deref().filter(|focus| !focus.ends_with("@all"));
+        let focus = focus.filter(|focus| focus.starts_with(&*self.log.topic));
+        let topics = self.run.snapshot.user_topics().filter(|_| subject.options.shows_everything);
+        let later = if self.input.shows_future { self.run.last } else { self.run.snapshot };
+        for topic in topics.filter(|topic| focus.is_none_or(|focus| focus == &*topic.name)) {
+            for partition in topic.partitions.iter().filter(|it| !std::ptr::eq(*it, self.replica.partition)) {
+                let end = later.partition(&topic.name, partition.partition).unwrap_or(partition).log_end_offset;
+                let broker = partition.leader.or(partition.replicas.first().copied()).filter(|_| end > 0);
+                others.extend(broker.map(|broker| Replica { topic, partition, broker }));
+            }
+        }
+        others
+    }
+
+    /// The model of one of the [others](Model::others).
+    pub fn beside(&self, replica: Replica<'a>) -> Model<'a> {
+        Model { is_chosen: false, ..Model::of(self.input, replica).in_shared_picture() }
+    }
+
+    /// What every view calls the partition.
+    pub fn title(&self) -> String {
+        self.run.partition_name(&self.log.topic, self.log.partition)
     }
 
     /// Whether the topic or the cluster overrides a topic config.
@@ -112,7 +140,7 @@ impl<'a> Model<'a> {
 
     /// Whether to draw the limit that a config sets.
     pub fn is_about(&self, config: &str) -> bool {
-        !self.is_diagram || self.sets(config)
+        !self.input.subject.options.hides_default_limits || self.sets(config)
     }
 
     /// The base offset of each deleted segment and why it went, oldest first.
@@ -135,12 +163,12 @@ impl<'a> Model<'a> {
         self.configs.iter().find(|entry| entry.name == name)?.value.as_deref()
     }
 
+    pub fn is_tiered(&self) -> bool {
+        self.config("remote.storage.enable") == Some("true") || !self.log.remote_segments.is_empty()
+    }
+
     pub fn is_down(&self) -> bool {
-        self.run
-            .snapshot
-            .brokers
-            .iter()
-            .any(|broker| broker.id == self.log.broker && broker.state == BrokerState::Stopped)
+        self.run.snapshot.brokers.iter().any(|it| it.id == self.log.broker && it.state == BrokerState::Stopped)
     }
 
     pub fn number(&self, config: &str) -> Option<i64> {

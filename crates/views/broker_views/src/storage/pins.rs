@@ -2,14 +2,18 @@
 
 use std::ops::Range;
 
+use engine::EventKind;
 use picture::{Area, Item, ItemId, Part, Picture, Point, Tone, marks, point};
 use units::grouped;
+use viewkit::layout::{Span, spread};
 use viewkit::{font_size, gap};
 
 use super::model::Model;
 use super::query::Query;
-use super::widgets::{PIN, SEARCH};
+use super::widgets::PIN;
 
+/// The height of a row of pins with their arrows.
+pub const HEIGHT: f32 = PIN + 10.0;
 const CONSUMERS_MAX: usize = 4;
 
 pub struct Pin {
@@ -17,68 +21,65 @@ pub struct Pin {
     words: String,
     label: String,
     offset: u64,
-    /// Whether the words state the offset.
-    is_numbered: bool,
     tone: Tone,
 }
 
-/// In the order of their offsets.
+/// The pins that point at some offsets, in the order of those.
 pub fn within(model: &Model<'_>, offsets: Range<u64>) -> Vec<Pin> {
-    let (mut pins, start) = (Vec::new(), model.log.log_start_offset);
-    let local = model.log.local_log_start_offset;
-    for (id, name, offset, floor) in [("log-start", "Log", start, 0), ("local-log-start", "Local log", local, start)] {
-        if model.is_diagram && offset > floor && offsets.contains(&offset) {
-            let noun = if model.input.size.is_narrow() { "start" } else { "start offset" };
-            let words = format!("{name} {noun} {}", grouped(offset));
-            pins.push(Pin {
-                id: id.to_owned(),
-                label: words.clone(),
-                words,
-                offset,
-                is_numbered: true,
-                tone: Tone::Dim,
-            });
-        }
+    let (log, mut pins) = (&model.log, Vec::new());
+    let (start, local, clean) = (log.log_start_offset, log.local_log_start_offset, log.clean_until);
+    let noun = if model.input.size.is_narrow() { "start" } else { "start offset" };
+    let has_tail_and_head = has_zones(model) && local < clean && clean < log.log_end_offset;
+    for (id, name, offset, applies) in [
+        ("log-start", format!("Log {noun}"), start, start > 0),
+        ("local-log-start", format!("Local log {noun}"), local, local > start),
+        ("cleaner-point", "Cleaner point".to_owned(), clean, has_tail_and_head),
+    ] {
+        let words = format!("{name} {}", grouped(offset));
+        pins.extend(applies.then(|| Pin { id: id.to_owned(), label: words.clone(), words, offset, tone: Tone::Dim }));
     }
-    let offset = model.log.clean_until;
-    let has_tail_and_head =
-        matches!(model.query, Query::Compaction) && local < offset && offset < model.log.log_end_offset;
-    if model.is_diagram && has_tail_and_head && offsets.contains(&offset) {
-        let words = format!("Cleaner point {}", grouped(offset));
-        pins.push(Pin {
-            id: "cleaner-point".to_owned(),
-            label: words.clone(),
-            words,
-            offset,
-            is_numbered: true,
-            tone: Tone::Dim,
-        });
-    }
-    for (name, offset) in model.consumers().take(CONSUMERS_MAX).filter(|(_, offset)| offsets.contains(offset)) {
+    for (name, offset) in model.consumers().take(CONSUMERS_MAX) {
+        let tone = if offset < start { Tone::Bad } else { Tone::Ink };
         let (id, name) = (ItemId::consumer(name).to_string(), model.input.subject.label(name));
-        let words = if model.is_diagram { format!("{name} at {}", grouped(offset)) } else { name.to_owned() };
-        let tone = if offset < start { Tone::Bad } else { SEARCH };
-        let place = pins.partition_point(|pin| pin.offset <= offset);
-        let label = format!("{name} is at offset {offset}");
-        pins.insert(place, Pin { id, words, label, offset, is_numbered: model.is_diagram, tone });
+        let (words, label) = (format!("{name} at {}", grouped(offset)), format!("{name} is at offset {offset}"));
+        pins.insert(pins.partition_point(|pin| pin.offset <= offset), Pin { id, words, label, offset, tone });
     }
+    pins.retain(|pin| offsets.contains(&pin.offset));
     pins
 }
 
-/// Side by side in `row`, each as close to its tip as the others allow. Those that state one offset share an arrow.
+fn has_zones(model: &Model<'_>) -> bool {
+    model.query == Query::Compaction && model.input.subject.shows("zones")
+}
+
+/// Whether to reserve a row, because there is a pin now or may be one later.
+pub fn are_expected(model: &Model<'_>) -> bool {
+    // A log that ends with a roll is cleaned to its end, so it gets no cleaner point.
+    let mut kinds = model.run.events().map(|event| &event.kind);
+    let last = kinds.rfind(|kind| matches!(kind, EventKind::BatchAppended { .. } | EventKind::SegmentRolled { .. }));
+    let has_head = !matches!(last, Some(EventKind::SegmentRolled { .. }));
+    let adds_one = |kind: &EventKind| match kind {
+        EventKind::LogCleaned { .. } => has_zones(model) && has_head,
+        _ => matches!(kind, EventKind::LogStartMoved { .. } | EventKind::SegmentDeleted { .. }),
+    };
+    model.has_consumers()
+        || !within(model, 0..u64::MAX).is_empty()
+        || model.run.future.iter().any(|event| adds_one(&event.kind))
+}
+
+/// Draws pins side by side in `row`, each as close to its tip as the others allow. Those at one offset share an arrow.
 pub fn draw(picture: &mut Picture, pins: &[Pin], row: Area, parent: &str, tip: &dyn Fn(u64) -> Point) {
     let natural = |pin: &Pin| marks::pill_width(&pin.words, font_size::SMALL) + gap::SMALL;
-    let total: f32 = pins.iter().map(natural).sum();
-    let (mut free, mut needed) = (row.x, total.min(row.width));
+    let scale = (row.width / pins.iter().map(natural).sum::<f32>()).min(1.0);
+    let wanted = |pin: &Pin| {
+        let length = natural(pin) * scale - gap::SMALL;
+        Span { start: tip(pin.offset).x - row.x - length / 2.0, length }
+    };
+    let mut spans = Vec::from_iter(pins.iter().map(wanted));
+    spread(&mut spans, gap::SMALL, row.width);
     for (place, pin) in pins.iter().enumerate() {
-        let (at, pitch) =
-            (tip(pin.offset), if total > row.width { row.width / pins.len() as f32 } else { natural(pin) });
-        let width = pitch - gap::SMALL;
-        let next = pins.get(place + 1).filter(|next| pin.is_numbered && next.offset > pin.offset);
-        let left = next.map_or(at.x, |next| at.x.midpoint(tip(next.offset).x) - width).min(at.x - width / 2.0);
-        let has_arrow = !pin.is_numbered || place == 0 || pins[place - 1].offset != pin.offset;
-        let area = Area::new(left.min(row.right() - needed).max(free), row.y, width, PIN);
-        (free, needed) = (area.x + pitch, needed - pitch);
+        let (at, area) = (tip(pin.offset), Area { height: PIN, ..spans[place].column_of(row) });
+        let has_arrow = place == 0 || pins[place - 1].offset != pin.offset;
         let foot = point(at.x.min(area.right() - 6.0).max(area.x + 6.0), row.y);
         let item = Item::new(&pin.id)
             .with_all(marks::pill(area, &pin.words, font_size::SMALL, pin.tone, true))

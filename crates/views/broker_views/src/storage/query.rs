@@ -76,6 +76,15 @@ impl Query {
         }
     }
 
+    /// The layer that the Details switch adds to it.
+    pub fn layer(self) -> &'static str {
+        match self {
+            Query::Files | Query::Lookup(..) => "indexes",
+            Query::Retention => "figures",
+            Query::Compaction => "zones",
+        }
+    }
+
     /// The action that shows it.
     pub fn action(self) -> Action {
         Action::Set(QUERY.to_owned(), self.to_string())

@@ -5,10 +5,12 @@ mod columns;
 mod gone;
 mod tier;
 
-use picture::{Area, Face, Item, Part, Picture, Swatch, Tone, point};
-use units::{agree, count, grouped};
-use viewkit::{Outcome, font_size, gap};
+use picture::{Area, Item, Part, Picture, Swatch, Tone, point};
+use units::{count, grouped};
+use viewkit::layout::Extent;
+use viewkit::{Font, font_size, gap};
 
+use super::claim::{Claim, Reason};
 use super::model::Model;
 use super::widgets::{DATA, line, note};
 use super::wording::elapsed;
@@ -21,20 +23,34 @@ const RULER: f32 = 22.0;
 const FIGURES: f32 = 46.0;
 /// From this width on, a legend fits beside the countdown.
 const LEGEND_MIN: f32 = 590.0;
+/// The countdown folds before two lanes get less room than this.
+const LANES_MIN: f32 = 210.0;
 const TIER_MAX: f32 = 230.0;
 
-pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) -> Outcome {
-    let axis = Axis::new(model);
-    let columns = model.is_diagram.then(|| Columns::new(model, &axis, body.width)).flatten();
-    let has_pins = model.has_consumers() || !pins::within(model, 0..u64::MAX).is_empty();
-    let tiers = if axis.is_tiered { 2 } else { 1 };
+/// The height of the lanes with their ruler.
+fn lanes_extent(model: &Model<'_>) -> Extent {
+    let tier = if pins::are_expected(model) { Extent::new(112.0, 164.0) } else { Extent::new(96.0, 144.0) };
+    tier + tier.only_if(model.is_tiered()) + Extent::fixed(RULER)
+}
+
+pub fn extent(model: &Model<'_>) -> Extent {
+    let figures = Extent::new(0.0, FIGURES + gap::LARGE).only_if(model.input.subject.shows("figures"));
+    lanes_extent(model) + figures + Extent::new(0.0, waits::HEIGHT)
+}
+
+pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) {
+    let (axis, subject, has_pins) = (Axis::new(model), model.input.subject, pins::are_expected(model));
+    // On a true scale, deleted segments drift out of the picture.
+    let columns = subject.options.leaves_trails.then(|| Columns::new(model, &axis, body.width)).flatten();
+    let (tiers, least) = (if axis.is_tiered { 2 } else { 1 }, lanes_extent(model).min);
     let body = body.inset(0.0, (body.height - TIER_MAX * tiers as f32 - RULER - FIGURES - 20.0).max(0.0) / 2.0);
-    let footer = body.at(0.0, 1.0).offset(6.0, -12.0);
-    let body = waits::draw_below(picture, model, waits::deletion(model, due_ms(model, &axis)), body);
-    let tier_min = if has_pins { 104.0 } else { 90.0 };
-    let has_figures =
-        model.input.subject.shows("figures") && body.height >= tier_min * tiers as f32 + RULER + FIGURES + 20.0;
-    let (figures, rest) = if has_figures { body.split_bottom(FIGURES, body.height * 0.03) } else { (body, body) };
+    let has_footer = body.height >= least.min(LANES_MIN) + waits::HEIGHT;
+    let (footer, body) = body.split_bottom(if has_footer { waits::HEIGHT } else { 0.0 }, 0.0);
+    if let Some(deadline) = waits::deletion(model, due_ms(model, &axis)).filter(|_| has_footer) {
+        deadline.draw(picture, model, footer);
+    }
+    let has_figures = subject.shows("figures") && body.height >= least + FIGURES + gap::LARGE;
+    let (figures, rest) = if has_figures { body.split_bottom(FIGURES, gap::LARGE) } else { (body, body) };
     let (ruler, lanes) = rest.split_bottom(RULER, 0.0);
     let tier = |id, place| Tier::new(id, &axis, columns.as_ref(), lanes.row(place, tiers, gap::LARGE), has_pins);
     let (disk, remote) = (tier("disk", 0), axis.is_tiered.then(|| tier("remote", 1)));
@@ -43,47 +59,36 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) -> Outcome {
         Some(columns) => {
             disk.boxes.iter().for_each(|(span, area)| columns::draw_keys(picture, model, span, tier::bar(*area)));
             picture.add(columns.ruler(&axis, ruler.inset(6.0, 0.0)));
-            if overdue(&axis).is_some() && footer.y > body.bottom() && body.width >= LEGEND_MIN {
-                picture.add(Item::new("legend").with(note(footer, &["Hatched: past the limit"], body.width)));
+            if overdue(&axis).is_some() && has_footer && body.width >= LEGEND_MIN {
+                picture.add(Item::new("legend").with(note(
+                    footer.at(0.01, 0.5),
+                    &["Hatched: past the limit"],
+                    body.width,
+                )));
             }
         }
         None => picture.add(draw_ruler(&axis, &disk, ruler)),
     }
-    let oldest = axis.remote.iter().chain(&axis.local).find(|span| span.last_offset.is_some());
-    let oldest_ms = oldest.filter(|_| !axis.is_size).map(|span| span.oldest as i64);
     if has_figures {
-        draw_figures(picture, model, &axis, oldest_ms, figures);
+        draw_figures(picture, model, &axis, figures);
     }
     picture.explain(Swatch::Filled, DATA, "Within the limit");
     picture.explain(Swatch::Hatched, disk.past_tone(), "Past the limit");
-    describe(picture, model, &axis, oldest_ms);
-    outcome(model, &axis)
 }
 
 fn draw_tiers(picture: &mut Picture, model: &Model<'_>, axis: &Axis, disk: &Tier<'_>, remote: Option<&Tier<'_>>) {
     let log = &model.log;
-    let title = |name: String, remark: &str, short: &str, tier: &Tier<'_>, total: usize| match tier.boxes.len() {
-        shown if shown < total => vec![format!("{name} (newest {shown} of {total})"), format!("{shown} of {total}")],
-        _ if model.is_diagram && !remark.is_empty() => vec![format!("{name} ({remark})"), name, short.to_owned()],
-        _ => vec![name, short.to_owned()],
-    };
     let size =
         if axis.is_size { axis.size_words(log.segments.iter().map(|it| it.size_bytes).sum()) } else { String::new() };
     let name = format!("Broker {}'s disk", log.broker);
-    disk.draw_lane(picture, &title(name, &size, "Disk", disk, log.segments.len()), &model.id());
+    disk.draw_lane(picture, [&name, &size, "Disk"], log.segments.len(), &model.id());
     let local = log.segments.first().map_or(0, |segment| segment.base_offset);
     let first = log.remote_segments.first().map_or(local, |(base_offset, _)| local.min(*base_offset));
     let deleted = first.checked_sub(1).map(|last| ("Deleted", 0, last));
     match remote {
         Some(remote) => {
-            let title = title(
-                "Remote storage".to_owned(),
-                "copies of closed segments",
-                "Remote",
-                remote,
-                log.remote_segments.len(),
-            );
-            remote.draw_lane(picture, &title, &model.id());
+            let names = ["Remote storage", "copies of closed segments", "Remote"];
+            remote.draw_lane(picture, names, log.remote_segments.len(), &model.id());
             disk.draw_gone(picture, local.checked_sub(1).map(|last| ("Removed from the disk", 0, last)), Tone::Dim);
             if deleted.is_some() {
                 remote.draw_gone(picture, deleted, Tone::Bad);
@@ -120,40 +125,28 @@ fn overdue(axis: &Axis) -> Option<(Limit, &Span)> {
     axis.local_limit.zip(oldest).filter(|(limit, span)| span.oldest > limit.value as f64)
 }
 
-fn outcome(model: &Model<'_>, axis: &Axis) -> Outcome {
+fn claim(model: &Model<'_>, axis: &Axis) -> Claim {
     let (deleted, local) = (model.log.log_start_offset, model.log.local_log_start_offset);
-    let records = |number: u64, one, many| format!("{} {}", count(number, "record"), agree(number, one, many));
-    let overdue = overdue(axis);
-    let why = match overdue {
-        _ if model.has_obsolete_segment() => "A segment waits for the retention check.",
-        Some((limit, span)) if span.newest > limit.value as f64 => "A segment waits for the retention check.",
-        Some(_) => "A segment stays until all of it is past the limit.",
-        None if axis.local_limit.is_none() => "This topic has no retention limit.",
-        None => "Every record on the disk is within the limit.",
+    let reason = match overdue(axis) {
+        _ if model.has_obsolete_segment() => Reason::AwaitsCheck,
+        Some((limit, span)) if span.newest > limit.value as f64 => Reason::AwaitsCheck,
+        Some(_) => Reason::PartlyExpired,
+        None if axis.local_limit.is_none() => Reason::NoLimit,
+        None => Reason::WithinLimit,
     };
-    let outcome = match overdue {
-        _ if local > deleted => {
-            Outcome::neutral(format!("{} only in remote storage", records(local - deleted, "is", "are")))
-                .or(format!("{} remote", records(local - deleted, "is", "are")))
-        }
-        _ if deleted > 0 => Outcome::neutral(format!("{} deleted", records(deleted, "was", "were"))),
-        Some((limit, _)) => {
-            Outcome::warning(format!("Records past {} are still on the disk", limit.config)).or("Kept past the limit")
-        }
-        None if !model.has_policy("delete")
-            && model.replica.topic.configs.get("retention.ms").is_some_and(|ms| &**ms != "-1") =>
-        {
-            Outcome::warning("retention.ms has no effect")
-        }
-        None => Outcome::good("No record has been deleted").or("Nothing deleted"),
-    };
-    outcome.because(why)
+    let is_limited = model.replica.topic.configs.get("retention.ms").is_some_and(|ms| &**ms != "-1");
+    match overdue(axis) {
+        _ if local > deleted => Claim::OnlyRemote { records: local - deleted, reason },
+        _ if deleted > 0 => Claim::Deleted { records: deleted, reason },
+        Some((limit, _)) => Claim::KeptPastLimit { config: limit.config, reason },
+        None if is_limited && !model.has_policy("delete") => Claim::RetentionIgnored { reason },
+        None => Claim::NothingDeleted { reason },
+    }
 }
 
 fn draw_ruler(axis: &Axis, tier: &Tier<'_>, area: Area) -> Item {
     let (left, now, y) = (tier.x(axis.far), tier.x(0.0), area.y + 14.0);
-    let end =
-        line(point(now, y), &[if axis.is_size { "End" } else { "Now" }], font_size::SMALL, Face::Bold, area.width);
+    let end = line(point(now, y), &[if axis.is_size { "End" } else { "Now" }], Font::SMALL_BOLD, area.width);
     let end = if now + 20.0 <= area.right() && now >= area.x + 20.0 { end.middle() } else { end.end() };
     let tick = |x: f32| Part::line([point(x, area.y), point(x, area.y + 5.0)], Tone::Faint, 1.5);
     Item::new("ruler")
@@ -163,7 +156,7 @@ fn draw_ruler(axis: &Axis, tier: &Tier<'_>, area: Area) -> Item {
 }
 
 /// Three large numbers that sum the picture up.
-fn draw_figures(picture: &mut Picture, model: &Model<'_>, axis: &Axis, oldest_ms: Option<i64>, area: Area) {
+fn draw_figures(picture: &mut Picture, model: &Model<'_>, axis: &Axis, area: Area) {
     let log = &model.log;
     let size =
         ("size", ["On the disk"; 2], axis.size_words(log.segments.iter().map(|segment| segment.size_bytes).sum()));
@@ -171,21 +164,15 @@ fn draw_figures(picture: &mut Picture, model: &Model<'_>, axis: &Axis, oldest_ms
     let first = ("start", ["Log start offset", "Log start"], grouped(log.log_start_offset));
     let newest = axis.local.first().filter(|span| span.last_offset.is_some()).map(|span| span.newest);
     let newest = newest.filter(|age| *age < 0.0).map_or(age(newest.map(|it| it as i64)), |it| axis.distance_words(it));
+    let in_segment = if area.width >= 480.0 { "Newest in its segment" } else { "Newest in it" };
     let figures = match () {
         () if axis.is_size => [size, ("count", ["Segments"; 2], log.segments.len().to_string()), first],
         () if axis.is_tiered => {
             [size, ("local", ["First offset on the disk", "Disk start"], grouped(log.local_log_start_offset)), first]
         }
         () => [
-            ("oldest", ["Age of the oldest record", "Oldest record"], age(oldest_ms)),
-            (
-                "newest",
-                [
-                    "Age of the newest record in its segment",
-                    if area.width >= 480.0 { "Newest in its segment" } else { "Newest in it" },
-                ],
-                newest,
-            ),
+            ("oldest", ["Age of the oldest record", "Oldest record"], age(axis.oldest_ms())),
+            ("newest", ["Age of the newest record in its segment", in_segment], newest),
             first,
         ],
     };
@@ -193,14 +180,15 @@ fn draw_figures(picture: &mut Picture, model: &Model<'_>, axis: &Axis, oldest_ms
         let cell = area.column(place, 3, gap::MEDIUM);
         let size = if cell.width >= 150.0 { 22.0 } else { font_size::HEADING };
         let item = Item::new(format!("figure:{id}"))
-            .with(line(cell.at(0.5, 0.32), &[&value], size, Face::Bold, cell.width).middle())
+            .with(line(cell.at(0.5, 0.32), &[&value], Font::bold(size), cell.width).middle())
             .with(note(cell.at(0.5, 0.82), &names, cell.width).middle());
         picture.add(item.label(format!("{}: {value}", names[0])).inside(model.id()).counting());
     }
 }
 
-fn describe(picture: &mut Picture, model: &Model<'_>, axis: &Axis, oldest_ms: Option<i64>) {
-    let log = &model.log;
+pub fn describe(picture: &mut Picture, model: &Model<'_>) -> Claim {
+    let (log, axis) = (&model.log, Axis::new(model));
+    let oldest_ms = axis.oldest_ms();
     picture.fact("limit", axis.local_limit.map_or(-1, |limit| limit.value));
     picture.fact("oldest_ms", oldest_ms.unwrap_or(0));
     if let Some(limit) = axis.local_limit.filter(|_| !axis.is_size) {
@@ -218,6 +206,7 @@ fn describe(picture: &mut Picture, model: &Model<'_>, axis: &Axis, oldest_ms: Op
         "{} has {} on the disk{remote} ({limit}). The log starts at offset {}{oldest}.",
         model.name,
         count(log.segments.len(), "segment"),
-        grouped(log.log_start_offset),
+        grouped(log.log_start_offset)
     );
+    claim(model, &axis)
 }

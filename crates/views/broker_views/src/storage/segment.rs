@@ -1,21 +1,18 @@
-//! One segment as a card: its file name, its batches and its index files, in as much detail as fits.
-
-use std::ops::Range;
+//! One segment as a card: its frame, its state and its index files.
 
 use engine::log_view::SegmentView;
-use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Shade, Tone, font, marks, point, text};
+use picture::{Area, Icon, Item, Part, Picture, Shade, Text, Tone, marks};
 use units::{bytes, count, grouped};
-use viewkit::{font_size, gap};
+use viewkit::{Font, font_size, gap, logs};
 
 use super::model::Model;
 use super::query::Query;
-use super::widgets::{ACTIVE, DATA, SEARCH, file_name, line, note, placeholder};
+use super::widgets::{ACTIVE, SEARCH, file_name, line};
 use super::wording::offsets;
 
-/// Up to this many batches are drawn one by one.
-const BLOCKS_MAX: u64 = 24;
-/// Cards from this height on list their files with sizes, and from this one on have a status line.
-const LISTING_MIN: f32 = 210.0;
+/// From this width on, the index files say how many entries they have.
+const ENTRIES_MIN: f32 = 510.0;
+/// Cards from this height on have a status line.
 const STATUS_MIN: f32 = 70.0;
 
 /// The part that a segment plays in the picture.
@@ -27,59 +24,37 @@ pub enum Role {
     PassedOver,
 }
 
-/// The segments that get a card when `slots` fit: the newest, or those around `wanted`. If some are left out, one slot
-/// is left for [`more`].
-pub fn window(count: usize, slots: usize, wanted: Option<usize>) -> Range<usize> {
-    let shown = if count <= slots { count } else { slots - 1 };
-    let first = wanted.map_or(count, |wanted| wanted.saturating_sub(shown / 2)).min(count - shown);
-    first..first + shown
-}
-
-/// The card that stands for the segments without one.
-pub fn more(model: &Model<'_>, hidden: usize, area: Area) -> Item {
-    let wordings = [count(hidden, "more segment"), format!("{hidden} more")];
-    let words = note(area.center(), &wordings, area.width - 8.0).middle();
-    Item::new("more-segments").with(marks::lane(area)).with(words).label(&wordings[0]).inside(model.id())
-}
-
+/// Draws the card that a lookup picks or passes over.
 pub fn draw(picture: &mut Picture, model: &Model<'_>, segment: &SegmentView, area: Area, role: Role) {
-    let has_indexes = model.input.subject.shows("indexes") || matches!(role, Role::Chosen(_));
-    let (is_listing, has_status) = (has_indexes && area.height >= LISTING_MIN, area.height >= STATUS_MIN);
-    let padding = if is_listing { 14.0 } else { ((area.height - 35.0) / 2.0).clamp(0.0, 4.0) };
-    let inner = area.inset(if area.width >= 200.0 { 12.0 } else { 6.0 }, padding);
-    let (name, rest) =
-        inner.split_top((inner.height * 0.3).clamp(16.0, 26.0), if is_listing { gap::LARGE } else { 0.0 });
-    let (bar, rest) = match has_status {
-        true => rest.split_top(
-            if is_listing { (rest.height - 134.0).max(48.0) } else { rest.height - 26.0 },
-            if is_listing { 10.0 } else { 3.0 },
-        ),
-        false => rest.split_top(rest.height - 1.0, 0.0),
-    };
-    let (status, listing) = rest.split_top(22.0, 10.0);
-    let (word, _, state_tone) = state_of(segment);
-    let icon = if segment.is_active { Icon::Key(0) } else { Icon::Lock };
-    let status_at = if has_status { status } else { bar }.at(0.0, 0.5);
-    let (icon, word_at) = (Part::icon(icon, status_at.offset(6.0, 0.0), 11.0, state_tone), status_at.offset(16.0, 0.0));
+    let (is_chosen, has_status) = (role != Role::PassedOver, area.height >= STATUS_MIN);
+    let inner = area.inset(if area.width >= 200.0 { 12.0 } else { 6.0 }, ((area.height - 35.0) / 2.0).clamp(0.0, 4.0));
+    let (name, rest) = inner.split_top((inner.height * 0.3).clamp(16.0, 26.0), 0.0);
+    let (bar, status) = rest.split_top(rest.height - if has_status { 25.0 } else { 1.0 }, 3.0);
     let card = card(model, segment, area, role)
         .with(file_name(name.at(0.0, 0.5), segment.base_offset, ".log", name.width))
-        .with(icon.opacity(if has_status { 1.0 } else { 0.0 }))
-        .with(text(word_at, if has_status { word } else { "" }).size(font_size::SMALL).bold().tone(state_tone));
-    picture.add(if let Role::Chosen(_) = role { card.named("chosen", SEARCH) } else { card });
-    draw_batches(picture, model, segment, bar, role);
-    if is_listing {
-        list_files(picture, segment, listing);
-    } else if has_status && has_indexes {
+        .with_all(badge(segment, status, &[state_of(segment).0]).into_iter().filter(|_| has_status));
+    picture.add(if is_chosen { card.named("chosen", SEARCH) } else { card });
+    let fill = if is_chosen { SEARCH.shade(Shade::Soft) } else { Tone::Dim.shade(Shade::Tint) };
+    let filled = Part::rect(bar, 6.0).fill(fill).opacity(segment.size_bytes.min(1) as f32);
+    picture.add(Item::new(format!("bytes:{}", segment.base_offset)).with(filled).with(caption(model, segment, bar)));
+    if has_status && (is_chosen || model.input.subject.shows("indexes")) {
         name_files(picture, segment, status.split_left(64.0, 0.0).1, role);
     }
 }
 
+/// The icon of a segment's state, and words in its color.
+pub fn badge(segment: &SegmentView, row: Area, wordings: &[&str]) -> [Part; 2] {
+    let (at, tone) = (row.at(0.0, 0.5), state_of(segment).2);
+    let icon = Part::icon(if segment.is_active { Icon::Key(0) } else { Icon::Lock }, at.offset(5.0, 0.0), 11.0, tone);
+    [icon, line(at.offset(15.0, 0.0), wordings, Font::SMALL_BOLD, row.width - 12.0).tone(tone).into()]
+}
+
 /// Its word, name and color.
-fn state_of(segment: &SegmentView) -> (&'static str, &'static str, Tone) {
+pub fn state_of(segment: &SegmentView) -> (&'static str, &'static str, Tone) {
     if segment.is_active { ("Active", "active", ACTIVE) } else { ("Closed", "closed", Tone::Dim) }
 }
 
-/// Without any words.
+/// A segment's frame, without any words.
 pub fn card(model: &Model<'_>, segment: &SegmentView, area: Area, role: Role) -> Item {
     let (tone, body) = match role {
         Role::Chosen(_) => (SEARCH, marks::tinted_card(area, SEARCH).stroke(SEARCH, 1.75)),
@@ -98,60 +73,20 @@ pub fn card(model: &Model<'_>, segment: &SegmentView, area: Area, role: Role) ->
         .on_click(Query::offset(middle).action())
 }
 
-pub fn contents(segment: &SegmentView) -> String {
+fn contents(segment: &SegmentView) -> String {
     segment.last_offset.map_or("empty".to_owned(), |last| offsets(segment.base_offset, last))
 }
 
-/// The bytes that a full bar stands for: `segment.bytes`, unless the segments would be slivers on that scale.
-fn capacity(model: &Model<'_>) -> f32 {
-    let segments = model.log.segments.iter();
-    let largest = segments.clone().map(|segment| segment.size_bytes).max().unwrap_or(0) as f32;
-    let batch = segments.map(|segment| segment.size_bytes / segment.batch_count.max(1)).max().unwrap_or(0) as f32;
-    let roomy = largest.max(batch * 8.0).max(1.0);
-    let limit = model.number("segment.bytes").unwrap_or(0) as f32;
-    if limit <= roomy * 4.0 { limit.max(largest).max(1.0) } else { roomy }
-}
-
-fn draw_batches(picture: &mut Picture, model: &Model<'_>, segment: &SegmentView, bar: Area, role: Role) {
-    let (scale, fill) = (
-        bar.width / capacity(model),
-        match role {
-            Role::Plain => DATA.shade(Shade::Soft),
-            Role::Chosen(_) => SEARCH.shade(Shade::Soft),
-            Role::PassedOver => Tone::Dim.shade(Shade::Tint),
-        },
-    );
-    let has_blocks = role == Role::Plain && (1..=BLOCKS_MAX).contains(&segment.batch_count);
-    let width = if model.is_diagram && segment.size_bytes > 0 { bar.width } else { segment.size_bytes as f32 * scale };
-    let filled = bar.split_left(if has_blocks { 0.0 } else { width }, 0.0).0;
+/// The words on the bar of a whole segment.
+pub fn caption(model: &Model<'_>, segment: &SegmentView, bar: Area) -> Text {
     let first = grouped(segment.base_offset);
     let wordings = match segment.last_offset {
-        _ if has_blocks => vec![],
         // The basic form has what a directory listing has: names and sizes.
         Some(_) if !model.input.subject.shows("indexes") => vec![bytes(segment.size_bytes)],
         Some(last) => vec![contents(segment), format!("{first} to {}", grouped(last)), format!("from {first}")],
-        None => vec!["empty".to_owned()],
+        None => vec![contents(segment)],
     };
-    let words = line(bar.at(0.0, 0.5).offset(6.0, 0.0), &wordings, font_size::SMALL, Face::Bold, bar.width - 8.0);
-    // An outline reads as the segment's capacity, so it is drawn only on the scale of `segment.bytes`.
-    let is_to_scale = model.number("segment.bytes").is_some_and(|limit| limit as f32 <= capacity(model));
-    let outline = Part::rect(bar, 6.0);
-    let item = Item::new(format!("bytes:{}", segment.base_offset))
-        .with(if is_to_scale { outline.stroke(Tone::Wire, 1.0).dash(Dash::Dashed) } else { outline })
-        .with(Part::rect(filled, 6.0).fill(fill));
-    picture.add(item.with(words));
-    for batch in if has_blocks { model.batches(segment.base_offset) } else { Vec::new() } {
-        let width = (batch.size_bytes as f32 * scale - 2.0).max(0.5);
-        let block = Area::new(bar.x + batch.position as f32 * scale + 1.0, bar.y + 2.0, width, bar.height - 4.0);
-        let number =
-            line(block.center(), &[batch.base_offset.to_string()], font_size::SMALL, Face::Bold, block.width - 1.0);
-        let item = Item::new(format!("batch:{}", batch.base_offset))
-            .with(Part::rect(block, 4.0).fill(fill))
-            .with_all((block.height >= 15.0).then(|| number.middle()))
-            .enters_from(point(bar.right() - width / 2.0, block.center().y))
-            .on_click(Query::offset(batch.base_offset).action());
-        picture.add(item);
-    }
+    line(bar.at(0.0, 0.5).offset(6.0, 0.0), &wordings, Font::SMALL_BOLD, bar.width - 8.0)
 }
 
 /// The files beside the log: ending and entries. The transaction index exists only if it has any.
@@ -160,53 +95,37 @@ fn indexes(segment: &SegmentView) -> impl DoubleEndedIterator<Item = (&'static s
     always.into_iter().chain((!segment.aborted.is_empty()).then_some(("txnindex", segment.aborted.len())))
 }
 
-fn file(segment: &SegmentView, ending: &str, entries: usize) -> (Item, Tone) {
-    let tone = if ending == "txnindex" { Tone::Bad } else { SEARCH };
-    let item = Item::new(format!("{ending}:{}", segment.base_offset)).named(ending, tone);
-    let label = format!(".{ending} file with {}", count(entries, "entry"));
-    (item.label(label).inside(format!("segment:{}", segment.base_offset)), tone)
-}
-
-fn list_files(picture: &mut Picture, segment: &SegmentView, area: Area) {
-    let row = |place: usize| area.split_top(area.height.min(96.0), 0.0).0.row(place, 3, gap::SMALL);
-    for (place, (ending, entries)) in indexes(segment).enumerate() {
-        let ((item, tone), row) = (file(segment, ending, entries), row(place));
-        let name =
-            text(row.at(0.0, 0.5).offset(8.0, 0.0), format!(".{ending}")).size(font_size::SMALL).mono().tone(tone);
-        let size = [count(entries, "entry")];
-        let size = note(row.at(1.0, 0.5).offset(-8.0, 0.0), &size, row.width - name.width() - 20.0).end();
-        picture.add(item.with(Part::rect(row, 6.0).fill(tone.shade(Shade::Wash))).with(name).with(size));
-    }
-    if segment.is_active && segment.aborted.is_empty() {
-        picture.add(placeholder("txnindex", row(2), Tone::Bad));
-    }
-}
-
 pub fn endings_width(segment: &SegmentView) -> f32 {
-    indexes(segment).map(|(ending, _)| font::width(&format!(".{ending}"), font_size::SMALL, Face::Mono) + 10.0).sum()
+    indexes(segment).map(|(ending, _)| Font::mono(font_size::SMALL).width(&format!(".{ending}")) + 10.0).sum()
 }
 
 /// The endings in one line, as many as fit. A lookup that has no room for all names only the one that it uses.
 pub fn name_files(picture: &mut Picture, segment: &SegmentView, mut room: Area, role: Role) {
     if segment.is_active && segment.aborted.is_empty() {
-        picture.add(placeholder("txnindex", room, Tone::Bad));
+        logs::keep_name(picture, "txnindex", room, Tone::Bad);
     }
     let names_all = role == Role::Plain || endings_width(segment) - gap::TIGHT <= room.width;
+    let has_entries = room.width >= ENTRIES_MIN;
     for (ending, entries) in indexes(segment).rev() {
-        let name = text(room.center(), format!(".{ending}")).size(font_size::SMALL).mono().middle();
+        let entries = count(entries, "entry");
+        let size = if has_entries { format!(" {entries}") } else { String::new() };
+        let name = Font::SMALL.text(room.center(), format!(".{ending}{size}")).mono().middle();
         if name.width() + 8.0 > room.width || !(names_all || role == Role::Chosen(ending)) {
             continue;
         }
         let area;
         (area, room) = room.split_right(name.width() + 8.0, gap::TIGHT);
-        let (item, tone) = file(segment, ending, entries);
+        let tone = if ending == "txnindex" { Tone::Bad } else { SEARCH };
+        let item = Item::new(format!("{ending}:{}", segment.base_offset)).named(ending, tone);
+        let item =
+            item.label(format!(".{ending} file with {entries}")).inside(format!("segment:{}", segment.base_offset));
         let (fill, ink) = match role {
             // A lookup by time needs the offset index too.
             Role::Chosen(used) if used == ending || ending == "index" => (tone.shade(Shade::Text), Tone::Panel),
             Role::Plain => (tone.shade(Shade::Wash), tone),
             _ => (Tone::Ink.shade(Shade::Trace), Tone::Dim),
         };
-        let name = picture::Text { at: area.center(), ..name.tone(ink) };
+        let name = Text { at: area.center(), ..name.tone(ink) };
         picture.add(item.with(Part::rect(area.inset(0.0, 1.0), 6.0).fill(fill)).with(name));
     }
 }

@@ -1,70 +1,72 @@
 //! The row above each picture of the storage view: the replica's name and the controls.
 
-use picture::{Action, Area, Control, ControlKind, Face, Item, Picture, Tone, font, text};
+use picture::{Action, Area, Control, ControlKind, Item, Picture, Size, Tone};
 use units::count;
-use viewkit::{Press, font_size, gap, logs};
+use viewkit::{Find, Font, Press, font_size, gap, logs};
 
 use super::commands;
 use super::model::Model;
 use super::query::{QUERY, Query};
-use super::widgets::note;
+use super::widgets::{line, note};
 
-/// From this width on, the heading and all controls share one row.
-const ONE_ROW_MIN: f32 = 900.0;
+/// The height of a row of controls, and of a partition's title.
+pub const ROW: f32 = 25.0;
+const GAP: f32 = 3.0;
 /// The room for "on broker 1".
 const HOST_WIDTH: f32 = 80.0;
+const TITLE: Font = Font::bold(font_size::HEADING);
 
-/// Returns the room that is left.
-pub fn draw(picture: &mut Picture, model: &Model<'_>) -> Area {
-    let size = picture.size;
-    let (height, gap) = if size.height < 360.0 { (25.0, 3.0) } else { (28.0, 6.0) };
-    let area = size.area().inset(if size.is_narrow() { 8.0 } else { 20.0 }, gap - 2.0);
-    let (mut heading, mut body) = area.split_top(height, gap);
-    let name_width = font::width(&model.name, font_size::HEADING, Face::Bold) + gap::LARGE;
-    if model.is_diagram && name_width + pictures(model).natural_width() > heading.width {
-        // A figure can grow, so it need not shorten the name.
-        let mut row;
-        (row, body) = body.split_top(height, gap);
-        logs::place_right(picture, &mut row, 0.0, pictures(model));
-    } else {
-        logs::place_right(picture, &mut heading, 40.0, pictures(model));
-    }
-    let tools = tools(model);
-    let needed: f32 = tools.iter().map(|tool| tool.natural_width() + 8.0).sum();
-    let kept = if model.is_diagram { name_width.max(100.0) } else { 100.0 };
-    if size.width >= ONE_ROW_MIN || needed + kept <= heading.width || tools.is_empty() {
-        tools.into_iter().for_each(|tool| logs::place_right(picture, &mut heading, 100.0, tool));
-    } else {
-        let mut row;
-        (row, body) = body.split_top(height, gap);
-        row = Area::new(row.x - 9.0, row.y, row.width + 9.0, height);
-        tools.into_iter().for_each(|tool| logs::place_right(picture, &mut row, 1.0, tool));
-        // A still has no controls, so their row would part the name from its files.
-        if model.is_diagram && row.width >= name_width + HOST_WIDTH {
-            heading = row.split_left(9.0, 0.0).1;
-        }
-    }
-    picture.add(title(model, heading));
-    body
+pub struct Toolbar {
+    tools: Vec<Control>,
+    first: Area,
+    /// The row of the tools, if they do not fit beside the title.
+    second: Option<Area>,
+    name_width: f32,
+    /// The room that is left for the logs.
+    pub below: Area,
 }
 
-fn title(model: &Model<'_>, area: Area) -> Item {
-    let name = text(area.at(0.0, 0.5), &model.name).size(font_size::HEADING).bold().fit(area.width);
-    let rest = area.split_left(name.width(), gap::MEDIUM).1;
-    let place = format!("on broker {}", model.log.broker);
-    let records = count(model.record_count(), "record");
-    let segments = count(model.log.segments.len(), "segment");
-    let whole = format!("{place}: {records} in {segments}");
-    let mut item = Item::new(model.id()).with(name).with(note(
-        rest.at(0.0, 0.5),
-        &[&whole, &place][usize::from(model.query == Query::Files || !model.log.remote_segments.is_empty())..],
-        rest.width,
-    ));
-    // The menu repeats the controls, some of which a narrow picture has no room for.
-    item.menu = commands::menu(model);
-    item.menu.extend(neighbor(model, 1).map(|action| Press::NEXT_PARTITION.entry("Next partition", action)));
-    item.click = (!item.menu.is_empty()).then(|| model.query.action());
-    item.named(model.id(), Tone::Ink).label(format!("Partition {} {whole}", model.name))
+impl Toolbar {
+    pub fn new(model: &Model<'_>, size: Size) -> Toolbar {
+        let (first, rest) = size.area().inset(if size.is_narrow() { 8.0 } else { 20.0 }, 1.0).split_top(ROW, GAP);
+        let (tools, name_width) = (tools(model), (TITLE.width(&model.name) + 24.0).max(100.0));
+        let needed: f32 = tools.iter().chain([&pictures(model)]).map(|it| it.natural_width() + gap::LARGE).sum();
+        let (second, below) = (needed + name_width > first.width).then(|| rest.split_top(ROW, GAP)).unzip();
+        Toolbar { tools, first, second, name_width, below: below.unwrap_or(rest) }
+    }
+
+    /// Draws the controls and the title, and returns the room below them.
+    pub fn draw(mut self, picture: &mut Picture, model: &Model<'_>) -> Area {
+        logs::place_right(picture, &mut self.first, 40.0, pictures(model));
+        // The leftmost control needs no gap before it.
+        let mut row = self.second.unwrap_or(self.first).split_left(-9.0, 0.0).1;
+        self.tools.into_iter().for_each(|tool| logs::place_right(picture, &mut row, 1.0, tool));
+        // The title stands directly above its files if it has room there.
+        let is_lower = self.second.is_none() || row.width >= (self.name_width + HOST_WIDTH).min(self.first.width + 9.0);
+        let mut item = title(model, if is_lower { row.split_left(9.0, 0.0).1 } else { self.first });
+        // The menu repeats the controls, some of which a narrow picture has no room for.
+        item.menu = commands::menu(model);
+        item.menu.extend(neighbor(model, 1).map(|action| Press::NEXT_PARTITION.entry("Next partition", action)));
+        item.click = (!item.menu.is_empty()).then(|| model.query.action());
+        picture.add(item);
+        self.below
+    }
+}
+
+/// The partition's name, and then its directory, its broker and its size as far as they fit.
+pub fn title(model: &Model<'_>, area: Area) -> Item {
+    let name = TITLE.left(area, &[model.title()]);
+    let rest = area.split_left(name.width(), gap::SMALL).1;
+    let directory = if model.title() == model.name { "" } else { &model.name };
+    let directory = line(rest.at(0.0, 0.5), &[directory], Font::mono(font_size::SMALL), rest.width).dim();
+    let rest = rest.split_left(directory.width(), gap::TIGHT).1;
+    let host = format!("on broker {}", model.log.broker);
+    let whole =
+        format!("{host}: {} in {}", count(model.record_count(), "record"), count(model.log.segments.len(), "segment"));
+    let has_size = model.query != Query::Files && model.log.remote_segments.is_empty();
+    let detail = note(rest.at(0.0, 0.5), &[&whole, &host][usize::from(!has_size)..], rest.width);
+    let item = Item::new(model.id()).with(name).with(directory).with(detail).named(model.id(), Tone::Ink);
+    item.label(format!("Partition {} {whole}", model.name))
 }
 
 fn pictures(model: &Model<'_>) -> Control {
@@ -92,7 +94,7 @@ fn tools(model: &Model<'_>) -> Vec<Control> {
         let stepper = logs::control("partition", "Partition", ControlKind::Stepper { value, less, more });
         tools.push(stepper.named(Press::STORAGE_PARTITION));
     }
-    let topics = model.run.snapshot.topics.iter().filter(|topic| !topic.is_internal);
+    let topics = model.run.snapshot.user_topics();
     let names: Vec<&str> = topics.map(|topic| &*topic.name).collect();
     if names.len() > 1 {
         tools.push(logs::switcher("topic", &names, &model.log.topic, 160.0, model.input.subject));

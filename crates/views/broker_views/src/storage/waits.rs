@@ -3,17 +3,15 @@
 use config_keys::{Broker, Configured, Key};
 use engine::snapshot::{ClientProcess, ProducerSnapshot, ProducerState};
 use engine::{Duration, Time};
-use picture::{Area, Face, Picture, font};
+use picture::{Area, Picture};
 use units::grouped;
-use viewkit::{font_size, gap};
+use viewkit::Font;
 
 use super::model::Model;
 use crate::timers::{Schedule, Wait};
 
-const HEIGHT: f32 = 24.0;
-/// A lower picture needs all of its room.
-const BODY_MIN: f32 = 236.0;
-const DIAGRAM_MIN: f32 = 210.0;
+/// The height of a row for a countdown.
+pub const HEIGHT: f32 = 26.0;
 /// Skipping past more new records than this would stall the page.
 const SKIPPED_RECORDS_MAX: u64 = 2_000;
 
@@ -28,36 +26,20 @@ impl Deadline {
     /// `None` if it has passed, if the broker is down, and while a prediction is open.
     fn new(model: &Model<'_>, id: &'static str, (long, short): (&str, &'static str), wait: Wait) -> Option<Deadline> {
         let is_ahead = wait.until > model.input.now && wait.until.0 < u64::MAX / 2;
-        (is_ahead && model.input.shows_future && !model.is_down()).then(|| Deadline {
-            id,
-            what: (long.to_owned(), short),
-            wait,
-        })
+        let is_shown = is_ahead && model.input.shows_future && !model.is_down();
+        is_shown.then(|| Deadline { id, what: (long.to_owned(), short), wait })
     }
 
     /// At the right end of a row.
     pub fn draw(&self, picture: &mut Picture, model: &Model<'_>, row: Area) {
         let (controls, until) = (picture.controls.len(), self.wait.until);
         let extra = if model.input.subject.may_adjust("commands") { 176.0 } else { 96.0 };
-        let area =
-            row.split_right(row.width.min(font::width(&self.what.0, font_size::SMALL, Face::Bold) + extra), 0.0).0;
+        let area = row.split_right(row.width.min(Font::SMALL_BOLD.width(&self.what.0) + extra), 0.0).0;
         self.wait.countdown(self.id, &[&self.what.0, self.what.1]).draw(picture, model.input, area);
         if until > model.input.window.1 && records_before(model, until, None) > SKIPPED_RECORDS_MAX {
             picture.controls.truncate(controls);
         }
     }
-}
-
-/// Reserves a row for a countdown at the bottom of a picture, and returns the room above it.
-pub fn draw_below(picture: &mut Picture, model: &Model<'_>, deadline: Option<Deadline>, body: Area) -> Area {
-    if body.height < if model.is_diagram { DIAGRAM_MIN } else { BODY_MIN } {
-        return body;
-    }
-    let (row, rest) = body.split_bottom(HEIGHT, gap::SMALL);
-    if let Some(deadline) = deadline {
-        deadline.draw(picture, model, row);
-    }
-    rest
 }
 
 fn time(millis: i64) -> Time {
@@ -74,12 +56,8 @@ fn records_before(model: &Model<'_>, until: Time, topic: Option<&str>) -> u64 {
         let count = (until.since(model.input.now).0 / interval.max(1)).min(total.saturating_sub(producer.sent_count));
         topic.is_none_or(|topic| topic == workload.topic).then_some(count)
     };
-    let running = model
-        .run
-        .snapshot
-        .producers
-        .iter()
-        .filter(|it| it.process == ClientProcess::Running && it.state == ProducerState::Ready);
+    let producers = model.run.snapshot.producers.iter();
+    let running = producers.filter(|it| it.process == ClientProcess::Running && it.state == ProducerState::Ready);
     running.filter_map(of).fold(0, u64::saturating_add)
 }
 
@@ -137,10 +115,6 @@ pub fn cleaning(model: &Model<'_>) -> Option<Deadline> {
 /// The first cleaning after its delete horizon removes a tombstone.
 pub fn tombstone(model: &Model<'_>, horizon_ms: i64) -> Option<Deadline> {
     let since = time(horizon_ms.saturating_sub(model.number("delete.retention.ms")?));
-    Deadline::new(
-        model,
-        "tombstone",
-        ("The tombstone expires", "Tombstone expires"),
-        Wait { since, until: time(horizon_ms) },
-    )
+    let wait = Wait { since, until: time(horizon_ms) };
+    Deadline::new(model, "tombstone", ("The tombstone expires", "Tombstone expires"), wait)
 }

@@ -1,74 +1,126 @@
-//! The compacted log of a diagram: records as wide as their words, on as many lines as that takes.
+//! The lines of a compacted log: records as wide as their words, on as many lines as that takes.
 
-use picture::{Area, Face, Item, Picture, font, point};
+use picture::{Area, Item, Picture, Tone, point};
 use units::{count, grouped};
-use viewkit::{font_size, gap, logs};
+use viewkit::{Font, buttons, font_size, gap, logs};
 
 use super::log::{self, Grid};
 use super::slots::{self, Slot};
 use super::zones;
 use crate::storage::model::Model;
 use crate::storage::pins;
-use crate::storage::widgets::{PIN, note};
+use crate::storage::widgets::note;
 
 const OFFSETS_MAX: u64 = 48;
-/// The least height of a line.
-const HEIGHT_MIN: f32 = 78.0;
-const PITCH: (f32, f32) = (27.0, 190.0);
+const PITCH: (f32, f32) = (23.0, 260.0);
 /// The width of the word above an empty active segment.
 const ACTIVE_WIDTH: f32 = 48.0;
-const LEGEND: f32 = 20.0;
 
-/// The newest lines that fit. Returns where they end.
-pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) -> f32 {
-    let (end, stored) = (model.log.log_end_offset, model.log.local_log_start_offset);
-    let start = if end <= OFFSETS_MAX { 0 } else { stored.max(end - OFFSETS_MAX) };
-    let slots = slots::read(model, start..end);
-    let topic = logs::Topic::new(model.run, &model.replica.topic.name).log(model.log.partition);
-    let needed = (topic.final_end.max(end) - start).min(OFFSETS_MAX) + 1;
-    let mut widths: Vec<f32> = slots.iter().map(width).collect();
-    // Later records are expected to be like the last one.
-    let usual = widths.last().copied().unwrap_or(PITCH.0);
-    widths.push(ACTIVE_WIDTH);
-    widths.resize(needed as usize, usual);
-    let breaks = breaks(&widths, body.width);
-    let (lines, has_arcs) = (breaks.partition_point(|first| *first <= slots.len()), breaks.len() == 2);
-    let room = body.height - LEGEND - gap::MEDIUM;
-    let optional =
-        |is_wanted: bool, height: f32, room: f32| if is_wanted && height + HEIGHT_MIN <= room { height } else { 0.0 };
-    let band = optional(model.input.subject.shows("zones"), zones::HEIGHT + gap::SMALL, room);
-    let pin_row = optional(!pins::within(model, 0..u64::MAX).is_empty(), PIN + 10.0, room - band - 24.0);
-    let height = (room - band - pin_row).clamp(HEIGHT_MIN, if has_arcs { 122.0 } else { 88.0 }).floor();
-    let step = band + height + pin_row + gap::MEDIUM;
-    let skipped = lines.saturating_sub(((body.height - LEGEND) / step) as usize);
-    let mut y = body.y;
-    for line in skipped..lines {
-        let (first, widths) = (start + breaks[line] as u64, &widths[breaks[line]..breaks[line + 1]]);
-        let area = Area::new(body.x, y + band, body.width.min(widths.len() as f32 * PITCH.1), height);
-        let grid = Grid { area, first, columns: widths.len() as u64, has_arcs, widths };
-        if band > 0.0 {
-            zones::draw(picture, model, grid, y);
+pub struct Lines {
+    slots: Vec<Slot>,
+    /// The offset of the first column.
+    start: u64,
+    /// What each column needs, including those of records that are still to come.
+    widths: Vec<f32>,
+    room: f32,
+    breaks: Vec<usize>,
+    /// The column of the next record.
+    next: usize,
+}
+
+impl Lines {
+    pub fn new(model: &Model<'_>, room: f32) -> Lines {
+        let (end, subject) = (model.log.log_end_offset, model.input.subject);
+        let has_deleted = subject.options.leaves_trails && end <= OFFSETS_MAX;
+        let start = if has_deleted { 0 } else { model.log.local_log_start_offset.max(end.saturating_sub(OFFSETS_MAX)) };
+        let slots = slots::read(model, start..end);
+        let final_end = logs::Topic::new(model.run, &model.log.topic).log(model.log.partition).final_end;
+        let mut widths: Vec<f32> = slots.iter().map(width).collect();
+        let columns = (final_end.max(end) - start).min(OFFSETS_MAX) as usize + 1;
+        let widest = widths.iter().copied().fold(ACTIVE_WIDTH, f32::max);
+        // Equal columns come in fours where the user can send, so that a few more records do not shift the others.
+        let padded = if buttons::has_any(subject) { columns.next_multiple_of(4).max(8) } else { columns };
+        if widest * padded as f32 <= room {
+            widths = vec![widest; padded];
+        } else {
+            // Later records are expected to be like the last one.
+            widths.resize(columns - 1, widths.last().copied().unwrap_or(PITCH.0));
+            widths.push(if model.input.size.is_narrow() { PITCH.0 } else { ACTIVE_WIDTH });
         }
-        log::draw_segments(picture, model, grid);
-        log::draw_slots(picture, model, grid, &slots);
-        let tip = |offset| point(grid.chip(offset).center().x, area.bottom() + 1.0);
-        let row = Area { y: area.bottom() + 10.0, ..body };
-        let pins = if pin_row > 0.0 { pins::within(model, first..grid.end()) } else { Vec::new() };
-        pins::draw(picture, &pins, row, &model.id(), &tip);
-        y += if pins.is_empty() { step - pin_row } else { step };
+        Lines { breaks: breaks(&widths, room), next: slots.len(), slots, start, widths, room }
     }
-    let hidden = (start + breaks[skipped] as u64).min(end) - start.min(stored);
-    let whole = legend(&slots, hidden);
-    let words = [whole.as_str(), whole.split(". ").next().unwrap_or_default()];
-    let item = Item::new("older").with(note(point(body.x, y + 7.0), &words, body.width));
-    picture.add(if skipped > 0 { item.omitting(hidden, "offset") } else { item });
-    y + if words[0].is_empty() { 0.0 } else { LEGEND }
+
+    pub fn count(&self) -> usize {
+        self.breaks.len() - 1
+    }
+
+    /// Leaves out the room for later records, and then the oldest records, until so many lines are enough.
+    pub fn limit(&mut self, count: usize) {
+        while self.count() > count.max(1) {
+            if self.widths.len() > self.next + 1 {
+                self.widths.pop();
+            } else {
+                self.widths.remove(0);
+                (self.start, self.next) = (self.start + 1, self.next - 1);
+            }
+            self.breaks = breaks(&self.widths, self.room);
+        }
+    }
+
+    /// The number of offsets on the disk that have no column.
+    pub fn hidden(&self, model: &Model<'_>) -> u64 {
+        self.start.saturating_sub(model.log.local_log_start_offset)
+    }
+
+    /// The pins of a line. Those of older offsets point at the start of the first.
+    fn pins(&self, model: &Model<'_>, line: usize) -> Vec<pins::Pin> {
+        let offset = |line: usize| self.start + self.breaks[line] as u64;
+        pins::within(model, if line == 0 { 0 } else { offset(line) }..offset(line + 1))
+    }
+
+    pub fn has_pins(&self, model: &Model<'_>, line: usize) -> bool {
+        if self.count() == 1 { pins::are_expected(model) } else { !self.pins(model, line).is_empty() }
+    }
+
+    /// Draws the lines, of whose `room` the zones and the pins take these heights in all.
+    pub fn draw(&self, picture: &mut Picture, model: &Model<'_>, room: Area, zones: f32, pins: f32) {
+        let (band, height) = (zones / self.count() as f32, (room.height - zones - pins) / self.count() as f32);
+        let mut y = room.y;
+        for (line, ends) in self.breaks.windows(2).enumerate() {
+            let (first, widths) = (self.start + ends[0] as u64, &self.widths[ends[0]..ends[1]]);
+            let area = Area::new(room.x, y + band, room.width.min(widths.len() as f32 * PITCH.1), height - gap::SMALL);
+            let grid = Grid { area, first, is_continued: line > 0, has_arcs: self.count() == 1, widths };
+            zones::draw(picture, model, grid, (band > 0.0).then_some(y));
+            log::draw_segments(picture, model, grid);
+            log::draw_slots(picture, model, grid, &self.slots);
+            y += band + height;
+            if pins > 0.0 && self.has_pins(model, line) {
+                let tip = |offset| point(grid.chip(offset).center().x, area.bottom() + 1.0);
+                pins::draw(picture, &self.pins(model, line), Area { y: y + gap::MEDIUM, ..room }, &model.id(), &tip);
+                y += pins::HEIGHT;
+            }
+        }
+        logs::keep_name(picture, "gap", room, Tone::Dim);
+    }
+
+    /// The count of the hidden offsets, which has their names, or else a legend.
+    pub fn note(&self, model: &Model<'_>, row: Area) -> Item {
+        let gap = if self.slots.iter().any(Slot::is_gap) { "Dashed records were removed. " } else { "" };
+        let tombstone = if self.slots.iter().any(Slot::is_tombstone) { "A null value is a tombstone." } else { "" };
+        let words = match self.hidden(model) {
+            0 => format!("{gap}{tombstone}"),
+            hidden => format!("Not shown: {}", count(hidden, "older offset")),
+        };
+        let mut item = Item::new("older").with(note(row.at(0.0, 0.4), &[&*words, gap], row.width));
+        let older = self.slots.iter().take_while(|slot| slot.offset < self.start);
+        item.names.extend(older.flat_map(|slot| log::record(model, slot, row, font_size::SMALL, false).names));
+        Item { label: (self.hidden(model) > 0).then_some(words), ..item.omitting(self.hidden(model), "offset") }
+    }
 }
 
 fn width(slot: &Slot) -> f32 {
-    let key = font::width(slot.key().unwrap_or("null"), font_size::SMALL, Face::Bold);
-    let others = [slot.value(), &grouped(slot.offset)].map(|words| font::width(words, font_size::SMALL, Face::Sans));
-    (others.into_iter().fold(key, f32::max) + 2.5 + 2.0 * log::MARGIN).clamp(PITCH.0, PITCH.1)
+    let others = Font::SMALL.widest([slot.value(), &grouped(slot.offset)]);
+    (Font::SMALL_BOLD.width(logs::key_label(slot.key())).max(others) + 2.5 + 2.0 * log::MARGIN).clamp(PITCH.0, PITCH.1)
 }
 
 /// The first column of each line, and then the number of columns. The lines are about equally full.
@@ -84,12 +136,4 @@ fn breaks(widths: &[f32], room: f32) -> Vec<usize> {
     }
     breaks.push(widths.len());
     breaks
-}
-
-fn legend(slots: &[Slot], hidden: u64) -> String {
-    if hidden > 0 {
-        return format!("Not shown: {}", count(hidden, "older offset"));
-    }
-    let gap = if slots.iter().any(Slot::is_gap) { "Dashed records were removed. " } else { "" };
-    format!("{gap}{}", if slots.iter().any(Slot::is_tombstone) { "A null value is a tombstone." } else { "" })
 }

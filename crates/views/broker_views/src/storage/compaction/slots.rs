@@ -11,6 +11,8 @@ use viewkit::logs;
 
 use crate::storage::model::Model;
 
+/// The newest offsets that facts and the outcome are about, however many fit.
+const SURVEYED: u64 = 64;
 /// Past events that are searched for the keys of removed records.
 const EVENTS_SEARCHED_MAX: usize = 2_000;
 
@@ -71,6 +73,11 @@ fn value_of(record: &Record) -> &str {
     record.value.as_deref().unwrap_or(if record.value_size == 0 { "null" } else { "" })
 }
 
+pub fn newest(model: &Model<'_>) -> Vec<Slot> {
+    let end = model.log.log_end_offset;
+    read(model, end.saturating_sub(SURVEYED).max(model.log.local_log_start_offset)..end)
+}
+
 /// One slot for each offset of `range`, which ends at the log end offset.
 pub fn read(model: &Model<'_>, range: Range<u64>) -> Vec<Slot> {
     let mut slots: Vec<Slot> = range.clone().map(|offset| Slot { offset, content: Content::Gap(None) }).collect();
@@ -93,13 +100,10 @@ pub fn read(model: &Model<'_>, range: Range<u64>) -> Vec<Slot> {
         if let EventKind::BatchAppended { batch, base_offset, .. } = &event.kind
             && model.replica.is_of(&batch.partition)
         {
-            for (offset, record) in
-                (*base_offset..model.log.clean_until.max(model.log.log_start_offset)).zip(batch.records.iter())
-            {
-                put(
-                    offset,
-                    Content::Gap(logs::key_of(record).map(|key| (key.to_owned(), value_of(record).to_owned()))),
-                );
+            let removable = *base_offset..model.log.clean_until.max(model.log.log_start_offset);
+            for (offset, record) in removable.zip(batch.records.iter()) {
+                let known = logs::key_of(record).map(|key| (key.to_owned(), value_of(record).to_owned()));
+                put(offset, Content::Gap(known));
             }
         }
     }

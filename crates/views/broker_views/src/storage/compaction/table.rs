@@ -4,13 +4,17 @@ use std::collections::BTreeMap;
 
 use moves::actions;
 use moves::actions::Verb;
-use picture::{Area, Face, Item, ItemId, Part, Picture, Shade, Tone, marks, text};
-use viewkit::{Offers, font_size, gap, logs};
+use picture::{Area, Item, ItemId, Part, Picture, Shade, Tone, marks};
+use viewkit::layout::Extent;
+use viewkit::{Font, Offers, font_size, gap, logs, shapes};
 
 use super::slots::{Content, Slot};
 use crate::storage::model::Model;
-use crate::storage::widgets::{line, note};
 
+const LATEST: &str = "Latest value of each key";
+const LINE: f32 = 28.0;
+/// The room for the count of the keys that do not fit.
+const MORE: f32 = 32.0;
 const ROWS_WIDTH: f32 = 420.0;
 
 #[derive(Default)]
@@ -19,11 +23,16 @@ pub struct Table<'a> {
     values: BTreeMap<&'a str, (Option<&'a str>, u64)>,
     /// Keys that it still holds, although their tombstones have come and gone.
     pub stale: Vec<&'a str>,
+    /// The consumer that has built it.
+    owner: Option<&'a str>,
 }
 
 impl<'a> Table<'a> {
-    /// What a new consumer would build from these records.
-    pub fn latest(slots: &'a [Slot]) -> Table<'a> {
+    /// The consumer's table where that layer is named, and otherwise what a new consumer would build.
+    pub fn shown(model: &Model<'a>, slots: &'a [Slot]) -> Table<'a> {
+        if let Some((name, _)) = model.consumer().filter(|_| model.input.subject.names_layer("table")) {
+            return Table { owner: Some(name), ..Table::received(model, slots) };
+        }
         let mut table = Table::default();
         for slot in slots {
             if let (Some(key), Content::Record { record, counts: true, .. }) = (slot.key(), &slot.content) {
@@ -50,89 +59,109 @@ impl<'a> Table<'a> {
         table
     }
 
-    /// As the consumer's table, with a button that pauses the consumer.
-    pub fn draw_received(&self, picture: &mut Picture, model: &Model<'_>, mut area: Area) {
-        let Some((name, _)) = model.consumer() else { return };
-        let (label, row) = (model.input.subject.label(name), area.split_top(26.0, 0.0).0);
-        let offers = Offers::of(model.input, |state| actions::consumer(state, name)).on(ItemId::consumer(name));
-        let rest = offers.place(picture, ("table", label), &[&[Verb::StopPolling, Verb::ResumePolling]], row, 100.0);
-        if area.height < 52.0 {
-            area.width = rest.width;
-        }
-        self.draw(picture, model, "table", [&format!("{label}'s own table"), "Read"], area, area.bottom());
+    /// The height of a row for each key, where the layer is named and there is no consumer.
+    fn rows_height(&self, model: &Model<'_>) -> Option<f32> {
+        (model.input.subject.names_layer("table") && !model.has_consumers())
+            .then_some((self.values.len() + 1) as f32 * LINE)
     }
 
-    /// With a row for each key, down to `floor`. Returns where it ends.
-    pub fn draw_rows(&self, picture: &mut Picture, model: &Model<'_>, first: Area, floor: f32) -> f32 {
-        let mut row = Area::around(first.center(), first.width.min(ROWS_WIDTH), first.height);
+    /// A consumer's table prefers a line of its own for its title and its button.
+    pub fn extent(&self, model: &Model<'_>, width: f32) -> Extent {
+        let indent = if self.owner.is_some() { width } else { Font::SMALL_BOLD.width(latest_title(model)) };
+        let last = self.places(Area::new(0.0, 0.0, width, LINE), indent).pop();
+        Extent::new(LINE, self.rows_height(model).or(last.map(Area::bottom)).unwrap_or(LINE))
+    }
+
+    fn words(&self, key: &str) -> String {
+        let state = if self.stale.contains(&key) { " stale" } else { "" };
+        self.values[key].0.map_or(format!("{key} deleted"), |value| format!("{key}={value}{state}"))
+    }
+
+    /// The place of each key, from `indent` on the first line and then on as many lines as that takes.
+    fn places(&self, first: Area, indent: f32) -> Vec<Area> {
+        let mut place = Area { width: indent, ..first };
+        let next = |(nth, key): (usize, &&str)| {
+            let room = first.width - if nth < self.values.len() { MORE } else { 0.0 };
+            let (x, width) =
+                (place.right() + gap::SMALL, (marks::pill_width(&self.words(key), text_size(first)) - 4.0).min(room));
+            place = if x + width <= first.x + room {
+                Area { x, width, ..place }
+            } else {
+                Area { y: place.bottom(), width, ..first }
+            };
+            place
+        };
+        (1..).zip(self.values.keys()).map(next).collect()
+    }
+
+    pub fn draw(&self, picture: &mut Picture, model: &Model<'_>, area: Area) {
+        let mut first = Area { height: LINE, ..area };
+        if self.rows_height(model).is_some_and(|height| height <= area.height + 0.1) {
+            return self.draw_rows(picture, model, first);
+        }
+        let (mut id, mut label) = ("latest", LATEST.to_owned());
+        let mut title = Font::SMALL_BOLD.left(first, &[latest_title(model)]);
+        let is_below = self.owner.is_some() && area.height > LINE;
+        if let Some(name) = self.owner {
+            let (owner, verbs) = (model.input.subject.label(name), [Verb::StopPolling, Verb::ResumePolling]);
+            let offers = Offers::of(model.input, |state| actions::consumer(state, name)).on(ItemId::consumer(name));
+            let rest = offers.place(picture, ("table", owner), &[&verbs], first.inset(0.0, 1.0), 100.0);
+            (id, label) = ("table", format!("{owner}'s own table"));
+            title = Font::SMALL_BOLD.fit(
+                title.at,
+                &[&*label, "Read"],
+                rest.width / if is_below || self.values.is_empty() { 1.0 } else { 3.0 },
+            );
+            first.width = if is_below { first.width } else { rest.width };
+        }
+        let mut last = Area { width: if is_below { first.width } else { title.width() }, ..first };
+        picture.add(
+            Item::new(id).with(Part::rect(area, 8.0)).with(title).named(id, Tone::Ink).label(label).inside(model.id()),
+        );
+        for (nth, (place, (key, (value, _)))) in
+            self.places(first, last.width).into_iter().zip(&self.values).enumerate()
+        {
+            if place.center().y > area.bottom() {
+                let room = Area { y: last.y, ..first }.split_left(last.right() - first.x, gap::TIGHT).1;
+                return picture.add(shapes::omitted(&format!("{id}-more"), room, &[(self.values.len() - nth, "key")]));
+            }
+            let (words, is_stale) = (self.words(key), self.stale.contains(key));
+            let tone =
+                if is_stale { Tone::Bad } else { value.map_or(Tone::Dim, |_| model.run.keys.of(Some(key)).tone) };
+            let pill = marks::pill(place.inset(0.0, 2.0), &words, text_size(first), tone, is_stale);
+            picture.add(Item::new(format!("{id}:{key}")).with_all(pill).label(words).inside(id));
+            last = place;
+        }
+    }
+
+    fn draw_rows(&self, picture: &mut Picture, model: &Model<'_>, first: Area) {
+        let words = self.values.iter().flat_map(|(key, (value, _))| [*key, value.unwrap_or_default()]);
+        let width = ROWS_WIDTH.max(3.0 * (Font::BODY_BOLD.widest(words) + gap::LARGE));
+        let mut row = Area::around(first.center(), first.width.min(width), first.height);
         let cells = |id: &str, row: Area, words: [&str; 3], tone: Tone| {
             let mut item = Item::new(id).label(words.join(", "));
             for (column, words) in words.into_iter().enumerate() {
                 let cell = row.column(column, 3, 0.0).inset(1.0, 1.0);
-                let words = text(cell.center(), words).size(font_size::BODY).bold().middle().tone(tone);
+                let words = Font::BODY_BOLD.text(cell.center(), words).middle().tone(tone);
                 item = item.with(Part::rect(cell, 4.0).fill(tone.shade(Shade::Tint))).with(words.fit(cell.width - 4.0));
             }
             item
         };
-        let (total, room) = (self.values.len(), ((floor - row.bottom()) / row.height) as usize);
-        let keys = if room < total { format!("{room} of {}", units::count(total, "key")) } else { "Key".to_owned() };
-        let head = cells("latest", row, [&keys, "Latest value", "At offset"], Tone::Dim).named("latest", Tone::Ink);
-        picture.add(head.omitting(total.saturating_sub(room) as u64, "key").inside(model.id()));
-        for (&key, (value, offset)) in self.values.iter().take(room) {
+        let head = cells("latest", row, ["Key", "Latest value", "At offset"], Tone::Dim).named("latest", Tone::Ink);
+        picture.add(head.inside(model.id()));
+        for (&key, (value, offset)) in &self.values {
             row.y += row.height;
             let words = [key, value.unwrap_or("(deleted)"), &units::grouped(*offset)];
             picture
                 .add(cells(&format!("latest:{key}"), row, words, model.run.keys.of(Some(key)).tone).inside("latest"));
         }
-        row.bottom()
     }
+}
 
-    /// Continues on further lines down to `floor`. Returns where it ends.
-    pub fn draw(
-        &self,
-        picture: &mut Picture,
-        model: &Model<'_>,
-        id: &str,
-        titles: [&str; 2],
-        area: Area,
-        floor: f32,
-    ) -> f32 {
-        let (row, heading) = match area.height > 40.0 {
-            true => area.split_bottom(26.0, gap::TIGHT),
-            false => area.split_right(area.width - 54.0, gap::SMALL),
-        };
-        let title =
-            line(heading.at(0.0, 0.5), &titles, font_size::SMALL, Face::Bold, heading.width.min(area.width - 130.0));
-        let item = Item::new(id).with(Part::rect(area, 8.0)).with(title).named(id, Tone::Ink);
-        picture.add(item.label(titles[0]).inside(model.id()));
-        let (mut room, total, size) = (row, self.values.len(), if row.width >= 560.0 { 14.0 } else { 12.0 });
-        for (place, (key, (value, _))) in self.values.iter().enumerate() {
-            let is_stale = self.stale.contains(key);
-            let words = value.map_or(format!("{key} deleted"), |value| format!("{key}={value}"));
-            let (words, tone) = match is_stale {
-                true => (format!("{words} stale"), Tone::Bad),
-                false => (words, value.map_or(Tone::Dim, |_| model.run.keys.of(Some(key)).tone)),
-            };
-            let width =
-                (marks::pill_width(&words, size) + size * 2.0 - 28.0).min(if model.is_diagram { 220.0 } else { 160.0 });
-            let needed = width + if place + 1 < total { 32.0 } else { 0.0 };
-            if needed > room.width && room.bottom() + gap::SMALL + row.height <= floor {
-                room = Area { y: room.bottom() + gap::SMALL, ..row };
-            }
-            if needed > room.width {
-                let more = [format!("{} more", total - place), format!("+{}", total - place)];
-                picture.add(Item::new(format!("{id}-more")).omitting((total - place) as u64, "key").with(note(
-                    room.at(0.0, 0.5),
-                    &more,
-                    room.width,
-                )));
-                break;
-            }
-            let chip;
-            (chip, room) = room.split_left(width, size / 2.0 - 2.0);
-            let item = Item::new(format!("{id}:{key}")).with_all(marks::pill(chip, &words, size, tone, is_stale));
-            picture.add(item.label(words).inside(id));
-        }
-        room.bottom()
-    }
+fn latest_title(model: &Model<'_>) -> &'static str {
+    if model.input.size.is_narrow() { "Latest" } else { LATEST }
+}
+
+fn text_size(line: Area) -> f32 {
+    if line.width >= 800.0 { font_size::LARGE } else { font_size::SMALL }
 }

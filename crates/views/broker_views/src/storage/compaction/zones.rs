@@ -1,8 +1,8 @@
 //! The band above a compacted log: what the cleaner has cleaned, what it may clean next, and what it must leave alone.
 
 use engine::event::DeleteReason;
-use picture::{Area, Face, Item, Part, Picture, Shade, Tone};
-use viewkit::font_size;
+use picture::{Area, Item, Part, Picture, Shade, Tone};
+use viewkit::Font;
 
 use super::log::Grid;
 use crate::storage::model::Model;
@@ -21,10 +21,7 @@ fn zones(model: &Model<'_>) -> Vec<Zone> {
     };
     let deleted = ("deleted", log.log_start_offset, Tone::Bad, [deleted, "Deleted", ""]);
     if !model.has_policy("compact") {
-        return match model.is_diagram {
-            true => vec![deleted, ("untouched", end, Tone::Dim, ["Not compacted", "", ""])],
-            false => vec![("untouched", end, Tone::Dim, ["This topic is not compacted", "Not compacted", ""])],
-        };
+        return vec![deleted, ("untouched", end, Tone::Dim, ["Not compacted", "", ""])];
     }
     let active = log.segments.last().map_or(0, |segment| segment.base_offset);
     let stable = log.producers.iter().filter_map(|producer| producer.transaction_start).fold(active, u64::min);
@@ -42,20 +39,21 @@ fn zones(model: &Model<'_>) -> Vec<Zone> {
     ]
 }
 
-pub fn draw(picture: &mut Picture, model: &Model<'_>, grid: Grid<'_>, y: f32) {
+/// Draws the band at `y`. A zone that is empty or has no room keeps its name.
+pub fn draw(picture: &mut Picture, model: &Model<'_>, grid: Grid<'_>, y: Option<f32>) {
     let mut next = 0;
     for (name, end, tone, words) in zones(model) {
         let first = next;
         next = end.max(first);
-        let area = Area { y, height: HEIGHT, ..grid.span(first, next) }.inset(2.0, 0.0);
+        let area = Area { y: y.unwrap_or(grid.area.y), height: HEIGHT, ..grid.span(first, next) }.inset(2.0, 0.0);
         let item = Item::new(grid.id(format!("zone:{name}"), first))
             .with(Part::rect(area, 6.0).fill(tone.shade(Shade::Tint)))
-            .with(line(area.center(), &words, font_size::SMALL, Face::Bold, area.width).middle().tone(tone))
+            .with(line(area.center(), &words, Font::SMALL_BOLD, area.width).middle().tone(tone))
             .named(name, tone);
-        if area.width > 0.0 {
+        if area.width > 0.0 && y.is_some() {
             picture.add(item.label(format!("{}, from offset {first}", words[0])).inside(model.id()));
-        } else if !model.is_diagram {
-            picture.add(item);
+        } else if model.input.subject.shows("zones") {
+            viewkit::logs::keep_name(picture, name, area, tone);
         }
     }
 }

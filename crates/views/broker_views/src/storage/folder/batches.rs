@@ -3,13 +3,14 @@
 use engine::event::Codec;
 use engine::log_view::{BatchInSegment, SegmentView};
 use engine::transaction::MarkerKind;
-use picture::{Area, Dash, Face, Item, ItemId, Part, Picture, Shade, Tone, font, text};
+use picture::{Area, Dash, Item, ItemId, Part, Picture, Shade, Tone};
 use units::{bytes, count};
-use viewkit::{font_size, logs};
+use viewkit::layout::Extent;
+use viewkit::{Font, logs};
 
 use crate::storage::model::Model;
 use crate::storage::query::Query;
-use crate::storage::segment::contents;
+use crate::storage::segment::caption;
 use crate::storage::widgets::{ACTIVE, DATA, line};
 
 const BATCHES_MAX: u64 = 40;
@@ -20,7 +21,7 @@ const RECORD_WIDTH_MAX: f32 = 84.0;
 const TITLE: f32 = 20.0;
 
 pub struct Bars<'a> {
-    segments: &'a [SegmentView],
+    pub segments: &'a [SegmentView],
     /// Of each segment. Empty if they are too narrow for their offsets.
     batches: Vec<Vec<BatchInSegment>>,
     /// Pixels per byte.
@@ -29,7 +30,7 @@ pub struct Bars<'a> {
     capacity: Option<f32>,
     /// Batches have frames, since they are more than plain single records.
     has_frames: bool,
-    pub height: f32,
+    pub height: Extent,
 }
 
 impl<'a> Bars<'a> {
@@ -55,7 +56,8 @@ impl<'a> Bars<'a> {
         let all = || batches.iter().flatten();
         let has_frames = all().any(|batch| batch.count > 1 || batch.codec != Codec::None);
         let has_words = model.log.log_start_offset > 0 || all().any(|batch| !batch.records.is_empty());
-        let height = if has_words { 40.0 } else { 30.0 } + if has_frames { TITLE + 3.0 } else { 0.0 };
+        let height =
+            Extent::new(18.0, if has_words { 38.0 } else { 28.0 } + if has_frames { TITLE + 3.0 } else { 0.0 });
         Bars { segments, batches, scale, capacity: limit.map(|limit| limit as f32 * scale), has_frames, height }
     }
 
@@ -81,13 +83,15 @@ impl<'a> Bars<'a> {
             .with(Part::rect(capacity, 4.0).fill(Tone::Ink.shade(Shade::Wash)));
         if self.batches[place].is_empty() {
             let (deleted, live) = filled.split_left(self.x(place, model.log.log_start_offset, 0.0), 0.0);
-            let words = [contents(segment)];
-            let is_inside = font::width(&words[0], font_size::SMALL, Face::Bold) + 8.0 <= filled.width;
-            let room = if is_inside { filled } else { rest };
+            let room = if caption(model, segment, bar).width() + 8.0 <= filled.width || filled.width > rest.width {
+                filled
+            } else {
+                rest
+            };
             item = item
                 .with(Part::rect(deleted, 4.0).fill(Tone::Bad.shade(Shade::Tint)))
                 .with(Part::rect(live, 4.0).fill(DATA.shade(Shade::Soft)))
-                .with(line(room.at(0.0, 0.5).offset(8.0, 0.0), &words, font_size::SMALL, Face::Bold, room.width - 8.0));
+                .with(caption(model, segment, room));
         }
         picture.add(item);
         for batch in &self.batches[place] {
@@ -95,7 +99,7 @@ impl<'a> Bars<'a> {
             self.draw_batch(picture, model, batch, Area { x, width, ..bar });
         }
         if segment.is_active {
-            let word = text(next.center(), "Next").size(font_size::SMALL).bold().middle().tone(ACTIVE);
+            let word = Font::SMALL_BOLD.text(next.center(), "Next").middle().tone(ACTIVE);
             picture
                 .add(Item::new("next").with(Part::rect(next, 4.0).stroke(ACTIVE, 1.25).dash(Dash::Dashed)).with(word));
         }
@@ -103,7 +107,8 @@ impl<'a> Bars<'a> {
 
     fn draw_batch(&self, picture: &mut Picture, model: &Model<'_>, batch: &BatchInSegment, mut area: Area) {
         let (first, last) = (batch.base_offset, batch.last_offset);
-        if self.has_frames {
+        let mut item = Item::new(format!("batch:{first}")).with(Part::rect(area, 4.0));
+        if self.has_frames && area.height >= 2.0 * TITLE {
             let (frame, title) = (Part::rect(area.inset(1.5, 0.0), 6.0), area.split_top(TITLE, 0.0).0);
             let codec = if batch.codec == Codec::None { String::new() } else { format!(" · {}", batch.codec.name()) };
             let size = bytes(u64::from(batch.size_bytes)) + &codec;
@@ -112,12 +117,12 @@ impl<'a> Bars<'a> {
                 Some(_) => [format!("Control batch · {size}"), "Control batch".to_owned(), "Control".to_owned()],
                 None => [whole, format!("Batch · {size}"), "Batch".to_owned()],
             };
-            let item = Item::new(format!("batch:{first}"))
+            item = item
                 .with(frame.fill(DATA.shade(Shade::Wash)).stroke(DATA.shade(Shade::Vivid), 1.0))
-                .with(line(title.center(), &wordings, font_size::SMALL, Face::Bold, title.width - 4.0).middle());
-            picture.add(item);
+                .with(line(title.center(), &wordings, Font::SMALL_BOLD, title.width - 4.0).middle());
             area = area.inset(3.5, 3.0).split_top(TITLE - 3.0, 0.0).1;
         }
+        picture.add(item.on_click(Query::offset(first).action()));
         let cells = (last + 1 - first) as usize;
         if cells != batch.count as usize || area.width < cells as f32 * number_width(batch) {
             return picture.add(records(model, batch, (first, last), area));
@@ -128,7 +133,7 @@ impl<'a> Bars<'a> {
     }
 }
 
-/// At least.
+/// A lower bound on the size that a batch would have without compression.
 fn uncompressed_bytes(batch: &BatchInSegment) -> u64 {
     const BATCH_HEADER: u64 = 61;
     const RECORD_HEADER: u64 = 7;
@@ -140,7 +145,7 @@ fn uncompressed_bytes(batch: &BatchInSegment) -> u64 {
 }
 
 fn number_width(batch: &BatchInSegment) -> f32 {
-    font::width(&"0".repeat(batch.last_offset.to_string().len()), font_size::SMALL, Face::Bold) + 3.0
+    Font::SMALL_BOLD.width(&"0".repeat(batch.last_offset.to_string().len())) + 3.0
 }
 
 /// One cell for a range of offsets.
@@ -155,13 +160,15 @@ fn records(model: &Model<'_>, batch: &BatchInSegment, (first, last): (u64, u64),
     };
     let pair = record.and_then(|it| it.value.as_deref()).filter(|_| key == Some(word)).map(|it| format!("{word}={it}"));
     let wordings = [pair.as_deref().unwrap_or(word), word];
-    let lower = line(area.center().offset(0.0, 7.5), &wordings, font_size::SMALL, Face::Sans, area.width - 2.0);
+    let room = if area.height >= 30.0 { area.width - 2.0 } else { 0.0 };
+    let lower = line(area.center().offset(0.0, 7.5), &wordings, Font::SMALL, room);
     let at = area.center().offset(0.0, if lower.width() > 0.0 { -7.5 } else { 0.0 });
     let number = [if first == last { first.to_string() } else { format!("{first}–{last}") }];
     let item = Item::new(format!("offset:{first}"))
         .with(Part::rect(area.inset(1.0, 0.0), 4.0).fill(fill))
-        .with(line(at, &number, font_size::SMALL, Face::Bold, area.width - 2.0).middle())
-        .with(lower.middle())
+        .with(line(at, &number, Font::SMALL_BOLD, area.width - 2.0).middle())
+        .with_all((room > 0.0).then(|| lower.middle()))
+        .enters_from(area.center().offset(NEXT, 0.0))
         .on_click(Query::offset(first).action());
-    key.into_iter().fold(item, |item, key| item.named(ItemId::key(key), DATA))
+    key.into_iter().fold(item, |item, key| item.named(ItemId::key(key), Tone::Ink))
 }

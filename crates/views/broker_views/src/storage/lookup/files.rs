@@ -1,8 +1,8 @@
 //! The insides of the two files that a lookup opens: the index and the log.
 
-use picture::{Area, Face, Item, Part, Picture, Point, Shade, Tone, curve, font, marks, point};
+use picture::{Area, Item, Part, Picture, Point, Shade, Tone, curve, marks, point};
 use units::{bytes, count, grouped};
-use viewkit::{font_size, gap};
+use viewkit::{Font, font_size, gap};
 
 use super::search::Search;
 use crate::storage::query::{Query, Target};
@@ -37,8 +37,8 @@ fn cell(id: String, area: Area, [upper, lower]: [&[String]; 2], how: Use) -> Ite
     let at = |y: f32| area.center().offset(0.0, y);
     Item::new(id)
         .with(body)
-        .with(line(at(-spread), upper, size, Face::Bold, area.width - 4.0).middle().tone(ink))
-        .with(line(at(spread), lower, font_size::SMALL, Face::Sans, area.width - 4.0).middle().tone(ink))
+        .with(line(at(-spread), upper, Font::bold(size), area.width - 4.0).middle().tone(ink))
+        .with(line(at(spread), lower, Font::SMALL, area.width - 4.0).middle().tone(ink))
         .label(format!("{}, {}", upper[0], lower[0]))
 }
 
@@ -145,8 +145,7 @@ fn shown_batches(search: &Search<'_>, slots: usize) -> Vec<Option<usize>> {
 /// Draws the batches around the scan. Returns the way of the scan, from above its first batch to above its last.
 pub fn draw_log(picture: &mut Picture, search: &Search<'_>, area: Area) -> Vec<Point> {
     let (cells, title) = open(picture, ".log", area, HOP - 4.0);
-    let widest =
-        font::width(&format!("byte {}", grouped(search.segment.size_bytes)), font_size::SMALL, Face::Sans) + 14.0;
+    let widest = Font::SMALL.width(&format!("byte {}", grouped(search.segment.size_bytes))) + 14.0;
     let slots = ((cells.width / widest) as usize).clamp(4, CELLS_MAX);
     let mut tops = Vec::new();
     for (column, place) in shown_batches(search, slots).into_iter().enumerate() {
@@ -187,8 +186,7 @@ pub fn draw_log(picture: &mut Picture, search: &Search<'_>, area: Area) -> Vec<P
     let hops: Vec<Vec<Point>> = tops.windows(2).map(hop).collect();
     let remark = title.zip(tops.first()).map(|(title, top)| draw_name(picture, search, ".log", title, top.x));
     let result = [format!("Found offset {}", grouped(search.offset)), format!("Offset {}", grouped(search.offset))];
-    let result =
-        remark.map(|row| line(row.at(1.0, 0.5), &result, font_size::BODY, Face::Bold, row.width).end().tone(SEARCH));
+    let result = remark.map(|row| line(row.at(1.0, 0.5), &result, Font::BODY_BOLD, row.width).end().tone(SEARCH));
     let arrows = hops.iter().filter(|_| rise >= 10.0).map(|hop| Part::arrow(hop.clone(), SEARCH, 1.75));
     picture.add(Item::new("hops").with_all(arrows).with_all(result));
     tops.first().copied().into_iter().chain(hops.concat()).chain(tops.last().copied()).collect()

@@ -3,8 +3,8 @@
 use engine::log_view::{BatchInSegment, SegmentView};
 use picture::Picture;
 use units::{count, grouped};
-use viewkit::Outcome;
 
+use crate::storage::claim::Claim;
 use crate::storage::model::Model;
 use crate::storage::query::Target;
 use crate::storage::wording::clock;
@@ -62,17 +62,8 @@ impl<'a> Search<'a> {
         let found = batches.iter().position(|batch| batch.position == position)?;
         let first = found.checked_sub(skipped as usize)?;
         let interval_bytes = model.number("index.interval.bytes").map_or(0, i64::unsigned_abs);
-        Some(Search {
-            target,
-            place,
-            segment,
-            entry: not_past.checked_sub(1),
-            batches,
-            first,
-            found,
-            offset,
-            interval_bytes,
-        })
+        let entry = not_past.checked_sub(1);
+        Some(Search { target, place, segment, entry, batches, first, found, offset, interval_bytes })
     }
 
     /// Wordings for the way from a time index entry to a position, as in `LogSegment.findOffsetByTimestamp`.
@@ -141,25 +132,9 @@ impl<'a> Search<'a> {
         std::iter::successors(Some((0, self.entry_count())), halve).collect()
     }
 
-    /// What is known after `steps` steps.
-    pub fn outcome(&self, steps: u8) -> Outcome {
-        let (target, segment) = (self.target.short(), grouped(self.segment.base_offset));
-        let [start, byte] = [self.first, self.found].map(|place| grouped(self.batches[place].position));
-        match steps {
-            1 => Outcome::neutral(format!("{target} is in segment {segment}")).or(format!("Segment {segment}")),
-            2 => Outcome::neutral(format!("The index points to byte {start}")).or(format!("Byte {start}")),
-            _ => Outcome::neutral(format!("Offset {} is at byte {byte} of segment {segment}", grouped(self.offset)))
-                .or(format!("Found at byte {byte}"))
-                .because(format!(
-                    "The broker read {} of its {}.",
-                    self.found - self.first + 1,
-                    count(self.batches.len(), "batch")
-                )),
-        }
-    }
-
-    /// The facts, and a summary of the first `steps` steps.
-    pub fn describe(&self, picture: &mut Picture, steps: u8) {
+    /// Adds the facts and a summary of the first `steps` steps, and returns what is known after them.
+    pub fn describe(&self, picture: &mut Picture, steps: u8) -> Claim {
+        let (target, segment, offset) = (self.target.short(), self.segment.base_offset, self.offset);
         let (start, byte) = (self.batches[self.first].position, self.batches[self.found].position);
         picture.fact("target", self.target.short());
         picture.fact("offset", grouped(self.offset));
@@ -174,14 +149,15 @@ impl<'a> Search<'a> {
         let noun = if let Target::Offset(_) = self.target { "offset" } else { "the first record from" };
         let skipped = count(self.found - self.first, "batch");
         let sentences = [
-            format!(
-                "To find {noun} {}, the broker picks segment {}.",
-                self.target.short(),
-                grouped(self.segment.base_offset)
-            ),
+            format!("To find {noun} {target}, the broker picks segment {}.", grouped(segment)),
             format!("The index leads to byte {}.", grouped(start)),
             format!("It skips {skipped} and finds offset {} at byte {}.", grouped(self.offset), grouped(byte)),
         ];
         picture.summary = sentences[..usize::from(steps)].join(" ");
+        match steps {
+            1 => Claim::SegmentPicked { target, segment },
+            2 => Claim::EntryFound { byte: start },
+            _ => Claim::Found { offset, byte, segment, read: self.found - self.first + 1, batches: self.batches.len() },
+        }
     }
 }

@@ -57,7 +57,7 @@ impl Axis {
             let value = model.number(config).filter(|value| *value >= 0 && model.has_policy("delete"))?;
             Some(Limit { config, value })
         };
-        let is_tiered = model.config("remote.storage.enable") == Some("true") || !model.log.remote_segments.is_empty();
+        let is_tiered = model.is_tiered();
         let by_size = limit("retention.bytes").filter(|_| !is_tiered);
         let by_time = limit("retention.ms");
         // -2, the default, stands for `retention.ms`.
@@ -88,6 +88,12 @@ impl Axis {
             axis.far = by_time.map_or(axis.far, |limit| axis.far.max(oldest.max(limit.value as f64) * 1.4));
         }
         axis
+    }
+
+    /// The age of the oldest record, on an axis of time.
+    pub fn oldest_ms(&self) -> Option<i64> {
+        let oldest = self.remote.iter().chain(&self.local).find(|span| span.last_offset.is_some());
+        oldest.filter(|_| !self.is_size).map(|span| span.oldest as i64)
     }
 
     /// The place of a distance, from 0 at the left end to 1 at the right.

@@ -1,8 +1,8 @@
-//! The axis of a diagram: a column for each segment, however little time it spans.
+//! An axis with a column for each segment, kept or deleted, however little time it spans.
 
 use engine::event::DeleteReason;
-use picture::{Area, Face, Item, ItemId, Part, Picture, Shade, Tone, font, text};
-use viewkit::{font_size, gap, logs};
+use picture::{Area, Item, ItemId, Part, Picture, Shade, Tone};
+use viewkit::{Font, gap, logs};
 
 use super::axis::{Axis, Limit, Span};
 use super::gone::{self, Gone};
@@ -116,9 +116,7 @@ pub fn draw_keys(picture: &mut Picture, model: &Model<'_>, span: &Span, bar: Are
     };
     let batches = model.batches(span.base_offset);
     let keys = || batches.iter().flat_map(|it| &it.records).filter_map(|(at, it)| Some((*at, logs::key_of(it)?)));
-    if bar.height < 20.0
-        || keys().any(|(_, key)| font::width(key, font_size::SMALL, Face::Bold) + 4.0 > bar.width / count as f32)
-    {
+    if bar.height < 20.0 || keys().any(|(_, key)| Font::SMALL_BOLD.width(key) + 4.0 > bar.width / count as f32) {
         return;
     }
     for (offset, key) in keys() {
@@ -126,7 +124,7 @@ pub fn draw_keys(picture: &mut Picture, model: &Model<'_>, span: &Span, bar: Are
         let tone = model.run.keys.of(Some(key)).tone;
         let item = Item::new(format!("record:{offset}"))
             .with(Part::rect(area, 4.0).fill(Tone::Panel).stroke(tone.shade(Shade::Vivid), 1.0))
-            .with(text(area.center(), key).size(font_size::SMALL).bold().middle().tone(tone));
+            .with(Font::SMALL_BOLD.text(area.center(), key).middle().tone(tone));
         picture.add(item.named(ItemId::key(key), tone));
     }
 }

@@ -1,13 +1,14 @@
 //! One tier of the retention picture, the broker's disk or remote storage: its limit and its segments.
 
-use picture::{Area, Dash, Face, Icon, Item, Part, Picture, Point, Shade, Tone, font, marks, point};
+use picture::{Area, Dash, Icon, Item, Part, Picture, Point, Shade, Tone, marks, point};
 use units::grouped;
-use viewkit::{font_size, gap};
+use viewkit::shapes::Pill;
+use viewkit::{Font, gap, logs};
 
 use super::axis::{Axis, Limit, Span};
 use super::columns::Columns;
 use crate::storage::query::Query;
-use crate::storage::widgets::{ACTIVE, DATA, PIN, line, note, placeholder};
+use crate::storage::widgets::{ACTIVE, DATA, PIN, line, note};
 use crate::storage::wording::offsets;
 
 /// The narrowest segment, with its gap.
@@ -86,27 +87,33 @@ impl<'a> Tier<'a> {
         }
     }
 
-    /// In a diagram, red is for records that leave the log, and not only the disk.
+    /// Red is for records that leave the log, and not only the disk.
     pub fn past_tone(&self) -> Tone {
-        if self.columns.is_some() && self.axis.is_tiered && self.id == "disk" { Tone::Dim } else { Tone::Bad }
+        if self.axis.is_tiered && self.id == "disk" { Tone::Dim } else { Tone::Bad }
     }
 
     /// The lane, the zone past the limit, and the limit's line.
-    pub fn draw_lane(&self, picture: &mut Picture, title: &[String], parent: &str) {
+    pub fn draw_lane(&self, picture: &mut Picture, [name, remark, short]: [&str; 3], total: usize, parent: &str) {
+        let title = &match self.boxes.len() {
+            shown if shown < total => {
+                vec![format!("{name} (newest {shown} of {total})"), format!("{shown} of {total}")]
+            }
+            _ if remark.is_empty() => vec![name.to_owned(), short.to_owned()],
+            _ => vec![format!("{name} ({remark})"), name.to_owned(), short.to_owned()],
+        };
         let (area, x) = (self.area, self.limit_x());
         let is_in_view = self.limit_in_view().is_some();
         let heading = area.inset(10.0, 0.0).split_top(TITLE, 0.0).0;
         let words = self.limit.map_or("No retention limit".to_owned(), |limit| self.axis.limit_words(limit));
-        let width = marks::pill_width(&words, 12.0).min(heading.width);
-        let left = if is_in_view { (x - width / 2.0).max(heading.x) } else { heading.right() };
-        let pill = Area::new(left.min(heading.right() - width), heading.y + 4.0, width, 20.0);
+        let pill = Pill::near(if is_in_view { x } else { heading.right() }, heading.inset(0.0, 3.0), &[&words]).area;
         let (before, after) = (pill.x - heading.x, heading.right() - pill.right());
         let name = match before >= after || before >= 170.0 {
-            true => line(heading.at(0.0, 0.55), title, font_size::BODY, Face::Bold, before - 4.0),
-            false => line(heading.at(1.0, 0.55), title, font_size::BODY, Face::Bold, after - 4.0).end(),
+            true => line(heading.at(0.0, 0.55), title, Font::BODY_BOLD, before - 4.0),
+            false => line(heading.at(1.0, 0.55), title, Font::BODY_BOLD, after - 4.0).end(),
         };
         let past = area.split_left(if is_in_view { x - area.x } else { 0.0 }, 0.0).0;
         let lane = Item::new(self.id)
+            .omitting((total - self.boxes.len()) as u64, "segment")
             .with(marks::lane(area))
             .with(Part::rect(past, 10.0).fill(self.past_tone().shade(Shade::Wash)));
         picture.add(lane.with(name).named(self.id, Tone::Ink).label(&title[0]).inside(parent));
@@ -127,10 +134,7 @@ impl<'a> Tier<'a> {
         let end = if self.columns.is_some() { first - 2.0 } else { first.min(self.limit_x()) };
         let area = self.track.split_left((end - self.track.x - 6.0).max(0.0), 0.0).0;
         let Some((word, first, last)) = gone.filter(|_| area.width >= 16.0) else {
-            if self.id == "disk" {
-                picture.add(placeholder("deleted", area, tone));
-            }
-            return;
+            return logs::keep_name(picture, "deleted", area, tone);
         };
         let id = if self.id == "disk" { "deleted" } else { "deleted:remote" };
         let is_last_tier = self.id == "remote" || !self.axis.is_tiered;
@@ -146,20 +150,11 @@ impl<'a> Tier<'a> {
     fn outline(&self, id: &str, (word, first, last): (&str, u64, u64), area: Area, tone: Tone) -> Item {
         let (range, is_tall) = (offsets(first, last), area.height >= 70.0);
         let at = |y: f32| area.center().offset(0.0, y + if is_tall { 10.0 } else { 0.0 });
+        let wordings = [word, word.split(' ').next().unwrap_or(word), "Gone"];
         let item = Item::new(id)
             .with(Part::rect(area, 8.0).stroke(tone, 1.5).dash(Dash::Dashed))
             .with_all(is_tall.then(|| Part::icon(Icon::Cross, at(-30.0), 14.0, tone)))
-            .with(
-                line(
-                    at(-8.0),
-                    &[word, word.split(' ').next().unwrap_or(word), "Gone"],
-                    font_size::BODY,
-                    Face::Bold,
-                    area.width - 4.0,
-                )
-                .middle()
-                .tone(tone),
-            )
+            .with(line(at(-8.0), &wordings, Font::BODY_BOLD, area.width - 4.0).middle().tone(tone))
             .with(note(at(8.0), &[range.as_str(), range.trim_start_matches("offsets ")], area.width - 4.0).middle());
         item.named("deleted", tone).label(format!("{word}: {range}")).inside(self.id)
     }
@@ -179,13 +174,10 @@ impl<'a> Tier<'a> {
                 let item = item.with(dot.opacity(if is_shown { 1.0 } else { 0.0 }));
                 // Under the dot, and clear of the segment's offsets.
                 let range = offsets(span.base_offset, span.last_offset.unwrap_or(0));
-                let room = if is_shown && area.height >= 56.0 {
-                    area.width - 18.0 - font::width(&range, font_size::SMALL, Face::Sans)
-                } else {
-                    0.0
-                };
+                let room =
+                    if is_shown && area.height >= 56.0 { area.width - 18.0 - Font::SMALL.width(&range) } else { 0.0 };
                 let at = bar(*area).at(1.0, 1.0).offset(0.0, 9.0);
-                let item = item.with(line(at, &["Newest record", "Newest"], font_size::SMALL, Face::Bold, room).end());
+                let item = item.with(line(at, &["Newest record", "Newest"], Font::SMALL_BOLD, room).end());
                 picture.add(item.exits_along([bar(*area).at(1.0, 0.5).offset(-4.0, area.height * 0.9)]));
             }
         }
@@ -212,6 +204,7 @@ impl<'a> Tier<'a> {
         let contents = span.last_offset.map_or("empty".to_owned(), |last| offsets(span.base_offset, last));
         let range = contents.trim_start_matches("offsets ");
         let from = if self.columns.is_some() { format!("from {base}") } else { String::new() };
+        let ranges = [&*contents, range, &range.replace(" to ", "–"), &from];
         let names = [
             format!("Segment {base}{}", if span.is_active { " (active)" } else { "" }),
             if span.is_active && self.columns.is_some() { "Active".to_owned() } else { format!("Segment {base}") },
@@ -220,28 +213,17 @@ impl<'a> Tier<'a> {
         ];
         let inset = (area.width * 0.08).min(10.0);
         let at = |share: f32| point(area.x + inset, area.y + area.height * share);
-        let room = if area.height >= 56.0 { area.width - inset - 1.0 } else { 0.0 };
+        let room = area.width - inset - 1.0;
+        let hatching = Part::hatch(past, 4.0, self.past_tone().shade(Shade::Vivid));
         let name_at = at(if area.height >= 56.0 { 0.18 } else { 0.24 });
         let id = format!("{}:{}", if self.id == "disk" { "segment" } else { "remote" }, span.base_offset);
         let item = Item::new(&id)
             .with(Part::rect(area, (area.width / 3.0).min(8.0)).fill(Tone::Panel).stroke(tone, width))
             .with(Part::rect(records, 4.0).fill(DATA.shade(Shade::Strong)))
             .with(Part::rect(past, 4.0).fill(self.past_tone().shade(Shade::Soft)))
-            .with(Part::hatch(past, 4.0, self.past_tone().shade(Shade::Vivid)).opacity(if past.width >= 6.0 {
-                1.0
-            } else {
-                0.0
-            }))
-            .with(line(
-                name_at,
-                &names,
-                12.0,
-                Face::Bold,
-                if area.height >= 32.0 { area.width - inset - 1.0 } else { 0.0 },
-            ))
-            .with_all(
-                (room > 0.0).then(|| note(at(0.84), &[&contents[..], range, &range.replace(" to ", "–"), &from], room)),
-            )
+            .with(hatching.opacity(if past.width >= 6.0 { 1.0 } else { 0.0 }))
+            .with(line(name_at, &names, Font::SMALL_BOLD, if area.height >= 32.0 { room } else { 0.0 }))
+            .with_all((area.height >= 56.0).then(|| note(at(0.84), &ranges, room)))
             .named(&id, Tone::Ink)
             .label(format!("{}: {contents}, the newest {}", names[0], self.axis.distance_words(span.newest)))
             .inside(self.id)

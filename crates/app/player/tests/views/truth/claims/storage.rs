@@ -2,6 +2,20 @@
 
 use super::Said;
 
-pub fn judge(_said: &Said<'_>) -> Option<bool> {
-    None
+pub fn judge(said: &Said<'_>) -> Option<bool> {
+    Some(match said.id() {
+        "broker-down" => !said.state.is_up(said.number("broker") as u32),
+        "value-elsewhere" => is_split(said),
+        "deletion-missed" => said.screen.fact("stale") != Some("0"),
+        _ => return None,
+    })
+}
+
+/// The key is in several partitions, and has this latest value in the one that is named.
+fn is_split(said: &Said<'_>) -> bool {
+    let latest = Vec::from_iter(said.state.partitions().filter_map(|(_, log)| {
+        let entry = log.records.iter().rfind(|it| it.record.key_text.as_deref() == Some(said.text("key")))?;
+        Some((entry.record.value.as_deref()?, u64::from(log.partition)))
+    }));
+    latest.len() > 1 && latest.contains(&(said.text("value"), said.number("partition")))
 }
