@@ -22,8 +22,9 @@ mod outcome;
 
 use engine::group::GroupEvent;
 use engine::{Event, EventKind};
-use picture::{Picture, marks};
-use viewkit::{Definition, Input, Outcome, Press, SIZE_MIN, click, header, side_by_side};
+use picture::{Area, Picture};
+use viewkit::layout::{self, Extent};
+use viewkit::{Claim as _, Definition, Input, Outcome, SIZE_MIN, header, logs, side_by_side};
 
 use crate::{cluster, timers};
 use model::Model;
@@ -32,7 +33,7 @@ pub const LAYERS: &[&str] = &["need", "batches", "brokers"];
 pub const LESSON_LAYERS: &[&str] = &[backlog::BACKLOG];
 
 pub const DEFINITION: Definition =
-    Definition { keeps, beats: cluster::DEFINITION.beats, has_clock: true, draw, measure: None };
+    Definition { keeps, beats: cluster::DEFINITION.beats, has_clock: true, draw, measure: Some(measure) };
 
 fn keeps(event: &Event) -> bool {
     use EventKind as Kind;
@@ -51,6 +52,31 @@ fn keeps(event: &Event) -> bool {
     timers::affects_sessions(event) || (is_drawn && (const { cluster::DEFINITION.keeps })(event))
 }
 
+fn measure(input: &Input<'_>) -> f32 {
+    side_by_side::measure(input, measure_one)
+}
+
+fn measure_one(input: &Input<'_>) -> f32 {
+    let Some(model) = Model::new(input.run(), input.subject) else { return SIZE_MIN.height };
+    let has_switches = !controls::switches(input, &model).is_empty() || header::details(input, LAYERS).is_some();
+    header::measure(input, rows(input, &model).0.into_iter().sum::<Extent>().preferred, has_switches)
+}
+
+fn room(input: &Input<'_>) -> Area {
+    input.size.area().inset(if input.size.is_narrow() { 10.0 } else { 20.0 }, 0.0)
+}
+
+/// The heights of the title, the bars, the costs, the backlog, the formula and the margin, and the parts of the costs.
+fn rows(input: &Input<'_>, model: &Model<'_>) -> ([Extent; 6], costs::Heights) {
+    let (title, bars) = (Extent::new(30.0, 36.0), bars::ROW * (model.sides.len() + 1));
+    let spare = input.size.height - title.min - bars.min;
+    let backlog = backlog::HEIGHT.only_if(input.subject.names_layer(backlog::BACKLOG) && spare >= backlog::HEIGHT.min);
+    let costs = costs::Heights::new(input, room(input).width, spare - backlog.min);
+    let has_formula = input.subject.shows("need") && spare - backlog.min - costs.total() >= 2.0 * bars::FORMULA;
+    let formula = Extent::fixed(bars::FORMULA).only_if(has_formula);
+    ([title, bars, Extent::fixed(costs.total()), backlog, formula, Extent::new(0.0, 6.0)], costs)
+}
+
 fn draw(input: &Input<'_>) -> Picture {
     let models = input.runs.iter().filter_map(|run| Model::new(run, input.subject));
     let scale = models.map(|model| bars::scale(input, &model)).max().unwrap_or(1);
@@ -58,45 +84,29 @@ fn draw(input: &Input<'_>) -> Picture {
         Some(model) => {
             header::above(input, controls::switches(input, &model), LAYERS, &|input| body(input, &model, scale))
         }
-        None => without_topic(input),
+        None => logs::no_topic(input),
     };
-    side_by_side::draw(input, &one, |_| 400.0, SIZE_MIN.height)
+    side_by_side::draw(input, &one, measure_one, SIZE_MIN.height)
 }
 
 fn body(input: &Input<'_>, model: &Model<'_>, scale: u64) -> (Picture, Outcome) {
     let mut picture = Picture::new(input.size);
-    let gap = ((input.size.height - 280.0) / 12.0).clamp(0.0, 10.0);
-    let all = input.size.area().inset(if input.size.is_narrow() { 10.0 } else { 20.0 }, gap);
-    let (title, mut rest) = all.split_top(28.0, gap + 2.0);
+    let (extents, heights) = rows(input, model);
+    let [title, _, costs, backlog, formula, margin] = layout::share(extents, input.size.height);
+    let (title, rest) = room(input).inset(0.0, margin / 2.0).split_top(28.0, title - 28.0);
+    let (formula, rest) = rest.split_bottom(formula, 0.0);
+    let (backlog, rest) = rest.split_bottom(backlog, 0.0);
+    let (footer, rows) = rest.split_bottom(costs, 0.0);
     controls::draw_topic(&mut picture, input, model, title);
-    if input.subject.is_figure()
-        && input.subject.shows("need")
-        && rest.height >= bars::height_min(model) + 3.0 * bars::FORMULA
-    {
-        let (line, above) = rest.split_bottom(bars::FORMULA, gap);
-        picture.add(bars::formula(model, line));
-        rest = above;
+    if formula.height > 1.0 {
+        picture.add(bars::formula(model, formula));
     }
-    let spare = rest.height - 2.0 * gap - bars::height_min(model);
-    if input.subject.names_layer(backlog::BACKLOG) && spare >= backlog::HEIGHT.0 {
-        let (area, above) = rest.split_bottom((spare / 3.0).clamp(backlog::HEIGHT.0, backlog::HEIGHT.1), gap);
-        backlog::draw(&mut picture, input, model, area);
-        rest = above;
+    if backlog.height > 1.0 {
+        backlog::draw(&mut picture, input, model, backlog);
     }
-    let heights = costs::Heights::new(input, rest.width, rest.height - gap - bars::height_min(model));
-    let (footer, rows) = rest.split_bottom(heights.total(), gap);
     bars::draw(&mut picture, input, model, scale, rows);
     costs::draw(&mut picture, input, model, heights, footer);
-    let outcome = outcome::of(model);
+    let outcome = outcome::of(model).outcome();
     outcome::describe(&mut picture, model, &outcome);
     (picture, crate::receipt::confirmed(input, outcome))
-}
-
-fn without_topic(input: &Input<'_>) -> Picture {
-    let create = moves::actions::new_topic(input.run().snapshot, "orders", 3);
-    let offer = input
-        .subject
-        .may_adjust("commands")
-        .then(|| Press::CREATE_TOPIC.entry("Create a topic", click::run(&[create])));
-    marks::notice(input.size, "There is no topic", "This view compares a topic's traffic with its capacity.", offer)
 }

@@ -33,21 +33,31 @@ mod summary;
 mod switches;
 mod thread;
 
-use moves::actions::Verb;
-use picture::{Area, Item, Picture, Tone, marks, text};
-use viewkit::{Definition, Input, font_size, gap, header, logs, verb_entry};
+use picture::{Area, Item, Picture, Tone};
+use viewkit::{Claim as _, Definition, Font, Input, font_size, gap, header, logs};
 
 use layout::Layout;
 use model::Model;
 
 pub const LAYERS: &[&str] = &["chart"];
 
+const PURPOSE: &str = "This view shows the memory in which a producer holds records until they are acknowledged.";
+
 pub const DEFINITION: Definition =
-    Definition { keeps: |_| false, beats: |_| Vec::new(), has_clock: true, draw, measure: None };
+    Definition { keeps: |_| false, beats: |_| Vec::new(), has_clock: true, draw, measure: Some(measure) };
+
+fn measure(input: &Input<'_>) -> f32 {
+    let Some(model) = Model::new(input, 0) else { return viewkit::SIZE_MIN.height };
+    if input.runs.len() > 1 {
+        return Layout::compared_height(input);
+    }
+    let has_values = !switches::controls(&model, &switches::settings(&model)).is_empty();
+    header::measure(input, Layout::height(input, has_values), has_values || header::details(input, LAYERS).is_some())
+}
 
 fn draw(input: &Input<'_>) -> Picture {
     let models: Vec<Model<'_>> = (0..input.runs.len()).map_while(|side| Model::new(input, side)).collect();
-    let Some(first) = models.first() else { return no_producer(input) };
+    let Some(first) = models.first() else { return crate::producer::missing(input, PURPOSE) };
     let mut picture = if models.len() == 1 { single(input, first) } else { compared(input, &models) };
     summary::describe(&mut picture, &models);
     picture
@@ -62,7 +72,7 @@ fn single(input: &Input<'_>, model: &Model<'_>) -> Picture {
         let layout = Layout::single(input, has_values);
         layout.title.into_iter().for_each(|line| picture.add(switches::values(model, &settings, line)));
         draw_run(&mut picture, model, &layout);
-        (picture, outcome::of(model))
+        (picture, outcome::of(model).outcome())
     })
 }
 
@@ -80,7 +90,7 @@ fn compared(input: &Input<'_>, models: &[Model<'_>]) -> Picture {
             logs::place_right(&mut picture, &mut line, 300.0, details);
         }
         let title = title(model, models, line, if is_last { models.len() - shown } else { 0 });
-        let outcome = outcome::of(model).audited(model.run);
+        let outcome = outcome::of(model).outcome().audited(model.run);
         let rest = line.split_left(title.bounds().width, gap::MEDIUM).1;
         picture.add(title);
         picture.add(outcome.item(&model.id("outcome"), Area { width: rest.width.min(400.0), ..rest }, None));
@@ -104,20 +114,15 @@ fn draw_run(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
 fn title(model: &Model<'_>, models: &[Model<'_>], line: Area, hidden: usize) -> Item {
     let name = summary::title(model, models);
     let note = if hidden > 0 { format!("  {} not shown", units::count(hidden, "run")) } else { String::new() };
-    let words = text(line.at(0.0, 0.5), &name)
-        .size(font_size::LARGE)
-        .bold()
+    let words = Font::bold(font_size::LARGE)
+        .text(line.at(0.0, 0.5), &name)
         .then(note)
         .size(font_size::SMALL)
         .dim()
         .fit(line.width * 0.6);
-    Item::new(model.id("title")).with(words).named(model.id("title"), Tone::Ink).label(name)
-}
-
-fn no_producer(input: &Input<'_>) -> Picture {
-    let snapshot = input.run().snapshot;
-    let Some(topic) = snapshot.topics.iter().find(|topic| !topic.is_internal) else { return logs::no_topic(input) };
-    let offer = crate::topic::add_producer(input, &topic.name).map(|action| verb_entry(Verb::AddProducer, action));
-    let detail = "This view shows the memory in which a producer holds records until they are acknowledged.";
-    marks::notice(input.size, "There is no producer", detail, offer)
+    Item::new(model.id("title"))
+        .with(words)
+        .named(model.id("title"), Tone::Ink)
+        .label(name)
+        .omitting(hidden as u64, "run")
 }

@@ -16,7 +16,7 @@
 //! Without a key: `batched` (records in the newest batch) and `produced` (bytes that count toward the next switch).
 //!
 //! Layers: `code` (the `send()` call), `offsets` (of the records in the logs) and `empty-partitions` (a lane for each,
-//! however many there are). A figure can name `batches`, which draws the accumulator in place of the stations.
+//! however many there are). Where it is named, `batches` draws the accumulator in place of the stations.
 
 mod accumulator;
 mod batch;
@@ -36,21 +36,41 @@ mod summary;
 mod switch;
 
 use moves::actions::Verb;
-use picture::{Picture, marks};
+use picture::{Picture, Size, marks};
 use viewkit::logs::{self, RecordIds};
-use viewkit::{Definition, Input, Outcome, verb_entry};
+use viewkit::{Definition, Find, Input, Outcome, shapes, verb_entry};
 
 use layout::Layout;
 use model::{Model, Source};
 
 pub const LAYERS: &[&str] = &["code", "offsets", "empty-partitions"];
 
+const PURPOSE: &str = "This view shows how a producer picks the partition for each record.";
+/// The height of the note on other topics.
+const NOTE: f32 = 18.0;
+
 pub const DEFINITION: Definition =
-    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw, measure: None };
+    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw, measure: Some(measure) };
+
+fn measure(input: &Input<'_>) -> f32 {
+    let run = input.run();
+    let Some(source) = Source::choose(run.scenario, run.last, input.subject) else { return viewkit::SIZE_MIN.height };
+    let model = Model::new(input, source);
+    let body = batching::height(&model).unwrap_or_else(|| Layout::new(&model).preferred_height);
+    let has_switches = run.last.producers.len() > 1 || viewkit::header::details(input, LAYERS).is_some();
+    viewkit::header::measure(input, body + NOTE * other_topics(input, source).min(1) as f32, has_switches)
+}
+
+/// The number of topics that are written to and belong in the picture, but have no place in it.
+fn other_topics(input: &Input<'_>, source: Source<'_>) -> usize {
+    let wants_all = input.subject.options.shows_everything && input.subject.focus.is_none();
+    let others = input.run().last.user_topics().filter(|topic| wants_all && !source.covers(&topic.name));
+    others.filter(|topic| topic.partitions.iter().any(|partition| partition.log_end_offset > 0)).count()
+}
 
 fn draw(input: &Input<'_>) -> Picture {
     let run = input.run();
-    let Some(source) = Source::choose(run.scenario, run.last, input.subject) else { return nothing(input) };
+    let Some(source) = Source::choose(run.scenario, run.last, input.subject) else { return missing(input, PURPOSE) };
     let names: Vec<&str> = run.last.producers.iter().map(|producer| &*producer.name).collect();
     let switcher = (names.len() > 1)
         .then(|| logs::switcher("producer", &names, &source.producer.name, input.size.width * 0.4, input.subject));
@@ -58,9 +78,13 @@ fn draw(input: &Input<'_>) -> Picture {
 }
 
 fn body<'a>(input: &Input<'a>, source: Source<'a>) -> (Picture, Outcome) {
-    let model = Model::new(input, source);
-    let batches = source.shows_batches.then(|| batching::draw(&model)).flatten();
-    let mut picture = batches.unwrap_or_else(|| newest_record(&model));
+    let others = other_topics(input, source);
+    let (note, room) = input.size.area().split_bottom(NOTE * others.min(1) as f32, 0.0);
+    let model = Model::new(&Input { size: Size::new(room.width, room.height), ..*input }, source);
+    let mut picture = batching::draw(&model).unwrap_or_else(|| newest_record(&model));
+    if others > 0 {
+        picture.add(shapes::omitted("more-topics", note.inset(16.0, 0.0), &[(others, "topic")]));
+    }
     summary::describe(&mut picture, &model);
     (picture, outcome::of(&model))
 }
@@ -80,15 +104,9 @@ fn newest_record(model: &Model<'_>) -> Picture {
     picture
 }
 
-fn nothing(input: &Input<'_>) -> Picture {
-    let run = input.run();
-    let Some(topic) = run.snapshot.topics.iter().find(|topic| !topic.is_internal) else { return logs::no_topic(input) };
-    let offer = crate::topic::add_producer(input, &topic.name);
-    let detail = "This view shows how a producer picks the partition for each record.";
-    marks::notice(
-        input.size,
-        "There is no producer yet",
-        detail,
-        offer.map(|offer| verb_entry(Verb::AddProducer, offer)),
-    )
+/// The picture of a run without a producer, which says what the view is for.
+pub(crate) fn missing(input: &Input<'_>, purpose: &str) -> Picture {
+    let Some(topic) = input.run().snapshot.user_topics().next() else { return logs::no_topic(input) };
+    let offer = crate::topic::add_producer(input, &topic.name).map(|action| verb_entry(Verb::AddProducer, action));
+    marks::notice(input.size, "There is no producer yet", purpose, offer)
 }

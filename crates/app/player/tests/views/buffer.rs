@@ -140,10 +140,11 @@ fn a_broker_with_a_slow_disk_is_marked() {
 
 #[test]
 fn keeping_refused_records_looks_better_than_dropping_them() {
-    let outcome = |step| facts(&mut at_step("blocked-send", step).1, ["outcome.severity", "outcome.headline"]);
-    assert_eq!(outcome("drop"), ["bad", "1,020 records were dropped"]);
-    assert_eq!(outcome("retry"), ["good", "No record has been dropped"]);
-    assert_eq!(outcome("spill"), ["warning", "No record is dropped, but the order changes"]);
+    let outcome = |step| facts(&mut at_step("blocked-send", step).1, ["outcome.severity", "outcome.claim"]);
+    assert_eq!(outcome("drop"), ["bad", "dropped"]);
+    assert_eq!(facts(&mut at_step("blocked-send", "drop").1, ["outcome.records"]), ["1020"]);
+    assert_eq!(outcome("retry"), ["good", "nothing-dropped"]);
+    assert_eq!(outcome("spill"), ["warning", "order-changed"]);
 }
 
 #[test]

@@ -70,7 +70,7 @@ fn rates_come_from_the_run_where_no_setting_gives_them() {
         producer = [{ name = "p", workload = { topic = "t", value_size = 1000, rate = 10 } }]
         consumer = [{ name = "c", subscribe = ["t"], processing = "250 ms", configs = { "group.id" = "g" } }]"#,
     );
-    assert_eq!(facts(&figure.wait(0), "need outcome.headline"), "3 Enough partitions, but too few consumers");
+    assert_eq!(facts(&figure.wait(0), "need outcome.claim"), "3 too-few-consumers");
 }
 
 #[test]

@@ -1,15 +1,16 @@
 //! What the rates add up to over time: the bytes that have arrived, and the part of them that still waits.
 
 use engine::{Duration, Time};
-use picture::{Area, Item, Part, Picture, Shade, Tone, marks, text};
-use viewkit::{Input, font_size, gap};
+use picture::{Area, Item, Part, Picture, Shade, Tone, marks};
+use viewkit::layout::Extent;
+use viewkit::{Font, Input, font_size, gap};
 
 use super::model::Model;
 
 /// The name of the layer and of the bar.
 pub const BACKLOG: &str = "backlog";
 /// The least and the most room that it takes.
-pub const HEIGHT: (f32, f32) = (40.0, 76.0);
+pub const HEIGHT: Extent = Extent::new(40.0, 64.0);
 
 /// Simplified: the present rates and partitions count as if they had held since the run began.
 pub fn draw(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, area: Area) {
@@ -23,7 +24,7 @@ pub fn draw(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, area: A
     let waiting = units::bytes((arrived - processed) as u64);
     let tone = if arrived > processed { Tone::Bad } else { Tone::Ink };
     let (title, whole) = (format!("Backlog: {waiting}"), format!(" of {} so far", units::bytes(arrived as u64)));
-    let words = text(heading.at(0.0, 0.5), &title).size(font_size::LARGE).bold().tone(tone);
+    let words = Font::bold(font_size::LARGE).text(heading.at(0.0, 0.5), &title).tone(tone);
     let item = Item::new(BACKLOG)
         .with(marks::lane(track))
         .with(Part::rect(span(0.0, processed), 0.0).fill(Tone::Ink.shade(Shade::Soft)))

@@ -1,15 +1,16 @@
 //! Demand and capacity as bars on one scale. A capacity bar has one block for each available partition.
 
-use picture::{Area, Face, Item, ItemId, Part, Picture, Shade, Swatch, Tone, font, marks, point, text};
+use picture::{Area, Item, ItemId, Part, Picture, Shade, Swatch, Tone, marks, point, text};
 use units::{byte_rate, count, grouped};
-use viewkit::{Input, font_size, gap};
+use viewkit::layout::Extent;
+use viewkit::{Font, Input, font_size, gap};
 
 use super::controls;
 use super::model::{Model, Rate, Side};
 
 const HEADING: f32 = 30.0;
 pub const FORMULA: f32 = 40.0;
-const ROW_MIN: f32 = HEADING + 16.0;
+pub const ROW: Extent = Extent::new(HEADING + 16.0, 80.0);
 const ROW_MAX: f32 = 120.0;
 /// Narrower blocks are drawn as one bar.
 const BLOCK_MIN: f32 = 4.0;
@@ -46,9 +47,9 @@ impl Row {
 }
 
 /// A round rate with room for the peak to double. It does not depend on the partition count.
-/// A figure has no control for the peak, so its demand takes most of the track.
+/// Where the user can change neither the peak nor the run, the demand takes most of the track.
 pub fn scale(input: &Input<'_>, model: &Model<'_>) -> u64 {
-    if input.subject.is_figure() {
+    if !["sizing.peak", "sizing.growth", "commands"].iter().any(|setting| input.subject.may_adjust(setting)) {
         return model.demand() * 5 / 3;
     }
     let least = model.demand().max(2 * model.peak.bytes) * 5 / 4;
@@ -56,13 +57,9 @@ pub fn scale(input: &Input<'_>, model: &Model<'_>) -> u64 {
     [2, 5].into_iter().map(|digit| digit * power).find(|round| *round >= least).unwrap_or(10 * power)
 }
 
-pub fn height_min(model: &Model<'_>) -> f32 {
-    ROW_MIN * (model.sides.len() + 1) as f32
-}
-
 pub fn draw(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, scale: u64, area: Area) {
     let pitch = (area.height / (model.sides.len() + 1) as f32).min(ROW_MAX);
-    let extra = (pitch - ROW_MIN).max(0.0);
+    let extra = (pitch - ROW.min).max(0.0);
     let row = |index: usize| {
         let whole = Area { y: area.y + pitch * index as f32, height: pitch - 1.0 - extra * 0.3, ..area };
         let (heading, rest) = whole.split_top(HEADING, extra * 0.08);
@@ -82,9 +79,9 @@ pub fn formula(model: &Model<'_>, line: Area) -> Item {
     let (needs, most) = (each(&|side| grouped(model.need(side))), count(model.need(model.bottleneck()), "partition"));
     let wordings =
         [format!("Needs {most}: max({quotients})"), format!("Needs {most}: max({needs})"), format!("Needs {most}")];
-    let words = font::first_that_fits(&wordings, font_size::LARGE, Face::Bold, line.width - gap::LARGE);
+    let words = Font::bold(font_size::LARGE).choose(&wordings, line.width - gap::LARGE);
     let item = Item::new("formula").with(marks::tinted_card(line.inset(0.0, 5.0), Tone::Accent));
-    item.with(text(line.center(), words).size(font_size::LARGE).bold().middle()).label(&wordings[0]).cause()
+    item.with(Font::bold(font_size::LARGE).text(line.center(), words).middle()).label(&wordings[0]).cause()
 }
 
 fn draw_demand(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, row: &Row) {
@@ -109,7 +106,7 @@ fn draw_side(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, (side,
     let (blocks, each, is_bottleneck) = (total / rate.bytes, byte_rate(rate.bytes), model.bottleneck().id == id);
     let need =
         if input.subject.shows("need") { format!(", needs {}", grouped(model.need(side))) } else { String::new() };
-    let most = if side.unit == "consumer" { "up to " } else { "" };
+    let most = if side.id != "produce" { "up to " } else { "" };
     let sums =
         [format!("{most}{}", count(blocks, side.unit)), grouped(blocks)].map(|it| format!("{it} × {each}{need}"));
     let filled = Part::rect(row.span(0, total), 4.0).fill(tone.shade(Shade::Solid));
@@ -161,16 +158,17 @@ fn draw_words(picture: &mut Picture, input: &Input<'_>, words: &Words<'_>, row: 
         if is_wide { (font_size::TITLE, font_size::BODY, 0.5) } else { (font_size::SMALL, font_size::SMALL, 0.25) };
     let marks: &[&str] = if words.is_bottleneck { &[" · bottleneck", " · limit"] } else { &[""] };
     let titles: Vec<String> = marks.iter().map(|mark| format!("{}{mark}", words.title)).collect();
-    let title = font::first_that_fits(&titles, size, Face::Bold, if is_wide { line.width * 0.55 } else { line.width });
-    let title = text(line.at(0.0, y), title).size(size).bold().tone(words.tone);
+    let title = Font::bold(size)
+        .fit(line.at(0.0, y), &titles, if is_wide { line.width * 0.55 } else { line.width })
+        .tone(words.tone);
     let at = if is_wide { title.at.offset(title.width() + 6.0, 0.0) } else { line.at(0.0, 0.75) };
     let note = if words.rate.is_assumed { " (assumed rate)" } else { "" };
     let [long, short] = &words.sums;
     let least = if words.rate.is_assumed { "assumed rate" } else { short.rsplit(", ").next().unwrap_or(short) };
     let sums = [format!("{long}{note}"), format!("{short}{note}"), least.to_owned()];
-    let sum = text(at, font::first_that_fits(&sums, small, Face::Sans, line.right() - at.x)).size(small).dim();
+    let sum = Font::sans(small).fit(at, &sums, line.right() - at.x).dim();
     let size = if input.size.is_narrow() || row.track.height < 20.0 { font_size::SMALL } else { font_size::TITLE };
-    let total = text(point(row.heading.right(), row.track.center().y), byte_rate(words.total)).size(size).bold().end();
+    let total = Font::bold(size).text(point(row.heading.right(), row.track.center().y), byte_rate(words.total)).end();
     let total = total.tone(words.tone).fit(row.heading.right() - row.track.right());
     picture.add(item.with(title).with(sum).with(total).cause());
 }

@@ -2,9 +2,9 @@
 
 use engine::limits::PARTITIONS_MAX;
 use moves::variation;
-use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Item, ItemId, Picture, Tone, text};
+use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Item, ItemId, Picture, Tone};
 use sizelab::{GROWTH_MAX, RATE_MAX};
-use viewkit::{Input, Press, buttons, click, font_size, gap, logs, switches};
+use viewkit::{Find, Font, Input, Press, buttons, click, font_size, gap, logs, switches};
 
 use super::model::Model;
 
@@ -28,7 +28,7 @@ fn above(value: u64, max: u64) -> Option<u64> {
 }
 
 pub fn switches(input: &Input<'_>, model: &Model<'_>) -> Vec<Control> {
-    let topics = model.run.snapshot.topics.iter().filter(|topic| !topic.is_internal);
+    let topics = model.run.snapshot.user_topics();
     let names: Vec<&str> = topics.map(|topic| &*topic.name).collect();
     let chooser = (names.len() > 1)
         .then(|| logs::switcher("topic", &names, &model.topic.name, input.size.width * 0.3, input.subject));
@@ -72,7 +72,7 @@ pub fn draw_topic(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, m
     }
     let words = picture::font::first_that_fits(&wordings, size, picture::Face::Bold, line.width);
     let id = ItemId::topic(name).to_string();
-    let item = Item::new(&id).with(text(line.at(0.0, 0.5), words).size(size).bold());
+    let item = Item::new(&id).with(Font::bold(size).text(line.at(0.0, 0.5), words));
     picture.add(item.named(id, Tone::Ink).label(&wordings[0]).cause());
 }
 

@@ -4,9 +4,9 @@ use config_keys::Key;
 use engine::snapshot::{BrokerSnapshot, BrokerState};
 use moves::actions;
 use moves::variation;
-use picture::{Area, Face, Item, ItemId, Part, Picture, Shade, Tone, font, marks, text};
+use picture::{Area, Item, ItemId, Picture, Tone, marks};
 use units::{count, grouped};
-use viewkit::{Input, Offers, font_size, gap};
+use viewkit::{Font, Input, Offers, gap, shapes};
 
 use super::model::Model;
 use crate::{buttons, timers};
@@ -81,8 +81,7 @@ pub fn draw(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, heights
     let (replicas, most) = (count(replicas(model), "replica"), format!("up to {} per broker", count(most, "leader")));
     let first = if elections(model) > 0 { count(elections(model), "election") } else { replicas };
     let wordings = [format!("{first}, {most}"), first];
-    let words =
-        text(line.at(0.0, 0.5), font::first_that_fits(&wordings, font_size::BODY, Face::Bold, line.width)).bold();
+    let words = Font::BODY_BOLD.left(line, &wordings);
     let mut item = Item::new("brokers").with(words).named("brokers", Tone::Ink).label(&wordings[0]);
     if heights.cards == 0.0 {
         item = brokers.iter().fold(item, |item, broker| item.named(ItemId::Broker(broker.id), Tone::Ink));
@@ -98,13 +97,9 @@ fn draw_batch(picture: &mut Picture, batch: &Batch, line: Area) {
     let size = if batch.bytes == 0 { "1 record".to_owned() } else { units::bytes(batch.bytes) };
     let share = format!("{size} of {}", units::bytes(batch.limit));
     let wordings = [format!("Batch after linger.ms={}: {share}", batch.linger_ms), format!("Batch: {share}")];
-    let words =
-        text(label.at(0.0, 0.5), font::first_that_fits(&wordings, font_size::BODY, Face::Bold, label.width)).bold();
+    let words = Font::BODY_BOLD.left(label, &wordings);
     let gauge = Area::around(gauge.center(), gauge.width, 12.0);
-    let filled = Area { width: gauge.width * batch.bytes as f32 / batch.limit as f32, ..gauge };
-    let item = Item::new("batch")
-        .with(Part::rect(gauge, 3.0).stroke(Tone::Wire, 1.0))
-        .with(Part::rect(filled, 3.0).fill(Tone::Ink.shade(Shade::Vivid)));
+    let item = Item::new("batch").with_all(shapes::progress(gauge, batch.bytes as f32 / batch.limit as f32, Tone::Ink));
     picture.add(item.with(words).named("batch", Tone::Ink).label(&wordings[0]).cause());
 }
 
@@ -124,9 +119,7 @@ fn draw_broker(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, brok
     }
     let load = if is_up { [count(leaders, "leader"), grouped(leaders)] } else { ["down", "off"].map(str::to_owned) };
     let line = |y: f32, wordings: &[String]| {
-        text(inner.at(0.5, y), font::first_that_fits(wordings, font_size::SMALL, Face::Bold, inner.width))
-            .size(font_size::SMALL)
-            .middle()
+        Font::SMALL.text(inner.at(0.5, y), Font::SMALL_BOLD.choose(wordings, inner.width)).middle()
     };
     let (body, tone) =
         if is_up { (marks::card(area), Tone::Ink) } else { (marks::tinted_card(area, Tone::Bad), Tone::Bad) };

@@ -6,7 +6,7 @@ use engine::snapshot::{BrokerState, ClientProcess, PartitionSnapshot, TopicSnaps
 use engine::sorting::Order;
 use moves::actions;
 use sizelab::{FRIENDLY_COUNTS, GROWTH_MAX, RATE_MAX, Sizing};
-use viewkit::{Run, Subject};
+use viewkit::{Find, Run, Subject};
 
 /// The default of a workload's `every`.
 const EVERY: Duration = Duration::from_millis(500);
@@ -53,7 +53,7 @@ struct Group {
 impl<'a> Model<'a> {
     /// `None` without a topic.
     pub fn new(run: &'a Run<'a>, subject: &Subject) -> Option<Model<'a>> {
-        let mut topics = run.snapshot.topics.iter().filter(|topic| !topic.is_internal);
+        let mut topics = run.snapshot.user_topics();
         let topic = topics.clone().find(|it| Some(&*it.name) == subject.focus.as_deref()).or_else(|| topics.next())?;
         let names = run.snapshot.producers.iter().map(|producer| &*producer.name);
         let mut writers: Vec<(&str, Workload)> = Vec::new();

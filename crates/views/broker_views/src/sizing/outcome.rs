@@ -1,6 +1,7 @@
 //! Whether the topic keeps up: the outcome line, the summary and the facts.
 
 use picture::Picture;
+use serde::Serialize;
 use units::{agree, byte_rate, count, grouped};
 use viewkit::Outcome;
 
@@ -10,46 +11,72 @@ use super::model::Model;
 /// A topic with more than this many times the recommended count is oversized.
 const OVERSIZED: u64 = 4;
 
-pub fn of(model: &Model<'_>) -> Outcome {
-    let (side, number, unavailable) = (model.bottleneck(), model.partitions(), model.unavailable());
-    let (partitions, demand, capacity) = (count(number, "partition"), model.demand(), model.capacity(side));
-    if unavailable > 0 {
-        let (share, verb) = (grouped(unavailable), agree(unavailable, "is", "are"));
-        return Outcome::bad(format!("{share} of {partitions} {verb} unavailable"))
-            .or(format!("{share} {verb} unavailable"))
-            .because("Each needs a running leader and enough in-sync replicas.")
-            .because("They lack a leader or in-sync replicas.");
+/// Rates are in bytes per second.
+#[derive(Serialize)]
+#[serde(tag = "claim", rename_all = "kebab-case")]
+pub enum Claim<'a> {
+    Unavailable { unavailable: u64, partitions: u64 },
+    TooFewPartitions { partitions: u64, demand: u64, capacity: u64 },
+    HotKey { rate: u64 },
+    TooFewConsumers { group: &'a str, members: u64, need: u64 },
+    Oversized { partitions: u64, need: u64 },
+    KeepsUp { partitions: u64, demand: u64, capacity: u64 },
+}
+
+pub fn of<'a>(model: &'a Model<'_>) -> Claim<'a> {
+    let (side, partitions, unavailable) = (model.bottleneck(), model.partitions(), model.unavailable());
+    let (demand, capacity) = (model.demand(), model.capacity(side));
+    let short = model.sides.iter().find_map(|side| Some((side, side.members.filter(|it| *it < model.need(side))?)));
+    match short {
+        _ if unavailable > 0 => Claim::Unavailable { unavailable, partitions },
+        _ if capacity < demand => Claim::TooFewPartitions { partitions, demand, capacity },
+        _ if model.hot_key() > side.rate.bytes => Claim::HotKey { rate: model.hot_key() },
+        Some((side, members)) => Claim::TooFewConsumers { group: &side.title, members, need: model.need(side) },
+        None if partitions > OVERSIZED * model.recommended() => Claim::Oversized { partitions, need: model.need(side) },
+        None => Claim::KeepsUp { partitions, demand, capacity },
     }
-    if capacity < demand {
-        let backlog = format!("The backlog grows by {}.", byte_rate(demand - capacity));
-        return Outcome::bad(format!("{partitions} can't keep up with {}", byte_rate(demand)))
-            .or(format!("{partitions} can't keep up"))
-            .or("Too few partitions")
-            .because(backlog);
-    }
-    if model.hot_key() > side.rate.bytes {
-        return Outcome::bad("One key overloads its partition")
-            .or("One key is too busy")
-            .because(format!("It carries {}, and more partitions won't split it.", byte_rate(model.hot_key())))
-            .because("More partitions won't split it.");
-    }
-    for side in &model.sides {
-        if let Some(members) = side.members.filter(|members| *members < model.need(side)) {
-            return Outcome::warning("Enough partitions, but too few consumers")
-                .or("Too few consumers")
-                .because(format!("{} has {members} and needs {}.", side.title, grouped(model.need(side))));
+}
+
+impl viewkit::Claim for Claim<'_> {
+    fn words(&self) -> Outcome {
+        let counted = |partitions: u64| count(partitions, "partition");
+        match *self {
+            Claim::Unavailable { unavailable, partitions } => {
+                let (share, verb) = (grouped(unavailable), agree(unavailable, "is", "are"));
+                Outcome::bad(format!("{share} of {} {verb} unavailable", counted(partitions)))
+                    .or(format!("{share} {verb} unavailable"))
+                    .because("Each needs a running leader and enough in-sync replicas.")
+                    .because("They lack a leader or in-sync replicas.")
+            }
+            Claim::TooFewPartitions { partitions, demand, capacity } => {
+                Outcome::bad(format!("{} can't keep up with {}", counted(partitions), byte_rate(demand)))
+                    .or(format!("{} can't keep up", counted(partitions)))
+                    .or("Too few partitions")
+                    .because(format!("The backlog grows by {}.", byte_rate(demand - capacity)))
+            }
+            Claim::HotKey { rate } => Outcome::bad("One key overloads its partition")
+                .or("One key is too busy")
+                .because(format!("It carries {}, and more partitions won't split it.", byte_rate(rate)))
+                .because("More partitions won't split it."),
+            Claim::TooFewConsumers { group, members, need } => {
+                Outcome::warning("Enough partitions, but too few consumers")
+                    .or("Too few consumers")
+                    .because(format!("{group} has {members} and needs {}.", grouped(need)))
+            }
+            Claim::Oversized { partitions, need } => {
+                Outcome::warning(format!("{} are far more than needed", counted(partitions)))
+                    .or("Too many partitions")
+                    .because(format!("{} would keep up.", counted(need)))
+            }
+            Claim::KeepsUp { partitions, demand, capacity } => {
+                let spare = if capacity > demand { byte_rate(capacity - demand) } else { "nothing".to_owned() };
+                Outcome::good(format!("{} can keep up with {}", counted(partitions), byte_rate(demand)))
+                    .or(format!("{} can keep up", counted(partitions)))
+                    .or("Enough partitions")
+                    .because(format!("The bottleneck has {spare} to spare."))
+            }
         }
     }
-    if number > OVERSIZED * model.recommended() {
-        return Outcome::warning(format!("{partitions} are far more than needed"))
-            .or("Too many partitions")
-            .because(format!("{} would keep up.", count(model.need(side), "partition")));
-    }
-    let spare = if capacity > demand { byte_rate(capacity - demand) } else { "nothing".to_owned() };
-    Outcome::good(format!("{partitions} can keep up with {}", byte_rate(demand)))
-        .or(format!("{partitions} can keep up"))
-        .or("Enough partitions")
-        .because(format!("The bottleneck has {spare} to spare."))
 }
 
 pub fn describe(picture: &mut Picture, model: &Model<'_>, outcome: &Outcome) {

@@ -5,9 +5,9 @@ use engine::sorting::Order;
 use engine::{Command, NodeId};
 use moves::actions;
 use moves::actions::{Offer, Verb};
-use picture::{Area, Dash, Face, Icon, Item, ItemId, Part, Picture, Shade, Tone, font, marks, point, text};
+use picture::{Area, Dash, Icon, Item, ItemId, Part, Picture, Shade, Tone, marks, point};
 use viewkit::sample::partitions::{self, Outage, Partition};
-use viewkit::{Offers, font_size, gap};
+use viewkit::{Font, Offers, font_size, gap, names, shapes};
 
 use super::layout::{Layout, PIPE_Y};
 use super::model::Model;
@@ -49,11 +49,8 @@ impl Broker<'_> {
             Outage::CutOff => "cut off",
         });
         let trouble = outage.or(self.is_slow.then_some("slow")).or(self.is_stalled.then_some("stalled"));
-        trouble
-            .into_iter()
-            .flat_map(|it| [format!("{name} is {it}"), format!("{short} is {it}")])
-            .chain([name.clone()])
-            .collect()
+        let troubled = trouble.into_iter().flat_map(|it| [format!("{name} is {it}"), format!("{short} is {it}")]);
+        troubled.chain([name.clone()]).collect()
     }
 }
 
@@ -75,13 +72,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
         brokers.order_by_key(|broker| (broker.outage.is_none(), broker.partitions.is_empty()));
         brokers.truncate(slots - 1);
         brokers.order_by_key(|broker| broker.id);
-        let wordings = [format!("{hidden} more brokers"), format!("{hidden} more")];
-        let words = font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, last.width - 8.0);
-        let item = Item::new(model.id("more-brokers"))
-            .omitting(hidden as u64, "broker")
-            .with(marks::lane(last))
-            .label(&wordings[0]);
-        picture.add(item.with(text(last.center(), words).size(font_size::SMALL).dim().middle()));
+        picture.add(shapes::omitted(&model.id("more-brokers"), last.inset(4.0, 0.0), &[(hidden, "broker")]));
     }
     let area = |index| Area { height: slot(index).height.min(92.0), ..slot(index) };
     // The branches share a trunk, which the working ones paint over the broken ones.
@@ -122,11 +113,11 @@ fn card(picture: &mut Picture, model: &Model<'_>, broker: &Broker<'_>, area: Are
     let inner = if is_large { area.inset(10.0, ((area.height - 52.0) / 2.0).max(4.0)) } else { area.inset(4.0, 3.0) };
     let (line, rest) = inner.split_top(if is_large { 20.0 } else { 18.0 }, if is_large { 3.0 } else { 0.0 });
     let (titles, size) = (broker.titles(model), if is_large { font_size::BODY } else { font_size::SMALL });
-    let title = font::first_that_fits(&titles, size, Face::Bold, line.width);
+    let title = Font::bold(size).choose(&titles, line.width);
     let led: Vec<String> = broker.partitions.iter().map(|partition| model.label(partition)).collect();
     let label = if led.is_empty() { titles[0].clone() } else { format!("{}: {}", titles[0], units::list(&led)) };
     let offers = broker.offers(model);
-    let item = Item::new(&id).with(body).with(text(line.at(0.0, 0.5), title).size(size).bold().tone(tone));
+    let item = Item::new(&id).with(body).with(Font::bold(size).text(line.at(0.0, 0.5), title).tone(tone));
     picture.add(offers.attach(item.named(&id, tone).label(label)));
     let verbs: &[Verb] = match broker.outage {
         Some(Outage::Paused | Outage::CutOff) => &[Verb::Unfreeze, Verb::Reconnect],
@@ -142,21 +133,18 @@ fn chips(picture: &mut Picture, model: &Model<'_>, broker: &Broker<'_>, row: Are
     let count = broker.partitions.len();
     let cell = |index: usize| row.column(index, count.max((row.width / 40.0) as usize), gap::TIGHT);
     if cell(0).width < 3.0 {
-        let words =
-            text(row.at(0.0, 0.5), units::count(count, "partition")).size(font_size::SMALL).dim().fit(row.width);
+        let words = Font::SMALL.text(row.at(0.0, 0.5), units::count(count, "partition")).dim().fit(row.width);
         return picture.add(Item::new(model.id(&format!("partitions:{}", broker.id))).with(words));
     }
-    let fits = |partition: &&Partition<'_>| {
-        font::width(&model.label(partition), font_size::SMALL, Face::Bold) <= cell(0).width
-    };
-    let has_names = broker.partitions.iter().all(fits);
+    let has_one_topic = model.partitions.windows(2).all(|pair| pair[0].topic == pair[1].topic);
     for (index, partition) in broker.partitions.iter().enumerate() {
         let id = model.id(&ItemId::partition_of(partition.topic, partition.number).to_string());
-        let name = if has_names { model.label(partition) } else { String::new() };
+        let short = if has_one_topic { names::short_partition(partition.number) } else { String::new() };
+        let name = Font::SMALL_BOLD.centered(cell(index), &[model.label(partition), short, String::new()]);
         let body = Part::rect(cell(index), 5.0).fill(partition.tone.shade(Shade::Strong));
         let item = Item::new(&id)
             .with(if partition.is_stuck { body.stroke(Tone::Bad, 2.0) } else { body })
-            .with(text(cell(index).center(), name).size(font_size::SMALL).bold().middle())
+            .with(name)
             .named(id, partition.tone);
         let (kind, tone) = if partition.is_stuck { ("stuck", Tone::Bad) } else { ("healthy", Tone::Good) };
         picture.add(item.named(model.id(kind), tone).floating());

@@ -1,9 +1,9 @@
 //! The chart: how full the pool was over time, when it filled, each blocked call, and the application's backlog.
 
 use engine::Time;
-use picture::{Action, Area, Dash, Face, Item, Part, Picture, Point, Shade, Tone, font, marks, point, text};
+use picture::{Action, Area, Dash, Item, Part, Picture, Point, Shade, Tone, marks, point, text};
 use viewkit::sample::Level;
-use viewkit::{font_size, gap};
+use viewkit::{Font, font_size, gap};
 
 use super::backlog;
 use super::model::Model;
@@ -36,7 +36,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
     let (gutter, inner) = rest.split_left(38.0, 0.0);
     // The chart begins with the run, even if the time bar begins later.
     let plot = Plot { area: inner, window: (Time::ZERO, model.input.window.1) };
-    let top = text(gutter.at(1.0, 0.1).offset(-6.0, 0.0), "Full").size(font_size::SMALL).dim().end();
+    let top = Font::SMALL.text(gutter.at(1.0, 0.1).offset(-6.0, 0.0), "Full").dim().end();
     let full = model.full_at().map(|time| format!("first full at {}", units::duration(time.0)));
     let title = text(heading.at(0.0, 0.5), "Memory in use").bold().then(format!("  {}", full.as_deref().unwrap_or("")));
     let title = title.size(font_size::SMALL).dim().fit(heading.width);
@@ -61,7 +61,11 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
     let now = model.input.now;
     let playhead = Part::line([plot.at(now, 1.0).offset(0.0, -3.0), plot.at(now, 0.0)], Tone::Ink, 2.0);
     picture.add(Item::new(model.id("playhead")).with(playhead));
-    model.waits().into_iter().for_each(|span| picture.add(wait(model, plot, span)));
+    let waits = model.waits();
+    for (place, &(start, end)) in waits.iter().enumerate() {
+        // The sample that ends a wait may come after the next call has blocked.
+        picture.add(wait(model, plot, (start, waits.get(place + 1).map_or(end, |next| next.0.max(start).min(end)))));
+    }
 }
 
 fn tick_labels(plot: Plot, line: Area) -> impl Iterator<Item = Part> {
@@ -70,7 +74,7 @@ fn tick_labels(plot: Plot, line: Area) -> impl Iterator<Item = Part> {
     let step = steps.into_iter().find(|step| *step >= least).unwrap_or(u64::MAX);
     let label = move |tick: u64| {
         let words = units::duration(tick * step).replace(".0 ", " ");
-        text(point(plot.at(Time(tick * step), 0.0).x, line.center().y), words).size(font_size::SMALL).dim().middle()
+        Font::SMALL.text(point(plot.at(Time(tick * step), 0.0).x, line.center().y), words).dim().middle()
     };
     (0..=plot.span() / step).map(label).filter(move |label| line.holds(label.bounds())).map(Part::from)
 }
@@ -106,11 +110,10 @@ fn backlog_line(model: &Model<'_>, plot: Plot, legend: Area) -> Option<Item> {
         "Backlog".to_owned(),
         String::new(),
     ];
-    let words = font::first_that_fits(&wordings, font_size::SMALL, Face::Bold, legend.width);
     let item = Item::new(model.id("backlog"))
         .with(Part::rect(plot.area, 0.0))
         .with(Part::line(line, Tone::Warn, 2.0).dash(Dash::Dashed))
-        .with(text(legend.at(1.0, 0.5), words).size(font_size::SMALL).bold().end().tone(Tone::Warn));
+        .with(Font::SMALL_BOLD.fit(legend.at(1.0, 0.5), &wordings, legend.width).end().tone(Tone::Warn));
     Some(item.label(&wordings[0]).inside(model.id("chart")).counting())
 }
 
@@ -121,8 +124,8 @@ fn wait(model: &Model<'_>, plot: Plot, (start, end): (Time, Time)) -> Item {
     let time = units::duration(end.since(start).0);
     let brief = time.replace(".0 ", " ");
     let wordings = [format!("The thread is blocked for {time}"), format!("Blocked {time}"), time, brief, String::new()];
-    let words = font::first_that_fits(&wordings, font_size::SMALL, Face::Bold, bar.width - 8.0);
+    let words = Font::SMALL_BOLD.choose(&wordings, bar.width - 8.0);
     let item =
         Item::new(model.id(&format!("wait:{}", start.0))).with_all(marks::pill(bar, &words, 12.0, Tone::Warn, true));
-    item.label(&wordings[0]).inside(model.id("chart")).counting()
+    item.lasting(end.since(start).0).label(&wordings[0]).inside(model.id("chart")).counting()
 }

@@ -1,8 +1,9 @@
 //! A line below the pool's cells that says what they hold: stuck batches, or else the records of one batch.
 
-use picture::{Area, Face, Item, Part, Picture, Shade, Tone, font, marks, text};
+use picture::{Area, Item, Part, Picture, Shade, Tone};
 use viewkit::sample::partitions;
-use viewkit::{font_size, gap};
+use viewkit::shapes::Pill;
+use viewkit::{Font, gap};
 
 use super::model::Model;
 
@@ -35,12 +36,11 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, line: Area) {
 fn stuck(picture: &mut Picture, model: &Model<'_>, line: Area, [long, short]: &[String; 2]) {
     let [held, rest] = [true, false].map(|is_stuck| partitions::held(&model.partitions, is_stuck));
     let (number, others) = (units::count(held, model.unit()), format!("{} healthy", units::grouped(rest)));
-    let others = text(line.at(1.0, 0.5), others).size(font_size::SMALL).bold().end();
+    let others = Font::SMALL_BOLD.text(line.at(1.0, 0.5), others).end();
     let wordings = [format!("{number} for {long}"), format!("{number} for {short}"), format!("{held} stuck")];
     let room = line.width - others.width() - gap::MEDIUM;
-    let words = font::first_that_fits(&wordings, font_size::SMALL, Face::Bold, room - 24.0);
-    let pill = Area { width: marks::pill_width(&words, font_size::SMALL), ..line };
-    let item = Item::new(model.id("plate")).with_all(marks::pill(pill, &words, font_size::SMALL, Tone::Bad, true));
+    let item = Item::new(model.id("plate"))
+        .with_all(Pill::near(line.x, Area { width: room, ..line }, &wordings).solid(Tone::Bad));
     picture.add(item.named(model.id("stuck"), Tone::Bad).label(&wordings[0]).inside(model.id("pool")));
     let label = format!("{} for the healthy partitions", units::count(rest, model.unit()));
     let item = Item::new(model.id("rest")).with(others).named(model.id("healthy"), Tone::Good);
@@ -63,10 +63,9 @@ fn batch(model: &Model<'_>, line: Area) -> Option<Item> {
         records,
         units::count(count, "record"),
     ];
-    let words = font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, rest.width);
     let item = Item::new(model.id("batch"))
         .with(Part::rect(cell, 3.0).stroke(Tone::Dim, 1.0))
         .with_all((0..drawn).map(record))
-        .with(text(rest.at(0.0, 0.5), words).size(font_size::SMALL).dim());
+        .with(Font::SMALL.left(rest, &wordings).dim());
     Some(item.label(&wordings[0]).inside(model.id("pool")))
 }

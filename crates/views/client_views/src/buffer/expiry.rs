@@ -22,11 +22,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, tank: Area) -> Area {
     let id = model.id("delivery");
     let Some(countdown) = countdown(model, &id).filter(|_| tank.height >= HEIGHT) else { return tank };
     let (row, rest) = tank.inset(2.0, 0.0).split_top(HEIGHT, gap::TIGHT);
-    let plate = Area::around(
-        row.center(),
-        row.width.min(if model.input.subject.may_adjust("commands") { 340.0 } else { 280.0 }),
-        HEIGHT,
-    );
+    let width = if model.input.subject.may_adjust("commands") { 340.0 } else { 280.0 };
+    let plate = Area::around(row.center(), row.width.min(width), HEIGHT);
     picture.add(Item::new(&id).with(marks::card(plate)));
     countdown.draw(picture, model.input, plate.inset(7.0, 1.0));
     rest

@@ -5,7 +5,9 @@ use viewkit::{Input, gap};
 
 /// From this size on, a single run flows left to right.
 const WIDE: Size = Size::new(900.0, 280.0);
-/// Nothing grows beyond this.
+/// The preferred height of a run without its chart.
+const FLOW_HEIGHT: f32 = 300.0;
+/// No run grows beyond this.
 const SIZE_MAX: Size = Size::new(1_400.0, 720.0);
 /// The least room for a run that flows downward.
 const RUN_MIN: Size = Size::new(280.0, 130.0);
@@ -29,14 +31,27 @@ pub struct Layout {
 }
 
 impl Layout {
-    fn room(size: Size) -> Area {
+    fn room(input: &Input<'_>) -> Area {
+        let (size, height_max) = (input.size, SIZE_MAX.height * input.runs.len() as f32);
         let all = if size.width < 700.0 { size.area().inset(10.0, 4.0) } else { size.area().inset(16.0, 8.0) };
-        Area::around(all.center(), all.width.min(SIZE_MAX.width), all.height.min(SIZE_MAX.height))
+        Area::around(all.center(), all.width.min(SIZE_MAX.width), all.height.min(height_max))
+    }
+
+    /// The height at which a single run has all of its parts.
+    pub fn height(input: &Input<'_>, has_title: bool) -> f32 {
+        let brokers = input.run().last.brokers.len().min(8) as f32 * 62.0;
+        let flow = if input.size.width >= WIDE.width { FLOW_HEIGHT.max(brokers + 16.0) } else { FLOW_HEIGHT };
+        flow * if input.subject.shows("chart") { 1.3 } else { 1.0 } + if has_title { 18.0 } else { 0.0 }
+    }
+
+    pub fn compared_height(input: &Input<'_>) -> f32 {
+        let is_beside = Layout::room(input).column(0, input.runs.len(), 28.0).width >= RUN_MIN.width;
+        (Layout::height(input, true) * if is_beside { 1.0 } else { input.runs.len() as f32 }).ceil()
     }
 
     /// Its title, if it has one, is a line at the bottom.
     pub fn single(input: &Input<'_>, has_title: bool) -> Layout {
-        let (all, wants_chart) = (Layout::room(input.size), input.subject.shows("chart"));
+        let (all, wants_chart) = (Layout::room(input), input.subject.shows("chart"));
         let (title, rest) = if has_title { all.split_bottom(15.0, 3.0) } else { (all, all) };
         let is_wide = input.size.width >= WIDE.width && rest.height >= WIDE.height;
         let layout = if is_wide { Layout::across(rest, wants_chart) } else { Layout::downward(rest, wants_chart) };
@@ -45,7 +60,7 @@ impl Layout {
 
     /// One for each run that fits.
     pub fn compared(input: &Input<'_>, runs: usize) -> Vec<Layout> {
-        let all = Layout::room(input.size);
+        let all = Layout::room(input);
         let titled = |area: Area| {
             let (title, rest) =
                 if area.height > 300.0 { area.split_top(26.0, gap::SMALL) } else { area.split_top(22.0, 0.0) };

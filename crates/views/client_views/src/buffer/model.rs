@@ -10,7 +10,7 @@ use moves::variation;
 use picture::{Action, ItemId, Tone};
 use viewkit::sample::partitions::{self, Partition};
 use viewkit::sample::{Level, is_refusal};
-use viewkit::{Input, Run};
+use viewkit::{Find, Input, Run};
 
 /// Rates are measured over at least this many microseconds.
 const RATE_WINDOW: u64 = 1_000_000;
@@ -20,8 +20,8 @@ const RATE_WINDOW: u64 = 1_000_000;
 pub enum State<'a> {
     /// The producer has not started yet.
     Absent,
-    /// It is closed, crashed or frozen, in that word.
-    Stopped(&'static str),
+    /// It is closed, crashed or frozen. A closed producer's process still runs.
+    Stopped(ClientProcess),
     Idle,
     Flowing,
     /// Calls wait briefly for memory, for this percentage of the time.
@@ -63,7 +63,7 @@ impl<'a> Model<'a> {
         let focused =
             run.last.producers.iter().find(|producer| Some(&*producer.name) == input.subject.focus.as_deref());
         let last = focused.or(run.last.producers.first())?;
-        let present = run.snapshot.producers.iter().find(|producer| producer.name == last.name);
+        let present = run.snapshot.producer(&last.name);
         let history: Vec<_> =
             run.samples.iter().filter_map(|sample| Some((sample.time, sample.level(&last.name)?))).collect();
         let before = history.iter().rev().find(|(time, _)| *time <= input.now).map(|(_, level)| *level);
@@ -100,9 +100,8 @@ impl<'a> Model<'a> {
         let call = self.producer.calls.first();
         let is_waiting = call.is_some_and(|call| call.reason == WaitReason::Buffer);
         self.state = match (self.producer.process, call) {
-            (ClientProcess::Crashed, _) => State::Stopped("Crashed"),
-            (ClientProcess::Frozen, _) => State::Stopped("Frozen"),
-            _ if self.producer.state == ProducerState::Closed => State::Stopped("Closed"),
+            (process @ (ClientProcess::Crashed | ClientProcess::Frozen), _) => State::Stopped(process),
+            _ if self.producer.state == ProducerState::Closed => State::Stopped(ClientProcess::Running),
             (_, Some(call)) if level.blocked.is_some() || (is_waiting && acknowledged == 0) => State::Blocked(call),
             _ if is_waiting || (waited > 0 && level.used > 0.9) => State::Throttled((waited * 100 / span).clamp(1, 99)),
             _ if taken < sent && level.used > 0.9 => State::Refusing,
@@ -128,7 +127,7 @@ impl<'a> Model<'a> {
     /// The color of its state.
     pub fn tone(&self) -> Tone {
         match self.state {
-            State::Stopped("Crashed") => Tone::Bad,
+            State::Stopped(ClientProcess::Crashed) => Tone::Bad,
             State::Refusing if self.given_up() > 0 => Tone::Bad,
             State::Absent | State::Stopped(_) | State::Idle => Tone::Dim,
             State::Flowing => Tone::Good,
@@ -188,7 +187,7 @@ impl<'a> Model<'a> {
 
     /// The action that opens the producer's card, on a page that has cards.
     pub fn open_card(&self) -> Option<Action> {
-        self.input.subject.is_playground.then(|| Action::Select(ItemId::producer(self.name).to_string()))
+        self.input.subject.options.opens_cards.then(|| Action::Select(ItemId::producer(self.name).to_string()))
     }
 
     /// Whether its memory is librdkafka's queue, which counts messages.
@@ -273,12 +272,8 @@ impl<'a> Model<'a> {
         self.waits().into_iter().max_by_key(|(start, end)| end.since(*start))
     }
 
-    /// "P3", or `orders-3` if the producer writes to several topics.
     pub fn label(&self, partition: &Partition<'_>) -> String {
-        match self.partitions.first().map(|first| first.topic) == self.partitions.last().map(|last| last.topic) {
-            true => format!("P{}", partition.number),
-            false => format!("{}-{}", partition.topic, partition.number),
-        }
+        self.run.partition_name(partition.topic, partition.number)
     }
 
     /// The stuck partitions in words, such as "P5, which has no leader", and in short.

@@ -1,79 +1,122 @@
 //! The outcome line: whether records fail, wait or get through.
 
 use engine::scenario::WhenFull;
+use engine::snapshot::ClientProcess;
+use serde::Serialize;
 use units::{agree, count};
-use viewkit::Outcome;
 use viewkit::sample::{error_name, is_expiry, is_refusal};
+use viewkit::{Context, Outcome};
 
 use super::model::{Model, State};
 use super::{pool, thread};
 
-pub fn of(model: &Model<'_>) -> Outcome {
-    failed(model).or_else(|| waiting(model)).unwrap_or_else(|| healthy(model))
+#[derive(Serialize)]
+#[serde(tag = "claim", rename_all = "kebab-case")]
+pub enum Claim<'a> {
+    Dropped { records: u64, error: &'a str, is_queue: bool },
+    Failed { records: u64, error: &'a str, has_expired: bool },
+    Crashed,
+    Frozen,
+    Blocked { call: String, cause: Cause<'a> },
+    Throttled { cause: Cause<'a> },
+    QueueFull { cause: Cause<'a> },
+    HeldUp { cause: Cause<'a> },
+    PilingUp { cause: Cause<'a> },
+    CallFailed { error: &'a str },
+    NothingSent,
+    OrderChanged,
+    NothingDropped { cause: Cause<'a> },
 }
 
-fn failed(model: &Model<'_>) -> Option<Outcome> {
-    let (number, error) = (model.given_up(), &model.failures.as_ref()?.last_error);
-    let (records, name) = (count(number, "record"), error_name(error));
-    let cause = match () {
-        () if number == 0 => return None,
-        () if is_refusal(error) && model.is_queue() => "The queue was full",
-        () if is_refusal(error) => "No memory was freed within max.block.ms",
-        () if is_expiry(error) => "No acknowledgment came within the delivery timeout",
-        () => "The producer gave up",
-    };
-    // An expired record may be in the log all the same.
-    let verb = if is_refusal(error) { agree(number, "was dropped", "were dropped") } else { "failed" };
+/// The producer whose state the detail describes.
+type Cause<'a> = Context<&'a Model<'a>>;
+
+pub fn of<'a>(model: &'a Model<'a>) -> Claim<'a> {
+    let (records, cause) = (model.given_up(), Context(model));
+    if let Some(last) = model.failures.as_ref().map(|failed| &failed.last_error).filter(|_| records > 0) {
+        // An expired record may be in the log all the same.
+        return match is_refusal(last) {
+            true => Claim::Dropped { records, error: error_name(last), is_queue: model.is_queue() },
+            false => Claim::Failed { records, error: error_name(last), has_expired: is_expiry(last) },
+        };
+    }
+    match (model.state, model.level.error.as_deref()) {
+        (State::Stopped(ClientProcess::Crashed), _) => Claim::Crashed,
+        (State::Stopped(ClientProcess::Frozen), _) => Claim::Frozen,
+        (State::Blocked(_), _) => Claim::Blocked { call: model.call(), cause },
+        (State::Throttled(_), _) => Claim::Throttled { cause },
+        (State::Refusing, _) => Claim::QueueFull { cause },
+        _ if model.is_held_up() => Claim::HeldUp { cause },
+        _ if model.rates.0 > model.rates.1 + model.rates.1 / 5 && model.level.used > 0.15 => Claim::PilingUp { cause },
+        (_, Some(error)) if model.failures.is_none() => Claim::CallFailed { error: error_name(error) },
+        _ if model.level.sent == 0 => Claim::NothingSent,
+        _ if model.failures.is_some() && model.when_full() == WhenFull::Spill => Claim::OrderChanged,
+        _ => Claim::NothingDropped { cause },
+    }
+}
+
+impl viewkit::Claim for Claim<'_> {
+    fn words(&self) -> Outcome {
+        match self {
+            Claim::Dropped { records, error, is_queue } => {
+                let cause = if *is_queue { "The queue was full" } else { "No memory was freed within max.block.ms" };
+                failed(*records, agree(*records, "was dropped", "were dropped"), cause, error)
+            }
+            Claim::Failed { records, error, has_expired: true } => {
+                failed(*records, "failed", "No acknowledgment came within the delivery timeout", error)
+            }
+            Claim::Failed { records, error, .. } => failed(*records, "failed", "The producer gave up", error),
+            Claim::Crashed => {
+                Outcome::bad("The producer has crashed").or("Crashed").because("What was in its memory is gone.")
+            }
+            Claim::Frozen => Outcome::warning("The producer is frozen").or("Frozen"),
+            Claim::Blocked { call, cause } => waiting(cause.0, &format!("The application is blocked in {call}"))
+                .or(format!("{call} is blocked"))
+                .or("A call is blocked"),
+            Claim::Throttled { cause } => {
+                waiting(cause.0, "A full pool slows the application down").or("The pool is full")
+            }
+            Claim::QueueFull { cause } => {
+                waiting(cause.0, "The queue is full, but no record is dropped").or("The queue is full")
+            }
+            Claim::HeldUp { cause } => waiting(cause.0, "Records are waiting in memory").or("Records are waiting"),
+            Claim::PilingUp { cause } => {
+                waiting(cause.0, "Records are piling up in memory").or("Records are piling up")
+            }
+            Claim::CallFailed { error } => Outcome::warning(format!("A call failed with {error}")).or("A call failed"),
+            Claim::NothingSent => Outcome::neutral("Nothing has been sent yet").or("Nothing sent yet"),
+            Claim::OrderChanged => Outcome::warning("No record is dropped, but the order changes")
+                .or("The order changes")
+                .because("Refused records are set aside and sent later, so newer ones overtake them.")
+                .because("Refused records are sent later, out of order."),
+            Claim::NothingDropped { cause } => healthy(cause.0),
+        }
+    }
+}
+
+fn failed(records: u64, verb: &str, cause: &str, error: &str) -> Outcome {
+    let records = count(records, "record");
     let outcome = Outcome::bad(format!("{records} {verb}")).or(format!("{records} failed"));
-    Some(outcome.because(format!("{cause}: {name}.")).because(format!("{cause}.")).because(name))
+    outcome.because(format!("{cause}: {error}.")).because(format!("{cause}.")).because(error)
 }
 
-fn waiting(model: &Model<'_>) -> Option<Outcome> {
-    let (call, doing) = (model.call(), thread::status(model).1);
-    let outcome = match model.state {
-        State::Absent => return None,
-        State::Stopped("Crashed") => {
-            return Some(
-                Outcome::bad("The producer has crashed").or("Crashed").because("What was in its memory is gone."),
-            );
-        }
-        State::Stopped("Frozen") => return Some(Outcome::warning("The producer is frozen").or("Frozen")),
-        State::Blocked(_) => Outcome::warning(format!("The application is blocked in {call}"))
-            .or(format!("{call} is blocked"))
-            .or("A call is blocked"),
-        State::Throttled(_) => Outcome::warning("A full pool slows the application down").or("The pool is full"),
-        State::Refusing => Outcome::warning("The queue is full, but no record is dropped").or("The queue is full"),
-        _ if model.is_held_up() => Outcome::warning("Records are waiting in memory").or("Records are waiting"),
-        _ if model.rates.0 > model.rates.1 + model.rates.1 / 5 && model.level.used > 0.15 => {
-            Outcome::warning("Records are piling up in memory").or("Records are piling up")
-        }
-        _ => {
-            let error = model.level.error.as_deref().filter(|_| model.failures.is_none())?;
-            return Some(Outcome::warning(format!("A call failed with {}", error_name(error))).or("A call failed"));
-        }
-    };
-    Some(match model.stuck_words() {
+fn waiting(model: &Model<'_>, headline: &str) -> Outcome {
+    let (outcome, doing) = (Outcome::warning(headline), thread::status(model).1);
+    match model.stuck_words() {
         Some(whose) => whose.iter().fold(outcome, |it, whose| it.because(format!("Memory is held for {whose}."))),
         None if model.level.unreachable > 0 => outcome.because("No leader can be reached."),
         None if model.is_stalled => outcome.because("The brokers acknowledge nothing."),
         None if matches!(model.state, State::Blocked(_) | State::Refusing) => outcome.because(format!("{doing}.")),
         None => outcome.because("The brokers cannot keep up."),
-    })
+    }
 }
 
 fn healthy(model: &Model<'_>) -> Outcome {
-    if model.level.sent == 0 {
-        return Outcome::neutral("Nothing has been sent yet").or("Nothing sent yet");
-    }
     let outcome = Outcome::delivered("No record has been dropped").or("Nothing dropped");
-    match (model.failures.is_some(), model.when_full()) {
-        (true, WhenFull::Spill) => Outcome::warning("No record is dropped, but the order changes")
-            .or("The order changes")
-            .because("Refused records are set aside and sent later, so newer ones overtake them.")
-            .because("Refused records are sent later, out of order."),
-        (true, _) if model.is_queue() => outcome.because("Refused records are retried in order."),
-        (true, _) => outcome.because("Refused records are sent again."),
-        _ if model.capacity() == 0 => outcome,
-        _ => outcome.because(format!("The producer holds {}.", pool::usage(model))),
+    match model.failures {
+        Some(_) if model.is_queue() => outcome.because("Refused records are retried in order."),
+        Some(_) => outcome.because("Refused records are sent again."),
+        None if model.capacity() == 0 => outcome,
+        None => outcome.because(format!("The producer holds {}.", pool::usage(model))),
     }
 }

@@ -1,9 +1,9 @@
 //! The pipes into and out of the pool, their rates, and the dots that move through them at those rates.
 
 use picture::{
-    Action, Area, Control, ControlKind, Face, Icon, Item, Part, Picture, Point, Segment, Shade, Tone, font, point, text,
+    Action, Area, Control, ControlKind, Icon, Item, Part, Picture, Point, Segment, Shade, Tone, point, text,
 };
-use viewkit::{Press, font_size, gap, logs};
+use viewkit::{Font, Press, font_size, gap, logs};
 
 use super::layout::{Layout, PIPE_Y};
 use super::model::{Model, State};
@@ -45,11 +45,8 @@ pub fn with_menu(item: Item, labels: [&str; 2], actions: Option<[Option<Action>;
 
 fn inlet(model: &Model<'_>) -> Pipe {
     // The stepper sets the rate that the run starts with, so it gives way once a card has set another.
-    let latest = model
-        .run
-        .starts
-        .last_workload(model.name, model.run.snapshot.moment)
-        .filter(|_| model.input.subject.is_playground);
+    let latest =
+        model.run.starts.last_workload(model.name, model.run.snapshot.moment).filter(|_| model.open_card().is_some());
     let rate = model
         .workload()
         .filter(|first| latest.is_none_or(|it| (it.rate, it.every) == (first.rate, first.every)))
@@ -76,7 +73,7 @@ fn outlet(model: &Model<'_>) -> Pipe {
     let time = model.run.scenario.cluster.batch_time.map_or(0, |time| time.0);
     let actions = model.scaling("batch_time", if time == 0 { FIRST_BATCH_TIME / 2 } else { time }, BATCH_TIMES, " us");
     // As at the inlet, the stepper gives way once a card has set another value.
-    let latest = model.run.starts.batch_time(model.run.snapshot.moment).filter(|_| model.input.subject.is_playground);
+    let latest = model.run.starts.batch_time(model.run.snapshot.moment).filter(|_| model.open_card().is_some());
     let actions = actions.filter(|_| latest.is_none_or(|latest| latest.0 == time));
     // A first limit is easier to type as a rate than to reach in steps.
     let actions = actions.filter(|_| time > 0 || model.open_card().is_none());
@@ -157,7 +154,7 @@ fn stepper(picture: &mut Picture, pipe: &Pipe, id: &str, area: Area, is_wide: bo
 }
 
 fn above(pipe: &Pipe, area: Area, acknowledged: Option<String>) -> Vec<Part> {
-    let line = |y: f32, words: &str| text(point(area.center().x, area.y + y), words).size(font_size::SMALL).middle();
+    let line = |y: f32, words: &str| Font::SMALL.text(point(area.center().x, area.y + y), words).middle();
     let rate = line(PIPE_Y - 43.0, &units::grouped(pipe.rate)).size(20.0).bold().tone(pipe.tone).fit(area.width - 4.0);
     let mut lines = vec![line(PIPE_Y - 63.0, pipe.name.1).dim(), rate, line(PIPE_Y - 23.0, "records/s").dim()];
     if let Some(count) = acknowledged {
@@ -169,14 +166,13 @@ fn above(pipe: &Pipe, area: Area, acknowledged: Option<String>) -> Vec<Part> {
 
 fn beside(pipe: &Pipe, area: Area, acknowledged: Option<String>) -> Vec<Part> {
     let room = area.split_left(GUTTER, 0.0).1;
-    let lead = text(room.at(0.0, 0.5), format!("{} ", pipe.name.1)).size(font_size::SMALL).dim();
+    let lead = Font::SMALL.text(room.at(0.0, 0.5), format!("{} ", pipe.name.1)).dim();
     let rate = lead.then(units::grouped(pipe.rate)).size(font_size::LARGE).bold().tone(pipe.tone);
-    let unit = font::first_that_fits(&[" records/s", "/s"], font_size::SMALL, Face::Sans, room.width - rate.width());
+    let unit = Font::SMALL.choose(&[" records/s", "/s"], room.width - rate.width());
     let rate = rate.then(unit).size(font_size::SMALL).dim().fit(room.width);
     let total = acknowledged.map(|count| {
         let wordings = [format!("{count} acknowledged"), format!("{count} acked"), String::new()];
-        let words = font::first_that_fits(&wordings, font_size::SMALL, Face::Bold, room.width - rate.width() - 2.0);
-        text(room.at(1.0, 0.5), words).size(font_size::SMALL).bold().end()
+        Font::SMALL_BOLD.fit(room.at(1.0, 0.5), &wordings, room.width - rate.width() - 2.0).end()
     });
     [rate].into_iter().chain(total).map(Part::from).collect()
 }

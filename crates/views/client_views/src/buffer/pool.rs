@@ -1,7 +1,8 @@
 //! The pool: a tank of cells that fills from the bottom, in the colors of the partitions that hold them.
 
-use picture::{Area, Color, ControlKind, Face, Item, Part, Picture, Shade, Swatch, Tone, font, marks, point, text};
-use viewkit::{font_size, gap, logs};
+use picture::{Area, Color, ControlKind, Item, Part, Picture, Shade, Swatch, Tone, marks, point, text};
+use viewkit::shapes::Pill;
+use viewkit::{Font, font_size, gap, logs};
 
 use super::layout::Layout;
 use super::model::Model;
@@ -86,7 +87,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     if let Some(line) = line.filter(|line| rest.y <= line.y) {
         contents::draw(picture, model, line);
     } else if model.capacity() == 0 {
-        picture.add(not_simulated(model, rest));
+        let words = Font::SMALL.centered(rest, &["This client's memory is not simulated", "Not simulated"]);
+        picture.add(Item::new(model.id("unlimited")).with(words.dim()));
     }
     if model.side == 0 && model.capacity() > 0 && model.input.runs.len() == 1 {
         let cell = units::count(grid.scale, model.unit());
@@ -122,14 +124,11 @@ fn header(picture: &mut Picture, model: &Model<'_>, layout: &Layout, room: Area)
         vec![if model.is_queue() { "no limit" } else { "not simulated" }.to_owned(), String::new()]
     };
     if let Some(codec) = model.codec() {
-        wordings = wordings
-            .iter()
-            .map(|it| if it.is_empty() { codec.to_string() } else { format!("{it}, {codec}") })
-            .chain([String::new()])
-            .collect();
+        wordings.iter_mut().for_each(|it| *it = if it.is_empty() { codec.clone() } else { format!("{it}, {codec}") });
+        wordings.push(String::new());
     }
-    let detail = font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, room.width - name.width() - 4.0);
-    let detail = text(name.at.offset(name.width() + 4.0, 0.5), detail).size(font_size::SMALL).dim();
+    let detail =
+        Font::SMALL.fit(name.at.offset(name.width() + 4.0, 0.5), &wordings, room.width - name.width() - 4.0).dim();
     picture.add(Item::new(model.id("header")).with(name).with(detail));
     let percent = match model.capacity() {
         0 => "n/a".to_owned(),
@@ -175,18 +174,6 @@ fn former_size(picture: &mut Picture, model: &Model<'_>, area: Area) {
     let center = point(area.center().x, area.at(0.0, y).y.min(area.bottom() - 9.0).max(area.y + 9.0));
     let item = Item::new(model.id("former-size"))
         .with(Part::line([area.at(0.0, y), area.at(1.0, y)], Tone::Ink, 2.0))
-        .with_all(marks::pill(
-            Area::around(center, marks::pill_width(&words, 12.0), 18.0),
-            &words,
-            12.0,
-            Tone::Ink,
-            true,
-        ));
+        .with_all(Pill::near(center.x, Area::around(center, area.width, 18.0), &[&words]).solid(Tone::Ink));
     picture.add(item.label(words).inside(model.id("pool")));
-}
-
-fn not_simulated(model: &Model<'_>, area: Area) -> Item {
-    let lines = font::wrap("This client's memory is not simulated", font_size::SMALL, Face::Sans, area.width - 8.0, 1);
-    let lines = lines.iter().map(|line| text(area.center(), line).size(font_size::SMALL).dim().middle());
-    Item::new(model.id("unlimited")).with_all(lines)
 }

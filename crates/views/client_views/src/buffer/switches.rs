@@ -1,8 +1,8 @@
 //! The switches of the header: which producer is shown, its two timeouts, and the replication factor.
 
 use moves::variation;
-use picture::{Action, Area, ButtonStyle, Control, ControlKind, Face, Item, Segment, font, text};
-use viewkit::{font_size, logs, switches};
+use picture::{Action, Area, ButtonStyle, Control, ControlKind, Item, Segment, text};
+use viewkit::{Font, font_size, logs, switches};
 
 use super::model::Model;
 
@@ -52,7 +52,7 @@ pub fn values(model: &Model<'_>, settings: &[Setting], line: Area) -> Item {
         let name = (length == 0 || model.run.last.producers.len() > 1).then_some(name);
         name.into_iter().chain(settings.iter().map(|it| it.1[length].as_str())).collect::<Vec<_>>().join(" · ")
     });
-    let words = text(line.at(0.0, 0.5), font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, line.width));
+    let words = text(line.at(0.0, 0.5), Font::SMALL.choose(&wordings, line.width));
     Item::new("title")
         .with(words.size(font_size::SMALL).dim())
         .named("title", picture::Tone::Ink)

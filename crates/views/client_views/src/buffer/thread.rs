@@ -1,12 +1,13 @@
 //! The application thread: what its call does, the countdown of a blocked call, and the last error.
 
 use engine::scenario::WhenFull;
+use engine::snapshot::ClientProcess;
 use engine::transaction::{Call, WaitReason};
 use moves::actions;
 use moves::actions::Verb;
 use picture::{Area, Face, Icon, Item, ItemId, Part, Picture, Point, Shade, Tone, font, marks, point, text};
 use viewkit::sample::error_name;
-use viewkit::{Countdown, Input, Offers, font_size, gap};
+use viewkit::{Countdown, Font, Input, Offers, font_size, gap};
 
 use super::backlog;
 use super::layout::{Layout, PIPE_Y};
@@ -20,7 +21,9 @@ pub fn status(model: &Model<'_>) -> (String, String) {
     let call = model.call();
     let (status, detail) = match model.state {
         State::Absent => ("Not started".to_owned(), "The producer starts later"),
-        State::Stopped(word) => (word.to_owned(), "It sends nothing"),
+        State::Stopped(ClientProcess::Crashed) => ("Crashed".to_owned(), "It sends nothing"),
+        State::Stopped(ClientProcess::Frozen) => ("Frozen".to_owned(), "It sends nothing"),
+        State::Stopped(ClientProcess::Running) => ("Closed".to_owned(), "It sends nothing"),
         State::Idle => ("Idle".to_owned(), "It has nothing to send"),
         State::Flowing if model.longest_wait().is_some() => (format!("{call} returns again"), "It was blocked earlier"),
         State::Flowing if model.is_full() => (format!("{call} returns at once"), "Memory is freed just in time"),
@@ -86,8 +89,7 @@ fn card(picture: &mut Picture, model: &Model<'_>, area: Area) {
     let call = model.call();
     let code =
         font::first_that_fits(&[format!("producer.{call};"), call], font_size::BODY, Face::MonoBold, inner.width - 8.0);
-    let size =
-        if font::width(&status, font_size::HEADING, Face::Bold) <= inner.width { font_size::HEADING } else { 12.5 };
+    let size = if Font::bold(font_size::HEADING).width(&status) <= inner.width { font_size::HEADING } else { 12.5 };
     let details = font::wrap(&detail, font_size::SMALL, Face::Sans, inner.width, 2);
     let details = details.iter().zip([132.0, 147.0]).map(|(words, y)| line(y, words).size(font_size::SMALL).dim());
     let source = match backlog::now(model) {
@@ -112,12 +114,11 @@ fn card(picture: &mut Picture, model: &Model<'_>, area: Area) {
         sign(picture, model, room.center(), room.height / 2.0);
     }
     if let Some(limit) = limit(model) {
-        let words = text(config.center(), limit).size(font_size::SMALL).mono().dim().middle().fit(config.width);
+        let words = Font::SMALL.text(config.center(), limit).mono().dim().middle().fit(config.width);
         picture.add(Item::new(model.id("limit")).with(words));
     }
     if let Some((name, count, tone)) = failure(model) {
-        let line =
-            |y: f32, words: &str| text(error.at(0.5, y), words).size(font_size::SMALL).middle().tone(Tone::Panel);
+        let line = |y: f32, words: &str| Font::SMALL.text(error.at(0.5, y), words).middle().tone(Tone::Panel);
         let item = Item::new(model.id("error")).with(Part::rect(error, 8.0).fill(tone.shade(Shade::Text)));
         let room = error.width - 6.0;
         picture.add(item.with(line(0.3, name).mono().bold().fit(room)).with(line(0.7, &count).fit(room)));
@@ -139,18 +140,19 @@ fn strip(picture: &mut Picture, model: &Model<'_>, area: Area) {
     let (large, small) = if area.height > 70.0 { (18.0, 13.0) } else { (14.0, 12.0) };
     let waiting = Some(backlog::now(model)).filter(|waiting| *waiting > 0).map(units::grouped);
     let longer = waiting.map(|waiting| format!("{status}, {waiting} waiting"));
-    let status = longer.filter(|longer| font::width(longer, large, Face::Bold) <= room.width).unwrap_or(status);
+    let status = longer.filter(|longer| Font::bold(large).width(longer) <= room.width).unwrap_or(status);
     let last = match (failure(model), limit(model).filter(|_| !is_named)) {
         (Some((name, count, tone)), _) => {
             let wordings = [format!("{name}: {count}"), name.to_owned()];
-            let words = font::first_that_fits(&wordings, small, Face::Bold, room.width);
-            Some(text(room.at(0.0, 0.86), words).size(small).bold().tone(tone))
+            Some(Font::bold(small).fit(room.at(0.0, 0.86), &wordings, room.width).tone(tone))
         }
-        (None, limit) => limit.map(|limit| text(room.at(0.0, 0.86), limit).size(small).mono().dim().fit(room.width)),
+        (None, limit) => {
+            limit.map(|limit| Font::sans(small).text(room.at(0.0, 0.86), limit).mono().dim().fit(room.width))
+        }
     };
     let item = Item::new(model.id("status"))
-        .with(text(room.at(0.0, 0.17), status).size(large).bold().tone(model.tone()).fit(room.width))
-        .with_all((!has_remedy).then(|| text(room.at(0.0, 0.52), detail).size(small).dim().fit(room.width)));
+        .with(Font::bold(large).text(room.at(0.0, 0.17), status).tone(model.tone()).fit(room.width))
+        .with_all((!has_remedy).then(|| Font::sans(small).text(room.at(0.0, 0.52), detail).dim().fit(room.width)));
     picture.add(item.with_all(last));
 }
 
@@ -158,7 +160,7 @@ fn strip(picture: &mut Picture, model: &Model<'_>, area: Area) {
 fn name_and_timeouts(model: &Model<'_>, area: Area) -> Item {
     let set = |name: &str| model.producer.configs.get(name).map(|value| format!("{name}={value}"));
     let timeouts = [limit(model).or_else(|| set("max.block.ms")), set("delivery.timeout.ms")];
-    let line = |y: f32, words: &str| text(area.at(0.98, y), words).size(font_size::SMALL).end();
+    let line = |y: f32, words: &str| Font::SMALL.text(area.at(0.98, y), words).end();
     let lines = timeouts.iter().flatten().zip([0.52, 0.84]).map(|(words, y)| line(y, words).fit(area.width));
     Item::new(model.id("limit")).with(line(0.2, "Application thread").bold()).with_all(lines)
 }

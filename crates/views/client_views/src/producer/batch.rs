@@ -2,9 +2,9 @@
 
 use engine::event::{Decision, Record};
 use picture::marks::{self, Emphasis, KeyStyle};
-use picture::{Area, Color, Face, Item, Part, Picture, Shade, Tone, font, text};
+use picture::{Area, Color, Item, Part, Picture, Shade, Tone};
 use viewkit::logs::{self, RecordIds};
-use viewkit::{font_size, gap};
+use viewkit::{Font, font_size, gap, shapes};
 
 use super::layout::{Form, Layout};
 use super::model::Model;
@@ -25,13 +25,11 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: 
     let grid = Area::around(grid.center(), grid.width, grid.height.min(26.0));
     let capacity = model.batch.map_or(usize::MAX, |batch| batch.capacity).max(records.len());
     let held = held(model);
-    let heading = model.partition().map_or("Batch".to_owned(), |partition| match is_row {
-        true => format!("Batch for P{partition}"),
-        false => format!("Batch for partition {partition}"),
-    });
+    let heading = model.partition().map(|number| model.run.partition_name(model.topic.name, number));
+    let heading = heading.map_or("Batch".to_owned(), |name| format!("Batch for {name}"));
     let (size, count) = (if is_row { font_size::SMALL } else { font_size::BODY }, units::count(held, "record"));
     let count = if held == capacity { format!("Full: {count}") } else { count };
-    let title = text(head.at(0.0, 0.5), &heading).size(size).bold().fit(head.width);
+    let title = Font::bold(size).text(head.at(0.0, 0.5), &heading).fit(head.width);
     let beside = head.width - title.width() - 4.0;
     let mut item = Item::new("batch").with(marks::card(area)).with(title).named("batch", Tone::Dim);
     item = item.with_all(container(grid, held, capacity, model.tone));
@@ -41,35 +39,24 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: 
         }
         _ => None,
     };
-    let right = |wordings: &[String], area: Area, room: f32| {
-        text(area.at(1.0, 0.5), font::first_that_fits(wordings, font_size::SMALL, Face::Sans, room))
-            .size(font_size::SMALL)
-            .dim()
-            .end()
-    };
+    let right =
+        |wordings: &[String], area: Area, room: f32| Font::SMALL.fit(area.at(1.0, 0.5), wordings, room).dim().end();
     if !is_row || progress.is_none() {
         item = item.with(right(&[count.clone(), String::new()], head, beside));
     }
     let mut label = format!("{heading}: {count}");
     if let Some((bytes, threshold)) = progress {
-        let wordings = sticky_wordings(bytes, threshold, is_row || model.input.subject.is_figure());
-        let filled = meter.split_left(meter.width * (bytes as f32 / threshold as f32).min(1.0), 0.0).0;
+        let wordings = sticky_wordings(bytes, threshold);
         label += &format!(", {}", wordings[0]);
         item = item.with(right(&wordings, note, if is_row { beside } else { note.width }));
-        item = item.with(Part::rect(meter, 3.0).fill(Tone::Ink.shade(Shade::Wash)));
-        item = item.with(Part::rect(filled, 3.0).fill(model.tone.shade(Shade::Strong)));
+        item = item.with_all(shapes::progress(meter, bytes as f32 / threshold as f32, model.tone));
     }
     picture.add(item.label(label));
     let pipe = layout.pipe(layout.index_of(model.partition().unwrap_or(0)));
     for (index, record) in records.iter().take(CELLS_MAX).enumerate() {
         let style = KeyStyle { tone: model.tone, ..model.run.keys.of(logs::key_of(record)) };
-        let chip = Item::new(ids.claim(record)).with_all(logs::record_chip(
-            cell(grid, index, capacity),
-            "",
-            style,
-            12.0,
-            Emphasis::Solid,
-        ));
+        let parts = logs::record_chip(cell(grid, index, capacity), "", style, 12.0, Emphasis::Solid);
+        let chip = Item::new(ids.claim(record)).with_all(parts);
         picture.add(chip.enters_from(layout.key_chip().center()).exits_along(&pipe[..2]).floating());
     }
     held
@@ -89,12 +76,11 @@ pub fn add_facts(picture: &mut Picture, model: &Model<'_>) {
     }
 }
 
-/// The bytes since the last switch, longest first. They span batches, so `is_named` keeps them apart from a batch's size.
-fn sticky_wordings(bytes: u32, threshold: u32, is_named: bool) -> [String; 4] {
+/// The bytes since the last switch, longest first. They span batches, so each wording keeps them apart from a batch's size.
+fn sticky_wordings(bytes: u32, threshold: u32) -> [String; 4] {
     let share = format!("{bytes} of {threshold}");
-    let short = if is_named { format!("Sticky: {share} B") } else { format!("{share} bytes") };
     let (long, short) = match bytes < threshold {
-        true => (format!("{share} bytes until the next switch"), short),
+        true => (format!("{share} bytes until the next switch"), format!("Sticky: {share} B")),
         false => (format!("{bytes} bytes: it switches after this batch"), format!("{bytes} bytes sent")),
     };
     [long, short, format!("{bytes} B"), String::new()]

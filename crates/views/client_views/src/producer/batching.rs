@@ -13,7 +13,8 @@ use engine::Time;
 use engine::event::{Codec, Decision};
 use engine::scenario::ProducerPlan;
 use engine::snapshot::BrokerState;
-use picture::{Area, Color, Face, Item, ItemId, Part, Picture, Shade, Tone, font, marks, point, text};
+use picture::{Area, Color, Item, ItemId, Part, Picture, Shade, Tone, marks, point, text};
+use viewkit::Font;
 use viewkit::font_size::{LARGE, SMALL};
 use viewkit::logs::{Log, RecordIds};
 
@@ -46,29 +47,41 @@ struct Sheet<'a> {
     is_roomy: bool,
 }
 
-/// `None` until there is a producer and a partition.
 pub fn draw(model: &Model<'_>) -> Option<Picture> {
-    let (size, plan) = (model.input.size, super::accumulator::plan(model)?);
+    arrange(model).map(|(picture, _)| picture)
+}
+
+/// The height that the stages take with unlimited room.
+pub fn height(model: &Model<'_>) -> Option<f32> {
+    arrange(model).map(|(_, height)| height)
+}
+
+/// Stacks the stages, and returns the height that they need. `None` without the layer, a producer or a partition.
+fn arrange(model: &Model<'_>) -> Option<(Picture, f32)> {
+    let (size, plan) = (model.input.size, model.source.shows_batches.then(|| super::accumulator::plan(model))??);
     let line = Area::around(point(size.width / 2.0, 4.0), (size.width - 36.0).min(WIDTH_MAX), 0.0);
     let mut logs = queues::logs(model);
     let hidden = drop_columns(model, &mut logs, line.width);
     let queues: Vec<Queue<'_>> = logs.into_iter().map(|log| Queue::new(model, &plan, log)).collect();
     queues.first()?;
     let is_crowded = queues.iter().any(|queue| queue.held.len().max(queue.stored.len()) * queues.len() > BOXES_MAX);
-    LIMITS.into_iter().find_map(|limit| {
+    // At rest, the first stages fold before any batch does. In motion, that would make the picture jump.
+    let whole = [(LIMITS[0], true), (LIMITS[0], false)].into_iter().filter(|_| model.input.cue.is_none());
+    whole.chain(LIMITS.map(|limit| (limit, limit > 0))).find_map(|(limit, has_stages)| {
         let (picture, ids, source) = (Picture::new(size), RecordIds::default(), line.at(0.85, 0.0).offset(0.0, 50.0));
         let boxes = Boxes { model, plan: &plan, picture, ids, source, limit, is_crowded };
-        let mut sheet = Sheet { boxes, model, queues: &queues, line, is_roomy: size.height >= ROOMY && limit > 0 };
+        let mut sheet = Sheet { boxes, model, queues: &queues, line, is_roomy: size.height >= ROOMY && has_stages };
         sheet.producer();
         sheet.logs(hidden);
-        (sheet.line.y < size.height || limit == 0).then_some(sheet.boxes.picture)
+        let height = (sheet.line.y + PAD).max(if sheet.is_overview() { OVERVIEW_MIN.1 } else { ROOMY });
+        (sheet.line.y < size.height || limit == 0).then_some((sheet.boxes.picture, height))
     })
 }
 
 /// Removes the partitions that have no room, the empty ones first, and returns their number.
 fn drop_columns(model: &Model<'_>, logs: &mut Vec<Log<'_>>, width: f32) -> usize {
     let has_topics = logs.iter().any(|log| log.topic != model.topic.name);
-    let names = logs.iter().filter(|_| has_topics).map(|log| font::width(&log.name, SMALL, Face::Bold) + 4.0 * PAD);
+    let names = logs.iter().filter(|_| has_topics).map(|log| Font::SMALL_BOLD.width(&log.name) + 4.0 * PAD);
     let hidden = logs.len().saturating_sub(((width / names.fold(COLUMN_MIN, f32::max)) as usize).max(1));
     for _ in 0..hidden {
         logs.remove(logs.iter().rposition(|log| log.final_end == 0).unwrap_or(logs.len() - 1));
@@ -123,14 +136,14 @@ impl Sheet<'_> {
         history::span(self.queues).filter(|_| self.boxes.plan.configs.contains_key("linger.ms"))
     }
 
-    /// Whether this is a figure of the whole path of a few records, and not of the size or timing of batches.
+    /// Whether the picture is about the whole path of a few records, and not about the size or timing of batches.
     fn is_overview(&self) -> bool {
         let (input, configs) = (&self.model.input, &self.boxes.plan.configs);
         let has_room = self.is_roomy && self.line.width >= OVERVIEW_MIN.0 && input.size.height >= OVERVIEW_MIN.1;
         let run = self.model.run;
         let is_stream = run.starts.last_workload(&self.model.source.producer.name, run.last.moment).is_some();
         let is_tuned = is_stream || configs.contains_key("batch.size") || configs.contains_key("compression.type");
-        let is_single = input.subject.is_figure() && input.runs.len() == 1;
+        let is_single = input.subject.titles.is_empty() && input.runs.len() == 1;
         is_single && has_room && self.is_java() && self.boxes.has_chips() && !is_tuned
     }
 
@@ -138,15 +151,15 @@ impl Sheet<'_> {
         let (model, head) = (self.model, self.take(28.0));
         let name = model.input.subject.label(&model.source.producer.name);
         let lead = viewkit::role::before_producer(model.input.subject, &model.source.producer.name);
-        let title = text(head.at(0.0, 0.5), lead).size(LARGE).dim().then(name).bold().fit(head.width * 0.6);
+        let title = Font::sans(LARGE).text(head.at(0.0, 0.5), lead).dim().then(name).bold().fit(head.width * 0.6);
         let (wordings, tone) =
             match (model.state, model.now.and_then(|now| crate::topic::producer_status(&model.input, now))) {
                 (SendState::Failed(error), _) => (vec![error_name(error).to_owned()], Tone::Bad),
                 (_, Some(status)) if matches!(status.tone, Tone::Bad | Tone::Warn) => (status.wordings, status.tone),
                 _ => (vec![self.boxes.plan.rules.name.to_owned(), String::new()], Tone::Dim),
             };
-        let status = font::first_that_fits(&wordings, SMALL, Face::Sans, head.width - title.width() - PAD);
-        let parts = vec![title.into(), text(head.at(1.0, 0.5), &status).size(SMALL).tone(tone).end().into()];
+        let status = Font::SMALL.choose(&wordings, head.width - title.width() - PAD);
+        let parts = vec![title.into(), Font::SMALL.text(head.at(1.0, 0.5), &status).tone(tone).end().into()];
         if self.is_overview() {
             let (area, gap) = (self.take(call::RECORD_HEIGHT), self.take(ARROW));
             let onward = down(gap.column(0, 3, ARROW).center().x, gap, Tone::Dim);
@@ -174,12 +187,12 @@ impl Sheet<'_> {
         ];
         for (index, (id, title, details)) in stages.into_iter().enumerate() {
             let area = row.column(index, 3, ARROW);
-            let detail = font::first_that_fits(&details, SMALL, Face::Sans, area.width - 4.0);
+            let detail = Font::SMALL.choose(&details, area.width - 4.0);
             let onward = Part::arrow([area.at(1.0, 0.5), area.at(1.0, 0.5).offset(ARROW - 1.0, 0.0)], Tone::Dim, 1.5);
             let item = Item::new(id)
                 .with(marks::card(area).fill(Color::LANE))
                 .with(text(area.at(0.5, 0.3), title).bold().middle())
-                .with(text(area.at(0.5, 0.72), detail).size(SMALL).dim().middle())
+                .with(Font::SMALL.text(area.at(0.5, 0.72), detail).dim().middle())
                 .with(if index < 2 { onward } else { down(area.center().x, gap, Tone::Dim) });
             self.boxes.picture.add(item.named(id, Tone::Ink).label(format!("{title}: {}", details[0])));
         }
@@ -195,7 +208,7 @@ impl Sheet<'_> {
             plan.configs.iter().filter(|(name, _)| is_roomy && configs.iter().any(|it| name.starts_with(it)))
         {
             let words = |line: Area| {
-                text(line.at(1.0, 0.5), format!("{name} = {value}")).size(SMALL).bold().tone(Tone::Accent).end()
+                Font::SMALL_BOLD.text(line.at(1.0, 0.5), format!("{name} = {value}")).tone(Tone::Accent).end()
             };
             if words(line).width() > line.width {
                 line = self.take(LINE).inset(2.0 * PAD, 0.0);
@@ -226,17 +239,19 @@ impl Sheet<'_> {
         let body = self.take(bottom - self.line.y);
         let span = self.span();
         let (width, height) = (self.column(body, 0).width - 2.0 * PAD, self.boxes.least_height().min(body.height));
-        let long = |log: &Log<'_>| format!("Queue for {}", log.name);
-        let is_narrow = queues.iter().any(|queue| font::width(&long(&queue.log), SMALL, Face::Bold) > width);
+        let run = self.model.run;
+        let name = |log: &Log<'_>| run.partition_name(log.topic, log.number);
+        let long = |log: &Log<'_>| format!("Queue for {}", name(log));
+        let is_narrow = queues.iter().any(|queue| Font::SMALL_BOLD.width(&long(&queue.log)) > width);
         for (index, queue) in queues.iter().enumerate() {
             let (area, log) = (self.column(body, index), &queue.log);
-            let wordings = [long(log), log.name.clone(), format!("P{}", log.number)];
-            let name = font::first_that_fits(&wordings[usize::from(is_narrow)..], SMALL, Face::Bold, width);
+            let wordings = [long(log), name(log), format!("P{}", log.number)];
+            let name = Font::SMALL_BOLD.choose(&wordings[usize::from(is_narrow)..], width);
             let is_empty = queue.unlisted == 0 && queue.held.iter().all(|batch| self.is_in_sender(batch));
             let past = is_empty.then(|| history::draw(&queue.stored, span, Area { height, ..area.inset(PAD, 0.0) }));
             let item = Item::new(id(queue))
                 .with(Part::rect(area.union(self.column(head, index)), 9.0).fill(Tone::Panel))
-                .with(text(point(area.x + PAD + 2.0, head.center().y), name).size(SMALL).bold())
+                .with(Font::SMALL_BOLD.text(point(area.x + PAD + 2.0, head.center().y), name))
                 .with_all(past.unwrap_or_default());
             self.boxes.picture.add(item.label(&wordings[0]));
         }
@@ -287,8 +302,8 @@ impl Sheet<'_> {
             let (label, rest) = self.take(22.0).inset(2.0 * PAD, 3.0).split_left(104.0, 0.0);
             let bar = Area { width: (rest.width - 62.0) * bytes as f32 / plain.max(sent).max(1) as f32, ..rest };
             parts.push(Part::rect(bar, 4.0).fill(tone));
-            parts.push(text(label.at(0.0, 0.5), name).size(SMALL).into());
-            parts.push(text(bar.at(1.0, 0.5).offset(PAD, 0.0), units::bytes(bytes)).size(SMALL).bold().into());
+            parts.push(Font::SMALL.text(label.at(0.0, 0.5), name).into());
+            parts.push(Font::SMALL_BOLD.text(bar.at(1.0, 0.5).offset(PAD, 0.0), units::bytes(bytes)).into());
         }
         self.take(PAD);
         parts
@@ -301,7 +316,7 @@ impl Sheet<'_> {
             |log: &Log<'_>| leader(log).map_or("No leader".to_owned(), |id| subject.broker_titles(id)[0].clone());
         let width = self.column(gap, 0).width - 2.0 * PAD;
         let is_beside =
-            queues.iter().all(|it| font::width(&(broker(&it.log) + &it.log.name), SMALL, Face::Bold) + PAD <= width);
+            queues.iter().all(|it| Font::SMALL_BOLD.width(&(broker(&it.log) + &it.log.name)) + PAD <= width);
         let (head, line) = (self.take(if is_beside { 24.0 } else { 24.0 + LINE }), self.line);
         self.take(if self.is_roomy { self.boxes.least_height() + PAD } else { LINE + 2.0 });
         for (index, Queue { log, stored, .. }) in queues.iter().enumerate() {
@@ -313,50 +328,43 @@ impl Sheet<'_> {
             let (area, log) = (self.column(head.union(self.line), index), &queue.log);
             let (at, tone) =
                 (point(area.x + PAD + 2.0, area.y + 12.0), if self.is_down(log) { Tone::Bad } else { Tone::Ink });
-            let name = font::first_that_fits(&[log.name.clone(), format!("P{}", log.number)], SMALL, Face::Bold, width);
+            let name = Font::SMALL_BOLD
+                .choose(&[self.model.run.partition_name(log.topic, log.number), format!("P{}", log.number)], width);
             let host = if is_beside {
                 text(at.offset(width - 4.0, 0.0), broker(log)).end()
             } else {
                 text(at.offset(0.0, LINE), broker(log))
             };
             let middle = point(area.center().x, line.y.midpoint(area.bottom()) - 2.0);
+            let body =
+                if self.is_down(log) { marks::tinted_card(area, tone) } else { marks::card(area).fill(Color::LANE) };
             let item = Item::new(log.id())
-                .with(if self.is_down(log) {
-                    marks::tinted_card(area, tone)
-                } else {
-                    marks::card(area).fill(Color::LANE)
-                })
-                .with(text(at, name).size(SMALL).bold())
+                .with(body)
+                .with(Font::SMALL_BOLD.text(at, name))
                 .with(host.size(SMALL).tone(tone).fit(width + 2.0))
-                .with_all((log.record_count == 0).then(|| text(middle, "Empty").size(SMALL).dim().middle()))
+                .with_all((log.record_count == 0).then(|| Font::SMALL.text(middle, "Empty").dim().middle()))
                 .with_all(self.link(queue, self.column(gap, index)));
             self.boxes
                 .picture
                 .add(item.named(log.id(), tone).named(ItemId::topic(log.topic), tone).label(log.label()).selectable());
         }
         if hidden > 0 {
-            let words = units::count(hidden, "more partition");
-            let note = text(self.take(LINE + 2.0).at(1.0, 0.6), &words).size(SMALL).dim().end();
-            self.boxes.picture.add(Item::new("overflow").with(note).omitting(hidden as u64, "partition").label(words));
+            let note = viewkit::shapes::omitted("overflow", self.take(LINE + 2.0), &[(hidden, "partition")]);
+            self.boxes.picture.add(note);
         }
     }
 
     fn is_down(&self, log: &Log<'_>) -> bool {
         let leader = log.state.and_then(|state| state.leader);
-        !self
-            .model
-            .run
-            .snapshot
-            .brokers
-            .iter()
-            .any(|it| Some(it.id) == leader && matches!(it.state, BrokerState::Running | BrokerState::ShuttingDown))
+        let broker = self.model.run.snapshot.brokers.iter().find(|broker| Some(broker.id) == leader);
+        !broker.is_some_and(|broker| matches!(broker.state, BrokerState::Running | BrokerState::ShuttingDown))
     }
 
     /// The arrow to a partition's leader, and one back once every stored batch is acknowledged.
     fn link(&self, queue: &Queue<'_>, gap: Area) -> Vec<Part> {
         let (x, gap, middle) = (gap.center().x, Area { y: gap.y - 7.0, height: gap.height + 7.0, ..gap }, gap.center());
         if self.is_down(&queue.log) {
-            return vec![text(middle, "Unavailable").size(SMALL).bold().tone(Tone::Bad).middle().into()];
+            return vec![Font::SMALL_BOLD.text(middle, "Unavailable").tone(Tone::Bad).middle().into()];
         }
         let mut parts =
             vec![down(x, gap, if queue.stored.is_empty() && !queue.awaits_ack { Tone::Wire } else { Tone::Dim })];
@@ -365,10 +373,10 @@ impl Sheet<'_> {
             .now
             .is_some_and(|now| now.failed_count == 0 && now.acknowledged_count > 0 && !now.runs_with(Key::Acks, "0"));
         if queue.awaits_ack {
-            parts.push(text(middle.offset(PAD, 0.0), "no ack").size(SMALL).tone(Tone::Warn).into());
+            parts.push(Font::SMALL.text(middle.offset(PAD, 0.0), "no ack").tone(Tone::Warn).into());
         } else if has_acks && !queue.stored.is_empty() {
             parts.push(Part::arrow([point(x + ARROW, gap.bottom()), point(x + ARROW, gap.y + 1.0)], Tone::Good, 1.5));
-            parts.push(text(middle.offset(ARROW + PAD, 0.0), "ack").size(SMALL).tone(Tone::Good).into());
+            parts.push(Font::SMALL.text(middle.offset(ARROW + PAD, 0.0), "ack").tone(Tone::Good).into());
         }
         parts
     }

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use engine::sorting::Order;
 use partitioner::encoding::Encoding;
 use picture::marks::{self, Emphasis};
-use picture::{Face, Item, Picture, Swatch, Tone, font};
-use viewkit::{font_size, logs};
+use picture::{Item, Picture, Swatch, Tone};
+use viewkit::{Find, Font, logs};
 
 use super::layout::Layout;
 use super::model::Model;
@@ -22,12 +22,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         let keys = moved.iter().filter(|(old, ..)| *old == lane.log.number);
         for ((_, key), slot) in keys.zip(lane.free_slots()) {
             let name = logs::key_label(Some(key));
-            let label = font::first_that_fits(
-                &[&*format!("Before: {name}"), name],
-                font_size::SMALL,
-                Face::Sans,
-                slot.width - 4.0,
-            );
+            let label = Font::SMALL.choose(&[&*format!("Before: {name}"), name], slot.width - 4.0);
             let chip = marks::key_chip(slot, &label, model.run.keys.of(Some(key)), 12.0, Emphasis::Ghost);
             let item = Item::new(format!("before:{key}")).with_all(chip).named("before", Tone::Dim);
             picture.add(item.label(format!("{key} went here before the change")).inside(lane.log.id()));
@@ -70,8 +65,8 @@ fn old_rule(model: &Model<'_>) -> Option<impl Fn(&str) -> Option<u32>> {
         return None;
     }
     let encoding = workload.key_encoding.as_deref().map_or(Some(Encoding::Utf8), Encoding::from_id)?;
-    let producer = baseline.snapshot.producers.iter().find(|producer| producer.name == model.source.producer.name)?;
+    let producer = baseline.snapshot.producer(&model.source.producer.name)?;
     let client = partitioner::client(&producer.client)?.with_configs(|name| producer.configs.get(name).map(|it| &**it));
-    let count = baseline.snapshot.topics.iter().find(|topic| &*topic.name == model.topic.name)?.partitions.len() as u32;
+    let count = baseline.snapshot.topic(model.topic.name)?.partitions.len() as u32;
     Some(move |key: &str| client.partition(Some(&encoding.encode(key).ok()?), count))
 }

@@ -2,9 +2,10 @@
 
 use engine::snapshot::LogRecord;
 use partitioner::encoding::Encoding;
-use picture::{Area, Face, Item, Part, Picture, Shade, Tone, font, text};
+use picture::{Area, Item, Part, Picture, Shade, Tone, text};
+use viewkit::labels::Space;
 use viewkit::logs::{self, Lane};
-use viewkit::{font_size, gap};
+use viewkit::{Font, font_size, gap};
 
 use super::layout::Layout;
 use super::model::Model;
@@ -30,6 +31,8 @@ pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>) {
         newest.filter(|record| logs::key_of(record) == model.key.as_deref())?.key.as_deref()
     };
     let forms: Vec<_> = layout.lanes.iter().filter_map(|lane| Some((lane, bytes_in(lane)?))).collect();
+    let outlines = picture.items.iter().filter(|item| item.id.starts_with("before:"));
+    let space = Space::unbounded().avoiding(outlines.map(|item| item.bounds()));
     let differ = forms.iter().any(|(_, bytes)| Some(*bytes) != model.bytes());
     for (lane, bytes) in forms.iter().copied().filter(|_| differ) {
         let taken = lane.slot(lane.log.end - u64::from(!lane.has_next)).right();
@@ -43,12 +46,11 @@ pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>) {
         let room = Area { x: taken + gap::LARGE, width: lane.row.right() - taken - gap::LARGE, ..row };
         let is_odd = |place: usize| forms.iter().any(|(_, other)| other.get(place) != bytes.get(place));
         let parts = cells(room, &hex, name, model.tone, &is_odd).unwrap_or_else(|| {
-            let wording = font::first_that_fits(&wordings, font_size::SMALL, Face::Mono, room.width);
-            vec![text(room.at(0.0, 0.5), wording).size(font_size::SMALL).mono().into()]
+            let wording = Font::mono(font_size::SMALL).choose(&wordings, room.width);
+            vec![Font::SMALL.text(room.at(0.0, 0.5), wording).mono().into()]
         });
         let item = Item::new(format!("form:{}", lane.log.name)).with_all(parts).named("forms", Tone::Ink);
-        let is_taken =
-            picture.items.iter().any(|it| it.id.starts_with("before:") && it.bounds().overlaps(item.bounds()));
+        let is_taken = !space.is_free(item.bounds());
         // The arrow to the next slot crosses the free part of the lane.
         if !is_taken && !lane.has_next && lane.row.height >= 14.0 {
             picture.add(item.label(format!("Key as {}", wordings[0])).inside(lane.log.id()));
@@ -70,7 +72,7 @@ fn cells(room: Area, hex: &[String], name: &str, tone: Tone, is_odd: &dyn Fn(usi
         let cell = all.column(place, hex.len(), 0.0).inset(1.5, 0.0);
         let body = Part::rect(cell, 5.0).fill(tone.shade(Shade::Tint));
         parts.push(if is_odd(place) { body.fill(Tone::Warn.shade(Shade::Tint)).stroke(Tone::Warn, 1.5) } else { body });
-        parts.push(text(cell.center(), byte).size(size).mono().middle().into());
+        parts.push(Font::sans(size).text(cell.center(), byte).mono().middle().into());
     }
     let name = text(rest.at(0.0, 0.5), name).dim();
     parts.extend((name.width() <= rest.width).then(|| Part::from(name)));

@@ -5,9 +5,9 @@ use moves::actions;
 use moves::actions::Verb;
 use partitioner::encoding::Encoding;
 use picture::{
-    Action, Area, Color, Control, ControlKind, Face, Item, ItemId, Part, Picture, Segment, Tone, font, marks, text,
+    Action, Area, Color, Control, ControlKind, Face, Item, ItemId, Part, Picture, Segment, Tone, font, marks,
 };
-use viewkit::{Countdown, Offers, Press, font_size, gap, logs, role};
+use viewkit::{Countdown, Font, Offers, Press, font_size, gap, logs, role};
 
 use super::layout::{Form, Layout};
 use super::model::{Model, SendPhase};
@@ -15,7 +15,7 @@ use super::sending::{self, Sending};
 use crate::topic;
 use viewkit::buttons::is_listed;
 
-/// The longest value that a figure writes into the call.
+/// The longest value that is written into the call.
 const VALUE_MAX: usize = 32;
 /// The narrowest key field.
 const FIELD_MIN: f32 = 76.0;
@@ -40,18 +40,17 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     }
     let status = model.now.and_then(|now| topic::producer_status(&model.input, now));
     let state = status.as_ref().map(|status| {
-        let words = font::first_that_fits(&status.wordings, font_size::SMALL, Face::Bold, room.width * 0.6);
-        let words = text(room.at(1.0, 0.5), words).size(font_size::SMALL).bold().tone(status.tone).end();
+        let words = Font::SMALL_BOLD.fit(room.at(1.0, 0.5), &status.wordings, room.width * 0.6).tone(status.tone).end();
         room.width -= words.width() + 4.0;
         words
     });
     let size = if layout.form == Form::Rows { font_size::BODY } else { font_size::LARGE };
     let lead = role::before_producer(subject, producer);
-    let fits = font::width(&format!("{lead}{name}"), size, Face::Bold) <= room.width;
-    let title = text(room.at(0.0, 0.5), if fits { lead } else { "" }).size(size).dim().then(name).bold();
+    let fits = Font::bold(size).width(&format!("{lead}{name}")) <= room.width;
+    let title = Font::sans(size).text(room.at(0.0, 0.5), if fits { lead } else { "" }).dim().then(name).bold();
     let title = title.fit(room.width);
     let library = format!(" · {client}");
-    let is_told = !has_client_control && title.width() + font::width(&library, size, Face::Sans) <= room.width;
+    let is_told = !has_client_control && title.width() + Font::sans(size).width(&library) <= room.width;
     let title = title.then(if is_told { &library } else { "" }).dim();
     let call = call(model, room.split_left(title.width(), gap::TIGHT).1).filter(|_| subject.shows("code"));
     let body = match &status {
@@ -78,14 +77,14 @@ fn call(model: &Model<'_>, room: Area) -> Option<Item> {
     let partition = model.explicit().map(|partition| format!("{partition}, ")).unwrap_or_default();
     let start = format!("\"{}\", {partition}", model.source.topic);
     let value = model.record.and_then(|record| record.value.as_deref());
-    let value = value.filter(|it| model.input.subject.is_figure() && (1..=VALUE_MAX).contains(&it.len()));
+    let value = value.filter(|it| (1..=VALUE_MAX).contains(&it.len()));
     let value = value.map_or("value".to_owned(), |value| format!("\"{value}\""));
     let java = (format!("producer.send(new ProducerRecord<>({start}"), format!(", {value}))"));
     let is_java = model.client.is_some_and(|client| client.language == "Java");
     let short = [&*value, "value"].map(|value| (format!("send({start}"), format!(", {value})")));
     let forms = is_java.then_some(java).into_iter().chain(short);
     let line = |(before, after): (String, String)| {
-        let line = text(room.at(0.0, 0.5).offset(10.0, 0.0), before).size(font_size::SMALL).mono();
+        let line = Font::SMALL.text(room.at(0.0, 0.5).offset(10.0, 0.0), before).mono();
         line.then(&key).mono().bold().tone(model.style.tone).then(after).mono()
     };
     let line = forms.map(line).find(|line| line.width() + 20.0 <= room.width)?;
@@ -114,7 +113,7 @@ fn draw_wait(picture: &mut Picture, model: &Model<'_>, room: &mut Area) {
     });
     // Shortened, the topic's name could be taken for that of another.
     let has_others = model.source.producer.metadata.len() > 1;
-    let name = font::width(model.topic.name, font_size::BODY, Face::Bold) + gap::LARGE;
+    let name = Font::BODY_BOLD.width(model.topic.name) + gap::LARGE;
     let keep = if has_others { name.min(120.0) } else { 40.0 };
     let width = (room.width * 0.6).min(room.width - keep).floor().clamp(110.0, 270.0);
     if let Some(countdown) =
@@ -207,13 +206,13 @@ fn draw_title(picture: &mut Picture, model: &Model<'_>, mut room: Area) {
     let size = if room.width >= 300.0 { font_size::HEADING } else { font_size::BODY };
     let is_wide = room.width >= 300.0;
     draw_wait(picture, model, &mut room);
-    let has_room = font::width(&format!("Topic {}", topic.name), size, Face::Bold) <= room.width - 2.0;
+    let has_room = Font::bold(size).width(&format!("Topic {}", topic.name)) <= room.width - 2.0;
     let lead = if is_wide && has_room { "Topic " } else { "" };
-    let name = text(room.at(0.0, 0.5).offset(2.0, 0.0), lead).size(size).dim().then(topic.name).bold();
+    let name = Font::sans(size).text(room.at(0.0, 0.5).offset(2.0, 0.0), lead).dim().then(topic.name).bold();
     let name = name.fit(room.width - 2.0);
     let detail = if topic.now.is_some() { &detail } else { "does not exist" };
-    let detail = font::first_that_fits(&[detail, ""], font_size::SMALL, Face::Sans, room.width - name.width() - 6.0);
-    let detail = text(name.at.offset(name.width() + 4.0, 1.0), detail).size(font_size::SMALL).dim();
+    let detail =
+        Font::SMALL.fit(name.at.offset(name.width() + 4.0, 1.0), &[detail, ""], room.width - name.width() - 6.0).dim();
     let id = ItemId::topic(topic.name).to_string();
     let label = format!("Topic {}: {partitions}", topic.name);
     picture.add(Item::new(&id).with(name).with(detail).named(id, Tone::Ink).label(label));

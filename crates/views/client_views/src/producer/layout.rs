@@ -1,8 +1,8 @@
 //! Where the producer view puts things: stations side by side, or one below the other on a phone, above the logs.
 
 use picture::{Area, Point, point};
-use viewkit::gap;
 use viewkit::logs::{self, Cells, Lane, Log, Overflow};
+use viewkit::{Font, gap};
 
 use super::model::{Model, SendPhase, SendState};
 use crate::idle;
@@ -10,9 +10,15 @@ use crate::idle;
 const WIDTH_MAX: f32 = 1_360.0;
 /// The height of a wide card that has no room for frames.
 const UNFRAMED: f32 = 178.0;
+/// The height of a picture from which its card may grow.
+const CARD_GROWS_FROM: f32 = 510.0;
 const TITLE: f32 = 26.0;
 const LANE_MIN: f32 = 18.0;
 const LANE_MAX: f32 = 52.0;
+/// The preferred height of a lane.
+const LANE_ROOMY: f32 = 32.0;
+/// The least height of a line of a log that wraps.
+const LANE_WRAPPED: f32 = 22.0;
 const LANES_MAX: usize = 16;
 /// Lanes have room for this many records if their keys allow it, even if fewer arrive.
 const SLOTS_MIN: u64 = 4;
@@ -49,27 +55,31 @@ pub struct Layout<'a> {
     /// The distance between the outlets of the last station, if each lane has one.
     pub outlet_pitch: Option<f32>,
     has_buttons: bool,
-    /// The extra lines that the logs need in order to wrap.
-    wanted_lines: usize,
+    /// The height at which no lane folds or scrolls.
+    pub preferred_height: f32,
 }
 
 impl<'a> Layout<'a> {
+    /// The layout with the largest card that leaves the logs enough room.
     pub fn new(model: &Model<'a>) -> Layout<'a> {
-        let plain = Layout::with_lines(model, 0);
-        let keeps_lanes = |it: &Layout<'_>| {
-            it.lanes.len() == plain.lanes.len() && it.lanes.iter().all(|lane| lane.row.height >= LANE_MIN)
-        };
-        let lay_out = |extra| Some(Layout::with_lines(model, extra)).filter(keeps_lanes);
-        logs::with_wrapped_logs(&plain, |it| it.wanted_lines, lay_out).unwrap_or(plain)
+        let size = model.input.size;
+        let cards = [(Form::Roomy, 222.0, 860.0), (Form::Compact, 218.0, 600.0), (Form::Compact, UNFRAMED, 600.0)];
+        for (form, card_height, _) in cards.into_iter().filter(|(.., width)| size.width >= *width) {
+            let layout = Layout::with_card(model, form, card_height);
+            let is_enough = size.height >= if layout.has_frames { 390.0 } else { 280.0 };
+            if is_enough || layout.preferred_height <= size.height + 0.5 {
+                return layout;
+            }
+        }
+        Layout::with_card(model, Form::Rows, 170.0)
     }
 
-    fn with_lines(model: &Model<'a>, extra: usize) -> Layout<'a> {
-        let (size, is_figure) = (model.input.size, model.input.subject.is_figure());
-        let (form, card_height, margin) = match size.width {
-            860.0.. if size.height >= 390.0 => (Form::Roomy, if size.height >= 550.0 { 262.0 } else { 222.0 }, 16.0),
-            600.0.. if is_figure && size.height >= 340.0 => (Form::Compact, 218.0, 10.0),
-            600.0.. if size.height >= 280.0 => (Form::Compact, UNFRAMED, 10.0),
-            _ => (Form::Rows, 170.0, 6.0),
+    fn with_card(model: &Model<'a>, form: Form, card_height: f32) -> Layout<'a> {
+        let size = model.input.size;
+        let margin = match form {
+            Form::Roomy => 16.0,
+            Form::Compact => 10.0,
+            Form::Rows => 6.0,
         };
         let area = size.area().inset(margin, if form == Form::Roomy { 5.0 } else { 2.0 });
         let (count, gap) = (model.topic.lane_count(), if form == Form::Roomy { 5.0 } else { 3.0 });
@@ -79,10 +89,11 @@ impl<'a> Layout<'a> {
         let unfolded = unfolded
             .filter(|used| !matches!(model.state, SendState::Placed { partition, .. } if !used.contains(&partition)));
         let rows = unfolded.as_ref().map_or(count.clamp(1, capacity), |used| used.len() + 1);
-        let logs_height = room.min(LANE_MAX * (rows + extra) as f32);
-        let area = Area::around(area.center(), area.width.min(WIDTH_MAX), area.height - room + logs_height);
-        let area = if is_figure { Area { y: 2.0, ..area } } else { area };
-        let (card, below) = area.split_top(card_height, gap);
+        let area = Area::around(area.center(), area.width.min(WIDTH_MAX), area.height);
+        // The card takes some of the room that the lanes cannot use.
+        let slack = size.height - CARD_GROWS_FROM;
+        let spare = if form == Form::Roomy { slack.min(room - LANE_MAX * rows as f32) } else { 0.0 };
+        let (card, below) = area.split_top(card_height + spare.clamp(0.0, 40.0), gap);
         let (header, stations) = if form == Form::Rows { in_rows(card) } else { side_by_side(card, form) };
         let right = if form == Form::Rows { card.right() - DOT - 4.0 } else { stations[4].x - 8.0 };
         let (title, logs) = below.split_left(right - below.x, 0.0).0.split_top(TITLE, gap);
@@ -97,10 +108,12 @@ impl<'a> Layout<'a> {
             overflow: None,
             is_folded: unfolded.is_some(),
             outlet_pitch: None,
-            wanted_lines: 0,
+            preferred_height: size.height - room,
             has_buttons: model.input.subject.may_adjust("commands"),
         };
-        layout.place_lanes(model, logs, rows, extra);
+        let extra = layout.place_lanes(model, logs, rows);
+        let wanted = if layout.is_folded { rows } else { count.clamp(1, LANES_MAX) } + extra;
+        layout.preferred_height += (LANE_ROOMY * wanted as f32).max(LANE_MAX);
         let outlets = if form == Form::Rows { layout.content(SendPhase::Pick) } else { stations[4].inset(5.0, 0.0) };
         let pitch = (outlets.width / count.max(1) as f32).min(if form == Form::Rows { 30.0 } else { 42.0 });
         let fits = layout.overflow.is_none() && pitch >= if count > 10 { 19.0 } else { 17.0 };
@@ -108,7 +121,8 @@ impl<'a> Layout<'a> {
         layout
     }
 
-    fn place_lanes(&mut self, model: &Model<'a>, area: Area, rows: usize, extra: usize) {
+    /// Places the lanes, and returns the number of further lines that their logs need in order to wrap.
+    fn place_lanes(&mut self, model: &Model<'a>, area: Area, rows: usize) -> usize {
         let topic = &model.topic;
         let shown = if topic.lane_count() > rows { rows - 1 } else { rows };
         let mut numbers = topic.pick(shown, []);
@@ -120,29 +134,26 @@ impl<'a> Layout<'a> {
             numbers.pop();
             numbers.push(partition);
         }
-        let lines = rows + extra;
-        let gap = if area.height / lines as f32 >= 30.0 { 4.0 } else { 2.0 };
-        self.overflow = (shown < rows).then(|| Overflow::new(area.row(lines - 1, lines, gap), topic, &numbers));
-        let head = match (area.width >= 560.0, topic.lane_count() > 10) {
-            (true, is_many) => 92.0 + if is_many { 20.0 } else { 0.0 },
-            (false, is_many) => 24.0 + if is_many { 18.0 } else { 0.0 },
-        };
+        let last = model.run.partition_name(topic.name, (topic.lane_count() as u32).saturating_sub(1));
+        let head = (Font::BODY_BOLD.width(&last) + 8.0).min(area.width / 5.0);
         let row = |lane: Area| lane.inset(4.0, (lane.height * 0.12 - 1.5).max(0.5)).split_left(head, 0.0).1;
         let logs: Vec<_> = numbers.iter().map(|number| topic.log(*number)).collect();
         let has_next = |log: &Log<'_>| model.bundles.iter().any(|bundle| bundle.partition == log.number);
         let needed =
             logs.iter().map(|log| log.final_end.max(log.end + u64::from(has_next(log)))).fold(SLOTS_MIN, u64::max);
-        let first = area.row(0, lines, gap);
-        let cells = Cells::new(
-            row(first),
-            logs::key_width(model.run, &logs),
-            needed,
-            logs.len(),
-            model.input.subject.shows("offsets"),
-        );
-        let wrapped = cells.wrapped(row(first), needed, first.height + gap).filter(|_| model.input.subject.is_figure());
-        self.wanted_lines = wrapped.map_or(0, |cells| cells.extra_lines(&logs));
-        let cells = wrapped.filter(|_| self.wanted_lines <= extra).unwrap_or(cells);
+        let (key_width, subject) = (logs::key_width(model.run, &logs), model.input.subject);
+        let cells =
+            |height| Cells::new(row(Area { height, ..area }), key_width, needed, logs.len(), subject.shows("offsets"));
+        let wrapped =
+            |pitch| cells(LANE_ROOMY).wrapped(row(area), needed, pitch).filter(|_| subject.options.leaves_trails);
+        let extra = wrapped(0.0).map_or(0, |cells| cells.extra_lines(&logs));
+        let wraps = LANE_WRAPPED * (rows + extra) as f32 <= area.height;
+        let lines = if wraps { rows + extra } else { rows };
+        let area = Area { height: area.height.min(LANE_MAX * lines as f32), ..area };
+        let gap = if area.height / lines as f32 >= 30.0 { 4.0 } else { 2.0 };
+        let last = area.row(lines - 1, lines, gap);
+        self.overflow = (shown < rows).then(|| Overflow::new(last, topic, &numbers));
+        let cells = wrapped(last.height + gap).filter(|_| wraps).unwrap_or_else(|| cells(last.height));
         let mut taken = 0;
         let lane = |log: Log<'a>| {
             let has_next = has_next(&log);
@@ -152,6 +163,7 @@ impl<'a> Layout<'a> {
             Lane { log, area, row: row(top), cells, has_next }
         };
         self.lanes = logs.into_iter().map(lane).collect();
+        extra
     }
 
     /// The whole station.

@@ -9,7 +9,7 @@ use partitioner::{Client, Hashed};
 use picture::Tone;
 use picture::marks::KeyStyle;
 use viewkit::logs::{self, Bundle, Topic};
-use viewkit::{Input, Run, Subject};
+use viewkit::{Find, Input, Run, Subject};
 
 use super::accumulator::Batch;
 
@@ -103,7 +103,7 @@ impl<'a> Source<'a> {
         let topic = focused
             .or(workload.map(|workload| workload.topic.as_str()))
             .or(producer.last.as_ref().map(|last| &*last.topic))
-            .or(last.topics.iter().find(|topic| !topic.is_internal).map(|topic| &*topic.name))?;
+            .or(last.user_topics().next().map(|topic| &*topic.name))?;
         let (shows_batches, has_focus) = (subject.names_layer("batches"), focused.is_some());
         Some(Source { producer, workload: workload.filter(|it| it.topic == topic), topic, shows_batches, has_focus })
     }
@@ -141,7 +141,7 @@ impl<'a> Source<'a> {
 impl<'a> Model<'a> {
     pub fn new(input: &Input<'a>, source: Source<'a>) -> Model<'a> {
         let run = input.run();
-        let now = run.snapshot.producers.iter().find(|now| now.name == source.producer.name);
+        let now = run.snapshot.producer(&source.producer.name);
         let placed = now.and_then(|now| now.last.as_ref());
         let is_past = |event: &&Event| input.cue.is_none_or(|cue| event.index <= cue.event);
         // A record that fails after it got its partition is not what this view is about.

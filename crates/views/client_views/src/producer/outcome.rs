@@ -2,57 +2,107 @@
 
 use engine::event::Decision;
 use engine::snapshot::ClientProcess;
-use viewkit::{Outcome, Severity};
+use serde::Serialize;
+use viewkit::{Claim as _, Context, Outcome, Severity};
 
 use super::model::{Model, SendState, error_name};
 use crate::topic;
 
-pub fn of(model: &Model<'_>) -> Outcome {
-    let name = model.input.subject.label(&model.source.producer.name);
-    if let Some(now) = model.now.filter(|now| now.process != ClientProcess::Running) {
-        let cause = if now.process == ClientProcess::Crashed { "has crashed" } else { "is frozen" };
-        return Outcome::warning("No records are being sent").because(format!("{name} {cause}."));
-    }
-    topic::failed_sends(&model.input, &model.source.producer.name).unwrap_or_else(|| match model.state {
-        SendState::Unsent => Outcome::neutral("Nothing has been sent yet"),
-        SendState::Blocked => Outcome::warning("send() is blocked").because("It waits for metadata or for memory."),
-        SendState::Failed(error) => Outcome::bad("The record was not sent").because(error_name(error)),
-        SendState::Placed { decision, .. } => placed(model, decision),
-    })
+#[derive(Serialize)]
+#[serde(tag = "claim", rename_all = "kebab-case")]
+enum Claim<'a> {
+    NotSending { producer: &'a str, has_crashed: bool },
+    NothingSent,
+    Blocked,
+    NotSent { error: &'a str },
+    Picking,
+    Routed { key: Option<&'a str>, partition: u32, name: String, has_landed: bool, reason: Context<Reason> },
+    Batched { records: u64, name: String, has_landed: bool },
 }
 
-fn placed(model: &Model<'_>, decision: &Decision) -> Outcome {
-    let record = if model.key.is_some() { format!("Key {}", model.key_label()) } else { "The record".to_owned() };
-    let Some(partition) = model.partition() else {
-        return Outcome::neutral("The producer is picking a partition").or("Picking a partition");
+/// What is most worth saying about a record's partition.
+enum Reason {
+    NoLeader,
+    StaleMetadata { known: u32, count: usize },
+    Explicit,
+    OtherBytes { partition: String },
+    Hashed { divisor: u32 },
+    KeyIgnored,
+    Keyless,
+}
+
+pub fn of(model: &Model<'_>) -> Outcome {
+    let producer = model.input.subject.label(&model.source.producer.name);
+    if let Some(now) = model.now.filter(|now| now.process != ClientProcess::Running) {
+        return Claim::NotSending { producer, has_crashed: now.process == ClientProcess::Crashed }.outcome();
+    }
+    topic::failed_sends(&model.input, &model.source.producer.name).unwrap_or_else(|| newest(model).outcome())
+}
+
+fn newest<'a>(model: &'a Model<'_>) -> Claim<'a> {
+    let (partition, decision) = match model.state {
+        SendState::Unsent => return Claim::NothingSent,
+        SendState::Blocked => return Claim::Blocked,
+        SendState::Failed(error) => return Claim::NotSent { error: error_name(error) },
+        SendState::Placed { .. } if model.partition().is_none() => return Claim::Picking,
+        SendState::Placed { partition, decision } => (partition, decision),
     };
-    let is_on_its_way = model.bundles.iter().any(|bundle| bundle.partition == partition);
-    let verb = if is_on_its_way { "goes" } else { "went" };
-    let outcome = Outcome::neutral(format!("{record} {verb} to partition {partition}"))
-        .or(format!("It {verb} to partition {partition}"));
-    let (known, count) = (model.divisor(), model.topic.partition_count());
-    let warning = |outcome: Outcome| Outcome { severity: Severity::Warning, ..outcome };
-    let others = super::forms::others(model);
-    match decision {
-        _ if is_on_its_way && model.topic.log(partition).is_offline() => {
-            warning(outcome.because("It waits, because that partition has no leader."))
-        }
-        _ if (known as usize) < count => warning(
-            outcome.because(format!("The producer knew of only {known} of {}.", units::count(count, "partition"))),
-        ),
-        Decision::Explicit => outcome.because("The application named the partition."),
-        Decision::Hashed { .. } if !others.is_empty() => {
-            warning(outcome.because(format!("Partition {} has this key as other bytes.", others[0])))
-        }
-        Decision::Hashed { .. } => outcome.because(format!("That is the hash of its bytes, modulo {known}.")),
-        Decision::Keyless { .. } if model.key.is_some() => outcome.because("This client does not hash the key."),
-        Decision::Keyless { .. } => match super::sent_batches::largest(model) {
-            1 if count == 1 && model.input.subject.is_figure() => {
-                Outcome::neutral("1 record per batch").because(format!("The newest {verb} to partition {partition}."))
+    let has_landed = model.bundles.iter().all(|bundle| bundle.partition != partition);
+    let (known, count, others) = (model.divisor(), model.topic.partition_count(), super::forms::others(model));
+    let name = |number: u32| model.run.partition_name(model.topic.name, number);
+    let reason = match decision {
+        _ if !has_landed && model.topic.log(partition).is_offline() => Reason::NoLeader,
+        _ if (known as usize) < count => Reason::StaleMetadata { known, count },
+        Decision::Explicit => Reason::Explicit,
+        Decision::Hashed { .. } if !others.is_empty() => Reason::OtherBytes { partition: name(others[0]) },
+        Decision::Hashed { .. } => Reason::Hashed { divisor: known },
+        Decision::Keyless { .. } if model.key.is_some() => Reason::KeyIgnored,
+        Decision::Keyless { .. } => match (super::sent_batches::largest(model), count) {
+            (records @ 2.., _) | (records @ 1, 1) => {
+                return Claim::Batched { records, name: name(partition), has_landed };
             }
-            0 | 1 => outcome.because("Without a key, the client is free to choose."),
-            largest => Outcome::neutral(format!("Up to {largest} records per batch"))
-                .because(format!("The newest {verb} to partition {partition}.")),
+            _ => Reason::Keyless,
         },
+    };
+    Claim::Routed { key: model.key.as_deref(), partition, name: name(partition), has_landed, reason: Context(reason) }
+}
+
+impl viewkit::Claim for Claim<'_> {
+    fn words(&self) -> Outcome {
+        let way = |name: &str, has_landed| format!("{} to {name}", if has_landed { "went" } else { "goes" });
+        match *self {
+            Claim::NotSending { producer, has_crashed } => Outcome::warning("No records are being sent")
+                .because(format!("{producer} {}.", if has_crashed { "has crashed" } else { "is frozen" })),
+            Claim::NothingSent => Outcome::neutral("Nothing has been sent yet"),
+            Claim::Blocked => Outcome::warning("send() is blocked").because("It waits for metadata or for memory."),
+            Claim::NotSent { error } => Outcome::bad("The record was not sent").because(error),
+            Claim::Picking => Outcome::neutral("The producer is picking a partition").or("Picking a partition"),
+            Claim::Routed { key, ref name, has_landed, reason: Context(ref reason), .. } => {
+                let record = key.map_or("The record".to_owned(), |_| format!("Key {}", viewkit::logs::key_label(key)));
+                let way = way(name, has_landed);
+                reason.explain(Outcome::neutral(format!("{record} {way}")).or(format!("It {way}")))
+            }
+            Claim::Batched { records, ref name, has_landed } => {
+                let size = if records == 1 { "1 record".to_owned() } else { format!("Up to {records} records") };
+                Outcome::neutral(format!("{size} per batch")).because(format!("The newest {}.", way(name, has_landed)))
+            }
+        }
+    }
+}
+
+impl Reason {
+    fn explain(&self, outcome: Outcome) -> Outcome {
+        let warning = Outcome { severity: Severity::Warning, ..outcome.clone() };
+        match self {
+            Reason::NoLeader => warning.because("It waits, because that partition has no leader."),
+            Reason::StaleMetadata { known, count } => {
+                warning.because(format!("The producer knew of only {known} of {}.", units::count(*count, "partition")))
+            }
+            Reason::Explicit => outcome.because("The application named the partition."),
+            Reason::OtherBytes { partition } => warning.because(format!("{partition} has this key as other bytes.")),
+            Reason::Hashed { divisor } => outcome.because(format!("That is the hash of its bytes, modulo {divisor}.")),
+            Reason::KeyIgnored => outcome.because("This client does not hash the key."),
+            Reason::Keyless => outcome.because("Without a key, the client is free to choose."),
+        }
     }
 }

@@ -3,7 +3,8 @@
 use engine::event::Record;
 use engine::snapshot::LogRecord;
 use picture::marks::{self, Emphasis, KeyStyle};
-use picture::{Color, Dash, Face, Item, ItemId, Part, Picture, Shade, Swatch, Tone, font, point, text};
+use picture::{Color, Dash, Item, ItemId, Part, Picture, Shade, Swatch, Tone, point};
+use viewkit::Font;
 use viewkit::logs::{self, Lane, RecordIds};
 
 use super::layout::{Form, Layout};
@@ -49,9 +50,12 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: 
         lane.draw(picture, &model.input, ids, has_key, |item, entry| {
             down_the_pipe(numbered(model, lane, item, entry), entry)
         });
-        if model.is_keyless() || model.input.subject.is_figure() {
+        if model.is_keyless() || model.input.subject.options.leaves_trails {
             super::sent_batches::draw(picture, lane);
         }
+    }
+    if picture.items.iter().any(|item| item.id.starts_with("sent:")) {
+        picture.explain(Swatch::Outline, Tone::Ink, "One batch");
     }
     picture.explain(Swatch::Outline, tone, "Next offset");
 }
@@ -63,7 +67,7 @@ fn numbered(model: &Model<'_>, lane: &Lane<'_>, mut item: Item, entry: &LogRecor
     if record.key.is_none() && is_plain && model.record.is_some_and(|newest| newest.id.producer == record.id.producer) {
         let number = record.id.number + 1;
         let (wordings, room) = ([format!("#{number}"), number.to_string(), String::new()], lane.content(entry.offset));
-        let label = font::first_that_fits(&wordings, lane.cells.font_size, Face::Bold, room.width - 4.0);
+        let label = Font::bold(lane.cells.font_size).choose(&wordings, room.width - 4.0);
         let chip = lane.chip(entry.offset, &label, KeyStyle::KEYLESS, Emphasis::Plain);
         item.parts.splice(..chip.len(), chip);
     }
@@ -84,10 +88,10 @@ fn background(model: &Model<'_>, lane: &Lane<'_>) -> Item {
     let body =
         if tone == Tone::Ink { body } else { body.fill(tone.shade(Shade::Wash)).stroke(tone.shade(Shade::Soft), 1.0) };
     let room = lane.row.x - lane.area.x;
-    let (name, indent) = if room >= 90.0 { ("Partition ", 12.0) } else { ("P", 6.0) };
-    let name = text(lane.area.at(0.0, 0.5).offset(indent, 0.0), format!("{name}{}", log.number)).bold().tone(tone);
-    let name = name.size(lane.cells.font_size.min(13.0)).fit(room - indent + 2.0);
-    let item = Item::new(log.id()).with(body).with(name).named(log.id(), tone).label(log.label());
+    let names = [model.run.partition_name(log.topic, log.number), viewkit::names::short_partition(log.number)];
+    let name =
+        Font::bold(lane.cells.font_size.min(13.0)).fit(lane.area.at(0.0, 0.5).offset(6.0, 0.0), &names, room - 4.0);
+    let item = Item::new(log.id()).with(body).with(name.tone(tone)).named(log.id(), tone).label(log.label());
     item.inside(ItemId::topic(log.topic)).selectable()
 }
 

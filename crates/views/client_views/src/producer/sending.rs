@@ -1,7 +1,7 @@
 //! The buttons that send a record with the key that is shown, or without a key.
 
+use engine::Command;
 use engine::scenario::ProducerSpec;
-use engine::{Command, EventKind};
 use moves::actions;
 use moves::actions::Verb;
 use partitioner::encoding::Encoding;
@@ -42,13 +42,8 @@ pub fn is_by_hand(model: &Model<'_>) -> bool {
         }
         _ => false,
     };
-    model.input.subject.may_adjust("commands")
-        && !viewkit::buttons::are_limited(model.input.subject)
-        && model
-            .run
-            .past
-            .iter()
-            .any(|event| matches!(&event.kind, EventKind::CommandApplied { command, .. } if is_own(command)))
+    let may_send = model.input.subject.may_adjust("commands") && !viewkit::buttons::are_limited(model.input.subject);
+    may_send && model.run.past.iter().filter_map(viewkit::events::command).any(is_own)
 }
 
 impl Sending {
@@ -65,12 +60,9 @@ impl Sending {
         let send = self.keyed.button(item, title, &[Verb::Restart, Verb::Unfreeze, Verb::Send]);
         let style = ButtonStyle::text(if is_brief { "No key" } else { KEYLESS }, ButtonVariant::Plain);
         let keyless = self.keyless.action(Verb::Send).map(|action| {
-            Control::new(
-                format!("{item}/send-keyless"),
-                format!("{KEYLESS}: {title}"),
-                ControlKind::Button(action, style),
-            )
-            .named(Press::SEND_KEYLESS.on(item).titled(title))
+            let (id, label) = (format!("{item}/send-keyless"), format!("{KEYLESS}: {title}"));
+            Control::new(id, label, ControlKind::Button(action, style))
+                .named(Press::SEND_KEYLESS.on(item).titled(title))
         });
         send.map(|send| Control { id: format!("{item}/send"), ..send }).into_iter().chain(keyless).collect()
     }

@@ -2,12 +2,10 @@
 
 use std::ops::Range;
 
-use picture::{Item, Part, Picture, Swatch, Tone};
+use picture::{Item, Part, Picture, Tone};
 use viewkit::logs::{Lane, Log};
 
 use super::model::Model;
-
-const LEGEND: &str = "One batch";
 
 /// The offsets of each batch. The records of a batch are appended at one moment, after those that a log starts with.
 fn batches(log: &Log<'_>) -> impl Iterator<Item = Range<u64>> {
@@ -47,9 +45,6 @@ pub fn draw(picture: &mut Picture, lane: &Lane<'_>) {
         let item = Item::new(format!("sent:{}@{}", lane.log.name, offsets.start)).with_all(frames);
         let label = format!("One batch of {}", units::count(offsets.end - offsets.start, "record"));
         picture.add(item.label(label).inside(lane.log.id()).floating());
-        if picture.legend.iter().all(|entry| entry.label != LEGEND) {
-            picture.explain(Swatch::Outline, Tone::Ink, LEGEND);
-        }
     }
 }
 

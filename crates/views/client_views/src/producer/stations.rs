@@ -9,7 +9,7 @@ use picture::marks::{self, Emphasis};
 use picture::{
     Area, Color, Dash, Face, Icon, Item, ItemId, Part, Picture, Segment, Shade, Swatch, Tone, font, point, text,
 };
-use viewkit::{Press, font_size, gap, logs};
+use viewkit::{Font, Press, font_size, gap, logs};
 
 use super::header;
 use super::layout::{Form, Layout};
@@ -55,9 +55,9 @@ pub fn station(model: &Model<'_>, layout: &Layout<'_>, phase: SendPhase, name: &
         (Part::rect(area, 7.0).fill(fill), title.size(font_size::SMALL).bold().fit(66.0))
     } else {
         let size = if layout.form == Form::Roomy { font_size::BODY } else { font_size::SMALL };
-        let title = font::first_that_fits(titles, size, Face::Bold, area.width - 6.0);
+        let title = Font::bold(size).choose(titles, area.width - 6.0);
         let body = if is_active { marks::card(area).stroke(tone, 2.0) } else { marks::card(area) };
-        (body, text(area.at(0.5, 0.0).offset(0.0, 16.0), title).size(size).bold().middle())
+        (body, Font::bold(size).text(area.at(0.5, 0.0).offset(0.0, 16.0), title).middle())
     };
     let tone = if phase == SendPhase::Sign { SIGN } else { tone };
     let item = Item::new(name).with(body).with(title).named(name, tone);
@@ -73,14 +73,13 @@ fn frames(layout: &Layout<'_>) -> Item {
     let note = heading(partitioner, "Partitioner").tone(PARTITIONER);
     let note_at = note.at.offset(note.width() + 4.0, 0.0);
     let wordings = ["The producer picks the partition, not the broker", "Runs in the producer, not in the broker"];
-    let remark = font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, partitioner.right() - note_at.x);
     Item::new("frames")
         .with(Part::rect(layout.card, 0.0))
         .with(Part::rect(serializer, 12.0).fill(Color::LANE))
         .with(Part::rect(partitioner, 12.0).fill(PARTITIONER.shade(Shade::Wash)))
         .with(heading(serializer, "Serializer").dim())
         .with(note)
-        .with(text(note_at, remark).size(font_size::SMALL).dim())
+        .with(Font::SMALL.fit(note_at, &wordings, partitioner.right() - note_at.x).dim())
 }
 
 /// The band that joins the stations, colored as far as the record has come.
@@ -108,8 +107,8 @@ pub fn draw_key(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let name = |key: Option<&str>| key.map_or("keyless".to_owned(), |key| ItemId::key(key).to_string());
     let size = if layout.form == Form::Roomy { font_size::TITLE } else { font_size::BODY };
     let heading = match layout.form {
-        Form::Rows => text(station.at(0.0, 0.5).offset(6.0, 0.0), "Key").size(font_size::SMALL).bold(),
-        _ => text(chip.at(0.5, 0.0).offset(0.0, -14.0), "Key").size(font_size::BODY).bold().middle(),
+        Form::Rows => Font::SMALL_BOLD.text(station.at(0.0, 0.5).offset(6.0, 0.0), "Key"),
+        _ => Font::BODY_BOLD.text(chip.at(0.5, 0.0).offset(0.0, -14.0), "Key").middle(),
     };
     // The passing record lies on the key until it leaves, and carries the words.
     let is_covered = layout.form != Form::Rows && model.phase == SendPhase::Key && model.decision().is_some();
@@ -139,17 +138,10 @@ fn draw_bytes(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         content = rest;
         let name = model.encoding().map_or("bytes", |each| if each == Encoding::Utf8 { "UTF-8" } else { each.name() });
         let wordings = [format!("{name}, shown in hex"), format!("{name}, in hex"), name.to_owned()];
-        let note = font::first_that_fits(
-            &wordings[if name == "hex" { 2 } else { 0 }..],
-            font_size::SMALL,
-            Face::Sans,
-            footer.width,
-        );
+        let note = Font::SMALL.choose(&wordings[if name == "hex" { 2 } else { 0 }..], footer.width);
         match header::serializer_control(model, footer.inset(-6.0, 0.0)) {
             Some(control) => picture.controls.push(control),
-            None if model.key.is_some() => {
-                item = item.with(text(footer.center(), note).size(font_size::SMALL).dim().middle())
-            }
+            None if model.key.is_some() => item = item.with(Font::SMALL.text(footer.center(), note).dim().middle()),
             None => {}
         }
     }
@@ -205,7 +197,7 @@ fn byte_cells(model: &Model<'_>, bytes: &[u8], area: Area) -> Vec<Part> {
         } else {
             body
         });
-        parts.push(text(cell.center(), format!("{byte:02x}")).size(size).mono().middle().into());
+        parts.push(Font::sans(size).text(cell.center(), format!("{byte:02x}")).mono().middle().into());
         if has_letters
             && byte.is_ascii_graphic()
             && !matches!(model.encoding(), Some(Encoding::Int32 | Encoding::Int64))
@@ -216,7 +208,7 @@ fn byte_cells(model: &Model<'_>, bytes: &[u8], area: Area) -> Vec<Part> {
     }
     if shown < bytes.len() {
         let rest = cell(shown).union(cell(shown + 1));
-        let count = text(rest.center(), format!("+{}", bytes.len() - shown)).size(font_size::SMALL).dim().middle();
+        let count = Font::SMALL.text(rest.center(), format!("+{}", bytes.len() - shown)).dim().middle();
         parts.push(count.fit(rest.width).into());
     }
     parts
@@ -299,18 +291,13 @@ fn bits(
         let (fill, ink) = if is_set(0) { (Shade::Text, Tone::Panel) } else { (Shade::Tint, SIGN) };
         parts.push(Part::rect(area, 4.0).fill(SIGN.shade(fill)).stroke(SIGN, 1.0));
         parts.push(
-            text(area.center(), u8::from(is_set(0)).to_string())
-                .size(font_size::SMALL)
-                .mono()
-                .bold()
-                .middle()
-                .tone(ink)
-                .into(),
+            Font::SMALL.text(area.center(), u8::from(is_set(0)).to_string()).mono().bold().middle().tone(ink).into(),
         );
     }
     let size = (line.width / 6.8).clamp(12.0, 16.0).floor();
     let (minus, digits) = number.strip_prefix('-').map_or(("", number.as_str()), |digits| ("-", digits));
-    let number = text(line.center(), minus).size(size).mono().bold().tone(SIGN).then(digits).mono().fit(line.width);
+    let number =
+        Font::sans(size).text(line.center(), minus).mono().bold().tone(SIGN).then(digits).mono().fit(line.width);
     parts.push(if is_row { picture::Text { at: line.at(1.0, 0.5), ..number.end() } } else { number.middle() }.into());
     parts
 }
@@ -331,8 +318,7 @@ fn message(layout: &Layout<'_>, name: &str, heading: &str, detail: &str, tone: T
         .tone(tone)
         .middle()
         .fit(room);
-    let lines =
-        lines.iter().enumerate().map(|(row, line)| text(at(row + 1), line).size(font_size::SMALL).dim().middle());
+    let lines = lines.iter().enumerate().map(|(row, line)| Font::SMALL.text(at(row + 1), line).dim().middle());
     let item = Item::new(format!("message:{name}")).with(body).with(title).with_all(lines);
     item.named(name, tone).label(format!("{heading}. {detail}"))
 }

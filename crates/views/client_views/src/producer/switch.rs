@@ -1,8 +1,8 @@
 //! The last station: a switch that sends the record down the pipe of its partition.
 
 use partitioner::{Client, KeylessRule, SignRule};
-use picture::{Dash, Face, Item, Part, Picture, Shade, Tone, font, text};
-use viewkit::font_size;
+use picture::{Dash, Item, Part, Picture, Shade, Tone, text};
+use viewkit::{Font, font_size};
 
 use super::layout::{Form, Layout};
 use super::model::{Model, SendPhase};
@@ -20,20 +20,20 @@ pub fn keyless_titles(client: Option<&Client>) -> [&'static str; 2] {
     }
 }
 
-/// Titles of the station, the longest first, and what it says before its result.
-fn wording(model: &Model<'_>) -> (Vec<String>, String) {
+/// Titles of the station, the longest first, and the formula before its result.
+fn wording(model: &Model<'_>) -> (Vec<String>, Option<String>) {
     let owned = |titles: &[&str]| titles.iter().map(|title| (*title).to_owned()).collect::<Vec<_>>();
     if model.explicit().is_some() {
-        return (owned(&["Use the given partition", "Explicit partition", "Explicit"]), "partition".to_owned());
+        return (owned(&["Use the given partition", "Explicit partition", "Explicit"]), None);
     }
     if model.is_keyless() {
-        return (owned(&keyless_titles(model.client)), "partition".to_owned());
+        return (owned(&keyless_titles(model.client)), None);
     }
     let is_negated = model.hashed().is_some_and(|hashed| hashed.sign == SignRule::SignedNegate);
     let modulo = format!("mod {}", model.divisor());
     match is_negated {
-        true => (owned(&["Remainder without its sign", "Absolute remainder", &modulo]), format!("|{modulo}| =")),
-        false => (owned(&["Take the remainder", "Remainder", &modulo]), format!("{modulo} =")),
+        true => (owned(&["Remainder without its sign", "Absolute remainder", &modulo]), Some(format!("|{modulo}| ="))),
+        false => (owned(&["Take the remainder", "Remainder", &modulo]), Some(format!("{modulo} ="))),
     }
 }
 
@@ -41,17 +41,19 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let (titles, formula) = wording(model);
     let (content, tone, partition) = (layout.content(SendPhase::Pick), model.tone, model.partition());
     let result = partition.map(i64::from).or(model.explicit()).map_or("?".to_owned(), |number| number.to_string());
+    let name = result.parse().map_or("?".to_owned(), |number| model.run.partition_name(model.topic.name, number));
+    let formula = formula.map_or(name.clone(), |formula| format!("{formula} {result}"));
     let mut item = station(model, layout, SendPhase::Pick, "modulo", &titles);
-    item = item.label(format!("{}: {formula} {result}", titles[0]));
+    item = item.label(format!("{}: {formula}", titles[0]));
     let ink = if partition.is_some() { tone } else { Tone::Faint };
     let chosen = partition.map(|partition| layout.index_of(partition));
     if layout.form == Form::Rows {
-        let line = text(content.at(0.0, 0.5), format!("partition {result}")).bold().tone(ink).fit(content.width);
+        let line = text(content.at(0.0, 0.5), name).bold().tone(ink).fit(content.width);
         picture.add(item.with_all(layout.outlet_pitch.is_none().then_some(line)));
     } else {
-        let (formula, size) = (format!("{formula} {result}"), if layout.form == Form::Roomy { 21.0 } else { 17.0 });
-        let size = if font::width(&formula, size, Face::Bold) <= content.width { size } else { font_size::BODY };
-        let line = text(content.at(0.5, 0.0).offset(0.0, 10.0), formula).size(size).bold().tone(ink).middle();
+        let size = if layout.form == Form::Roomy { 21.0 } else { 17.0 };
+        let size = if Font::bold(size).width(&formula) <= content.width { size } else { font_size::BODY };
+        let line = Font::bold(size).text(content.at(0.5, 0.0).offset(0.0, 10.0), formula).tone(ink).middle();
         let pivot = content.at(0.5, 0.0).offset(0.0, if layout.form == Form::Roomy { 37.0 } else { 31.0 });
         let spoke = |index: usize| Part::line([pivot, layout.outlet(index)], Tone::Wire, 1.5).dash(Dash::Dotted);
         picture.add(item.with(line.fit(content.width)).with_all((0..outlet_count(model, layout)).map(spoke)));
@@ -78,7 +80,7 @@ fn outlets(model: &Model<'_>, layout: &Layout<'_>, chosen: Option<usize>) -> Ite
     let outlet = |index: usize| {
         let is_chosen = chosen.is_some_and(|chosen| chosen == index || layout.outlet_pitch.is_none());
         let (at, number) = (layout.outlet(index), layout.outlet_pitch.map(|_| index.to_string()).unwrap_or_default());
-        let number = text(at, number).size(font_size::SMALL).middle();
+        let number = Font::SMALL.text(at, number).middle();
         let circle = Part::circle(at, radius);
         match is_chosen {
             true => [circle.fill(model.tone.shade(Shade::Text)), number.bold().tone(Tone::Panel).into()],

@@ -3,7 +3,8 @@
 use engine::event::{Codec, Record};
 use engine::scenario::ProducerPlan;
 use picture::marks::{self, Emphasis, KeyStyle};
-use picture::{Area, Dash, Face, Icon, Item, ItemId, Part, Picture, Point, Shade, Tone, font, point, text};
+use picture::{Area, Dash, Face, Icon, Item, ItemId, Part, Picture, Point, Shade, Tone, font, point};
+use viewkit::Font;
 use viewkit::font_size::SMALL;
 use viewkit::logs::{self, Log, RecordIds};
 
@@ -55,12 +56,12 @@ impl Boxes<'_> {
         if omitted + others > 0 {
             let wordings =
                 [units::count(omitted + others, "record"), units::grouped(omitted + others)].map(|it| format!("+{it}"));
-            let words = font::first_that_fits(&wordings, SMALL, Face::Sans, room.width);
+            let words = Font::SMALL.choose(&wordings, room.width);
             let kind = parent.split(':').next().unwrap_or(parent);
             let note =
                 Item::new(format!("earlier-{kind}:{}", log.name)).omitting(omitted, "offset").label(&wordings[0]);
             self.picture.add(
-                note.with(text(point(room.x + 2.0, room.y + 7.0), words).size(SMALL).dim()).inside(parent).floating(),
+                note.with(Font::SMALL.text(point(room.x + 2.0, room.y + 7.0), words).dim()).inside(parent).floating(),
             );
             bottom += LINE + 2.0;
         }
@@ -89,8 +90,8 @@ impl Boxes<'_> {
         let records: usize = batches.iter().map(|batch| batch.records.len()).sum();
         let count = units::count(batches.len(), "batch");
         let wordings = [format!("{count}, {}", units::count(records, "record")), count];
-        let words = font::first_that_fits(&wordings, SMALL, Face::Bold, room.width);
-        let mut parts: Vec<Part> = vec![text(point(room.x, room.y + 7.0), words).size(SMALL).bold().tone(tone).into()];
+        let mut parts: Vec<Part> =
+            vec![Font::SMALL_BOLD.fit(point(room.x, room.y + 7.0), &wordings, room.width).tone(tone).into()];
         let (mut area, mut lines) = (Area::new(room.x, room.y + LINE + 2.0, 0.0, LINE), (2 * self.limit + 1).min(8));
         let mut omitted = records;
         for batch in batches {
@@ -146,7 +147,7 @@ impl Boxes<'_> {
     }
 
     fn pitch(&self, batch: &Batch<'_>) -> f32 {
-        let width = |record: &&Record| font::width(&label(record), SMALL, Face::Bold) + 7.0;
+        let width = |record: &&Record| Font::SMALL_BOLD.width(&label(record)) + 7.0;
         if self.has_chips() { batch.records.iter().map(width).fold(28.0, f32::max) } else { TICK_PITCH }
     }
 
@@ -159,13 +160,12 @@ impl Boxes<'_> {
     fn draw(&mut self, parent: &str, log: &Log<'_>, batch: &Batch<'_>, top: Area) -> f32 {
         let ((state, size, tone), inner, count) = (self.caption(batch), top.inset(PAD, 0.0), batch.records.len());
         let line =
-            |x: f32, row: usize, words: &str| text(point(x, top.y + 11.0 + LINE * row as f32), words).size(SMALL);
+            |x: f32, row: usize, words: &str| Font::SMALL.text(point(x, top.y + 11.0 + LINE * row as f32), words);
         let lines = font::wrap(&state, SMALL, Face::Bold, inner.width, 3);
         let mut parts: Vec<Part> =
             lines.iter().enumerate().map(|(row, it)| line(inner.x, row, it).bold().tone(tone).into()).collect();
         let is_below = !size.is_empty() && caption_width(&state, &size) > inner.width;
-        let size =
-            font::first_that_fits(&[&*size, size.rsplit(", ").next().unwrap_or("")], SMALL, Face::Sans, inner.width);
+        let size = Font::SMALL.choose(&[&*size, size.rsplit(", ").next().unwrap_or("")], inner.width);
         let amount = if is_below { line(inner.x, lines.len(), &size) } else { line(inner.right(), 0, &size).end() };
         parts.push(amount.dim().into());
         let pitch = self.pitch(batch).min(inner.width / if self.has_chips() { 1.0 } else { count as f32 }).max(3.0);
@@ -179,13 +179,8 @@ impl Boxes<'_> {
         if self.has_gauge() {
             let track = Area::new(inner.x, bottom, inner.width, 4.0);
             // The client fills a compressed batch by an estimate of its size.
-            let share = if batch.is_full {
-                1.0
-            } else {
-                (batch.size_bytes as f32 / self.plan.settings.batch_size.max(1) as f32).min(1.0)
-            };
-            parts.push(Part::rect(track, 2.0).fill(Tone::Ink.shade(Shade::Wash)));
-            parts.push(Part::rect(Area { width: track.width * share, ..track }, 2.0).fill(tone.shade(Shade::Strong)));
+            let share = batch.size_bytes as f32 / self.plan.settings.batch_size.max(1) as f32;
+            parts.extend(viewkit::shapes::progress(track, if batch.is_full { 1.0 } else { share }, tone));
             bottom += GAUGE;
         }
         let (chips, ticks) = batch.records.split_at(if self.has_chips() { count } else { 0 });
@@ -201,13 +196,8 @@ impl Boxes<'_> {
         for (place, record) in chips.iter().enumerate() {
             let (style, words) = (self.style(record), label(record));
             let name = logs::key_of(record).map_or("keyless".to_owned(), |key| ItemId::key(key).to_string());
-            let chip = Item::new(self.ids.claim(record)).with_all(marks::key_chip(
-                cell(place),
-                &words,
-                style,
-                SMALL,
-                Emphasis::Plain,
-            ));
+            let parts = marks::key_chip(cell(place), &words, style, SMALL, Emphasis::Plain);
+            let chip = Item::new(self.ids.claim(record)).with_all(parts);
             let chip = chip.named(name, style.tone).label(format!("Record {words}")).inside(parent);
             self.picture.add(chip.enters_from(self.source).floating());
         }
@@ -221,5 +211,5 @@ fn label(record: &Record) -> String {
 }
 
 fn caption_width(state: &str, size: &str) -> f32 {
-    font::width(state, SMALL, Face::Bold) + font::width(size, SMALL, Face::Sans) + 2.0
+    Font::SMALL_BOLD.width(state) + Font::SMALL.width(size) + 2.0
 }

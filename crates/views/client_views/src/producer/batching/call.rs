@@ -2,8 +2,8 @@
 
 use engine::EventKind;
 use engine::event::Decision;
-use picture::{Area, Dash, Face, Item, Part, Shade, Tone, font, marks, text};
-use viewkit::font_size::SMALL;
+use picture::{Area, Dash, Item, Part, Shade, Tone, marks, text};
+use viewkit::Font;
 
 use super::boxes::{LINE, PAD};
 use crate::producer::model::{Model, SendState};
@@ -17,7 +17,7 @@ fn field(area: Area, name: &str, value: Option<&str>, absent: &str) -> [Part; 3]
         Some(_) => Part::rect(area, 8.0).fill(Tone::Accent.shade(Shade::Wash)).stroke(Tone::Accent, 1.0),
         None => Part::rect(area, 8.0).stroke(Tone::Faint, 1.0).dash(Dash::Dashed),
     };
-    let line = |y: f32, words: &str| text(area.at(0.5, y), words).size(SMALL).middle();
+    let line = |y: f32, words: &str| Font::SMALL.text(area.at(0.5, y), words).middle();
     [body, line(0.3, name).bold().into(), line(0.72, value.unwrap_or(absent)).dim().fit(area.width - 4.0).into()]
 }
 
@@ -30,7 +30,7 @@ pub fn record(model: &Model<'_>, area: Area) -> Item {
     };
     let value = model.record.and_then(|record| {
         let wordings = [record.value.as_deref()?.to_owned(), units::bytes(u64::from(record.value_size))];
-        Some(font::first_that_fits(&wordings, SMALL, Face::Sans, row.width / 4.0 - 2.0 * PAD))
+        Some(Font::SMALL.choose(&wordings, row.width / 4.0 - 2.0 * PAD))
     });
     let null = if model.record.is_some() { "null" } else { "" };
     let fields = [
@@ -63,7 +63,7 @@ pub fn results(model: &Model<'_>, area: Area) -> Vec<Part> {
     for (place, (case, action, count, noun, tone)) in results.into_iter().enumerate() {
         let at = area.at(0.0, 0.0).offset(2.0 * PAD, 6.0 + LINE * place as f32);
         let tally = if count > 0 { format!(" · {}", units::count(count, noun)) } else { String::new() };
-        parts.push(text(at, format!("{case}: {action}")).size(SMALL).dim().then(tally).bold().tone(tone).into());
+        parts.push(Font::SMALL.text(at, format!("{case}: {action}")).dim().then(tally).bold().tone(tone).into());
     }
     parts
 }

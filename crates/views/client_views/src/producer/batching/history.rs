@@ -1,8 +1,8 @@
 //! What an empty queue shows of the batches that have left it.
 
 use engine::Time;
-use picture::{Area, Dash, Face, Part, Shade, Tone, font, point, text};
-use viewkit::font_size::SMALL;
+use picture::{Area, Dash, Part, Shade, Tone, point};
+use viewkit::Font;
 
 use super::boxes::{LINE, PAD};
 use super::queues::{Batch, Queue, Stage};
@@ -32,7 +32,7 @@ pub fn draw(batches: &[Batch<'_>], span: Option<(Time, Time)>, area: Area) -> Ve
     if let Some(span) = span.filter(|_| has_room && area.width >= AXIS_MIN) {
         return axis(batches, span, area);
     }
-    let line = |area: Area, y: f32, words: &str| Part::from(text(area.at(0.5, y), words).size(SMALL).dim().middle());
+    let line = |area: Area, y: f32, words: &str| Part::from(Font::SMALL.text(area.at(0.5, y), words).dim().middle());
     if !has_room {
         return vec![line(area, 0.4, if count == 0 { "Empty" } else { "All sent" })];
     }
@@ -66,7 +66,7 @@ fn axis(batches: &[Batch<'_>], (start, end): (Time, Time), area: Area) -> Vec<Pa
     }
     let records = batches.iter().flat_map(|batch| &batch.records);
     parts.extend(records.map(|record| Part::circle(at(record.timestamp), 4.0).fill(Tone::Accent)));
-    let line = |x: f32, words: String| text(area.at(x, 0.0).offset(0.0, 40.0), words).size(SMALL);
+    let line = |x: f32, words: String| Font::SMALL.text(area.at(x, 0.0).offset(0.0, 40.0), words);
     let (last, longest) = (line(1.0, units::short_duration(whole)).dim().end(), units::short_duration(longest));
     let wordings = [
         format!("Each dot is a send(). Records took up to {longest} to reach the log"),
@@ -74,7 +74,7 @@ fn axis(batches: &[Batch<'_>], (start, end): (Time, Time), area: Area) -> Vec<Pa
         format!("Waited {longest}"),
         String::new(),
     ];
-    let words = font::first_that_fits(&wordings, SMALL, Face::Bold, area.width - last.width());
+    let words = Font::SMALL_BOLD.choose(&wordings, area.width - last.width());
     parts.extend([line(0.0, words).bold().tone(Tone::Warn), last].map(Part::from));
     parts
 }

@@ -83,13 +83,8 @@ impl<'a> Queue<'a> {
                     }
                     if queue.log.is(partition) {
                         let is_ahead = model.input.cue.is_some_and(|cue| event.index > cue.event);
-                        placed.push(Placed {
-                            record,
-                            at,
-                            estimate: u64::from(*batch_size_bytes),
-                            followed: None,
-                            is_ahead,
-                        });
+                        let estimate = u64::from(*batch_size_bytes);
+                        placed.push(Placed { record, at, estimate, followed: None, is_ahead });
                     }
                 }
                 EventKind::BatchAppended { batch, base_offset, .. }
@@ -173,7 +168,7 @@ impl<'a> Batch<'a> {
     }
 }
 
-/// The size of an uncompressed batch (`DefaultRecord.sizeInBytes`). A figure's records have no headers.
+/// The size of an uncompressed batch (`DefaultRecord.sizeInBytes`). Headers are not counted.
 fn plain_size(records: &[&Record]) -> u64 {
     let varint = |number: u64| u64::from((number * 2).max(1).ilog2() / 7 + 1);
     let field = |length: u64| varint(length) + length;
