@@ -99,7 +99,7 @@ fn records_without_a_key_fill_a_batch() {
 #[test]
 fn an_explicit_partition_skips_the_hash_and_a_missing_one_fails() {
     let picture = draw(&mut at_step(LESSON, "explicit").1, LAPTOP);
-    assert!(shows(&picture, "The key is not hashed") && shows(&picture, "partition 4"));
+    assert!(shows(&picture, "The key is not hashed") && shows(&picture, "P4"));
     assert!(shows(&draw(&mut at_step(LESSON, "missing").1, LAPTOP), "TimeoutException"));
 }
 
