@@ -1,9 +1,9 @@
 //! The `cluster` view: what is on every broker, and what survives a failure?
 //!
 //! Racks hold brokers, and brokers hold a tile for each replica. The crown moves to a partition's leader, and a tab
-//! under a broker marks the active controller or a coordinator. Clients sit below, in their `client.rack` if they have
-//! one. As room runs out, tiles lose their details, then their names, and are finally replaced by counts. A figure
-//! has the arrangement in `diagram` instead, where that fits.
+//! under a broker marks the active controller or a coordinator. Producers sit above and consumers below, in their
+//! `client.rack` if all have one. As room runs out, partitions lose their rows, tiles lose their details and then their
+//! names, and finally counts replace them.
 //!
 //! The focus may name a topic or one of its partitions, which hides the other topics. The selected item and those in
 //! [`viewkit::Subject::pointed`] get rings with the ids `selected:ID` and `pointed:ID`, and are aggregated last.
@@ -25,27 +25,29 @@
 
 mod beats;
 mod brokers;
+mod claim;
 mod clients;
 mod coordinators;
-mod curves;
-mod diagram;
 mod footer;
 mod grid;
 mod groups;
 mod layout;
 mod model;
 mod outcome;
+mod routes;
 mod rows;
+mod seats;
 mod summary;
 mod tiles;
+mod tiling;
 mod traffic;
 mod wires;
 
 use moves::variation;
-use picture::{Item, Part, Picture, Tone};
-use viewkit::{Definition, Input, Outcome, header, switches};
+use picture::{Control, Item, Part, Picture, Tone};
+use viewkit::{Claim, Definition, Input, Outcome, header, switches};
 
-use layout::Layout;
+use layout::{Layout, Plan};
 use model::Model;
 use traffic::Traffic;
 
@@ -56,15 +58,26 @@ pub const HEIGHT_MIN: f32 = 28.0 + 218.0;
 pub const LAYERS: &[&str] = &["offsets", "producers", "coordinators", "rates", "groups"];
 
 pub const DEFINITION: Definition =
-    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, draw, measure: None };
+    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, draw, measure: Some(measure) };
 
 fn draw(input: &Input<'_>) -> Picture {
+    header::above(input, Vec::from_iter(source_switch(input)), layers(input), &body)
+}
+
+fn measure(input: &Input<'_>) -> f32 {
+    let has_switches = source_switch(input).or_else(|| header::details(input, layers(input))).is_some();
+    header::measure(input, Plan::fitting(&Model::new(input)).height(), has_switches)
+}
+
+fn layers(input: &Input<'_>) -> &'static [&'static str] {
+    if input.run().last.groups.is_empty() { &LAYERS[..LAYERS.len() - 1] } else { LAYERS }
+}
+
+fn source_switch(input: &Input<'_>) -> Option<Control> {
     let values = [("leader", "Leader"), ("rack", "Same rack")];
     let label = if input.size.width < 760.0 { "Read from" } else { "Consumers read from" };
-    let source = variation::current(input.run().scenario, "fetch_from")
-        .and_then(|current| switches::choice(input, "fetch_from", label, &values, &current));
-    let layers = if input.run().last.groups.is_empty() { &LAYERS[..LAYERS.len() - 1] } else { LAYERS };
-    header::above(input, Vec::from_iter(source.map(|source| crate::buttons::compact(input, source, ""))), layers, &body)
+    let current = variation::current(input.run().scenario, "fetch_from")?;
+    Some(crate::buttons::compact(input, switches::choice(input, "fetch_from", label, &values, &current)?, ""))
 }
 
 fn body(input: &Input<'_>) -> (Picture, Outcome) {
@@ -77,13 +90,12 @@ fn body(input: &Input<'_>) -> (Picture, Outcome) {
     groups::draw(&mut picture, &model, &layout);
     let wires = wires::draw(&mut picture, &model, &layout, &traffic);
     coordinators::draw(&mut picture, &model, &layout, &wires);
-    brokers::draw_countdowns(&mut picture, &model, &layout);
     clients::draw(&mut picture, &model, &layout, &traffic);
     footer::draw(&mut picture, &model, &layout, &traffic);
     input.subject.pointed.iter().for_each(|id| ring(&mut picture, "pointed", id, Tone::Ink));
     input.subject.selection.iter().for_each(|id| ring(&mut picture, "selected", id, Tone::Accent));
     summary::describe(&mut picture, &model, &traffic);
-    (picture, crate::receipt::confirmed(input, outcome::of(&model, &traffic)))
+    (picture, crate::receipt::confirmed(input, outcome::of(&model, &traffic).outcome()))
 }
 
 /// Draws a ring around the item with this id, or around the item that stands for it.

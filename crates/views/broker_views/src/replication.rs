@@ -12,11 +12,11 @@
 //! and committed offset) is drawn only where it is named, or with "Details". A lesson can also name `durability`, with
 //! which an acknowledged record on a single broker is red, and refusing to accept one is only amber.
 //!
-//! Names: `lost`, `isr`, `min-isr`, `high-watermark`, `replicated` and `unreplicated` (the leader's log on either side
-//! of the high watermark), `broker:N`, `log:N`, `log-end:N`, `status:N`, `watermark:N` (what a follower that fetches on
-//! request takes for the high watermark), `key:K`, `divergent`, `epochs`, `producer:NAME`, `consumer:NAME`, `source`
-//! (the broker that serves a consumer with a rack), `assignment`, and `position:NAME` and `committed:NAME` for a
-//! group, or a consumer that has none.
+//! Names: `partition:T-N`, `lost`, `isr`, `min-isr`, `high-watermark`, `replicated` and `unreplicated` (the leader's log
+//! on either side of the high watermark), `broker:N`, `log:N`, `log-end:N`, `status:N`, `watermark:N` (what a follower
+//! that fetches on request takes for the high watermark), `key:K`, `divergent`, `epochs`, `producer:NAME`,
+//! `consumer:NAME`, `source` (the broker that serves a consumer with a rack), `assignment`, and `position:NAME` and
+//! `committed:NAME` for a group, or a consumer that has none.
 //!
 //! Facts: `partition`, `leader`, `leader_epoch`, `replicas`, `in_sync` and `min_isr` (counts), `isr`, `down`, `adding`
 //! and `removing` (lists of brokers), `high_watermark`, `log_end`, `unreplicated`, `throttle`, `copied` (the share that
@@ -29,6 +29,7 @@ mod axis;
 mod bandwidth;
 mod beats;
 mod cards;
+mod claim;
 mod clients;
 mod election;
 mod frame;
@@ -52,19 +53,19 @@ mod watermark;
 mod wording;
 
 use picture::{Picture, Size, marks};
-use viewkit::{Definition, Input, Outcome, header, logs};
+use viewkit::{Claim, Definition, Input, Outcome, SIZE_MIN, header, logs};
 
 use bandwidth::Bandwidth;
-use layout::Layout;
+use layout::{Layout, Needs};
 use model::Model;
-use positions::Positions;
+
 use survey::Survey;
 
 pub const LAYERS: &[&str] = &["isr", "min-isr", "watermark", "offsets", "epochs", "fetches", "clients", "positions"];
 pub const LESSON_LAYERS: &[&str] = &[model::DURABILITY];
 
 pub const DEFINITION: Definition =
-    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, draw, measure: None };
+    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, draw, measure: Some(measure) };
 
 fn draw(input: &Input<'_>) -> Picture {
     let run = input.run();
@@ -74,16 +75,24 @@ fn draw(input: &Input<'_>) -> Picture {
         let heading = format!("{} does not exist", survey.partition);
         return marks::notice(input.size, &heading, "This view shows the replicas of one partition.", None);
     }
-    let layers = if run.last.consumers.is_empty() { &LAYERS[..LAYERS.len() - 1] } else { LAYERS };
-    header::above(input, actions::switches(&model), layers, &|input| body(&model, input.size))
+    header::above(input, actions::switches(&model), layers(input), &|input| body(&model, input.size))
+}
+
+fn measure(input: &Input<'_>) -> f32 {
+    let run = input.run();
+    let Some(survey) = Survey::new(run.events(), run.last, input.subject) else { return SIZE_MIN.height };
+    let model = Model::new(input, &survey);
+    let has_switches = !actions::switches(&model).is_empty() || header::details(input, layers(input)).is_some();
+    header::measure(input, Needs::new(&model).height(), has_switches)
+}
+
+fn layers(input: &Input<'_>) -> &'static [&'static str] {
+    if input.run().last.consumers.is_empty() { &LAYERS[..LAYERS.len() - 1] } else { LAYERS }
 }
 
 fn body(model: &Model<'_>, size: Size) -> (Picture, Outcome) {
     let cards = clients::cards(model);
-    let bandwidth = Bandwidth::of(model);
-    let room = if bandwidth.is_some() { Bandwidth::rest(size) } else { size };
-    let positions = Positions::new(model, room);
-    let layout = Layout::new(model, Size::new(room.width, room.height - positions.height()), cards.len());
+    let layout = Layout::new(model, size, cards.len());
     let mut picture = Picture::new(size);
     frame::draw(&mut picture, model, &layout);
     watermark::draw_stem(&mut picture, model, &layout);
@@ -100,13 +109,12 @@ fn body(model: &Model<'_>, size: Size) -> (Picture, Outcome) {
         sends::draw(&mut picture, model, &layout, &cards);
     }
     records::draw(&mut picture, model, &layout, &cards);
-    positions.draw(&mut picture, &layout);
-    let below = room.area().inset(6.0, 0.0).split_top(layout.footer.bottom() + positions.height(), 0.0).1;
-    history::draw(&mut picture, model, below);
-    frame::draw_earlier(&mut picture, model, &layout);
-    if let Some(bandwidth) = bandwidth {
-        bandwidth.draw(&mut picture, model);
+    positions::draw(&mut picture, model, &layout);
+    history::draw(&mut picture, model, layout.history);
+    if let Some(bandwidth) = Bandwidth::of(model) {
+        bandwidth.draw(&mut picture, model, layout.bandwidth);
     }
+    frame::draw_earlier(&mut picture, model, &layout);
     summary::describe(&mut picture, model, &cards);
-    (picture, crate::receipt::confirmed(model.input, outcome::of(model, &cards)))
+    (picture, crate::receipt::confirmed(model.input, claim::Finding(outcome::of(model, &cards), model).outcome()))
 }

@@ -22,3 +22,26 @@ pub fn sent(event: &Event) -> Option<Sent<'_>> {
     let EventKind::RecordPartitioned { producer, record, partition, decision, .. } = &event.kind else { return None };
     Some(Sent { event, producer, record, partition, decision })
 }
+
+/// The partition whose records or replicas an event is about.
+pub fn partition(event: &Event) -> Option<&TopicPartition> {
+    use EventKind as Kind;
+    match &event.kind {
+        Kind::BatchAppended { batch, .. }
+        | Kind::BatchAcknowledged { batch, .. }
+        | Kind::BatchRetried { batch, .. } => Some(&batch.partition),
+        Kind::RecordPartitioned { partition, .. }
+        | Kind::BatchReplicated { partition, .. }
+        | Kind::HighWatermarkAdvanced { partition, .. }
+        | Kind::FollowerHighWatermarkAdvanced { partition, .. }
+        | Kind::RecordsRead { partition, .. }
+        | Kind::LogTruncated { partition, .. }
+        | Kind::LeaderElected { partition, .. }
+        | Kind::LeaderLost { partition }
+        | Kind::IsrChanged { partition, .. }
+        | Kind::ReassignmentStarted { partition, .. }
+        | Kind::ReassignmentCompleted { partition, .. }
+        | Kind::ReassignmentCancelled { partition, .. } => Some(partition),
+        _ => None,
+    }
+}

@@ -99,6 +99,15 @@ pub fn share<const N: usize>(extents: [Extent; N], room: f32) -> [f32; N] {
     extents.map(|extent| extent.at(growth))
 }
 
+/// Rows of these heights, from the top of an area.
+pub fn rows_of<const N: usize>(mut area: Area, heights: [f32; N]) -> [Area; N] {
+    heights.map(|height| {
+        let row = Area { height, ..area };
+        area.y += height;
+        row
+    })
+}
+
 /// Moves spans from where they want to be until they are `gap` apart and start at 0 or later. If they can, they also
 /// end within `room`. They keep their order.
 pub fn spread(spans: &mut [Span], gap: f32, room: f32) {

@@ -4,7 +4,7 @@ use picture::{Picture, Shape, check};
 use player::figures::{self, FigureRun, Still};
 use slices::at_once;
 
-use crate::support::LAPTOP;
+use crate::support::{LAPTOP, claim};
 
 const LOSS: &str = "producer p acks=1 / 2s broker-2,broker-3 pause-fetching / 3s p send orders a / 4s broker-1 crash";
 
@@ -81,9 +81,23 @@ fn a_healthy_cluster_is_healthy_at_time_zero() {
 
 #[test]
 fn an_election_that_loses_a_record_is_never_green() {
-    let headline = |view: &str| export(&format!("{view} at=13s / {LOSS}")).facts["outcome.headline"].clone();
-    assert_eq!(headline("replication"), "The new leader lacks 1 acknowledged record");
-    assert_eq!(headline("cluster"), "1 partition is changing leaders");
+    let claimed = |view: &str, field| claim(&export(&format!("{view} at=13s / {LOSS}")), &[field]);
+    assert_eq!(claimed("replication", "records"), "leader-lacks-records 1");
+    assert_eq!(claimed("cluster", "partitions"), "leaders-changing 1");
+}
+
+#[test]
+fn a_slide_shows_every_replica_and_client() {
+    for (text, prefix, count) in [
+        ("cluster / topic t partitions=3 / producer p / group A,B", "wire:", 6),
+        ("cluster / cluster brokers=6 racks=a,b,c / topic t partitions=6 / 5s rack a fail", "health:", 6),
+        (&format!("replication / group A / {LOSS}"), "log:", 3),
+    ] {
+        let picture = Still::new(&text.replace(" / ", "\n"), None, None).unwrap().picture(900.0, Some(400.0));
+        assert_eq!(picture.items.iter().filter(|item| item.id.starts_with(prefix)).count(), count, "{text}");
+        assert!(picture.items.iter().all(|item| item.omissions.is_empty()), "{text}");
+        assert_eq!(check::flaws(&picture, &[]), [], "{text}");
+    }
 }
 
 #[test]
@@ -93,7 +107,7 @@ fn the_key_moment_of_an_election_shows_its_loss() {
         let mut player = at_once(FigureRun::new(&figure::parse(&text).unwrap(), &[]).unwrap().open());
         let election = player.key_moments().into_iter().find(|moment| moment.label.starts_with("In sync")).unwrap();
         player.seek(election.time);
-        assert_eq!(player.picture(LAPTOP).unwrap().facts["outcome.headline"], "1 acknowledged record was lost");
+        assert_eq!(claim(&player.picture(LAPTOP).unwrap(), &["records"]), "lost 1");
     }
 }
 

@@ -91,13 +91,13 @@ fn a_few_clicks_lose_an_acknowledged_record_and_acks_all_prevents_it() {
     for (text, size) in [(THREE_RACKS, LAPTOP), (THREE_RACKS, PHONE), (ONLINE_SHOP, LAPTOP)] {
         let mut figure = Figure::new(parse(text), View::Replication, size);
         figure.press(&["acks: 1", "Pause fetching: Broker 2", "Send"]);
-        assert!(figure.fact("outcome.headline").ends_with("at risk"));
+        assert_eq!(figure.fact("outcome.claim"), "at-risk");
         figure.press(&["Kill: Broker 1"]);
         assert_eq!(figure.skip("leader"), ["1", "2"]);
         figure.wait(3_000);
         let picture = figure.picture();
         assert_eq!(picture.facts["outcome.severity"], "bad");
-        assert!(picture.facts["outcome.headline"].ends_with("lost"));
+        assert_eq!(picture.facts["outcome.claim"], "lost");
         for (prefix, name) in [("sent:", Some("lost")), ("record:1:", Some("lost")), ("producer:", None)] {
             let mut items = picture.items.iter().filter(|item| item.id.starts_with(prefix));
             assert!(items.any(|item| item.tone_as(name.unwrap_or(&item.id)) == Some(Tone::Bad)), "{prefix}");
@@ -111,7 +111,7 @@ fn a_few_clicks_lose_an_acknowledged_record_and_acks_all_prevents_it() {
 fn a_paused_follower_leaves_the_isr_when_its_countdown_ends() {
     let mut figure = Figure::new(parse(THREE_RACKS), View::Replication, PHONE);
     figure.press(&["min.insync.replicas: 3", "Pause fetching: Broker 3", "Send"]);
-    assert_eq!(figure.fact("outcome.headline"), "1 record is waiting for broker 3");
+    assert_eq!(["outcome.claim", "outcome.records"].map(|name| figure.fact(name)), ["awaiting-followers", "1"]);
     assert_eq!(figure.skip("isr"), ["1, 2 and 3", "1 and 2"]);
     assert_eq!(figure.fact("outcome.severity"), "bad");
 }
@@ -131,16 +131,14 @@ fn the_cluster_survives_one_rack_but_not_two() {
     for size in [Size::new(1_340.0, 480.0), PHONE] {
         let mut figure = Figure::new(parse(CROSS_RACK), View::Cluster, size);
         figure.press(&["Fail rack: Rack B"]);
-        assert_eq!(
-            figure.skip("outcome.headline"),
-            ["1 of 4 partitions cannot be read or written", "All 4 partitions can still be read and written"]
-        );
+        assert_eq!(figure.fact("outcome.partitions"), "1");
+        assert_eq!(figure.skip("outcome.claim"), ["offline", "available"]);
+        assert_eq!(figure.fact("outcome.total"), "4");
         // This rack has the controller, whose successor starts every session afresh.
         figure.press(&["Fail rack: Rack A"]);
-        assert_eq!(
-            figure.skip("outcome.headline"),
-            ["1 of 4 partitions cannot be read or written", "4 of 4 partitions cannot be written with acks=all"]
-        );
+        assert_eq!(figure.fact("outcome.partitions"), "1");
+        assert_eq!(figure.skip("outcome.claim"), ["offline", "unwritable"]);
+        assert_eq!(figure.fact("outcome.partitions"), "4");
         figure.press(&["Restore rack: Rack B"]);
         figure.wait(5_000);
         assert_eq!(figure.fact("outcome.severity"), "good");

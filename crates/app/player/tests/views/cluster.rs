@@ -92,7 +92,7 @@ fn a_crown_travels_to_the_new_leader_while_the_brokers_hold_still() {
     assert_eq!((area(first, "partition:orders-1").x, area(last, "partition:orders-1").x), (from.x, to.x));
     assert!(frames.iter().any(|frame| (from.right()..to.x - 10.0).contains(&area(frame, "partition:orders-1").x)));
     assert!(frames.iter().all(|frame| area(frame, "broker:5") == area(first, "broker:5")));
-    assert_eq!(words(last, "replica:orders-1@4"), "P1 | offline");
+    assert_eq!(words(last, "replica:orders-1@4"), "P1 | replica offline");
     assert_eq!(["brokers.down", "leaders.5", "under_replicated"].map(|fact| &last.facts[fact]), ["1", "1", "2"]);
     let moments: Vec<String> = player.key_moments().into_iter().map(|moment| moment.label).collect();
     assert_eq!(moments, ["Broker 4 crashed", "Broker 5 leads orders-1"]);
@@ -109,7 +109,7 @@ fn a_reassigned_replica_travels_from_its_old_broker() {
     let (old, new, last) = ("replica:orders-0@3", "replica:orders-0@4", &frames[frames.len() - 1]);
     let entering = frames.iter().find_map(|frame| frame.item(new)).unwrap();
     assert!(area(last, "broker:3").contains(entering.position()) && area(last, "broker:4").holds(area(last, new)));
-    assert!(frames.iter().any(|frame| words(frame, new).contains("add") && words(frame, old).contains("leaving")));
+    assert!(frames.iter().any(|frame| words(frame, new).contains("add") && words(frame, old).contains("remov")));
     assert!(last.item(old).is_none());
     assert_eq!(area(&frames[0], "replica:orders-1@4").x, area(last, "replica:orders-1@4").x);
 }
@@ -295,7 +295,7 @@ fn a_consumer_without_a_rack_that_reads_from_several_is_a_warning() {
     let mut player =
         player_at(&parse(&CROSS_RACK.replace("client.rack", "app.rack").replace("2 min", "7 s")), View::Cluster, 6_000);
     player.set_subject(Subject { layers: Some(vec!["rates".to_owned()]), ..Subject::default() });
-    assert_eq!(legible(&mut player, LAPTOP).facts["outcome.headline"], "Reads cross racks");
+    assert_eq!(legible(&mut player, LAPTOP).facts["outcome.claim"], "reads-cross-racks");
 }
 
 #[test]

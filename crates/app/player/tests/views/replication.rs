@@ -7,7 +7,7 @@ use picture::{Action, ControlKind, Item, Picture, Point, Segment, Size, Tone, ch
 use player::{FORMATS, Player};
 use views::{Subject, View};
 
-use crate::support::{LAPTOP, at_step, frames, opening, player_at, scenario};
+use crate::support::{LAPTOP, at_step, claim, frames, opening, player_at, scenario};
 
 /// The frames of the step after `before`.
 fn frames_after(slug: &str, before: &str) -> Vec<Rc<Picture>> {
@@ -247,7 +247,7 @@ fn a_throttled_move_ends_when_estimated_and_leaves_a_warning() {
     };
     let end = 3_600_000 + fact(3_600_000, "move.left_ms").parse::<u64>().expect("a number");
     assert_eq!(fact(end - 600_000, "adding"), "4");
-    assert_eq!(fact(end + 600_000, "outcome.headline"), "A throttle is set, but no replica is moving");
+    assert_eq!(fact(end + 600_000, "outcome.claim"), "throttle-left-over");
 }
 
 #[test]
@@ -259,10 +259,10 @@ fn a_leader_without_a_link_to_the_controller_is_a_warning_before_anything_is_los
     let scenario = course::scenario_from_text(text).expect("it is valid");
     let at = |millis| frames(&mut player_at(&scenario, View::Replication, millis), LAPTOP).pop().expect("it draws");
     let cut = at(3_000);
-    assert_eq!(cut.facts["outcome.headline"], "The leader cannot reach the controller");
+    assert_eq!(claim(&cut, &["broker"]), "leader-cut-off 1");
     let label = cut.item("broker:1").and_then(|item| item.label.as_deref());
     assert_eq!(label, Some("Broker 1: Leader. No link to the controller. Still in the ISR"));
-    assert_eq!(at(15_000).facts["outcome.headline"], "Broker 1 still acts as the leader");
+    assert_eq!(claim(&at(15_000), &["broker"]), "stale-leader 1");
 }
 
 #[test]

@@ -7,7 +7,7 @@ use engine::topic_names::INTERNAL_TOPICS;
 use engine::transaction::TransactionEvent;
 use engine::{Command, Event, EventKind};
 use picture::Tone;
-use viewkit::{Beat, Trace};
+use viewkit::{Beat, Trace, events};
 
 use super::model::focused_topic;
 
@@ -33,19 +33,8 @@ pub fn keeps(event: &Event) -> bool {
 
 fn partition_of(event: &Event) -> Option<&TopicPartition> {
     match &event.kind {
-        EventKind::BatchAppended { batch, .. } => Some(&batch.partition),
-        EventKind::RecordPartitioned { partition, .. }
-        | EventKind::RecordsRead { partition, .. }
-        | EventKind::BatchReplicated { partition, .. }
-        | EventKind::LogTruncated { partition, .. }
-        | EventKind::LeaderElected { partition, .. }
-        | EventKind::LeaderLost { partition }
-        | EventKind::IsrChanged { partition, .. }
-        | EventKind::ReassignmentStarted { partition, .. }
-        | EventKind::ReassignmentCompleted { partition, .. }
-        | EventKind::ReassignmentCancelled { partition, .. }
-        | EventKind::Transaction(TransactionEvent::MarkerAppended { partition, .. }) => Some(partition),
-        _ => None,
+        EventKind::Transaction(TransactionEvent::MarkerAppended { partition, .. }) => Some(partition),
+        _ => events::partition(event),
     }
 }
 
@@ -162,13 +151,10 @@ fn is_superseded(event: &Event, together: &[&Event]) -> bool {
 /// With its rank; 0 is the most important.
 fn sentence(event: &Event, trace: &Trace<'_>) -> Option<(u8, String, Tone)> {
     use EventKind as Kind;
+    let shared = |rank: u8| trace.key_moment(event).map(|(sentence, tone)| (rank, sentence, tone));
     Some(match &event.kind {
-        Kind::BrokerStopped { broker, is_clean: true } => (0, format!("Broker {broker} shut down"), Tone::Warn),
-        Kind::BrokerStopped { broker, .. } => (0, format!("Broker {broker} crashed"), Tone::Bad),
-        Kind::BrokerStarted { broker } if event.moment.time.0 > 0 => {
-            let (sentence, tone) = trace.broker_started(*broker);
-            (0, sentence, tone)
-        }
+        Kind::BrokerStopped { .. } => shared(0)?,
+        Kind::BrokerStarted { .. } if event.moment.time.0 > 0 => shared(0)?,
         Kind::BrokerPaused { broker } => (0, format!("Broker {broker} froze"), Tone::Warn),
         Kind::BrokerResumed { broker } => (0, format!("Broker {broker} resumed"), Tone::Good),
         Kind::LinkChanged { from, to, link } => {
@@ -193,11 +179,8 @@ fn sentence(event: &Event, trace: &Trace<'_>) -> Option<(u8, String, Tone)> {
             (5, format!("The ISR of {partition} {verb} to {}", units::count(isr.len(), "replica")), tone)
         }
         Kind::BrokerFenced { broker } => (6, format!("Broker {broker} was fenced"), Tone::Warn),
-        Kind::PartitionsCreated { topic, after, .. } => {
-            (7, format!("{topic} grew to {after} partitions"), Tone::Accent)
-        }
-        Kind::TopicDeleted { topic } => (7, format!("{topic} was deleted"), Tone::Bad),
-        Kind::ConsumerFailed { consumer, .. } => (8, format!("{} failed", trace.subject.label(consumer)), Tone::Bad),
+        Kind::PartitionsCreated { .. } | Kind::TopicDeleted { .. } => shared(7)?,
+        Kind::ConsumerFailed { .. } => shared(8)?,
         Kind::CommandApplied { command, .. } => match &**command {
             Command::Crash { client } => (8, format!("{} crashed", trace.subject.label(client)), Tone::Bad),
             Command::Freeze { client } => (8, format!("{} froze", trace.subject.label(client)), Tone::Warn),

@@ -5,13 +5,12 @@ use engine::event::LinkState;
 use engine::snapshot::{BrokerSnapshot, BrokerState};
 use moves::actions;
 use moves::actions::Verb;
-use picture::{Area, Color, Dash, Face, Icon, Item, ItemId, Part, Picture, Shade, Tone, font, text};
-use viewkit::{Offers, font_size, gap};
+use picture::{Area, Color, Dash, Icon, Item, ItemId, Part, Picture, Shade, Tone, marks, text};
+use viewkit::{Font, Offers, font_size, gap};
 
-use super::diagram::HEADING;
-use super::grid::split_card;
 use super::layout::{Layout, MARKED_TILE};
 use super::model::{Broker, Model, Replica, Role};
+use super::tiling::Detail;
 use crate::buttons::{self, Choice, ICON_WIDTH, KILL};
 
 const LINE: f32 = 15.0;
@@ -23,7 +22,9 @@ const FAIL: [Choice; 2] = [(Verb::FailRack, "Fail rack", Icon::Bolt), (Verb::Res
 /// What is wrong with a broker.
 #[derive(Clone, Copy)]
 pub struct Fault {
-    pub word: &'static str,
+    word: &'static str,
+    /// The word, unless it is about a link and not about the broker itself.
+    pub state: Option<&'static str>,
     icon: Icon,
     tone: Tone,
 }
@@ -35,24 +36,24 @@ pub fn faults(model: &Model<'_>, broker: &BrokerSnapshot) -> Vec<Fault> {
     let is_isolated_peer =
         |end: &NodeId| matches!(end, NodeId::Broker { id } if *id != broker.id && actions::is_cut_off(snapshot, *id));
     let own = snapshot.links.iter().filter(|link| link.from == node || link.to == node);
-    let own: Vec<_> =
-        own.filter(|link| !(model.is_still && [&link.from, &link.to].into_iter().any(is_isolated_peer))).collect();
-    let links = || own.iter();
-    let (is_isolated, is_cut) =
-        (actions::is_cut_off(snapshot, broker.id), links().any(|link| link.link == LinkState::Cut));
+    let mut links = own.filter(|link| !is_isolated_peer(&link.from) && !is_isolated_peer(&link.to));
+    let is_isolated = actions::is_cut_off(snapshot, broker.id);
+    let is_cut = links.clone().any(|link| link.link == LinkState::Cut);
     let is_running = broker.state == BrokerState::Running;
+    let of_link = |word, icon| Fault { word, state: None, icon, tone: Tone::Warn };
+    let own = |word, icon, tone| Fault { word, state: Some(word), icon, tone };
     let all = [
-        (broker.state == BrokerState::Stopped, "down", Icon::Bolt, Tone::Bad),
-        (broker.state == BrokerState::ShuttingDown, "stopping", Icon::Clock, Tone::Warn),
-        (broker.state == BrokerState::Paused, "frozen", Icon::Pause, Tone::Bad),
-        (is_isolated, "isolated", Icon::Cross, Tone::Bad),
-        (is_running && broker.is_fenced, "fenced", Icon::Lock, Tone::Bad),
-        (is_running && !is_cut && model.session(broker.id).is_some(), "starting", Icon::Restart, Tone::Warn),
-        (is_cut && !is_isolated, "link cut", Icon::Cross, Tone::Warn),
-        (!is_cut && links().next().is_some(), "slow link", Icon::Clock, Tone::Warn),
-        (is_running && broker.fetches_held, "not fetching", Icon::Pause, Tone::Warn),
+        (broker.state == BrokerState::Stopped, own("down", Icon::Bolt, Tone::Bad)),
+        (broker.state == BrokerState::ShuttingDown, own("stopping", Icon::Clock, Tone::Warn)),
+        (broker.state == BrokerState::Paused, own("frozen", Icon::Pause, Tone::Bad)),
+        (is_isolated, own("isolated", Icon::Cross, Tone::Bad)),
+        (is_running && broker.is_fenced, own("fenced", Icon::Lock, Tone::Bad)),
+        (is_running && !is_cut && model.session(broker.id).is_some(), own("starting", Icon::Restart, Tone::Warn)),
+        (is_cut && !is_isolated, of_link("link cut", Icon::Cross)),
+        (!is_cut && links.next().is_some(), of_link("slow link", Icon::Clock)),
+        (is_running && broker.fetches_held, own("not fetching", Icon::Pause, Tone::Warn)),
     ];
-    all.into_iter().filter(|(applies, ..)| *applies).map(|(_, word, icon, tone)| Fault { word, icon, tone }).collect()
+    all.into_iter().filter_map(|(applies, fault)| applies.then_some(fault)).collect()
 }
 
 /// Puts a button of this width at the right end of a heading, or an icon if that is all that fits. Returns what is
@@ -72,78 +73,48 @@ fn place_button(
     left
 }
 
-/// Under each broker that has stopped sending heartbeats.
-pub fn draw_countdowns(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
-    for (broker, wait) in model.sessions.iter().filter(|_| layout.has_countdown_tabs() && model.input.shows_future) {
-        let Some(card) = model.broker_index(*broker).map(|index| layout.grid.cards[index]) else { continue };
-        let tab = Area::around(card.at(0.5, 1.0).offset(0.0, 9.0), (card.width - 6.0).min(290.0), 26.0);
-        let (id, what) = (format!("session:{broker}"), format!("Broker {broker} is fenced"));
-        picture.add(
-            Item::new(&id).with(Part::rect(tab, 8.0).fill(Tone::Panel).stroke(Tone::Warn.shade(Shade::Soft), 1.0)),
-        );
-        wait.countdown(&id, &[&what, "Fenced"]).draw(picture, model.input, tab.inset(5.0, 1.0));
-    }
-}
-
 pub fn rack_id(name: Option<&str>) -> String {
     ItemId::rack(name.unwrap_or_default()).to_string()
 }
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
-    let spacing = layout.grid.spacing;
-    // Titles keep clear of the wires that come down the left margin of each card.
-    let has_producers = layout.wired.iter().any(|index| model.clients[*index].is_producer());
-    let margin = layout.diagram.as_ref().filter(|_| has_producers).map(|diagram| diagram.margin - 6.0);
-    let title_row = |frame: Area| {
-        let row = frame.inset(spacing.padding + 3.0, 0.0).split_top(spacing.title, 0.0).0;
-        margin.map_or(row, |margin| Area { x: row.x + margin, width: layout.grid.cards[0].width - margin, ..row })
-    };
-    let edge = if layout.diagram.is_some() && model.rack_count() > 0 { Tone::Faint } else { Tone::Line };
-    let frame_body = |frame: Area| Part::rect(frame, spacing.padding + 6.0).fill(Color::LANE).stroke(edge, 1.0);
-    if let Some(diagram) = layout.diagram.as_ref().filter(|diagram| diagram.is_framed) {
-        let row = title_row(diagram.brokers);
-        let title = font::first_that_fits(&["Kafka cluster", "Cluster"], font_size::SMALL, Face::Bold, row.width);
-        let title = text(row.at(0.0, 0.53), title).size(font_size::SMALL).bold().dim();
-        picture.add(Item::new("cluster-frame").with(frame_body(diagram.brokers)).with(title));
-    }
-    for ((name, count), frame) in model.racks.iter().zip(&layout.grid.frames) {
-        let rack = name.filter(|_| model.brokers.iter().any(|broker| broker.state.rack.as_deref() == *name));
-        let title = rack.map_or(name.unwrap_or("No rack").to_owned(), |name| format!("Rack {name}"));
-        let row = title_row(*frame);
-        let offers = Offers::of(model.input, |state| rack.map(|name| actions::rack(state, name)).unwrap_or_default());
-        let row = place_button(picture, &offers, (&rack_id(*name), &title), (&FAIL, 76.0), row);
-        let size = if row.height > 30.0 { font_size::HEADING } else { font_size::SMALL };
-        let shown = font::first_that_fits(&[title.as_str(), name.unwrap_or("none")], size, Face::Bold, row.width);
-        let body = frame_body(*frame);
-        let item = Item::new(rack_id(*name)).with(body).with(text(row.at(0.0, 0.53), shown).size(size).bold());
-        picture.add(
-            offers
-                .attach(item)
-                .named(rack_id(*name), Tone::Ink)
-                .label(format!("{title}: {}", units::count(*count, "broker"))),
-        );
+    for (rack, frame) in model.racks.iter().zip(&layout.frames) {
+        draw_frame(picture, model, layout, *rack, *frame);
     }
     for (index, broker) in model.brokers.iter().enumerate() {
-        let (item, rack) = (card(picture, model, layout, index, broker), rack_id(broker.rack));
-        picture.add(if layout.grid.frames.is_empty() { item.named(rack, Tone::Ink) } else { item.inside(rack) });
-        if let Some(tag) = fault_tag(layout, index, faults(model, broker.state).first().copied()) {
-            picture.add(Item::new(format!("fault:{}", broker.state.id)).with_all(tag));
-        }
+        draw_card(picture, model, layout, index, broker);
     }
 }
 
-fn card(picture: &mut Picture, model: &Model<'_>, layout: &Layout, index: usize, broker: &Broker<'_>) -> Item {
-    let (area, number) = (layout.grid.cards[index], broker.state.id);
-    let (faults, replicas) = (faults(model, broker.state), model.replicas(broker));
-    let fault = faults.first().copied();
-    let (mut top, mut room) = split_card(area);
-    let has_tag = fault_tag(layout, index, fault).is_some();
-    if let Some(diagram) = &layout.diagram {
-        let has_long_word = !has_tag && fault.is_some_and(|fault| fault.icon != Icon::Bolt);
-        let height = if area.width >= 150.0 && !has_long_word { HEADING } else { HEADING - 2.0 };
-        let left = diagram.margin - 4.0;
-        top = Area::new(area.x + left, area.y, area.width - left - left.min(7.0), height);
+/// How far a title is from the left of a card. It keeps clear of the producers' wires, which come down that margin.
+fn indent(layout: &Layout) -> f32 {
+    let margin = layout.plan.tiling.margin;
+    if layout.plan.above.is_empty() || margin <= 10.0 { margin.min(layout.cards[0].width * 0.05) } else { margin - 4.0 }
+}
+
+fn draw_frame(picture: &mut Picture, model: &Model<'_>, layout: &Layout, rack: (Option<&str>, usize), frame: Area) {
+    let ((name, count), padding) = (rack, layout.plan.grid.padding);
+    let row = frame.inset(padding, 0.0).split_top(layout.title, 0.0).0.split_left(indent(layout), 0.0).1;
+    let body = Part::rect(frame, padding + 6.0).fill(Color::LANE).stroke(Tone::Wire, 1.0);
+    if model.rack_count() == 0 {
+        let room = Area { width: layout.cards[0].width - indent(layout), ..row };
+        let title = Font::SMALL_BOLD.left(room, &["Kafka cluster", "Cluster", ""]).dim();
+        return picture.add(Item::new("cluster-frame").with(body).with(title));
     }
+    let known = name.filter(|_| model.brokers.iter().any(|broker| broker.state.rack.as_deref() == name));
+    let (id, title) = (rack_id(name), known.map_or(name.unwrap_or("No rack").to_owned(), |it| format!("Rack {it}")));
+    let offers = Offers::of(model.input, |state| known.map(|name| actions::rack(state, name)).unwrap_or_default());
+    let row = place_button(picture, &offers, (&id, &title), (&FAIL, 76.0), row);
+    let font = Font::bold(if row.height > 30.0 && row.width > 120.0 { font_size::HEADING } else { font_size::SMALL });
+    let item = Item::new(&id).with(body).with(font.left(row, &[title.as_str(), name.unwrap_or("none")]));
+    picture.add(offers.attach(item).named(id, Tone::Ink).label(format!("{title}: {}", units::count(count, "broker"))));
+}
+
+fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout, index: usize, broker: &Broker<'_>) {
+    let (area, number) = (layout.cards[index], broker.state.id);
+    let (faults, replicas) = (faults(model, broker.state), model.replicas(broker));
+    let (fault, left) = (faults.first().copied(), indent(layout));
+    let row = Area::new(area.x + left, area.y, area.width - left - left.min(7.0), layout.heading);
     let body = Part::rect(area, (area.height.min(area.width) / 6.0).min(12.0));
     let body = match fault {
         // A narrow card may have no room for an icon.
@@ -158,14 +129,16 @@ fn card(picture: &mut Picture, model: &Model<'_>, layout: &Layout, index: usize,
     let id = ItemId::Broker(number).to_string();
     let has_offers = model.brokers.len() <= MENUS_MAX || model.is_marked(&id);
     let offers = Offers::of(model.input, |state| if has_offers { actions::broker(state, number) } else { Vec::new() });
-    let top = place_button(picture, &offers, (&id, &format!("Broker {number}")), (&KILL, 52.0), top);
-    let title = heading(model, top, number, fault.map(|it| if has_tag { Fault { word: "", ..it } } else { it }));
+    let top = place_button(picture, &offers, (&id, &format!("Broker {number}")), (&KILL, 52.0), row);
+    let tag = fault.filter(|_| top == row && row.height > 35.0).and_then(|fault| fault_tag(row, fault));
+    let title = heading(model, top, number, fault.map(|it| if tag.is_some() { Fault { word: "", ..it } } else { it }));
     let mut item = offers.attach(Item::new(&id)).with(body).with_all(title).selectable();
     for (nth, other) in faults.iter().enumerate().skip(1).filter(|_| area.width >= 72.0) {
         let at = area.at(0.0, 0.0).offset(nth as f32 * 13.0, 2.0);
         item = item.with(Part::circle(at, 5.0).fill(other.tone)).with(Part::icon(other.icon, at, 7.0, Tone::Panel));
     }
-    if layout.tiles.is_none() {
+    if layout.plan.tiling.detail >= Detail::Counts {
+        let mut room = layout.slot(index, 0);
         if replicas.iter().any(|replica| layout.tile(model, index, replica.key).is_some()) {
             room = room.split_bottom(MARKED_TILE.height, 3.0).1;
         }
@@ -178,44 +151,42 @@ fn card(picture: &mut Picture, model: &Model<'_>, layout: &Layout, index: usize,
     let state = fault.map_or("running".to_owned(), |_| units::list(faults.iter().map(|fault| fault.word)));
     let led = replicas.iter().filter(|replica| replica.role == Role::Leader).count();
     let label = format!("Broker {number}{rack}: {state}, {}, leader of {led}", units::count(replicas.len(), "replica"));
-    item.named(id, fault.map_or(Tone::Ink, |fault| fault.tone)).label(label)
+    let (item, rack) = (item.named(id, fault.map_or(Tone::Ink, |it| it.tone)).label(label), rack_id(broker.rack));
+    let is_in_rack = layout.plan.has_frames && model.rack_count() > 0;
+    picture.add(if is_in_rack { item.inside(rack) } else { item.named(rack, Tone::Ink) });
+    tag.into_iter().for_each(|tag| picture.add(Item::new(format!("fault:{number}")).with_all(tag)));
 }
 
 /// A fault on the top edge of a card, which leaves the heading to the name. The tiles of a dead broker say enough.
-fn fault_tag(layout: &Layout, index: usize, fault: Option<Fault>) -> Option<[Part; 2]> {
-    let (card, margin, fault) = (layout.grid.cards[index], layout.diagram.as_ref()?.margin, fault?);
-    let width = font::width(fault.word, font_size::SMALL, Face::Bold) + 12.0;
-    let area = Area::new(card.right() - width - 6.0, card.y - 5.0, width, 16.0);
-    let word = text(area.center(), fault.word).size(font_size::SMALL).bold().middle().tone(Tone::Panel);
-    (fault.icon != Icon::Bolt && area.x >= card.x + margin)
-        .then(|| [Part::rect(area, 8.0).fill(fault.tone), word.into()])
+fn fault_tag(heading: Area, fault: Fault) -> Option<Vec<Part>> {
+    let width = Font::SMALL_BOLD.width(fault.word) + 12.0;
+    let area = Area::new(heading.right() - width, heading.y - 5.0, width, 16.0);
+    (fault.icon != Icon::Bolt && area.x >= heading.x).then(|| marks::pill(area, fault.word, 12.0, fault.tone, true))
 }
 
 /// The icon, the name and the fault, as far as they fit.
 fn heading(model: &Model<'_>, row: Area, number: u32, fault: Option<Fault>) -> Vec<Part> {
-    let size = if row.height >= 36.0 { font_size::LARGE } else { font_size::SMALL };
+    let size = if row.height >= 30.0 && row.width >= 130.0 { font_size::LARGE } else { font_size::SMALL };
     let tone = fault.map_or(Tone::Ink, |fault| fault.tone);
     let names = model.input.subject.broker_titles(number);
     let indent = size * 2.0 - 9.0;
     let has_icon = match fault {
         // The tiles say that it is offline, so the name matters more.
         Some(Fault { icon: Icon::Bolt, .. }) if (56.0..74.0).contains(&row.width) => false,
-        Some(_) => row.width >= indent + font::width(&names[1], size, Face::Bold),
+        Some(_) => row.width >= indent + Font::bold(size).width(&names[1]),
         None => row.width >= 84.0,
     };
     let room = if has_icon { row.split_left(indent, 0.0).1 } else { row };
     // The widest name decides, so that all cards use the same form.
     let digits = model.brokers.iter().map(|broker| broker.state.id.max(1).ilog10() as usize + 1).max().unwrap_or(1);
-    let widest = font::width(&format!("Broker {}", "0".repeat(digits)), size, Face::Bold);
+    let widest = Font::bold(size).width(&format!("Broker {}", "0".repeat(digits)));
     // The tiles of a dead broker say that it is offline. Any other fault is worth shortening the name for.
-    let needed = fault
-        .filter(|fault| fault.icon != Icon::Bolt)
-        .map_or(0.0, |fault| font::width(fault.word, font_size::SMALL, Face::Sans));
+    let needed = fault.filter(|fault| fault.icon != Icon::Bolt).map_or(0.0, |fault| Font::SMALL.width(fault.word));
     let names = &names[usize::from(room.width < widest + needed)..];
-    let name = font::first_that_fits(names, size, Face::Bold, room.width);
+    let name = Font::bold(size).choose(names, room.width);
     let name = if has_icon { text(room.at(0.0, 0.52), name) } else { text(room.at(0.5, 0.52), name).middle() };
     let name = name.size(size).bold().tone(tone);
-    let word = fault.map(|fault| text(room.at(1.0, 0.52), fault.word).size(font_size::SMALL).tone(tone).end());
+    let word = fault.map(|fault| Font::SMALL.text(room.at(1.0, 0.52), fault.word).tone(tone).end());
     let word = word.filter(|word| has_icon && name.width() + word.width() <= room.width);
     let (icon, color) = fault.map_or((Icon::Server, Tone::Dim), |fault| (fault.icon, tone));
     let icon = has_icon.then(|| Part::icon(icon, row.at(0.0, 0.52).offset(size / 2.0, 0.0), size, color));
@@ -247,8 +218,7 @@ fn counts(room: Area, replicas: &[Replica<'_>]) -> Vec<Part> {
     lines.extend((records > 0).then(|| (units::count(records, "record"), Tone::Dim)));
     let pitch = (rest.height / 4.0).clamp(LINE, 22.0);
     for (row, (line, tone)) in lines.into_iter().take((rest.height / pitch) as usize).enumerate() {
-        let line =
-            text(rest.at(0.0, 0.0).offset(0.0, (row as f32 + 0.5) * pitch), line).size(font_size::SMALL).tone(tone);
+        let line = Font::SMALL.text(rest.at(0.0, 0.0).offset(0.0, (row as f32 + 0.5) * pitch), line).tone(tone);
         parts.extend((line.width() <= rest.width).then(|| line.into()));
     }
     parts

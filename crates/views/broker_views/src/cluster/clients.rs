@@ -5,8 +5,8 @@ use engine::snapshot::{ClientProcess, ConsumerSnapshot, ProducerSnapshot, Produc
 use engine::transaction::ClientState as TransactionState;
 use moves::actions;
 use moves::variation::acks_of;
-use picture::{Area, Dash, Face, Item, Part, Picture, Point, Shade, Tone, font, text};
-use viewkit::{Menu, Offers, font_size, role};
+use picture::{Area, Dash, Item, Part, Picture, Point, Shade, Tone};
+use viewkit::{Font, Offers, role};
 
 use super::brokers::rack_id;
 use super::layout::Layout;
@@ -23,7 +23,7 @@ const BADGES_MAX: usize = 8;
 type Status = Option<(&'static str, Tone)>;
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, traffic: &Traffic) {
-    for place in &layout.clients {
+    for place in &layout.seats {
         let present: Vec<usize> = place.clients.iter().copied().filter(|index| model.clients[*index].exists).collect();
         let parent = place.rack.map(|rack| rack_id(model.racks[rack].0));
         let item = match present[..] {
@@ -98,12 +98,12 @@ fn activity(model: &Model<'_>, client: &Client<'_>, flows: &[Flow]) -> Vec<Strin
         ClientState::Consumer(state) => format!("{} read", units::grouped(state.read_count)),
     };
     let mut sources = Vec::new();
-    let listed_max = if model.is_still && model.topics.len() > 1 { 1 } else { LISTED_MAX };
+    let listed_max = if model.topics.len() > 1 { 1 } else { LISTED_MAX };
     if (1..=listed_max).contains(&flows.len()) {
-        let names: Vec<String> = flows.iter().map(|flow| model.short_name(flow.key)).collect();
+        let names: Vec<String> = flows.iter().map(|flow| model.title(flow.key)).collect();
         sources.extend([units::list(&names), names.join(", ")]);
     }
-    if flows.is_empty() && model.is_still && !model.shows("offsets") {
+    if flows.is_empty() && !model.shows("offsets") {
         return vec!["Reads nothing".to_owned(), "Idle".to_owned()];
     }
     sources.push(units::count(flows.len(), "partition"));
@@ -113,16 +113,20 @@ fn activity(model: &Model<'_>, client: &Client<'_>, flows: &[Flow]) -> Vec<Strin
     sources.iter().map(|source| format!("{read} · {source}")).chain([read.clone()]).collect()
 }
 
-/// The line under a working client's name. A still leaves out a kind that the name says, and has `acks` if that is set.
+/// The line under a working client's name. It leaves out a kind that the name says, and has `acks` if that is set.
 fn introduction(model: &Model<'_>, client: &Client<'_>, kind: &str, mut activity: Vec<String>) -> Vec<String> {
     let is_named = role::is_in_label(model.input.subject, client.name, &kind.to_ascii_lowercase());
     let ClientState::Producer(state) = client.state else {
-        if model.is_still && !is_named && client.group().is_none() && !model.shows("offsets") {
-            return vec![format!("{kind} · {}", activity[0].replacen("Reads", "reads", 1)), kind.to_owned()];
+        if !is_named && client.group().is_none() && !model.shows("offsets") {
+            return vec![
+                format!("{kind} · {}", activity[0].replacen("Reads", "reads", 1)),
+                activity[0].clone(),
+                kind.to_owned(),
+            ];
         }
         return activity;
     };
-    if model.is_still && state.failed_count == 0 && state.configs.contains_key("acks") {
+    if !model.shows("offsets") && state.failed_count == 0 && state.configs.contains_key("acks") {
         activity = vec![format!("acks={}", acks_of(state))];
     } else if model.is_placeholder(client) {
         return Vec::from_iter((!is_named).then(|| kind.to_owned()));
@@ -160,36 +164,23 @@ fn one(model: &Model<'_>, client: &Client<'_>, flows: &[Flow], area: Area) -> It
     if let Some(index) = groups(model).position(|name| has_room && Some(name) == client.group()) {
         item = item.with_all(group_badge(badge_at, index));
     }
-    if model.input.subject.may_adjust("commands") {
-        item.menu = menu(model, client);
-    }
-    item
+    let offers = Offers::of(model.input, |state| match client.state {
+        ClientState::Producer(_) => actions::producer(state, client.name, None),
+        ClientState::Consumer(_) => actions::consumer(state, client.name),
+    });
+    offers.attach(item)
 }
 
 /// The groups of the run, in the order of their colors.
 pub fn groups<'a>(model: &Model<'a>) -> impl Iterator<Item = &'a str> + use<'a> {
-    model
-        .input
-        .run()
-        .last
-        .groups
-        .iter()
-        .take(if model.shows("coordinators") && !(model.is_still && model.has_group_boxes) { BADGES_MAX } else { 0 })
-        .map(|group| &*group.group)
+    let count = if model.shows("coordinators") && !model.has_group_boxes { BADGES_MAX } else { 0 };
+    model.run.last.groups.iter().take(count).map(|group| &*group.group)
 }
 
 /// Marks the members of a group: "G1" for the first. A lone letter or number would be read as a rack or a broker.
 pub fn group_badge(at: Point, index: usize) -> [Part; 2] {
-    let name = text(at, format!("G{}", index + 1)).size(font_size::SMALL).middle().tone(Tone::OnMember);
+    let name = Font::SMALL.text(at, format!("G{}", index + 1)).middle().tone(Tone::OnMember);
     [Part::rect(Area::around(at, 2.0 * BADGE, 16.0), 5.0).fill(Tone::Member(index as u8)), name.into()]
-}
-
-fn menu(model: &Model<'_>, client: &Client<'_>) -> Menu {
-    let offers = Offers::of(model.input, |state| match client.state {
-        ClientState::Producer(producer) => actions::producer(state, &producer.name, None),
-        ClientState::Consumer(consumer) => actions::consumer(state, &consumer.name),
-    });
-    offers.menu()
 }
 
 /// Stands for the clients that do not fit. A click selects the next of them, which then gets a place of its own.
@@ -210,21 +201,17 @@ fn several(model: &Model<'_>, indexes: &[usize], rack: &str, area: Area) -> Item
     item.on_click(picture::Action::Select(model.clients[*next].id.clone())).label(format!("{title} {noun}"))
 }
 
-fn pill(area: Area, name: &str, wordings: &[String], tone: Tone, has_ended: bool) -> [Part; 3] {
+fn pill(area: Area, name: &str, wordings: &[String], tone: Tone, has_ended: bool) -> Vec<Part> {
     let body = Part::rect(area, if area.width >= 140.0 { area.height / 2.0 } else { 12.0 });
     let body = match tone {
         Tone::Dim => body.fill(Tone::Panel).stroke(Tone::Wire, 1.0),
         _ => body.fill(tone.shade(Shade::Wash)).stroke(tone.shade(Shade::Strong), 1.0),
     };
-    let (room, size) =
-        (area.width - 6.0, if area.height >= 40.0 && area.width >= 120.0 { font_size::BODY } else { font_size::SMALL });
-    let rise = if wordings.is_empty() { 0.0 } else { 7.5 };
-    let name = text(area.center().offset(0.0, -rise), name).size(size).bold().middle().fit(room);
-    let detail =
-        text(area.center().offset(0.0, 7.5), font::first_that_fits(wordings, font_size::SMALL, Face::Sans, room));
-    [
-        body.dash(if has_ended { Dash::Dashed } else { Dash::Solid }),
-        name.into(),
-        detail.size(font_size::SMALL).middle().tone(tone).into(),
-    ]
+    let (room, rise) = (area.width - 6.0, if wordings.is_empty() { 0.0 } else { 7.5 });
+    let is_roomy = area.height >= 40.0 && Font::BODY_BOLD.width(name) <= room;
+    let font = if is_roomy { Font::BODY_BOLD } else { Font::SMALL_BOLD };
+    let name = font.fit(area.center().offset(0.0, -rise), &[name], room).middle();
+    let detail = Font::SMALL.whole(area.center().offset(0.0, 7.5), wordings, room).map(|it| it.middle().tone(tone));
+    let body = body.dash(if has_ended { Dash::Dashed } else { Dash::Solid });
+    [body, name.into()].into_iter().chain(detail.map(Part::from)).collect()
 }

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use picture::{Action, Area, Face, Item, ItemId, Part, Picture, Tone, font, text};
-use viewkit::{font_size, gap};
+use picture::{Action, Area, Item, ItemId, Part, Picture, Tone};
+use viewkit::labels::Space;
+use viewkit::{Font, gap};
 
 use super::layout::Layout;
 use super::model::Model;
@@ -52,12 +53,7 @@ pub fn controller(model: &Model<'_>) -> Option<u32> {
     roles.is_none_or(|roles| roles.contains("controller")).then_some(host.id)
 }
 
-/// Whether a tab is left out where a wire needs its place: the picture is about groups, and not about coordinators.
-pub fn give_way(model: &Model<'_>) -> bool {
-    model.shows("groups") && !model.shows("coordinators")
-}
-
-pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, wires: &[Area]) {
+pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, space: &Space) {
     let state = model.run.snapshot;
     let mut hosts = BTreeMap::from([((Kind::Controller, "", None), controller(model))]);
     hosts.extend(state.group_offsets.iter().map(|of| ((Kind::Group, &*of.group, None), of.coordinator)));
@@ -67,19 +63,17 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, wires: &[
     // Each partition of a share group has its own coordinator.
     hosts.extend(state.share_partitions.iter().map(|of| ((Kind::Share, &*of.group, of.coordinator), of.coordinator)));
     hosts.retain(|(kind, ..), _| *kind == Kind::Group || model.shows("coordinators"));
-    for (broker, card) in model.brokers.iter().zip(&layout.grid.cards) {
+    for (broker, card) in model.brokers.iter().zip(&layout.cards) {
         let mut roles: BTreeMap<Kind, Vec<&str>> = BTreeMap::new();
         for ((kind, name, _), _) in hosts.iter().filter(|(_, host)| **host == Some(broker.state.id)) {
             roles.entry(*kind).or_default().push(name);
         }
         let tabs: Vec<Tab<'_>> = roles.iter().map(|(kind, names)| (*kind, &names[..])).collect();
-        let row = Area::new(card.x, card.bottom(), card.width, layout.grid.tab).inset(3.0, 0.0);
-        let is_taken = layout.has_countdown_tabs() && model.session(broker.state.id).is_some();
-        for (tab, place) in tabs.iter().zip(places(&tabs, row, wires, layout.diagram.is_some())) {
+        let row = Area::new(card.x, card.bottom(), card.width, layout.tab).inset(3.0, 0.0);
+        for (tab, place) in tabs.iter().zip(places(&tabs, row, space)) {
             let item = item(model, *tab, broker.state.id);
-            let is_in_the_way = give_way(model) && wires.iter().any(|wire| wire.overlaps(place[0].bounds()));
             // Without room for a tab, the role is still there for screen readers and rings.
-            picture.add(if row.height > 0.0 && !is_taken && !is_in_the_way {
+            picture.add(if row.height > 0.0 {
                 item.with_all(place)
             } else {
                 Item { click: None, ..item }.with(Part::rect(*card, 4.0))
@@ -90,18 +84,18 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, wires: &[
 
 /// The shapes of tabs in a row, with the longest titles that fit. They keep clear of wires if they can, because
 /// records would seem to pass through the coordinator.
-fn places(tabs: &[Tab<'_>], row: Area, wires: &[Area], is_prominent: bool) -> Vec<[Part; 2]> {
+fn places(tabs: &[Tab<'_>], row: Area, space: &Space) -> Vec<[Part; 2]> {
     let title = |(kind, names): &Tab<'_>, form: usize| match names.len() {
         count @ 2.. if form < 3 => format!("{} ×{count}", kind.titles()[form]),
         _ => kind.titles()[form].to_owned(),
     };
-    let width = |tab: &Tab<'_>, form| font::width(&title(tab, form), font_size::SMALL, Face::Sans) + 8.0 + GAP;
+    let width = |tab: &Tab<'_>, form| Font::SMALL.width(&title(tab, form)) + 8.0 + GAP;
     let total = |form| tabs.iter().map(|tab| width(tab, form)).sum::<f32>();
     let clear_of_wires = |form| {
         let slack = row.width - total(form);
         let areas =
             [0.5, 0.75, 0.25, 1.0, 0.0].map(|share| Area { x: row.x + slack * share, width: total(form), ..row });
-        let area = areas.into_iter().find(|area| slack >= 0.0 && wires.iter().all(|wire| !wire.overlaps(*area)))?;
+        let area = areas.into_iter().find(|area| slack >= 0.0 && space.is_free(*area))?;
         Some((form, area.center().x))
     };
     let centered = || ((0..3).find(|form| total(*form) <= row.width).unwrap_or(3), row.center().x);
@@ -111,11 +105,8 @@ fn places(tabs: &[Tab<'_>], row: Area, wires: &[Area], is_prominent: bool) -> Ve
     let place = |tab: &Tab<'_>| {
         let area = Area { x, width: width(tab, form) * scale - GAP, ..row };
         x = area.right() + GAP;
-        let title = text(area.center(), title(tab, form)).size(font_size::SMALL).middle().fit(area.width);
-        match is_prominent {
-            true => [Part::rect(area, 5.0).fill(Tone::Ink), title.tone(Tone::Panel).into()],
-            false => [Part::rect(area, 5.0).fill(Tone::Panel).stroke(Tone::Wire, 1.0), title.into()],
-        }
+        let title = Font::SMALL.text(area.center(), title(tab, form)).middle().fit(area.width);
+        [Part::rect(area, 5.0).fill(Tone::Dim), title.tone(Tone::Panel).into()]
     };
     tabs.iter().map(place).collect()
 }

@@ -1,210 +1,224 @@
-//! Divides the picture from top to bottom: brokers, a channel for wires, clients in racks, other clients, the footer.
+//! Divides the picture from top to bottom: producers, their wires, brokers, more wires, consumers and the footer.
 
-use engine::event::TopicPartition;
-use engine::sorting::Order;
-use picture::{Area, ItemId, Size};
-use viewkit::gap;
+use picture::{Area, Size};
+use viewkit::layout::{Extent, rows_of};
 
-use super::diagram::{Diagram, GROUP_CAPTION, Seat};
-use super::grid::{Grid, Request, TileGrid, split_card};
+use super::grid::Grid;
 use super::model::{Model, PartitionKey};
+use super::seats::{self, Seat};
+use super::tiling::{Detail, Tiling};
 
-/// More replicas than this are counted, however much room there is, to keep frames cheap.
-const TILES_MAX: usize = 640;
-const CLIENT_WIDTH: (f32, f32) = (92.0, 240.0);
-const CLIENT_GAP: f32 = gap::MEDIUM;
 pub const FOOTER_LINE: f32 = 19.0;
-/// Wires get room only if the cards stay at least this large.
-const WIRED_CARD_MIN: Size = Size::new(72.0, 56.0);
+/// The room under a row of clients for the names of their groups.
+pub const GROUP_CAPTION: f32 = 20.0;
 /// The tile of a marked partition on a card that shows counts.
 pub const MARKED_TILE: Size = Size::new(72.0, 22.0);
+const MARGIN: f32 = 3.0;
+const CLIENT: Extent = Extent::new(32.0, 42.0);
+const TAB: Extent = Extent::new(16.0, 21.0);
+const HEALTH_WIDTH: f32 = 122.0;
+/// Further clients get no rows of their own.
+const CLIENTS_MAX: usize = 36;
+/// How much higher a tile gets where there is room to spare.
+const STRETCH_MAX: f32 = 20.0;
 
-#[derive(Default)]
-pub struct Layout {
-    pub diagram: Option<Diagram>,
-    /// Whether a higher picture would be a diagram.
-    pub is_too_low: bool,
-    pub grid: Grid,
-    /// `None` if replicas are counted.
-    pub tiles: Option<TileGrid>,
-    /// Where wires run sideways. `None` if there is no room for wires.
-    pub channel: Option<Area>,
-    pub clients: Vec<ClientPlace>,
-    /// The clients that get wires, as indexes into [`Model::clients`].
-    pub wired: Vec<usize>,
-    /// One or two lines.
-    pub footer: Area,
-    /// Partitions that keep their tiles when replicas are counted.
-    marked: Vec<PartitionKey>,
+/// What is drawn around the brokers, from most to least.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Setting {
+    Wired,
+    /// All clients are below the brokers, without wires.
+    Unwired,
+    Unframed,
 }
 
-/// The place of one client, or of all that did not fit.
-pub struct ClientPlace {
-    /// Indexes into [`Model::clients`].
-    pub clients: Vec<usize>,
-    pub area: Area,
-    /// The index of the rack that it is drawn in.
-    pub rack: Option<usize>,
-    /// Whether it borders on the channel.
-    pub is_wired: bool,
+/// The order of folding. The first step that fits is drawn.
+const FOLDS: [(Setting, &[Detail]); 5] = [
+    (Setting::Wired, &[Detail::Rows, Detail::Words, Detail::Names, Detail::Numbers]),
+    (Setting::Unwired, &[Detail::Rows, Detail::Words, Detail::Names, Detail::Numbers, Detail::Dots]),
+    (Setting::Wired, &[Detail::Counts]),
+    (Setting::Unwired, &[Detail::Counts, Detail::Ids]),
+    (Setting::Unframed, &[Detail::Numbers, Detail::Counts, Detail::Ids]),
+];
+
+/// What is drawn at one step of folding, and how high its parts are.
+#[derive(Default)]
+pub struct Plan {
+    pub grid: Grid,
+    pub tiling: Tiling,
+    pub has_wires: bool,
+    pub has_frames: bool,
+    pub has_tabs: bool,
+    /// The clients above and below the brokers, as indexes into [`Model::clients`].
+    pub above: Vec<usize>,
+    below: Vec<usize>,
+    rows_below: usize,
+    client_row: Extent,
+    footer_lines: usize,
+    health_width: f32,
+    title: Extent,
+    heading: Extent,
+}
+
+fn room(size: Size) -> Area {
+    size.area().inset(if size.is_narrow() { 6.0 } else { 14.0 }, MARGIN)
+}
+
+impl Plan {
+    /// The most detailed plan that fits. What it leaves over goes to more clients, the tabs and the footer.
+    pub fn fitting(model: &Model<'_>) -> Plan {
+        let room = room(model.input.size);
+        let spare = |plan: &Plan| room.height - plan.extent().min;
+        let fits = |plan: &Plan| spare(plan) >= 0.0 || (plan.tiling.detail == Detail::Ids && !plan.has_frames);
+        let folds = FOLDS.iter().flat_map(|(setting, details)| details.iter().map(|detail| (*setting, *detail)));
+        let mut plan = folds.filter_map(|fold| Plan::new(model, room, fold)).find(fits).unwrap_or_default();
+        let across = seats::across(model, &plan.below, room.width - plan.health_width);
+        let more_rows = (spare(&plan) / plan.client_row.min) as usize;
+        plan.rows_below = plan.below.len().min(CLIENTS_MAX).div_ceil(across).min(1 + more_rows);
+        plan.has_tabs |=
+            model.has_tabs() && plan.grid.card_width >= 56.0 && spare(&plan) >= (TAB * plan.grid.rows()).min;
+        let is_footer_full = room.width < 800.0 || (model.shows("rates") && model.rack_count() > 1);
+        plan.footer_lines += usize::from(is_footer_full && spare(&plan) >= FOOTER_LINE);
+        plan
+    }
+
+    fn new(model: &Model<'_>, room: Area, (setting, detail): (Setting, Detail)) -> Option<Plan> {
+        let (has_wires, has_buttons) = (setting == Setting::Wired, model.input.subject.may_adjust("commands"));
+        let shown = (0..model.clients.len()).filter(|index| model.shows_client(&model.clients[*index]));
+        let (above, below): (Vec<_>, Vec<_>) = shown.partition(|it| has_wires && model.clients[*it].is_producer());
+        let (card_min, heading_min) = match detail {
+            Detail::Ids => (26.0, 18.0),
+            Detail::Rows | Detail::Words | Detail::Names if has_buttons => (96.0, 25.0),
+            _ => (if has_buttons { 72.0 } else { 58.0 }, 20.0),
+        };
+        let is_compared = !model.input.subject.titles.is_empty() && !has_wires;
+        let has_health = detail == Detail::Rows
+            && (has_buttons || is_compared || model.has_changes())
+            && room.width - HEALTH_WIDTH >= model.brokers.len() as f32 * (card_min + 22.0);
+        let health_width = if has_health { HEALTH_WIDTH } else { 0.0 };
+        // Brokers without racks get one frame, which sets them apart from their clients.
+        let has_frames = has_wires || (setting == Setting::Unwired && model.rack_count() > 0);
+        let racks: Vec<usize> =
+            if has_frames { model.racks.iter().map(|rack| rack.1).collect() } else { vec![model.brokers.len()] };
+        let (width, card_max) = (room.width - health_width, if detail <= Detail::Words { 300.0 } else { 600.0 });
+        let grid = Grid::new(&racks, has_frames, width, (card_min, card_max));
+        let is_crowded = [&above, &below].iter().any(|row| row.len() > seats::across(model, row, width));
+        if has_wires && (is_crowded || grid.lines > 1 || above.len() + below.len() == 0) {
+            return None;
+        }
+        Some(Plan {
+            tiling: Tiling::new(model, &grid, detail, has_wires)?,
+            // Tabs outlast the words on tiles, but not their numbers.
+            has_tabs: model.has_tabs() && detail <= Detail::Names,
+            rows_below: below.len().min(1),
+            client_row: CLIENT + Extent::fixed(5.0) + Extent::fixed(GROUP_CAPTION).only_if(model.has_group_boxes),
+            footer_lines: 1,
+            title: Extent::new(heading_min, heading_min + 9.0).only_if(has_frames),
+            heading: Extent::new(heading_min, 36.0),
+            grid,
+            has_wires,
+            has_frames,
+            above,
+            below,
+            health_width,
+        })
+    }
+
+    /// The heights of the producers, their wires, the brokers, the consumers' wires, the consumers and the footer.
+    fn bands(&self) -> [Extent; 6] {
+        let Plan { grid, tiling, .. } = self;
+        // More wires need more room to be told apart.
+        let channel = |clients: &[usize]| match clients.len() {
+            count @ 1.. if self.has_wires => Extent::new(26.0, 40.0 + 8.0 * count.min(6) as f32),
+            _ => Extent::new(3.0, 8.0),
+        };
+        let cell = self.heading + (tiling.height + tiling.gap) * tiling.rows + TAB.only_if(self.has_tabs);
+        let frames = (self.title + Extent::fixed(grid.padding)) * grid.lines;
+        [
+            CLIENT.only_if(!self.above.is_empty()),
+            channel(&self.above),
+            cell * grid.rows() + Extent::fixed(grid.gap) * (grid.rows() - 1) + frames,
+            channel(&self.below),
+            self.client_row * self.rows_below,
+            Extent::fixed(FOOTER_LINE) * self.footer_lines + Extent::fixed(MARGIN),
+        ]
+    }
+
+    fn extent(&self) -> Extent {
+        self.bands().into_iter().sum()
+    }
+
+    /// The height of the picture if nothing has to shrink.
+    pub fn height(&self) -> f32 {
+        self.extent().preferred + 2.0 * MARGIN
+    }
+}
+
+/// The places of a plan's parts.
+pub struct Layout {
+    pub plan: Plan,
+    /// Around all brokers, with their frames and tabs.
+    pub brokers: Area,
+    pub frames: Vec<Area>,
+    pub cards: Vec<Area>,
+    /// The heights of a frame's title, a card's heading, the tabs under a card, and the room below each tile.
+    pub title: f32,
+    pub heading: f32,
+    pub tab: f32,
+    pub tile_gap: f32,
+    /// Where the wires of the producers and of the consumers run sideways.
+    pub channels: [Area; 2],
+    pub seats: Vec<Seat>,
+    pub footer: Area,
 }
 
 impl Layout {
     pub fn new(model: &Model<'_>) -> Layout {
-        let size = model.input.size;
-        let room = size.area().inset(if size.is_narrow() { 6.0 } else { 14.0 }, 6.0);
-        let Some((diagram, grid)) = model.is_still.then(|| Diagram::new(model, room)).flatten() else {
-            return Layout::packed(model);
-        };
-        let y = diagram.bottom + 8.0;
-        let has_two_lines = model.shows("rates") || y + 2.0 * FOOTER_LINE <= room.bottom();
-        let footer = Area { y, height: FOOTER_LINE * if has_two_lines { 2.0 } else { 1.0 }, ..room };
-        if footer.bottom() > room.bottom() {
-            return Layout { is_too_low: true, ..Layout::packed(model) };
+        let (mut plan, room) = (Plan::fitting(model), room(model.input.size));
+        let stretch = (room.height - plan.extent().preferred) / (plan.tiling.rows * plan.grid.rows()) as f32;
+        plan.tiling.height.preferred += stretch.clamp(0.0, STRETCH_MAX).floor();
+        let (growth, rest) = (plan.extent().growth_in(room.height), room.split_right(plan.health_width, 0.0).1);
+        let [above, upper, brokers, lower, below, footer] = rows_of(rest, plan.bands().map(|band| band.at(growth)));
+        let [title, heading, tab, tile_gap] =
+            [plan.title, plan.heading, TAB.only_if(plan.has_tabs), plan.tiling.gap].map(|it| it.at(growth));
+        let brokers = Area::around(brokers.center(), plan.grid.width, brokers.height);
+        let (mut frames, mut cards) = plan.grid.place(brokers, title);
+        cards.iter_mut().for_each(|card| card.height -= tab);
+        frames.retain(|_| plan.has_frames);
+        let mut seats = seats::line_up(model, plan.above.clone(), above, 1);
+        if let Some(in_racks) = seats::in_racks(model, &plan.below, &frames, below).filter(|_| plan.has_wires) {
+            frames.iter_mut().for_each(|frame| frame.height = below.bottom() - frame.y);
+            seats.extend(in_racks);
+        } else {
+            seats.extend(seats::line_up(model, plan.below.clone(), below, plan.rows_below.max(1)));
         }
-        let place = |&(client, area, rack): &Seat| ClientPlace { clients: vec![client], area, rack, is_wired: true };
-        Layout {
-            tiles: TileGrid::new(diagram.tile_size().area(), 1),
-            channel: Some(diagram.channel),
-            clients: diagram.seats.iter().map(place).collect(),
-            wired: diagram.seats.iter().map(|seat| seat.0).collect(),
-            diagram: Some(diagram),
-            grid,
-            footer,
-            ..Layout::default()
-        }
+        seats.iter_mut().for_each(|seat| seat.area.height = CLIENT.at(growth));
+        let footer = Area { width: room.width, ..footer.split_top(MARGIN, 0.0).1 };
+        Layout { plan, brokers, frames, cards, title, heading, tab, tile_gap, channels: [upper, lower], seats, footer }
     }
 
-    /// Fills the picture, whatever its size.
-    fn packed(model: &Model<'_>) -> Layout {
-        let size = model.input.size;
-        let is_low = size.height < 280.0;
-        let has_two_lines = !is_low && (size.is_narrow() || (model.shows("rates") && model.rack_count() > 1));
-        let whole = size.area().inset(if size.is_narrow() { 6.0 } else { 20.0 }, if is_low { 3.0 } else { 6.0 });
-        let (footer, body) = whole.split_bottom(FOOTER_LINE * if has_two_lines { 2.0 } else { 1.0 }, 5.0);
-        let has_racks = model.rack_count() > 0;
-        let attempts = [(has_racks, true), (has_racks, false), (false, false)];
-        let found =
-            attempts.into_iter().find_map(|(has_frames, has_wires)| arrange(model, body, has_frames, has_wires));
-        let (grid, channel, clients) = found.unwrap_or_default();
-        let tiles = grid.cards.first().and_then(|card| TileGrid::new(split_card(*card).1, slots(model)));
-        let partition = |id: &str| {
-            let name = match id.parse() {
-                Ok(ItemId::Partition(name)) => name,
-                _ => id.strip_prefix("replica:")?.split('@').next()?.to_owned(),
-            };
-            TopicPartition::split(&name).and_then(|(topic, number)| model.key(topic, number))
-        };
-        let marked = engine::sorting::set(model.marked().filter_map(partition)).into_iter().collect();
-        let wired = super::wires::wired_clients(model, &clients);
-        Layout { wired, grid, tiles, channel, clients, footer, marked, ..Layout::default() }
+    /// The place for the ISR in the row of a tile, if there is a column for it.
+    pub fn health(&self, tile: Area) -> Option<Area> {
+        let row = tile.inset(0.0, -self.tile_gap / 2.0);
+        (self.plan.health_width > 0.0).then(|| Area { x: self.brokers.right() + 8.0, width: HEALTH_WIDTH - 4.0, ..row })
     }
 
-    /// Whether a countdown fits under a card, in the place of its tabs. If not, it is in the footer.
-    pub fn has_countdown_tabs(&self) -> bool {
-        self.grid.tab >= 22.0 && self.grid.cards[0].width >= 170.0
+    /// A place for a tile on the broker with this index.
+    pub fn slot(&self, broker: usize, nth: usize) -> Area {
+        let (Tiling { columns, rows, margin, .. }, gap) = (self.plan.tiling, self.tile_gap);
+        let room = self.cards[broker].inset(margin, 0.0).split_top(self.heading, 0.0).1.split_bottom(gap, 0.0).1;
+        room.column(nth % columns, columns, gap).row(nth / columns, rows, gap)
     }
 
-    /// The tile of a partition on the broker with this index, if it has one.
+    /// The tile of a partition on the broker with this index. Where replicas are counted, only marked ones have tiles.
     pub fn tile(&self, model: &Model<'_>, broker: usize, key: PartitionKey) -> Option<Area> {
-        let (slots, room) = (&model.brokers[broker].slots, split_card(self.grid.cards[broker]).1);
-        if let Some(diagram) = &self.diagram {
-            return Some(diagram.tiles[broker][slots.binary_search(&key).ok()?]);
+        let (slots, detail) = (&model.brokers[broker].slots, self.plan.tiling.detail);
+        if detail < Detail::Counts {
+            let order = if detail == Detail::Rows { &model.keys } else { slots };
+            return Some(self.slot(broker, order.binary_search(&key).ok()?));
         }
-        if let Some(tiles) = self.tiles {
-            return Some(tiles.place(room, slots.binary_search(&key).ok()?));
-        }
-        let index =
-            self.marked.iter().filter(|key| slots.binary_search(key).is_ok()).position(|other| *other == key)?;
-        let Size { width, height } = MARKED_TILE;
-        let tile = Area::new(room.x + index as f32 * (width + 6.0), room.bottom() - height, width, height);
+        let nth = model.marked_keys.iter().filter(|key| slots.binary_search(key).is_ok()).position(|it| *it == key)?;
+        let (room, Size { width, height }) = (self.slot(broker, 0), MARKED_TILE);
+        let tile = Area::new(room.x + nth as f32 * (width + 6.0), room.bottom() - height, width, height);
         room.holds(tile).then_some(tile)
     }
-}
-
-/// The number of tiles that every card has room for. It is more than fit if replicas are to be counted.
-fn slots(model: &Model<'_>) -> usize {
-    let counts = model.brokers.iter().map(|broker| broker.slots.len());
-    if counts.clone().sum::<usize>() > TILES_MAX { usize::MAX } else { counts.max().unwrap_or(0) }
-}
-
-type Arrangement = (Grid, Option<Area>, Vec<ClientPlace>);
-
-fn arrange(model: &Model<'_>, body: Area, has_frames: bool, has_wires: bool) -> Option<Arrangement> {
-    let rack_of = |client: &usize| {
-        let rack = model.clients[*client].rack.filter(|_| has_wires)?;
-        model.racks.iter().position(|(name, _)| *name == Some(rack))
-    };
-    let shown = (0..model.clients.len()).filter(|client| model.shows_client(&model.clients[*client]));
-    let members = |rack| shown.clone().filter(|client| rack_of(client) == rack).collect::<Vec<_>>();
-    let outside = members(None);
-    let has_inside = outside.len() < shown.clone().count();
-    let caption = if model.has_group_boxes { GROUP_CAPTION } else { 0.0 };
-    let pitch = CLIENT_GAP + caption + if body.height >= 350.0 { 42.0 } else { 34.0 };
-    let rows_max = if has_inside { 1 } else { (body.height / 160.0) as usize };
-    let rows = outside.len().div_ceil(clients_across(body)).min(rows_max.max(1));
-    if has_wires && !has_inside && rows != 1 {
-        return None;
-    }
-    let channel = if has_wires { (body.height * 0.2 - 30.0).clamp(24.0, 110.0) } else { 0.0 };
-    let inside = if has_inside { pitch + 2.0 } else { 0.0 };
-    let below = channel + inside + rows as f32 * pitch;
-    let racks =
-        if has_frames { model.racks.iter().map(|(_, count)| *count).collect() } else { vec![model.brokers.len()] };
-    let room = Size::new(body.width, body.height - below);
-    let mut grid = Grid::best(Request { room, racks: &racks, has_frames, is_one_row: has_wires, slots: slots(model) })?;
-    // Clients in racks are worth smaller cards, since their wires show what crosses racks.
-    let height_min = WIRED_CARD_MIN.height - if has_inside { 16.0 } else { 0.0 };
-    if has_wires && (grid.cards[0].width < WIRED_CARD_MIN.width || grid.cards[0].height < height_min) {
-        return None;
-    }
-    let spare = room.height - grid.height;
-    let extra = spare.min(channel.max(12.0) * 0.6);
-    let top = body.y + (spare - extra) / 2.0;
-    for area in grid.frames.iter_mut().chain(&mut grid.cards) {
-        (area.x, area.y) = (area.x + body.x, area.y + top);
-    }
-    let channel = Area::new(body.x, top + grid.height, body.width, channel + extra);
-    let mut places = Vec::new();
-    for (rack, frame) in grid.frames.iter_mut().enumerate().filter(|_| has_inside) {
-        frame.height += channel.height + inside;
-        let row =
-            Area::new(frame.x, channel.bottom(), frame.width, pitch - CLIENT_GAP).inset(grid.spacing.padding, 0.0);
-        let members = members(Some(rack));
-        if members.len() > 1 && clients_across(row) == 1 {
-            return None;
-        }
-        let seats = line_up(model, members, row, 1).into_iter();
-        places.extend(seats.map(|(clients, area)| ClientPlace { clients, area, rack: Some(rack), is_wired: true }));
-    }
-    let band = Area::new(body.x, channel.bottom() + inside + CLIENT_GAP, body.width, rows as f32 * pitch - CLIENT_GAP);
-    let (seats, is_wired) = (line_up(model, outside, band, rows).into_iter(), has_wires && !has_inside);
-    places.extend(seats.map(|(clients, area)| ClientPlace { clients, area, rack: None, is_wired }));
-    places.iter_mut().for_each(|place| place.area.height -= caption);
-    Some((grid, has_wires.then_some(channel), places))
-}
-
-fn clients_across(room: Area) -> usize {
-    (((room.width + CLIENT_GAP) / (CLIENT_WIDTH.0 + CLIENT_GAP)) as usize).max(1)
-}
-
-/// Spreads clients over rows. If they do not all fit, the last place stands for the others.
-fn line_up(model: &Model<'_>, mut clients: Vec<usize>, room: Area, rows: usize) -> Vec<(Vec<usize>, Area)> {
-    let capacity = clients_across(room) * rows;
-    let mut hidden = None;
-    if clients.len() > capacity {
-        // Producers and consumers take turns, so that neither kind crowds out the other.
-        let producers = model.clients.iter().filter(|client| client.is_producer()).count();
-        let turn = |index: usize| index.checked_sub(producers).unwrap_or(index);
-        clients.order_by_key(|index| (!model.is_marked(&model.clients[*index].id), turn(*index)));
-        hidden = Some(clients.split_off(capacity - 1));
-        clients.order();
-    }
-    let groups: Vec<_> = clients.into_iter().map(|client| vec![client]).chain(hidden).collect();
-    let columns = groups.len().div_ceil(rows.max(1));
-    let place = |(index, group)| {
-        let cell = room.column(index % columns, columns, CLIENT_GAP).row(index / columns, rows, CLIENT_GAP);
-        (group, Area::around(cell.center(), cell.width.min(CLIENT_WIDTH.1), cell.height))
-    };
-    groups.into_iter().enumerate().map(place).collect()
 }

@@ -2,15 +2,16 @@
 
 use std::collections::BTreeMap;
 
-use engine::event::{LinkState, TopicPartition};
+use engine::event::TopicPartition;
 use engine::snapshot::{
     BrokerSnapshot, BrokerState, ConsumerSnapshot, PartitionSnapshot, ProducerSnapshot, TopicSnapshot,
 };
 use engine::sorting::Order;
-use engine::{EventKind, NodeId, Snapshot};
+use engine::{EventKind, Snapshot};
 use picture::{Icon, Tone};
-use viewkit::{Input, Run, Subject, logs};
+use viewkit::{Font, Input, Run, Subject, logs};
 
+use crate::health;
 use crate::timers::{self, Wait};
 
 /// Orange is left to traffic that crosses racks, and red to failures.
@@ -35,8 +36,10 @@ pub struct Model<'a> {
     pub clients: Vec<Client<'a>>,
     /// If so, the members of a group are next to each other.
     pub has_group_boxes: bool,
-    /// Whether it may be seen as a still, in which only arrows show where records go.
-    pub is_still: bool,
+    /// Every partition that has a slot, in order.
+    pub keys: Vec<PartitionKey>,
+    /// The partitions that are pointed at or selected.
+    pub marked_keys: Vec<PartitionKey>,
     /// The brokers that are about to be fenced.
     pub sessions: Vec<(u32, Wait)>,
     topic_indexes: BTreeMap<&'a str, usize>,
@@ -64,6 +67,7 @@ pub struct Replica<'a> {
     pub partition: &'a PartitionSnapshot,
     pub broker: u32,
     pub role: Role,
+    pub is_stale: bool,
 }
 
 pub struct Client<'a> {
@@ -132,6 +136,14 @@ impl<'a> Model<'a> {
             let groups: Vec<_> = clients.iter().map(Client::group).collect();
             clients.order_by_key(|client| groups.iter().position(|group| *group == client.group()));
         }
+        let keys = Vec::from_iter(engine::sorting::set(brokers.iter().flat_map(|broker| broker.slots.iter().copied())));
+        let key_of_item = |id: &String| {
+            let name = id.strip_prefix("partition:").or_else(|| id.strip_prefix("replica:")?.split('@').next())?;
+            TopicPartition::split(name).and_then(|(topic, number)| Some((*topic_indexes.get(topic)?, number)))
+        };
+        let marked_keys =
+            input.subject.pointed.iter().chain(&input.subject.selection).filter_map(key_of_item).collect();
+        let sessions = timers::sessions(run);
         Model {
             input,
             run,
@@ -140,8 +152,9 @@ impl<'a> Model<'a> {
             racks,
             clients,
             has_group_boxes,
-            is_still: input.subject.is_figure(),
-            sessions: timers::sessions(run),
+            keys,
+            marked_keys,
+            sessions,
             topic_indexes,
         }
     }
@@ -161,15 +174,13 @@ impl<'a> Model<'a> {
         self.sessions.iter().find(|(id, _)| *id == broker).map(|(_, wait)| *wait)
     }
 
-    /// Whether a link between two such nodes is cut.
-    pub fn is_cut(&self, is_end: &dyn Fn(&NodeId) -> bool) -> bool {
-        self.run.snapshot.links.iter().any(|link| link.link == LinkState::Cut && is_end(&link.from) && is_end(&link.to))
+    pub fn has_producers(&self) -> bool {
+        self.clients.iter().any(|client| client.is_producer() && self.shows_client(client))
     }
 
     /// Whether a partition is on more than one broker in the course of the run.
     pub fn is_replicated(&self) -> bool {
-        let replicas: usize = self.brokers.iter().map(|broker| broker.slots.len()).sum();
-        replicas > self.topics.iter().map(logs::Topic::lane_count).sum()
+        self.brokers.iter().map(|broker| broker.slots.len()).sum::<usize>() > self.keys.len()
     }
 
     /// Whether an ISR or a list of replicas changes in the course of the run.
@@ -196,22 +207,19 @@ impl<'a> Model<'a> {
         replica.role == Role::Leader && replica.partition.leader_epoch > 0 && leaders.any(|id| *id != replica.broker)
     }
 
-    /// Whether a broker goes on as a partition's leader, because it has not heard that the controller has fenced it.
-    pub fn is_stale_leader(&self, partition: &PartitionSnapshot, id: u32) -> bool {
-        let mut brokers = self.run.snapshot.brokers.iter();
-        partition.leader != Some(id)
-            && partition.logs.iter().any(|log| log.broker == id && log.is_leader)
-            && brokers.any(|it| it.id == id && it.is_fenced && it.state == BrokerState::Running)
-    }
-
     /// Whether a producer is only there to stand for an application, and never sends.
     pub fn is_placeholder(&self, client: &Client<'_>) -> bool {
-        self.is_still && self.run.last.producers.iter().all(|it| &*it.name != client.name || it.sent_count == 0)
+        self.run.last.producers.iter().all(|it| &*it.name != client.name || it.sent_count == 0)
     }
 
-    /// Whether coordinators are part of the subject: their layer is on, or the scenario places one.
+    /// Whether coordinators get tabs. Beside the boxes of groups they need their layer, unless the scenario places one.
     pub fn has_tabs(&self) -> bool {
-        self.shows("coordinators") || !self.run.scenario.cluster.coordinators.is_empty()
+        let has_groups = !self.run.last.groups.is_empty() && !self.shows("groups");
+        self.shows("coordinators") || has_groups || !self.run.scenario.cluster.coordinators.is_empty()
+    }
+
+    pub fn broker(&self, id: u32) -> Option<&'a BrokerSnapshot> {
+        self.run.snapshot.brokers.iter().find(|broker| broker.id == id)
     }
 
     pub fn rack_count(&self) -> usize {
@@ -239,10 +247,6 @@ impl<'a> Model<'a> {
         self.topics.iter().filter_map(|topic| topic.now).flat_map(|topic| &topic.partitions)
     }
 
-    pub fn leaderless_count(&self) -> usize {
-        self.partitions().filter(|partition| partition.leader.is_none()).count()
-    }
-
     /// The replicas that a broker has now.
     pub fn replicas(&self, broker: &Broker<'_>) -> Vec<Replica<'a>> {
         let id = broker.state.id;
@@ -255,7 +259,8 @@ impl<'a> Model<'a> {
                 () if partition.adding.contains(&id) => Role::Adding,
                 () => Role::OutOfSync,
             };
-            Some(Replica { key: *key, partition, broker: id, role })
+            let is_stale = health::is_stale_leader(partition, broker.state);
+            Some(Replica { key: *key, partition, broker: id, role, is_stale })
         };
         broker.slots.iter().filter_map(replica).collect()
     }
@@ -265,9 +270,21 @@ impl<'a> Model<'a> {
         format!("{}-{number}", self.topics[topic].name)
     }
 
-    /// "P2", if there is only one topic.
-    pub fn short_name(&self, key: PartitionKey) -> String {
-        if self.topics.len() > 1 { self.name(key) } else { format!("P{}", key.1) }
+    /// What the picture calls a partition.
+    pub fn title(&self, (topic, number): PartitionKey) -> String {
+        self.run.partition_name(self.topics[topic].name, number)
+    }
+
+    /// The width of the longest title of a partition.
+    pub fn name_width(&self) -> f32 {
+        let last = self.keys.chunk_by(|one, next| one.0 == next.0).map(|keys| keys[keys.len() - 1]);
+        Font::SMALL_BOLD.widest(last.map(|key| self.title(key))) + 3.0
+    }
+
+    /// The width of the longest partition number, with the sign of its topic.
+    pub fn number_width(&self) -> f32 {
+        let digits = self.keys.iter().map(|key| key.1).fold(1, u32::max).ilog10() + 1;
+        digits as f32 * 9.0 + if self.topics.len() > 1 { 12.0 } else { 2.0 }
     }
 
     /// Partitions are colored if there is one topic, and topics otherwise.
@@ -280,13 +297,9 @@ impl<'a> Model<'a> {
         (self.topics.len() > 1).then_some(Icon::Key(topic as u8))
     }
 
-    /// The ids that are pointed at or selected.
-    pub fn marked(&self) -> impl Iterator<Item = &'a str> {
-        self.input.subject.pointed.iter().chain(&self.input.subject.selection).map(String::as_str)
-    }
-
+    /// Whether an item is pointed at or selected.
     pub fn is_marked(&self, id: &str) -> bool {
-        self.marked().any(|marked| marked == id)
+        self.input.subject.pointed.iter().chain(&self.input.subject.selection).any(|marked| marked == id)
     }
 }
 

@@ -1,57 +1,47 @@
-//! What a diagram adds to the row of a partition: arrows from the leader to its followers, and the state of its ISR.
+//! The row of a partition: arrows from the leader to its followers, and the state of its ISR.
 
 use engine::NodeId;
 use engine::snapshot::{BrokerState, PartitionSnapshot};
-use picture::{Area, Dash, Face, Item, Part, Picture, Point, Shade, Tone, font, point, text};
-use viewkit::font_size;
+use picture::{Area, Dash, Item, Part, Picture, Point, Shade, Tone, point};
+use viewkit::Font;
 
 use super::layout::Layout;
 use super::model::{Model, PartitionKey, is_under_min_isr};
+use super::tiling::Detail;
 
-/// How far below its row an arrow passes other replicas.
-const DETOUR: f32 = 12.0;
 const LINE: f32 = 15.0;
 /// How the id of such an arrow starts.
 pub const ARROW: &str = "replication:";
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
-    let Some(diagram) = &layout.diagram else { return };
-    for (index, topic) in model.topics.iter().enumerate() {
-        for state in topic.now.iter().flat_map(|topic| &topic.partitions) {
-            let key = (index, state.partition);
-            let tile = |id: &u32| Some((*id, layout.tile(model, model.broker_index(*id)?, key)?));
-            let mut tiles: Vec<(u32, Area)> = state.replicas.iter().filter_map(tile).collect();
-            for (id, area) in
-                model.first_replicas(key).iter().filter(|id| !state.replicas.contains(id)).filter_map(tile)
-            {
-                picture.add(vacancy(format!("removed:{}@{id}", model.name(key)), area));
-                tiles.push((id, area));
-            }
-            draw_arrows(picture, model, (key, state), &tiles);
-            if let Some((column, (_, tile))) = diagram.health.zip(tiles.first()) {
-                picture.add(health(
-                    model,
-                    (key, state),
-                    Area { x: column.x + 8.0, width: column.width - 4.0, ..*tile },
-                ));
-            }
+    for &key in model.keys.iter().filter(|_| layout.plan.tiling.detail == Detail::Rows) {
+        let Some(state) = model.partition(key) else { continue };
+        let tile = |id: &u32| Some((*id, layout.tile(model, model.broker_index(*id)?, key)?));
+        let mut tiles: Vec<(u32, Area)> = state.replicas.iter().filter_map(tile).collect();
+        for (id, area) in model.first_replicas(key).iter().filter(|id| !state.replicas.contains(id)).filter_map(tile) {
+            picture.add(vacancy(format!("removed:{}@{id}", model.name(key)), area));
+            tiles.push((id, area));
+        }
+        draw_arrows(picture, model, (key, state), &tiles, layout.tile_gap);
+        if let Some(area) = tiles.first().and_then(|(_, tile)| layout.health(*tile)) {
+            picture.add(health(model, (key, state), area));
         }
     }
 }
 
 /// Where a reassignment has removed a replica.
 fn vacancy(id: String, area: Area) -> Item {
-    let word = font::first_that_fits(&["removed"], font_size::SMALL, Face::Sans, area.width);
+    let word = Font::SMALL.choose(&["removed", "gone", ""], area.width);
     let outline = Part::rect(area, 10.0).stroke(Tone::Faint, 1.0).dash(Dash::Dashed);
-    Item::new(id).with(outline).with(text(area.center(), word).size(font_size::SMALL).middle().dim())
+    Item::new(id).with(outline).with(Font::SMALL.text(area.center(), word).middle().dim())
 }
 
 type Partition<'a> = (PartitionKey, &'a PartitionSnapshot);
 
 /// Only to the followers that fetch.
-fn draw_arrows(picture: &mut Picture, model: &Model<'_>, (key, state): Partition<'_>, tiles: &[(u32, Area)]) {
+fn draw_arrows(picture: &mut Picture, model: &Model<'_>, (key, state): Partition<'_>, tiles: &[(u32, Area)], gap: f32) {
     let working = |id: u32| {
-        let broker = model.brokers[model.broker_index(id)?].state;
+        let broker = model.broker(id)?;
         let is_up = !matches!(broker.state, BrokerState::Stopped | BrokerState::Paused);
         (is_up && model.session(id).is_none()).then_some(broker)
     };
@@ -59,27 +49,28 @@ fn draw_arrows(picture: &mut Picture, model: &Model<'_>, (key, state): Partition
         return;
     };
     for &(follower, to) in tiles.iter().filter(|(id, _)| *id != leader && state.replicas.contains(id)) {
-        let is_cut = model.is_cut(&|node| matches!(node, NodeId::Broker { id } if [leader, follower].contains(id)));
+        let is_cut = crate::health::is_cut(model.run.snapshot, leader, NodeId::Broker { id: follower });
         if !is_cut && working(follower).is_some_and(|broker| !broker.fetches_held) {
             let width = if state.adding.contains(&follower) { 2.5 } else { 1.5 };
-            let arrow = Part::arrow(route(from, to, tiles), model.tone(key).shade(Shade::Vivid), width);
+            let arrow = Part::arrow(route(from, to, tiles, gap * 0.7), model.tone(key).shade(Shade::Vivid), width);
             picture.add(Item::new(format!("{ARROW}{}@{follower}", model.name(key))).with(arrow));
         }
     }
 }
 
-fn route(from: Area, to: Area, tiles: &[(u32, Area)]) -> Vec<Point> {
+/// An arrow passes other replicas at the distance `detour` below its row.
+fn route(from: Area, to: Area, tiles: &[(u32, Area)], detour: f32) -> Vec<Point> {
     let side = if to.x > from.x { 1.0 } else { -1.0 };
     if tiles.iter().all(|(_, other)| (other.x - from.x) * (other.x - to.x) >= 0.0) {
         return vec![from.at(0.5 + side / 2.0, 0.5), to.at(0.5 - side / 2.0, 0.5).offset(-2.0 * side, 0.0)];
     }
     let (start, end) = (from.at(0.5 + side / 4.0, 1.0), to.at(0.5 - side / 4.0, 1.0));
-    vec![start, start.offset(0.0, DETOUR), end.offset(0.0, DETOUR), end.offset(0.0, 1.0)]
+    vec![start, start.offset(0.0, detour), end.offset(0.0, detour), end.offset(0.0, 1.0)]
 }
 
 fn health(model: &Model<'_>, (key, state): Partition<'_>, area: Area) -> Item {
     let in_sync = state.isr.len();
-    let leader = state.leader.and_then(|id| model.broker_index(id)).map(|index| model.brokers[index].state.state);
+    let leader = state.leader.and_then(|id| model.broker(id)).map(|broker| broker.state);
     let verdict = match () {
         () if state.leader.is_none() => Some(("Offline", Tone::Bad)),
         () if leader == Some(BrokerState::Stopped) => Some(("Leader is down", Tone::Bad)),
@@ -88,20 +79,15 @@ fn health(model: &Model<'_>, (key, state): Partition<'_>, area: Area) -> Item {
         () if in_sync < state.replicas.len() => Some(("Under-replicated", Tone::Warn)),
         () => None,
     };
-    let listed = |title: &str, ids: &[u32]| match Vec::from_iter(ids.iter().map(u32::to_string)).join(",") {
-        ids if ids.is_empty() => (format!("{title} empty"), Tone::Dim),
-        ids => (format!("{title} {ids}"), Tone::Dim),
+    let listed = |title: &str, ids: &[u32]| {
+        let ids = Vec::from_iter(ids.iter().map(u32::to_string)).join(",");
+        Font::SMALL.text(area.center(), format!("{title} {}", if ids.is_empty() { "empty" } else { &ids })).dim()
     };
-    let mut lines = Vec::from_iter(verdict.map(|(word, tone)| (word.to_owned(), tone)));
-    lines.extend([listed("Replicas", &state.replicas), listed("ISR", &state.isr)]);
-    let mut item = Item::new(format!("health:{}", model.name(key)));
-    let mut at = point(area.x, area.center().y - (lines.len() - 1) as f32 * LINE / 2.0);
-    for (words, tone) in lines {
-        let line = text(at, words).size(font_size::SMALL).tone(tone);
-        let line = if tone == Tone::Dim { line } else { line.bold() };
-        if line.width() <= area.width {
-            (item, at) = (item.with(line), at.offset(0.0, LINE));
-        }
-    }
-    item
+    let mut lines = Vec::from_iter(verdict.map(|(word, tone)| Font::SMALL_BOLD.text(area.center(), word).tone(tone)));
+    lines.extend((verdict.is_none() || area.height >= 3.0 * LINE).then(|| listed("Replicas", &state.replicas)));
+    lines.push(listed("ISR", &state.isr));
+    lines.retain(|line| line.width() <= area.width);
+    let top = area.center().y - (lines.len() as f32 - 1.0) * LINE / 2.0;
+    lines.iter_mut().enumerate().for_each(|(row, line)| line.at = point(area.x, top + row as f32 * LINE));
+    Item::new(format!("health:{}", model.name(key))).with_all(lines)
 }

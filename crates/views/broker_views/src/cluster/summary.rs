@@ -1,6 +1,6 @@
 //! The summary and the facts of the cluster view.
 
-use engine::snapshot::{BrokerState, PartitionSnapshot};
+use engine::snapshot::BrokerState;
 use picture::Picture;
 use units::{agree, count};
 
@@ -9,12 +9,9 @@ use super::model::{Model, Role};
 use super::traffic::Traffic;
 
 pub fn describe(picture: &mut Picture, model: &Model<'_>, traffic: &Traffic) {
-    // As in Kafka's metric, a replica that is being added does not make its partition under-replicated.
-    let is_short = |state: &&PartitionSnapshot| {
-        state.leader.is_some() && state.isr.len() + state.adding.len() < state.replicas.len()
-    };
     let (brokers, racks, partitions) = (model.brokers.len(), model.rack_count(), model.partitions().count());
-    let (leaderless, under_replicated) = (model.leaderless_count(), model.partitions().filter(is_short).count());
+    let leaderless = model.partitions().filter(|state| state.leader.is_none()).count();
+    let under_replicated = model.partitions().filter(|state| crate::health::is_under_replicated(state)).count();
     let down = model.brokers.iter().filter(|broker| broker.state.state == BrokerState::Stopped).count();
     picture.fact("brokers", brokers);
     picture.fact("brokers.down", down);

@@ -13,7 +13,8 @@ use moves::variation::acks_of;
 
 use super::beats::TOGETHER;
 use super::clients;
-use super::model::{Client, ClientState, Model, PartitionKey, Replica, is_under_min_isr};
+use super::model::{Client, ClientState, Model, PartitionKey, is_under_min_isr};
+use crate::health;
 
 const WINDOW: Duration = Duration::from_secs(5);
 /// A past with this many events may have lost its start, so the window begins no earlier than its first event.
@@ -35,11 +36,10 @@ pub struct Flow {
 }
 
 impl Flow {
-    /// Whether a still shows that the leader has too few in-sync replicas for this client's writes.
+    /// Whether the leader has too few in-sync replicas for this client's writes.
     pub fn is_refused(&self, model: &Model<'_>, client: &Client<'_>) -> bool {
         let id = model.brokers[self.broker].state.id;
-        model.is_still
-            && model.input.shows_future
+        model.input.shows_future
             && model.partition(self.key).is_some_and(|it| it.leader == Some(id) && is_under_min_isr(it))
             && matches!(client.state, ClientState::Producer(state) if acks_of(state) == "all")
     }
@@ -73,8 +73,7 @@ impl Traffic {
             let routes: Vec<_> = match (client.state, client.exists && !clients::has_ended(client)) {
                 (_, false) => Vec::new(),
                 (ClientState::Producer(_), _) if moved.is_empty() && model.is_placeholder(client) => {
-                    let replicas = model.brokers.iter().flat_map(|broker| model.replicas(broker));
-                    replicas.filter(Replica::stands_for_partition).map(|replica| (replica.key, None)).collect()
+                    model.keys.iter().map(|key| (*key, None)).collect()
                 }
                 (ClientState::Producer(_), _) => moved.keys().map(|key| (*key, None)).collect(),
                 // A share consumer has no positions, and always fetches from the leader.
@@ -90,7 +89,7 @@ impl Traffic {
             };
             let mut own: Vec<Flow> = routes.into_iter().filter_map(flow).collect();
             crossing[usize::from(client.is_producer())] += total(&own, Some(true));
-            for it in own.iter_mut().filter(|_| model.is_still && client.is_producer()) {
+            for it in own.iter_mut().filter(|_| client.is_producer()) {
                 if let Some(stale) = stale_target(model, client, it.key).and_then(|id| flow((it.key, Some(id)))) {
                     *it = stale;
                 }
@@ -120,7 +119,7 @@ impl Traffic {
 /// The stale leader that took a producer's last write to a partition.
 fn stale_target(model: &Model<'_>, client: &Client<'_>, key: PartitionKey) -> Option<u32> {
     let partition = model.partition(key)?;
-    let stale = partition.replicas.iter().copied().find(|id| model.is_stale_leader(partition, *id))?;
+    let stale = model.run.snapshot.brokers.iter().find(|broker| health::is_stale_leader(partition, broker))?.id;
     let last = model.run.past.iter().rev().find_map(|event| {
         let EventKind::BatchAppended { broker, batch, .. } = &event.kind else { return None };
         (model.key_of(&batch.partition)? == key && *batch.records.first()?.producer == *client.name).then_some(*broker)
@@ -165,7 +164,7 @@ fn scan(model: &Model<'_>, start: usize) -> (Vec<Transfers>, Replication) {
                 add((true, &batch.records[0].producer), &batch.partition, &batch.records);
             }
             // A refused write is never appended.
-            EventKind::RecordPartitioned { record, partition, .. } if model.is_still => {
+            EventKind::RecordPartitioned { record, partition, .. } => {
                 let key = model.key_of(partition).filter(|key| model.partition(*key).is_some_and(is_under_min_isr));
                 if let Some((client, key)) = indexes.get(&(true, &*record.producer)).zip(key) {
                     transfers[*client].entry(key).or_default();

@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 
 use engine::snapshot::ProducerSnapshot;
-use engine::{Command, Event, EventKind};
+use engine::{Command, Event};
 use moves::actions;
 use moves::actions::Verb;
 use moves::variation;
 use moves::variation::acks_of;
 use picture::{Action, Control, ControlKind, Icon, Segment};
-use viewkit::{Menu, Offers, Press, click, switches};
+use viewkit::{Find, Menu, Offers, Press, click, events, switches};
 
 use super::clients::producer_names;
 use super::model::{Model, Replica};
@@ -23,10 +23,6 @@ pub const SEND: [Choice; 3] = [
 const MINIMUM: &str = "topic.min.insync.replicas";
 /// In megabytes a second.
 const THROTTLES: [u64; 4] = [10, 20, 50, 100];
-
-fn may_command(model: &Model<'_>) -> bool {
-    model.input.subject.may_adjust("commands")
-}
 
 /// A follower pauses its fetches. A leader has none, so its process freezes.
 pub fn pause_choices(replica: &Replica<'_>) -> &'static [Choice] {
@@ -52,30 +48,22 @@ pub fn switches(model: &Model<'_>) -> Vec<Control> {
     used.dedup();
     // No value is marked if the producers differ.
     let acks = variation::current(run.scenario, "producer.acks").and_then(|current| {
-        switches::choice(
-            input,
-            "producer.acks",
-            "acks",
-            &["0", "1", "all"].map(|it| (it, it)),
-            if used.len() > 1 { "" } else { &current },
-        )
+        let values = ["0", "1", "all"].map(|it| (it, it));
+        switches::choice(input, "producer.acks", "acks", &values, if used.len() > 1 { "" } else { &current })
     });
     let values = &["1", "2", "3", "4"].map(|it| (it, it))[..model.survey.brokers.len().min(4)];
     let minimum = variation::current(run.scenario, MINIMUM)
         .filter(|_| may_switch_minimum(model) && values.len() > 1)
         .and_then(|current| switches::choice(input, MINIMUM, "min.insync.replicas", values, &current));
-    let throttle = (model.survey.has_reassignment && may_command(model)).then(|| throttle(model)).flatten();
+    let throttle = (model.survey.has_reassignment && model.has_buttons()).then(|| throttle(model)).flatten();
     let acks = acks.map(|acks| if minimum.is_some() { buttons::compact(input, acks, "acks=") } else { acks });
     [throttle, acks, minimum].into_iter().flatten().collect()
 }
 
 /// Unlike the other switches, it acts on the running cluster.
 fn throttle(model: &Model<'_>) -> Option<Control> {
-    let megabytes: Vec<u64> = match model.input.subject.options.throttles.as_deref() {
-        Some([]) => return None,
-        Some(listed) => listed.into(),
-        None => THROTTLES.into(),
-    };
+    let megabytes =
+        Some(model.input.subject.options.throttles.as_deref().unwrap_or(&THROTTLES)).filter(|it| !it.is_empty())?;
     let current = model.replicas.iter().filter_map(|replica| model.throttle(replica)).min();
     let is_narrow = model.input.size.is_narrow();
     let segment = |megabytes: u64| {
@@ -88,7 +76,7 @@ fn throttle(model: &Model<'_>) -> Option<Control> {
         };
         Some(entry.chosen(current == Some(rate)))
     };
-    let rates = megabytes.into_iter().filter_map(segment).collect();
+    let rates = megabytes.iter().copied().filter_map(segment).collect();
     Some(match is_narrow {
         true => Control::new("throttle", "Throttle", ControlKind::Menu(rates, picture::ButtonStyle::default()))
             .named(Press::THROTTLE_MENU),
@@ -100,10 +88,7 @@ fn throttle(model: &Model<'_>) -> Option<Control> {
 
 /// Send writes to the shown partition. The records are called "order A", "order B" and so on.
 pub fn of_producer(model: &Model<'_>, name: &str) -> Offers {
-    let is_send = |event: &&&Event| match &event.kind {
-        EventKind::CommandApplied { command, .. } => matches!(**command, Command::Send { .. }),
-        _ => false,
-    };
+    let is_send = |event: &&&Event| matches!(events::command(event), Some(Command::Send { .. }));
     let key = format!("order {}", char::from(b'A' + (model.past.iter().filter(is_send).count() % 26) as u8));
     let partition = &model.survey.partition;
     let record = actions::record(name, &partition.topic, Some(&key), Some("order"), Some(partition.partition));
@@ -120,24 +105,22 @@ pub fn of_minimum(model: &Model<'_>) -> Menu {
         let action = click::run(&[Command::AlterConfigs { topic, broker: None, set, delete: Vec::new() }]);
         Segment::new(format!("Set {CONFIG}={value}"), action).named(Press::SET_MIN_ISR.with(&value, &value))
     };
-    let values = 1..=model
-        .state
-        .filter(|_| may_command(model) && !may_switch_minimum(model))
-        .map_or(0, |state| state.replicas.len());
-    values.filter(|value| *value != model.min_isr()).map(entry).collect()
+    let state = model.state.filter(|_| model.has_buttons() && !may_switch_minimum(model));
+    (1..=state.map_or(0, |state| state.replicas.len())).filter(|value| *value != model.min_isr()).map(entry).collect()
 }
 
 /// A running producer cannot change its `acks`, so it is restarted.
 pub fn other_acks(model: &Model<'_>, producer: &ProducerSnapshot) -> Menu {
     let mut menu = Menu::new();
     let run = model.input.run();
-    // In the playground, a producer may have been added or changed since the start.
-    let latest = run.starts.producer(&producer.name, run.snapshot.moment).filter(|_| model.input.subject.is_playground);
+    // In a run that is built by hand, a producer may have been added or changed since the start.
+    let latest =
+        run.starts.producer(&producer.name, run.snapshot.moment).filter(|_| model.input.subject.declares_added());
     let spec = latest.as_ref().or(run.scenario.producers.iter().find(|spec| *spec.name == *producer.name));
     // Transactions, and idempotence that was asked for, need `acks=all`.
     let is_bound = producer.transactional_id.is_some() || producer.configs.contains_key("enable.idempotence");
     for acks in ["0", "1", "all"].into_iter().filter(|acks| !is_bound && *acks != acks_of(producer)) {
-        if let Some(mut spec) = spec.filter(|_| may_command(model)).cloned() {
+        if let Some(mut spec) = spec.filter(|_| model.has_buttons()).cloned() {
             spec.configs.remove("request.required.acks");
             spec.configs.insert("acks".to_owned(), acks.to_owned());
             let commands = [Command::Crash { client: spec.name.clone() }, Command::Producer(spec)];
@@ -150,7 +133,7 @@ pub fn other_acks(model: &Model<'_>, producer: &ProducerSnapshot) -> Menu {
 
 /// Moves the focus to the partition before and after the shown one, across topics.
 pub fn neighbors(model: &Model<'_>) -> [Option<Action>; 2] {
-    let topics = model.snapshot.topics.iter().filter(|topic| !topic.is_internal);
+    let topics = model.snapshot.user_topics();
     let all: Vec<_> = topics.flat_map(|topic| topic.partitions.iter().map(|it| (&topic.name, it.partition))).collect();
     let shown = &model.survey.partition;
     let place = all.iter().position(|other| *other == (&shown.topic, shown.partition));

@@ -1,8 +1,9 @@
 //! Offsets from left to right, the same for all rows.
 
 use std::ops::Range;
+use viewkit::Font;
 
-use picture::{Area, Face, font};
+use picture::Area;
 
 use super::layout::Form;
 use super::model::Model;
@@ -27,7 +28,7 @@ impl Axis {
         let end = model.replicas.iter().map(|replica| replica.end()).max().unwrap_or(0);
         let last = model.survey.final_end.max(end);
         let start = model.start().min(end);
-        let digits = |size: f32| font::width(&units::grouped(last), size, Face::Bold);
+        let digits = |size: f32| Font::bold(size).width(&units::grouped(last));
         let (label, pitch_min, pitch_max) = match (model.shows("offsets"), form) {
             (true, Form::Narrow) => (digits(14.0) + 14.0, digits(12.0).max(14.0) + 10.0, 48.0),
             (true, _) => {
@@ -40,12 +41,12 @@ impl Axis {
         if model.survey.is_bulk {
             return Axis { left, first: start, last, pitch: room / (last - start).max(1) as f32, skipped: 0..0 };
         }
-        // Records get as narrow as on a phone if the whole log then fits. A figure shows as many as it can.
+        // Records get as narrow as on a phone if the whole log then fits. Where no button adds to it, they always do.
         let (whole, narrowest) = (room / (last - start).max(1) as f32, digits(12.0).max(14.0) + 10.0);
-        let is_crowded_figure = model.is_still && whole < pitch_min;
+        let is_crowded = !model.has_buttons() && whole < pitch_min;
         let pitch_min = match model.shows("offsets") {
-            true if is_crowded_figure || (narrowest..pitch_min).contains(&whole) => narrowest,
-            false if is_crowded_figure => whole.floor().max(KEYED_MIN),
+            true if is_crowded || (narrowest..pitch_min).contains(&whole) => narrowest,
+            false if is_crowded => whole.floor().max(KEYED_MIN),
             _ => pitch_min,
         };
         let fitting = ((room / pitch_min) as u64).max(1);
@@ -57,13 +58,8 @@ impl Axis {
         match lost.or(divergent).filter(|pinned| (start..first).contains(pinned) && count >= 2) {
             Some(pinned) => {
                 let kept = model.loss.as_ref().map_or(1, |loss| loss.count as u64).min(count / 2);
-                Axis {
-                    left,
-                    first: pinned,
-                    last: first + count,
-                    pitch: pitch(room - BREAK),
-                    skipped: pinned + kept..first + kept,
-                }
+                let skipped = pinned + kept..first + kept;
+                Axis { left, first: pinned, last: first + count, pitch: pitch(room - BREAK), skipped }
             }
             None => Axis { left, first, last: first + count, pitch: pitch(room), skipped: 0..0 },
         }

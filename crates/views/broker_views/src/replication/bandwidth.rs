@@ -4,15 +4,11 @@
 //! a move `move.rate`, `move.left` and `move.left_ms`.
 
 use engine::scenario::Brokers;
-use picture::{Area, Face, Item, Part, Picture, Shade, Size, Tone, font, text};
+use picture::{Area, Item, Part, Picture, Shade, Tone};
 use units::byte_rate;
-use viewkit::font_size;
+use viewkit::Font;
 
 use super::model::Model;
-
-const HEIGHT: f32 = 36.0;
-/// A lower picture needs all of its room for the replicas.
-const BODY_MIN: f32 = 288.0;
 
 /// In bytes per second.
 pub struct Bandwidth {
@@ -32,32 +28,23 @@ impl Bandwidth {
         Some(Bandwidth { total, moving })
     }
 
-    /// The size that it leaves to the rest of the picture.
-    pub fn rest(size: Size) -> Size {
-        Size::new(size.width, size.height - if size.height >= BODY_MIN { HEIGHT } else { 0.0 })
-    }
-
-    pub fn draw(&self, picture: &mut Picture, model: &Model<'_>) {
-        let (size, free) = (picture.size, self.total - self.moving);
+    pub fn draw(&self, picture: &mut Picture, model: &Model<'_>, area: Area) {
+        let free = self.total - self.moving;
         picture.fact("bandwidth.free", free);
         picture.fact("bandwidth.clients", byte_rate(free));
-        if let Some((percent, state)) = model.copied_percent().zip(model.state).filter(|_| self.moving > 0) {
-            let seconds = (state.size_bytes / 100 * (100 - percent)).div_ceil(self.moving);
+        if let Some(left) = model.time_to_copy(self.moving) {
             picture.fact("move.rate", byte_rate(self.moving));
-            picture.fact("move.left", units::short_duration(seconds.saturating_mul(1_000_000)));
-            picture.fact("move.left_ms", seconds.saturating_mul(1_000));
+            picture.fact("move.left", units::short_duration(left));
+            picture.fact("move.left_ms", left / 1_000);
         }
-        if size.height < BODY_MIN {
+        if area.height == 0.0 {
             return;
         }
-        let area = size.area().split_bottom(HEIGHT, 0.0).0.inset(if size.is_narrow() { 10.0 } else { 20.0 }, 2.0);
-        let (line, bar) = area.split_top(17.0, 1.0);
+        let (line, bar) = area.inset(6.0, 2.0).split_top(17.0, 1.0);
         let [total, moving, free] = [self.total, self.moving, free].map(byte_rate);
         let taken = [format!("The move may take {moving} of the leader's {total}"), format!("Move: {moving}")];
         let left = [format!("{free} left for clients"), format!("Clients: {free}")];
-        let words = |x: f32, wordings: &[String]| {
-            text(line.at(x, 0.5), font::first_that_fits(wordings, font_size::BODY, Face::Bold, line.width / 2.0)).bold()
-        };
+        let words = |x: f32, wordings: &[String]| Font::BODY_BOLD.fit(line.at(x, 0.5), wordings, line.width / 2.0);
         let used = Area { width: bar.width * self.moving as f32 / self.total as f32, ..bar };
         let item = Item::new("bandwidth")
             .with(Part::rect(bar, 4.0).fill(Tone::Good.shade(Shade::Soft)))

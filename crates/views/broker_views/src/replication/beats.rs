@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 use engine::group::GroupEvent;
 use engine::{Command, Event, EventKind};
 use picture::Tone;
-use viewkit::{Beat, Trace};
+use viewkit::{Beat, Trace, events};
 
 use super::clients::{TOO_FEW, name_of};
-use super::survey::{Survey, partition_of};
+use super::survey::Survey;
 use super::{history, wording};
 
 /// Events less than this many microseconds apart can be one motion.
@@ -59,7 +59,7 @@ pub fn keeps(event: &Event) -> bool {
         _ if crate::timers::affects_sessions(event) => true,
         Kind::ConfigChanged { name, .. } => &**name == "min.insync.replicas" || name.contains("throttled"),
         Kind::TopicDeleted { .. } | Kind::SendFailed { .. } | Kind::PositionReset { error: Some(_), .. } => true,
-        _ => broker_of(event).is_some() || partition_of(event).is_some_and(|of| !of.topic.starts_with("__")),
+        _ => broker_of(event).is_some() || events::partition(event).is_some_and(|of| !of.topic.starts_with("__")),
     }
 }
 
@@ -142,14 +142,14 @@ fn motion<'a>(event: &'a Event, survey: &Survey<'_>, errors: &mut BTreeMap<&'a s
         EventKind::LeaderElected { leader_epoch: 0, .. } | EventKind::PositionReset { .. } => None,
         EventKind::TopicDeleted { topic } => (*topic == survey.partition.topic).then_some(Motion::Metadata),
         EventKind::ConfigChanged { .. } => Some(Motion::Metadata),
-        _ if partition_of(event).is_some() => Some(Motion::Metadata),
+        _ if events::partition(event).is_some() => Some(Motion::Metadata),
         _ => broker_of(event).is_none_or(|broker| survey.brokers.contains(&broker)).then_some(Motion::Fault),
     }
 }
 
 fn key_moment(event: &Event, trace: &Trace<'_>) -> Option<(String, Tone)> {
     Some(match &event.kind {
-        EventKind::BrokerStarted { broker } => trace.broker_started(*broker),
+        EventKind::BrokerStarted { .. } | EventKind::TopicDeleted { .. } => trace.key_moment(event)?,
         EventKind::LeaderElected { leader, .. } => (format!("Broker {leader} became the leader"), Tone::Accent),
         EventKind::LeaderLost { partition } => (format!("{partition} has no leader"), Tone::Bad),
         EventKind::IsrChanged { before, isr, .. } if before != isr => {
@@ -165,7 +165,6 @@ fn key_moment(event: &Event, trace: &Trace<'_>) -> Option<(String, Tone)> {
         EventKind::ReassignmentStarted { .. } => ("The reassignment started".to_owned(), Tone::Accent),
         EventKind::ReassignmentCompleted { .. } => ("The reassignment completed".to_owned(), Tone::Good),
         EventKind::ReassignmentCancelled { .. } => ("The reassignment was cancelled".to_owned(), Tone::Warn),
-        EventKind::TopicDeleted { topic } => (format!("{topic} was deleted"), Tone::Bad),
         _ => history::fault(event).map(|(broker, words, tone)| (format!("Broker {broker} {words}"), tone))?,
     })
 }

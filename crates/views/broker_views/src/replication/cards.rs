@@ -1,12 +1,11 @@
 //! Draws the cards above the replicas.
 
-use picture::{Area, Face, Item, Picture, Text, Tone, marks, text};
-use viewkit::font_size;
+use picture::{Area, Item, Picture, Text, Tone, marks, text};
+use viewkit::{Font, font_size};
 
 use super::actions::SEND;
 use super::clients::Card;
 use super::layout::{Form, Layout};
-use super::wording::fitting;
 use crate::buttons::{self, ICON_WIDTH};
 
 pub fn draw(picture: &mut Picture, layout: &Layout, cards: &[Card]) {
@@ -15,23 +14,17 @@ pub fn draw(picture: &mut Picture, layout: &Layout, cards: &[Card]) {
         let width = if inner.width >= 190.0 { 72.0 } else { ICON_WIDTH };
         let title_room = inner.width - draw_button(picture, card, *area, width);
         inner.width = if width > ICON_WIDTH { title_room } else { inner.width };
-        let size = if area.height > 80.0 {
-            21.0
-        } else if area.height > 56.0 {
-            15.0
-        } else {
-            13.0
+        let size = match area.height {
+            80.0.. => 21.0,
+            56.0.. => 15.0,
+            _ => 13.0,
         };
         let body = if card.tone == Tone::Bad { marks::tinted_card(*area, card.tone) } else { marks::card(*area) };
         let item = Item::new(&card.id)
             .with(body)
-            .with(title(
-                card,
-                Area { width: title_room.min(inner.width), ..inner },
-                if layout.form == Form::Narrow { 12.0 } else { 13.0 },
-            ))
-            .with(fitting(inner.at(0.0, 0.51), &card.headlines, size, Face::Bold, inner.width).tone(card.tone))
-            .with(fitting(inner.at(0.0, 0.81), &card.details, font_size::SMALL, Face::Sans, inner.width).dim());
+            .with(title(card, Area { width: title_room, ..inner }, layout.form))
+            .with(Font::bold(size).fit(inner.at(0.0, 0.51), &card.headlines, inner.width).tone(card.tone))
+            .with(Font::SMALL.fit(inner.at(0.0, 0.81), &card.details, inner.width).dim());
         picture.add(finish(card, item));
     }
 }
@@ -58,13 +51,9 @@ pub fn finish(card: &Card, item: Item) -> Item {
     item
 }
 
-fn title(card: &Card, area: Area, size: f32) -> Text {
-    let at = area.at(0.0, 0.2);
-    let titles: Vec<Text> = card
-        .titles
-        .iter()
-        .map(|(bold, plain)| text(at, bold).size(size).bold().then(plain).size(font_size::SMALL).dim())
-        .collect();
-    let title = titles.iter().find(|title| title.width() <= area.width).or(titles.last());
-    title.cloned().unwrap_or_else(|| text(at, "")).fit(area.width)
+fn title(card: &Card, area: Area, form: Form) -> Text {
+    let (at, font) = (area.at(0.0, 0.2), if form == Form::Narrow { Font::SMALL_BOLD } else { Font::BODY_BOLD });
+    let titles = card.titles.iter().map(|(bold, plain)| font.text(at, bold).then(plain).size(font_size::SMALL).dim());
+    let title = titles.reduce(|longer, shorter| if longer.width() <= area.width { longer } else { shorter });
+    title.unwrap_or_else(|| text(at, "")).fit(area.width)
 }

@@ -89,7 +89,7 @@ pub fn cards(model: &Model<'_>) -> Vec<Card> {
 pub fn producer_names<'a>(model: &Model<'a>) -> Vec<&'a str> {
     let mut names: Vec<&str> = model.survey.producers.iter().copied().collect();
     if names.is_empty() {
-        let may_send = model.input.subject.may_adjust("commands");
+        let may_send = model.has_buttons();
         let idle =
             model.input.run().last.producers.iter().find(|producer| may_send || producer.acknowledged_count == 0);
         names.extend(idle.map(|producer| &*producer.name));
@@ -119,18 +119,15 @@ fn titles(model: &Model<'_>, (kind, name): (&str, &str), tag: &str, more: usize)
 }
 
 fn assignment(model: &Model<'_>) -> Card {
-    let partition = model.survey.partition.to_string();
-    let titles = vec![("Partition".to_owned(), format!("  {partition}")), (partition, String::new())];
+    let [partition, short] = model.titles();
+    let titles = vec![("Partition".to_owned(), format!("  {partition}")), (short, String::new())];
     let card = Card::new("assignment".to_owned(), titles);
     let Some(state) = model.state else { return card.says(Tone::Bad, &["Deleted"], &[]) };
     let replicas = format!("Replicas: {}", wording::ids(&state.replicas));
     if let Some(percent) = model.copied_percent() {
         let (adding, removing) = (wording::ids(&state.adding), wording::ids(&state.removing));
-        let details = [
-            &*format!("{replicas}. Adding {adding}, removing {removing}"),
-            &format!("Adding {adding}, removing {removing}"),
-            &format!("Adding {adding}"),
-        ];
+        let change = format!("Adding {adding}, removing {removing}");
+        let details = [&*format!("{replicas}. {change}"), &change, &format!("Adding {adding}")];
         return card.says(PENDING, &[&format!("Moving: {percent}% copied"), &format!("{percent}% copied")], &details);
     }
     let is_moved = model.past.iter().any(|event| matches!(event.kind, EventKind::ReassignmentCompleted { .. }));
@@ -192,7 +189,7 @@ fn consumer(model: &Model<'_>, name: &str, count: usize) -> Card {
     }
 }
 
-/// In a figure, a consumer's positions before and after an error last moved it.
+/// Where trails are left, a consumer's positions before and after an error last moved it.
 fn last_reset(model: &Model<'_>, name: &str) -> Option<(u64, u64)> {
     model.past.iter().rev().find_map(|event| match &event.kind {
         EventKind::PositionReset { consumer, before, position, .. } if &**consumer == name && before != position => {
@@ -242,8 +239,7 @@ fn writes<'a>(model: &Model<'a>, name: &str) -> Writes<'a> {
 }
 
 fn producer(model: &Model<'_>, name: &str, more: usize) -> Card {
-    let find = |snapshot: &'_ Snapshot| snapshot.producers.iter().rposition(|producer| &*producer.name == name);
-    let now = find(model.snapshot).map(|place| &model.snapshot.producers[place]);
+    let now = model.snapshot.producers.iter().rfind(|producer| &*producer.name == name);
     let tag = now.map(|producer| format!("acks={}", acks_of(producer))).unwrap_or_default();
     let card = Card::new(ItemId::producer(name).to_string(), titles(model, ("Producer", name), &tag, more));
     let Some(producer) = now else { return card.says(Tone::Dim, &["Not started"], &[]) };
@@ -261,9 +257,9 @@ fn producer(model: &Model<'_>, name: &str, more: usize) -> Card {
     }
 }
 
-/// A still that sets `acks` says what the leader waited for, since the logs end up alike.
-fn acknowledgment(model: &Model<'_>, producer: &ProducerSnapshot) -> &'static str {
-    let is_about_acks = model.is_still && producer.configs.contains_key("acks") && producer.acknowledged_count > 0;
+/// Where `acks` is set, it says what the leader waited for, since the logs end up alike.
+fn acknowledgment(producer: &ProducerSnapshot) -> &'static str {
+    let is_about_acks = producer.configs.contains_key("acks") && producer.acknowledged_count > 0;
     match acks_of(producer) {
         "1" if is_about_acks => "Acknowledged once the leader had it",
         "all" if is_about_acks => "Acknowledged once every in-sync replica had it",
@@ -291,24 +287,14 @@ fn progress(model: &Model<'_>, producer: &ProducerSnapshot, card: Card) -> Card 
     let pending: u64 = batches.map(|batch| u64::from(batch.record_count)).sum();
     let waiting =
         [&*format!("No ack yet for {}", records(pending)), &format!("{} without ack", grouped(pending)), "No ack yet"];
-    if let Some(error) = writes.failed {
-        let failed = [
-            &*format!("It gave up on {}", records(producer.failed_count)),
-            &format!("{} failed", grouped(producer.failed_count)),
-        ];
-        return Card { link: Link::Failed(name_of(error).to_owned()), ..card }.says(
-            Tone::Bad,
-            &["Send failed", "Failed"],
-            &failed,
-        );
-    }
-    if let Some(error) = writes.retried.filter(|error| error.error.starts_with(TOO_FEW)) {
-        let retries = [&*format!("It keeps retrying {}", records(pending)), "Retrying"];
-        return Card { link: Link::Failed(name_of(error).to_owned()), ..card }.says(
-            Tone::Bad,
-            &["Write refused", "Refused"],
-            &retries,
-        );
+    if let Some(error) = writes.failed.or(writes.retried.filter(|error| error.error.starts_with(TOO_FEW))) {
+        let (card, failed) = (Card { link: Link::Failed(name_of(error).to_owned()), ..card }, producer.failed_count);
+        if writes.failed.is_some() {
+            let details = [&*format!("It gave up on {}", records(failed)), &format!("{} failed", grouped(failed))];
+            return card.says(Tone::Bad, &["Send failed", "Failed"], &details);
+        }
+        let details = [&*format!("It keeps retrying {}", records(pending)), "Retrying"];
+        return card.says(Tone::Bad, &["Write refused", "Refused"], &details);
     }
     if pending > 0 && !model.is_served() {
         return card.says(PENDING, &["Waiting for a leader", "No leader"], &waiting);
@@ -324,20 +310,15 @@ fn progress(model: &Model<'_>, producer: &ProducerSnapshot, card: Card) -> Card 
         return card.says(Tone::Ink, &["Sending"], &[&records(pending)]);
     }
     let Some(offset) = writes.offset else { return card.says(Tone::Dim, &["Nothing written yet", "Idle"], &[]) };
-    let link = Link::Wrote { offset, is_acknowledged: waited.is_none() };
+    let card = Card { link: Link::Wrote { offset, is_acknowledged: waited.is_none() }, ..card };
+    let tone = if model.isr_tone() == Tone::Good { Tone::Good } else { Tone::Warn };
     match waited.map(seconds) {
         Some(waited) => {
             let retry = writes.retried.map(|error| format!("Retrying: {}", name_of(error)));
             let details: Vec<&str> = retry.as_deref().into_iter().chain(waiting).collect();
-            Card { link, ..card }.says(PENDING, &[&format!("Waiting for {waited}"), "Waiting"], &details)
+            card.says(PENDING, &[&format!("Waiting for {waited}"), "Waiting"], &details)
         }
-        None if acks_of(producer) == "0" => {
-            Card { link, ..card }.says(Tone::Dim, &["Sent"], &["It asks for no ack", "No acks"])
-        }
-        None => Card { link, ..card }.says(
-            if model.isr_tone() == Tone::Good { Tone::Good } else { Tone::Warn },
-            &[acknowledgment(model, producer), "Acknowledged", "Acked"],
-            &totals,
-        ),
+        None if acks_of(producer) == "0" => card.says(Tone::Dim, &["Sent"], &["It asks for no ack", "No acks"]),
+        None => card.says(tone, &[acknowledgment(producer), "Acknowledged", "Acked"], &totals),
     }
 }

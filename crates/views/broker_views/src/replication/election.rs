@@ -51,13 +51,13 @@ impl Election {
     }
 
     /// For the leader's row.
-    pub fn short(self, is_still: bool) -> &'static str {
+    pub fn short(self) -> &'static str {
         match self {
             Election::Preferred => "Preferred replica",
             Election::InSync => "It was in sync",
             Election::Eligible => "It was in the ELR",
-            Election::LastKnown if is_still => "Last known leader",
-            Election::LastKnown => "It led last",
+            Election::LastKnown => "Last known leader",
+
             Election::Unclean => "Unclean election",
         }
     }

@@ -1,12 +1,11 @@
 //! The gauge: how many replicas are in sync, against `min.insync.replicas`.
 
-use picture::{Area, Dash, Face, Item, Part, Picture, Shade, Tone, marks, point, text};
-use viewkit::{font_size, gap};
+use picture::{Area, Dash, Item, Part, Picture, Shade, Tone, marks, point, text};
+use viewkit::{Font, font_size, gap};
 
 use super::actions;
 use super::layout::Layout;
 use super::model::Model;
-use super::wording::fitting;
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let (area, count, needed) = (layout.gauge, model.in_sync_count(), model.min_isr());
@@ -22,11 +21,11 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
         let (slots, words) = inner.split_right(76.0, gap::MEDIUM);
         let at = point(title.bounds().right() + 4.0, title.at.y);
         let wordings = [if needs.is_empty() { "" } else { &config }, needs.trim()];
-        card = card.with(fitting(at, &wordings, font_size::SMALL, Face::Sans, words.right() - at.x).dim()).with(title);
+        card = card.with(Font::SMALL.fit(at, &wordings, words.right() - at.x).dim()).with(title);
         slots.inset(0.0, 4.0)
     } else {
         card = card.with(title.then(&needs).size(font_size::SMALL).dim().fit(inner.width + 6.0));
-        let config = text(inner.at(0.0, 0.82), config).size(font_size::SMALL).mono().dim().fit(inner.width + 6.0);
+        let config = Font::SMALL.text(inner.at(0.0, 0.82), config).mono().dim().fit(inner.width + 6.0);
         card = card.with_all(model.state.map(|_| config));
         Area::around(inner.at(0.5, 0.51), inner.width, if area.height > 80.0 { 22.0 } else { 15.0 })
     };
@@ -47,7 +46,7 @@ fn draw_slots(picture: &mut Picture, model: &Model<'_>, area: Area, tone: Tone) 
             false => Part::rect(slot, 5.0).stroke(Tone::Faint, 1.0).dash(Dash::Dashed),
         };
         let id = replica.id.to_string();
-        let id = fitting(slot.center(), &[&*id, ""], font_size::SMALL, Face::Bold, slot.width).middle();
+        let id = Font::SMALL_BOLD.centered(slot, &[&*id, ""]);
         let id = id.tone(if replica.is_in_sync { Tone::Ink } else { Tone::Faint });
         picture.add(Item::new(format!("slot:{}", replica.id)).with(body).with(id));
     }

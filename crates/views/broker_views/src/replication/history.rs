@@ -1,10 +1,11 @@
-//! What led to a figure's state, as lines below it: faults and recoveries, changes of the ISR and the leader, a lost
+//! What led to the state in the picture, as lines below it: faults and recoveries, changes of the ISR and the leader, a lost
 //! write, and consumers' resets.
 
 use engine::event::LinkState;
 use engine::{Command, Event, EventKind, NodeId, Time};
 use picture::{Area, Face, Item, Part, Picture, Tone, font, point, text};
-use viewkit::font_size::{BODY, SMALL};
+use viewkit::Font;
+use viewkit::font_size::BODY;
 
 use super::election::{Election, leader_after};
 use super::model::Model;
@@ -17,43 +18,58 @@ const INDENT: f32 = 70.0;
 /// Who did what. Without brokers, the words are a whole sentence.
 type Deed = (Vec<u32>, String, Tone);
 
-/// Takes only the room that the replicas leave.
-pub fn draw(picture: &mut Picture, model: &Model<'_>, room: Area) {
-    let is_change = |it: &&Event| matches!(&it.kind, EventKind::IsrChanged { before, .. } if !before.is_empty());
-    if !model.is_still || !model.shows("isr") || (model.loss.is_none() && !model.past.iter().any(is_change)) {
-        return;
-    }
-    let (steps, mut at) = (steps(model), point(room.x + INDENT, room.y + LINE));
-    let (earlier, mut items) = (steps.len().saturating_sub(STEPS_MAX), Vec::new());
-    for (index, (time, (brokers, words, tone))) in steps.iter().enumerate().skip(earlier) {
-        let (words, tone) = match brokers.len() {
-            _ if earlier > 0 && index == earlier => (format!("{} events until then", earlier + 1), Tone::Dim),
-            0 => (words.clone(), *tone),
-            count => (format!("{} {} {words}", units::plural(count, "Broker"), ids(brokers)), *tone),
-        };
-        let mut item = Item::new(format!("history:{index}"))
-            .with(text(at.offset(-20.0, 0.0), units::duration(time.0)).size(SMALL).dim().end())
-            .with(Part::circle(at.offset(-10.0, 0.0), 3.5).fill(tone));
-        for line in font::wrap(&words, BODY, Face::Sans, room.width - INDENT, 3) {
-            item = item.with(text(at, line).size(BODY).tone(if brokers.is_empty() { tone } else { Tone::Ink }));
-            at.y += LINE;
-        }
-        items.push(item.label(words));
-    }
-    if at.y > room.bottom() {
-        items = vec![Item::new("history").with(Part::rect(Area::default(), 0.0)).omitting(items.len() as u64, "event")];
-    }
-    items.into_iter().for_each(|item| picture.add(item));
+/// The height that the steps of the whole run need.
+pub fn height(model: &Model<'_>) -> f32 {
+    let steps = steps(model, &model.survey.events);
+    let lines: usize = steps.iter().rev().take(STEPS_MAX).map(|(_, deed)| lines(model, deed).len()).sum();
+    if lines == 0 { 0.0 } else { (lines as f32 + 0.75) * LINE }
 }
 
-/// Brokers that do the same at once share a step.
-fn steps(model: &Model<'_>) -> Vec<(Time, Deed)> {
+fn lines(model: &Model<'_>, (brokers, words, _): &Deed) -> Vec<String> {
+    let sentence = format!("{} {} {words}", units::plural(brokers.len(), "Broker"), ids(brokers));
+    let room = model.input.size.width - INDENT - 16.0;
+    font::wrap(if brokers.is_empty() { words } else { &sentence }, BODY, Face::Sans, room, 3)
+}
+
+/// Lists the latest steps that fit. The first line counts the others.
+pub fn draw(picture: &mut Picture, model: &Model<'_>, room: Area) {
+    let (mut steps, mut left) = (steps(model, model.past), room.height - LINE / 2.0);
+    let fits = |(_, deed): &&(Time, Deed)| {
+        left -= lines(model, deed).len() as f32 * LINE;
+        left >= 0.0
+    };
+    let earlier = steps.len() - steps.iter().rev().take(STEPS_MAX).take_while(fits).count();
+    if let Some((_, deed)) = steps.get_mut(earlier).filter(|_| earlier > 0) {
+        *deed = (Vec::new(), format!("{} events until then", earlier + 1), Tone::Dim);
+    }
+    let mut at = point(room.x + INDENT, room.y + LINE);
+    for (index, (time, deed @ (brokers, _, tone))) in steps.iter().enumerate().skip(earlier) {
+        let lines = lines(model, deed);
+        let mut item = Item::new(format!("history:{index}"))
+            .with(Font::SMALL.text(at.offset(-20.0, 0.0), units::duration(time.0)).dim().end())
+            .with(Part::circle(at.offset(-10.0, 0.0), 3.5).fill(*tone));
+        for line in &lines {
+            item = item.with(text(at, line).tone(if brokers.is_empty() { *tone } else { Tone::Ink }));
+            at.y += LINE;
+        }
+        picture.add(item.label(lines.join(" ")));
+    }
+}
+
+/// The steps among the first events of the run, if they led to a loss or a change of the ISR. Brokers that do the same
+/// at once share a step.
+fn steps(model: &Model<'_>, events: &[&Event]) -> Vec<(Time, Deed)> {
+    let is_change = |it: &&Event| matches!(&it.kind, EventKind::IsrChanged { before, .. } if !before.is_empty());
+    let is_wanted = model.input.subject.options.leaves_trails && model.shows("isr");
+    if !is_wanted || (model.loss.is_none() && !events.iter().any(is_change)) {
+        return Vec::new();
+    }
     let (mut steps, mut in_sync) = (Vec::<(Time, Deed)>::new(), &[][..]);
-    for (index, event) in model.past.iter().enumerate() {
+    for (index, event) in events.iter().enumerate() {
         if let EventKind::IsrChanged { isr, .. } = &event.kind {
             in_sync = isr;
         }
-        let Some(deed) = change(model, index).or_else(|| lost_write(model, event, in_sync)) else { continue };
+        let Some(deed) = change(model, events, index).or_else(|| lost_write(model, event, in_sync)) else { continue };
         let mut recent = steps.iter_mut().rev().take_while(|(time, _)| event.moment.time.since(*time).0 < 50_000);
         match recent.find(|(_, (_, words, tone))| *words == deed.1 && *tone != Tone::Accent) {
             Some((_, (brokers, ..))) if deed.0.iter().all(|id| !brokers.contains(id)) => brokers.extend(deed.0),
@@ -78,8 +94,8 @@ pub fn fault(event: &Event) -> Option<(u32, &'static str, Tone)> {
 }
 
 /// The broker that an event puts back in action.
-fn recovery(model: &Model<'_>, index: usize) -> Option<(u32, &'static str, Tone)> {
-    let (event, mut earlier) = (model.past[index], model.past[..index].iter().rev());
+fn recovery(model: &Model<'_>, events: &[&Event], index: usize) -> Option<(u32, &'static str, Tone)> {
+    let (event, mut earlier) = (events[index], events[..index].iter().rev());
     match &event.kind {
         EventKind::BrokerStarted { broker } if event.moment.time > Time::ZERO => {
             Some(match engine::disk::is_ephemeral(&model.input.run().scenario.cluster, *broker) {
@@ -111,19 +127,22 @@ fn controller_link(event: &Event) -> Option<(u32, bool)> {
     }
 }
 
-fn change(model: &Model<'_>, index: usize) -> Option<Deed> {
-    let event = model.past[index];
-    let known = &model.past[..model.past.partition_point(|it| it.moment <= event.moment)];
+fn change(model: &Model<'_>, events: &[&Event], index: usize) -> Option<Deed> {
+    let event = events[index];
+    let known = &events[..events.partition_point(|it| it.moment <= event.moment)];
     let elects = known.get(index + 1).and_then(leader_after).flatten().is_some();
     let (broker, words, tone) = match &event.kind {
         EventKind::IsrChanged { before, isr, .. } if !elects || isr.len() >= before.len().max(2) => {
-            let verb = if isr.len() < before.len() { "left" } else { "joined" };
-            let (few, all, tone) = if verb == "left" { (isr, before, Tone::Warn) } else { (before, isr, Tone::Good) };
+            let (few, all, verb, tone) = if isr.len() < before.len() {
+                (isr, before, "left", Tone::Warn)
+            } else {
+                (before, isr, "joined", Tone::Good)
+            };
             let brokers = Vec::from_iter(all.iter().copied().filter(|id| !few.contains(id)));
             return (!brokers.is_empty() && !before.is_empty()).then(|| (brokers, format!("{verb} the ISR"), tone));
         }
         EventKind::LeaderElected { leader, .. } => match Election::latest(*leader, known)? {
-            _ if model.past[..index].iter().rev().find_map(leader_after) == Some(Some(*leader)) => return None,
+            _ if events[..index].iter().rev().find_map(leader_after) == Some(Some(*leader)) => return None,
             Election::Unclean => (*leader, "became the leader without being in the ISR", Tone::Accent),
             Election::Eligible => (*leader, "became the leader as an eligible replica (ELR)", Tone::Accent),
             _ => (*leader, "became the leader", Tone::Accent),
@@ -142,7 +161,7 @@ fn change(model: &Model<'_>, index: usize) -> Option<Deed> {
             let kind = if name == &**consumer { "Consumer " } else { "" };
             return Some((Vec::new(), format!("{kind}{name} {why} and went {how}"), Tone::Warn));
         }
-        _ => fault(event).or_else(|| recovery(model, index))?,
+        _ => fault(event).or_else(|| recovery(model, events, index))?,
     };
     model.survey.brokers.contains(&broker).then(|| (vec![broker], words.to_owned(), tone))
 }

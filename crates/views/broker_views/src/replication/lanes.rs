@@ -1,18 +1,20 @@
 //! The lane of each replica: its background, its log end, what it lacks, and its leader epochs.
 
-use picture::{Area, Dash, Face, Icon, Item, ItemId, Part, Picture, Shade, Tone, font, marks, point, text};
+use picture::{Area, Dash, Icon, Item, ItemId, Part, Picture, Shade, Tone, marks, point};
 use units::grouped;
-use viewkit::font_size;
+use viewkit::{Font, font_size};
 
 use super::axis::BREAK;
 use super::layout::{EPOCH_STRIP, Form, Layout, Row};
 use super::model::{Model, Replica};
 use super::status::PENDING;
-use super::wording::{fitting, records};
+use super::wording::records;
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     for (replica, row) in model.replicas.iter().zip(&layout.rows) {
-        picture.add(background(model, layout, replica, row));
+        let (lane, name) =
+            (background(model, layout, replica, row), ItemId::Partition(model.survey.partition.to_string()));
+        picture.add(if row.lane == layout.leader.lane { lane.named(name, Tone::Ink) } else { lane });
         if replica.log.is_some() {
             draw_end(picture, model, layout, replica, row);
         }
@@ -31,22 +33,14 @@ fn background(model: &Model<'_>, layout: &Layout, replica: &Replica<'_>, row: &R
     let lane = marks::lane(row.lane);
     let lane = if model.shows("isr") { lane.fill(Tone::Panel).stroke(Tone::Wire, 1.0) } else { lane };
     let lane = if replica.log.is_some() || replica.is_in_sync { lane } else { lane.dash(Dash::Dashed) };
-    let visible = if replica.is_in_sync && model.shows("watermark") {
-        layout.axis.x(model.high_watermark) - row.lane.x
-    } else {
-        0.0
-    };
+    let is_washed = replica.is_in_sync && model.shows("watermark");
+    let visible = if is_washed { layout.axis.x(model.high_watermark) - row.lane.x } else { 0.0 };
     let wash =
         Part::rect(Area { width: visible, ..row.lane }.inset(0.5, 0.5), 9.0).fill(Tone::Accent.shade(Shade::Trace));
-    let label = match replica.log {
-        Some(log) => format!(
-            "Log end offset {}, high watermark {}, {} behind",
-            log.log_end_offset,
-            log.high_watermark,
-            records(model.behind(replica))
-        ),
-        None => "No log".to_owned(),
-    };
+    let label = replica.log.map_or("No log".to_owned(), |log| {
+        let behind = records(model.behind(replica));
+        format!("Log end offset {}, high watermark {}, {behind} behind", log.log_end_offset, log.high_watermark)
+    });
     Item::new(&id).with(lane).with(wash).named(id, Tone::Accent).label(label).inside(ItemId::Broker(replica.id))
 }
 
@@ -56,27 +50,23 @@ fn draw_end(picture: &mut Picture, model: &Model<'_>, layout: &Layout, replica: 
     let is_titled = layout.form != Form::Narrow && track.height >= 36.0;
     let size = if is_titled { font_size::HEADLINE } else { font_size::LARGE };
     let at = point(x + if layout.form == Form::Narrow { 8.0 } else { 10.0 }, track.center().y);
-    let value = text(at.offset(0.0, if is_titled { 8.0 } else { 0.0 }), grouped(replica.end())).size(size).bold();
-    let title = is_titled.then(|| text(at.offset(0.0, -11.0), "Log end").size(font_size::SMALL).dim());
+    let value = Font::bold(size).text(at.offset(0.0, if is_titled { 8.0 } else { 0.0 }), grouped(replica.end()));
+    let title = is_titled.then(|| Font::SMALL.text(at.offset(0.0, -11.0), "Log end").dim());
     let taken = title.iter().fold(value.bounds().right(), |right, title| right.max(title.bounds().right()));
     let taken = if model.shows("offsets") { taken } else { x };
     let missing = layout.axis.span(track, replica.end(), model.end.max(replica.end()));
     let missing = Area::new(missing.x + 4.0, track.y, missing.width - 6.0, track.height);
-    // In a long log, a gap narrower than the label would only cross it out.
-    let is_outlined = model.behind(replica) > 0 && (missing.right() + 6.0 >= taken || !model.survey.is_bulk);
-    let is_outlined = is_outlined && (model.shows("offsets") || model.is_stalled(replica) || !replica.is_in_sync);
     let outline = Part::rect(missing, 8.0).stroke(PENDING.shade(Shade::Vivid), 1.0).dash(Dash::Dashed);
-    // In a still, the log end would be read as the outline's label.
-    let is_labeled = model.is_still && model.shows("offsets");
-    let title = title.filter(|_| is_labeled || !(is_outlined && missing.width > 0.0 && missing.right() < taken));
     let behind = model.behind(replica);
     let wordings = [format!("{} behind", records(behind)), format!("{} behind", grouped(behind)), String::new()];
-    let missing = if is_labeled { track } else { missing };
-    let room = if is_outlined || is_labeled { missing.right() - taken - 14.0 } else { 0.0 };
-    let words = fitting(missing.at(1.0, 0.5).offset(-7.0, 0.0), &wordings, font_size::SMALL, Face::Bold, room.max(0.0));
-    let gap = Item::new(format!("missing:{}", replica.id)).with_all((!is_labeled).then_some(outline));
-    let is_shown = if is_labeled { behind > 0 } else { is_outlined && missing.width > 0.0 };
-    picture.add(gap.with(words.end().tone(PENDING)).opacity(if is_shown { 1.0 } else { 0.0 }));
+    // The log end would be read as the label of an outline that has no room for its own.
+    let is_outlined = !model.shows("offsets") || missing.right() - taken - 14.0 >= Font::SMALL_BOLD.width(&wordings[1]);
+    let end = if is_outlined { missing } else { track }.at(1.0, 0.5).offset(-7.0, 0.0);
+    let words = Font::SMALL_BOLD.fit(end, &wordings, (end.x - taken - 7.0).max(0.0)).end().tone(PENDING);
+    let is_notable =
+        model.shows("offsets") || (missing.width > 0.0 && (model.is_stalled(replica) || !replica.is_in_sync));
+    let gap = Item::new(format!("missing:{}", replica.id)).with_all(is_outlined.then_some(outline)).with(words);
+    picture.add(gap.opacity(if behind > 0 && is_notable { 1.0 } else { 0.0 }));
     if !model.shows("offsets") {
         return;
     }
@@ -96,12 +86,11 @@ fn draw_epochs(picture: &mut Picture, layout: &Layout, replica: &Replica<'_>, ro
         let span = layout.axis.span(strip, *start, next.unwrap_or(replica.end()).max(*start));
         let wordings = [format!("epoch {epoch}"), format!("e{epoch}"), String::new()];
         // An epoch without records is still a line in the checkpoint file.
-        let least = if next.is_none() { font::width(&wordings[0], font_size::SMALL, Face::Bold) + 10.0 } else { 0.0 };
+        let least = if next.is_none() { Font::SMALL_BOLD.width(&wordings[0]) + 10.0 } else { 0.0 };
         let span = Area { width: span.width.max(least).min(strip.right() - span.x), ..span }.inset(2.0, 0.0);
         if span.width > 0.0 {
             let tone = [Tone::Series(11), Tone::Series(8), Tone::Series(6)][*epoch as usize % 3];
-            let name =
-                fitting(span.center(), &wordings, font_size::SMALL, Face::Bold, span.width - 2.0).middle().tone(tone);
+            let name = Font::SMALL_BOLD.fit(span.center(), &wordings, span.width - 2.0).middle().tone(tone);
             let bracket = Part::rect(span, 5.0).fill(tone.shade(if *epoch == 0 { Shade::Wash } else { Shade::Tint }));
             let item = Item::new(format!("epoch:{}:{epoch}", replica.id)).with(bracket).with(name);
             picture.add(item.named("epochs", Tone::Series(8)));

@@ -1,16 +1,21 @@
 //! Where the cards, the rows and each offset go.
 
 use picture::{Area, Point, Size, point};
+use viewkit::layout::{Extent, rows_of};
 
 use super::axis::Axis;
+use super::bandwidth::Bandwidth;
 use super::model::{Model, Replica};
-use super::status;
 use super::waits::{self, Deadline};
+use super::{history, positions, status};
 
-const ROW_MIN: f32 = 26.0;
-const ROW_MAX: f32 = 104.0;
-/// A figure gives back the height that it does not need.
-const STILL_ROW_MAX: f32 = 60.0;
+/// The least and the greatest height of a replica's row, with the gap below it.
+const PITCH: (f32, f32) = (29.0, 112.0);
+const MARGIN: Extent = Extent::new(4.0, 8.0);
+const CARD: Extent = Extent::new(52.0, 62.0);
+const CHANNEL: Extent = Extent::new(8.0, 20.0);
+const TITLE: Extent = Extent::new(24.0, 26.0);
+const SPACING: Extent = Extent::new(3.0, 8.0);
 const FOOTER: f32 = 28.0;
 /// The strip of leader epochs under a log.
 pub const EPOCH_STRIP: f32 = 17.0;
@@ -44,6 +49,11 @@ pub struct Layout {
     /// Under the rows: the partition's name, and the labels of the high watermark.
     pub name: Area,
     pub footer: Area,
+    /// Further strips below, each of which may be empty.
+    pub positions: Area,
+    pub others: Area,
+    pub history: Area,
+    pub bandwidth: Area,
     pub axis: Axis,
 }
 
@@ -63,7 +73,7 @@ pub struct Row {
 
 impl Row {
     fn new(model: &Model<'_>, area: Area, form: Form, deadline: Option<Deadline>, has_status: bool) -> Row {
-        let (has_wires, may_act) = (model.shows("fetches"), model.input.subject.may_adjust("commands"));
+        let (has_wires, may_act) = (model.shows("fetches"), model.has_buttons());
         let (card_width, gap, wire_width, status_width) = match form {
             Form::Narrow => (if may_act { 130.0 } else { 98.0 }, 4.0, 18.0, 0.0),
             Form::Medium => (if may_act { 136.0 } else { 108.0 }, 8.0, 30.0, 140.0),
@@ -83,6 +93,50 @@ impl Row {
     }
 }
 
+/// The heights that the parts need over the whole run.
+pub struct Needs {
+    /// All but the strips that can fold. Below its minimum, the rows lose their second lines.
+    core: Extent,
+    rows: Extent,
+    gauge_line: f32,
+    others: f32,
+    positions: f32,
+    bandwidth: f32,
+    history: f32,
+}
+
+impl Needs {
+    pub fn new(model: &Model<'_>) -> Needs {
+        let is_narrow = model.input.size.is_narrow();
+        let is_tall = is_narrow || model.has_buttons() || model.shows_epochs();
+        let rows = if is_tall { Extent::new(52.0, 78.0) } else { Extent::new(46.0, 66.0) } * model.replicas.len();
+        let gauge_line = if model.shows("min-isr") && (is_narrow || !model.shows("clients")) { 26.0 } else { 0.0 };
+        let others = if model.other_partitions() > 0 { 18.0 } else { 0.0 };
+        Needs {
+            core: MARGIN + CARD + CHANNEL + TITLE + rows + Extent::fixed(gauge_line + FOOTER + 4.0 + others),
+            rows,
+            gauge_line,
+            others,
+            positions: positions::readers(model).len() as f32 * positions::ROW_HEIGHT,
+            bandwidth: Bandwidth::of(model).map_or(0.0, |_| 36.0),
+            history: history::height(model),
+        }
+    }
+
+    pub fn height(&self) -> f32 {
+        self.core.preferred + self.positions + self.bandwidth + self.history
+    }
+
+    /// Shortens the strips that do not fit: first the history, and then all positions but one and the bandwidth.
+    fn folded(mut self, room: f32) -> Needs {
+        let spare = room - self.core.min + self.rows.min * 0.35;
+        self.bandwidth = if spare >= self.bandwidth + self.positions { self.bandwidth } else { 0.0 };
+        self.positions = self.positions.min((spare / positions::ROW_HEIGHT).floor().max(1.0) * positions::ROW_HEIGHT);
+        self.history = (room - self.core.min - self.positions - self.bandwidth).clamp(0.0, self.history);
+        self
+    }
+}
+
 impl Layout {
     pub fn new(model: &Model<'_>, size: Size, card_count: usize) -> Layout {
         let form = match size.width {
@@ -91,48 +145,41 @@ impl Layout {
             _ => Form::Wide,
         };
         let (margin, pad) = if form == Form::Narrow { (5.0, 4.0) } else { (12.0, 8.0) };
-        let whole = size.area().inset(margin, 2.0).split_top(if size.height >= 380.0 { 10.0 } else { 2.0 }, 0.0).1;
-        let (card_height, gap, header, spacing) = match size.height {
-            ..300.0 => (52.0, 8.0, 24.0, 3.0),
-            _ if model.is_still => (62.0, 22.0, 26.0, 8.0),
-            ..380.0 => (58.0, 12.0, 26.0, 6.0),
-            420.0.. if form == Form::Wide && model.shows("clients") => (82.0, 18.0, 30.0, 8.0),
-            _ => (66.0, 14.0, 30.0, 8.0),
-        };
-        let has_gauge_line = model.shows("min-isr") && (form == Form::Narrow || !model.shows("clients"));
-        let top_height = card_height + if has_gauge_line { 26.0 } else { 0.0 };
-        let room = whole.height - top_height - gap - header - FOOTER - 2.0;
-        let count = model.replicas.len().min((room / (ROW_MIN + spacing)) as usize).max(1);
-        let still_row_max = STILL_ROW_MAX + if model.shows_epochs() || form == Form::Narrow { 10.0 } else { 0.0 };
-        let pitch = (room / count as f32).min(spacing + if model.is_still { still_row_max } else { ROW_MAX });
-        let used = whole.inset(0.0, (room - pitch * count as f32) / 2.0);
-        let (top, body) = Area { y: if model.is_still { whole.y } else { used.y }, ..used }.split_top(top_height, gap);
+        let needs = Needs::new(model).folded(size.height);
+        let (spare, strips) = (size.height - needs.height(), needs.positions + needs.bandwidth + needs.history);
+        let growth = needs.core.growth_in(size.height - strips);
+        let (header, spacing) = (TITLE.at(growth), SPACING.at(growth));
+        let card_height =
+            CARD.at(growth) + spare.clamp(0.0, if form == Form::Wide && model.shows("clients") { 20.0 } else { 4.0 });
+        let whole = size.area().inset(margin, 0.0).split_top(MARGIN.at(growth), 0.0).1;
+        let (top, body) = whole.split_top(needs.gauge_line + card_height, CHANNEL.at(growth));
+        let room = body.height - header - FOOTER - 4.0 - needs.others - strips;
+        let count = model.replicas.len().min((room / PITCH.0) as usize).max(1);
+        let pitch = (room / count as f32).min(PITCH.1);
+        let (frame, below) = body.split_top(header + pitch * count as f32, 2.0);
+        let [footer, positions, others, history, bandwidth] =
+            rows_of(below, [FOOTER, needs.positions, needs.others, needs.history, needs.bandwidth]);
         let (gauge, clients) = match () {
-            () if has_gauge_line => top.split_top(23.0, 3.0),
+            () if needs.gauge_line > 0.0 => top.split_top(23.0, 3.0),
             () if model.shows("min-isr") => top.split_left(if form == Form::Wide { 192.0 } else { 172.0 }, pad),
             () => (Area::default(), top),
         };
-        let area = |index: usize| {
-            Area::new(body.x + pad, body.y + header + pitch * index as f32, body.width - 2.0 * pad, pitch - spacing)
-        };
-        let has_status = status::may_be_shown(model) && !records_need_status_room(model, area(0), form);
+        let first = Area { y: body.y + header, height: pitch - spacing, ..body.inset(pad, 0.0) };
+        let has_status = status::may_be_shown(model) && !records_need_status_room(model, first, form);
         let row = |index: usize| {
-            Row::new(model, area(index), form, waits::deadline(model, &model.replicas[index]), has_status)
+            let area = Area { y: first.y + pitch * index as f32, ..first };
+            Row::new(model, area, form, waits::deadline(model, &model.replicas[index]), has_status)
         };
         let rows: Vec<Row> = (0..count).map(row).collect();
         let Row { card, lane, track, .. } = rows[0];
-        let (name, footer) = body.split_bottom(FOOTER, 0.0).0.split_left(card.width + pad, pad);
-        let mut cards = split_cards(clients, card_count, form, pad);
-        if let ([only], true) = (&mut cards[..], model.is_still && form != Form::Narrow) {
-            *only = only.split_left((lane.x - only.x).max(0.0), 0.0).1;
-        }
+        let (name, footer) = footer.split_left(card.width + pad, pad);
         Layout {
             form,
             gauge,
             clients,
             spacing,
-            cards,
-            frame: Area { height: header + pitch * count as f32, ..body },
+            cards: split_cards(clients, card_count, form, pad),
+            frame,
             title: Area::new(card.x + 4.0, body.y, card.width - 4.0, header),
             band: Area::new(lane.x, body.y + 2.0, body.right() - pad - lane.x, header - 4.0),
             axis: Axis::new(model, track, form),
@@ -140,6 +187,10 @@ impl Layout {
             rows,
             name,
             footer,
+            positions,
+            others,
+            history,
+            bandwidth,
         }
     }
 
@@ -150,12 +201,12 @@ impl Layout {
     }
 }
 
-/// A still leaves out no records for the sake of an empty column of statuses.
+/// Whether an empty column of statuses would hide records. It stays where a button can fill it at any time.
 fn records_need_status_room(model: &Model<'_>, row: Area, form: Form) -> bool {
     let is_silent = |it: &Replica<'_>| {
         waits::deadline(model, it).is_none() && !status::is_shown(model, it, &status::status(model, it))
     };
-    model.is_still
+    !model.has_buttons()
         && model.replicas.iter().all(is_silent)
         && Axis::new(model, Row::new(model, row, form, None, true).track, form).first > model.start()
 }

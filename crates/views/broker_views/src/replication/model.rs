@@ -1,15 +1,16 @@
 //! The partition and its replicas at the moment of the picture.
 
-use engine::event::{Api, LinkState};
+use engine::event::Api;
 use engine::snapshot::{BrokerSnapshot, BrokerState, LogRecord, PartitionSnapshot, ReplicaSnapshot};
 use engine::sorting::Order;
 use engine::{Command, Event, EventKind, NodeId, Snapshot, Time};
 use picture::Tone;
-use viewkit::Input;
+use viewkit::{Find, Input, events};
 
-use super::election::Election;
+use super::election::{Election, leader_after};
 use super::loss::Loss;
-use super::survey::{Survey, state_of};
+use super::survey::Survey;
+use crate::health;
 use crate::timers::{self, Wait};
 
 pub const DURABILITY: &str = "durability";
@@ -28,8 +29,6 @@ pub struct Model<'a> {
     /// `None` before the topic is created and after it is deleted.
     pub state: Option<&'a PartitionSnapshot>,
     pub is_deleted: bool,
-    /// Whether it may be seen as a still, which has to state what has happened and what will.
-    pub is_still: bool,
     /// In the order of their ids.
     pub replicas: Vec<Replica<'a>>,
     /// The leader's offsets. Without a leader, the highest that a replica has.
@@ -46,6 +45,7 @@ pub struct Replica<'a> {
     /// The newest records, oldest first.
     pub records: &'a [LogRecord],
     pub is_leader: bool,
+    pub is_stale_leader: bool,
     pub is_in_sync: bool,
     /// From this offset on, its records are not the leader's.
     pub diverges: Option<u64>,
@@ -63,12 +63,6 @@ impl Replica<'_> {
 
     pub fn is_down(&self) -> bool {
         self.broker.state == BrokerState::Stopped
-    }
-
-    /// Whether it goes on as the leader, because it has not heard that the controller has fenced it.
-    pub fn is_stale_leader(&self) -> bool {
-        let is_unheard = self.broker.is_fenced && self.broker.state == BrokerState::Running;
-        is_unheard && !self.is_leader && self.log.is_some_and(|log| log.is_leader)
     }
 
     /// Whether it is a running follower that only fetches on request.
@@ -89,7 +83,7 @@ impl<'a> Model<'a> {
     pub fn new(input: &'a Input<'a>, survey: &'a Survey<'a>) -> Model<'a> {
         let snapshot = input.run().snapshot;
         let (past, future) = survey.events.split_at(survey.events.partition_point(|it| it.moment <= snapshot.moment));
-        let state = state_of(snapshot, &survey.partition);
+        let state = snapshot.partition(&survey.partition.topic, survey.partition.partition);
         let logs = state.map_or(&[][..], |state| &state.logs);
         let leader = logs.iter().find(|log| state.is_some_and(|state| state.leader == Some(log.broker)));
         let replica = |broker: &'a BrokerSnapshot| {
@@ -99,7 +93,8 @@ impl<'a> Model<'a> {
             let is_in_sync = state.is_some_and(|state| state.isr.contains(&broker.id));
             let diverges = log.zip(leader).and_then(|(log, leader)| divergence(log, leader));
             let records = records.map_or(&[][..], Vec::as_slice);
-            Replica { id: broker.id, broker, log, records, is_leader, is_in_sync, diverges }
+            let is_stale_leader = state.is_some_and(|state| health::is_stale_leader(state, broker));
+            Replica { id: broker.id, broker, log, records, is_leader, is_stale_leader, is_in_sync, diverges }
         };
         let is_listed = |id: u32| survey.brokers.contains(&id) || state.is_some_and(|it| it.replicas.contains(&id));
         let mut replicas: Vec<_> = snapshot.brokers.iter().filter(|broker| is_listed(broker.id)).map(replica).collect();
@@ -112,18 +107,15 @@ impl<'a> Model<'a> {
         };
         let end = highest(|log| log.log_end_offset);
         // A dead broker has only its checkpoint file, which is older than what consumers were shown.
-        let high_watermark = match replicas.iter().any(|replica| replica.is_leader && !replica.is_down()) {
-            true => highest(|log| log.high_watermark),
-            false => {
-                logs.iter().map(|log| log.high_watermark).chain(past.iter().rev().find_map(reached)).fold(0, u64::max)
-            }
-        };
+        let is_led = replicas.iter().any(|replica| replica.is_leader && !replica.is_down());
+        let known = logs.iter().map(|log| log.high_watermark).chain(past.iter().rev().filter_map(reached).take(1));
+        let high_watermark = if is_led { highest(|log| log.high_watermark) } else { known.fold(0, u64::max) };
         Model {
             sessions: timers::sessions(input.run()),
             loss: Loss::latest(input.run().audit, &survey.partition, past),
             election: state.and_then(|state| Election::latest(state.leader?, past)),
             is_deleted: state.is_none() && past.iter().any(deletes),
-            is_still: input.subject.is_figure(),
+
             high_watermark: high_watermark.min(end),
             end,
             input,
@@ -140,22 +132,46 @@ impl<'a> Model<'a> {
         self.input.subject.shows(layer)
     }
 
-    /// The first offset to draw. A still includes what a follower has yet to delete.
+    pub fn has_buttons(&self) -> bool {
+        self.input.subject.may_adjust("commands")
+    }
+
+    /// What the picture calls the partition, with its topic and as elsewhere in the run.
+    pub fn titles(&self) -> [String; 2] {
+        let partition = &self.survey.partition;
+        let name = self.input.run().partition_name(&partition.topic, partition.partition);
+        [if name == partition.to_string() { name.clone() } else { format!("{} {name}", partition.topic) }, name]
+    }
+
+    /// How many other partitions get records, where all should be shown and the focus has not chosen this one.
+    pub fn other_partitions(&self) -> usize {
+        let subject = self.input.subject;
+        if !subject.options.shows_everything || subject.focus == Some(self.survey.partition.to_string()) {
+            return 0;
+        }
+        let partitions = self.input.run().last.user_topics().flat_map(|topic| &topic.partitions);
+        let written = partitions.filter(|state| state.logs.iter().any(|log| log.log_end_offset > 0)).count();
+        written.saturating_sub(usize::from(self.survey.final_end > 0))
+    }
+
+    /// The ids of the replicas that pass a test.
+    pub fn ids(&self, test: impl Fn(&Replica<'a>) -> bool) -> Vec<u32> {
+        self.replicas.iter().filter(|it| test(it)).map(|it| it.id).collect()
+    }
+
+    /// The first offset to draw. It includes what a follower has yet to delete.
     pub fn start(&self) -> u64 {
         let logs = self.replicas.iter().filter_map(|replica| replica.log);
-        let filled = logs.filter(|log| self.is_still && log.log_start_offset < log.log_end_offset);
+        let filled = logs.filter(|log| log.log_start_offset < log.log_end_offset);
         filled.map(|log| log.log_start_offset).fold(self.state.map_or(0, |state| state.log_start_offset), u64::min)
     }
 
     /// Before this offset, a replica's records are in remote storage and not on its disk.
     pub fn local_start(&self, log: &ReplicaSnapshot) -> u64 {
-        let topic = self.snapshot.topics.iter().find(|topic| topic.name == self.survey.partition.topic);
+        let topic = self.snapshot.topic(&self.survey.partition.topic);
         let enabled = topic.and_then(|topic| topic.configs.get("remote.storage.enable"));
-        if enabled.is_some_and(|it| it.eq_ignore_ascii_case("true")) {
-            log.local_log_start_offset
-        } else {
-            log.log_start_offset
-        }
+        let is_tiered = enabled.is_some_and(|it| it.eq_ignore_ascii_case("true"));
+        if is_tiered { log.local_log_start_offset } else { log.log_start_offset }
     }
 
     pub fn session(&self, broker: u32) -> Option<Wait> {
@@ -189,10 +205,7 @@ impl<'a> Model<'a> {
     /// The broker that led before the current leader.
     pub fn former_leader(&self) -> Option<u32> {
         let current = self.state?.leader;
-        self.past.iter().rev().find_map(|event| match event.kind {
-            EventKind::LeaderElected { leader, .. } if Some(leader) != current => Some(leader),
-            _ => None,
-        })
+        self.past.iter().rev().filter_map(leader_after).flatten().find(|leader| Some(*leader) != current)
     }
 
     pub fn leader(&self) -> Option<&Replica<'a>> {
@@ -250,20 +263,20 @@ impl<'a> Model<'a> {
         Some((slowest.saturating_sub(state.log_start_offset) * 100 / length).min(100))
     }
 
+    /// How many microseconds the rest of a reassignment takes at a rate in bytes per second.
+    pub fn time_to_copy(&self, rate: u64) -> Option<u64> {
+        let left = self.state?.size_bytes / 100 * (100 - self.copied_percent()?);
+        (rate > 0).then(|| left.div_ceil(rate).saturating_mul(1_000_000))
+    }
+
     /// Whether the link between a follower and the leader is cut.
     pub fn is_cut_off(&self, replica: &Replica<'_>) -> bool {
         let leader = self.leader().filter(|leader| leader.id != replica.id);
-        leader.is_some_and(|leader| self.is_link_cut(replica, NodeId::Broker { id: leader.id }))
+        leader.is_some_and(|leader| health::is_cut(self.snapshot, replica.id, NodeId::Broker { id: leader.id }))
     }
 
     pub fn is_cut_from_controller(&self, replica: &Replica<'_>) -> bool {
-        self.is_link_cut(replica, NodeId::Controller)
-    }
-
-    fn is_link_cut(&self, replica: &Replica<'_>, other: NodeId) -> bool {
-        let ends = [NodeId::Broker { id: replica.id }, other];
-        let mut links = self.snapshot.links.iter();
-        links.any(|link| link.link == LinkState::Cut && ends.contains(&link.from) && ends.contains(&link.to))
+        health::is_cut(self.snapshot, replica.id, NodeId::Controller)
     }
 
     /// The lowest throttle, in bytes a second, that applies to a replica while it is out of sync.
@@ -275,7 +288,7 @@ impl<'a> Model<'a> {
 
     /// The rate that is configured for a replica as `leader` or as `follower`.
     fn throttle_as(&self, side: &str, replica: &Replica<'_>) -> Option<u64> {
-        let topic = self.snapshot.topics.iter().find(|topic| topic.name == self.survey.partition.topic)?;
+        let topic = self.snapshot.topic(&self.survey.partition.topic)?;
         let own = format!("{}:{}", self.survey.partition.partition, replica.id);
         let listed = topic.configs.get(&*format!("{side}.replication.throttled.replicas"))?;
         let rate = format!("{side}.replication.throttled.rate");
@@ -291,14 +304,9 @@ impl<'a> Model<'a> {
 
     /// The offset that a follower asked for, if the latest commands made it fetch once.
     pub fn single_fetch(&self, replica: &Replica<'_>) -> Option<u64> {
-        let is_asked = |event: &&Event| match &event.kind {
-            EventKind::CommandApplied { command, .. } => **command == Command::FetchOnce { broker: replica.id },
-            _ => false,
-        };
+        let is_asked = |event: &&Event| events::command(event) == Some(&Command::FetchOnce { broker: replica.id });
         let (before, after) = self.past.split_at(replica.is_held().then(|| self.past.iter().rposition(is_asked))??);
-        let is_newer = |event: &&Event| {
-            matches!(event.kind, EventKind::CommandApplied { .. }) && event.moment.time > after[0].moment.time
-        };
+        let is_newer = |event: &&Event| events::command(event).is_some() && event.moment.time > after[0].moment.time;
         let fetched = |event: &&Event| match event.kind {
             EventKind::BatchReplicated { broker, log_end_offset, .. } if broker == replica.id => Some(log_end_offset),
             _ => None,
@@ -355,9 +363,9 @@ impl<'a> Model<'a> {
         self.last_cut(replica).filter(|(_, after)| *after == replica.end() && self.behind(replica) > 0)
     }
 
-    /// Leader epochs are drawn in figures that ask for them, and in runs where they settle a divergence.
+    /// Leader epochs are drawn where they are asked for, and in runs where they settle a divergence.
     pub fn shows_epochs(&self) -> bool {
         let diverges = self.survey.has_truncation || self.replicas.iter().any(|replica| replica.diverges.is_some());
-        self.shows("epochs") && (diverges || self.is_still)
+        self.shows("epochs") && (diverges || self.input.subject.shows_extra("epochs"))
     }
 }

@@ -5,15 +5,15 @@ use std::ops::Range;
 use audit::Harm;
 use engine::EventKind;
 use engine::event::Record;
-use picture::{Area, Dash, Face, Icon, Item, ItemId, Part, Picture, Point, Shade, Tone, font, text};
+use picture::{Area, Dash, Icon, Item, ItemId, Part, Picture, Point, Shade, Tone, text};
 use units::{bytes, grouped};
-use viewkit::{font_size, harm};
+use viewkit::{Font, font_size, harm};
 
 use super::clients::Card;
 use super::layout::{Layout, Row};
 use super::model::{Model, Replica};
 use super::status::PENDING;
-use super::wording::{fitting, record_name, records};
+use super::wording::{record_name, records};
 
 /// A snapshot with this many records may have left older ones out. With fewer, missing offsets are compacted.
 const RECORDS_LISTED_MIN: usize = 8;
@@ -73,7 +73,10 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[
                 _ => Durability::Replicated,
             };
             let item = cell(model, replica, layout.axis.cell(row.track, offset), offset, record, durability);
-            let origin = record.and_then(|record| origin(model, layout, cards, replica, offset, record));
+            let origin = record.and_then(|record| match replica.is_leader {
+                true => origin(model, layout, cards, offset, record),
+                false => Some(layout.axis.cell(layout.leader.track, offset).center()),
+            });
             picture.add(origin.into_iter().fold(item, Item::enters_from));
         }
         if model.shows("epochs") {
@@ -90,31 +93,21 @@ fn draw_remote(picture: &mut Picture, layout: &Layout, replica: &Replica<'_>, ro
     let (span, count) = (layout.axis.span(row.track, offsets.start, offsets.end), offsets.end - offsets.start);
     let area = span.inset((span.width / 4.0).min(2.0), 0.0);
     let (label, number) = (format!("{} in remote storage", records(count)), grouped(count));
-    let line = |down: f32, wordings: &[&str], face: Face| {
+    let line = |down: f32, wordings: &[&str], font: Font| {
         let room = (area.width - 4.0).max(0.0);
-        fitting(area.center().offset(0.0, down), wordings, font_size::SMALL, face, room).middle().dim()
+        font.fit(area.center().offset(0.0, down), wordings, room).middle().dim()
     };
     let half = if area.height >= 32.0 { 8.0 } else { 0.0 };
     let titles = [&*format!("+{number} in remote storage"), &format!("+{number} remote"), &format!("+{number}"), ""];
     let item = Item::new(format!("remote:{}", replica.id))
         .with(Part::rect(area, (area.width * 0.2).min(8.0)).fill(Tone::Panel).stroke(Tone::Dim, 1.0).dash(Dash::Dashed))
-        .with(line(-half, &titles, Face::Bold))
-        .with_all((half > 0.0).then(|| line(half, &["Not on this disk", "Not local", "Tiered", ""], Face::Sans)));
+        .with(line(-half, &titles, Font::SMALL_BOLD))
+        .with_all((half > 0.0).then(|| line(half, &["Not on this disk", "Not local", "Tiered", ""], Font::SMALL)));
     picture.add(item.label(label));
 }
 
-/// The leader gets a record from its producer, and a follower gets it from the leader.
-fn origin(
-    model: &Model<'_>,
-    layout: &Layout,
-    cards: &[Card],
-    replica: &Replica<'_>,
-    offset: u64,
-    record: &Record,
-) -> Option<Point> {
-    if !replica.is_leader {
-        return Some(layout.axis.cell(layout.leader.track, offset).center());
-    }
+/// Where the leader gets a record from: its producer's card, or the row of sent records.
+fn origin(model: &Model<'_>, layout: &Layout, cards: &[Card], offset: u64, record: &Record) -> Option<Point> {
     if !model.shows("clients") {
         return Some(layout.axis.cell(layout.clients, offset).center());
     }
@@ -136,7 +129,7 @@ fn cell(
     // Two records can have one offset, one before and one after a truncation.
     let identity = record.map(|record| format!(":{}.{}", record.id.producer, record.id.number)).unwrap_or_default();
     let (key, digits) = (record.and_then(|record| record.key_text.as_deref()), grouped(offset));
-    let fits = |words: &&str| font::width(words, font_size::SMALL, Face::Bold) <= area.width - 2.0;
+    let fits = |words: &&str| Font::SMALL_BOLD.width(words) <= area.width - 2.0;
     // Where logs diverge, the key tells the records at one offset apart.
     let (title, below) = match key.filter(fits) {
         _ if !model.shows("offsets") => (record.map_or("…", record_name), None),
@@ -147,14 +140,13 @@ fn cell(
     let verdict = Some(harm::word(Harm::Lost)).filter(|word| is_lost && has_two_lines && fits(word));
     let below = verdict.or(below).filter(|_| has_two_lines);
     let (large, width_min) = if model.shows("offsets") { (18.0, 32.0) } else { (14.0, 80.0) };
-    let is_large =
-        area.height >= 42.0 && area.width >= width_min && font::width(title, large, Face::Bold) + 8.0 <= area.width;
+    let is_large = area.height >= 42.0 && area.width >= width_min && Font::bold(large).width(title) + 8.0 <= area.width;
     let at = area.center().offset(0.0, if below.is_some() { -8.0 } else { 0.0 });
     let title = text(at, title).size(if is_large { large } else { font_size::SMALL }).bold().middle().tone(tone);
     let mut item =
         Item::new(format!("record:{}:{offset}{identity}", replica.id)).with_all(parts).with(title.fit(area.width));
     let at = at.offset(0.0, if is_large { 19.0 } else { 15.0 });
-    item = item.with_all(below.map(|words| text(at, words).size(font_size::SMALL).middle().tone(tone)));
+    item = item.with_all(below.map(|words| Font::SMALL.text(at, words).middle().tone(tone)));
     if replica.is_leader && area.width >= 60.0 && area.height >= 48.0 {
         let harm = audit.harm_at(&partition.topic, partition.partition, offset);
         item = item.with_all(harm.into_iter().flat_map(|harm| harm::badge(harm, area.at(1.0, 0.0).offset(0.0, -2.0))));
@@ -206,7 +198,7 @@ fn draw_bars(picture: &mut Picture, model: &Model<'_>, layout: &Layout, replica:
             false => [records(to - from), grouped(to - from), String::new()],
         };
         let size = if area.height >= 36.0 { font_size::LARGE } else { font_size::SMALL };
-        let words = fitting(area.center(), &wordings, size, Face::Bold, (area.width - 12.0).max(0.0));
+        let words = Font::bold(size).fit(area.center(), &wordings, (area.width - 12.0).max(0.0));
         let bar = Item::new(format!("{name}:{}", replica.id)).with_all(parts).with(words.middle().tone(tone));
         let bar = bar.omitting(if replica.is_leader { to - from } else { 0 }, "offset");
         picture.add(if durability == Durability::Divergent && from < to { bar.named(name, tone) } else { bar });

@@ -1,15 +1,14 @@
 //! For each replica: its broker's card with the buttons, its wire from the leader, and its status or countdown.
 
 use moves::actions;
-use picture::{Area, Dash, Face, Icon, Item, ItemId, Part, Picture, Shade, Tone, font, marks, point, text};
-use viewkit::{Offers, font_size, gap};
+use picture::{Area, Dash, Icon, Item, ItemId, Part, Picture, Shade, Tone, marks, point};
+use viewkit::{Font, Offers, font_size, gap};
 
 use super::actions::pause_choices;
 use super::layout::{Form, Layout, Row};
 use super::model::{Model, Replica};
 use super::status::{self, Status};
 use super::waits::Deadline;
-use super::wording::fitting;
 use crate::buttons::{self, ICON_WIDTH, KILL};
 
 /// Enough for "Resume".
@@ -28,7 +27,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
         }
     }
     for (replica, row, status) in &rows {
-        draw_card(picture, model, (replica, row, status), layout.form);
+        draw_card(picture, model, replica, row, status, layout.form);
         if let Some(icon) = status.obstacle.filter(|_| has_wires && !replica.is_leader) {
             let radius = if layout.form == Form::Narrow { 7.0 } else { 10.0 };
             let at = row.lane.at(1.0, 0.55).offset(radius - 3.0, 0.0);
@@ -37,7 +36,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
             picture.add(Item::new(format!("obstacle:{}", replica.id)).with(disc).with(sign));
         }
         if row.status.width > 0.0 {
-            draw_status(picture, model, (replica, row, status), layout.form);
+            draw_status(picture, model, replica, row, status, layout.form);
         }
     }
 }
@@ -74,12 +73,7 @@ fn draw_buttons(picture: &mut Picture, offers: &Offers, replica: &Replica<'_>, a
     if picture.controls.len() > before { rest.inset(4.0, 0.0) } else { inner.inset(4.0, 0.0) }
 }
 
-fn draw_card(
-    picture: &mut Picture,
-    model: &Model<'_>,
-    (replica, row, status): (&Replica<'_>, &Row, &Status),
-    form: Form,
-) {
+fn draw_card(picture: &mut Picture, model: &Model<'_>, replica: &Replica<'_>, row: &Row, status: &Status, form: Form) {
     let (role, id) = (status::role(model, replica), ItemId::Broker(replica.id).to_string());
     let (icon, tone) = match replica.is_leader {
         _ if replica.is_down() => (Icon::Bolt, Tone::Bad),
@@ -95,22 +89,24 @@ fn draw_card(
     let offers = Offers::of(model.input, |state| actions::broker(state, replica.id));
     let area = draw_buttons(picture, &offers, replica, row.card, form);
     let size = if form == Form::Wide { font_size::LARGE } else { 12.5 };
-    let mut lines = card_lines(model, replica, (role, tone), status, (form, row.deadline.is_some() && !model.is_still));
+    let mut lines =
+        card_lines(model, replica, (role, tone), status, (form, row.deadline.is_some() && model.has_buttons()));
     lines.truncate((((area.height + 2.0) / 15.0) as usize).saturating_sub(1));
     let count = lines.len() as f32;
     let pitch = ((area.height + 2.0) / (count + 1.0)).min(size + 7.0);
     let at = |line: usize| point(area.x, area.center().y + (line as f32 - count / 2.0) * pitch);
     let names = model.input.subject.broker_titles(replica.id);
-    let name = fitting(at(0).offset(size + 5.0, 0.0), &names, size, Face::Bold, area.width - size - 1.0);
+    let name = Font::bold(size).fit(at(0).offset(size + 5.0, 0.0), &names, area.width - size - 1.0);
     let name = name.tone(if replica.is_down() { Tone::Bad } else { Tone::Ink });
     let mut card =
         Item::new(&id).with(body).with(Part::icon(icon, at(0).offset(size / 2.0, 0.0), size, tone)).with(name);
     for (index, (wordings, tone)) in lines.iter().enumerate() {
-        card = card.with(fitting(at(index + 1), wordings, font_size::SMALL, Face::Sans, area.width + 4.0).tone(*tone));
+        card = card.with(Font::SMALL.fit(at(index + 1), wordings, area.width + 4.0).tone(*tone));
     }
     let name_tone = if replica.is_leader || replica.is_down() { tone } else { status.tone };
-    card =
-        card.named(&id, name_tone).label(format!("Broker {}: {role}. {}. {}", replica.id, status.title, status.detail));
+    card = card
+        .named(&id, name_tone)
+        .label(format!("Broker {}: {role}. {}. {}", replica.id, status.title, status.details[0]));
     if form == Form::Narrow {
         card = card.named(format!("status:{}", replica.id), status.tone).counting();
     }
@@ -132,7 +128,7 @@ fn card_lines(
     if !status.is_calm() && !replica.is_down() && (form == Form::Narrow || has_countdown) {
         lines.insert(0, line);
     } else if let Some(election) = model.election.filter(|_| form == Form::Narrow && replica.is_leader) {
-        lines.push((vec![election.short(model.is_still).to_owned(), election.id().replace('-', " ")], Tone::Dim));
+        lines.push((vec![election.short().to_owned(), election.id().replace('-', " ")], Tone::Dim));
     } else if form == Form::Narrow && model.shows("fetches") && !replica.is_down() {
         lines.push(line);
     }
@@ -143,43 +139,29 @@ fn card_lines(
 fn draw_status(
     picture: &mut Picture,
     model: &Model<'_>,
-    (replica, row, status): (&Replica<'_>, &Row, &Status),
+    replica: &Replica<'_>,
+    row: &Row,
+    status: &Status,
     form: Form,
 ) {
     let (id, area) = (format!("status:{}", replica.id), row.status);
     let (item, body) = (Item::new(&id).named(&id, status.tone), Part::rect(area, 10.0));
     let inner = area.inset(if form == Form::Wide { 10.0 } else { 4.0 }, 0.0);
-    // Beside the records of a still, a ring would not say what it waits for.
-    let is_spelled_out = model.is_still && form != Form::Narrow;
-    if let Some(deadline) = row.deadline.filter(|_| !is_spelled_out) {
+    // Without a button to skip it, a countdown leaves room for the status that explains it.
+    if let Some(Deadline { wait, what }) = row.deadline.filter(|_| model.has_buttons() || form == Form::Narrow) {
         picture.add(item.with(if model.shows("fetches") { body.fill(Tone::Warn.shade(Shade::Wash)) } else { body }));
-        deadline.wait.countdown(&ItemId::Broker(replica.id).to_string(), deadline.what).draw(
-            picture,
-            model.input,
-            inner,
-        );
+        wait.countdown(&ItemId::Broker(replica.id).to_string(), what).draw(picture, model.input, inner);
     } else if status::is_shown(model, replica, status) {
         let has_detail = area.height >= 36.0;
         let top = inner.at(0.0, 0.5).offset(0.0, if has_detail { -9.0 } else { 0.0 });
-        let titles = [&status.title, &status.short];
-        let title = fitting(
-            top,
-            &titles[usize::from(form != Form::Wide && !is_spelled_out)..],
-            font_size::BODY,
-            Face::Bold,
-            inner.width,
-        );
-        let is_long = font::width(&status.detail, font_size::SMALL, Face::Sans) > inner.width;
-        let words = status.short_detail.as_ref().filter(|_| is_long).unwrap_or(&status.detail);
+        let title = Font::BODY_BOLD.fit(top, &[&status.title, &status.short], inner.width);
         let due = row.deadline.map(|Deadline { wait, what }| {
             let left = wait.countdown(&id, what).time_left(model.input.now);
-            let wordings = Vec::from_iter(what.iter().map(|what| format!("{what} in {left}")));
-            font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, inner.width)
+            Vec::from_iter(what.iter().map(|what| format!("{what} in {left}")))
         });
-        let item = if due.is_some() { item.named("countdown", Tone::Warn) } else { item };
-        let words = due.as_ref().unwrap_or(words);
-        let detail =
-            has_detail.then(|| text(top.offset(0.0, 18.0), words).size(font_size::SMALL).dim().fit(inner.width));
-        picture.add(item.with(body).with(title.tone(status.tone)).with_all(detail).counting());
+        let item = due.iter().fold(item, |item, due| item.named("countdown", Tone::Warn).label(&due[0]));
+        let detail = Font::SMALL.fit(top.offset(0.0, 18.0), due.as_ref().unwrap_or(&status.details), inner.width);
+        picture
+            .add(item.with(body).with(title.tone(status.tone)).with_all(has_detail.then(|| detail.dim())).counting());
     }
 }

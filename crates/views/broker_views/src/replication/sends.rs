@@ -5,16 +5,16 @@ use std::rc::Rc;
 use engine::EventKind;
 use engine::event::Record;
 use moves::actions;
-use picture::{Area, Dash, Face, Icon, Item, ItemId, Part, Picture, Shade, Tone, marks, point, text};
+use picture::{Area, Dash, Icon, Item, ItemId, Part, Picture, Shade, Tone, marks, point, text};
 use units::grouped;
-use viewkit::{Offers, font_size};
+use viewkit::{Font, Offers, font_size};
 
 use super::cards;
 use super::clients::{Card, Link, producer_names};
 use super::layout::{Form, Layout};
 use super::model::Model;
 use super::status::PENDING;
-use super::wording::{fitting, record_name};
+use super::wording::record_name;
 
 /// How many of the latest records are searched when an event concerns one.
 const SEARCHED_MAX: usize = 256;
@@ -51,7 +51,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[
     let track = layout.leader.track;
     let row = Area::new(track.x, area.center().y - 18.0, layout.clients.right() - track.x, 36.0);
     if model.survey.is_bulk {
-        let words = fitting(row.at(0.0, 0.5), &card.details, font_size::BODY, Face::Sans, row.width);
+        let words = Font::BODY.left(row, &card.details);
         picture.add(Item::new("sent").with(words.dim()).counting());
     } else {
         draw_chips(picture, model, layout, row);
@@ -67,27 +67,19 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, card: &Card, area: Area, 
         || (matches!(card.link, Link::Wrote { .. })
             && card.tone != Tone::Bad
             && (model.is_flowing() || card.tone != PENDING));
-    let state = if is_calm { vec!["Producer".to_owned()] } else { card.headlines.clone() };
+    let (state, tone) = if is_calm { (&vec!["Producer".to_owned()], Tone::Dim) } else { (&card.headlines, card.tone) };
     let body = if card.tone == Tone::Bad { marks::tinted_card(area, card.tone) } else { marks::card(area) };
     let (size, top, pitch, taken) = if form == Form::Wide {
-        (
-            14.0,
-            area.center().y - 10.0,
-            21.0,
-            cards::draw_button(picture, card, Area { y: area.center().y - 19.0, ..area }, 72.0),
-        )
+        let taken = cards::draw_button(picture, card, Area { y: area.center().y - 19.0, ..area }, 72.0);
+        (14.0, area.center().y - 10.0, 21.0, taken)
     } else {
         let y = (area.bottom() - 35.0).max(area.y + 28.0);
         cards::draw_button(picture, card, Area { x: area.x + 5.0, y, ..area }, area.width - 6.0);
         (12.5, area.y + 11.0, 15.0, 0.0)
     };
     let room = inner.width - taken;
-    let state = fitting(point(inner.x, top + pitch), &state, font_size::SMALL, Face::Sans, room).tone(if is_calm {
-        Tone::Dim
-    } else {
-        card.tone
-    });
-    let item = Item::new(&card.id).with(body).with(text(point(inner.x, top), name).size(size).bold().fit(room));
+    let state = Font::SMALL.fit(point(inner.x, top + pitch), state, room).tone(tone);
+    let item = Item::new(&card.id).with(body).with(Font::bold(size).text(point(inner.x, top), name).fit(room));
     picture.add(cards::finish(card, item.with(state)));
 }
 
@@ -169,14 +161,10 @@ fn chip(sent: &Sent<'_>, area: Area) -> Item {
         Fate::Waiting | Fate::Failed => (body.fill(Tone::Panel).stroke(color, 1.0).dash(Dash::Dashed), color),
         _ => (body.fill(Tone::Panel).stroke(Tone::Wire, 1.0), Tone::Ink),
     };
-    let (at, words) = match is_wide {
-        true => (
-            area.at(0.0, 0.5).offset(18.0, 0.0),
-            text(area.at(0.0, 0.5).offset(30.0, 0.0), name).fit(area.width - 34.0),
-        ),
-        false => {
-            (area.at(0.5, 0.28), text(area.at(0.5, 0.7), name).size(font_size::SMALL).middle().fit(area.width - 2.0))
-        }
+    let at = if is_wide { area.at(0.0, 0.5).offset(18.0, 0.0) } else { area.at(0.5, 0.28) };
+    let words = match is_wide {
+        true => text(at.offset(12.0, 0.0), name).fit(area.width - 34.0),
+        false => Font::SMALL.fit(area.at(0.5, 0.7), &[name], area.width - 2.0).middle(),
     };
     let item =
         Item::new(format!("sent:{}.{}", id.producer, id.number)).with(body).with(Part::icon(icon, at, 12.0, color));
@@ -198,8 +186,8 @@ fn loss_note(model: &Model<'_>, layout: &Layout, sent: &Sent<'_>, chip: Area) ->
     let at = |side: f32| point(tip.x + side, band.y + 3.0);
     let wordings = [why, "Acknowledged, but lost", "Acked, but lost", "Lost"];
     let words = match after >= before.min(300.0) {
-        true => fitting(at(10.0), &wordings, font_size::BODY, Face::Sans, after),
-        false => fitting(at(-10.0), &wordings, font_size::BODY, Face::Sans, before).end(),
+        true => Font::BODY.fit(at(10.0), &wordings, after),
+        false => Font::BODY.fit(at(-10.0), &wordings, before).end(),
     };
     Item::new("loss").with(Part::arrow([start, tip], Tone::Bad, 1.5)).with(words.tone(Tone::Bad))
 }

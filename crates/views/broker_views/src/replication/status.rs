@@ -6,6 +6,7 @@ use moves::actions;
 use picture::{Icon, Tone};
 use units::grouped;
 
+use super::election::Election;
 use super::model::{Model, Replica};
 use super::wording::{brokers, ids, records, seconds};
 
@@ -16,8 +17,8 @@ pub struct Status {
     pub title: String,
     /// The title where there is little room.
     pub short: String,
-    pub detail: String,
-    pub short_detail: Option<String>,
+    /// The longest wording first.
+    pub details: Vec<String>,
     pub tone: Tone,
     /// What stops or slows its fetches.
     pub obstacle: Option<Icon>,
@@ -25,8 +26,7 @@ pub struct Status {
 
 impl Status {
     fn new(title: &str, short: &str, detail: impl Into<String>, tone: Tone) -> Status {
-        let (title, short, detail) = (title.to_owned(), short.to_owned(), detail.into());
-        Status { title, short, detail, short_detail: None, tone, obstacle: None }
+        Status { title: title.to_owned(), short: short.to_owned(), details: vec![detail.into()], tone, obstacle: None }
     }
 
     pub fn is_calm(&self) -> bool {
@@ -48,7 +48,7 @@ pub fn role(model: &Model<'_>, replica: &Replica<'_>) -> &'static str {
         false if replica.is_down() && model.shows("fetches") && state.elr.contains(&replica.id) => "Down, in ELR",
         false if replica.is_down() && model.former_leader() == Some(replica.id) => "Down, was leader",
         false if replica.is_down() => "Down",
-        false if replica.is_stale_leader() => "Stale leader",
+        false if replica.is_stale_leader => "Stale leader",
         false if state.adding.contains(&replica.id) => "New replica",
         false if state.leader.is_none() => "Replica",
         false => "Follower",
@@ -66,7 +66,7 @@ pub fn may_be_shown(model: &Model<'_>) -> bool {
         _ => event.moment.time > Time::ZERO && crate::timers::affects_sessions(event),
     };
     model.shows("fetches")
-        || model.input.subject.may_adjust("commands")
+        || model.has_buttons()
         || model.survey.events.iter().any(is_trouble)
         || model.replicas.iter().any(|replica| !status(model, replica).is_calm())
 }
@@ -81,20 +81,15 @@ pub fn status(model: &Model<'_>, replica: &Replica<'_>) -> Status {
     if !state.replicas.contains(&replica.id) {
         return Status::new("", "", "", Tone::Dim);
     }
-    let status = match fault(model, replica) {
+    let mut status = match fault(model, replica) {
         Some(status) => status,
         None if replica.is_leader => return leading(model, replica),
         None => following(model, replica),
     };
-    if state.elr.contains(&replica.id) && (model.is_still || model.shows("fetches")) {
-        Status {
-            detail: "Eligible leader (ELR)".to_owned(),
-            short_detail: Some("Eligible leader".to_owned()),
-            ..status
-        }
-    } else {
-        status
+    if state.elr.contains(&replica.id) && (model.shows("clients") || model.shows("fetches")) {
+        status.details = vec!["Eligible leader (ELR)".to_owned(), "Eligible leader".to_owned()];
     }
+    status
 }
 
 fn fault(model: &Model<'_>, replica: &Replica<'_>) -> Option<Status> {
@@ -104,28 +99,19 @@ fn fault(model: &Model<'_>, replica: &Replica<'_>) -> Option<Status> {
         None if replica.is_in_sync => "Still in the ISR".to_owned(),
         None => "Out of the ISR".to_owned(),
     };
-    Some(match replica.broker.state {
-        BrokerState::Stopped if replica.is_in_sync => {
-            let title = format!("No heartbeat for {}", seconds(model.input.now.since(model.last_sign(replica)).0));
-            Status::new(&title, "No heartbeat", place, Tone::Bad).behind(Icon::Cross)
-        }
-        BrokerState::Stopped => Status::new("Offline", "Offline", place, Tone::Bad).behind(Icon::Cross),
-        BrokerState::Paused => Status::new("Frozen", "Frozen", place, PENDING).behind(Icon::Pause),
-        BrokerState::ShuttingDown => Status::new("Shutting down", "Stopping", place, PENDING).behind(Icon::Clock),
-        _ if actions::is_cut_off(model.snapshot, replica.id) => {
-            Status::new("Isolated", "Isolated", place, Tone::Bad).behind(Icon::Cross)
-        }
-        _ if model.is_cut_off(replica) => {
-            Status::new("Cut off from the leader", "Cut off", place, Tone::Bad).behind(Icon::Cross)
-        }
-        _ if model.session(replica.id).is_some() && model.is_cut_from_controller(replica) => {
-            Status::new("No link to the controller", "No controller", place, Tone::Bad).behind(Icon::Cross)
-        }
-        _ if model.session(replica.id).is_some() => {
-            Status::new("Waiting for the controller", "Connecting", place, PENDING).behind(Icon::Clock)
-        }
-        _ => return None,
-    })
+    let silence = format!("No heartbeat for {}", seconds(model.input.now.since(model.last_sign(replica)).0));
+    let (title, short, obstacle) = match replica.broker.state {
+        BrokerState::Stopped if replica.is_in_sync => (&*silence, "No heartbeat", Icon::Cross),
+        BrokerState::Stopped => ("Offline", "Offline", Icon::Cross),
+        BrokerState::Paused => ("Frozen", "Frozen", Icon::Pause),
+        BrokerState::ShuttingDown => ("Shutting down", "Stopping", Icon::Clock),
+        _ if actions::is_cut_off(model.snapshot, replica.id) => ("Isolated", "Isolated", Icon::Cross),
+        _ if model.is_cut_off(replica) => ("Cut off from the leader", "Cut off", Icon::Cross),
+        _ if model.session(replica.id).is_none() => return None,
+        _ if model.is_cut_from_controller(replica) => ("No link to the controller", "No controller", Icon::Cross),
+        _ => ("Waiting for the controller", "Connecting", Icon::Clock),
+    };
+    Some(Status::new(title, short, place, if obstacle == Icon::Cross { Tone::Bad } else { PENDING }).behind(obstacle))
 }
 
 fn leading(model: &Model<'_>, replica: &Replica<'_>) -> Status {
@@ -134,17 +120,15 @@ fn leading(model: &Model<'_>, replica: &Replica<'_>) -> Status {
     if !model.has_enough() {
         Status::new("Too few followers", "Too few", "Below the minimum", Tone::Bad)
     } else if model.shows_epochs() {
-        let (epoch, detail) =
-            (state.leader_epoch, model.election.map_or("Takes the writes", |it| it.short(model.is_still)));
+        let (epoch, detail) = (state.leader_epoch, model.election.map_or("Takes the writes", Election::short));
         Status::new(&format!("Leader epoch {epoch}"), &format!("Epoch {epoch}"), detail, Tone::Ink)
     } else if !awaited.is_empty() {
-        let status =
-            Status::new("Waiting for a fetch", "Needs a fetch", format!("From {}", brokers(&awaited)), PENDING);
-        Status { short_detail: Some(format!("From {}", ids(&awaited))), ..status }
+        let details = vec![format!("From {}", brokers(&awaited)), format!("From {}", ids(&awaited))];
+        Status { details, ..Status::new("Waiting for a fetch", "Needs a fetch", "", PENDING) }
     } else if state.removing.contains(&replica.id) {
         Status::new("Being replaced", "Leaving", "Leads until then", Tone::Ink)
     } else if let Some(election) = model.election {
-        Status::new("Elected as the leader", "Elected", election.short(model.is_still), Tone::Ink)
+        Status::new("Elected as the leader", "Elected", election.short(), Tone::Ink)
     } else {
         let mut followers = model.replicas.iter().filter(|it| !it.is_leader && state.replicas.contains(&it.id));
         let is_silent = |it: &Replica<'_>| {
@@ -153,7 +137,7 @@ fn leading(model: &Model<'_>, replica: &Replica<'_>) -> Status {
         };
         let detail = match state.replicas.len() {
             0 | 1 => "No other replica",
-            _ if model.is_still && followers.all(is_silent) => "Nobody copies it",
+            _ if followers.all(is_silent) => "Nobody copies it",
             _ => "Serves followers",
         };
         Status::new("Takes the writes", "Takes writes", detail, Tone::Ink)
@@ -166,16 +150,12 @@ fn following(model: &Model<'_>, replica: &Replica<'_>) -> Status {
         let place = if model.shows("fetches") { "Not in ISR or ELR" } else { "Out of the ISR" };
         return Status::new("May not lead", "May not lead", place, Tone::Bad);
     }
-    if replica.is_stale_leader() {
+    if replica.is_stale_leader {
         return Status::new("Still takes writes", "Takes writes", "Missed the election", Tone::Bad);
     }
     if let Some(offset) = replica.diverges {
-        return Status::new(
-            "Differs from the leader",
-            "Diverged",
-            format!("From offset {}", grouped(offset)),
-            Tone::Bad,
-        );
+        let detail = format!("From offset {}", grouped(offset));
+        return Status::new("Differs from the leader", "Diverged", detail, Tone::Bad);
     }
     if let Some((before, after)) = model.fresh_cut(replica) {
         let title = format!("Truncated to offset {}", grouped(after));
@@ -194,7 +174,7 @@ fn following(model: &Model<'_>, replica: &Replica<'_>) -> Status {
         return if model.is_fetching(replica) { status } else { status.behind(Icon::Pause) };
     }
     let is_leaving = model.state.is_some_and(|state| state.removing.contains(&replica.id));
-    let is_settled = model.is_still && model.is_served() && replica.is_in_sync;
+    let is_settled = model.input.subject.options.leaves_trails && model.is_served() && replica.is_in_sync;
     if let Some((before, after)) = model.last_cut(replica).filter(|_| is_settled) {
         let title = format!("Truncated at {}", grouped(after));
         return Status::new(&title, "Truncated", format!("{} removed", records(before - after)), Tone::Warn);
@@ -208,7 +188,6 @@ fn following(model: &Model<'_>, replica: &Replica<'_>) -> Status {
         None if !model.is_served() => Status::new("Waiting for a leader", "Waiting", fetching, Tone::Dim),
         None if behind > 0 => Status::new("Fetching", "Fetching", fetching, Tone::Good),
         None if is_leaving => Status::new("Being replaced", "Leaving", "In sync until then", Tone::Good),
-        None if model.is_still => Status::new("Copies the leader", "Caught up", fetching, Tone::Good),
-        None => Status::new("Caught up", "Caught up", fetching, Tone::Good),
+        None => Status::new("Copies the leader", "Caught up", fetching, Tone::Good),
     }
 }

@@ -1,12 +1,11 @@
 //! The summary, the legend and the facts of the replication view.
 
-use engine::sorting::Order;
 use picture::{Picture, Swatch, Tone};
 use units::{bytes, grouped};
 
 use super::clients::{Card, Link};
 use super::election::Election;
-use super::model::Model;
+use super::model::{Model, Replica};
 use super::status::PENDING;
 use super::wording::{self, ids, records};
 
@@ -31,9 +30,7 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>, cards: &[Card]) {
         picture.summary = format!("{} was deleted, and every replica with it.", partition.topic);
         return;
     };
-    let down: Vec<u32> = model.replicas.iter().filter(|replica| replica.is_down()).map(|replica| replica.id).collect();
-    let mut isr = state.isr.clone();
-    isr.order();
+    let (down, isr) = (model.ids(Replica::is_down), model.ids(|replica| replica.is_in_sync));
     let unreplicated = model.end.saturating_sub(model.high_watermark);
     let throttle = model.replicas.iter().find_map(|replica| model.throttle(replica));
     picture.fact("leader", ids(state.leader.as_slice()));
@@ -45,11 +42,9 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>, cards: &[Card]) {
     for (name, brokers) in [("isr", &isr), ("down", &down), ("adding", &state.adding), ("removing", &state.removing)] {
         picture.fact(name, ids(brokers));
     }
-    for (name, value) in
-        [("high_watermark", model.high_watermark), ("log_end", model.end), ("unreplicated", unreplicated)]
-    {
-        picture.fact(name, grouped(value));
-    }
+    picture.fact("high_watermark", grouped(model.high_watermark));
+    picture.fact("log_end", grouped(model.end));
+    picture.fact("unreplicated", grouped(unreplicated));
     picture.fact("throttle", throttle.map_or("none".to_owned(), units::byte_rate));
     picture.fact("throttled", if model.has_throttle() { "yes" } else { "no" });
     picture.fact("copied", model.copied_percent().map_or("none".to_owned(), |percent| format!("{percent}%")));
@@ -72,11 +67,8 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>, cards: &[Card]) {
 
 fn add_legend(picture: &mut Picture, model: &Model<'_>) {
     picture.explain(Swatch::Filled, Tone::Accent, "Replicated");
-    picture.explain(
-        Swatch::Hatched,
-        PENDING,
-        if model.shows("watermark") { "Above the high watermark" } else { "Not replicated yet" },
-    );
+    let pending = if model.shows("watermark") { "Above the high watermark" } else { "Not replicated yet" };
+    picture.explain(Swatch::Hatched, PENDING, pending);
     picture.explain(Swatch::Outline, PENDING, "Not fetched");
     if model.shows_epochs() {
         picture.explain(Swatch::Hatched, Tone::Bad, "Divergent");

@@ -7,7 +7,7 @@ use engine::group::GroupEvent;
 use engine::snapshot::{PartitionSnapshot, TopicSnapshot};
 use engine::sorting;
 use engine::{Command, Event, EventKind, Snapshot};
-use viewkit::{Subject, logs};
+use viewkit::{Find, Subject, events, logs};
 
 /// A log of at most this many records is always drawn record by record.
 const RECORDS_FEW: u64 = 16;
@@ -34,35 +34,6 @@ pub struct Survey<'a> {
     pub has_single_fetches: bool,
 }
 
-/// The partition that an event is about.
-pub fn partition_of(event: &Event) -> Option<&TopicPartition> {
-    use EventKind as Kind;
-    match &event.kind {
-        Kind::BatchAppended { batch, .. }
-        | Kind::BatchAcknowledged { batch, .. }
-        | Kind::BatchRetried { batch, .. } => Some(&batch.partition),
-        Kind::RecordPartitioned { partition, .. }
-        | Kind::BatchReplicated { partition, .. }
-        | Kind::HighWatermarkAdvanced { partition, .. }
-        | Kind::FollowerHighWatermarkAdvanced { partition, .. }
-        | Kind::RecordsRead { partition, .. }
-        | Kind::LogTruncated { partition, .. }
-        | Kind::LeaderElected { partition, .. }
-        | Kind::LeaderLost { partition }
-        | Kind::IsrChanged { partition, .. }
-        | Kind::ReassignmentStarted { partition, .. }
-        | Kind::ReassignmentCompleted { partition, .. }
-        | Kind::ReassignmentCancelled { partition, .. } => Some(partition),
-        _ => None,
-    }
-}
-
-/// The state of a partition, if it exists.
-pub fn state_of<'a>(snapshot: &'a Snapshot, partition: &TopicPartition) -> Option<&'a PartitionSnapshot> {
-    let topic = snapshot.topics.iter().find(|topic| topic.name == partition.topic)?;
-    topic.partitions.get(partition.partition as usize)
-}
-
 /// The partition in focus, else the first that gets records, else the first of a topic that is deleted.
 fn choose<'a>(
     mut events: impl Iterator<Item = &'a Event>,
@@ -74,7 +45,7 @@ fn choose<'a>(
     let rank = |topic: &&TopicSnapshot| {
         (focus.is_none_or(|(name, _)| name != &*topic.name), !topic.partitions.iter().any(is_used))
     };
-    let Some(topic) = last.topics.iter().filter(|topic| !topic.is_internal).min_by_key(rank) else {
+    let Some(topic) = last.user_topics().min_by_key(rank) else {
         return events.find_map(|event| match &event.kind {
             EventKind::TopicDeleted { topic } => Some(TopicPartition { topic: topic.clone(), partition: 0 }),
             _ => None,
@@ -98,11 +69,11 @@ impl<'a> Survey<'a> {
             EventKind::Group(GroupEvent::OffsetsCommitted { offsets, .. }) => {
                 shows_commits && offsets.iter().any(|(other, _)| *other == partition)
             }
-            EventKind::PositionReset { partition: other, .. } => subject.is_figure() && *other == partition,
-            _ => partition_of(event).is_none_or(|other| *other == partition),
+            EventKind::PositionReset { partition: other, .. } => subject.options.leaves_trails && *other == partition,
+            _ => events::partition(event).is_none_or(|other| *other == partition),
         };
         let events: Vec<&Event> = events.filter(is_relevant).collect();
-        let state = state_of(last, &partition);
+        let state = last.partition(&partition.topic, partition.partition);
         let mut brokers: BTreeSet<u32> = sorting::set(state.iter().flat_map(|state| state.replicas.iter().copied()));
         let (mut producers, mut ends) = (BTreeSet::new(), BTreeMap::new());
         let (mut end, mut spread, mut appended) = (0, 0, 0);

@@ -1,9 +1,11 @@
 //! What passes between the clients, the followers and the leader: writes, reads, acks, errors and fetch requests.
 
 use engine::EventKind;
-use picture::{Area, Face, Icon, Item, Part, Picture, Point, Shade, Text, Tone, font, marks, point, text};
+use picture::{Area, Icon, Item, Part, Picture, Point, Shade, Tone, point};
 use units::grouped;
-use viewkit::font_size;
+use viewkit::Font;
+use viewkit::labels::Space;
+use viewkit::shapes::Pill;
 
 use super::clients::{Card, Link};
 use super::layout::Layout;
@@ -31,12 +33,12 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[
                 let copy = Part::rect(Area::around(route[route.len() - 1].offset(20.0, 2.0), 12.0, 12.0), 4.0);
                 let copy = copy.fill(Tone::Accent.shade(Shade::Tint)).stroke(Tone::Accent.shade(Shade::Vivid), 1.25);
                 picture.add(wire(route));
-                notes.push((card, text(point(entry.x - 7.0, band.center().y), "Read").end()));
-                if !model.survey.is_bulk && (!model.is_still || model.input.cue.is_some()) {
+                notes.push((card, "Read", entry.x, [-7.0; 2]));
+                if !model.survey.is_bulk && model.input.cue.is_some() {
                     picture.add(Item::new(format!("read:{position}")).with(copy).enters_from(start).floating());
                 }
             }
-            Link::Wrote { offset, .. } if model.is_still && went_to_former_leader(model, *offset) => {}
+            Link::Wrote { offset, .. } if went_to_former_leader(model, *offset) => {}
             Link::Wrote { offset, is_acknowledged } => {
                 let end = layout.above(*offset).offset(aside, -1.0);
                 let (entry, rest) = detour(layout, end, layout.leader.lane.right() - 6.0);
@@ -45,8 +47,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[
                 // A record that a new leader lacks, or has replaced, is not where the arrow would point.
                 if is_in_leader_log(model, card, *offset) {
                     picture.add(wire(route));
-                    let note = |side: f32| text(point(entry.x + side, band.center().y), "Written to the leader");
-                    notes.push((card, if band.holds(note(8.0).bounds()) { note(8.0) } else { note(-8.0).end() }));
+                    notes.push((card, "Written to the leader", entry.x, [8.0, -8.0]));
                 }
                 if *is_acknowledged && card.tone == Tone::Good && !model.survey.is_bulk {
                     let ack =
@@ -57,15 +58,11 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[
             Link::FetchesFrom(broker) => draw_source(picture, model, layout, (card, *area), *broker),
             Link::Failed(error) => {
                 let target = layout.above(model.end);
-                let words = if marks::pill_width(error, 12.0) <= band.width {
-                    error
-                } else {
-                    error.trim_end_matches("Exception")
+                let Some(pill) = take(&mut band, target.x, &[error, error.trim_end_matches("Exception")]) else {
+                    continue;
                 };
-                let Some(pill) = take(&mut band, target.x, words) else { continue };
-                picture.add(wire(route(pill.at(0.5, 0.0))));
-                let bounce =
-                    Item::new(format!("error:{}", card.id)).with_all(marks::pill(pill, words, 12.0, Tone::Bad, true));
+                picture.add(wire(route(pill.area.at(0.5, 0.0))));
+                let bounce = Item::new(format!("error:{}", card.id)).with_all(pill.solid(Tone::Bad));
                 let bounce = bounce.enters_from(area.at(0.5, 0.8)).via([target.offset(0.0, 12.0)]).floating();
                 picture.add(bounce.label(format!("The write ended in {error}")).inside(&card.id));
             }
@@ -75,7 +72,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[
     draw_fetches(picture, model, layout, &mut band);
     draw_divergence(picture, model, layout, &mut band);
     if band == layout.band {
-        draw_notes(picture, notes, band);
+        draw_notes(picture, &notes, band);
     }
 }
 
@@ -129,15 +126,8 @@ fn draw_divergence(picture: &mut Picture, model: &Model<'_>, layout: &Layout, ba
             format!("Leader to broker {}: epoch {epoch} ends at offset {end}", replica.id),
             format!("Epoch {epoch} ends at {end}"),
         ];
-        let words = font::first_that_fits(&wordings, font_size::SMALL, Face::Bold, band.width - 16.0);
-        let Some(pill) = take(band, layout.axis.x(end), &words) else { continue };
-        let response = Item::new(format!("diverging-epoch:{}", replica.id)).with_all(marks::pill(
-            pill,
-            &words,
-            12.0,
-            Tone::Series(8),
-            true,
-        ));
+        let Some(pill) = take(band, layout.axis.x(end), &[&wordings[0], &wordings[1]]) else { continue };
+        let response = Item::new(format!("diverging-epoch:{}", replica.id)).with_all(pill.solid(Tone::Series(8)));
         picture.add(response.label(&wordings[0]).cause().floating());
     }
 }
@@ -155,16 +145,14 @@ fn draw_source(picture: &mut Picture, model: &Model<'_>, layout: &Layout, (card,
     picture.add(Item::new("source").with(ring).with(Part::arrow(route, card.tone, 2.5)).named("source", card.tone));
 }
 
-/// Names the arrows, as far as the words stay clear of each other and of the other arrows.
-fn draw_notes(picture: &mut Picture, notes: Vec<(&Card, Text)>, band: Area) {
-    let notes: Vec<_> = notes
-        .into_iter()
-        .map(|(card, note)| (card, note.size(font_size::SMALL).bold().tone(wire_tone(card))))
-        .collect();
-    for (card, note) in &notes {
-        let crosses = |other: &Text| other.bounds().inset(-4.0, 0.0).overlaps(note.bounds());
-        if band.holds(note.bounds()) && !notes.iter().any(|(other, words)| other.id != card.id && crosses(words)) {
-            picture.add(Item::new(format!("note:{}", card.id)).with(note.clone()));
+/// Names each arrow on the first side of its `x` that is clear of other words and arrows.
+fn draw_notes(picture: &mut Picture, notes: &[(&Card, &str, f32, [f32; 2])], band: Area) {
+    let mut space =
+        Space::new(band).avoiding(notes.iter().map(|note| Area { x: note.2, width: 2.0, ..band })).with_gap(4.0);
+    for (card, words, x, sides) in notes {
+        let note = |side: f32| Font::SMALL_BOLD.text(point(x + side, band.center().y), words).tone(wire_tone(card));
+        if let Some(note) = space.place_text(sides.map(|side| if side > 0.0 { note(side) } else { note(side).end() })) {
+            picture.add(Item::new(format!("note:{}", card.id)).with(note));
         }
     }
 }
@@ -178,17 +166,11 @@ fn draw_fetches(picture: &mut Picture, model: &Model<'_>, layout: &Layout, band:
             format!("Fetch from {offset}"),
             format!("Fetch {offset}"),
         ];
-        let words = font::first_that_fits(&wordings, font_size::SMALL, Face::Bold, layout.band.width / 2.0 - 24.0);
-        let Some(pill) = take(band, layout.axis.x(model.end) + 30.0, &words) else { continue };
-        let request = Item::new(format!("fetch:{}:{offset}", replica.id)).with_all(marks::pill(
-            pill,
-            &words,
-            12.0,
-            Tone::Good,
-            true,
-        ));
-        let request = request.enters_from(point(pill.center().x, row.lane.center().y));
-        picture.add(request.exits_along([point(pill.center().x, layout.leader.lane.center().y)]).floating());
+        let words = Font::SMALL_BOLD.choose(&wordings, layout.band.width / 2.0 - 24.0);
+        let Some(pill) = take(band, layout.axis.x(model.end) + 30.0, &[&words]) else { continue };
+        let request = Item::new(format!("fetch:{}:{offset}", replica.id)).with_all(pill.solid(Tone::Good));
+        let request = request.enters_from(point(pill.area.center().x, row.lane.center().y));
+        picture.add(request.exits_along([point(pill.area.center().x, layout.leader.lane.center().y)]).floating());
     }
 }
 
@@ -198,11 +180,9 @@ fn is_in_leader_log(model: &Model<'_>, card: &Card, offset: u64) -> bool {
 }
 
 /// Room for a pill as near to `x` as possible. The wider of the two sides stays free for the next one.
-fn take(band: &mut Area, x: f32, label: &str) -> Option<Area> {
-    let width = marks::pill_width(label, 12.0).min(band.width);
-    let left = (x - width / 2.0).min(band.right() - width).max(band.x);
-    let pill = Area::new(left, band.center().y - 10.0, width, 20.0);
-    let (before, after) = (pill.x - band.x - 4.0, band.right() - pill.right() - 4.0);
+fn take(band: &mut Area, x: f32, wordings: &[&str]) -> Option<Pill> {
+    let pill = Pill::near(x, Area::around(band.center(), band.width, 20.0), wordings);
+    let (before, after) = (pill.area.x - band.x - 4.0, band.right() - pill.area.right() - 4.0);
     *band = if before > after { band.split_left(before, 0.0).0 } else { band.split_right(after, 0.0).0 };
-    (width >= 50.0).then_some(pill)
+    (pill.area.width >= 50.0).then_some(pill)
 }

@@ -35,7 +35,8 @@ fn removal(model: &Model<'_>, replica: &Replica<'_>) -> Option<Wait> {
         return Some(Wait { since, until });
     }
     // While a lesson steps through single fetches, its followers are not in trouble.
-    if !model.is_stalled(replica) || (model.survey.has_single_fetches && !model.input.subject.is_playground) {
+    if !model.is_stalled(replica) || (model.survey.has_single_fetches && !model.input.subject.options.offers_all_moves)
+    {
         return None;
     }
     let election = model.past.iter().rfind(|event| matches!(event.kind, EventKind::LeaderElected { .. }));

@@ -1,13 +1,13 @@
 //! The high watermark: a line through the in-sync replicas, and what it means for either side.
 
-use picture::{Area, Dash, Face, Item, Part, Picture, Shade, Tone, font, marks, point};
+use picture::{Area, Dash, Item, Part, Picture, Shade, Tone, marks, point};
 use units::grouped;
-use viewkit::font_size;
+use viewkit::Font;
 
 use super::layout::Layout;
 use super::model::Model;
 use super::status::PENDING;
-use super::wording::{fitting, records};
+use super::wording::records;
 
 /// The line from the ISR down to its label. It passes behind the replicas that do not count.
 pub fn draw_stem(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
@@ -48,12 +48,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
 
 fn draw_labels(picture: &mut Picture, model: &Model<'_>, layout: &Layout, x: f32) {
     let (footer, offset) = (layout.footer, grouped(model.high_watermark));
-    let label = font::first_that_fits(
-        &[format!("High watermark {offset}"), offset],
-        font_size::BODY,
-        Face::Bold,
-        footer.width - 16.0,
-    );
+    let label = Font::BODY_BOLD.choose(&[format!("High watermark {offset}"), offset], footer.width - 16.0);
     let width = marks::pill_width(&label, 13.0).min(footer.width);
     let left = (x - width / 2.0).min(footer.right() - width).max(footer.x - 4.0);
     let pill = Area::new(left, footer.y + 2.0, width, footer.height - 4.0);
@@ -62,12 +57,12 @@ fn draw_labels(picture: &mut Picture, model: &Model<'_>, layout: &Layout, x: f32
         .add(pill_item.named("high-watermark", Tone::Accent).label(format!("High watermark {}", model.high_watermark)));
     let visible = ["On every in-sync replica, so visible to consumers", "Visible to consumers", "Visible", ""];
     // Beside a group's committed offset, the word would have two meanings.
-    let says_committed = model.is_still && model.input.run().last.group_offsets.is_empty();
+    let says_committed = model.input.run().last.group_offsets.is_empty();
     let committed = ["Committed, so visible to consumers", "Committed", "Visible", ""];
     let visible = if says_committed { committed } else { visible };
-    let name = picture.item("partition").filter(|_| model.is_still);
+    let name = picture.item("partition").filter(|_| model.shows("isr"));
     let room = (pill.x - name.map_or(footer.x, |name| name.bounds().right() + 6.0) - 10.0).max(0.0);
-    let visible = fitting(pill.at(0.0, 0.5).offset(-10.0, 0.0), &visible, font_size::SMALL, Face::Sans, room);
+    let visible = Font::SMALL.fit(pill.at(0.0, 0.5).offset(-10.0, 0.0), &visible, room);
     if model.is_served() && model.high_watermark > layout.axis.first {
         picture.add(Item::new("visible-note").with(visible.end().tone(Tone::Accent)));
     }
@@ -78,7 +73,7 @@ fn draw_labels(picture: &mut Picture, model: &Model<'_>, layout: &Layout, x: f32
     let hidden = if says_committed { uncommitted } else { hidden };
     let room = (footer.right() - pill.right() - 10.0).max(0.0);
     if count > 0 && room > 0.0 {
-        let hidden = fitting(pill.at(1.0, 0.5).offset(10.0, 0.0), &hidden, font_size::SMALL, Face::Sans, room);
+        let hidden = Font::SMALL.fit(pill.at(1.0, 0.5).offset(10.0, 0.0), &hidden, room);
         picture.add(Item::new("hidden-note").with(hidden.tone(PENDING)));
     }
 }

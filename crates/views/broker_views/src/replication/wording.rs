@@ -1,7 +1,6 @@
 //! Numbers and lists as the replication view writes them.
 
 use engine::event::Record;
-use picture::{Face, Point, Text, font, text};
 
 /// "1 record", "2,800 records".
 pub fn records(count: u64) -> String {
@@ -26,20 +25,10 @@ pub fn seconds(micros: u64) -> String {
 
 /// "1, 2 and 3", or "none".
 pub fn ids(brokers: &[u32]) -> String {
-    if brokers.is_empty() {
-        return "none".to_owned();
-    }
-    units::list(brokers)
+    if brokers.is_empty() { "none".to_owned() } else { units::list(brokers) }
 }
 
 /// "broker 1", "brokers 1 and 2".
 pub fn brokers(brokers: &[u32]) -> String {
     format!("{} {}", units::plural(brokers.len(), "broker"), ids(brokers))
-}
-
-/// The first of the wordings that fits `room`.
-pub fn fitting<S: AsRef<str>>(at: Point, wordings: &[S], size: f32, face: Face, room: f32) -> Text {
-    let line = text(at, font::first_that_fits(wordings, size, face, room)).size(size);
-    let line = if face.is_bold() { line.bold() } else { line };
-    if face.is_mono() { line.mono() } else { line }
 }

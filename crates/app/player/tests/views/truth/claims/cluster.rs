@@ -2,6 +2,12 @@
 
 use super::Said;
 
-pub fn judge(_said: &Said<'_>) -> Option<bool> {
-    None
+pub fn judge(said: &Said<'_>) -> Option<bool> {
+    let short = said.state.count_partitions(|own| own.isr.len() + own.adding.len() < own.replicas.len());
+    Some(match said.id() {
+        "offline" => said.is_part_of("partitions", said.offline()),
+        "unwritable" => said.is_part_of("partitions", said.unwritable()),
+        "available" => said.unwritable() == 0 && said.is_part_of("under_replicated", short),
+        _ => return None,
+    })
 }

@@ -1,0 +1,122 @@
+//! What the outcome line of the cluster view can claim, and the words for each claim.
+
+use serde::Serialize;
+use units::{agree, count, grouped, list_at_most};
+use viewkit::Outcome;
+
+const NAMED_MAX: usize = 4;
+
+#[derive(Serialize)]
+#[serde(tag = "claim", rename_all = "kebab-case")]
+pub enum Claim<'a> {
+    NoTopic,
+    Offline { partitions: usize, total: usize },
+    Unwritable { partitions: usize, total: usize },
+    LeadersChanging { partitions: usize },
+    WritesDelayed { partitions: usize },
+    CrossRackTraffic { rate: u64 },
+    ReadsCrossRacks { consumer: &'a str },
+    LocalReads { leader_latency: Option<String>, follower_latency: String },
+    OneLeader { broker: u32 },
+    Available { total: usize, under_replicated: usize, reads_locally: bool },
+}
+
+/// A claim with the faults behind it.
+#[derive(Serialize)]
+pub struct Finding<'a> {
+    #[serde(flatten)]
+    pub claim: Claim<'a>,
+    /// The names of the partitions that are in trouble.
+    #[serde(skip)]
+    pub affected: Vec<String>,
+    /// The size of their ISRs and their number of replicas, if all are alike.
+    pub sizes: Option<(usize, usize)>,
+    pub faulty: Vec<u32>,
+    /// The state that all faulty brokers are in.
+    pub fault: Option<&'static str>,
+}
+
+impl viewkit::Claim for Finding<'_> {
+    fn words(&self) -> Outcome {
+        let (outcome, Finding { affected, faulty, .. }) = (self.claim.words(), self);
+        let lack = match (&self.claim, self.sizes) {
+            _ if affected.is_empty() => return outcome,
+            (Claim::Offline { .. }, _) => "no running leader",
+            (Claim::Unwritable { .. }, _) => "too few replicas in sync",
+            (Claim::WritesDelayed { .. }, _) => "an unresponsive replica in the ISR",
+            (_, Some((in_sync, replicas))) => &format!("{in_sync} of {replicas} replicas in sync"),
+            (_, None) => "replicas that are out of sync",
+        };
+        let effect = format!("{} {} {lack}.", list_at_most(affected, NAMED_MAX), agree(affected.len(), "has", "have"));
+        if faulty.is_empty() {
+            return outcome.because(effect);
+        }
+        let (noun, verb) = (units::plural(faulty.len(), "Broker"), agree(faulty.len(), "is", "are"));
+        let cause = format!("{noun} {} {verb} {}", list_at_most(faulty, NAMED_MAX), self.fault.unwrap_or("unhealthy"));
+        Outcome { detail: vec![format!("{cause}, so {effect}"), effect, format!("{cause}.")], ..outcome }
+    }
+}
+
+impl Claim<'_> {
+    fn words(&self) -> Outcome {
+        let share = |part: usize, total: usize| match total {
+            1 => "The partition".to_owned(),
+            _ => format!("{} of {}", grouped(part), count(total, "partition")),
+        };
+        match *self {
+            Claim::NoTopic => Outcome::warning("There is no topic yet"),
+            Claim::Offline { partitions, total } => {
+                Outcome::bad(format!("{} cannot be read or written", share(partitions, total)))
+                    .or(format!("{} offline", count(partitions, "partition")))
+            }
+            Claim::Unwritable { partitions, total } => {
+                Outcome::bad(format!("{} cannot be written with acks=all", share(partitions, total)))
+                    .or(format!("{} not writable", count(partitions, "partition")))
+            }
+            Claim::LeadersChanging { partitions } => {
+                let verb = agree(partitions, "is", "are");
+                let outcome = Outcome::warning(format!("{} {verb} changing leaders", count(partitions, "partition")));
+                outcome.or("Leaders are changing").because("A broker leads once it hears of its election.")
+            }
+            Claim::WritesDelayed { partitions } => {
+                Outcome::warning(format!("Writes to {} are delayed", count(partitions, "partition")))
+                    .or("Writes are delayed")
+            }
+            Claim::CrossRackTraffic { rate } => {
+                let rate = units::byte_rate(rate);
+                let outcome = Outcome::warning(format!("Consumers fetch {rate} from other racks"));
+                outcome.or(format!("{rate} across racks")).because("Traffic between zones usually costs money.")
+            }
+            Claim::ReadsCrossRacks { consumer } => {
+                Outcome::warning("Reads cross racks").because(format!("{consumer} fetches from several racks."))
+            }
+            Claim::LocalReads { ref leader_latency, follower_latency: ref follower } => {
+                let outcome =
+                    Outcome::good("Followers serve the consumers in their racks").or("Followers serve local reads");
+                let Some(leader) = leader_latency.as_ref().filter(|leader| *leader != follower) else {
+                    return outcome.because("Each replica is chosen by client.rack.");
+                };
+                let long =
+                    format!("A record arrives after {leader} from a leader, and after {follower} from a follower.");
+                outcome.because(long).because(format!("Leader: {leader}. Follower: {follower}."))
+            }
+            Claim::OneLeader { broker } => Outcome::warning(format!("Broker {broker} leads every partition"))
+                .or(format!("Broker {broker} leads them all"))
+                .because("The other brokers only follow."),
+            Claim::Available { total, under_replicated, reads_locally } => {
+                let all = match total {
+                    1 => "The partition".to_owned(),
+                    2 => "Both partitions".to_owned(),
+                    _ => format!("All {}", count(total, "partition")),
+                };
+                let healthy = Outcome::good(format!("{all} can be read and written"));
+                let outcome = match under_replicated {
+                    0 if reads_locally => healthy.because("No consumer reads from another rack."),
+                    0 => healthy.because("No partition is under-replicated."),
+                    _ => Outcome::good(format!("{all} can still be read and written")),
+                };
+                outcome.or(format!("{all} {} available", agree(total, "is", "are"))).or("All available")
+            }
+        }
+    }
+}

@@ -1,0 +1,86 @@
+//! The routes of a client's wires: from a replica to the edge of the cluster, and from there to the client.
+
+use picture::{Area, Point, curve, point};
+
+use super::layout::Layout;
+use super::model::{Model, PartitionKey};
+use super::tiling::Tiling;
+use super::traffic::{Flow, Traffic};
+
+/// For each flow of a client, the route from the replica to its seat.
+pub fn of(model: &Model<'_>, layout: &Layout, traffic: &Traffic, (client, seat): (usize, Area)) -> Vec<Vec<Point>> {
+    let (is_producer, flows) = (model.clients[client].is_producer(), &traffic.flows[client]);
+    if !layout.plan.has_wires {
+        return flows.iter().map(|flow| vec![layout.cards[flow.broker].at(0.5, 1.0), seat.at(0.5, 0.0)]).collect();
+    }
+    let peers = Vec::from_iter((0..model.clients.len()).filter(|it| model.clients[*it].is_producer() == is_producer));
+    let ends = |index: usize| traffic.flows[index].iter().map(|flow| (flow.key, flow.broker));
+    let has_racks = peers.iter().any(|peer| model.clients[*peer].rack.is_some());
+    let shares_bus = peers.len() > 1 && !has_racks && peers.iter().all(|peer| ends(*peer).eq(ends(client)));
+    let brokers = engine::sorting::set(flows.iter().map(|flow| flow.broker));
+    let (edge, end) =
+        if is_producer { (layout.brokers.y, seat.bottom()) } else { (layout.brokers.bottom(), seat.y - 2.0) };
+    let route = |flow: &Flow| {
+        let mut route = exit(model, layout, flow, is_producer, &|| track(model, traffic, &peers, flow));
+        let port = point(route[route.len() - 1].x, edge);
+        let is_in_line = (port.x - seat.center().x).abs() < seat.width / 2.0 - 12.0;
+        let mut x = seat.at(brokers.range(..=flow.broker).count() as f32 / (brokers.len() + 1) as f32, 0.0).x;
+        if shares_bus {
+            x = seat.center().x;
+            // A repeated point keeps a corner square, so that the wires join in one line.
+            route.extend([port.x, port.x, x, x].map(|x| point(x, (edge + end) / 2.0)));
+        } else if is_in_line && (brokers.len() == 1 || has_racks) {
+            x = port.x;
+        } else if has_racks {
+            // Each client has a level of its own for its label. Wires that cross racks arrive further out.
+            let level = (peers.partition_point(|peer| *peer < client) as f32 + 0.5) / peers.len() as f32;
+            let reach = seat.inset(if flow.crosses_racks == Some(true) { 14.0 } else { 30.0 }, 0.0);
+            x = port.x.max(reach.x).min(reach.right());
+            route.extend([port.x, x].map(|x| point(x, edge + (end - edge) * level * 0.8)));
+        } else {
+            let (neck, bend) = (point(x, end - if is_producer { -1.0 } else { 7.0 }), (end - edge) * 0.35);
+            route.extend(curve([port, port.offset(0.0, bend), neck.offset(0.0, -bend), neck]));
+        }
+        route.push(point(x, end));
+        route
+    };
+    flows.iter().map(route).collect()
+}
+
+/// The start of a route, up to where it runs straight out of the cluster: producers' wires on the left of the tiles,
+/// and consumers' on the right. It starts at the card if other tiles are in the way, and goes around other cards.
+fn exit(model: &Model<'_>, layout: &Layout, flow: &Flow, is_producer: bool, track: &dyn Fn() -> f32) -> Vec<Point> {
+    let (Tiling { columns, rows, margin, .. }, card) = (layout.plan.tiling, layout.cards[flow.broker]);
+    let (side, grid) = (if is_producer { -1.0 } else { 1.0 }, &layout.plan.grid);
+    let gutter = card.center().x + side * (card.width + grid.gap) / 2.0;
+    let is_blocked = layout.cards.iter().any(|other| other.x == card.x && (other.y - card.y) * side > 0.0);
+    let tile = layout.tile(model, flow.broker, flow.key);
+    let is_last = model.brokers[flow.broker].slots.last() == Some(&flow.key);
+    let is_open_below = is_last && !is_producer && !is_blocked && !layout.plan.has_tabs;
+    if let Some(tile) = tile.filter(|_| columns == 1 && !is_open_below) {
+        let start = tile.at(0.5 + side / 2.0, 0.5 + side / 4.0).offset(side, 0.0);
+        if margin <= 10.0 || is_blocked {
+            return vec![start, point(gutter, start.y)];
+        }
+        let share = if is_producer { track() } else { 1.0 - track() };
+        return vec![start, start.offset(side * (8.0 + (margin.min(30.0) - 10.0) * share), 0.0)];
+    }
+    if is_producer {
+        return [card.x + 6.0, gutter].map(|x| point(x, card.y + layout.heading - 3.0)).to_vec();
+    }
+    let start = tile.filter(|_| rows == 1 || columns == 1).unwrap_or(card).at(0.5, 1.0);
+    let bypass = [start.x, gutter].map(|x| point(x, card.bottom() + layout.tab + grid.gap / 2.0));
+    if is_blocked { vec![start, bypass[0], bypass[1]] } else { vec![start] }
+}
+
+/// The place of a wire among those in the margin of a card, from 0 to 1. Replicas with the same clients share a track.
+fn track(model: &Model<'_>, traffic: &Traffic, peers: &[usize], flow: &Flow) -> f32 {
+    let users = |key: &PartitionKey| {
+        let uses = |peer: &&usize| traffic.flows[**peer].iter().any(|it| (it.key, it.broker) == (*key, flow.broker));
+        Vec::from_iter(peers.iter().filter(uses))
+    };
+    let mut tracks = Vec::from_iter(model.brokers[flow.broker].slots.iter().map(users).filter(|it| !it.is_empty()));
+    tracks.dedup();
+    let own = users(&flow.key);
+    (tracks.iter().position(|other| *other == own).unwrap_or(0) as f32 + 0.5) / tracks.len().max(1) as f32
+}

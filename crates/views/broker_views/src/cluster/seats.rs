@@ -1,0 +1,62 @@
+//! The places of the clients: in a row, in their racks, or in several rows of which the last place counts the others.
+
+use engine::sorting::Order;
+use picture::Area;
+use viewkit::Font;
+
+use super::model::Model;
+
+const GAP: f32 = 10.0;
+/// The least width of a client in a single row, its least width in a crowd, and its usual width.
+const WIDTH: (f32, f32, f32) = (42.0, 84.0, 180.0);
+
+/// The place of one client, or of all that did not fit.
+pub struct Seat {
+    /// Indexes into [`Model::clients`].
+    pub clients: Vec<usize>,
+    pub area: Area,
+    /// The index of the rack that it is drawn in.
+    pub rack: Option<usize>,
+}
+
+fn name_width(model: &Model<'_>, clients: &[usize]) -> f32 {
+    Font::SMALL_BOLD.widest(clients.iter().map(|index| model.input.subject.label(model.clients[*index].name))) + 6.0
+}
+
+/// How many of these clients fit side by side.
+pub fn across(model: &Model<'_>, clients: &[usize], room: f32) -> usize {
+    let fitting = |width: f32| ((room / (name_width(model, clients).clamp(width, WIDTH.2) + GAP)) as usize).max(1);
+    fitting(if clients.len() <= fitting(WIDTH.0) { WIDTH.0 } else { WIDTH.1 })
+}
+
+/// Centers clients in rows. If they do not all fit, the last place stands for the others.
+pub fn line_up(model: &Model<'_>, mut clients: Vec<usize>, room: Area, rows: usize) -> Vec<Seat> {
+    let (capacity, mut hidden) = (across(model, &clients, room.width) * rows, None);
+    let badge = if model.shows("coordinators") { 60.0 } else { 0.0 };
+    let pitch = WIDTH.2.max(name_width(model, &clients) * 1.2) + badge + GAP;
+    if clients.len() > capacity {
+        // Producers and consumers take turns, so that neither kind crowds out the other.
+        let producers = model.clients.iter().filter(|client| client.is_producer()).count();
+        let turn = |index: usize| index.checked_sub(producers).unwrap_or(index);
+        clients.order_by_key(|index| (!model.is_marked(&model.clients[*index].id), turn(*index)));
+        hidden = Some(clients.split_off(capacity - 1));
+        clients.order();
+    }
+    let places: Vec<_> = clients.into_iter().map(|client| vec![client]).chain(hidden).collect();
+    let columns = places.len().div_ceil(rows);
+    let room = Area::around(room.center(), room.width.min(columns as f32 * pitch) - GAP, room.height);
+    let cell = |nth: usize| room.column(nth % columns, columns, GAP).row(nth / columns, rows, 0.0);
+    places.into_iter().enumerate().map(|(nth, clients)| Seat { clients, area: cell(nth), rack: None }).collect()
+}
+
+/// Seats each client below the frame of its rack. `None` unless all of them have a rack with room.
+pub fn in_racks(model: &Model<'_>, clients: &[usize], frames: &[Area], row: Area) -> Option<Vec<Seat>> {
+    let mut seats = Vec::new();
+    for (rack, frame) in frames.iter().enumerate().filter(|(_, it)| it.width >= name_width(model, clients) + GAP) {
+        let mut own = clients.to_vec();
+        own.retain(|index| model.clients[*index].rack.is_some_and(|name| model.racks[rack].0 == Some(name)));
+        let places = line_up(model, own, Area { x: frame.x, width: frame.width, ..row }, 1);
+        seats.extend(places.into_iter().map(|seat| Seat { rack: Some(rack), ..seat }));
+    }
+    (seats.len() == clients.len() && !seats.is_empty()).then_some(seats)
+}

@@ -1,0 +1,196 @@
+//! What the outcome line of the replication view can claim, and the words for each claim.
+
+use audit::Harm;
+use serde::Serialize;
+use units::{agree, byte_rate, count};
+use viewkit::{Outcome, harm};
+
+use super::bandwidth::Bandwidth;
+use super::model::Model;
+use super::wording::{brokers, record_name, records};
+
+/// By default, one fetch of 1 MiB passes any throttle every 11 s. Below that rate, size divided by rate is no estimate.
+const THROTTLE_FLOOR: u64 = 1_048_576 / 11;
+
+#[derive(Clone, Copy, Serialize)]
+#[serde(tag = "claim", rename_all = "kebab-case")]
+pub enum Claim<'a> {
+    Lost,
+    TopicDeleted,
+    // The leader is known if it does not respond but has not been replaced yet.
+    Offline { leader: Option<u32> },
+    WriteRetried { error: &'a str },
+    WriteFailed { error: &'a str },
+    UnsafeWritesRefused,
+    WritesRefused,
+    TooFewInSync,
+    LeaderChanging { broker: u32 },
+    LeaderLacksRecords { records: u64 },
+    OnOneBroker { broker: u32, records: u64 },
+    OnlyLeaderInSync { broker: u32 },
+    AwaitingFollowers { records: u64 },
+    AtRisk { broker: u32, records: u64 },
+    StaleLeader { broker: u32 },
+    LeaderCutOff { broker: u32 },
+    Reassigning { percent: u64, throttle: Option<u64> },
+    Throttled { broker: u32, throttle: u64 },
+    OneReplica,
+    ThrottleLeftOver,
+    NothingLost { are_acknowledged: bool },
+}
+
+/// A claim, and the partition whose state explains it.
+#[derive(Serialize)]
+#[serde(transparent)]
+pub struct Finding<'a>(pub Claim<'a>, #[serde(skip)] pub &'a Model<'a>);
+
+impl viewkit::Claim for Finding<'_> {
+    fn words(&self) -> Outcome {
+        let Finding(claim, model) = *self;
+        let detail = if model.input.shows_future { details(claim, model) } else { Vec::new() };
+        Outcome { detail, ..headline(claim, model) }
+    }
+}
+
+fn headline(claim: Claim<'_>, model: &Model<'_>) -> Outcome {
+    let acknowledged = |number: u64| count(number, "acknowledged record");
+    match claim {
+        Claim::Lost => harm::stated(model.input.run().audit, Harm::Lost),
+        Claim::TopicDeleted => Outcome::bad("The topic was deleted"),
+        Claim::Offline { .. } => {
+            Outcome::bad(format!("{} cannot be read or written", model.titles()[1])).or("Partition offline")
+        }
+        Claim::WriteRetried { .. } => Outcome::warning("A write is being retried"),
+        Claim::WriteFailed { .. } => Outcome::bad("A write failed"),
+        Claim::UnsafeWritesRefused => Outcome::warning("Unsafe writes are refused"),
+        Claim::WritesRefused => Outcome::bad("Writes with acks=all are refused").or("Writes are refused"),
+        Claim::TooFewInSync => Outcome::bad("Too few replicas are in sync").or("Too few in sync"),
+        Claim::LeaderChanging { broker } => {
+            Outcome::warning(format!("Broker {broker} is taking over as the leader")).or("The leader is changing")
+        }
+        Claim::LeaderLacksRecords { records: number } => {
+            Outcome::bad(format!("The new leader lacks {}", acknowledged(number)))
+                .or(format!("New leader lacks {}", records(number)))
+        }
+        Claim::OnOneBroker { broker, records: number } => {
+            Outcome::bad(format!("Only broker {broker} has {}", acknowledged(number)))
+                .or(format!("{} on one broker", records(number)))
+        }
+        Claim::OnlyLeaderInSync { broker } => Outcome::warning(format!("Only broker {broker} is in sync")),
+        Claim::AwaitingFollowers { records: number } => {
+            let (records, verb, awaited) = (records(number), agree(number, "is", "are"), brokers(&model.awaited()));
+            Outcome::warning(format!("{records} {verb} waiting for {awaited}")).or(format!("{records} waiting"))
+        }
+        Claim::AtRisk { records: number, .. } => {
+            Outcome::warning(format!("{} {} at risk", acknowledged(number), agree(number, "is", "are")))
+                .or(format!("{} at risk", records(number)))
+        }
+        Claim::StaleLeader { broker } => {
+            Outcome::warning(format!("Broker {broker} still acts as the leader")).or("A stale leader")
+        }
+        Claim::LeaderCutOff { .. } => {
+            Outcome::warning("The leader cannot reach the controller").or("The leader is cut off")
+        }
+        Claim::Reassigning { percent, .. } => {
+            Outcome::warning(format!("The reassignment has copied {percent}%")).or(format!("{percent}% copied"))
+        }
+        Claim::Throttled { broker, .. } => Outcome::warning(format!("Broker {broker} is out of sync")),
+        Claim::OneReplica => Outcome::warning("Every record is on only one broker").or("Only one replica"),
+        Claim::ThrottleLeftOver => {
+            Outcome::warning("A throttle is set, but no replica is moving").or("A throttle is still set")
+        }
+        Claim::NothingLost { are_acknowledged: false } => Outcome::delivered("No record is lost").or("Nothing is lost"),
+        Claim::NothingLost { .. } => Outcome::delivered("No acknowledged record is lost").or("Nothing is lost"),
+    }
+}
+
+/// The wordings of the second line, longest first.
+fn details(claim: Claim<'_>, model: &Model<'_>) -> Vec<String> {
+    let election = model.election.zip(model.leader()).map(|(election, leader)| election.sentence(leader.id));
+    let shortage = format!("{} in sync, and min.insync.replicas is {}.", model.in_sync_count(), model.min_isr());
+    let wordings: &[&str] = match claim {
+        Claim::Lost => return cause_of_loss(model, election),
+        Claim::NothingLost { .. } => return state_of_isr(model, election),
+        Claim::LeaderChanging { .. } | Claim::LeaderLacksRecords { .. } => {
+            return election.into_iter().chain(["It has just been elected.".to_owned()]).collect();
+        }
+        Claim::TopicDeleted => &["Every replica was deleted with it."],
+        Claim::Offline { leader: None } => &["No running replica is eligible to lead."],
+        Claim::Offline { leader: Some(id) } => &[
+            &format!("Broker {id} does not respond, but it remains the leader until its session expires."),
+            &format!("The leader, broker {id}, does not respond."),
+        ],
+        Claim::WriteRetried { error } | Claim::WriteFailed { error } => &[&format!("The producer got {error}."), error],
+        Claim::UnsafeWritesRefused | Claim::WritesRefused | Claim::TooFewInSync => {
+            &[&format!("{shortage} Consumers see no new records."), &shortage]
+        }
+        Claim::OnOneBroker { .. } => &["One more failure loses data."],
+        Claim::OnlyLeaderInSync { .. } => &["New records are acknowledged with one replica."],
+        Claim::AwaitingFollowers { .. } => {
+            &["Consumers and acks=all wait for every in-sync replica.", "Consumers wait for every in-sync replica."]
+        }
+        Claim::AtRisk { broker, records } => {
+            let them = agree(records, "it", "them");
+            let risk = format!("If broker {broker} fails now, a follower without {them} can become the leader.");
+            return vec![risk, format!("Not yet replicated to {}.", brokers(&model.awaited()))];
+        }
+        Claim::StaleLeader { .. } => &[
+            "It cannot reach the controller, so it missed the election. What it accepts now is not kept.",
+            "It missed the election.",
+        ],
+        Claim::LeaderCutOff { broker } => &[
+            &format!("The controller will fence broker {broker} when its session expires."),
+            &format!("Broker {broker} will be fenced."),
+        ],
+        Claim::Reassigning { throttle: None, .. } => &["Replication is not throttled."],
+        Claim::Reassigning { throttle: Some(rate @ ..THROTTLE_FLOOR), .. } => {
+            &[&format!("Whole fetches can exceed the throttle of {}.", byte_rate(rate))]
+        }
+        Claim::Reassigning { throttle: Some(rate), .. } => {
+            let rate = Bandwidth::of(model).map(|it| it.moving).filter(|moving| *moving > 0).unwrap_or(rate);
+            let time = units::short_duration(model.time_to_copy(rate).unwrap_or(0));
+            &[&format!("At {}, the rest takes about {time}.", byte_rate(rate))]
+        }
+        Claim::Throttled { throttle, .. } => &[&format!("It is throttled to {}.", byte_rate(throttle))],
+        Claim::OneReplica => &["The partition goes offline if that broker fails."],
+        Claim::ThrottleLeftOver => {
+            &["It can slow down a follower that has to catch up.", "It can slow down a recovery."]
+        }
+    };
+    wordings.iter().map(|wording| (*wording).to_owned()).collect()
+}
+
+fn cause_of_loss(model: &Model<'_>, election: Option<String>) -> Vec<String> {
+    let Some(loss) = &model.loss else { return vec!["The loss was in another partition.".to_owned()] };
+    let only = loss.record.as_deref().filter(|_| loss.count == 1);
+    let name = only.map_or(records(loss.count as u64), |record| format!("“{}”", record_name(record)));
+    let cause = match loss.broker {
+        _ if loss.offset.is_none() => format!("No broker stored {name}."),
+        Some(broker) if !loss.was_replicated && loss.count > 1 => format!("{name} were only on broker {broker}."),
+        Some(broker) if !loss.was_replicated => format!("Only broker {broker} had {name}."),
+        _ => format!("The new leader did not have {name}."),
+    };
+    let story = match loss.offset.filter(|offset| *offset < model.end) {
+        Some(offset) => format!("{cause} The new leader gave offset {} to another record.", units::grouped(offset)),
+        None => cause.clone(),
+    };
+    election.map(|why| format!("{story} {why}")).into_iter().chain([story, cause]).collect()
+}
+
+fn state_of_isr(model: &Model<'_>, election: Option<String>) -> Vec<String> {
+    let (in_sync, total) = (model.in_sync_count(), model.state.map_or(0, |state| state.replicas.len()));
+    // A crashed follower counts as in sync until it is fenced or has lagged for too long.
+    let state = match &model.ids(|it| it.is_in_sync && it.is_down())[..] {
+        [] => format!("{in_sync} of {total} replicas {} in sync.", agree(in_sync, "is", "are")),
+        [id] => format!("Broker {id} is down, but still counts as in sync."),
+        down => format!("{} brokers are down, but still count as in sync.", down.len()),
+    };
+    let mut wordings = election.map_or(Vec::new(), |why| vec![format!("{why} {state}"), why]);
+    if let Some((leader, former)) = model.leader().zip(model.former_leader()) {
+        wordings.push(format!("Broker {} took over from broker {former}. {state}", leader.id));
+    } else if model.input.subject.options.offers_all_moves {
+        wordings.push("To lose one, set acks to 1, pause the followers, send a record and kill the leader.".to_owned());
+    }
+    wordings.push(state);
+    wordings
+}
