@@ -136,7 +136,7 @@ impl Card<'_> {
         let room = header.width - count.as_ref().map_or(0.0, |count| count.width() + 4.0);
         // A narrow card has its note at the bottom, if that is free.
         let footnote = Font::SMALL.whole(list.at(0.0, 1.0).offset(0.0, -8.0), &[note], list.width);
-        let has_foot = area.height >= height(self.model, area.width, Detail::Full) + 16.0;
+        let has_foot = !self.model.has_buttons && area.height >= height(self.model, area.width, Detail::Full) + 16.0;
         let whole =
             first_fitting([title.clone().then(format!("\u{a0}\u{a0}{note}")).size(font_size::SMALL).dim()], room);
         let footnote = footnote.filter(|_| has_foot && whole.is_none()).map(picture::Text::dim);

@@ -23,7 +23,8 @@ fn card_sizes(model: &Model<'_>) -> (Size, f32) {
     match () {
         () if model.is_fleet() => (Size::new(76.0, 34.0), 150.0),
         () if !buttons::has_any(model.input.subject) => (Size::new(150.0, 45.0), 196.0),
-        () => (Size::new(220.0, if model.layers.calls { 48.0 } else { 62.0 }), 400.0),
+        () if model.layers.calls => (Size::new(220.0, 48.0), 300.0),
+        () => (Size::new(220.0, 62.0), 400.0),
     }
 }
 
