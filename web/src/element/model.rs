@@ -142,7 +142,7 @@ impl Model {
             let (slug, mut scenario) = self.loaded().link_names(&runner.act().scenario);
             let mut settings = runner.settings().clone();
             let compared = course::Settings { compare: settings.compare.clone(), ..Default::default() };
-            if player.subject().is_hand_built && settings != compared {
+            if player.subject().declares_added && settings != compared {
                 // A link's settings reach only what its scenario declares, so it holds their result instead.
                 scenario = course::LinkScenario::Full(Box::new(player.timeline(0).scenario().clone()));
                 settings = compared;

@@ -1,7 +1,6 @@
 //! Plays figure text. Key maps and sketches need no simulation; the rest is a [`FigureRun`] on a [`crate::Player`].
 
 mod exercise;
-mod height;
 mod keys;
 mod left_out;
 mod lettering;

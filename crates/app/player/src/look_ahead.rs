@@ -217,7 +217,7 @@ impl LookAhead {
 
     pub fn snapshot_at(&mut self, side: usize, position: Position, subject: &Subject) -> Snapshot {
         self.bookmarks.go_to(&mut self.timeline, position.moment(side));
-        self.whole = subject.declares_added().then(|| self.whole_at(position.time));
+        self.whole = subject.declares_added.then(|| self.whole_at(position.time));
         self.refusal = refusal(&self.timeline);
         // A sampled view shows no single records.
         let snapshot = if self.samples.is_empty() { snapshot(&self.timeline) } else { self.timeline.snapshot(0) };

@@ -123,7 +123,7 @@ impl Player {
 
     /// The scenario of one of its runs, present or earlier, as settings and titles read it.
     pub fn setup_of(&self, run: &Timeline<RunStats>) -> Scenario {
-        if self.subject().declares_added() {
+        if self.subject().declares_added {
             moves::variation::with_added(run.scenario(), run.commands())
         } else {
             run.scenario().clone()

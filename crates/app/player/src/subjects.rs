@@ -12,12 +12,15 @@ pub fn playground() -> Subject {
         draws_all_runs: true,
         ..Options::default()
     };
-    Subject { options, is_playground: true, is_hand_built: true, ..Subject::default() }
+    Subject { options, declares_added: true, ..Subject::default() }
 }
 
 /// Adds the options of a picture that is read at rest, and may be saved without its controls.
 pub(crate) fn for_figure(options: &mut Options) {
-    options.fits_content = true;
+    options.shows_whole_logs = true;
+    options.follows_records = true;
+    options.has_brief_cards = true;
+    options.lists_all_requests = true;
     options.shows_everything = true;
     options.leaves_trails = true;
     options.summarizes_requests = true;

@@ -20,7 +20,7 @@ use layout::Layout;
 use model::Model;
 
 pub const DEFINITION: Definition =
-    Definition { keeps: |_| false, beats: |_| Vec::new(), has_clock: false, draw, measure: Some(measure) };
+    Definition { keeps: |_| false, beats: |_| Vec::new(), has_clock: false, draw, measure };
 
 /// The header, the body below it, and the body's two parts: the bins and the answers.
 fn divide(input: &Input<'_>, model: &Model<'_>) -> [Area; 4] {

@@ -58,7 +58,7 @@ pub const HEIGHT_MIN: f32 = 28.0 + 218.0;
 pub const LAYERS: &[&str] = &["offsets", "producers", "coordinators", "rates", "groups"];
 
 pub const DEFINITION: Definition =
-    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, draw, measure: Some(measure) };
+    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, draw, measure };
 
 fn draw(input: &Input<'_>) -> Picture {
     header::above(input, Vec::from_iter(source_switch(input)), layers(input), &body)

@@ -65,7 +65,7 @@ pub const LAYERS: &[&str] = &["isr", "min-isr", "watermark", "offsets", "epochs"
 pub const LESSON_LAYERS: &[&str] = &[model::DURABILITY];
 
 pub const DEFINITION: Definition =
-    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, draw, measure: Some(measure) };
+    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, draw, measure };
 
 fn draw(input: &Input<'_>) -> Picture {
     let run = input.run();

@@ -33,7 +33,7 @@ pub const LAYERS: &[&str] = &["need", "batches", "brokers"];
 pub const LESSON_LAYERS: &[&str] = &[backlog::BACKLOG];
 
 pub const DEFINITION: Definition =
-    Definition { keeps, beats: cluster::DEFINITION.beats, has_clock: true, draw, measure: Some(measure) };
+    Definition { keeps, beats: cluster::DEFINITION.beats, has_clock: true, draw, measure };
 
 fn keeps(event: &Event) -> bool {
     use EventKind as Kind;

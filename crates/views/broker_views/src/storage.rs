@@ -55,7 +55,7 @@ pub const LAYERS: &[&str] = &["indexes", "figures", "zones", "table"];
 const PARTITIONS_MAX: usize = 6;
 
 pub const DEFINITION: Definition =
-    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, draw, measure: Some(measure) };
+    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, draw, measure };
 
 fn measure(input: &Input<'_>) -> f32 {
     let Some(own) = Model::new(input) else { return viewkit::SIZE_MIN.height };

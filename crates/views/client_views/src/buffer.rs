@@ -44,7 +44,7 @@ pub const LAYERS: &[&str] = &["chart"];
 const PURPOSE: &str = "This view shows the memory in which a producer holds records until they are acknowledged.";
 
 pub const DEFINITION: Definition =
-    Definition { keeps: |_| false, beats: |_| Vec::new(), has_clock: true, draw, measure: Some(measure) };
+    Definition { keeps: |_| false, beats: |_| Vec::new(), has_clock: true, draw, measure };
 
 fn measure(input: &Input<'_>) -> f32 {
     let Some(model) = Model::new(input, 0) else { return viewkit::SIZE_MIN.height };

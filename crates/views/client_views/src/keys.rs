@@ -23,7 +23,7 @@ use self::source::Source;
 
 pub const LAYERS: &[&str] = &[];
 
-pub const DEFINITION: Definition = Definition { keeps, beats, has_clock: false, draw, measure: Some(measure) };
+pub const DEFINITION: Definition = Definition { keeps, beats, has_clock: false, draw, measure };
 
 /// How long keys take to slide, and a record to reach its partition.
 const SLIDE_MILLIS: u32 = 1_000;
@@ -152,7 +152,7 @@ fn key_map(input: &Input<'_>, source: &Source<'_>, sources: &[Source<'_>]) -> Ke
     let (keys, omitted) = collect::keys(source, run);
     // A switch also reaches a producer that the user has restarted.
     let is_declared = source.is_declared
-        || (input.subject.declares_added() && run.scenario.producers.iter().any(|spec| spec.name == source.name));
+        || (input.subject.declares_added && run.scenario.producers.iter().any(|spec| spec.name == source.name));
     KeyMap {
         selected: selection(input, source, &keys),
         keys,

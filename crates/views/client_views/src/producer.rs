@@ -50,7 +50,7 @@ const PURPOSE: &str = "This view shows how a producer picks the partition for ea
 const NOTE: f32 = 18.0;
 
 pub const DEFINITION: Definition =
-    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw, measure: Some(measure) };
+    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw, measure };
 
 fn measure(input: &Input<'_>) -> f32 {
     let run = input.run();

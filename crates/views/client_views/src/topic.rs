@@ -95,16 +95,16 @@ pub const DEFINITION: Definition = Definition {
     beats: |trace| beats::beats(trace, Layers::of_topic(trace.subject)),
     has_clock: false,
     draw,
-    measure: Some(|input| {
+    measure: |input| {
         let switch = commit_switch(input).or_else(|| viewkit::header::details(input, LAYERS));
         measure(input, Layers::of_topic(input.subject), switch.is_some())
-    }),
+    },
 };
 
 pub const OVERVIEW: Definition = Definition {
     beats: |trace| beats::beats(trace, Layers::of_overview(trace.subject)),
     draw: draw_overview,
-    measure: Some(|input| measure(input, Layers::of_overview(input.subject), false)),
+    measure: |input| measure(input, Layers::of_overview(input.subject), false),
     ..DEFINITION
 };
 

@@ -44,7 +44,7 @@ use model::Model;
 pub const LAYERS: &[&str] = &[card::HEARTBEATS, timers::DEADLINE, calls::CALLBACKS];
 
 pub const DEFINITION: Definition =
-    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, draw, measure: Some(measure) };
+    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, draw, measure };
 
 fn measure(input: &Input<'_>) -> f32 {
     let Some(group) = model::group_in_focus(input.run().last, input.subject) else { return viewkit::SIZE_MIN.height };

@@ -82,7 +82,7 @@ pub const DEFINITION: Definition = Definition {
     beats,
     has_clock: true,
     draw,
-    measure: Some(measure),
+    measure,
 };
 
 /// Whether a layer was asked for by name, and not as one of all.

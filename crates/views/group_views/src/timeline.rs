@@ -48,7 +48,7 @@ pub const DEFINITION: Definition = Definition {
     beats: |trace| ownership::beats(trace, PACE),
     has_clock: true,
     draw,
-    measure: Some(measure),
+    measure,
 };
 
 fn group_in_focus<'a>(input: &Input<'a>) -> Option<&'a str> {

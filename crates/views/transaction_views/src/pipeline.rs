@@ -2,7 +2,7 @@
 //!
 //! Records pass from the input logs through an application into its output topic. An application is the consumers of a
 //! group that have `app.output.topic` or `copy_to`. The focus may name its group, an instance, a topic or a partition.
-//! With `shows_everything`, the picture follows the records on to other applications and consumers.
+//! With `follows_records`, the picture follows the records on to other applications and consumers.
 //!
 //! Layer: `epochs`, the transactional id and producer epoch of each instance. A lesson can also name `code`,
 //! `delivered` and `effects`, which are names too.
@@ -46,7 +46,7 @@ pub const LAYERS: &[&str] = &["epochs"];
 pub const LESSON_LAYERS: &[&str] = &[crate::code::LAYER, effects::DELIVERED, effects::EFFECTS];
 
 pub const DEFINITION: Definition =
-    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw, measure: Some(measure) };
+    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw, measure };
 
 fn draw(input: &Input<'_>) -> Picture {
     let mut picture = side_by_side::draw(input, &draw_run, measure_run, SIZE_MIN.height);

@@ -64,7 +64,7 @@ pub const LAYERS: &[&str] = &["times", "waits", "sequence-numbers", "followers",
 pub const LESSON_LAYERS: &[&str] = &[crate::code::LAYER, "heartbeats"];
 
 pub const DEFINITION: Definition =
-    Definition { keeps: scope::keeps, beats: beats::of, has_clock: false, draw, measure: Some(measure) };
+    Definition { keeps: scope::keeps, beats: beats::of, has_clock: false, draw, measure };
 
 /// A diagram that would be higher than this scrolls instead, at the second height.
 const HEIGHT_MAX: f32 = 1_880.0;
@@ -95,7 +95,7 @@ fn measure(input: &Input<'_>) -> f32 {
     let scope = Scope::new(input.run().scenario, input.run().last, input.subject);
     let whole_run =
         Input { size: Size::new(input.size.width, HEIGHT_MAX), now: input.window.1, shows_future: true, ..*input };
-    let body = input.subject.options.leaves_trails.then(|| Diagram::new(&whole_run, &scope, None).height);
+    let body = input.subject.options.lists_all_requests.then(|| Diagram::new(&whole_run, &scope, None).height);
     header::measure(input, body.flatten().unwrap_or(SCROLLING_HEIGHT), true).max(viewkit::SIZE_MIN.height)
 }
 
@@ -115,17 +115,18 @@ impl<'a> Diagram<'a> {
         participants.add_transaction_log(frame.rows.width - frame.gutter, run.last);
         frame.lanes = participants.lanes.len();
         frame.configs = if options.summarizes_requests { participants.configs(run) } else { Vec::new() };
-        let events_max = frame.rows.height / if options.leaves_trails { 2.0 } else { 4.0 };
+        let events_max = frame.rows.height / if options.lists_all_requests { 2.0 } else { 4.0 };
         let excerpt = Excerpt::new(input, &participants, &events, events_max as usize);
 
         // A diagram that is expected to scroll keeps its words, unless it is very low.
-        let may_be_bare = options.leaves_trails || frame.rows.height < 300.0;
+        let may_be_bare = options.lists_all_requests || frame.rows.height < 300.0;
         let mut densities = [Density::Roomy, Density::Tight].into_iter().chain(may_be_bare.then_some(Density::Bare));
         let height = densities.find_map(|density| {
             frame.set_density(density);
             placement::height(&frame, &excerpt)
         });
-        let placement = Placement::around_playhead(input, &frame, &excerpt, height.is_some() || options.leaves_trails);
+        let placement =
+            Placement::around_playhead(input, &frame, &excerpt, height.is_some() || options.lists_all_requests);
         Diagram { input, frame, participants, excerpt, placement, height, card }
     }
 }

@@ -71,7 +71,7 @@ pub(crate) use state_log::marker_of;
 pub use layers::{LAYERS, LESSON_LAYERS};
 
 pub const DEFINITION: Definition =
-    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw, measure: Some(measure) };
+    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw, measure };
 
 fn draw(input: &Input<'_>) -> Picture {
     if input.run().last.producers.is_empty() {

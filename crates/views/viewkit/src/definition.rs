@@ -22,5 +22,5 @@ pub struct Definition {
     /// The resting picture.
     pub draw: fn(&Input<'_>) -> Picture,
     /// The height that the whole run needs at the input's width. The input's height is unlimited.
-    pub measure: Option<fn(&Input<'_>) -> f32>,
+    pub measure: fn(&Input<'_>) -> f32,
 }

@@ -119,16 +119,15 @@ pub struct Subject {
     pub top: Option<u64>,
     /// Display labels by the name of a client or broker, such as "Zombie" for `writer-1` or "Paris" for `broker-2`.
     pub labels: BTreeMap<String, String>,
-    /// What a figure calls its compared runs. With titles, every view draws all runs.
+    /// What the author calls the compared runs. With titles, every view draws all runs.
     pub titles: Vec<String>,
     /// The styles that keys had earlier in the lesson, which they keep.
     pub earlier_keys: KeyStyles,
     /// Settings that the view may offer controls for. `None` allows all.
     pub adjustable: Option<Vec<String>>,
-    /// In the playground, everything that has actions can be selected, links too, and every view compares runs.
-    pub is_playground: bool,
-    /// Whether the run was built step by step, as a playground's is, and is now shown elsewhere.
-    pub is_hand_built: bool,
+    /// Whether [`Run::scenario`] also declares the topics and clients that the run has added so far, which settings
+    /// then reach. Otherwise they stay as they are written.
+    pub declares_added: bool,
     /// Whether the header has a Reset button.
     pub has_reset: bool,
     /// The layers that are drawn. `None` draws all of them, and an empty list the view's basic form.
@@ -198,12 +197,6 @@ impl<'a> Run<'a> {
 }
 
 impl Subject {
-    /// Whether [`Run::scenario`] also declares the topics and clients that the run has added so far, which settings
-    /// then reach. In a lesson they belong to the story, and stay as they are written.
-    pub fn declares_added(&self) -> bool {
-        self.is_playground || self.is_hand_built
-    }
-
     /// What to call a client.
     pub fn label<'a>(&'a self, name: &'a str) -> &'a str {
         self.labels.get(name).map_or(name, String::as_str)
@@ -220,11 +213,6 @@ impl Subject {
             Some(label) => [format!("{label} ({id})"), label.to_owned()],
             None => [format!("Broker {id}"), id.to_string()],
         }
-    }
-
-    /// Whether this is a figure, whose height follows its content.
-    pub fn is_figure(&self) -> bool {
-        self.options.fits_content
     }
 
     /// Whether a layer is drawn.

@@ -30,8 +30,6 @@ pub struct Options {
     pub throttles: Option<Vec<u64>>,
     /// Requests before this time are left out.
     pub from: Time,
-    /// The picture's height follows its content, as in a figure.
-    pub fits_content: bool,
     /// Nothing will happen, so there is no clock and no room for partitions in transit.
     pub is_still: bool,
     /// The author has replaced or hidden the outcome line.
@@ -42,6 +40,14 @@ pub struct Options {
     pub shows_everything: bool,
     /// What has happened stays drawn, for example as an arrow, so that the picture can be understood without motion.
     pub leaves_trails: bool,
+    /// A short log is drawn whole, on several lines or with narrow records, instead of only its newest records.
+    pub shows_whole_logs: bool,
+    /// Records are followed on to the applications and consumers that read them.
+    pub follows_records: bool,
+    /// A consumer's card is brief, and the logs show the values and the backlog instead.
+    pub has_brief_cards: bool,
+    /// All requests of the run are listed from the top, instead of those around the playhead.
+    pub lists_all_requests: bool,
     /// Requests are summarized: routine ones are left out, repeated ones share an arrow, and the others get the configs
     /// and the waiting fetches that explain them.
     pub summarizes_requests: bool,

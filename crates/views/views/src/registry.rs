@@ -196,7 +196,7 @@ impl View {
 
     /// The height that it needs at the input's width; `None` if it is not installed yet.
     pub fn measure(self, input: &Input<'_>) -> Option<f32> {
-        let own = self.measure_with(self.definition()?.measure?, input);
+        let own = self.measure_with(self.definition()?.measure, input);
         Some(if self.shows_clients() { no_coordinator::measure(input, own) } else { own })
     }
 
@@ -231,7 +231,7 @@ impl View {
     }
 
     fn draw_with(self, code: &Definition, input: &Input<'_>) -> Picture {
-        let (draw, measure) = (code.draw, code.measure.unwrap_or(|_| 520.0));
+        let Definition { draw, measure, .. } = *code;
         if self == View::Board {
             // A summary in words could not be played, so a board shrinks as far as it can.
             return draw(input);

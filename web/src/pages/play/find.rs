@@ -74,7 +74,7 @@ impl Watched {
             bench.say(Ok("This is a run of the search. Your own run is kept.".to_owned()));
             // As in a lesson, quiet periods are skipped.
             player.set_subject(Subject {
-                is_playground: false,
+                declares_added: false,
                 options: views::Options::default(),
                 selection: replay.selection,
                 faults: faults.iter().cloned().map(drawn).collect(),

@@ -67,7 +67,7 @@ fn of_key_map(figure: &Figure) -> Vec<Diagnostic> {
 }
 
 /// What a picture only counts, with one entry for each kind.
-pub fn omissions(picture: &Picture) -> Vec<Omission> {
+fn omissions(picture: &Picture) -> Vec<Omission> {
     let mut kinds: Vec<Omission> = Vec::new();
     for omission in picture.items.iter().flat_map(|item| &item.omissions) {
         match kinds.iter_mut().find(|kind| kind.noun == omission.noun) {

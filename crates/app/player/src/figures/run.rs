@@ -212,7 +212,7 @@ impl FigureRun {
             labels: labels.clone(),
             titles: runs.iter().filter(|_| runs.len() > 1).map(|run| run.title.clone()).collect(),
             adjustable: Some(Vec::new()),
-            is_hand_built: self.compiled.is_hand_built,
+            declares_added: self.compiled.is_hand_built,
             layers: layers.clone(),
             ..subject
         }

@@ -6,7 +6,6 @@ use figure::Words;
 use picture::{Picture, Size};
 use views::{Input, SIZE_MIN, Subject, View, header, offsets};
 
-use super::height::{self, HEIGHTS, TALL_HEIGHTS};
 use super::lettering::{Ground, KEY_MAP_LINE, Lettering};
 use crate::animation::Overlay;
 use crate::player::Player;
@@ -31,15 +30,8 @@ pub async fn height_with(player: &Player, words: &Words, result: Position, width
     positions.dedup();
     for position in positions {
         slices::pause().await;
-        height = height.max(
-            player
-                .prepared()
-                .measure(position, width, &subject, &|input| bare.measure(view, input))
-                .unwrap_or_default(),
-        );
-    }
-    if height == 0.0 {
-        height = height::lowest(&HEIGHTS, &TALL_HEIGHTS, &draw).await;
+        let needed = player.prepared().measure(position, width, &subject, &|input| bare.measure(view, input));
+        height = height.max(needed.unwrap_or(SIZE_MIN.height));
     }
     let height = height.min(RUN_HEIGHT_MAX * player.sides() as f32);
     lettering.with_room_for_notes(height + bare.shift(width, free_line(view, &subject)), &draw)

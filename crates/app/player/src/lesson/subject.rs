@@ -123,7 +123,7 @@ impl Stage {
             focus: self.opening.focus.clone().or(written.focus),
             selection: self.taken.attempt.as_ref().map_or(written.selection, |attempt| attempt.selection.clone()),
             adjustable: written.adjustable.or_else(|| self.opening.adjustable.clone()),
-            is_hand_built: self.opening.added.is_some(),
+            declares_added: self.opening.added.is_some(),
             has_reset: self.opening.has_reset,
             board: self
                 .taken

@@ -12,7 +12,8 @@ fn problems(text: &str) -> String {
     Vec::from_iter(figures::check(text).problems.iter().map(ToString::to_string)).join("\n")
 }
 
-fn story(view: View) -> &'static str {
+/// The lines of a small, usual figure of a view, after its first line.
+pub fn story(view: View) -> &'static str {
     match view {
         View::Keys => "keys=alice,bob,carol",
         View::Transaction => {
@@ -21,6 +22,7 @@ fn story(view: View) -> &'static str {
         }
         View::Pipeline => "topic orders partitions=1\npipeline app from=orders to=bills\nshop send orders alice,bob",
         View::Replication | View::Storage | View::Sequence => "topic orders partitions=1\nshop send orders alice,bob",
+        View::Timeline => "topic orders partitions=3\ngroup A,B\n10s C join",
         _ => "topic orders partitions=3\ngroup A,B\nshop send orders alice,bob,carol",
     }
 }

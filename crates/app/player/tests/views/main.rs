@@ -57,6 +57,7 @@ mod sizing;
 mod sketches;
 mod slices;
 mod sliders;
+mod snapshots;
 mod split_keys;
 mod storage;
 mod support;

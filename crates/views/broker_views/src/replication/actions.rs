@@ -115,7 +115,7 @@ pub fn other_acks(model: &Model<'_>, producer: &ProducerSnapshot) -> Menu {
     let run = model.input.run();
     // In a run that is built by hand, a producer may have been added or changed since the start.
     let latest =
-        run.starts.producer(&producer.name, run.snapshot.moment).filter(|_| model.input.subject.declares_added());
+        run.starts.producer(&producer.name, run.snapshot.moment).filter(|_| model.input.subject.declares_added);
     let spec = latest.as_ref().or(run.scenario.producers.iter().find(|spec| *spec.name == *producer.name));
     // Transactions, and idempotence that was asked for, need `acks=all`.
     let is_bound = producer.transactional_id.is_some() || producer.configs.contains_key("enable.idempotence");

@@ -145,7 +145,7 @@ impl<'a> Layout<'a> {
         let cells =
             |height| Cells::new(row(Area { height, ..area }), key_width, needed, logs.len(), subject.shows("offsets"));
         let wrapped =
-            |pitch| cells(LANE_ROOMY).wrapped(row(area), needed, pitch).filter(|_| subject.options.leaves_trails);
+            |pitch| cells(LANE_ROOMY).wrapped(row(area), needed, pitch).filter(|_| subject.options.shows_whole_logs);
         let extra = wrapped(0.0).map_or(0, |cells| cells.extra_lines(&logs));
         let wraps = LANE_WRAPPED * (rows + extra) as f32 <= area.height;
         let lines = if wraps { rows + extra } else { rows };

@@ -49,7 +49,7 @@ pub struct Layers {
 
 impl Layers {
     pub fn of_topic(subject: &Subject) -> Layers {
-        let cards = match (viewkit::buttons::has_any(subject), subject.options.leaves_trails) {
+        let cards = match (viewkit::buttons::has_any(subject), subject.options.has_brief_cards) {
             (true, _) => CardForm::WithButtons,
             (false, true) => CardForm::Brief,
             (false, false) => CardForm::Detailed,

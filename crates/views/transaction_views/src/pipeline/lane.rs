@@ -82,7 +82,7 @@ impl<'a> Grid<'a> {
         for (rank, (index, log)) in ranked.into_iter().enumerate() {
             lines.push((index, if rank > 0 && log.final_end == 0 { Priority::Idle } else { priority(rank) }));
             let length = log.final_end.saturating_sub(log.start);
-            if subject.options.leaves_trails && length <= WRAPPED_MAX {
+            if subject.options.shows_whole_logs && length <= WRAPPED_MAX {
                 lines.extend((1..length.div_ceil(columns)).map(|_| (index, Priority::Normal)));
             }
         }

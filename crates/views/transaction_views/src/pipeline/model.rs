@@ -57,7 +57,7 @@ impl<'a> Model<'a> {
     /// An application, followed by those that are drawn with it because each reads the output of the one before.
     pub fn chain(input: &'a Input<'a>, first: &'a Application, all: &'a [Application]) -> Vec<Model<'a>> {
         let (mut chain, mut output) = (vec![Model::new(input, first)], &first.output);
-        while input.subject.options.shows_everything
+        while input.subject.options.follows_records
             && chain.len() < CHAIN_MAX
             && chain.iter().all(|model| !model.application.inputs.contains(output))
             && let Some(next) = all.iter().find(|it| it.inputs == [&**output])

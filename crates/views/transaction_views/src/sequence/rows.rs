@@ -18,7 +18,7 @@ const UNRELATED: f32 = 0.3;
 impl Diagram<'_> {
     /// Whether the rows are the trail of a run with nothing more to come, which needs no playhead.
     pub fn is_finished(&self) -> bool {
-        self.input.subject.options.leaves_trails && self.excerpt.present == self.excerpt.rows.len()
+        self.input.subject.options.lists_all_requests && self.excerpt.present == self.excerpt.rows.len()
     }
 
     /// Fades an item that has no part in the selected event, and lets an old one go as soon as the rows move.

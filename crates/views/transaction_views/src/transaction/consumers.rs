@@ -229,7 +229,7 @@ impl Card<'_> {
         let kept: u64 = lanes.filter_map(|one| one.first_offset.checked_sub(one.state?.log_start_offset)).sum();
         let members = model.input.run().snapshot.consumers.iter().filter(|it| consumers.names.contains(&&*it.name));
         let read = members.map(|it| it.read_count).fold(0, u64::max).saturating_sub(consumers.received);
-        if model.input.subject.options.shows_everything { kept.min(read) } else { 0 }
+        if model.input.subject.options.shows_whole_logs { kept.min(read) } else { 0 }
     }
 
     /// Says why records have not been received.

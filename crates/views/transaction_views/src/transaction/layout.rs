@@ -76,7 +76,7 @@ impl<'a> Columns<'a> {
         let whole = Area::around(area.center(), area.width.min(WIDTH_MAX), area.height);
         let (width, longest) = (whole.width, model.partitions.iter().map(Partition::length).fold(0, u64::max));
         let has_several = model.foreground.len() > 1;
-        let needs_whole_width = model.input.subject.options.shows_everything && longest > 6;
+        let needs_whole_width = model.input.subject.options.shows_whole_logs && longest > 6;
         let seat = match () {
             () if model.is_flow() && width >= THREE_COLUMNS && !needs_whole_width => Seat::LeftOfLanes,
             () if model.has_wires() && (has_several || model.has_rejections()) => Seat::BelowLanes,

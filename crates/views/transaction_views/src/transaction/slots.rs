@@ -46,7 +46,7 @@ impl Slots {
     /// Lays out one partition. Gaps and markers shrink first, then values give way to keys, and then the log scrolls.
     pub fn new(model: &Model<'_>, partition: &Partition<'_>, lane: &Lane) -> Slots {
         let (row, start, shows_all) =
-            (lane.cells, partition.first_offset, model.input.subject.options.shows_everything);
+            (lane.cells, partition.first_offset, model.input.subject.options.shows_whole_logs);
         let due = model.marker_due(partition).map_or(0, |_| partition.next_marker_offset() + 1);
         // A transaction that stays open still has room for its marker.
         let is_unfinished =

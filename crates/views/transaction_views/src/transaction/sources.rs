@@ -22,7 +22,7 @@ fn partitions(model: &Model<'_>) -> Vec<TopicPartition> {
     let (subject, mut found) = (model.input.subject, Vec::new());
     for topic in model.input.run().last.user_topics() {
         let written = topic.partitions.iter().filter(|log| {
-            (subject.options.shows_everything && log.log_end_offset > 0) || !writers(model, &log.records).is_empty()
+            (subject.options.follows_records && log.log_end_offset > 0) || !writers(model, &log.records).is_empty()
         });
         found.extend(written.map(|log| TopicPartition { topic: topic.name.clone(), partition: log.partition }));
     }
@@ -58,7 +58,7 @@ fn is_input(model: &Model<'_>, at: &TopicPartition) -> bool {
 }
 
 pub fn height(model: &Model<'_>) -> f32 {
-    let count = if model.input.subject.options.shows_everything { partitions(model).len() } else { 0 };
+    let count = if model.input.subject.options.follows_records { partitions(model).len() } else { 0 };
     if (1..=ROWS_MAX).contains(&count) { count as f32 * ROW + ARROW } else { 0.0 }
 }
 

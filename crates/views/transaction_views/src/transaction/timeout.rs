@@ -23,7 +23,7 @@ pub fn countdown(model: &Model<'_>) -> Option<Countdown<'static>> {
     // In a picture that is read without motion, a timeout that nobody has set or will reach only distracts.
     let is_set =
         model.input.run().scenario.producers.iter().any(|it| it.configs.contains_key("transaction.timeout.ms"));
-    if model.input.subject.options.leaves_trails && model.timeout.is_none() && !is_set {
+    if model.input.subject.options.hides_default_limits && model.timeout.is_none() && !is_set {
         return None;
     }
     let open =

@@ -186,7 +186,7 @@ impl<'a, 'b> Logs<'a, 'b> {
         let (model, total) = (self.model, self.all.iter().map(|log| log.final_end).sum::<u64>());
         let lanes = self.ranks.iter().filter(|(priority, _)| *priority != Priority::Folded).count();
         let is_skewed = lanes >= 3 && self.slot_count - 1 > total / 2 && !model.layers.follows_user;
-        !model.is_scaled && !model.is_condensed() && (model.input.subject.options.leaves_trails || is_skewed)
+        !model.is_scaled && !model.is_condensed() && (model.input.subject.options.shows_whole_logs || is_skewed)
     }
 
     /// The most detail with which every lane fits a column, or else the least detail.
