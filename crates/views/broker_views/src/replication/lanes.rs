@@ -60,7 +60,10 @@ fn draw_end(picture: &mut Picture, model: &Model<'_>, layout: &Layout, replica: 
     let behind = model.behind(replica);
     let wordings = [format!("{} behind", records(behind)), format!("{} behind", grouped(behind)), String::new()];
     // The log end would be read as the label of an outline that has no room for its own.
-    let is_outlined = !model.shows("offsets") || missing.right() - taken - 14.0 >= Font::SMALL_BOLD.width(&wordings[1]);
+    // After a truncation, the removed record lies at the end of the track.
+    let is_outlined = !model.shows("offsets")
+        || model.fresh_cut(replica).is_some()
+        || missing.right() - taken - 14.0 >= Font::SMALL_BOLD.width(&wordings[1]);
     let end = if is_outlined { missing } else { track }.at(1.0, 0.5).offset(-7.0, 0.0);
     let words = Font::SMALL_BOLD.fit(end, &wordings, (end.x - taken - 7.0).max(0.0)).end().tone(PENDING);
     let is_notable =

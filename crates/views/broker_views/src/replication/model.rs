@@ -143,10 +143,9 @@ impl<'a> Model<'a> {
         [if name == partition.to_string() { name.clone() } else { format!("{} {name}", partition.topic) }, name]
     }
 
-    /// How many other partitions get records, where all should be shown and the focus has not chosen this one.
+    /// How many other partitions get records, where all should be shown.
     pub fn other_partitions(&self) -> usize {
-        let subject = self.input.subject;
-        if !subject.options.shows_everything || subject.focus == Some(self.survey.partition.to_string()) {
+        if !self.input.subject.options.shows_everything {
             return 0;
         }
         let partitions = self.input.run().last.user_topics().flat_map(|topic| &topic.partitions);

@@ -91,7 +91,7 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, replica: &Replica<'_>, ro
     let size = if form == Form::Wide { font_size::LARGE } else { 12.5 };
     let mut lines =
         card_lines(model, replica, (role, tone), status, (form, row.deadline.is_some() && model.has_buttons()));
-    lines.truncate((((area.height + 2.0) / 15.0) as usize).saturating_sub(1));
+    lines.truncate((((area.height + 2.0) / (size + 2.5)) as usize).saturating_sub(1));
     let count = lines.len() as f32;
     let pitch = ((area.height + 2.0) / (count + 1.0)).min(size + 7.0);
     let at = |line: usize| point(area.x, area.center().y + (line as f32 - count / 2.0) * pitch);

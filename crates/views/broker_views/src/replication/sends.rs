@@ -154,7 +154,8 @@ fn chip(sent: &Sent<'_>, area: Area) -> Item {
         Fate::Failed => (Icon::Cross, Tone::Bad, "failed"),
         Fate::Lost => (Icon::Check, Tone::Bad, "acknowledged, but lost"),
     };
-    let (name, id, is_wide) = (record_name(sent.record), sent.record.id, area.width >= 84.0);
+    let (name, id) = (record_name(sent.record), sent.record.id);
+    let is_wide = area.width >= Font::BODY.width(name).max(50.0) + 34.0;
     let body = Part::rect(area, if is_wide { area.height / 2.0 } else { 10.0 });
     let (body, ink) = match sent.fate {
         Fate::Lost => (body.fill(color.shade(Shade::Wash)).stroke(color.shade(Shade::Strong), 1.25), color),
