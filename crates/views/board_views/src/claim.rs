@@ -3,6 +3,7 @@
 use moves::board::BoardKind;
 use serde::Serialize;
 use units::count;
+use viewkit::names::capitalized;
 use viewkit::{Claim, Context, Outcome};
 
 use crate::model::Model;
@@ -28,9 +29,7 @@ impl Claim for BoardClaim<'_> {
             Self::Unfinished { unplaced, model } => instruction(model.0, *unplaced),
             Self::Placed { is_checked, model: Context(model) } => {
                 let [long, short, scores] = words::description(model, &model.placement);
-                let sentence =
-                    |words: &str| String::from_iter(words.to_uppercase().chars().take(1).chain(words.chars().skip(1)));
-                let outcome = Outcome::neutral(sentence(&long)).or(sentence(&short)).or(scores);
+                let outcome = Outcome::neutral(capitalized(&long)).or(capitalized(&short)).or(scores);
                 let Some(kafka) = model.puzzle.answers.first().filter(|_| *is_checked) else {
                     return outcome.because("Press Check when you are done.");
                 };

@@ -1,7 +1,7 @@
 //! Confirms a command in the outcome line, since many take effect only later or out of sight.
 
 use engine::{Command, Duration, EventKind};
-use viewkit::{Input, Outcome};
+use viewkit::{Input, Outcome, names};
 
 const SHOWN: Duration = Duration::from_millis(700);
 
@@ -33,8 +33,5 @@ pub fn confirmed(input: &Input<'_>, mut outcome: Outcome) -> Outcome {
 
 /// A run does not tell a lesson's commands from the user's, so a receipt credits neither.
 fn without_you(sentence: String) -> String {
-    match sentence.strip_prefix("You ").and_then(|deed| deed.split_at_checked(1)) {
-        Some((first, rest)) => first.to_ascii_uppercase() + rest,
-        None => sentence,
-    }
+    sentence.strip_prefix("You ").map(names::capitalized).unwrap_or(sentence)
 }

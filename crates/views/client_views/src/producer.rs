@@ -35,10 +35,9 @@ mod stations;
 mod summary;
 mod switch;
 
-use moves::actions::Verb;
-use picture::{Picture, Size, marks};
+use picture::{Picture, Size};
 use viewkit::logs::{self, RecordIds};
-use viewkit::{Definition, Find, Input, Outcome, shapes, verb_entry};
+use viewkit::{Definition, Find, Input, Outcome, shapes};
 
 use layout::Layout;
 use model::{Model, Source};
@@ -106,7 +105,5 @@ fn newest_record(model: &Model<'_>) -> Picture {
 
 /// The picture of a run without a producer, which says what the view is for.
 pub(crate) fn missing(input: &Input<'_>, purpose: &str) -> Picture {
-    let Some(topic) = input.run().snapshot.user_topics().next() else { return logs::no_topic(input) };
-    let offer = crate::topic::add_producer(input, &topic.name).map(|action| verb_entry(Verb::AddProducer, action));
-    marks::notice(input.size, "There is no producer yet", purpose, offer)
+    logs::no_producer(input, "There is no producer yet", purpose)
 }

@@ -80,7 +80,7 @@ use layout::Layout;
 use model::Model;
 use moves::variation;
 use picture::{Control, Picture};
-pub(crate) use producers::{add_producer, failed_sends, is_running, status as producer_status};
+pub(crate) use producers::{failed_sends, is_running, status as producer_status};
 use viewkit::labels::Space;
 use viewkit::logs::RecordIds;
 use viewkit::{Claim as _, Definition, Input, Outcome, switches};

@@ -46,10 +46,8 @@ mod summary;
 mod timeouts;
 
 use engine::Event;
-use moves::actions;
-use moves::actions::Verb;
-use picture::{Picture, Size, marks};
-use viewkit::{Definition, Find, Input, Offers, header, logs, verb_entry};
+use picture::{Picture, Size};
+use viewkit::{Definition, Input, header, logs};
 
 use card::Card;
 use digest::Digest;
@@ -134,7 +132,8 @@ impl<'a> Diagram<'a> {
 fn body(input: &Input<'_>, scope: &Scope) -> Picture {
     let diagram = Diagram::new(input, scope, Card::selected(input));
     if diagram.participants.lanes.is_empty() {
-        return no_requests(input);
+        let detail = "Requests appear here as arrows as soon as a producer or consumer talks to a broker.";
+        return logs::no_producer(input, "No requests yet", detail);
     }
     let mut picture = Picture { summary: summary::summary(&diagram, scope), ..Picture::new(input.size) };
     if diagram.frame.shows_rows {
@@ -148,12 +147,4 @@ fn body(input: &Input<'_>, scope: &Scope) -> Picture {
         card.draw(&mut picture, input, area);
     }
     picture
-}
-
-fn no_requests(input: &Input<'_>) -> Picture {
-    let Some(topic) = input.run().snapshot.user_topics().next() else { return logs::no_topic(input) };
-    let detail = "Requests appear here as arrows as soon as a producer or consumer talks to a broker.";
-    let offers = Offers::of(input, |state| vec![actions::add_producer(state, &topic.name)]);
-    let offer = offers.action(Verb::AddProducer).map(|action| verb_entry(Verb::AddProducer, action));
-    marks::notice(input.size, "No requests yet", detail, offer)
 }

@@ -62,10 +62,11 @@ mod writes;
 use picture::{Control, Picture, marks};
 use viewkit::{Definition, Input, Outcome, SIZE_MIN, header};
 
-pub(crate) use chips::marker_tone;
+pub(crate) use chips::{marker_tone, marker_word};
 use lane::Track;
 use layout::{Columns, Seat};
 use model::Model;
+pub(crate) use partition::fate;
 pub(crate) use state_log::marker_of;
 
 pub use layers::{LAYERS, LESSON_LAYERS};

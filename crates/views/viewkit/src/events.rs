@@ -1,7 +1,7 @@
 //! What several views read from an event.
 
 use engine::event::{Decision, Record, TopicPartition};
-use engine::{Command, Event, EventKind};
+use engine::{Command, Event, EventKind, KafkaError};
 
 /// The command that an event applies.
 pub fn command(event: &Event) -> Option<&Command> {
@@ -44,4 +44,9 @@ pub fn partition(event: &Event) -> Option<&TopicPartition> {
         | Kind::ReassignmentCancelled { partition, .. } => Some(partition),
         _ => None,
     }
+}
+
+/// The name of an error's exception, or its code for clients that have no exceptions.
+pub fn exception(error: &KafkaError) -> &str {
+    if error.exception.is_empty() { &error.error } else { &error.exception }
 }

@@ -4,7 +4,6 @@ mod bundles;
 mod controls;
 mod lane;
 mod overflow;
-mod wrapping;
 
 use engine::Snapshot;
 use engine::event::{Record, TopicPartition};
@@ -13,12 +12,11 @@ use engine::sorting::Order;
 use picture::{Area, Dash, Item, ItemId, Part, Picture, Tone, marks};
 
 pub use bundles::{Bundle, bundles};
-pub use controls::{control, place_right, switcher};
+pub use controls::{place_right, switcher};
 pub use lane::{Cells, Lane, RecordIds, key_width, record_chip};
 pub use overflow::Overflow;
-pub use wrapping::with_wrapped_logs;
 
-use crate::{Find, Input, Press, Run, click};
+use crate::{Find, Input, Press, Run, click, offer_entry};
 
 /// A topic now and at the end of the look-ahead. It may be missing from either.
 #[derive(Clone, Copy, Debug)]
@@ -187,4 +185,11 @@ pub fn no_topic(input: &Input<'_>) -> Picture {
     let detail = "Producers write records to a topic, and consumers read them.";
     let title = if input.run().scenario.topics.is_empty() { "There is no topic yet" } else { "There is no topic" };
     marks::notice(input.size, title, detail, offer)
+}
+
+/// The picture of a run that lacks a producer, with an offer to add one.
+pub fn no_producer(input: &Input<'_>, title: &str, detail: &str) -> Picture {
+    let Some(topic) = input.run().snapshot.user_topics().next() else { return no_topic(input) };
+    let offer = || offer_entry(&moves::actions::add_producer(input.run().state(), &topic.name));
+    marks::notice(input.size, title, detail, input.subject.may_adjust("commands").then(offer))
 }

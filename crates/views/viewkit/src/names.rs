@@ -1,4 +1,4 @@
-//! The name of a partition and the color of a consumer, which are the same in every view of a run.
+//! Names: those of partitions and the colors of consumers, which are the same in every view, and lists of names.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -72,4 +72,17 @@ impl<'a> Input<'a> {
     pub fn consumer_tones(&self) -> ConsumerTones<'a> {
         ConsumerTones::new(self.runs.iter().map(|run| (run.scenario, run.last)), self.subject)
     }
+}
+
+/// The words with a capital first letter, as at the start of a sentence.
+pub fn capitalized(words: &str) -> String {
+    let mut words = words.to_owned();
+    words.get_mut(..1).into_iter().for_each(str::make_ascii_uppercase);
+    words
+}
+
+/// Each name once, in the order of their first mentions.
+pub fn distinct<T: Copy + Ord>(names: impl Iterator<Item = T>) -> Vec<T> {
+    let mut seen = BTreeSet::new();
+    names.filter(|name| seen.insert(*name)).collect()
 }

@@ -12,9 +12,9 @@ pub use claim::{Claim, Context, SharedClaim};
 use engine::client::libraries::is_partitioner_only;
 use engine::snapshot::ClientProcess;
 pub use picture::Severity;
-use picture::{Area, Face, Item, Picture, Point, Shape, Statement, Tone, font, text};
+use picture::{Area, Item, Picture, Point, Shape, Statement, Tone};
 
-use crate::{Run, Subject, font_size};
+use crate::{Find, Font, Run, Subject, font_size};
 
 /// Both texts are lists of wordings, longest first. The first one that fits is drawn.
 #[derive(Clone, Debug, PartialEq)]
@@ -183,13 +183,12 @@ impl Outcome {
             (font_size::LARGE, font_size::SMALL)
         };
         let icon = self.severity.icon(at, self.harms.is_empty() && !self.is_lasting);
-        let headline = font::first_that_fits(&self.headline, size, Face::Bold, line.width - Severity::INDENT);
+        let headline = Font::bold(size).choose(&self.headline, line.width - Severity::INDENT);
         let detail = detail.filter(|_| !self.detail.is_empty()).map(|area| {
             let indent = if area.width >= 400.0 { Severity::INDENT } else { 0.0 };
-            let words = font::first_that_fits(&self.detail, detail_size, Face::Sans, area.width - indent);
-            text(area.at(0.0, 0.5).offset(indent, 0.0), words).size(detail_size).dim()
+            Font::sans(detail_size).fit(area.at(0.0, 0.5).offset(indent, 0.0), &self.detail, area.width - indent).dim()
         });
-        let headline = text(at.offset(Severity::INDENT, 0.0), headline).size(size).bold().tone(tone);
+        let headline = Font::bold(size).text(at.offset(Severity::INDENT, 0.0), headline).tone(tone);
         let line = Item { claims: self.claim.iter().chain(&self.mentions).cloned().collect(), ..Item::new(id) };
         line.with_all(icon).with(headline).with_all(detail).named("outcome", tone).label(self.sentence())
     }
@@ -197,7 +196,7 @@ impl Outcome {
 
 /// The warning about an elected broker that lacks records. The audit counts a loss only once that broker takes over.
 fn lagging_leader(run: &Run<'_>) -> Option<Outcome> {
-    let topics = run.snapshot.topics.iter().filter(|topic| !topic.is_internal);
+    let topics = run.snapshot.user_topics();
     let elected =
         topics.flat_map(|topic| &topic.partitions).filter(|state| state.leader_epoch > 0).find_map(|state| {
             let own = state.logs.iter().find(|log| Some(log.broker) == state.leader && !log.is_leader)?;
@@ -208,7 +207,7 @@ fn lagging_leader(run: &Run<'_>) -> Option<Outcome> {
 
 /// The warning about a client that has crashed, is frozen or has failed.
 fn client_down(run: &Run<'_>, name: &str, label: &str) -> Option<Outcome> {
-    let (is_producer, process, has_failed) = match run.snapshot.consumers.iter().find(|it| &*it.name == name) {
+    let (is_producer, process, has_failed) = match run.snapshot.consumer(name) {
         Some(consumer) => (false, consumer.process, consumer.error.is_some()),
         None => (true, run.snapshot.producers.iter().rfind(|it| &*it.name == name)?.process, false),
     };

@@ -2,11 +2,9 @@
 
 use engine::Duration;
 use moves::variation;
-use picture::{
-    Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Face, Icon, Item, Picture, Segment, font, text,
-};
+use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon, Item, Picture, Segment, text};
 
-use crate::{Input, Press, font_size, gap};
+use crate::{Font, Input, Press, gap};
 
 const GAP: f32 = gap::LARGE;
 /// For how long after a switch the outcome explains it.
@@ -20,11 +18,8 @@ pub fn choice(
     values: &[(&str, &str)],
     current: &str,
 ) -> Option<Control> {
-    let segment = |(value, label): &(&str, &str)| Segment {
-        label: (*label).to_owned(),
-        action: Action::Set(setting.to_owned(), (*value).to_owned()),
-        is_on: *value == current,
-        name: None,
+    let segment = |(value, label): &(&str, &str)| {
+        Segment::new(*label, Action::Set(setting.to_owned(), (*value).to_owned())).chosen(*value == current)
     };
     let kind = ControlKind::Segments(values.iter().map(segment).collect());
     input.subject.may_adjust(setting).then(|| Control::new(setting, label, kind))
@@ -68,8 +63,7 @@ pub fn just_switched(input: &Input<'_>, name: &str) -> Option<String> {
 /// menu, and `last` follows it. Returns the width taken.
 pub fn place(picture: &mut Picture, switches: &[Control], last: Option<Control>, row: Area, keep: f32) -> f32 {
     let width = |control: &Control| control.natural_width().max(row.height) + GAP;
-    let caption_width =
-        |control: &Control| caption(control).map_or(0.0, |it| font::width(it, font_size::BODY, Face::Sans) + GAP);
+    let caption_width = |control: &Control| caption(control).map_or(0.0, |it| Font::BODY.width(it) + GAP);
     let total = |controls: &[Control]| controls.iter().map(|it| width(it) + caption_width(it)).sum::<f32>();
     let arrange = |shown: usize| -> Vec<Control> {
         let (shown, hidden) = switches.split_at(shown);

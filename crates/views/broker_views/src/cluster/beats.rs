@@ -43,13 +43,7 @@ fn motion(event: &Event) -> Option<Motion> {
     Some(match &event.kind {
         Kind::BatchAppended { .. } | Kind::RecordPartitioned { opened_batch: true, .. } => Motion::Write,
         Kind::RecordsRead { .. } | Kind::Share(ShareEvent::RecordsPolled { .. }) => Motion::Read,
-        Kind::BrokerStarted { .. }
-        | Kind::BrokerStopped { .. }
-        | Kind::BrokerPaused { .. }
-        | Kind::BrokerResumed { .. }
-        | Kind::LinkChanged { .. }
-        | Kind::ControllerElected { .. }
-        | Kind::ConsumerFailed { .. }
+        Kind::ConsumerFailed { .. }
         | Kind::Transaction(
             Transaction::ClientCrashed { .. } | Transaction::ClientFrozen { .. } | Transaction::ClientThawed { .. },
         ) => Motion::Fault,
@@ -82,6 +76,7 @@ fn motion(event: &Event) -> Option<Motion> {
             | Transaction::CallBlocked { .. }
             | Transaction::MarkerAppended { .. },
         ) => Motion::Update,
+        _ if crate::timers::affects_sessions(event) => Motion::Fault,
         _ => return None,
     })
 }

@@ -7,7 +7,7 @@ use engine::{Command, Event, EventKind};
 use picture::Tone;
 use viewkit::{Beat, Trace, events};
 
-use super::clients::{TOO_FEW, name_of};
+use super::clients::TOO_FEW;
 use super::survey::Survey;
 use super::{history, wording};
 
@@ -160,7 +160,7 @@ fn key_moment(event: &Event, trace: &Trace<'_>) -> Option<(String, Tone)> {
             (format!("Broker {broker} truncated its log to offset {log_end_offset}"), Tone::Bad)
         }
         EventKind::BatchRetried { producer, error, .. } | EventKind::SendFailed { producer, error, .. } => {
-            (format!("{} got {}", trace.subject.label(producer), name_of(error)), Tone::Bad)
+            (format!("{} got {}", trace.subject.label(producer), events::exception(error)), Tone::Bad)
         }
         EventKind::ReassignmentStarted { .. } => ("The reassignment started".to_owned(), Tone::Accent),
         EventKind::ReassignmentCompleted { .. } => ("The reassignment completed".to_owned(), Tone::Good),

@@ -5,7 +5,7 @@ use engine::{EventKind, KafkaError, Snapshot, Time};
 use moves::variation::acks_of;
 use picture::{ItemId, Tone};
 use units::grouped;
-use viewkit::{Menu, Offers};
+use viewkit::{Menu, Offers, events};
 
 use super::actions;
 use super::model::Model;
@@ -63,11 +63,6 @@ impl Card {
         let owned = |lines: &[&str]| lines.iter().map(|line| (*line).to_owned()).collect();
         Card { tone, headlines: owned(headlines), details: owned(details), ..self }
     }
-}
-
-/// The exception's name, or the error code for clients that have no exceptions.
-pub fn name_of(error: &KafkaError) -> &str {
-    if error.exception.is_empty() { &error.error } else { &error.exception }
 }
 
 /// The same clients throughout a run, as far as the look-ahead knows them.
@@ -288,7 +283,8 @@ fn progress(model: &Model<'_>, producer: &ProducerSnapshot, card: Card) -> Card 
     let waiting =
         [&*format!("No ack yet for {}", records(pending)), &format!("{} without ack", grouped(pending)), "No ack yet"];
     if let Some(error) = writes.failed.or(writes.retried.filter(|error| error.error.starts_with(TOO_FEW))) {
-        let (card, failed) = (Card { link: Link::Failed(name_of(error).to_owned()), ..card }, producer.failed_count);
+        let (card, failed) =
+            (Card { link: Link::Failed(events::exception(error).to_owned()), ..card }, producer.failed_count);
         if writes.failed.is_some() {
             let details = [&*format!("It gave up on {}", records(failed)), &format!("{} failed", grouped(failed))];
             return card.says(Tone::Bad, &["Send failed", "Failed"], &details);
@@ -314,7 +310,7 @@ fn progress(model: &Model<'_>, producer: &ProducerSnapshot, card: Card) -> Card 
     let tone = if model.isr_tone() == Tone::Good { Tone::Good } else { Tone::Warn };
     match waited.map(seconds) {
         Some(waited) => {
-            let retry = writes.retried.map(|error| format!("Retrying: {}", name_of(error)));
+            let retry = writes.retried.map(|error| format!("Retrying: {}", events::exception(error)));
             let details: Vec<&str> = retry.as_deref().into_iter().chain(waiting).collect();
             card.says(PENDING, &[&format!("Waiting for {waited}"), "Waiting"], &details)
         }

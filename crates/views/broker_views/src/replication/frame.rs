@@ -4,7 +4,7 @@ use moves::variation;
 use picture::{Area, Control, ControlKind, Item, Part, Picture, Shade, Tone, text};
 use units::grouped;
 use viewkit::labels::Space;
-use viewkit::{Font, Press, font_size, logs, names, shapes};
+use viewkit::{Font, Press, font_size, names, shapes};
 
 use super::actions;
 use super::layout::{Form, Layout};
@@ -96,7 +96,7 @@ fn draw_name(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let [less, more] = actions::neighbors(model);
     let stepper = |value: &String| {
         let kind = ControlKind::Stepper { value: value.clone(), less: less.clone(), more: more.clone() };
-        logs::control("partition", "Shown partition", kind).named(Press::REPLICATION_PARTITION)
+        Control::new("partition", "Shown partition", kind).named(Press::REPLICATION_PARTITION)
     };
     let stepper = names.iter().map(stepper).find(|stepper| stepper.natural_width() <= area.width);
     let hidden = model.replicas.len() - layout.rows.len();

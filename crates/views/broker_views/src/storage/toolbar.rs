@@ -77,7 +77,7 @@ fn pictures(model: &Model<'_>) -> Control {
         segment(Press::SHOW_RETENTION, "Retention", Query::Retention),
         segment(Press::SHOW_COMPACTION, "Compaction", Query::Compaction),
     ];
-    logs::control("picture", "Picture", ControlKind::Segments(segments)).named(Press::PICTURE_CHOICES)
+    Control::new("picture", "Picture", ControlKind::Segments(segments)).named(Press::PICTURE_CHOICES)
 }
 
 /// The other controls, the most important first.
@@ -85,13 +85,13 @@ fn tools(model: &Model<'_>) -> Vec<Control> {
     let mut tools = Vec::new();
     if matches!(model.query, Query::Files | Query::Lookup(..)) {
         let field = ControlKind::Field { setting: QUERY.to_owned(), prefix: String::new() };
-        tools.push(logs::control("find", "Find offset or timestamp", field));
+        tools.push(Control::new("find", "Find offset or timestamp", field));
     }
     tools.extend(commands::buttons(model));
     let (less, more) = (neighbor(model, -1), neighbor(model, 1));
     if less.is_some() || more.is_some() {
         let value = format!("P{}", model.log.partition);
-        let stepper = logs::control("partition", "Partition", ControlKind::Stepper { value, less, more });
+        let stepper = Control::new("partition", "Partition", ControlKind::Stepper { value, less, more });
         tools.push(stepper.named(Press::STORAGE_PARTITION));
     }
     let topics = model.run.snapshot.user_topics();

@@ -3,7 +3,7 @@
 use picture::{
     Action, Area, Control, ControlKind, Icon, Item, Part, Picture, Point, Segment, Shade, Tone, point, text,
 };
-use viewkit::{Font, Press, font_size, gap, logs};
+use viewkit::{Font, Press, font_size, gap};
 
 use super::layout::{Layout, PIPE_Y};
 use super::model::{Model, State};
@@ -133,7 +133,7 @@ fn card_button(model: &Model<'_>, pipe: &Pipe, area: Area) -> Option<Control> {
 /// Places the stepper of a pipe's setting, and returns the room that is left for the pipe's words.
 fn stepper(picture: &mut Picture, pipe: &Pipe, id: &str, area: Area, is_wide: bool) -> Area {
     let (Some([less, more]), (name, value, unit)) = (pipe.actions.clone(), pipe.setting.clone()) else { return area };
-    let control = logs::control(id, name, ControlKind::Stepper { value, less, more });
+    let control = Control::new(id, name, ControlKind::Stepper { value, less, more });
     let width = control.natural_width().max(122.0);
     let (place, mut rest) = match is_wide {
         true => (Area::around(point(area.center().x, area.y + PIPE_Y + 34.0), width, 28.0), area),

@@ -1,6 +1,6 @@
 //! The pool: a tank of cells that fills from the bottom, in the colors of the partitions that hold them.
 
-use picture::{Area, Color, ControlKind, Item, Part, Picture, Shade, Swatch, Tone, marks, point, text};
+use picture::{Area, Color, Control, ControlKind, Item, Part, Picture, Shade, Swatch, Tone, marks, point, text};
 use viewkit::shapes::Pill;
 use viewkit::{Font, font_size, gap, logs};
 
@@ -77,7 +77,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let mut room = layout.header;
     if let Some([less, more]) = sizes {
         let stepper = ControlKind::Stepper { value: model.size(), less, more };
-        logs::place_right(picture, &mut room, 130.0, logs::control("memory", "buffer.memory", stepper));
+        logs::place_right(picture, &mut room, 130.0, Control::new("memory", "buffer.memory", stepper));
     }
     header(picture, model, layout, room);
     bands(picture, model, &grid);

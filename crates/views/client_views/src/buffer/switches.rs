@@ -19,11 +19,9 @@ pub fn settings(model: &Model<'_>) -> Vec<Setting> {
     let timeout = |(config, short, values): (&str, &str, [u64; 4])| {
         let setting = format!("producer.{config}");
         let current = model.millis(config).filter(|_| input.subject.may_adjust(&setting))?;
-        let entry = |seconds: u64| Segment {
-            label: units::short_duration(seconds * 1_000_000),
-            action: Action::Set(setting.clone(), (seconds * 1_000).to_string()),
-            is_on: current == seconds * 1_000,
-            name: None,
+        let entry = |seconds: u64| {
+            let set = Action::Set(setting.clone(), (seconds * 1_000).to_string());
+            Segment::new(units::short_duration(seconds * 1_000_000), set).chosen(current == seconds * 1_000)
         };
         let kind = ControlKind::Menu(values.map(entry).into(), ButtonStyle::default());
         let value = units::short_duration(current.saturating_mul(1_000));

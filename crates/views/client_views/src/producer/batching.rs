@@ -14,11 +14,11 @@ use engine::event::{Codec, Decision};
 use engine::scenario::ProducerPlan;
 use engine::snapshot::BrokerState;
 use picture::{Area, Color, Item, ItemId, Part, Picture, Shade, Tone, marks, point, text};
-use viewkit::Font;
 use viewkit::font_size::{LARGE, SMALL};
 use viewkit::logs::{Log, RecordIds};
+use viewkit::{Font, events};
 
-use super::model::{Model, SendState, error_name};
+use super::model::{Model, SendState};
 use boxes::{Boxes, LINE, PAD};
 use queues::{Batch, Queue, Stage};
 
@@ -154,7 +154,7 @@ impl Sheet<'_> {
         let title = Font::sans(LARGE).text(head.at(0.0, 0.5), lead).dim().then(name).bold().fit(head.width * 0.6);
         let (wordings, tone) =
             match (model.state, model.now.and_then(|now| crate::topic::producer_status(&model.input, now))) {
-                (SendState::Failed(error), _) => (vec![error_name(error).to_owned()], Tone::Bad),
+                (SendState::Failed(error), _) => (vec![events::exception(error).to_owned()], Tone::Bad),
                 (_, Some(status)) if matches!(status.tone, Tone::Bad | Tone::Warn) => (status.wordings, status.tone),
                 _ => (vec![self.boxes.plan.rules.name.to_owned(), String::new()], Tone::Dim),
             };

@@ -4,9 +4,9 @@ use engine::event::Decision;
 use engine::transaction::TransactionEvent;
 use engine::{Command, Event, EventKind, NodeId};
 use picture::Tone;
-use viewkit::{Beat, Trace, logs};
+use viewkit::{Beat, Trace, events, logs};
 
-use super::model::{SendPhase, Source, error_name};
+use super::model::{SendPhase, Source};
 
 /// A record that follows another within this many microseconds skips the stations.
 const BURST: u64 = 50_000;
@@ -80,7 +80,7 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
                 continue;
             }
             EventKind::SendFailed { producer, error, .. } if *producer == source.producer.name => {
-                Beat::at(event, 700).key_moment(format!("send() failed with {}", error_name(error)), Tone::Bad)
+                Beat::at(event, 700).key_moment(format!("send() failed with {}", events::exception(error)), Tone::Bad)
             }
             EventKind::PartitionsCreated { topic, after, .. } if &**topic == source.topic => {
                 is_stale = true;

@@ -78,11 +78,6 @@ pub struct Model<'a> {
     pub bundles: Vec<Bundle<'a>>,
 }
 
-/// The Java exception, or the code of another library.
-pub fn error_name(error: &KafkaError) -> &str {
-    if error.exception.is_empty() { &error.error } else { &error.exception }
-}
-
 /// Avro with the schema id that these bytes would have.
 pub fn avro(bytes: &[u8]) -> Option<Encoding> {
     Some(Encoding::AvroString { schema_id: u32::from_be_bytes(*bytes.get(1..)?.first_chunk()?) })

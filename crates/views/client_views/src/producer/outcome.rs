@@ -3,9 +3,9 @@
 use engine::event::Decision;
 use engine::snapshot::ClientProcess;
 use serde::Serialize;
-use viewkit::{Claim as _, Context, Outcome, Severity};
+use viewkit::{Claim as _, Context, Outcome, Severity, events};
 
-use super::model::{Model, SendState, error_name};
+use super::model::{Model, SendState};
 use crate::topic;
 
 #[derive(Serialize)]
@@ -43,7 +43,7 @@ fn newest<'a>(model: &'a Model<'_>) -> Claim<'a> {
     let (partition, decision) = match model.state {
         SendState::Unsent => return Claim::NothingSent,
         SendState::Blocked => return Claim::Blocked,
-        SendState::Failed(error) => return Claim::NotSent { error: error_name(error) },
+        SendState::Failed(error) => return Claim::NotSent { error: events::exception(error) },
         SendState::Placed { .. } if model.partition().is_none() => return Claim::Picking,
         SendState::Placed { partition, decision } => (partition, decision),
     };

@@ -9,11 +9,11 @@ use picture::marks::{self, Emphasis};
 use picture::{
     Area, Color, Dash, Face, Icon, Item, ItemId, Part, Picture, Segment, Shade, Swatch, Tone, font, point, text,
 };
-use viewkit::{Font, Press, font_size, gap, logs};
+use viewkit::{Font, Press, events, font_size, gap, logs};
 
 use super::header;
 use super::layout::{Form, Layout};
-use super::model::{Model, SendPhase, SendState, error_name};
+use super::model::{Model, SendPhase, SendState};
 
 /// The color of the partitioner's frame.
 const PARTITIONER: Tone = Tone::Series(8);
@@ -30,7 +30,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     draw_bytes(picture, model, layout);
     match model.state {
         SendState::Failed(error) => {
-            picture.add(message(layout, "error", error_name(error), &error.message, Tone::Bad));
+            picture.add(message(layout, "error", events::exception(error), &error.message, Tone::Bad));
         }
         SendState::Blocked => {
             let detail = "It waits for the partition's metadata, or for room in the buffer.";

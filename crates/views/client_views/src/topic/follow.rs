@@ -9,7 +9,7 @@ use moves::actions;
 use picture::marks::{self, Emphasis, KeyStyle};
 use picture::{Area, Item, ItemId, Part, Picture, Shade, Swatch, Tone};
 use viewkit::logs::{self, Topic};
-use viewkit::{Font, Input, Run, events, font_size, gap};
+use viewkit::{Font, Input, Run, events, font_size, gap, names};
 
 use super::layout::Layout;
 use super::model::{Consumer, Model};
@@ -175,14 +175,7 @@ fn belongs(consumer: &Consumer<'_>, group: Option<&str>) -> bool {
 fn groups<'a>(model: &Model<'a>) -> Vec<Option<&'a str>> {
     let mut logs = model.topics.iter().flat_map(|topic| topic.lanes());
     let share_log = logs.any(|log| model.readers_of(&log).filter(|it| !model.readers[*it].is_group).count() > 1);
-    let mut groups = Vec::new();
-    for consumer in &model.consumers {
-        let group = consumer.group.or(share_log.then_some(consumer.name));
-        if !groups.contains(&group) {
-            groups.push(group);
-        }
-    }
-    groups
+    names::distinct(model.consumers.iter().map(|consumer| consumer.group.or(share_log.then_some(consumer.name))))
 }
 
 /// The groups with a row: the first, and with brief cards all others that ever read a followed record.

@@ -5,7 +5,7 @@ use engine::transaction::ClientState;
 use engine::{Command, EventKind, Moment, Time};
 use moves::actions;
 use moves::actions::Verb;
-use picture::{Action, Area, ItemId, Part, Picture, Tone};
+use picture::{Area, ItemId, Part, Picture, Tone};
 use viewkit::buttons::is_listed;
 use viewkit::sample::error_name;
 use viewkit::{Claim as _, Font, Input, Offers, Outcome, events, logs, role};
@@ -26,10 +26,6 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     }
     let client = |place: usize| (model.producers[place].name, Tone::Ink, model.producers[place].now.is_some());
     card::draw_folded(picture, model, "producer", &layout.producers.folded, &client);
-}
-
-pub fn add_producer(input: &Input<'_>, topic: &str) -> Option<Action> {
-    Offers::of(input, |state| actions::topic(state, topic)).action(Verb::AddProducer)
 }
 
 pub fn has_ended(producer: &ProducerSnapshot) -> bool {

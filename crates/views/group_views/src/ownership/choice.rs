@@ -1,12 +1,12 @@
 //! Which group a picture is about, how to switch to another, and what to offer when there is none.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use engine::group::ClientMemberState;
 use engine::scenario::ConsumerSpec;
 use engine::{Command, Scenario, Snapshot};
 use picture::{Action, Control, ControlKind, Picture, Segment, marks};
-use viewkit::{Input, Press, Subject, click};
+use viewkit::{Find, Input, Press, Subject, click, names};
 
 pub const OFFSETS: &str = "__consumer_offsets";
 
@@ -60,13 +60,11 @@ pub fn memberships<'a>(scenario: &'a Scenario, last: &'a Snapshot) -> Vec<(&'a s
         (!is_manual).then_some((&*consumer.name, &*membership.group))
     });
     let sharing = last.share_consumers.iter().map(|consumer| (&*consumer.name, &*consumer.group));
-    let mut seen = BTreeSet::new();
-    planned.chain(started).chain(sharing).filter(|membership| seen.insert(*membership)).collect()
+    names::distinct(planned.chain(started).chain(sharing))
 }
 
 fn groups<'a>(memberships: &[(&'a str, &'a str)]) -> Vec<&'a str> {
-    let mut seen = BTreeSet::new();
-    memberships.iter().map(|(_, group)| *group).filter(|group| seen.insert(*group)).collect()
+    names::distinct(memberships.iter().map(|(_, group)| *group))
 }
 
 /// Every group of the first run.
@@ -118,17 +116,14 @@ pub fn no_group(input: &Input<'_>) -> Picture {
 /// Starts a group, and creates a topic first if need be.
 pub fn group_offer(input: &Input<'_>) -> Option<Segment> {
     let run = input.run();
-    let existing = run.snapshot.topics.iter().find(|topic| !topic.is_internal);
+    let existing = run.snapshot.user_topics().next();
     let topic = existing.map_or("orders", |topic| &*topic.name).to_owned();
     let create = |topic: &str, partitions| moves::actions::new_topic(run.snapshot, topic, partitions);
     // A cluster that is too small to create the offsets topic has no coordinator without help.
     let lacks_offsets = run.snapshot.brokers.len() < engine::brokers_needed(OFFSETS, &run.scenario.cluster) as usize
         && run.snapshot.topics.iter().all(|topic| &*topic.name != OFFSETS);
     let creation = [existing.is_none().then(|| create(&topic, 6)), lacks_offsets.then(|| create(OFFSETS, 50))];
-    let is_free = |name: &String| {
-        run.last.consumers.iter().all(|consumer| *consumer.name != **name)
-            && run.last.producers.iter().all(|producer| *producer.name != **name)
-    };
+    let is_free = |name: &String| run.last.consumer(name).is_none() && run.last.producer(name).is_none();
     let consumers = (1..).map(|number| format!("consumer-{number}")).filter(is_free).take(2).map(|name| {
         let configs = BTreeMap::from([("group.id".to_owned(), "my-group".to_owned())]);
         Command::Consumer(ConsumerSpec { name, subscribe: vec![topic.clone()], configs, ..ConsumerSpec::default() })

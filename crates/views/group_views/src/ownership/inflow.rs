@@ -4,8 +4,8 @@
 
 use engine::Time;
 use engine::snapshot::LogRecord;
-use picture::{Area, Item, Part, Picture, Shade, Size, Tone, text};
-use viewkit::{font_size, harm};
+use picture::{Area, Item, Part, Picture, Shade, Size, Tone};
+use viewkit::{Font, harm};
 
 use super::Backlog;
 
@@ -75,7 +75,7 @@ impl Inflow<'_> {
     fn label(&self, inner: Area) -> (Vec<Part>, Area) {
         let end = if self.is_upright { inner.at(1.0, 0.0).offset(0.0, 8.0) } else { inner.at(1.0, 0.5) };
         let parts = match (self.count, self.backlog.harm) {
-            (Some(count), _) => vec![text(end, units::grouped(count)).size(font_size::SMALL).bold().end().into()],
+            (Some(count), _) => vec![Font::SMALL_BOLD.text(end, units::grouped(count)).end().into()],
             (_, Some(harm)) => harm::badge(harm, end),
             _ => return (Vec::new(), inner),
         };

@@ -1,7 +1,7 @@
 //! A listing as a card with one call on each row. The rows leave room between them for a crash.
 
-use picture::{Area, Dash, Face, Item, Part, Picture, Shade, Tone, font, marks, point, text};
-use viewkit::font_size;
+use picture::{Area, Dash, Item, Part, Picture, Shade, Tone, marks, point, text};
+use viewkit::{Font, font_size};
 
 use super::listing::{Interruption, Listing};
 use super::program::Statement;
@@ -18,7 +18,7 @@ const PITCH_MAX: f32 = 72.0;
 pub fn width(listing: &Listing<'_>) -> f32 {
     let is_pipeline = listing.cursor.lines[0].statement == Statement::Poll;
     let longest = if is_pipeline { Statement::SendOffsets } else { Statement::Commit };
-    font::width(&format!("{}()", longest.words()[0]), font_size::SMALL, Face::Mono) + INDENT + 2.0 * PADDING + 1.0
+    Font::mono(font_size::SMALL).width(&format!("{}()", longest.words()[0])) + INDENT + 2.0 * PADDING + 1.0
 }
 
 pub fn draw(picture: &mut Picture, listing: &Listing<'_>, area: Area) {
@@ -42,8 +42,7 @@ pub fn draw(picture: &mut Picture, listing: &Listing<'_>, area: Area) {
     let place = listing.cursor.gap();
     if let Some(exception) = listing.exception().filter(|_| gap >= LABEL && stop.is_none_or(|it| it.gap != place)) {
         let wordings = [exception, exception.trim_end_matches("Exception")];
-        let words = font::first_that_fits(&wordings, font_size::SMALL, Face::Sans, body.width - INDENT);
-        let words = text(above(place).at(0.0, 0.5).offset(INDENT, 0.0), words).size(font_size::SMALL);
+        let words = Font::SMALL.fit(above(place).at(0.0, 0.5).offset(INDENT, 0.0), &wordings, body.width - INDENT);
         picture.add(listing.item("exception").with(words.tone(Tone::Bad)));
     }
 }
@@ -52,21 +51,21 @@ pub fn draw(picture: &mut Picture, listing: &Listing<'_>, area: Area) {
 fn call(listing: &Listing<'_>, index: usize, row: Area, size: f32) -> Item {
     let (line, tone, has_note) = (&listing.cursor.lines[index], listing.tone(index), row.height >= 36.0);
     let at = row.at(0.0, 0.5).offset(INDENT, if has_note { -8.5 } else { 0.0 });
-    let code = text(at, line.call()).size(size).mono().tone(tone).fit(row.width - INDENT);
+    let code = Font::sans(size).text(at, line.call()).mono().tone(tone).fit(row.width - INDENT);
     let strike = line.is_off.then(|| Part::line([at, at.offset(code.width() / 1.08, 0.0)], Tone::Faint, 1.0));
     let note = match &line.topic {
         _ if line.is_off => "Transactions are off".to_owned(),
         Some(topic) => format!("Writes to {topic}"),
         None => line.statement.words()[2].to_owned(),
     };
-    let note = text(at.offset(0.0, 17.0), note).size(font_size::SMALL).dim().fit(row.width - INDENT);
+    let note = Font::SMALL.text(at.offset(0.0, 17.0), note).dim().fit(row.width - INDENT);
     let icon = listing.icon(index).map(|icon| Part::icon(icon, at.offset(-10.0, 0.0), 11.0, tone));
     listing.item(&index.to_string()).with(code).with_all(has_note.then_some(note)).with_all(strike).with_all(icon)
 }
 
 fn interruption(listing: &Listing<'_>, stop: &Interruption, area: Area) -> Item {
     let at = area.at(0.0, 0.5).offset(INDENT, 0.0);
-    let words = text(at, if area.height >= LABEL { stop.words } else { "" }).size(font_size::SMALL).tone(stop.tone);
+    let words = Font::SMALL.text(at, if area.height >= LABEL { stop.words } else { "" }).tone(stop.tone);
     let (words, dash, width) = if stop.is_over { (words, Dash::Dashed, 1.0) } else { (words.bold(), Dash::Solid, 2.5) };
     let rule = Part::line([at.offset(words.width() + 3.0, 0.0), point(area.right() - 2.0, at.y)], stop.tone, width);
     let icon = Part::icon(stop.icon, at.offset(-10.0, 0.0), 12.0, stop.tone);

@@ -99,12 +99,7 @@ fn sends(run: &Run<'_>, producer: &ProducerSnapshot) -> Vec<Line> {
         Command::Send { producer: name, topic, .. } if **name == *producer.name => Some(topic.as_str()),
         _ => None,
     });
-    let mut topics = Vec::new();
-    for topic in scripted.chain(producer.last.as_ref().map(|last| &*last.topic)) {
-        if !topics.contains(&topic) {
-            topics.push(topic);
-        }
-    }
+    let topics = viewkit::names::distinct(scripted.chain(producer.last.as_ref().map(|last| &*last.topic)));
     match topics.len() {
         1..=SENDS_MAX => topics.into_iter().map(Some).map(Line::send).collect(),
         _ => vec![Line::send(None)],

@@ -1,7 +1,7 @@
 //! A listing on one line, for a phone: a word for each call, and a crash between two of them.
 
-use picture::{Area, Face, Part, Picture, Shade, Tone, font, marks, point, text};
-use viewkit::font_size;
+use picture::{Area, Part, Picture, Shade, Tone, marks, point};
+use viewkit::{Font, font_size};
 
 use super::listing::Listing;
 
@@ -13,13 +13,13 @@ const TITLE_WIDTH: f32 = 100.0;
 pub fn draw(picture: &mut Picture, listing: &Listing<'_>, area: Area, is_titled: bool) {
     let area = area.split_top(2.0, 0.0).1;
     let (heading, row) = area.split_left(if is_titled { TITLE_WIDTH.min(area.width * 0.3) } else { 0.0 }, 0.0);
-    let title = text(heading.at(0.0, 0.5).offset(6.0, 0.0), listing.title).size(font_size::SMALL).bold();
+    let title = Font::SMALL_BOLD.text(heading.at(0.0, 0.5).offset(6.0, 0.0), listing.title);
     picture.add(listing.frame().with(marks::lane(area)).with_all(is_titled.then(|| title.fit(heading.width - 6.0))));
 
     let lines = &listing.cursor.lines;
     let room = row.width - GAP * (lines.len() + 1) as f32;
     let word = |index: usize, suffix: &str| format!("{}{suffix}", lines[index].statement.words()[1]);
-    let width = |word: &str| font::width(word, font_size::SMALL, Face::Mono);
+    let width = |word: &str| Font::mono(font_size::SMALL).width(word);
     let total = |suffix: &str| (0..lines.len()).map(|index| width(&word(index, suffix))).sum::<f32>();
     let suffix = if total("()") <= room { "()" } else { "" };
     let mut edges = vec![row.x + GAP / 2.0];
@@ -34,7 +34,7 @@ pub fn draw(picture: &mut Picture, listing: &Listing<'_>, area: Area, is_titled:
     }
     for (index, line) in lines.iter().enumerate() {
         let cell = cell(index);
-        let call = text(cell.center(), word(index, suffix)).size(font_size::SMALL).mono().middle();
+        let call = Font::SMALL.text(cell.center(), word(index, suffix)).mono().middle();
         let strike = line.is_off.then(|| Part::line([cell.at(0.05, 0.5), cell.at(0.95, 0.5)], Tone::Faint, 1.0));
         picture.add(
             listing.item(&index.to_string()).with(call.tone(listing.tone(index)).fit(cell.width)).with_all(strike),

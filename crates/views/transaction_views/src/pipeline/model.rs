@@ -8,6 +8,7 @@ use viewkit::logs::{Log, Topic, has_own_value};
 use viewkit::{Input, Run};
 
 use super::application::{Application, Instance};
+pub(super) use crate::transaction::fate;
 
 const CHAIN_MAX: usize = 4;
 
@@ -40,10 +41,6 @@ pub struct Model<'a> {
     pub nouns: (&'a str, &'a str),
     /// Whether records have the colors of their keys, because none will be repeated.
     pub colors_keys: bool,
-}
-
-pub fn fate(entry: &LogRecord) -> Option<Fate> {
-    entry.origin?.fate
 }
 
 /// "order" for the topic `orders`, if its name is such a plain plural.

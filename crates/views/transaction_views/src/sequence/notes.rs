@@ -3,14 +3,14 @@
 use engine::event::{BatchView, NodeId, TopicPartition};
 use engine::group::{Callback, ClientMemberState, GroupEvent, GroupState, RemovalReason};
 use engine::share::ShareEvent;
-use engine::transaction::{Call, MarkerKind, TransactionEvent, TransactionState};
+use engine::transaction::{Call, TransactionEvent, TransactionState};
 use engine::{Command, Event, EventKind, KafkaError, Time};
 use picture::Tone;
 use units::count;
 use viewkit::KeyStyles;
 
 use crate::badge::Badge;
-use crate::transaction::{marker_of, marker_tone};
+use crate::transaction::{marker_of, marker_tone, marker_word};
 
 /// On whose lifeline an event is written.
 #[derive(Debug)]
@@ -272,7 +272,7 @@ impl Note {
             }
             TransactionEvent::TransactionStateChanged { state, .. } => plain("Replicated", tone(state)),
             TransactionEvent::MarkerAppended { partition, marker, offset, .. } => {
-                let word = if *marker == MarkerKind::Commit { "COMMIT" } else { "ABORT" };
+                let word = marker_word(*marker);
                 let note = plain(format!("{word} at {offset}"), marker_tone(*marker)).within(partition);
                 note.kind(Kind::Write).named(format!("marker:{word}")).named(format!("marker:{partition}@{offset}"))
             }

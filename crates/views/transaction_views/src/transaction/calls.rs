@@ -202,6 +202,6 @@ impl<'a> Line<'a> {
     /// The exception that the call threw, or the error code where a client has no exceptions.
     pub fn exception(&self) -> Option<&'a str> {
         let Progress::Failed(error) = self.progress else { return None };
-        Some(if error.exception.is_empty() { &error.error } else { &error.exception })
+        Some(viewkit::events::exception(error))
     }
 }

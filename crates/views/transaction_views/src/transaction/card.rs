@@ -3,10 +3,11 @@
 use engine::snapshot::{ClientProcess, ProducerSnapshot, ProducerState};
 use engine::transaction::{Call, ClientState};
 use picture::{Area, Dash, Face, Icon, Item, ItemId, Part, Picture, Tone, font, marks, text};
+use viewkit::names::capitalized;
 use viewkit::{Font, font_size, gap};
 
 use super::application::{self, Cursor, Output};
-use super::chips::{capitalized, first_fitting};
+use super::chips::first_fitting;
 use super::layers::PRODUCER_IDS;
 use super::model::Model;
 use super::offers::Buttons;

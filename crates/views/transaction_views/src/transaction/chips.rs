@@ -120,9 +120,3 @@ pub fn describe(record: &Record, fate: Option<Fate>) -> String {
     };
     format!("{} {}", key_of(record), value_of(record)).trim_end().to_owned() + state
 }
-
-pub fn capitalized(words: &str) -> String {
-    let mut words = words.to_owned();
-    words.get_mut(..1).into_iter().for_each(str::make_ascii_uppercase);
-    words
-}

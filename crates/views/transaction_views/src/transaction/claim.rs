@@ -2,9 +2,9 @@
 
 use serde::Serialize;
 use units::{count, short_duration};
+use viewkit::names::capitalized;
 use viewkit::{Outcome, Severity};
 
-use super::chips::capitalized;
 use crate::noun::noun;
 
 /// A transaction has a `key` if it wrote one record to its first topic, under a short key.

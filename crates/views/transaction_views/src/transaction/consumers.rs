@@ -2,9 +2,10 @@
 
 use audit::Harm;
 use picture::{Area, Dash, Item, ItemId, Part, Picture, Tone, marks, point};
+use viewkit::names::{capitalized, distinct};
 use viewkit::{Font, font_size, gap};
 
-use super::chips::{self, capitalized, first_fitting};
+use super::chips::{self, first_fitting};
 use super::consumer_set::{ConsumerSet, Delivery, Receipt};
 use super::detail::Detail;
 use super::lane::Track;
@@ -59,11 +60,7 @@ impl Cells {
 /// The topics of one card, or of all.
 fn topics<'a>(model: &'a Model<'_>, consumers: Option<&ConsumerSet<'_>>) -> Vec<&'a str> {
     let lanes = (0..model.partitions.len()).filter(|lane| consumers.is_none_or(|it| it.reads[*lane]));
-    let mut topics = Vec::new();
-    for topic in lanes.map(|lane| &*model.partitions[lane].at.topic).filter(|topic| !topic.starts_with("__")) {
-        topics.extend((!topics.contains(&topic)).then_some(topic));
-    }
-    topics
+    distinct(lanes.map(|lane| &*model.partitions[lane].at.topic).filter(|topic| !topic.starts_with("__")))
 }
 
 fn key_width(model: &Model<'_>) -> f32 {

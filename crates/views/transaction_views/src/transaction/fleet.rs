@@ -5,11 +5,12 @@ use std::collections::BTreeMap;
 use engine::snapshot::ProducerSnapshot;
 use engine::transaction::ClientState;
 use picture::{Area, Face, Icon, Item, Part, Shade, Tone, font, point, text};
+use viewkit::names::capitalized;
 use viewkit::{Font, font_size};
 
 use super::calls::Line;
 use super::card::condition;
-use super::chips::{capitalized, first_fitting};
+use super::chips::first_fitting;
 use super::model::Model;
 use super::participants::id_of;
 

@@ -4,11 +4,6 @@ use picture::{Action, Area, Control, ControlKind, Picture, Segment};
 
 use crate::{Press, Subject, gap};
 
-/// A control that has no place yet.
-pub fn control(id: &str, label: &str, kind: ControlKind) -> Control {
-    Control::new(id, label, kind)
-}
-
 /// Puts a control at the right end of `room` and takes that end off, unless less than `keep` would be left.
 pub fn place_right(picture: &mut Picture, room: &mut Area, keep: f32, control: Control) {
     let (area, rest) = room.split_right(control.natural_width(), gap::LARGE);
@@ -25,11 +20,11 @@ pub fn switcher(noun: &str, names: &[&str], current: &str, room: f32, subject: &
         let label = subject.label(name);
         Segment::new(label, focus(name)).named(Press::FOCUS.with(name, label)).chosen(*name == current)
     };
-    let all = control(noun, &format!("Shown {noun}"), ControlKind::Segments(names.iter().map(segment).collect()));
+    let all = Control::new(noun, format!("Shown {noun}"), ControlKind::Segments(names.iter().map(segment).collect()));
     if all.natural_width() <= room {
         return all.named(Press::FOCUS_CHOICES.about(noun));
     }
     let next = names.iter().position(|name| *name == current).map_or(0, |place| (place + 1) % names.len());
-    control(noun, &format!("Next {noun}"), ControlKind::button(focus(names.get(next).unwrap_or(&current))))
+    Control::new(noun, format!("Next {noun}"), ControlKind::button(focus(names.get(next).unwrap_or(&current))))
         .named(Press::FOCUS_NEXT.with(noun, noun))
 }

@@ -4,7 +4,7 @@ use audit::Refusal;
 use serde::Serialize;
 
 use super::{Claim, Outcome, Severity};
-use crate::{Input, titles};
+use crate::{Find, Input, titles};
 
 impl Outcome {
     /// Makes a refused member the headline. The view's own outcome stays in the detail if it is a harm or as bad.
@@ -62,7 +62,7 @@ impl Claim for JoinRefused<'_> {
 }
 
 fn title(input: &Input<'_>, index: usize, refusal: &Refusal) -> String {
-    let member = input.runs[index].snapshot.consumers.iter().find(|consumer| consumer.name == refusal.consumer);
+    let member = input.runs[index].snapshot.consumer(&refusal.consumer);
     let group = member.and_then(|member| member.membership.as_ref()).map_or("", |membership| &*membership.group);
     titles::of(input, group).swap_remove(index).name
 }
