@@ -34,7 +34,7 @@ fn part(label: impl Into<String>, value: impl Into<String>, emphasis: Emphasis) 
     StripPart { label: label.into(), value: value.into(), emphasis }
 }
 
-/// The strip of a record's decision; `partition` is where the record went.
+/// The strip of a record's decision, which starts with the key. `partition` is where the record went.
 pub fn strip(decision: &Decision, key_text: Option<&str>, partition: u32) -> Vec<StripPart> {
     let result = part("partition", partition.to_string(), Emphasis::Result);
     match decision {

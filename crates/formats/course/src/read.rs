@@ -141,7 +141,7 @@ impl Refused {
 
     /// Converts it to a user-facing error. An unknown field gets the code `scenario.unknown_field`.
     pub fn input_error(&self, code: &'static str) -> InputError {
-        let names: Vec<&str> = self.message.split('`').skip(1).step_by(2).collect();
+        let names = self.names();
         let message = self.message.as_str();
         let error = match names.as_slice() {
             [given, allowed @ ..] if message.starts_with("unknown field") => {
@@ -162,6 +162,16 @@ impl Refused {
             _ => InputError::new(code, sentence(message)),
         };
         error.at(self.place())
+    }
+
+    /// Whether an unknown name is close to an allowed one.
+    pub(crate) fn is_typo(&self) -> bool {
+        self.names().split_first().is_some_and(|(given, allowed)| suggest::nearest(given, allowed).is_some())
+    }
+
+    /// The names that the deserializer quotes: the given one, and then the allowed ones.
+    fn names(&self) -> Vec<&str> {
+        self.message.split('`').skip(1).step_by(2).collect()
     }
 
     fn place(&self) -> String {

@@ -71,10 +71,11 @@ impl Offers {
         keep: f32,
     ) -> Area {
         let first = picture.controls.len();
-        for mut button in buttons.iter().filter_map(|verbs| self.button(item, title, verbs)) {
+        for verbs in buttons {
+            let Some(mut button) = self.button(item, title, verbs) else { continue };
+            let icon = verbs.iter().copied().find(|verb| self.action(*verb).is_some()).and_then(icon);
             let fits = |button: &Control| button.natural_width() + 4.0 + keep <= row.width;
-            if let (false, Some(icon), ControlKind::Button(_, style)) = (fits(&button), icon(&button), &mut button.kind)
-            {
+            if let (false, Some(icon), ControlKind::Button(_, style)) = (fits(&button), icon, &mut button.kind) {
                 *style = ButtonStyle::icon(icon);
             }
             if fits(&button) {
@@ -97,12 +98,10 @@ impl Offers {
     }
 }
 
-fn icon(button: &Control) -> Option<Icon> {
-    let icons = [
-        (Verb::Crash, Icon::Bolt),
-        (Verb::Kill, Icon::Bolt),
-        (Verb::Restart, Icon::Restart),
-        (Verb::Start, Icon::Restart),
-    ];
-    icons.into_iter().find(|(verb, _)| verb.label() == button.text()).map(|(_, icon)| icon)
+fn icon(verb: Verb) -> Option<Icon> {
+    match verb {
+        Verb::Crash | Verb::Kill => Some(Icon::Bolt),
+        Verb::Restart | Verb::Start => Some(Icon::Restart),
+        _ => None,
+    }
 }

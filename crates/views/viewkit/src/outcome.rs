@@ -169,6 +169,14 @@ impl Outcome {
         Outcome { detail: details, ..self }
     }
 
+    /// Adds the claim `broker-down` for each broker that the detail calls down.
+    #[must_use]
+    pub fn with_brokers_down(mut self, ids: impl IntoIterator<Item = u32>) -> Outcome {
+        let claim = |id: u32| Statement { id: "broker-down".into(), values: vec![("broker".into(), id.to_string())] };
+        self.mentions.extend(ids.into_iter().map(claim));
+        self
+    }
+
     /// The headline and the detail in full.
     pub fn sentence(&self) -> String {
         format!("{}. {}", self.headline[0], self.detail.first().map_or("", String::as_str)).trim_end().to_owned()

@@ -91,7 +91,7 @@ fn row(session: &Session, side: usize, last: Option<&(ProducerSnapshot, LastReco
         <p key={side} class={if is_explicit { "strip-row gray" } else { "strip-row" }}>
             <span class="strip-client">{ client_name(&producer.client) }</span>
             { key_chip(&session.key_styles(), &last.record) }
-            { for parts.iter().filter(|part| part.label != "key").enumerate().map(part) }
+            { for parts.iter().skip(1).enumerate().map(part) }
         </p>
     }
 }

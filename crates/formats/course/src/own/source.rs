@@ -101,10 +101,10 @@ impl Source {
         let name = message.split('`').nth(1).unwrap_or_default();
         if message.starts_with("unknown variant") && field.starts_with("commands[") {
             cause.message = format!("There is no command \"{name}\".");
-            if !cause.hint.starts_with("Did") {
+            if !refused.is_typo() {
                 cause.hint += " See docs/reference/scenarios.md for the others.";
             }
-        } else if message.starts_with("unknown field") && !cause.hint.starts_with("Did") {
+        } else if message.starts_with("unknown field") && !refused.is_typo() {
             if let Some(hint) = misplaced(name, &refused.path) {
                 cause.hint = hint;
             }

@@ -32,6 +32,7 @@ pub struct Finding<'a> {
     /// The size of their ISRs and their number of replicas, if all are alike.
     pub sizes: Option<(usize, usize)>,
     pub faulty: Vec<u32>,
+    pub first_faulty: Option<u32>,
     /// The state that all faulty brokers are in.
     pub fault: Option<&'static str>,
 }

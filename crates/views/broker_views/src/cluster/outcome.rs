@@ -38,7 +38,14 @@ pub fn of<'a>(model: &Model<'a>, traffic: &Traffic) -> Finding<'a> {
     let sizes = model.partitions().filter(|it| is_under_replicated(it)).map(|it| (it.isr.len(), it.replicas.len()));
     let worst = model.brokers.iter().filter_map(|it| Some((it.state.id, faults(model, it.state).first()?.state)));
     let (faulty, states): (Vec<u32>, Vec<_>) = worst.unzip();
-    Finding { claim, affected, sizes: common(sizes), faulty, fault: common(states.into_iter()).flatten() }
+    Finding {
+        claim,
+        affected,
+        sizes: common(sizes),
+        first_faulty: faulty.first().copied(),
+        faulty,
+        fault: common(states.into_iter()).flatten(),
+    }
 }
 
 /// The value that all of these have.

@@ -48,7 +48,9 @@ impl viewkit::Claim for Finding<'_> {
     fn words(&self) -> Outcome {
         let Finding(claim, model) = *self;
         let detail = if model.input.shows_future { details(claim, model) } else { Vec::new() };
+        let names_isr = matches!(claim, Claim::NothingLost { .. });
         Outcome { detail, ..headline(claim, model) }
+            .with_brokers_down(model.ids(|it| names_isr && it.is_in_sync && it.is_down()))
     }
 }
 

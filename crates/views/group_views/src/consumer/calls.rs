@@ -64,17 +64,16 @@ impl Calls {
             |event: &Event| matches!(events::command(event), Some(Command::Consumer(it)) if it.name == member.name);
         let own = model.input.run().past.iter().rev().take_while(|event| !starts(event));
         let shows_callbacks = model.input.subject.shows(CALLBACKS);
-        let mut calls: Vec<_> =
-            own.filter_map(|event| call(event, member.name, shows_callbacks)).take(CALLS_MAX).collect();
+        let (mut calls, events): (Vec<_>, Vec<_>) =
+            own.filter_map(|event| Some((call(event, member.name, shows_callbacks)?, event))).take(CALLS_MAX).unzip();
         calls.reverse();
         // The usual calls of a lone or ended consumer add nothing to its history, once they have returned.
         let run = model.input.run();
         let mut current = run.past.iter().rev().take_while(|event| event.moment == run.snapshot.moment);
-        let is_usual =
-            |(words, tone): &(String, Tone)| *tone == Tone::Dim && (member.batch.is_empty() || !words.ends_with("()"));
         let is_routine = model.input.subject.options.leaves_trails
             && (model.members.len() == 1 || !member.condition.is_alive())
-            && calls.iter().all(is_usual)
+            && calls.iter().all(|(_, tone)| *tone == Tone::Dim)
+            && (member.batch.is_empty() || events.iter().all(|event| events::command(event).is_none()))
             && current.all(|event| call(event, member.name, shows_callbacks).is_none());
         (!calls.is_empty() && !is_routine).then_some(Calls(calls))
     }

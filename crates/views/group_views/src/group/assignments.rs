@@ -23,14 +23,14 @@ const LANE_HEIGHT_MIN: f32 = 56.0;
 const RESERVED_MAX: usize = 5;
 /// Partitions, or consumers' counts, that are listed before they are summed up.
 const LISTED_MAX: usize = 4;
-/// The label of the card for partitions that no consumer subscribes to. No consumer's name has a space.
-const UNASSIGNED: &str = "Not assigned";
 
 /// The place of a card, which is the same in every lane.
 struct CardPosition<'a> {
     label: &'a str,
     /// `None` if the consumer is not in the group at this step.
     member: Option<usize>,
+    /// The card holds the partitions that no consumer subscribes to.
+    is_unassigned: bool,
     tone: Tone,
 }
 
@@ -94,12 +94,13 @@ fn positions<'a>(settings: &'a Settings, lanes: &[Lane<'_>]) -> Vec<CardPosition
     let position = |(place, &label): (usize, &&'a str)| CardPosition {
         label,
         member: plan.member(label),
+        is_unassigned: false,
         tone: marks::member_tone(place),
     };
     let is_shown = |position: &CardPosition<'_>| position.member.is_some() || ids.len() <= RESERVED_MAX;
     let has_unassigned = lanes.iter().any(|lane| !lane.outcome.unassigned(plan).is_empty());
-    let unassigned = has_unassigned.then_some(CardPosition { label: UNASSIGNED, member: None, tone: Tone::Faint });
-    ids.iter().enumerate().map(position).filter(is_shown).chain(unassigned).collect()
+    let unassigned = CardPosition { label: "Not assigned", member: None, is_unassigned: true, tone: Tone::Faint };
+    ids.iter().enumerate().map(position).filter(is_shown).chain(has_unassigned.then_some(unassigned)).collect()
 }
 
 impl Lane<'_> {
@@ -107,7 +108,7 @@ impl Lane<'_> {
     fn held(&self, position: &CardPosition<'_>) -> Vec<TopicPartition> {
         let mut held = match position.member {
             Some(member) => self.outcome.assignment[member].clone(),
-            None if position.label == UNASSIGNED => self.outcome.unassigned(&self.step.plan),
+            None if position.is_unassigned => self.outcome.unassigned(&self.step.plan),
             None => Vec::new(),
         };
         let rank = |own: TopicPartition| {
@@ -178,7 +179,7 @@ impl Lane<'_> {
             vec![format!("{verb} {}", self.list(list)), format!("{verb} {}", list.len())]
         };
         match (position.member, lost.len(), gained.len()) {
-            (None, ..) if position.label == UNASSIGNED => vec!["No subscriber".to_owned()],
+            (None, ..) if position.is_unassigned => vec!["No subscriber".to_owned()],
             (None, 0, _) => vec!["Not in the group".to_owned(), "Absent".to_owned()],
             (None, ..) => vec!["Left the group".to_owned(), "Left".to_owned()],
             _ if held.is_empty() => vec!["Idle".to_owned()],

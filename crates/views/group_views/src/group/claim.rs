@@ -7,7 +7,7 @@ use viewkit::{Claim, Outcome};
 use crate::ownership::Cost;
 
 /// Consumers are given by their labels.
-#[derive(Serialize)]
+#[derive(PartialEq, Serialize)]
 #[serde(tag = "claim", rename_all = "kebab-case")]
 pub enum GroupClaim<'a> {
     NoTopic,
@@ -26,7 +26,7 @@ pub enum GroupClaim<'a> {
 }
 
 /// What else is worth knowing about a group that reads all of its partitions.
-#[derive(Serialize)]
+#[derive(PartialEq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Remark {
     Rebalancing,
@@ -35,7 +35,7 @@ pub enum Remark {
 }
 
 /// Why partitions are not being read.
-#[derive(Clone, Copy, Serialize)]
+#[derive(Clone, Copy, PartialEq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Cause {
     OldSession,
@@ -57,6 +57,19 @@ pub enum Cause {
     Uncovered,
     Syncing,
     Heartbeat,
+}
+
+impl GroupClaim<'_> {
+    /// Whether two groups are in the same state, whatever its cause.
+    pub fn is_like(&self, other: &Self) -> bool {
+        match (self, other) {
+            (Self::AllRead { .. }, Self::AllRead { .. }) | (Self::Uneven { .. }, Self::Uneven { .. }) => true,
+            (Self::NotRead { unread, partitions, .. }, Self::NotRead { unread: theirs, partitions: all, .. }) => {
+                (unread < partitions).then_some(unread) == (theirs < all).then_some(theirs)
+            }
+            _ => self == other,
+        }
+    }
 }
 
 impl Claim for GroupClaim<'_> {

@@ -120,7 +120,7 @@ fn add_pins(picture: &mut Picture, model: &Model<'_>, axis: Axis, line: Area) {
             wordings: vec![pin_label(model, change), change.brief(model.roster)],
             tone,
             is_solid: false,
-            names: Vec::new(),
+            names: change.departures(model.roster),
         }
     };
     let pins = Vec::from_iter(changes.iter().take(PINS_MAX).map(pin));

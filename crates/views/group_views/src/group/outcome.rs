@@ -53,7 +53,8 @@ fn latest_cost(model: &Model<'_>) -> Cost {
 
 /// The present state of the group that is worst off, with its name if the others differ.
 pub fn worst(models: &[Model<'_>], names: &[&str]) -> Outcome {
-    let mut all = Vec::from_iter(models.iter().map(|model| present(model).outcome()));
+    let claims = Vec::from_iter(models.iter().map(present));
+    let mut all = Vec::from_iter(claims.iter().map(Claim::outcome));
     let lanes = Vec::from_iter(names.iter().copied().zip(models.iter().map(|model| model.ledger.count())));
     if all.iter().all(|own| own.severity.is_fine()) && lanes.iter().any(|(_, total)| *total != lanes[0].1) {
         return GroupClaim::AllLanesRead { lanes }.outcome();
@@ -61,10 +62,10 @@ pub fn worst(models: &[Model<'_>], names: &[&str]) -> Outcome {
     let index =
         (0..all.len()).rev().max_by_key(|&index| (all[index].severity, models[index].unread().len())).unwrap_or(0);
     let mut worst = all.swap_remove(index);
-    if all.iter().any(|other| other.headline != worst.headline) {
+    if claims.iter().any(|other| !other.is_like(&claims[index])) {
         let named = worst.headline.iter().map(|headline| format!("{headline} ({})", names[index]));
         worst.headline = named.chain(worst.headline.last().cloned()).collect();
-    } else if all.iter().any(|other| other.detail != worst.detail) {
+    } else if claims.iter().any(|other| *other != claims[index]) {
         worst.detail.clear();
     }
     worst

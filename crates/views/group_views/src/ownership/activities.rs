@@ -257,6 +257,12 @@ impl Change {
         if let [member] = self.members[..] { roster.tone(member) } else { Tone::Ink }
     }
 
+    /// The name `departure:consumer:NAME` for each member that leaves the group.
+    pub fn departures(&self, roster: &Roster<'_>) -> Vec<(String, Tone)> {
+        let leaving = self.members.iter().filter(|_| self.kind == Kind::Leaves);
+        leaving.map(|&member| (format!("departure:{}", roster.id(member)), roster.tone(member))).collect()
+    }
+
     /// "C joins", "2 give up".
     pub fn brief(&self, roster: &Roster<'_>) -> String {
         match self.members.len() {

@@ -5,7 +5,7 @@ use viewkit::options::Headline;
 use viewkit::{Claim, Context, Outcome, Subject};
 
 /// What rebalancing cost in some interval.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Cost {
     /// Microseconds for which partitions were stopped, summed over the partitions.
     pub micros: u64,

@@ -100,6 +100,7 @@ fn member_pins(input: &Input<'_>, roster: &Roster<'_>, sides: &[Side<'_>], axis:
             sides[0].periods.iter().position(|it| (it.change.time, it.change.kind) == (change.time, change.kind));
         let mut names = Vec::from_iter(number.map(|index| (format!("change:{}", index + 1), tone)));
         names.extend(change.members.iter().take(NAMED_MAX).map(|&member| (roster.id(member), roster.tone(member))));
+        names.extend(change.departures(roster));
         Pin { time: change.time, wordings, tone, is_solid: change.time <= input.now, names }
     };
     changes.into_iter().map(pin).collect()

@@ -31,8 +31,9 @@ struct Sum {
 /// A sum for each change if all runs have the same few changes, and otherwise one sum in all.
 fn sums(sides: &[Side<'_>], side: &Side<'_>, most: usize) -> Vec<Sum> {
     let Model { input, roster, .. } = side.model;
-    let sentences = |side: &Side<'_>| Vec::from_iter(side.periods.iter().map(|period| period.change.sentence(roster)));
-    let are_alike = sides.iter().all(|other| sentences(other) == sentences(side));
+    let changes =
+        |side: &Side<'_>| Vec::from_iter(side.periods.iter().map(|it| (it.change.kind, it.change.members.clone())));
+    let are_alike = sides.iter().all(|other| changes(other) == changes(side));
     let has_restart = side.periods.iter().any(|period| ruler::restarts(sides, &period.change));
     if !(1..=most).contains(&side.periods.len()) || !are_alike || has_restart {
         return vec![Sum {

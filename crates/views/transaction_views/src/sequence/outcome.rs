@@ -5,7 +5,7 @@ use engine::event::Api;
 use engine::group::GroupState;
 use engine::snapshot::ClientProcess;
 use engine::transaction::MarkerKind;
-use engine::{Event, EventKind};
+use engine::{Event, EventKind, NodeId};
 use moves::variation::acks_of;
 use serde::Serialize;
 use units::{agree, count, grouped};
@@ -75,7 +75,10 @@ pub fn of(input: &Input<'_>, scope: &Scope) -> Outcome {
         let both: Vec<String> = outcome.detail.iter().map(|cause| format!("{} {cause}", who[0])).collect();
         outcome.detail = both.into_iter().chain(who).collect();
     }
-    outcome
+    outcome.with_brokers_down(processes(input).into_iter().filter_map(|process| match process {
+        (NodeId::Broker { id }, true) => Some(id),
+        _ => None,
+    }))
 }
 
 fn transaction(ending: Ending) -> Outcome {

@@ -30,13 +30,15 @@ pub fn outcome(audit: &Audit, harm: Harm) -> Option<Outcome> {
 
 /// The outcome line for a harm that the audit has found.
 pub fn stated(audit: &Audit, harm: Harm) -> Outcome {
-    Harmed { claim: harm.name(), records: audit.count(harm), harm, audit }.outcome()
+    let are_acknowledged = (harm == Harm::Lost).then(|| !audit.has_unacknowledged_loss());
+    Harmed { claim: harm.name(), records: audit.count(harm), are_acknowledged, harm, audit }.outcome()
 }
 
 #[derive(Serialize)]
 struct Harmed<'a> {
     claim: &'static str,
     records: u64,
+    are_acknowledged: Option<bool>,
     #[serde(skip)]
     harm: Harm,
     #[serde(skip)]
@@ -47,7 +49,7 @@ impl Claim for Harmed<'_> {
     fn words(&self) -> Outcome {
         let Harmed { records: number, harm, audit, .. } = *self;
         let (noun, what) = match harm {
-            Harm::Lost if audit.has_unacknowledged_loss() => ("record", "lost"),
+            Harm::Lost if self.are_acknowledged == Some(false) => ("record", "lost"),
             Harm::Lost => ("acknowledged record", "lost"),
             Harm::Duplicated if !is_one_copy_each(audit) => ("duplicate record", "written"),
             Harm::Duplicated => ("record", "duplicated"),
