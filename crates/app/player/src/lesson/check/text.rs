@@ -58,7 +58,9 @@ fn binding_hint(name: &str, picture: Option<&Picture>, player: &Player) -> Strin
     let facts = picture.map(|picture| &picture.facts).filter(|facts| is_fact && !facts.is_empty());
     match (facts, near_path(name, &player.snapshot(0, 0))) {
         (Some(facts), _) => {
-            let names: Vec<&str> = facts.keys().map(|fact| &**fact).collect();
+            // A hint lists only a few names, which would seldom reach the fields of the outcome.
+            let prefix = if name.starts_with("outcome.") { "outcome." } else { "" };
+            let names: Vec<&str> = facts.keys().map(|fact| &**fact).filter(|fact| fact.starts_with(prefix)).collect();
             let is_typo = suggest::nearest(name, &names).is_some();
             suggest::hint(name, names) + if is_typo { "" } else { " Write {{ and }} for braces that are only text." }
         }
