@@ -159,9 +159,9 @@ fn shorter_segments_get_a_record_deleted_within_two_days() {
     let mut figure = Figure::new(scenario("retention-trickle"), View::Storage, PHONE);
     figure.press(&["segment.ms: 8 h", "Skip ahead"]);
     figure.wait(2 * 3_600_000);
-    let [before, after] = figure.skip("outcome.headline");
-    assert_eq!(before, "Records past retention.ms are still on the disk");
-    assert!(after.ends_with("were deleted") && figure.player.now() < Time::from_millis(48 * 3_600_000), "{after}");
+    let [before, after] = figure.skip("outcome.claim");
+    assert_eq!(before, "kept-past-limit");
+    assert!(after == "deleted" && figure.player.now() < Time::from_millis(48 * 3_600_000), "{after}");
 }
 
 #[test]
@@ -170,6 +170,7 @@ fn a_key_can_be_removed_completely() {
     figure.press(&["Send a tombstone for c", "Roll", "Clean", "Skip ahead: The tombstone"]);
     assert!(matches!(figure.action("Clean"), Action::Refuse(_)));
     figure.press(&["Send", "Roll", "Clean"]);
+    // A released lesson looks for a key in this headline.
     assert_eq!(figure.fact("outcome.headline"), "Keys b and c are completely removed");
 }
 
@@ -197,10 +198,8 @@ fn each_layer_is_legible_by_itself() {
 
 #[test]
 fn an_alert_of_the_drill_is_not_green() {
-    for (step, headline) in
-        [("busy-alert", "Broker 1 leads every partition"), ("disk-alert", "retention.ms has no effect")]
-    {
+    for (step, claim) in [("busy-alert", "one-leader"), ("disk-alert", "retention-ignored")] {
         let picture = at_step("operations-drill", step).1.picture(LAPTOP).expect("it draws");
-        assert_eq!([&picture.facts["outcome.headline"], &picture.facts["outcome.severity"]], [headline, "warning"]);
+        assert_eq!([&picture.facts["outcome.claim"], &picture.facts["outcome.severity"]], [claim, "warning"]);
     }
 }

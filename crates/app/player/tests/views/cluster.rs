@@ -118,8 +118,7 @@ fn a_reassigned_replica_travels_from_its_old_broker() {
 fn faults_are_named() {
     let kill = ["do = 'kill_broker', broker = 1", "do = 'kill_broker', broker = 3", "do = 'kill_broker', broker = 5"];
     let cut_controller = ["do = 'cut_link', from = 'broker-3', to = 'controller'"];
-    let cases: [(&[&str], &str, &str); 7] = [
-        (&kill, "outcome", "1 of 4 partitions cannot be read"),
+    let cases: [(&[&str], &str, &str); 6] = [
         (&kill[..2], "replica:orders-0@5", "ISR"),
         (&cut_controller, "broker:3", "fenced"),
         (&cut_controller, "replica:orders-0@3", "out of sync"),
@@ -127,6 +126,10 @@ fn faults_are_named() {
         (&["do = 'cut_link', from = 'broker-2', to = 'broker-3'"], "broker:2", "link cut"),
         (&["do = 'crash', client = 'consumer-1'"], "consumer:consumer-1", "Crashed"),
     ];
+    let mut player = three_racks(&kill, 20_000);
+    for size in sizes() {
+        assert_eq!(crate::support::claim(&legible(&mut player, size), &["partitions", "total"]), "offline 1 4");
+    }
     for (commands, id, expected) in cases {
         let mut player = three_racks(commands, 20_000);
         let largest = sizes().map(|size| words(&legible(&mut player, size), id)).collect::<Vec<_>>().pop().unwrap();

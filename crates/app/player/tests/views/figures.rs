@@ -6,7 +6,7 @@ use player::Player;
 use player::figures::{self, FigureRun, Still};
 use slices::at_once;
 
-use crate::support::{LAPTOP, frames};
+use crate::support::{LAPTOP, claim, frames};
 
 const JOIN: &str = "timeline from=5s\ntopic orders partitions=2 | 6\ngroup A,B\n8s B join";
 
@@ -109,7 +109,7 @@ fn a_picture_says_that_a_loss_is_uncertain_for_a_library_without_a_row() {
              4s broker-1 crash\n5s broker-2,broker-3 resume-fetching"
         );
         let picture = Still::new(&text, None, None).unwrap().picture(341.0, None);
-        assert_eq!(picture.facts["outcome.headline"], "1 acknowledged record was lost");
+        assert_eq!(claim(&picture, &["records", "are_acknowledged"]), "lost 1 true");
         assert_eq!(picture::svg(&picture, Theme::Light).contains("Uncertain"), is_uncertain, "{client}");
         assert_eq!(check::flaws(&picture, &[]), []);
     }
@@ -148,12 +148,12 @@ fn a_chosen_producer_id_is_drawn_beside_its_epoch() {
 
 #[test]
 fn a_comparison_of_assignors_states_the_uneven_split() {
-    let headline = |partitions: u32| {
+    let claimed = |partitions: u32, fields: &[&str]| {
         let text = format!("group\ntopic a,b partitions={partitions}\ngroup c1,c2 assignor=roundrobin vs range");
-        Still::new(&text, None, None).unwrap().picture(638.0, None).facts["outcome.headline"].clone()
+        claim(&Still::new(&text, None, None).unwrap().picture(638.0, None), fields)
     };
-    assert_eq!(headline(3), "Range: one consumer has 4 partitions, another 2");
-    assert_eq!(headline(4), "All 8 partitions are being read");
+    assert_eq!(claimed(3, &["run", "most", "fewest"]), "uneven Range 4 2");
+    assert_eq!(claimed(4, &["partitions"]), "all-read 8");
 }
 
 #[test]

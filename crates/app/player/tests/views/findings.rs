@@ -71,21 +71,23 @@ fn undrawn(finding: &Finding, player: &mut Player) -> Vec<String> {
 /// What the outcome line says instead, if it does not state the harm in the end.
 fn unstated(finding: &Finding, player: &mut Player) -> Option<String> {
     player.seek(finding.replay.moment.time);
-    let words: &[&str] = match finding.kind {
+    let claims: &[&str] = match finding.kind {
         Kind::Lost => &["lost"],
-        Kind::Duplicated => &["duplicate", "twice"],
+        Kind::Duplicated => &["duplicated", "written-twice"],
         Kind::Skipped => &["skipped"],
-        Kind::Reordered => &["reordered", "out of order"],
-        Kind::Reprocessed => &["again", "twice"],
-        Kind::Unavailable => &["refused", "cannot be read or written", "too few replicas"],
-        Kind::Undelivered => &["failed"],
+        Kind::Reordered => &["reordered", "read-out-of-order"],
+        Kind::Reprocessed => &["reprocessed"],
+        Kind::Unavailable => &["offline", "unwritable", "writes-refused", "unsafe-writes-refused", "too-few-in-sync"],
+        Kind::Undelivered => &["failed", "sends-failed", "write-failed"],
         // The consumer's card says it.
         Kind::Rebalancing if player.svg(WIDE, Theme::Light).contains("max.poll.interval.ms exceeded") => return None,
         Kind::Rebalancing => &[],
     };
     let picture = player.picture(WIDE).expect("the view is loaded");
     let line = picture.item("outcome").and_then(|item| item.label.clone()).unwrap_or_default();
-    words.iter().all(|word| !line.to_lowercase().contains(word)).then_some(line)
+    // A claim about one harm may count another in a field.
+    let is_counted = |id: &str| picture.facts.get(&format!("outcome.{id}")).is_some_and(|count| count != "0");
+    claims.iter().all(|id| !crate::support::mentions(&picture, id) && !is_counted(id)).then_some(line)
 }
 
 #[track_caller]

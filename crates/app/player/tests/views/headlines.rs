@@ -9,7 +9,7 @@ use views::View;
 
 use crate::group::words;
 use crate::pipeline::example;
-use crate::support::{LAPTOP, at_step, frames, player_at};
+use crate::support::{LAPTOP, at_step, claim, frames, player_at};
 
 struct Goal(LessonRunner, Player);
 
@@ -50,8 +50,13 @@ fn legible(player: &mut Player) -> Rc<Picture> {
     player.picture(LAPTOP).expect("the view draws")
 }
 
-fn line(picture: &Picture) -> (&str, Tone) {
-    (&picture.facts["outcome.headline"], picture.tone_of("outcome").expect("there is an outcome line"))
+fn tone(picture: &Picture) -> Tone {
+    picture.tone_of("outcome").expect("there is an outcome line")
+}
+
+#[track_caller]
+fn assert_line(picture: &Picture, fields: &[&str], expected: (&str, Tone)) {
+    assert_eq!((claim(picture, fields).as_str(), tone(picture)), expected);
 }
 
 #[test]
@@ -65,15 +70,15 @@ fn a_crashed_consumer_is_not_keeping_up() {
         script = [{ at = "3 s", command = { do = "crash", client = "A" } }]
     "#;
     let mut player = player_at(&course::scenario_from_text(text).expect("it is valid"), View::Topic, 2_000);
-    assert_eq!(line(&legible(&mut player)), ("2 records stored, and consumers are keeping up", Tone::Good));
+    assert_line(&legible(&mut player), &["records"], ("keeping-up 2", Tone::Good));
     player.seek(Time::from_millis(4_000));
-    assert_eq!(line(&legible(&mut player)), ("A has crashed", Tone::Warn));
+    assert_line(&legible(&mut player), &["client", "cause"], ("client-down A crashed", Tone::Warn));
 }
 
 #[test]
 fn a_rewind_without_a_group_marks_the_repeats() {
     let picture = Goal::open("log-not-queue", "rebuilt").press("Rewind: billing");
-    assert_eq!(line(&picture), ("billing has read 5 records again", Tone::Ink));
+    assert_line(&picture, &["reader", "records"], ("read-again billing 5", Tone::Ink));
     assert!(picture.items.iter().any(|item| item.id.starts_with("duplicates:")));
 }
 
@@ -82,9 +87,9 @@ fn a_transaction_does_not_help_a_consumer_that_reads_aborted_records() {
     let is_marked = |picture: &Picture| picture.items.iter().flat_map(|it| &it.label).any(|it| it.ends_with(", again"));
     let mut goal = Goal::open("two-sends-one-crash", "harmless");
     let half = goal.set("transactions", "on");
-    assert_eq!((line(&half).1, is_marked(&half)), (Tone::Bad, true));
+    assert_eq!((tone(&half), is_marked(&half)), (Tone::Bad, true));
     let whole = goal.set("consumer.isolation.level", "read_committed");
-    assert_eq!((line(&whole).1, is_marked(&whole)), (Tone::Good, false));
+    assert_eq!((tone(&whole), is_marked(&whole)), (Tone::Good, false));
 }
 
 #[test]
@@ -92,13 +97,13 @@ fn a_move_that_misses_the_goal_is_never_green() {
     let deleted = Goal::open("retention-and-tiering", "free-disk").set("topic.retention.ms", "20000");
     assert_eq!(deleted.facts["outcome.color"], "neutral");
     let unharmed = Goal::open("blocked-send", "java-drops").set("producer.buffer.memory", "262144");
-    assert_eq!((&*unharmed.facts["outcome.color"], line(&unharmed).1), ("green", Tone::Ink));
+    assert_eq!((&*unharmed.facts["outcome.color"], tone(&unharmed)), ("green", Tone::Ink));
 }
 
 #[test]
 fn giving_two_producers_the_same_library_makes_them_agree() {
     let picture = Goal::open("settlement-capstone", "reports-off").set("client.reports", "java");
-    assert_eq!(line(&picture), ("All 8 keys agree", Tone::Good));
+    assert_line(&picture, &["keys", "differing"], ("compared 8 0", Tone::Good));
 }
 
 #[test]
@@ -146,7 +151,7 @@ fn one_payout_may_stand_for_many_fares() {
         ]
     "#;
     let mut player = player_at(&course::scenario_from_text(text).expect("it is valid"), View::Transaction, 8_000);
-    assert_eq!(line(&legible(&mut player)), ("The transaction is committed", Tone::Good));
+    assert_line(&legible(&mut player), &["key"], ("committed -", Tone::Good));
 }
 
 #[test]

@@ -5,20 +5,15 @@ use std::rc::Rc;
 use engine::Time;
 use picture::{Picture, Size, check};
 
-use crate::support::{LAPTOP, at_step};
+use crate::support::{LAPTOP, at_step, claim};
 
 fn drawn(slug: &str, step: &str, size: Size) -> Rc<Picture> {
     at_step(slug, step).1.picture(size).expect("the view draws")
 }
 
-fn sentence(picture: &Picture) -> String {
-    picture.item("outcome").and_then(|line| line.label.clone()).unwrap_or_default()
-}
-
 #[test]
 fn a_group_that_has_not_noticed_a_partition_is_not_waiting_for_it() {
-    let said = sentence(&drawn("first-offset", "new-partition", LAPTOP));
-    assert!(said.contains("has not noticed a new partition"), "{said}");
+    assert_eq!(claim(&drawn("first-offset", "new-partition", LAPTOP), &["cause"]), "waiting old-metadata");
 }
 
 #[test]

@@ -9,7 +9,7 @@ use player::{LessonRunner, Opening, Player};
 use views::{Subject, View};
 
 use crate::sampling::Dice;
-use crate::support::is_chosen;
+use crate::support::{is_chosen, mentions};
 
 /// Each seed starts afresh, with another size and scenario. That makes 200 presses in each view.
 const SEEDS: u64 = 5;
@@ -107,18 +107,11 @@ fn disagreement(picture: &Picture, player: &Player) -> Option<String> {
     let (audit, severity) = (player.timeline(0).observer().audit(), &picture.facts["outcome.severity"]);
     let caught_up = (player.view() == View::Consumer).then(|| audit.caught_up(player.timeline(0).evidence()));
     let audit = caught_up.as_ref().unwrap_or(audit);
-    let claims = [
-        ["was lost", "were lost"],
-        ["was duplicated", "were duplicated"],
-        ["was skipped", "were skipped"],
-        ["was reordered", "were reordered"],
-        ["was processed again", "were processed again"],
-    ];
-    Harm::ALL.into_iter().zip(claims).find_map(|(harm, claims)| {
+    Harm::ALL.into_iter().find_map(|harm| {
         let count = audit.count(harm);
         let is_stated = line.split(' ').any(|word| word == units::grouped(count));
         let is_colored = severity == "bad" || (harm == Harm::Reprocessed && severity == "warning");
-        let is_claimed = claims.iter().any(|claim| picture.facts["outcome.headline"].contains(claim));
+        let is_claimed = mentions(picture, harm.name());
         let agrees = if count > 0 { is_stated && is_colored } else { !is_claimed };
         (!agrees).then(|| format!("{harm:?} is {count}, and the {severity} outcome is {line:?}"))
     })

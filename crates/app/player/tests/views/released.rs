@@ -1,4 +1,4 @@
-//! The lesson files of both releases, which teachers have copied, still play as a teacher's own files.
+//! The lesson files of earlier releases, which teachers have copied, still play as a teacher's own files.
 
 use course::OwnLesson;
 use player::{Severity, check_lesson};
@@ -48,4 +48,18 @@ fn every_step_of_the_second_release_plays_without_an_error() {
         assert_eq!(entry["steps"], report.steps, "{name}: {report:?}");
         assert!(report.problems.iter().all(|problem| problem.severity == Severity::Warning), "{name}: {report:?}");
     }
+}
+
+#[test]
+fn released_lessons_that_match_headlines_still_play() {
+    let mut conditions = 0;
+    for entry in std::fs::read_dir("../../../tests/released/ba7065d/lessons").unwrap() {
+        let file = entry.unwrap().path();
+        let text = std::fs::read_to_string(&file).unwrap();
+        let report = check_lesson("old.toml", text.as_bytes(), &|name| Ok(scenario(name)));
+        assert_eq!(report.steps, text.matches("[[act.step]]").count(), "{file:?}: {report:?}");
+        assert!(report.problems.iter().all(|problem| problem.severity == Severity::Warning), "{file:?}: {report:?}");
+        conditions += text.matches("outcome.headline").count();
+    }
+    assert_eq!(conditions, 10);
 }

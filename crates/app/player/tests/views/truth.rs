@@ -18,7 +18,6 @@ mod play;
 mod polling;
 mod repeats;
 mod screen;
-mod sentences;
 mod split_keys;
 mod state;
 mod subject;

@@ -17,7 +17,6 @@ mod transaction;
 
 use audit::Harm;
 use engine::snapshot::{ClientProcess, PartitionSnapshot};
-
 use picture::Statement;
 
 use super::screen::Screen;
@@ -48,9 +47,11 @@ pub fn judge(claim: &Statement, state: &State, screen: &Screen<'_>) -> Option<bo
 
 fn judge_shared(said: &Said<'_>) -> Option<bool> {
     Some(match said.id() {
+        "broker-down" => !said.state.is_up(said.number("broker") as u32),
         "join-refused" => said.state.audit.refusals().iter().any(|own| own.error_name() == said.text("error")),
         "client-down" if said.text("cause") == "crashed" => said.is("client", ClientProcess::Crashed),
         "client-down" if said.text("cause") == "frozen" => said.is("client", ClientProcess::Frozen),
+        "lost" if said.get("are_acknowledged") == Some("true") && said.state.audit.has_unacknowledged_loss() => false,
         id => said.counts("records", Harm::ALL.into_iter().find(|harm| harm.name() == id)?),
     })
 }

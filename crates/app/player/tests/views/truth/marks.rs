@@ -2,16 +2,18 @@
 
 use picture::Action;
 
-use super::screen::{Breach, Screen, own_id};
+use super::screen::{Breach, Screen, own_id, shows_count, texts};
 use super::state::State;
 
 pub fn check(screen: &Screen<'_>) -> Vec<Breach> {
-    let departures = screen.lines().filter(|line| {
-        line.strip_suffix(" leaves").is_some_and(|name| screen.states.iter().all(|state| keeps_place(state, name)))
-    });
-    let mut breaches: Vec<Breach> = departures.map(|line| ("a member that stays is said to leave", line)).collect();
-    let uncounted = screen.lines().filter(|line| line.contains("Not shown: earlier"));
-    breaches.extend(uncounted.map(|line| ("requests left out", line)));
+    let names = screen.items.iter().flat_map(|item| &item.names);
+    let departed = names.filter_map(|(name, _)| name.strip_prefix("departure:consumer:"));
+    let staying = departed.filter(|name| screen.states.iter().all(|state| keeps_place(state, name)));
+    let mut breaches = Vec::from_iter(staying.map(|name| ("a member that stays is said to leave", name.to_owned())));
+    if let Some(footer) = screen.item("left-out").filter(|footer| texts(footer).next().is_some()) {
+        let uncounted = footer.omissions.iter().filter(|it| it.noun != "participant" && !shows_count(footer, it.count));
+        breaches.extend(uncounted.map(|it| ("requests left out", it.count.to_string())));
+    }
     let saved = player::without_controls(screen.picture.clone());
     let buttons = saved.items.iter().filter(|item| {
         own_id(item).starts_with("bolt:") || matches!(item.click, Some(Action::Run(_) | Action::Insert(_)))

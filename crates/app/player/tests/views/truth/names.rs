@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::play::Stop;
-use super::screen::{Breach, Screen, own_id, words};
+use super::screen::{Breach, Screen, own_id, texts, words};
 
 /// These look like numbered names.
 const TERMS: [&str; 5] = ["UTF-8", "UTF-16", "KIP-848", "KIP-932", "CRC-32"];
@@ -39,13 +39,15 @@ impl Names {
         let ids = screen.items.iter().map(|item| own_id(item)).filter(|id| !self.has_item(id));
         let mut breaches: Vec<Breach> = ids.map(|id| ("unknown thing", id.to_owned())).collect();
         let explains = |word: &str| word.rsplit_once('-').is_some_and(|(short, _)| self.is_explained(screen, short));
-        // "Ready for trip-4" offers a key that nobody has sent yet.
-        for line in screen.lines().filter(|line| !line.starts_with("Ready for")) {
+        for (item, line) in screen.items.iter().flat_map(|item| texts(item).map(move |text| (item, text.content()))) {
+            // A producer's card offers a key that nobody has sent yet.
+            let offers_key = screen.view == "transaction" && own_id(item).starts_with("producer:");
+            let is_excused = |word: &str| explains(word) || (offers_key && self.is_next(word));
             let mut before = "";
             for word in words(&line) {
                 breaches.extend(
                     self.broken_rule(before, word)
-                        .filter(|_| !explains(word))
+                        .filter(|_| !is_excused(word))
                         .map(|rule| (rule, format!("{word} in \"{line}\""))),
                 );
                 before = word;
@@ -64,6 +66,12 @@ impl Names {
     fn is_explained(&self, screen: &Screen<'_>, short: &str) -> bool {
         let mut topics = self.topics.iter().filter(|topic| topic.contains(short));
         topics.any(|topic| screen.lines().any(|line| line.contains(&format!("{topic} ({short})"))))
+    }
+
+    /// Whether a numbered name starts a series, or follows a known one.
+    fn is_next(&self, word: &str) -> bool {
+        let Some((stem, number)) = word.rsplit_once('-') else { return false };
+        number.parse::<u64>().is_ok_and(|number| number <= 1 || self.others.contains(&format!("{stem}-{}", number - 1)))
     }
 
     fn has_item(&self, id: &str) -> bool {

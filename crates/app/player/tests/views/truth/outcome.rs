@@ -2,34 +2,26 @@
 
 use audit::Harm;
 use engine::snapshot::ClientProcess;
-use picture::Tone;
+use picture::{Statement, Tone};
 
+use super::claims;
 use super::screen::{Breach, Screen, own_id, pattern, words};
 use super::state::State;
-use super::{claims, sentences};
 
 pub fn check(screen: &Screen<'_>) -> Vec<Breach> {
     let Some(item) = screen.items.iter().find(|item| own_id(item) == "outcome") else { return Vec::new() };
     let (Some(line), Some(tone)) = (&item.label, item.tone_as("outcome")) else { return Vec::new() };
-    let sentences: Vec<&str> = line.trim_end_matches('.').split(". ").flat_map(|it| it.split("; ")).collect();
+    let Some(headline) = item.claims.first() else { return vec![("outcome without a claim", line.clone())] };
     let mut rules = Vec::new();
     for claim in &item.claims {
+        // Good news is about every compared run, and bad news about any.
         let verdicts: Vec<bool> = screen.states.iter().filter_map(|it| claims::judge(claim, it, screen)).collect();
         if verdicts.contains(&false) && (tone == Tone::Good || !verdicts.contains(&true)) {
             rules.push("false claim");
         }
     }
-    for sentence in &sentences {
-        // Good news is about every compared run, and bad news about any.
-        let verdicts: Vec<bool> =
-            screen.states.iter().filter_map(|it| sentences::judge(sentence, it, screen)).collect();
-        if verdicts.contains(&false) && (tone == Tone::Good || !verdicts.contains(&true)) {
-            rules.push("false claim");
-        }
-    }
-    let headline = line.trim_end_matches('.').split(". ").next().unwrap_or_default();
     match tone {
-        Tone::Bad if item.claims.first().is_some_and(|it| claims::judge(it, &screen.states[0], screen).is_none()) => {
+        Tone::Bad if claims::judge(headline, &screen.states[0], screen).is_none() => {
             rules.push("red without a known claim");
         }
         Tone::Bad | Tone::Warn => {}
@@ -38,7 +30,8 @@ pub fn check(screen: &Screen<'_>) -> Vec<Breach> {
         }
         _ => rules.extend(screen.states.iter().any(is_harmed).then_some("neutral over harm")),
     }
-    if line.contains("× ~") || line.contains("× about") {
+    // Only an exact number may be multiplied.
+    if pattern!(r"× \D").is_match(line) {
         rules.push("an average that nothing experienced");
     }
     rules.into_iter().map(|rule| (rule, line.clone())).collect()
@@ -48,7 +41,7 @@ fn is_harmed(state: &State) -> bool {
     state.is_loss_decided || Harm::ALL.into_iter().any(|harm| state.audit.count(harm) > 0)
 }
 
-fn against_green(view: &str, headline: &str, state: &State) -> Option<&'static str> {
+fn against_green(view: &str, headline: &Statement, state: &State) -> Option<&'static str> {
     if is_harmed(state) {
         Some("green over harm")
     } else if view == "overview" && state.keys.iter().any(|key| key.routed.len() > 1) {
@@ -58,11 +51,11 @@ fn against_green(view: &str, headline: &str, state: &State) -> Option<&'static s
     } else if matches!(view, "topic" | "overview" | "consumer" | "transaction") && state.read_twice().next().is_some() {
         Some("green over a record read twice")
     } else {
-        pattern!(r"^[\d,]+ records? (was|were) deleted").is_match(headline).then_some("green about deleted records")
+        matches!(&*headline.id, "deleted" | "deleted-unread").then_some("green about deleted records")
     }
 }
 
-fn speaks_of_dead_client(headline: &str, state: &State) -> bool {
+fn speaks_of_dead_client(headline: &Statement, state: &State) -> bool {
     let clients = state.clients();
     let is_dead = |name: &str| clients.get(name).is_some_and(|process| *process != ClientProcess::Running);
     // Once the group has removed a member, "consumers" are the others.
@@ -70,7 +63,7 @@ fn speaks_of_dead_client(headline: &str, state: &State) -> bool {
     let holds = |id: &str| members.clone().any(|it| *it.member == *id && !it.assigned.is_empty());
     let mut dead = state.snapshot.consumers.iter().filter(|it| is_dead(&it.name));
     let is_missed = dead.any(|it| it.membership.as_ref().is_none_or(|own| holds(&own.member)));
-    // That a frozen producer is fenced is good news.
-    let names_one = words(headline).any(is_dead) && !headline.ends_with("is fenced");
-    names_one || (headline.contains("onsumers are") && (is_missed || state.live_consumers().is_empty()))
+    let names_one =
+        headline.values.iter().filter(|(field, _)| field != "key").any(|(_, value)| words(value).any(is_dead));
+    names_one || (headline.id == "keeping-up" && (is_missed || state.live_consumers().is_empty()))
 }

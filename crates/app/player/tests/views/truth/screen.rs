@@ -83,6 +83,20 @@ pub fn words(text: &str) -> impl Iterator<Item = &str> {
     words.map(|word| word.trim_end_matches('.')).filter(|word| !word.is_empty())
 }
 
+/// The numbers that an item shows, such as "2,048". The digits of a name such as "P0" or "orders-0" are not one.
+pub fn numbers(item: &Item) -> Vec<u64> {
+    let line = Vec::from_iter(texts(item).map(Text::content)).join(" ").replace(',', "");
+    words(&line).filter_map(|word| word.parse().ok()).collect()
+}
+
+/// Whether a note shows how many things it omits: outright, in two parts, as in "5 of 12", or in a total of all kinds.
+pub fn shows_count(item: &Item, count: u64) -> bool {
+    let (shown, total) = (numbers(item), item.omissions.iter().map(|it| it.count).sum());
+    shown.contains(&count)
+        || shown.contains(&total)
+        || shown.windows(2).any(|pair| pair[0] + pair[1] == count || pair[0] + count == pair[1])
+}
+
 /// Reads "2,048".
 pub fn number(text: &str) -> Option<u64> {
     text.replace(',', "").parse().ok()

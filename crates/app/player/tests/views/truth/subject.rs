@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use engine::snapshot::PartitionSnapshot;
 use picture::Item;
 
-use super::screen::{Breach, Screen, number, own_id, pattern, texts, words};
+use super::screen::{Breach, Screen, numbers, own_id, shows_count, texts, words};
 use super::state::State;
 
 #[derive(Clone, Copy)]
@@ -137,42 +137,41 @@ fn is_drawn(screen: &Screen<'_>, noun: &str, name: &str) -> bool {
 /// A number of things that are not drawn one by one.
 struct Note {
     count: u64,
-    /// What it counts, unless its place says that.
-    noun: Option<String>,
+    noun: &'static str,
     /// The name in its item's id, such as `orders-0`.
     place: String,
 }
 
 impl Note {
     fn all(screen: &Screen<'_>) -> Vec<Note> {
-        let form = pattern!(concat!(
-            r"(?:\+ ?(\d[\d,]*)(?: more)?|(\d[\d,]*) (?:more|earlier|later|older|other|empty|unassigned))",
-            r"(?: (broker|partition|producer|consumer|group|key|record|topic))?"
-        ));
         let mut notes = Vec::new();
         for item in &screen.items {
-            let line = texts(item).map(picture::Text::content).collect::<Vec<_>>().join(" ");
-            if !["+", "more", "earlier", "later", "older", "other", "empty", "unassigned"]
-                .iter()
-                .any(|sign| line.contains(sign))
-            {
-                continue;
+            let (kind, place) = own_id(item).split_once(':').unwrap_or((own_id(item), ""));
+            let note = |count, noun| Note { count, noun, place: place.to_owned() };
+            let shown = item.omissions.iter().filter(|it| shows_count(item, it.count));
+            notes.extend(shown.map(|it| note(it.count, it.noun)));
+            if let Some(noun) = summed_up(kind).filter(|_| item.omissions.is_empty()) {
+                notes.extend(numbers(item).into_iter().map(|count| note(count, noun)));
             }
-            notes.extend(form.captures_iter(&line).filter_map(|found| {
-                let count = number(found.get(1).or(found.get(2))?.as_str())?;
-                let noun = found
-                    .get(3)
-                    .map(|noun| noun.as_str())
-                    .or((found[0].ends_with("earlier") || own_id(item).starts_with("earlier")).then_some("record"));
-                let place = own_id(item).split_once(':').map_or("", |(_, name)| name).to_owned();
-                Some(Note { count, noun: noun.map(str::to_owned), place })
-            }));
         }
         notes
     }
 
     fn may_count(&self, noun: &str) -> bool {
-        self.noun.as_ref().is_none_or(|own| own == noun)
+        self.noun == noun
+            || matches!(
+                (self.noun, noun),
+                ("offset", "record") | ("replica", "broker") | ("client", "producer" | "consumer")
+            )
+    }
+}
+
+/// What a kind of item counts although there is room, so that it declares no omission.
+fn summed_up(kind: &str) -> Option<&'static str> {
+    match kind {
+        "more-consumers" => Some("client"),
+        "remote" => Some("record"),
+        _ => None,
     }
 }
 
@@ -200,11 +199,15 @@ fn missing_records(screen: &Screen<'_>, notes: &[Note], name: &str, log: &Partit
     // The copies of a record share an id, so a copy that seems drawn may be among the counted ones.
     let copies = (log.records.len() - BTreeSet::from_iter(log.records.iter().map(|it| it.record.id)).len()) as u64;
     let mut counts = notes.iter().filter(|note| note.may_count("record")).map(|note| note.count);
+    let placed: u64 = notes.iter().filter(|note| note.place == name).map(|note| note.count).sum();
+    // The title of a transaction's lane ends with the count of its earlier offsets.
+    let lane = screen.item(&format!("partition:{name}")).filter(|_| screen.view == "transaction");
+    let in_title = lane.and_then(|lane| numbers(lane).pop()).unwrap_or(0);
     // A pipeline has one note for all inputs, and a compacted log's note includes its gaps.
     let is_counted = match missing.len() as u64 {
         0 => true,
         // A log may count its stable and its unstable records apart.
-        count if notes.iter().filter(|note| note.place == name).map(|note| note.count).sum::<u64>() == count => true,
+        count if placed == count || placed + in_title == count => true,
         count if has_gaps || matches!(screen.view, "pipeline" | "consumer") => counts.sum::<u64>() >= count,
         count => counts.clone().sum::<u64>() == count || counts.any(|own| (count..=count + copies).contains(&own)),
     };

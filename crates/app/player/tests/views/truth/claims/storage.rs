@@ -4,7 +4,6 @@ use super::Said;
 
 pub fn judge(said: &Said<'_>) -> Option<bool> {
     Some(match said.id() {
-        "broker-down" => !said.state.is_up(said.number("broker") as u32),
         "value-elsewhere" => is_split(said),
         "deletion-missed" => said.screen.fact("stale") != Some("0"),
         _ => return None,
