@@ -48,16 +48,23 @@ fn both_sides_are_drawn_at_any_width() {
 }
 
 #[test]
-fn a_figure_is_as_high_as_its_script_until_a_command_adds_to_it() {
+fn a_figure_is_only_as_high_as_its_script_needs() {
     let run = run("group\ntopic t partitions=3\ngroup A,B,C\n10s D join\nheading none", &[]);
     let mut player = at_once(run.open());
     let size = Size::new(638.0, run.height(&player, 638.0));
     assert!(size.height < 220.0, "{size:?}");
     run.play(&mut player);
     assert!(frames(&mut player, size).iter().all(|frame| frame.item("consumer:A").is_some()));
-    let grow = engine::Command::CreatePartitions { topic: "t".into(), partitions: 60, assignment: None };
+}
+
+#[test]
+fn a_figure_grows_with_what_a_command_adds() {
+    let run = run("topic\ntopic t partitions=2\np send t a,b", &[]);
+    let mut player = at_once(run.open());
+    let before = run.height(&player, 638.0);
+    let grow = engine::Command::CreatePartitions { topic: "t".into(), partitions: 8, assignment: None };
     player.act(None, &grow).unwrap();
-    assert!(run.height(&player, 638.0) > size.height);
+    assert!(run.height(&player, 638.0) > before);
 }
 
 #[test]

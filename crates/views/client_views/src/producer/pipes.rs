@@ -90,7 +90,7 @@ fn background(model: &Model<'_>, lane: &Lane<'_>) -> Item {
     let room = lane.row.x - lane.area.x;
     let names = [model.run.partition_name(log.topic, log.number), viewkit::names::short_partition(log.number)];
     let name =
-        Font::bold(lane.cells.font_size.min(13.0)).fit(lane.area.at(0.0, 0.5).offset(6.0, 0.0), &names, room - 4.0);
+        Font::bold(lane.cells.font_size.min(13.0)).fit(lane.area.at(0.0, 0.5).offset(6.0, 0.0), &names, room - 8.0);
     let item = Item::new(log.id()).with(body).with(name.tone(tone)).named(log.id(), tone).label(log.label());
     item.inside(ItemId::topic(log.topic)).selectable()
 }
