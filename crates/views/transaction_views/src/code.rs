@@ -24,6 +24,8 @@ const PANES_MAX: usize = 2;
 /// What a view needs beside the panes, and below the strip.
 const BODY_MIN: Size = Size::new(390.0, 252.0);
 const WIDE: f32 = 860.0;
+/// The room above and below the panes.
+const PADDING: f32 = 5.0;
 
 /// What a view must keep besides crashes and requests. A workload's records would crowd out its other events.
 pub fn keeps(event: &Event) -> bool {
@@ -39,13 +41,36 @@ pub fn keeps(event: &Event) -> bool {
     }
 }
 
+fn listings<'a>(input: &'a Input<'a>) -> Vec<Listing<'a>> {
+    if input.subject.names_layer(LAYER) { Listing::newest(input, PANES_MAX) } else { Vec::new() }
+}
+
+/// The margin on the left of the panes, and their width with it.
+fn margin_and_width(input: &Input<'_>, listings: &[Listing<'_>]) -> (f32, f32) {
+    let (margin, least) = if input.size.width >= WIDE { (20.0, 228.0) } else { (8.0, 0.0) };
+    (margin, margin + listings.iter().map(pane::width).fold(least, f32::max))
+}
+
+/// The height of a view's body together with the code.
+pub fn measure(input: &Input<'_>, body: &dyn Fn(&Input<'_>) -> f32) -> f32 {
+    let listings = listings(input);
+    let width = input.size.width - margin_and_width(input, &listings).1;
+    if listings.is_empty() {
+        body(input)
+    } else if width >= BODY_MIN.width {
+        let panes = listings.len() as f32 * pane::HEIGHT_MIN + 2.0 * PADDING;
+        body(&Input { size: Size::new(width, input.size.height), ..*input }).max(panes)
+    } else {
+        body(input).max(BODY_MIN.height) + strip::HEIGHT
+    }
+}
+
 /// Draws a view's body with the code on its left, or in a narrow picture as one line above it.
 pub fn beside(input: &Input<'_>, body: &dyn Fn(&Input<'_>) -> (Picture, Outcome)) -> (Picture, Outcome) {
-    let listings = if input.subject.names_layer(LAYER) { Listing::newest(input, PANES_MAX) } else { Vec::new() };
+    let listings = listings(input);
     let Some(active) = listings.iter().max_by_key(|listing| listing.cursor.moved) else { return body(input) };
     let whole = input.size.area();
-    let (margin, least) = if whole.width >= WIDE { (20.0, 228.0) } else { (8.0, 0.0) };
-    let width = margin + listings.iter().map(pane::width).fold(least, f32::max);
+    let (margin, width) = margin_and_width(input, &listings);
     let has_panes = whole.width - width >= BODY_MIN.width;
     let (own, rest) = match () {
         () if has_panes => whole.split_left(width, 0.0),
@@ -57,7 +82,7 @@ pub fn beside(input: &Input<'_>, body: &dyn Fn(&Input<'_>) -> (Picture, Outcome)
     picture.items =
         picture.items.into_iter().map(|it| Rc::new(Rc::unwrap_or_clone(it).moved(rest.x, rest.y))).collect();
     picture.controls = picture.controls.into_iter().map(|control| control.moved(rest.x, rest.y)).collect();
-    let column = own.split_left(margin, 0.0).1.inset(0.0, 5.0);
+    let column = own.split_left(margin, 0.0).1.inset(0.0, PADDING);
     if has_panes && column.height >= listings.len() as f32 * pane::HEIGHT_MIN {
         for (place, listing) in listings.iter().enumerate() {
             pane::draw(&mut picture, listing, column.row(place, listings.len(), gap::MEDIUM));

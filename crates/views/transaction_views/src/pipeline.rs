@@ -65,7 +65,8 @@ fn measure(input: &Input<'_>) -> f32 {
 fn measure_run(input: &Input<'_>) -> f32 {
     let all = Application::all(input.run());
     let Some(first) = Application::focused(&all, input.subject) else { return SIZE_MIN.height };
-    header::measure(input, Layout::new(&Model::chain(input, first, &all), &all).height, true)
+    let body = crate::code::measure(input, &|input| Layout::new(&Model::chain(input, first, &all), &all).height);
+    header::measure(input, body, true)
 }
 
 fn draw_run(input: &Input<'_>) -> Picture {

@@ -90,11 +90,15 @@ fn draw(input: &Input<'_>) -> Picture {
 }
 
 fn measure(input: &Input<'_>) -> f32 {
+    header::measure(input, crate::code::measure(input, &body_height), true).max(viewkit::SIZE_MIN.height)
+}
+
+fn body_height(input: &Input<'_>) -> f32 {
     let scope = Scope::new(input.run().scenario, input.run().last, input.subject);
     let whole_run =
         Input { size: Size::new(input.size.width, HEIGHT_MAX), now: input.window.1, shows_future: true, ..*input };
     let body = input.subject.options.lists_all_requests.then(|| Diagram::new(&whole_run, &scope, None).height);
-    header::measure(input, body.flatten().unwrap_or(SCROLLING_HEIGHT), true).max(viewkit::SIZE_MIN.height)
+    body.flatten().unwrap_or(SCROLLING_HEIGHT)
 }
 
 impl<'a> Diagram<'a> {

@@ -93,7 +93,8 @@ fn measure(input: &Input<'_>) -> f32 {
         return SIZE_MIN.height;
     }
     let has_switches = !switches(input).is_empty() || header::details(input, LAYERS).is_some();
-    header::measure(input, Columns::new(&Model::new(input)).height(), has_switches)
+    let body = crate::code::measure(input, &|input| Columns::new(&Model::new(input)).height());
+    header::measure(input, body, has_switches)
 }
 
 fn body(input: &Input<'_>) -> (Picture, Outcome) {

@@ -67,6 +67,8 @@ impl Lane {
         let padding = (log.height * 0.14 - 4.0).clamp(2.0, 10.0);
         let (footer, log) = match log.height {
             46.0.. => log.split_bottom((log.height * 0.28).clamp(18.0, 22.0), 0.0),
+            // Where producers fence each other, epochs say more than values. A lane below would be too close.
+            34.0.. if model.shows_epochs() && model.partitions.len() == 1 => log.split_bottom(15.0, 0.0),
             _ => log.split_bottom(0.0, padding),
         };
         let has_ruler = model.labels_fates() && log.height >= 72.0;

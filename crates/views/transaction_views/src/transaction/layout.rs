@@ -18,6 +18,8 @@ const WIDTH_MAX: f32 = 1400.0;
 /// The widths from which two parts, and three, fit side by side.
 const TWO_COLUMNS: f32 = 560.0;
 const THREE_COLUMNS: f32 = 900.0;
+/// The width from which the coordinator fits beside two cards with buttons.
+const PAIR_BESIDE: f32 = 700.0;
 /// The room above and below the rows.
 const PADDING: f32 = 4.0;
 /// The height of the row that stands for the other partitions.
@@ -77,10 +79,12 @@ impl<'a> Columns<'a> {
         let (width, longest) = (whole.width, model.partitions.iter().map(Partition::length).fold(0, u64::max));
         let has_several = model.foreground.len() > 1;
         let needs_whole_width = model.input.subject.options.shows_whole_logs && longest > 6;
+        let is_stacked_pair = model.is_flow() && model.has_buttons && model.foreground.len() == 2;
         let seat = match () {
             () if model.is_flow() && width >= THREE_COLUMNS && !needs_whole_width => Seat::LeftOfLanes,
             () if model.has_wires() && (has_several || model.has_rejections()) => Seat::BelowLanes,
             () if width >= TWO_COLUMNS && !has_several => Seat::BesideProducers,
+            () if width >= PAIR_BESIDE && is_stacked_pair => Seat::BesideProducers,
             () => Seat::AboveLanes,
         };
         let gap = if seat == Seat::LeftOfLanes { (width * 0.1 - 72.0).clamp(28.0, 56.0) } else { gap::LARGE };

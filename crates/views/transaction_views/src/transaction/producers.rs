@@ -60,7 +60,7 @@ pub fn height(model: &Model<'_>, width: f32, detail: Detail) -> f32 {
         (true, true) => 57.0 + LINE * detail.lines(4) as f32,
         (true, false) => 30.0 + LINE * detail.lines(model.calls_max.min(CALLS_MAX)) as f32,
         (false, true) if detail == Detail::Roomy && width < 280.0 => 260.0 / count.min(2) as f32,
-        (false, true) if detail <= Detail::Plain && width >= 280.0 => 62.0,
+        (false, true) if (detail <= Detail::Plain || rows > 1) && width >= 280.0 => 62.0,
         (false, true) => 88.0,
         (false, false) => 50.0,
     };
