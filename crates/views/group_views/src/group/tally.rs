@@ -75,8 +75,8 @@ pub fn result(model: &Model<'_>) -> [String; 2] {
     let partitions = |count: usize| units::count(count, "partition");
     match (moved(model), model.owned_count(), model.unowned().len()) {
         (0, 0, all) => [units::count(all, "unassigned partition"), format!("{all} unassigned")],
-        (0, _, 0) if (2..=LISTED_MAX).contains(&model.members.len()) && model.members[1].record.is_some() => {
-            [format!("{} partitions", model.split()), model.split()]
+        (0, owned, 0) if (2..=LISTED_MAX).contains(&model.members.len()) && model.members[1].record.is_some() => {
+            [format!("{}, split {}", partitions(owned), model.split()), model.split()]
         }
         (0, owned, 0) => [partitions(owned), partitions(owned)],
         (0, _, unowned) if model.partitions.iter().filter(|place| place.keeper.is_some()).count() == unowned => {
