@@ -127,8 +127,9 @@ impl<'a> Diagram<'a> {
             frame.set_density(density);
             placement::height(&frame, &excerpt)
         });
-        let placement =
-            Placement::around_playhead(input, &frame, &excerpt, height.is_some() || options.lists_all_requests);
+        let keeps_start =
+            options.lists_all_requests || (height.is_some() && (input.shows_future || frame.density == Density::Roomy));
+        let placement = Placement::around_playhead(input, &frame, &excerpt, keeps_start);
         Diagram { input, frame, participants, excerpt, placement, height, card }
     }
 }

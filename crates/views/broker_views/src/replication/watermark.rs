@@ -58,11 +58,17 @@ fn draw_labels(picture: &mut Picture, model: &Model<'_>, layout: &Layout, x: f32
     let visible = ["On every in-sync replica, so visible to consumers", "Visible to consumers", "Visible", ""];
     // Beside a group's committed offset, the word would have two meanings.
     let says_committed = model.input.run().last.group_offsets.is_empty();
-    let committed = ["Committed, so visible to consumers", "Committed", "Visible", ""];
-    let visible = if says_committed { committed } else { visible };
+    let committed = [
+        "Committed: on every in-sync replica, so visible",
+        "Committed, so visible to consumers",
+        "Committed",
+        "Visible",
+        "",
+    ];
+    let visible = if says_committed { &committed[..] } else { &visible };
     let name = picture.item("partition").filter(|_| model.shows("isr"));
     let room = (pill.x - name.map_or(footer.x, |name| name.bounds().right() + 6.0) - 10.0).max(0.0);
-    let visible = Font::SMALL.fit(pill.at(0.0, 0.5).offset(-10.0, 0.0), &visible, room);
+    let visible = Font::SMALL.fit(pill.at(0.0, 0.5).offset(-10.0, 0.0), visible, room);
     if model.is_served() && model.high_watermark > layout.axis.first {
         picture.add(Item::new("visible-note").with(visible.end().tone(Tone::Accent)));
     }

@@ -18,6 +18,8 @@ const WAIT_MIN: u64 = 5_000_000;
 const GAP_MIN: u64 = 40_000;
 /// The playhead's share of the height while the future fills the rest.
 const PLAYHEAD_SHARE: f32 = 0.4;
+/// The share that stays empty while a prediction hides the future.
+const HIDDEN_FUTURE_SHARE: f32 = 0.25;
 const PAST_HEIGHT_MIN: f32 = 96.0;
 
 #[derive(Debug, Default)]
@@ -104,7 +106,8 @@ impl Placement {
         };
         // The last row ends the picture if that leaves enough of the past in sight.
         let below = PLAYHEAD_HEIGHT + if *present < rows.len() { 2.0 * LINE } else { 0.0 };
-        let last = first_within(rows.len(), frame.rows.height - below);
+        let hidden = if input.shows_future { 0.0 } else { frame.rows.height * HIDDEN_FUTURE_SHARE };
+        let last = first_within(rows.len(), frame.rows.height - below - hidden);
         let has_past = last <= first_within(*present, PAST_HEIGHT_MIN);
         let first = if has_past { last } else { first_within(*present, frame.rows.height * PLAYHEAD_SHARE) };
         // `EndTxn` decides a transaction, so it stays in sight for as long as the playhead fits below it.
