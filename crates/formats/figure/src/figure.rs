@@ -27,6 +27,7 @@ pub struct Figure {
     view: &'static str,
     caption: Option<String>,
     height_max: Option<u32>,
+    focus: Option<String>,
     is_key_map: bool,
     marks_offsets: bool,
     sketch: Option<WrittenSketch>,
@@ -97,6 +98,7 @@ fn parse_and(text: &str, scope: Scope, check: fn(&Story, &mut Reporter)) -> Resu
         figure.caption =
             figure.caption.or(sides[0].options.of_figure().caption.filter(|it| !it.is_empty()).map(str::to_owned));
         figure.height_max = sides[0].options.of_figure().height;
+        figure.focus = sides[0].options.of_figure().focus.map(|value| value.text.clone());
         figure.marks_offsets |= sides[0].consumers.iter().any(|it| it.options.of_consumer().rests());
         figure.is_key_map &= keys::suffices(&sides);
         if figure.view == "keys" {
@@ -125,6 +127,11 @@ impl Figure {
     /// The greatest height of the whole figure in pixels, if the author has set one.
     pub fn height_max(&self) -> Option<u32> {
         self.height_max
+    }
+
+    /// The focus, if the author has set one.
+    pub fn focus(&self) -> Option<&str> {
+        self.focus.as_deref()
     }
 
     /// The author's words that can name it: its heading, its caption, or its first step, question or goal.

@@ -1,6 +1,7 @@
 //! Warns of what a figure's text names and its picture does not draw, even after growing.
 
 use course::{Diagnostic, Severity};
+use engine::event::TopicPartition;
 use engine::{Command, Scenario};
 use figure::exercise::Exercise;
 use figure::{Figure, Note, Words};
@@ -117,11 +118,19 @@ fn of_run(figure: &Figure, run: &FigureRun) -> Vec<Diagnostic> {
         || commands.iter().any(|command| matches!(command, Command::SetWorkload { .. }));
     // Long logs get the focus `TOPIC:whole` without the author asking for it.
     let has_focus = run.compiled.focus.as_ref().is_some_and(|focus| !focus.ends_with(":whole"));
+    let topics = player.snapshot(0, 0).topics;
+    let names_partition =
+        |focus: &str| topics.iter().all(|topic| *topic.name != *focus) && TopicPartition::split(focus).is_some();
+    let is_about_one_partition =
+        matches!(player.view(), View::Replication) && figure.focus().is_some_and(names_partition);
     // The text does not name the records of a stream or those that a topic starts with, and a focus is a choice.
     let named = |Omission { count, noun }| match noun {
         "offset" => listed("key", missing_keys(&picture, &commands)),
-        "request" | "key" if has_stream => None,
+        "request" | "key" | "received record" if has_stream => None,
         "topic" | "group" if has_focus => None,
+        "partition" if is_about_one_partition => None,
+        // Without a topic, clients are counted whatever the room.
+        "producer" | "consumer" if topics.iter().all(|topic| topic.is_internal) => None,
         _ => Some(units::count(count, noun)),
     };
     let mut warnings = Vec::from_iter(no_room(figure, omissions(&picture).into_iter().filter_map(named).collect()));

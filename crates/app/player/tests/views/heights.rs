@@ -81,3 +81,16 @@ fn a_wrong_height_is_refused() {
         }
     }
 }
+
+#[test]
+fn a_focus_on_a_partition_leaves_the_others_out_without_a_warning() {
+    let text = |option: &str| format!("replication {option}\ntopic t partitions=2\np send t-0 a; send t-1 b");
+    assert!(problems(&text("")).contains("1 partition"));
+    assert_eq!(problems(&text("focus=t-1")), "");
+}
+
+#[test]
+fn received_records_that_do_not_fit_are_counted_with_a_warning() {
+    let text = "transaction height=400\ntopic t partitions=1\nconsumer A\np begin; send t customer1..30; commit";
+    assert!(problems(text).contains("received record"), "{}", problems(text));
+}

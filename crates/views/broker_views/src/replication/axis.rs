@@ -1,17 +1,20 @@
 //! Offsets from left to right, the same for all rows.
 
 use std::ops::Range;
-use viewkit::Font;
 
 use picture::Area;
+use viewkit::{Font, events};
 
 use super::layout::Form;
 use super::model::Model;
+use super::wording::record_name;
 
 /// The width that stands for the offsets that are left out.
 pub const BREAK: f32 = 16.0;
 /// The narrowest record that shows its key in place of its offset.
 const KEYED_MIN: f32 = 44.0;
+/// No row has room for more names than this, so later ones are not measured.
+const NAMES_MAX: usize = 64;
 
 pub struct Axis {
     left: f32,
@@ -49,6 +52,7 @@ impl Axis {
             false if is_crowded => whole.floor().max(KEYED_MIN),
             _ => pitch_min,
         };
+        let pitch_min = pitch_min.max(pitch_for_names(model, room).min(whole).floor());
         let fitting = ((room / pitch_min) as u64).max(1);
         let count = if model.shows("offsets") { (last - start).clamp(1, fitting) } else { fitting };
         let pitch = |room: f32| (room / count as f32).min(pitch_max.max(pitch_min));
@@ -88,4 +92,16 @@ impl Axis {
         let x = self.x(offset) + offset.saturating_sub(self.last) as f32 * self.pitch;
         Area { x, width: self.pitch, ..track }.inset(if self.pitch < 70.0 { 2.0 } else { 5.0 }, 0.0)
     }
+}
+
+/// The pitch at which no name of a sent record is cut, as far as all of them then fit in the room.
+fn pitch_for_names(model: &Model<'_>, room: f32) -> f32 {
+    let (font, padding) = match (model.shows("offsets"), model.shows("clients")) {
+        (true, true) => return 0.0,
+        (true, false) => (Font::SMALL, 13.0),
+        (false, _) => (Font::BODY_BOLD, 22.0),
+    };
+    let sends = model.survey.events.iter().copied().filter_map(events::sent);
+    let names = Vec::from_iter(sends.take(NAMES_MAX).map(|sent| record_name(sent.record)));
+    (font.widest(&names) + padding).min(room / names.len().max(1) as f32)
 }

@@ -7,7 +7,7 @@ use engine::event::Record;
 use moves::actions;
 use picture::{Area, Dash, Icon, Item, ItemId, Part, Picture, Shade, Tone, marks, point, text};
 use units::grouped;
-use viewkit::{Font, Offers, font_size};
+use viewkit::{Font, Offers, font_size, gap};
 
 use super::cards;
 use super::clients::{Card, Link, producer_names};
@@ -138,11 +138,28 @@ fn draw_chips(picture: &mut Picture, model: &Model<'_>, layout: &Layout, row: Ar
         let words = text(at, format!("+{} more", grouped(hidden)));
         picture.add(Item::new("sent-more").with(words.size(font_size::SMALL).end().dim()));
     }
+    if hidden == 0 {
+        widen(&mut placed, row);
+    }
     if let Some((sent, area)) = placed.iter().find(|(sent, _)| sent.fate == Fate::Lost) {
         picture.add(loss_note(model, layout, sent, *area));
     }
     for (sent, area) in &placed {
         picture.add(chip(sent, *area));
+    }
+}
+
+/// Lets a record reach into the free room beside its column, if its whole name then fits.
+fn widen(placed: &mut [(Sent<'_>, Area)], row: Area) {
+    let mut left = row.x;
+    for index in 0..placed.len() {
+        let right = placed.get(index + 1).map_or(row.right(), |(_, next)| next.x - gap::TIGHT);
+        let (sent, area) = &mut placed[index];
+        let width = Font::SMALL.width(record_name(sent.record)) + 8.0;
+        if area.width + 6.0 < width && width <= right - left {
+            *area = Area { x: (area.center().x - width / 2.0).min(right - width).max(left), width, ..*area };
+        }
+        left = area.right() + gap::TIGHT;
     }
 }
 

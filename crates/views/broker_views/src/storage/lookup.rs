@@ -117,7 +117,8 @@ fn draw_segments(picture: &mut Picture, model: &Model<'_>, area: Area, search: O
         let area = slot(if first > 0 { 0 } else { cards });
         let wordings = [count(hidden, "more segment"), format!("{hidden} more")];
         let item = Item::new("more-segments").with(marks::lane(area)).label(&wordings[0]).inside(model.id());
-        picture.add(item.with(note(area.center(), &wordings, area.width - 8.0).middle()));
+        let words = note(area.center(), &wordings, area.width - 8.0).middle();
+        picture.add(item.with(words).omitting(hidden as u64, "segment"));
     }
     let mut chosen = None;
     for (column, place) in (usize::from(first > 0)..).zip(first..first + cards) {

@@ -58,11 +58,13 @@ pub fn without_topic(input: &Input<'_>, layers: Layers) -> Picture {
         state.consumers.iter().filter(|it| !(layers.whole_system && removal::is_removed_consumer(state, it)));
     let clients =
         [(producers, "producer"), (consumers.count(), "consumer")].into_iter().filter(|(count, _)| *count > 0);
+    let item =
+        clients.clone().fold(Item::new("more-consumers"), |item, (count, noun)| item.omitting(count as u64, noun));
     let clients = units::list(clients.map(|(count, noun)| format!("+{}", units::count(count, noun))));
     if !clients.is_empty() {
         let words = if producers > 0 { clients } else { format!("{clients} with nothing to read") };
         let note = Font::SMALL.text(input.size.area().at(0.5, 1.0).offset(0.0, -62.0), &words);
-        picture.add(Item::new("more-consumers").with(note.dim().middle()).label(words));
+        picture.add(item.with(note.dim().middle()).label(words));
     }
     picture
 }

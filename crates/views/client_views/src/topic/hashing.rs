@@ -31,8 +31,8 @@ const EVENTS_MAX: usize = 4_000;
 /// Two lines, each with its wordings from the longest to the shortest.
 struct Callout {
     lines: [Vec<String>; 2],
-    /// The lines for a callout that is too narrow for the hash's digits.
-    brief: Option<[Vec<String>; 2]>,
+    /// The lines for a callout that is too narrow for the hash's digits, from the widest to the narrowest.
+    briefs: Vec<[String; 2]>,
     tone: Tone,
     /// The place in the model of the producer that it is about.
     producer: Option<usize>,
@@ -91,7 +91,7 @@ fn callout(model: &Model<'_>, only: Option<usize>) -> Option<Callout> {
     }
     let Some(key) = model.selected_key() else {
         let lines = ["Select a record", "to see its hash"].map(|line| vec![line.to_owned()]);
-        return Some(Callout { lines, brief: None, tone: Tone::Dim, producer: only });
+        return Some(Callout { lines, briefs: Vec::new(), tone: Tone::Dim, producer: only });
     };
     sends.find(|send| logs::key_of(send.record) == Some(key)).map(|send| Callout::of(model, &send))
 }
@@ -110,11 +110,14 @@ impl Callout {
         let lines = lines
             .unwrap_or_else(|| unhashed(key.map_or("No key to hash".to_owned(), |_| format!("{label} is not hashed"))));
         let producer = model.place_of_producer(send.producer);
-        Callout { lines, brief: brief_arithmetic(&label, send.decision), tone: model.key_style(key).tone, producer }
+        Callout { lines, briefs: brief_arithmetic(&label, send.decision), tone: model.key_style(key).tone, producer }
     }
 
     fn item(&self, id: String, area: Area) -> Item {
-        let lines = self.brief.as_ref().filter(|_| area.width < WIDTH).unwrap_or(&self.lines);
+        let fitting = self.briefs.iter().find(|lines| Font::SMALL.widest(*lines) <= area.width);
+        // If none fits, the key is cut and the arithmetic is not.
+        let brief = fitting.or(self.briefs.get(1)).filter(|_| area.width < WIDTH);
+        let lines = brief.map_or_else(|| self.lines.clone(), |lines| lines.clone().map(|line| vec![line]));
         let line = |row: usize| Font::SMALL.centered(area.inset(0.0, 2.0).row(row, 2, 0.0), &lines[row]);
         Item::new(id)
             .with(Part::rect(area, 8.0).fill(Tone::Panel).stroke(self.tone.shade(Shade::Vivid), 1.0))
@@ -146,9 +149,10 @@ fn arithmetic(key: &str, explanation: &Explanation) -> Option<[Vec<String>; 2]> 
 }
 
 /// The same without the number, and so without what the library does about its sign.
-fn brief_arithmetic(key: &str, decision: &Decision) -> Option<[Vec<String>; 2]> {
-    let Decision::Hashed { explanation } = decision else { return None };
-    let partitioner::Decision::Hashed(hashed) = &explanation.decision else { return None };
-    let calls = [hashed.function.label(), "hash"].map(|function| format!("{function}({key})"));
-    Some([calls.into(), vec![format!("mod {} = {}", explanation.partitions, hashed.partition)]])
+fn brief_arithmetic(key: &str, decision: &Decision) -> Vec<[String; 2]> {
+    let Decision::Hashed { explanation } = decision else { return Vec::new() };
+    let partitioner::Decision::Hashed(hashed) = &explanation.decision else { return Vec::new() };
+    let remainder = format!("mod {} = {}", explanation.partitions, hashed.partition);
+    let call = |function: &str| [format!("{function}({key})"), remainder.clone()];
+    vec![call(hashed.function.label()), call("hash"), [key.to_owned(), format!("hash {remainder}")]]
 }

@@ -260,7 +260,8 @@ impl<'a> Model<'a> {
             wait: None,
         };
         let is_removed = |last: &ProducerSnapshot| {
-            is_removed_producer(run.last, last)
+            !input.subject.options.leaves_trails
+                && is_removed_producer(run.last, last)
                 && producer_now(last).is_some_and(|now| is_removed_producer(run.snapshot, now))
         };
         let producers =

@@ -129,7 +129,9 @@ fn history(model: &Model<'_>, now: &ProducerSnapshot) -> Option<Status> {
     if !model.may_command() {
         // There is no switch to name the present library.
         let present = library_name(&now.client);
-        return Some(Status::new(format!("{present}, was {library}"), Tone::Dim).or(present));
+        let status = Status::new(format!("{present}, was {library}"), Tone::Dim).or(present);
+        // A name may consist of a library and its partitioner, which says more about the change.
+        return Some(present.rsplit(" · ").fold(status, |status, part| status.or(part)));
     }
     let words = format!("Switched from {library}");
     let dated = Status::new(format!("{words} at {}", seconds(start.time.0)), Tone::Dim);

@@ -207,6 +207,7 @@ impl Card<'_> {
             hidden = received.len().saturating_sub(cells.capacity(width));
             let word = if self.consumers.is_complete { format!("+{hidden}") } else { "…".to_owned() };
             let item = Item::new(format!("earlier:{id}")).with(marks::lane(fold));
+            let item = item.omitting(if self.consumers.is_complete { hidden as u64 } else { 0 }, "received record");
             picture.add(item.with(Font::SMALL.text(fold.center(), word).dim().middle()));
         }
         for (index, receipt) in received.iter().enumerate().skip(hidden) {

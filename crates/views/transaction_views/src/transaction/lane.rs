@@ -25,6 +25,8 @@ pub struct Track<'a> {
     /// The part of the header to the right of the title.
     pub aside: Area,
     title: Text,
+    /// Follows the title, and counts the earlier offsets that the fold does not stand for.
+    earlier: Option<Item>,
 }
 
 impl<'a> Track<'a> {
@@ -35,10 +37,16 @@ impl<'a> Track<'a> {
             if lane.header.height >= 26.0 && lane.header.width >= 440.0 { font_size::TITLE } else { font_size::BODY };
         let at = point(lane.header.x + 2.0, lane.header.bottom() - (lane.header.height / 2.0).min(size * 0.9));
         let slots = Slots::new(model, partition, &lane);
-        let title =
-            title(model, partition, slots.earlier(partition) - slots.folded(partition), (at, size), lane.header.width);
-        let aside = lane.header.split_left(title.width() + 2.0, gap::LARGE).1;
-        Track { model, partition, lane, slots, aside, title }
+        let count = slots.earlier(partition) - slots.folded(partition);
+        let words = (count > 0).then(|| format!("· {count} earlier"));
+        let reserved = words.as_ref().map_or(0.0, |words| gap::SMALL + Font::SMALL.width(words));
+        let title = title(model, partition, reserved, (at, size), lane.header.width);
+        let earlier = words.map(|words| {
+            let note = Font::SMALL.text(at.offset(title.width() + gap::SMALL, 0.0), words).dim();
+            Item::new(format!("before:{}", partition.name)).with(note).omitting(count, "offset")
+        });
+        let aside = lane.header.split_left(title.width() + reserved + 2.0, gap::LARGE).1;
+        Track { model, partition, lane, slots, aside, title, earlier }
     }
 
     /// The id of the lane's own item.
@@ -72,6 +80,7 @@ impl<'a> Track<'a> {
         );
         let item = Item::new(self.id()).with(marks::lane(band)).with(self.title.clone()).named(self.id(), Tone::Ink);
         picture.add(self.with_future_names(item).label(label));
+        self.earlier.iter().for_each(|note| picture.add(note.clone()));
         let stable = Part::rect(band.split_left(edge - band.x, 0.0).0, 10.0).fill(Tone::Accent.shade(Shade::Wash));
         picture.add(Item::new(format!("stable:{}", partition.name)).with(stable).awaiting(partition.latest_marker()));
         if let Some(area) = self.slots.fold {
@@ -282,15 +291,14 @@ fn number(offset: u64, at: Point) -> Text {
     Font::mono(font_size::SMALL).text(at, offset.to_string()).dim().middle()
 }
 
-/// The name of a partition, then as far as they fit its leader, how much of its topic is drawn, and its earlier offsets.
-fn title(model: &Model<'_>, partition: &Partition<'_>, earlier: u64, (at, size): (Point, f32), width: f32) -> Text {
+/// The name of a partition, then as far as they fit its leader and how much of its topic is drawn.
+fn title(model: &Model<'_>, partition: &Partition<'_>, reserved: f32, (at, size): (Point, f32), width: f32) -> Text {
     let (run, topic) = (model.input.run(), &partition.at.topic);
     let then =
         |title: &Text, words: &str| title.clone().then(format!("\u{a0}\u{a0}{words}")).size(font_size::SMALL).dim();
     let name = run.partition_name(topic, partition.at.partition);
     let name = if name == partition.name { name } else { format!("{topic} {name}") };
-    let count = (earlier > 0).then(|| format!("· {earlier} earlier"));
-    let title = Font::bold(size).fit(at, &[name], width - Font::SMALL.widest(&count) - 14.0);
+    let title = Font::bold(size).fit(at, &[name], width - reserved - 8.0);
     let leader = match partition.state.map(|state| state.leader) {
         Some(Some(broker)) if model.layers.brokers => Some(then(&title, &format!("on broker {broker}"))),
         Some(None) => Some(then(&title, "no leader").tone(Tone::Bad)),
@@ -302,6 +310,5 @@ fn title(model: &Model<'_>, partition: &Partition<'_>, earlier: u64, (at, size):
     let shares =
         ["partitions shown", "shown"].map(|words| then(&title, &format!("({} of {total} {words})", lanes.len())));
     let is_excerpt = lanes.len() < total && lanes[0].at == partition.at;
-    let title = first_fitting(shares, width - 240.0).filter(|_| is_excerpt).unwrap_or(title);
-    count.map(|count| then(&title, &count)).unwrap_or(title)
+    first_fitting(shares, width - 240.0).filter(|_| is_excerpt).unwrap_or(title)
 }

@@ -20,6 +20,8 @@ const SLOTS_MAX: usize = 20;
 const ALL_SLOTS_MAX: usize = 160;
 /// A longer log scrolls instead of wrapping.
 const WRAPPED_SLOTS_MAX: u64 = 33;
+/// A wider key is cut even in a log that may wrap.
+const WRAPPED_KEY_MAX: f32 = 120.0;
 /// Keys that are measured to size the slots.
 const SAMPLES_MAX: usize = 32;
 /// A record above the high watermark is drawn as an outline once it has waited this many microseconds.
@@ -42,6 +44,8 @@ pub struct Cells {
     line_pitch: f32,
     /// The least pitch that keeps the keys readable.
     tight: f32,
+    /// What that pitch cuts off the longest key, and a log that wraps gives back.
+    cut: f32,
     pub font_size: f32,
     /// Room for the offset inside a chip. Without any, offsets stand above the chips.
     lead: f32,
@@ -134,7 +138,8 @@ impl Cells {
         let all_slots = if row.width >= 900.0 { 2 * ALL_SLOTS_MAX } else { ALL_SLOTS_MAX };
         let count = ((width / pitch + 0.01) as usize).min(SLOTS_MAX).min(all_slots / lanes.max(1)).max(1);
         let (pitch, count) = (pitch.min(width), count as u64);
-        let cells = Cells { pitch, gap, tight, font_size, lead, ..Cells::to_scale(row, count) };
+        let cut = if key_width <= WRAPPED_KEY_MAX { key_width * scale - key } else { 0.0 };
+        let cells = Cells { pitch, gap, tight, cut, font_size, lead, ..Cells::to_scale(row, count) };
         if count >= needed {
             return cells;
         }
@@ -163,13 +168,13 @@ impl Cells {
         Cells { pitch, gap, tight, font_size, lead, fold, foot, ..Cells::to_scale(row, count) }
     }
 
-    /// Slots that continue on further lines; `None` if `needed` of them fit in one, or are too many.
+    /// Slots that continue on further lines; `None` if `needed` of them fit in one uncut, or are too many.
     pub fn wrapped(self, row: Area, needed: u64, line_pitch: f32) -> Option<Cells> {
-        if !(self.count + 1..=WRAPPED_SLOTS_MAX).contains(&needed) {
+        if (needed <= self.count && self.cut <= 0.0) || !(2..=WRAPPED_SLOTS_MAX).contains(&needed) {
             return None;
         }
         let width = row.width + self.gap;
-        let columns = ((width / self.tight) as u64).clamp(2, needed);
+        let columns = ((width / (self.tight + self.cut)) as u64).clamp(2, needed);
         Some(Cells { pitch: width / columns as f32, count: needed, columns, line_pitch, fold: 0.0, ..self })
     }
 

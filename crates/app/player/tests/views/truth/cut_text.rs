@@ -37,7 +37,9 @@ fn cut_needlessly(items: &[&Item], controls: &[Area]) -> Vec<String> {
 
 fn are_alike(one: &Item, other: &Item) -> bool {
     let width = |item: &Item| item.parts.first().map(|body| body.bounds().width.round());
-    own_id(one).split(':').next() == own_id(other).split(':').next() && width(one) == width(other)
+    let [own, others] = [one, other].map(|item| own_id(item).split(':').next());
+    // A sent record stands in the column of its offset, whose width the log below it decides.
+    (own == others || (own, others) == (Some("sent"), Some("record"))) && width(one) == width(other)
 }
 
 /// The row of a text ends at the smallest box around it that is more than its own tile.

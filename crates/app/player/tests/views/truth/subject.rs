@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use engine::snapshot::PartitionSnapshot;
+use moves::actions::removal::is_removed_producer;
 use picture::Item;
 
 use super::screen::{Breach, Screen, numbers, own_id, shows_count, texts, words};
@@ -62,7 +63,13 @@ impl Kind {
             Kind::Topic => state.topics().map(|topic| topic.name.to_string()).collect(),
             Kind::Partition => partitions(screen, state).into_iter().map(|(name, _)| name).collect(),
             Kind::Producer => {
-                let producers = state.snapshot.producers.iter();
+                // Closing is how a user removes a producer from the overview.
+                let may_remove = screen.view == "overview" && !screen.subject.options.leaves_trails;
+                let producers = state
+                    .snapshot
+                    .producers
+                    .iter()
+                    .filter(|it| !(may_remove && is_removed_producer(&state.snapshot, it)));
                 producers
                     .filter(|it| it.last.as_ref().is_some_and(|last| shows_topic(screen, &last.topic)))
                     .map(|it| it.name.to_string())
@@ -150,8 +157,9 @@ impl Note {
             let note = |count, noun| Note { count, noun, place: place.to_owned() };
             let shown = item.omissions.iter().filter(|it| shows_count(item, it.count));
             notes.extend(shown.map(|it| note(it.count, it.noun)));
-            if let Some(noun) = summed_up(kind).filter(|_| item.omissions.is_empty()) {
-                notes.extend(numbers(item).into_iter().map(|count| note(count, noun)));
+            // Remote records are counted although there is room, so they are no omission.
+            if kind == "remote" && item.omissions.is_empty() {
+                notes.extend(numbers(item).into_iter().map(|count| note(count, "record")));
             }
         }
         notes
@@ -163,15 +171,6 @@ impl Note {
                 (self.noun, noun),
                 ("offset", "record") | ("replica", "broker") | ("client", "producer" | "consumer")
             )
-    }
-}
-
-/// What a kind of item counts although there is room, so that it declares no omission.
-fn summed_up(kind: &str) -> Option<&'static str> {
-    match kind {
-        "more-consumers" => Some("client"),
-        "remote" => Some("record"),
-        _ => None,
     }
 }
 
@@ -200,14 +199,11 @@ fn missing_records(screen: &Screen<'_>, notes: &[Note], name: &str, log: &Partit
     let copies = (log.records.len() - BTreeSet::from_iter(log.records.iter().map(|it| it.record.id)).len()) as u64;
     let mut counts = notes.iter().filter(|note| note.may_count("record")).map(|note| note.count);
     let placed: u64 = notes.iter().filter(|note| note.place == name).map(|note| note.count).sum();
-    // The title of a transaction's lane ends with the count of its earlier offsets.
-    let lane = screen.item(&format!("partition:{name}")).filter(|_| screen.view == "transaction");
-    let in_title = lane.and_then(|lane| numbers(lane).pop()).unwrap_or(0);
     // A pipeline has one note for all inputs, and a compacted log's note includes its gaps.
     let is_counted = match missing.len() as u64 {
         0 => true,
         // A log may count its stable and its unstable records apart.
-        count if placed == count || placed + in_title == count => true,
+        count if placed == count => true,
         count if has_gaps || matches!(screen.view, "pipeline" | "consumer") => counts.sum::<u64>() >= count,
         count => counts.clone().sum::<u64>() == count || counts.any(|own| (count..=count + copies).contains(&own)),
     };
