@@ -127,6 +127,12 @@ impl<'a> Diagram<'a> {
             frame.set_density(density);
             placement::height(&frame, &excerpt)
         });
+        if let Some(height) = height.filter(|_| frame.density == Density::Bare && options.lists_all_requests) {
+            frame.slack = ((input.size.height - height) / (excerpt.rows.len() + 1) as f32).floor().clamp(0.0, 3.0);
+            if placement::height(&frame, &excerpt).is_none() {
+                frame.slack = 0.0;
+            }
+        }
         let keeps_start =
             options.lists_all_requests || (height.is_some() && (input.shows_future || frame.density == Density::Roomy));
         let placement = Placement::around_playhead(input, &frame, &excerpt, keeps_start);

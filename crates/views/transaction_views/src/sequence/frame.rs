@@ -36,6 +36,8 @@ pub struct Frame {
     /// The configs below the headings, each with the first and the last lane that has it.
     pub configs: Vec<(String, usize, usize)>,
     pub density: Density,
+    /// Further distance between rows, which uses up the room that folding has freed.
+    pub slack: f32,
 }
 
 impl Frame {

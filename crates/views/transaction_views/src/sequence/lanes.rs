@@ -71,6 +71,10 @@ fn broker_titles(diagram: &Diagram<'_>, lane: &Lane, id: u32) -> Vec<[String; 2]
         (_, Some((partition, name)), _) => {
             let change = diagram.participants.change_of_leader(partition, id);
             let is_contrast = change.is_some() || lanes.iter().any(|it| it.role == Role::Follower);
+            // Several leaders are told apart by their partitions.
+            if !is_contrast && lanes.iter().filter(|it| it.role == Role::Leader).count() > 1 {
+                return titles(&[[&name, own]]);
+            }
             let role = change.unwrap_or("Leader");
             titles(&[[own, &format!("{role} of {name}")], if is_contrast { [own, role] } else { [&name, own] }])
         }

@@ -127,11 +127,12 @@ impl Placement {
 impl Placer<'_> {
     /// The least distance from the middle of a row to that of the next, and the room between their marks.
     fn distances(&self) -> (f32, f32) {
-        match self.frame.density {
+        let (pitch, gap) = match self.frame.density {
             Density::Roomy => (18.0, 3.0),
             Density::Tight => (7.0, 3.0),
             Density::Bare => (4.0, 0.0),
-        }
+        };
+        (pitch + self.frame.slack, gap + self.frame.slack)
     }
 
     /// Takes the whole width below everything so far, and returns the middle.
