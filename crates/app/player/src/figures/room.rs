@@ -10,8 +10,8 @@ const FRAME: f32 = 10.0;
 const TIME_BAR: f32 = 50.0;
 /// A row usually holds two switches.
 const SWITCH_ROW: f32 = 48.0;
-/// An exercise's card with a short task.
-const CARD: f32 = 130.0;
+/// An exercise's card with a short task, its buttons and the room for a reply.
+const CARD: f32 = 190.0;
 const CAPTION_LINE: f32 = 22.5;
 const CAPTION_PADDING: f32 = 17.0;
 const PICTURE_MIN: f32 = 100.0;
