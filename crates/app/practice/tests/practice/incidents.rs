@@ -122,7 +122,7 @@ fn transactions() {
         "I3",
         &[
             "Shop: Sent 6 records & Topic orders: 1 partition, 9 records",
-            "Restarted after charge",
+            "Crashed after charge & , restarted",
             "Offsets 3 to 5: 3 processed twice",
             "3 failed & Topic orders: 1 partition, 9 records",
         ],

@@ -49,7 +49,7 @@ fn the_twelve_say_how_they_are_shown() {
     assert_eq!((all[4].from, all[4].headline.as_deref()), (Duration::from_secs(15), Some("stopped")));
     assert_eq!(Vec::from_iter(all[6].runs.iter().map(|run| &run.title)), ["Range", "Round-robin"]);
     assert_eq!(all[8].at, Duration::from_secs(12));
-    assert_eq!((all[10].focus.as_deref(), all[10].select.as_deref()), (Some("orders-7"), Some("offset:52000")));
+    assert_eq!((all[10].focus.as_deref(), all[10].select.as_deref()), (Some("orders-7@all"), Some("offset:52000")));
     let run = Recording::new(&all[10].runs[0].scenario, &[], all[10].at).unwrap();
     assert!(run.lookup(1, "orders", 7, 52_000).is_some());
     for run in all.iter().flat_map(|compiled| &compiled.runs) {
