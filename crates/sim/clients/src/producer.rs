@@ -191,11 +191,17 @@ impl Producer {
 
     /// Handles timeouts, resumes blocked calls, sends ready batches, refreshes metadata, and sets the next timer.
     pub fn run(&mut self, outbox: &mut Outbox) {
+        self.run_sender(false, outbox);
+    }
+
+    /// `defers_resolving` is for a transactional `send` while requests are in flight. If a sequence is unresolved, that
+    /// `send` throws before it wakes Kafka's sender, so a response can still resolve the sequence.
+    fn run_sender(&mut self, defers_resolving: bool, outbox: &mut Outbox) {
         if self.state == ProducerState::Closed || self.librdkafka.is_some() {
             return;
         }
         let Producer { appender, accumulator, sender, reporter, .. } = self;
-        sender.begin_iteration(accumulator, outbox);
+        sender.begin_iteration(defers_resolving, accumulator, outbox);
         appender.expire(&sender.client.metadata, accumulator, &mut sender.manager, reporter, outbox);
         sender.expire(accumulator, reporter, outbox);
         appender.resume(&mut sender.client.metadata, accumulator, &mut sender.manager, reporter, outbox);
@@ -203,7 +209,7 @@ impl Producer {
         self.make_calls(None, outbox);
         loop {
             let Producer { appender, accumulator, sender, reporter, .. } = self;
-            sender.ensure_producer_id(accumulator, outbox);
+            sender.ensure_producer_id(defers_resolving, accumulator, outbox);
             if !sender.drive_transactions(accumulator, reporter, outbox) {
                 appender.partitioner.update_load_stats(&sender.client.metadata, accumulator, &sender.drainer);
                 let is_flushing = self.state == ProducerState::Closing || self.calls.current() == Some(Call::Flush);

@@ -39,9 +39,8 @@ impl Producer {
         if may_sleep && !has_batch && self.appender.waiting_count() == 0 && self.reporter.resend_due().is_none() {
             self.sender.manager.is_in_command = false;
         } else {
-            self.sender.defers_resolving = may_sleep && self.sender.manager.transactions.is_some();
-            self.run(outbox);
-            self.sender.defers_resolving = false;
+            let defers_resolving = may_sleep && self.sender.manager.transactions.is_some();
+            self.run_sender(defers_resolving, outbox);
         }
     }
 

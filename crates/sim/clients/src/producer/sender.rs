@@ -40,9 +40,6 @@ pub struct Sender {
     pub manager: TransactionManager,
     pub in_flight: InFlightRequests,
     pub(super) drainer: Drainer,
-    /// Set during a transactional `send` while requests are in flight. If a sequence is unresolved, that `send` throws
-    /// before it wakes Kafka's sender, so a response can still resolve the sequence.
-    pub(super) defers_resolving: bool,
     /// Randomizes the retry backoff.
     jitter: Stream,
 }
@@ -55,7 +52,6 @@ impl Sender {
             manager: TransactionManager::new(plan, bootstrap.transaction_version),
             in_flight: InFlightRequests::default(),
             drainer: Drainer::new(plan),
-            defers_resolving: false,
             jitter: Stream::new(seed, "backoff", &plan.name),
         }
     }
@@ -66,23 +62,23 @@ impl Sender {
     }
 
     /// The start of `runOnce`: connects to brokers and resolves sequences.
-    pub fn begin_iteration(&mut self, accumulator: &mut Accumulator, outbox: &mut Outbox) {
+    pub fn begin_iteration(&mut self, defers_resolving: bool, accumulator: &mut Accumulator, outbox: &mut Outbox) {
         self.client.connections.connect_all(outbox.now());
         if let Some(idempotence) = &mut self.manager.idempotence
-            && !self.defers_resolving
+            && !defers_resolving
         {
             idempotence.resolve_sequences(&mut self.in_flight, accumulator, outbox);
         }
     }
 
     /// `bumpIdempotentEpochAndResetIdIfNeeded`.
-    pub fn ensure_producer_id(&mut self, accumulator: &mut Accumulator, outbox: &mut Outbox) {
+    pub fn ensure_producer_id(&mut self, defers_resolving: bool, accumulator: &mut Accumulator, outbox: &mut Outbox) {
         let Some(idempotence) = &mut self.manager.idempotence else { return };
         let is_transactional = self.manager.transactions.is_some();
         // With batches queued, Kafka's sender starts its next iteration immediately. Otherwise it waits for its
         // requests in flight.
         let iterates_again = (is_transactional && self.in_flight.count() == 0) || !accumulator.is_empty();
-        if iterates_again && !self.defers_resolving {
+        if iterates_again && !defers_resolving {
             idempotence.resolve_sequences(&mut self.in_flight, accumulator, outbox);
         }
         if !is_transactional {
