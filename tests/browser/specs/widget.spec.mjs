@@ -21,7 +21,14 @@ test.describe("widget", () => {
       const next = widget.locator(".step-next");
       for (let isLast = false; !isLast; ) {
         isLast = (await next.innerText()) === "Start again";
-        await expect.poll(() => stageSize(widget)).toEqual({ width: width - 2, height: 400 });
+        await expect(async () => {
+          // In a narrow column, the room for a reply or for large choices comes out of the picture.
+          const lent = width < 560 && (await widget.locator(".goal, .question-choices").count()) > 0 ? 36 : 0;
+          const size = await stageSize(widget);
+          expect(size.width).toBe(width - 2);
+          expect(size.height).toBeLessThanOrEqual(400);
+          expect(size.height).toBeGreaterThanOrEqual(400 - lent);
+        }).toPass({ timeout: 20_000 });
         const outside = await widget.locator(".time > :visible, .step-buttons, .picture-control").evaluateAll((all, frame) => all.filter((node) => {
           const { left, right, bottom } = node.getBoundingClientRect();
           // The next step may have removed a control since it was found.
