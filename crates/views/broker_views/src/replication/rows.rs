@@ -56,7 +56,9 @@ fn wire(replica: &Replica<'_>, row: &Row, status: &Status, layout: &Layout) -> I
 fn draw_buttons(picture: &mut Picture, offers: &Offers, replica: &Replica<'_>, area: Area, form: Form) -> Area {
     let inner = area.inset(if form == Form::Wide { 8.0 } else { 3.0 }, 2.0);
     let (places, rest) = if form != Form::Wide && area.height >= 59.0 {
-        let (tray, rest) = inner.split_bottom(26.0, 0.0);
+        // The lowest cards give up the gaps, so that two lines of text still fit.
+        let (margin, gap) = if area.height >= 64.0 { (1.0, gap::TIGHT) } else { (0.0, 0.0) };
+        let (tray, rest) = inner.inset(0.0, margin).split_bottom(26.0, gap);
         let (pause, kill) = tray.split_right(BUTTON_WIDTH, gap::TIGHT);
         (vec![kill, pause], rest)
     } else {
