@@ -139,6 +139,22 @@ test("widgets on one page have their own languages, and what stays English says 
   await expect(shipped.getByRole("button", { name: "Previous step" })).toBeVisible();
 });
 
+test("Kafka's names in a translated label are marked as English, and the label stays whole", async ({ course }) => {
+  const widget = await course('<logarium-widget view="transaction" language="de"></logarium-widget>');
+  const row = widget.getByRole("treeitem", { name: /read_committed/ }).first();
+  await expect(row.locator('[lang="en"]').first()).toHaveText("read_committed");
+  expect((await row.textContent()).replace("read_committed", "")).toMatch(/[a-zäöü]{4}/i);
+  await expect(widget.locator('[role=treeitem][aria-label*="read_committed"]')).toHaveCount(0);
+  await expect(widget.getByRole("tree")).toHaveAccessibleName("Transaktion");
+});
+
+test("a refused input is marked as English", async ({ course }) => {
+  const widget = await course('<logarium-widget view="keys" language="de"></logarium-widget>');
+  await widget.getByRole("textbox").fill("k-1..99999999");
+  await widget.getByRole("textbox").press("Enter");
+  await expect(widget.locator(".picture-problem")).toHaveAttribute("lang", "en");
+});
+
 for (const attribute of ["language", "data-language"]) {
   test(`${attribute} on the script tag applies to fences, unless their first line has another`, async ({ page, host, baseURL }) => {
     const fence = (text) => `<pre><code class="language-logarium">${text}</code></pre>`;

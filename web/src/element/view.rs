@@ -5,10 +5,10 @@ use std::rc::Rc;
 use course::{Panel, Settings};
 use embedding::options::{Options, Steps};
 use embedding::settings;
-use messages::tr;
+use messages::{Language, tr};
 use ui::controls;
 use ui::drawer::Tab;
-use ui::figure::{BarParts, Figure, Offered, TimeBar, ViewTabs};
+use ui::figure::{BarParts, Figure, Offered, TimeBar, ViewTabs, view_title};
 use ui::glossary::TermDialog;
 use ui::language::{use_author_tag, use_language};
 use ui::lesson::command::StepCommand;
@@ -64,8 +64,8 @@ pub fn WidgetView(props: &WidgetProps) -> Html {
         model.lesson().session().after_work(move || toggled.toggle_play());
     });
     let on_playground = use_playground_button(model);
-    let (session, label) = (lesson.session(), label(&lesson));
     let has_steps = model.loaded().slug().is_some() && options.steps == Steps::Shown;
+    let (session, label) = (lesson.session(), label(&lesson, has_steps));
     use_card(&lesson, has_steps);
     let (editable, locked) = lesson.read(|runner, player| settings::rows(runner, player, &options));
     // The steps in the cluster view refer to their panels.
@@ -135,7 +135,11 @@ fn use_card(lesson: &LessonHandle, has_steps: bool) {
     });
 }
 
-fn label(lesson: &LessonHandle) -> AttrValue {
+fn label(lesson: &LessonHandle, has_steps: bool) -> AttrValue {
+    // The titles of built-in simulations are English.
+    if !has_steps && !Language::current().is_english() {
+        return view_title(lesson.state().view).into();
+    }
     lesson.read(|runner, _| match runner.lesson().title.as_str() {
         "" => runner.scenario().name.clone().into(),
         title => title.to_owned().into(),

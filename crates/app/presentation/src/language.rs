@@ -1,5 +1,7 @@
 //! Language tags, and which of the shipped catalogs a tag asks for.
 
+pub mod kafka_words;
+
 /// The tags of the shipped catalogs, which are the site's files `languages/TAG.po`.
 pub const SHIPPED: [&str; 3] = ["de", "es", "zh"];
 

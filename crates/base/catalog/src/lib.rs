@@ -84,7 +84,9 @@ pub fn check(text: &str, template: Option<&str>) -> Vec<Problem> {
 
 /// Returns a problem for each entry that does not match an entry of the template.
 fn unknown(entries: &[Entry], known: &[Entry]) -> Vec<Problem> {
-    let problem = |entry: &Entry| match known.iter().find(|other| other.key == entry.key) {
+    let mut by_key = BTreeMap::new();
+    known.iter().for_each(|entry| _ = by_key.insert(&entry.key, entry));
+    let problem = |entry: &Entry| match by_key.get(&entry.key) {
         None => Some("Logarium has no message with this msgid and msgctxt, so the translation is not used."),
         Some(other) if other.plural != entry.plural => Some("The msgid_plural differs from the one in messages.pot."),
         Some(_) => None,

@@ -57,6 +57,8 @@ impl fmt::Display for Line<'_> {
 
 /// Every flaw of a picture in which the things called `names` must be visible.
 pub fn flaws(picture: &Picture, names: &[&str]) -> Vec<Flaw> {
+    // Some controls supply their own text.
+    let _language = picture.language.enter();
     let mut found = Vec::new();
     let mut report = |rule: Rule, detail: String| found.push(Flaw { rule, detail });
     check_items(picture, &mut report);

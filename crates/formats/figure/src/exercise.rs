@@ -120,3 +120,12 @@ impl Move {
         choices
     }
 }
+
+impl Task {
+    /// Returns a question's choices as the learner reads them. The author's own words stay as they were written.
+    pub fn choice_labels(&self) -> Vec<&str> {
+        let Task::Ask { choices, replies, .. } = self else { return Vec::new() };
+        let is_computed = replies.is_empty();
+        choices.iter().map(|choice| if is_computed { answers::value_label(choice) } else { choice }).collect()
+    }
+}

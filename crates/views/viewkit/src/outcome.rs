@@ -140,6 +140,7 @@ impl Outcome {
             if let Some(mut found) = harm::outcome(run.audit, harm).filter(|_| !self.harms.contains(&harm)) {
                 if is_old(harm) && found.severity > self.severity {
                     self.severity = found.severity;
+                    // Translators: The value is a whole headline, such as "2 records were processed again".
                     found.headline.insert(0, tr!("Earlier, {headline}", headline = found.headline[0]));
                 }
                 self = if found.severity > self.severity { found.and(self) } else { self.and(found) };

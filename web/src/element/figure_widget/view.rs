@@ -70,7 +70,7 @@ pub fn FigureWidget(props: &FigureWidgetProps) -> Html {
         <div class="figure-frame" ref={frame}>
             <figure class="figure-card widget-figure" part="stage" tabindex="-1">
                 { header }
-                if let Some(refusal) = refusal { <p class="widget-message" role="alert">{ refusal }</p> }
+                if let Some(refusal) = refusal { <p class="widget-message" role="alert" lang="en">{ refusal }</p> }
                 <div class="widget-picture" ref={room}>if *is_fitted { { picture } }</div>
                 { time_bar }
                 if let Some(caption) = state.figure.caption() { <figcaption part="caption" lang={author} dir="auto">{ caption }</figcaption> }

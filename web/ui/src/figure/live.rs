@@ -6,6 +6,7 @@ use player::Player;
 use views::View;
 use yew::{AttrValue, Html, Properties, component, html, use_effect_with, use_state_eq};
 
+use crate::loading::languages::spoken;
 use crate::session::{Rate, Session};
 
 /// At most this many of the latest key moments are announced at once.
@@ -40,7 +41,8 @@ pub fn Live(props: &LiveProps) -> Html {
         });
         move || drop(subscription)
     });
-    html! { <p class="hidden-visually" aria-live="polite" lang={props.session.view_language().tag()}>{ (*news).clone() }</p> }
+    let language = props.session.view_language();
+    html! { <p class="hidden-visually" aria-live="polite" lang={language.tag()}>{ spoken(&news, language) }</p> }
 }
 
 fn passed(session: &Session) -> Vec<String> {

@@ -10,6 +10,7 @@ use yew::{
 use super::OnAction;
 use super::placed::use_popup;
 use super::surface::{OpenMenu, Problem, Surface};
+use crate::loading::languages::spoken;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct MenuProps {
@@ -44,9 +45,10 @@ pub fn Menu(props: &MenuProps) -> Html {
             }
         })
     };
+    let language = props.surface.picture().language;
     let entry = |Segment { label, is_on, .. }: &Segment| {
         let (props, chosen) = (props.clone(), label.clone());
-        html! { <button type="button" role="menuitem" aria-current={is_on.then_some("true")} tabindex="-1" onclick={move |_| props.choose(&chosen)}>{ label.clone() }</button> }
+        html! { <button type="button" role="menuitem" aria-current={is_on.then_some("true")} tabindex="-1" onclick={move |_| props.choose(&chosen)}>{ spoken(label, language) }</button> }
     };
     html! {
         <div class="placed picture-menu" role="menu" aria-label={props.menu.label.clone()} ref={node} {onkeydown} {onfocusout}>
@@ -111,5 +113,6 @@ pub struct RefusalProps {
 pub fn Refusal(props: &RefusalProps) -> Html {
     let node = use_node_ref();
     use_popup(&node, props.problem.anchor, props.surface.size());
-    html! { <p class="placed picture-problem" role="alert" ref={node}>{ props.problem.message.clone() }</p> }
+    let Problem { message, language, .. } = &props.problem;
+    html! { <p class="placed picture-problem" role="alert" lang={language.tag()} ref={node}>{ spoken(message, *language) }</p> }
 }

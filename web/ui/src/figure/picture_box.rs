@@ -88,7 +88,7 @@ pub fn PictureBox(props: &PictureBoxProps) -> Html {
                 <div>{ for overlay.controls.iter().map(control) }</div>
                 if !overlay.rows.is_empty() {
                     <Tree rows={overlay.rows.clone()} selected={overlay.selected.clone()} label={props.label.clone()}
-                        surface={surface.clone()} on_action={on_action.clone()} node={tree.clone()} />
+                        language={overlay.language} surface={surface.clone()} on_action={on_action.clone()} node={tree.clone()} />
                 }
                 if let Some(menu) = overlay.menu.clone() {
                     <Menu {menu} surface={surface.clone()} on_action={on_action.clone()} opener={tree} />

@@ -53,6 +53,8 @@ pub struct Problem {
     pub anchor: Area,
     /// What was wrong.
     pub message: AttrValue,
+    /// Only a view's own reasons are translated. The errors of Kafka and of the simulator are English.
+    pub language: Language,
 }
 
 /// A shared handle; two are equal if they belong to the same figure.
@@ -203,8 +205,11 @@ impl Surface {
 
     /// Carries out the action of the control or item `source`. False if it was refused; the reason is then shown.
     pub fn perform(&self, source: &str, anchor: Area, action: Action, on_action: &super::OnAction) -> bool {
-        let refusal = self.picture().language.within(|| on_action.emit(action)).err();
-        let problem = refusal.map(|message| Problem { source: source.to_owned(), anchor, message: message.into() });
+        let shown = self.picture().language;
+        let language = if matches!(action, Action::Refuse(_)) { shown } else { Language::ENGLISH };
+        let refusal = shown.within(|| on_action.emit(action)).err();
+        let problem =
+            refusal.map(|message| Problem { source: source.to_owned(), anchor, message: message.into(), language });
         let is_done = problem.is_none();
         self.update(|state| (state.overlay.menu, state.overlay.problem) = (None, problem));
         is_done

@@ -5,6 +5,7 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
+use messages::Language;
 use presentation::figure::outline::{self, Row};
 use web_sys::{Element, FocusEvent};
 use yew::{
@@ -14,6 +15,7 @@ use yew::{
 
 use super::surface::Surface;
 use super::{OnAction, aria};
+use crate::loading::languages::mark_english;
 use crate::statistics;
 
 thread_local! {
@@ -29,6 +31,7 @@ pub struct TreeProps {
     pub selected: Option<AttrValue>,
     /// The name of the whole.
     pub label: AttrValue,
+    pub language: Language,
     pub surface: Surface,
     /// Carries out what Enter asks for.
     pub on_action: OnAction,
@@ -66,10 +69,14 @@ pub fn Tree(props: &TreeProps) -> Html {
     let active = place(&props.rows, &active);
     let active_id = format!("picture-{number}-row-{active}");
     let row = |(index, row): (usize, &Row)| {
+        // A label in an attribute has only one language.
+        let mixed = mark_english(&row.label, props.language);
         html! {
             <div role="treeitem" id={(index == active).then(|| active_id.clone())} data-node={row.id.clone()}
-                aria-label={row.label.clone()} aria-level={row.level.to_string()} aria-haspopup={row.has_menu.then_some("menu")}
-                aria-selected={aria(props.selected.as_deref() == Some(&*row.id))} />
+                aria-label={mixed.is_none().then(|| row.label.clone())} aria-level={row.level.to_string()} aria-haspopup={row.has_menu.then_some("menu")}
+                aria-selected={aria(props.selected.as_deref() == Some(&*row.id))}>
+                if let Some(mixed) = mixed { <span class="hidden-visually">{ mixed }</span> }
+            </div>
         }
     };
     html! {

@@ -3,13 +3,14 @@
 
 use course::Move;
 use engine::InputError;
-use messages::tr;
+use messages::{Language, tr};
 use player::{CheckResult, GoalButton, GoalButtons, GoalPage, GoalState, Reply, Try};
 use yew::{AttrValue, Callback, Html, MouseEvent, Properties, classes, component, html, use_effect_with, use_state_eq};
 
 use super::caption::caption;
 use crate::icons::Icon;
 use crate::language::{use_author_tag, use_language};
+use crate::loading::languages::spoken;
 
 #[derive(PartialEq, Properties)]
 pub struct GoalCardProps {
@@ -52,8 +53,8 @@ pub fn GoalCard(props: &GoalCardProps) -> Html {
                 </div>
                 <div class="goal-controls">{ children.clone() }{ buttons(goal, &onpress) }</div>
                 <div class="goal-feedback" aria-live="polite">
-                    if let Some(refusal) = &*refusal { <p class="field-error" role="alert">{ refusal }</p> }
-                    if lists_moves { <p class="goal-shown">{ goal.shown.join(" → ") }</p> }
+                    if let Some(refusal) = &*refusal { <p class="field-error" role="alert" lang="en">{ refusal }</p> }
+                    if lists_moves { <p class="goal-shown">{ spoken(&goal.shown.join(" → "), Language::current()) }</p> }
                     if let Some((class, text)) = reply { <div {class}>{ caption(&text, onhighlight) }</div> }
                     if goal.is_over() {
                         { explanation.clone() }
@@ -122,7 +123,7 @@ fn buttons(goal: &GoalPage, onpress: &Callback<String>) -> Html {
         let onclick = is_possible.then(|| onpress.reform(move |_: MouseEvent| id.clone()));
         html! {
             <button type="button" {class} aria-label={name} aria-disabled={(!is_possible).then_some("true")} {onclick}>
-                { label }if !is_complete { { " " }<b>{ target }</b> }
+                { spoken(label, Language::current()) }if !is_complete { { " " }<b>{ target }</b> }
             </button>
         }
     };

@@ -7,6 +7,7 @@ use std::cell::RefCell;
 use engine::InputError;
 use messages::Language;
 use presentation::language::{is_english, shipped};
+use yew::Html;
 
 use self::catalogs::Catalogs;
 use crate::loading::data;
@@ -43,6 +44,18 @@ pub fn loaded(tag: &str) -> Option<Language> {
         return Some(Language::ENGLISH);
     }
     LOADED.with_borrow(|all| all.iter().rev().find(|(other, _)| other.eq_ignore_ascii_case(tag)).map(|known| known.1))
+}
+
+/// Renders a translated text with Kafka's names and errors marked as English, so that screen readers pronounce them
+/// correctly. Returns `None` if there is nothing to mark.
+pub fn mark_english(text: &str, language: Language) -> Option<Html> {
+    let catalogs = LOADED_CATALOGS.get().filter(|_| !language.is_english())?;
+    (catalogs.mark_english)(text)
+}
+
+/// Like [`mark_english`], but it also renders a text that has nothing to mark.
+pub fn spoken(text: &str, language: Language) -> Html {
+    mark_english(text, language).unwrap_or_else(|| text.into())
 }
 
 fn remember(tag: &str, language: Language) {

@@ -112,11 +112,6 @@ fn draw(player: &mut Player, size: Size) -> Rc<Picture> {
     player.picture(size).expect("the view draws")
 }
 
-/// Returns a picture's flaws. Some controls supply their own text, so they are measured in the picture's language.
-fn flaws(picture: &Picture) -> Vec<check::Flaw> {
-    picture.language.within(|| check::flaws(picture, &[]))
-}
-
 /// Compares a moment of a run in the pseudo-language with the same moment in English.
 fn pseudo_faults(source: &Player, view: View, subject: &Subject, turn: usize) -> Vec<String> {
     let mut english = in_language(source, view, subject, Language::ENGLISH);
@@ -126,7 +121,7 @@ fn pseudo_faults(source: &Player, view: View, subject: &Subject, turn: usize) ->
     for size in [PHONE, LAPTOP] {
         let (original, picture) = (draw(&mut english, size), draw(&mut pseudo, size));
         if check::flaws(&original, &[]).is_empty() {
-            faults.extend(flaws(&picture).iter().map(|flaw| format!("at {} px: {flaw}", size.width)));
+            faults.extend(check::flaws(&picture, &[]).iter().map(|flaw| format!("at {} px: {flaw}", size.width)));
         }
         let differing = original.facts.iter().filter(|(name, value)| picture.facts.get(*name) != Some(value));
         faults.extend(differing.map(|(name, _)| format!("the fact {name} depends on the language")));
@@ -164,7 +159,7 @@ fn check_view(view: View) {
         let language = languages[turn % languages.len()];
         let picture = draw(&mut in_language(&source, view, &subject, language), PHONE);
         assert_eq!(picture.language, language);
-        found.extend(flaws(&picture).iter().map(|flaw| format!("in {language:?}: {flaw}")));
+        found.extend(check::flaws(&picture, &[]).iter().map(|flaw| format!("in {language:?}: {flaw}")));
         for fault in found {
             faults.entry(fault.replace(|sign: char| sign.is_ascii_digit(), "#")).or_insert(format!("{slug}/{step}"));
         }

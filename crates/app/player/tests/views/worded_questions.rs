@@ -278,3 +278,14 @@ fn a_language_changes_the_words_of_an_exercise_but_not_its_moves() {
     let without_digits = Vec::from_iter(translated.iter().map(|text| text[1..].to_owned()));
     assert_eq!((without_digits, same_solution), (english, solution));
 }
+
+#[test]
+fn a_keyword_among_the_choices_is_translated_unless_it_is_in_the_authors_words() {
+    let shown = |lines: &str| {
+        let learner = Learner::new(&format!("group / topic t partitions=2 / group A / {lines}").replace(" / ", "\n"));
+        let exercise = learner.lesson.exercise();
+        catalog::pseudo().within(|| exercise.sections[0].task.choice_labels().join(" "))
+    };
+    assert_eq!(shown(r#"ask "?" partition/t-0/owner=A | none"#), "A nóónéé");
+    assert_eq!(shown(r#"ask "?" / right "A" / wrong "none""#), "A none");
+}

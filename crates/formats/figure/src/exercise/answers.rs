@@ -33,6 +33,16 @@ pub fn in_words(written: &[Choice]) -> Task {
     }
 }
 
+/// Returns the words that a learner reads for one of a result's values. Keywords are translated, but names are not.
+pub fn value_label(value: &str) -> &str {
+    match value {
+        "none" => tr!("none" as "answer"),
+        "yes" => tr!("yes" as "answer"),
+        "no" => tr!("no" as "answer"),
+        _ => value,
+    }
+}
+
 impl Exercise {
     pub(super) async fn question(&self, term: &Term, section: &Section, is_about_scene: bool) -> Planned<Task> {
         let (name, Found { value: found, reason, hashing }) = (&term.name, self.value(term, &section.result).await?);
@@ -58,8 +68,8 @@ impl Exercise {
             (_, false) => false,
         };
         let choices = Vec::from_iter(term.values.iter().map(|value| value.text.clone()));
-        let reason =
-            reason.unwrap_or_else(|| Reason::new(tr!("The answer is {answer}.", answer = choices[answer]), None));
+        let stated = || tr!("The answer is {answer}.", answer = value_label(&choices[answer]));
+        let reason = reason.unwrap_or_else(|| Reason::new(stated(), None));
         let clues = hashing.as_ref().map(Hashing::clues).unwrap_or_default();
         Ok(Task::Ask { choices, answer, reason, replies: Vec::new(), clues, hides_scene })
     }

@@ -73,23 +73,25 @@ fn sentence(model: &Model<'_>) -> String {
             tr!("Producer {producer} is waiting for metadata or free memory before it can send a record without a key.")
         }
         SendState::Failed(error) if has_key => {
-            tr!("Producer {producer} could not send a record with key {key}: {error}", error = error.message)
+            tr!("Producer {producer} could not send a record with key {key}: {error}")
         }
         SendState::Failed(error) => {
-            tr!("Producer {producer} could not send a record without a key: {error}", error = error.message)
+            tr!("Producer {producer} could not send a record without a key: {error}")
         }
         SendState::Placed { partition, decision } => {
             let sentence = if has_key {
-                tr!("Producer {producer} ({client}) sends a record with key {key} to partition {partition} of {topic}")
+                tr!("Producer {producer} ({client}) sends a record with key {key} to partition {partition} of {topic}.")
             } else {
-                tr!("Producer {producer} ({client}) sends a record without a key to partition {partition} of {topic}")
+                tr!("Producer {producer} ({client}) sends a record without a key to partition {partition} of {topic}.")
             };
             match decision {
-                // Translators: The value is the sentence "Producer ... sends a record ...", without its period.
-                Decision::Explicit => tr!("{sentence}, because the application specified that partition."),
-                Decision::Hashed { explanation } => format!("{sentence}: {}", descriptions::calculation(explanation)),
-                // Translators: The value is the sentence "Producer ... sends a record ...", without its period.
-                Decision::Keyless { .. } => tr!("{sentence}. The client chose the partition without hashing a key."),
+                Decision::Explicit => format!("{sentence} {}", tr!("The application specified that partition.")),
+                Decision::Hashed { explanation } => {
+                    format!("{}: {}", sentence.trim_end_matches(['.', '。']), descriptions::calculation(explanation))
+                }
+                Decision::Keyless { .. } => {
+                    format!("{sentence} {}", tr!("The client chose the partition without hashing a key."))
+                }
             }
         }
     }

@@ -41,7 +41,12 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, taken: &[
                 "Barrier: waiting for {consumers} to rejoin",
                 consumers = model.roster.list(&awaited)
             ),
-            tr!("Barrier: {joined} of {members} joined", joined = count.saturating_sub(awaited.len()), members = count),
+            trn!(
+                joined = count.saturating_sub(awaited.len()),
+                "Barrier: {joined} of {members} joined",
+                "Barrier: {joined} of {members} joined",
+                members = count
+            ),
         ],
     };
     let item = item.with(Part::line(ends, Tone::Dim, 4.0)).label(&wordings[0]);

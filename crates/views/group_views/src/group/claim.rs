@@ -179,7 +179,7 @@ fn all_read(partitions: usize) -> String {
     match partitions {
         1 => tr!("The partition is being read").to_owned(),
         2 => tr!("Both partitions are being read").to_owned(),
-        all => tr!("All {partitions} partitions are being read", partitions = all),
+        _ => trn!(partitions, "{partitions} partition is being read", "All {partitions} partitions are being read"),
     }
 }
 

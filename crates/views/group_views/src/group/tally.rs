@@ -80,7 +80,7 @@ pub fn result(model: &Model<'_>) -> [String; 2] {
     match (moved(model), model.owned_count(), model.unowned().len()) {
         (0, 0, all) => [
             trn!(partitions = all, "{partitions} unassigned partition", "{partitions} unassigned partitions"),
-            tr!("{partitions} unassigned", partitions = all),
+            trn!(partitions = all, "{partitions} unassigned", "{partitions} unassigned"),
         ],
         (0, owned, 0) if (2..=LISTED_MAX).contains(&model.members.len()) && model.members[1].record.is_some() => [
             // Translators: {counts} says how many each member has, such as "4 and 2".
@@ -95,7 +95,7 @@ pub fn result(model: &Model<'_>) -> [String; 2] {
         (0, owned, 0) => [partitions(owned), partitions(owned)],
         (0, _, unowned) if model.partitions.iter().filter(|place| place.keeper.is_some()).count() == unowned => [
             trn!(partitions = unowned, "{partitions} partition reserved", "{partitions} partitions reserved"),
-            tr!("{partitions} reserved", partitions = unowned),
+            trn!(partitions = unowned, "{partitions} reserved", "{partitions} reserved"),
         ],
         (0, _, unowned) => [
             trn!(
@@ -103,11 +103,11 @@ pub fn result(model: &Model<'_>) -> [String; 2] {
                 "{partitions} partition without an owner",
                 "{partitions} partitions without an owner"
             ),
-            tr!("{partitions} unowned", partitions = unowned),
+            trn!(partitions = unowned, "{partitions} unowned", "{partitions} unowned"),
         ],
         (moved, ..) => [
             trn!(partitions = moved, "{partitions} partition moved", "{partitions} partitions moved"),
-            tr!("{partitions} moved", partitions = moved),
+            trn!(partitions = moved, "{partitions} moved", "{partitions} moved"),
         ],
     }
 }

@@ -3,7 +3,7 @@
 use engine::Time;
 use engine::event::TopicPartition;
 use engine::sorting::Order;
-use messages::tr;
+use messages::{tr, trn};
 use picture::{Area, Dash, Item, ItemId, Part, Picture, Shade, Text, Tone};
 use viewkit::{Font, font_size, names};
 
@@ -50,9 +50,7 @@ impl<'a> TileLabel<'a> {
             short: ledger.short(row),
             name: model.partition_name(row),
             topic: ledger.topic_place(row),
-            notes: Vec::from_iter(
-                model.pile(row).map(|count| tr!("{records} unread", records = messages::grouped(count))),
-            ),
+            notes: Vec::from_iter(model.pile(row).map(|records| trn!(records, "{records} unread", "{records} unread"))),
         }
     }
 }

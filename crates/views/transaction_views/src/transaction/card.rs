@@ -190,7 +190,9 @@ impl Card<'_> {
         let lines = self.model.calls[self.place].iter().filter(|line| line.event > self.cursor.started);
         let waiting = || lines.clone().filter(|line| line.progress == Progress::Waiting);
         let words = match (waiting().next_back()?.call, waiting().filter(|line| line.call == Call::Send).count()) {
-            (Call::Send, count @ 2..) => return Some(tr!("Sending {records}…", records = count)),
+            (Call::Send, count @ 2..) => {
+                return Some(trn!(records = count, "Sending {records}…", "Sending {records}…"));
+            }
             (Call::Send | Call::SendOffsetsToTransaction, _) => tr!("Sending…"),
             (Call::CommitTransaction, _) => tr!("Committing…"),
             (Call::AbortTransaction, _) => tr!("Aborting…"),

@@ -99,11 +99,13 @@ impl viewkit::Claim for Claim<'_> {
             Claim::Fenced { producer } => Outcome::neutral(tr!("{producer} is fenced", producer = title(producer)))
                 .because(tr!("A newer producer uses the same transactional ID, so this producer can no longer commit."))
                 .because(tr!("A newer producer uses its transactional ID.")),
-            Claim::ManyFenced { fenced, producers } => {
-                Outcome::bad(tr!("{fenced} of {producers} producers are fenced"))
-                    .or(tr!("{fenced} of {producers} are fenced"))
-                    .because(tr!("Only the newest producer of each ID can write."))
-            }
+            Claim::ManyFenced { fenced, producers } => Outcome::bad(trn!(
+                fenced,
+                "{fenced} of {producers} producers is fenced",
+                "{fenced} of {producers} producers are fenced"
+            ))
+            .or(trn!(fenced, "{fenced} of {producers} is fenced", "{fenced} of {producers} are fenced"))
+            .because(tr!("Only the newest producer of each ID can write.")),
             Claim::Open { key, has_records, holds_back, awaits_user } => {
                 open(key, has_records, holds_back, awaits_user)
             }

@@ -141,8 +141,11 @@ impl Card<'_> {
         let note = if !self.model.has_buttons && name == consumers.level() { &named } else { note };
         let title = Font::bold(size).text(header.at(0.0, 0.45), name).tone(tone).fit(header.width);
         let number = consumers.received + self.initial(None);
-        let counts =
-            [tr!("{records} received", records = number), tr!("got {records}", records = number), number.to_string()];
+        let counts = [
+            trn!(records = number, "{records} received", "{records} received"),
+            trn!(records = number, "got {records}", "got {records}"),
+            number.to_string(),
+        ];
         let counts = counts.map(|count| Font::SMALL_BOLD.text(header.at(1.0, 0.45), count).end().tone(tone));
         let count = first_fitting(counts, header.width - title.width() - 2.0)
             .filter(|_| self.model.layers.pending || !consumers.is_complete || list.height < CHIP_MIN);

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use engine::snapshot::ProducerSnapshot;
 use engine::transaction::ClientState;
-use messages::tr;
+use messages::{tr, trn};
 use picture::{Area, Face, Icon, Item, Part, Shade, Tone, font, point, text};
 use viewkit::{Font, font_size};
 
@@ -50,7 +50,11 @@ pub fn status(model: &Model<'_>, place: usize, producer: &ProducerSnapshot) -> (
             (vec![tr!("Not initialized").to_owned(), tr!("Idle").to_owned()], Tone::Dim, Icon::Clock)
         }
         0 => (vec![tr!("Ready").to_owned()], Tone::Good, Icon::Check),
-        count => (vec![tr!("{records} written", records = count), count.to_string()], Tone::Good, Icon::Check),
+        count => (
+            vec![trn!(records = count, "{records} written", "{records} written"), count.to_string()],
+            Tone::Good,
+            Icon::Check,
+        ),
     }
 }
 

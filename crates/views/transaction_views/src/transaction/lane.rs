@@ -39,7 +39,7 @@ impl<'a> Track<'a> {
         let at = point(lane.header.x + 2.0, lane.header.bottom() - (lane.header.height / 2.0).min(size * 0.9));
         let slots = Slots::new(model, partition, &lane);
         let count = slots.earlier(partition) - slots.folded(partition);
-        let words = (count > 0).then(|| format!("· {}", tr!("{count} earlier")));
+        let words = (count > 0).then(|| format!("· {}", trn!(count, "{count} earlier", "{count} earlier")));
         let reserved = words.as_ref().map_or(0.0, |words| gap::SMALL + Font::SMALL.width(words));
         let title = title(model, partition, reserved, (at, size), lane.header.width);
         let earlier = words.map(|words| {
@@ -327,8 +327,11 @@ fn title(model: &Model<'_>, partition: &Partition<'_>, reserved: f32, (at, size)
     let total = run.snapshot.topic(topic).map_or(0, |one| one.partitions.len());
     let lanes = Vec::from_iter(model.partitions.iter().filter(|other| other.at.topic == *topic));
     let shown = lanes.len();
-    let shares = [tr!("({shown} of {total} partitions shown)"), tr!("({shown} of {total} shown)")]
-        .map(|words| then(&title, &words));
+    let shares = [
+        trn!(total, "({shown} of {total} partition shown)", "({shown} of {total} partitions shown)"),
+        tr!("({shown} of {total} shown)"),
+    ]
+    .map(|words| then(&title, &words));
     let is_excerpt = lanes.len() < total && lanes[0].at == partition.at;
     first_fitting(shares, width - 240.0).filter(|_| is_excerpt).unwrap_or(title)
 }

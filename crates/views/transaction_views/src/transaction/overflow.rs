@@ -1,6 +1,6 @@
 //! The row for the partitions that have no lane.
 
-use messages::tr;
+use messages::trn;
 use picture::{Action, Area, Item, Part, Shade, Tone, marks, point};
 use viewkit::Font;
 
@@ -16,8 +16,10 @@ pub fn row(model: &Model<'_>, tracks: &[Track<'_>], area: Area) -> Item {
     let with_records = partitions.iter().filter(|one| one.final_offset > 0 || !one.is_idle()).count();
     let open = partitions.iter().filter(|partition| partition.open_from().is_some()).count();
     let more = viewkit::shapes::more(partitions.len(), "partition");
-    let sentence = format!("{more}, {}", tr!("{partitions} in an open transaction", partitions = open));
-    let wordings = [&sentence, &format!("{more}, {}", tr!("{partitions} open", partitions = open)), &more];
+    let long = trn!(partitions = open, "{partitions} in an open transaction", "{partitions} in an open transaction");
+    let short = trn!(partitions = open, "{partitions} open", "{partitions} open");
+    let sentence = format!("{more}, {long}");
+    let wordings = [&sentence, &format!("{more}, {short}"), &more];
     let line = Font::SMALL.fit(area.at(0.0, 0.5).offset(8.0, 0.0), &wordings, area.width * 0.62).dim();
     let signs = area.inset(8.0, 0.0).split_right(area.width * 0.38 - 20.0, 0.0).0;
     let sign = |(place, partition): (usize, &Partition<'_>)| {

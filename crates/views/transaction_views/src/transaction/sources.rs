@@ -85,8 +85,11 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
         let from = String::from_iter(
             writers(model, log).iter().map(|it| format!(" · {}", tr!("from {producer}", producer = model.title(it)))),
         );
-        let earlier =
-            if hidden > 0 { format!(" · {}", tr!("{count} earlier", count = hidden)) } else { String::new() };
+        let earlier = if hidden > 0 {
+            format!(" · {}", trn!(count = hidden, "{count} earlier", "{count} earlier"))
+        } else {
+            String::new()
+        };
         let title = text(header.at(0.0, 0.5), model.input.run().partition_name(&at.topic, at.partition)).bold();
         let title = title.then(format!("\u{a0}\u{a0}{role}{from}{earlier}"));
         let title = title.size(font_size::SMALL).dim().fit(header.width - 4.0);

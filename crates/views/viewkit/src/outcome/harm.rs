@@ -2,7 +2,7 @@
 
 use audit::{Audit, Harm};
 use engine::Duration;
-use messages::{grouped, tr, trn};
+use messages::{tr, trn};
 use picture::{Area, Part, Point, font, marks};
 use serde::Serialize;
 
@@ -78,9 +78,17 @@ impl Claim for Harmed<'_> {
                 trn!(records, "{records} record skipped", "{records} records skipped"),
             ),
         };
-        // Translators: The shortest headline, such as "3 lost".
-        let shortest = tr!("{records} {problem}", records = grouped(records), problem = name(harm));
-        Outcome::harm(harm, headline).or(short).or(shortest)
+        Outcome::harm(harm, headline).or(short).or(shortest_headline(harm, records))
+    }
+}
+
+fn shortest_headline(harm: Harm, records: u64) -> String {
+    match harm {
+        Harm::Lost => trn!(records, "{records} lost", "{records} lost"),
+        Harm::Duplicated => trn!(records, "{records} duplicated", "{records} duplicated"),
+        Harm::Reordered => trn!(records, "{records} reordered", "{records} reordered"),
+        Harm::Reprocessed => trn!(records, "{records} reprocessed", "{records} reprocessed"),
+        Harm::Skipped => trn!(records, "{records} skipped", "{records} skipped"),
     }
 }
 

@@ -11,6 +11,7 @@ use player::{GoalState, LessonRunner};
 use ui::icons::Icon;
 use ui::lesson::goal_card::{GoalCard, help};
 use ui::lesson::handle::Move;
+use ui::loading::languages::spoken;
 use web_sys::HtmlElement;
 use yew::{Callback, Html, MouseEvent, classes, html};
 
@@ -31,7 +32,7 @@ pub fn header(stage: &Rc<ExerciseStage>, page: &ExercisePage, switches: Html) ->
         false => "resting",
     };
     let has_long_choice =
-        page.choices.iter().any(|choice| font::width(&choice.text, 14.0, Face::Sans) > SHORT_CHOICE_WIDTH);
+        page.choices.iter().any(|choice| font::width(&choice.label, 14.0, Face::Sans) > SHORT_CHOICE_WIDTH);
     let moving = Rc::clone(stage);
     // The action is simulated later, so `ExerciseStage` reports any error.
     let onpress = Callback::from(move |id: String| {
@@ -55,7 +56,7 @@ pub fn header(stage: &Rc<ExerciseStage>, page: &ExercisePage, switches: Html) ->
                 }
                 <div class="exercise-row">
                     <p class="exercise-feedback" role="status">
-                        <b class={classes!(is_good.map(tone))}>{ *verdict }</b>{ " " }<span dir="auto">{ detail }</span>
+                        <b class={classes!(is_good.map(tone))}>{ *verdict }</b>{ " " }<span dir="auto">{ spoken(detail, stage.state.language.get()) }</span>
                     </p>
                     { buttons(stage, page) }
                 </div>
@@ -83,7 +84,7 @@ fn on(stage: &Rc<ExerciseStage>, is_enabled: bool, act: impl Fn(&ExerciseStage) 
 fn choice(
     stage: &Rc<ExerciseStage>,
     page: &ExercisePage,
-    AnswerChoice { text, is_chosen, is_right }: &AnswerChoice,
+    AnswerChoice { text, label, is_chosen, is_right }: &AnswerChoice,
 ) -> Html {
     let (id, answer) = (page.id.clone(), Answer::choice(text));
     let onclick =
@@ -92,7 +93,7 @@ fn choice(
     let icon = mark.map(|is_right| if is_right { Icon::Done.html() } else { Icon::Close.html() });
     html! {
         <button type="button" class={classes!("button", mark.map(tone))} aria-pressed={is_chosen.to_string()}
-            aria-disabled={(!page.is_asking).then_some("true")} {onclick}>{ icon.unwrap_or_default() }<span lang={stage.state.author_tag()} dir="auto">{ text }</span></button>
+            aria-disabled={(!page.is_asking).then_some("true")} {onclick}>{ icon.unwrap_or_default() }<span lang={stage.state.author_tag()} dir="auto">{ label }</span></button>
     }
 }
 

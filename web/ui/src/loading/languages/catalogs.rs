@@ -5,7 +5,8 @@ use std::cell::RefCell;
 use catalog::{PSEUDO_TAG, Problem};
 use engine::InputError;
 use messages::Language;
-use presentation::language::{is_english, is_same_language, is_tag, shipped};
+use presentation::language::{is_english, is_same_language, is_tag, kafka_words, shipped};
+use yew::{Html, html};
 
 use crate::loading::data;
 use crate::loading::parts::Task;
@@ -17,10 +18,14 @@ pub struct Catalogs {
     pub(super) load: fn(Option<&str>, Option<&str>) -> Loading,
     /// See [`catalog::check`].
     pub check: fn(&str, Option<&str>) -> Vec<Problem>,
+    pub(super) mark_english: fn(&str) -> Option<Html>,
 }
 
-pub static CATALOGS: Catalogs =
-    Catalogs { load: |tag, own| Box::pin(load(tag.map(str::to_owned), own.map(str::to_owned))), check: catalog::check };
+pub static CATALOGS: Catalogs = Catalogs {
+    load: |tag, own| Box::pin(load(tag.map(str::to_owned), own.map(str::to_owned))),
+    check: catalog::check,
+    mark_english,
+};
 
 /// A catalog that has been parsed. Its translations are never freed, so no text is parsed twice.
 struct Parsed {
@@ -73,6 +78,14 @@ fn parse(tag: &str, text: &str, fallback: Language) -> Result<Language, InputErr
         parsed.push(Parsed { tag: tag.to_owned(), text: text.to_owned(), language });
         Ok(language)
     })
+}
+
+fn mark_english(text: &str) -> Option<Html> {
+    let runs = kafka_words::runs(text);
+    let render = |run: &kafka_words::Run<'_>| {
+        html! { if run.is_english { <span lang="en">{ run.text }</span> } else { { run.text } } }
+    };
+    runs.iter().any(|run| run.is_english).then(|| runs.iter().map(render).collect())
 }
 
 fn broken(problem: &Problem) -> InputError {

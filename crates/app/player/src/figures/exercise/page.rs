@@ -33,7 +33,10 @@ pub struct ExercisePage {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AnswerChoice {
+    /// The choice as the author wrote it, which is stored as the learner's answer.
     pub text: String,
+    /// The text on its button, in the current language.
+    pub label: String,
     pub is_chosen: bool,
     /// Whether this choice is correct. `None` until the simulation has shown the answer.
     pub is_right: Option<bool>,
@@ -68,7 +71,8 @@ impl ExerciseLesson {
         match (&section.task, &page.goal) {
             (Task::Ask { choices, answer, reason, replies, clues, hides_scene }, _) => {
                 shown.hides_picture = is_asking && *hides_scene;
-                shown.ask(runner, choices, *answer, |chosen| explanation(reason, replies, chosen, *answer));
+                let labeled = Vec::from_iter(choices.iter().zip(section.task.choice_labels()));
+                shown.ask(runner, &labeled, *answer, |chosen| explanation(reason, replies, chosen, *answer));
                 if shown.hides_picture {
                     shown.clues.clone_from(clues);
                 } else if is_asking && !clues.is_empty() {
@@ -102,15 +106,16 @@ impl ExercisePage {
     fn ask(
         &mut self,
         runner: &LessonRunner,
-        choices: &[String],
+        choices: &[(&String, &str)],
         answer: usize,
         explain: impl Fn(Option<usize>) -> String,
     ) {
         let (progress, slug) = (runner.progress(), &runner.lesson().slug);
         let (given, is_over) =
             (progress.answered(slug, &self.id), !self.is_asking && progress.is_complete(slug, &self.id));
-        self.choices.extend(choices.iter().enumerate().map(|(index, text)| AnswerChoice {
+        self.choices.extend(choices.iter().enumerate().map(|(index, &(text, label))| AnswerChoice {
             text: text.clone(),
+            label: label.to_owned(),
             is_chosen: given == Some(&Answer::choice(text)),
             is_right: is_over.then_some(index == answer),
         }));

@@ -68,9 +68,9 @@ pub fn of(exercise: &Exercise, at: Option<Time>) -> Result<Vec<Slide>, InputErro
         let (words, take) = if is_posed { (None, &section.scene) } else { (Some(index), &section.result) };
         let mut run = run_of(&exercise.figure, words, take)?;
         let (caption, is_hidden, clues) = match &section.task {
-            Task::Ask { choices, hides_scene, clues, .. } if is_posed => {
+            Task::Ask { hides_scene, clues, .. } if is_posed => {
                 run.words = question_words(&exercise.figure);
-                let mut parts = vec![format!("{} ({})", section.text, choices.join(" / "))];
+                let mut parts = vec![format!("{} ({})", section.text, section.task.choice_labels().join(" / "))];
                 parts.extend(clues.iter().filter(|_| !hides_scene).cloned());
                 (parts.join(" "), *hides_scene, clues.clone())
             }
