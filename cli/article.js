@@ -7,7 +7,7 @@ import { rstFigures } from "./article_rst.js";
 import { decode } from "./lesson_text.js";
 import { loadMarkdownIt } from "./libraries.js";
 
-const FRONT_MATTER = /^(---|\+\+\+)[ \t]*\n[\w-]+ *[:=].*?\n\1[ \t]*$/msy;
+const FRONT_MATTER = /^(---|\+\+\+)[ \t]*\n[\w-]+ *[:=].*?\n\1[ \t]*(?=\n|$)/s;
 /** The language, or a class among attributes in braces. Pandoc ignores the language's case. */
 const FIGURE_INFO = /^\s*logarium(?:[\s,{]|$)|\{(?:[^}]*\s)?\.logarium[\s}]/i;
 const FIGURE_HTML = /^\s*((?=(?:<pre[^>]*>\s*)?<[^>]*(?:class|data-language)=["']?(?:[\w -]* )?(?:language-)?logarium["' >])<pre[^>]*>(?:\s*<code[^>]*>|\n)?)([^<]*)(?:<\/code>\s*)?<\/pre>\s*$/;

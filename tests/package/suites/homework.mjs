@@ -53,6 +53,7 @@ export async function run({ browser, project, logarium, write, read, test }) {
     await scoreIs(page, /^0 of (\d) right, \1 to go$/);
     assert.deepEqual([await page.title(), await page.getByAltText("A log").evaluate((image) => image.naturalWidth), unexpected], ["Week 1", 40, []]);
     assert.match(await page.getByRole("contentinfo").textContent(), /trademark of the Apache Software Foundation/);
+    assert.doesNotMatch(await page.getByRole("main").textContent(), /title:/, "the front matter is not shown");
     await page.close();
   });
 
