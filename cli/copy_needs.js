@@ -12,10 +12,14 @@ import { siteFolder } from "./site.js";
 const ALWAYS = /^(_headers|licenses\.txt|assets\/(main\.wasm|fonts\/.*|styles\/(fonts|tokens|keys_widget)\.css))$/;
 /** The parts that every simulation can load. The parsers read glossary terms, and restore a widget that was moved. */
 const SIMULATION_PARTS = ["lesson_widget", "parsers"];
-/** A figure's menu saves the picture with the tools, which include every view. */
-const FIGURE_PARTS = ["figure", "figure_player", "exercise", "tools"];
+/** The parts that open a figure, and that save its picture. */
+const FIGURE_PARTS = ["figure", "figure_player", "exercise", "download"];
+/** The first word of figure text names its view. */
+const FIGURE_VIEW = /^\s*(?:#.*\n\s*)*([a-z]+)/i;
+/** The option for panels, which are in the tools. */
+const PANELS_OPTION = /\b(show|panels)[ \t]*=/i;
 /** The parts that a teacher's own lesson does not load, unless it has the `cluster` view or a language. */
-const NOT_FOR_OWN_LESSONS = ["catalogs", "cluster", "exercise", "failures", "home", "incident", "lesson_page", "logs", "shell", "tools"];
+const NOT_FOR_OWN_LESSONS = ["catalogs", "cluster", "download", "exercise", "failures", "home", "incident", "lesson_page", "logs", "shell", "tools"];
 /** A scenario without a view opens in one of these. */
 const DEFAULT_VIEWS = ["transaction", "group", "topic"];
 /** These views show a built-in simulation if the widget names nothing else. */
@@ -101,6 +105,11 @@ export class Needs {
   /** @param {string} text */
   #addFigure(text) {
     this.#addParts(...FIGURE_PARTS);
+    const view = FIGURE_VIEW.exec(text)?.[1].toLowerCase() ?? "";
+    const part = view === "overview" ? "topic" : view;
+    // The tools include every view, so they also cover a view that has another spelling, such as `brokers`.
+    const isKnown = view === "sketch" || Object.hasOwn(this.#parts, part);
+    this.#addParts(isKnown && !PANELS_OPTION.test(text) ? part : "tools");
     for (const [, language] of text.matchAll(LANGUAGE_OPTION)) this.addLanguage({ language });
   }
 

@@ -60,6 +60,7 @@ async fn install(part: Part) -> Result<(), Failed> {
             keep(&FIGURE_COMPILER, element::figure_player().scenario);
         }
         Part::Exercise => keep(&element::EXERCISE, with_simulator(points::exercise().await?)),
+        Part::Download => keep(&ui::tables::DOWNLOAD, with_simulator(points::download().await?).2),
         Part::Parsers => keep_parsing(with_simulator(points::parsers().await?)),
         Part::Slider => keep(&ui::lesson::goal::SLIDER_PANEL, with_simulator(points::slider().await?)),
         Part::Console => with_simulator(points::console().await?).install(),
@@ -81,6 +82,7 @@ async fn install(part: Part) -> Result<(), Failed> {
             keep_parsing(tools.parsers);
             keep(&pages::TOOLS, tools.pages);
             keep(&ui::tables::PANELS, tools.panels);
+            keep(&ui::tables::DOWNLOAD, tools.download);
             keep(&element::TOOLS, tools.element);
             keep(&ui::practice::files::READER, tools.practice);
             keep(&exports::LOADED_API, tools.api);

@@ -71,8 +71,25 @@ async function inBrowser({ browser, lesson, project, test }, copyFor) {
         await frame.locator(".download-card").waitFor({ state: "detached" });
       }
     }, { "quiz.logarium": QUESTION });
-    assert.deepEqual(files.filter((file) => /^(lessons|posters|practice|scenarios|search)\//.test(file)), []);
+    assert.deepEqual(files.filter((file) => /^(lessons|posters|practice|scenarios|search)\/|^(tools|storage)\.wasm/.test(file)), []);
   });
+
+  const figures = [
+    ["keys a,b", false],
+    ["# A comment\n\nOverview\ntopic orders\np send orders", false],
+    ["sketch\nbox app \"App\"", false],
+    ["brokers\ntopic orders", true],
+    ["topic show=log\ntopic orders", true],
+  ];
+  for (const [text, hasTools] of figures) {
+    await test(`the figure ${JSON.stringify(text)} opens and is saved`, async () => {
+      const files = await visit(widget('src="own.logarium"'), async (frame, page) => {
+        await frame.locator(".export summary").press("Enter");
+        await Promise.all([page.waitForEvent("download"), frame.getByRole("button", { name: "Save as SVG" }).press("Enter")]);
+      }, { "week/own.logarium": text });
+      assert.equal(files.includes("tools.wasm"), hasTools);
+    });
+  }
 
   for (const [attributes, hasTools] of [['lesson="zombie-fencing"', false], ['lesson="grow-the-topic" topic="fares"', false], ['lesson="create-and-describe"', true]]) {
     await test(`${attributes} is played to its end`, async () => {

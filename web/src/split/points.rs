@@ -5,7 +5,7 @@ use player::Interpreter;
 use ui::loading::languages::catalogs::{CATALOGS, Catalogs};
 use ui::loading::parsers::{PARSERS, Parsers};
 use ui::share;
-use ui::tables::{Panels, SAVING_CODE, Saving};
+use ui::tables::{DOWNLOAD_CODE, DownloadCard, Panels, SAVING_CODE, Saving};
 use views::{Definition, View};
 
 use crate::api::exports::{API, Api, FAILURES_API, FailuresApi, KEYS_API, KeysApi, LOGS_API, LogsApi};
@@ -33,6 +33,7 @@ pub struct Tools {
     pub parsers: &'static Parsing,
     pub pages: &'static pages::tools::Tools,
     pub panels: &'static Panels,
+    pub download: DownloadCard,
     pub element: &'static element::Tools,
     pub practice: ui::practice::files::Reader,
     pub api: &'static Api,
@@ -43,6 +44,7 @@ static TOOLS: Tools = Tools {
     parsers: &PARSING,
     pages: &pages::tools::TOOLS,
     panels: &pages::tools::PANELS,
+    download: DOWNLOAD_CODE,
     element: &element::TOOLS_CODE,
     practice: ui::practice::files::READER_CODE,
     api: &API,
@@ -50,6 +52,9 @@ static TOOLS: Tools = Tools {
 
 /// It refers to all of the lesson page, so that it divides no other part's code.
 type Incident = (&'static LessonPage, pages::Incident);
+
+/// It refers to all of the code of figures and exercises, so that it divides no other part's code.
+type Download = (element::FigurePlayer, element::OpenStage, DownloadCard);
 
 /// It refers to all of the tools, so that it divides no other part's code.
 type Failures = (&'static Tools, pages::Finder, fn() -> yew::Html, &'static FailuresApi);
@@ -123,6 +128,8 @@ parts! {
     lesson_widget: WithSimulator<LessonWidget> = (&SIMULATOR, LESSON_WIDGET_CODE);
     figure_player: WithSimulator<element::FigurePlayer> = (&SIMULATOR, element::FIGURE_PLAYER_CODE);
     exercise: WithSimulator<element::OpenStage> = (&SIMULATOR, element::EXERCISE_CODE);
+    download: WithSimulator<Download> =
+        (&SIMULATOR, (element::FIGURE_PLAYER_CODE, element::EXERCISE_CODE, DOWNLOAD_CODE));
     parsers: WithSimulator<&'static Parsing> = (&SIMULATOR, &PARSING);
     console: WithSimulator<&'static Interpreter> = (&SIMULATOR, Interpreter::CODE);
     slider: WithSimulator<ui::lesson::goal::SliderPanel> = (&SIMULATOR, ui::lesson::slider::panel);

@@ -3,13 +3,13 @@
 use course::{Panel, Settings};
 use picture::{Picture, Theme};
 use wasm_bindgen::JsValue;
-use yew::{AttrValue, Html};
+use yew::{AttrValue, Html, html};
 
 use super::drawer::SessionPanelProps;
 use super::session::Session;
 use crate::figure::export::PAGE;
 use crate::loading::parts::{Task, tables};
-use crate::saving::{Format, Request};
+use crate::saving::{Download, Format, Request};
 
 type SaveTask = Task<Result<(), JsValue>>;
 
@@ -26,14 +26,17 @@ pub static SAVING_CODE: Saving = Saving {
     save: |name, document, format| Box::pin(async move { crate::saving::save(&PAGE, &name, &document, format).await }),
 };
 
+/// Saves a figure or a GIF, and shows the progress. It comes with `Part::Download`.
+pub type DownloadCard = fn(Request) -> Html;
+
+pub const DOWNLOAD_CODE: DownloadCard = |request| html! { <Download page={&PAGE} {request} /> };
+
 /// The panels around a figure. They come with `Part::Tools`.
 pub struct Panels {
     /// How compared runs differ.
     pub differences: fn(&Session) -> Html,
     /// How the last record got its partition.
     pub strip: fn(&Session) -> Html,
-    /// Saves a figure or a GIF, and shows the progress.
-    pub download: fn(Request) -> Html,
     /// The content of a drawer.
     pub session_panel: fn(SessionPanelProps) -> Html,
     /// A panel that a lesson opens.
@@ -42,6 +45,7 @@ pub struct Panels {
 
 tables! {
     saving, SAVING: &'static Saving;
+    download, DOWNLOAD: DownloadCard;
     panels, PANELS: &'static Panels;
     scrub_links, SCRUB_LINKS: fn();
 }

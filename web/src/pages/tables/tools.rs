@@ -41,7 +41,6 @@ pub(crate) static PANELS: Panels = Panels {
     differences: |session| html! { <Differences session={session.clone()} /> },
     strip: |session| html! { <HashStrip session={session.clone()} /> },
     session_panel: |props| html! { <SessionPanel key={props.tab.name()} ..props.clone() /> },
-    download: |request| html! { <ui::saving::Download page={&ui::figure::export::PAGE} {request} /> },
     lesson_panel,
 };
 

@@ -130,7 +130,7 @@ fn use_download(
             end.set(None);
         });
         let request = Request { name: name.clone(), format, source: source.reform(move |()| format), on_end };
-        html! { <div class="download-card" ref={card}>{ lazy(Part::Tools, move || (tables::panels().download)(request.clone())) }</div> }
+        html! { <div class="download-card" ref={card}>{ lazy(Part::Download, move || tables::download()(request.clone())) }</div> }
     });
     (Callback::from(move |format| start.set(Some(format))), download.unwrap_or_default())
 }

@@ -45,6 +45,8 @@ pub enum Part {
     FigurePlayer,
     /// A figure with steps, questions or goals.
     Exercise,
+    /// Saving a figure or a GIF. It includes the code of figures and exercises, but no view.
+    Download,
     /// Reading TOML, Markdown and share links: a teacher's files, search, and the glossary's texts.
     Parsers,
     /// A goal's slider and its chart.
@@ -53,7 +55,8 @@ pub enum Part {
     View(View),
     /// Kafka's command-line tools.
     Console,
-    /// The playground, the labs, the drawer's panels and the JavaScript API, with every view, the parsers and the console.
+    /// The playground, the labs, the drawer's panels and the JavaScript API, with every view, the parsers, the console
+    /// and [`Part::Download`].
     Tools,
     /// The failure search, its page, its panel and `findFailures`. It is used together with [`Part::Tools`].
     Failures,
@@ -97,7 +100,7 @@ impl Part {
     /// Whether it can be used without waiting.
     pub fn is_loaded(self) -> bool {
         match self {
-            Part::View(_) | Part::Parsers | Part::Console if Part::Tools.is_loaded() => true,
+            Part::View(_) | Part::Parsers | Part::Console | Part::Download if Part::Tools.is_loaded() => true,
             _ => LOADED.with_borrow(|loaded| loaded.contains(&self)),
         }
     }

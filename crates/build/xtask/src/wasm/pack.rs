@@ -62,12 +62,14 @@ pub fn plan(folder: &Path) -> Result<Packs> {
     Ok(Packs(packs))
 }
 
-/// Every lesson loads the simulator's pack and `figure-shared`. What the largest page does not use goes beside them.
+/// Every lesson loads these packs. What the largest page does not use goes beside them.
 fn spare_largest_page<'a>(pack: &'a str, users: &BTreeSet<&str>) -> &'a str {
     match pack {
         _ if LARGEST_PAGE.iter().any(|part| users.contains(part)) => pack,
         "simulator" => "simulator-extras",
         "figure-shared" => "figure-extras",
+        "home-shared" => "home-extras",
+        "widget-shared" => "widget-extras",
         _ => pack,
     }
 }
@@ -75,6 +77,9 @@ fn spare_largest_page<'a>(pack: &'a str, users: &BTreeSet<&str>) -> &'a str {
 /// The pack for a module that these parts use. The earlier a part loads, the less it may get that it does not need.
 fn pack_name(users: &BTreeSet<&str>, bytes: u64) -> String {
     let uses = |part: &str| users.contains(part);
+    if uses("download") {
+        return pack_name_with_download(users, bytes);
+    }
     if uses("catalogs") {
         return pack_name_with_catalogs(users, bytes);
     }
@@ -114,6 +119,12 @@ fn pack_name(users: &BTreeSet<&str>, bytes: u64) -> String {
         _ => "views-shared",
     };
     name.to_owned()
+}
+
+/// Saving a figure takes the other parts' packs as they are, but it must not load the tools.
+fn pack_name_with_download(users: &BTreeSet<&str>, bytes: u64) -> String {
+    let name = pack_name(&(users - &BTreeSet::from(["download"])), bytes);
+    if matches!(name.as_str(), "tools" | "failures" | "logs") { "download".to_owned() } else { name }
 }
 
 /// The reader of catalogs comes on top of the widget. An English page must not load its pack, and a key map in another
@@ -224,6 +235,13 @@ mod tests {
         assert_eq!(["incident", "incident tools"].map(name), ["incident"; 2]);
         assert_eq!(name("incident lesson_page lesson_widget tools"), "lesson");
         assert_eq!(["incident console tools", "incident widget"].map(name), ["incident-shared", "widget-shared"]);
+    }
+
+    #[test]
+    fn saving_a_figure_loads_no_tools() {
+        let name = |users: &'static str| pack_name(&users.split(' ').collect(), 1_000);
+        assert_eq!(["download", "download failures logs tools"].map(name), ["download"; 2]);
+        assert_eq!(["download exercise tools", "download home tools"].map(name), ["exercise", "home"]);
     }
 
     #[test]
