@@ -1,6 +1,7 @@
 // Measures the app in Chromium on software raster: renders of Yew while nothing changes, and main-thread time per frame
-// in lessons, with 300 and 1,000 moving records, and while a group of 200 members and 1,000 partitions rebalances. Started by `cargo xtask bench`; prints a line a bar and exits with 1 if one fails.
-// With the argument `overview`, it measures only that view.
+// in lessons, with 300 and 1,000 moving records, and while a group of 200 members and 1,000 partitions rebalances.
+// Started by `cargo xtask bench`. Prints one line for each target, and exits with 1 if one is missed.
+// Arguments select what to measure: lessons, `idle`, `tabs`, `crowds` or `overview`.
 import { readFileSync } from "node:fs";
 
 import { launch } from "../browser/chromium.mjs";
@@ -101,39 +102,26 @@ async function judgeOverview() {
   judge(`Overview frame of 60 partitions (${median(times).toFixed(2)} ms) / frame of 200 members`, median(ratios), 1);
 }
 
-async function finish() {
-  await browser.close();
-  await sites.close();
-  process.exit(failed === 0 ? process.exitCode : 1);
-}
-
-if (process.argv[2] === "overview") {
-  await judgeOverview();
-  await finish();
-}
-
 async function renders(page) {
   const text = await page.locator(".overlay .total").textContent();
   return Number(text.split(" ")[0]);
 }
 
-for (const view of ["Topic", "Cluster"]) {
-  const still = await play(ownBase, quiet, view, "0.1×");
-  // The start of the cluster is over by then; one request is on its way.
-  await still.page.waitForTimeout(3_000);
-  await still.page.getByRole("button", { name: /^pause/i }).first().click();
-  await still.page.waitForTimeout(1_000);
-  const before = await renders(still.page);
-  await still.page.waitForTimeout(2_000);
-  judge(`Yew renders in 2 s without a change, ${view} view`, (await renders(still.page)) - before, 0);
-  await still.context.close();
+async function judgeIdle() {
+  for (const view of ["Topic", "Cluster"]) {
+    const still = await play(ownBase, quiet, view, "0.1×");
+    // The start of the cluster is over by then; one request is on its way.
+    await still.page.waitForTimeout(3_000);
+    await still.page.getByRole("button", { name: /^pause/i }).first().click();
+    await still.page.waitForTimeout(1_000);
+    const before = await renders(still.page);
+    await still.page.waitForTimeout(2_000);
+    judge(`Yew renders in 2 s without a change, ${view} view`, (await renders(still.page)) - before, 0);
+    await still.context.close();
+  }
 }
 
-async function frames(what, scenario, view) {
-  await compare(`main-thread ms a frame, ${what}, ${view} view`, sites.bases, async (base) => ({ time: await frameTime(base, scenario, view) }));
-}
-
-for (const slug of [...LESSONS, ...MORE_LESSONS]) {
+async function judgeLesson(slug) {
   let ownIdleRenders = 0;
   await compare(`main-thread ms a frame, ${slug}`, sites.withLesson(slug), async (base) => {
     const { worst, idleRenders } = await lessonTimes(browser, base, slug);
@@ -142,12 +130,29 @@ for (const slug of [...LESSONS, ...MORE_LESSONS]) {
   });
   judge(`Yew renders at rest, ${slug}`, ownIdleRenders, 0);
 }
-for (const [tab, button] of [["Transactions", "Commit: Producer"], ["Rebalances", "Add a consumer"]]) {
-  await compare(`main-thread ms a frame, ${tab} tab`, sites.bases, async (base) => ({ time: await tabTime(browser, base, tab, button) }));
+
+async function judgeTabs() {
+  for (const [tab, button] of [["Transactions", "Commit: Producer"], ["Rebalances", "Add a consumer"]]) {
+    await compare(`main-thread ms a frame, ${tab} tab`, sites.bases, async (base) => ({ time: await tabTime(browser, base, tab, button) }));
+  }
 }
-for (const view of ["Topic", "Producer", "Keys"]) await frames("1000 moving records", crowd(1000), view);
-for (const view of ["Group", "Timeline"]) await frames("200 members rebalance", group, view);
-for (const records of [300, 1000]) await frames(`${records} moving records`, crowd(records), "Cluster");
-await frames("200 members rebalance", group, "Cluster");
-await judgeOverview();
-await finish();
+
+async function frames(what, scenario, view) {
+  await compare(`main-thread ms a frame, ${what}, ${view} view`, sites.bases, async (base) => ({ time: await frameTime(base, scenario, view) }));
+}
+
+async function judgeCrowds() {
+  for (const view of ["Topic", "Producer", "Keys"]) await frames("1000 moving records", crowd(1000), view);
+  for (const view of ["Group", "Timeline"]) await frames("200 members rebalance", group, view);
+  for (const records of [300, 1000]) await frames(`${records} moving records`, crowd(records), "Cluster");
+  await frames("200 members rebalance", group, "Cluster");
+}
+
+const PARTS = { idle: judgeIdle, tabs: judgeTabs, crowds: judgeCrowds, overview: judgeOverview };
+const named = process.argv.slice(2);
+for (const name of named.length > 0 ? named : [...LESSONS, ...MORE_LESSONS, ...Object.keys(PARTS)]) {
+  await (PARTS[name] ?? judgeLesson)(name);
+}
+await browser.close();
+await sites.close();
+process.exit(failed === 0 ? process.exitCode : 1);
