@@ -148,6 +148,11 @@ test("Kafka's names in a translated label are marked as English, and the label s
   await expect(widget.getByRole("tree")).toHaveAccessibleName("Transaktion");
 });
 
+test("a translated widget without steps keeps the teacher's title as its name", async ({ course }) => {
+  const widget = await course(lesson('language="de" steps="none"'));
+  await expect(widget.getByRole("tree")).toHaveAccessibleName("Ttl");
+});
+
 test("a refused input is marked as English", async ({ course }) => {
   const widget = await course('<logarium-widget view="keys" language="de"></logarium-widget>');
   await widget.getByRole("textbox").fill("k-1..99999999");

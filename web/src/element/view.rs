@@ -136,8 +136,9 @@ fn use_card(lesson: &LessonHandle, has_steps: bool) {
 }
 
 fn label(lesson: &LessonHandle, has_steps: bool) -> AttrValue {
+    let has_teachers_title = lesson.read(|runner, _| runner.lesson().is_custom() && !runner.lesson().title.is_empty());
     // The titles of built-in simulations are English.
-    if !has_steps && !Language::current().is_english() {
+    if !has_steps && !has_teachers_title && !Language::current().is_english() {
         return view_title(lesson.state().view).into();
     }
     lesson.read(|runner, _| match runner.lesson().title.as_str() {
