@@ -22,6 +22,9 @@ use crate::{command, files, node_suite, site, wasm_target, workspace};
 /// The options that benchmark only the engine, and so do not need a build of the site.
 const ON_ENGINE: [&str; 2] = ["--engine", "--engine-times"];
 
+/// The option that benchmarks only the partitioners, the assignors and the simulated clients.
+const ON_FUNCTIONS: &str = "--functions";
+
 /// The benchmarks of the published site. Each entry contains a command-line option, a report name and a script.
 const ON_SITE: [(&str, &str, &str); 10] = [
     ("--api", "shipped", "tests/bench/shipped.mjs"),
@@ -37,17 +40,14 @@ const ON_SITE: [(&str, &str, &str); 10] = [
 ];
 
 /// Runs the benchmarks. An option selects one part: `--engine` (the engine's targets), `--engine-times` (a comparison
-/// of timings with an earlier release), `--api` (the JavaScript API), `--frames` (frames and long tasks), `--article`
-/// (the example article) or `--keys` (the key lab, which maps keys to partitions).
+/// of timings with an earlier release), `--functions` (partitioners, assignors and clients), `--api` (the JavaScript
+/// API), `--frames` (frames and long tasks), `--article` (the example article) or `--keys` (the key lab, which maps
+/// keys to partitions).
 pub fn run(arguments: &[String]) -> Result<ExitCode> {
     let only = match arguments {
         [] => None,
-        [option] if ON_ENGINE.contains(&option.as_str()) || ON_SITE.iter().any(|(known, ..)| known == option) => {
-            Some(option.as_str())
-        }
-        _ => bail!(
-            "bench takes one of --engine, --engine-times, --api, --frames, --article and --keys; got {arguments:?}"
-        ),
+        [option] if options().contains(&option.as_str()) => Some(option.as_str()),
+        _ => bail!("bench takes one of {}; got {arguments:?}", options().join(", ")),
     };
     let is_wanted = |option: &str| only.is_none_or(|only| only == option);
     let toolchain = wasm_target::ensure()?;
@@ -59,13 +59,19 @@ pub fn run(arguments: &[String]) -> Result<ExitCode> {
     if is_wanted("--engine") {
         is_met &= targets::measure(&programs::build(toolchain)?)?;
     }
-    if only.is_none() {
+    if is_wanted(ON_FUNCTIONS) {
         is_met &= functions::measure(toolchain)?;
     }
     if ON_SITE.iter().any(|(option, ..)| is_wanted(option)) {
         is_met &= measure_site(toolchain, is_wanted)?;
     }
     Ok(if is_met { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+}
+
+fn options() -> Vec<&'static str> {
+    let mut options = [&ON_ENGINE[..], &[ON_FUNCTIONS], &ON_SITE.map(|(option, ..)| option)].concat();
+    options.dedup();
+    options
 }
 
 fn measure_site(toolchain: Toolchain, is_wanted: impl Fn(&str) -> bool) -> Result<bool> {
