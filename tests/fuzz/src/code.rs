@@ -3,7 +3,7 @@
 use engine::rng::Stream;
 use source_code::{Language, SourceFile};
 
-const CASES: &str = include_str!("../../../crates/formats/source_code/tests/reader/cases.txt");
+const CASES: &str = include_str!("../../../crates/diagnostics/source_code/tests/reader/cases.txt");
 /// The secret to insert. It is not a valid topic or group name, so it must never appear in a report.
 const SECRET: &str = "s3cret!pass";
 const ROUNDS: usize = 20;

@@ -5,7 +5,7 @@ import { gzipSync } from "node:zlib";
 
 export const name = "logs";
 
-const INCIDENT = new URL("../../../crates/formats/client_logs/tests/incidents/slow-java36-eager/", import.meta.url);
+const INCIDENT = new URL("../../../crates/diagnostics/client_logs/tests/incidents/slow-java36-eager/", import.meta.url);
 
 export async function run({ machine, project, bin, logarium, read, write, test }) {
   const log = (file) => readFileSync(new URL(file, INCIDENT));

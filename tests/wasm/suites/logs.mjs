@@ -6,7 +6,7 @@ import { gzipSync } from "node:zlib";
 
 export const name = "logs";
 
-const INCIDENTS = new URL("../../../crates/formats/client_logs/tests/incidents/", import.meta.url);
+const INCIDENTS = new URL("../../../crates/diagnostics/client_logs/tests/incidents/", import.meta.url);
 
 const read = (path) => readFileSync(new URL(path, INCIDENTS), "utf8");
 

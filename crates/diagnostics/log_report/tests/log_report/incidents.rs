@@ -24,7 +24,7 @@ pub fn read(folder: impl AsRef<Path>) -> Incident {
 }
 
 fn folders() -> impl Iterator<Item = PathBuf> {
-    entries("../../formats/client_logs/tests/incidents").into_iter().filter(|path| path.is_dir())
+    entries("../../diagnostics/client_logs/tests/incidents").into_iter().filter(|path| path.is_dir())
 }
 
 /// Reads each recorded log separately, and returns the incidents found.
