@@ -3,7 +3,7 @@
 /** Where the site's files come from. Paths are relative to the site, without the hash in `assets/HASH/`. */
 export interface Files {
   text(path: string, priority?: RequestPriority): Promise<string>;
-  module(path: string, priority?: RequestPriority, decode?: Decode): Promise<WebAssembly.Module>;
+  module(path: string, priority?: RequestPriority): Promise<WebAssembly.Module>;
   /** The address of a file, against which the URLs inside it are resolved. */
   url(path: string): URL;
   /** Only where a later deploy can replace the files. */
@@ -11,9 +11,6 @@ export interface Files {
   /** They are inside a page or a bundle, or in a partial copy, so there is no site to link to. */
   lacksSite?: boolean;
 }
-
-/** Gives the wasm module that a file holds in another form. */
-export type Decode = (file: ArrayBuffer | Uint8Array) => BufferSource | Promise<BufferSource>;
 
 /** See `updates.js`. */
 export interface Updates {

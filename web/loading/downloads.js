@@ -7,11 +7,7 @@ import { holdDownloadLock } from "./download_lock.js";
 const QUIET_MS = 1500;
 // A poster that takes longer than this no longer holds up the module.
 const POSTER_WAIT_MS = 5000;
-// A picture can move for ever, so background work waits for pictures only this long in all.
-const MOTION_WAIT_MS = 30_000;
-const MOTION_POLL_MS = 100;
 
-let motionWaited = 0;
 let running = 0;
 let lastEnd = 0;
 /** @type {Promise<unknown>} */
@@ -48,14 +44,6 @@ export const savesData = () => Boolean(Reflect.get(navigator, "connection")?.sav
 /** Resolves when the network has been quiet for a moment. */
 export async function whenQuiet() {
   while (running > 0 || performance.now() - lastEnd < QUIET_MS) await sleep(QUIET_MS / 5);
-}
-
-/** Resolves when no picture moves, or when something on screen waits for a download. */
-export async function whenStill() {
-  while (running === 0 && motionWaited < MOTION_WAIT_MS && document.querySelector(".picture-canvas[data-shown]")) {
-    motionWaited += MOTION_POLL_MS;
-    await sleep(MOTION_POLL_MS);
-  }
 }
 
 /** Resolves when the user has scrolled, or when the network is quiet and need not be spared. */

@@ -23,22 +23,22 @@ export function fromFolder(folder, version) {
   return {
     url,
     text: async (path, priority) => new TextDecoder().decode(await read(url(path), priority).catch(refreshAfter(path))),
-    module: (path, priority, decode) => compile(url(path), priority, decode).catch(refreshAfter(path)),
+    module: (path, priority) => compile(url(path), priority).catch(refreshAfter(path)),
     updates,
   };
 }
 
 /**
+ * Compiles a module while it downloads, where the browser and the host allow that.
  * @param {URL} url
  * @param {RequestPriority} [priority]
- * @param {import("../build.js").Decode} [decode]
  */
-export async function compile(url, priority, decode) {
-  if (url.protocol === "file:") return read(url).then(decode).then(WebAssembly.compile);
+export async function compile(url, priority) {
+  if (url.protocol === "file:") return read(url).then(WebAssembly.compile);
   const response = await request(url, priority);
   // Some hosts serve wasm as plain bytes, which cannot be compiled while they arrive.
   const isTyped = response.headers.get("Content-Type") === "application/wasm";
-  const compiling = isTyped && !decode ? WebAssembly.compileStreaming(response) : response.arrayBuffer().then(decode).then(WebAssembly.compile);
+  const compiling = isTyped ? WebAssembly.compileStreaming(response) : response.arrayBuffer().then(WebAssembly.compile);
   return compiling.catch((cause) => Promise.reject(unreachable(url, cause)));
 }
 

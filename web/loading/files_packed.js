@@ -21,7 +21,7 @@ export function fromPacks(packOf) {
     text,
     // Packed files refer to no other file.
     url: (path) => new URL(path, document.baseURI),
-    module: (path, _priority, decode) => text(path).then(unpack).then(decode).then(WebAssembly.compile),
+    module: (path) => text(path).then(unpack).then(WebAssembly.compile),
   };
 }
 

@@ -1,8 +1,7 @@
 // Loads the parts of the split module into a running instance. `src/parts.rs` decides when.
 // @ts-check
 import { files, isPublishedSite, parts } from "../build.js";
-import { afterPoster, counted, once, whenStill } from "./downloads.js";
-import { rejoin } from "./streams.js";
+import { afterPoster, counted, once } from "./downloads.js";
 
 /** @type {Map<string, Promise<WebAssembly.Module>>} */
 const compiled = new Map();
@@ -12,9 +11,8 @@ const stylesheets = new Map();
 /**
  * @param {string} file
  * @param {RequestPriority} [priority]
- * @param {import("../build.js").Decode} [decode]
  */
-const download = (file, priority, decode = rejoin) => afterPoster().then(() => files.module(`assets/${file}`, priority, decode));
+const download = (file, priority) => afterPoster().then(() => files.module(`assets/${file}`, priority));
 
 /**
  * Starts to download a part, without waiting for the main module.
@@ -30,11 +28,11 @@ export function prefetchFile(file) {
 }
 
 /**
- * Downloads a file that nothing on screen waits for. Decoding a large one takes several frames, so it waits for a pause.
+ * Downloads a file that nothing on screen waits for.
  * @param {string} file
  */
 export function loadInBackground(file) {
-  return once(compiled, file, () => download(file, "low", (bytes) => whenStill().then(() => rejoin(bytes))));
+  return once(compiled, file, () => download(file, "low"));
 }
 
 /**
@@ -72,7 +70,7 @@ export function partLoaders(main, running) {
   /** @param {string} file */
   const compile = (file) => {
     const [inside] = WebAssembly.Module.customSections(main, file);
-    return inside ? WebAssembly.compile(rejoin(inside)) : download(file);
+    return inside ? WebAssembly.compile(inside) : download(file);
   };
   /** @param {string} file */
   const install = async (file) => {

@@ -230,21 +230,3 @@ test("the service worker stores nothing while a page waits for a download", asyn
   await context.close();
   await site.close();
 });
-
-test("a background download is not decoded while a picture moves", async ({ page }) => {
-  const modules = [];
-  page.on("request", (request) => request.url().endsWith(".wasm") && modules.push(request.url().split("/").at(-1)));
-  const release = await hold(page, /\/figure\.wasm$/);
-  await page.goto("#/learn/eager-rebalance");
-  await expect.poll(() => modules.at(-1), { timeout: 60_000 }).toBe("figure.wasm");
-  await page.getByLabel("Speed").selectOption("0.1×");
-  await expect(async () => {
-    if (await page.locator('.step:not([data-state="running"])').count()) await page.locator(".step-next").click();
-    await expect(page.locator('.lesson:has([data-state="running"]) .picture-canvas[data-shown]')).toBeAttached({ timeout: 2_000 });
-  }).toPass();
-  release();
-  await delay(2_500);
-  expect(modules.at(-1)).toBe("figure.wasm");
-  await page.locator(".time-play").click();
-  await expect.poll(() => modules.at(-1)).not.toBe("figure.wasm");
-});

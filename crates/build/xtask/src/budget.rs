@@ -16,9 +16,9 @@ struct Budget {
 }
 
 const BUDGETS: [Budget; 3] = [
-    Budget { milestone: KEY_MAP, until: "the key map reacts", kilobytes: 350 },
+    Budget { milestone: KEY_MAP, until: "the key map reacts", kilobytes: 380 },
     Budget { milestone: POSTER, until: "a lesson shows its first picture and text", kilobytes: 120 },
-    Budget { milestone: LIVE, until: "a lesson or a home tab is live", kilobytes: 2_000 },
+    Budget { milestone: LIVE, until: "a lesson or a home tab is live", kilobytes: 2_300 },
 ];
 
 /// Prints the largest download for each budget, and returns the names of the budgets that are exceeded.

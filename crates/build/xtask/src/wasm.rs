@@ -90,7 +90,7 @@ fn compile_and_split(toolchain: Toolchain, reporter: Reporter, out: &Path) -> Re
     let packs = pack::plan(out)?;
     packs.link(out)?;
     optimize(out)?;
-    packs.encode(out)
+    packs.order(out)
 }
 
 /// Runs wasm-bindgen, and leaves `main.wasm` and `glue.js` in `out`.

@@ -118,11 +118,3 @@ export const list = (items) => Buffer.concat([number(items.length), ...items]);
  * @param {Uint8Array} content
  */
 export const section = (id, content) => Buffer.concat([number(id), sized(content)]);
-
-/**
- * A module without code that carries these pieces, so that hosts serve and compress it as wasm.
- * @param {Uint8Array[]} pieces
- */
-export function fileOfPieces(pieces) {
-  return Buffer.concat([HEADER, ...pieces.map((piece) => section(SECTION.custom, Buffer.concat([sized(Buffer.from("piece")), piece])))]);
-}

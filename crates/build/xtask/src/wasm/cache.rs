@@ -16,13 +16,12 @@ const NAME: &str = "module";
 const MODULES_KEPT: usize = 4;
 
 /// The path prefixes of the build's inputs, other than the product's crates.
-const INPUTS: [&str; 12] = [
+const INPUTS: [&str; 11] = [
     "Cargo.",
     ".cargo/",
     "web/Cargo.toml",
     "web/src/",
     "web/ui/",
-    "web/loading/streams.js",
     "static/scenarios/try-overview.toml",
     "crates/build/bindgen/",
     "crates/build/xtask/src/binary.rs",

@@ -11,7 +11,7 @@ use anyhow::{Context, Result};
 
 use crate::{command, files};
 
-/// The scripts that link and encode the packs.
+/// The scripts that link the packs and order their functions.
 pub const SCRIPTS: &str = "crates/build/xtask/scripts/wasm";
 /// A module of this size before wasm-opt that only two parts share is worth a request of its own.
 const OWN_FILE_BYTES: u64 = 10_000;
@@ -29,9 +29,9 @@ impl Packs {
         self.run("link", folder)
     }
 
-    /// Rearranges each pack so that it compresses well. Only `web/loading/parts.js` can read the result.
-    pub fn encode(&self, folder: &Path) -> Result<()> {
-        self.run("encode", folder)
+    /// Puts the similar functions of each pack side by side, so that the pack compresses well.
+    pub fn order(&self, folder: &Path) -> Result<()> {
+        self.run("order", folder)
     }
 
     fn run(&self, step: &str, folder: &Path) -> Result<()> {
