@@ -13,7 +13,7 @@ use super::{native, timings};
 use crate::{command, files, node_suite, npm, workspace};
 
 /// The sections of `tests/released/check.mjs`.
-pub const RELEASED_SECTIONS: [&str; 22] = [
+pub const RELEASED_SECTIONS: [&str; 26] = [
     "exports",
     "ids",
     "commands",
@@ -22,6 +22,8 @@ pub const RELEASED_SECTIONS: [&str; 22] = [
     "figures",
     "tools",
     "reports",
+    "answers",
+    "catalogs",
     "lessons",
     "package",
     "routes",
@@ -35,6 +37,8 @@ pub const RELEASED_SECTIONS: [&str; 22] = [
     "embedding",
     "articles",
     "drafts",
+    "reloads",
+    "languages",
     "scores",
 ];
 
