@@ -5,7 +5,6 @@
 mod acts;
 mod at_rest;
 mod clusters;
-pub mod code;
 pub mod commands;
 pub mod crash;
 mod faults;

@@ -4,6 +4,8 @@
 //! which takes about five seconds for each format. The functions in this crate are not generic, so they are compiled
 //! once.
 
+pub mod non_ascii;
+
 use protocol::command::Command;
 use protocol::scenario::Scenario;
 use serde_json::Value;
@@ -27,3 +29,6 @@ pub fn command_from_value(value: Value) -> serde_json::Result<Command> {
 pub fn command_from_json(text: &str) -> serde_json::Result<Command> {
     command_from_value(text.parse()?)
 }
+
+/// A broker's properties file with five secrets, each of which contains `hunter2`.
+pub const SECRET_PROPERTIES: &str = include_str!("secrets.properties");

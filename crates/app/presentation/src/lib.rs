@@ -9,6 +9,5 @@ pub mod key_lab;
 pub mod language;
 pub mod panels;
 pub mod settings;
-pub mod setup;
 pub mod slider;
 pub mod storage;

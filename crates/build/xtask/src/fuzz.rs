@@ -1,7 +1,7 @@
 //! The `fuzz` command, which tests random commands, clusters, transactions, groups, source code and pictures.
 //!
-//! This module builds the `fuzz` package and forwards the options to it. Pictures are fuzzed by a test in the player
-//! crate, so that the `fuzz` package does not have to link the views.
+//! This module builds `tests/fuzz/runner` and forwards the options to it. Pictures are fuzzed by a test in the player
+//! crate, so that the runner does not have to link the views.
 
 use std::process::{Command, ExitCode};
 
@@ -34,7 +34,7 @@ fn option<'a>(arguments: &'a [String], name: &str) -> Option<&'a str> {
 fn simulations(arguments: &[String]) -> Command {
     let mut runner = command::cargo();
     // The development profile is optimized enough, and unlike the release profile it panics on an overflow.
-    runner.args(["run", "--quiet", "--package", "fuzz", "--features", "invariants", "--"]).args(arguments);
+    runner.args(["run", "--quiet", "--package", "fuzz_runner", "--features", "invariants", "--"]).args(arguments);
     runner
 }
 

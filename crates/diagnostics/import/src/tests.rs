@@ -12,6 +12,7 @@ mod origins;
 mod precedence;
 mod quarkus;
 mod repository;
+mod secrets;
 mod spring;
 mod stream;
 mod strimzi;

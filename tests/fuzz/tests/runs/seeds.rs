@@ -16,11 +16,6 @@ fn random_groups_keep_the_rules() {
     seeds::up_to(100).for_each(fuzz::groups::run);
 }
 
-#[test]
-fn damaged_code_is_read_without_revealing_a_secret() {
-    seeds::up_to(50).for_each(fuzz::code::run);
-}
-
 /// Smallest seeds of faults that no smaller test shows: an image of the cluster that comes after a newer one, a
 /// coordinator without followers that tells of assignments which will never count, a member that is put out inside
 /// `onPartitionsRevoked`, and one that is too busy to look for the answer to its JoinGroup.

@@ -1,35 +1,13 @@
 //! Tests that no parser panics on a multi-byte character at any position.
-//!
-//! Random mutations rarely hit the exact byte at which a parser slices a string, so these tests try every position.
-
-use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use engine::Timeline;
 use engine::client::configs::{self, ConfigLibrary};
-
-/// Characters that are two to four bytes long. `İ`, the Kelvin sign and `ŉ` change length when their case is converted.
-/// Each seed selects one character, so `SEEDS=all` tries them all.
-const CHARACTERS: [char; 10] = ['é', '\u{2003}', 'İ', '\u{212a}', 'ŉ', '\u{a0}', '٣', '”', '\u{feff}', '💥'];
+use inputs::non_ascii::sweep;
 
 /// The samples under a heading of `non_ascii.txt`.
 fn samples(heading: &str) -> impl Iterator<Item = &'static str> {
     let mut sections = include_str!("non_ascii.txt").split("\n## ").filter_map(|section| section.split_once('\n'));
     sections.find(|(own, _)| *own == heading).expect(heading).1.trim().split("\n\n")
-}
-
-/// Puts a multi-byte character at each position of an ASCII sample. The first variant replaces one byte. The second
-/// variant keeps the sample's length in bytes, so that it passes any length check.
-fn sweep(sample: &str, mut read: impl FnMut(&str)) {
-    for seed in seeds::up_to(CHARACTERS.len() as u64) {
-        let character = CHARACTERS[seed as usize % CHARACTERS.len()];
-        for start in 0..=sample.len() {
-            for replaced in [1, character.len_utf8()] {
-                let text =
-                    format!("{}{character}{}", &sample[..start], sample.get(start + replaced..).unwrap_or_default());
-                assert!(catch_unwind(AssertUnwindSafe(|| read(&text))).is_ok(), "{text:?}");
-            }
-        }
-    }
 }
 
 fn sweep_all<T>(heading: &str, read: impl Fn(&str) -> T) {
@@ -67,16 +45,6 @@ fn figures_are_highlighted_and_parsed() {
         }
         figure::parse(text)
     });
-}
-
-#[test]
-fn pasted_configs_and_source_code_are_read() {
-    sweep_all("imports", import::read);
-}
-
-#[test]
-fn logs_are_explained() {
-    sweep_all("logs", |text| client_logs::explain(&client_logs::read([("a", text.as_bytes())]).expect("a small log")));
 }
 
 #[test]

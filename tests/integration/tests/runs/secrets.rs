@@ -3,6 +3,7 @@
 use course::link::{ENGINE_VERSION, LinkScenario, LinkWriter, Shared, decode, encode, replay, without_secrets};
 use course::{Settings, read_scenario, scenario_to_json, scenario_to_toml};
 use engine::{Command, Duration, Scenario, Time, Timeline};
+use inputs::SECRET_PROPERTIES;
 use kafka_tools::Input;
 use serde_json::json;
 
@@ -114,54 +115,13 @@ fn a_command_from_a_script_loses_its_secrets() {
     assert_eq!(dropped.names().collect::<Vec<_>>(), ["sasl.jaas.config"]);
 }
 
-const PROPERTIES: &str = r#"num.partitions=6
-listener.name.sasl_ssl.plain.sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required \
-    username="admin" \
-    user_admin="hunter2";
-ssl.keystore.password : hunter2
-ssl.truststore.password hunter2
-SSL.KEY.PASSWORD=hunter2
-ssl.keystore.key=-----BEGIN PRIVATE KEY-----
-hunter2
------END PRIVATE KEY-----
-ssl.keystore.location=/etc/kafka/server.jks
-"#;
-
-#[test]
-fn pasted_properties_lose_their_secrets() {
-    for text in [PROPERTIES.to_string(), PROPERTIES.replace('\n', "\r\n")] {
-        let pasted = import::read(&text);
-        assert_clean(&format!("{pasted:?}"));
-        let (configs, report) = (pasted.scenario.expect("a broker's file").cluster.configs, pasted.report);
-        assert_eq!(configs.keys().collect::<Vec<_>>(), ["num.partitions", "ssl.keystore.location"]);
-        assert_eq!((report.dropped.names().count(), report.skipped.len()), (5, 0));
-        assert!(report.notes[0].contains("ssl.keystore.password"), "{:?}", report.notes);
-    }
-}
-
-#[test]
-fn secrets_among_other_pasted_text_are_not_echoed() {
-    let describe = "Topic: a\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: retention.ms=5,sasl.password=hunter2\n";
-    let texts = [
-        format!("{describe}{PROPERTIES}"),
-        "{\n  \"acks\": \"all\",\n  \"sasl.password\": \"hunter2\"\n}".to_string(),
-        "export KAFKA_SSL_KEY_PASSWORD=hunter2\nprops.put(\"sasl.password\", \"hunter2\");".to_string(),
-    ];
-    for text in &texts {
-        assert_clean(&format!("{:?}", import::read(text)));
-    }
-    let pasted = import::read(describe);
-    let topics = pasted.scenario.expect("a topic").topics;
-    assert_eq!((topics[0].configs.len(), pasted.report.dropped.names().count()), (1, 1));
-}
-
 /// Runs a line, checks that the secret is nowhere, and returns what was printed and the commands that were given.
 #[track_caller]
 fn type_line(line: &str) -> (kafka_tools::Printed, String) {
     let scenario = course::scenario_from_text("name = \"x\"\ntopic = [{ name = \"t\" }]").expect("a scenario");
     let mut timeline = Timeline::new(scenario, ()).expect("a scenario");
     timeline.advance_to(Time::ZERO);
-    let file = |first| PROPERTIES.replace("num.partitions=6", first).replace("ssl.keystore.location", "#");
+    let file = |first| SECRET_PROPERTIES.replace("num.partitions=6", first).replace("ssl.keystore.location", "#");
     let files =
         [("a.properties".into(), file("num.io.threads=9")), ("b.properties".into(), file("send.buffer.bytes=9"))];
     let input = Input { lines: Vec::new(), files: files.into() };

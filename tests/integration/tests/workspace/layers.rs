@@ -4,7 +4,7 @@ use cargo_metadata::DependencyKind;
 
 use crate::sources::{self, assert_none};
 
-const LAYERS: [&str; 15] = [
+const LAYERS: [&str; 16] = [
     "crates/base/",
     "crates/partitioner/",
     "crates/assignor/",
@@ -18,6 +18,7 @@ const LAYERS: [&str; 15] = [
     "crates/views/",
     "crates/app/",
     "web/ui/",
+    "crates/diagnostics/",
     "web/",
     "tests/",
 ];

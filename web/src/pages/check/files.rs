@@ -1,7 +1,7 @@
 //! The dialog for adding pasted text, files or a folder. It shows whether each file was read.
 
 use import::origins::{File, FileStatus};
-use presentation::setup::form::Form;
+use setup_presentation::form::Form;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Event, Html, TargetCast, html};
 

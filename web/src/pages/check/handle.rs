@@ -6,10 +6,10 @@ use std::rc::Rc;
 
 use engine::InputError;
 use gloo_timers::callback::Timeout;
-use presentation::setup::cards::Edit;
-use presentation::setup::form::Form;
-use presentation::setup::questions::Reply;
 use setup_check::{Answers, Question, Setup};
+use setup_presentation::cards::Edit;
+use setup_presentation::form::Form;
+use setup_presentation::questions::Reply;
 use ui::controls::save_file;
 use ui::frame_loop::{SLICE_MS, time_slice};
 use ui::router::{AddressBar, Location, Route};

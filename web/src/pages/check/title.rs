@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use import::origins::{File, FileStatus};
-use presentation::setup::form::Form;
-use presentation::setup::paths::short_name;
 use setup_check::Setup;
+use setup_presentation::form::Form;
+use setup_presentation::paths::short_name;
 use ui::controls::{Choice, Select, copy};
 use ui::icons::{Icon, icon};
 use ui::router::{Location, Route};

@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use failures::{Finding, Kind};
 use import::origins::{Owner, Side};
-use presentation::setup::cards::{Card, Edit, Row, has_unknown};
 use setup_check::Setup;
+use setup_presentation::cards::{Card, Edit, Row, has_unknown};
 use ui::controls::{Choice, Select};
 use ui::icons::Icon;
 use yew::{

@@ -4,10 +4,10 @@ use std::rc::Rc;
 
 use failures::{Finding, Remedy};
 use import::fix::{Line, Mark};
-use presentation::setup::cards::Edit;
-use presentation::setup::paths::short_place;
-use presentation::setup::verdicts::Status;
 use setup_check::{Cause, Setup, Verdict};
+use setup_presentation::cards::Edit;
+use setup_presentation::paths::short_place;
+use setup_presentation::verdicts::Status;
 use ui::icons::icon;
 use yew::{AttrValue, Callback, Html, Properties, component, html, use_memo, use_state_eq};
 

@@ -6,8 +6,8 @@ use std::cell::RefCell;
 use engine::{InputError, Scenario};
 use import::Report;
 use import::file::SCENARIO_FILE;
-use presentation::setup::imports::Imports;
 use setup_check::Setup;
+use setup_presentation::imports::Imports;
 use ui::store;
 
 const STORED: &str = "imports";

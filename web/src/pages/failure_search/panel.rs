@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use engine::{InputError, Scenario};
 use failures::Finding;
-use presentation::setup::cards::Edit;
+use setup_presentation::cards::Edit;
 use ui::unsaved::use_unload_warning;
 use yew::{Callback, Html, Properties, component, html, use_callback, use_force_update, use_memo};
 

@@ -4,8 +4,8 @@
 use std::rc::Rc;
 
 use engine::InputError;
-use presentation::setup::questions::{self, Reply};
 use setup_check::Question;
+use setup_presentation::questions::{self, Reply};
 use ui::controls::{Choice, Select, TextField};
 use yew::{AttrValue, Callback, Html, Properties, classes, component, html, use_mut_ref, use_node_ref, use_state_eq};
 

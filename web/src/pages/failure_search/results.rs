@@ -4,8 +4,8 @@
 use std::rc::Rc;
 
 use failures::{Kind, Phase, Progress};
-use presentation::setup::verdicts::{Results, Status};
 use setup_check::{Setup, Verdict};
+use setup_presentation::verdicts::{Results, Status};
 use ui::controls::{Choice, Select};
 use ui::icons::icon;
 use wasm_bindgen::JsCast;

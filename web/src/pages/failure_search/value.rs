@@ -4,9 +4,9 @@ use std::rc::Rc;
 
 use engine::InputError;
 use import::origins::Origin;
-use presentation::setup::cards::{Edit, Row};
-use presentation::setup::controls::{Choices, Control};
 use setup_check::{Setup, Value};
+use setup_presentation::cards::{Edit, Row};
+use setup_presentation::controls::{Choices, Control};
 use ui::controls::{Choice, Segments, Select, TextField};
 use ui::icons::{Icon, icon};
 use wasm_bindgen::JsCast;

@@ -5,8 +5,8 @@ use std::rc::Rc;
 
 use failures::{Finding, Kind, Options, Phase, Remedy};
 use import::origins::Side;
-use presentation::setup::verdicts::Results;
 use setup_check::{Setup, Verdict};
+use setup_presentation::verdicts::Results;
 use ui::icons::Icon;
 use yew::{
     Callback, Html, Properties, classes, component, hook, html, use_effect_with, use_memo, use_node_ref, use_state_eq,

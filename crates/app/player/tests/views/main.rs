@@ -16,7 +16,6 @@ mod exercises;
 mod faults;
 mod figure_words;
 mod figures;
-mod findings;
 mod formats;
 mod goals;
 mod group;

@@ -30,18 +30,3 @@ pub fn plan(snapshot: &Snapshot) -> String {
     let lines = partitions.map(|line| format!("  {line}")).collect::<Vec<_>>().join(",\n");
     format!("{{\"version\":1,\"partitions\":[\n{lines}\n]}}\n")
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use engine::snapshot::{PartitionSnapshot, TopicSnapshot};
-
-    #[test]
-    fn a_plan_of_the_present_replicas_can_be_read() {
-        let partition = PartitionSnapshot { replicas: vec![2, 1], ..PartitionSnapshot::default() };
-        let topic = TopicSnapshot { name: "t".into(), partitions: vec![partition], ..TopicSnapshot::default() };
-        let text = plan(&Snapshot { topics: vec![topic], ..Snapshot::default() });
-        let scenario = import::read(&text).scenario.expect("it is a plan");
-        assert_eq!(scenario.topics[0].assignment, Some(vec![vec![2, 1]]));
-    }
-}

@@ -94,3 +94,13 @@ fn damaged_logs_are_read_and_explained() {
         assert!(!explanation.incidents.is_empty() || !explanation.notices.is_empty(), "seed {seed}");
     }
 }
+
+#[test]
+fn a_multi_byte_character_at_any_position_causes_no_panic() {
+    for sample in include_str!("non_ascii.txt").trim().split("\n\n") {
+        inputs::non_ascii::sweep(sample, |text| {
+            let log = client_logs::read([("a", text.as_bytes())]).expect("a small log");
+            client_logs::explain(&log);
+        });
+    }
+}

@@ -4,6 +4,7 @@ mod applications;
 mod coverage;
 mod incidents;
 mod libraries;
+mod pictures;
 mod recordings;
 mod remedies;
 mod replay;

@@ -94,3 +94,10 @@ fn any_leaders_and_isrs_are_reproduced() {
         }
     }
 }
+
+#[test]
+fn a_multi_byte_character_at_any_position_causes_no_panic() {
+    for sample in include_str!("non_ascii.txt").trim().split("\n\n") {
+        inputs::non_ascii::sweep(sample, |text| drop(read(text)));
+    }
+}

@@ -1,13 +1,14 @@
 //! Topics from `kafka-topics.sh`, `kcat -L`, `kafka-configs.sh` and reassignment plans.
 
-use engine::snapshot::BrokerState;
+use engine::Snapshot;
+use engine::snapshot::{BrokerState, PartitionSnapshot, TopicSnapshot};
 
-use super::{Built, build, file, pairs};
+use super::{Built, build, file, pairs, read};
 
 /// `leader replicas isr` of each partition of the first topic, with the ISR in the order of the replicas.
 pub(super) fn partitions(built: &Built, millis: u64) -> Vec<String> {
     let ids = |ids: Vec<&u32>| ids.iter().map(ToString::to_string).collect::<Vec<_>>().join(",");
-    let describe = |it: &engine::snapshot::PartitionSnapshot| {
+    let describe = |it: &PartitionSnapshot| {
         assert_eq!((&it.adding, &it.removing), (&Vec::new(), &Vec::new()));
         let leader = it.leader.map_or("none".to_string(), |leader| leader.to_string());
         let isr = it.replicas.iter().filter(|id| it.isr.contains(id)).collect();
@@ -118,4 +119,13 @@ Proposed partition reassignment configuration
 fn the_last_plan_is_used_even_if_it_is_cut_off() {
     assert_eq!(check(PLANS, &["4 4,3 4,3", "3 3 3"]).report.skipped, []);
     check(&PLANS[..PLANS.len() - 8], &["4 4,3 4,3"]).assert_note("cut off");
+}
+
+#[test]
+fn the_plan_that_the_terminal_offers_can_be_read() {
+    let partition = PartitionSnapshot { replicas: vec![2, 1], ..PartitionSnapshot::default() };
+    let topic = TopicSnapshot { name: "t".into(), partitions: vec![partition], ..TopicSnapshot::default() };
+    let text = presentation::panels::terminal_files::plan(&Snapshot { topics: vec![topic], ..Snapshot::default() });
+    let scenario = read(&text).scenario.expect("it is a plan");
+    assert_eq!(scenario.topics[0].assignment, Some(vec![vec![2, 1]]));
 }

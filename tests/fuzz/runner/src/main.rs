@@ -1,5 +1,6 @@
 //! Runs many seeds on all cores, prints each failure, and ends with `N passed, N failed`.
 
+mod code;
 mod worker;
 
 use std::collections::BTreeSet;

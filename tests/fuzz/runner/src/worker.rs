@@ -22,7 +22,7 @@ pub const KINDS: [(&str, Rules); 5] = [
     ("clusters", fuzz::run),
     ("transactions", fuzz::transactions::run),
     ("groups", fuzz::groups::run),
-    ("code", fuzz::code::run),
+    ("code", crate::code::run),
 ];
 
 /// The child's side: reads a job from each line, either `[KIND, SEED]` or a case. It answers each with one line, which

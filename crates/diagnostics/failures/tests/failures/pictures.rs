@@ -10,12 +10,13 @@ use picture::{Picture, Size, Theme};
 use player::Player;
 use views::{Fault, Subject, View};
 
+use crate::search;
+
 const WIDE: Size = Size::new(1_000.0, 520.0);
 const NARROW: Size = Size::new(360.0, 520.0);
 
 fn setup(name: &str, variations: &[(&str, &str)]) -> Scenario {
-    let text = std::fs::read_to_string(format!("../../../tests/data/failures/{name}.toml")).expect("the file exists");
-    let mut scenario = course::scenario_from_text(&text).expect("the setup is valid");
+    let mut scenario = search::setup(name);
     for (name, value) in variations {
         moves::variation::apply(&mut scenario, name, value).expect("the variation applies");
     }
@@ -88,7 +89,9 @@ fn unstated(finding: &Finding, player: &mut Player) -> Option<String> {
     let line = picture.item("outcome").and_then(|item| item.label.clone()).unwrap_or_default();
     // A headline about one kind of problem may also include a count of another kind.
     let is_counted = |id: &str| picture.facts.get(&format!("outcome.{id}")).is_some_and(|count| count != "0");
-    claims.iter().all(|id| !crate::support::mentions(&picture, id) && !is_counted(id)).then_some(line)
+    let is_claimed =
+        |id: &str| picture.item("outcome").is_some_and(|item| item.claims.iter().any(|claim| claim.id == id));
+    claims.iter().all(|id| !is_claimed(id) && !is_counted(id)).then_some(line)
 }
 
 #[track_caller]

@@ -3,7 +3,7 @@
 use engine::rng::Stream;
 use source_code::{Language, SourceFile};
 
-const CASES: &str = include_str!("../../../crates/diagnostics/source_code/tests/reader/cases.txt");
+const CASES: &str = include_str!("../../../../crates/diagnostics/source_code/tests/reader/cases.txt");
 /// The secret to insert. It is not a valid topic or group name, so it must never appear in a report.
 const SECRET: &str = "s3cret!pass";
 const ROUNDS: usize = 20;
@@ -57,5 +57,13 @@ fn damage(random: &mut Stream, text: &mut String, samples: &[&str]) {
         5 => text.insert_str(at, &format!("{piece} ").repeat(below(random, 200))),
         6 => text.insert_str(at, &format!(" {piece} ")),
         _ => text.insert_str(at, piece),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn damaged_code_is_read_without_revealing_a_secret() {
+        seeds::up_to(50).for_each(super::run);
     }
 }
