@@ -39,7 +39,7 @@ pub fn cargo() -> Command {
     new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()))
 }
 
-/// The packages of every native build. Any other selection enables other features, and so compiles the engine again.
+/// The packages of every native build. Without `--workspace`, Cargo would select only the default members.
 pub const PACKAGES: [&str; 2] = ["--quiet", "--workspace"];
 
 /// `cargo test` for [`PACKAGES`].

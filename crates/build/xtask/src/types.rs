@@ -1,5 +1,7 @@
 //! `types`: rewrites the files that are generated from the Rust types. The scripts in `tests/types` do the work.
 
+use std::env::consts::EXE_SUFFIX;
+use std::path::PathBuf;
 use std::process::Command;
 
 use anyhow::Result;
@@ -12,12 +14,22 @@ pub fn run(arguments: &[String]) -> Result<()> {
     command::run(&mut node("tests/types/generate.mjs")?)
 }
 
-/// A script that needs the `schemas` example, which prints the schemas of the Rust types.
+/// A script that needs the `schemas` program, which prints the schemas of the Rust types.
 pub fn node(script: &str) -> Result<Command> {
     npm::ensure_dev_packages()?;
-    // Compiling the tests builds every example. Any other command would compile more, or with other features.
-    command::run(command::cargo_test().arg("--no-run"))?;
     let mut node = command::new("node");
-    node.arg(script).env("LOGARIUM_SCHEMAS", workspace::program("examples/schemas")?);
+    node.arg(script).env("LOGARIUM_SCHEMAS", compile_schemas()?);
     Ok(node)
+}
+
+/// Compiles the `schemas` program and returns its path.
+fn compile_schemas() -> Result<PathBuf> {
+    // The program enables a feature that no test needs, so it cannot share the tests' build of the engine. The `tool`
+    // profile does not optimize the engine, and a target folder of its own keeps other builds from waiting for this one.
+    let target = workspace::root().join("target").join("schemas");
+    let mut cargo = command::cargo();
+    cargo.env_remove("CARGO_BUILD_TARGET");
+    cargo.args(["build", "--quiet", "--profile", "tool", "--package", "schemas", "--features", "derive"]);
+    command::run(cargo.arg("--target-dir").arg(&target))?;
+    Ok(target.join("tool").join(format!("schemas{EXE_SUFFIX}")))
 }

@@ -53,6 +53,12 @@ pub fn pinned_version(name: &str) -> Result<String> {
         .with_context(|| format!("Cargo.toml: {name} needs an exact version (\"=1.2.3\")"))
 }
 
+/// The crates that set `doctest = false` although they have doctests.
+pub fn deferred_doctests() -> Result<Vec<String>> {
+    let names = manifest()?["workspace"]["metadata"]["tests"]["deferred-doctests"].clone();
+    names.try_into().context("Cargo.toml: deferred-doctests must be a list of package names")
+}
+
 fn manifest() -> Result<toml::Table> {
     let path = root().join("Cargo.toml");
     let text = files::read_text(&path)?;

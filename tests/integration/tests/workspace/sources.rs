@@ -39,6 +39,17 @@ pub fn packages() -> Vec<Package> {
     MetadataCommand::new().manifest_path(root().join("Cargo.toml")).no_deps().exec().expect("cargo metadata").packages
 }
 
+/// The root `Cargo.toml`.
+pub fn root_manifest() -> toml::Table {
+    read("Cargo.toml").parse().expect("Cargo.toml is TOML")
+}
+
+/// The crates whose doctests only `cargo xtask test` runs.
+pub fn deferred_doctests() -> Vec<String> {
+    let names = root_manifest()["workspace"]["metadata"]["tests"]["deferred-doctests"].clone();
+    names.try_into().expect("a list of package names")
+}
+
 /// A package's folder from the workspace's root, with a `/` after each name.
 pub fn folder_of(package: &Package) -> String {
     let folder = package.manifest_path.parent().expect("a manifest is in a folder");

@@ -13,9 +13,12 @@ fn has_example(code: &str) -> bool {
     fences.step_by(2).any(|language| ["", "rust", "no_run", "compile_fail", "should_panic"].contains(&language))
 }
 
+/// The crates whose doctests run in plain `cargo test`.
+const RELEASED: [&str; 3] = ["partitioner", "assignor", "engine"];
+
 /// The packages that the development profile optimizes.
 fn optimized_packages() -> Vec<String> {
-    let manifest: toml::Table = sources::read("Cargo.toml").parse().expect("Cargo.toml is TOML");
+    let manifest = sources::root_manifest();
     let overrides = manifest["profile"]["dev"]["package"].as_table().expect("a table of packages");
     overrides.iter().filter(|(_, profile)| profile.get("opt-level").is_some()).map(|(name, _)| name.clone()).collect()
 }
@@ -48,12 +51,32 @@ fn tests_are_enabled_exactly_where_there_are_some() {
             if target.test != (has_tests && !is_optimized) {
                 broken.push(format!("{src}: {} needs test = {}", target.name, !target.test));
             }
-            if target.is_lib() && target.doctest != files.iter().any(|source| has_example(&source.text)) {
-                broken.push(format!("{src}: {} needs doctest = {}", target.name, !target.doctest));
-            }
         }
     }
     assert_none(&broken, "a manifest says whether a target has tests");
+}
+
+#[test]
+fn every_doctest_runs_in_cargo_test_or_in_the_full_test() {
+    let all = sources::with_extension(&["rs"]);
+    let deferred = sources::deferred_doctests();
+    let mut broken = Vec::new();
+    for package in sources::packages() {
+        let Some(library) = package.targets.iter().find(|target| target.is_lib()) else { continue };
+        let name = package.name.as_str();
+        let src = sources::folder_of(&package) + "src/";
+        let has_doctests = all.iter().any(|source| source.path.starts_with(&src) && has_example(&source.text));
+        let is_released = RELEASED.contains(&name);
+        if library.doctest != (has_doctests && is_released) {
+            broken.push(format!("{name} needs doctest = {}", !library.doctest));
+        }
+        let must_be_listed = has_doctests && !is_released;
+        if must_be_listed != deferred.iter().any(|listed| listed == name) {
+            let change = if must_be_listed { "added to" } else { "removed from" };
+            broken.push(format!("{name} must be {change} deferred-doctests in Cargo.toml"));
+        }
+    }
+    assert_none(&broken, "`cargo test` runs the doctests of the released crates, and the full test runs the others");
 }
 
 #[test]

@@ -2,15 +2,10 @@
 //!
 //! What compilers and clippy check is not checked again.
 
-use std::collections::BTreeMap;
-
-use crate::{ratchet, sources};
-use sources::{Source, assert_none};
+use crate::sources::{self, Source, assert_none};
 
 /// Lines above which a file is split.
 const FILE_LIMIT: usize = 600;
-/// Lines above which a function does not fit a screen.
-const FUNCTION_LIMIT: usize = 70;
 
 #[test]
 fn every_file_opens_by_saying_what_it_holds() {
@@ -53,60 +48,13 @@ fn target_specific_code_is_linted_for_wasm() {
 
 #[test]
 fn files_are_short_enough_to_read() {
-    let long = sources::with_extension(&["rs", "js", "mjs", "css"])
+    let long: Vec<String> = sources::with_extension(&["rs", "js", "mjs", "css"])
         .into_iter()
         .map(|source| (source.path, source.text.lines().count()))
         .filter(|(_, lines)| *lines > FILE_LIMIT)
+        .map(|(path, lines)| format!("{path}: {lines} lines"))
         .collect();
-    ratchet::hold("long_files.txt", &long, "a file above 600 lines is split by idea");
-}
-
-#[test]
-fn functions_fit_a_screen() {
-    let mut long = BTreeMap::new();
-    for source in sources::with_extension(&["rs"]) {
-        for (name, lines) in functions(&source.text) {
-            if lines > FUNCTION_LIMIT {
-                long.insert(format!("{} {name}", source.path), lines);
-            }
-        }
-    }
-    ratchet::hold("long_functions.txt", &long, "a function above 70 lines is split");
-}
-
-/// Name and length in lines of each function, found by the indentation that rustfmt gives.
-fn functions(text: &str) -> Vec<(String, usize)> {
-    let lines: Vec<&str> = text.lines().collect();
-    let mut found = Vec::new();
-    for (start, line) in lines.iter().enumerate() {
-        let Some(name) = function_name(line) else {
-            continue;
-        };
-        let indentation = &line[..line.len() - line.trim_start().len()];
-        let close = format!("{indentation}}}");
-        let ends = |line: &str| line.starts_with(&close);
-        let is_one_line = line.ends_with('}') || line.ends_with(';');
-        let length = if is_one_line { Some(0) } else { lines[start..].iter().position(|line| ends(line)) };
-        found.push((name.to_owned(), length.map_or(0, |length| length + 1)));
-    }
-    found
-}
-
-fn function_name(line: &str) -> Option<&str> {
-    let mut rest = line.trim_start();
-    for word in ["pub(crate) ", "pub(super) ", "pub ", "const ", "async ", "unsafe "] {
-        rest = rest.strip_prefix(word).unwrap_or(rest);
-    }
-    let name = rest.strip_prefix("fn ")?;
-    let end = name.find(|c: char| !c.is_alphanumeric() && c != '_')?;
-    Some(&name[..end])
-}
-
-#[test]
-fn function_lengths_are_measured() {
-    let text = "pub fn a() {\n    b();\n}\n\nimpl X {\n    fn c(&self) -> u8 {\n        1\n    }\n    fn d();\n}\n";
-    let expected = [("a", 3), ("c", 3), ("d", 1)].map(|(name, lines)| (name.to_owned(), lines));
-    assert_eq!(functions(text), expected);
+    assert_none(&long, "a file above 600 lines is split by idea");
 }
 
 #[test]

@@ -62,12 +62,25 @@ fn cargo_test(options: &Options) -> Command {
 }
 
 fn run_all(options: &Options) -> Result<Count> {
-    let mut cargo = cargo_test(options);
     let runner = serde_json::json!([workspace::program("xtask")?, timings::RUNNER]);
-    cargo.args(["--config", &format!("target.'cfg(all())'.runner = {runner}")]);
-    let total = count(cargo.args(["--no-fail-fast", "--"]).args(options.runner_arguments()))?;
+    let mut total = Count::default();
+    for mut cargo in [cargo_test(options), deferred_doctests()?] {
+        cargo.args(["--config", &format!("target.'cfg(all())'.runner = {runner}")]);
+        total += count(cargo.args(["--no-fail-fast", "--"]).args(options.runner_arguments()))?;
+    }
     ensure!(total != Count::default(), "no test matches {:?}", options.filters);
     Ok(total)
+}
+
+/// Returns a command for the doctests that `cargo test` leaves out.
+fn deferred_doctests() -> Result<Command> {
+    let mut cargo = command::cargo();
+    // With `--workspace`, Cargo would compile every library, including Yew. `features` enables the same features.
+    cargo.args(["test", "--quiet", "--doc", "--package", "features"]);
+    for name in workspace::deferred_doctests()? {
+        cargo.args(["--package", &name]);
+    }
+    Ok(cargo)
 }
 
 /// Compiles all tests and the programs that they start.
