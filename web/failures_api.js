@@ -8,7 +8,7 @@ const NO_SEARCH = 2 ** 32 - 1;
 
 /**
  * @typedef {import("./logarium.js").FailureOptions} Options
- * @typedef {(method: string, index: number, text: string) => string} Call See `src/api/find_failures.rs`.
+ * @typedef {(method: string, index: number, text: string) => string} Call See `diagnostics/src/api/find_failures.rs`.
  */
 
 /**

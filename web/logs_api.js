@@ -7,7 +7,7 @@ const PIECE_BYTES = 256 * 1024;
 /** No reader has this index. */
 const NO_READER = 2 ** 32 - 1;
 
-/** @typedef {(method: string, index: number, bytes: Uint8Array) => string} Call See `src/api/explain_logs.rs`. */
+/** @typedef {(method: string, index: number, bytes: Uint8Array) => string} Call See `diagnostics/src/api/explain_logs.rs`. */
 
 /**
  * @param {object} host

@@ -3,16 +3,12 @@
 pub mod assign;
 pub mod check;
 pub mod docs;
-pub mod dropped;
 pub mod embed;
-pub mod failure_search;
 pub mod glossary;
 pub mod header;
 pub mod home;
 pub mod keys;
 pub mod lesson;
-pub mod log_files;
-pub mod logs;
 pub mod model;
 pub mod not_found;
 pub mod open;

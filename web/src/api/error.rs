@@ -5,18 +5,7 @@
 use course::LinkError;
 use course::read::Refused;
 use engine::InputError;
-use js_sys::{Error, Reflect};
-use wasm_bindgen::JsValue;
-
-/// The error object for invalid input. `logarium.js` turns it into a `LogariumError`.
-pub fn to_js(error: &InputError) -> JsValue {
-    let object = Error::new(&error.to_string());
-    let fields = [("code", error.code), ("path", &error.path), ("hint", &error.hint)];
-    for (name, text) in fields.into_iter().filter(|(_, text)| !text.is_empty()) {
-        Reflect::set(&object, &name.into(), &text.into()).expect("an error object takes properties");
-    }
-    object.into()
-}
+pub use ui::js_error::to_js;
 
 /// Converts a link error to an input error.
 pub fn from_link(error: &LinkError) -> InputError {

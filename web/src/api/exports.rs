@@ -3,15 +3,13 @@
 //! An export is always in the first download, so each only forwards to a table in one of [`ui::loading::parts`]. The scripts
 //! load that part before they call it.
 
+use diagnostics::api::{explain_logs, find_failures, import, selection};
 use ui::loading::parts::tables;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 use super::simulation::Simulation;
-use super::{
-    assign, catalog, explain_logs, figures, find_failures, identify, import, key_file, keys, language, lesson, picture,
-    poster, search, selection,
-};
+use super::{assign, catalog, figures, identify, key_file, keys, language, lesson, picture, poster, search};
 
 tables! {
     keys_api, LOADED_KEYS_API: &'static KeysApi;
@@ -85,12 +83,14 @@ functions! {
 
 functions! {
     FailuresApi, FAILURES_API, failures_api() =>
-    fn api_failures(method: &str, index: usize, text: &str) -> Result<String, JsValue> = find_failures::call;
+    fn api_failures(method: &str, index: usize, text: &str) -> Result<String, JsValue> =
+        |method, index, text| find_failures::call(method, index, text, catalog::scenario);
 }
 
 functions! {
     LogsApi, LOGS_API, logs_api() =>
-    fn api_logs(method: &str, index: usize, bytes: &[u8]) -> Result<String, JsValue> = explain_logs::call;
+    fn api_logs(method: &str, index: usize, bytes: &[u8]) -> Result<String, JsValue> =
+        |method, index, bytes| explain_logs::call(method, index, bytes, picture::width_and_theme);
 }
 
 /// What `new Simulation` holds.

@@ -6,12 +6,9 @@
 pub mod assign;
 pub mod catalog;
 pub mod error;
-mod explain_logs;
 pub mod exports;
 pub mod figures;
-pub mod find_failures;
 mod identify;
-pub mod import;
 pub mod key_file;
 pub mod keys;
 mod language;
@@ -20,7 +17,6 @@ pub mod panic;
 pub mod picture;
 pub mod poster;
 pub mod search;
-mod selection;
 pub mod simulation;
 pub mod value;
 

@@ -50,6 +50,12 @@ pub fn svg(timeline: &Timeline<RunStats>, options: &str) -> Result<String, Input
     draw(player, &options)
 }
 
+/// Reads the options of a picture that has only a width and a theme.
+pub fn width_and_theme(json: &str) -> Result<(f32, Theme), InputError> {
+    let options = Options::read(json)?;
+    Ok((options.width()?, options.theme()?))
+}
+
 /// A player's picture, with its own view and focus unless the options name others.
 pub fn draw(mut player: Player, options: &Options) -> Result<String, InputError> {
     options.frame(&mut player)?;

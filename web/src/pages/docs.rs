@@ -96,7 +96,7 @@ async fn load(name: &str) -> Result<DocPage, String> {
     let place = manual::locate(name, None).ok_or_else(|| format!("There is no page \"{name}\"."))?;
     let text = data::load(&place.file()).await.map_err(|error| error.to_string())?;
     if text.contains("```logarium") {
-        super::embed::want_widget();
+        ui::loading::widget::want_widget();
     }
     // `logarium.html` holds the site's text files in this element, and can request nothing else.
     let packed = web_sys::window().and_then(|window| window.document()?.get_element_by_id("logarium-files"));

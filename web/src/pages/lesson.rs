@@ -14,14 +14,14 @@ use std::rc::Rc;
 
 use course::{Index, IndexEntry};
 use engine::InputError;
+use ui::loading::data;
+use ui::loading::parts::{Part, lazy};
+use ui::router::{Location, Route};
 use yew::{AttrValue, Html, Properties, component, html, use_effect_with, use_state};
 
 pub use load::Loaded;
 use load::load;
 pub use page::LessonView;
-use ui::loading::data;
-use ui::loading::parts::{Part, lazy};
-use ui::router::{Location, Route};
 
 /// Where in a lesson an address points.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -64,7 +64,7 @@ enum Content {
 }
 
 async fn content(props: &LessonProps) -> Result<Content, InputError> {
-    let (index, names_place) = (index().await?, props.link.is_some() || props.place != Place::default());
+    let (index, names_place) = (data::lesson_index().await?, props.link.is_some() || props.place != Place::default());
     let opens_steps = |entry: &IndexEntry| names_place && entry.has_file();
     match index.entry(&props.slug).filter(|entry| !opens_steps(entry)).and_then(|entry| entry.incident.clone()) {
         Some(id) => Ok(Content::Incident(id.into(), Rc::new(index))),
@@ -121,12 +121,4 @@ pub fn LessonPage(props: &LessonProps) -> Html {
             }
         }
     }
-}
-
-/// The list of lessons.
-pub async fn index() -> Result<Index, InputError> {
-    let text = data::load("lessons/index.json")
-        .await
-        .map_err(|error| InputError::new("file.unreachable", error.to_string()))?;
-    Index::from_json(&text)
 }

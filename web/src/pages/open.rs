@@ -8,6 +8,7 @@ use course::{FileError, Index, LinkScenario, Shared};
 use embedding::draft;
 use engine::InputError;
 use player::Diagnostic;
+use ui::dropped;
 use ui::lesson::handle::LessonHandle;
 use ui::loading::opening;
 use ui::notices::Notices;
@@ -16,7 +17,6 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{Event, File, HtmlInputElement};
 use yew::{Html, Properties, TargetCast, component, html, use_effect_with, use_state};
 
-use super::dropped;
 use super::lesson::{LessonView, Loaded};
 
 /// Give [`OpenPage`] a new `key` for each file.

@@ -6,7 +6,6 @@ mod add_menu;
 mod address;
 mod card;
 mod compare;
-mod dialog;
 mod draft;
 mod editor;
 mod files;
@@ -17,7 +16,6 @@ mod handle;
 mod last_run;
 mod menus;
 mod panels;
-pub mod paste;
 mod preview;
 mod progress;
 mod record;
@@ -38,7 +36,6 @@ use yew::{
     AttrValue, Html, Properties, component, html, use_callback, use_effect_with, use_memo, use_state, use_state_eq,
 };
 
-pub use dialog::Dialog;
 pub use find::Watched;
 use handle::{Playground, Storage};
 pub use preview::Checker;

@@ -1,5 +1,6 @@
 //! The frame around every page, which follows the address and shows the page that it names.
 
+use ui::dropped;
 use ui::loading::parts::{Part, lazy, use_loaded};
 use ui::router::{AddressBar, Location, Route, VISIT, Watch};
 use ui::share;
@@ -7,7 +8,6 @@ use ui::unsaved::Unsaved;
 use wasm_bindgen::JsCast;
 use yew::{Html, MouseEvent, component, hook, html, use_effect_with, use_memo, use_mut_ref, use_state};
 
-use super::dropped;
 use super::header::{Footer, Header};
 use super::home::HomePage;
 use super::not_found::NotFoundPage;

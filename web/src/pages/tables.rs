@@ -21,7 +21,7 @@ pub type CourseList = fn(Callback<Html>) -> Html;
 pub type Incident = fn(AttrValue, Rc<::course::Index>) -> Html;
 
 /// Renders the failure search.
-pub type Finder = fn(crate::pages::failure_search::PanelProps) -> Html;
+pub type Finder = fn(diagnostics::failure_search::PanelProps) -> Html;
 
 /// Loads [`Part::Parsers`], unless that has been done.
 pub async fn load_course() -> Result<&'static course::Course, InputError> {

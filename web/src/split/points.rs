@@ -60,8 +60,8 @@ type Download = (element::FigurePlayer, element::OpenStage, DownloadCard);
 type Failures = (&'static Tools, pages::Finder, fn() -> yew::Html, &'static FailuresApi);
 type Logs = (&'static Tools, fn() -> yew::Html, &'static LogsApi);
 
-fn finder_panel(props: crate::pages::failure_search::PanelProps) -> yew::Html {
-    yew::html! { <crate::pages::failure_search::Panel ..props /> }
+fn finder_panel(props: diagnostics::failure_search::PanelProps) -> yew::Html {
+    yew::html! { <diagnostics::failure_search::Panel ..props /> }
 }
 
 fn check_page() -> yew::Html {
@@ -69,7 +69,7 @@ fn check_page() -> yew::Html {
 }
 
 fn logs_page() -> yew::Html {
-    yew::html! { <crate::pages::logs::LogsPage /> }
+    yew::html! { <diagnostics::logs::LogsPage /> }
 }
 
 fn install() {

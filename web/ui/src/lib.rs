@@ -2,12 +2,15 @@
 //! depend on any page.
 
 pub mod controls;
+pub mod dialog;
 pub mod drawer;
 pub mod dropdown;
+pub mod dropped;
 pub mod figure;
 pub mod frame_loop;
 pub mod glossary;
 pub mod icons;
+pub mod js_error;
 pub mod language;
 pub mod lesson;
 pub mod loading;

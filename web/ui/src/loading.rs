@@ -9,3 +9,4 @@ pub mod prefetch;
 pub mod rendered;
 pub mod shipped;
 pub mod task_worker;
+pub mod widget;

@@ -59,7 +59,7 @@ pub fn Identify(props: &IdentifyProps) -> Html {
     let oninput =
         move |event: InputEvent| set_count.set(event.target_unchecked_into::<HtmlInputElement>().value().into());
     let ondrop = put.filter_reform(|event: DragEvent| {
-        let file = event.data_transfer()?.files()?.get(0).filter(|file| !crate::pages::dropped::is_toml(file))?;
+        let file = event.data_transfer()?.files()?.get(0).filter(|file| !ui::dropped::is_toml(file))?;
         event.prevent_default();
         Some(Source::File(file))
     });

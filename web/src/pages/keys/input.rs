@@ -1,5 +1,6 @@
 //! The key lab's input: typed, pasted, dropped or opened from a file. It is handed to the lab unchanged.
 
+use ui::dropped;
 use wasm_bindgen::JsCast;
 use web_sys::{ClipboardEvent, DragEvent, HtmlInputElement, HtmlTextAreaElement};
 use yew::{
@@ -8,7 +9,6 @@ use yew::{
 };
 
 use super::lab::{Lab, TYPED_BYTES_MAX, sample};
-use crate::pages::dropped;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct InputProps {

@@ -11,7 +11,7 @@ use ui::lesson::progress;
 use ui::loading::opening::{self, Opened};
 use views::View;
 
-use super::{LessonProps, index, reload};
+use super::{LessonProps, reload};
 
 /// A lesson that is ready to show.
 #[derive(Clone, Debug, PartialEq)]
@@ -62,7 +62,7 @@ async fn open(props: &LessonProps, link: Option<&str>, journal: Option<String>) 
         start.view = place.view.as_deref().map(view).transpose()?;
         Vec::new()
     };
-    let index = Rc::new(index().await?);
+    let index = Rc::new(ui::loading::data::lesson_index().await?);
     ui::loading::prefetch::load_for(&start).await?;
     Ok(Loaded { lesson: LessonHandle::open_in_slices(start).await?, index, notices })
 }

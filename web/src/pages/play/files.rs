@@ -1,17 +1,17 @@
 //! Opens scripts and scenario files. Nothing is sent anywhere.
 
+use diagnostics::log_files::{self, LogFile};
+use diagnostics::text_files::{read, read_all};
 use embedding::draft::script_in;
-use engine::InputError;
 use gloo_events::EventListener;
 use import::Pasted;
-use import::file::{self, FileText, is_scenario};
+use import::file::{self, is_scenario};
 use playground::{Opening, safe_name};
-use wasm_bindgen_futures::{JsFuture, spawn_local};
+use wasm_bindgen_futures::spawn_local;
 use yew::{UseReducerDispatcher, hook, use_memo};
 
 use super::handle::Playground;
 use super::sheets::{SheetAction, SheetState};
-use crate::pages::log_files::{self, LogFile};
 
 /// The name for the scenario's files.
 pub fn stem(playground: &Playground) -> String {
@@ -36,7 +36,7 @@ pub fn open(playground: &Playground, sheets: &UseReducerDispatcher<SheetState>, 
     let (playground, sheets) = (playground.clone(), sheets.clone());
     spawn_local(async move {
         let logs = LogFile::of_files(&files);
-        if !files.iter().any(crate::pages::dropped::is_toml) && log_files::include_logs(&logs).await {
+        if !files.iter().any(ui::dropped::is_toml) && log_files::include_logs(&logs).await {
             return log_files::explain(logs);
         }
         if files.len() > 1 {
@@ -53,7 +53,7 @@ pub fn open(playground: &Playground, sheets: &UseReducerDispatcher<SheetState>, 
         match text {
             Err(error) => playground.report(Err(error)),
             Ok(text) if text.text.trim().is_empty() => playground.say(Err(format!("{} is empty.", file.name()))),
-            Ok(text) if course::own::is_lesson(&text.text) => crate::pages::dropped::open(file),
+            Ok(text) if course::own::is_lesson(&text.text) => ui::dropped::open(file),
             Ok(text) if !is_scenario(&text.text) => {
                 sheets.dispatch(SheetAction::Paste(import::Files::named(vec![(file.name(), text)]).joined()))
             }
@@ -68,24 +68,4 @@ pub fn open(playground: &Playground, sheets: &UseReducerDispatcher<SheetState>, 
             }
         }
     });
-}
-
-/// The files as one text, with a heading before each.
-pub async fn read_all(files: &[web_sys::File]) -> Result<FileText, InputError> {
-    let mut texts = Vec::new();
-    for file in files {
-        let named = |mut error: InputError| {
-            error.message = format!("{}: {}", file.name(), error.message);
-            error
-        };
-        texts.push((file.name(), read(file).await.map_err(named)?));
-    }
-    Ok(import::Files::named(texts).joined())
-}
-
-async fn read(file: &web_sys::File) -> Result<FileText, InputError> {
-    file::check_size(file.size() as usize)?;
-    let unreadable = |_| InputError::new("file.unreadable", format!("The browser cannot read {}.", file.name()));
-    let buffer = JsFuture::from(file.array_buffer()).await.map_err(unreadable)?;
-    file::decode(&js_sys::Uint8Array::new(&buffer).to_vec())
 }

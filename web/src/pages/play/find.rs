@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use diagnostics::failure_search::{PanelProps, Variation};
 use ui::controls::unique_name;
 use ui::figure::observe::use_width;
 use ui::icons::Icon;
@@ -22,7 +23,6 @@ use yew::{
 };
 
 use super::handle::{Playground, Storage};
-use crate::pages::failure_search::{PanelProps, Variation};
 use crate::pages::tables;
 
 /// How much of a run plays before its first fault.
@@ -113,7 +113,7 @@ pub fn FaultMarks(Watched { playground, faults, .. }: &Watched) -> Html {
     let width = *use_width(&node);
     let place = |fault: &Fault| session.query(|player| player.progress_at(fault.time));
     let faults = Vec::from_iter(faults.iter().map_while(|fault| Some((place(fault)?, fault.label.as_str()))));
-    html! { <div class="fault-marks" aria-hidden="true" ref={node}><svg>{ crate::pages::failure_search::marks(&faults, width as f32) }</svg></div> }
+    html! { <div class="fault-marks" aria-hidden="true" ref={node}><svg>{ diagnostics::failure_search::marks(&faults, width as f32) }</svg></div> }
 }
 
 #[derive(Clone, PartialEq, Properties)]

@@ -59,7 +59,7 @@ impl Component for Preview {
     type Properties = PreviewProps;
 
     fn create(ctx: &Context<Self>) -> Preview {
-        crate::pages::embed::want_widget();
+        ui::loading::widget::want_widget();
         ctx.link().send_message(Message::Paused);
         Preview::default()
     }

@@ -1,9 +1,9 @@
 //! The progress of long work, with a button to cancel it.
 
+use ui::dialog::Dialog;
 use ui::session::{Rate, use_selector};
 use yew::{Callback, Html, component, html};
 
-use super::dialog::Dialog;
 use super::handle::PlaygroundProps;
 
 /// A modal dialog that is shown while work is pending.

@@ -47,7 +47,7 @@ pub fn Scenarios(SheetsProps { playground, state, .. }: &SheetsProps) -> Html {
     let onfile = {
         let (playground, state, close) = (playground.clone(), state.dispatcher(), close.clone());
         move |event: Event| {
-            let chosen = crate::pages::dropped::all(event.target_unchecked_into::<HtmlInputElement>().files());
+            let chosen = ui::dropped::all(event.target_unchecked_into::<HtmlInputElement>().files());
             if !chosen.is_empty() {
                 close.emit(());
                 files::open(&playground, &state, chosen);

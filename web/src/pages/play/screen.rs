@@ -3,10 +3,12 @@
 use std::rc::Rc;
 
 use course::Severity;
+use diagnostics::log_files;
 use embedding::draft::editing::needs_preview;
 use engine::Scenario;
 use picture::Action;
 use ui::drawer::{DrawerAction, DrawerState, Tab};
+use ui::dropped;
 use ui::figure::{BarParts, Figure, Legend, TimeBar};
 use ui::icons::Icon;
 use ui::session::{Rate, use_selector};
@@ -27,7 +29,6 @@ use super::sheets::{Sheet, SheetAction, SheetState, Sheets};
 use super::status::{Problems, StatusLine};
 use super::toolbar::Toolbar;
 use super::{files, focus};
-use crate::pages::{dropped, log_files};
 
 #[derive(PartialEq, Properties)]
 pub struct ScreenProps {

@@ -2,21 +2,21 @@
 
 use std::rc::Rc;
 
+use diagnostics::failure_search::imports;
+use diagnostics::paste::PasteDialog;
 use engine::{InputError, Scenario};
 use import::Report;
 use import::file::FileText;
 use playground::{Change, Entity, Opening};
+use ui::dialog::Dialog;
 use ui::unsaved::use_unload_warning;
 use yew::{AttrValue, Callback, Html, Properties, Reducible, UseReducerHandle, component, html, use_callback};
 
 use super::compare::ComparePicker;
-use super::dialog::Dialog;
 use super::handle::Playground;
 use super::record::Recorder;
 use super::scenarios::Scenarios;
-use crate::pages::failure_search::imports;
 use crate::pages::play::editor::{CommandPicker, ConfigEditor};
-use crate::pages::play::paste::PasteDialog;
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Sheet {

@@ -204,7 +204,7 @@ fn ContentPicker(ContentPickerProps { selected, onselect }: &ContentPickerProps)
     let index = use_state(|| None::<Result<Index, InputError>>);
     let setter = index.setter();
     use_effect_with((), |()| {
-        wasm_bindgen_futures::spawn_local(async move { setter.set(Some(crate::pages::lesson::index().await)) })
+        wasm_bindgen_futures::spawn_local(async move { setter.set(Some(ui::loading::data::lesson_index().await)) })
     });
     let index = match &*index {
         None => return html! { <p class="hint" role="status">{ "Loading the list of lessons …" }</p> },

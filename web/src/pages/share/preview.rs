@@ -18,7 +18,7 @@ pub struct PreviewProps {
 
 #[component]
 pub fn Preview(PreviewProps { attributes, is_slow, onkeep }: &PreviewProps) -> Html {
-    use_effect_with((), |()| crate::pages::embed::want_widget());
+    use_effect_with((), |()| ui::loading::widget::want_widget());
     let (node, is_asked_for) = (use_node_ref(), use_state_eq(|| false));
     let (embed, mut widget) = (Embed(attributes.clone()), VTag::new("logarium-widget"));
     for (name, value) in attributes.clone() {

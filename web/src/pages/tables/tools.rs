@@ -1,6 +1,7 @@
 //! The table of [`ui::loading::parts::Part::Tools`].
 
 use ui::drawer::SessionPanel;
+use ui::dropped;
 use ui::loading::parts::{Part, lazy};
 use ui::panels::differences::Differences;
 use ui::panels::strip::HashStrip;
@@ -10,7 +11,6 @@ use yew::{AttrValue, Html, html};
 
 use crate::pages::assign::AssignPage;
 use crate::pages::docs::DocsPage;
-use crate::pages::dropped;
 use crate::pages::embed::EmbedPage;
 use crate::pages::keys::KeysPage;
 use crate::pages::lesson::panels::lesson_panel;

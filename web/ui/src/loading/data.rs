@@ -5,6 +5,8 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::rc::Rc;
 
+use course::Index;
+use engine::InputError;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -65,4 +67,11 @@ pub async fn load(path: &str) -> Result<Rc<str>, DataError> {
     let text: Rc<str> = text.as_string().unwrap_or_default().into();
     LOADED.with_borrow_mut(|loaded| loaded.insert(path.to_owned(), Rc::clone(&text)));
     Ok(text)
+}
+
+/// The list of lessons.
+pub async fn lesson_index() -> Result<Index, InputError> {
+    let text =
+        load("lessons/index.json").await.map_err(|error| InputError::new("file.unreachable", error.to_string()))?;
+    Index::from_json(&text)
 }

@@ -22,7 +22,16 @@ pub enum Kind {
 impl Kind {
     fn roots(self) -> &'static [&'static str] {
         match self {
-            Self::Code => &["crates", "web/src", "web/ui", "web/Cargo.toml", "Cargo.toml", "Cargo.lock", ".cargo"],
+            Self::Code => &[
+                "crates",
+                "web/src",
+                "web/ui",
+                "web/diagnostics",
+                "web/Cargo.toml",
+                "Cargo.toml",
+                "Cargo.lock",
+                ".cargo",
+            ],
             Self::Assets => &["web", "static", "docs"],
         }
     }
@@ -33,7 +42,7 @@ impl Kind {
         let is_editor_file = (name.starts_with(['.', '#']) && name != ".cargo") || name.ends_with('~');
         let is_other_kind = match self {
             Self::Code => path == Path::new("crates/build/xtask") || matches!(&*name, "tests" | "examples" | "target"),
-            Self::Assets => ["web/src", "web/ui", "web/Cargo.toml"].map(Path::new).contains(&path),
+            Self::Assets => ["web/src", "web/ui", "web/diagnostics", "web/Cargo.toml"].map(Path::new).contains(&path),
         };
         is_editor_file || is_other_kind
     }

@@ -16,12 +16,13 @@ const NAME: &str = "module";
 const MODULES_KEPT: usize = 4;
 
 /// The path prefixes of the build's inputs, other than the product's crates.
-const INPUTS: [&str; 11] = [
+const INPUTS: [&str; 12] = [
     "Cargo.",
     ".cargo/",
     "web/Cargo.toml",
     "web/src/",
     "web/ui/",
+    "web/diagnostics/",
     "static/scenarios/try-overview.toml",
     "crates/build/bindgen/",
     "crates/build/xtask/src/binary.rs",

@@ -6,10 +6,12 @@ use client_logs::Reader;
 use client_logs::incident::Explanation;
 use client_logs::limits::{TooLarge, check_size};
 use engine::InputError;
+use picture::Theme;
+use ui::js_error;
 use wasm_bindgen::JsValue;
 
-use super::error;
-use super::picture::Options;
+/// Reads the width and the theme from the JSON of a picture's options.
+pub type ReadOptions = fn(&str) -> Result<(f32, Theme), InputError>;
 
 thread_local! {
     /// The open readers. JavaScript refers to each reader by its index.
@@ -23,17 +25,17 @@ enum Session {
 
 /// Calls a method of the `LogReader` that has this `index`. All methods share one wasm export, to keep the initial
 /// download small.
-pub fn call(method: &str, index: usize, bytes: &[u8]) -> Result<String, JsValue> {
+pub fn call(method: &str, index: usize, bytes: &[u8], read_options: ReadOptions) -> Result<String, JsValue> {
     let result = SESSIONS.with_borrow_mut(|sessions| match (method, sessions.get_mut(index)) {
         ("start", _) => start(sessions, &String::from_utf8_lossy(bytes)).map(|index| index.to_string()),
         ("free", Some(place)) => {
             *place = None;
             Ok(String::new())
         }
-        (_, Some(Some(session))) => session.call(method, bytes),
+        (_, Some(Some(session))) => session.call(method, bytes, read_options),
         _ => Err(InputError::new("logs.freed", "This reader has been freed.")),
     });
-    result.map_err(|error| error::to_js(&error))
+    result.map_err(|error| js_error::to_js(&error))
 }
 
 /// Creates a reader and returns its index. `request` contains the expected number of files and bytes.
@@ -49,7 +51,7 @@ fn start(sessions: &mut Vec<Option<Session>>, request: &str) -> Result<usize, In
 }
 
 impl Session {
-    fn call(&mut self, method: &str, bytes: &[u8]) -> Result<String, InputError> {
+    fn call(&mut self, method: &str, bytes: &[u8], read_options: ReadOptions) -> Result<String, InputError> {
         let text = || String::from_utf8_lossy(bytes);
         match (method, &mut *self) {
             ("beginFile", Session::Reading(reader)) => reader.begin_file(&text()).map_err(too_large)?,
@@ -60,7 +62,7 @@ impl Session {
                 *self = Session::Finished(explanation);
                 return Ok(json);
             }
-            ("svg", Session::Finished(explanation)) => return svg(explanation, &text()),
+            ("svg", Session::Finished(explanation)) => return svg(explanation, &text(), read_options),
             (_, Session::Reading(_)) => return Err(InputError::new("logs.order", "Call finish() first.")),
             (_, Session::Finished(_)) => {
                 return Err(InputError::new("logs.order", "finish() has already been called on this reader."));
@@ -71,13 +73,13 @@ impl Session {
 }
 
 /// Draws an incident as SVG. `request` contains the incident's index and the options.
-fn svg(explanation: &Explanation, request: &str) -> Result<String, InputError> {
+fn svg(explanation: &Explanation, request: &str, read_options: ReadOptions) -> Result<String, InputError> {
     let (index, options) = request.split_once(' ').unwrap_or_default();
     let incident = index.parse().ok().and_then(|index: usize| explanation.incidents.get(index)).ok_or_else(|| {
         InputError::new("options.incident", format!("There is no incident {index}.")).at("options.incident")
     })?;
-    let options = Options::read(options)?;
-    Ok(picture::svg(&log_report::poster(incident, options.width()?), options.theme()?))
+    let (width, theme) = read_options(options)?;
+    Ok(picture::svg(&log_report::poster(incident, width), theme))
 }
 
 fn too_large(limit: TooLarge) -> InputError {

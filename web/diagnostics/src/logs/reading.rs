@@ -8,7 +8,7 @@ use client_logs::observation::Clock;
 use client_logs::{Reader, limits};
 use ui::loading::data;
 
-use crate::pages::log_files::LogFile;
+use crate::log_files::LogFile;
 
 /// The number of bytes to read at a time. The page can handle input between blocks.
 const BLOCK_BYTES: f64 = 262_144.0;

@@ -8,6 +8,7 @@ use figure::script::Script;
 use gloo_timers::callback::Interval;
 use import::file::{self, FileText};
 use import::{Pasted, Report, Skipped};
+use ui::dropped;
 use ui::frame_loop::time_slice;
 use ui::unsaved::use_unload_warning;
 use units::count;
@@ -19,9 +20,8 @@ use yew::{
     use_effect_with, use_memo, use_node_ref, use_state, use_state_eq,
 };
 
-use super::files;
-use crate::pages::dropped;
-use crate::pages::log_files::{self, LogFile};
+use crate::log_files::{self, LogFile};
+use crate::text_files;
 
 /// Skipped lines that are listed. The others are counted.
 const SKIPPED_MAX: usize = 100;
@@ -163,7 +163,7 @@ fn AddFiles(props: &AddFilesProps) -> Html {
         let chosen = dropped::all(field.files());
         field.set_value("");
         spawn_local(async move {
-            let added = files::read_all(&chosen).await;
+            let added = text_files::read_all(&chosen).await;
             problem.set(added.as_ref().err().map(ToString::to_string));
             if let Ok(FileText { text, note }) = added {
                 let before = Rc::clone(&current.borrow());

@@ -2,16 +2,15 @@
 
 use engine::InputError;
 use import::file;
+use ui::js_error;
 use wasm_bindgen::JsValue;
-
-use super::error;
 
 /// JavaScript's `Number.MAX_SAFE_INTEGER`.
 const SAFE_INTEGER_MAX: u64 = (1 << 53) - 1;
 
 /// The scenario and the notes, as JSON.
 pub fn import_scenario(bytes: &[u8]) -> Result<String, JsValue> {
-    import_json(bytes).map_err(|error| error::to_js(&error))
+    import_json(bytes).map_err(|error| js_error::to_js(&error))
 }
 
 fn import_json(bytes: &[u8]) -> Result<String, InputError> {

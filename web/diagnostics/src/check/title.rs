@@ -7,13 +7,13 @@ use setup_check::Setup;
 use setup_presentation::form::Form;
 use setup_presentation::paths::short_name;
 use ui::controls::{Choice, Select, copy};
+use ui::dialog::Dialog;
 use ui::icons::{Icon, icon};
 use ui::router::{Location, Route};
 use yew::{AttrValue, Html, Properties, classes, component, html, use_state_eq};
 
 use super::files::describe;
 use super::handle::{Page, State};
-use crate::pages::play::Dialog;
 
 /// The maximum number of file names to show for each status. Above this limit, only a count is shown.
 const CHIPS_MAX: usize = 3;

@@ -17,7 +17,7 @@ use ui::store;
 use yew::{Callback, UseForceUpdateHandle};
 
 use super::folders::{self, Chosen};
-use crate::pages::log_files::{self, LogFile};
+use crate::log_files::{self, LogFile};
 
 /// The storage key. Session storage contains this tab's setup. Local storage contains the latest setup from any tab.
 const STORED: &str = "setup";

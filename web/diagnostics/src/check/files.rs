@@ -2,13 +2,15 @@
 
 use import::origins::{File, FileStatus};
 use setup_presentation::form::Form;
+use ui::dialog::Dialog;
+use ui::dropped;
 use web_sys::HtmlInputElement;
 use yew::{Callback, Event, Html, TargetCast, html};
 
 use super::folders::Chosen;
 use super::handle::{Page, State};
-use crate::pages::play::{Dialog, paste};
-use crate::pages::{dropped, log_files};
+use crate::log_files;
+use crate::paste;
 
 const ACCEPTED: &str = "Paste client code, a config file or the output of a Kafka tool";
 

@@ -3,16 +3,15 @@
 
 use import::repository::{BYTES_READ_MAX, Selection, comes_first};
 use js_sys::{Array, Error, Function, Uint8Array};
+use ui::js_error;
 use wasm_bindgen::{JsCast, JsValue};
-
-use super::error;
 
 /// Selects and concatenates the files under `paths`. Folder paths end with a slash. Returns an error if one of the
 /// given paths cannot be read.
 pub fn select_files(paths: &Array, exclude: &Array, list: &Function, read: &Function) -> Result<String, JsValue> {
     let mut selection = Selection::new();
     for glob in exclude.iter().filter_map(|glob| glob.as_string()) {
-        selection.exclude(&glob).map_err(|error| error::to_js(&error))?;
+        selection.exclude(&glob).map_err(|error| js_error::to_js(&error))?;
     }
     for path in paths.iter().filter_map(|path| path.as_string()) {
         if selection.is_full() {
@@ -24,7 +23,7 @@ pub fn select_files(paths: &Array, exclude: &Array, list: &Function, read: &Func
             selection.add_named(&path, &bytes(read, &path)?);
         }
     }
-    selection.finish().map(|files| files.joined().text).map_err(|error| error::to_js(&error))
+    selection.finish().map(|files| files.joined().text).map_err(|error| js_error::to_js(&error))
 }
 
 fn walk(mut open: Vec<String>, list: &Function, read: &Function, selection: &mut Selection) {

@@ -2,15 +2,17 @@
 
 use std::cell::RefCell;
 
-use engine::InputError;
+use engine::{InputError, Scenario};
 use failures::{Options, Phase, Progress, Runner};
 use import::file;
 use serde_json::json;
 use setup_check::messages::{finish, from_text, next_task, run};
 use setup_check::{Answers, Check, Setup};
+use ui::js_error;
 use wasm_bindgen::JsValue;
 
-use super::{catalog, error};
+/// Returns the shipped scenario that has this name.
+pub type FindScenario = fn(&str) -> Result<Scenario, InputError>;
 
 thread_local! {
     /// Scripts hold the indexes.
@@ -41,9 +43,9 @@ struct Session {
 }
 
 /// Calls a method of the search with this index. They share one export, because every export is in the first download.
-pub fn call(method: &str, index: usize, text: &str) -> Result<String, JsValue> {
+pub fn call(method: &str, index: usize, text: &str, find_scenario: FindScenario) -> Result<String, JsValue> {
     let result = SESSIONS.with_borrow_mut(|sessions| match (method, sessions.get_mut(index)) {
-        ("start", _) => start(text).map(|session| insert(sessions, session).to_string()),
+        ("start", _) => start(text, find_scenario).map(|session| insert(sessions, session).to_string()),
         ("run", _) => RUNNER.with_borrow_mut(|runner| run(runner, text)),
         ("step", Some(Some(session))) => Ok(session.step()),
         ("nextTask", Some(Some(session))) => Ok(next_task(&mut session.check).unwrap_or_default()),
@@ -58,14 +60,14 @@ pub fn call(method: &str, index: usize, text: &str) -> Result<String, JsValue> {
             "This search can no longer be used, because its memory has been freed.",
         )),
     });
-    result.map_err(|error| error::to_js(&error))
+    result.map_err(|error| js_error::to_js(&error))
 }
 
 /// The first line is the request, and the rest is the scenario.
-fn start(text: &str) -> Result<Session, InputError> {
+fn start(text: &str, find_scenario: FindScenario) -> Result<Session, InputError> {
     let (request, scenario) = text.split_once('\n').unwrap_or_default();
     let request: Request = from_text(request, "options")?;
-    let (mut setup, answers) = read(scenario, &request)?;
+    let (mut setup, answers) = read(scenario, &request, find_scenario)?;
     let Request { runs, seed, remedies, set, init, .. } = request;
     setup.set_all(&set)?;
     let default = Options::default();
@@ -78,12 +80,12 @@ fn start(text: &str) -> Result<Session, InputError> {
 }
 
 /// A single word names a shipped scenario. Anything else goes to the importer.
-fn read(text: &str, request: &Request) -> Result<(Setup, Answers), InputError> {
+fn read(text: &str, request: &Request, find_scenario: FindScenario) -> Result<(Setup, Answers), InputError> {
     let given = request.answers.as_deref().map(Answers::parse).transpose()?;
     if request.is_text && text.contains([' ', '\n', '=', ':']) {
         return read_files(text, given, request);
     }
-    let scenario = if request.is_text { catalog::scenario(text)? } else { course::read_scenario(text)?.0 };
+    let scenario = if request.is_text { find_scenario(text)? } else { course::read_scenario(text)?.0 };
     let setup = Setup::of_scenario(scenario)?;
     match given {
         Some(answers) => Ok((setup.with_answers(&answers)?, answers)),

@@ -8,14 +8,14 @@ mod reading;
 mod report;
 
 use gloo_events::{EventListener, EventListenerOptions};
+use ui::dropped;
 use ui::notices::Notices;
 use ui::unsaved::use_unload_warning;
 use wasm_bindgen::JsCast;
 use web_sys::{DragEvent, Event};
 use yew::{Html, classes, component, hook, html, use_effect_with, use_force_update, use_memo, use_state_eq};
 
-use super::dropped;
-use super::log_files::{self, LogFile};
+use crate::log_files::{self, LogFile};
 use handle::Page;
 use report::Report;
 

@@ -8,7 +8,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::{Callback, UseForceUpdateHandle};
 
 use super::reading::{self, Cache, Reading};
-use crate::pages::log_files::LogFile;
+use crate::log_files::LogFile;
 
 thread_local! {
     /// The page's state. It outlives the page, so that the user can open a lesson and come back.

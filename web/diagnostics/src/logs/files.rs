@@ -1,14 +1,15 @@
 //! Renders the controls that add and remove logs, and shows the progress while logs are read.
 
 use client_logs::limits::{FILES_MAX, INPUT_BYTES_MAX};
+use ui::dialog::Dialog;
+use ui::dropped;
 use ui::icons::{Icon, icon};
 use web_sys::HtmlInputElement;
 use yew::{Callback, Event, Html, TargetCast, html};
 
 use super::handle::{Job, Page, State};
-use crate::pages::dropped;
-use crate::pages::log_files::LogFile;
-use crate::pages::play::{Dialog, paste};
+use crate::log_files::LogFile;
+use crate::paste;
 
 /// The maximum number of file names to show. Above this limit, only a count is shown.
 const CHIPS_MAX: usize = 4;

@@ -3,9 +3,10 @@
 use std::cell::RefCell;
 
 use gloo_events::{EventListener, EventListenerOptions};
-use ui::router::{AddressBar, Location, Route};
 use wasm_bindgen::JsCast;
 use web_sys::{DragEvent, Event, File, FileList};
+
+use crate::router::{AddressBar, Location, Route};
 
 thread_local! {
     /// The last file, and how many there have been.

@@ -7,13 +7,13 @@ use std::rc::Rc;
 use client_logs::incident::{Cause, Config, Incident};
 use course::Index;
 use log_report::Recreation;
+use ui::dialog::Dialog;
 use ui::icons::icon;
+use ui::loading::data::lesson_index;
+use ui::loading::widget::want_widget;
 use ui::router::{Location, Route};
 use wasm_bindgen_futures::spawn_local;
 use yew::{Callback, Html, Properties, classes, component, html, use_effect_with, use_state, use_state_eq};
-
-use crate::pages::play::Dialog;
-use crate::pages::{embed, lesson};
 
 const PLAY: &str = "M4.5 3v10l8.5-5z";
 const BOOK: &str = "M8 4.5C7 3.3 4.5 3 2 3.3v9c2.5-.3 5 0 6 1.2 1-1.2 3.5-1.5 6-1.2v-9C11.5 3 9 3.3 8 4.5v9";
@@ -28,14 +28,14 @@ pub fn NextSteps(NextStepsProps { incident }: &NextStepsProps) -> Html {
     let (recreated, index) = (use_state_eq(|| None::<Cause>), use_state(|| None::<Index>));
     use_effect_with(index.setter(), |index| {
         let index = index.clone();
-        spawn_local(async move { index.set(lesson::index().await.ok()) });
+        spawn_local(async move { index.set(lesson_index().await.ok()) });
     });
     let entry = index.as_ref().and_then(|index| index.entry(incident.lesson));
     let lesson = entry.map_or_else(|| "Lesson".to_owned(), |entry| format!("Lesson: {}", entry.title));
     let button = |&cause: &Cause| {
         let recreated = recreated.setter();
         let onclick = move |_| {
-            embed::want_widget();
+            want_widget();
             recreated.set(Some(cause));
         };
         let label = if incident.certain {
