@@ -9,7 +9,7 @@ use engine::InputError;
 use keymap::{Baseline, Controls, KeyMap, SettingError};
 use messages::{Language, tr};
 use picture::{Action, ItemId, Size};
-use ui::figure::PictureFigure;
+use ui::figure::{PictureFigure, Refusal};
 use ui::language::use_language;
 use yew::{Callback, Html, Properties, component, html, use_callback, use_effect_with, use_force_update};
 
@@ -175,8 +175,7 @@ pub fn KeyWidget(props: &KeyWidgetProps) -> Html {
     let map = props.keys.map();
     let selected = map.selected.as_ref().map(|key| ItemId::key(key).to_string());
     let draw = use_callback(map, |size: Size, map| map.draw(size));
-    let on_action =
-        use_callback(props.keys.clone(), |action, keys| keys.perform(&action).map_err(|error| error.message));
+    let on_action = use_callback(props.keys.clone(), |action, keys| keys.perform(&action).map_err(Refusal::from));
     html! {
         <div class="figure-card widget-body" part="stage">
             <PictureFigure {draw} {on_action} {selected} label={tr!("Keys and their partitions")} />

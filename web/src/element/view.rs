@@ -8,7 +8,7 @@ use embedding::settings;
 use messages::{Language, tr};
 use ui::controls;
 use ui::drawer::Tab;
-use ui::figure::{BarParts, Figure, Offered, TimeBar, ViewTabs, view_title};
+use ui::figure::{BarParts, Figure, Offered, Refusal, TimeBar, ViewTabs, view_title};
 use ui::glossary::TermDialog;
 use ui::language::{use_author_tag, use_language};
 use ui::lesson::command::StepCommand;
@@ -57,8 +57,7 @@ pub fn WidgetView(props: &WidgetProps) -> Html {
     let state = use_lesson(&lesson);
     let highlight = use_state_eq(|| None::<AttrValue>);
     let onhighlight = use_callback(highlight.setter(), |name, highlight| highlight.set(name));
-    let on_action =
-        use_callback(model.clone(), |action, model| model.perform(&action).map_err(|error| error.to_string()));
+    let on_action = use_callback(model.clone(), |action, model| model.perform(&action).map_err(Refusal::from));
     let on_toggle_play = use_callback(model.clone(), |(), model| {
         let toggled = model.clone();
         model.lesson().session().after_work(move || toggled.toggle_play());

@@ -21,6 +21,7 @@ mod painter;
 mod picture_box;
 mod picture_figure;
 mod placed;
+mod refusal;
 mod replay;
 mod savable;
 mod session_figure;
@@ -37,6 +38,7 @@ pub use legend::Legend;
 pub use libraries::LibraryPicker;
 pub use picture_figure::{PictureFigure, PictureFigureProps};
 pub use placed::place_beside;
+pub use refusal::Refusal;
 pub use savable::SavableFigure;
 pub use session_figure::{Figure, FigureProps};
 pub use tabs::{Offered, ViewTabs, view_title};
@@ -44,8 +46,8 @@ pub use time_bar::{BarParts, TimeBar};
 
 use yew::Callback;
 
-/// Carries out what a user asks for in a picture. The figure shows the message of an error.
-pub type OnAction = Callback<picture::Action, Result<(), String>>;
+/// Carries out what a user asks for in a picture. The figure shows a refusal next to the control.
+pub type OnAction = Callback<picture::Action, Result<(), Refusal>>;
 
 /// The value of an ARIA state.
 fn aria(is_true: bool) -> &'static str {

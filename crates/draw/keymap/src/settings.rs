@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
+use messages::Language;
 use partitioner::encoding::Encoding;
 use partitioner::{Client, key_list};
 use picture::{Action, ItemId};
@@ -22,11 +23,13 @@ pub struct SettingError {
     pub setting: String,
     /// What is wrong and what to write instead.
     pub message: String,
+    /// The language of the message. Errors in typed keys are translated, and errors for authors are English.
+    pub language: Language,
 }
 
 impl SettingError {
     pub(crate) fn new(setting: &str, message: String) -> SettingError {
-        SettingError { setting: setting.to_owned(), message }
+        SettingError { setting: setting.to_owned(), message, language: Language::ENGLISH }
     }
 }
 
@@ -129,5 +132,9 @@ fn topic(name: &str) -> Result<String, String> {
 }
 
 fn keys(value: &str) -> Result<Vec<String>, SettingError> {
-    key_list::read(value).map_err(|error| SettingError::new("keys", descriptions::list_error(&error)))
+    key_list::read(value).map_err(|error| SettingError {
+        setting: "keys".to_owned(),
+        message: descriptions::list_error(&error),
+        language: Language::current(),
+    })
 }

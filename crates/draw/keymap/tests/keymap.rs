@@ -315,6 +315,20 @@ fn every_reason_not_to_hash_a_key_can_be_translated() {
 }
 
 #[test]
+fn a_refusal_names_the_language_of_its_message() {
+    let language = Language::new(&Marks);
+    let refuse = |name: &str, value: &str| language.within(|| map(&[]).set(name, value)).unwrap_err();
+
+    let translated = refuse("keys", "k-1..99999999");
+    assert!(translated.message.starts_with('¿'), "{translated}");
+    assert_eq!(translated.language, language);
+
+    let untranslated = refuse("partitions", "0");
+    assert!(untranslated.message.contains("is not a number of partitions"), "{untranslated}");
+    assert_eq!(untranslated.language, Language::ENGLISH);
+}
+
+#[test]
 fn a_key_map_is_drawn_in_the_callers_language_with_the_same_ids_and_facts() {
     let mut map = map(&[("keys", "user-1..12")]);
     map.perform(&Action::Set("partitions".into(), "5".into())).unwrap();

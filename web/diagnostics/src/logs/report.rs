@@ -102,7 +102,7 @@ fn Timeline(SelectionProps { incident, selected, onselect }: &SelectionProps) ->
         {
             onselect.emit(index);
         }
-        Ok::<(), String>(())
+        Ok(())
     });
     let height = draw.emit(Size::new(width.max(WIDTH_MIN) as f32, 0.0)).size.height;
     use_effect_with((node.clone(), height), |(node, height)| {

@@ -13,7 +13,7 @@ use picture::Action;
 use player::figures::{ExerciseLesson, ExercisePage, FigureError};
 use player::{Answers, GoalState, LessonRunner, Opening, Player, Scorecard};
 use slices::Slices;
-use ui::figure::{Figure, TimeBar, view_title};
+use ui::figure::{Figure, Refusal, TimeBar, view_title};
 use ui::frame_loop;
 use ui::lesson::handle::{self, LessonHandle};
 use ui::session::Subscription;
@@ -175,7 +175,7 @@ impl Stage for ExerciseStage {
             }
             // Ignore the click, because the picture is about to be replaced.
             _ if stage.lesson.state().wait.is_some() => Ok(()),
-            _ => stage.lesson.session().apply(|player| player.perform(&action)).map_err(|error| error.to_string()),
+            _ => stage.lesson.session().apply(|player| player.perform(&action)).map_err(Refusal::from),
         });
         let stage = Rc::clone(&self);
         let on_toggle_play = Callback::from(move |()| stage.toggle_play());

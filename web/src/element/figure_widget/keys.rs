@@ -9,7 +9,7 @@ use messages::{Language, tr};
 use picture::{ItemId, Size};
 use player::figures::{self, FigureError};
 use slices::Slices;
-use ui::figure::{OnAction, PictureFigure};
+use ui::figure::{OnAction, PictureFigure, Refusal};
 use ui::language::use_language;
 use yew::{Callback, Html, Properties, component, html, use_callback};
 
@@ -57,7 +57,7 @@ impl Stage for KeyStage {
         let on_action = Callback::from(move |action| {
             let done = Rc::make_mut(&mut self.map.borrow_mut()).perform(&action);
             self.state.notify();
-            done.map_err(|error| error.message)
+            done.map_err(Refusal::from)
         });
         Pieces { picture: html! { <LetteredKeys {map} {words} {on_action} /> }, warnings, ..Pieces::default() }
     }

@@ -10,7 +10,7 @@ use picture::Action;
 use player::Player;
 use player::figures::{FigureError, FigureRun, Timing};
 use slices::Slices;
-use ui::figure::{Figure, TimeBar, view_title};
+use ui::figure::{Figure, Refusal, TimeBar, view_title};
 use ui::frame_loop;
 use ui::loading::opening::write_link;
 use ui::loading::parts::{Part, lazy};
@@ -176,7 +176,7 @@ impl Stage for RunStage {
             if matches!(action, Action::Show(..)) {
                 stage.state.refit(None);
             }
-            done.map_err(|error| error.to_string())
+            done.map_err(Refusal::from)
         });
         let on_toggle_play = session
             .waiting_handler(move || if self.session.read(Player::is_playing) { self.pause() } else { self.play() });

@@ -2,8 +2,8 @@
 
 use keymap::{Baseline, Demo, KeyMap, Mapping};
 use picture::{Action, ItemId, Size};
-use ui::figure::SavableFigure;
 use ui::figure::export::Attributes;
+use ui::figure::{Refusal, SavableFigure};
 use yew::{Html, Properties, component, html, use_callback, use_mut_ref, use_state_eq};
 
 #[derive(PartialEq, Properties)]
@@ -20,7 +20,7 @@ pub fn KeysTab(props: &KeysTabProps) -> Html {
     let latest = current.clone();
     let embed = use_callback((), move |(), ()| attributes(latest.borrow().map()));
     let on_action = use_callback(shown.setter(), move |action: Action, shown| {
-        current.borrow_mut().perform(&action).map_err(|error| error.to_string())?;
+        current.borrow_mut().perform(&action).map_err(Refusal::from)?;
         let demo = current.borrow().clone();
         shown.set(demo);
         Ok(())

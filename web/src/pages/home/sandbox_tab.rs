@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use engine::InputError;
 use player::{HomeTab, LessonRunner, Player, Sandbox};
-use ui::figure::{Figure, icon};
+use ui::figure::{Figure, Refusal, icon};
 use ui::lesson::handle::LessonHandle;
 use ui::loading::{prefetch, shipped};
 use ui::session::{Rate, use_selector};
@@ -80,9 +80,7 @@ fn Run(RunProps { lesson, sandbox }: &RunProps) -> Html {
     let shown = Rc::clone(&tab);
     use_effect_with(lesson.clone(), move |lesson| lesson.apply(|runner, player| shown.borrow().show(runner, player)));
     let on_action = use_callback(lesson.clone(), move |action, lesson| {
-        lesson
-            .apply(|runner, player| tab.borrow_mut().perform(runner, player, &action))
-            .map_err(|error| error.to_string())
+        lesson.apply(|runner, player| tab.borrow_mut().perform(runner, player, &action)).map_err(Refusal::from)
     });
     // A control with an action is left to `on_action`, because a switch starts a replay of its own.
     let interrupt = use_callback(lesson.clone(), |event: MouseEvent, lesson| {

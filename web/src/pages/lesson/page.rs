@@ -9,7 +9,7 @@ use engine::Scenario;
 use picture::Action;
 use player::{GoalState, LessonRunner};
 use ui::drawer::{DrawerAction, DrawerState, Tab};
-use ui::figure::{Figure, Legend, Offered, TimeBar, ViewTabs};
+use ui::figure::{Figure, Legend, Offered, Refusal, TimeBar, ViewTabs};
 use ui::icons::Icon;
 use ui::lesson::drawer::Drawer;
 use ui::lesson::handle::{LessonHandle, use_lesson};
@@ -44,9 +44,8 @@ pub fn LessonView(props: &LessonViewProps) -> Html {
     let settings_button = use_node_ref();
     let onhighlight = use_callback(highlight.setter(), |name, highlight| highlight.set(name));
     let ondismiss = use_callback(notices.setter(), |(), notices| notices.set(Vec::new()));
-    let on_action = use_callback(lesson.clone(), |action: Action, lesson| {
-        lesson.perform(&action).map_err(|error| error.to_string())
-    });
+    let on_action =
+        use_callback(lesson.clone(), |action: Action, lesson| lesson.perform(&action).map_err(Refusal::from));
     let on_toggle_play = use_callback(lesson.clone(), |(), lesson| lesson.handler(LessonRunner::toggle_play).emit(()));
     let onfineprint =
         use_callback(drawer.dispatcher(), |(), drawer| drawer.dispatch(DrawerAction::Toggle(Tab::FinePrint)));

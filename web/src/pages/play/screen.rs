@@ -9,7 +9,7 @@ use engine::Scenario;
 use picture::Action;
 use ui::drawer::{DrawerAction, DrawerState, Tab};
 use ui::dropped;
-use ui::figure::{BarParts, Figure, Legend, TimeBar};
+use ui::figure::{BarParts, Figure, Legend, Refusal, TimeBar};
 use ui::icons::Icon;
 use ui::session::{Rate, use_selector};
 use yew::{
@@ -219,7 +219,7 @@ fn Stage(StageProps { playground, watched, onsheet, oninspect }: &StageProps) ->
             player.catch_up();
             bench.perform(player, &action)
         });
-        result.map_err(|error| error.to_string())
+        result.map_err(Refusal::from)
     });
     // The toolbar's menu has the shortcuts, but a finding is also shown on a page without the toolbar.
     let parts = BarParts { help: watched.is_some(), branches: false, ..BarParts::ALL };

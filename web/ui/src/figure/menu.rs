@@ -9,6 +9,7 @@ use yew::{
 
 use super::OnAction;
 use super::placed::use_popup;
+use super::refusal::Refusal;
 use super::surface::{OpenMenu, Problem, Surface};
 use crate::loading::languages::spoken;
 
@@ -102,7 +103,7 @@ pub fn focus(element: Option<Element>) {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct RefusalProps {
+pub struct ProblemPopupProps {
     /// What was wrong, and where.
     pub problem: Problem,
     pub surface: Surface,
@@ -110,9 +111,9 @@ pub struct RefusalProps {
 
 /// The message of a refused action, next to the control that it came from.
 #[component]
-pub fn Refusal(props: &RefusalProps) -> Html {
+pub fn ProblemPopup(props: &ProblemPopupProps) -> Html {
     let node = use_node_ref();
     use_popup(&node, props.problem.anchor, props.surface.size());
-    let Problem { message, language, .. } = &props.problem;
+    let Refusal { message, language } = &props.problem.refusal;
     html! { <p class="placed picture-problem" role="alert" lang={language.tag()} ref={node}>{ spoken(message, *language) }</p> }
 }

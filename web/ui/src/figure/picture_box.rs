@@ -10,7 +10,7 @@ use yew::{
 use super::OnAction;
 use super::controls::ControlBox;
 use super::drag::Dragging;
-use super::menu::{Menu, Refusal};
+use super::menu::{Menu, ProblemPopup};
 use super::observe::use_resize;
 use super::surface::Surface;
 use super::tree::Tree;
@@ -94,7 +94,7 @@ pub fn PictureBox(props: &PictureBoxProps) -> Html {
                     <Menu {menu} surface={surface.clone()} on_action={on_action.clone()} opener={tree} />
                 }
                 if let Some(problem) = overlay.problem.clone() {
-                    <Refusal {problem} surface={surface.clone()} />
+                    <ProblemPopup {problem} surface={surface.clone()} />
                 }
             </div>
         </div>

@@ -9,6 +9,7 @@ use super::drag::{Dragging, hold_page_under_tiles};
 use super::live::Live;
 use super::observe::use_seen;
 use super::picture_box::PictureBox;
+use super::refusal::Refusal;
 use super::replay::Previous;
 use super::surface::Surface;
 use super::{OnAction, colors};
@@ -97,7 +98,7 @@ fn SessionPicture(props: &FigureProps) -> Html {
                 Ok(())
             }
             (action, Some(on_action)) => on_action.emit(action),
-            (action, None) => session.apply(|player| player.perform(&action)).map_err(|error| error.to_string()),
+            (action, None) => session.apply(|player| player.perform(&action)).map_err(Refusal::from),
         }
     });
     html! {

@@ -9,6 +9,7 @@ use presentation::figure::outline::{self, Row};
 use yew::{AttrValue, Callback};
 
 use super::display::Display;
+use super::refusal::Refusal;
 use crate::frame_loop::Throttle;
 
 /// While things move, the accessibility tree follows at this interval.
@@ -51,10 +52,7 @@ pub struct Problem {
     pub source: String,
     /// Where that is.
     pub anchor: Area,
-    /// What was wrong.
-    pub message: AttrValue,
-    /// Only a view's own reasons are translated. The errors of Kafka and of the simulator are English.
-    pub language: Language,
+    pub refusal: Refusal,
 }
 
 /// A shared handle; two are equal if they belong to the same figure.
@@ -205,11 +203,13 @@ impl Surface {
 
     /// Carries out the action of the control or item `source`. False if it was refused; the reason is then shown.
     pub fn perform(&self, source: &str, anchor: Area, action: Action, on_action: &super::OnAction) -> bool {
-        let shown = self.picture().language;
-        let language = if matches!(action, Action::Refuse(_)) { shown } else { Language::ENGLISH };
-        let refusal = shown.within(|| on_action.emit(action)).err();
-        let problem =
-            refusal.map(|message| Problem { source: source.to_owned(), anchor, message: message.into(), language });
+        let language = self.picture().language;
+        let result = match action {
+            // The view has refused already, and wrote its reason as a part of the picture.
+            Action::Refuse(message) => Err(Refusal { message, language }),
+            action => language.within(|| on_action.emit(action)),
+        };
+        let problem = result.err().map(|refusal| Problem { source: source.to_owned(), anchor, refusal });
         let is_done = problem.is_none();
         self.update(|state| (state.overlay.menu, state.overlay.problem) = (None, problem));
         is_done

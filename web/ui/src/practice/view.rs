@@ -12,7 +12,7 @@ use super::incident::evidence_bar;
 use super::prompt::PromptCard;
 use super::quiz::QuizCard;
 use crate::drawer::{DrawerState, Tab};
-use crate::figure::{BarParts, Figure, Legend, Offered, TimeBar, ViewTabs};
+use crate::figure::{BarParts, Figure, Legend, Offered, Refusal, TimeBar, ViewTabs};
 use crate::lesson::drawer::Drawer;
 use crate::lesson::handle::LessonHandle;
 use crate::lesson::step::Onward;
@@ -67,7 +67,7 @@ fn figure_section(props: &PracticeViewProps, lesson: &LessonHandle, drawer: &Use
         Task::Prompt => (false, None),
     };
     let (acting, playing, leaving) = (lesson.clone(), lesson.clone(), handle.clone());
-    let on_action = Callback::from(move |action: Action| acting.perform(&action).map_err(|error| error.to_string()));
+    let on_action = Callback::from(move |action: Action| acting.perform(&action).map_err(Refusal::from));
     let on_toggle_play = Callback::from(move |()| playing.toggle_play());
     let panels = item.challenge.as_ref().map(|challenge| challenge.panels.clone());
     let tabs: Rc<[Tab]> = match panels {
