@@ -153,11 +153,29 @@ test("a translated widget without steps keeps the teacher's title as its name", 
   await expect(widget.getByRole("tree")).toHaveAccessibleName("Ttl");
 });
 
-test("a refused input is marked as English", async ({ course }) => {
-  const widget = await course('<logarium-widget view="keys" language="de"></logarium-widget>');
-  await widget.getByRole("textbox").fill("k-1..99999999");
-  await widget.getByRole("textbox").press("Enter");
-  await expect(widget.locator(".picture-problem")).toHaveAttribute("lang", "en");
+// The key map translates its refusal. The producer view passes the same input to the simulator, whose errors are English.
+for (const [attributes, language, message] of [
+  ['view="keys"', "de", "Eine Liste fasst höchstens"],
+  ['view="producer" scenario="grow-the-topic"', "en", "A list takes at most"],
+]) {
+  test(`a refused input is marked with the language of its message, which is ${language}`, async ({ course }) => {
+    const widget = await course(`<logarium-widget ${attributes} language="de"></logarium-widget>`, { width: 1000 });
+    await expect(widget.locator(".picture-box")).toHaveAttribute("lang", "de");
+    await widget.getByRole("textbox").fill("k-1..99999999");
+    await widget.getByRole("textbox").press("Enter");
+    await expect(widget.locator(".picture-problem")).toContainText(message);
+    await expect(widget.locator(".picture-problem")).toHaveAttribute("lang", language);
+  });
+}
+
+test("the reason why a button is disabled is in the picture's language", async ({ page, course }) => {
+  // The switch then shows its result at once, so the buttons do not move during a replay.
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  const widget = await course('<logarium-widget view="transaction" language="de"></logarium-widget>', { width: 1000 });
+  await widget.getByRole("button", { name: "Aus", exact: true }).click();
+  await widget.locator('.picture-control[data-control$="/commit"] [aria-disabled="true"]').press("Enter");
+  await expect(widget.locator(".picture-problem")).toContainText("Ohne Transaktionen");
+  await expect(widget.locator(".picture-problem")).toHaveAttribute("lang", "de");
 });
 
 for (const attribute of ["language", "data-language"]) {
