@@ -16,6 +16,8 @@ mod stages;
 pub mod timings;
 mod trunk;
 mod views;
+#[cfg(test)]
+mod workflows;
 
 use std::fmt;
 use std::process::ExitCode;
