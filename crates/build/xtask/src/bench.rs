@@ -19,6 +19,13 @@ use crate::effort::Effort;
 use crate::wasm_target::Toolchain;
 use crate::{command, files, node_suite, site, wasm_target, workspace};
 
+/// The parts that run without an option: what users feel, and the engine's speed and memory. They need only the two
+/// sites, and must together finish in 20 minutes.
+const DEFAULT_PARTS: [&str; 3] = ["--visits", "--smoothness", "--simulation"];
+
+/// The option that runs every part, which takes hours.
+const ALL_PARTS: &str = "--all";
+
 /// The options that benchmark only the engine, and so do not need a build of the site.
 const ON_ENGINE: [&str; 2] = ["--engine", "--engine-times"];
 
@@ -26,7 +33,10 @@ const ON_ENGINE: [&str; 2] = ["--engine", "--engine-times"];
 const ON_FUNCTIONS: &str = "--functions";
 
 /// The benchmarks of the published site. Each entry contains a command-line option, a report name and a script.
-const ON_SITE: [(&str, &str, &str); 10] = [
+const ON_SITE: [(&str, &str, &str); 13] = [
+    ("--visits", "visits", "tests/bench/visits.mjs"),
+    ("--smoothness", "smoothness", "tests/bench/smoothness.mjs"),
+    ("--simulation", "simulation", "tests/bench/simulation.mjs"),
     ("--api", "shipped", "tests/bench/shipped.mjs"),
     ("--api", "failures", "tests/bench/failures.mjs"),
     ("--api", "workers", "tests/bench/workers.mjs"),
@@ -39,17 +49,10 @@ const ON_SITE: [(&str, &str, &str); 10] = [
     ("--keys", "keys", "tests/bench/keys.mjs"),
 ];
 
-/// Runs the benchmarks. An option selects one part: `--engine` (the engine's targets), `--engine-times` (a comparison
-/// of timings with an earlier release), `--functions` (partitioners, assignors and clients), `--api` (the JavaScript
-/// API), `--frames` (frames and long tasks), `--article` (the example article) or `--keys` (the key lab, which maps
-/// keys to partitions).
+/// Runs the benchmarks. `cargo xtask help` describes the options.
 pub fn run(arguments: &[String]) -> Result<ExitCode> {
-    let only = match arguments {
-        [] => None,
-        [option] if options().contains(&option.as_str()) => Some(option.as_str()),
-        _ => bail!("bench takes one of {}; got {arguments:?}", options().join(", ")),
-    };
-    let is_wanted = |option: &str| only.is_none_or(|only| only == option);
+    let parts = chosen_parts(arguments)?;
+    let is_wanted = |option: &str| parts.contains(&option);
     let toolchain = wasm_target::ensure()?;
     std::fs::create_dir_all(folder()).context("cannot create target/bench")?;
     let mut is_met = true;
@@ -68,10 +71,16 @@ pub fn run(arguments: &[String]) -> Result<ExitCode> {
     Ok(if is_met { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
-fn options() -> Vec<&'static str> {
-    let mut options = [&ON_ENGINE[..], &[ON_FUNCTIONS], &ON_SITE.map(|(option, ..)| option)].concat();
-    options.dedup();
-    options
+/// Returns the options of the parts to run.
+fn chosen_parts(arguments: &[String]) -> Result<Vec<&str>> {
+    let mut all = [&ON_ENGINE[..], &[ON_FUNCTIONS], &ON_SITE.map(|(option, ..)| option)].concat();
+    all.dedup();
+    match arguments {
+        [] => Ok(DEFAULT_PARTS.into()),
+        [option] if option == ALL_PARTS => Ok(all),
+        [option] if all.contains(&option.as_str()) => Ok(vec![option]),
+        _ => bail!("bench takes one of {ALL_PARTS}, {}; got {arguments:?}", all.join(", ")),
+    }
 }
 
 fn measure_site(toolchain: Toolchain, is_wanted: impl Fn(&str) -> bool) -> Result<bool> {
@@ -81,7 +90,7 @@ fn measure_site(toolchain: Toolchain, is_wanted: impl Fn(&str) -> bool) -> Resul
     for (_, name, script) in ON_SITE.into_iter().filter(|(option, ..)| is_wanted(option)) {
         let mut node = node_suite::browser(script, &workspace::dist())?;
         let reference = if name == "article" { releases::ARTICLE_REFERENCE } else { releases::REFERENCE };
-        node.env("LOGARIUM_REFERENCE", releases::build_site(reference)?);
+        node.env("LOGARIUM_REFERENCE", releases::build_site(toolchain, reference)?);
         if name == "shipped" {
             node.env("LOGARIUM_BASELINE", baseline_site::build(toolchain)?);
         }
@@ -101,4 +110,33 @@ fn report(script: &mut Command, name: &str) -> Result<bool> {
     let output = command::watch(script, |_| true)?;
     files::write(&folder().join(format!("{name}.txt")), output.text.as_bytes())?;
     Ok(output.success)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{ON_SITE, chosen_parts};
+
+    fn parts(line: &str) -> anyhow::Result<String> {
+        let arguments = Vec::from_iter(line.split_whitespace().map(String::from));
+        Ok(chosen_parts(&arguments)?.join(" "))
+    }
+
+    #[test]
+    fn the_plain_benchmark_needs_only_the_sites() {
+        for part in parts("").unwrap().split(' ') {
+            assert!(ON_SITE.iter().any(|(option, ..)| *option == part), "{part}");
+        }
+    }
+
+    #[test]
+    fn each_part_runs_alone_and_with_all_the_others() {
+        let all = parts("--all").unwrap();
+        let expected = "--engine --engine-times --functions --visits --smoothness --simulation --api --frames \
+                        --article --keys";
+        assert_eq!(all, expected);
+        for part in all.split(' ') {
+            assert_eq!(parts(part).unwrap(), part);
+        }
+        assert!(parts("--frame").unwrap_err().to_string().contains("--frames"));
+    }
 }

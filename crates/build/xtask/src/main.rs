@@ -65,10 +65,14 @@ Usage: cargo xtask COMMAND
                       the development build instead of dist/. A FILTER selects tests by name.
                       ARGUMENTs go to the stage's test runner.
   test hosts          Build and open the examples for MkDocs and other hosts. Not part of the full test.
+  bench               Compare first visits, long tasks, frame rates and the engine's speed and memory with the
+                      last release. This takes at most 20 minutes once both sites are built.
+  bench [--visits | --smoothness | --simulation]
+                      Run one of those three parts.
   bench [--engine | --engine-times | --functions | --api | --frames | --article | --keys]
-                      Measure speed against the project's targets, as ratios to earlier releases (a few hours).
-                      An option measures only the engine, its times, the partitioners, assignors and clients,
+                      Measure the engine's targets, its times, the partitioners, assignors and clients,
                       the JavaScript API, frames, the example article or the key lab.
+  bench --all         Run every part (a few hours).
   fuzz [--seeds N]    Run random commands, scenarios and faults on all cores (2000 seeds by default).
                       --from SEED starts there, --only KIND runs one kind, --case FILE replays a case.
                       --jobs N uses N processes.

@@ -8,8 +8,9 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result};
 
 /// Playwright and axe now live in `node_modules`; they are listed so that `clean` removes older copies.
-const TOOLS: [&str; 14] = [
+const TOOLS: [&str; 15] = [
     "module",
+    "site",
     "node",
     "chromium",
     "esbuild",

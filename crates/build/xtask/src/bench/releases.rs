@@ -8,12 +8,13 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
 
+use crate::wasm_target::Toolchain;
 use crate::{command, files, tool_cache, workspace};
 
 /// The release that speedups are measured from.
 pub const BASELINE: &str = "2b72a79";
 /// The release that all timings are compared with. `tests/bench/compare.mjs` checks the ratios.
-pub const REFERENCE: &str = "e7902a8";
+pub const REFERENCE: &str = "8eb71eb";
 /// The release against which the example article's load time is compared. The current build must be faster.
 pub const ARTICLE_REFERENCE: &str = "ba7065d";
 /// The package with the engine's benchmarks.
@@ -37,24 +38,44 @@ pub fn export_reference() -> Result<PathBuf> {
     Ok(folder)
 }
 
-/// Builds a release's site with that release's own xtask, and returns its folder. An existing build is reused.
-pub fn build_site(commit: &str) -> Result<PathBuf> {
-    let folder = export(commit)?;
-    let site = folder.join("dist");
-    if site.is_dir() {
-        return Ok(site);
-    }
-    println!("building the site of {commit}");
-    let arguments = ["run", "--quiet", "--package", "xtask", "--target-dir", "target", "--", "build"];
-    command::run(command::cargo().current_dir(&folder).args(arguments))?;
-    Ok(site)
+/// Returns the folder of a release's site, which that release's own xtask builds once for each version of Rust.
+///
+/// The site is kept in the tool cache, so it survives `cargo clean` and serves every clone.
+pub fn build_site(toolchain: Toolchain, commit: &str) -> Result<PathBuf> {
+    let version_line = toolchain.version()?;
+    let rust = version_line.split(' ').nth(1).context("rustc printed no version")?;
+    let folder = tool_cache::entry("site", &format!("{commit}-rust-{rust}"), |folder| {
+        println!("building the site of {commit}, once (up to 25 min of CPU time)");
+        // Outside our workspace the release can keep its Cargo config. Its sources are then the same as in a clone, so
+        // the module cache may have its module.
+        let source = folder.join("source");
+        unpack(commit, &source)?;
+        let arguments = ["run", "--quiet", "--package", "xtask", "--target-dir", "target", "--", "build"];
+        command::run(command::cargo().current_dir(&source).args(arguments))?;
+        files::replace(&folder.join("dist"), &source.join("dist"))?;
+        // This file tells Node that the site's scripts are modules.
+        files::write(&folder.join("package.json"), br#"{ "type": "module" }"#)?;
+        tool_cache::remove(&source)
+    })?;
+    Ok(folder.join("dist"))
 }
 
+/// Returns a folder below `target` with a release's sources.
 fn export(commit: &str) -> Result<PathBuf> {
     let folder = super::folder().join(commit);
     if folder.is_dir() {
         return Ok(folder);
     }
+    let new = folder.with_extension("new");
+    unpack(commit, &new)?;
+    // Remove the release's Cargo config, because Cargo cannot merge it with ours. Both set the same compiler flags.
+    tool_cache::remove(&new.join(".cargo"))?;
+    files::replace(&folder, &new)?;
+    Ok(folder)
+}
+
+/// Replaces the contents of `folder` with the files of a commit.
+fn unpack(commit: &str, folder: &Path) -> Result<()> {
     let archive = folder.with_extension("tar");
     let exported = command::capture(command::new("git").args(["archive", "--output"]).arg(&archive).arg(commit));
     ensure!(
@@ -62,15 +83,10 @@ fn export(commit: &str) -> Result<PathBuf> {
         "cannot export commit {commit}, which is needed for the speed comparison. The benchmark needs git and a \
          clone with the full history; in a shallow clone, run `git fetch --unshallow`"
     );
-    let new = folder.with_extension("new");
-    tool_cache::remove(&new)?;
-    fs::create_dir_all(&new).with_context(|| format!("cannot create {}", new.display()))?;
-    command::run(command::new("tar").arg("-xf").arg(&archive).arg("-C").arg(&new))?;
-    // Remove the release's Cargo config, because Cargo cannot merge it with ours. Both set the same compiler flags.
-    tool_cache::remove(&new.join(".cargo"))?;
-    fs::remove_file(&archive).with_context(|| format!("cannot remove {}", archive.display()))?;
-    files::replace(&folder, &new)?;
-    Ok(folder)
+    tool_cache::remove(folder)?;
+    fs::create_dir_all(folder).with_context(|| format!("cannot create {}", folder.display()))?;
+    command::run(command::new("tar").arg("-xf").arg(&archive).arg("-C").arg(folder))?;
+    fs::remove_file(&archive).with_context(|| format!("cannot remove {}", archive.display()))
 }
 
 fn copy_sources(package: &str, to: &Path) -> Result<()> {
