@@ -36,6 +36,7 @@ mod steps;
 mod system;
 mod test;
 mod tool_cache;
+mod trunk;
 mod types;
 mod wasm;
 mod wasm_target;
@@ -93,6 +94,7 @@ Usage: cargo xtask COMMAND
 Environment:
   LOGARIUM_TOOLS            Where tools are kept. The default is the user's cache folder.
   LOGARIUM_WASM_TOOLCHAIN   Where the wasm target comes from: rustup or debian.
+  LOGARIUM_PREBUILT_SITE    A built site, which `pages` copies instead of building one.
 
 docs/reference/performance.md has the build times. See docs/contributing/development.md for details.";
 

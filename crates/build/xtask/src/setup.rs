@@ -5,7 +5,7 @@
 use anyhow::Result;
 
 use crate::test::smoke;
-use crate::{binary, chromium, command, node, npm, progress, system, wasm_target};
+use crate::{binary, chromium, command, node, npm, progress, system, trunk, wasm_target};
 
 /// Makes one thing and says where it is.
 type Step = fn() -> Result<String>;
@@ -36,7 +36,7 @@ pub fn run(arguments: &[String]) -> Result<()> {
             "WebKit",
             || Ok(smoke::ensure_webkit()?.map_or_else(|| "not found".into(), |path| path.display().to_string())),
         ),
-        ("trunk", || binary::trunk().map(|path| path.display().to_string())),
+        ("trunk", || trunk::ensure().map(|path| path.display().to_string())),
     ];
     for (name, step) in steps {
         println!("{name}: {}", progress::during(name, step)?);

@@ -27,6 +27,9 @@ pub use packed::{is_page as is_self_contained, write_pages as write_self_contain
 pub use staged::{Staged, stage};
 use visits::Visits;
 
+/// The environment variable with the folder of a site that `pages` copies instead of building one.
+pub const PREBUILT: &str = "LOGARIUM_PREBUILT_SITE";
+
 /// `pages [DIR]`: writes the site into a folder. Trunk calls this with its folder and its profile in the environment.
 pub fn run(arguments: &[String]) -> Result<()> {
     let folder = match arguments {
@@ -34,9 +37,10 @@ pub fn run(arguments: &[String]) -> Result<()> {
         [folder] => PathBuf::from(folder),
         _ => bail!("pages takes one folder"),
     };
-    let is_debug = std::env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "debug");
-    let built = workspace::web_target().join("pages");
-    assemble(wasm_target::ensure()?, if is_debug { Effort::Develop } else { Effort::Publish }, &built)?;
+    let built = match std::env::var_os(PREBUILT) {
+        Some(prebuilt) => PathBuf::from(prebuilt),
+        None => build_for_trunk()?,
+    };
     let trunks_page = fs::read_to_string(folder.join("index.html")).unwrap_or_default();
     files::copy_folder(&built, &folder)?;
     // `trunk serve` reloads through an inline script, which our policy would block.
@@ -48,6 +52,15 @@ pub fn run(arguments: &[String]) -> Result<()> {
         files::write(&folder.join("index.html"), page.as_bytes())?;
     }
     Ok(())
+}
+
+/// Builds the site with the effort that Trunk's profile asks for, and returns its folder.
+fn build_for_trunk() -> Result<PathBuf> {
+    let is_debug = std::env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "debug");
+    let effort = if is_debug { Effort::Develop } else { Effort::Publish };
+    let built = workspace::web_target().join("pages");
+    assemble(wasm_target::ensure()?, effort, &built)?;
+    Ok(built)
 }
 
 /// Builds the whole site into `out`. The previous site stays in place if the build fails.

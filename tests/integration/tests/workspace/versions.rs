@@ -56,9 +56,9 @@ fn wasm_bindgen_is_one_version_in_all_its_parts() {
 }
 
 #[test]
-fn trunk_asks_for_its_pinned_version() {
+fn trunk_accepts_its_pinned_version_and_newer_ones() {
     let trunk = table("Trunk.toml");
-    assert_eq!(trunk["trunk-version"].as_str(), Some(tool("trunk").as_str()));
+    assert_eq!(trunk["trunk-version"].as_str(), Some(format!(">={}", tool("trunk")).as_str()));
 }
 
 #[test]

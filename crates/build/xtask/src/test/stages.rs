@@ -30,7 +30,7 @@ pub const ALL: [TestStage; 17] = [
     TestStage { name: "site", after: &[], about: "build the site", run: site },
     TestStage { name: "types", after: &["native"], about: "generated types and schemas", run: scripts::types },
     TestStage { name: "docs", after: &["lints", "native", "types"], about: "rustdoc", run: lints::docs },
-    TestStage { name: "trunk", after: &["site"], about: "Trunk builds the same site", run: trunk::same_site },
+    TestStage { name: "trunk", after: &["site"], about: "Trunk builds and serves the site", run: trunk::run },
     TestStage { name: "wasm", after: &["site"], about: "the JavaScript API in Node", run: scripts::wasm },
     TestStage { name: "outside", after: &["site"], about: "cases that Kafka's users bring", run: scripts::outside },
     TestStage { name: "package", after: &["site", "trunk"], about: "the npm package", run: scripts::package },
