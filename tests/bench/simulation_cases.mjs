@@ -1,4 +1,4 @@
-// The simulations that `simulation.mjs` measures. Each timed run takes about half a second.
+// The simulations that `simulation.mjs` measures. Each timed run takes less than a second.
 import assert from "node:assert/strict";
 
 const TOPIC = "events";
@@ -46,12 +46,12 @@ export const CASES = {
     check: (snapshot) => assertAtLeast(75_000, recordsStored(snapshot), "records"),
   },
   playback: {
-    what: "15 s at 1,000 records a second with a group, in steps of 16 ms",
+    what: "30 s at 1,000 records a second with a group, in steps of 16 ms",
     scenario: cluster({ partitions: 24, producers: [producer(0, { every: "1 ms" })], consumers: numbered(3, consumer) }),
     run(simulation) {
-      while (simulation.now < 15_000) simulation.advance(FRAME_MS);
+      while (simulation.now < 30_000) simulation.advance(FRAME_MS);
     },
-    check: (snapshot) => assertAtLeast(14_000, recordsRead(snapshot), "records read"),
+    check: (snapshot) => assertAtLeast(29_000, recordsRead(snapshot), "records read"),
   },
   partitions: {
     what: "30 s of 2,000 partitions with a broker failure",
@@ -66,18 +66,18 @@ export const CASES = {
     check: (snapshot) => assertAtLeast(5_000, recordsRead(snapshot), "records read"),
   },
   rebalance: {
-    what: "5 members to join a cooperative group of 200",
+    what: "10 members to join a cooperative group of 200",
     scenario: cluster({ partitions: 1_000, consumers: numbered(200, (number) => consumer(number, COOPERATIVE)) }),
     prepare: (simulation) => simulation.advance(20_000),
     run(simulation) {
-      for (let number = 200; number < 205; number += 1) {
+      for (let number = 200; number < 210; number += 1) {
         simulation.act({ do: "consumer", ...consumer(number, COOPERATIVE) });
         simulation.advance(10_000);
       }
     },
     check(snapshot) {
       const owners = snapshot.consumers.filter(({ membership }) => membership.owned.length > 0);
-      assertAtLeast(205, owners.length, "members with partitions");
+      assertAtLeast(210, owners.length, "members with partitions");
     },
   },
   transactions: {

@@ -53,8 +53,6 @@ pub fn build_site(toolchain: Toolchain, commit: &str) -> Result<PathBuf> {
         let arguments = ["run", "--quiet", "--package", "xtask", "--target-dir", "target", "--", "build"];
         command::run(command::cargo().current_dir(&source).args(arguments))?;
         files::replace(&folder.join("dist"), &source.join("dist"))?;
-        // This file tells Node that the site's scripts are modules.
-        files::write(&folder.join("package.json"), br#"{ "type": "module" }"#)?;
         tool_cache::remove(&source)
     })?;
     Ok(folder.join("dist"))
