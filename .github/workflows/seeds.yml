@@ -1,4 +1,4 @@
-# Runs every seed of the random tests each night. The full test runs only a tenth of them.
+# Runs every seed of the random tests each night. The full test runs only a tenth of them, so this takes much longer.
 name: All seeds
 
 on:
@@ -12,7 +12,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 120
+    timeout-minutes: 240
     env:
       CARGO_INCREMENTAL: "0"
     steps:
