@@ -17,6 +17,7 @@ use protocol::sorting;
 use protocol::spec::ConsumerSpec;
 use protocol::time::{Duration, Time};
 use protocol::transaction::TransactionEvent;
+use small_maps::SmallMap;
 
 use spans::{Origin, Spans};
 
@@ -29,8 +30,8 @@ pub type Standstill = DowntimeTracker;
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct DowntimeTracker {
     /// The group of each consumer.
-    groups_of: BTreeMap<Name, Name>,
-    groups: BTreeMap<Name, Group>,
+    groups_of: SmallMap<Name, Name>,
+    groups: SmallMap<Name, Group>,
     now: Time,
 }
 

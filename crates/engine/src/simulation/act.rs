@@ -12,8 +12,8 @@ use protocol::error::{InputError, KafkaError};
 use protocol::event::{Event, EventKind, LinkState};
 use protocol::ids::{NodeId, Target, TopicPartition};
 use protocol::snapshot::ClientProcess;
-use protocol::sorting;
 use runtime::outbox::Outbox;
+use small_maps::SmallSet;
 
 use super::Simulation;
 use super::client_processes::ProcessFault;
@@ -226,7 +226,7 @@ impl Simulation {
         for producer in &mut self.producers {
             let node = producer.node();
             let is_cut = |id: &u32| self.runtime.links.is_cut(&node, &NodeId::Broker { id: *id });
-            producer.set_unreachable(sorting::set(self.runtime.brokers.iter().copied().filter(is_cut)));
+            producer.set_unreachable(SmallSet::from_iter(self.runtime.brokers.iter().copied().filter(is_cut)));
         }
         self.report_refusing_brokers();
     }

@@ -19,6 +19,7 @@ use protocol::snapshot::BrokerState;
 use protocol::time::{Duration, Time};
 use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::queue::{Body, Entry, Timer};
+use small_maps::SmallSet;
 
 use super::Simulation;
 
@@ -243,7 +244,7 @@ impl Simulation {
     pub(super) fn report_refusing_brokers(&mut self) {
         let brokers = self.brokers.iter().zip(&self.processes);
         let down = brokers.filter(|(_, process)| process.state == BrokerState::Stopped || !process.is_registered);
-        let refusing = protocol::sorting::set(down.map(|(broker, _)| broker.id()));
+        let refusing = SmallSet::from_iter(down.map(|(broker, _)| broker.id()));
         self.producers.iter_mut().for_each(|producer| producer.set_refusing(refusing.clone()));
     }
 

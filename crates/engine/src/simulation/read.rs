@@ -2,7 +2,6 @@
 //!
 //! Reading changes nothing and takes no simulated time. Single logs are read in `lookup.rs`.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use broker::{Broker, Replica, snapshots};
@@ -20,6 +19,7 @@ use protocol::sorting::{self, Order};
 use protocol::time::Time;
 use protocol::topic_names::INTERNAL_TOPICS;
 use runtime::queue::Body;
+use small_maps::SmallMap;
 use storage::Log;
 
 use super::Simulation;
@@ -114,7 +114,7 @@ impl Simulation {
     fn topic(&self, name: &Name, topic: &TopicImage, records_max: usize) -> TopicSnapshot {
         let partitions = (0..).zip(&topic.partitions);
         // The same for all partitions that a broker leads.
-        let mut min_isr = BTreeMap::new();
+        let mut min_isr = SmallMap::new();
         let mut min_isr_at = |leader: Option<u32>| {
             *min_isr.entry(leader).or_insert_with(|| self.controller.configs(leader).min_isr(topic))
         };

@@ -1,11 +1,11 @@
 //! The trace in chunks between checkpoints. Old chunks are dropped and derived again when asked for.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use protocol::event::Event;
 use protocol::limits::{TRACE_BYTES_MAX, TRACE_EVENTS_MAX};
 use protocol::time::Time;
+use small_maps::SmallMap;
 
 use super::{Observer, Timeline};
 
@@ -19,7 +19,7 @@ pub(super) struct Chunk {
 /// Whole chunks by the sequence of the checkpoint that they start at.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Chunks {
-    chunks: BTreeMap<u64, Chunk>,
+    chunks: SmallMap<u64, Chunk>,
     events: usize,
     bytes: u64,
 }

@@ -5,7 +5,6 @@
 //! Simplified: a partition leader verifies each transaction with a separate request. Kafka batches all pending
 //! verifications for a coordinator into one.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use protocol::event::Api;
@@ -17,6 +16,7 @@ use protocol::topic_names::TRANSACTION_STATE;
 use replication::context::Context;
 use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::queue::Timer;
+use small_maps::SmallMap;
 
 /// The version of AddPartitionsToTxn that brokers use.
 const ADD_PARTITIONS_VERSION: u16 = 5;
@@ -25,9 +25,9 @@ const ADD_PARTITIONS_VERSION: u16 = 5;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct AddPartitionsToTxnManager {
     /// Verifications that wait until their coordinator has responded to earlier ones, by broker and transactional id.
-    queued: BTreeMap<u32, BTreeMap<Name, Verification>>,
+    queued: SmallMap<u32, SmallMap<Name, Verification>>,
     /// By broker.
-    in_flight: BTreeMap<u32, InFlight>,
+    in_flight: SmallMap<u32, InFlight>,
     alarm: Option<Time>,
 }
 
@@ -53,7 +53,7 @@ pub(crate) struct VerificationResult {
 #[derive(Clone, Debug)]
 struct InFlight {
     /// By the id of the AddPartitionsToTxn request.
-    verifications: BTreeMap<u64, Verification>,
+    verifications: SmallMap<u64, Verification>,
     /// When the requests time out.
     deadline: Time,
 }
@@ -104,7 +104,7 @@ impl AddPartitionsToTxnManager {
             return;
         }
         let Some(queued) = self.queued.remove(&broker) else { return };
-        let mut verifications = BTreeMap::new();
+        let mut verifications = SmallMap::new();
         for (transactional_id, verification) in queued {
             let payload = Payload::AddPartitionsToTxn(AddPartitionsToTxn {
                 transactional_id,

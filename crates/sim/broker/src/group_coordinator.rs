@@ -17,7 +17,6 @@ mod timers;
 mod transactional_offsets;
 mod writing;
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use coordinator::groups::effects::{Effects, GroupConfig, GroupContext};
@@ -39,6 +38,7 @@ use replication::replica_manager::ReplicaManager;
 use replication::responses::send_response;
 use runtime::outbox::Outbox;
 use runtime::rng::Stream;
+use small_maps::SmallMap;
 
 use crate::persister::Persister;
 use share_offsets::{Changing, forget_share_states, initialize_share_partitions};
@@ -48,17 +48,17 @@ use writing::Append;
 #[derive(Clone, Debug)]
 pub(crate) struct GroupCoordinator {
     /// Partitions of `__consumer_offsets` that it leads, by number.
-    partitions: BTreeMap<u32, GroupPartition>,
+    partitions: SmallMap<u32, GroupPartition>,
     /// Requests whose transaction is being verified, by the id of the message.
-    held: BTreeMap<u64, (Requester, TxnOffsetCommit)>,
+    held: SmallMap<u64, (Requester, TxnOffsetCommit)>,
     /// Their verification guards.
-    guards: BTreeMap<u64, u64>,
+    guards: SmallMap<u64, u64>,
     /// Records that are not replicated yet, by ticket.
-    appends: BTreeMap<u64, Append>,
+    appends: SmallMap<u64, Append>,
     /// The random stream for member ids.
     member_ids: Stream,
     /// Requests about offsets of share groups, by the id of the message.
-    changing: BTreeMap<u64, Changing>,
+    changing: SmallMap<u64, Changing>,
     /// When the pending timer fires.
     alarm: Option<Time>,
 }
@@ -75,7 +75,7 @@ struct GroupPartition {
     /// The next expiration check, if anything can expire.
     check: Option<Time>,
     offsets: Rc<OffsetState>,
-    groups: BTreeMap<Name, Rc<Group>>,
+    groups: SmallMap<Name, Rc<Group>>,
 }
 
 /// A group id and its partition of `__consumer_offsets`.
@@ -87,12 +87,12 @@ struct Place {
 impl GroupCoordinator {
     pub fn new(seed: u64, broker: u32) -> GroupCoordinator {
         GroupCoordinator {
-            partitions: BTreeMap::new(),
-            held: BTreeMap::new(),
-            guards: BTreeMap::new(),
-            appends: BTreeMap::new(),
+            partitions: SmallMap::new(),
+            held: SmallMap::new(),
+            guards: SmallMap::new(),
+            appends: SmallMap::new(),
             member_ids: Stream::new(seed, "member id", &format!("broker-{broker}")),
-            changing: BTreeMap::new(),
+            changing: SmallMap::new(),
             alarm: None,
         }
     }
@@ -109,15 +109,15 @@ impl GroupCoordinator {
 
     /// The heap bytes that it does not share with an earlier clone.
     pub fn bytes_beyond(&self, earlier: Option<&GroupCoordinator>) -> u64 {
-        let mut bytes = heap::tree::<(u32, GroupPartition)>(self.partitions.len());
+        let mut bytes = heap::list::<(u32, GroupPartition)>(self.partitions.len());
         for (number, own) in &self.partitions {
             let before = earlier.and_then(|earlier| earlier.partitions.get(number));
             if before.is_none_or(|before| !Rc::ptr_eq(&before.offsets, &own.offsets)) {
                 bytes += own.offsets.own_bytes();
             }
             let is_shared = |id, group| before.and_then(|it| it.groups.get(id)).is_some_and(|it| Rc::ptr_eq(it, group));
-            let changed = own.groups.iter().filter(|(id, group)| !is_shared(*id, group));
-            bytes += heap::tree::<(Name, Rc<Group>)>(own.groups.len());
+            let changed = own.groups.iter().filter(|(id, group)| !is_shared(id, group));
+            bytes += heap::list::<(Name, Rc<Group>)>(own.groups.len());
             bytes += changed.map(|(_, group)| group.own_bytes()).sum::<u64>();
         }
         bytes + (self.held.len() + self.appends.len()) as u64 * 256
@@ -237,7 +237,7 @@ impl GroupCoordinator {
         cx: &Context,
         outbox: &mut Outbox,
     ) {
-        let of = |(partition, own): (&u32, &GroupPartition)| {
+        let of = |(partition, own): &(u32, GroupPartition)| {
             let (partition, groups) = (*partition, own.groups.keys().map(Rc::clone).collect::<Vec<_>>());
             groups.into_iter().map(move |group| Place { partition, group })
         };

@@ -2,7 +2,7 @@
 //!
 //! Follows `ReplicaManager.handleProduceAppend` of Kafka 4.3.1.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 use std::rc::Rc;
 
 use protocol::error::KafkaError;
@@ -15,6 +15,7 @@ use replication::replica_manager::{ReplicaManager, Verdict};
 use replication::responses::not_leader;
 use runtime::outbox::Outbox;
 use runtime::queue::Timer;
+use small_maps::SmallMap;
 
 use crate::add_partitions_manager::{Verification, VerificationResult};
 
@@ -34,7 +35,7 @@ pub(crate) struct ProduceQueue {
     /// Requests that wait for the disk. The first one is being worked on.
     queue: VecDeque<QueuedProduce>,
     /// Requests whose transaction is being verified, by id.
-    held: BTreeMap<u64, HeldProduce>,
+    held: SmallMap<u64, HeldProduce>,
 }
 
 /// A request whose transaction is being verified.

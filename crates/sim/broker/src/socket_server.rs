@@ -11,7 +11,7 @@
 
 mod long_polls;
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 use std::rc::Rc;
 
 use protocol::event::{Api, EventKind, MessageView};
@@ -21,8 +21,8 @@ use protocol::time::Time;
 use replication::context::Context;
 use runtime::outbox::Outbox;
 use runtime::queue::Timer;
-use runtime::small_map::SmallMap;
 use runtime::sockets::ConnectionId;
+use small_maps::SmallMap;
 
 use self::long_polls::{LongPoll, fetch_wait};
 
@@ -43,7 +43,7 @@ pub(crate) struct SocketServer {
     /// The connection and time of each response that was sent after the client had closed the connection.
     resets: Vec<(ConnectionId, Time)>,
     /// For each producer, the time when it notices that the broker has closed its most recent connection.
-    closed: BTreeMap<Target, Time>,
+    closed: SmallMap<Target, Time>,
     /// Requests that have just ended without a response.
     finished: Vec<(Target, u64)>,
 }

@@ -6,7 +6,6 @@
 //! Java consumers and producers' Metadata requests avoid busy connections. Kafka's client always prefers the broker
 //! with the fewest requests in flight, and breaks ties at random.
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use crate::Bootstrap;
@@ -15,8 +14,8 @@ use crate::backoff::Backoff;
 use protocol::event::Api;
 use protocol::time::{Duration, Time};
 use runtime::rng::Stream;
-use runtime::small_map::SmallMap;
 use runtime::sockets::Channel;
+use small_maps::{SmallMap, SmallSet};
 
 /// `request.timeout.ms` of consumers: the connection is closed if a response takes longer.
 pub const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
@@ -50,9 +49,9 @@ pub(crate) struct Connections {
     /// The bootstrap servers, and the brokers that the client has discovered since.
     pub brokers: Rc<[u32]>,
     /// Brokers whose link drops every packet, so that an attempt to connect gets no response.
-    unreachable: BTreeSet<u32>,
+    unreachable: SmallSet<u32>,
     /// Brokers that refuse connections, because their process is not listening.
-    refusing: BTreeSet<u32>,
+    refusing: SmallSet<u32>,
     /// The broker that was chosen last.
     current: u32,
     /// The brokers with an open connection.
@@ -86,8 +85,8 @@ impl Connections {
     pub fn new(bootstrap: &Bootstrap, backoff: Backoff, jitter: Stream) -> Connections {
         Connections {
             brokers: Rc::clone(&bootstrap.brokers),
-            unreachable: BTreeSet::new(),
-            refusing: BTreeSet::new(),
+            unreachable: SmallSet::new(),
+            refusing: SmallSet::new(),
             current: 0,
             bootstrap_only: None,
             open: SmallMap::default(),
@@ -110,12 +109,12 @@ impl Connections {
     }
 
     /// The network reports which brokers it cannot reach.
-    pub fn set_unreachable(&mut self, brokers: BTreeSet<u32>) {
+    pub fn set_unreachable(&mut self, brokers: SmallSet<u32>) {
         self.unreachable = brokers;
     }
 
     /// The network reports which brokers refuse connections.
-    pub fn set_refusing(&mut self, brokers: BTreeSet<u32>) {
+    pub fn set_refusing(&mut self, brokers: SmallSet<u32>) {
         self.refusing = brokers;
     }
 
@@ -138,7 +137,7 @@ impl Connections {
             self.silent.remove(&broker);
             return;
         }
-        let (next, tries) = self.silent.or_default(broker);
+        let (next, tries) = self.silent.entry(broker).or_default();
         if *next <= now {
             *next = now + Duration(FIRST_RETRANSMISSION.0 << (*tries).min(RETRANSMISSIONS_DOUBLED));
             *tries += 1;

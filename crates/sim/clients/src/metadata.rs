@@ -3,7 +3,7 @@
 //! Follows `org.apache.kafka.clients.Metadata` of 4.3.1: it refreshes on first use, by age and after errors, with a
 //! backoff. `connections.rs` chooses the broker.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use protocol::error::KafkaError;
@@ -12,6 +12,7 @@ use protocol::ids::Name;
 use protocol::message::ClusterImage;
 use protocol::sorting;
 use protocol::time::{Duration, Time};
+use small_maps::SmallMap;
 
 use crate::backoff::Backoff;
 use crate::named::Named;
@@ -55,7 +56,7 @@ pub struct Metadata {
     /// Counts the changes of `topics`.
     pub leaders_version: u64,
     /// The partitions that each broker leads, in order.
-    led: BTreeMap<u32, Rc<[(Name, u32)]>>,
+    led: SmallMap<u32, Rc<[(Name, u32)]>>,
     /// Topics in use, and when each was used last.
     wanted: Named<Time>,
     /// Request all topics, for a pattern subscription.
@@ -64,7 +65,7 @@ pub struct Metadata {
     missing: BTreeSet<Name>,
     pub refreshed: Option<Time>,
     /// Racks of the brokers.
-    pub racks: BTreeMap<u32, Option<Name>>,
+    pub racks: SmallMap<u32, Option<Name>>,
     in_flight: Option<PendingRequest>,
     requested: Option<RefreshReason>,
     not_before: Time,
@@ -91,12 +92,12 @@ impl Metadata {
         Metadata {
             topics: Named::default(),
             leaders_version: 0,
-            led: BTreeMap::new(),
+            led: SmallMap::new(),
             wanted: Named::default(),
             is_all: false,
             missing: BTreeSet::new(),
             refreshed: None,
-            racks: BTreeMap::new(),
+            racks: SmallMap::new(),
             in_flight: None,
             requested: None,
             not_before: Time::ZERO,
@@ -221,7 +222,7 @@ impl Metadata {
             self.leaders_version += 1;
             self.led = led(&self.topics);
         }
-        self.racks = sorting::map(image.brokers.iter().map(|(id, broker)| (*id, broker.rack.clone())));
+        self.racks = SmallMap::from_iter(image.brokers.iter().map(|(id, broker)| (*id, broker.rack.clone())));
         if !pending.is_partial {
             self.refreshed = Some(now);
             self.due_by_age = Some(now + self.age_max - std::mem::take(&mut self.age_at_start));
@@ -297,8 +298,8 @@ fn known(image: &ClusterImage, topic: &Name) -> Option<Rc<KnownTopic>> {
     Some(Rc::new(KnownTopic { leaders, epochs, available }))
 }
 
-fn led(topics: &Named<Rc<KnownTopic>>) -> BTreeMap<u32, Rc<[(Name, u32)]>> {
-    let mut led: BTreeMap<u32, Vec<(Name, u32)>> = BTreeMap::new();
+fn led(topics: &Named<Rc<KnownTopic>>) -> SmallMap<u32, Rc<[(Name, u32)]>> {
+    let mut led: SmallMap<u32, Vec<(Name, u32)>> = SmallMap::new();
     for (name, topic) in topics.iter() {
         for (number, leader) in (0..).zip(&topic.leaders) {
             if let Some(leader) = leader {
@@ -306,5 +307,5 @@ fn led(topics: &Named<Rc<KnownTopic>>) -> BTreeMap<u32, Rc<[(Name, u32)]>> {
             }
         }
     }
-    sorting::map(led.into_iter().map(|(broker, partitions)| (broker, partitions.into())))
+    SmallMap::from_iter(led.into_iter().map(|(broker, partitions)| (broker, partitions.into())))
 }

@@ -21,7 +21,7 @@ mod view;
 #[cfg(test)]
 mod tests;
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeSet, VecDeque};
 use std::rc::Rc;
 
 use protocol::error::KafkaError;
@@ -31,12 +31,12 @@ use protocol::ids::{Name, NodeId, Target, TopicPartition};
 use protocol::message::{ClusterImage, Payload};
 use protocol::share::{AcknowledgeType, DeliveredRecord, ShareEvent};
 use protocol::snapshot::{ClientProcess, ReadRecord};
-use protocol::sorting;
 use protocol::spec::Acknowledging;
 use protocol::time::{Duration, Time};
 use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::queue::Timer;
 use runtime::rng::Stream;
+use small_maps::{SmallMap, SmallSet};
 
 use super::alarm::Alarm;
 use super::connections::Connections;
@@ -75,7 +75,7 @@ pub struct ShareConsumer {
     jitter: Stream,
     alarm: Alarm,
     /// Brokers that are not responding, because they are paused or cut off.
-    silent: BTreeSet<u32>,
+    silent: SmallSet<u32>,
     member: Member,
     /// The heartbeat in flight: its id, broker and deadline.
     heartbeat: Option<(u64, u32, Time)>,
@@ -83,9 +83,9 @@ pub struct ShareConsumer {
     coordinator: Coordinator,
     topics: Vec<Name>,
     assigned: BTreeSet<TopicPartition>,
-    sessions: BTreeMap<u32, Session>,
+    sessions: SmallMap<u32, Session>,
     /// The end of each partition's fetch backoff, and its number of failures.
-    not_before: BTreeMap<TopicPartition, (Time, u32)>,
+    not_before: SmallMap<TopicPartition, (Time, u32)>,
     /// `fetchMoreRecords`: set by `poll`, and cleared by the first response with records.
     wants_records: bool,
     buffer: Buffer,
@@ -140,15 +140,15 @@ impl ShareConsumer {
             connections: Connections::new(bootstrap, RECONNECT, Stream::new(base.seed, "reconnect", &owner)),
             jitter: Stream::new(base.seed, "backoff", &owner),
             alarm: Alarm::default(),
-            silent: BTreeSet::new(),
+            silent: SmallSet::new(),
             member: base.member(number),
             heartbeat: None,
             has_emitted_id: false,
             coordinator: Coordinator::default(),
             topics: Vec::new(),
             assigned: BTreeSet::new(),
-            sessions: BTreeMap::new(),
-            not_before: BTreeMap::new(),
+            sessions: SmallMap::new(),
+            not_before: SmallMap::new(),
             wants_records: false,
             buffer: Buffer::default(),
             held: Vec::new(),
@@ -258,7 +258,7 @@ impl ShareConsumer {
         let late = self.sessions.iter().filter(|(_, session)| session.due().is_some_and(|due| due <= now));
         let sessions: Vec<u32> = late.map(|(broker, _)| *broker).collect();
         let lost = [metadata, heartbeat, self.coordinator.late(now)].into_iter().flatten().chain(sessions);
-        for broker in sorting::set(lost) {
+        for broker in SmallSet::from_iter(lost) {
             self.lose_connection(broker, outbox);
         }
     }

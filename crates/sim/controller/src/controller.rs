@@ -22,11 +22,11 @@ use protocol::event::{Api, EventKind, MessageView, WarningReason};
 use protocol::heap;
 use protocol::ids::{Name, NodeId, Target, TopicPartition};
 use protocol::message::{AdminRequest, ClusterImage, PartitionImage, Payload};
-use protocol::sorting;
 use protocol::time::{Duration, Time};
 use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::queue::Timer;
 use runtime::rng::{JavaRandom, Stream};
+use small_maps::SmallMap;
 
 use brokers::Session;
 
@@ -42,7 +42,7 @@ pub struct Controller {
     host: Option<u32>,
     /// Ids and racks, in the order of the plan and then of joining.
     brokers: Rc<[(u32, Option<Name>)]>,
-    sessions: BTreeMap<u32, Session>,
+    sessions: SmallMap<u32, Session>,
     next_broker_epoch: u64,
     placement: JavaRandom,
     topic_ids: Stream,
@@ -76,7 +76,7 @@ impl Controller {
             elr: plan.features.elr,
             host: plan.brokers.first().map(|broker| broker.id),
             brokers: plan.brokers.iter().map(broker).collect(),
-            sessions: sorting::map(plan.brokers.iter().map(|broker| (broker.id, Session::default()))),
+            sessions: SmallMap::from_iter(plan.brokers.iter().map(|broker| (broker.id, Session::default()))),
             next_broker_epoch: 0,
             placement: JavaRandom::new(plan.placement),
             topic_ids: Stream::new(plan.seed, "topic id", ""),
@@ -101,7 +101,7 @@ impl Controller {
 
     /// The heap bytes not shared with an earlier clone.
     pub fn bytes_beyond(&self, earlier: Option<&Controller>) -> u64 {
-        let sessions = heap::tree::<(u32, Session)>(self.sessions.len());
+        let sessions = heap::list::<(u32, Session)>(self.sessions.len());
         if earlier.is_some_and(|earlier| Rc::ptr_eq(&earlier.image, &self.image)) {
             return sessions;
         }

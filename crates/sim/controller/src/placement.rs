@@ -4,10 +4,9 @@
 //!
 //! It draws from the random source of Kafka's own tests, so published placements can be reproduced.
 
-use std::collections::BTreeMap;
-
 use protocol::sorting::Order;
 use runtime::rng::JavaRandom;
+use small_maps::SmallMap;
 
 /// A broker that may hold replicas. Fenced ones get replicas only when no other is left in their rack.
 #[derive(Clone, Debug)]
@@ -66,7 +65,7 @@ impl RackBrokers {
 /// Places the partitions of one request.
 #[derive(Debug)]
 struct Placer<'a> {
-    racks: BTreeMap<Option<String>, Rack>,
+    racks: SmallMap<Option<String>, Rack>,
     /// Racks in the iteration order of the Java map that Kafka keeps them in.
     visit_order: Vec<Option<String>>,
     names: Vec<Option<String>>,
@@ -103,7 +102,7 @@ pub fn place(
 
 impl<'a> Placer<'a> {
     fn new(brokers: &[UsableBroker], random: &'a mut JavaRandom) -> Placer<'a> {
-        let mut racks: BTreeMap<Option<String>, Rack> = BTreeMap::new();
+        let mut racks: SmallMap<Option<String>, Rack> = SmallMap::new();
         for broker in brokers {
             let rack = racks.entry(broker.rack.clone()).or_default();
             let list = if broker.is_fenced { &mut rack.fenced } else { &mut rack.unfenced };

@@ -18,7 +18,7 @@ use protocol::time::Time;
 use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::partition_map::search_partition;
 use runtime::queue::Timer;
-use runtime::small_map::SmallMap;
+use small_maps::SmallMap;
 
 use crate::context::Context;
 use crate::replica::{Replica, Replicas};

@@ -17,7 +17,7 @@ use protocol::time::{Duration, Time};
 use runtime::outbox::Outbox;
 use runtime::partition_map::PartitionMap;
 use runtime::queue::Timer;
-use runtime::small_map::SmallMap;
+use small_maps::SmallMap;
 
 use crate::configs::BrokerConfig;
 use crate::context::Context;

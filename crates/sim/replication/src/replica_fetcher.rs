@@ -13,7 +13,7 @@ use protocol::time::{Duration, Time};
 use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::partition_map::PartitionMap;
 use runtime::queue::Timer;
-use runtime::small_map::SmallMap;
+use small_maps::SmallMap;
 
 use crate::configs::BrokerConfig;
 use crate::context::Context;
@@ -147,7 +147,7 @@ impl ReplicaFetcherManager {
 
     /// Starts fetching a partition from a leader.
     pub fn follow(&mut self, partition: &TopicPartition, leader: u32, outbox: &Outbox) {
-        self.fetchers.or_default(leader).follow(partition, outbox.next_message_id());
+        self.fetchers.entry(leader).or_default().follow(partition, outbox.next_message_id());
     }
 
     /// Stops fetching a partition.

@@ -22,6 +22,7 @@ use protocol::ids::{Name, TopicPartition};
 use protocol::time::Time;
 use runtime::outbox::Outbox;
 use runtime::queue::Timer;
+use small_maps::SmallMap;
 
 use crate::configs::{BrokerConfig, TopicConfig};
 use crate::consumer_fetches::ConsumerFetches;
@@ -57,7 +58,7 @@ impl PartitionListener for NoListener {}
 #[derive(Clone, Debug)]
 pub struct ReplicaManager {
     replicas: Replicas,
-    topics: BTreeMap<Name, TopicConfig>,
+    topics: SmallMap<Name, TopicConfig>,
     log_manager: LogManager,
     sessions: FetchSessions,
     consumer_fetches: ConsumerFetches,
@@ -82,7 +83,7 @@ impl ReplicaManager {
     pub fn new(log_manager: LogManager, bandwidth: Option<u64>, config: &BrokerConfig) -> ReplicaManager {
         ReplicaManager {
             replicas: Replicas::default(),
-            topics: BTreeMap::new(),
+            topics: SmallMap::new(),
             log_manager,
             sessions: FetchSessions::new(config),
             consumer_fetches: ConsumerFetches::default(),
@@ -168,7 +169,7 @@ impl ReplicaManager {
         let waiting = self.sessions.own_bytes() + self.consumer_fetches.own_bytes() + self.internal.own_bytes();
         let delayed = heap::tree::<(u64, DelayedProduce)>(self.delayed.len());
         let delayed = delayed + self.delayed.values().map(DelayedProduce::own_bytes).sum::<u64>();
-        replicas + waiting + delayed + heap::tree::<(Name, TopicConfig)>(self.topics.len())
+        replicas + waiting + delayed + heap::list::<(Name, TopicConfig)>(self.topics.len())
     }
 
     /// Handles a timer that the replica manager or one of its parts has set.

@@ -8,7 +8,6 @@ pub mod partition_map;
 mod processed;
 pub mod queue;
 pub mod rng;
-pub mod small_map;
 pub mod sockets;
 pub mod transport;
 mod warnings;

@@ -251,7 +251,7 @@ impl Outbox<'_> {
 
     /// A waiting fetch stands for a series of empty ones. Notes that the consumer starts no more of them after `at`.
     pub fn abandon_fetch(&mut self, client: Target, broker: u32, request: u64, at: Time) {
-        let abandoned = self.runtime.sockets.abandoned_fetches.or_default((client, broker));
+        let abandoned = self.runtime.sockets.abandoned_fetches.entry((client, broker)).or_default();
         abandoned.previous = abandoned.last.replace((request, at));
     }
 

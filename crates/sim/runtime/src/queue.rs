@@ -1,7 +1,7 @@
 //! The queue of messages and timers, ordered by time, then kind, then insertion order.
 
 use std::cmp::{Ordering, Reverse};
-use std::collections::{BTreeMap, BinaryHeap, VecDeque};
+use std::collections::{BinaryHeap, VecDeque};
 use std::rc::Rc;
 
 use protocol::event::MessageView;
@@ -9,6 +9,7 @@ use protocol::ids::Target;
 use protocol::message::Payload;
 use protocol::sorting::Order;
 use protocol::time::Time;
+use small_maps::SmallMap;
 
 use crate::sockets::ConnectionId;
 
@@ -254,7 +255,7 @@ pub struct Queue {
     heap: Heap,
     next_order: u64,
     /// How often the process of each broker has ended, by the broker's place in the plan.
-    incarnations: BTreeMap<u32, u32>,
+    incarnations: SmallMap<u32, u32>,
 }
 
 impl Queue {

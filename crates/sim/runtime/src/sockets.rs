@@ -4,8 +4,7 @@ use std::num::NonZeroU32;
 
 use protocol::ids::Target;
 use protocol::time::Time;
-
-use crate::small_map::SmallMap;
+use small_maps::SmallMap;
 
 /// Identifies a connection within a simulation run. Every reconnect creates a new id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

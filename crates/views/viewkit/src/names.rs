@@ -1,10 +1,11 @@
 //! Partition names and consumer colors that are consistent across views, and helpers for lists of names.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use engine::sorting::Order;
 use engine::{Scenario, Snapshot};
 use picture::{Tone, marks};
+use small_maps::SmallMap;
 
 use crate::{Input, Run, Subject, Trace};
 
@@ -38,7 +39,7 @@ pub fn short_partition(number: u32) -> String {
 /// The color of each consumer. If a view uses colors to identify something else, it draws all consumers in
 /// [`Tone::Ink`].
 #[derive(Clone, Debug, Default)]
-pub struct ConsumerTones<'a>(BTreeMap<&'a str, usize>);
+pub struct ConsumerTones<'a>(SmallMap<&'a str, usize>);
 
 impl<'a> ConsumerTones<'a> {
     /// Assigns colors to consumers in order of appearance. Each element of `runs` is a scenario and its last snapshot.
@@ -59,7 +60,7 @@ impl<'a> ConsumerTones<'a> {
 
     /// Assigns colors in the given order, for consumers that do not come from a simulation.
     pub fn in_order(names: Vec<&'a str>) -> ConsumerTones<'a> {
-        ConsumerTones(engine::sorting::map(names.into_iter().zip(0..)))
+        ConsumerTones(SmallMap::from_iter(names.into_iter().zip(0..)))
     }
 
     /// Returns the color of the consumer with this name, or [`Tone::Ink`] if there is no such consumer.

@@ -1,8 +1,8 @@
 //! Adds generated rules to the document or a shadow root, through `sheets.js`.
 
 use std::cell::RefCell;
-use std::collections::BTreeMap;
 
+use small_maps::SmallMap;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -13,7 +13,7 @@ extern "C" {
 }
 
 thread_local! {
-    static RULES: RefCell<BTreeMap<&'static str, JsValue>> = RefCell::default();
+    static RULES: RefCell<SmallMap<&'static str, JsValue>> = RefCell::default();
 }
 
 /// Makes sure that the root of `node` has the sheet with this name. `rules` is called once per page.

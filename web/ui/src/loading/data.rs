@@ -1,12 +1,12 @@
 //! The site's data files: lessons, scenarios and the glossary. Each is loaded once, by `instance.js`.
 
 use std::cell::RefCell;
-use std::collections::BTreeMap;
 use std::fmt;
 use std::rc::Rc;
 
 use course::Index;
 use engine::InputError;
+use small_maps::SmallMap;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -29,7 +29,7 @@ extern "C" {
 }
 
 thread_local! {
-    static LOADED: RefCell<BTreeMap<String, Rc<str>>> = const { RefCell::new(BTreeMap::new()) };
+    static LOADED: RefCell<SmallMap<String, Rc<str>>> = const { RefCell::new(SmallMap::new()) };
 }
 
 /// Why a file could not be loaded.

@@ -1,8 +1,9 @@
 //! The listeners of a session, each notified of changes at its own rate.
 
 use std::cell::{Cell, RefCell};
-use std::collections::BTreeMap;
 use std::rc::Rc;
+
+use small_maps::SmallMap;
 
 /// How often a listener is notified.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,7 +37,7 @@ struct Listener {
 
 #[derive(Default)]
 pub(super) struct Listeners {
-    all: RefCell<BTreeMap<u32, Rc<Listener>>>,
+    all: RefCell<SmallMap<u32, Rc<Listener>>>,
     notified_revision: Cell<u64>,
     is_urgent: Cell<bool>,
 }

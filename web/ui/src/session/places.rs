@@ -1,9 +1,9 @@
 //! Where on the page a session is shown, and whether any of those places is on screen.
 
 use std::cell::{Cell, RefCell};
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use small_maps::SmallMap;
 use web_sys::Element;
 
 use crate::frame_loop;
@@ -16,7 +16,7 @@ struct Place {
 
 #[derive(Default)]
 pub(super) struct Places {
-    all: RefCell<BTreeMap<u32, Place>>,
+    all: RefCell<SmallMap<u32, Place>>,
     /// The user has started something to watch, and it is not known yet whether it can be seen.
     wants_show: Cell<bool>,
 }

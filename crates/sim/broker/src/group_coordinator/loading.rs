@@ -4,7 +4,6 @@
 //! Simplified: a group coordinator loads `__consumer_offsets` instantly, although it still rejects requests that arrive
 //! at that instant.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use coordinator::groups::classic::ClassicGroup;
@@ -22,6 +21,7 @@ use replication::context::Context;
 use replication::replica_manager::{PartitionListener, ReplicaManager};
 use runtime::outbox::Outbox;
 use runtime::queue::Timer;
+use small_maps::SmallMap;
 
 use super::{GroupCoordinator, GroupPartition, group_config, offsets_partition};
 use crate::persister::Persister;
@@ -49,7 +49,7 @@ impl GroupCoordinator {
             loaded: outbox.now(),
             check: None,
             offsets: Rc::default(),
-            groups: BTreeMap::new(),
+            groups: SmallMap::new(),
         };
         self.partitions.insert(partition, own);
         if !is_empty {
@@ -73,7 +73,7 @@ impl GroupCoordinator {
         }
         let mut groups = read_groups(partition, replicas);
         let mut effects = Effects::default();
-        for (name, group) in &mut groups {
+        for (name, group) in groups.iter_mut() {
             let settings = group_config(name, cx);
             let context = GroupContext { broker: cx.id, now: outbox.now(), image: &cx.image, settings: &settings };
             match group {
@@ -123,8 +123,8 @@ impl GroupCoordinator {
 }
 
 /// Rebuilds the groups. A new leader replays up to the log end offset.
-fn read_groups(partition: u32, replicas: &ReplicaManager) -> BTreeMap<Name, Group> {
-    let mut groups = BTreeMap::new();
+fn read_groups(partition: u32, replicas: &ReplicaManager) -> SmallMap<Name, Group> {
+    let mut groups = SmallMap::new();
     let Some(replica) = replicas.get(&offsets_partition(partition)) else { return groups };
     let log = &replica.log;
     for batch in log.read(log.log_start_offset, u32::MAX, log.log_end_offset) {
@@ -157,7 +157,7 @@ impl PartitionListener for GroupCoordinator {
     }
 }
 
-fn replay(groups: &mut BTreeMap<Name, Group>, record: &GroupRecord, written: Time) {
+fn replay(groups: &mut SmallMap<Name, Group>, record: &GroupRecord, written: Time) {
     let group = match record {
         GroupRecord::Classic { group, value } => {
             match value {
@@ -192,7 +192,7 @@ fn replay(groups: &mut BTreeMap<Name, Group>, record: &GroupRecord, written: Tim
     groups.insert(Rc::clone(group), known);
 }
 
-fn replay_share(groups: &mut BTreeMap<Name, Group>, group: &Name, record: &ShareGroupRecord) {
+fn replay_share(groups: &mut SmallMap<Name, Group>, group: &Name, record: &ShareGroupRecord) {
     if matches!(record, ShareGroupRecord::Epoch(None)) {
         if matches!(groups.get(group), Some(Group::Share(_))) {
             groups.remove(group);

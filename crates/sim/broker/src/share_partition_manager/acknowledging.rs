@@ -111,7 +111,7 @@ impl SharePartitionManager {
     ) {
         let place = (key.clone(), write);
         let mut ready = Vec::new();
-        for (id, serving) in &mut self.requests {
+        for (id, serving) in self.requests.iter_mut() {
             if serving.waiting.remove(&place) {
                 serving.acknowledged.push((key.partition.clone(), result.clone()));
                 ready.push(*id);

@@ -3,7 +3,6 @@
 //! Follows `KafkaApis.handleShareFetchRequest` and `DelayedShareFetch` of Kafka 4.3.1. Waiting requests are served in
 //! the order in which their members would last have repeated them.
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use coordinator::requester::Requester;
@@ -19,6 +18,7 @@ use replication::context::Context;
 use replication::log_reader::LogReader;
 use replication::responses::send_response;
 use runtime::outbox::{Outbox, OutgoingMessage};
+use small_maps::SmallSet;
 
 use super::acquiring::AcquireRequest;
 use super::opening::{readable, share_end};
@@ -35,10 +35,10 @@ pub(super) struct Serving {
     pub fetch: Option<Rc<ShareFetch>>,
     pub acknowledged: PartitionResults,
     /// Writes that its acknowledgements wait for.
-    pub waiting: BTreeSet<(ShareKey, u64)>,
+    pub waiting: SmallSet<(ShareKey, u64)>,
     /// The session to close once the acknowledgements are written. `releasing` has the writes that release its records.
     pub ending: Option<(Name, Name)>,
-    pub releasing: BTreeSet<(ShareKey, u64)>,
+    pub releasing: SmallSet<(ShareKey, u64)>,
     /// The records for the response, once acquired.
     pub records: Option<Records>,
     /// See [`ShareFetched::ends_batch`].
@@ -56,9 +56,9 @@ impl Serving {
             requester,
             fetch: None,
             acknowledged: Vec::new(),
-            waiting: BTreeSet::new(),
+            waiting: SmallSet::new(),
             ending: None,
-            releasing: BTreeSet::new(),
+            releasing: SmallSet::new(),
             records: None,
             ends_batch: Vec::new(),
             since: now,
@@ -134,7 +134,7 @@ impl SharePartitionManager {
         if self.requests.is_empty() {
             return;
         }
-        let place = |(id, serving): (&u64, &Serving)| {
+        let place = |(id, serving): &(u64, Serving)| {
             serving.waiting_fetch()?.partitions.iter().find(|own| partitions.contains(own))?;
             Some((serving.wait_end(outbox.now())?.0, *id))
         };
@@ -248,7 +248,8 @@ impl SharePartitionManager {
     pub(super) fn expire_share_fetches(&mut self, logs: &mut LogReader, cx: &Context, outbox: &mut Outbox) {
         let now = outbox.now();
         let is_due = |serving: &Serving| serving.due().is_some_and(|due| due <= now);
-        while let Some((&id, serving)) = self.requests.iter_mut().find(|(_, serving)| is_due(serving)) {
+        loop {
+            let Some((&id, serving)) = self.requests.iter_mut().find(|(_, serving)| is_due(serving)) else { return };
             serving.next_try = None;
             match serving.deadline.take() {
                 Some(_) => self.expire_fetch(id, logs, cx, outbox),

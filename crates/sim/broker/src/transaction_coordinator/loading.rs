@@ -5,7 +5,6 @@
 //! Simplified: a transaction coordinator loads `__transaction_state` instantly, although it still rejects requests that
 //! arrive at that instant.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use coordinator::transactions::decision::marker_of;
@@ -19,6 +18,7 @@ use replication::context::Context;
 use replication::replica_manager::ReplicaManager;
 use runtime::outbox::Outbox;
 use runtime::queue::Timer;
+use small_maps::SmallMap;
 
 use super::{Coordinated, Place, TransactionCoordinator, state_partition};
 
@@ -36,7 +36,7 @@ impl TransactionCoordinator {
         self.drop_markers(number, cx);
         let log = replicas.get(partition).map(|replica| &replica.log);
         let is_empty = log.is_none_or(|log| log.log_end_offset == log.log_start_offset);
-        let ids = is_empty.then(BTreeMap::new);
+        let ids = is_empty.then(SmallMap::new);
         self.partitions.insert(number, Coordinated { epoch, ids });
         if !is_empty {
             outbox.wake(cx.target(), outbox.now(), Timer::CoordinatorLoad { partition: number, epoch });
@@ -86,8 +86,8 @@ impl TransactionCoordinator {
 }
 
 /// The latest state of each id. A new leader replays up to the log end offset.
-fn read_ids(partition: u32, replicas: &ReplicaManager) -> BTreeMap<Name, Rc<TransactionMetadata>> {
-    let mut ids = BTreeMap::new();
+fn read_ids(partition: u32, replicas: &ReplicaManager) -> SmallMap<Name, Rc<TransactionMetadata>> {
+    let mut ids = SmallMap::new();
     let Some(replica) = replicas.get(&state_partition(partition)) else { return ids };
     let log = &replica.log;
     for batch in log.read(log.log_start_offset, u32::MAX, log.log_end_offset) {

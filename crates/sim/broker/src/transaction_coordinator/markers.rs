@@ -2,7 +2,6 @@
 //!
 //! Follows `TransactionMarkerChannelManager` and `TransactionMarkerRequestCompletionHandler` of Kafka 4.3.1.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use coordinator::transactions::metadata::Transit;
@@ -15,6 +14,7 @@ use replication::context::Context;
 use replication::replica_manager::ReplicaManager;
 use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::queue::Timer;
+use small_maps::SmallMap;
 
 use super::writing::Then;
 use super::{Place, TransactionCoordinator, partition_of};
@@ -27,11 +27,11 @@ const PAUSE: Duration = Duration::from_millis(50);
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Markers {
     /// The transition to write once every partition has its marker, by transactional id.
-    completing: BTreeMap<Name, Completing>,
+    completing: SmallMap<Name, Completing>,
     /// Unsent markers by leader.
-    queued: BTreeMap<u32, Vec<Entry>>,
+    queued: SmallMap<u32, Vec<Entry>>,
     /// By request id.
-    in_flight: BTreeMap<u64, InFlight>,
+    in_flight: SmallMap<u64, InFlight>,
     /// Scheduled retries.
     later: Vec<(Time, Later)>,
     alarm: Option<Time>,

@@ -1,6 +1,5 @@
 //! Snapshots of transactional ids, from the coordinator's state and from its log.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use coordinator::transactions::metadata::TransactionMetadata;
@@ -11,7 +10,7 @@ use protocol::message::PartitionImage;
 use protocol::record::Record;
 use protocol::record::internal::{InternalRecord, StateRecord};
 use protocol::snapshot::{TransactionLogSnapshot, TransactionSnapshot};
-use protocol::sorting;
+use small_maps::SmallMap;
 
 use super::TransactionCoordinator;
 
@@ -22,10 +21,10 @@ impl TransactionCoordinator {
         number: u32,
         partition: &PartitionImage,
         records: Vec<(&Batch, u64, Rc<Record>)>,
-        all: &mut BTreeMap<Name, TransactionSnapshot>,
+        all: &mut SmallMap<Name, TransactionSnapshot>,
     ) {
-        let mut logs: BTreeMap<Name, Vec<TransactionLogSnapshot>> = BTreeMap::new();
-        let mut states: BTreeMap<Name, Option<&StateRecord>> = BTreeMap::new();
+        let mut logs: SmallMap<Name, Vec<TransactionLogSnapshot>> = SmallMap::new();
+        let mut states: SmallMap<Name, Option<&StateRecord>> = SmallMap::new();
         for (_, offset, record) in &records {
             let Some(id) = state_record::transactional_id(record) else { continue };
             let state = match record.internal.as_deref() {
@@ -41,9 +40,9 @@ impl TransactionCoordinator {
             let known = state_record::read(&id, state?);
             Some((id, Rc::new(known)))
         });
-        let ids: BTreeMap<Name, Rc<TransactionMetadata>> = match known {
+        let ids: SmallMap<Name, Rc<TransactionMetadata>> = match known {
             Some(known) => known.clone(),
-            None => sorting::map(from_log),
+            None => SmallMap::from_iter(from_log),
         };
         for (id, known) in ids {
             let log = logs.remove(&id).unwrap_or_default();

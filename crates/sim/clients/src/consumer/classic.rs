@@ -15,7 +15,7 @@ mod main_thread;
 mod responses;
 mod variants;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use assignor::client::{Assignor, Library};
@@ -27,6 +27,7 @@ use protocol::message::group::Joined;
 use protocol::message::{LeaveGroup, Payload};
 use protocol::time::{Duration, Time};
 use runtime::outbox::Outbox;
+use small_maps::SmallMap;
 
 use self::heartbeat::Heartbeats;
 use self::join_interval::JoinInterval;
@@ -100,7 +101,7 @@ pub(crate) struct Classic {
 }
 
 /// Topics with the racks of each partition.
-type Snapshot = Rc<BTreeMap<Name, Vec<BTreeSet<Name>>>>;
+type Snapshot = Rc<SmallMap<Name, Vec<BTreeSet<Name>>>>;
 
 /// `AbstractCoordinator.MemberState`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

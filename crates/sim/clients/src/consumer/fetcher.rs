@@ -11,12 +11,12 @@ mod offsets;
 mod tests;
 mod truncation;
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::VecDeque;
 use std::rc::Rc;
 
 use protocol::snapshot::ReadRecord;
 use protocol::time::Time;
-use runtime::small_map::SmallMap;
+use small_maps::{SmallMap, SmallSet};
 
 use self::fetching::Fetching;
 use self::offsets::Listing;
@@ -30,9 +30,9 @@ pub(crate) struct Fetcher {
     /// The fetch in flight to each broker.
     fetching: SmallMap<u32, Fetching>,
     /// ListOffsets requests in flight.
-    listing: BTreeMap<u64, Listing>,
+    listing: SmallMap<u64, Listing>,
     /// Brokers that do not respond at present, because they are paused or cut off.
-    silent: BTreeSet<u32>,
+    silent: SmallSet<u32>,
     pub read_count: u64,
     /// Records of aborted transactions that were fetched and dropped.
     pub skipped_count: u64,
@@ -48,8 +48,8 @@ impl Fetcher {
         Fetcher {
             plan: Rc::clone(plan),
             fetching: SmallMap::default(),
-            listing: BTreeMap::new(),
-            silent: BTreeSet::new(),
+            listing: SmallMap::new(),
+            silent: SmallSet::new(),
             read_count: 0,
             skipped_count: 0,
             repeated_count: 0,

@@ -2,7 +2,7 @@
 //!
 //! Follows `ConsumerNetworkClient` and `ConsumerMetadata` of Kafka 4.3.1.
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeSet, VecDeque};
 use std::rc::Rc;
 
 use protocol::event::{Api, RefreshReason};
@@ -12,8 +12,8 @@ use protocol::sorting;
 use protocol::time::{Duration, Time};
 use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::rng::Stream;
-use runtime::small_map::SmallMap;
 use runtime::sockets::Channel;
+use small_maps::SmallMap;
 
 use super::plan::ConsumerPlan;
 use crate::Bootstrap;
@@ -94,9 +94,9 @@ impl NetworkClient {
     }
 
     /// Returns all topics in the last Metadata response, with their partition counts.
-    pub fn all_topics(&self) -> BTreeMap<Name, u32> {
+    pub fn all_topics(&self) -> SmallMap<Name, u32> {
         let topics = self.image.topics.iter();
-        sorting::map(topics.map(|(name, topic)| (Rc::clone(name), topic.partitions.len() as u32)))
+        SmallMap::from_iter(topics.map(|(name, topic)| (Rc::clone(name), topic.partitions.len() as u32)))
     }
 
     /// The retry backoff, with 20% jitter.

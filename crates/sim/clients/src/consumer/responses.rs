@@ -8,10 +8,10 @@ use protocol::error::KafkaError;
 use protocol::event::EventKind;
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::{ClusterImage, FetchedOffsets, FetchedPartition, LeaderEpochs, Payload};
-use protocol::sorting;
 use protocol::time::Time;
 use protocol::topic_names::check_name;
 use runtime::outbox::Outbox;
+use small_maps::SmallSet;
 
 use super::Consumer;
 use super::membership::Membership;
@@ -161,7 +161,7 @@ impl Consumer {
             return;
         }
         let late = self.fetcher.deadlines().filter(|(_, deadline)| *deadline <= now).map(|(broker, _)| broker);
-        for broker in sorting::set(late.chain(self.client.timed_out(now))) {
+        for broker in SmallSet::from_iter(late.chain(self.client.timed_out(now))) {
             self.lose_connection(broker, outbox);
         }
     }

@@ -6,7 +6,7 @@ mod assignment;
 mod backlog;
 mod librdkafka;
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeSet, VecDeque};
 use std::rc::Rc;
 
 use config::definitions::libraries::MissingTopic;
@@ -20,6 +20,7 @@ use protocol::sorting;
 use protocol::time::Time;
 use runtime::outbox::Outbox;
 use runtime::rng::Stream;
+use small_maps::SmallMap;
 
 use self::assignment::Assignment;
 use self::backlog::Backlog;
@@ -44,7 +45,7 @@ pub(crate) struct SubscriptionState {
     /// The topics and partitions of a manual assignment.
     pub manual: Vec<Assigned>,
     /// Where the application has sought to in topics of the manual assignment whose partitions are not known yet.
-    pub early_seeks: BTreeMap<Name, OffsetSpec>,
+    pub early_seeks: SmallMap<Name, OffsetSpec>,
     pub partitions: Assignment,
     /// Records that were fetched and not polled yet, in order of arrival. They are dropped with their partition.
     pub buffer: VecDeque<CompletedFetch>,
@@ -166,7 +167,7 @@ impl SubscriptionState {
             topics: BTreeSet::new(),
             is_manual: !plan.assign.is_empty(),
             manual: plan.assign.clone(),
-            early_seeks: BTreeMap::new(),
+            early_seeks: SmallMap::new(),
             partitions: Assignment::default(),
             buffer: VecDeque::new(),
             backlog: Backlog::default(),

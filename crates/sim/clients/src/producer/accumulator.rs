@@ -5,7 +5,7 @@
 
 use std::cell::{Cell, RefCell};
 use std::cmp::{Ordering, Reverse};
-use std::collections::{BTreeMap, BinaryHeap, VecDeque};
+use std::collections::{BinaryHeap, VecDeque};
 use std::rc::Rc;
 
 use protocol::batch::{BATCH_OVERHEAD, ProducerStamp, content_size, framed_size, upper_bound};
@@ -13,6 +13,7 @@ use protocol::error::KafkaError;
 use protocol::ids::Name;
 use protocol::record::Record;
 use protocol::time::{Duration, Time};
+use small_maps::SmallMap;
 
 use super::pool::{Allocation, BufferPool};
 use super::queues::{Queue, Queues, Slot, TopicQueues};
@@ -202,7 +203,7 @@ pub struct Accumulator {
     timers: RefCell<BinaryHeap<Reverse<Time>>>,
     compresses: bool,
     /// Each topic's estimated compression ratio, in millionths.
-    estimates: BTreeMap<Name, u32>,
+    estimates: SmallMap<Name, u32>,
 }
 
 /// A summary of each queue's first batch, so that most sender iterations need not scan the queues.

@@ -9,7 +9,7 @@ use protocol::event::RefreshReason;
 use protocol::heap;
 use protocol::ids::Name;
 use protocol::time::{Duration, Time};
-use runtime::small_map::SmallMap;
+use small_maps::SmallMap;
 
 use super::accumulator::{Accumulator, Batch, Key};
 use super::idempotence::Idempotence;
@@ -62,7 +62,7 @@ impl Drainer {
 
     /// `updateNodeLatencyStats`: a batch is ready for the broker.
     pub fn update_latency_stats(&mut self, broker: u32, can_drain: bool, now: Time) {
-        let node = self.nodes.or_default(broker);
+        let node = self.nodes.entry(broker).or_default();
         node.ready = now;
         if can_drain {
             node.drained = now;
@@ -157,7 +157,7 @@ impl Drainer {
             size += batch.size_bytes;
             batches.push((key.clone(), batch));
         }
-        self.nodes.or_default(broker).begin = stopped as u32;
+        self.nodes.entry(broker).or_default().begin = stopped as u32;
         batches
     }
 

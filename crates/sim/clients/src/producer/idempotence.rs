@@ -3,7 +3,7 @@
 //! Follows the sequence tracking in `TransactionManager` of Kafka 4.3.1. The transaction's states and requests are in
 //! `transactions.rs`.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use protocol::batch::ProducerStamp;
@@ -17,6 +17,7 @@ use protocol::time::{Duration, Time};
 use protocol::transaction::TransactionEvent;
 use runtime::outbox::Outbox;
 use runtime::partition_map::PartitionMap;
+use small_maps::SmallMap;
 
 use super::accumulator::{Accumulator, Batch, Key};
 use super::in_flight::InFlightRequests;
@@ -41,7 +42,7 @@ pub(crate) struct Idempotence {
     requested: Option<IdRequest>,
     partitions: PartitionMap<Sequences>,
     /// Partitions where a batch expired after it may have reached the broker, and the sequence after it.
-    unresolved: BTreeMap<Key, i32>,
+    unresolved: SmallMap<Key, i32>,
     /// Partitions that need an epoch bump because of a gap in their sequences.
     bumped: BTreeSet<Key>,
     /// The partitions in the transaction, which are the only ones that may be written to. `None` unless transactional.

@@ -3,7 +3,7 @@
 use protocol::event::BatchView;
 use protocol::heap;
 use protocol::time::{Duration, Time};
-use runtime::small_map::SmallMap;
+use small_maps::SmallMap;
 
 use super::accumulator::{Batch, Key};
 use crate::alarm::Earliest;

@@ -3,7 +3,6 @@
 //! Follows `KafkaProducer.doSend` and `RecordAccumulator.append` of Kafka 4.3.1, including the sticky partition switch
 //! before and after the append. The algorithms are in the `partitioner` crate.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use partitioner::{Keyless, View};
@@ -14,6 +13,7 @@ use protocol::snapshot::LastRecord;
 use protocol::time::Time;
 use runtime::outbox::Outbox;
 use runtime::rng::{PartitionerSource, Stream};
+use small_maps::SmallMap;
 
 use super::accumulator::{Accumulator, Appended, Attempt, Key};
 use super::draining::Drainer;
@@ -80,7 +80,7 @@ pub(super) struct Unassigned<'a> {
 #[derive(Clone, Debug)]
 pub struct Partitioner {
     plan: Rc<ProducerPlan>,
-    pub sticky: BTreeMap<Name, Sticky>,
+    pub sticky: SmallMap<Name, Sticky>,
     pub(super) keys: Rc<KeyMemories>,
     random: PartitionerSource,
     pub last: Option<LastRecord>,
@@ -92,7 +92,7 @@ impl Partitioner {
             Some(start) => PartitionerSource::Counting(start),
             None => PartitionerSource::Seeded(Stream::new(seed, "partitioner", &plan.name)),
         };
-        Partitioner { plan: Rc::clone(plan), sticky: BTreeMap::new(), keys: Rc::default(), random, last: None }
+        Partitioner { plan: Rc::clone(plan), sticky: SmallMap::new(), keys: Rc::default(), random, last: None }
     }
 
     /// Chooses a partition, unless that was done before the record had to wait, and appends.
@@ -268,7 +268,7 @@ impl Partitioner {
     /// `updatePartitionLoadStats`.
     pub(super) fn update_load_stats(&mut self, metadata: &Metadata, accumulator: &Accumulator, drainer: &Drainer) {
         let timeout = self.plan.settings.availability;
-        for (topic, sticky) in &mut self.sticky {
+        for (topic, sticky) in self.sticky.iter_mut() {
             let Some(known) = metadata.topics.get(topic) else { continue };
             sticky.queue_sizes = accumulator.queue_sizes(topic, known.leaders.len() as u32);
             let (Some(timeout), Some(sizes)) = (timeout, &mut sticky.queue_sizes) else { continue };

@@ -9,6 +9,7 @@ use protocol::message::ProducerIdentity;
 use protocol::record::Record;
 use protocol::snapshot::BufferSnapshot;
 use protocol::time::Time;
+use small_maps::SmallMap;
 
 use super::Producer;
 use super::accumulator::{Batch, Key};
@@ -42,7 +43,7 @@ impl Producer {
     /// The buffer pool's usage, by partition.
     pub fn buffer(&self) -> BufferSnapshot {
         let Some(pool) = &self.accumulator.pool else { return BufferSnapshot::default() };
-        let mut batches: BTreeMap<&Key, u32> = BTreeMap::new();
+        let mut batches: SmallMap<&Key, u32> = SmallMap::new();
         for (key, queue) in self.accumulator.firsts() {
             let held = queue.iter().filter(|batch| batch.memory > 0).count() as u32;
             if held > 0 {

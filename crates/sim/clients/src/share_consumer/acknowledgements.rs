@@ -2,7 +2,6 @@
 //!
 //! Follows `ShareConsumeRequestManager` of Kafka 4.3.1.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use protocol::error::KafkaError;
@@ -10,6 +9,7 @@ use protocol::ids::TopicPartition;
 use protocol::message::{Acknowledgements, PartitionResults};
 use protocol::share::{AcknowledgeType, AcknowledgementResult, ShareEvent};
 use runtime::outbox::Outbox;
+use small_maps::SmallMap;
 
 use super::ShareConsumer;
 
@@ -24,7 +24,7 @@ pub(super) enum Carrier {
 
 /// Acknowledgements that have not been sent.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Queued(BTreeMap<TopicPartition, BTreeMap<u64, AcknowledgeType>>);
+pub(super) struct Queued(SmallMap<TopicPartition, SmallMap<u64, AcknowledgeType>>);
 
 impl Queued {
     pub fn is_empty(&self) -> bool {

@@ -5,7 +5,6 @@
 //! Simplified: with `share.acquire.mode=record_limit`, a share consumer fetches from all leaders at once. Kafka's client
 //! asks one leader at a time.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use protocol::error::KafkaError;
@@ -16,6 +15,7 @@ use protocol::share::AcknowledgeType;
 use protocol::time::{Duration, Time};
 use runtime::outbox::Outbox;
 use runtime::queue::Timer;
+use small_maps::SmallMap;
 
 use super::acknowledgements::{Queued, disconnected, not_leader};
 use super::buffer::Buffered;
@@ -145,24 +145,24 @@ impl ShareConsumer {
             return;
         }
         let is_final = self.is_ending_sessions();
-        let has_request = |(_, session): &(&u32, &Session)| is_final || !session.for_acknowledge.is_empty();
+        let has_request = |(_, session): &&(u32, Session)| is_final || !session.for_acknowledge.is_empty();
         for broker in self.sessions.iter().filter(has_request).map(|(broker, _)| *broker).collect::<Vec<_>>() {
             self.send_acknowledgements(broker, is_final, outbox);
         }
         let fetches = self.wants_records && !self.sessions.values().any(Session::is_committing);
-        let wanted = if fetches { self.partitions_by_leader(outbox.now()) } else { BTreeMap::new() };
+        let wanted = if fetches { self.partitions_by_leader(outbox.now()) } else { SmallMap::new() };
         for (broker, partitions) in &wanted {
             self.send_fetch(*broker, partitions, outbox);
         }
         let wait_max = self.plan.member.settings.limits.wait_max;
-        for (broker, session) in &mut self.sessions {
+        for (broker, session) in self.sessions.iter_mut() {
             session.review_fetch(*broker, wanted.get(broker).map_or(&[], Vec::as_slice), wait_max, outbox);
         }
     }
 
     /// Returns the partitions to fetch from each broker. The list is empty if only acknowledgements must be sent.
-    fn partitions_by_leader(&mut self, now: Time) -> BTreeMap<u32, Vec<TopicPartition>> {
-        let mut wanted: BTreeMap<u32, Vec<TopicPartition>> = BTreeMap::new();
+    fn partitions_by_leader(&mut self, now: Time) -> SmallMap<u32, Vec<TopicPartition>> {
+        let mut wanted: SmallMap<u32, Vec<TopicPartition>> = SmallMap::new();
         for partition in &self.assigned {
             match self.metadata.leader(&partition.topic, partition.partition) {
                 Some(leader) if self.not_before.get(partition).is_none_or(|(at, _)| *at <= now) => {

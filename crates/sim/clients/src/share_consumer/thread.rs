@@ -3,7 +3,6 @@
 //! Follows `ShareConsumerImpl` of Kafka 4.3.1, including its exception messages (verified on a running broker where the
 //! recordings have them). The application loop is in `application.rs`.
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use protocol::command::{Outcome, PartitionName, PartitionOutcome, Status};
@@ -15,6 +14,7 @@ use protocol::snapshot::{ClientProcess, ReadRecord};
 use protocol::sorting;
 use protocol::time::{Duration, Time};
 use runtime::outbox::Outbox;
+use small_maps::SmallSet;
 
 use super::acknowledgements::Carrier;
 use super::buffer::{Buffer, Buffered};
@@ -37,7 +37,7 @@ pub(super) enum Frame {
         is_blocked: bool,
     },
     Commit {
-        left: BTreeSet<(TopicPartition, u64)>,
+        left: SmallSet<(TopicPartition, u64)>,
         results: Vec<PartitionOutcome>,
         deadline: Time,
         command: Option<u64>,
@@ -344,7 +344,7 @@ impl ShareConsumer {
     /// `commitSync` waits for the results of all acknowledgements.
     pub(super) fn commit(&mut self, command: Option<u64>, outbox: &mut Outbox) {
         self.accept_implicitly(outbox);
-        let left = sorting::set(self.queue_acknowledgements(Carrier::Acknowledge));
+        let left = SmallSet::from_iter(self.queue_acknowledgements(Carrier::Acknowledge));
         let deadline = outbox.now() + self.plan.member.settings.member.api_timeout;
         self.frame = Some(Frame::Commit { left, results: Vec::new(), deadline, command });
     }
@@ -368,7 +368,7 @@ impl ShareConsumer {
 
     fn end_commit(
         &mut self,
-        left: BTreeSet<(TopicPartition, u64)>,
+        left: SmallSet<(TopicPartition, u64)>,
         mut results: Vec<PartitionOutcome>,
         command: Option<u64>,
         outbox: &mut Outbox,

@@ -5,6 +5,7 @@
 use std::collections::BTreeMap;
 
 use protocol::sorting::Order;
+use small_maps::SmallMap;
 
 use super::{ConfigLibrary, ConfigRefusal, Effective, Value, canonical_name, definition, validate, validate_topic};
 
@@ -30,7 +31,7 @@ pub struct Warning {
 /// warning for an ignored config carries its original value.
 pub fn check_together(library: ConfigLibrary, given: &BTreeMap<String, String>) -> Result<Vec<Warning>, ConfigRefusal> {
     let Effective { configs, ignored: mut warnings } = Effective::producer(library, given)?;
-    let mut values = BTreeMap::new();
+    let mut values = SmallMap::new();
     for (name, value) in &configs {
         values.insert(canonical_name(library, name), validate(library, name, value)?);
     }
@@ -65,7 +66,7 @@ fn librdkafka_warnings(settings: &Settings<'_>, given: &BTreeMap<String, String>
 
 /// Checks the configs of one topic, one by one and then together.
 pub fn check_topic_together(given: &BTreeMap<String, String>) -> Result<(), ConfigRefusal> {
-    let mut lag = BTreeMap::from([("min.compaction.lag.ms", 0), ("max.compaction.lag.ms", i64::MAX)]);
+    let mut lag = SmallMap::from_iter([("min.compaction.lag.ms", 0), ("max.compaction.lag.ms", i64::MAX)]);
     // `LogConfig` validates all names before any value.
     if let Some(unknown) = given.keys().find(|name| super::topic_definitions().iter().all(|known| known.name != **name))
     {
@@ -92,7 +93,7 @@ pub fn check_topic_together(given: &BTreeMap<String, String>) -> Result<(), Conf
 /// Values by canonical name, falling back to the defaults.
 struct Settings<'a> {
     library: ConfigLibrary,
-    values: BTreeMap<&'a str, Value>,
+    values: SmallMap<&'a str, Value>,
 }
 
 impl Settings<'_> {

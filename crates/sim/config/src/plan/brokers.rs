@@ -1,12 +1,13 @@
 //! The brokers of a plan: ids, racks, `server.properties`, feature levels.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use protocol::error::InputError;
 use protocol::limits::BROKERS_MAX;
 use protocol::message::ClusterImage;
 use protocol::scenario::{BrokerSpec, Brokers, Cluster};
 use protocol::time::Duration;
+use small_maps::SmallSet;
 
 use crate::definitions::{dynamic_only_definitions, validate_broker};
 use crate::input::refused;
@@ -67,7 +68,7 @@ pub fn brokers(cluster: &Cluster) -> Result<Vec<BrokerPlan>, InputError> {
         let text = format!("A cluster must have 1 to {BROKERS_MAX} brokers.");
         return Err(InputError::new("scenario.brokers", text).at("cluster.brokers"));
     }
-    let mut ids = BTreeSet::new();
+    let mut ids = SmallSet::new();
     for (index, spec) in specs.iter().enumerate() {
         let path = format!("cluster.brokers[{index}]");
         if spec.id > i32::MAX as u32 || !ids.insert(spec.id) {

@@ -3,7 +3,8 @@
 //! The `console` crate formats them for the command-line tools.
 
 use protocol::message::TopicImage;
-use protocol::sorting::{self, Order};
+use protocol::sorting::Order;
+use small_maps::SmallSet;
 
 use super::{ConfigEntry, ConfigSource, ConfigSynonym, ConfigView, broker_definition, default_of, topic_definition};
 use crate::definitions;
@@ -52,7 +53,7 @@ impl<'a> ConfigView<'a> {
     pub fn topic_entries(&self, topic: &'a TopicImage) -> Vec<ConfigEntry> {
         let public = definitions::topic_definitions().iter().map(|definition| definition.name);
         let public = public.filter(|name| !name.starts_with("internal."));
-        let names = sorting::set(public.chain(topic.configs.keys().map(|name| &**name)));
+        let names = SmallSet::from_iter(public.chain(topic.configs.keys().map(|name| &**name)));
         names.into_iter().map(|name| self.topic_entry(topic, name)).collect()
     }
 
@@ -116,7 +117,7 @@ impl<'a> ConfigView<'a> {
         let known = known.filter(|name| !is_internal(name) || self.given(name).next().is_some());
         let own = self.image.broker_configs.get(&self.broker).into_iter().flatten();
         let given = own.chain(&*self.image.broker_defaults).map(|(name, _)| &**name);
-        let names = sorting::set(known.chain(given));
+        let names = SmallSet::from_iter(known.chain(given));
         names.into_iter().map(|name| self.broker_entry(name, self.broker(name), |_| true)).collect()
     }
 

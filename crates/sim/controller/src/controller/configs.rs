@@ -3,7 +3,7 @@
 //! Follows `ConfigurationControlManager` and `ConfigAdminManager` of Kafka 4.3.1. `config::view` resolves effective
 //! values.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use config::definitions::{check_dynamic, check_group, check_topic_change};
@@ -14,6 +14,7 @@ use protocol::ids::{Name, NodeId};
 use protocol::message::{ConfigResource, TopicImage};
 use protocol::sorting;
 use runtime::outbox::Outbox;
+use small_maps::SmallSet;
 
 use super::Controller;
 use super::partitions::at;
@@ -31,7 +32,7 @@ impl Controller {
         changes: &Changes,
         outbox: &mut Outbox,
     ) -> Result<(), KafkaError> {
-        let names: BTreeSet<&Name> = sorting::set(changes.iter().map(|(name, _)| name));
+        let names: SmallSet<&Name> = SmallSet::from_iter(changes.iter().map(|(name, _)| name));
         if names.len() < changes.len() && *resource != ConfigResource::Quotas {
             return Err(invalid_request("Error due to duplicate config keys"));
         }

@@ -34,6 +34,7 @@ use protocol::ids::{Name, TopicPartition};
 use protocol::message::ClusterImage;
 use protocol::record::internal::{CurrentValue, EpochValue, GroupRecord, InternalRecord, MemberValue, RegexValue};
 use protocol::time::Time;
+use small_maps::SmallMap;
 
 use super::effects::{Effects, GroupContext};
 use super::timeline_order::TimelineOrder;
@@ -58,19 +59,19 @@ pub struct ConsumerGroup {
     computed: Option<Time>,
     /// The metadata image that was last hashed.
     seen: Weak<ClusterImage>,
-    members: BTreeMap<Name, Member>,
+    members: SmallMap<Name, Member>,
     /// The order in which members are described and handed to assignors.
     order: TimelineOrder,
     /// Member ids by `group.instance.id`.
-    instances: BTreeMap<Name, Name>,
+    instances: SmallMap<Name, Name>,
     /// The member that owns or is revoking each partition. No other member can have it until it is released.
     owners: BTreeMap<TopicPartition, Name>,
     /// The number of members that subscribe to each topic by name.
-    named: BTreeMap<Name, u32>,
+    named: SmallMap<Name, u32>,
     /// How many members subscribe by a pattern.
-    patterns: BTreeMap<Name, u32>,
+    patterns: SmallMap<Name, u32>,
     /// Patterns that were resolved.
-    resolved: BTreeMap<Name, Rc<RegexValue>>,
+    resolved: SmallMap<Name, Rc<RegexValue>>,
     /// The last state emitted in an event. `None` for a new group.
     emitted_state: Option<GroupState>,
     /// Only classic members are left, so the group must be downgraded.
@@ -105,8 +106,8 @@ struct Timers {
 impl ConsumerGroup {
     /// An estimate of the heap bytes of a copy.
     pub(super) fn own_bytes(&self) -> u64 {
-        use protocol::heap::tree;
-        1_024 + tree::<(Name, Member)>(self.members.len()) + tree::<(TopicPartition, Name)>(self.owners.len())
+        use protocol::heap::{list, tree};
+        1_024 + list::<(Name, Member)>(self.members.len()) + tree::<(TopicPartition, Name)>(self.owners.len())
     }
 
     /// An empty group that has not been persisted yet.
@@ -118,13 +119,13 @@ impl ConsumerGroup {
             assignment_epoch: FIRST_EPOCH,
             computed: None,
             seen: Weak::new(),
-            members: BTreeMap::new(),
+            members: SmallMap::new(),
             order: TimelineOrder::default(),
-            instances: BTreeMap::new(),
+            instances: SmallMap::new(),
             owners: BTreeMap::new(),
-            named: BTreeMap::new(),
-            patterns: BTreeMap::new(),
-            resolved: BTreeMap::new(),
+            named: SmallMap::new(),
+            patterns: SmallMap::new(),
+            resolved: SmallMap::new(),
             emitted_state: None,
             has_to_downgrade: false,
             downgrades_by_replacing: None,

@@ -15,6 +15,7 @@ use protocol::ids::{Name, TopicPartition};
 use protocol::message::{ClusterImage, LeaderEpochs, Payload};
 use protocol::record::internal::InternalRecord;
 use protocol::time::{Duration, Time};
+use small_maps::SmallMap;
 
 /// The outputs of one request or timer.
 #[derive(Clone, Debug, Default)]
@@ -42,7 +43,7 @@ pub struct LeaderAssignment {
     pub group: Name,
     pub generation: i32,
     /// By member.
-    pub partitions: BTreeMap<Name, Rc<[TopicPartition]>>,
+    pub partitions: SmallMap<Name, Rc<[TopicPartition]>>,
 }
 
 #[derive(Clone, Debug)]

@@ -11,7 +11,7 @@ mod target;
 #[cfg(test)]
 mod tests;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use protocol::group::{GroupEvent, GroupState, GroupType};
@@ -21,6 +21,7 @@ use protocol::record::internal::{
 };
 use protocol::snapshot::{GroupMemberSnapshot, GroupSnapshot};
 use protocol::time::Time;
+use small_maps::SmallMap;
 
 use super::effects::{Effects, GroupContext};
 use super::timeline_order::TimelineOrder;
@@ -39,7 +40,7 @@ pub struct ShareGroup {
     assignment_epoch: i32,
     /// When the target was last computed.
     computed: Option<Time>,
-    members: BTreeMap<Name, Member>,
+    members: SmallMap<Name, Member>,
     /// The order in which members are described and handed to the assignor.
     order: TimelineOrder,
     /// Partitions that a share coordinator has initialized.
@@ -65,8 +66,8 @@ struct Member {
 impl ShareGroup {
     /// An estimate of the heap bytes of a copy.
     pub(super) fn own_bytes(&self) -> u64 {
-        use protocol::heap::tree;
-        tree::<(Name, Member)>(self.members.len())
+        use protocol::heap::{list, tree};
+        list::<(Name, Member)>(self.members.len())
             + tree::<TopicPartition>(self.initialized.len() + self.initializing.len())
     }
 
@@ -78,7 +79,7 @@ impl ShareGroup {
             metadata_hash: 0,
             assignment_epoch: FIRST_EPOCH,
             computed: None,
-            members: BTreeMap::new(),
+            members: SmallMap::new(),
             order: TimelineOrder::default(),
             initialized: BTreeSet::new(),
             initializing: BTreeSet::new(),

@@ -1,24 +1,24 @@
 //! Converts a group's topics to the assignors' numbered form, and hashes their metadata to detect changes.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use assignor::{TopicPartition as Place, Uuid, server};
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::{BrokerImage, ClusterImage};
-use protocol::sorting::{self, Order};
+use protocol::sorting::Order;
+use small_maps::SmallMap;
 
 /// Topics by number.
 pub(super) struct Topics<'a> {
     pub names: Vec<&'a Name>,
-    pub numbers: BTreeMap<&'a Name, u32>,
+    pub numbers: SmallMap<&'a Name, u32>,
     image: &'a ClusterImage,
 }
 
 impl<'a> Topics<'a> {
     /// Ignores duplicates and topics that do not exist.
     pub fn of(names: impl Iterator<Item = &'a Name>, image: &'a ClusterImage) -> Topics<'a> {
-        let mut numbers: BTreeMap<&Name, u32> = BTreeMap::new();
+        let mut numbers: SmallMap<&Name, u32> = SmallMap::new();
         for name in names {
             if let Some((known, _)) = image.topics.get_key_value(name) {
                 numbers.insert(known, 0);
@@ -34,7 +34,7 @@ impl<'a> Topics<'a> {
             return 0;
         }
         let rack = |(id, broker): (&u32, &BrokerImage)| Some((*id, Hash::of(broker.rack.as_ref()?)));
-        let racks: BTreeMap<u32, u64> = sorting::map(self.image.brokers.iter().filter_map(rack));
+        let racks: SmallMap<u32, u64> = SmallMap::from_iter(self.image.brokers.iter().filter_map(rack));
         let mut hash = Hash::default();
         for name in &self.names {
             let topic = &self.image.topics[*name];
@@ -74,7 +74,7 @@ impl<'a> Topics<'a> {
 
     /// Converts numbered partitions back, keeping the assignor's topic order.
     pub fn in_assignor_order(&self, places: Vec<Place>) -> Rc<[TopicPartition]> {
-        let mut met: BTreeMap<u32, usize> = BTreeMap::new();
+        let mut met: SmallMap<u32, usize> = SmallMap::new();
         for place in &places {
             let before = met.len();
             met.entry(place.topic).or_insert(before);

@@ -34,7 +34,6 @@
 //! Simplified: a leader does not check authorization, a batch's encoding or the topic id in a request, and it never
 //! recompresses a batch. Kafka performs these steps before it appends.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use protocol::batch::{CommitEpochs, ProducerStamp};
@@ -45,6 +44,7 @@ use protocol::message::{Acks, AppendError, Produce, ProduceBatch, ProducerIdenti
 use protocol::topic_names::INTERNAL_TOPICS;
 use protocol::transaction::TransactionEvent;
 use runtime::outbox::Outbox;
+use small_maps::SmallMap;
 use storage::Verified;
 
 use super::delayed_produce::WaitingResponse;
@@ -57,9 +57,9 @@ use crate::responses::not_leader;
 #[derive(Clone, Debug, Default)]
 pub struct Verdict {
     /// The partitions that failed verification.
-    pub errors: BTreeMap<TopicPartition, KafkaError>,
+    pub errors: SmallMap<TopicPartition, KafkaError>,
     /// Partitions that were verified, with their guards.
-    pub guards: BTreeMap<TopicPartition, u64>,
+    pub guards: SmallMap<TopicPartition, u64>,
 }
 
 impl ReplicaManager {

@@ -3,7 +3,7 @@
 //! Follows `CoordinatorPartitionWriter` of Kafka 4.3.1. Each append has a ticket and waits for the high watermark.
 //! Its result is queued, and the broker passes it to the coordinator after it has handled the current message or timer.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 use std::rc::Rc;
 
 use coordinator::transactions::state_record::Writer;
@@ -17,6 +17,7 @@ use protocol::time::Time;
 use protocol::topic_names::TRANSACTION_STATE;
 use runtime::outbox::Outbox;
 use runtime::queue::Timer;
+use small_maps::SmallMap;
 use storage::Verified;
 
 use super::{PartitionListener, ReplicaManager};
@@ -29,7 +30,7 @@ const TICKET: u64 = 1 << 63;
 #[derive(Clone, Debug, Default)]
 pub(super) struct InternalAppends {
     /// The partition and deadline of each append that is not replicated yet, by ticket.
-    pending: BTreeMap<u64, (TopicPartition, Time)>,
+    pending: SmallMap<u64, (TopicPartition, Time)>,
     /// Results that the broker has not passed to the coordinators yet.
     completed: VecDeque<(u64, Option<KafkaError>)>,
     /// Partitions whose high watermark an append has advanced, until share fetches have been checked.

@@ -3,13 +3,11 @@
 //! Follows `ProducerStateManager`, `UnifiedLog.fetchLastStableOffsetMetadata` and `TransactionIndex` of Kafka 4.3.1.
 //! `producers.rs` validates appends.
 
-use std::collections::BTreeMap;
-
 use protocol::batch::{Batch, ProducerStamp};
 use protocol::heap;
 use protocol::snapshot::AbortedTransaction;
-use protocol::sorting;
 use protocol::transaction::MarkerKind;
+use small_maps::SmallMap;
 
 use super::Log;
 use crate::producers::{self, ProducerStates};
@@ -20,11 +18,11 @@ pub(crate) struct Transactions {
     /// Whether anything in this log was ever part of a transaction.
     pub(crate) are_used: bool,
     /// The producer id of each open transaction, by first offset (`ongoingTxns`).
-    ongoing: BTreeMap<u64, u64>,
+    ongoing: SmallMap<u64, u64>,
     /// The marker offset of each completed but unreplicated transaction, by first offset (`unreplicatedTxns`).
-    unreplicated: BTreeMap<u64, u64>,
+    unreplicated: SmallMap<u64, u64>,
     /// Producers whose first batch of a transaction is being verified (`verificationStates`).
-    verifications: BTreeMap<u64, Verification>,
+    verifications: SmallMap<u64, Verification>,
     /// The number of verification guards issued.
     guards: u64,
 }
@@ -57,15 +55,15 @@ impl Transactions {
     /// Rebuilds the open transactions from a producer snapshot.
     pub(crate) fn load(&mut self, states: &ProducerStates) {
         let open = states.iter().filter_map(|(id, state)| Some((state.transaction_start?, id)));
-        self.ongoing = sorting::map(open);
+        self.ongoing = SmallMap::from_iter(open);
         self.are_used |= !self.ongoing.is_empty();
         self.unreplicated.clear();
     }
 
     /// Bytes that a clone copies.
     pub(crate) fn own_bytes(&self) -> u64 {
-        let offsets = heap::tree::<(u64, u64)>(self.ongoing.len()) + heap::tree::<(u64, u64)>(self.unreplicated.len());
-        offsets + heap::tree::<(u64, Verification)>(self.verifications.len())
+        let offsets = heap::list::<(u64, u64)>(self.ongoing.len()) + heap::list::<(u64, u64)>(self.unreplicated.len());
+        offsets + heap::list::<(u64, Verification)>(self.verifications.len())
     }
 
     /// Clears pending verifications, which do not survive a restart.
@@ -150,7 +148,7 @@ impl Log {
         }
         let first_offset = producers::complete(states, batch, control)?;
         let transactions = &mut self.transactions;
-        let others = transactions.ongoing.iter().find(|(_, id)| **id != stamp.producer_id);
+        let others = transactions.ongoing.iter().find(|(_, id)| *id != stamp.producer_id);
         let last_stable_offset = others.map_or(batch.end(), |(first, _)| *first);
         transactions.ongoing.remove(&first_offset);
         transactions.unreplicated.insert(first_offset, batch.last_offset);

@@ -1,12 +1,11 @@
 //! The error that a consumer got, or the callback that took its partitions, for as long as that is not over.
 
-use std::collections::BTreeMap;
-
 use engine::event::WarningReason;
 use engine::group::{Callback, GroupEvent};
 use engine::{Command, Event, EventKind, NodeId, Time};
 use messages::{Message, msg, tr};
 use picture::Tone;
+use small_maps::SmallMap;
 use viewkit::sample::error_name;
 use viewkit::{Archive, Input};
 
@@ -69,8 +68,8 @@ fn with_reason(event: &Event, reason: Option<WarningReason>) -> Option<Incident<
 }
 
 /// The latest incident of each consumer, unless it has recovered since.
-pub fn open<'a>(input: &Input<'a>) -> BTreeMap<&'a str, Incident<'a>> {
-    let (run, mut open) = (input.run(), BTreeMap::new());
+pub fn open<'a>(input: &Input<'a>) -> SmallMap<&'a str, Incident<'a>> {
+    let (run, mut open) = (input.run(), SmallMap::new());
     for event in &run.past[run.past.len().saturating_sub(EVENTS_MAX)..] {
         match of(event, run.archive) {
             Some(incident) => drop(open.insert(incident.consumer, incident)),

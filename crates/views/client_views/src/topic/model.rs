@@ -12,6 +12,7 @@ use moves::actions;
 use moves::actions::removal::{is_removed_consumer, is_removed_producer};
 use picture::marks::KeyStyle;
 use picture::{ItemId, Tone};
+use small_maps::SmallMap;
 use viewkit::logs::{self, Bundle, Log, Topic};
 use viewkit::split_keys::SplitKeys;
 use viewkit::{Find, Input, Run, Subject, events};
@@ -67,7 +68,7 @@ pub struct Model<'a> {
     /// Offsets before a reader's start that compaction has emptied. Only the fact `skipped` counts them.
     pub emptied: Vec<Span<'a>>,
     /// By consumer.
-    pub incidents: BTreeMap<&'a str, Incident<'a>>,
+    pub incidents: SmallMap<&'a str, Incident<'a>>,
     /// Who reads each partition now: places in `consumers`, with their positions.
     positions: BTreeMap<(u32, &'a str), Vec<(usize, u64)>>,
 }
@@ -299,10 +300,9 @@ impl<'a> Model<'a> {
 
     fn find_consumers(&mut self) {
         let run = self.run;
-        let running: BTreeMap<&str, _> = sorting::map(run.snapshot.consumers.iter().map(|now| (&*now.name, now)));
-        let specs: BTreeMap<&str, _> =
-            sorting::map(run.scenario.consumers.iter().map(|spec| (spec.name.as_str(), spec)));
-        let mut places = BTreeMap::new();
+        let running = SmallMap::from_iter(run.snapshot.consumers.iter().map(|now| (&*now.name, now)));
+        let specs = SmallMap::from_iter(run.scenario.consumers.iter().map(|spec| (spec.name.as_str(), spec)));
+        let mut places = SmallMap::new();
         let tones = self.input.consumer_tones();
         for last in &run.last.consumers {
             let (name, tone) = (&*last.name, tones.of(&last.name));

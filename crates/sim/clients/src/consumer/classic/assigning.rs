@@ -15,6 +15,7 @@ use protocol::ids::{Name, TopicPartition};
 use protocol::message::group::{Joined, JoinedMember};
 use protocol::sorting;
 use runtime::outbox::Outbox;
+use small_maps::SmallMap;
 
 use super::{Classic, Join, Snapshot, variants};
 use crate::consumer::coordinator::ConsumerCoordinator;
@@ -188,8 +189,9 @@ impl Classic {
         // A librdkafka member watches only its own subscription, even as the leader.
         let is_watched = |_: &&Name| self.library == Library::Java;
         let topics = subscriptions.topics.iter().chain(self.group_topics.iter().filter(is_watched));
-        let watched =
-            sorting::map(topics.map(|topic| (Rc::clone(topic), racks(topic))).filter(|(_, racks)| !racks.is_empty()));
+        let watched = SmallMap::from_iter(
+            topics.map(|topic| (Rc::clone(topic), racks(topic))).filter(|(_, racks)| !racks.is_empty()),
+        );
         // Every poll compares two snapshots, which is quick if they are the same allocation.
         if watched == *self.metadata_snapshot { Rc::clone(&self.metadata_snapshot) } else { Rc::new(watched) }
     }
@@ -252,7 +254,7 @@ impl Input {
         let subscribed = members.iter().flat_map(|member| member.subscription.topics.iter());
         let named = owned.iter().flatten().map(|partition| &partition.topic);
         let names = sorting::set(subscribed.chain(named).cloned());
-        let places = sorting::map(names.iter().cloned().zip(0..));
+        let places = SmallMap::from_iter(names.iter().cloned().zip(0..));
         let has_racks = client.image.brokers.values().any(|broker| broker.rack.is_some());
         let topic = |name: &Name| {
             let partitions = client.partition_count(name).unwrap_or(0);

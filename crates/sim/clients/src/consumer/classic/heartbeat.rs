@@ -3,7 +3,6 @@
 //! Follows `AbstractCoordinator.HeartbeatThread` and `Heartbeat` of Kafka 4.3.1. It runs alongside the application
 //! thread, and detects rebalances, an unresponsive coordinator and poll timeouts.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use protocol::error::KafkaError;
@@ -13,6 +12,7 @@ use protocol::ids::Target;
 use protocol::message::{Heartbeat, Payload};
 use protocol::time::Time;
 use runtime::outbox::Outbox;
+use small_maps::SmallMap;
 
 use super::{Classic, Join, Preparing, Sent, State};
 use crate::consumer::coordinator::ConsumerCoordinator;
@@ -42,7 +42,7 @@ pub(super) struct Heartbeats {
     /// When the session ends at the client.
     pub session_ends: Time,
     /// Heartbeats in flight, by request.
-    pub sent: BTreeMap<u64, Sent>,
+    pub sent: SmallMap<u64, Sent>,
 }
 
 impl Classic {

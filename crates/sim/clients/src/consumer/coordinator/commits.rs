@@ -14,6 +14,7 @@ use protocol::ids::{Target, TopicPartition};
 use protocol::message::{LeaderEpochs, OffsetCommit, Payload};
 use protocol::time::Time;
 use runtime::outbox::Outbox;
+use small_maps::SmallMap;
 
 use super::{ConsumerCoordinator, GroupMember};
 use crate::consumer::membership::Identity;
@@ -29,9 +30,9 @@ pub(crate) type Offsets = Vec<(TopicPartition, u64)>;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Commits {
     /// In flight, by request.
-    sent: BTreeMap<u64, Sent>,
+    sent: SmallMap<u64, Sent>,
     /// The results of the commits that a caller is waiting for.
-    results: BTreeMap<u64, Result<(), Failure>>,
+    results: SmallMap<u64, Result<(), Failure>>,
     /// `commitAsync` calls whose callback has not run yet.
     returned: VecDeque<Returned>,
     /// `commitAsync` calls that wait for the coordinator.
@@ -429,7 +430,7 @@ impl ConsumerCoordinator {
     /// Commits in flight to a broker whose connection broke have failed.
     pub(super) fn commits_lost(&mut self, broker: u32, now: Time) {
         let commits = &mut self.commits;
-        let lost: Vec<(u64, Sent)> = commits.sent.extract_if(.., |_, sent| sent.broker == broker).collect();
+        let lost = commits.sent.take_if(|sent| sent.broker == broker);
         for (request, sent) in lost {
             self.commit_ended(request, sent, Err(Failure::disconnected()), now);
         }

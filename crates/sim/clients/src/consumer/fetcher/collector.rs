@@ -13,7 +13,7 @@ use protocol::note::{Note, PolledPart};
 use protocol::record::Record;
 use protocol::time::Duration;
 use runtime::outbox::{Copied, Outbox};
-use runtime::small_map::SmallMap;
+use small_maps::SmallMap;
 
 use super::Fetcher;
 use super::fetching::Piece;

@@ -2,7 +2,6 @@
 //!
 //! Follows `OffsetFetcher` and `auto.offset.reset` of Kafka 4.3.1.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use protocol::error::KafkaError;
@@ -11,6 +10,7 @@ use protocol::ids::TopicPartition;
 use protocol::message::{OffsetSpec, Payload};
 use protocol::time::Time;
 use runtime::outbox::Outbox;
+use small_maps::SmallMap;
 
 use super::Fetcher;
 use crate::connections::REQUEST_TIMEOUT;
@@ -60,7 +60,7 @@ impl Fetcher {
             return;
         }
         let now = outbox.now();
-        let mut wanted: BTreeMap<(u32, OffsetSpec), (OffsetSpec, Vec<TopicPartition>)> = BTreeMap::new();
+        let mut wanted: SmallMap<(u32, OffsetSpec), (OffsetSpec, Vec<TopicPartition>)> = SmallMap::new();
         let mut is_leaderless = false;
         let (mut topic, mut known) = (None, None);
         for (partition, state) in subscriptions.partitions.iter() {

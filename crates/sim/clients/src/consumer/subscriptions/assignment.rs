@@ -11,7 +11,7 @@ use protocol::ids::TopicPartition;
 use protocol::message::{FetchPosition, FetchPositions};
 use protocol::time::Time;
 use runtime::partition_map::search_partition;
-use runtime::small_map::SmallMap;
+use small_maps::SmallMap;
 
 use super::PartitionState;
 use crate::alarm::Earliest;
@@ -225,7 +225,7 @@ impl Assignment {
                 _ if !is_fetched => {}
                 None => self.leaderless.push(partition.clone()),
                 Some(broker) => {
-                    let (partitions, positions) = lists.or_default(broker);
+                    let (partitions, positions) = lists.entry(broker).or_default();
                     entry.slot = Some((broker, partitions.len() as u32));
                     partitions.push(partition.clone());
                     positions.push(fetch_position(state));

@@ -5,13 +5,14 @@
 //! no connection state of its own. To reconnect, it exchanges an empty Metadata request in place of ApiVersions.
 
 use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use protocol::event::MessageView;
 use protocol::ids::NodeId;
 use protocol::time::{Duration, Time};
 use runtime::rng::Stream;
+use small_maps::SmallMap;
 
 use crate::backoff::Backoff;
 
@@ -47,7 +48,7 @@ struct Broker {
 pub(super) struct Brokers {
     /// The ids of the bootstrap servers and of the brokers that the client has discovered through metadata.
     pub ids: Rc<[u32]>,
-    known: BTreeMap<u32, Broker>,
+    known: SmallMap<u32, Broker>,
     /// Requests that a broker may still read although their connection has closed.
     readable: BTreeSet<u64>,
     backoff: Backoff,
@@ -56,7 +57,7 @@ pub(super) struct Brokers {
 
 impl Brokers {
     pub fn new(bootstrap: Rc<[u32]>, backoff: Backoff, jitter: Stream) -> Brokers {
-        Brokers { ids: bootstrap, known: BTreeMap::new(), readable: BTreeSet::new(), backoff, jitter }
+        Brokers { ids: bootstrap, known: SmallMap::new(), readable: BTreeSet::new(), backoff, jitter }
     }
 
     fn link(&self, broker: u32) -> Link {

@@ -6,7 +6,6 @@
 mod actions;
 mod responses;
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use protocol::batch::{BATCH_OVERHEAD, ProducerStamp, stored_size};
@@ -16,6 +15,7 @@ use protocol::message::{Acks, Produce, ProduceBatch, ProducerIdentity};
 use protocol::time::{Duration, Time};
 use runtime::outbox::Outbox;
 use runtime::rng::Stream;
+use small_maps::SmallMap;
 
 use super::eos::Eos;
 use super::identity::Numbering;
@@ -55,7 +55,7 @@ pub(super) struct Sender {
     settings: Rc<Settings>,
     requests: Requests,
     /// For each broker, the partition at which sending resumes after the in-flight limit was reached.
-    turns: BTreeMap<u32, Key>,
+    turns: SmallMap<u32, Key>,
     jitter: Stream,
 }
 
@@ -83,7 +83,7 @@ impl Sender {
             plan: Rc::clone(plan),
             settings: Rc::clone(settings),
             requests: Requests::default(),
-            turns: BTreeMap::new(),
+            turns: SmallMap::new(),
             jitter: Stream::new(seed, "backoff", &plan.name),
         }
     }

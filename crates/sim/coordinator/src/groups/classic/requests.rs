@@ -11,7 +11,7 @@ use protocol::group::{GroupEvent, GroupState, RemovalReason};
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::{Heartbeat, LeaveGroup, Payload, SyncGroup};
 use protocol::record::internal::InternalRecord;
-use protocol::sorting;
+use small_maps::SmallMap;
 
 use super::ClassicGroup;
 use crate::groups::effects::{Effects, GroupContext, LeaderAssignment};
@@ -163,7 +163,7 @@ impl ClassicGroup {
             return;
         }
         let partitions =
-            sorting::map(request.assignments.iter().map(|(id, own)| (Rc::clone(id), own.as_slice().into())));
+            SmallMap::from_iter(request.assignments.iter().map(|(id, own)| (Rc::clone(id), own.as_slice().into())));
         let brought = LeaderAssignment { group: Rc::clone(&self.name), generation: self.generation, partitions };
         let mut written = self.clone();
         written.assign(&brought);

@@ -3,7 +3,6 @@
 //! Follows `TargetAssignmentBuilder`, `computePreferredServerAssignor` and `ModernGroup.computeMetadataHash` of
 //! Kafka 4.3.1. The assignors themselves are in the crate `assignor`.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use assignor::TopicPartition as Place;
@@ -15,6 +14,7 @@ use protocol::ids::{Name, TopicPartition};
 use protocol::message::ClusterImage;
 use protocol::record::internal::{GroupRecord, TargetValue};
 use protocol::sorting::{self, Order};
+use small_maps::SmallMap;
 
 use super::{ConsumerGroup, Member, write};
 use crate::groups::effects::{Effects, GroupContext};
@@ -99,7 +99,7 @@ impl ConsumerGroup {
         let ids: Vec<&Name> = known.chain(newcomer).collect();
         let texts: Vec<&str> = ids.iter().map(|id| &***id).collect();
         let order: Vec<&Name> = hash_map_order(&texts).into_iter().map(|place| ids[place as usize]).collect();
-        let mut lists: BTreeMap<(&[Name], Option<&Name>), u32> = BTreeMap::new();
+        let mut lists: SmallMap<(&[Name], Option<&Name>), u32> = SmallMap::new();
         let mut subscriptions: Vec<Vec<u32>> = Vec::new();
         let mut previous: Vec<Vec<Place>> = Vec::new();
         let mut by_member: Vec<u32> = Vec::new();

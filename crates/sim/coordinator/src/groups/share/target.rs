@@ -3,7 +3,6 @@
 //! Follows `TargetAssignmentBuilder.ShareTargetAssignmentBuilder` and `subscribedTopicsChangeMap` of Kafka 4.3.1. The
 //! assignor itself is in the crate `assignor`.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use assignor::java::hash_map_order;
@@ -14,6 +13,7 @@ use protocol::ids::{Name, TopicPartition};
 use protocol::message::ClusterImage;
 use protocol::record::internal::{ShareGroupRecord, TargetValue};
 use protocol::sorting::{self, Order};
+use small_maps::SmallMap;
 
 use super::ShareGroup;
 use crate::groups::effects::{Effects, GroupContext};
@@ -123,7 +123,7 @@ impl ShareGroup {
 
     fn compute(&self, image: &ClusterImage) -> Result<Targets, KafkaError> {
         let topics = self.topics(image);
-        let mut usable: BTreeMap<&Name, Vec<u32>> = BTreeMap::new();
+        let mut usable: SmallMap<&Name, Vec<u32>> = SmallMap::new();
         for partition in &self.initialized {
             usable.entry(&partition.topic).or_default().push(partition.partition);
         }
