@@ -25,6 +25,7 @@ macro_rules! released_enum {
 }
 
 mod additions;
+mod additions_8eb71eb;
 mod assignor_types;
 mod dependents;
 mod engine_types;
