@@ -5,6 +5,7 @@ import { LogariumError, guard, instanceWith, loadText, onCrash } from "./instanc
 import { misspelledAttributes } from "./widget/element_attributes.js";
 import { readHeight, reserve } from "./widget/element_box.js";
 import { reclaimChildren } from "./widget/element_children.js";
+import { preloadFigure } from "./widget/element_figure.js";
 import { containInput } from "./widget/element_input.js";
 import { loadCatalog, pageEntries } from "./widget/element_language.js";
 import { hasFigure, loadLessonFile, watchInlineLesson } from "./widget/element_lesson.js";
@@ -244,7 +245,9 @@ class LogariumWidget extends Base {
       // The poster is small, and would otherwise have to share the connection with the module.
       if (!resume) await this.#parts.poster.showAndPreload();
       const parts = hasFigure(this) || this.hasAttribute("src") ? ["widget", "figure"] : ["widget"];
-      const [glue, file] = await Promise.all([instanceWith(parts), loadLessonFile(this), adoptStyles(shadow, loadText)]);
+      const reading = loadLessonFile(this);
+      reading.then((file) => preloadFigure(this, file), () => {});
+      const [glue, file] = await Promise.all([instanceWith(parts), reading, adoptStyles(shadow, loadText)]);
       if (this.#mounting !== mounting) return;
       this.#file = file;
       const host = {

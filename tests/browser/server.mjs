@@ -3,6 +3,7 @@
 import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { extname, join, normalize } from "node:path";
+import { gzipSync } from "node:zlib";
 
 // Any sub-path must do; two levels show that no URL is absolute.
 export const SUB_PATH = "/sub/path/";
@@ -21,20 +22,30 @@ const TYPES = {
   ".woff2": "font/woff2",
 };
 
-// Starts the server; `base` ends with the sub-path.
-export async function serveSite(dist) {
-  const everywhere = readHeaders(dist);
+// Starts the server; `base` ends with the sub-path. With `gzip`, it compresses files as GitHub Pages does.
+export async function serveSite(dist, { gzip = false } = {}) {
+  const everywhere = { ...readHeaders(dist), ...(gzip && { "content-encoding": "gzip" }) };
+  const read = gzip ? compressingReader() : readFileSync;
   const server = await listen(async (path, response) => {
     const inside = normalize(path.slice(SUB_PATH.length) || "index.html");
     const file = inside.endsWith("/") ? `${inside}index.html` : inside;
     if (!path.startsWith(SUB_PATH) || file.startsWith("..")) {
       throw new Error("outside the site");
     }
-    const bytes = readFileSync(join(dist, file));
+    const bytes = read(join(dist, file));
     const headers = { "content-type": TYPES[extname(file)] ?? "text/plain; charset=utf-8", "content-length": bytes.length, ...everywhere };
     response.writeHead(200, headers).end(bytes);
   });
   return { ...server, base: server.origin + SUB_PATH };
+}
+
+// Compresses each file once, so that a visit does not wait for the server.
+function compressingReader() {
+  const compressed = new Map();
+  return (path) => {
+    if (!compressed.has(path)) compressed.set(path, gzipSync(readFileSync(path)));
+    return compressed.get(path);
+  };
 }
 
 // A second origin for pages that embed the site; `show(html)` gives the URL of a new page.

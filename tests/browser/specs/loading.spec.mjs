@@ -1,5 +1,5 @@
 // Loading the published site: a widget and its poster, failed downloads, old browsers and offline use.
-import { hold, pathOf, siteFile, VERSION, VISITS } from "../downloads.mjs";
+import { hold, pathOf, saveData, siteFile, VERSION, VISITS } from "../downloads.mjs";
 import { DIST, expect, test } from "../fixtures.mjs";
 import { serveSite } from "../server.mjs";
 
@@ -135,3 +135,36 @@ test("the parser of figure text does not pull the engine into a keys figure or a
   expect(paths).toContain("assets/figure.wasm");
   expect(paths.reduce((sum, path) => sum + siteFile(path).length, 0)).toBeLessThan(siteFile("assets/simulator.wasm").length / 2);
 });
+
+for (const [what, widget, parts] of [
+  ["a figure", '<logarium-widget figure="group; group A,B"></logarium-widget>', ["figure_player", "group"]],
+  ["an exercise", '<logarium-widget><script type="text/logarium">\n# A comment\noverview\nstep One\nshop send orders alice\n</script></logarium-widget>', ["exercise", "topic"]],
+]) {
+  test(`${what} requests the simulator and its view before any module has arrived`, async ({ page, host, baseURL, log }) => {
+    const release = await hold(page, /\.wasm$/);
+    await page.goto(host(coursePage(baseURL, widget)));
+    const modules = () => log.requests.filter((url) => url.endsWith(".wasm")).map((url) => pathOf(url, baseURL));
+    await expect.poll(modules).toEqual(expect.arrayContaining(["simulator", ...parts].map((name) => `assets/${name}.wasm`)));
+    const early = modules();
+    release();
+    await page.locator("logarium-widget").evaluate((element) => element.ready.then(() => null));
+    expect(modules()).toEqual(early);
+  });
+}
+
+for (const [type, streams] of [["application/wasm", true], ["application/octet-stream", false]]) {
+  test(`a lesson starts from modules of the type ${type}, which are compiled ${streams ? "while" : "after"} they download`, async ({ page }) => {
+    await page.route(/\.wasm$/, async (route) => route.fulfill({ response: await route.fetch(), contentType: type }));
+    await page.addInitScript(() => {
+      window.compilers = new Set();
+      for (const name of ["compile", "compileStreaming"]) {
+        const compile = WebAssembly[name];
+        WebAssembly[name] = (source) => (window.compilers.add(name), compile(source));
+      }
+    });
+    await saveData(page);
+    await page.goto("#/learn/zombie-fencing");
+    await expect(page.locator(".step[data-step]")).toBeVisible();
+    expect(await page.evaluate(() => [...window.compilers])).toEqual([streams ? "compileStreaming" : "compile"]);
+  });
+}
