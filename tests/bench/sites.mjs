@@ -6,9 +6,9 @@ import { serveSite } from "../browser/server.mjs";
 import { siteFolders } from "./compare.mjs";
 
 /** `bases` has the address of this checkout's site, and then the reference's. */
-export async function serveSites() {
+export async function serveSites(options) {
   const [own, reference] = siteFolders();
-  const servers = [await serveSite(own), await serveSite(reference)];
+  const servers = [await serveSite(own, options), await serveSite(reference, options)];
   const bases = servers.map(({ base }) => base);
   return {
     bases,
