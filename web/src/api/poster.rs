@@ -38,7 +38,7 @@ pub fn sandboxes(widget_sizes: &[u32], tab_sizes: &[u32]) -> Result<String, JsVa
         let sizes = Vec::from_iter(paired(widget_sizes).iter().map(|size| Size::new(size.width, size.height + extra)));
         let (widget, prepared) = (Poster::of(&runner, &player, &sizes), json!(runner.scenario()).to_string());
         let (mut runner, mut player) = LessonRunner::open(home.opening(scenario))?;
-        home.show(&mut runner, &mut player);
+        slices::at_once(home.show(&mut runner, &mut player));
         let tab = Sandbox::TABS.contains(&sandbox).then(|| Poster::of(&runner, &player, &paired(tab_sizes)));
         let (view, name) = (sandbox.view.id(), sandbox.scenario);
         Ok(json!({ "view": view, "parts": parts, "name": name, "prepared": prepared, "widget": widget, "tab": tab }))

@@ -3,17 +3,17 @@
 //! It calls each member once per frame, and stops when none needs another frame.
 
 use std::cell::{Cell, RefCell};
-use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::task::Poll;
 
 use slices::Slices;
+use small_maps::SmallMap;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
 
 /// How long work that the user waits for runs before the browser gets a turn. The piece that is running then and the
-/// rendering come on top, and together they must stay under 100 ms.
-pub const SLICE_MS: f64 = 20.0;
+/// rendering come on top, and together they must stay under 50 ms.
+pub const SLICE_MS: f64 = 12.0;
 
 /// Something that moves.
 pub trait Animated {
@@ -47,7 +47,7 @@ type FrameCallback = Closure<dyn FnMut(f64)>;
 
 #[derive(Default)]
 struct Loop {
-    members: RefCell<BTreeMap<u32, Rc<dyn Animated>>>,
+    members: RefCell<SmallMap<u32, Rc<dyn Animated>>>,
     next_id: Cell<u32>,
     /// When the latest frame began.
     now_ms: Cell<f64>,
@@ -87,19 +87,24 @@ pub fn time_slice(length_ms: f64) -> impl Fn() -> bool {
 /// Does work in slices, each in a task of its own. A hidden page gets it at once, because its timers are throttled.
 pub async fn in_slices<T>(mut slices: Slices<'_, T>) -> T {
     loop {
-        let window = web_sys::window();
-        let is_hidden = window.as_ref().and_then(web_sys::Window::document).is_none_or(|document| document.hidden());
+        let is_hidden = web_sys::window().and_then(|window| window.document()).is_none_or(|document| document.hidden());
         let has_time = time_slice(SLICE_MS);
         if let Some(result) = slices.work(&|| is_hidden || has_time()) {
             return result;
         }
-        let timer = js_sys::Promise::new(&mut |resolve, _| {
-            // Setting a timer on a window does not fail.
-            let _ = window.as_ref().map(|window| window.set_timeout_with_callback(&resolve));
-        });
-        // The promise is never rejected.
-        let _ = wasm_bindgen_futures::JsFuture::from(timer).await;
+        delay(0).await;
     }
+}
+
+/// Continues in another task, after at least this many milliseconds.
+pub async fn delay(millis: i32) {
+    let timer = js_sys::Promise::new(&mut |resolve, _| {
+        // Setting a timer on a window does not fail.
+        let _ = web_sys::window()
+            .map(|window| window.set_timeout_with_callback_and_timeout_and_arguments_0(&resolve, millis));
+    });
+    // The promise is never rejected.
+    let _ = wasm_bindgen_futures::JsFuture::from(timer).await;
 }
 
 /// [`in_slices`], which gives up and returns `None` as soon as the result is no longer wanted.

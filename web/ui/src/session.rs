@@ -6,7 +6,6 @@ mod places;
 mod work;
 
 use std::cell::{Cell, RefCell};
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use engine::event::Event;
@@ -14,6 +13,7 @@ use engine::{Scenario, Snapshot};
 use messages::Language;
 use picture::{Picture, Size};
 use player::Player;
+use small_maps::SmallMap;
 use views::KeyStyles;
 use web_sys::Element;
 
@@ -56,9 +56,11 @@ struct Inner {
     work: RefCell<Option<Work>>,
     /// Input that waits for the work, oldest first.
     waiting: RefCell<Vec<Box<dyn FnOnce()>>>,
+    /// Completes the owner's own work on the player; see [`Session::before_each_change`].
+    before_change: RefCell<Option<Rc<dyn Fn()>>>,
     part_watcher: RefCell<Option<Rc<dyn Fn()>>>,
     listeners: Listeners,
-    painters: RefCell<BTreeMap<u32, Painter>>,
+    painters: RefCell<SmallMap<u32, Painter>>,
     next_id: Cell<u32>,
     places: Rc<Places>,
     revision: Cell<u64>,
@@ -66,7 +68,7 @@ struct Inner {
     is_dead: Cell<bool>,
     last_frame_ms: Cell<Option<f64>>,
     /// By run, with the revision that each was taken at.
-    snapshots: RefCell<BTreeMap<usize, (u64, Rc<Snapshot>)>>,
+    snapshots: RefCell<SmallMap<usize, (u64, Rc<Snapshot>)>>,
     key_styles: RefCell<Option<Rc<KeyStyles>>>,
     /// The size of the figure that shows this session.
     size: Cell<Option<Size>>,
@@ -117,6 +119,7 @@ impl Session {
             jobs: RefCell::default(),
             work: RefCell::default(),
             waiting: RefCell::default(),
+            before_change: RefCell::default(),
             part_watcher: RefCell::default(),
             listeners: Listeners::default(),
             painters: RefCell::default(),
@@ -153,13 +156,14 @@ impl Session {
     pub fn close(&self) {
         self.0.is_dead.set(true);
         drop((self.0.membership.take(), self.0.motion_watch.take(), self.0.part_watcher.take(), self.0.work.take()));
-        drop(self.0.waiting.take());
+        drop((self.0.waiting.take(), self.0.before_change.take()));
         self.0.listeners.clear();
         self.0.painters.borrow_mut().clear();
     }
 
     /// Queues something to be done to the player at the start of the next frame.
     pub fn queue<R>(&self, job: impl FnOnce(&mut Player) -> R + 'static) {
+        self.0.announce_change();
         self.0.cancel_idle_work();
         self.0.jobs.borrow_mut().push(Box::new(move |player| drop_result(job(player))));
         self.0.is_dirty.set(true);
@@ -170,6 +174,7 @@ impl Session {
     /// queued work runs first, so actions keep their order however late that frame is. The job may replace the player
     /// with one that has any number of sides.
     pub fn apply<R>(&self, job: impl FnOnce(&mut Player) -> R) -> R {
+        self.0.announce_change();
         self.finish_work();
         let _language = self.language().enter();
         let queued = self.0.jobs.take();
@@ -345,14 +350,26 @@ impl Inner {
         frame_loop::wake();
     }
 
-    /// Applies what was queued, then advances the clock. Returns whether anything has to be painted.
-    fn advance(&self, elapsed_ms: f64) -> bool {
+    /// Applies the queued jobs.
+    fn run_jobs(&self) {
         let jobs = self.jobs.take();
+        if jobs.is_empty() {
+            return;
+        }
+        let mut player = self.player.borrow_mut();
+        jobs.into_iter().for_each(|job| job(&mut player));
+        player.set_reduced_motion(self.reduces_motion.get());
+        self.revision.set(self.revision.get() + 1);
+        self.key_styles.replace(None);
+        self.listeners.mark_urgent();
+        self.is_dirty.set(true);
+    }
+
+    /// Advances the clock. Returns whether anything has to be painted.
+    fn advance(&self, elapsed_ms: f64) -> bool {
         let mut has_moved = self.is_dirty.replace(false);
         let mut player = self.player.borrow_mut();
         let before = player.runs.revision();
-        let had_jobs = !jobs.is_empty();
-        jobs.into_iter().for_each(|job| job(&mut player));
         if !self.places.is_seen() {
             // Off screen nothing plays, and a goal would wait for its judgment forever.
             player.skip_replay();
@@ -368,16 +385,29 @@ impl Inner {
         if player.attach_terminal().advance(&frame_loop::time_slice(TERMINAL_MS)) {
             self.key_styles.replace(None);
         }
-        if had_jobs || player.runs.revision() != before {
+        if player.runs.revision() != before {
             self.revision.set(self.revision.get() + 1);
             has_moved = true;
         }
-        if had_jobs {
-            player.set_reduced_motion(self.reduces_motion.get());
-            self.key_styles.replace(None);
-            self.listeners.mark_urgent();
-        }
         has_moved
+    }
+
+    /// Works on the look-ahead that the next picture needs. If that takes the whole frame, it returns false, and the
+    /// last picture stays on screen for another frame.
+    fn look_ahead(&self, has_time: &dyn Fn() -> bool) -> bool {
+        let player = self.player.borrow();
+        // Without a figure nothing is drawn. A running command changes the run in every frame, and its output must not
+        // wait.
+        if self.size.get().is_none() || player.terminal.is_busy() {
+            return true;
+        }
+        let is_ready = player.look_ahead_while(has_time);
+        if !is_ready {
+            self.is_dirty.set(true);
+            // Time spent on the work does not count as playback time.
+            self.last_frame_ms.set(None);
+        }
+        is_ready
     }
 
     /// Makes the frame that painters show.
@@ -417,8 +447,17 @@ impl Animated for Inner {
         if self.is_changing() || (self.has_work() && !self.is_dirty.get()) {
             return self.work_one_slice();
         }
+        // Both a job and the clock can outdate the look-ahead.
+        let has_time = frame_loop::time_slice(frame_loop::SLICE_MS);
+        self.run_jobs();
+        if !self.look_ahead(&has_time) {
+            return;
+        }
         let elapsed_ms = self.last_frame_ms.replace(Some(now_ms)).map_or(0.0, |last| now_ms - last);
         let has_moved = self.advance(elapsed_ms.clamp(0.0, FRAME_MS_MAX));
+        if !self.look_ahead(&has_time) {
+            return;
+        }
         // First, because a listener may change the player.
         self.notify(now_ms);
         if has_moved {

@@ -97,6 +97,7 @@ impl Animation {
         let mut sides = Vec::new();
         for (side, mut timeline) in timelines.into_iter().enumerate() {
             pause().await;
+            here.revisit(side, &mut timeline).await;
             here.place(side, &mut timeline);
             sides.push(if let Some(sampler) = &sampler {
                 let stops: Vec<Time> = stops.iter().map(|stop| stop.time).collect();
@@ -127,6 +128,7 @@ impl Animation {
         };
         pause().await;
         let mut keyframes = animation.unpaced(definition, subject, (start, end), &stops);
+        pause().await;
         // Samples are evenly spaced already.
         let is_live = sampler.is_none()
             && (mode == PaceMode::Live || (mode == PaceMode::Elastic && subject.options.follows_user && !is_lesson));
@@ -153,6 +155,8 @@ impl Animation {
             Some(*sum)
         };
         animation.arrivals = animation.keyframes.iter().scan(0, arrive).collect();
+        // The copies stand at the end of the look-ahead, and the first picture is usually that of the playhead.
+        animation.revisit(here).await;
         animation
     }
 
@@ -214,6 +218,13 @@ impl Animation {
     /// Display time of the whole animation.
     pub fn micros(&self) -> u64 {
         self.arrivals.last().copied().unwrap_or(0)
+    }
+
+    /// Moves its copies of the runs to a position with pauses, so that a picture of that position takes little time.
+    pub async fn revisit(&mut self, position: Position) {
+        for (side, ahead) in self.sides.iter_mut().enumerate() {
+            ahead.revisit(side, position).await;
+        }
     }
 
     /// The view's picture, without the annotations.

@@ -83,11 +83,11 @@ impl Cursor {
         (self.from, self.next, self.elapsed) = ((keyframe.position, keyframe.cue), index + 1, 0);
     }
 
-    /// Goes to the last key moment up to a position, or without one to the last keyframe.
-    pub fn go_to_key_moment_before(&mut self, position: Position) {
+    /// The index of the last key moment up to a position, or without one that of the last keyframe.
+    pub fn key_moment_before(&self, position: Position) -> usize {
         let passed = &self.animation.keyframes[..self.animation.next_after(position)];
         let key_moment = passed.iter().rposition(|keyframe| keyframe.key_moment.is_some());
-        self.go_to_keyframe(key_moment.unwrap_or(passed.len() - 1));
+        key_moment.unwrap_or(passed.len() - 1)
     }
 
     /// Lets display time pass, up to keyframe `last`.

@@ -146,12 +146,14 @@ impl LookAhead {
             events.extend(timeline.recent_from(first, usize::MAX, &keeps));
             if is_cut && !stops.is_empty() {
                 let first = timeline.observer().event_count();
+                Position::at(*stop).revisit(0, &mut timeline).await;
                 Position::at(*stop).place(0, &mut timeline);
                 let first = first.max(timeline.observer().event_count().saturating_sub(STEP_LAST_EVENTS));
                 events.extend(timeline.recent_from(first, usize::MAX, &keeps));
                 is_cut = false;
             }
         }
+        pause().await;
         let warnings = events.iter().filter_map(|event| Some((event.index, timeline.warning_reason(event)?))).collect();
         LookAhead { bookmarks, events: Rc::new(events), warnings, first, ..LookAhead::at_end(timeline, is_cut) }
     }
@@ -167,6 +169,7 @@ impl LookAhead {
         let entries = entries_ahead(&timeline);
         let is_cut = !is_rehearsed && !play(&mut timeline, end, entries).await;
         if is_rehearsed {
+            Position::at(end).revisit(0, &mut timeline).await;
             Position::at(end).place(0, &mut timeline);
         }
         let last = if is_cut { timeline.now() } else { end.time };
@@ -213,6 +216,12 @@ impl LookAhead {
     /// How many of the kept events have happened at a moment.
     pub fn count_until(&self, moment: Moment) -> usize {
         self.events.partition_point(|event| event.moment <= moment)
+    }
+
+    /// Does the seeking for [`Self::snapshot_at`] in advance, with pauses.
+    pub async fn revisit(&mut self, side: usize, position: Position) {
+        self.bookmarks.go_near(&mut self.timeline, position.moment(side));
+        position.revisit(side, &mut self.timeline).await;
     }
 
     pub fn snapshot_at(&mut self, side: usize, position: Position, subject: &Subject) -> Snapshot {

@@ -2,6 +2,7 @@
 
 use engine::{Moment, Time, Timeline};
 use run_stats::{RunStats, stepping};
+use slices::{entries_until_pause, pause};
 
 /// Runs that can be compared at once.
 pub const SIDES_MAX: usize = 3;
@@ -34,5 +35,21 @@ impl Position {
     /// Moves one run here.
     pub(crate) fn place(self, side: usize, timeline: &mut Timeline<RunStats>) {
         stepping::go_to(timeline, self.moment(side));
+    }
+
+    /// Moves one run here with pauses, if the run has already been simulated this far. Otherwise the run stays.
+    ///
+    /// The way from a checkpoint can be thousands of entries long, which a slow device does not replay in one frame.
+    pub(crate) async fn revisit(self, side: usize, timeline: &mut Timeline<RunStats>) {
+        if self.time > timeline.end().time {
+            return;
+        }
+        loop {
+            let entries = entries_until_pause(timeline.moment().sequence);
+            if stepping::approach(timeline, self.moment(side), entries) {
+                return;
+            }
+            pause().await;
+        }
     }
 }

@@ -1,6 +1,7 @@
 //! What a player shows: the view, its subject, and the picture that is on screen.
 
 mod animating;
+mod building;
 
 use std::rc::Rc;
 
@@ -12,6 +13,7 @@ use crate::annotations::Annotations;
 use crate::cursor::Cursor;
 use crate::pacing::PaceMode;
 use crate::position::Position;
+use building::Building;
 
 /// How long one picture takes to turn into another after a jump or a changed setting, in microseconds.
 const BLEND: u64 = 700_000;
@@ -44,6 +46,8 @@ pub struct Viewport {
     is_highlight: bool,
     /// Made when it is needed, and dropped when the run or the view changes.
     cursor: Option<Cursor>,
+    /// The next cursor, while there is none.
+    building: Building,
     /// No cursor is made, because a copy of the player is making it in slices.
     pub is_held: bool,
     /// The last picture that was handed out, and whether it is still the right one.
@@ -80,7 +84,8 @@ impl Viewport {
     }
 
     pub fn set_view(&mut self, view: View) {
-        (self.options.view, self.cursor) = (view, None);
+        self.options.view = view;
+        self.discard_animation();
         self.cut();
     }
 
@@ -207,8 +212,13 @@ impl Viewport {
 
     /// What happens has changed.
     pub fn invalidate(&mut self) {
-        self.cursor = None;
+        self.discard_animation();
         self.blend();
+    }
+
+    fn discard_animation(&mut self) {
+        self.cursor = None;
+        self.building.discard();
     }
 
     /// Shortens the blend that has just begun.

@@ -7,7 +7,10 @@ use std::pin::{Pin, pin};
 use std::task::{Context, Poll, Waker};
 
 /// Queue entries between two pauses. They take well under a millisecond in a lesson's cluster.
-const ENTRIES_PER_PAUSE: u64 = 64;
+const ENTRIES_PER_PAUSE: u64 = 32;
+/// Each of a run's first entries is followed by a pause. The browser compiles a function at its first call, so these
+/// entries take milliseconds each.
+const SLOW_ENTRIES: u64 = 128;
 
 /// A place where work may be interrupted.
 #[must_use = "a pause must be awaited"]
@@ -23,12 +26,12 @@ pub fn pause() -> Pause {
 
 /// The same in a loop over queue entries, where only some rounds pause.
 pub fn pause_at_entry(sequence: u64) -> Pause {
-    Pause { is_due: sequence.is_multiple_of(ENTRIES_PER_PAUSE) }
+    Pause { is_due: sequence < SLOW_ENTRIES || sequence.is_multiple_of(ENTRIES_PER_PAUSE) }
 }
 
 /// How many more queue entries are processed until [`pause_at_entry`] pauses.
 pub fn entries_until_pause(sequence: u64) -> usize {
-    (ENTRIES_PER_PAUSE - sequence % ENTRIES_PER_PAUSE) as usize
+    if sequence < SLOW_ENTRIES { 1 } else { (ENTRIES_PER_PAUSE - sequence % ENTRIES_PER_PAUSE) as usize }
 }
 
 impl Future for Pause {

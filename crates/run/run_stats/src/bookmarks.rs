@@ -34,11 +34,16 @@ impl Bookmarks {
 
     /// Moves the timeline to a moment and bookmarks that moment. It moves in the same way as [`stepping::go_to`].
     pub fn go_to(&mut self, timeline: &mut Timeline<RunStats>, moment: Moment) {
+        self.go_near(timeline, moment);
+        stepping::go_to(timeline, moment);
+        self.add(timeline);
+    }
+
+    /// Moves the timeline to the last bookmark before a moment, if that shortens the way to the moment.
+    pub fn go_near(&self, timeline: &mut Timeline<RunStats>, moment: Moment) {
         if let Some(bookmark) = self.nearest(moment) {
             timeline.approach_by(bookmark, moment);
         }
-        stepping::go_to(timeline, moment);
-        self.add(timeline);
     }
 
     fn nearest(&self, target: Moment) -> Option<&Rc<Bookmark<RunStats>>> {

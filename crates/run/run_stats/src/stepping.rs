@@ -26,6 +26,12 @@ pub fn go_to(timeline: &mut Timeline<RunStats>, moment: Moment) {
     }
 }
 
+/// Moves the timeline toward a moment, by at most `entries` steps after its nearest checkpoint. Returns whether it has
+/// arrived.
+pub fn approach(timeline: &mut Timeline<RunStats>, moment: Moment, entries: usize) -> bool {
+    moment == timeline.moment() || timeline.approach(moment, entries)
+}
+
 /// Runs the simulation until the moment `end`. Stops early after `entries` steps, or if the timeline uses more memory
 /// than `bytes_max`.
 pub fn play(timeline: &mut Timeline<RunStats>, end: Moment, entries: usize, bytes_max: u64) -> Halt {

@@ -6,6 +6,7 @@ use std::rc::Rc;
 use course::IndexEntry;
 use player::Preview;
 use ui::figure::icon;
+use ui::frame_loop;
 use ui::icons::Icon;
 use ui::lesson::progress;
 use ui::loading::data;
@@ -17,6 +18,9 @@ use super::cards::{self, Card, Chapter, Completion};
 use super::{ARROW, lesson_address};
 use crate::pages::search;
 use crate::pages::tables;
+
+/// The time between adding the thumbnails of two chapters, which is more than one frame.
+const CHAPTER_INTERVAL_MS: i32 = 20;
 
 /// The course and the user's progress in it.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -48,7 +52,16 @@ fn use_overview() -> Rc<Overview> {
             }
             // The thumbnails are by far the largest file, and are not on the first screen.
             data::first_screen_done().await;
-            setter.set(Rc::new(Overview { previews: cards::previews().await, ..overview }));
+            let mut previews = cards::previews().await;
+            // The browser needs a long task to parse and lay out all thumbnails, so each chapter gets its own frame.
+            for chapter in overview.chapters.clone() {
+                let slugs = chapter.lessons.iter().map(|(entry, _)| &entry.slug);
+                for (slug, preview) in slugs.filter_map(|slug| previews.remove_entry(slug)) {
+                    overview.previews.insert(slug, preview);
+                }
+                setter.set(Rc::new(overview.clone()));
+                frame_loop::delay(CHAPTER_INTERVAL_MS).await;
+            }
         });
     });
     Rc::clone(&overview)

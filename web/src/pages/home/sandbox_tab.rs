@@ -11,7 +11,7 @@ use ui::session::{Rate, use_selector};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::{
-    Html, MouseEvent, Properties, TargetCast, component, html, use_callback, use_effect_with, use_mut_ref, use_state,
+    Html, MouseEvent, Properties, TargetCast, component, html, use_callback, use_effect_with, use_memo, use_state,
 };
 
 enum State {
@@ -76,11 +76,21 @@ fn Run(RunProps { lesson, sandbox }: &RunProps) -> Html {
     let is_playing = use_selector(lesson.session(), Rate::Frame, |session| session.read(Player::is_playing));
     let (path, verb) = if is_playing { ("M5.5 3v10M10.5 3v10", "Pause") } else { ("M4.5 2.5v11l9-5.5z", "Play") };
     let onclick = lesson.handler(LessonRunner::toggle_play);
-    let tab = use_mut_ref(|| HomeTab::new(sandbox));
+    let tab = use_memo((), |()| HomeTab::new(sandbox));
+    let is_rewound = use_state(|| false);
     let shown = Rc::clone(&tab);
-    use_effect_with(lesson.clone(), move |lesson| lesson.apply(|runner, player| shown.borrow().show(runner, player)));
+    let set_rewound = is_rewound.setter();
+    use_effect_with(lesson.clone(), move |lesson| {
+        lesson.apply_in_slices(async move |runner: &mut LessonRunner, player: &mut Player| {
+            shown.show(runner, player).await;
+        });
+        lesson.session().after_work(move || set_rewound.set(true));
+    });
     let on_action = use_callback(lesson.clone(), move |action, lesson| {
-        lesson.apply(|runner, player| tab.borrow_mut().perform(runner, player, &action)).map_err(Refusal::from)
+        let tab = Rc::clone(&tab);
+        let perform =
+            async move |runner: &mut LessonRunner, player: &mut Player| tab.perform(runner, player, &action).await;
+        lesson.try_in_slices(perform).map_err(Refusal::from)
     });
     // A control with an action is left to `on_action`, because a switch starts a replay of its own.
     let interrupt = use_callback(lesson.clone(), |event: MouseEvent, lesson| {
@@ -93,7 +103,10 @@ fn Run(RunProps { lesson, sandbox }: &RunProps) -> Html {
         <>
             <button type="button" class="showcase-play" aria-label={verb} title={verb} {onclick}>{ icon(path) }</button>
             <div class="showcase-run" onclick={interrupt}>
-                <Figure session={lesson.session().clone()} {on_action} label={sandbox.title} />
+                // Until the run has been rewound, the figure would show the end of the animation.
+                if *is_rewound {
+                    <Figure session={lesson.session().clone()} {on_action} label={sandbox.title} />
+                }
             </div>
         </>
     }

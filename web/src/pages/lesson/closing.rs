@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use course::index::TOUR;
 use course::{Act, Index};
-use player::LessonRunner;
+use player::{LessonRunner, Player};
 use ui::icons::Icon;
 use ui::lesson::handle::{LessonHandle, use_lesson};
 use ui::lesson::step::Onward;
@@ -70,7 +70,11 @@ pub fn act_item(lesson: &LessonHandle, runner: &LessonRunner, act: &Act, onopen:
     let onclick = {
         let (lesson, id, onopen) = (lesson.clone(), act.id.clone(), onopen.clone());
         Callback::from(move |_| {
-            if lesson.apply(|runner, player| runner.open_act(player, &id)).is_ok() {
+            let id = id.clone();
+            let open = async move |runner: &mut LessonRunner, player: &mut Player| {
+                runner.open_act_in_slices(player, &id).await
+            };
+            if lesson.try_in_slices(open).is_ok() {
                 onopen.emit(());
             }
         })

@@ -6,7 +6,7 @@ use course::{Control, Lesson};
 use player::{LessonRunner, Player};
 use presentation::settings::{applies_to, comparison};
 use ui::icons::Icon;
-use ui::lesson::handle::{LessonHandle, use_lesson};
+use ui::lesson::handle::{LessonHandle, Move, use_lesson};
 use ui::lesson::progress;
 use ui::lesson::question::verdict;
 use ui::lesson::settings::SettingFields;
@@ -114,7 +114,7 @@ fn tools(lesson: &LessonHandle, onclose: &Callback<()>) -> Html {
     };
     html! {
         <div class="lesson-tools">
-            <button type="button" class="text-link" onclick={lesson.handler(LessonRunner::reset)}>{ "Reset the settings" }</button>
+            <button type="button" class="text-link" onclick={lesson.move_handler(Move::Reset)}>{ "Reset the settings" }</button>
             <PlaygroundLink lesson={lesson.clone()} />
             <button type="button" class="text-link" data-present="">{ "Present" }</button>
             <button type="button" class="text-link" onclick={onforget}>{ "Start the lesson again" }</button>

@@ -9,8 +9,8 @@ use gloo_timers::callback::Timeout;
 use player::Player;
 use playground::examples::EXAMPLES;
 use playground::recording::{Recording, StoredRecording};
-use playground::{Opening, Wanted, Workbench};
-use ui::frame_loop::time_slice;
+use playground::{Opening, Progress, Wanted, Workbench};
+use ui::frame_loop::{SLICE_MS, time_slice};
 use ui::session::{Rate, Session, Subscription};
 use ui::unsaved::{self, Work};
 use ui::{share, store};
@@ -21,9 +21,7 @@ use super::draft::StoredDraft;
 use super::last_run::LastRun;
 
 /// Work that is done within this time shows no progress.
-const AT_ONCE_MS: f64 = 150.0;
-/// Longer work is done in slices of this length.
-const SLICE_MS: f64 = 30.0;
+const QUIET_MS: f64 = 150.0;
 /// Text is compiled in slices so short that the next key does not wait.
 const TEXT_SLICE_MS: f64 = 8.0;
 /// Text is compiled and checked once typing has paused for this long.
@@ -56,6 +54,8 @@ struct Inner {
     storage: Storage,
     bench: RefCell<Workbench>,
     next_slice: RefCell<Option<Timeout>>,
+    /// How much longer the pending change may be worked on before its progress is shown.
+    quiet_ms: Cell<f64>,
     saving: RefCell<Option<[Subscription; 2]>>,
     /// A save is waiting for a change or a terminal command to finish.
     is_save_deferred: Cell<bool>,
@@ -92,6 +92,7 @@ impl Playground {
             storage,
             bench: RefCell::default(),
             next_slice: RefCell::default(),
+            quiet_ms: Cell::default(),
             saving: RefCell::default(),
             is_save_deferred: Cell::default(),
             is_change_stored: Cell::default(),
@@ -115,6 +116,8 @@ impl Playground {
                 saved.save();
             }
         });
+        let working = playground.clone();
+        session.before_each_change(move || working.finish_quiet_work());
         playground.0.saving.replace(Some([regular, deferred]));
         playground
     }
@@ -138,11 +141,36 @@ impl Playground {
 
     /// Changes the workbench and the player, and starts any resulting work.
     pub fn update<R>(&self, job: impl FnOnce(&mut Workbench, &mut Player) -> R) -> R {
+        self.finish_quiet_work();
+        let was_changing = self.is_changing();
         let result = self.0.session.apply(|player| job(&mut self.0.bench.borrow_mut(), player));
         self.0.last_run.borrow_mut().note_change();
         self.0.is_change_stored.set(false);
-        self.work(if self.shows_progress() { AT_ONCE_MS } else { TEXT_SLICE_MS });
+        if !was_changing {
+            self.0.quiet_ms.set(QUIET_MS);
+        }
+        if self.is_changing() {
+            // Until something is open, the page has nothing to show or to respond to.
+            let is_open = self.0.bench.borrow().is_open();
+            self.work(if is_open { SLICE_MS } else { QUIET_MS });
+        } else {
+            self.work_after(0);
+        }
         result
+    }
+
+    /// Does the part of a pending change that shows no progress. The page accepts input during that part, which must
+    /// apply to the changed run.
+    fn finish_quiet_work(&self) {
+        let is_between_slices = self.0.next_slice.borrow().is_some();
+        if is_between_slices && self.is_changing() && self.0.quiet_ms.get() > 0.0 {
+            self.work(self.0.quiet_ms.get());
+        }
+    }
+
+    /// The progress of a pending change, once that has taken long enough to be worth a dialog.
+    pub fn progress(&self) -> Option<Progress> {
+        if self.0.quiet_ms.get() > 0.0 { None } else { self.0.bench.borrow().progress() }
     }
 
     /// Stores typed text at once, and compiles it after a pause.
@@ -221,11 +249,18 @@ impl Playground {
         let later = self.draft().map(|_| Opening { compiles_later: true, ..opening.clone() });
         self.update(|bench, player| bench.open(player, opening))?;
         // The text and the preview of a long figure do not wait for its run.
-        let later = later.filter(|_| self.shows_progress());
-        later.map_or(Ok(()), |opening| self.update(|bench, player| bench.open(player, opening)))
+        let Some(later) = later else { return Ok(()) };
+        self.finish_quiet_work();
+        if self.is_changing() {
+            self.update(|bench, player| bench.open(player, later))?;
+            self.0.quiet_ms.set(QUIET_MS);
+            self.finish_quiet_work();
+        }
+        Ok(())
     }
 
-    fn shows_progress(&self) -> bool {
+    /// Whether another run is being simulated, which will replace the one on screen.
+    fn is_changing(&self) -> bool {
         self.0.bench.borrow().progress().is_some()
     }
 
@@ -268,6 +303,7 @@ impl Playground {
 
     /// The share link of this moment.
     pub fn link(&self) -> String {
+        self.finish_quiet_work();
         self.0.session.read(|player| self.0.bench.borrow_mut().link(player))
     }
 
@@ -284,6 +320,7 @@ impl Playground {
         if is_closed || !self.0.bench.borrow().is_busy() {
             return;
         }
+        self.0.quiet_ms.set(self.0.quiet_ms.get() - millis);
         let has_time = time_slice(millis);
         let result = self.0.session.apply(|player| self.0.bench.borrow_mut().advance(player, &has_time));
         if result.is_err() {
@@ -294,7 +331,7 @@ impl Playground {
     }
 
     fn work_after(&self, delay_ms: u32) {
-        let millis = if self.shows_progress() { SLICE_MS } else { TEXT_SLICE_MS };
+        let millis = if self.is_changing() { SLICE_MS } else { TEXT_SLICE_MS };
         let playground = self.clone();
         self.0.next_slice.replace(Some(Timeout::new(delay_ms, move || playground.work(millis))));
     }

@@ -4,12 +4,12 @@ use ui::dialog::Dialog;
 use ui::session::{Rate, use_selector};
 use yew::{Callback, Html, component, html};
 
-use super::handle::PlaygroundProps;
+use super::handle::{Playground, PlaygroundProps};
 
-/// A modal dialog that is shown while work is pending.
+/// A modal dialog that is shown while long work is pending.
 #[component]
 pub fn ProgressDialog(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
-    let progress = use_selector(playground, Rate::Frame, |playground| playground.read(|bench, _| bench.progress()));
+    let progress = use_selector(playground, Rate::Frame, Playground::progress);
     let Some(progress) = progress else { return Html::default() };
     let playground = playground.clone();
     let cancel = Callback::from(move |()| playground.cancel());

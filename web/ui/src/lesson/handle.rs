@@ -34,6 +34,7 @@ pub enum Wait {
 }
 
 /// A move through the lesson that may take long.
+#[derive(Clone)]
 pub enum Move {
     /// The step's button.
     Next,
@@ -45,8 +46,12 @@ pub enum Move {
     Resume,
     /// The rest of a rehearsal that lacked the console.
     Rehearse,
-    /// The next move of "Show me" in an exercise.
+    /// The judgment of a goal, or the next move of "Show me".
     Settle,
+    /// The return to the lesson's own run.
+    Reset,
+    /// The return to the start of a goal.
+    TryAgain,
 }
 
 impl Move {
@@ -58,6 +63,8 @@ impl Move {
                 runner.advance_in_slices(player).await;
             }
             Move::Settle => runner.settle_in_slices(player).await,
+            Move::Reset => runner.reset_in_slices(player).await,
+            Move::TryAgain => runner.try_again_in_slices(player).await,
             Move::Back => runner.back_in_slices(player).await,
             Move::Resume => runner.resume(player).await,
             Move::Rehearse => runner.complete_rehearsal(player).await,
@@ -161,7 +168,7 @@ impl LessonHandle {
         let inner = Rc::downgrade(&lesson.0);
         let subscription = lesson.session().listen(Rate::Frame, move |_| {
             if let Some(inner) = inner.upgrade() {
-                LessonHandle(inner).refresh();
+                LessonHandle(inner).follow_playback();
             }
         });
         lesson.0.subscription.replace(Some(subscription));
@@ -223,6 +230,22 @@ impl LessonHandle {
             self.moved(player, job)
         });
         self.refresh();
+    }
+
+    /// [`LessonHandle::apply_in_slices`] for a job that can be refused.
+    ///
+    /// # Errors
+    /// The job's own. It must fail before its first pause, because the rest runs after this call has returned.
+    pub fn try_in_slices(
+        &self,
+        job: impl AsyncFnOnce(&mut LessonRunner, &mut Player) -> Result<(), InputError> + 'static,
+    ) -> Result<(), InputError> {
+        let refusal = Rc::new(Cell::new(None));
+        let reported = Rc::clone(&refusal);
+        self.apply_in_slices(async move |runner: &mut LessonRunner, player: &mut Player| {
+            reported.set(job(runner, player).await.err());
+        });
+        refusal.take().map_or(Ok(()), Err)
     }
 
     /// Downloads the part again after a failure. The step that waits for it then runs.
@@ -293,10 +316,16 @@ impl LessonHandle {
         Some(self.0.download.borrow_mut().get_or_insert_with(start).clone())
     }
 
-    /// An event handler that runs a method of the runner, such as `LessonRunner::back`.
+    /// An event handler that runs a method of the runner, such as `LessonRunner::hint`.
     pub fn handler<E>(&self, job: fn(&mut LessonRunner, &mut Player)) -> Callback<E> {
         let lesson = self.clone();
         self.session().waiting_handler(move || lesson.apply(job))
+    }
+
+    /// An event handler that makes a move.
+    pub fn move_handler<E>(&self, next: Move) -> Callback<E> {
+        let lesson = self.clone();
+        self.session().waiting_handler(move || lesson.take(next.clone()))
     }
 
     /// Does what a control in the picture asks for.
@@ -304,7 +333,14 @@ impl LessonHandle {
     /// # Errors
     /// The setting or the command was refused.
     pub fn perform(&self, action: &Action) -> Result<(), InputError> {
-        self.apply(|runner, player| runner.perform(player, action))
+        // The other actions only change what is shown.
+        if !matches!(action, Action::Set(..) | Action::Run(_) | Action::Reset) {
+            return self.apply(|runner, player| runner.perform(player, action));
+        }
+        let action = action.clone();
+        self.try_in_slices(async move |runner: &mut LessonRunner, player: &mut Player| {
+            runner.perform_in_slices(player, &action).await
+        })
     }
 
     /// Changes the language of the pictures and of the text that Logarium writes. The learner's progress stays.
@@ -332,6 +368,15 @@ impl LessonHandle {
         let mut watchers = self.0.watchers.borrow_mut();
         watchers.retain(|watcher| watcher.strong_count() > 0);
         watchers.push(Rc::downgrade(watcher));
+    }
+
+    /// [`LessonHandle::refresh`] in a frame. Nobody waits for a result here, so a goal can be judged in slices.
+    fn follow_playback(&self) {
+        if !self.0.is_moving.get() && self.read(LessonRunner::is_goal_due) {
+            self.take(Move::Settle);
+        } else {
+            self.refresh();
+        }
     }
 
     /// Lets the runner see where the playhead is. Listeners run with nothing borrowed, so they may call back.

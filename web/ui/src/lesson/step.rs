@@ -2,12 +2,12 @@
 //!
 //! The button is one element for the whole lesson and is never disabled, so it keeps the keyboard focus.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use course::{Form, Prediction};
 use messages::tr;
 use player::{GoalState, LessonRunner, Page};
+use small_maps::SmallMap;
 use yew::{AttrValue, Callback, Component, Context, ContextHandle, Html, Properties, classes, html};
 
 use super::frame::Frame;
@@ -67,7 +67,7 @@ pub enum Message {
 pub struct StepCard {
     page: Rc<Page>,
     /// By prediction id, so that going back loses nothing.
-    guesses: BTreeMap<String, Guess>,
+    guesses: SmallMap<String, Guess>,
     /// The question that was answered last. Its guess stays on screen until the next step is there.
     answered: Option<String>,
     is_waiting: bool,
@@ -89,7 +89,7 @@ impl Component for StepCard {
         let (languages, _context) = ctx.link().context(ctx.link().callback(Message::Languages)).unzip();
         StepCard {
             page: ctx.props().lesson.page(),
-            guesses: BTreeMap::new(),
+            guesses: SmallMap::new(),
             answered: None,
             is_waiting: false,
             shows_closing: false,
@@ -159,7 +159,7 @@ impl Component for StepCard {
                     <button type="button" class="button step-back" aria-label={tr!("Previous step")}
                         aria-disabled={(!can_go_back).then_some("true")}
                         onclick={ctx.link().callback(|_| Message::Back)}>{ Icon::Back.html() }</button>
-                    { goal.map(|goal| help(goal, lesson.handler(LessonRunner::hint), lesson.handler(LessonRunner::try_again))) }
+                    { goal.map(|goal| help(goal, lesson.handler(LessonRunner::hint), lesson.move_handler(Move::TryAgain))) }
                     <button type="button" class={classes!("button", is_primary.then_some("primary"), "step-next")}
                         ref={self.frame.button.clone()} aria-busy={self.is_waiting.then_some("true")}
                         onclick={ctx.link().callback(|_| Message::Next)}>

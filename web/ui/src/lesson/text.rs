@@ -1,12 +1,12 @@
 //! The text of a step: a goal, what to watch, or the result, with notes on which run it describes.
 
 use messages::tr;
-use player::{GoalState, LessonRunner, Page};
+use player::{GoalState, Page};
 use yew::{AttrValue, Callback, Html, classes, html};
 
 use super::caption::{Caption, caption};
 use super::goal;
-use super::handle::LessonHandle;
+use super::handle::{LessonHandle, Move};
 use super::question::verdict;
 
 /// Says that going on has undone the learner's changes.
@@ -53,7 +53,7 @@ fn result(
                 <p class="step-note step-detour">
                     { if is_met { tr!("This text describes another run.") } else { tr!("This text describes the lesson's run.") } }{ " " }
                     <button type="button" class="step-reset" aria-label={tr!("Return to the lesson's run")}
-                        onclick={lesson.handler(LessonRunner::reset)}>{ tr!("Return" as "button") }</button>
+                        onclick={lesson.move_handler(Move::Reset)}>{ tr!("Return" as "button") }</button>
                 </p>
             }
             if !page.heading.is_empty() { <h2 lang={author.cloned()}>{ &page.heading }</h2> }

@@ -3,6 +3,8 @@
 //! The work is done on a copy, which replaces the player at the end. Meanwhile the player is paused and can be read.
 //! Any other change waits for the work or finishes it first, so changes keep their order and their results.
 
+use std::rc::Rc;
+
 use player::Player;
 use slices::Slices;
 use yew::Callback;
@@ -12,7 +14,7 @@ use crate::frame_loop::{self, SLICE_MS};
 use crate::loading::parts::Part;
 
 /// How long work that nobody waits for may take in one frame.
-const IDLE_SLICE_MS: f64 = 10.0;
+const IDLE_SLICE_MS: f64 = 8.0;
 
 /// The changed player, and what to do once it is in place.
 pub type Changed = (Player, Box<dyn FnOnce()>);
@@ -66,6 +68,12 @@ impl Session {
         }
     }
 
+    /// Calls `finish` before anything changes the player. An owner that prepares another run outside the session can
+    /// then install that run first.
+    pub fn before_each_change(&self, finish: impl Fn() + 'static) {
+        self.0.before_change.replace(Some(Rc::new(finish)));
+    }
+
     /// Shows another view as soon as it has looked ahead.
     pub fn show_view(&self, view: views::View) {
         if !Part::View(view).is_loaded() {
@@ -96,6 +104,14 @@ impl Inner {
 
     pub(super) fn has_work(&self) -> bool {
         self.work.borrow().as_ref().is_some_and(|work| !work.is_idle || self.places.is_seen())
+    }
+
+    pub(super) fn announce_change(&self) {
+        // The callback may change the player itself, so nothing stays borrowed.
+        let finish = self.before_change.borrow().clone();
+        if let Some(finish) = finish {
+            finish();
+        }
     }
 
     pub(super) fn cancel_idle_work(&self) {

@@ -24,17 +24,27 @@ impl LessonRunner {
     ///
     /// Fails if the setting or the command is rejected.
     pub fn perform(&mut self, player: &mut Player, action: &Action) -> Result<(), InputError> {
+        at_once(self.perform_in_slices(player, action))
+    }
+
+    /// [`LessonRunner::perform`] with pauses.
+    ///
+    /// # Errors
+    ///
+    /// A rejection comes before the first pause, so that the control which was pressed can show it.
+    pub async fn perform_in_slices(&mut self, player: &mut Player, action: &Action) -> Result<(), InputError> {
+        // The branches are boxed, because their futures would otherwise overflow the stack of a development build.
         match action {
-            Action::Reset => self.press_reset(player)?,
-            Action::Set(name, value) if name != views::QUERY => self.choose(player, name, value)?,
+            Action::Reset => Box::pin(self.press_reset(player)).await?,
+            Action::Set(name, value) if name != views::QUERY => Box::pin(self.choose(player, name, value)).await?,
             Action::Skip(_) if player.is_replaying() => player.skip_replay(),
             _ if !self.has_open_goal() && by_hand::is_next_step(&self.stage, player, action) => {
-                self.take_by_hand(player)
+                self.take_by_hand(player).await
             }
-            _ if self.goal.is_some() => self.take_turn(player, &Turn::Act(action.clone()))?,
+            _ if self.goal.is_some() => self.take_turn(player, &Turn::Act(action.clone())).await?,
             Action::Set(..) | Action::Select(_) | Action::Focus(_) => {
                 player.perform(action)?;
-                at_once(self.bind_text(player, player.view()));
+                self.bind_text(player, player.view()).await;
             }
             Action::Run(_) | Action::Skip(_) if self.step().is_some() => {
                 // After the learner's own command, playback continues past the end of the step.
@@ -43,7 +53,7 @@ impl LessonRunner {
             }
             _ => player.perform(action)?,
         }
-        self.settle(player);
+        Box::pin(self.settle_in_slices(player)).await;
         Ok(())
     }
 
@@ -57,7 +67,7 @@ impl LessonRunner {
             if player.is_replaying() {
                 player.skip_replay();
             }
-            self.take_turn(player, &Turn::Wait)?;
+            at_once(self.take_turn(player, &Turn::Wait))?;
             self.settle(player);
             return Ok(());
         }
@@ -78,6 +88,11 @@ impl LessonRunner {
         Ok(())
     }
 
+    /// Whether the next `settle` call would judge a goal or continue "Show me". Both simulate and draw copies of the run.
+    pub fn is_goal_due(&self, player: &Player) -> bool {
+        self.goal.as_ref().is_some_and(|goal| goal.is_due(&self.stage, player))
+    }
+
     /// Whether the next `settle` call would play part of an exercise's solution, which needs a slow simulation.
     pub fn awaits_director(&self, player: &Player) -> bool {
         let shown = self.goal.as_ref().filter(|goal| goal.page().state == GoalState::Showing);
@@ -95,10 +110,10 @@ impl LessonRunner {
     }
 
     /// Performs the next step immediately. A question before that step is skipped, so that the control acts at once.
-    pub(super) fn take_by_hand(&mut self, player: &mut Player) {
+    pub(super) async fn take_by_hand(&mut self, player: &mut Player) {
         self.skip_to_result(player);
         self.questions.is_asking = self.questions.next(&self.stage).is_some();
-        self.advance(player);
+        Box::pin(self.advance_in_slices(player)).await;
     }
 
     /// Whether the learner has just run the next step's command line in the terminal.
@@ -171,9 +186,9 @@ impl LessonRunner {
     }
 
     /// Applies an action of the learner, if the current step is a goal.
-    pub(super) fn take_turn(&mut self, player: &mut Player, turn: &Turn) -> Result<(), InputError> {
+    pub(super) async fn take_turn(&mut self, player: &mut Player, turn: &Turn) -> Result<(), InputError> {
         let Some(goal) = &mut self.goal else { return Ok(()) };
-        goal.take_turn(&mut self.stage, player, turn)
+        goal.take_turn(&mut self.stage, player, turn).await
     }
 
     /// Advances the current goal. If the goal ends, its explanation is filled with values from the run on screen.
@@ -228,7 +243,7 @@ impl LessonRunner {
     /// Runs the command line that the learner has edited.
     pub fn run_line(&mut self, player: &mut Player, line: &str) {
         // The terminal prints the errors of a command line, so the result can be ignored.
-        self.take_turn(player, &Turn::Type(line.to_owned())).ok();
+        at_once(self.take_turn(player, &Turn::Type(line.to_owned()))).ok();
         self.settle(player);
     }
 }

@@ -176,7 +176,7 @@ impl OpenGoal {
         for made in moves.iter().filter(|made| made.kind == MoveKind::Choice && !self.page.is_over()) {
             if let Ok((turn, _)) = stage.script().resolve(stage.place.step, player, Move::read(&made.written)).await {
                 // This can fail if the lesson was updated. The learner then sees a partly restored attempt.
-                attempt.make(&stage.script(), player, &turn).ok();
+                attempt.make(&stage.script(), player, &turn).await.ok();
             }
         }
         (attempt.moves, attempt.end) = (moves, player.runs.position());
@@ -207,7 +207,7 @@ impl OpenGoal {
     }
 
     /// Applies an action of the learner. This interrupts "Show me".
-    pub fn take_turn(&mut self, stage: &mut Stage, player: &mut Player, turn: &Turn) -> Result<(), InputError> {
+    pub async fn take_turn(&mut self, stage: &mut Stage, player: &mut Player, turn: &Turn) -> Result<(), InputError> {
         let is_from_outside = Signature::of(player).count > self.commands && matches!(turn, Turn::Wait);
         let selects = stage.written_goal().is_some_and(|goal| goal.moves().any(is_click));
         let made = match turn {
@@ -216,7 +216,7 @@ impl OpenGoal {
             Turn::Act(Action::Select(_)) if !selects => None,
             _ => Some(stage.script().name_turn(stage.place.step, player, turn)),
         };
-        self.make_move(stage, player, turn)?;
+        self.make_move(stage, player, turn).await?;
         if let (Some(made), Some(attempt)) = (made, &mut stage.taken.attempt) {
             if attempt.moves.len() >= MOVES_MAX {
                 attempt.moves.remove(0);
@@ -254,9 +254,9 @@ impl OpenGoal {
         Ok(())
     }
 
-    fn make_move(&mut self, stage: &mut Stage, player: &mut Player, turn: &Turn) -> Result<(), InputError> {
+    async fn make_move(&mut self, stage: &mut Stage, player: &mut Player, turn: &Turn) -> Result<(), InputError> {
         let Some(mut attempt) = stage.taken.attempt.clone() else { return Ok(()) };
-        attempt.make(&stage.script(), player, turn)?;
+        attempt.make(&stage.script(), player, turn).await?;
         if attempt.settings != stage.settings {
             stage.settings = attempt.settings.clone();
             stage.detour.fork();
@@ -280,7 +280,7 @@ impl OpenGoal {
             player.play_to(end);
         } else {
             // Waiting cannot be refused.
-            self.take_turn(stage, player, &Turn::Wait).ok();
+            at_once(self.take_turn(stage, player, &Turn::Wait)).ok();
         }
     }
 
@@ -324,7 +324,7 @@ impl OpenGoal {
             };
         }
         if Signature::of(player).count > self.commands {
-            return drop(self.take_turn(stage, player, &Turn::Wait));
+            return drop(self.take_turn(stage, player, &Turn::Wait).await);
         }
         let judgment = judge(stage, &written, player).await;
         let has_selected = written.needs.contains_key("selected") && player.subject().selection.is_some();
@@ -357,10 +357,15 @@ impl OpenGoal {
             Ok((Turn::Act(Action::Set(name, value)), _)) => Some(stage.before_setting(player, name, value)),
             _ => None,
         };
-        let made = resolved.and_then(|(turn, words)| self.make_move(stage, player, &turn).map(|()| (turn, words)));
+        let made = match resolved {
+            Ok((turn, words)) => self.make_move(stage, player, &turn).await.map(|()| (turn, words)),
+            Err(error) => Err(error),
+        };
         match made {
             Ok((turn, words)) => {
-                earlier.iter().for_each(|earlier| player.replay_against(earlier));
+                if let Some(earlier) = &earlier {
+                    player.replay_against_in_slices(earlier).await;
+                }
                 self.page.shown.push(words.label.clone());
                 if let Some(attempt) = &mut stage.taken.attempt {
                     attempt.moves.push(words);

@@ -1,6 +1,8 @@
 //! A live example (sandbox) in a home page tab. It plays a short excerpt, called the highlight, when the tab opens and
 //! after each setting change.
 
+use std::cell::RefCell;
+
 use engine::{InputError, Scenario, Time};
 use picture::Action;
 
@@ -15,16 +17,18 @@ use crate::replay::EarlierRuns;
 const PARTITIONS: &str = "partitions";
 
 /// The state of a home page tab. The tab's `LessonRunner` is stored separately.
+///
+/// Its `async` methods have [pauses](slices).
 #[derive(Debug)]
 pub struct HomeTab {
     sandbox: &'static Sandbox,
     /// The result before the visitor began to change the partition count. Each new count is compared with it.
-    before_stepping: Option<EarlierRuns>,
+    before_stepping: RefCell<Option<EarlierRuns>>,
 }
 
 impl HomeTab {
     pub fn new(sandbox: &'static Sandbox) -> HomeTab {
-        HomeTab { sandbox, before_stepping: None }
+        HomeTab { sandbox, before_stepping: RefCell::default() }
     }
 
     /// Like [`Sandbox::opening`], but the run opens at the end of the tab's introductory animation.
@@ -33,17 +37,21 @@ impl HomeTab {
     }
 
     /// Plays the tab's introductory animation, unless the visitor has run a command. Call it when the tab opens.
-    pub fn show(&self, runner: &mut LessonRunner, player: &mut Player) {
+    pub async fn show(&self, runner: &mut LessonRunner, player: &mut Player) {
         if is_untouched(player) {
-            self.go_to_result(player);
+            self.go_to_result(player).await;
             runner.start_sandbox(player);
-            player.play_highlight(self.sandbox.highlight.from, Some(self.sandbox.highlight.display_max));
+            player.play_highlight(self.sandbox.highlight.from, Some(self.sandbox.highlight.display_max)).await;
         }
     }
 
     /// Ends the introductory animation if it is playing, and performs an action from the picture.
-    pub fn perform(
-        &mut self,
+    ///
+    /// # Errors
+    ///
+    /// Fails if the setting or the command is rejected, which is known before the first pause.
+    pub async fn perform(
+        &self,
         runner: &mut LessonRunner,
         player: &mut Player,
         action: &Action,
@@ -54,23 +62,25 @@ impl HomeTab {
             if !matches!(action, Action::Skip(_)) {
                 player.skip_replay();
             }
-            return runner.perform(player, action);
+            return runner.perform_in_slices(player, action).await;
         };
         runner.check_choice(player, name, value)?;
-        self.go_to_result(player);
+        runner.plan_setting(player, name, value)?;
+        self.go_to_result(player).await;
+        player.prepare().await;
         let earlier = before_stepping.filter(|_| name == PARTITIONS).unwrap_or_else(|| player.before_setting());
-        runner.set(player, name, value)?;
+        runner.set_in_slices(player, name, value).await?;
         player.show_previous_result(&earlier);
-        player.play_highlight(self.sandbox.highlight.from, None);
-        self.before_stepping = (name == PARTITIONS).then_some(earlier);
+        player.play_highlight(self.sandbox.highlight.from, None).await;
+        self.before_stepping.replace((name == PARTITIONS).then_some(earlier));
         Ok(())
     }
 
     /// Goes to the end of the introductory animation, unless the visitor has run a command.
-    fn go_to_result(&self, player: &mut Player) {
+    async fn go_to_result(&self, player: &mut Player) {
         player.skip_replay();
         if is_untouched(player) {
-            player.runs.go(Position::after(self.sandbox.highlight.until));
+            player.runs.go_in_slices(Position::after(self.sandbox.highlight.until), None).await;
         }
     }
 }

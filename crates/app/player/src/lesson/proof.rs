@@ -120,7 +120,7 @@ fn wait_out(mut runner: LessonRunner, goal: &Goal, player: &mut Player) -> Optio
 }
 
 pub(super) fn play_out(runner: &mut LessonRunner, player: &mut Player, turn: &Turn) -> Result<(), InputError> {
-    runner.take_turn(player, turn)?;
+    at_once(runner.take_turn(player, turn))?;
     player.pause();
     runner.stage.taken.attempt.iter().for_each(|attempt| player.runs.go(attempt.end));
     Ok(())

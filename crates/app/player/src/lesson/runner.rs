@@ -264,11 +264,16 @@ impl LessonRunner {
 
     /// Drops the user's own settings and commands, and returns to the end of the step.
     pub fn reset(&mut self, player: &mut Player) {
+        at_once(self.reset_in_slices(player));
+    }
+
+    /// [`LessonRunner::reset`] with pauses.
+    pub async fn reset_in_slices(&mut self, player: &mut Player) {
         if !self.act().steps.is_empty() {
             self.stage.opening.settings = Settings::default();
         }
         self.stage.detour.kept = self.stage.opening.settings.clone();
-        at_once(self.replay(player, self.stage.place, self.stage.detour.kept.clone(), !self.has_open_goal())).ok();
+        self.replay(player, self.stage.place, self.stage.detour.kept.clone(), !self.has_open_goal()).await.ok();
     }
 
     /// The play button: pauses, resumes the step, or plays it again. Without steps it plays the run.
@@ -300,7 +305,17 @@ impl LessonRunner {
     /// # Errors
     /// If there is no such act.
     pub fn open_act(&mut self, player: &mut Player, id: &str) -> Result<(), InputError> {
-        self.stage.opening.find(Some(id), None).map(|place| at_once(self.enter_act(player, place, false)))
+        at_once(self.open_act_in_slices(player, id))
+    }
+
+    /// [`LessonRunner::open_act`] with pauses.
+    ///
+    /// # Errors
+    /// If there is no such act. This is known before the first pause.
+    pub async fn open_act_in_slices(&mut self, player: &mut Player, id: &str) -> Result<(), InputError> {
+        let place = self.stage.opening.find(Some(id), None)?;
+        self.enter_act(player, place, false).await;
+        Ok(())
     }
 
     /// Goes to the end of a step, by its id.
@@ -378,13 +393,13 @@ impl LessonRunner {
     pub async fn settle_in_slices(&mut self, player: &mut Player) {
         if self.has_typed_next_step(player) {
             self.stage.detour.accept_typed_line(player);
-            self.take_by_hand(player);
+            at_once(self.take_by_hand(player));
             self.stage.detour.transition = Transition::Unchanged;
         }
         if let Some(goal) = &mut self.goal {
             goal.follow_language(&self.stage, player).await;
         }
-        while self.goal.as_ref().is_some_and(|goal| goal.is_due(&self.stage, player)) {
+        while self.is_goal_due(player) {
             self.continue_goal(player).await;
         }
         self.sync(player);

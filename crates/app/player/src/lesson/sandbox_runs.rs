@@ -49,20 +49,24 @@ impl LessonRunner {
     ///
     /// Fails if the settings are invalid for the scenario.
     pub fn reset_sandbox(&mut self, player: &mut Player, settings: Settings) -> Result<(), InputError> {
-        at_once(self.replay_to(player, self.stage.place, settings))?;
+        at_once(self.reset_sandbox_in_slices(player, settings))
+    }
+
+    async fn reset_sandbox_in_slices(&mut self, player: &mut Player, settings: Settings) -> Result<(), InputError> {
+        self.replay_to(player, self.stage.place, settings).await?;
         player.set_subject(Subject { options: views::Options::default(), ..player.subject().clone() });
-        at_once(seek_first_picture(self.stage.opening.sandbox, player));
+        seek_first_picture(self.stage.opening.sandbox, player).await;
         Ok(())
     }
 
     /// Handles the Reset button in a picture. A paused sandbox stays paused.
-    pub(super) fn press_reset(&mut self, player: &mut Player) -> Result<(), InputError> {
+    pub(super) async fn press_reset(&mut self, player: &mut Player) -> Result<(), InputError> {
         if self.stage.opening.sandbox.is_none() {
-            self.reset(player);
+            self.reset_in_slices(player).await;
             return Ok(());
         }
         let was_playing = player.is_playing();
-        self.reset_sandbox(player, self.stage.opening.settings.clone())?;
+        self.reset_sandbox_in_slices(player, self.stage.opening.settings.clone()).await?;
         if was_playing {
             self.start_sandbox(player);
         }

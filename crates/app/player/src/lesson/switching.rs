@@ -1,10 +1,10 @@
 //! Changes a setting of an open lesson. The host page is the page that embeds the lesson as a widget.
 
-use course::{Choice, Control};
+use course::{Choice, Control, Settings};
 use engine::{InputError, Time};
 use moves::variation;
 use picture::Action;
-use slices::at_once;
+use slices::{at_once, pause};
 
 use super::attempt::Turn;
 use super::by_hand;
@@ -13,9 +13,17 @@ use crate::conflicts::refuse_conflict;
 use crate::player::Player;
 use crate::replay::recreates_topic;
 
+/// A valid change of a setting.
+pub(super) struct SettingChange {
+    /// The user's own settings after the change.
+    own: Settings,
+    /// A player at time 0, with the new settings and the commands of the old run.
+    carried: Player,
+}
+
 impl LessonRunner {
     /// Changes a setting at the learner's request, and replays the run to show the effect.
-    pub(super) fn choose(&mut self, player: &mut Player, name: &str, value: &str) -> Result<(), InputError> {
+    pub(super) async fn choose(&mut self, player: &mut Player, name: &str, value: &str) -> Result<(), InputError> {
         let action = Action::Set(name.to_owned(), value.to_owned());
         let is_next_step = !self.has_open_goal() && by_hand::is_next_step(&self.stage, player, &action);
         if !is_next_step {
@@ -23,11 +31,11 @@ impl LessonRunner {
         }
         let earlier = self.stage.before_setting(player, name, value);
         if is_next_step {
-            self.take_by_hand(player);
+            self.take_by_hand(player).await;
         } else {
-            self.set(player, name, value)?;
+            self.set_in_slices(player, name, value).await?;
         }
-        player.replay_against(&earlier);
+        player.replay_against_in_slices(&earlier).await;
         Ok(())
     }
 
@@ -64,29 +72,32 @@ impl LessonRunner {
     ///
     /// Fails without changing anything if the value is invalid.
     pub fn set(&mut self, player: &mut Player, name: &str, value: &str) -> Result<(), InputError> {
+        at_once(self.set_in_slices(player, name, value))
+    }
+
+    /// [`LessonRunner::set`] with pauses. An invalid value is refused before the first pause.
+    pub(super) async fn set_in_slices(
+        &mut self,
+        player: &mut Player,
+        name: &str,
+        value: &str,
+    ) -> Result<(), InputError> {
         player.skip_replay();
         if self.goal.is_some() {
-            return self.take_turn(player, &Turn::Act(Action::Set(name.to_owned(), value.to_owned())));
+            return self.take_turn(player, &Turn::Act(Action::Set(name.to_owned(), value.to_owned()))).await;
         }
-        self.stage.opening.declare_added(player.timeline(0).commands());
-        let written = self
-            .stage
-            .opening
-            .script(self.stage.place.act, &self.stage.detour.own)?
-            .written_settings(self.stage.place.step);
-        let own = self.stage.detour.own.switched(&written, self.scenario(), name, value)?;
-        let (settings, run) = (written.with(&own), player.timeline(0));
-        let commands = variation::carry(&player.setup_of(run), &settings.apply(self.scenario())?, run.commands());
-        let carried = self.stage.script().player(&settings, &commands)?;
+        let SettingChange { own, carried } = self.plan_setting(player, name, value)?;
+        let has_commands = !carried.timeline(0).commands().is_empty();
         // `grow` changes the commands of the steps, so the steps must be replayed.
         let keeps_run = self.stage.place.step.is_none() || (self.stage.detour.is_forked(player) && name != "grow");
         let (before, view, subject) = (player.as_baseline(), player.view(), player.subject().clone());
         let (now, is_playing) = (player.now(), player.is_playing());
-        at_once(self.replay_to(player, self.stage.place, own))?;
+        pause().await;
+        self.replay_to(player, self.stage.place, own).await?;
         if keeps_run {
             player.replace_runs(carried);
-            if now > Time::ZERO || !commands.is_empty() {
-                player.seek(now);
+            if now > Time::ZERO || has_commands {
+                player.runs.seek_in_slices(now).await;
             }
             if is_playing {
                 player.play();
@@ -94,9 +105,26 @@ impl LessonRunner {
         }
         player.show_against(Some(before));
         player.set_subject(subject);
-        at_once(self.bind_text(player, view));
+        self.bind_text(player, view).await;
         self.annotate(player);
         Ok(())
+    }
+
+    /// Checks a new value of a setting, outside a goal. Nothing is simulated yet.
+    pub(super) fn plan_setting(
+        &mut self,
+        player: &Player,
+        name: &str,
+        value: &str,
+    ) -> Result<SettingChange, InputError> {
+        let run = player.timeline(0);
+        self.stage.opening.declare_added(run.commands());
+        let written = self.stage.script().written_settings(self.stage.place.step);
+        let own = self.stage.detour.own.switched(&written, self.scenario(), name, value)?;
+        let settings = written.with(&own);
+        let commands = variation::carry(&player.setup_of(run), &settings.apply(self.scenario())?, run.commands());
+        let carried = self.stage.script().player(&settings, &commands)?;
+        Ok(SettingChange { own, carried })
     }
 
     /// Changes a setting for the host page. Unlike a learner's change, it also applies to the following steps.

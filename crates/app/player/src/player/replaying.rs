@@ -6,9 +6,11 @@
 use std::rc::Rc;
 
 use engine::{Duration, Time};
+use slices::{at_once, pause};
 use views::View;
 
 use super::Player;
+use crate::cursor::Cursor;
 use crate::position::Position;
 use crate::replay::{EarlierRuns, PreviousResult, changed_side, first_difference, recreates_topic};
 use crate::runs::Runs;
@@ -30,15 +32,20 @@ impl Player {
     /// Shows the earlier result, and replays the runs up to the current position. With reduced motion, nothing is
     /// replayed.
     pub fn replay_against(&mut self, earlier: &EarlierRuns) {
+        at_once(self.replay_against_in_slices(earlier));
+    }
+
+    /// [`Player::replay_against`] with pauses.
+    pub async fn replay_against_in_slices(&mut self, earlier: &EarlierRuns) {
         let (Some(side), Some(view)) = (self.show_previous_result(earlier), self.view().definition()) else { return };
         let (old, new) = (&earlier.timelines[side], &self.runs.timelines()[side]);
         let is_recreated = recreates_topic(&self.setup_of(old), &self.setup_of(new));
         // If the setting has started a lesson step, that step is already playing.
         if !self.viewport().is_motion_reduced && self.transport.stop().is_none() {
-            let difference = first_difference(old, new, view.keeps);
+            let difference = first_difference(old, new, view.keeps).await;
             let bar_start = self.viewport().bar_start(&self.runs).filter(|start| *start < self.now());
             let from = difference.map(|time| Time(time.0.saturating_sub(1))).or(bar_start).unwrap_or(Time::ZERO);
-            self.rewind_and_play(from.min(earlier.interrupted.unwrap_or(from)).max(earlier.earliest));
+            self.rewind_and_play(from.min(earlier.interrupted.unwrap_or(from)).max(earlier.earliest)).await;
         }
         let is_held_back = earlier.earliest > Time::ZERO && self.now() <= earlier.earliest;
         if is_recreated || is_held_back {
@@ -59,28 +66,35 @@ impl Player {
     }
 
     /// Replays the runs, starting at `from`, with shorter pauses. It does nothing if the user prefers reduced motion.
-    pub(crate) fn play_highlight(&mut self, from: Time, display_max: Option<Duration>) {
+    pub(crate) async fn play_highlight(&mut self, from: Time, display_max: Option<Duration>) {
         if !self.viewport().is_motion_reduced {
             let from = Position::after(from.min(self.now()));
             self.transport.begin_replay(self.runs.position());
             self.viewport().begin_highlight(&self.runs, from);
-            let (viewport, runs) = self.prepared_with_runs();
-            viewport.move_cursor(runs, |cursor, _| cursor.go_to_keyframe(cursor.animation.next_after(from) - 1));
-            viewport.cut();
+            self.rewind(&|cursor| cursor.animation.next_after(from) - 1).await;
+            self.viewport().cut();
             self.pace_replay(display_max);
         }
         self.runs.touch();
     }
 
     /// Rewinds to the last key moment at or before `time`, and plays to the current position.
-    fn rewind_and_play(&mut self, time: Time) {
+    async fn rewind_and_play(&mut self, time: Time) {
         let from = if time == Time::ZERO { start_of(&self.runs) } else { Position::after(time) };
         let end = self.runs.position();
         self.transport.begin_replay(end);
         self.viewport().begin_replay(&self.runs, from);
-        let (viewport, runs) = self.prepared_with_runs();
-        viewport.move_cursor(runs, |cursor, _| cursor.go_to_key_moment_before(from));
+        self.rewind(&|cursor| cursor.key_moment_before(from)).await;
         self.pace_replay(None);
+    }
+
+    /// Builds the animation of the replay that has just begun, and goes to the keyframe that `choose` returns.
+    async fn rewind(&mut self, choose: &dyn Fn(&Cursor) -> usize) {
+        self.look_ahead().await;
+        pause().await;
+        let (viewport, runs) = self.prepared_with_runs();
+        let Some(keyframe) = viewport.cursor().map(choose) else { return };
+        viewport.go_to_keyframe(runs, keyframe).await;
     }
 
     fn pace_replay(&mut self, display_max: Option<Duration>) {

@@ -6,11 +6,11 @@ use std::rc::Rc;
 use engine::{InputError, Moment, Time};
 use messages::Language;
 use picture::{Action, Picture, Size};
-use slices::{at_once, pause};
-use views::{Definition, Subject, View};
+use slices::pause;
+use views::{Subject, View};
 
 use super::Player;
-use crate::animation::{Animation, Extent, Overlay};
+use crate::animation::Overlay;
 use crate::click::commands_of;
 use crate::cursor::Cursor;
 use crate::position::Position;
@@ -165,9 +165,7 @@ impl Player {
 
     /// The resting picture at a position, without going there.
     pub(crate) async fn picture_at(&self, position: Position) -> Option<Rc<Picture>> {
-        if let Some((extent, definition)) = self.missing_animation() {
-            self.load_animation(extent, definition).await;
-        }
+        self.look_ahead().await;
         pause().await;
         self.prepared().still(position)
     }
@@ -183,12 +181,25 @@ impl Player {
 
     /// Looks ahead and draws the present picture, with pauses. Otherwise the next call that needs them does it at once.
     pub async fn prepare(&mut self) {
-        if let Some((extent, definition)) = self.missing_animation() {
-            self.load_animation(extent, definition).await;
-            pause().await;
-        }
+        self.look_ahead().await;
+        pause().await;
         self.summary();
         pause().await;
+    }
+
+    /// Builds the animation with pauses, if it is missing.
+    pub(super) async fn look_ahead(&self) {
+        while !self.animate_while(&|| false) {
+            pause().await;
+        }
+    }
+
+    /// Looks ahead for the next picture while `has_time` returns true. Returns false if more time is needed.
+    ///
+    /// The player can be used in the meantime: any call that needs the look-ahead finishes it at once.
+    pub fn look_ahead_while(&self, has_time: &dyn Fn() -> bool) -> bool {
+        let is_urgent = self.viewport().is_animation_urgent();
+        self.animate_while(&|| is_urgent || has_time())
     }
 
     /// Whether the view has been loaded, but has not looked ahead yet.
@@ -211,21 +222,11 @@ impl Player {
 
     /// The viewport, at the position of the runs.
     pub(crate) fn prepared(&self) -> RefMut<'_, Viewport> {
-        if let Some((extent, definition)) = self.missing_animation() {
-            at_once(self.load_animation(extent, definition));
-        }
+        self.animate_while(&|| true);
         self.viewport()
     }
 
-    fn missing_animation(&self) -> Option<(Extent, &'static Definition)> {
-        self.viewport().missing_animation(&self.runs, self.transport.stop())
-    }
-
-    async fn load_animation(&self, extent: Extent, definition: &Definition) {
-        let here = extent.here;
-        let subject = Subject { language: self.view().language(self.language()), ..self.subject.clone() };
-        // Unboxed, this large future would be part of every caller's, and of their stack frames.
-        let animation = Box::pin(Animation::new(extent, definition, &subject)).await;
-        self.viewport().set_animation(animation, here);
+    fn animate_while(&self, has_time: &dyn Fn() -> bool) -> bool {
+        self.viewport().animate_while(&self.runs, self.transport.stop(), has_time)
     }
 }

@@ -1,7 +1,10 @@
 //! Finds where two runs begin to differ.
 
+use std::collections::VecDeque;
+
 use engine::{Event, Moment, Scenario, Time, Timeline};
 use run_stats::RunStats;
+use slices::pause_at_entry;
 
 use crate::look_ahead::entries_ahead;
 
@@ -28,28 +31,48 @@ pub fn recreates_topic(earlier: &Scenario, later: &Scenario) -> bool {
 }
 
 /// Returns the time of the first visible event that differs between the runs, or `None` if no difference is found.
-pub fn first_difference(earlier: &Run, later: &Run, is_shown: fn(&Event) -> bool) -> Option<Time> {
+pub async fn first_difference(earlier: &Run, later: &Run, is_shown: fn(&Event) -> bool) -> Option<Time> {
     if recreates_topic(earlier.scenario(), later.scenario()) {
         return Some(Time::ZERO);
     }
-    let [mut ours, mut theirs] = [earlier, later].map(|run| events(run.clone(), later.now(), is_shown));
+    let [mut ours, mut theirs] = [earlier, later].map(|run| FirstEvents::new(run.clone(), later.now(), is_shown));
     loop {
-        match (ours.next(), theirs.next()) {
+        match (ours.next().await, theirs.next().await) {
             (Some(one), Some(other)) if one.moment.time == other.moment.time && one.kind == other.kind => {}
             (one, other) => return one.iter().chain(&other).map(|event| event.moment.time).min(),
         }
     }
 }
 
-/// Returns an iterator that lazily simulates the first events of a run.
-fn events(mut run: Run, until: Time, is_shown: fn(&Event) -> bool) -> impl Iterator<Item = Event> {
-    let entries = entries_ahead(&run) / LOOK_AHEAD_DIVISOR;
-    run.seek_moment(Moment::default());
-    let of_next_entry = move || {
-        let first = run.observer().event_count();
-        let has_stepped = run.peek()?.time <= until && run.step_entry();
-        let has_events = run.observer().event_count() > first;
-        has_stepped.then(|| if has_events { run.recent_from(first, usize::MAX, &is_shown) } else { Vec::new() })
-    };
-    std::iter::from_fn(of_next_entry).take(entries).flatten()
+/// The first visible events of a run, which are simulated when they are asked for.
+struct FirstEvents {
+    run: Run,
+    until: Time,
+    is_shown: fn(&Event) -> bool,
+    entries_left: usize,
+    /// The events of the last entry that have not been returned yet.
+    unread: VecDeque<Event>,
+}
+
+impl FirstEvents {
+    fn new(mut run: Run, until: Time, is_shown: fn(&Event) -> bool) -> FirstEvents {
+        let entries_left = entries_ahead(&run) / LOOK_AHEAD_DIVISOR;
+        run.seek_moment(Moment::default());
+        FirstEvents { run, until, is_shown, entries_left, unread: VecDeque::new() }
+    }
+
+    async fn next(&mut self) -> Option<Event> {
+        while self.unread.is_empty() {
+            self.entries_left = self.entries_left.checked_sub(1)?;
+            let first = self.run.observer().event_count();
+            if self.run.peek()?.time > self.until || !self.run.step_entry() {
+                return None;
+            }
+            if self.run.observer().event_count() > first {
+                self.unread = self.run.recent_from(first, usize::MAX, &self.is_shown).into();
+            }
+            pause_at_entry(self.run.moment().sequence).await;
+        }
+        self.unread.pop_front()
+    }
 }

@@ -53,8 +53,28 @@ impl Runs {
             }
             simulate_until(run, before, share).await;
         }
+        self.revisit(position).await;
         self.go(position);
         pause().await;
+    }
+
+    /// [`Runs::seek`] with pauses.
+    pub(crate) async fn seek_in_slices(&mut self, time: Time) {
+        let share = self.memory_share();
+        for run in &mut self.timelines {
+            simulate_until(run, time, share).await;
+        }
+        self.revisit(Position::after(time)).await;
+        self.seek(time);
+        pause().await;
+    }
+
+    /// Brings each timeline to a position that it has already simulated. The caller must then go to that position.
+    pub(crate) async fn revisit(&mut self, position: Position) {
+        // An instant at the end of a run may be unfinished, and the rest of it must respect the memory limit.
+        for (index, run) in self.timelines.iter_mut().enumerate().filter(|(_, run)| position.time < run.end().time) {
+            position.revisit(index, run).await;
+        }
     }
 
     /// One event forward, on every side on which one happens at that time. Returns the events with their sides,

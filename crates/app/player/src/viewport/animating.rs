@@ -6,7 +6,7 @@ use std::rc::Rc;
 use engine::timeline::TimedCommand;
 use engine::{Time, Timeline};
 use run_stats::RunStats;
-use views::Definition;
+use views::{Definition, Subject};
 
 use super::Viewport;
 use crate::animation::{Animation, Extent, Rehearsal};
@@ -21,13 +21,41 @@ impl Viewport {
         self.cursor.as_ref()
     }
 
-    pub fn set_animation(&mut self, animation: Animation, here: Position) {
-        self.cursor = Some(Cursor::new(animation, here));
+    /// Works on a missing animation while `has_time` returns true. Returns false if some of that work is left.
+    ///
+    /// `stop` is the position at which playback will pause.
+    pub fn animate_while(&mut self, runs: &Runs, stop: Option<Position>, has_time: &dyn Fn() -> bool) -> bool {
+        // If the playhead has jumped during the work, a second round moves the cursor or builds another animation.
+        while !self.is_held {
+            if !self.building.is_under_way() {
+                let Some((extent, definition)) = self.missing_animation(runs, stop) else { break };
+                self.begin_animation(extent, definition);
+            }
+            self.cursor = self.building.work(has_time);
+            if self.cursor.is_none() {
+                return false;
+            }
+        }
+        true
+    }
+
+    fn begin_animation(&mut self, extent: Extent, definition: &'static Definition) {
+        let here = extent.here;
+        let language = self.options.view.language(self.options.subject.language);
+        let subject = Subject { language, ..self.options.subject.clone() };
+        self.building.begin(async move { Animation::new(extent, definition, &subject).await }, here);
+    }
+
+    /// See [`Building::is_urgent`](super::Building::is_urgent).
+    pub fn is_animation_urgent(&self) -> bool {
+        self.building.is_urgent()
     }
 
     /// Discards the animation if the animation cannot stop at the given position.
     pub fn require_stop(&mut self, stop: Position) {
-        self.cursor.take_if(|cursor| cursor.animation.stop_at(stop).is_none());
+        if self.cursor().is_none_or(|cursor| cursor.animation.stop_at(stop).is_none()) {
+            self.discard_animation();
+        }
     }
 
     pub fn key_moments(&self) -> Vec<KeyMoment> {
@@ -38,11 +66,8 @@ impl Viewport {
 
     /// Moves the cursor to the playhead. If the animation does not cover that time, returns the inputs for a new
     /// animation.
-    pub fn missing_animation(&mut self, runs: &Runs, stop: Option<Position>) -> Option<(Extent, &'static Definition)> {
+    fn missing_animation(&mut self, runs: &Runs, stop: Option<Position>) -> Option<(Extent, &'static Definition)> {
         let definition = self.options.view.definition()?;
-        if self.is_held {
-            return None;
-        }
         let has_jumped = runs.take_jump();
         if self.cursor.is_some() && !has_jumped {
             return None;
@@ -183,6 +208,17 @@ impl Viewport {
             runs.take_jump();
         }
         Some(result)
+    }
+
+    /// Moves the cursor and the runs to a keyframe, with pauses.
+    pub async fn go_to_keyframe(&mut self, runs: &mut Runs, index: usize) {
+        let Some(cursor) = &mut self.cursor else { return };
+        let position = cursor.animation.keyframes[index].position;
+        cursor.animation.revisit(position).await;
+        if position != cursor.position() {
+            runs.revisit(position).await;
+        }
+        self.move_cursor(runs, |cursor, _| cursor.go_to_keyframe(index));
     }
 
     /// Goes to the next or previous keyframe or key moment. Returns false if there is none.

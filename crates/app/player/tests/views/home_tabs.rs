@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use picture::{Action, Picture, Size};
 use player::{HomeTab, LessonRunner, Player, Sandbox};
+use slices::at_once;
 
 use crate::group::holder;
 use crate::support::scenario;
@@ -15,7 +16,7 @@ impl Tab {
         let tab = HomeTab::new(sandbox);
         let (mut runner, mut player) = LessonRunner::open(tab.opening(scenario(sandbox.scenario))).expect("it opens");
         player.set_reduced_motion(is_motion_reduced);
-        tab.show(&mut runner, &mut player);
+        at_once(tab.show(&mut runner, &mut player));
         Tab(tab, runner, player)
     }
 
@@ -26,13 +27,13 @@ impl Tab {
     }
 
     fn set(&mut self, name: &str, value: &str) {
-        self.0.perform(&mut self.1, &mut self.2, &Action::Set(name.into(), value.into())).expect(name);
+        at_once(self.0.perform(&mut self.1, &mut self.2, &Action::Set(name.into(), value.into()))).expect(name);
     }
 
     fn press(&mut self, label: &str) {
         let picture = self.after(0);
         let button = picture.controls.iter().find(|control| control.label.starts_with(label)).expect(label);
-        self.0.perform(&mut self.1, &mut self.2, button.actions()[0]).expect(label);
+        at_once(self.0.perform(&mut self.1, &mut self.2, button.actions()[0])).expect(label);
     }
 }
 

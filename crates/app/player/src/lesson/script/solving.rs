@@ -23,10 +23,10 @@ use crate::player::Player;
 use crate::position::Position;
 
 impl Attempt {
-    pub fn make(&mut self, script: &Script<'_>, player: &mut Player, turn: &Turn) -> Result<(), InputError> {
+    pub async fn make(&mut self, script: &Script<'_>, player: &mut Player, turn: &Turn) -> Result<(), InputError> {
         match turn {
             Turn::Act(Action::Set(name, value)) if name != views::QUERY => {
-                return self.switch(script, player, name, value);
+                return Box::pin(self.switch(script, player, name, value)).await;
             }
             Turn::Act(action) => player.perform(action)?,
             Turn::Type(line) => drop(player.run_console(line)),
@@ -52,7 +52,13 @@ impl Attempt {
         Ok(())
     }
 
-    fn switch(&mut self, script: &Script<'_>, player: &mut Player, name: &str, value: &str) -> Result<(), InputError> {
+    async fn switch(
+        &mut self,
+        script: &Script<'_>,
+        player: &mut Player,
+        name: &str,
+        value: &str,
+    ) -> Result<(), InputError> {
         let settings = self.settings.switched(&Settings::default(), script.scenario, name, value)?;
         let run = player.timeline(0);
         let commands = variation::carry(run.scenario(), &settings.apply(script.scenario)?, run.commands());
@@ -63,7 +69,7 @@ impl Attempt {
         self.start =
             if self.start.time == Time::ZERO { carried.runs.position() } else { Position::after(self.start.time) };
         if until > Time::ZERO || !commands.is_empty() {
-            carried.seek(until);
+            carried.runs.seek_in_slices(until).await;
         }
         player.replace_runs(carried);
         player.show_against(Some(before));
@@ -142,8 +148,11 @@ impl Script<'_> {
         }
         let is_overridden = |made: &Move<'_>| matches!(made, Move::Set(name, _) if self.own.get(name).is_some());
         for written in goal.moves().filter(|made| own.is_none() && self.director.is_none() && !is_overridden(made)) {
-            let turn = self.resolve(Some(index), player, written).await;
-            match turn.and_then(|(turn, made)| attempt.make(self, player, &turn).map(|()| made)) {
+            let made = match self.resolve(Some(index), player, written).await {
+                Ok((turn, made)) => attempt.make(self, player, &turn).await.map(|()| made),
+                Err(error) => Err(error),
+            };
+            match made {
                 Ok(made) => attempt.moves.push(made),
                 Err(error) => _ = taken.refused.get_or_insert(error),
             }
