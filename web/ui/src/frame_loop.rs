@@ -84,14 +84,20 @@ pub fn time_slice(length_ms: f64) -> impl Fn() -> bool {
     move || clock.as_ref().is_some_and(|clock| clock.now() < end_ms)
 }
 
-/// Does work in slices, each in a task of its own. A hidden page gets it at once, because its timers are throttled.
+/// Does work in slices, each in a task of its own.
 pub async fn in_slices<T>(mut slices: Slices<'_, T>) -> T {
     loop {
-        let is_hidden = web_sys::window().and_then(|window| window.document()).is_none_or(|document| document.hidden());
-        let has_time = time_slice(SLICE_MS);
-        if let Some(result) = slices.work(&|| is_hidden || has_time()) {
+        if let Some(result) = slices.work(&time_slice(SLICE_MS)) {
             return result;
         }
+        next_task().await;
+    }
+}
+
+/// Continues in another task. A hidden page continues at once, because its timers are throttled.
+pub async fn next_task() {
+    let document = web_sys::window().and_then(|window| window.document());
+    if document.is_some_and(|document| !document.hidden()) {
         delay(0).await;
     }
 }

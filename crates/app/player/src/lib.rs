@@ -57,7 +57,7 @@ pub use player::{Changed, Player};
 pub use position::Position;
 pub use replay::{EarlierRuns, HarmedRecords, PreviousResult};
 pub use run_stats::RunStats;
-pub use runs::{Runs, memory_error, seek_start};
+pub use runs::{Runs, memory_error};
 pub use simulated::Simulated;
 pub use terminal::{AttachedTerminal, ConsoleEntry, Interpreter, Terminal, TerminalScreen, TerminalTab};
 pub use tile_drag::TileDrag;

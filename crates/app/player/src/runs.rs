@@ -13,7 +13,6 @@ use run_stats::RunStats;
 
 use crate::position::{Position, SIDES_MAX};
 pub use memory::memory_error;
-pub use start::seek_start;
 
 /// How much further the time bar reaches when the user acts or plays at its end.
 const EXTENSION: Duration = Duration::from_secs(10);

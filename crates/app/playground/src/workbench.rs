@@ -24,7 +24,7 @@ use course::{LinkScenario, LinkWriter, Settings, Shared, Side};
 use engine::{Command, InputError, Scenario, Time};
 use moves::variation;
 use picture::Action;
-use player::{Player, Position};
+use player::{EarlierRuns, Player, Position};
 use secrets::Dropped;
 use slices::Slices;
 
@@ -385,18 +385,35 @@ impl Workbench {
     /// # Errors
     /// A link's commands do not fit its scenario, or a change needs more than the memory limit. The work is dropped.
     pub fn advance(&mut self, player: &mut Player, has_time: &dyn Fn() -> bool) -> Result<(), InputError> {
-        self.advance_work(player, has_time)?;
-        if self.work.is_none() {
-            self.sync(player, has_time);
+        if let Some(earlier) = self.advance_until_replay(player, has_time)? {
+            player.replay_against(&earlier);
         }
         Ok(())
     }
 
-    fn advance_work(&mut self, player: &mut Player, has_time: &dyn Fn() -> bool) -> Result<(), InputError> {
-        let Some(mut work) = self.work.take() else { return Ok(()) };
+    /// [`Workbench::advance`] for a caller that prepares the replay of a changed setting in slices. It must pass the
+    /// returned runs to [`Player::replay_against_in_slices`].
+    pub fn advance_until_replay(
+        &mut self,
+        player: &mut Player,
+        has_time: &dyn Fn() -> bool,
+    ) -> Result<Option<EarlierRuns>, InputError> {
+        let earlier = self.advance_work(player, has_time)?;
+        if self.work.is_none() && earlier.is_none() {
+            self.sync(player, has_time);
+        }
+        Ok(earlier)
+    }
+
+    fn advance_work(
+        &mut self,
+        player: &mut Player,
+        has_time: &dyn Fn() -> bool,
+    ) -> Result<Option<EarlierRuns>, InputError> {
+        let Some(mut work) = self.work.take() else { return Ok(None) };
         let Some(Finished { version, link_notices }) = work.slices.work(has_time).transpose()? else {
             self.work = Some(work);
-            return Ok(());
+            return Ok(None);
         };
         self.follow(player);
         let before = Version::of(player, &self.setup);
@@ -408,13 +425,14 @@ impl Workbench {
         player.show_against(baseline);
         let present = Version::of(player, &self.setup);
         self.status = None;
+        let mut replayed = None;
         match work.purpose {
             Purpose::Undo => self.history.undo(before, present),
             Purpose::Redo => self.history.redo(before, present),
             Purpose::Change => self.history.record(before, present),
             Purpose::Switch { earlier, .. } => {
                 self.history.record(before, present);
-                player.replay_against(&earlier);
+                replayed = Some(earlier);
             }
             Purpose::Open { notices } => {
                 self.history.record(before, present);
@@ -423,7 +441,7 @@ impl Workbench {
             }
         }
         self.history.trim(player.runs.memory_limit());
-        Ok(())
+        Ok(replayed)
     }
 
     /// The share link of the present moment.

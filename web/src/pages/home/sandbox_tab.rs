@@ -90,7 +90,7 @@ fn Run(RunProps { lesson, sandbox }: &RunProps) -> Html {
         let tab = Rc::clone(&tab);
         let perform =
             async move |runner: &mut LessonRunner, player: &mut Player| tab.perform(runner, player, &action).await;
-        lesson.try_in_slices(perform).map_err(Refusal::from)
+        lesson.try_at_first(perform).map_err(Refusal::from)
     });
     // A control with an action is left to `on_action`, because a switch starts a replay of its own.
     let interrupt = use_callback(lesson.clone(), |event: MouseEvent, lesson| {

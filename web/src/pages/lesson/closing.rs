@@ -74,7 +74,7 @@ pub fn act_item(lesson: &LessonHandle, runner: &LessonRunner, act: &Act, onopen:
             let open = async move |runner: &mut LessonRunner, player: &mut Player| {
                 runner.open_act_in_slices(player, &id).await
             };
-            if lesson.try_in_slices(open).is_ok() {
+            if lesson.try_at_first(open).is_ok() {
                 onopen.emit(());
             }
         })

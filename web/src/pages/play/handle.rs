@@ -322,12 +322,18 @@ impl Playground {
         }
         self.0.quiet_ms.set(self.0.quiet_ms.get() - millis);
         let has_time = time_slice(millis);
-        let result = self.0.session.apply(|player| self.0.bench.borrow_mut().advance(player, &has_time));
-        if result.is_err() {
-            self.open_default();
-            return self.report(result);
+        match self.0.session.apply(|player| self.0.bench.borrow_mut().advance_until_replay(player, &has_time)) {
+            Ok(None) => self.work_after(0),
+            Ok(Some(earlier)) => {
+                self.0.session.replay_against(earlier);
+                let playground = self.clone();
+                self.0.session.after_work(move || playground.work_after(0));
+            }
+            Err(error) => {
+                self.open_default();
+                self.report(Err(error));
+            }
         }
-        self.work_after(0);
     }
 
     fn work_after(&self, delay_ms: u32) {

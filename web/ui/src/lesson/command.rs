@@ -5,7 +5,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use player::GoalState;
+use player::{GoalState, LessonRunner, Player};
 use web_sys::HtmlTextAreaElement;
 use yew::{Callback, Html, InputEvent, KeyboardEvent, Properties, TargetCast, component, html, use_memo};
 
@@ -65,7 +65,12 @@ pub fn StepCommand(StepCommandProps { lesson, is_covered }: &StepCommandProps) -
 /// A goal's command line. Enter runs it, and what was typed stays for the next try.
 fn editor(lesson: &LessonHandle, typed: Rc<RefCell<String>>) -> Html {
     let (value, lesson, line) = (typed.borrow().clone(), lesson.clone(), typed.clone());
-    let run = Callback::from(move |()| lesson.apply(|runner, player| runner.run_line(player, &line.borrow())));
+    let run = Callback::from(move |()| {
+        let line = line.borrow().clone();
+        lesson.apply_in_slices(async move |runner: &mut LessonRunner, player: &mut Player| {
+            runner.run_line_in_slices(player, &line).await;
+        });
+    });
     let onenter = run.filter_reform(|event: KeyboardEvent| {
         (event.key() == "Enter" && !event.shift_key()).then(|| event.prevent_default())
     });

@@ -3,10 +3,10 @@
 
 use std::rc::Rc;
 
-use player::GoalPage;
+use player::{GoalPage, LessonRunner, Player};
 use yew::{AttrValue, Callback, Html, classes, html};
 
-use super::goal_card::GoalCard;
+use super::goal_card::{GoalCard, Press};
 use super::handle::LessonHandle;
 use super::settings::SettingFields;
 use crate::loading::parts::{Part, lazy, tables};
@@ -27,7 +27,11 @@ pub fn card(
 ) -> Html {
     let (sliding, pressing) = (lesson.clone(), lesson.clone());
     let slider = goal.slider.is_some().then(|| lazy(Part::Slider, move || slider_panel()(&sliding)));
-    let onpress = Callback::from(move |id: String| pressing.apply(|runner, player| runner.press(player, &id)).err());
+    let onpress = Callback::from(move |Press { id, onend }| {
+        let press =
+            async move |runner: &mut LessonRunner, player: &mut Player| runner.press_in_slices(player, &id).await;
+        pressing.try_in_slices(press, onend);
+    });
     let rows = goal.settings.len() + goal.hidden_settings.len() + usize::from(!goal.buttons.row.is_empty());
     html! {
         <GoalCard goal={goal.clone()} {explanation} {onpress} {onhighlight}>

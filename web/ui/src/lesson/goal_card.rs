@@ -12,14 +12,21 @@ use crate::icons::Icon;
 use crate::language::{use_author_tag, use_language};
 use crate::loading::languages::spoken;
 
+/// A press of one of the card's buttons.
+pub struct Press {
+    /// The id of the button's action.
+    pub id: String,
+    /// Shows the reason in the card if the action was rejected, or removes an earlier reason.
+    pub onend: Callback<Option<InputError>>,
+}
+
 #[derive(PartialEq, Properties)]
 pub struct GoalCardProps {
     pub goal: GoalPage,
     /// The explanation that replaces the feedback after the goal is met or its solution is shown.
     #[prop_or_default]
     pub explanation: Html,
-    /// Called with the action's id when a button is pressed. Returns an error if the action was rejected.
-    pub onpress: Callback<String, Option<InputError>>,
+    pub onpress: Callback<Press>,
     /// Called with the target of a `show:` link when the user hovers over the link or focuses it.
     #[prop_or_default]
     pub onhighlight: Callback<Option<AttrValue>>,
@@ -35,7 +42,8 @@ pub fn GoalCard(props: &GoalCardProps) -> Html {
     let refusal = use_state_eq(|| None::<String>);
     let (outdated, refused, onpress) = (refusal.setter(), refusal.setter(), onpress.clone());
     use_effect_with(goal.buttons.clone(), move |_| outdated.set(None));
-    let onpress = Callback::from(move |id| refused.set(onpress.emit(id).map(|error| error.to_string())));
+    let onend = Callback::from(move |error: Option<InputError>| refused.set(error.map(|error| error.to_string())));
+    let onpress = onpress.reform(move |id| Press { id, onend: onend.clone() });
     let reply = goal.current_reply().map(|reply| match reply {
         Reply::Hint(text) => ("goal-hint", text),
         Reply::Mistake(text) => ("goal-reply", text),

@@ -10,7 +10,7 @@ use gloo_timers::callback::Timeout;
 use messages::Language;
 use picture::Action;
 use player::{LessonEvent, LessonRunner, Opening, Page, Player};
-use slices::{Slices, pause};
+use slices::Slices;
 use views::View;
 use yew::{Callback, hook, use_effect_with, use_force_update};
 
@@ -139,8 +139,9 @@ impl LessonHandle {
     /// Afterwards it loads the parts that later steps need.
     pub async fn open_in_slices(opening: Opening) -> Result<LessonHandle, InputError> {
         let later = prefetch::later_parts(&opening);
+        // The caller has just parsed the lesson, which may have used up this task.
+        frame_loop::next_task().await;
         let open = async {
-            pause().await;
             let (runner, mut player) = LessonRunner::open_in_slices(opening).await?;
             player.prepare().await;
             Ok::<_, InputError>((runner, player))
@@ -232,20 +233,39 @@ impl LessonHandle {
         self.refresh();
     }
 
-    /// [`LessonHandle::apply_in_slices`] for a job that can be refused.
-    ///
-    /// # Errors
-    /// The job's own. It must fail before its first pause, because the rest runs after this call has returned.
+    /// [`LessonHandle::apply_in_slices`] for a job that can be refused. `onend` receives the refusal, if there is one,
+    /// when the job is done.
     pub fn try_in_slices(
         &self,
         job: impl AsyncFnOnce(&mut LessonRunner, &mut Player) -> Result<(), InputError> + 'static,
+        onend: Callback<Option<InputError>>,
+    ) {
+        let refusal = self.begin_try(job);
+        self.0.session.after_work(move || onend.emit(refusal.take()));
+    }
+
+    /// [`LessonHandle::try_in_slices`] for a caller that needs the refusal now.
+    ///
+    /// # Errors
+    /// The job's own. It must fail before its first pause, because the rest runs after this call has returned.
+    pub fn try_at_first(
+        &self,
+        job: impl AsyncFnOnce(&mut LessonRunner, &mut Player) -> Result<(), InputError> + 'static,
     ) -> Result<(), InputError> {
+        self.begin_try(job).take().map_or(Ok(()), Err)
+    }
+
+    /// Starts a job. The result holds its refusal as soon as the job has failed.
+    fn begin_try(
+        &self,
+        job: impl AsyncFnOnce(&mut LessonRunner, &mut Player) -> Result<(), InputError> + 'static,
+    ) -> Rc<Cell<Option<InputError>>> {
         let refusal = Rc::new(Cell::new(None));
         let reported = Rc::clone(&refusal);
         self.apply_in_slices(async move |runner: &mut LessonRunner, player: &mut Player| {
             reported.set(job(runner, player).await.err());
         });
-        refusal.take().map_or(Ok(()), Err)
+        refusal
     }
 
     /// Downloads the part again after a failure. The step that waits for it then runs.
@@ -338,7 +358,7 @@ impl LessonHandle {
             return self.apply(|runner, player| runner.perform(player, action));
         }
         let action = action.clone();
-        self.try_in_slices(async move |runner: &mut LessonRunner, player: &mut Player| {
+        self.try_at_first(async move |runner: &mut LessonRunner, player: &mut Player| {
             runner.perform_in_slices(player, &action).await
         })
     }

@@ -1,8 +1,9 @@
 //! The slider with which a learner tries values for a goal (a task in a lesson). This code is loaded on demand as
 //! `Part::Slider`.
 
+use engine::InputError;
 use gloo_timers::callback::Timeout;
-use player::LessonRunner;
+use player::{LessonRunner, Player};
 use presentation::slider::{Notch, SliderModel};
 use web_sys::HtmlInputElement;
 use yew::{
@@ -35,12 +36,15 @@ fn Panel(props: &PanelProps) -> Html {
     };
     let SliderModel { notches, position, is_hinted } = SliderModel::new(goal, slider);
     let lesson = props.lesson.clone();
-    let ontry = Callback::from(move |stop: Option<usize>| match stop {
-        Some(stop) => lesson.apply(|runner, player| runner.slide(player, stop)).err().map(|error| error.to_string()),
-        None => {
-            lesson.apply(LessonRunner::try_again);
-            None
-        }
+    let ontry = Callback::from(move |Try { stop, onend }| {
+        let slide = async move |runner: &mut LessonRunner, player: &mut Player| match stop {
+            Some(stop) => runner.slide_in_slices(player, stop).await,
+            None => {
+                runner.try_again_in_slices(player).await;
+                Ok(())
+            }
+        };
+        lesson.try_in_slices(slide, onend);
     });
     let key = state.page.step.clone().unwrap_or_default();
     html! { <Field {key} label={slider.written.label().to_owned()} {notches} {position} {is_hinted} {ontry} /> }
@@ -52,18 +56,28 @@ struct FieldProps {
     notches: Vec<Notch>,
     position: usize,
     is_hinted: bool,
-    /// Called with the index of the chosen value ([`Notch::stop`]). Returns an error message if it was rejected.
-    ontry: Callback<Option<usize>, Option<String>>,
+    ontry: Callback<Try>,
+}
+
+/// A value that the learner has chosen.
+struct Try {
+    /// The index of the value ([`Notch::stop`]).
+    stop: Option<usize>,
+    /// Called when the value has been tried, with the reason if it was rejected.
+    onend: Callback<Option<InputError>>,
 }
 
 #[component]
 fn Field(props: &FieldProps) -> Html {
     let (held, error) = (use_state_eq(|| None::<usize>), use_state_eq(|| None::<String>));
     let (delay_ms, pending) = (use_mut_ref(|| KEY_REST_MS), use_mut_ref(|| None::<Timeout>));
+    let moves = use_mut_ref(|| 0_u32);
     let thumb = |event: &Event| event.target_unchecked_into::<HtmlInputElement>().value().parse::<usize>().ok();
     let oninput = {
         let (held, pending, position) = (held.setter(), pending.clone(), props.position);
+        let moves = moves.clone();
         move |event: InputEvent| {
+            *moves.borrow_mut() += 1;
             pending.take();
             // If a drag ends at its starting position, the browser sends no `change` event.
             held.set(thumb(&event).filter(|thumb| *thumb != position));
@@ -75,10 +89,15 @@ fn Field(props: &FieldProps) -> Html {
         move |event: Event| {
             let Some(stop) = thumb(&event).and_then(|thumb| notches.get(thumb)).map(|notch| notch.stop) else { return };
             let (held, error, ontry) = (held.clone(), error.clone(), ontry.clone());
-            pending.replace(Some(Timeout::new(*delay_ms.borrow(), move || {
-                error.set(ontry.emit(stop));
-                held.set(None);
-            })));
+            let (moves, moves_before) = (moves.clone(), *moves.borrow());
+            let onend = Callback::from(move |refusal: Option<InputError>| {
+                error.set(refusal.map(|refusal| refusal.to_string()));
+                // The thumb may have moved on while this value was being tried.
+                if *moves.borrow() == moves_before {
+                    held.set(None);
+                }
+            });
+            pending.replace(Some(Timeout::new(*delay_ms.borrow(), move || ontry.emit(Try { stop, onend }))));
         }
     };
     let set_delay = Callback::from(move |millis: u32| *delay_ms.borrow_mut() = millis);

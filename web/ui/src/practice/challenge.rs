@@ -12,7 +12,7 @@ use super::card::{Card, button, links};
 use super::handle::{PracticeHandle, Task};
 use super::view::PracticeViewProps;
 use crate::controls::{Choice, Segments, Select, TextField};
-use crate::lesson::goal_card::{GoalCard, checklist, help};
+use crate::lesson::goal_card::{GoalCard, Press, checklist, help};
 use crate::prose;
 
 /// The maximum total label length for showing choices as buttons. Longer choices are shown as a menu.
@@ -93,16 +93,17 @@ fn field(handle: &PracticeHandle, attempt: &Attempt, field: &Field) -> Html {
 
 /// Returns the handler for action buttons. An action may have to wait for the console to load, so errors are reported
 /// later through `handle`.
-fn onpress(handle: PracticeHandle) -> Callback<String, Option<engine::InputError>> {
-    Callback::from(move |id: String| {
-        let runs_a_tool = !handle.item().challenge.as_ref()?.action(&id)?.console.is_empty();
+fn onpress(handle: PracticeHandle) -> Callback<Press> {
+    Callback::from(move |Press { id, .. }| {
+        let item = handle.item();
+        let Some(action) = item.challenge.as_ref().and_then(|challenge| challenge.action(&id)) else { return };
+        let runs_a_tool = !action.console.is_empty();
         let press = move |handle: &PracticeHandle| handle.make(Move::Press(&id));
         if runs_a_tool {
             handle.with_console(press);
         } else {
             press(&handle);
         }
-        None
     })
 }
 

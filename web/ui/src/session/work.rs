@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use player::Player;
+use player::{EarlierRuns, Player};
 use slices::Slices;
 use yew::Callback;
 
@@ -83,6 +83,16 @@ impl Session {
             Slices::new(async move {
                 player.set_view(view);
                 player.prepare().await;
+                Some((player, Box::new(|| ()) as Box<dyn FnOnce()>))
+            })
+        });
+    }
+
+    /// Starts the replay of a changed setting as soon as it is prepared. The last picture stays on screen meanwhile.
+    pub fn replay_against(&self, earlier: EarlierRuns) {
+        self.apply_in_slices(|mut player| {
+            Slices::new(async move {
+                player.replay_against_in_slices(&earlier).await;
                 Some((player, Box::new(|| ()) as Box<dyn FnOnce()>))
             })
         });

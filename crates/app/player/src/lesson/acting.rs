@@ -63,16 +63,21 @@ impl LessonRunner {
     ///
     /// Fails if the action is not possible at the current time.
     pub fn press(&mut self, player: &mut Player, id: &str) -> Result<(), InputError> {
+        at_once(self.press_in_slices(player, id))
+    }
+
+    /// [`LessonRunner::press`] with pauses.
+    pub async fn press_in_slices(&mut self, player: &mut Player, id: &str) -> Result<(), InputError> {
         if Move::read(id) == Move::Wait {
             if player.is_replaying() {
                 player.skip_replay();
             }
-            at_once(self.take_turn(player, &Turn::Wait))?;
-            self.settle(player);
+            self.take_turn(player, &Turn::Wait).await?;
+            Box::pin(self.settle_in_slices(player)).await;
             return Ok(());
         }
-        match at_once(self.stage.script().resolve(self.stage.place.step, player, Move::Press(id))) {
-            Ok((Turn::Act(action), _)) => self.perform(player, &action),
+        match self.stage.script().resolve(self.stage.place.step, player, Move::Press(id)).await {
+            Ok((Turn::Act(action), _)) => Box::pin(self.perform_in_slices(player, &action)).await,
             _ => {
                 let message = self.language().within(|| tr!("That action is not possible right now."));
                 Err(InputError::new("lesson.step", message))
@@ -242,8 +247,13 @@ impl LessonRunner {
 
     /// Runs the command line that the learner has edited.
     pub fn run_line(&mut self, player: &mut Player, line: &str) {
+        at_once(self.run_line_in_slices(player, line));
+    }
+
+    /// [`LessonRunner::run_line`] with pauses.
+    pub async fn run_line_in_slices(&mut self, player: &mut Player, line: &str) {
         // The terminal prints the errors of a command line, so the result can be ignored.
-        at_once(self.take_turn(player, &Turn::Type(line.to_owned()))).ok();
-        self.settle(player);
+        self.take_turn(player, &Turn::Type(line.to_owned())).await.ok();
+        self.settle_in_slices(player).await;
     }
 }

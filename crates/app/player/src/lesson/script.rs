@@ -124,6 +124,10 @@ pub fn begins_bar(step: &Step, now: Time) -> bool {
 impl Script<'_> {
     /// [`new_player`] for this act, whose run may be hand-built.
     pub fn player(&self, settings: &Settings, commands: &[TimedCommand]) -> Result<Player, InputError> {
+        started_player(self.sides(settings, commands)?)
+    }
+
+    fn sides(&self, settings: &Settings, commands: &[TimedCommand]) -> Result<Vec<Side>, InputError> {
         let mut sides = sides(self.scenario, settings, commands)?;
         if let Some(added) = self.added {
             for (scenario, _) in &mut sides {
@@ -131,7 +135,7 @@ impl Script<'_> {
                 *scenario = added.undeclare(scenario);
             }
         }
-        started_player(sides)
+        Ok(sides)
     }
 
     /// The settings that the lesson itself has at a step, or before the first.
@@ -301,7 +305,7 @@ impl Script<'_> {
     pub async fn replay(&self, step: Option<usize>, is_solved: bool) -> Result<(Player, Taken), InputError> {
         // Of the runs before the last restart, only the one before it matters, as the baseline.
         let steps = &self.act.steps[..step.map_or(0, |step| step + 1)];
-        let fresh = |step: Option<usize>| self.player(&self.settings(step), &[]);
+        let fresh = |step: Option<usize>| self.sides(&self.settings(step), &[]).and_then(Player::new);
         // A step whose settings are refused leaves the run as it was.
         let starts = |index: &usize| {
             // Starting the cluster takes long with many partitions, and is not needed here.
@@ -310,6 +314,8 @@ impl Script<'_> {
         };
         let first = (0..steps.len()).rev().filter(starts).nth(1).unwrap_or(0);
         let mut player = fresh(first.checked_sub(1)).or_else(|_| fresh(None))?;
+        player.runs.go_to_start_in_slices().await;
+        pause().await;
         let mut taken = Taken::nothing(&player);
         for (index, step) in steps.iter().enumerate().skip(first) {
             let is_first = index == first || begins_bar(step, player.now());

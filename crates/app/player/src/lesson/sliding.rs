@@ -3,6 +3,7 @@
 use course::Move;
 use engine::InputError;
 use picture::Action;
+use slices::at_once;
 
 use super::card::GoalState;
 use super::runner::LessonRunner;
@@ -16,31 +17,37 @@ impl LessonRunner {
     ///
     /// Fails if the index is out of range or Kafka rejects the value.
     pub fn slide(&mut self, player: &mut Player, stop: usize) -> Result<(), InputError> {
+        at_once(self.slide_in_slices(player, stop))
+    }
+
+    /// [`LessonRunner::slide`] with pauses.
+    pub async fn slide_in_slices(&mut self, player: &mut Player, stop: usize) -> Result<(), InputError> {
         let slider = self.stage.written_goal().and_then(|goal| goal.slider.clone()).unwrap_or_default();
         let missing = || InputError::new("lesson.step", "The slider in this step does not have that value.");
         let written = slider.moves().nth(stop).ok_or_else(missing)?;
-        self.finish_try(player);
+        self.finish_try(player).await;
         if let Move::Set(name, value) = Move::read(&written) {
-            return self.perform(player, &Action::Set(name.to_owned(), value.to_owned()));
+            let action = Action::Set(name.to_owned(), value.to_owned());
+            return Box::pin(self.perform_in_slices(player, &action)).await;
         }
         if self.has_open_goal() {
-            self.try_again(player);
+            Box::pin(self.try_again_in_slices(player)).await;
         } else if let Some(attempt) = &mut self.stage.taken.attempt {
             // Rewinding would reopen the goal, so only replace the old value with the new value.
             attempt.moves.retain(|made| slider.value_in(&made.written).is_none());
         }
-        self.press(player, &written)
+        Box::pin(self.press_in_slices(player, &written)).await
     }
 
     /// Finishes the attempt that is still playing, so that the list of attempts shows its result.
-    fn finish_try(&mut self, player: &mut Player) {
+    async fn finish_try(&mut self, player: &mut Player) {
         let is_showing = self.goal.as_ref().is_some_and(|goal| goal.page().state == GoalState::Showing);
         let Some(end) = self.stage.taken.attempt.as_ref().map(|it| it.end).filter(|_| !is_showing) else { return };
         player.skip_replay();
         player.pause();
         if !player.runs.has_reached(end) {
-            player.runs.go(end);
+            player.runs.go_in_slices(end, None).await;
         }
-        self.settle(player);
+        Box::pin(self.settle_in_slices(player)).await;
     }
 }

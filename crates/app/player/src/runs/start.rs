@@ -5,6 +5,7 @@
 use engine::event::{Event, EventKind};
 use engine::{Moment, Time, Timeline};
 use run_stats::RunStats;
+use slices::{at_once, pause_at_entry};
 
 use super::Runs;
 
@@ -13,17 +14,22 @@ const EVENTS_MAX: usize = 400;
 
 impl Runs {
     pub(crate) fn go_to_start(&mut self) {
+        at_once(self.go_to_start_in_slices());
+    }
+
+    pub(crate) async fn go_to_start_in_slices(&mut self) {
         for run in &mut self.timelines {
-            seek_start(run);
+            seek_start(run).await;
         }
         self.settle(Time::ZERO);
     }
 }
 
 /// Goes to the start of a run.
-pub fn seek_start(timeline: &mut Timeline<RunStats>) {
+async fn seek_start(timeline: &mut Timeline<RunStats>) {
     timeline.seek_moment(Moment::default());
     while timeline.peek().is_some_and(|next| next.time == Time::ZERO) {
+        pause_at_entry(timeline.moment().sequence).await;
         let (here, before) = (timeline.moment(), timeline.observer().event_count());
         timeline.step_entry();
         if !timeline.recent_from(before, EVENTS_MAX, &|_| true).iter().all(is_setting_up) {

@@ -4,7 +4,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use engine::Moment;
-use picture::Picture;
+use picture::{Action, Picture};
 use player::{KeyMoment, LessonRunner, Opening, Page, Player, Verdicts};
 use slices::{Slices, at_once};
 use views::View;
@@ -99,6 +99,41 @@ fn a_view_is_the_same_when_a_copy_looks_ahead_in_slices() {
         let slice_count = in_slices(copy.prepare(), 1, || assert_eq!(shown.picture(LAPTOP), before));
         assert!(slice_count > 3 && !copy.is_unprepared(), "{view:?}");
         assert_eq!((copy.picture(LAPTOP), copy.key_moments()), (whole.picture(LAPTOP), whole.key_moments()));
+    }
+}
+
+#[test]
+fn a_look_ahead_after_a_click_gives_the_same_picture_in_slices() {
+    let mut whole = player_at(&scenario("cooperative-rebalance"), View::Group, 3_000);
+    whole.picture(LAPTOP);
+    let crash = Action::Run(r#"[{"do": "kill_broker", "broker": 1}]"#.to_owned());
+    whole.perform(&crash).expect("the command is valid");
+    let mut sliced = whole.clone();
+    let mut slice_count = 1;
+    while !sliced.look_ahead_while(&|| false) {
+        slice_count += 1;
+    }
+    assert!(slice_count > 3, "it took only {slice_count} slices");
+    assert_eq!((sliced.picture(LAPTOP), sliced.key_moments()), (whole.picture(LAPTOP), whole.key_moments()));
+}
+
+/// The page shows a control's refusal when the first slice returns, and would miss a later one.
+#[test]
+fn a_wrong_setting_or_command_is_refused_before_the_first_pause() {
+    let wrong = [
+        Action::Set("partitions".to_owned(), "0".to_owned()),
+        Action::Set("producer.acks".to_owned(), "7".to_owned()),
+        Action::Run(r#"[{"do": "kill_broker", "broker": 99}]"#.to_owned()),
+    ];
+    let start = opening("zombie-fencing");
+    let steps = start.lesson.main_path().map(|step| Some(step.id.clone()));
+    for step in steps.chain([None]) {
+        let shown = open(Opening { step: step.clone(), ..start.clone() });
+        for action in &wrong {
+            let (mut runner, mut player) = shown.clone();
+            let result = Slices::new(runner.perform_in_slices(&mut player, action)).work(&|| false);
+            assert!(matches!(result, Some(Err(_))), "{action:?} at {step:?} gave {result:?}");
+        }
     }
 }
 

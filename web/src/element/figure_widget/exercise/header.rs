@@ -9,7 +9,7 @@ use picture::{Face, font};
 use player::figures::{AnswerChoice, ExercisePage, Feedback};
 use player::{GoalState, LessonRunner};
 use ui::icons::Icon;
-use ui::lesson::goal_card::{GoalCard, help};
+use ui::lesson::goal_card::{GoalCard, Press, help};
 use ui::lesson::handle::Move;
 use ui::loading::languages::spoken;
 use web_sys::HtmlElement;
@@ -35,9 +35,10 @@ pub fn header(stage: &Rc<ExerciseStage>, page: &ExercisePage, switches: Html) ->
         page.choices.iter().any(|choice| font::width(&choice.label, 14.0, Face::Sans) > SHORT_CHOICE_WIDTH);
     let moving = Rc::clone(stage);
     // The action is simulated later, so `ExerciseStage` reports any error.
-    let onpress = Callback::from(move |id: String| {
-        moving.make(figure::exercise::Move::from_id(&id)?);
-        None::<engine::InputError>
+    let onpress = Callback::from(move |Press { id, .. }| {
+        if let Some(made) = figure::exercise::Move::from_id(&id) {
+            moving.make(made);
+        }
     });
     html! {
         <>
