@@ -387,12 +387,13 @@ impl Workbench {
     pub fn advance(&mut self, player: &mut Player, has_time: &dyn Fn() -> bool) -> Result<(), InputError> {
         if let Some(earlier) = self.advance_until_replay(player, has_time)? {
             player.replay_against(&earlier);
+            self.sync(player, has_time);
         }
         Ok(())
     }
 
     /// [`Workbench::advance`] for a caller that prepares the replay of a changed setting in slices. It must pass the
-    /// returned runs to [`Player::replay_against_in_slices`].
+    /// returned runs to [`Player::replay_against_in_slices`], and then call this again to update the script.
     pub fn advance_until_replay(
         &mut self,
         player: &mut Player,
