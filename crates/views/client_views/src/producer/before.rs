@@ -21,7 +21,10 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let mut is_drawn = false;
     for lane in &layout.lanes {
         let keys = moved.iter().filter(|(old, ..)| *old == lane.log.number);
-        for ((_, key), slot) in keys.zip(lane.free_slots()) {
+        // A record that is on its way has a slot too, even if the run ends before the record arrives.
+        let is_awaiting = model.bundles.iter().any(|bundle| bundle.partition == lane.log.number);
+        let is_first_taken = is_awaiting && lane.log.end == lane.log.final_end;
+        for ((_, key), slot) in keys.zip(lane.free_slots().skip(usize::from(is_first_taken))) {
             let name = logs::key_label(Some(key));
             let label = Font::SMALL.choose(&[&*tr!("Before: {key}", key = name), name], slot.width - 4.0);
             let chip = marks::key_chip(slot, &label, model.run.keys.of(Some(key)), 12.0, Emphasis::Ghost);

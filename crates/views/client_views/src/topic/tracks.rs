@@ -56,14 +56,12 @@ struct Track<'a, 'b> {
 }
 
 pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>) {
-    let (count, pitch) = layout.tracks;
+    let (count_max, pitch) = layout.tracks;
     let mut tracks = Vec::new();
     for lane in layout.lanes.iter().filter(|lane| lane.log.state.is_some()) {
-        let count = match layout.contents {
-            Some(_) if model.stays_empty(&lane.log) => 0,
-            Some(_) => model.readers_of(&lane.log).count().min(count),
-            None => count,
-        };
+        // A lane is only as high as its own tracks need, and other lanes may have more readers.
+        let is_bare = layout.contents.is_some() && model.stays_empty(&lane.log);
+        let count = if is_bare { 0 } else { model.readers_of(&lane.log).count().min(count_max) };
         for (index, reader) in model.readers_of(&lane.log).take(count).enumerate() {
             let y = lane.area.bottom() - 2.0 - pitch * (count - index) as f32;
             let last = lane.cells.lines(&lane.log) - 1;
