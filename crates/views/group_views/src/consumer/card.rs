@@ -1,6 +1,7 @@
 //! Draws a consumer's box (card), with its name, heartbeat, buttons, status, current batch and timers.
 
 use config_keys::{Configured, Key};
+use engine::snapshot::ClientProcess;
 use moves::actions;
 use picture::{Area, Icon, Item, ItemId, Part, Picture, Shade, Tone, marks};
 use viewkit::{Font, Offers, font_size, gap};
@@ -107,12 +108,21 @@ fn status(model: &Model<'_>, member: &Member<'_>) -> ([String; 2], Tone) {
         Condition::Running => ([""; 2], Tone::Dim),
     };
     let (usual, current) = run.starts.processing(member.name, run.snapshot.moment);
-    let with_pace = |words: &str| match words {
-        _ if current <= usual || !member.condition.is_alive() => words.to_owned(),
-        "" => format!("Slow: {} per record", units::short_duration(current.0)),
-        _ => format!("{words}, slow"),
+    // A consumer that has timed out, or that its group refuses, still runs. Its status must not hide injected faults.
+    let running =
+        member.client.filter(|client| member.condition != Condition::NotStarted && !actions::has_ended(client));
+    let is_hiding = matches!(member.condition, Condition::Failed | Condition::TimedOut);
+    let hidden = match running.filter(|_| is_hiding) {
+        Some(client) if client.process == ClientProcess::Frozen => ", frozen",
+        Some(client) if client.is_paused => ", not polling",
+        _ => "",
     };
-    (wordings.map(with_pace), tone)
+    let with_faults = |words: &str| match words {
+        _ if current <= usual || running.is_none() => format!("{words}{hidden}"),
+        "" => format!("Slow: {} per record", units::short_duration(current.0)),
+        _ => format!("{words}{hidden}, slow"),
+    };
+    (wordings.map(with_faults), tone)
 }
 
 fn heart(model: &Model<'_>, member: &Member<'_>, area: Area) -> Item {

@@ -96,8 +96,10 @@ impl<'a> Member<'a> {
             spans.extend(run.audit.ledger(group, partition, *span).into_iter().map(|(span, _)| (partition, span)));
         }
         let batch = staged(&spans, progress);
-        let (title, spec) =
-            (Roster::title_of(input.subject.label(name)), run.starts.consumer(name, run.snapshot.moment));
+        let title = Roster::title_of(input.subject.label(name));
+        // A member that starts later has configs too, and the switches show them.
+        let spec =
+            run.starts.consumer(name, run.snapshot.moment).or_else(|| run.starts.consumer(name, run.last.moment));
         Member { name, title, condition, client, spec, poll, progress, batch }
     }
 

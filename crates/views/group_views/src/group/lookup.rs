@@ -203,6 +203,8 @@ fn add_formula(picture: &mut Picture, lookup: &Lookup<'_>, area: Area) -> Area {
             let size = [22.0, 17.0, 14.0].into_iter().find(|size| font::width(&value, *size, Face::Bold) <= room);
             let figure = text(card.at(0.5, 0.67), value).size(size.unwrap_or(12.0)).bold().middle().tone(Tone::Accent);
             let item = Item::new(format!("{name}:value")).with(figure.fit(room)).floating();
+            // An id that the user has typed shows at once. The values that follow from it take their time.
+            let item = if phase == LookupPhase::Id { item.cause() } else { item };
             picture.add(item.enters_from(before.unwrap_or(card).at(0.5, 0.67)));
         }
         (rest, before) = (after, Some(card));
