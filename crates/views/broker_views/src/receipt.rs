@@ -1,6 +1,7 @@
 //! Confirms a command in the outcome line, since many take effect only later or out of sight.
 
-use engine::{Command, Duration, EventKind};
+use engine::command::SCRIPT_FROM;
+use engine::{Command, Duration, Event, EventKind, Time};
 use viewkit::{Input, Outcome, names};
 
 const SHOWN: Duration = Duration::from_millis(700);
@@ -9,7 +10,7 @@ const SHOWN: Duration = Duration::from_millis(700);
 pub fn confirmed(input: &Input<'_>, mut outcome: Outcome) -> Outcome {
     let mut recent = input.run().past.iter().rev().take_while(|event| input.now < event.moment.time + SHOWN);
     let latest = recent.find(|event| matches!(event.kind, EventKind::CommandApplied { .. }));
-    if let Some(event) = latest.filter(|event| event.moment.time.0 > 0 && input.subject.may_adjust("commands"))
+    if let Some(event) = latest.filter(|event| !is_setup(event) && input.subject.may_adjust("commands"))
         && let EventKind::CommandApplied { command, .. } = &event.kind
         && !matches!(
             **command,
@@ -29,6 +30,16 @@ pub fn confirmed(input: &Input<'_>, mut outcome: Outcome) -> Outcome {
         outcome.detail = vec![without_you(effect.unwrap_or(event).description()) + &times];
     }
     outcome
+}
+
+/// Whether a command builds the run's initial state. The user can act at time 0 too, such as after a replay has begun.
+fn is_setup(event: &Event) -> bool {
+    let EventKind::CommandApplied { command, number } = &event.kind else { return false };
+    let creates = matches!(
+        **command,
+        Command::CreateTopic { .. } | Command::Producer(_) | Command::Consumer(_) | Command::ShareConsumer(_)
+    );
+    event.moment.time == Time::ZERO && (creates || *number >= SCRIPT_FROM)
 }
 
 /// A run does not tell a lesson's commands from the user's, so a receipt credits neither.
