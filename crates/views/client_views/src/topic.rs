@@ -83,7 +83,9 @@ use messages::tr;
 use model::Model;
 use moves::variation;
 use picture::{Control, Picture};
-pub(crate) use producers::{failed_sends, is_running, status as producer_status};
+pub(crate) use producers::{
+    failed_sends, is_running, missed_response, offers as producer_offers, status as producer_status,
+};
 use viewkit::labels::Space;
 use viewkit::logs::RecordIds;
 use viewkit::{Claim as _, Definition, Input, Outcome, switches};

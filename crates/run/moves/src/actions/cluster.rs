@@ -46,13 +46,17 @@ pub fn broker(state: State<'_>, broker: u32) -> Vec<Offer> {
         BrokerState::Paused => vec![kill, Offer::on(&target, Verb::Unfreeze)],
         BrokerState::Stopped => vec![Offer::on(&target, Verb::Start)],
     };
-    if is_cut_off(snapshot, broker) {
+    let is_isolated = is_cut_off(snapshot, broker);
+    if is_isolated {
         offers.push(links(Verb::Reconnect));
     } else if own.state == BrokerState::Running {
         offers.push(links(Verb::Isolate));
     }
     if own.state == BrokerState::Running {
         offers.push(Offer::on(&target, Verb::Freeze));
+    }
+    // An isolated broker cannot reach any leader, so pausing or resuming its fetches would change nothing.
+    if own.state == BrokerState::Running && !is_isolated {
         if own.fetches_held {
             offers.push(Offer::on(&target, Verb::FetchOnce));
             offers.push(Offer::on(&target, Verb::ResumeFetching));

@@ -56,8 +56,7 @@ pub fn consumer(state: State<'_>, name: &str) -> Vec<Offer> {
     let target = Target::Client(consumer());
     offers.push(Offer::on(&target, if own.is_paused { Verb::ResumePolling } else { Verb::StopPolling }));
     let Some(membership) = &own.membership else {
-        let is_at_start = own.positions.is_empty().then_some(tr!("The consumer has not read anything yet."));
-        offers.push(Offer::new(Verb::Rewind, rewind(state, own)).unless(is_at_start));
+        offers.push(rewind(state, own));
         return offers;
     };
     offers.insert(1, Offer::on(&target, Verb::Leave));
@@ -76,10 +75,12 @@ pub fn consumer(state: State<'_>, name: &str) -> Vec<Offer> {
 }
 
 /// Seeks to the start of each log, which needs no poll loop.
-fn rewind(state: State<'_>, consumer: &ConsumerSnapshot) -> Vec<Command> {
+fn rewind(state: State<'_>, consumer: &ConsumerSnapshot) -> Offer {
+    let mut is_at_start = true;
     let seeks = consumer.positions.iter().filter_map(|position| {
         let topic = state.snapshot.topics.iter().find(|topic| topic.name == position.topic)?;
         let offset = topic.partitions.get(position.partition as usize)?.log_start_offset;
+        is_at_start &= position.position == offset;
         Some(Command::Seek {
             consumer: consumer.name.to_string(),
             topic: topic.name.to_string(),
@@ -87,7 +88,13 @@ fn rewind(state: State<'_>, consumer: &ConsumerSnapshot) -> Vec<Command> {
             offset,
         })
     });
-    seeks.collect()
+    let offer = Offer::new(Verb::Rewind, seeks.collect());
+    let reason = if consumer.positions.is_empty() {
+        tr!("The consumer has not read anything yet.")
+    } else {
+        tr!("The consumer is already at the start of each partition.")
+    };
+    offer.unless(is_at_start.then_some(reason))
 }
 
 /// The restarts that change a member's assignors or protocol, as in a rolling upgrade.

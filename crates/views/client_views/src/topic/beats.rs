@@ -15,6 +15,7 @@ use super::hashing::READABLE_PER_SECOND;
 use super::incidents;
 use super::layers::Layers;
 use super::model::topics_in_view;
+use super::producers::missed_response;
 
 /// Events less than this many microseconds apart can be one motion.
 const TOGETHER: u64 = 20_000;
@@ -44,6 +45,7 @@ pub fn keeps(event: &Event) -> bool {
         return !partition.topic.starts_with("__");
     }
     incidents::is_candidate(event)
+        || missed_response(event).is_some()
         || matches!(
             &event.kind,
             Kind::TopicCreated { .. }
@@ -238,7 +240,9 @@ impl<'a> Seen<'a> {
             // Only the heading of a single group shows its state.
             EventKind::Group(GroupEvent::GroupStateChanged { .. }) if trace.last.groups.len() > 1 => None,
             EventKind::Group(GroupEvent::RecordsReadAgain { .. }) => plain(Motion::Read, true),
-            EventKind::PositionReset { .. } | EventKind::MetadataRefreshed { .. } => None,
+            EventKind::PositionReset { .. } | EventKind::MetadataRefreshed { .. } | EventKind::MessageLost { .. } => {
+                None
+            }
             EventKind::LogStartMoved { partition, log_start_offset: start, .. } => {
                 let name = trace.partition_name(&partition.topic, partition.partition);
                 let sentence = tr!("Records below offset {start} were deleted from {partition}", partition = name);
@@ -283,7 +287,7 @@ fn is_visible(command: &Command) -> bool {
 fn is_confirmed(command: &Command, layers: Layers) -> bool {
     use Command::{SeekToBeginning, SeekToEnd, SetWorkload};
     (layers.has_menus() && matches!(command, SeekToBeginning { .. } | SeekToEnd { .. } | SetWorkload { .. }))
-        || matches!(command, Command::Close { .. })
+        || matches!(command, Command::Close { .. } | Command::FetchOnce { .. })
         || engine::response_dropped_by(command).is_some()
 }
 

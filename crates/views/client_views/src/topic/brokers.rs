@@ -1,5 +1,6 @@
 //! The row of brokers, each with its replicas of the partitions in view.
 
+use engine::Command;
 use engine::scenario::Brokers;
 use engine::snapshot::{BrokerSnapshot, BrokerState, PartitionSnapshot};
 use engine::sorting::Order;
@@ -8,7 +9,7 @@ use moves::actions;
 use moves::actions::{Verb, removal};
 use picture::{Area, Dash, Icon, Item, ItemId, Part, Picture, Point, Shade, Swatch, Text, Tone, marks};
 use viewkit::logs::{self, Topic};
-use viewkit::{Font, Input, Offers, font_size, gap, shapes};
+use viewkit::{Font, Input, Offers, events, font_size, gap, shapes};
 
 use super::layers::Layers;
 use super::racks::Racks;
@@ -182,11 +183,7 @@ fn draw_card(
         room = room.split_left(14.0, if is_wide { gap::MEDIUM } else { 1.0 }).1;
     }
     let size = if is_wide { font_size::BODY } else { font_size::SMALL };
-    let titles = match input.subject.broker_label(broker.id) {
-        Some(_) => input.subject.broker_titles(broker.id),
-        None => [title.clone(), format!("B{}", broker.id)],
-    };
-    let name = Font::bold(size).left(room, &titles).tone(tone);
+    let name = Font::bold(size).left(room, &titles(input, broker)).tone(tone);
     room = room.split_left(name.width(), gap::TIGHT).1;
     let led = replicas.iter().filter(|each| each.role == Role::Leader).count();
     let followed = replicas.len() - led;
@@ -216,6 +213,32 @@ fn draw_card(
 
 fn title(broker: u32) -> String {
     tr!("Broker {broker}")
+}
+
+/// Returns the wordings of a card's title, longest first. The title confirms each "Fetch once", because a single fetch
+/// may change nothing that is drawn.
+fn titles(input: &Input<'_>, broker: &BrokerSnapshot) -> Vec<String> {
+    let [long, short] = match input.subject.broker_label(broker.id) {
+        Some(_) => input.subject.broker_titles(broker.id),
+        None => [title(broker.id), format!("B{}", broker.id)],
+    };
+    let count = single_fetches(input, broker);
+    if count == 0 {
+        return vec![long, short];
+    }
+    // Translators: How often the user has let a paused follower fetch once.
+    let fetches = trn!(count, "{count} fetch", "{count} fetches");
+    vec![format!("{long} · {fetches}"), format!("{short} · {fetches}"), format!("{short} {count}×")]
+}
+
+/// Counts the single fetches that the user has allowed since a broker's fetching was paused.
+fn single_fetches(input: &Input<'_>, broker: &BrokerSnapshot) -> usize {
+    if !broker.fetches_held || !input.subject.may_adjust("commands") {
+        return 0;
+    }
+    let commands = input.run().past.iter().rev().filter_map(events::command);
+    let since_pause = commands.take_while(|it| !matches!(it, Command::HoldFetches { broker: id } if *id == broker.id));
+    since_pause.filter(|it| matches!(it, Command::FetchOnce { broker: id } if *id == broker.id)).count()
 }
 
 /// Places a broker's buttons at the right end of `row`, and returns the rest of the row.

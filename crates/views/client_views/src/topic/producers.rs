@@ -2,7 +2,7 @@
 
 use engine::snapshot::{ClientProcess, ProducerSnapshot, ProducerState};
 use engine::transaction::ClientState;
-use engine::{Command, EventKind, Moment, Time};
+use engine::{Command, Event, EventKind, Moment, NodeId, Time};
 use messages::{tr, trn};
 use moves::actions;
 use moves::actions::Verb;
@@ -63,36 +63,80 @@ fn knowledge(model: &Model<'_>, producer: &ProducerSnapshot) -> Option<Status> {
     Some(status.or(tr!("Sees {partitions}", partitions = known)))
 }
 
-/// Returns the latest command if it will drop a producer's response and no record has been sent since.
+/// Returns the producer that an event's lost response was addressed to.
+pub fn missed_response(event: &Event) -> Option<&str> {
+    let EventKind::MessageLost { message } = &event.kind else { return None };
+    let NodeId::Producer { name } = &message.to else { return None };
+    Some(name)
+}
+
+/// Returns the latest command if no record has been sent since.
 ///
 /// The command's age is ignored, because playback skips idle periods.
-fn pending_drop<'a>(input: &Input<'a>) -> Option<&'a Command> {
+fn command_without_traffic<'a>(input: &Input<'a>) -> Option<&'a Command> {
     use EventKind::{BatchAppended, RecordPartitioned, SendFailed};
     let is_traffic =
         |kind: &EventKind| matches!(kind, RecordPartitioned { .. } | BatchAppended { .. } | SendFailed { .. });
     let mut quiet = input.run().past.iter().rev().take_while(|event| !is_traffic(&event.kind));
-    quiet.find_map(events::command).filter(|command| engine::response_dropped_by(command).is_some())
+    quiet.find_map(events::command)
+}
+
+/// Whether a producer has lost no response since the latest command to drop one.
+fn is_drop_pending(input: &Input<'_>, producer: &str) -> bool {
+    let past = input.run().past.iter().rev();
+    let since_loss = past.take_while(|event| missed_response(event) != Some(producer));
+    since_loss.filter_map(events::command).any(|command| engine::response_dropped_by(command) == Some(producer))
+}
+
+/// A command that a producer's status confirms, because its effect may come much later.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Confirmation {
+    Sending,
+    Stopped,
+    /// The `close()` call waits while the application is blocked in another call.
+    WillClose,
+    WillLoseAck,
+}
+
+fn confirmation(input: &Input<'_>, producer: &str) -> Option<Confirmation> {
+    recent_commands(input).chain(command_without_traffic(input)).find_map(|command| match command {
+        Command::SetWorkload { producer: name, workload } if name == producer => {
+            Some(if workload.is_some() { Confirmation::Sending } else { Confirmation::Stopped })
+        }
+        Command::Close { producer: name, .. } if name == producer => Some(Confirmation::WillClose),
+        _ if engine::response_dropped_by(command) == Some(producer) => {
+            is_drop_pending(input, producer).then_some(Confirmation::WillLoseAck)
+        }
+        _ => None,
+    })
+}
+
+/// Returns the actions on a producer. `send` is the record that its Send button writes.
+pub fn offers(input: &Input<'_>, producer: &str, send: Option<Command>) -> Offers {
+    Offers::of(input, |state| {
+        let mut offers = actions::producer(state, producer, send);
+        // Drops do not add up, so a second one would change nothing.
+        if confirmation(input, producer) == Some(Confirmation::WillLoseAck) {
+            offers.retain(|offer| offer.verb != Verb::DropResponse);
+        }
+        offers
+    })
 }
 
 /// Returns a producer's status, or `None` if it is running normally.
 pub fn status(input: &Input<'_>, producer: &ProducerSnapshot) -> Option<Status> {
     let (lost, sent) = (input.run().audit.lost_by(&producer.name), producer.sent_count);
     let (waiting, failed) = (producer.waiting_count, producer.failed_count);
-    let change = recent_commands(input).chain(pending_drop(input)).find_map(|command| match command {
-        Command::SetWorkload { producer: name, workload } if **name == *producer.name => {
-            Some(if workload.is_some() { tr!("Sending") } else { tr!("Stopped") })
-        }
-        // The `close()` call waits while the application is blocked in another call.
-        Command::Close { producer: name, .. } if **name == *producer.name => Some(tr!("Will close")),
-        _ => engine::response_dropped_by(command)
-            .filter(|name| **name == *producer.name)
-            .map(|_| tr!("Will lose an ack")),
-    });
-    let change = change.filter(|_| input.subject.may_adjust("commands") && is_running(producer));
-    if let Some(word) = change {
+    let may_confirm = input.subject.may_adjust("commands") && is_running(producer);
+    if may_confirm && let Some(confirmation) = confirmation(input, &producer.name) {
+        let word = match confirmation {
+            Confirmation::Sending => tr!("Sending"),
+            Confirmation::Stopped => tr!("Stopped"),
+            Confirmation::WillClose => tr!("Will close"),
+            Confirmation::WillLoseAck => tr!("Will lose an ack"),
+        };
         return Some(Status::new(format!("{word} · {}", words::sent(sent)), Tone::Accent).or(word));
     }
-    let offers = || Offers::of(input, |state| actions::producer(state, &producer.name, None));
     Some(match (producer.process, producer.state, producer.client_state) {
         (ClientProcess::Crashed, ..) => Status::new(tr!("Crashed"), Tone::Bad),
         (ClientProcess::Frozen, ..) => Status::new(tr!("Frozen"), Tone::Warn),
@@ -112,7 +156,9 @@ pub fn status(input: &Input<'_>, producer: &ProducerSnapshot) -> Option<Status> 
         _ if failed > 0 => {
             Status::new(trn!(count = failed, "{sends} failed", "{sends} failed", sends = failed), Tone::Bad)
         }
-        _ if offers().action(Verb::ResumeSending).is_some() => Status::new(tr!("Stopped"), Tone::Dim),
+        _ if offers(input, &producer.name, None).action(Verb::ResumeSending).is_some() => {
+            Status::new(tr!("Stopped"), Tone::Dim)
+        }
         _ => return None,
     })
 }
@@ -236,7 +282,7 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, prod
         has_ended: has_ended(now),
         notice: now.client_error.as_ref().map(|error| Status::new(error_name(error), Tone::Bad)),
         wait: producer.wait.as_ref(),
-        offers: Offers::of(&model.input, |state| actions::producer(state, producer.name, send)),
+        offers: offers(&model.input, producer.name, send),
         menu: Vec::new(),
         buttons: match area.width < 200.0 && !is_running(now) {
             _ if model.layers.has_menus() => &[],
