@@ -27,7 +27,7 @@ pub fn confirmed(input: &Input<'_>, mut outcome: Outcome) -> Outcome {
         // The effect names both ends as the picture does, and holds for a finding's replay too.
         let mut effects = input.run().past.iter().rev().take_while(|it| it.moment >= event.moment);
         let effect = effects.find(|it| it.moment == event.moment && matches!(it.kind, EventKind::LinkChanged { .. }));
-        outcome.detail = vec![without_you(effect.unwrap_or(event).description()) + &times];
+        outcome.replace_detail(vec![without_you(effect.unwrap_or(event).description()) + &times]);
     }
     outcome
 }

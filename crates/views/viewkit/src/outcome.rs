@@ -32,6 +32,8 @@ pub struct Outcome {
     pub detail: Vec<String>,
     /// The delivery problems, such as lost or duplicated records, that the text already mentions.
     pub harms: Vec<Harm>,
+    /// Those of `harms` that only the detail line mentions.
+    pub detail_harms: Vec<Harm>,
     /// Whether the problem is permanent. A temporary warning has a clock icon.
     pub is_lasting: bool,
     /// Whether the headline says that no produced record was lost.
@@ -49,6 +51,7 @@ impl Outcome {
             headline: vec![headline.into()],
             detail: Vec::new(),
             harms: Vec::new(),
+            detail_harms: Vec::new(),
             is_lasting: false,
             vouches_for_delivery: false,
             clients: Vec::new(),
@@ -98,6 +101,13 @@ impl Outcome {
         self
     }
 
+    /// Replaces the detail line. [`Outcome::audited`] appends the delivery problems that only the old line mentioned.
+    pub fn replace_detail(&mut self, wordings: Vec<String>) {
+        let unmentioned = std::mem::take(&mut self.detail_harms);
+        self.harms.retain(|harm| !unmentioned.contains(harm));
+        self.detail = wordings;
+    }
+
     /// Declares the clients that the headline assumes to be running. If one of them is down, [`Outcome::audited`]
     /// replaces the headline with a warning.
     #[must_use]
@@ -134,7 +144,7 @@ impl Outcome {
         }
         if let Some(error) = run.refusal {
             let wordings = [&error.to_string(), crate::sample::error_name(error)];
-            self.detail = wordings.map(|error| tr!("Refused with {error}")).into();
+            self.replace_detail(wordings.map(|error| tr!("Refused with {error}")).into());
         }
         for harm in Harm::ALL {
             if let Some(mut found) = harm::outcome(run.audit, harm).filter(|_| !self.harms.contains(&harm)) {
@@ -172,6 +182,7 @@ impl Outcome {
         // If only one text fits, show the delivery problem instead of the explanation.
         let mentions = other.headline.iter().map(|headline| as_sentence(headline)).collect();
         details.extend(if other.harms.is_empty() { [self.detail, mentions] } else { [mentions, self.detail] }.concat());
+        self.detail_harms.extend(other.harms.iter().filter(|harm| !self.harms.contains(harm)));
         self.harms.extend(other.harms);
         self.mentions.extend(other.claim.into_iter().chain(other.mentions));
         Outcome { detail: details, ..self }
