@@ -60,6 +60,27 @@ async function watchAndPress(page, mark, seconds, names) {
   await page.waitForTimeout(pauseMs);
 }
 
+/** Lets the playground run for a while, and then switches a producer's library twice. Each switch replays the run. */
+async function switchLibraries(page, mark) {
+  for (const library of ["librdkafka", "Java"]) {
+    await page.waitForTimeout(6_000);
+    await page.locator('[data-control="producer:mobile-app/library"] button').click();
+    await mark(`the switch to ${library}`);
+    await page.locator("[role^=menuitem]", { hasText: library }).first().click();
+  }
+  await page.waitForTimeout(3_000);
+}
+
+/** Tries both ends of a goal's slider. */
+async function moveSlider(page, mark) {
+  for (const key of ["End", "Home"]) {
+    await page.waitForTimeout(READING_MS);
+    await mark(`the slider's ${key} key`);
+    await page.locator(".slider input").press(key);
+    await page.waitForTimeout(3_000);
+  }
+}
+
 const simulationAt = (route) => async (page, base) => {
   await page.goto(base + route);
   await whenLive(page);
@@ -78,13 +99,15 @@ const tabVisit = (title, buttons) => ({
   },
 });
 
-/** The visits of the playground and the home page, by name. */
+/** The visits of the playground, a goal and the home page, by name. */
 export const PAGES = {
   playground: {
     open: simulationAt("#/play"),
     use: (page, mark) => watchAndPress(page, mark, 16, ["Send: mobile-app", "Add a partition: orders", "Add a consumer: shipping"]),
   },
   "playground-views": { open: simulationAt("#/play?scenario=shop"), use: changeViews },
+  "playground-switches": { open: simulationAt("#/play"), use: switchLibraries },
+  "goal-slider": { open: simulationAt("#/learn/segments-and-index?step=sparser"), use: moveSlider },
   "transactions-tab": tabVisit("Transactions", ["Commit: Producer", "Send fare: Producer", "Off"]),
   "rebalances-tab": tabVisit("Rebalances", ["Add a consumer", "Crash: Consumer A", "KIP-848"]),
 };
