@@ -19,7 +19,7 @@ const FIGURE_VIEW = /^\s*(?:#.*\n\s*)*([a-z]+)/i;
 /** The option for panels, which are in the tools. */
 const PANELS_OPTION = /\b(show|panels)[ \t]*=/i;
 /** The parts that a teacher's own lesson does not load, unless it has the `cluster` view or a language. */
-const NOT_FOR_OWN_LESSONS = ["catalogs", "cluster", "download", "exercise", "failures", "home", "incident", "lesson_page", "logs", "shell", "tools"];
+const NOT_FOR_OWN_LESSONS = ["api", "catalogs", "cluster", "download", "exercise", "failures", "home", "incident", "labs", "lesson_page", "logs", "shell", "tools"];
 /** A scenario without a view opens in one of these. */
 const DEFAULT_VIEWS = ["transaction", "group", "topic"];
 /** These views show a built-in simulation if the widget names nothing else. */

@@ -41,7 +41,7 @@ export async function pageText({ language, messages } = {}) {
 async function open(source) {
   if (source?.parts) adoptParts(source.parts);
   const [glue, scenarios, lessons, ...searchFiles] = await Promise.all([
-    instanceWith(["widget", "tools", "failures", "logs"], source?.main ?? source),
+    instanceWith(["widget", "tools", "api", "failures", "logs"], source?.main ?? source),
     loadText("scenarios/index.json"),
     loadText("lessons/index.json"),
     ...SEARCH_FILES.map((path) => loadText(path)),
@@ -124,7 +124,7 @@ function connect(exported) {
 
 export async function compiledModule() {
   await init();
-  const { main, parts } = await sharedModule(["tools", "failures", "logs"]);
+  const { main, parts } = await sharedModule(["tools", "api", "failures", "logs"]);
   return { main, parts };
 }
 

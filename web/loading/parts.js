@@ -54,7 +54,7 @@ export function adoptParts(modules) {
  */
 export function loadSiteStyles(part = "lesson_page") {
   // The smaller sheet must not come after the whole one, whose later rules it would override.
-  const needsAll = ["tools", "failures", "logs"].includes(part) || stylesheets.has("all_site.css");
+  const needsAll = ["tools", "labs", "api", "failures", "logs"].includes(part) || stylesheets.has("all_site.css");
   return once(stylesheets, needsAll ? "all_site.css" : "course.css", addStylesheet);
 }
 

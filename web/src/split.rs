@@ -29,6 +29,8 @@ pub async fn load_part(name: String) -> Result<(), JsValue> {
         "catalogs" => Part::Catalogs,
         "lesson_page" => Part::LessonPage,
         "tools" => Part::Tools,
+        "labs" => Part::Labs,
+        "api" => Part::Api,
         "failures" => Part::Failures,
         "logs" => Part::Logs,
         _ => return Err(format!("The JavaScript API cannot load the Logarium component \"{name}\".").into()),
@@ -76,20 +78,27 @@ async fn install(part: Part) -> Result<(), Failed> {
             keep(&pages::LOGS_PAGE, page);
             keep(&exports::LOADED_LOGS_API, api);
         }
-        Part::Tools => {
-            let tools = with_simulator(points::tools().await?);
-            (tools.install)();
-            keep_parsing(tools.parsers);
-            keep(&pages::TOOLS, tools.pages);
-            keep(&ui::tables::PANELS, tools.panels);
-            keep(&ui::tables::DOWNLOAD, tools.download);
-            keep(&element::TOOLS, tools.element);
-            keep(&ui::practice::files::READER, tools.practice);
-            keep(&exports::LOADED_API, tools.api);
-            Part::Tools.mark_loaded();
+        Part::Tools => keep_tools(with_simulator(points::tools().await?)),
+        Part::Labs => {
+            let (tools, page) = with_simulator(points::labs().await?);
+            keep_tools(tools);
+            keep(&pages::LAB_PAGE, page);
         }
+        Part::Api => keep(&exports::LOADED_API, with_simulator(points::api().await?).1),
     }
     Ok(())
+}
+
+fn keep_tools(tools: &points::Tools) {
+    (tools.install)();
+    keep_parsing(tools.parsers);
+    keep(&pages::TOOLS, tools.pages);
+    keep(&ui::tables::PANELS, tools.panels);
+    keep(&ui::tables::DOWNLOAD, tools.download);
+    keep(&element::TOOLS, tools.element);
+    keep(&ui::practice::files::READER, tools.practice);
+    keep(&exports::LOADED_DRAFT_API, tools.drafts);
+    Part::Tools.mark_loaded();
 }
 
 fn keep<T>(place: &OnceLock<T>, table: T) {

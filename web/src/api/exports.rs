@@ -14,6 +14,7 @@ use super::{assign, catalog, figures, identify, key_file, keys, language, lesson
 tables! {
     keys_api, LOADED_KEYS_API: &'static KeysApi;
     api, LOADED_API: &'static Api;
+    draft_api, LOADED_DRAFT_API: &'static DraftApi;
     failures_api, LOADED_FAILURES_API: &'static FailuresApi;
     logs_api, LOADED_LOGS_API: &'static LogsApi;
 }
@@ -61,7 +62,6 @@ functions! {
     fn api_select_files(paths: &js_sys::Array, exclude: &js_sys::Array, list: &js_sys::Function, read: &js_sys::Function) -> Result<String, JsValue> =
         selection::select_files;
     fn api_compile_figure(text: &str, choices: &[u32]) -> Result<String, JsValue> = figures::compile_figure;
-    fn api_check_draft(request: &str) -> Result<String, JsValue> = figures::check_draft;
     fn api_load_language(tag: Option<String>, catalog: Option<Vec<u8>>) -> js_sys::Promise = language::load;
     fn api_check_catalog(bytes: &[u8], template: &str) -> String = language::check_catalog;
     fn api_check_lesson(name: &str, bytes: &[u8], language: Option<String>) -> String = lesson::check_lesson;
@@ -79,6 +79,12 @@ functions! {
         |json, seed| Simulation::from_data(json, seed).map(ApiSimulation::new);
     fn simulation_from_link(link: &str) -> Result<ApiSimulation, JsValue> =
         |link| Simulation::from_link(link).map(ApiSimulation::new);
+}
+
+// The playground calls this in a worker, so it comes with the tools.
+functions! {
+    DraftApi, DRAFT_API, draft_api() =>
+    fn api_check_draft(request: &str) -> Result<String, JsValue> = figures::check_draft;
 }
 
 functions! {

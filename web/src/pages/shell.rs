@@ -112,6 +112,7 @@ fn page(location: &Location) -> Html {
         Route::Learn(_) | Route::Glossary(_) | Route::Shared(_) => {
             lazy(Part::LessonPage, move || (tables::lesson_page().page)(&location))
         }
+        Route::Keys | Route::Assign | Route::Size => lazy(Part::Labs, move || tables::lab_page()(&location)),
         _ => lazy(Part::Tools, move || (tables::tools().page)(&location)),
     }
 }

@@ -1,6 +1,7 @@
 //! Entry points to the site code that is in a separate [part](ui::loading::parts).
 
 pub(crate) mod course;
+pub(crate) mod labs;
 pub(crate) mod lesson_page;
 pub(crate) mod simulator;
 pub(crate) mod tools;
@@ -20,6 +21,9 @@ pub type CourseList = fn(Callback<Html>) -> Html;
 /// Renders the practice item with this id as an entry of the course.
 pub type Incident = fn(AttrValue, Rc<::course::Index>) -> Html;
 
+/// Renders the page at an address.
+pub type Page = fn(&ui::router::Location) -> Html;
+
 /// Renders the failure search.
 pub type Finder = fn(diagnostics::failure_search::PanelProps) -> Html;
 
@@ -31,6 +35,7 @@ pub async fn load_course() -> Result<&'static course::Course, InputError> {
 tables! {
     course, COURSE: &'static course::Course;
     finder, FINDER: Finder;
+    lab_page, LAB_PAGE: Page;
     logs_page, LOGS_PAGE: fn() -> Html;
     check_page, CHECK_PAGE: fn() -> Html;
     incident, INCIDENT: Incident;

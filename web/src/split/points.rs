@@ -8,7 +8,9 @@ use ui::share;
 use ui::tables::{DOWNLOAD_CODE, DownloadCard, Panels, SAVING_CODE, Saving};
 use views::{Definition, View};
 
-use crate::api::exports::{API, Api, FAILURES_API, FailuresApi, KEYS_API, KeysApi, LOGS_API, LogsApi};
+use crate::api::exports::{
+    API, Api, DRAFT_API, DraftApi, FAILURES_API, FailuresApi, KEYS_API, KeysApi, LOGS_API, LogsApi,
+};
 use crate::element::tables::{self as element, LESSON_WIDGET_CODE, LessonWidget, WIDGET_CODE, Widget};
 use crate::pages::home::course;
 use crate::pages::shell;
@@ -36,7 +38,7 @@ pub struct Tools {
     pub download: DownloadCard,
     pub element: &'static element::Tools,
     pub practice: ui::practice::files::Reader,
-    pub api: &'static Api,
+    pub drafts: &'static DraftApi,
 }
 
 static TOOLS: Tools = Tools {
@@ -47,7 +49,7 @@ static TOOLS: Tools = Tools {
     download: DOWNLOAD_CODE,
     element: &element::TOOLS_CODE,
     practice: ui::practice::files::READER_CODE,
-    api: &API,
+    drafts: &DRAFT_API,
 };
 
 /// It refers to all of the lesson page, so that it divides no other part's code.
@@ -56,7 +58,9 @@ type Incident = (&'static LessonPage, pages::Incident);
 /// It refers to all of the code of figures and exercises, so that it divides no other part's code.
 type Download = (element::FigurePlayer, element::OpenStage, DownloadCard);
 
-/// It refers to all of the tools, so that it divides no other part's code.
+/// These refer to all of the tools, so that they divide no other part's code.
+type Labs = (&'static Tools, pages::Page);
+type ScriptApi = (&'static Tools, &'static Api);
 type Failures = (&'static Tools, pages::Finder, fn() -> yew::Html, &'static FailuresApi);
 type Logs = (&'static Tools, fn() -> yew::Html, &'static LogsApi);
 
@@ -134,6 +138,8 @@ parts! {
     console: WithSimulator<&'static Interpreter> = (&SIMULATOR, Interpreter::CODE);
     slider: WithSimulator<ui::lesson::goal::SliderPanel> = (&SIMULATOR, ui::lesson::slider::panel);
     tools: WithSimulator<&'static Tools> = (&SIMULATOR, &TOOLS);
+    labs: WithSimulator<Labs> = (&SIMULATOR, (&TOOLS, pages::labs::page));
+    api: WithSimulator<ScriptApi> = (&SIMULATOR, (&TOOLS, &API));
     failures: WithSimulator<Failures> = (&SIMULATOR, (&TOOLS, finder_panel, check_page, &FAILURES_API));
     logs: WithSimulator<Logs> = (&SIMULATOR, (&TOOLS, logs_page, &LOGS_API));
     keys: ViewCode = (&SIMULATOR, View::Keys.code());

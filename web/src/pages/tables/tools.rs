@@ -9,21 +9,18 @@ use ui::router::{Location, Route, VISIT};
 use ui::tables::Panels;
 use yew::{AttrValue, Html, html};
 
-use crate::pages::assign::AssignPage;
 use crate::pages::docs::DocsPage;
 use crate::pages::embed::EmbedPage;
-use crate::pages::keys::KeysPage;
 use crate::pages::lesson::panels::lesson_panel;
 use crate::pages::lesson::sharing::{LessonDialog, LessonDialogProps};
 use crate::pages::model::ModelPage;
 use crate::pages::open::OpenPage;
 use crate::pages::play::PlayPage;
 use crate::pages::practice::{PracticeList, PracticePage};
-use crate::pages::size::SizePage;
 
 /// Entry points to everything that a lesson does not need.
 pub struct Tools {
-    /// The playground, a lab, or another page that the simulator does not have.
+    /// The playground, or another page that the simulator does not have.
     pub page: fn(&Location) -> Html,
     /// The playground at a share link.
     pub shared_playground: fn(AttrValue) -> Html,
@@ -51,9 +48,6 @@ fn page(location: &Location) -> Html {
         Route::Practice(id) => html! { <PracticePage key={VISIT.get()} id={id.clone()} /> },
         Route::Check(_) => lazy(Part::Failures, || super::check_page()()),
         Route::Logs => lazy(Part::Logs, || super::logs_page()()),
-        Route::Keys => html! { <KeysPage /> },
-        Route::Assign => html! { <AssignPage /> },
-        Route::Size => html! { <SizePage /> },
         Route::Embed if embedding::draft::opens_editor(location) => {
             html! { <PlayPage key={VISIT.get()} is_editor=true /> }
         }

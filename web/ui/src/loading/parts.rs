@@ -55,9 +55,13 @@ pub enum Part {
     View(View),
     /// Kafka's command-line tools.
     Console,
-    /// The playground, the labs, the drawer's panels and the JavaScript API, with every view, the parsers, the console
-    /// and [`Part::Download`].
+    /// The playground, the manual and the drawer's panels, with every view, the parsers, the console and
+    /// [`Part::Download`].
     Tools,
+    /// The key lab, the assignment lab and the sizing lab. It includes [`Part::Tools`].
+    Labs,
+    /// The JavaScript API. It is used together with [`Part::Tools`].
+    Api,
     /// The failure search, its page, its panel and `findFailures`. It is used together with [`Part::Tools`].
     Failures,
     /// The log reader, its page and `explainLogs`. It is used together with [`Part::Tools`].

@@ -19,6 +19,8 @@ const OWN_FILE_BYTES: u64 = 10_000;
 const OWN_FILE_OF_THREE_BYTES: u64 = 20_000;
 /// The parts of the largest download, which is an incident in the `topic` view.
 const LARGEST_PAGE: [&str; 5] = ["shell", "simulator", "lesson_page", "incident", "topic"];
+/// The tools, and the parts that come on top of them.
+const TOOL_PARTS: [&str; 5] = ["tools", "labs", "failures", "logs", "api"];
 
 /// The splitter's modules by the file name of their pack.
 pub struct Packs(BTreeMap<String, Vec<String>>);
@@ -89,16 +91,14 @@ fn pack_name(users: &BTreeSet<&str>, bytes: u64) -> String {
     if uses("incident") {
         return pack_name_with_incident(users, bytes);
     }
-    // `tools` needs nearly everything anyway, and `failures` and `logs` come on top of it, so they have no say.
-    let deciding = users.iter().copied().filter(|part| !matches!(*part, "tools" | "failures" | "logs"));
+    // The tools need nearly everything anyway, so they have no say.
+    let deciding = users.iter().copied().filter(|part| !TOOL_PARTS.contains(part));
     let (figures, others): (Vec<&str>, Vec<&str>) = deciding.partition(|part| part.starts_with("figure"));
     // The home page's tabs load the simulator and one of these views, and no lesson.
     let is_for_a_tab = uses("simulator") || uses("group") || uses("transaction");
     let is_in_every_lesson = uses("simulator") || uses("lesson_page") || uses("lesson_widget");
     let name = match (&figures[..], &others[..]) {
-        ([], []) if uses("tools") || (uses("failures") && uses("logs")) => "tools",
-        ([], []) if uses("logs") => "logs",
-        ([], []) => "failures",
+        ([], []) => pack_of_tools(users),
         ([], [owner]) | ([owner, ..], []) => *owner,
         _ if uses("shell") && uses("widget") => "shell-widget",
         _ if uses("shell") => "shell",
@@ -121,10 +121,21 @@ fn pack_name(users: &BTreeSet<&str>, bytes: u64) -> String {
     name.to_owned()
 }
 
+/// The pack for a module that only the tools and the parts on top of them use. The API loads the other packs that it
+/// shares code with, so that no page has to download the API.
+fn pack_of_tools<'a>(users: &BTreeSet<&'a str>) -> &'a str {
+    let pages = Vec::from_iter(users.iter().copied().filter(|part| *part != "api"));
+    match pages[..] {
+        [] => "api",
+        [page] => page,
+        _ => "tools",
+    }
+}
+
 /// Saving a figure takes the other parts' packs as they are, but it must not load the tools.
 fn pack_name_with_download(users: &BTreeSet<&str>, bytes: u64) -> String {
     let name = pack_name(&(users - &BTreeSet::from(["download"])), bytes);
-    if matches!(name.as_str(), "tools" | "failures" | "logs") { "download".to_owned() } else { name }
+    if TOOL_PARTS.contains(&name.as_str()) { "download".to_owned() } else { name }
 }
 
 /// The reader of catalogs comes on top of the widget. An English page must not load its pack, and a key map in another
@@ -148,7 +159,7 @@ fn pack_name_with_incident(users: &BTreeSet<&str>, bytes: u64) -> String {
     match name.as_str() {
         _ if others.contains("lesson_page") => name,
         _ if others.is_empty() => "incident".to_owned(),
-        "tools" => "incident".to_owned(),
+        _ if TOOL_PARTS.contains(&name.as_str()) => "incident".to_owned(),
         "widget" | "figure" | "home" => format!("{name}-shared"),
         "simulator" | "shell" | "shell-widget" | "widget-shared" | "figure-shared" | "home-shared" => name,
         _ => "incident-shared".to_owned(),
@@ -160,7 +171,7 @@ fn pack_name_with_incident(users: &BTreeSet<&str>, bytes: u64) -> String {
 fn pack_name_with_exercise(users: &BTreeSet<&str>, bytes: u64) -> String {
     let name = pack_name(&(users - &BTreeSet::from(["exercise"])), bytes);
     match name.as_str() {
-        "tools" | "failures" | "logs" => "exercise".to_owned(),
+        _ if TOOL_PARTS.contains(&name.as_str()) => "exercise".to_owned(),
         "figure" | "figure_player" | "lesson" | "lesson_widget" | "shell" | "shell-widget" | "widget" => name,
         "topic-shared" | "views-shared" => "simulator".to_owned(),
         _ if name.ends_with("-shared") => name,
@@ -200,6 +211,13 @@ mod tests {
         assert_eq!(name("shell simulator tools"), "shell");
         assert_eq!(name("shell widget simulator"), "shell-widget");
         assert_eq!(["widget lesson_widget", "widget simulator"].map(name), ["widget", "widget-shared"]);
+    }
+
+    #[test]
+    fn the_playground_loads_neither_the_labs_nor_the_api() {
+        let name = |users: &'static str| pack_name(&users.split(' ').collect(), 1_000);
+        assert_eq!(["api", "api labs", "api failures"].map(name), ["api", "labs", "failures"]);
+        assert_eq!(["api labs tools", "failures labs"].map(name), ["tools"; 2]);
     }
 
     #[test]
