@@ -1,5 +1,5 @@
 //! Selects the seeds for randomized tests. By default, a tenth of the seeds run. Set `SEEDS=all` to run all seeds,
-//! `SEEDS=N` to run N seeds, or `SEED=N` to run only seed N.
+//! `SEEDS=N` to run N seeds, or `SEED=N` to run only seed N. `SEEDS=all` also completes the sweeps over sizes.
 
 use std::env;
 use std::ops::Range;
@@ -13,6 +13,21 @@ pub fn up_to(all: u64) -> Range<u64> {
 pub fn are_complete(all: u64) -> bool {
     let seeds = up_to(all);
     seeds.start == 0 && seeds.end >= all
+}
+
+/// Returns a sample of a wide sweep, such as over all widths of a picture, or the whole sweep with `SEEDS=all`.
+pub fn sweep<T>(cases: impl Iterator<Item = T>) -> impl Iterator<Item = T> {
+    cases.step_by(sweep_stride(env::var("SEEDS").ok().as_deref()))
+}
+
+/// Returns whether slow tests of many similar files must check every file, as they do in the full test.
+pub fn runs_all_fixed_cases() -> bool {
+    env::var("FIXED_CASES").is_ok_and(|which| which == "all")
+}
+
+fn sweep_stride(count: Option<&str>) -> usize {
+    // The stride is a prime, so a sweep that cycles through a few variants still meets each of them.
+    if count == Some("all") { 1 } else { 7 }
 }
 
 fn choose(all: u64, count: Option<&str>, only: Option<&str>) -> Range<u64> {
@@ -29,7 +44,12 @@ fn choose(all: u64, count: Option<&str>, only: Option<&str>) -> Range<u64> {
 
 #[cfg(test)]
 mod tests {
-    use super::choose;
+    use super::{choose, sweep_stride};
+
+    #[test]
+    fn a_sweep_is_complete_only_with_all_seeds() {
+        assert_eq!([None, Some("500"), Some("all")].map(sweep_stride), [7, 7, 1]);
+    }
 
     #[test]
     fn a_tenth_runs_unless_others_are_asked_for() {

@@ -1,4 +1,6 @@
 //! On every step, a random detour keeps the text and a legible picture, and Continue returns to the lesson's run.
+//!
+//! Plain `cargo test` takes a detour at every fourth step. `FIXED_CASES=all` takes one at each step.
 
 use picture::{Action, check};
 use player::{FORMATS, GoalState, LessonRunner, Opening, Page, Player, offered, shown_names};
@@ -105,12 +107,19 @@ fn follow(open: &Open, flaws: &mut Vec<String>) {
 
 pub fn check(opening: &Opening) {
     let mut flaws = Vec::new();
+    let stride = if seeds::runs_all_fixed_cases() { 1 } else { 4 };
+    let mut steps_taken = 0_u32;
     for (_, act) in opening.lesson.acts.iter().enumerate().filter(|(index, act)| *index == 0 || act.deeper) {
         let mut straight =
             LessonRunner::open(Opening { act: Some(act.id.clone()), ..opening.clone() }).expect("the act opens");
         straight.1.set_reduced_motion(true);
         let mut has_next = true;
         while has_next {
+            steps_taken += 1;
+            if !steps_taken.is_multiple_of(stride) {
+                has_next = go_on(&mut straight);
+                continue;
+            }
             follow(&straight, &mut flaws);
             let mut detour = straight.clone();
             let route = wander(&mut detour, &mut flaws);

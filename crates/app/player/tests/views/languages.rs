@@ -7,11 +7,11 @@ use std::rc::Rc;
 use engine::Time;
 use messages::Language;
 use picture::{Action, ControlKind, Picture, Segment, Shape, Size, check};
-use player::Player;
+use player::{LessonRunner, Opening, Player};
 use regex_lite::Regex;
 use views::{Subject, View};
 
-use crate::support::{LAPTOP, at_step, is_chosen, shipped};
+use crate::support::{LAPTOP, at_step, is_chosen, opening, shipped};
 
 const PHONE: Size = Size::new(375.0, 392.0);
 /// The number of events that are searched for errors.
@@ -138,7 +138,9 @@ fn pseudo_faults(source: &Player, view: View, subject: &Subject, turn: usize) ->
         shown.extend(texts(&draw(&mut pseudo, LAPTOP)));
     }
     let (names, phrases) = (names(source), kafka_phrases(source));
-    let is_left = |text: &&String| words(&own_text(text, &phrases)).any(|it| is_english(it) && !names.contains(it));
+    let has_english = |text: &str| words(text).any(|it| is_english(it) && !names.contains(it));
+    // Removing the phrases is slow, and most texts do not need it.
+    let is_left = |text: &&String| has_english(text) && has_english(&own_text(text, &phrases));
     faults.extend(shown.iter().filter(is_left).map(|text| format!("English is left: {text}")));
     faults
 }
@@ -152,8 +154,9 @@ fn check_view(view: View) {
         catalog::load(&shipped(&format!("languages/{tag}.po")), None, Language::ENGLISH).expect("a valid catalog")
     });
     let (mut faults, mut turn) = (Faults::new(), 0);
-    for (slug, step) in steps_of(if view == View::Overview { View::Topic } else { view }) {
-        let source = at_step(&slug, &step).1;
+    for opening in steps_of(if view == View::Overview { View::Topic } else { view }) {
+        let place = format!("{}/{}", opening.lesson.slug, opening.step.as_deref().unwrap_or_default());
+        let source = LessonRunner::open(opening).expect("the step exists").1;
         let subject = if view == View::Overview { player::subjects::playground() } else { source.subject().clone() };
         let mut found = pseudo_faults(&source, view, &subject, turn);
         let language = languages[turn % languages.len()];
@@ -161,7 +164,7 @@ fn check_view(view: View) {
         assert_eq!(picture.language, language);
         found.extend(check::flaws(&picture, &[]).iter().map(|flaw| format!("in {language:?}: {flaw}")));
         for fault in found {
-            faults.entry(fault.replace(|sign: char| sign.is_ascii_digit(), "#")).or_insert(format!("{slug}/{step}"));
+            faults.entry(fault.replace(|sign: char| sign.is_ascii_digit(), "#")).or_insert(place.clone());
         }
         turn += 1;
     }
@@ -170,17 +173,19 @@ fn check_view(view: View) {
     assert!(report.is_empty(), "{} faults in {}:\n{}", report.len(), view.id(), report.join("\n"));
 }
 
-/// Returns the lesson and the id of each step in the acts that open in a view.
-fn steps_of(view: View) -> Vec<(String, String)> {
+/// Returns an opening at each step of the acts that open in a view.
+fn steps_of(view: View) -> Vec<Opening> {
     let files = std::fs::read_dir("../../../static/lessons")
         .expect("the folder exists")
         .map(|file| file.expect("a file").file_name());
     let slugs: BTreeSet<_> = files.filter_map(|name| Some(name.to_str()?.strip_suffix(".toml")?.to_owned())).collect();
     let mut steps = Vec::new();
     for slug in slugs {
-        let lesson = course::Lesson::from_toml(&shipped(&format!("lessons/{slug}.toml"))).expect("a valid lesson");
-        let acts = lesson.acts.iter().filter(|act| act.view.as_deref() == Some(view.id()));
-        steps.extend(acts.flat_map(|act| &act.steps).map(|step| (slug.clone(), step.id.clone())));
+        let start = opening(&slug);
+        let acts = start.lesson.acts.iter().filter(|act| act.view.as_deref() == Some(view.id()));
+        // The openings of a lesson share the runs that have been simulated.
+        let at = |step: &course::Step| Opening { step: Some(step.id.clone()), ..start.clone() };
+        steps.extend(acts.flat_map(|act| &act.steps).map(at));
     }
     steps
 }

@@ -22,7 +22,7 @@ fn check_first_release(parity: usize) {
     let mut paths: Vec<_> = folder.map(|entry| entry.expect("an entry").path()).collect();
     assert_eq!(paths.len(), 46);
     paths.sort();
-    let stride = if std::env::var("FIXED_CASES").is_ok_and(|cases| cases == "all") { 1 } else { 10 };
+    let stride = if seeds::runs_all_fixed_cases() { 1 } else { 10 };
     let mut errors = Vec::new();
     for file in paths.into_iter().step_by(stride).skip(parity).step_by(2) {
         let text = std::fs::read_to_string(&file).expect("the file is readable");

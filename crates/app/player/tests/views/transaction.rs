@@ -315,7 +315,7 @@ fn the_busiest_moments_are_legible_at_every_size() {
                 280 + turn * 53 % if turn % 4 == 0 { 720 } else { 241 },
             )
         });
-        for (width, height) in sizes {
+        for (width, height) in seeds::sweep(sizes) {
             let picture = player.picture(Size::new(width.into(), height.into())).expect("the view draws");
             let found = check::flaws(&picture, &[]);
             flaws.extend(found.first().map(|flaw| format!("{} at {width}x{height}: {flaw}", scenario.name)));
