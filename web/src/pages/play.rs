@@ -64,6 +64,7 @@ pub fn PlayPage(props: &PlayProps) -> Html {
     use_memo((), |()| Watch::new(move |next| setter.set(next)));
     use_effect_with(playground.clone(), |playground| {
         let playground = playground.clone();
+        wasm_bindgen_futures::spawn_local(playground.clone().rehearse_first_click());
         move || playground.close()
     });
     let error = use_state_eq(|| None::<InputError>);

@@ -77,11 +77,15 @@ pub fn wake() {
     LOOP.with(Rc::clone).request();
 }
 
-/// A function that returns true for so many milliseconds from now.
+/// A function that returns true for so many milliseconds from now. Before a long piece of sliced work, it returns true
+/// only for the first third of that time.
 pub fn time_slice(length_ms: f64) -> impl Fn() -> bool {
     let clock = web_sys::window().and_then(|window| window.performance());
-    let end_ms = clock.as_ref().map_or(0.0, |clock| clock.now() + length_ms);
-    move || clock.as_ref().is_some_and(|clock| clock.now() < end_ms)
+    let start_ms = clock.as_ref().map_or(0.0, web_sys::Performance::now);
+    move || {
+        let limit_ms = if slices::is_long_piece_next() { length_ms / 3.0 } else { length_ms };
+        clock.as_ref().is_some_and(|clock| clock.now() < start_ms + limit_ms)
+    }
 }
 
 /// Does work in slices, each in a task of its own.

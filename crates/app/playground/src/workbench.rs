@@ -13,6 +13,7 @@ mod current;
 mod document;
 mod history;
 mod opening;
+mod rehearsal;
 mod report;
 mod script;
 mod syncing;

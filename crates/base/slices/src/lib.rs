@@ -3,6 +3,7 @@
 //! Such work is an `async fn` that awaits [`pause`] between small pieces and waits for nothing else. So it needs no
 //! executor and no clock, and it does the same whether it runs [`at_once`] or in [`Slices`] of any length.
 
+use std::cell::Cell;
 use std::pin::{Pin, pin};
 use std::task::{Context, Poll, Waker};
 
@@ -11,6 +12,10 @@ const ENTRIES_PER_PAUSE: u64 = 32;
 /// Each of a run's first entries is followed by a pause. The browser compiles a function at its first call, so these
 /// entries take milliseconds each.
 const SLOW_ENTRIES: u64 = 128;
+
+thread_local! {
+    static IS_LONG_PIECE_NEXT: Cell<bool> = const { Cell::new(false) };
+}
 
 /// A place where work may be interrupted.
 #[must_use = "a pause must be awaited"]
@@ -24,7 +29,20 @@ pub fn pause() -> Pause {
     Pause { is_due: true }
 }
 
-/// The same in a loop over queue entries, where only some rounds pause.
+/// The same before a piece that may take as long as a whole slice, such as drawing a picture.
+pub async fn pause_before_long_piece() {
+    IS_LONG_PIECE_NEXT.set(true);
+    pause().await;
+    IS_LONG_PIECE_NEXT.set(false);
+}
+
+/// Tells the `has_time` function of [`Slices::work`] whether a long piece comes next. A caller that has used part of
+/// its time should then end its slice.
+pub fn is_long_piece_next() -> bool {
+    IS_LONG_PIECE_NEXT.get()
+}
+
+/// [`pause`] in a loop over queue entries, where only some rounds pause.
 pub fn pause_at_entry(sequence: u64) -> Pause {
     Pause { is_due: sequence < SLOW_ENTRIES || sequence.is_multiple_of(ENTRIES_PER_PAUSE) }
 }
@@ -65,10 +83,13 @@ impl<'a, T> Slices<'a, T> {
     /// returned the result.
     pub fn work(&mut self, has_time: &dyn Fn() -> bool) -> Option<T> {
         loop {
-            match self.0.as_mut().poll(&mut Context::from_waker(Waker::noop())) {
-                Poll::Ready(result) => return Some(result),
-                Poll::Pending if has_time() => {}
-                Poll::Pending => return None,
+            if let Poll::Ready(result) = self.0.as_mut().poll(&mut Context::from_waker(Waker::noop())) {
+                return Some(result);
+            }
+            let continues = has_time();
+            IS_LONG_PIECE_NEXT.set(false);
+            if !continues {
+                return None;
             }
         }
     }

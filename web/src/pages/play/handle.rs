@@ -10,7 +10,7 @@ use player::Player;
 use playground::examples::EXAMPLES;
 use playground::recording::{Recording, StoredRecording};
 use playground::{Opening, Progress, Wanted, Workbench};
-use ui::frame_loop::{SLICE_MS, time_slice};
+use ui::frame_loop::{self, SLICE_MS, time_slice};
 use ui::session::{Rate, Session, Subscription};
 use ui::unsaved::{self, Work};
 use ui::{share, store};
@@ -24,6 +24,8 @@ use super::last_run::LastRun;
 const QUIET_MS: f64 = 150.0;
 /// Text is compiled in slices so short that the next key does not wait.
 const TEXT_SLICE_MS: f64 = 8.0;
+/// By this time the first picture has been drawn, and few users have clicked.
+const REHEARSAL_DELAY_MS: i32 = 700;
 /// Text is compiled and checked once typing has paused for this long.
 pub const TYPING_PAUSE_MS: u32 = 300;
 
@@ -157,6 +159,17 @@ impl Playground {
             self.work_after(0);
         }
         result
+    }
+
+    /// Lets the browser compile the code of a click in the picture, soon after the page has opened.
+    pub async fn rehearse_first_click(self) {
+        frame_loop::delay(REHEARSAL_DELAY_MS).await;
+        let picture = self.0.session.picture();
+        if let Some(work) = picture.and_then(|picture| self.read(|bench, player| bench.rehearse_move(player, &picture)))
+        {
+            // Only the calls matter, so a refusal is as good as a result.
+            drop(frame_loop::in_slices(work).await);
+        }
     }
 
     /// Does the part of a pending change that shows no progress. The page accepts input during that part, which must

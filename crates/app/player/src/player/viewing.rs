@@ -6,7 +6,7 @@ use std::rc::Rc;
 use engine::{InputError, Moment, Time};
 use messages::Language;
 use picture::{Action, Picture, Size};
-use slices::pause;
+use slices::{pause, pause_before_long_piece};
 use views::{Subject, View};
 
 use super::Player;
@@ -166,7 +166,7 @@ impl Player {
     /// The resting picture at a position, without going there.
     pub(crate) async fn picture_at(&self, position: Position) -> Option<Rc<Picture>> {
         self.look_ahead().await;
-        pause().await;
+        pause_before_long_piece().await;
         self.prepared().still(position)
     }
 
@@ -182,7 +182,7 @@ impl Player {
     /// Looks ahead and draws the present picture, with pauses. Otherwise the next call that needs them does it at once.
     pub async fn prepare(&mut self) {
         self.look_ahead().await;
-        pause().await;
+        pause_before_long_piece().await;
         self.summary();
         pause().await;
     }

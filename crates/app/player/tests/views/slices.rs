@@ -117,6 +117,16 @@ fn a_look_ahead_after_a_click_gives_the_same_picture_in_slices() {
     assert_eq!((sliced.picture(LAPTOP), sliced.key_moments()), (whole.picture(LAPTOP), whole.key_moments()));
 }
 
+#[test]
+fn a_player_announces_the_drawing_of_its_first_picture_as_a_long_piece() {
+    let mut player = player_at(&scenario("cooperative-rebalance"), View::Group, 3_000);
+    let mut work = Slices::new(player.prepare());
+    let until_long_piece = || !slices::is_long_piece_next();
+    assert!(work.work(&until_long_piece).is_none());
+    assert!(!slices::is_long_piece_next(), "other work must not see the announcement");
+    assert!(work.work(&until_long_piece).is_some());
+}
+
 /// The page shows a control's refusal when the first slice returns, and would miss a later one.
 #[test]
 fn a_wrong_setting_or_command_is_refused_before_the_first_pause() {

@@ -18,6 +18,19 @@ fn reseed(page: &mut Page) {
 }
 
 #[test]
+fn a_rehearsed_move_writes_a_line_but_changes_nothing() {
+    let mut page = Page::example("online-shop");
+    page.wait(2);
+    let picture = page.picture(crate::SIZES[0]);
+    let (before, script) = (mark(&page), page.bench.script().text.clone());
+    let mut work = page.bench.rehearse_move(&page.player, &picture).expect("the picture has a button");
+    let written = work.work(&|| true).expect("it has time").expect("the command is valid");
+    assert_eq!(written.lines().count(), script.lines().count() + 1, "{written}");
+    assert_eq!((mark(&page), &page.bench.script().text), (before, &script));
+    assert_eq!(page.bench.can_undo_and_redo(), (false, false));
+}
+
+#[test]
 fn every_kind_of_change_is_one_step_back_and_forth() {
     let mut page = Page::example("online-shop");
     let changes: [fn(&mut Page); 5] = [
