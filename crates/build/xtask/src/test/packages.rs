@@ -12,6 +12,8 @@ struct Package {
     name: String,
     folder: PathBuf,
     uses: Vec<String>,
+    /// Its dev-dependencies, which the users of this package do not compile.
+    tests_use: Vec<String>,
 }
 
 pub struct Packages(Vec<Package>);
@@ -25,8 +27,12 @@ impl Packages {
         let name = |item: &Value| item["name"].as_str().map(String::from);
         let parse = |package: &Value| {
             let folder = Path::new(package["manifest_path"].as_str()?).parent()?.to_owned();
-            let uses = package["dependencies"].as_array()?.iter().filter_map(name).collect();
-            Some(Package { name: name(package)?, folder, uses })
+            let dependencies = package["dependencies"].as_array()?;
+            let names = |is_dev: bool| {
+                let of_kind = dependencies.iter().filter(|dependency| (dependency["kind"] == "dev") == is_dev);
+                of_kind.filter_map(name).collect()
+            };
+            Some(Package { name: name(package)?, folder, uses: names(false), tests_use: names(true) })
         };
         let packages: Option<_> = metadata["packages"].as_array().into_iter().flatten().map(parse).collect();
         packages.map(Self).context("cannot read cargo's list of packages")
@@ -50,7 +56,7 @@ impl Packages {
             .collect()
     }
 
-    /// Returns `name` and every package that depends on it, directly or indirectly.
+    /// Returns `name` and every package that depends on it, directly or indirectly, or whose tests do.
     pub fn dependents(&self, name: &str) -> BTreeSet<String> {
         let mut found = BTreeSet::new();
         let mut pending = vec![name];
@@ -60,6 +66,9 @@ impl Packages {
                 pending.extend(users.map(|package| package.name.as_str()));
             }
         }
+        let testers = self.0.iter().filter(|package| package.tests_use.iter().any(|name| found.contains(name)));
+        let testers = Vec::from_iter(testers.map(|package| package.name.clone()));
+        found.extend(testers);
         found
     }
 }
@@ -75,5 +84,11 @@ mod tests {
         assert_eq!(packages.owner("README.md"), None);
         let users = packages.dependents("keymap");
         assert!(users.contains("player") && users.contains("web") && !users.contains("engine"), "{users:?}");
+    }
+
+    #[test]
+    fn a_dev_dependency_affects_only_the_tests_that_use_it() {
+        let users = Packages::read().unwrap().dependents("presentation");
+        assert!(users.contains("import") && !users.contains("conform"), "{users:?}");
     }
 }
