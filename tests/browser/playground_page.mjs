@@ -20,8 +20,9 @@ export async function openPlayground(page, address = "#/play") {
 /** Pauses, and waits until the SVG shows where things are. An action plays on. */
 export async function rest(page) {
   await page.evaluate(async () => {
-    // After an action, the button still says "Play" until the next frame.
-    await new Promise(requestAnimationFrame);
+    // After an action, the button still says "Play" until a frame shows the result.
+    do await new Promise(requestAnimationFrame);
+    while (document.querySelector(".figure[aria-busy]"));
     document.querySelector('.time-play[aria-label="Pause"]')?.click();
   });
   await expect(page.locator(".time-play")).toHaveAccessibleName("Play");

@@ -45,7 +45,7 @@ export async function compile(url, priority) {
 /**
  * @param {URL} url
  * @param {RequestPriority} [priority]
- * @returns {Promise<ArrayBuffer | Uint8Array>}
+ * @returns {Promise<BufferSource>}
  */
 async function read(url, priority) {
   if (url.protocol !== "file:") return (await request(url, priority)).arrayBuffer().catch((cause) => Promise.reject(unreachable(url, cause)));

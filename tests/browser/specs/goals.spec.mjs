@@ -189,3 +189,18 @@ test("a teacher's goal is met in a widget", { tag: ["@moves", "@broker-views"] }
   await button(widget, /^Kill.*1$/).click();
   await expect(widget.locator("[part=steps]")).toContainText(/Goal met.*Broker 2 had every record/);
 });
+
+test("a press that follows Try again at once acts on the restarted run", { tag: "@player" }, async ({ page }) => {
+  await openLesson(page, "share-the-work?step=too-many");
+  await speedUp(page);
+  const consumer = (name) => page.locator(`.picture-svg [data-names~="consumer:${name}"]`);
+  await button(page, "Add a consumer").press("Enter");
+  await expect(consumer("C").first()).toBeAttached();
+  await settled(page);
+  // The picture on screen still offers to add consumer D.
+  const buttons = await Promise.all(["Try again", "Add a consumer"].map((name) => button(page, name).elementHandle()));
+  await page.evaluate((buttons) => buttons.forEach((one) => one.click()), buttons);
+  await settled(page);
+  await expect(consumer("C").first()).toBeAttached();
+  await expect(consumer("D")).toHaveCount(0);
+});

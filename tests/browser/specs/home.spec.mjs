@@ -99,7 +99,11 @@ test.describe("frame by frame", () => {
   test("a click beside the controls ends the opening of each tab", async ({ page }) => {
     for (const [title, result] of [["Keys", "16 keys in 6"], ["Transactions", "Trip 3 is written"], ["Rebalances", "All 6 partitions"]]) {
       await tab(page, title).click();
-      await expect(page.locator(".figure")).toBeVisible();
+      // A tab prepares its opening over several frames, in which no time passes.
+      await expect(async () => {
+        await page.evaluate(() => window.drawFrame());
+        expect(await page.locator(".figure").isVisible()).toBe(true);
+      }).toPass({ intervals: [0] });
       await play(page, 200);
       await expect(item(page, "outcome")).not.toContainText(result);
       await page.locator(".figure").click({ position: { x: 5, y: 5 } });

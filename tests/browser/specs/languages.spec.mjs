@@ -171,11 +171,11 @@ for (const [attributes, language, message] of [
 test("the reason why a button is disabled is in the picture's language", async ({ page, course }) => {
   // The switch then shows its result at once, so the buttons do not move during a replay.
   await page.emulateMedia({ reducedMotion: "reduce" });
-  const widget = await course('<logarium-widget view="transaction" language="de"></logarium-widget>', { width: 1000 });
-  await widget.getByRole("button", { name: "Aus", exact: true }).click();
+  const widget = await course('<logarium-widget view="transaction" language="zh"></logarium-widget>', { width: 1000 });
+  await widget.getByRole("button", { name: "关", exact: true }).click();
   await widget.locator('.picture-control[data-control$="/commit"] [aria-disabled="true"]').press("Enter");
-  await expect(widget.locator(".picture-problem")).toContainText("Ohne Transaktionen");
-  await expect(widget.locator(".picture-problem")).toHaveAttribute("lang", "de");
+  await expect(widget.locator(".picture-problem")).toContainText("没有事务时");
+  await expect(widget.locator(".picture-problem")).toHaveAttribute("lang", "zh");
 });
 
 for (const attribute of ["language", "data-language"]) {

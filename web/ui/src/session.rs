@@ -65,6 +65,10 @@ struct Inner {
     places: Rc<Places>,
     revision: Cell<u64>,
     is_dirty: Cell<bool>,
+    /// The last frame has run out of time for its look-ahead.
+    is_looking_ahead: Cell<bool>,
+    /// The owner is preparing another run; see [`Session::set_expects_change`].
+    expects_change: Cell<bool>,
     is_dead: Cell<bool>,
     last_frame_ms: Cell<Option<f64>>,
     /// By run, with the revision that each was taken at.
@@ -127,6 +131,8 @@ impl Session {
             places: Rc::default(),
             revision: Cell::new(1),
             is_dirty: Cell::new(true),
+            is_looking_ahead: Cell::new(false),
+            expects_change: Cell::new(false),
             is_dead: Cell::new(false),
             last_frame_ms: Cell::new(None),
             snapshots: RefCell::default(),
@@ -398,10 +404,9 @@ impl Inner {
         let player = self.player.borrow();
         // Without a figure nothing is drawn. A running command changes the run in every frame, and its output must not
         // wait.
-        if self.size.get().is_none() || player.terminal.is_busy() {
-            return true;
-        }
-        let is_ready = player.look_ahead_while(has_time);
+        let is_needed = self.size.get().is_some() && !player.terminal.is_busy();
+        let is_ready = !is_needed || player.look_ahead_while(has_time);
+        self.is_looking_ahead.set(!is_ready);
         if !is_ready {
             self.is_dirty.set(true);
             // Time spent on the work does not count as playback time.
@@ -423,26 +428,8 @@ impl Inner {
         picture
     }
 
-    fn notify(&self, now_ms: f64) {
-        let is_playing = self.player.borrow().is_playing();
-        self.listeners.notify(self.revision.get(), is_playing, now_ms);
-    }
-}
-
-impl Animated for Inner {
-    fn wants_frame(&self) -> bool {
-        if self.is_dead.get() {
-            return false;
-        }
-        let is_running = self.player.try_borrow().is_ok_and(|player| player.is_animating()) && self.places.is_seen();
-        if !is_running {
-            self.last_frame_ms.set(None);
-        }
-        let is_busy = self.player.try_borrow().is_ok_and(|player| player.terminal.is_busy() || player.is_replaying());
-        self.is_dirty.get() || is_running || is_busy || self.has_work()
-    }
-
-    fn frame(self: Rc<Self>, now_ms: f64) {
+    /// Uses a frame for pending work, or else for the next picture.
+    fn work_or_paint(self: Rc<Self>, now_ms: f64) {
         // Queued jobs wait for a change that is under way. Its first picture is painted in a frame of its own.
         if self.is_changing() || (self.has_work() && !self.is_dirty.get()) {
             return self.work_one_slice();
@@ -465,6 +452,30 @@ impl Animated for Inner {
             Session(self).paint(picture);
         }
         statistics::frame_ended(now_ms);
+    }
+
+    fn notify(&self, now_ms: f64) {
+        let is_playing = self.player.borrow().is_playing();
+        self.listeners.notify(self.revision.get(), is_playing, now_ms);
+    }
+}
+
+impl Animated for Inner {
+    fn wants_frame(&self) -> bool {
+        if self.is_dead.get() {
+            return false;
+        }
+        let is_running = self.player.try_borrow().is_ok_and(|player| player.is_animating()) && self.places.is_seen();
+        if !is_running {
+            self.last_frame_ms.set(None);
+        }
+        let is_busy = self.player.try_borrow().is_ok_and(|player| player.terminal.is_busy() || player.is_replaying());
+        self.is_dirty.get() || is_running || is_busy || self.has_work()
+    }
+
+    fn frame(self: Rc<Self>, now_ms: f64) {
+        Rc::clone(&self).work_or_paint(now_ms);
+        self.listeners.notify_always(self.revision.get());
     }
 }
 

@@ -146,6 +146,7 @@ impl Playground {
         self.finish_quiet_work();
         let was_changing = self.is_changing();
         let result = self.0.session.apply(|player| job(&mut self.0.bench.borrow_mut(), player));
+        self.0.session.set_expects_change(self.is_changing());
         self.0.last_run.borrow_mut().note_change();
         self.0.is_change_stored.set(false);
         if !was_changing {
@@ -335,7 +336,9 @@ impl Playground {
         }
         self.0.quiet_ms.set(self.0.quiet_ms.get() - millis);
         let has_time = time_slice(millis);
-        match self.0.session.apply(|player| self.0.bench.borrow_mut().advance_until_replay(player, &has_time)) {
+        let result = self.0.session.apply(|player| self.0.bench.borrow_mut().advance_until_replay(player, &has_time));
+        self.0.session.set_expects_change(self.is_changing());
+        match result {
             Ok(None) => self.work_after(0),
             Ok(Some(earlier)) => {
                 self.0.session.replay_against(earlier);

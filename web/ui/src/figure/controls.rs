@@ -114,7 +114,7 @@ impl ControlBoxProps {
 
     /// Carries out what `choose` finds in the control as it is now. True if that was accepted.
     fn perform(&self, choose: impl FnOnce(&ControlKind) -> Option<Action>) -> bool {
-        let picture = self.surface.picture();
+        let picture = self.surface.latest_picture();
         let Some(control) = picture.controls.iter().find(|control| control.id == self.control.id) else { return false };
         choose(&control.kind)
             .is_some_and(|action| self.surface.perform(&control.id, control.area, action, &self.on_action))

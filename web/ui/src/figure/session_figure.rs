@@ -3,7 +3,9 @@
 use engine::Time;
 use picture::Action;
 use views::View;
-use yew::{AttrValue, Html, Properties, component, html, use_callback, use_effect_with, use_memo, use_node_ref};
+use yew::{
+    AttrValue, Callback, Html, Properties, component, html, use_callback, use_effect_with, use_memo, use_node_ref,
+};
 
 use super::drag::{Dragging, hold_page_under_tiles};
 use super::live::Live;
@@ -44,6 +46,7 @@ pub fn Figure(props: &FigureProps) -> Html {
     let session = &props.session;
     let (view, sides) =
         use_selector(session, Rate::Frame, |session| session.read(|player| (player.view(), player.sides())));
+    let is_busy = use_selector(session, Rate::Always, Session::is_busy);
     let node = use_node_ref();
     use_seen(session, &node);
     use_effect_with(node.clone(), |node| node.get().iter().for_each(colors::adopt));
@@ -62,7 +65,7 @@ pub fn Figure(props: &FigureProps) -> Html {
     let props = FigureProps { magnifies: props.magnifies && view != View::Overview, ..props.clone() };
     let picture = lazy(Part::View(view), move || html! { <SessionPicture ..props.clone() /> });
     html! {
-        <div class="figure" data-view={view.id()} ref={node}>
+        <div class="figure" data-view={view.id()} aria-busy={is_busy.then_some("true")} ref={node}>
             <Previous session={session.clone()} />
             if let Some(above) = above { <div class="figure-panel">{ above }</div> }
             { picture }
@@ -74,7 +77,10 @@ pub fn Figure(props: &FigureProps) -> Html {
 #[component]
 fn SessionPicture(props: &FigureProps) -> Html {
     let session = &props.session;
-    let surface = use_memo(session.clone(), |_| Surface::default());
+    let surface = use_memo(session.clone(), |session| {
+        let session = session.clone();
+        Surface::catching_up(Callback::from(move |()| session.catch_up()))
+    });
     let surface = Surface::clone(&surface);
     use_effect_with((session.clone(), surface.clone()), |(session, surface)| {
         let surface = surface.clone();

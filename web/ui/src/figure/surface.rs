@@ -71,6 +71,7 @@ struct State {
     is_outline_stale: bool,
     outline_throttle: Throttle,
     on_overlay: Callback<()>,
+    catch_up: Callback<()>,
 }
 
 impl PartialEq for Surface {
@@ -80,6 +81,11 @@ impl PartialEq for Surface {
 }
 
 impl Surface {
+    /// A surface whose frames can lag behind the user's input. `catch_up` must show the latest frame at once.
+    pub fn catching_up(catch_up: Callback<()>) -> Surface {
+        Surface(Rc::new(RefCell::new(State { catch_up, ..State::default() })))
+    }
+
     /// Starts painting into an `<svg>`. `on_overlay` is called on every change of [`Surface::overlay`].
     pub fn attach(&self, svg: web_sys::Element, on_overlay: Callback<()>) {
         let mut state = self.0.borrow_mut();
@@ -115,6 +121,14 @@ impl Surface {
     /// The frame on screen.
     pub fn picture(&self) -> Rc<Picture> {
         Rc::clone(&self.0.borrow().picture)
+    }
+
+    /// The frame that includes all earlier input. A control's action depends on the run, such as on the name of the
+    /// next consumer, so an action from an older frame could be wrong.
+    pub fn latest_picture(&self) -> Rc<Picture> {
+        let catch_up = self.0.borrow().catch_up.clone();
+        catch_up.emit(());
+        self.picture()
     }
 
     /// The size of the frame on screen.

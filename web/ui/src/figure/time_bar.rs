@@ -108,7 +108,7 @@ fn status_of(player: &Player) -> Status {
 pub fn TimeBar(props: &TimeBarProps) -> Html {
     let _language = use_language();
     let TimeBarProps { session, parts, .. } = props;
-    let status = use_selector(session, Rate::Table, |session| session.read(status_of));
+    let status = use_selector(session, Rate::Always, |session| session.read(status_of));
     let problem = use_selector(session, Rate::Table, |session| session.read(|player| player.runs.memory_problem()));
     let (bar, dialog) = (use_node_ref(), use_node_ref());
     use_effect_with((props.clone(), bar.clone(), dialog.clone()), |(props, bar, dialog)| {

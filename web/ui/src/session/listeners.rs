@@ -8,6 +8,9 @@ use small_maps::SmallMap;
 /// How often a listener is notified.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Rate {
+    /// In every frame, even while the picture waits for work. Such a listener must not read the player's look-ahead,
+    /// because that would finish the work at once.
+    Always,
     /// In every frame that changed something.
     Frame,
     /// At most ten times a second while playing: tables and lists.
@@ -20,7 +23,7 @@ impl Rate {
     /// Intervals count from the same zero as those of a `Throttle`, so that the page is laid out once for all changes.
     fn is_due(self, notified_ms: f64, now_ms: f64) -> bool {
         let interval_ms = match self {
-            Rate::Frame => return true,
+            Rate::Always | Rate::Frame => return true,
             Rate::Table => 100.0,
             Rate::Speech => 2_000.0,
         };
@@ -61,13 +64,24 @@ impl Listeners {
         self.is_urgent.set(true);
     }
 
-    /// Notifies the listeners that have missed a revision and are due. While nothing plays, all are due.
+    /// Notifies the listeners with [`Rate::Always`].
+    pub fn notify_always(&self, revision: u64) {
+        for listener in self.matching(true) {
+            (listener.notify)(revision);
+        }
+    }
+
+    /// Returns a copy of the listeners with or without [`Rate::Always`], because a listener may add or remove others.
+    fn matching(&self, is_always: bool) -> Vec<Rc<Listener>> {
+        let all = self.all.borrow();
+        all.values().filter(|listener| (listener.rate == Rate::Always) == is_always).cloned().collect()
+    }
+
+    /// Notifies the other listeners that have missed a revision and are due. While nothing plays, all are due.
     pub fn notify(&self, revision: u64, is_playing: bool, now_ms: f64) {
         let is_new = self.notified_revision.replace(revision) != revision;
         let is_urgent = self.is_urgent.replace(false) || !is_playing;
-        // A listener may add or remove others.
-        let listeners: Vec<_> = self.all.borrow().values().cloned().collect();
-        for listener in listeners {
+        for listener in self.matching(false) {
             listener.is_pending.set(listener.is_pending.get() || is_new);
             let is_due = is_urgent || listener.rate.is_due(listener.notified_ms.get(), now_ms);
             if listener.is_pending.get() && is_due {

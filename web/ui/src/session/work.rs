@@ -74,6 +74,24 @@ impl Session {
         self.0.before_change.replace(Some(Rc::new(finish)));
     }
 
+    /// Notes whether the owner is preparing another run outside the session.
+    pub fn set_expects_change(&self, expects_change: bool) {
+        self.0.expects_change.set(expects_change);
+    }
+
+    /// Whether the picture on screen is about to be replaced by the result of work that is under way.
+    pub fn is_busy(&self) -> bool {
+        self.0.is_changing() || self.0.is_looking_ahead.get() || self.0.expects_change.get()
+    }
+
+    /// Completes all work and paints its result now, if the picture on screen does not show the latest change.
+    pub fn catch_up(&self) {
+        if self.is_busy() || self.0.is_dirty.get() {
+            self.apply(|_| ());
+            self.paint(self.0.draw());
+        }
+    }
+
     /// Shows another view as soon as it has looked ahead.
     pub fn show_view(&self, view: views::View) {
         if !Part::View(view).is_loaded() {
