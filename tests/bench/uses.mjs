@@ -60,7 +60,7 @@ async function watchAndPress(page, mark, seconds, names) {
   await page.waitForTimeout(pauseMs);
 }
 
-/** Lets the playground run for a while, and then switches a producer's library twice. Each switch replays the run. */
+/** Lets the playground run for a while, and then switches a producer's library twice. */
 async function switchLibraries(page, mark) {
   for (const library of ["librdkafka", "Java"]) {
     await page.waitForTimeout(6_000);
