@@ -138,8 +138,8 @@ export function checkLesson(input, options = {}) {
 export async function checkCatalog(input) {
   const bytes = fileBytes(input);
   await init();
-  const [template] = await Promise.all([loadText("languages/messages.pot"), instanceWith(["catalogs"])]);
-  return { problems: JSON.parse(guard(() => api().api_check_catalog(bytes, template))) };
+  const [template, released] = await Promise.all([loadText("languages/messages.pot"), loadText("languages/released.pot"), instanceWith(["catalogs"])]);
+  return { problems: JSON.parse(guard(() => api().api_check_catalog(bytes, template, released))) };
 }
 
 export function renderLesson(input, options = {}) {

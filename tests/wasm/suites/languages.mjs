@@ -94,4 +94,9 @@ export async function run(t) {
     assert.deepEqual(await places(`${catalog("fr", HEADLINE)}\nmsgid "No such message"\nmsgstr "Non"\n`), ["warning 7"]);
     assert.deepEqual(await places(Uint8Array.of(0xde, 0x12, 0x04, 0x95, 0, 0, 0, 0, 1, 0, 0, 0)), ["error null"]);
   });
+
+  await t.test("a released message is either current or named as reworded", async () => {
+    const { problems } = await checkCatalog(readFileSync(`${t.dist}/languages/released.pot`));
+    assert.deepEqual(problems.filter(({ severity, message }) => severity !== "warning" || !message.includes("has reworded")), []);
+  });
 }

@@ -59,9 +59,9 @@ pub fn check_figure(text: &str, tag: Option<&str>) -> Report {
 }
 
 /// Returns the problems of a catalog as JSON. `Part::Catalogs` must be loaded.
-pub fn check_catalog(bytes: &[u8], template: &str) -> String {
+pub fn check_catalog(bytes: &[u8], template: &str, released: &str) -> String {
     let problems = match decoded(bytes) {
-        Ok(text) => Vec::from_iter((catalogs().check)(&text, Some(template)).into_iter().map(|problem| {
+        Ok(text) => Vec::from_iter((catalogs().check)(&text, template, released).into_iter().map(|problem| {
             let severity = if problem.is_error { Severity::Error } else { Severity::Warning };
             Diagnostic { line: problem.line, ..Diagnostic::new(severity, problem.message, String::new()) }
         })),

@@ -35,6 +35,11 @@ pub struct Entry {
 }
 
 impl Entry {
+    /// Returns the English singular, without its context.
+    pub fn english(&self) -> &str {
+        self.key.split_once('\u{4}').map_or(&self.key, |(_, text)| text)
+    }
+
     pub fn is_translated(&self) -> bool {
         !self.is_fuzzy && !self.forms.is_empty() && self.forms.iter().all(|form| !form.is_empty())
     }

@@ -6,6 +6,7 @@ mod entries;
 mod plural_rule;
 mod problem;
 mod pseudo;
+mod templates;
 
 use std::collections::BTreeMap;
 
@@ -16,6 +17,7 @@ use entries::{Contents, Entry};
 use plural_rule::PluralRule;
 pub use problem::Problem;
 pub use pseudo::{PSEUDO_TAG, pseudo};
+pub use templates::Templates;
 
 struct Translations {
     tag: String,
@@ -68,30 +70,18 @@ pub fn language_of(text: &str) -> Option<String> {
 
 /// Returns all errors and warnings, in the order of their lines.
 ///
-/// `template` is the catalog that lists every message. With it, messages that Logarium does not use are reported too.
-pub fn check(text: &str, template: Option<&str>) -> Vec<Problem> {
+/// With `templates`, messages that Logarium does not use are reported too.
+pub fn check(text: &str, templates: Option<Templates<'_>>) -> Vec<Problem> {
     let Contents { entries, problems, .. } = match entries::read(text) {
         Ok(contents) => contents,
         Err(problem) => return vec![problem],
     };
-    let known = template.and_then(|template| entries::read(template).ok());
+    let unused = templates.map(|templates| templates.unused(&entries)).unwrap_or_default();
     let mut by_line: BTreeMap<Option<usize>, Vec<Problem>> = BTreeMap::new();
-    for problem in problems.into_iter().chain(known.iter().flat_map(|known| unknown(&entries, &known.entries))) {
+    for problem in problems.into_iter().chain(unused) {
         by_line.entry(problem.line).or_default().push(problem);
     }
     by_line.into_values().flatten().collect()
-}
-
-/// Returns a problem for each entry that does not match an entry of the template.
-fn unknown(entries: &[Entry], known: &[Entry]) -> Vec<Problem> {
-    let mut by_key = BTreeMap::new();
-    known.iter().for_each(|entry| _ = by_key.insert(&entry.key, entry));
-    let problem = |entry: &Entry| match by_key.get(&entry.key) {
-        None => Some("Logarium has no message with this msgid and msgctxt, so the translation is not used."),
-        Some(other) if other.plural != entry.plural => Some("The msgid_plural differs from the one in messages.pot."),
-        Some(_) => None,
-    };
-    entries.iter().filter_map(|entry| Some(Problem::warning(entry.line, problem(entry)?))).collect()
 }
 
 #[cfg(test)]

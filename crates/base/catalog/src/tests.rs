@@ -2,7 +2,7 @@
 
 use messages::{Language, grouped, tr, trn};
 
-use crate::{BYTES_MAX, check, load, pseudo};
+use crate::{BYTES_MAX, Templates, check, load, pseudo};
 
 const POLISH: &str = r#"msgid ""
 msgstr ""
@@ -33,10 +33,12 @@ fn polish(text: &str) -> Language {
     load(text, None, Language::ENGLISH).unwrap()
 }
 
+const TEMPLATES: Templates<'static> = Templates { current: POLISH, released: POLISH };
+
 #[test]
 fn a_catalog_selects_plural_forms_and_reorders_values() {
     for text in [POLISH.to_owned(), format!("\u{feff}{}", POLISH.replace('\n', "\r\n"))] {
-        assert_eq!(check(&text, Some(POLISH)), []);
+        assert_eq!(check(&text, Some(TEMPLATES)), []);
         let _language = polish(&text).enter();
         let keys = [1_u32, 2, 5, 12, 1_022].map(|keys| trn!(keys, "{keys} key", "{keys} keys"));
         assert_eq!(keys, ["1 klucz", "2 klucze", "5 kluczy", "12 kluczy", "1 022 klucze"]);
@@ -73,13 +75,41 @@ fn mistakes_are_reported_with_their_line() {
         ("{topic} <b>", "<b>", 13, "leaves out {topic}", false),
     ] {
         let text = POLISH.replace(right, wrong);
-        let problems = check(&text, Some(POLISH));
+        let problems = check(&text, Some(TEMPLATES));
         assert_eq!(problems.len(), 1, "{wrong}: {problems:?}");
         assert_eq!((problems[0].line, problems[0].is_error), (Some(line), is_error), "{wrong}: {problems:?}");
         assert!(problems[0].message.contains(words), "{wrong}: {problems:?}");
         assert_eq!(load(&text, None, Language::ENGLISH).is_err(), is_error, "{wrong}");
     }
     assert!(check(&"#".repeat(BYTES_MAX + 1), None)[0].message.contains("limited"));
+}
+
+/// Returns a catalog without translations. `|` separates a message's singular from its plural.
+fn listing(messages: &[&str]) -> String {
+    let entry = |message: &&str| match message.split_once('|') {
+        Some((one, many)) => format!("msgid \"{one}\"\nmsgid_plural \"{many}\"\nmsgstr[0] \"\"\nmsgstr[1] \"\"\n\n"),
+        None => format!("msgid \"{message}\"\nmsgstr \"\"\n\n"),
+    };
+    messages.iter().map(entry).collect()
+}
+
+#[test]
+fn a_message_of_an_earlier_release_is_named_as_reworded_or_retired() {
+    let released = listing(&["Play", "Copies the leader", "Stops the leader", "Drops a response", "{n} key|{n} keys"]);
+    let current = listing(&["Play", "Stops the leader", "Follows the leader", "Add a topic", "{n} key|All {n} keys"]);
+    for (message, warning) in [
+        ("Copies the leader", "reworded \"Copies the leader\", so its translation is not used. The closest new"),
+        ("Copies the leader", "message is \"Follows the leader\"."),
+        ("Drops a response", "has reworded or retired \"Drops a response\", so its translation is not used."),
+        ("{n} key|{n} keys", "reworded the plural \"{n} keys\" as \"All {n} keys\""),
+        ("{n} key|{n} keyz", "The msgid_plural differs"),
+        ("Copies the follower", "has no message with this msgid"),
+    ] {
+        let problems = check(&listing(&["Play", message]), Some(Templates { current: &current, released: &released }));
+        let [problem] = &problems[..] else { panic!("{message}: {problems:?}") };
+        assert_eq!((problem.line, problem.is_error), (Some(4), false), "{message}");
+        assert!(problem.message.contains(warning), "{problem}");
+    }
 }
 
 #[test]

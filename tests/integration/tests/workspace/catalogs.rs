@@ -13,6 +13,7 @@ use crate::sources::{self, Source};
 use call::Call;
 
 const TEMPLATE: &str = "static/languages/messages.pot";
+const RELEASED: &str = "static/languages/released.pot";
 const HEADER: &str = r#"# The messages of Logarium's widgets. Names in braces are replaced by values, and must not be translated.
 msgid ""
 msgstr ""
@@ -118,13 +119,25 @@ fn the_template_lists_every_message() {
 #[test]
 fn the_shipped_catalogs_are_valid_and_complete() {
     let template = sources::read(TEMPLATE);
+    let released = sources::read(RELEASED);
+    let templates = catalog::Templates { current: &template, released: &released };
     let count = |text: &str| text.matches("\nmsgid ").count();
     for file in ["de.po", "es.po", "zh.po"] {
         let text = sources::read(&format!("static/languages/{file}"));
-        let problems = Vec::from_iter(catalog::check(&text, Some(&template)).iter().map(ToString::to_string));
+        let problems = Vec::from_iter(catalog::check(&text, Some(templates)).iter().map(ToString::to_string));
         sources::assert_none(&problems, file);
         assert_eq!(count(&text), count(&template), "{file} lacks messages, so merge the template into it");
         assert!(!text.contains("\"\"\n\n") && !text.ends_with("\"\"\n"), "{file} has an empty translation");
         assert!(text.contains("model-translated"), "{file} must say how it was made");
     }
+}
+
+#[test]
+fn a_released_message_that_leaves_the_template_is_named_as_reworded() {
+    let released = sources::read(RELEASED);
+    let current = sources::read(TEMPLATE).replace("msgid \"Producer {name}\"", "msgid \"The producer {name}\"");
+    let problems = catalog::check(&released, Some(catalog::Templates { current: &current, released: &released }));
+    let others = problems.iter().filter(|problem| problem.is_error || !problem.message.contains("has reworded"));
+    sources::assert_none(&Vec::from_iter(others.map(ToString::to_string)), RELEASED);
+    assert!(problems.iter().any(|problem| problem.message.contains("\"Producer {name}\", so its translation")));
 }

@@ -2,7 +2,7 @@
 
 use std::cell::RefCell;
 
-use catalog::{PSEUDO_TAG, Problem};
+use catalog::{PSEUDO_TAG, Problem, Templates};
 use engine::InputError;
 use messages::Language;
 use presentation::language::{is_english, is_same_language, is_tag, kafka_words, shipped};
@@ -16,14 +16,14 @@ type Loading = Task<Result<Language, InputError>>;
 /// Entry points to the code that reads catalogs.
 pub struct Catalogs {
     pub(super) load: fn(Option<&str>, Option<&str>) -> Loading,
-    /// See [`catalog::check`].
-    pub check: fn(&str, Option<&str>) -> Vec<Problem>,
+    /// Takes a catalog, the current template and the released messages. See [`catalog::check`].
+    pub check: fn(&str, &str, &str) -> Vec<Problem>,
     pub(super) mark_english: fn(&str) -> Option<Html>,
 }
 
 pub static CATALOGS: Catalogs = Catalogs {
     load: |tag, own| Box::pin(load(tag.map(str::to_owned), own.map(str::to_owned))),
-    check: catalog::check,
+    check: |text, current, released| catalog::check(text, Some(Templates { current, released })),
     mark_english,
 };
 
