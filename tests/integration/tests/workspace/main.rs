@@ -11,6 +11,7 @@ mod formatters;
 mod layers;
 mod libraries;
 mod portability;
+mod released_words;
 mod simplified;
 mod sources;
 mod structure;

@@ -1,6 +1,8 @@
 //! Draws an author's notes. A note is placed in free space near its target if possible, and otherwise in a new row.
 
+mod aliases;
 mod gaps;
+mod phrase;
 pub mod target;
 
 use figure::Note;

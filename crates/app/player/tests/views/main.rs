@@ -45,6 +45,7 @@ mod random;
 mod rebalances;
 mod refused_members;
 mod released;
+mod released_notes;
 mod replay;
 mod replication;
 mod runner;

@@ -7,13 +7,25 @@ use figure::Note;
 use messages::Language;
 use picture::{Area, Item, Part, Picture, Shape, Tone};
 
+use super::aliases::{self, Successor};
+
 /// The id prefixes that are tried, in this order, to find a note's target by name.
 const KINDS: [&str; 9] = ["consumer:", "producer:", "partition:", "bar:", "group:", "topic:", "key:", "rack:", ""];
-const PHRASE_MIN: usize = 3;
+/// The length of the shortest target that can match a part of a label.
+pub(super) const PHRASE_MIN: usize = 3;
 const OFFSET_REACH: f32 = 8.0;
 
-/// Returns the area in which the note's target is drawn.
+/// Returns the area in which the note's target is drawn. The words of earlier releases are tried last.
 pub fn find(picture: &Picture, note: &Note) -> Option<Area> {
+    let items = candidates(picture, note);
+    find_current(&items, note).or_else(|| {
+        let Successor { item, line } = aliases::find(&items, &note.target)?;
+        Some(line.map_or_else(|| body(item), |line| chip_or_line(item, line)))
+    })
+}
+
+/// Returns the items that a note may point at.
+fn candidates<'a>(picture: &'a Picture, note: &Note) -> Vec<&'a Item> {
     let is_candidate = |item: &&Item| {
         let is_painted = |part: &Part| part.fill.is_some() || part.stroke.is_some() || words(part).is_some();
         item.opacity > 0.0
@@ -23,7 +35,11 @@ pub fn find(picture: &Picture, note: &Note) -> Option<Area> {
             && !matches!(in_run(&item.id).1, "outcome" | "subline" | "ruler")
             && note.side.is_none_or(|side| side == side_of(picture, item))
     };
-    let items: Vec<&Item> = picture.items.iter().map(|item| &**item).filter(is_candidate).collect();
+    picture.items.iter().map(|item| &**item).filter(is_candidate).collect()
+}
+
+/// Finds the target by an item's name, or by the words that the picture draws.
+fn find_current(items: &[&Item], note: &Note) -> Option<Area> {
     let lower = note.target.to_ascii_lowercase();
     let broker = lower.strip_prefix("broker").and_then(|id| id.trim_start_matches(['-', '_']).parse::<u32>().ok());
     let names = KINDS.iter().map(|kind| format!("{kind}{}", note.target));
@@ -32,7 +48,7 @@ pub fn find(picture: &Picture, note: &Note) -> Option<Area> {
         by_id.or_else(|| items.iter().find(|item| item.names.iter().any(|(own, _)| in_run(own).1 == name)))
     });
     let written = broker.map_or(note.target.clone(), |id| format!("Broker {id}"));
-    named.map(|item| with_offset(&items, body(item))).or_else(|| saying(&items, &written))
+    named.map(|item| with_offset(items, body(item))).or_else(|| saying(items, &written))
 }
 
 /// Lets notes point at English text in a translated picture. It finds the item that shows the note's target text in the
@@ -40,7 +56,10 @@ pub fn find(picture: &Picture, note: &Note) -> Option<Area> {
 pub fn with_names(mut picture: Picture, notes: &[Note], in_english: &dyn Fn() -> Picture) -> Picture {
     let english = std::cell::LazyCell::new(in_english);
     for note in notes.iter().filter(|_| !Language::current().is_english()) {
-        let Some(area) = find(&picture, note).is_none().then(|| find(&english, note)).flatten() else { continue };
+        if find_current(&candidates(&picture, note), note).is_some() {
+            continue;
+        }
+        let Some(area) = find(&english, note) else { continue };
         let has_text = |item: &&Rc<Item>| item.parts.iter().any(|it| words(it).is_some() && area.holds(it.bounds()));
         let Some(original) = english.items.iter().find(has_text) else { continue };
         if let Some(item) = picture.items.iter_mut().find(|item| item.id == original.id) {
@@ -62,23 +81,30 @@ fn body(item: &Item) -> Area {
     if let Shape::Rect(area, _) = item.parts[0].shape { area } else { item.bounds() }
 }
 
-fn words(part: &Part) -> Option<String> {
+/// Returns the content of a visible text.
+pub(super) fn words(part: &Part) -> Option<String> {
     let Shape::Text(text) = &part.shape else { return None };
     Some(text.content()).filter(|content| !content.is_empty() && part.opacity > 0.0)
 }
 
-/// Finds text that equals or contains `wanted`. If a small box surrounds the text, returns the area of that box.
+/// Finds text that equals or contains `wanted`.
 fn saying(items: &[&Item], wanted: &str) -> Option<Area> {
     let (start, end) = (format!("{wanted} "), format!(" {wanted}"));
     let tests: [&dyn Fn(&str) -> bool; 4] =
         [&|it| it == wanted, &|it| it.starts_with(&start), &|it| it.ends_with(&end), &|it| has_phrase(it, wanted)];
     tests.iter().find_map(|test| {
         items.iter().find_map(|item| {
-            let line = item.parts.iter().find(|part| words(part).is_some_and(|it| test(it.trim())))?.bounds();
-            let chip = Some(body(item)).filter(|body| body.holds(line) && line.inset(-40.0, -40.0).holds(*body));
-            Some(chip.unwrap_or(line))
+            let line = item.parts.iter().find(|part| words(part).is_some_and(|it| test(it.trim())))?;
+            Some(chip_or_line(item, line))
         })
     })
+}
+
+/// Returns the area of a line of text, or that of its item if the item is a small box around the line.
+fn chip_or_line(item: &Item, line: &Part) -> Area {
+    let line = line.bounds();
+    let chip = body(item);
+    if chip.holds(line) && line.inset(-40.0, -40.0).holds(chip) { chip } else { line }
 }
 
 /// Whether `text` contains `phrase`. Short phrases never match, so that consumer `A` is not found in "a record".
