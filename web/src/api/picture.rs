@@ -60,7 +60,7 @@ pub fn width_and_theme(json: &str) -> Result<(f32, Theme), InputError> {
 pub fn draw(mut player: Player, options: &Options) -> Result<String, InputError> {
     options.frame(&mut player)?;
     let (theme, size) = (options.theme()?, Size::new(options.width()?, options.height()?.unwrap_or(SIZE.height)));
-    let drawn = Rc::unwrap_or_clone(player.picture(size).unwrap_or_default());
+    let drawn = Rc::unwrap_or_clone(player.exported_picture(size).unwrap_or_default());
     Ok(picture::svg(&player::without_controls(drawn), theme))
 }
 

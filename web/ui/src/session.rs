@@ -291,9 +291,10 @@ impl Session {
         self.apply(|player| player.set_subject(views::Subject { selection: None, ..player.subject().clone() }));
     }
 
-    /// The frame on screen, or one of a usual size if none has been painted. `None` while the view is loading.
+    /// The frame to export, at a usual size if none has been painted. `None` while the view is loading.
     pub fn still(&self) -> Option<Rc<Picture>> {
-        self.picture().or_else(|| self.apply(|player| player.picture(UNPAINTED)))
+        let size = self.0.size.get().unwrap_or(UNPAINTED);
+        self.apply(|player| player.exported_picture(size))
     }
 
     /// Plays, from the start if the end was reached; or pauses.

@@ -5,16 +5,19 @@ use std::rc::Rc;
 
 use engine::Time;
 use picture::{ARRIVAL, Control, Picture, Tone, Tween, ease, without_easing};
+use views::Milestone;
 
 use crate::animation::{Animation, DrawOptions};
 use crate::annotations::Annotations;
 use crate::drawings::{Drawings, Still};
+use crate::headline;
 use crate::pacing::PaceMode;
 use crate::position::Position;
+use crate::scale::Scale;
 
 /// The share of a keyframe's time that things move; then they rest.
 const MOTION_SHARE: f32 = 0.88;
-/// Dots on a time bar. Beyond this, key moments are thinned out evenly.
+/// Dots on a time bar. Beyond this, problems and other key moments are each thinned out evenly.
 const KEY_MOMENTS_MAX: usize = 40;
 
 /// A labelled dot on the time bar.
@@ -26,6 +29,9 @@ pub struct KeyMoment {
     pub time: Time,
     /// A short sentence.
     pub label: String,
+    /// The words above the dot. A lesson or figure withholds them until the playhead arrives, because a later step may
+    /// ask what happens.
+    pub short_label: Option<String>,
     /// The color of what it is about.
     pub tone: Tone,
     /// Whether the playhead has reached it.
@@ -40,6 +46,9 @@ pub struct Cursor {
     /// The keyframe that it leads to.
     next: usize,
     elapsed: u64,
+    /// The display time up to which the run has happened: where the cursor began, or the furthest that it has played.
+    /// Seeking leaves it alone, so that the scale does not change under the pointer.
+    played: u64,
     /// The view's own pictures. Clones share them for as long as they draw in the same way.
     drawn: Rc<RefCell<Drawings>>,
     annotated: Drawings,
@@ -49,8 +58,10 @@ pub struct Cursor {
 
 impl Cursor {
     pub fn new(animation: Animation, here: Position) -> Cursor {
+        let next = animation.next_after(here);
         Cursor {
-            next: animation.next_after(here),
+            next,
+            played: animation.arrivals[next - 1],
             from: (here, None),
             elapsed: 0,
             animation,
@@ -101,6 +112,21 @@ impl Cursor {
             micros -= needed;
             self.go_to_keyframe(self.next);
         }
+    }
+
+    /// [`Cursor::advance`] during playback.
+    pub fn play(&mut self, micros: u64, last: usize) {
+        self.advance(micros, last);
+        self.played = self.played.max(self.animation.arrivals[self.reached()] + self.elapsed);
+    }
+
+    /// The scale of the time bar. A lesson's steps are short anyway, and constant speed needs a linear scale.
+    pub fn scale(&self) -> Scale {
+        let Animation { keyframes, arrivals, is_lesson, mode, .. } = &self.animation;
+        if *is_lesson || *mode == PaceMode::Even {
+            return Scale::default();
+        }
+        Scale::fitted(keyframes, arrivals, self.played)
     }
 
     /// The display time that is left until a keyframe.
@@ -155,16 +181,33 @@ impl Cursor {
         Some((arrivals[next] as f32 - early).max(0.0) / self.animation.micros().max(1) as f32)
     }
 
-    pub fn key_moments(&self) -> Vec<KeyMoment> {
-        let labelled =
-            self.animation.keyframes.iter().enumerate().filter(|(_, keyframe)| keyframe.key_moment.is_some());
-        let stride = labelled.clone().count().div_ceil(KEY_MOMENTS_MAX).max(1);
-        let moments = labelled.step_by(stride).filter_map(|(index, keyframe)| {
-            let (label, tone) = keyframe.key_moment.clone()?;
-            let progress = self.animation.arrivals[index] as f32 / self.animation.micros().max(1) as f32;
-            Some(KeyMoment { progress, time: keyframe.position.time, label, tone, is_past: index < self.next })
-        });
-        moments.collect()
+    pub fn key_moments(&self, scale: &Scale) -> Vec<KeyMoment> {
+        let Animation { keyframes, arrivals, .. } = &self.animation;
+        let all = keyframes.iter().enumerate().filter_map(|(index, it)| Some((index, it.key_moment.as_ref()?)));
+        // Problems are counted apart, so that a single timeout is not lost among hundreds of commits.
+        let class = |milestone: &Milestone| usize::from(matches!(milestone.tone, Tone::Bad | Tone::Warn));
+        let mut counts = [0_usize; 2];
+        all.clone().for_each(|(_, milestone)| counts[class(milestone)] += 1);
+        let mut seen = [0_usize; 2];
+        let mut moments = Vec::new();
+        for (index, milestone) in all {
+            let class = class(milestone);
+            if seen[class].is_multiple_of(counts[class].div_ceil(KEY_MOMENTS_MAX)) {
+                let is_past = index < self.next;
+                let short_label = milestone.short_label.as_ref().unwrap_or(&milestone.sentence);
+                let is_labelled = is_past || !self.animation.is_lesson;
+                moments.push(KeyMoment {
+                    progress: scale.place(arrivals[index] as f32 / self.animation.micros().max(1) as f32),
+                    time: keyframes[index].position.time,
+                    label: milestone.sentence.clone(),
+                    short_label: is_labelled.then(|| short_label.clone()),
+                    tone: milestone.tone,
+                    is_past,
+                });
+            }
+            seen[class] += 1;
+        }
+        moments
     }
 
     /// The nearest keyframe ahead, up to `last`, or behind. With `only_key`, the nearest key moment or stop.
@@ -234,6 +277,10 @@ impl Cursor {
         self.tween.take_if(|tween| !tween.is_between(&from, &to));
         // A button must not offer what only the next state allows.
         let controls = if share < ARRIVAL { &from } else { &to }.controls.clone();
-        Rc::new(Picture { controls, ..self.tween.get_or_insert_with(|| Tween::new(from, to)).at(share) })
+        let tween = self.tween.get_or_insert_with(|| Tween::new(Rc::clone(&from), to));
+        let mut frame = Picture { controls, ..tween.at(share) };
+        // The next headline describes what is still on its way.
+        headline::copy(&from, &mut frame);
+        Rc::new(frame)
     }
 }

@@ -75,7 +75,7 @@ impl Film {
         player.viewport().cut();
         let (mut pictures, mut micros) = (Vec::new(), u64::from(FRAME_MS) * 1_000);
         while player.is_playing() {
-            pictures.extend(player.picture(size));
+            pictures.extend(player.exported_picture(size));
             player.tick(micros);
             if pictures.len() == FRAMES_MAX {
                 (pictures, micros) = (pictures.into_iter().step_by(2).collect(), micros.saturating_mul(2));

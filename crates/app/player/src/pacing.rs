@@ -3,8 +3,7 @@
 use std::collections::BTreeMap;
 
 use engine::{Duration, Moment, Time};
-use picture::Tone;
-use views::{Beat, Cue, Sample};
+use views::{Beat, Cue, Milestone, Sample};
 
 use crate::position::{Position, SIDES_MAX};
 
@@ -52,7 +51,7 @@ pub struct Keyframe {
     pub cue: Option<(usize, Cue)>,
     /// Display time from the keyframe before, in microseconds.
     pub micros: u64,
-    pub key_moment: Option<(String, Tone)>,
+    pub key_moment: Option<Milestone>,
     /// Playing can end here.
     pub is_stop: bool,
     /// Only time has passed since the keyframe before, so things move at a constant speed.

@@ -11,6 +11,7 @@ use views::{Baseline, Subject, View};
 use crate::animation::{DrawOptions, Overlay, Rehearsal};
 use crate::annotations::Annotations;
 use crate::cursor::Cursor;
+use crate::headline::{self, HeadlineHold};
 use crate::pacing::PaceMode;
 use crate::position::Position;
 use building::Building;
@@ -56,6 +57,7 @@ pub struct Viewport {
     /// The picture that is turning into the current one, and for how long it has.
     blend: Option<(Rc<Picture>, u64)>,
     blend_length: u64,
+    headline: HeadlineHold,
 }
 
 impl ViewOptions {
@@ -192,16 +194,18 @@ impl Viewport {
         self.is_current = false;
     }
 
-    /// Lets what is on screen travel to whatever is drawn next.
+    /// Lets what is on screen travel to whatever is drawn next, including its headline.
     pub fn blend(&mut self) {
         self.blend = self.shown.clone().filter(|_| !self.is_motion_reduced).map(|shown| (shown, 0));
         self.blend_length = BLEND;
+        self.headline.release();
         self.touch();
     }
 
     /// Shows the next picture at once.
     pub fn cut(&mut self) {
         (self.blend, self.shown) = (None, None);
+        self.headline = HeadlineHold::default();
     }
 
     /// The options have changed, but not what happens.
@@ -214,6 +218,13 @@ impl Viewport {
     pub fn invalidate(&mut self) {
         self.discard_animation();
         self.blend();
+    }
+
+    /// Playback goes on past the end of the animation. The user has done nothing, so the headline keeps its time.
+    pub fn extend(&mut self) {
+        let headline = self.headline.clone();
+        self.invalidate();
+        self.headline = headline;
     }
 
     fn discard_animation(&mut self) {
@@ -230,19 +241,25 @@ impl Viewport {
         self.blend.is_some()
     }
 
-    /// Lets real time pass for the blend; whether there was one.
+    /// Lets real time pass for the headline and the blend. Returns whether there was a blend.
     pub fn tick(&mut self, micros: u64) -> bool {
+        if self.headline.is_holding() {
+            self.headline.tick(micros);
+            self.touch();
+        }
         let Some((from, elapsed)) = self.blend.take() else { return false };
         self.blend = (elapsed + micros < self.blend_length).then_some((from, elapsed + micros));
         self.touch();
         true
     }
 
-    pub fn picture(&mut self, size: Size) -> Option<Rc<Picture>> {
+    /// The present frame. With `holds_headline`, a headline stays until there has been time to read it.
+    pub fn picture(&mut self, size: Size, holds_headline: bool) -> Option<Rc<Picture>> {
         if self.options.size.replace(size) != Some(size) {
             self.cut();
         }
-        if self.is_current && self.shown.is_some() {
+        let ends_hold = self.headline.is_holding() && !holds_headline;
+        if self.is_current && self.shown.is_some() && !ends_hold {
             return self.shown.clone();
         }
         let (cursor, options) = (self.cursor.as_mut()?, self.options.for_drawing());
@@ -255,8 +272,11 @@ impl Viewport {
         if let Some((from, elapsed)) = &self.blend {
             // Controls and words answer at once; only the items take their time.
             let items = tween(from, &picture, *elapsed as f32 / self.blend_length as f32).items;
-            picture = Rc::new(Picture { items, ..Picture::clone(&picture) });
+            let mut frame = Picture { items, ..Picture::clone(&picture) };
+            headline::keep_controls_in_step(from, &picture, &mut frame);
+            picture = Rc::new(frame);
         }
+        let picture = self.headline.apply(picture, holds_headline);
         (self.shown, self.is_current) = (Some(picture), true);
         self.shown.clone()
     }

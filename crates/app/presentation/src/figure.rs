@@ -3,3 +3,4 @@
 pub mod colors;
 pub mod outline;
 pub mod time_bar;
+pub mod track;

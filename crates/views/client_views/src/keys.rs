@@ -18,9 +18,12 @@ use moves::actions::Verb;
 use picture::{Action, Area, ControlKind, Item, ItemId, Picture, Segment, Tone, marks};
 use viewkit::buttons::is_listed;
 use viewkit::logs::Topic;
-use viewkit::{Beat, Definition, Find, Input, Offers, Outcome, Press, Trace, click, gap, header, verb_entry};
+use viewkit::{
+    Beat, Definition, Find, Input, Milestone, Offers, Outcome, Press, Trace, click, gap, header, verb_entry,
+};
 
 use self::source::Source;
+pub(crate) use self::source::client;
 
 pub const LAYERS: &[&str] = &[];
 
@@ -63,12 +66,13 @@ fn beats(trace: &Trace<'_>) -> Vec<Beat> {
                     "{topic} grew from {before} to {after} partition",
                     "{topic} grew from {before} to {after} partitions"
                 );
-                beats.push(slide.key_moment(sentence, Tone::Accent));
+                let milestone = Milestone::new(sentence, Tone::Accent).with_partition_count(*after);
+                beats.push(Beat { key_moment: Some(milestone), ..slide });
             }
             EventKind::CommandApplied { command, .. } => match &**command {
                 Command::Producer(spec) => {
                     let (producer, client) = (trace.subject.label(&spec.name), source::client(spec).name);
-                    beats.push(slide.key_moment(tr!("{producer} started with {client}"), Tone::Accent));
+                    beats.push(slide.key_moment(tr!("{producer} started with {client}"), Tone::Accent).short(client));
                 }
                 Command::SetWorkload { .. } => {
                     // The same keys again change nothing by themselves, so the first record joins this beat.
@@ -88,7 +92,7 @@ fn beats(trace: &Trace<'_>) -> Vec<Beat> {
                         "{producer} learned that {topic} has {partitions} partitions",
                         producer = trace.subject.label(name)
                     );
-                    beats.push(slide.key_moment(sentence, Tone::Good));
+                    beats.push(slide.key_moment(sentence, Tone::Good).short(tr!("New metadata")));
                 }
             }
             EventKind::RecordPartitioned { record, partition, .. } => {

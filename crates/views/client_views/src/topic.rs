@@ -57,6 +57,7 @@ mod legend;
 mod links;
 mod locks;
 mod menu_card;
+mod milestones;
 mod model;
 mod outcome;
 mod pipeline;

@@ -25,34 +25,65 @@ pub struct Trace<'a> {
 
 impl Trace<'_> {
     /// The key moment of an event that every view words alike.
-    pub fn key_moment(&self, event: &Event) -> Option<(String, Tone)> {
+    pub fn key_moment(&self, event: &Event) -> Option<Milestone> {
         use EventKind as Kind;
         Some(match &event.kind {
             Kind::BrokerStarted { broker } => self.broker_started(*broker),
-            Kind::BrokerStopped { broker, is_clean: true } => (tr!("Broker {broker} shut down"), Tone::Warn),
-            Kind::BrokerStopped { broker, .. } => (tr!("Broker {broker} crashed"), Tone::Bad),
-            Kind::PartitionsCreated { topic, after, .. } => (
-                trn!(
+            Kind::BrokerStopped { broker, is_clean: true } => {
+                Milestone::new(tr!("Broker {broker} shut down"), Tone::Warn)
+            }
+            Kind::BrokerStopped { broker, .. } => Milestone::new(tr!("Broker {broker} crashed"), Tone::Bad),
+            Kind::PartitionsCreated { topic, after, .. } => {
+                let sentence = trn!(
                     partitions = *after,
                     "{topic} grew to {partitions} partition",
                     "{topic} grew to {partitions} partitions"
-                ),
-                Tone::Accent,
-            ),
-            Kind::TopicDeleted { topic } => (tr!("{topic} was deleted"), Tone::Bad),
+                );
+                Milestone::new(sentence, Tone::Accent).with_partition_count(*after)
+            }
+            Kind::TopicDeleted { topic } => Milestone::new(tr!("{topic} was deleted"), Tone::Bad),
             Kind::ConsumerFailed { consumer, .. } => {
-                (tr!("{consumer} failed", consumer = self.subject.label(consumer)), Tone::Bad)
+                Milestone::new(tr!("{consumer} failed", consumer = self.subject.label(consumer)), Tone::Bad)
             }
             _ => return None,
         })
     }
 
     /// The key moment of a broker's start.
-    pub fn broker_started(&self, broker: u32) -> (String, Tone) {
+    pub fn broker_started(&self, broker: u32) -> Milestone {
+        let started = tr!("Broker {broker} started");
         if engine::disk::is_ephemeral(&self.scenario.cluster, broker) {
-            return (tr!("Broker {broker} came back with an empty disk"), Tone::Warn);
+            return Milestone::new(tr!("Broker {broker} came back with an empty disk"), Tone::Warn).short(started);
         }
-        (tr!("Broker {broker} started"), Tone::Good)
+        Milestone::new(started, Tone::Good)
+    }
+}
+
+/// What a view says about a key moment, which gets a dot on the time bar.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Milestone {
+    /// Such as "Consumer B gave up P5". It is the dot's tooltip, and is announced to screen readers.
+    pub sentence: String,
+    /// Two or three words to stand above the dot, if the sentence is longer than that.
+    pub short_label: Option<String>,
+    pub tone: Tone,
+}
+
+impl Milestone {
+    pub fn new(sentence: impl Into<String>, tone: Tone) -> Milestone {
+        Milestone { sentence: sentence.into(), short_label: None, tone }
+    }
+
+    /// See [`Milestone::short_label`].
+    #[must_use]
+    pub fn short(self, label: impl Into<String>) -> Milestone {
+        Milestone { short_label: Some(label.into()), ..self }
+    }
+
+    /// With the short label of a topic that has grown, such as "6 partitions".
+    #[must_use]
+    pub fn with_partition_count(self, partitions: u32) -> Milestone {
+        self.short(trn!(partitions, "{partitions} partition", "{partitions} partitions"))
     }
 }
 
@@ -66,7 +97,7 @@ pub struct Beat {
     /// It happens together with the beat before, as one motion.
     pub is_joined: bool,
     /// A key moment gets a labelled dot on the time bar and is announced to screen readers.
-    pub key_moment: Option<(String, Tone)>,
+    pub key_moment: Option<Milestone>,
 }
 
 impl Beat {
@@ -90,6 +121,12 @@ impl Beat {
     /// As a key moment, with a short sentence such as "Consumer B gave up P5".
     #[must_use]
     pub fn key_moment(self, sentence: impl Into<String>, tone: Tone) -> Beat {
-        Beat { key_moment: Some((sentence.into(), tone)), ..self }
+        Beat { key_moment: Some(Milestone::new(sentence, tone)), ..self }
+    }
+
+    /// With a [short label](Milestone::short_label) for its key moment.
+    #[must_use]
+    pub fn short(self, label: impl Into<String>) -> Beat {
+        Beat { key_moment: self.key_moment.map(|milestone| milestone.short(label)), ..self }
     }
 }

@@ -38,7 +38,7 @@ pub mod switches;
 pub mod titles;
 pub mod touched;
 
-pub use beat::{Beat, Trace};
+pub use beat::{Beat, Milestone, Trace};
 pub use board::{BOARD_ERROR, BoardState};
 pub use countdown::Countdown;
 pub use definition::{Definition, SIZE_MIN};

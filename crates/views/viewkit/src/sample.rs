@@ -10,6 +10,8 @@ use engine::transaction::{Call, TransactionEvent, WaitReason};
 use engine::{Event, KafkaError, Snapshot, Time};
 use picture::Tone;
 
+use crate::beat::Milestone;
+
 /// A call that has waited this many microseconds is blocked. Shorter waits only slow the application down.
 const BLOCKED_AFTER: u64 = 250_000;
 
@@ -106,23 +108,23 @@ impl Level {
         self.blocked.as_ref().map(|call| call.since)
     }
 
-    fn turning_point(&self, before: &Level) -> Option<(String, Tone)> {
+    fn turning_point(&self, before: &Level) -> Option<Milestone> {
         let error =
             self.error.as_deref().filter(|error| before.error.as_deref().map(error_name) != Some(error_name(error)));
         Some(if let Some(error) = error {
-            (format!("The application gets {}", error_name(error)), Tone::Bad)
+            Milestone::new(format!("The application gets {}", error_name(error)), Tone::Bad).short(error_name(error))
         } else if self.was_full && !before.was_full {
-            ("The buffer pool is full".to_owned(), Tone::Warn)
+            Milestone::new("The buffer pool is full", Tone::Warn).short("Buffer full")
         } else if self.blocked_since() != before.blocked_since() {
             match before.blocked {
-                Some(_) => ("The blocked call returns".to_owned(), Tone::Accent),
-                None => ("The application is blocked".to_owned(), Tone::Warn),
+                Some(_) => Milestone::new("The blocked call returns", Tone::Accent).short("Unblocked"),
+                None => Milestone::new("The application is blocked", Tone::Warn).short("Blocked"),
             }
         } else if self.unreachable > before.unreachable {
             let partitions = units::count(self.unreachable, "partition");
-            (format!("{partitions} can't be reached"), Tone::Bad)
+            Milestone::new(format!("{partitions} can't be reached"), Tone::Bad).short("Unreachable")
         } else if self.unreachable == 0 && before.unreachable > 0 {
-            ("All partitions can be reached again".to_owned(), Tone::Good)
+            Milestone::new("All partitions can be reached again", Tone::Good).short("Reachable")
         } else {
             return None;
         })
@@ -155,7 +157,7 @@ impl Sample {
     }
 
     /// What has changed since the sample `before` that is worth a key moment.
-    pub fn turning_point(&self, before: &Sample) -> Option<(String, Tone)> {
+    pub fn turning_point(&self, before: &Sample) -> Option<Milestone> {
         self.levels.iter().find_map(|level| level.turning_point(before.level(&level.name)?))
     }
 

@@ -1,4 +1,4 @@
-//! The result of the last action: a line above the time bar's track, or a message over the picture if something went wrong.
+//! The result of the last action: a line beside the time bar's track, or a message over the picture if something went wrong.
 
 use std::rc::Rc;
 

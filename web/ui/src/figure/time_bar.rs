@@ -130,7 +130,7 @@ pub fn TimeBar(props: &TimeBarProps) -> Html {
             if parts.step {
                 <div class="time-steps">
                     { button(session, PREVIOUS_MOMENT, tr!("Previous key moment"), |player| player.next_mark(false)) }
-                    if status.pace.is_some() {
+                    if status.pace == Some(PaceMode::Even) {
                         { button(session, PREVIOUS_EVENT, tr!("One event back"), |player| !player.step_event(false).is_empty()) }
                         { button(session, NEXT_EVENT, tr!("One event forward"), |player| !player.step_event(true).is_empty()) }
                     }

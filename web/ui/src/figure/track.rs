@@ -1,27 +1,31 @@
-//! The track of the time bar: key moments as dots, and a playhead that is moved without Yew.
+//! The track of the time bar: key moments as labelled dots, and a playhead that is moved without Yew.
 
 use std::cell::{Cell, RefCell};
+use std::ops::Range;
 use std::rc::Rc;
 
 use messages::tr;
-use picture::Tone;
-use player::Player;
+use picture::{Color, Tone};
+use player::{KeyMoment, Player};
 use presentation::figure::time_bar::clock;
+use presentation::figure::track::{Dot, dots};
 use web_sys::{Element, HtmlElement};
 use yew::{
-    Callback, Html, KeyboardEvent, NodeRef, PointerEvent, Properties, component, html, use_effect_with, use_memo,
+    Callback, Html, KeyboardEvent, NodeRef, PointerEvent, Properties, classes, component, html, use_effect_with,
+    use_memo,
 };
 
+use super::observe::use_width;
 use crate::frame_loop::Throttle;
 use crate::language::use_language;
 use crate::session::{Rate, Session, use_selector};
 
-/// Of dots that are closer than this share of the track, only the first is drawn.
-const DOT_PITCH_MIN: f32 = 0.012;
 /// While playing, the playhead and the time follow in the same frames as tables and lists.
 const INTERVAL_MS: f64 = 100.0;
 /// A pointer within this many pixels of a dot snaps to it.
 const REACH: f64 = 8.0;
+/// The labels begin this many pixels above the middle of the track. A pointer on a label snaps to its dot.
+const LABELS_FROM: f64 = 11.0;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct TrackProps {
@@ -29,23 +33,39 @@ pub struct TrackProps {
     pub marks: Option<Html>,
 }
 
-#[derive(Clone, PartialEq)]
-struct Dot {
-    progress: f32,
-    label: String,
-    tone: Tone,
+fn key_moments(session: &Session) -> Vec<KeyMoment> {
+    session.query(Player::key_moments)
 }
 
-fn dots(session: &Session) -> Vec<Dot> {
-    let _language = session.language().enter();
-    let mut moments = session.query(Player::key_moments);
-    moments.dedup_by(|next, kept| next.progress - kept.progress < DOT_PITCH_MIN);
-    let dot = |moment: player::KeyMoment| Dot {
-        progress: moment.progress,
-        label: format!("{} · {}", clock(moment.time, false), moment.label),
-        tone: if moment.is_past { moment.tone } else { Tone::Wire },
-    };
-    moments.into_iter().map(dot).collect()
+fn breaks(session: &Session) -> Vec<Range<f32>> {
+    session.query(Player::time_bar_breaks)
+}
+
+/// The time and the whole sentence of a dot.
+fn description(session: &Session, moment: &KeyMoment) -> String {
+    format!("{} · {}", session.language().within(|| clock(moment.time, false)), moment.label)
+}
+
+/// A dot and its label. A dot that the playhead has not reached is hollow.
+fn draw_dot(session: &Session, dot: &Dot) -> Html {
+    let KeyMoment { progress, tone, is_past, short_label, .. } = &dot.moment;
+    let color = Color::from(*tone);
+    let text_tone = if dot.is_problem() { *tone } else { Tone::Dim };
+    let (class, radius) = if *is_past { (color.class("fill"), "5") } else { (color.class("stroke"), "3.5") };
+    html! {
+        <g>
+            <circle class={classes!(class, (!is_past).then_some("ahead"))} cx={percent(*progress)} cy="50%" r={radius}>
+                <desc>{ description(session, &dot.moment) }</desc>
+            </circle>
+            if let (Some(label), Some(words)) = (&dot.label, short_label) {
+                <text class={Color::from(text_tone).class("fill")} x={(label.start.midpoint(label.end) as i32).to_string()} y="50%" dy="-13">{ words }</text>
+            }
+        </g>
+    }
+}
+
+fn draw_break(part: &Range<f32>) -> Html {
+    html! { <line class="track-break" x1={percent(part.start)} x2={percent(part.end)} y1="50%" y2="50%" /> }
 }
 
 /// The slider and the simulated time.
@@ -53,8 +73,10 @@ fn dots(session: &Session) -> Vec<Dot> {
 pub fn Track(props: &TrackProps) -> Html {
     let _language = use_language();
     let session = &props.session;
-    let dots = use_selector(session, Rate::Table, dots);
+    let moments = use_selector(session, Rate::Table, key_moments);
+    let breaks = use_selector(session, Rate::Table, breaks);
     let slider = use_memo((), |()| Slider::default());
+    let width = *use_width(&slider.track);
     {
         let slider = Rc::clone(&slider);
         use_effect_with(session.clone(), move |session| {
@@ -68,9 +90,6 @@ pub fn Track(props: &TrackProps) -> Html {
         Callback::from(move |event| handle(&slider, &session, &event))
     };
     let (keyed, lang) = (session.clone(), session.view_language().tag());
-    let dot = |dot: &Dot| {
-        html! { <circle class={picture::Color::from(dot.tone).class("fill")} cx={percent(dot.progress)} cy="50%" r="5"><desc>{ &dot.label }</desc></circle> }
-    };
     // The first values are part of the markup, because the effect that keeps them current may run later.
     let first = use_memo((), |()| session.read(|player| player.shown_time().millis().to_string()));
     html! {
@@ -82,8 +101,9 @@ pub fn Track(props: &TrackProps) -> Html {
                 <svg aria-hidden="true" {lang}>
                     <rect class="track-line" width="100%" y="50%" height="4" rx="2" />
                     <rect class="track-fill" y="50%" height="4" rx="2" ref={slider.fill.clone()} />
-                    { for dots.iter().map(dot) }
-                    <rect class="track-head" y="50%" width="8" height="24" rx="4" ref={slider.head.clone()} />
+                    <g>{ for breaks.iter().map(draw_break) }</g>
+                    <g class="track-dots">{ for dots(&moments, width as f32).iter().map(|dot| draw_dot(session, dot)) }</g>
+                    <rect class="track-head" y="50%" width="8" height="22" rx="4" ref={slider.head.clone()} />
                 </svg>
                 { props.marks.clone() }
                 <span class="track-label" {lang} aria-hidden="true" ref={slider.label.clone()} />
@@ -130,15 +150,16 @@ impl Slider {
         self.shown_text.replace(text);
         if !is_playing && self.track.cast::<Element>().is_some_and(|track| track.matches(":focus-visible") == Ok(true))
         {
-            self.name(dots(session).into_iter().rfind(|dot| dot.progress <= progress + f32::EPSILON).as_ref());
+            let moments = key_moments(session);
+            self.name(session, moments.iter().rfind(|moment| moment.progress <= progress + f32::EPSILON));
         }
     }
 
-    /// Puts the label of a dot above it.
-    fn name(&self, dot: Option<&Dot>) {
+    /// Shows the tooltip of a key moment.
+    fn name(&self, session: &Session, moment: Option<&KeyMoment>) {
         let Some(label) = self.label.cast::<HtmlElement>() else { return };
-        label.set_text_content(dot.map(|dot| dot.label.as_str()));
-        let _ = label.style().set_property("--at", &percent(dot.map_or(0.0, |dot| dot.progress)));
+        label.set_text_content(moment.map(|moment| description(session, moment)).as_deref());
+        let _ = label.style().set_property("--at", &percent(moment.map_or(0.0, |moment| moment.progress)));
     }
 
     fn press(&self, session: &Session, event: &PointerEvent) {
@@ -159,11 +180,18 @@ impl Slider {
         let Some(track) = self.track.cast::<Element>() else { return };
         let area = track.get_bounding_client_rect();
         let place = ((f64::from(event.client_x()) - area.left()) / area.width().max(1.0)).clamp(0.0, 1.0);
-        let distance = |dot: &Dot| (f64::from(dot.progress) - place).abs() * area.width();
-        let near = dots(session).into_iter().filter(|dot| distance(dot) <= REACH);
-        let nearest = near.min_by(|one, other| distance(one).total_cmp(&distance(other)));
-        self.name(nearest.as_ref());
-        let place = nearest.filter(|_| event.type_() == "pointerdown").map_or(place as f32, |dot| dot.progress);
+        let dots = dots(&key_moments(session), track.client_width() as f32);
+        let distance = |dot: &Dot| (f64::from(dot.moment.progress) - place).abs() * area.width();
+        let is_among_labels = f64::from(event.client_y()) < area.top() + area.height() / 2.0 - LABELS_FROM;
+        let x = place as f32 * track.client_width() as f32;
+        let is_on_label = |dot: &Dot| is_among_labels && dot.label.as_ref().is_some_and(|label| label.contains(&x));
+        let near = dots.iter().filter(|dot| distance(dot) <= REACH || is_on_label(dot));
+        let nearest = near.min_by(|one, other| distance(one).total_cmp(&distance(other))).map(|dot| &dot.moment);
+        self.name(session, nearest);
+        let place = match nearest {
+            Some(moment) if event.type_() == "pointerdown" => moment.progress,
+            _ => place as f32,
+        };
         if self.held.get().is_some() && self.wanted.replace(Some(place)).is_none() {
             let wanted = Rc::clone(&self.wanted);
             session.queue(move |player| wanted.take().map(|place| player.seek_progress(place)));

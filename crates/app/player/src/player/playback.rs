@@ -1,5 +1,7 @@
 //! Playing and the time bar: what moves the transport, the viewport and the runs together.
 
+use std::ops::Range;
+
 use engine::{Event, Time};
 
 use super::Player;
@@ -108,19 +110,27 @@ impl Player {
             return progress;
         }
         let by_time = (self.now().0 as f64 / self.runs.horizon().0.max(1) as f64).min(1.0) as f32;
-        self.prepared().cursor().map_or(by_time, Cursor::progress)
+        let viewport = self.prepared();
+        viewport.cursor().map_or(by_time, |cursor| viewport.scale().place(cursor.progress()))
     }
 
     /// The place of a time on the time bar, unless it is beyond the end.
     pub fn progress_at(&mut self, time: Time) -> Option<f32> {
-        self.prepared().cursor()?.progress_at(time)
+        let viewport = self.prepared();
+        Some(viewport.scale().place(viewport.cursor()?.progress_at(time)?))
+    }
+
+    /// The parts of the time bar into which long quiet periods are squeezed, in order.
+    pub fn time_bar_breaks(&mut self) -> Vec<Range<f32>> {
+        self.prepared().scale().breaks()
     }
 
     /// Pauses at a place on the time bar. In a lesson it stops short of steps that were not taken yet.
     pub fn seek_progress(&mut self, progress: f32) {
         self.pause();
         let (viewport, runs) = self.prepared_with_runs();
-        viewport.move_cursor(runs, |cursor, last| cursor.seek(progress, last));
+        let share = viewport.scale().share(progress.max(0.0));
+        viewport.move_cursor(runs, |cursor, last| cursor.seek(share, last));
         viewport.cut();
     }
 
@@ -173,6 +183,11 @@ impl Player {
         let is_attended = self.transport.count_time(elapsed_us);
         let goes_on =
             has_arrived && stop.is_none() && self.plays_past_end() && is_attended && self.runs.make_room_to_play();
+        if goes_on && self.runs.take_edit() {
+            let viewport = self.viewport.get_mut();
+            viewport.extend();
+            viewport.shorten_blend();
+        }
         let finished = (has_arrived && !goes_on) || (self.is_playing() && self.runs.is_out_of_memory());
         if finished {
             self.pause();

@@ -76,12 +76,17 @@ impl Player {
 
     /// The present frame; `None` until the view is loaded. It is the same `Rc` for as long as nothing changes.
     pub fn picture(&mut self, size: Size) -> Option<Rc<Picture>> {
-        self.prepared().picture(size)
+        self.prepared().picture(size, self.is_playing())
+    }
+
+    /// The present frame for a file. It has its own headline, even if the screen still shows an earlier one.
+    pub fn exported_picture(&mut self, size: Size) -> Option<Rc<Picture>> {
+        self.prepared().picture(size, false)
     }
 
     /// The present frame as a standalone SVG document.
     pub fn svg(&mut self, size: Size, theme: picture::Theme) -> String {
-        picture::svg(&self.picture(size).unwrap_or_default(), theme)
+        picture::svg(&self.exported_picture(size).unwrap_or_default(), theme)
     }
 
     /// A copy to work on in slices, which is to replace this player. Until then this one does not look ahead.

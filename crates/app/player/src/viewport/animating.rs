@@ -14,6 +14,7 @@ use crate::cursor::{Cursor, KeyMoment};
 use crate::pacing::{HIGHLIGHT_WAIT_SHOWN_MAX, PaceMode, WAIT_SHOWN_MAX};
 use crate::position::Position;
 use crate::runs::Runs;
+use crate::scale::Scale;
 
 impl Viewport {
     /// Returns the animation's cursor, or `None` until the view is loaded and the animation has been built.
@@ -58,8 +59,16 @@ impl Viewport {
         }
     }
 
+    /// The scale of the time bar. While the future is hidden it has no breaks, which would show when something happens.
+    pub fn scale(&self) -> Scale {
+        match self.cursor() {
+            Some(cursor) if !self.options.hides_future => cursor.scale(),
+            _ => Scale::default(),
+        }
+    }
+
     pub fn key_moments(&self) -> Vec<KeyMoment> {
-        let mut moments = self.cursor().map(Cursor::key_moments).unwrap_or_default();
+        let mut moments = self.cursor().map(|cursor| cursor.key_moments(&self.scale())).unwrap_or_default();
         moments.retain(|moment| moment.is_past || !self.options.hides_future);
         moments
     }
@@ -69,6 +78,9 @@ impl Viewport {
     fn missing_animation(&mut self, runs: &Runs, stop: Option<Position>) -> Option<(Extent, &'static Definition)> {
         let definition = self.options.view.definition()?;
         let has_jumped = runs.take_jump();
+        if has_jumped {
+            self.headline.release();
+        }
         if self.cursor.is_some() && !has_jumped {
             return None;
         }
@@ -179,7 +191,7 @@ impl Viewport {
                 // The animation covers a limited time, so the run may continue after the animation has ended.
                 let goes_on = is_cut || is_lesson || runs.now() < runs.horizon();
                 if goes_on {
-                    self.invalidate();
+                    self.extend();
                 }
                 !goes_on
             }
@@ -248,7 +260,7 @@ enum Progress {
 /// Plays for `micros` of real time, but never past `stop` or the keyframe `last`.
 fn play(cursor: &mut Cursor, stop: Option<Position>, last: usize, micros: u64) -> Progress {
     let target = stop.and_then(|stop| cursor.animation.stop_at(stop)).filter(|target| *target <= last);
-    cursor.advance(micros, target.unwrap_or(last));
+    cursor.play(micros, target.unwrap_or(last));
     if target.is_some_and(|target| cursor.reached() >= target) {
         Progress::Arrived
     } else if cursor.is_at_end() || cursor.reached() >= last {

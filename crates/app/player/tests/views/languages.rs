@@ -117,7 +117,8 @@ fn pseudo_faults(source: &Player, view: View, subject: &Subject, turn: usize) ->
     let mut english = in_language(source, view, subject, Language::ENGLISH);
     let mut pseudo = in_language(source, view, subject, catalog::pseudo());
     let mut faults = Vec::new();
-    let mut shown = Vec::from_iter(pseudo.key_moments().into_iter().map(|moment| moment.label));
+    let moments = pseudo.key_moments().into_iter();
+    let mut shown = Vec::from_iter(moments.flat_map(|moment| moment.short_label.into_iter().chain([moment.label])));
     for size in [PHONE, LAPTOP] {
         let (original, picture) = (draw(&mut english, size), draw(&mut pseudo, size));
         if check::flaws(&original, &[]).is_empty() {

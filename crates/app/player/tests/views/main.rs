@@ -63,6 +63,7 @@ mod split_keys;
 mod storage;
 mod support;
 mod terminal;
+mod time_bar;
 mod timeline;
 mod topic;
 mod topic_causes;

@@ -7,7 +7,7 @@ use engine::topic_names::INTERNAL_TOPICS;
 use engine::transaction::TransactionEvent;
 use engine::{Command, Event, EventKind};
 use picture::Tone;
-use viewkit::{Beat, Trace, events};
+use viewkit::{Beat, Milestone, Trace, events};
 
 use super::model::focused_topic;
 
@@ -123,16 +123,19 @@ impl Motion {
 }
 
 /// The most important of the events that move together, and how many more are like it.
-fn key_moment(events: &[&Event], trace: &Trace<'_>) -> Option<(String, Tone)> {
+fn key_moment(events: &[&Event], trace: &Trace<'_>) -> Option<Milestone> {
     let all: Vec<_> = events
         .iter()
         .filter(|event| !is_superseded(event, events))
         .filter_map(|event| sentence(event, trace))
         .collect();
-    let (rank, sentence, tone) = all.iter().min_by_key(|(rank, ..)| *rank)?;
-    Some(match all.iter().filter(|(other, ..)| other == rank).count() - 1 {
-        0 => (sentence.clone(), *tone),
-        more => (format!("{sentence} (+{more} more)"), *tone),
+    let (rank, first) = all.iter().min_by_key(|(rank, _)| *rank)?;
+    Some(match all.iter().filter(|(other, _)| other == rank).count() - 1 {
+        0 => first.clone(),
+        more => {
+            let short = first.short_label.as_ref().unwrap_or(&first.sentence);
+            Milestone::new(format!("{} (+{more} more)", first.sentence), first.tone).short(format!("{short} (+{more})"))
+        }
     })
 }
 
@@ -144,41 +147,49 @@ fn is_superseded(event: &Event, together: &[&Event]) -> bool {
 }
 
 /// With its rank; 0 is the most important.
-fn sentence(event: &Event, trace: &Trace<'_>) -> Option<(u8, String, Tone)> {
+fn sentence(event: &Event, trace: &Trace<'_>) -> Option<(u8, Milestone)> {
     use EventKind as Kind;
-    let shared = |rank: u8| trace.key_moment(event).map(|(sentence, tone)| (rank, sentence, tone));
+    let shared = |rank: u8| Some((rank, trace.key_moment(event)?));
+    let brief = |rank: u8, sentence: String, tone| (rank, Milestone::new(sentence, tone));
+    let long = |rank: u8, sentence: String, short: &str, tone| (rank, Milestone::new(sentence, tone).short(short));
     Some(match &event.kind {
         Kind::BrokerStopped { .. } => shared(0)?,
         Kind::BrokerStarted { .. } if event.moment.time.0 > 0 => shared(0)?,
-        Kind::BrokerPaused { broker } => (0, format!("Broker {broker} froze"), Tone::Warn),
-        Kind::BrokerResumed { broker } => (0, format!("Broker {broker} resumed"), Tone::Good),
+        Kind::BrokerPaused { broker } => brief(0, format!("Broker {broker} froze"), Tone::Warn),
+        Kind::BrokerResumed { broker } => brief(0, format!("Broker {broker} resumed"), Tone::Good),
         Kind::LinkChanged { from, to, link } => {
             let (verb, tone) = match link {
                 LinkState::Whole => ("restored", Tone::Good),
                 LinkState::Cut => ("cut", Tone::Bad),
                 LinkState::Slow { .. } => ("slowed", Tone::Warn),
             };
-            (1, format!("The link from {} to {} was {verb}", from.in_commands(), to.in_commands()), tone)
+            let sentence = format!("The link from {} to {} was {verb}", from.in_commands(), to.in_commands());
+            long(1, sentence, &format!("Link {verb}"), tone)
         }
-        Kind::LeaderLost { partition } => (2, format!("{partition} has no leader"), Tone::Bad),
-        Kind::ReassignmentStarted { partition, .. } => (3, format!("{partition} is being reassigned"), Tone::Accent),
-        Kind::ReassignmentCompleted { partition, .. } => (3, format!("{partition} was reassigned"), Tone::Good),
+        Kind::LeaderLost { partition } => long(2, format!("{partition} has no leader"), "No leader", Tone::Bad),
+        Kind::ReassignmentStarted { partition, .. } => {
+            long(3, format!("{partition} is being reassigned"), "Reassigning", Tone::Accent)
+        }
+        Kind::ReassignmentCompleted { partition, .. } => {
+            long(3, format!("{partition} was reassigned"), "Reassigned", Tone::Good)
+        }
         Kind::ReassignmentCancelled { partition, .. } => {
-            (3, format!("The reassignment of {partition} was cancelled"), Tone::Warn)
+            long(3, format!("The reassignment of {partition} was cancelled"), "Cancelled", Tone::Warn)
         }
         Kind::LeaderElected { partition, leader, .. } => {
-            (4, format!("Broker {leader} leads {partition}"), Tone::Accent)
+            long(4, format!("Broker {leader} leads {partition}"), "New leader", Tone::Accent)
         }
         Kind::IsrChanged { partition, before, isr, .. } if isr.len() != before.len() => {
             let (verb, tone) = if isr.len() < before.len() { ("shrank", Tone::Warn) } else { ("grew", Tone::Good) };
-            (5, format!("The ISR of {partition} {verb} to {}", units::count(isr.len(), "replica")), tone)
+            let sentence = format!("The ISR of {partition} {verb} to {}", units::count(isr.len(), "replica"));
+            long(5, sentence, &format!("ISR {verb}"), tone)
         }
-        Kind::BrokerFenced { broker } => (6, format!("Broker {broker} was fenced"), Tone::Warn),
+        Kind::BrokerFenced { broker } => brief(6, format!("Broker {broker} was fenced"), Tone::Warn),
         Kind::PartitionsCreated { .. } | Kind::TopicDeleted { .. } => shared(7)?,
         Kind::ConsumerFailed { .. } => shared(8)?,
         Kind::CommandApplied { command, .. } => match &**command {
-            Command::Crash { client } => (8, format!("{} crashed", trace.subject.label(client)), Tone::Bad),
-            Command::Freeze { client } => (8, format!("{} froze", trace.subject.label(client)), Tone::Warn),
+            Command::Crash { client } => brief(8, format!("{} crashed", trace.subject.label(client)), Tone::Bad),
+            Command::Freeze { client } => brief(8, format!("{} froze", trace.subject.label(client)), Tone::Warn),
             _ => return None,
         },
         _ => return None,

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use engine::group::GroupEvent;
 use engine::{Command, Event, EventKind};
 use picture::Tone;
-use viewkit::{Beat, Trace, events};
+use viewkit::{Beat, Milestone, Trace, events};
 
 use super::clients::TOO_FEW;
 use super::survey::Survey;
@@ -147,24 +147,40 @@ fn motion<'a>(event: &'a Event, survey: &Survey<'_>, errors: &mut BTreeMap<&'a s
     }
 }
 
-fn key_moment(event: &Event, trace: &Trace<'_>) -> Option<(String, Tone)> {
+fn key_moment(event: &Event, trace: &Trace<'_>) -> Option<Milestone> {
     Some(match &event.kind {
         EventKind::BrokerStarted { .. } | EventKind::TopicDeleted { .. } => trace.key_moment(event)?,
-        EventKind::LeaderElected { leader, .. } => (format!("Broker {leader} became the leader"), Tone::Accent),
-        EventKind::LeaderLost { partition } => (format!("{partition} has no leader"), Tone::Bad),
+        EventKind::LeaderElected { leader, .. } => {
+            Milestone::new(format!("Broker {leader} became the leader"), Tone::Accent)
+                .short(format!("Broker {leader} leads"))
+        }
+        EventKind::LeaderLost { partition } => {
+            Milestone::new(format!("{partition} has no leader"), Tone::Bad).short("No leader")
+        }
         EventKind::IsrChanged { before, isr, .. } if before != isr => {
             let tone = if isr.len() < before.len() { Tone::Warn } else { Tone::Good };
-            (format!("In sync: {}", if isr.is_empty() { "none".to_owned() } else { wording::brokers(isr) }), tone)
+            let members = if isr.is_empty() { "none".to_owned() } else { wording::brokers(isr) };
+            Milestone::new(format!("In sync: {members}"), tone).short(format!("{} in sync", isr.len()))
         }
         EventKind::LogTruncated { broker, log_end_offset, .. } => {
-            (format!("Broker {broker} truncated its log to offset {log_end_offset}"), Tone::Bad)
+            Milestone::new(format!("Broker {broker} truncated its log to offset {log_end_offset}"), Tone::Bad)
+                .short("Log truncated")
         }
         EventKind::BatchRetried { producer, error, .. } | EventKind::SendFailed { producer, error, .. } => {
-            (format!("{} got {}", trace.subject.label(producer), events::exception(error)), Tone::Bad)
+            let sentence = format!("{} got {}", trace.subject.label(producer), events::exception(error));
+            let is_retried = matches!(event.kind, EventKind::BatchRetried { .. });
+            Milestone::new(sentence, Tone::Bad).short(if is_retried { "Retry" } else { "Send failed" })
         }
-        EventKind::ReassignmentStarted { .. } => ("The reassignment started".to_owned(), Tone::Accent),
-        EventKind::ReassignmentCompleted { .. } => ("The reassignment completed".to_owned(), Tone::Good),
-        EventKind::ReassignmentCancelled { .. } => ("The reassignment was cancelled".to_owned(), Tone::Warn),
-        _ => history::fault(event).map(|(broker, words, tone)| (format!("Broker {broker} {words}"), tone))?,
+        EventKind::ReassignmentStarted { .. } => {
+            Milestone::new("The reassignment started", Tone::Accent).short("Reassigning")
+        }
+        EventKind::ReassignmentCompleted { .. } => {
+            Milestone::new("The reassignment completed", Tone::Good).short("Reassigned")
+        }
+        EventKind::ReassignmentCancelled { .. } => {
+            Milestone::new("The reassignment was cancelled", Tone::Warn).short("Cancelled")
+        }
+        _ => history::fault(event)
+            .map(|(broker, words, tone)| Milestone::new(format!("Broker {broker} {words}"), tone))?,
     })
 }

@@ -5,7 +5,7 @@ use engine::transaction::TransactionEvent;
 use engine::{Event, EventKind};
 use picture::Tone;
 use units::grouped;
-use viewkit::{Beat, Trace};
+use viewkit::{Beat, Milestone, Trace};
 
 use super::model::Replica;
 use super::widgets::{ACTIVE, DATA};
@@ -85,19 +85,23 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
     beats
 }
 
-fn key_moment(event: &Event) -> Option<(String, Tone)> {
+fn key_moment(event: &Event) -> Option<Milestone> {
     let segment =
-        |base_offset: &u64, what: &str, tone| Some((format!("Segment {} {what}", grouped(*base_offset)), tone));
-    match &event.kind {
-        EventKind::SegmentRolled { base_offset, .. } => segment(base_offset, "was opened", ACTIVE),
-        EventKind::SegmentUploaded { base_offset, .. } => segment(base_offset, "was copied to remote storage", DATA),
+        |base_offset: &u64, what: &str, tone| Milestone::new(format!("Segment {} {what}", grouped(*base_offset)), tone);
+    Some(match &event.kind {
+        EventKind::SegmentRolled { base_offset, .. } => segment(base_offset, "was opened", ACTIVE).short("New segment"),
+        EventKind::SegmentUploaded { base_offset, .. } => {
+            segment(base_offset, "was copied to remote storage", DATA).short("Uploaded")
+        }
         EventKind::SegmentDeleted { base_offset, reason: DeleteReason::Local, .. } => {
-            segment(base_offset, "was removed from the disk", Tone::Warn)
+            segment(base_offset, "was removed from the disk", Tone::Warn).short("Deleted locally")
         }
-        EventKind::SegmentDeleted { base_offset, .. } => segment(base_offset, "was deleted", Tone::Bad),
+        EventKind::SegmentDeleted { base_offset, .. } => {
+            segment(base_offset, "was deleted", Tone::Bad).short("Deleted")
+        }
         EventKind::LogCleaned { before, kept, .. } => {
-            Some((format!("The cleaner kept {kept} of {before} records"), Tone::Accent))
+            Milestone::new(format!("The cleaner kept {kept} of {before} records"), Tone::Accent).short("Compacted")
         }
-        _ => None,
-    }
+        _ => return None,
+    })
 }

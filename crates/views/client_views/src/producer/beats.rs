@@ -3,9 +3,9 @@
 use engine::event::Decision;
 use engine::transaction::TransactionEvent;
 use engine::{Command, Event, EventKind, NodeId};
-use messages::{tr, trn};
+use messages::tr;
 use picture::Tone;
-use viewkit::{Beat, Trace, events, logs};
+use viewkit::{Beat, Milestone, Trace, events, logs};
 
 use super::model::{SendPhase, Source};
 
@@ -52,11 +52,13 @@ fn interrupts(command: &Command, producer: &str) -> bool {
 }
 
 /// Says which partition a record goes to.
-fn placement(key: Option<&str>, partition: u32) -> String {
-    match key {
-        Some(_) => tr!("{key} goes to partition {partition}", key = logs::key_label(key)),
-        None => tr!("A record without a key goes to partition {partition}"),
+fn placement(key: Option<&str>, partition: u32) -> Milestone {
+    if key.is_none() {
+        let sentence = tr!("A record without a key goes to partition {partition}");
+        return Milestone::new(sentence, Tone::Accent).short(tr!("Partition {partition}"));
     }
+    let key = logs::key_label(key);
+    Milestone::new(tr!("{key} goes to partition {partition}"), Tone::Accent).short(key)
 }
 
 pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
@@ -77,35 +79,33 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
                 beats.extend(phases.iter().map(beat));
                 let placed = (phases.len() > 1 && sent < KEY_MOMENTS_MAX)
                     .then(|| placement(logs::key_of(record), partition.partition));
-                if let (Some(beat), Some(sentence)) = (beats.last_mut(), switch.take().or(placed)) {
-                    beat.key_moment = Some((sentence, Tone::Accent));
+                if let (Some(beat), Some(milestone)) = (beats.last_mut(), switch.take().or(placed)) {
+                    beat.key_moment = Some(milestone);
                 }
                 (sent, last_sent, last_landed) = (sent + 1, Some(time), None);
                 continue;
             }
             EventKind::StickyPartitionSwitched { producer, topic, after, records, .. } if is_own(producer, topic) => {
-                switch =
-                    (*records > 1).then(|| tr!("The producer switches to partition {partition}", partition = after));
+                let sentence = tr!("The producer switches to partition {partition}", partition = after);
+                let short = tr!("Partition {partition}", partition = after);
+                switch = (*records > 1).then(|| Milestone::new(sentence, Tone::Accent).short(short));
                 continue;
             }
             EventKind::SendFailed { producer, error, .. } if *producer == source.producer.name => {
                 let error = events::exception(error);
-                Beat::at(event, 700).key_moment(tr!("send() failed with {error}"), Tone::Bad)
+                Beat::at(event, 700).key_moment(tr!("send() failed with {error}"), Tone::Bad).short(tr!("Send failed"))
             }
-            EventKind::PartitionsCreated { topic, after, .. } if &**topic == source.topic => {
+            EventKind::PartitionsCreated { topic, .. } if &**topic == source.topic => {
                 is_stale = true;
-                let sentence = trn!(
-                    partitions = *after,
-                    "{topic} grew to {partitions} partition",
-                    "{topic} grew to {partitions} partitions"
-                );
-                Beat::at(event, 700).key_moment(sentence, Tone::Accent)
+                Beat { key_moment: trace.key_moment(event), ..Beat::at(event, 700) }
             }
             EventKind::MetadataRefreshed { client: NodeId::Producer { name }, .. }
                 if is_stale && *name == source.producer.name =>
             {
                 is_stale = false;
-                Beat::at(event, 700).key_moment(tr!("The producer refreshed its metadata"), Tone::Accent)
+                Beat::at(event, 700)
+                    .key_moment(tr!("The producer refreshed its metadata"), Tone::Accent)
+                    .short(tr!("New metadata"))
             }
             EventKind::CommandApplied { command, .. } if interrupts(command, &source.producer.name) => {
                 Beat::at(event, 300)

@@ -3,19 +3,19 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use engine::event::{RecordId, TopicPartition};
-use engine::group::{GroupEvent, RemovalReason};
+use engine::group::{ClientMemberState, GroupEvent, RemovalReason};
 use engine::share::ShareEvent;
 use engine::transaction::{MarkerKind, TransactionEvent};
 use engine::{Command, Event, EventKind, NodeId};
 use messages::{tr, trn};
 use picture::Tone;
-use viewkit::{Beat, Trace};
+use viewkit::{Beat, Milestone, Trace};
 
 use super::hashing::READABLE_PER_SECOND;
-use super::incidents;
 use super::layers::Layers;
 use super::model::topics_in_view;
 use super::producers::missed_response;
+use super::{incidents, milestones};
 
 /// Events less than this many microseconds apart can be one motion.
 const TOGETHER: u64 = 20_000;
@@ -37,7 +37,7 @@ enum Motion {
     Jump,
 }
 
-type Moment = Option<(String, Tone)>;
+type Moment = Option<Milestone>;
 
 pub fn keeps(event: &Event) -> bool {
     use EventKind as Kind;
@@ -67,6 +67,7 @@ pub fn keeps(event: &Event) -> bool {
                         | GroupEvent::GroupStateChanged { .. }
                         | GroupEvent::OffsetsCommitted { .. }
                         | GroupEvent::ConsumerClosed { .. }
+                        | GroupEvent::ClientMemberStateChanged { state: ClientMemberState::Stale, .. }
                         | GroupEvent::CommitReturned { .. }
                         | GroupEvent::MemberRemoved { reason: RemovalReason::SessionExpired, .. }
                 )
@@ -114,6 +115,8 @@ struct Seen<'a> {
     /// The partition count that each client knows of each topic.
     known: BTreeMap<(&'a str, &'a str), u32>,
     owned: BTreeMap<&'a str, &'a [TopicPartition]>,
+    /// The consumers that have had no partitions since their poll timeout, which several events can report.
+    timed_out: BTreeSet<&'a str>,
     log_starts: BTreeMap<&'a TopicPartition, u64>,
     committed: BTreeMap<(&'a str, &'a TopicPartition), u64>,
 }
@@ -148,6 +151,8 @@ pub fn beats(trace: &Trace<'_>, layers: Layers) -> Vec<Beat> {
             current = Some((time, motion));
         }
         let millis = match motion {
+            // Nothing travels, and the record's mark changes only at the end of the beat.
+            Motion::Change if matches!(event.kind, EventKind::Share(ShareEvent::RecordsAcknowledged { .. })) => 350,
             Motion::Write | Motion::Change => 600,
             Motion::Hash => 500,
             // Without tracks, a read moves little.
@@ -163,6 +168,11 @@ pub fn beats(trace: &Trace<'_>, layers: Layers) -> Vec<Beat> {
 impl<'a> Seen<'a> {
     /// The motion of an event that one of the overview's layers draws in its own way, or else the usual one.
     fn motion(&mut self, event: &'a Event, trace: &Trace<'_>, layers: Layers) -> Option<(Motion, Moment)> {
+        if let EventKind::Group(GroupEvent::AssignmentChanged { consumer, owned }) = &event.kind
+            && !owned.is_empty()
+        {
+            self.timed_out.remove(&**consumer);
+        }
         match &event.kind {
             EventKind::RecordPartitioned { .. }
                 if self.sends.get(&second_of(event)).is_some_and(|count| *count <= READABLE_PER_SECOND) =>
@@ -175,7 +185,7 @@ impl<'a> Seen<'a> {
                 } else {
                     (tr!("Abort" as "end of a transaction"), Tone::Warn)
                 };
-                Some((Motion::Marker, Some((word.to_owned(), tone))))
+                Some((Motion::Marker, Some(Milestone::new(word, tone))))
             }
             EventKind::Group(GroupEvent::AssignmentChanged { consumer, owned }) if layers.has_menus() => {
                 let before = self.owned.insert(consumer, owned);
@@ -186,8 +196,8 @@ impl<'a> Seen<'a> {
                     consumer = trace.subject.label(consumer)
                 );
                 let has_gained = owned.iter().any(|partition| before.is_none_or(|before| !before.contains(partition)));
-                let motion =
-                    if has_gained { (Motion::Assign, Some((sentence, Tone::Accent))) } else { (Motion::Revoke, None) };
+                let milestone = Milestone::new(sentence, Tone::Accent);
+                let motion = if has_gained { (Motion::Assign, Some(milestone)) } else { (Motion::Revoke, None) };
                 (before != Some(owned)).then_some(motion)
             }
             EventKind::Group(GroupEvent::OffsetsCommitted { .. }) if !layers.tracks => None,
@@ -214,12 +224,8 @@ impl<'a> Seen<'a> {
             EventKind::PositionReset { consumer, position, before, error, .. }
                 if before != position || error.is_some() =>
             {
-                let (consumer, offset) = (trace.subject.label(consumer), position);
-                let moment = match error {
-                    Some(_) => (tr!("{consumer} was reset to offset {offset}"), Tone::Warn),
-                    None => (tr!("{consumer} moved to offset {offset}"), Tone::Accent),
-                };
-                Some((Motion::Jump, Some(moment)))
+                let milestone = milestones::new_position(trace.subject.label(consumer), *position, error.is_some());
+                Some((Motion::Jump, Some(milestone)))
             }
             EventKind::MetadataRefreshed {
                 client: NodeId::Producer { name } | NodeId::Consumer { name },
@@ -231,10 +237,12 @@ impl<'a> Seen<'a> {
                     let before = self.known.insert((name, topic), *count);
                     grown = grown.or(before.filter(|before| (1..*count).contains(before)).map(|_| count));
                 }
-                Some((Motion::Jump, Some((now_sees(trace.subject.label(name), *grown?), Tone::Accent))))
+                let milestone = Milestone::new(now_sees(trace.subject.label(name), *grown?), Tone::Accent);
+                Some((Motion::Jump, Some(milestone.short(tr!("New metadata")))))
             }
             EventKind::Group(GroupEvent::MemberRemoved { group, .. }) => {
-                Some((Motion::Jump, Some((tr!("A session in group {group} expired"), Tone::Warn))))
+                let milestone = Milestone::new(tr!("A session in group {group} expired"), Tone::Warn);
+                Some((Motion::Jump, Some(milestone.short(tr!("Session expired")))))
             }
             EventKind::Group(GroupEvent::CommitReturned { error: None, .. }) => None,
             // Only the heading of a single group shows its state.
@@ -247,7 +255,8 @@ impl<'a> Seen<'a> {
                 let name = trace.partition_name(&partition.topic, partition.partition);
                 let sentence = tr!("Records below offset {start} were deleted from {partition}", partition = name);
                 let is_new = self.log_starts.insert(partition, *start) != Some(*start);
-                is_new.then_some((Motion::Jump, Some((sentence, Tone::Warn))))
+                let milestone = Milestone::new(sentence, Tone::Warn).short(tr!("Records deleted"));
+                is_new.then_some((Motion::Jump, Some(milestone)))
             }
             EventKind::Group(GroupEvent::OffsetsCommitted { group, offsets, .. }) => {
                 let mut is_new = false;
@@ -256,17 +265,29 @@ impl<'a> Seen<'a> {
                 }
                 plain(Motion::Change, is_new)
             }
-            EventKind::CommandApplied { command, .. } => {
-                let is_shown =
-                    is_visible(command) || (is_confirmed(command, layers) && trace.subject.may_adjust("commands"));
-                plain(Motion::Change, is_shown)
-            }
+            EventKind::CommandApplied { command, .. } => command_motion(command, time, trace, layers),
             EventKind::Warned { .. } if incidents::of(event, trace.archive).is_none() => None,
+            // The only warning that is an incident is that of a poll timeout. With KIP-848 only the state reports it.
+            EventKind::Warned { client: NodeId::Consumer { name: consumer }, .. }
+            | EventKind::Group(GroupEvent::ClientMemberStateChanged { consumer, .. }) => {
+                let is_new = self.timed_out.insert(consumer);
+                is_new.then(|| (Motion::Change, Some(milestones::poll_timeout(trace.subject.label(consumer)))))
+            }
             // What exists from the start is in the first picture.
             _ if time == 0 => None,
-            _ => Some((Motion::Change, key_moment(event, trace))),
+            _ => Some((Motion::Change, milestones::of_event(event, trace))),
         }
     }
+}
+
+/// The motion of a command that is given at `time`, if the picture shows it.
+fn command_motion(command: &Command, time: u64, trace: &Trace<'_>, layers: Layers) -> Option<(Motion, Moment)> {
+    let is_shown = is_visible(command) || (is_confirmed(command, layers) && trace.subject.may_adjust("commands"));
+    // What exists from the start is no key moment.
+    let milestone = if time > 0 { milestones::of_command(command, trace) } else { None };
+    let is_begin = layers.transactions && matches!(command, Command::BeginTransaction { .. });
+    let is_key = milestone.is_some() && (is_begin || matches!(command, Command::Producer(_)));
+    (is_shown || is_key).then_some((Motion::Change, milestone))
 }
 
 /// Says that a client has noticed new partitions.
@@ -289,11 +310,4 @@ fn is_confirmed(command: &Command, layers: Layers) -> bool {
     (layers.has_menus() && matches!(command, SeekToBeginning { .. } | SeekToEnd { .. } | SetWorkload { .. }))
         || matches!(command, Command::Close { .. } | Command::FetchOnce { .. })
         || engine::response_dropped_by(command).is_some()
-}
-
-fn key_moment(event: &Event, trace: &Trace<'_>) -> Moment {
-    trace.key_moment(event).or_else(|| {
-        let incident = incidents::of(event, trace.archive).filter(|incident| incident.tone == Tone::Bad)?;
-        Some((format!("{}: {}", trace.subject.label(incident.consumer), incident.wordings()[0]), incident.tone))
-    })
 }

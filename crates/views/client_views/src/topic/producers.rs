@@ -135,7 +135,9 @@ pub fn status(input: &Input<'_>, producer: &ProducerSnapshot) -> Option<Status> 
             Confirmation::WillClose => tr!("Will close"),
             Confirmation::WillLoseAck => tr!("Will lose an ack"),
         };
-        return Some(Status::new(format!("{word} · {}", words::sent(sent)), Tone::Accent).or(word));
+        // The confirmation takes the place of "In a transaction", so it keeps that status's color.
+        let tone = if producer.client_state == Some(ClientState::InTransaction) { Tone::Warn } else { Tone::Accent };
+        return Some(Status::new(format!("{word} · {}", words::sent(sent)), tone).or(word));
     }
     Some(match (producer.process, producer.state, producer.client_state) {
         (ClientProcess::Crashed, ..) => Status::new(tr!("Crashed"), Tone::Bad),

@@ -54,6 +54,18 @@ fn incident(event: &EventKind) -> Option<(&Name, String, Tone)> {
     Some((name, words.to_owned(), tone))
 }
 
+/// The label on the time bar of an incident whose description is too long for it.
+fn short_label(event: &EventKind) -> Option<&'static str> {
+    let EventKind::Group(event) = event else { return None };
+    match event {
+        GroupEvent::CommitReturned { .. } => Some("Commit failed"),
+        GroupEvent::RecordsReadAgain { .. } => Some("Polled again"),
+        GroupEvent::ClientMemberStateChanged { .. } => Some("Poll timeout"),
+        GroupEvent::CallbackStarted { callback, is_librdkafka, .. } => Some(callback.name_in(*is_librdkafka)),
+        _ => None,
+    }
+}
+
 pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
     let Some(shown) = group_in_focus(trace.last, trace.subject) else { return Vec::new() };
     let is_member = |name: &Name| trace.last.consumers.iter().any(|it| it.name == *name && group_of(it) == Some(shown));
@@ -68,6 +80,7 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
             EventKind::RecordsRead { consumer, records, .. } if is_member(consumer) => match labels_polls {
                 true => {
                     moment(format!("{} polled {}", title(consumer), units::count(records.len(), "record")), Tone::Dim)
+                        .short("Poll")
                 }
                 false => Beat::at(event, STEP_MILLIS),
             },
@@ -79,17 +92,22 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
                     [] => continue,
                     [(partition, offset)] => {
                         moment(format!("Offset {offset} of {partition} was committed"), Tone::Accent)
+                            .short(format!("Commit {offset}"))
                     }
-                    _ => moment("Offsets were committed".to_owned(), Tone::Accent),
+                    _ => moment("Offsets were committed".to_owned(), Tone::Accent).short("Commit"),
                 }
             }
             EventKind::Group(GroupEvent::MemberRemoved { group, reason: RemovalReason::SessionExpired, .. })
                 if &**group == shown =>
             {
-                moment("A session expired".to_owned(), Tone::Warn)
+                moment("A session expired".to_owned(), Tone::Warn).short("Session expired")
             }
             other => match incident(other).filter(|(name, ..)| is_member(name)) {
-                Some((name, words, tone)) => moment(format!("{} {words}", title(name)), tone),
+                Some((name, words, tone)) => {
+                    let short = short_label(other)
+                        .map_or_else(|| format!("{} {words}", trace.subject.label(name)), str::to_owned);
+                    moment(format!("{} {words}", title(name)), tone).short(short)
+                }
                 None => continue,
             },
         };

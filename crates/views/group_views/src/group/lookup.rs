@@ -110,7 +110,8 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
                 beats.extend((0..PHASES.len() as u8).map(|phase| Beat::at(event, 1_000).phase(phase)));
             }
             EventKind::LeaderElected { partition, leader, .. } if partition.partition == number => {
-                beats.push(moment(1_400, tr!("Broker {broker} becomes the coordinator", broker = leader), Tone::Good));
+                let sentence = tr!("Broker {broker} becomes the coordinator", broker = leader);
+                beats.push(moment(1_400, sentence, Tone::Good).short(tr!("New coordinator")));
             }
             EventKind::BrokerStopped { broker, .. } | EventKind::BrokerPaused { broker } => {
                 beats.push(moment(700, tr!("Broker {broker} stops"), Tone::Bad));

@@ -3,7 +3,7 @@
 use engine::event::TopicPartition;
 use messages::trn;
 use picture::Tone;
-use viewkit::{Beat, Trace};
+use viewkit::{Beat, Milestone, Trace};
 
 use super::{Activity, Kind, Roster, TOGETHER, activities, changes, group_of};
 
@@ -67,7 +67,7 @@ fn motion_length(activities: &[Activity<'_>]) -> usize {
 }
 
 /// The first thing in a motion that is worth a label.
-fn key_moment(motion: &[Activity<'_>], roster: &Roster<'_>, pace: Pace) -> Option<(String, Tone)> {
+fn key_moment(motion: &[Activity<'_>], roster: &Roster<'_>, pace: Pace) -> Option<Milestone> {
     let change = changes(motion, pace.is_key).into_iter().next()?;
     let alike = motion.iter().filter(|activity| activity.kind == change.kind);
     let partitions: Vec<&TopicPartition> = alike.flat_map(|activity| activity.partitions).collect();
@@ -79,5 +79,8 @@ fn key_moment(motion: &[Activity<'_>], roster: &Roster<'_>, pace: Pace) -> Optio
         [member] => (roster.title(member), roster.tone(member)),
         _ => (roster.list(&change.members), if change.kind.lifts() { Tone::Bad } else { Tone::Accent }),
     };
-    Some((change.kind.sentence_with(&consumers, change.members.len(), &partitions), tone))
+    let count = change.members.len();
+    let sentence = change.kind.sentence_with(&consumers, count, &partitions);
+    let names = roster.list(&change.members);
+    Some(Milestone::new(sentence, tone).short(change.kind.sentence_with(&names, count, &partitions)))
 }

@@ -56,16 +56,16 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
             // By now the markers are in the output and in the offsets topic, so both change in one motion.
             EventKind::Transaction(TransactionEvent::TransactionStateLogged { state, .. }) => match state {
                 TransactionState::CompleteCommit => Beat::at(event, 500),
-                _ => key(700, "The transaction was aborted", Tone::Bad),
+                _ => key(700, "The transaction was aborted", Tone::Bad).short("Abort"),
             },
             EventKind::Transaction(TransactionEvent::ClientCrashed { client: NodeId::Consumer { name } }) => {
                 key(400, &format!("{} crashed", trace.subject.label(name)), Tone::Bad)
             }
             EventKind::Group(GroupEvent::MemberRemoved { reason: RemovalReason::SessionExpired, .. }) => {
-                key(500, "A session expired", Tone::Warn).phase(RUNNING_OUT)
+                key(500, "A session expired", Tone::Warn).short("Session expired").phase(RUNNING_OUT)
             }
             EventKind::Transaction(TransactionEvent::TransactionTimedOut { .. }) => {
-                key(500, "The transaction timed out", Tone::Warn)
+                key(500, "The transaction timed out", Tone::Warn).short("Timeout")
             }
             EventKind::BrokerStarted { .. } | EventKind::RecordsRead { .. } | EventKind::Transaction(_) => return None,
             _ => Beat::at(event, 200),

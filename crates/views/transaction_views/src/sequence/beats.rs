@@ -23,10 +23,7 @@ pub fn of(trace: &Trace<'_>) -> Vec<Beat> {
     let beat = |event: &Event| {
         let millis = if message_of(event).is_some_and(|message| is_routine(message.api)) { 200 } else { 450 };
         let beat = Beat::at(event, millis).joined(before.replace(event.moment) == Some(event.moment));
-        match notes::milestone(event) {
-            Some(tone) => beat.key_moment(event.description(), tone),
-            None => beat,
-        }
+        Beat { key_moment: notes::milestone(event), ..beat }
     };
     events.into_iter().filter(|event| participants.lane_of(event).is_some()).map(beat).collect()
 }

@@ -8,6 +8,7 @@ use engine::{Command, Event, EventKind, KafkaError, Time};
 use picture::Tone;
 use units::count;
 use viewkit::KeyStyles;
+use viewkit::Milestone;
 
 use crate::badge::Badge;
 use crate::transaction::{marker_of, marker_tone, marker_word};
@@ -185,7 +186,7 @@ fn usual_site(event: &Event) -> Option<Site<'_>> {
 }
 
 /// The color of an event that gets a dot on the time bar.
-pub fn milestone(event: &Event) -> Option<Tone> {
+pub fn milestone(event: &Event) -> Option<Milestone> {
     let is_milestone = match &event.kind {
         EventKind::Transaction(event) => matches!(
             event,
@@ -197,7 +198,9 @@ pub fn milestone(event: &Event) -> Option<Tone> {
         EventKind::Group(event) => matches!(event, GroupEvent::GroupStateChanged { .. }),
         kind => matches!(kind, EventKind::BrokerStopped { .. } | EventKind::SendFailed { .. }),
     };
-    is_milestone.then(|| Note::of(event, &KeyStyles::default(), &TopicPartition::to_string).tone)
+    let note = is_milestone.then(|| Note::of(event, &KeyStyles::default(), &TopicPartition::to_string))?;
+    let short_label = note.wordings.last().cloned();
+    Some(Milestone { sentence: event.description(), short_label, tone: note.tone })
 }
 
 pub fn plain(wording: impl Into<String>, tone: Tone) -> Note {

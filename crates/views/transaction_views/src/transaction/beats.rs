@@ -131,7 +131,8 @@ impl Picker<'_> {
             EventKind::BatchAppended { batch, .. } => shown(&batch.partition, 550),
             EventKind::DuplicateIgnored { batch, .. } => Some(
                 shown(&batch.partition, 900)?
-                    .key_moment(tr!("{partition} ignored a duplicate", partition = batch.partition), Tone::Good),
+                    .key_moment(tr!("{partition} ignored a duplicate", partition = batch.partition), Tone::Good)
+                    .short(tr!("Duplicate ignored")),
             ),
             EventKind::LogCleaned { partition, .. } => shown(partition, 500),
             EventKind::RecordsRead { partition, .. } => shown(partition, 650),
@@ -144,11 +145,13 @@ impl Picker<'_> {
             }
             EventKind::Transaction(TransactionEvent::MarkerAppended { partition, marker, .. }) => {
                 let sentence = tr!("The {marker} marker was written to {partition}", marker = marker_word(*marker));
-                Some(shown(partition, 900)?.key_moment(sentence, marker_tone(*marker)))
+                Some(shown(partition, 900)?.key_moment(sentence, marker_tone(*marker)).short(marker_word(*marker)))
             }
-            EventKind::Transaction(TransactionEvent::MarkerSkipped { partition, .. }) => {
-                Some(shown(partition, 600)?.key_moment(tr!("{partition} has no leader and got no marker"), Tone::Warn))
-            }
+            EventKind::Transaction(TransactionEvent::MarkerSkipped { partition, .. }) => Some(
+                shown(partition, 600)?
+                    .key_moment(tr!("{partition} has no leader and got no marker"), Tone::Warn)
+                    .short(tr!("No marker sent")),
+            ),
             EventKind::Transaction(change) => self.coordinator_beat(event, change),
             _ => None,
         }
@@ -162,8 +165,8 @@ impl Picker<'_> {
                 self.commands.insert(*number);
                 let beat = Beat::at(event, 350);
                 Some(match call_of(command)? {
-                    (_, Call::Send, Some(key)) => beat.key_moment(tr!("{producer} sent {key}"), own_tone),
-                    (_, Call::Send, None) => beat.key_moment(tr!("{producer} sent a record"), own_tone),
+                    (_, Call::Send, Some(key)) => beat.key_moment(tr!("{producer} sent {key}"), own_tone).short(key),
+                    (_, Call::Send, None) => beat.key_moment(tr!("{producer} sent a record"), own_tone).short("send()"),
                     _ => beat,
                 })
             }
@@ -192,10 +195,14 @@ impl Picker<'_> {
         };
         self.participants.place(name)?;
         match message.api {
-            Api::Produce if message.is_response => Some(Beat::at(event, 600).key_moment(
-                tr!("A write from {producer} was rejected", producer = self.subject.label(name)),
-                Tone::Bad,
-            )),
+            Api::Produce if message.is_response => Some(
+                Beat::at(event, 600)
+                    .key_moment(
+                        tr!("A write from {producer} was rejected", producer = self.subject.label(name)),
+                        Tone::Bad,
+                    )
+                    .short(tr!("Write rejected")),
+            ),
             Api::Produce => Some(Beat::at(event, 700)),
             _ => (self.participants.producers.len() == 1 && !self.participants.ids.is_empty())
                 .then(|| Beat::at(event, 400)),
@@ -209,14 +216,21 @@ impl Picker<'_> {
             }
             TransactionEvent::TransactionStateChanged { transactional_id, state, .. } if is_decision(*state) => {
                 let sentence = tr!("The coordinator wrote {state}", state = state.name());
-                (transactional_id, Beat::at(event, 500).key_moment(sentence, marker_tone(marker_of(*state)?)))
+                (
+                    transactional_id,
+                    Beat::at(event, 500).key_moment(sentence, marker_tone(marker_of(*state)?)).short(state.name()),
+                )
             }
-            TransactionEvent::TransactionTimedOut { transactional_id, .. } => {
-                (transactional_id, Beat::at(event, 2_000).key_moment(tr!("The transaction timed out"), Tone::Bad))
-            }
-            TransactionEvent::ProducerFenced { transactional_id: Some(id), epoch, .. } => {
-                (id, Beat::at(event, 600).key_moment(tr!("The coordinator rejected epoch {epoch}"), Tone::Bad))
-            }
+            TransactionEvent::TransactionTimedOut { transactional_id, .. } => (
+                transactional_id,
+                Beat::at(event, 2_000).key_moment(tr!("The transaction timed out"), Tone::Bad).short(tr!("Timeout")),
+            ),
+            TransactionEvent::ProducerFenced { transactional_id: Some(id), epoch, .. } => (
+                id,
+                Beat::at(event, 600)
+                    .key_moment(tr!("The coordinator rejected epoch {epoch}"), Tone::Bad)
+                    .short(tr!("Epoch {epoch} rejected")),
+            ),
             TransactionEvent::CoordinatorLoaded { transactional_ids: 1.., .. } => return Some(Beat::at(event, 400)),
             _ => return None,
         };
