@@ -6,6 +6,7 @@
 #![warn(missing_docs)]
 
 mod checks;
+pub mod inspection;
 mod plan;
 pub mod simulation;
 pub mod standstill;

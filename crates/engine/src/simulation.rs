@@ -8,6 +8,7 @@ mod configs;
 mod drain;
 #[doc(hidden)]
 pub mod evidence;
+mod inspect;
 mod joining;
 mod lookup;
 mod memory;
@@ -19,6 +20,7 @@ mod resolve_group;
 mod responses;
 mod script;
 mod shares;
+mod timers;
 pub(crate) mod workloads;
 
 use std::rc::Rc;

@@ -9,9 +9,12 @@ pub use protocol::batch::Batch;
 pub use protocol::heap;
 use protocol::ids::{NodeId, TopicPartition};
 pub use protocol::note::{Note, PolledPart, Source};
+use protocol::record::RecordId;
+use protocol::snapshot::Snapshot;
 pub use storage::Log;
 
 use super::Simulation;
+use crate::inspection::{Inspection, ProducerInspection};
 
 /// Read access to a simulation that has just handled an entry.
 #[derive(Clone, Copy)]
@@ -34,6 +37,21 @@ impl<'a> Evidence<'a> {
     /// The poll loop of the latest consumer with this name.
     pub fn poll_loop(self, consumer: &str) -> Option<PollLoop> {
         self.0.consumers.iter().rfind(|it| &*it.plan.name == consumer).map(|it| it.poll_loop(self.0.now()))
+    }
+
+    /// [`Simulation::inspect`] for a caller that has a snapshot of this moment.
+    pub fn inspect(self, snapshot: &Snapshot) -> Inspection {
+        self.0.inspect_with(snapshot)
+    }
+
+    /// The producer instance that sent a record, even if it has been replaced since.
+    pub fn sender(self, record: RecordId) -> Option<ProducerInspection> {
+        self.0.producers.get(record.producer as usize).map(|producer| producer.inspect())
+    }
+
+    /// Whether the cluster accepts no Produce requests at all.
+    pub fn is_stalled(self) -> bool {
+        self.0.drain.is_stalled
     }
 
     /// Whether a broker loses its logs when it restarts.

@@ -70,6 +70,11 @@ impl Process {
         matches!(self.state, BrokerState::Running | BrokerState::ShuttingDown)
     }
 
+    /// Whether its heartbeats keep a session at the controller alive.
+    pub fn has_session(&self) -> bool {
+        self.reaches_controller && self.is_registered
+    }
+
     /// Rough size in bytes.
     pub fn own_bytes(&self) -> u64 {
         (64 + self.kept.len() * 64) as u64

@@ -71,7 +71,7 @@ impl Simulation {
     }
 
     /// The newest instance of each name, in the order of first creation.
-    fn newest_producers(&self) -> impl Iterator<Item = &Producer> {
+    pub(super) fn newest_producers(&self) -> impl Iterator<Item = &Producer> {
         let is_first = |producer: &&Producer| {
             let earlier = &self.producers[..producer.number as usize];
             earlier.iter().all(|other| other.plan.name != producer.plan.name)

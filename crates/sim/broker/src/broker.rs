@@ -67,6 +67,18 @@ impl PartitionListener for Listeners<'_> {
 }
 
 impl Broker {
+    /// When this broker, as a coordinator, will abort a transaction that stays open past its deadline.
+    pub fn abort_time(&self, deadline: Time, now: Time) -> Time {
+        self.transactions.abort_time(deadline, now, &self.context)
+    }
+
+    /// When this broker, as a leader, will remove a follower from the ISR that has not caught up since a time.
+    pub fn isr_removal_time(&self, caught_up: Time, now: Time) -> Time {
+        let lag_max = self.context.config.lag_max;
+        let deadline = (caught_up + lag_max).max(now);
+        self.context.next_on_grid(Duration::ZERO, Duration(lag_max.0 / 2), deadline)
+    }
+
     /// A broker without partitions. `number` is its position in the plan.
     pub fn new(number: u32, broker: &BrokerPlan, plan: &ClusterPlan, preloads: Rc<Preloads>) -> Broker {
         let image = Rc::<ClusterImage>::default();

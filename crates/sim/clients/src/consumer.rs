@@ -26,6 +26,7 @@ mod classic;
 mod closing;
 mod coordinator;
 mod fetcher;
+mod inspect;
 mod librdkafka;
 mod manual_commit;
 mod membership;

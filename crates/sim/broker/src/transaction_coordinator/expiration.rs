@@ -36,6 +36,16 @@ impl TransactionCoordinator {
         partitions.into_iter().for_each(|partition| self.watch_ids(partition, cx, outbox));
     }
 
+    /// The first run of `transaction-abort` that finds a transaction with this deadline timed out.
+    pub fn abort_time(&self, deadline: Time, now: Time, cx: &Context) -> Time {
+        let every = cx.config.transaction_timeout_interval;
+        match self.alarms.timeouts {
+            // The task may be due at this very time, which the grid counts as past.
+            Some(set) if deadline < set => set,
+            _ => cx.next_on_grid(every, every, deadline.max(now)),
+        }
+    }
+
     /// Sets the timer of each periodic task for its first run that will find something.
     fn arm_scans(&mut self, timeout: Option<Time>, expiry: Option<Time>, cx: &Context, outbox: &mut Outbox) {
         let now = outbox.now();

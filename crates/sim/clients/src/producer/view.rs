@@ -5,9 +5,11 @@ use std::rc::Rc;
 
 use protocol::heap;
 use protocol::ids::TopicPartition;
+use protocol::message::Acks;
 use protocol::message::ProducerIdentity;
 use protocol::record::Record;
 use protocol::snapshot::BufferSnapshot;
+use protocol::snapshot::{ClientProcess, ProducerState};
 use protocol::time::Time;
 use small_maps::SmallMap;
 
@@ -15,6 +17,7 @@ use super::Producer;
 use super::accumulator::{Batch, Key};
 use super::key_memory::KeyMemories;
 use super::metrics::Gauges;
+use crate::inspection::{ProducerCondition, ProducerInspection};
 
 /// A record, with a key of its own.
 const RECORD_BYTES: u64 = heap::shared::<Record>(1) + 64;
@@ -22,6 +25,29 @@ const RECORD_BYTES: u64 = heap::shared::<Record>(1) + 64;
 const BROKER_BYTES: u64 = 128;
 
 impl Producer {
+    pub fn inspect(&self) -> ProducerInspection {
+        let settings = &self.plan.settings;
+        ProducerInspection {
+            name: self.plan.name.clone(),
+            state: match self.process {
+                ClientProcess::Crashed => ProducerCondition::Crashed,
+                _ if self.state == ProducerState::Closed => ProducerCondition::Closed,
+                ClientProcess::Frozen => ProducerCondition::Frozen,
+                ClientProcess::Running => ProducerCondition::Running,
+            },
+            client: self.plan.rules,
+            is_librdkafka: self.librdkafka.is_some(),
+            acks: match settings.acks {
+                Acks::None => 0,
+                Acks::Leader => 1,
+                Acks::All => -1,
+            },
+            is_idempotent: settings.is_idempotent,
+            resends: self.plan.resends,
+            linger: settings.linger,
+        }
+    }
+
     pub fn identity(&self) -> Option<ProducerIdentity> {
         self.sender.manager.identity()
     }

@@ -1,12 +1,59 @@
-//! Snapshots of a share consumer.
+//! Snapshots and inspections of a share consumer.
 
 use std::rc::Rc;
 
-use protocol::snapshot::{HeldRecord, ShareConsumerSnapshot, WorkSnapshot};
+use protocol::group::ClientMemberState;
+use protocol::ids::Name;
+use protocol::snapshot::{ClientProcess, HeldRecord, ShareConsumerSnapshot, WorkSnapshot};
+use protocol::time::{Duration, Time};
 
 use super::ShareConsumer;
+use crate::inspection::{CommitTiming, ConsumerInspection, ConsumerState};
 
 impl ShareConsumer {
+    pub fn inspect(&self, now: Time) -> ConsumerInspection {
+        let count = |name: &Name| self.metadata.topics.get(name).map(|topic| topic.leaders.len() as u32);
+        let work = self.application.work();
+        ConsumerInspection {
+            name: Rc::clone(self.name()),
+            state: self.state(now),
+            group: self.plan.member.settings.member.group.clone(),
+            is_subscribed: !self.topics.is_empty(),
+            is_share: true,
+            is_librdkafka: false,
+            starts_at_end: false,
+            topics: self.topics.iter().map(|name| (Rc::clone(name), count(name))).collect(),
+            metadata_due: self.metadata.due_by_age,
+            metadata_age_max: self.plan.member.settings.metadata_age_max,
+            positions: Vec::new(),
+            unprocessed: Vec::new(),
+            processing: work.map_or(Duration::ZERO, |work| work.until.since(work.since)),
+            commits: CommitTiming::OnCommand,
+            poll_deadline: None,
+        }
+    }
+
+    /// The id under which its coordinator knows it.
+    pub fn member_id(&self) -> &Name {
+        self.member.id()
+    }
+
+    fn state(&self, now: Time) -> ConsumerState {
+        match self.member.state() {
+            _ if self.process == ClientProcess::Crashed => ConsumerState::Crashed,
+            _ if !self.has_started && now < Time::ZERO + self.plan.member.start => ConsumerState::NotStarted,
+            _ if self.error.is_some() => ConsumerState::Failed,
+            ClientMemberState::Fatal => ConsumerState::Failed,
+            _ if self.is_closed => ConsumerState::Closed,
+            _ if self.process == ClientProcess::Frozen => ConsumerState::Frozen,
+            ClientMemberState::PrepareLeaving | ClientMemberState::Leaving => ConsumerState::Leaving,
+            ClientMemberState::Stale => ConsumerState::TimedOut,
+            _ if self.is_paused => ConsumerState::NotPolling,
+            ClientMemberState::Stable | ClientMemberState::Unsubscribed => ConsumerState::Running,
+            _ => ConsumerState::Rebalancing,
+        }
+    }
+
     pub fn snapshot(&self) -> ShareConsumerSnapshot {
         let held = |held: &super::Held| HeldRecord {
             partition: held.record.partition.clone(),

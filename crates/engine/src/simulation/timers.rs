@@ -1,0 +1,236 @@
+//! Lists the timers that will expire unless something intervenes.
+
+use std::rc::Rc;
+
+use protocol::group::{GroupState, GroupType};
+use protocol::ids::{Name, NodeId};
+use protocol::snapshot::{GroupMemberSnapshot, GroupSnapshot, Snapshot};
+use protocol::sorting::Order;
+use protocol::time::{Duration, Time};
+use protocol::transaction::TransactionState;
+use runtime::queue::{self, Body};
+
+use super::Simulation;
+use crate::inspection::{ConsumerInspection, Inspection, Owner, ProducerCondition, Timer, TimerKind};
+
+/// The timers that have been found so far.
+struct Timers(Vec<Timer>);
+
+impl Timers {
+    fn add(&mut self, kind: TimerKind, owner: Owner, (since, until): (Time, Time), config: &'static str) {
+        self.0.push(Timer { kind, owner, since, until, config });
+    }
+}
+
+/// The start and the end of a timer of this length.
+fn ending_at(until: Time, length: Duration) -> (Time, Time) {
+    (Time(until.0.saturating_sub(length.0)), until)
+}
+
+fn metadata_config(is_librdkafka: bool) -> &'static str {
+    if is_librdkafka { "topic.metadata.refresh.interval.ms" } else { "metadata.max.age.ms" }
+}
+
+impl Simulation {
+    pub(super) fn timers(&self, snapshot: &Snapshot, clients: &Inspection) -> Vec<Timer> {
+        let mut timers = Timers(Vec::new());
+        for consumer in &clients.consumers {
+            self.add_poll_timer(consumer, &mut timers);
+        }
+        // A coordinator that is not running expires nothing, and its successor starts every timer afresh.
+        for group in snapshot.groups.iter().filter(|group| self.is_running(group.coordinator)) {
+            for member in &group.members {
+                self.add_session(group, member, clients, &mut timers);
+            }
+            self.add_barrier(group, &mut timers);
+            self.add_leader_refresh(group, clients, &mut timers);
+        }
+        self.add_locks(snapshot, clients, &mut timers);
+        self.add_producer_timers(snapshot, clients, &mut timers);
+        self.add_transactions(snapshot, &mut timers);
+        self.add_broker_sessions(snapshot, &mut timers);
+        self.add_replica_lags(&mut timers);
+
+        let Timers(mut timers) = timers;
+        timers.retain(|timer| timer.until >= self.now());
+        timers.order_by_key(|timer| timer.until);
+        timers
+    }
+
+    fn is_running(&self, broker: Option<u32>) -> bool {
+        let mut brokers = self.brokers.iter().zip(&self.processes);
+        brokers.any(|(own, process)| Some(own.id()) == broker && process.is_running())
+    }
+
+    /// Whether a topic has more partitions than a client knows of.
+    fn has_grown(&self, topic: &str, known: u32) -> bool {
+        let topic = self.controller.image().topics.get(topic);
+        topic.is_some_and(|topic| (1..topic.partitions.len()).contains(&(known as usize)))
+    }
+
+    fn add_poll_timer(&self, consumer: &ConsumerInspection, timers: &mut Timers) {
+        let Some(deadline) = consumer.poll_deadline else { return };
+        let (kind, until) = match self.now() < deadline.until {
+            true => (TimerKind::PollInterval, deadline.until),
+            false => (TimerKind::PollCheck, deadline.noticed),
+        };
+        timers.add(kind, Owner::Consumer(Rc::clone(&consumer.name)), (deadline.since, until), "max.poll.interval.ms");
+    }
+
+    fn add_session(&self, group: &GroupSnapshot, member: &GroupMemberSnapshot, all: &Inspection, timers: &mut Timers) {
+        // A classic member cannot expire while it waits for its JoinGroup response.
+        let Some(until) = member.session_ends.filter(|_| !member.is_joining) else { return };
+        let Some(known) = all.member(&member.member) else { return };
+        let Some(consumer) = all.consumer(&known.consumer) else { return };
+        let node = NodeId::Consumer { name: Rc::clone(&consumer.name) };
+        let is_cut_off = group.coordinator.is_some_and(|id| self.runtime.links.is_cut(&node, &NodeId::Broker { id }));
+        if known.is_current && consumer.state.sends_heartbeats() && !is_cut_off {
+            return;
+        }
+
+        let (config, timeout) = match group.group_type {
+            GroupType::Consumer if !member.is_classic => {
+                ("group.consumer.session.timeout.ms", self.group_millis(&group.group, "consumer.session.timeout.ms"))
+            }
+            GroupType::Share => {
+                ("group.share.session.timeout.ms", self.group_millis(&group.group, "share.session.timeout.ms"))
+            }
+            _ => {
+                let client = self.consumers.iter().rfind(|own| own.plan.name == consumer.name);
+                ("session.timeout.ms", client.map_or(Duration::ZERO, |client| client.session_timeout()))
+            }
+        };
+        let kind = if known.is_current { TimerKind::Session } else { TimerKind::OldSession };
+        timers.add(kind, Owner::Consumer(Rc::clone(&consumer.name)), ending_at(until, timeout), config);
+    }
+
+    fn group_millis(&self, group: &str, config: &str) -> Duration {
+        let entries = self.controller.configs(None).group_entries(group);
+        let value = entries.into_iter().find(|entry| entry.name == config).and_then(|entry| entry.value);
+        Duration::from_millis(value.and_then(|millis| millis.parse().ok()).unwrap_or(0))
+    }
+
+    fn add_barrier(&self, group: &GroupSnapshot, timers: &mut Timers) {
+        let Some(until) = group.due else { return };
+        if group.state != GroupState::PreparingRebalance {
+            return;
+        }
+        let owner = Owner::Group(Rc::clone(&group.group));
+        if group.members.iter().all(|member| member.is_joining) {
+            let config = "group.initial.rebalance.delay.ms";
+            let delay = self.controller.configs(group.coordinator).broker_millis(config);
+            return timers.add(TimerKind::InitialDelay, owner, ending_at(until, delay), config);
+        }
+        // The rebalance timeout is the longest `max.poll.interval.ms` of the members.
+        let members = self.consumers.iter().filter(|it| it.plan.settings.member.group.as_ref() == Some(&group.group));
+        let timeout = members.map(|it| it.plan.settings.member.rebalance_timeout).max().unwrap_or_default();
+        timers.add(TimerKind::RebalanceTimeout, owner, ending_at(until, timeout), "max.poll.interval.ms");
+    }
+
+    /// In a classic group, only the leader's metadata decides which partitions are assigned.
+    fn add_leader_refresh(&self, group: &GroupSnapshot, all: &Inspection, timers: &mut Timers) {
+        let Some(leader) = group.leader.as_ref().and_then(|id| all.member(id)) else { return };
+        let Some(leader) = all.consumer(&leader.consumer).filter(|it| it.state.sends_heartbeats()) else { return };
+        let is_stale = |(topic, known): &(Name, Option<u32>)| known.is_some_and(|known| self.has_grown(topic, known));
+        if let Some(until) = leader.metadata_due
+            && leader.topics.iter().any(is_stale)
+        {
+            let owner = Owner::Consumer(Rc::clone(&leader.name));
+            let span = ending_at(until, leader.metadata_age_max);
+            timers.add(TimerKind::Metadata, owner, span, metadata_config(leader.is_librdkafka));
+        }
+    }
+
+    fn add_locks(&self, snapshot: &Snapshot, all: &Inspection, timers: &mut Timers) {
+        for client in &snapshot.share_consumers {
+            let is_working = all.consumer(&client.name).is_some_and(|it| it.state.sends_heartbeats());
+            if is_working && !client.is_paused {
+                continue;
+            }
+            let records = snapshot.share_partitions.iter().flat_map(|partition| &partition.in_flight);
+            let own = records.filter(|record| record.member.as_ref() == Some(&client.member));
+            if let Some(until) = own.filter_map(|record| record.locked_until).min() {
+                let span = ending_at(until, self.group_millis(&client.group, "share.record.lock.duration.ms"));
+                let owner = Owner::Consumer(Rc::clone(&client.name));
+                timers.add(TimerKind::RecordLock, owner, span, "group.share.record.lock.duration.ms");
+            }
+        }
+    }
+
+    fn add_producer_timers(&self, snapshot: &Snapshot, all: &Inspection, timers: &mut Timers) {
+        for (producer, inspected) in snapshot.producers.iter().zip(&all.producers) {
+            if inspected.state != ProducerCondition::Running {
+                continue;
+            }
+            let owner = || Owner::Producer(Rc::clone(&producer.name));
+            if let Some(call) = producer.calls.first()
+                && let Some(until) = call.deadline
+            {
+                timers.add(TimerKind::BlockedCall, owner(), (call.since, until), "max.block.ms");
+            }
+            if let Some(until) = producer.metadata_due
+                && producer.metadata.iter().any(|(topic, known)| self.has_grown(topic, *known))
+            {
+                let since = producer.metadata_refreshed.unwrap_or_default();
+                timers.add(TimerKind::Metadata, owner(), (since, until), metadata_config(inspected.is_librdkafka));
+            }
+        }
+    }
+
+    fn add_transactions(&self, snapshot: &Snapshot, timers: &mut Timers) {
+        for open in &snapshot.transactions {
+            let is_ending = open.pending_state.is_some_and(|state| state != TransactionState::Ongoing);
+            if open.state != TransactionState::Ongoing || is_ending || !self.is_running(open.coordinator) {
+                continue;
+            }
+            let Some(coordinator) = open.coordinator.and_then(|id| self.broker_with_id(id)) else { continue };
+            let Some(since) = open.started else { continue };
+            let until = coordinator.abort_time(since + open.timeout, self.now());
+            let owner = Owner::Transaction(Rc::clone(&open.transactional_id));
+            timers.add(TimerKind::Transaction, owner, (since, until), "transaction.timeout.ms");
+        }
+    }
+
+    fn add_broker_sessions(&self, snapshot: &Snapshot, timers: &mut Timers) {
+        for (broker, process) in snapshot.brokers.iter().zip(&self.processes) {
+            if broker.is_fenced || snapshot.controller.is_none() || process.has_session() {
+                continue;
+            }
+            // The queue keeps the timers of earlier sessions too.
+            let sessions = self.runtime.queue.entries().filter_map(|entry| match entry.body {
+                Body::Timer(queue::Timer::Session { broker: id, generation }) if id == broker.id => {
+                    Some((generation, entry.time))
+                }
+                _ => None,
+            });
+            let Some((_, until)) = sessions.max() else { continue };
+            let config = "broker.session.timeout.ms";
+            let span = ending_at(until, self.controller.configs(None).broker_millis(config));
+            timers.add(TimerKind::BrokerSession, Owner::Broker(broker.id), span, config);
+        }
+    }
+
+    /// Adds the first removal from an ISR for each follower that is behind and cannot fetch.
+    fn add_replica_lags(&self, timers: &mut Timers) {
+        for (follower, process) in self.brokers.iter().zip(&self.processes) {
+            let mut first: Option<(Time, Time)> = None;
+            for leader in self.brokers.iter().filter(|leader| self.is_running(Some(leader.id()))) {
+                let is_cut_off = self.runtime.links.is_cut(&leader.node(), &follower.node());
+                if process.is_running() && !follower.fetches_held() && !is_cut_off {
+                    continue;
+                }
+                let behind = leader.replicas().iter().filter_map(|(.., replica)| {
+                    let leadership = replica.leadership().filter(|own| own.isr.contains(&follower.id()))?;
+                    let remote = leadership.remotes.iter().find(|remote| remote.id == follower.id())?;
+                    (remote.log_end_offset != Some(replica.log.log_end_offset)).then_some(remote.last_caught_up)
+                });
+                let removal = behind.min().map(|since| (leader.isr_removal_time(since, self.now()), since));
+                first = first.into_iter().chain(removal).min();
+            }
+            if let Some((until, since)) = first {
+                let owner = Owner::Broker(follower.id());
+                timers.add(TimerKind::ReplicaLag, owner, (since, until), "replica.lag.time.max.ms");
+            }
+        }
+    }
+}
