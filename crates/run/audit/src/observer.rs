@@ -24,7 +24,7 @@ use crate::collections::{Span, Table};
 use crate::findings::{FINDINGS_MAX, Finding, Findings, Harm};
 use crate::partitions::Partitions;
 use crate::producers::{FailedSends, Producers};
-use crate::refusals::Refusal;
+use crate::refusals::{Refusal, Refusals};
 use duplicates::Outputs;
 use key_order::KeyOrder;
 use positions::Group;
@@ -61,7 +61,7 @@ pub struct Audit {
     /// Until a log can hold a transaction, an append is judged without reading the log.
     has_transactions: bool,
     past_outages: Rc<Vec<Outage>>,
-    refusals: Rc<Vec<Refusal>>,
+    refusals: Refusals,
 }
 
 impl Audit {
@@ -113,11 +113,11 @@ impl Audit {
 
     /// The consumers that cannot join their groups now, in the order in which they were refused.
     pub fn refusals(&self) -> &[Refusal] {
-        &self.refusals
+        &self.refusals.current
     }
 
     pub fn refusal_of(&self, consumer: &str) -> Option<&Refusal> {
-        self.refusals.iter().find(|refusal| &*refusal.consumer == consumer)
+        self.refusals().iter().find(|refusal| &*refusal.consumer == consumer)
     }
 
     /// How many records lie before the offsets at which a group started.

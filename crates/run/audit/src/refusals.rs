@@ -3,13 +3,17 @@
 
 use std::rc::Rc;
 
-use engine::event::Name;
+use engine::event::{MessageView, Name};
 use engine::group::{Callback, ClientMemberState, GroupEvent};
 use engine::transaction::TransactionEvent;
 use engine::{Command, EventKind, KafkaError, NodeId};
 
+use crate::collections::list_bytes;
+
 /// librdkafka's code for any error that permanently stops a consumer from joining. The message contains the cause.
 const FATAL: &str = "_FATAL";
+/// The error for a static member whose `group.instance.id` another consumer has taken.
+const FENCED: &str = "FENCED_INSTANCE_ID";
 /// The exception that the Java client throws if the brokers do not support its group protocol.
 const UNSUPPORTED: &str = "UnsupportedVersionException";
 
@@ -29,6 +33,8 @@ const JOIN_ERRORS: [&str; 7] = [
 pub struct Refusal {
     pub consumer: Name,
     pub error: KafkaError,
+    /// The coordinator's error code, if the library reported only that the error is fatal.
+    pub code: Option<Name>,
 }
 
 impl Refusal {
@@ -39,22 +45,54 @@ impl Refusal {
             JOIN_ERRORS.contains(&error.error.as_str()) || error.error == FATAL || error.exception == UNSUPPORTED
         };
         let error = std::iter::successors(Some(&**error), |error| error.cause.as_deref()).find(is_refusal)?;
-        Some(Refusal { consumer: Rc::clone(consumer), error: error.clone() })
+        Some(Refusal { consumer: Rc::clone(consumer), error: error.clone(), code: None })
     }
 
     /// The coordinator's error code, or the client's own name for the error.
     pub fn error_name(&self) -> &str {
-        if self.error.exception == UNSUPPORTED { UNSUPPORTED } else { self.error.error.trim_start_matches('_') }
+        match &self.code {
+            Some(code) => code,
+            None if self.error.exception == UNSUPPORTED => UNSUPPORTED,
+            None => self.error.error.trim_start_matches('_'),
+        }
     }
 }
 
-/// Updates the list after an event: adds a consumer that was refused, or removes one that is no longer refused.
-pub(crate) fn update(refusals: &mut Rc<Vec<Refusal>>, event: &EventKind) {
-    let position = |name: &str| refusals.iter().position(|known| &*known.consumer == name);
-    if let Some(refusal) = Refusal::of(event).filter(|refusal| position(&refusal.consumer).is_none()) {
-        Rc::make_mut(refusals).push(refusal);
-    } else if let Some(index) = no_longer_refused(event).and_then(position) {
-        Rc::make_mut(refusals).remove(index);
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Refusals {
+    /// The consumers that cannot join now, in the order in which they were refused.
+    pub current: Rc<Vec<Refusal>>,
+    /// The latest error with which a coordinator has refused or fenced each consumer.
+    codes: Rc<Vec<(Name, Name)>>,
+}
+
+impl Refusals {
+    /// Remembers the error of a response, which librdkafka reports only as `_FATAL` and only at the next poll.
+    pub fn note_response(&mut self, response: &MessageView) {
+        let (NodeId::Consumer { name }, Some(error)) = (&response.to, &response.error) else { return };
+        if JOIN_ERRORS.contains(&error.error.as_str()) || error.error == FENCED {
+            let codes = Rc::make_mut(&mut self.codes);
+            codes.retain(|(consumer, _)| consumer != name);
+            codes.push((Rc::clone(name), error.error.as_str().into()));
+        }
+    }
+
+    /// Adds a consumer that was refused in this event, or removes one that is no longer refused.
+    pub fn update(&mut self, event: &EventKind) {
+        let position = |name: &str| self.current.iter().position(|known| &*known.consumer == name);
+        if let Some(mut refusal) = Refusal::of(event).filter(|refusal| position(&refusal.consumer).is_none()) {
+            if refusal.error.error == FATAL {
+                let code = self.codes.iter().find(|(consumer, _)| *consumer == refusal.consumer);
+                refusal.code = code.map(|(_, code)| Rc::clone(code));
+            }
+            Rc::make_mut(&mut self.current).push(refusal);
+        } else if let Some(index) = no_longer_refused(event).and_then(position) {
+            Rc::make_mut(&mut self.current).remove(index);
+        }
+    }
+
+    pub fn bytes_beyond(&self, earlier: &Refusals) -> u64 {
+        list_bytes(&self.current, &earlier.current) + list_bytes(&self.codes, &earlier.codes)
     }
 }
 

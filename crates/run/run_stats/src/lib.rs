@@ -5,6 +5,7 @@
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 mod bookmarks;
+mod history;
 mod instants;
 mod observer;
 mod routes;
@@ -13,6 +14,7 @@ mod tally;
 mod user_actions;
 
 pub use bookmarks::Bookmarks;
+pub use history::{Episode, History, Past};
 pub use observer::RunStats;
 pub use routes::{Route, Routes};
 pub use tally::Tally;

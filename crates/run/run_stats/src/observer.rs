@@ -6,6 +6,7 @@ use audit::Audit;
 use engine::standstill::DowntimeTracker;
 use engine::{Event, EventKind, Moment, Observer, Simulation, Time};
 
+use crate::history::History;
 use crate::instants::Instants;
 use crate::routes::Routes;
 use crate::tally::Tally;
@@ -20,6 +21,7 @@ pub struct RunStats {
     downtime: Rc<DowntimeTracker>,
     instants: Instants,
     audit: Audit,
+    history: History,
     routes: Routes,
     user_actions: UserActions,
 }
@@ -42,6 +44,7 @@ impl Observer for RunStats {
                 EventKind::MessageSent { .. } | EventKind::MessageArrived { .. } => {}
                 kind => {
                     self.tally.count(kind);
+                    self.history.note(event);
                     self.user_actions.note(kind);
                     if DowntimeTracker::concerns(kind) {
                         Rc::make_mut(&mut self.downtime).take(event);
@@ -53,11 +56,15 @@ impl Observer for RunStats {
 
     fn inspect(&mut self, simulation: &Simulation, events: &[Event]) {
         self.audit.inspect(simulation, events);
+        self.history.note_harms(&self.audit, simulation.now());
     }
 
     fn bytes_beyond(&self, earlier: &RunStats) -> u64 {
         let downtime = if Rc::ptr_eq(&self.downtime, &earlier.downtime) { 0 } else { self.downtime.own_bytes() };
-        downtime + self.audit.bytes_beyond(&earlier.audit) + self.routes.bytes_beyond(&earlier.routes)
+        downtime
+            + self.history.bytes_beyond(&earlier.history)
+            + self.audit.bytes_beyond(&earlier.audit)
+            + self.routes.bytes_beyond(&earlier.routes)
     }
 }
 
@@ -75,6 +82,11 @@ impl RunStats {
     /// What has happened to the data.
     pub fn audit(&self) -> &Audit {
         &self.audit
+    }
+
+    /// The events that can be the cause of something.
+    pub fn history(&self) -> &History {
+        &self.history
     }
 
     /// How the partitions of keyed records were chosen.

@@ -83,6 +83,20 @@ impl Audit {
         outages
     }
 
+    /// The partitions for which a running producer has unacknowledged records, each with the producer's name and the
+    /// time since which it has had no acknowledgement there.
+    pub fn unacknowledged(&self, evidence: Evidence) -> Vec<(Name, TopicPartition, Time)> {
+        let mut waits = Vec::new();
+        for (_, producer) in self.producers.iter().filter(|(instance, _)| evidence.is_producer_running(*instance)) {
+            for (index, route) in producer.routes.iter() {
+                if let Wait::Since(since) = route.wait {
+                    waits.push((Rc::clone(&producer.name), self.partitions.name(index).clone(), since));
+                }
+            }
+        }
+        waits
+    }
+
     fn outage(&self, instance: u32, index: usize, wait: Wait, now: Time) -> Option<Outage> {
         let (since, until) = match wait {
             Wait::None => return None,

@@ -7,9 +7,9 @@ use engine::transaction::{ClientState, TransactionEvent, TransactionState};
 use engine::{Event, EventKind, Moment, NodeId, Observer, Simulation};
 
 use super::losses::may_move;
+use crate::Audit;
 use crate::collections::list_bytes;
 use crate::partitions::Partition;
-use crate::{Audit, refusals};
 
 impl Observer for Audit {
     #[inline]
@@ -30,6 +30,9 @@ impl Observer for Audit {
                     self.appended(*broker, batch, *base_offset, evidence)
                 }
                 EventKind::BatchAcknowledged { batch, base_offset, .. } => self.acknowledged(batch, *base_offset),
+                EventKind::MessageArrived { message } if message.error.is_some() => {
+                    self.refusals.note_response(message)
+                }
                 EventKind::MessageSent { .. }
                 | EventKind::MessageArrived { .. }
                 | EventKind::BatchReplicated { .. }
@@ -57,14 +60,14 @@ impl Observer for Audit {
             + list_bytes(&self.groups, &earlier.groups)
             + list_bytes(&self.producer_ids, &earlier.producer_ids)
             + list_bytes(&self.past_outages, &earlier.past_outages)
-            + list_bytes(&self.refusals, &earlier.refusals)
+            + self.refusals.bytes_beyond(&earlier.refusals)
     }
 }
 
 impl Audit {
     #[inline(never)]
     fn take_rare(&mut self, event: &EventKind, evidence: Evidence) {
-        refusals::update(&mut self.refusals, event);
+        self.refusals.update(event);
         match event {
             EventKind::TopicCreated { topic, partitions: count, .. }
             | EventKind::PartitionsCreated { topic, after: count, .. } => self.partitions.create(topic, *count),
