@@ -555,6 +555,23 @@ export interface AssignResult {
   error: string | null;
 }
 
+/** A situation in a simulation, with its causes. Later releases may reword `headline`, `detail` and `text`. */
+export interface Explanation {
+  /** A stable id, such as `rebalance-stuck`. Later releases may add kinds. */
+  kind: string;
+  color: "neutral" | "green" | "amber" | "red";
+  /** What it is about, named as in figure text: "B", "billing", "orders-1", "alice" or "broker-2". */
+  subjects: string[];
+  /** The Kafka configs that decide it. */
+  configs: string[];
+  headline: string;
+  detail: string;
+  /** The first cause comes first. Times are in simulated milliseconds. */
+  causes: { time: number; text: string }[];
+  /** When a running timer will end the situation, in simulated milliseconds. */
+  until: number | null;
+}
+
 /**
  * What can go wrong with a record.
  *
@@ -607,6 +624,8 @@ export class Simulation {
   snapshot(): Snapshot;
   /** How many records have suffered each harm so far. A record counts once for each harm. */
   audit(): Record<Harm, number>;
+  /** What is going on at `now`, most important first. A healthy run has an entry too. */
+  explain(): Explanation[];
   /**
    * Runs a shell snippet with Kafka's tools, which takes simulated time. Variables and files last as long as the
    * simulation.

@@ -270,6 +270,10 @@ export class Simulation {
     return this.#call((raw) => raw.audit());
   }
 
+  explain() {
+    return this.#call((raw) => raw.explain());
+  }
+
   console(line) {
     return this.#call((raw) => raw.console(String(line)));
   }

@@ -144,6 +144,7 @@ methods! {
     fn events(from: Option<f64>, to: Option<f64>, kinds: Option<Vec<String>>, limit: Option<u32>) -> Result<JsValue, JsValue>;
     fn snapshot() -> JsValue;
     fn audit() -> JsValue;
+    fn explain() -> JsValue;
     fn undo() -> bool;
     fn branches() -> JsValue;
     fn open_branch(id: f64) -> Result<(), JsValue>;

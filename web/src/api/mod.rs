@@ -6,7 +6,8 @@
 pub mod assign;
 pub mod catalog;
 pub mod error;
-pub mod exports;
+pub mod explanation;
+mod exports;
 pub mod figures;
 mod identify;
 pub mod key_file;

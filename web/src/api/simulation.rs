@@ -180,6 +180,12 @@ impl Simulation {
         })
     }
 
+    /// What is going on now, most important first.
+    pub fn explain(&self) -> JsValue {
+        let explanations = explain::explain_all(&self.timeline);
+        value::to_js(&Vec::from_iter(explanations.iter().map(super::explanation::Explanation::from)))
+    }
+
     /// The share link of the current moment.
     pub fn link(&mut self) -> String {
         let timeline = &self.timeline;

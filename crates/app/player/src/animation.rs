@@ -259,6 +259,7 @@ impl Animation {
             size: options.size,
             subject: options.subject,
             shows_future: options.shows_future,
+            scope: options.view.definition().map_or(|_| views::Scope::default(), |definition| definition.scope),
         };
         options.view.language(options.subject.language).within(|| read(&input))
     }

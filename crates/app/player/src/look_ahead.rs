@@ -13,7 +13,7 @@ use run_stats::stepping::{self, Halt};
 use run_stats::{Bookmarks, RunStats};
 use slices::{entries_until_pause, pause, pause_at_entry};
 use views::split_keys::KeyIndex;
-use views::{KeyStyles, Run, Sample, Subject, Trace, touched};
+use views::{Explainer, KeyStyles, Run, Sample, Subject, Trace, touched};
 
 use crate::archive::Archive;
 use crate::position::Position;
@@ -59,6 +59,8 @@ pub struct LookAhead {
     /// The same at the end of the look-ahead.
     last_touched: Vec<ItemId>,
     key_index: KeyIndex,
+    /// That of the latest snapshot.
+    explainer: Explainer,
     /// Empty unless the view is sampled.
     pub samples: Rc<[Sample]>,
     /// From when on no event is missing.
@@ -192,6 +194,7 @@ impl LookAhead {
             touched: Vec::new(),
             last_touched: touched::items(timeline.observer().user_actions(), &last),
             key_index: KeyIndex::default(),
+            explainer: Explainer::default(),
             last,
             ownership: timeline.observer().downtime().clone(),
             keys: KeyStyles::new(timeline.scenario(), timeline.commands().iter().map(|timed| &*timed.command)),
@@ -230,6 +233,7 @@ impl LookAhead {
         self.refusal = refusal(&self.timeline);
         // A sampled view shows no single records.
         let snapshot = if self.samples.is_empty() { snapshot(&self.timeline) } else { self.timeline.snapshot(0) };
+        self.explainer = Explainer::new(&self.timeline, &snapshot);
         self.touched = touched::items(self.timeline.observer().user_actions(), &snapshot);
         snapshot
     }
@@ -265,6 +269,7 @@ impl LookAhead {
             touched: &self.touched,
             routes: self.timeline.observer().routes(),
             key_index: &self.key_index,
+            explainer: &self.explainer,
         }
     }
 }

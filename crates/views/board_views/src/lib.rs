@@ -15,13 +15,19 @@ mod tiles;
 mod words;
 
 use picture::{Area, Picture, marks};
-use viewkit::{BOARD_ERROR, Definition, Input};
+use viewkit::{Aspects, BOARD_ERROR, Definition, Input, Scope};
 
 use layout::Layout;
 use model::Model;
 
-pub const DEFINITION: Definition =
-    Definition { keeps: |_| false, beats: |_| Vec::new(), has_clock: false, draw, measure };
+pub const DEFINITION: Definition = Definition {
+    keeps: |_| false,
+    beats: |_| Vec::new(),
+    has_clock: false,
+    scope: |_| Scope::of(Aspects::NONE),
+    draw,
+    measure,
+};
 
 /// Returns four areas: the header, the whole body, the body's upper part (bins) and its lower part (answers).
 fn divide(input: &Input<'_>, model: &Model<'_>) -> [Area; 4] {

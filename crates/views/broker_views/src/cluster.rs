@@ -45,7 +45,7 @@ mod wires;
 
 use moves::variation;
 use picture::{Control, Item, Part, Picture, Tone};
-use viewkit::{Claim, Definition, Input, Outcome, header, switches};
+use viewkit::{Aspects, Claim, Definition, Input, Outcome, Scope, header, switches};
 
 use layout::{Layout, Plan};
 use model::Model;
@@ -57,8 +57,14 @@ pub const HEIGHT_MIN: f32 = 28.0 + 218.0;
 
 pub const LAYERS: &[&str] = &["offsets", "producers", "coordinators", "rates", "groups"];
 
-pub const DEFINITION: Definition =
-    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, draw, measure };
+pub const DEFINITION: Definition = Definition {
+    keeps: beats::keeps,
+    beats: beats::beats,
+    has_clock: true,
+    scope: |_| Scope::of(Aspects::BROKERS),
+    draw,
+    measure,
+};
 
 fn draw(input: &Input<'_>) -> Picture {
     header::above(input, Vec::from_iter(source_switch(input)), layers(input), &body)

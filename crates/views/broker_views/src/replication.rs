@@ -53,7 +53,7 @@ mod watermark;
 mod wording;
 
 use picture::{Picture, Size, marks};
-use viewkit::{Claim, Definition, Input, Outcome, SIZE_MIN, header, logs};
+use viewkit::{Aspects, Claim, Definition, Input, Outcome, SIZE_MIN, Scope, header, logs};
 
 use bandwidth::Bandwidth;
 use layout::{Layout, Needs};
@@ -64,8 +64,14 @@ use survey::Survey;
 pub const LAYERS: &[&str] = &["isr", "min-isr", "watermark", "offsets", "epochs", "fetches", "clients", "positions"];
 pub const LESSON_LAYERS: &[&str] = &[model::DURABILITY];
 
-pub const DEFINITION: Definition =
-    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, draw, measure };
+pub const DEFINITION: Definition = Definition {
+    keeps: beats::keeps,
+    beats: beats::beats,
+    has_clock: true,
+    scope: |_| Scope::of(Aspects::BROKERS),
+    draw,
+    measure,
+};
 
 fn draw(input: &Input<'_>) -> Picture {
     let run = input.run();

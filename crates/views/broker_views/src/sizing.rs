@@ -30,7 +30,7 @@ use engine::group::GroupEvent;
 use engine::{Event, EventKind};
 use picture::{Area, Picture};
 use viewkit::layout::{self, Extent};
-use viewkit::{Claim as _, Definition, Input, Outcome, SIZE_MIN, header, logs, side_by_side};
+use viewkit::{Aspects, Claim as _, Definition, Input, Outcome, SIZE_MIN, Scope, header, logs, side_by_side};
 
 use crate::{cluster, timers};
 use model::Model;
@@ -38,8 +38,14 @@ use model::Model;
 pub const LAYERS: &[&str] = &["need", "batches", "brokers"];
 pub const LESSON_LAYERS: &[&str] = &[backlog::BACKLOG];
 
-pub const DEFINITION: Definition =
-    Definition { keeps, beats: cluster::DEFINITION.beats, has_clock: true, draw, measure };
+pub const DEFINITION: Definition = Definition {
+    keeps,
+    beats: cluster::DEFINITION.beats,
+    has_clock: true,
+    scope: |_| Scope::of(Aspects::NONE),
+    draw,
+    measure,
+};
 
 fn keeps(event: &Event) -> bool {
     use EventKind as Kind;

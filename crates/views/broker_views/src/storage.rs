@@ -44,7 +44,7 @@ use std::rc::Rc;
 
 use picture::{Area, Item, Picture};
 use viewkit::layout::{Extent, Priority, Row, Section, Stack};
-use viewkit::{Claim as _, Definition, Input, gap, header, logs, shapes};
+use viewkit::{Aspects, Claim as _, Definition, Input, Scope, gap, header, logs, shapes};
 
 use claim::Claim;
 use model::{Model, Replica};
@@ -57,8 +57,14 @@ pub const LAYERS: &[&str] = &["indexes", "figures", "zones", "table"];
 /// The maximum number of partitions drawn. A count is shown for the rest.
 const PARTITIONS_MAX: usize = 6;
 
-pub const DEFINITION: Definition =
-    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, draw, measure };
+pub const DEFINITION: Definition = Definition {
+    keeps: beats::keeps,
+    beats: beats::beats,
+    has_clock: true,
+    scope: |_| Scope::of(Aspects::NONE),
+    draw,
+    measure,
+};
 
 fn measure(input: &Input<'_>) -> f32 {
     let Some(own) = Model::new(input) else { return viewkit::SIZE_MIN.height };

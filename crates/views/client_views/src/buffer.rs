@@ -34,7 +34,7 @@ mod switches;
 mod thread;
 
 use picture::{Area, Item, Picture, Tone};
-use viewkit::{Claim as _, Definition, Font, Input, font_size, gap, header, logs};
+use viewkit::{Aspects, Claim as _, Definition, Font, Input, Scope, font_size, gap, header, logs};
 
 use layout::Layout;
 use model::Model;
@@ -43,8 +43,14 @@ pub const LAYERS: &[&str] = &["chart"];
 
 const PURPOSE: &str = "This view shows the memory in which a producer holds records until they are acknowledged.";
 
-pub const DEFINITION: Definition =
-    Definition { keeps: |_| false, beats: |_| Vec::new(), has_clock: true, draw, measure };
+pub const DEFINITION: Definition = Definition {
+    keeps: |_| false,
+    beats: |_| Vec::new(),
+    has_clock: true,
+    scope: |_| Scope::of(Aspects::PRODUCERS),
+    draw,
+    measure,
+};
 
 fn measure(input: &Input<'_>) -> f32 {
     let Some(model) = Model::new(input, 0) else { return viewkit::SIZE_MIN.height };

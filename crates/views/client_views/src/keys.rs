@@ -19,7 +19,8 @@ use picture::{Action, Area, ControlKind, Item, ItemId, Picture, Segment, Tone, m
 use viewkit::buttons::is_listed;
 use viewkit::logs::Topic;
 use viewkit::{
-    Beat, Definition, Find, Input, Milestone, Offers, Outcome, Press, Trace, click, gap, header, verb_entry,
+    Aspects, Beat, Definition, Find, Input, Milestone, Offers, Outcome, Press, Scope, Trace, click, gap, header,
+    verb_entry,
 };
 
 use self::source::Source;
@@ -27,7 +28,8 @@ pub(crate) use self::source::client;
 
 pub const LAYERS: &[&str] = &[];
 
-pub const DEFINITION: Definition = Definition { keeps, beats, has_clock: false, draw, measure };
+pub const DEFINITION: Definition =
+    Definition { keeps, beats, has_clock: false, scope: |_| Scope::of(Aspects::KEYS), draw, measure };
 
 /// How long keys take to slide, and a record to reach its partition.
 const SLIDE_MILLIS: u32 = 1_000;

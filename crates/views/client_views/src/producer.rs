@@ -43,7 +43,7 @@ mod switch;
 use messages::tr;
 use picture::{Picture, Size};
 use viewkit::logs::{self, RecordIds};
-use viewkit::{Definition, Find, Input, Outcome, shapes};
+use viewkit::{Aspects, Definition, Find, Input, Outcome, Scope, shapes};
 
 use layout::Layout;
 use model::{Model, Source};
@@ -53,8 +53,14 @@ pub const LAYERS: &[&str] = &["code", "offsets", "empty-partitions"];
 /// The height of the note about hidden topics.
 const NOTE: f32 = 18.0;
 
-pub const DEFINITION: Definition =
-    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw, measure };
+pub const DEFINITION: Definition = Definition {
+    keeps: beats::keeps,
+    beats: beats::beats,
+    has_clock: false,
+    scope: |_| Scope::of(Aspects::PRODUCERS),
+    draw,
+    measure,
+};
 
 fn measure(input: &Input<'_>) -> f32 {
     let run = input.run();

@@ -89,7 +89,7 @@ pub(crate) use producers::{
 };
 use viewkit::labels::Space;
 use viewkit::logs::RecordIds;
-use viewkit::{Claim as _, Definition, Input, Outcome, switches};
+use viewkit::{Aspects, Claim as _, Definition, Input, Outcome, Scope, switches};
 pub(crate) use waits::metadata_refresh;
 
 pub const LAYERS: &[&str] = &["offsets", "replicas", "states", "empty-partitions"];
@@ -100,6 +100,7 @@ pub const DEFINITION: Definition = Definition {
     keeps: beats::keeps,
     beats: |trace| beats::beats(trace, Layers::of_topic(trace.subject)),
     has_clock: false,
+    scope: |_| Scope::of(Aspects::ALL),
     draw,
     measure: |input| {
         let switch = commit_switch(input).or_else(|| viewkit::header::details(input, LAYERS));

@@ -39,7 +39,7 @@ mod steps;
 mod timers;
 
 use picture::{Item, ItemId, Picture, marks};
-use viewkit::{Claim, Definition, Font, Input, Outcome, Run, header, shapes};
+use viewkit::{Aspects, Claim, Definition, Font, Input, Outcome, Run, Scope, header, shapes};
 
 use crate::ownership::group_offer;
 use layout::Layout;
@@ -47,8 +47,14 @@ use model::Model;
 
 pub const LAYERS: &[&str] = &[card::HEARTBEATS, timers::DEADLINE, calls::CALLBACKS];
 
-pub const DEFINITION: Definition =
-    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, draw, measure };
+pub const DEFINITION: Definition = Definition {
+    keeps: beats::keeps,
+    beats: beats::beats,
+    has_clock: true,
+    scope: |_| Scope::of(Aspects::MEMBERS),
+    draw,
+    measure,
+};
 
 fn measure(input: &Input<'_>) -> f32 {
     let Some(group) = model::group_in_focus(input.run().last, input.subject) else { return viewkit::SIZE_MIN.height };

@@ -57,7 +57,7 @@ use engine::group::{ClientMemberState, GroupEvent, GroupState};
 use engine::{EventKind, Time};
 use messages::{tr, trn};
 use picture::{Control, Picture};
-use viewkit::{Beat, Definition, Input, Subject, Trace, as_sentence};
+use viewkit::{Aspects, Beat, Definition, Input, Scope, Subject, Trace, as_sentence};
 
 use crate::ownership::{self, Aspect, Backlog, FUTURE, Kind, Measure, Pace, others, switches};
 pub(crate) use cards::draw_strip;
@@ -82,6 +82,7 @@ pub const DEFINITION: Definition = Definition {
     keeps: |event| ownership::keeps(event) || lookup::keeps(event),
     beats,
     has_clock: true,
+    scope: |_| Scope::of(Aspects::MEMBERS),
     draw,
     measure,
 };

@@ -32,7 +32,7 @@ use std::rc::Rc;
 use engine::Time;
 use engine::sorting::Order;
 use picture::{Action, Area, Control, Dash, Item, Part, Picture, Shape, Tone, point};
-use viewkit::{Definition, Font, Input, Outcome, font_size, gap, header};
+use viewkit::{Aspects, Definition, Font, Input, Outcome, Scope, font_size, gap, header};
 
 use crate::group::{self, HEARTBEATS, Model, harms, outcome, waits};
 use crate::ownership::{self, Axis, Bars, Cause, FUTURE, Inflow, Kind, Measure, Pace, Roster, others, switches};
@@ -50,6 +50,7 @@ pub const DEFINITION: Definition = Definition {
     },
     beats: |trace| ownership::beats(trace, PACE),
     has_clock: true,
+    scope: |_| Scope::of(Aspects::MEMBERS),
     draw,
     measure,
 };

@@ -39,7 +39,7 @@ mod waits;
 use std::rc::Rc;
 
 use picture::{Action, ButtonStyle, Control, ControlKind, Picture, Segment};
-use viewkit::{Definition, Input, Outcome, Press, SIZE_MIN, header, side_by_side, switches};
+use viewkit::{Aspects, Definition, Input, Outcome, Press, SIZE_MIN, Scope, header, side_by_side, switches};
 
 use application::Application;
 use layout::Layout;
@@ -48,8 +48,14 @@ use model::Model;
 pub const LAYERS: &[&str] = &["epochs"];
 pub const LESSON_LAYERS: &[&str] = &[crate::code::LAYER, effects::DELIVERED, effects::EFFECTS];
 
-pub const DEFINITION: Definition =
-    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw, measure };
+pub const DEFINITION: Definition = Definition {
+    keeps: beats::keeps,
+    beats: beats::beats,
+    has_clock: false,
+    scope: |_| Scope::of(Aspects::MEMBERS.and(Aspects::TRANSACTIONS).and(Aspects::PRODUCERS)),
+    draw,
+    measure,
+};
 
 fn draw(input: &Input<'_>) -> Picture {
     let mut picture = side_by_side::draw(input, &draw_run, measure_run, SIZE_MIN.height);

@@ -61,7 +61,7 @@ mod writes;
 
 use messages::tr;
 use picture::{Control, Picture, marks};
-use viewkit::{Definition, Input, Outcome, SIZE_MIN, header};
+use viewkit::{Aspects, Definition, Input, Outcome, SIZE_MIN, Scope, header};
 
 pub(crate) use chips::{marker_tone, marker_word};
 use lane::Track;
@@ -72,8 +72,14 @@ pub(crate) use state_log::marker_of;
 
 pub use layers::{LAYERS, LESSON_LAYERS};
 
-pub const DEFINITION: Definition =
-    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, draw, measure };
+pub const DEFINITION: Definition = Definition {
+    keeps: beats::keeps,
+    beats: beats::beats,
+    has_clock: false,
+    scope: |_| Scope::of(Aspects::TRANSACTIONS.and(Aspects::PRODUCERS)),
+    draw,
+    measure,
+};
 
 fn draw(input: &Input<'_>) -> Picture {
     if input.run().last.producers.is_empty() {

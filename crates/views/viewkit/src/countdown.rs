@@ -2,6 +2,7 @@
 
 use std::f32::consts::TAU;
 
+use engine::inspection::{Timer, TimerKind};
 use engine::{Duration, Time};
 use messages::tr;
 use picture::{
@@ -23,6 +24,42 @@ pub struct Countdown<'a> {
     pub what: &'a [&'a str],
     pub since: Time,
     pub until: Time,
+}
+
+/// A timer of the engine, with the words for its countdown.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Wait {
+    pub kind: TimerKind,
+    /// Such as `session:B`. Lessons use it to name the "Skip ahead" button.
+    pub id: String,
+    /// What will happen, longest wording first.
+    pub what: Vec<String>,
+    pub since: Time,
+    pub until: Time,
+}
+
+impl Wait {
+    /// For a countdown that is drawn on the timer's owner.
+    pub fn on_owner(timer: &Timer, id: String) -> Wait {
+        let what = explain::countdown::on_owner(timer.kind).into_iter().map(str::to_owned).collect();
+        Wait { kind: timer.kind, id, what, since: timer.since, until: timer.until }
+    }
+
+    /// For a countdown that stands apart from its owner, and so names it.
+    pub fn naming(timer: &Timer, id: String, owner: &str) -> Wait {
+        Wait { what: explain::countdown::naming(timer.kind, owner).into(), ..Wait::on_owner(timer, id) }
+    }
+
+    /// Calls `read` with its countdown.
+    pub fn with_countdown<T>(&self, read: impl FnOnce(&Countdown<'_>) -> T) -> T {
+        let what = Vec::from_iter(self.what.iter().map(String::as_str));
+        read(&Countdown { id: &self.id, what: &what, since: self.since, until: self.until })
+    }
+
+    /// See [`Countdown::draw`].
+    pub fn draw(&self, picture: &mut Picture, input: &Input<'_>, area: Area) {
+        self.with_countdown(|countdown| countdown.draw(picture, input, area));
+    }
 }
 
 impl Countdown<'_> {

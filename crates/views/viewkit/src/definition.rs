@@ -1,6 +1,7 @@
 //! What the code of a view provides.
 
 use engine::Event;
+use explain::Scope;
 use picture::{Picture, Size};
 
 use crate::beat::{Beat, Trace};
@@ -19,6 +20,8 @@ pub struct Definition {
     pub beats: fn(&Trace<'_>) -> Vec<Beat>,
     /// Whether the picture changes as simulated time passes, so that waiting takes display time too.
     pub has_clock: bool,
+    /// What it draws, and so which explanations can be its headline.
+    pub scope: fn(&Input<'_>) -> Scope,
     /// The resting picture.
     pub draw: fn(&Input<'_>) -> Picture,
     /// The height that the whole run needs at the input's width. The input's height is unlimited.

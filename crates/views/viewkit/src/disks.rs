@@ -2,10 +2,11 @@
 
 use std::fmt;
 
+use engine::Timeline;
 use engine::config_view::{ConfigEntry, ConfigsOf};
 use engine::log_view::{BatchInSegment, LogView, Lookup, TimestampLookup};
 use engine::simulation::evidence::Evidence;
-use engine::{Observer, Timeline};
+use run_stats::RunStats;
 
 /// The log directories of one run at one moment. The methods follow those of [`Timeline`].
 pub trait Disks {
@@ -21,6 +22,8 @@ pub trait Disks {
     fn topic_configs(&self, topic: &str) -> Vec<ConfigEntry>;
     /// The same for a broker.
     fn broker_configs(&self, broker: u32) -> Vec<ConfigEntry>;
+    /// The run itself, which explanations are made from.
+    fn timeline(&self) -> &Timeline<RunStats>;
     /// The logs as the audit reads them, and the consumers' poll loops.
     fn evidence(&self) -> Evidence<'_>;
 }
@@ -32,7 +35,11 @@ impl fmt::Debug for dyn Disks + '_ {
     }
 }
 
-impl<O: Observer> Disks for Timeline<O> {
+impl Disks for Timeline<RunStats> {
+    fn timeline(&self) -> &Timeline<RunStats> {
+        self
+    }
+
     fn evidence(&self) -> Evidence<'_> {
         Timeline::evidence(self)
     }

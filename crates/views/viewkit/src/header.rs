@@ -108,10 +108,15 @@ pub fn above(
 /// Returns the headline to show.
 ///
 /// An exercise in which the learner fixes an incident always shows the incident's symptom. Other pictures show the
-/// view's own headline, unless a consumer cannot join its group or [`Outcome::audited`] finds a worse problem.
+/// leading explanation or the view's own headline, as [`Outcome::explained`] decides.
 pub fn shown_outcome(input: &Input<'_>, own: Outcome) -> Outcome {
     match &input.subject.symptom {
-        None => own.with_refused_member(input).audited_by_age(input.run(), &|harm| crate::harm::is_old(input, harm)),
+        None => {
+            let is_old = |harm| crate::harm::is_old(input, harm);
+            let audited = own.with_refused_member(input).audited_by_age(input.run(), &is_old);
+            // A view that compares runs explains each of them by itself.
+            if input.runs.len() == 1 { audited.explained(input) } else { audited }
+        }
         Some(symptom) if input.now < symptom.end => {
             SharedClaim::Symptom { text: &symptom.title, is_cured: None }.outcome()
         }
@@ -125,6 +130,7 @@ pub fn add_facts(picture: &mut Picture, outcome: &Outcome) {
         picture.fact("outcome.claim", &claim.id);
         picture.facts.extend(claim.values.iter().map(|(field, value)| (format!("outcome.{field}"), value.clone())));
     }
+    picture.fact("outcome.kind", outcome.kind.map_or("", explain::Kind::id));
     picture.fact("outcome.headline", &outcome.headline[0]);
     picture.fact("outcome.severity", outcome.severity.id());
     picture.fact("outcome.color", outcome.severity.color_name());

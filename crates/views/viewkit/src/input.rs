@@ -8,6 +8,7 @@ use audit::Audit;
 use engine::event::{MessageView, WarningReason};
 use engine::standstill::DowntimeTracker;
 use engine::{Event, KafkaError, MessageDetails, Scenario, Snapshot, Time};
+use explain::Scope;
 use messages::{Language, tr};
 use moves::actions;
 use moves::actions::Starts;
@@ -16,6 +17,7 @@ use run_stats::Routes;
 
 use crate::board::BoardState;
 use crate::disks::Disks;
+use crate::explainer::Explainer;
 use crate::key_styles::KeyStyles;
 use crate::options::Options;
 use crate::sample::Sample;
@@ -40,6 +42,8 @@ pub struct Input<'a> {
     pub subject: &'a Subject,
     /// False while a prediction is open: the look-ahead may then reserve room, but nothing may give it away.
     pub shows_future: bool,
+    /// The view's [`crate::Definition::scope`].
+    pub scope: fn(&Input<'_>) -> Scope,
 }
 
 /// One run at the moment of the picture.
@@ -78,6 +82,8 @@ pub struct Run<'a> {
     pub routes: &'a Routes,
     /// The cache behind [`Run::split_keys`].
     pub key_index: &'a KeyIndex,
+    /// What is behind [`Run::inspection`] and [`Run::explain`].
+    pub explainer: &'a Explainer,
 }
 
 /// An earlier run to show changes against.

@@ -10,6 +10,12 @@ use small_maps::SmallMap;
 use crate::{Input, Run, Subject, Trace};
 
 impl Run<'_> {
+    /// Whether the simulation only ever has one topic, so that partitions have short names.
+    pub fn has_one_topic(&self) -> bool {
+        let mut topics = user_topics(self.scenario, self.last);
+        topics.next().is_some_and(|first| topics.all(|other| other == first))
+    }
+
     /// Returns a partition's display name: "P0" if the simulation only ever has one topic, and otherwise "orders-0".
     pub fn partition_name(&self, topic: &str, number: u32) -> String {
         partition(self.scenario, self.last, topic, number)
@@ -23,11 +29,14 @@ impl Trace<'_> {
     }
 }
 
-fn partition(scenario: &Scenario, last: &Snapshot, topic: &str, number: u32) -> String {
-    let is_internal = |name: &str| name.starts_with("__");
+/// The names of the topics that are declared or exist at the end, some of them twice.
+fn user_topics<'a>(scenario: &'a Scenario, last: &'a Snapshot) -> impl Iterator<Item = &'a str> {
     let declared = scenario.topics.iter().map(|spec| spec.name.as_str());
-    let mut topics = declared.chain(last.topics.iter().map(|state| &*state.name));
-    let is_only_topic = !is_internal(topic) && topics.all(|other| other == topic || is_internal(other));
+    declared.chain(last.topics.iter().map(|state| &*state.name)).filter(|name| !name.starts_with("__"))
+}
+
+fn partition(scenario: &Scenario, last: &Snapshot, topic: &str, number: u32) -> String {
+    let is_only_topic = !topic.starts_with("__") && user_topics(scenario, last).all(|other| other == topic);
     if is_only_topic { short_partition(number) } else { format!("{topic}-{number}") }
 }
 

@@ -8,6 +8,7 @@ use engine::Time;
 /// The option names that [`picture::Action::Show`] accepts.
 pub const DETAILS: &str = "details";
 pub const HEADLINE: &str = "headline";
+pub const EXPLANATION: &str = "explanation";
 pub const SHOWN_RUN: &str = "shown-run";
 pub const FIRST_PRODUCER: &str = "first-producer";
 pub const INSTANCE_PAGE: &str = "instances";
@@ -19,6 +20,8 @@ pub struct Options {
     pub shows_details: bool,
     /// The rebalance metric to show in the headline.
     pub headline: Option<Headline>,
+    /// What leads for as long as it holds: an explanation by its id or the id of its kind, or the view's own claim.
+    pub explanation: Option<String>,
     /// The index of the simulation run to draw if the compared runs do not fit side by side.
     pub shown_run: usize,
     /// The first producer to show if not all producer cards fit.
@@ -98,6 +101,7 @@ impl Options {
         match name {
             DETAILS => self.shows_details = value == "on",
             HEADLINE => self.headline = Headline::from_id(value),
+            EXPLANATION => self.explanation = Some(value.to_owned()).filter(|id| !id.is_empty()),
             SHOWN_RUN => self.shown_run = value.parse().unwrap_or(0),
             FIRST_PRODUCER => self.first_producer = Some(value.to_owned()),
             INSTANCE_PAGE => self.instance_page = value.parse().ok(),

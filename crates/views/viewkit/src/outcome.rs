@@ -2,6 +2,7 @@
 //! neutral.
 
 mod claim;
+mod explained;
 pub mod harm;
 mod refusal;
 
@@ -12,6 +13,7 @@ use claim::Outage;
 pub use claim::{Claim, Context, SharedClaim};
 use engine::client::libraries::is_partitioner_only;
 use engine::snapshot::ClientProcess;
+use explain::{Kind, as_sentence};
 use messages::tr;
 pub use picture::Severity;
 use picture::{Area, Item, Picture, Point, Shape, Statement, Tone};
@@ -40,6 +42,12 @@ pub struct Outcome {
     pub vouches_for_delivery: bool,
     /// The name and label of each client that the headline assumes to be running.
     pub clients: Vec<(String, String)>,
+    /// The explanation that the headline gives. `None` for a claim that only the view can make.
+    pub kind: Option<Kind>,
+    /// The explanations that the headline puts in the view's own words.
+    pub tells: &'static [Kind],
+    /// Whether the headline answers what the author or the user has asked, so that only a harm replaces it.
+    pub is_pinned: bool,
 }
 
 impl Outcome {
@@ -55,6 +63,9 @@ impl Outcome {
             is_lasting: false,
             vouches_for_delivery: false,
             clients: Vec::new(),
+            kind: None,
+            tells: &[],
+            is_pinned: false,
         }
     }
 
@@ -142,10 +153,7 @@ impl Outcome {
                 .or_else(|| lagging_leader(run))
                 .unwrap_or(self);
         }
-        if let Some(error) = run.refusal {
-            let wordings = [&error.to_string(), crate::sample::error_name(error)];
-            self.replace_detail(wordings.map(|error| tr!("Refused with {error}")).into());
-        }
+        self.mention_refusal(run);
         for harm in Harm::ALL {
             if let Some(mut found) = harm::outcome(run.audit, harm).filter(|_| !self.harms.contains(&harm)) {
                 if is_old(harm) && found.severity > self.severity {
@@ -157,6 +165,14 @@ impl Outcome {
             }
         }
         self.with_library_caveat(run)
+    }
+
+    /// Puts Kafka's error for the user's latest action in the detail line.
+    fn mention_refusal(&mut self, run: &Run<'_>) {
+        if let Some(error) = run.refusal {
+            let wordings = [&error.to_string(), crate::sample::error_name(error)];
+            self.replace_detail(wordings.map(|error| tr!("Refused with {error}")).into());
+        }
     }
 
     /// Adds a note that the result is uncertain if it depends on a client library that is not fully simulated. For such
@@ -220,11 +236,6 @@ impl Outcome {
         let line = Item { claims: self.claim.iter().chain(&self.mentions).cloned().collect(), ..Item::new(id) };
         line.with_all(icon).with(headline).with_all(detail).named("outcome", tone).label(self.sentence())
     }
-}
-
-/// Ends a headline with the current language's period.
-pub fn as_sentence(headline: &str) -> String {
-    tr!("{headline}.")
 }
 
 /// Returns a warning if a broker with missing records has been elected leader but has not taken over yet.

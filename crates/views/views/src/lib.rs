@@ -19,7 +19,7 @@ pub use registry::View;
 pub use viewkit::libraries;
 pub use viewkit::options::{Headline, Options, SHOWN_RUN};
 pub use viewkit::{
-    Archive, BOARD_ERROR, Baseline, Beat, BoardState, Cue, DETAILS, Definition, Disks, Fault, Input, KeyStyles,
-    Milestone, Press, Run, SIZE_MIN, Sample, Subject, Symptom, Trace, as_sentence, click, harm, header, labels,
-    offer_entry, split_keys, touched, withhold_approval,
+    Archive, BOARD_ERROR, Baseline, Beat, BoardState, Cue, DETAILS, Definition, Disks, Explainer, Fault, Input,
+    KeyStyles, Milestone, Press, Run, SIZE_MIN, Sample, Scope, Subject, Symptom, Trace, as_sentence, click, harm,
+    header, labels, offer_entry, split_keys, touched, withhold_approval,
 };

@@ -6,6 +6,7 @@ mod broker_figures;
 mod broker_goals;
 mod brokers;
 mod buffer;
+mod causes;
 mod census;
 mod cluster;
 mod code;

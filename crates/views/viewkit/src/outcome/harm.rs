@@ -2,7 +2,7 @@
 
 use audit::{Audit, Harm};
 use engine::Duration;
-use messages::{tr, trn};
+use messages::tr;
 use picture::{Area, Part, Point, font, marks};
 use serde::Serialize;
 
@@ -47,58 +47,9 @@ struct Harmed<'a> {
 
 impl Claim for Harmed<'_> {
     fn words(&self) -> Outcome {
-        let Harmed { records, harm, audit, .. } = *self;
-        let (headline, short) = match harm {
-            Harm::Lost if self.are_acknowledged == Some(false) => (
-                trn!(records, "{records} record was lost", "{records} records were lost"),
-                trn!(records, "{records} record lost", "{records} records lost"),
-            ),
-            Harm::Lost => (
-                trn!(records, "{records} acknowledged record was lost", "{records} acknowledged records were lost"),
-                trn!(records, "{records} record lost", "{records} records lost"),
-            ),
-            Harm::Duplicated if !is_one_copy_each(audit) => (
-                trn!(records, "{records} duplicate record was written", "{records} duplicate records were written"),
-                trn!(records, "{records} duplicate record written", "{records} duplicate records written"),
-            ),
-            Harm::Duplicated => (
-                trn!(records, "{records} record was duplicated", "{records} records were duplicated"),
-                trn!(records, "{records} record duplicated", "{records} records duplicated"),
-            ),
-            Harm::Reordered => (
-                trn!(records, "{records} record was reordered", "{records} records were reordered"),
-                trn!(records, "{records} record reordered", "{records} records reordered"),
-            ),
-            Harm::Reprocessed => (
-                trn!(records, "{records} record was processed again", "{records} records were processed again"),
-                trn!(records, "{records} record processed again", "{records} records processed again"),
-            ),
-            Harm::Skipped => (
-                trn!(records, "{records} record was skipped", "{records} records were skipped"),
-                trn!(records, "{records} record skipped", "{records} records skipped"),
-            ),
-        };
-        Outcome::harm(harm, headline).or(short).or(shortest_headline(harm, records))
+        let [headline, short, shortest] = explain::harm_headlines(self.audit, self.harm);
+        Outcome::harm(self.harm, headline).or(short).or(shortest)
     }
-}
-
-fn shortest_headline(harm: Harm, records: u64) -> String {
-    match harm {
-        Harm::Lost => trn!(records, "{records} lost", "{records} lost"),
-        Harm::Duplicated => trn!(records, "{records} duplicated", "{records} duplicated"),
-        Harm::Reordered => trn!(records, "{records} reordered", "{records} reordered"),
-        Harm::Reprocessed => trn!(records, "{records} reprocessed", "{records} reprocessed"),
-        Harm::Skipped => trn!(records, "{records} skipped", "{records} skipped"),
-    }
-}
-
-/// Whether each duplicated record has exactly one extra copy. The audit counts copies, not distinct records.
-fn is_one_copy_each(audit: &Audit) -> bool {
-    let findings = audit.findings(Harm::Duplicated);
-    let copies =
-        Vec::from_iter(findings.iter().map(|it| it.record.as_ref().map(|record| (&record.key, &record.value))));
-    let has_repeat = copies.iter().enumerate().any(|(index, copy)| copies[..index].contains(copy));
-    copies.len() as u64 == audit.count(Harm::Duplicated) && !has_repeat
 }
 
 /// Returns the problem's name ([`Harm::name`]) in the current language.

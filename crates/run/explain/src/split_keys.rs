@@ -4,6 +4,7 @@ mod index;
 
 use std::rc::Rc;
 
+use engine::event::TopicPartition;
 use engine::sorting::Order;
 use run_stats::Route;
 
@@ -21,6 +22,16 @@ pub struct SplitKeys {
     /// Whether all records were examined. With more than [`RECORDS_MAX`] records, only the newest are examined, so the
     /// counts are lower bounds.
     pub is_complete: bool,
+    /// The key with the most records in each topic.
+    pub busiest: Vec<BusiestKey>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct BusiestKey {
+    pub key: Rc<str>,
+    /// The partition that has the most of its records, and how many.
+    pub partition: TopicPartition,
+    pub records: u64,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -10,7 +10,7 @@ use engine::simulation::evidence::{Evidence, Log};
 use engine::sorting::Order;
 use run_stats::{Route, Routes};
 
-use super::{SplitKey, SplitKeys};
+use super::{BusiestKey, SplitKey, SplitKeys};
 
 /// The maximum number of indexed records. If there are more, this limit is divided equally among the partitions, and
 /// only their newest records are indexed.
@@ -90,6 +90,14 @@ struct Source<'a> {
 }
 
 impl KeyIndex {
+    /// The partition and the offset of a key's first record, as of the latest call of [`KeyIndex::split_keys`].
+    pub(crate) fn first_place(&self, topic: &str, bytes: &[u8]) -> Option<(u32, u64)> {
+        let keys = &self.0.borrow().keys;
+        let key = &keys.all[*keys.numbers.get(&(bytes.into(), topic.into()))?];
+        let first = key.by_partition.iter().map(|records| records[0]).min_by_key(|record| record.appended)?;
+        Some((first.partition, first.offset))
+    }
+
     /// Returns the split keys. All three arguments must describe the same moment of the simulation.
     pub fn split_keys(&self, snapshot: &Snapshot, evidence: Evidence<'_>, routes: &Routes) -> Rc<SplitKeys> {
         let sources = sources(snapshot, evidence);
@@ -201,7 +209,24 @@ impl Keys {
         let topics = engine::sorting::set(split.iter().map(|(_, key)| &*key.topic));
         let total =
             self.all.iter().filter(|key| !key.by_partition.is_empty() && topics.contains(&*key.topic)).count() as u64;
-        SplitKeys { total, keys: split.into_iter().map(|(_, key)| key).collect(), is_complete }
+        SplitKeys { total, keys: split.into_iter().map(|(_, key)| key).collect(), is_complete, busiest: self.busiest() }
+    }
+
+    fn busiest(&self) -> Vec<BusiestKey> {
+        let mut busiest: Vec<BusiestKey> = Vec::new();
+        for key in &self.all {
+            let Some(stored) = key.by_partition.iter().max_by_key(|it| (it.len(), it[0].partition)) else { continue };
+            let records = stored.len() as u64;
+            let place = busiest.iter().position(|known| known.partition.topic == key.topic);
+            // Break ties by name, because the order of `all` depends on the playback history.
+            if place.is_none_or(|place| (busiest[place].records, &busiest[place].key) < (records, &key.text)) {
+                let partition = TopicPartition { topic: Rc::clone(&key.topic), partition: stored[0].partition };
+                busiest.retain(|known| known.partition.topic != key.topic);
+                busiest.push(BusiestKey { key: Rc::clone(&key.text), partition, records });
+            }
+        }
+        busiest.order_by(|one, other| one.partition.cmp(&other.partition));
+        busiest
     }
 }
 

@@ -1,0 +1,161 @@
+//! Situations with a known cause, which the headline must tell. `tests/data/causes/README.md` has the format.
+
+use std::path::PathBuf;
+
+use explain::Explanation;
+use picture::{Picture, Shape};
+use player::figures::Still;
+use regex_lite::Regex;
+use serde_json::Value;
+
+/// The width at which `renderLesson` draws a figure by default.
+const WIDTH: f32 = 1_012.0;
+
+struct Case {
+    title: String,
+    figure: Vec<String>,
+    tone: Vec<String>,
+    says: Vec<String>,
+    never: Vec<String>,
+    views: Vec<String>,
+    subjects: Vec<String>,
+    configs: Vec<String>,
+}
+
+/// A headline with its detail line, and its color.
+struct Seen {
+    color: String,
+    words: String,
+}
+
+fn cases(file: &str) -> Vec<Case> {
+    let path = PathBuf::from("../../../tests/data/causes").join(format!("{file}.json"));
+    let all: Vec<Value> = serde_json::from_str(&std::fs::read_to_string(path).unwrap()).unwrap();
+    let case = |case: &Value| {
+        let list = |field: &str| serde_json::from_value(case[field].clone()).unwrap();
+        Case {
+            title: case["title"].as_str().unwrap().to_owned(),
+            figure: list("figure"),
+            tone: list("tone"),
+            says: list("says"),
+            never: list("never"),
+            views: list("views"),
+            subjects: list("subjects"),
+            configs: list("configs"),
+        }
+    };
+    all.iter().map(case).collect()
+}
+
+/// The patterns are written for JavaScript. `regex_lite` has no lookaround, so each becomes a rule that it can check.
+fn has(pattern: &str, words: &str) -> bool {
+    let mut pattern = pattern.replace("(?<![-.\\w])", "(?:^|[^-.\\w])").replace("(?<![_a-z])", "(?:^|[^_a-z])");
+    let mut words = words.to_owned();
+    for (lookaround, excluded) in [
+        ("(?<!0 of )", "0 of \\d+"),
+        ("(?<!not )", "not \\w+"),
+        ("(?<!no )", "no transaction"),
+        ("(?<!re)", "rejoin\\w*"),
+    ] {
+        if pattern.contains(lookaround) {
+            pattern = pattern.replace(lookaround, "");
+            words = Regex::new(&format!("(?i)\\b{excluded}")).unwrap().replace_all(&words, "").into_owned();
+        }
+    }
+    Regex::new(&format!("(?i){}", pattern.replace("(?! to rejoin)", ""))).unwrap().is_match(&words)
+}
+
+fn drawn(picture: &Picture) -> Seen {
+    let parts = &picture.item("outcome").expect("every view has a headline").parts;
+    let texts = parts.iter().filter_map(|part| match &part.shape {
+        Shape::Text(text) => Some(text.spans.iter().map(|span| &*span.content).collect::<String>()),
+        _ => None,
+    });
+    Seen { color: picture.facts["outcome.color"].clone(), words: texts.collect::<Vec<_>>().join(" ") }
+}
+
+/// The case's run in a view. `infer=off` keeps the view from changing the run.
+fn still(case: &Case, view: &str) -> Still {
+    let first = format!("{} infer=off", case.figure[0].replacen("overview", view, 1));
+    let text = [&[first], &case.figure[1..]].concat().join("\n");
+    Still::new(&text, None, None).unwrap_or_else(|error| panic!("{}: {error:?}", case.title))
+}
+
+fn faults(case: &Case, seen: &Seen, says: &[String]) -> Vec<String> {
+    let mut faults = Vec::new();
+    if !case.tone.contains(&seen.color) {
+        faults.push(format!("is not {}", case.tone.join(" or ")));
+    }
+    faults.extend(says.iter().filter(|pattern| !has(pattern, &seen.words)).map(|pattern| format!("lacks /{pattern}/")));
+    let forbidden = case.never.iter().filter(|pattern| has(pattern, &seen.words));
+    faults.extend(forbidden.map(|pattern| format!("must not say /{pattern}/")));
+    faults
+}
+
+fn api_faults(case: &Case, first: &Explanation, seen: &Seen) -> Vec<String> {
+    let mut faults = faults(case, seen, &case.says);
+    let subjects = first.subject_names();
+    let missing = case.subjects.iter().filter(|name| !subjects.contains(name));
+    faults.extend(missing.map(|name| format!("lacks the subject {name}")));
+    if !case.configs.is_empty()
+        && first.configs.iter().all(|config| !case.configs.iter().any(|name| name == config.name))
+    {
+        faults.push(format!("lacks the config {}", case.configs.join(" or ")));
+    }
+    faults
+}
+
+fn describe(explanation: &Explanation) -> String {
+    let causes = explanation.causes.iter().map(|cause| format!("{} ms: {}", cause.moment.time.0 / 1_000, cause.title));
+    let configs = Vec::from_iter(explanation.configs.iter().map(|config| config.name));
+    format!("{} {:?} {configs:?} until {:?}", explanation.kind.id(), Vec::from_iter(causes), explanation.until())
+}
+
+fn check(file: &str) {
+    let is_verbose = std::env::var_os("VERBOSE").is_some();
+    let mut report = String::new();
+    let mut has_failed = false;
+    for case in cases(file) {
+        let mut overview = still(&case, "overview");
+        let seen = drawn(&overview.picture(WIDTH, None));
+        let mut results = vec![("overview".to_owned(), faults(&case, &seen, &case.says), seen)];
+        for view in &case.views {
+            let seen = drawn(&still(&case, view).picture(WIDTH, None));
+            results.push((view.clone(), faults(&case, &seen, &[]), seen));
+        }
+        let all = explain::explain_all(overview.player().unwrap().timeline(0));
+        let first = &all[0];
+        let words = format!("{} {}", first.headline[0], first.full_detail());
+        let seen = Seen { color: first.color.name().to_owned(), words };
+        results.push((describe(first), api_faults(&case, first, &seen), seen));
+
+        for (name, faults, Seen { color, words }) in results {
+            has_failed |= !faults.is_empty();
+            if is_verbose || !faults.is_empty() {
+                report += &format!("{}: {name} ({color}) \"{words}\" {}\n", case.title, faults.join("; "));
+            }
+        }
+    }
+    print!("{report}");
+    assert!(!has_failed, "some headlines do not tell the story");
+}
+
+#[test]
+fn the_headline_tells_the_story_of_brokers() {
+    check("brokers");
+}
+
+#[test]
+fn the_headline_tells_the_story_of_groups() {
+    check("groups");
+}
+
+#[test]
+fn the_headline_tells_the_story_of_keys() {
+    check("keys");
+}
+
+#[test]
+fn the_headline_tells_the_story_of_transactions() {
+    check("transactions");
+}

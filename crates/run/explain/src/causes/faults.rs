@@ -1,0 +1,146 @@
+//! Finds the fault that has struck a broker or a client.
+
+use engine::event::{LinkState, Name};
+use engine::group::{ClientMemberState, GroupEvent};
+use engine::inspection::{Owner, TimerKind};
+use engine::snapshot::{BrokerState, ProducerSnapshot};
+use engine::transaction::TransactionEvent;
+use engine::{Command, Event, EventKind, NodeId};
+
+use crate::run::Run;
+
+/// The two ends of the link that an event changes, and its new state.
+fn link_change(event: &Event) -> Option<([&NodeId; 2], LinkState)> {
+    let EventKind::LinkChanged { from, to, link } = &event.kind else { return None };
+    Some(([from, to], *link))
+}
+
+fn is_server(node: &NodeId) -> bool {
+    matches!(node, NodeId::Broker { .. } | NodeId::Controller)
+}
+
+impl<'a> Run<'a> {
+    /// The changes of links that were made together with this one, newest first.
+    fn simultaneous_links(&self, event: &Event) -> Vec<&'a Event> {
+        let state = link_change(event).map(|(_, state)| state);
+        let all = self.timeline.observer().history().past.events();
+        let together = all.filter(|other| other.moment.time == event.moment.time);
+        together.filter(|other| link_change(other).is_some_and(|(_, own)| Some(own) == state)).collect()
+    }
+
+    /// The node whose links to all brokers were changed together with this one.
+    pub fn isolated_by<'b>(&self, event: &'b Event) -> Option<&'b NodeId> {
+        let (ends, _) = link_change(event)?;
+        let together = self.simultaneous_links(event);
+        ends.into_iter().find(|node| {
+            let own = together.iter().filter_map(|other| link_change(other)).filter(|(ends, _)| ends.contains(node));
+            let to_servers = own.filter(|(ends, _)| ends.iter().any(|end| end != node && is_server(end)));
+            **node != NodeId::Controller && to_servers.count() >= self.snapshot.brokers.len().max(2)
+        })
+    }
+
+    /// Isolating a node changes several links. The first change stands for all of them.
+    pub fn first_of_its_action<'b>(&self, event: &'b Event) -> &'b Event
+    where
+        'a: 'b,
+    {
+        let Some(node) = self.isolated_by(event) else { return event };
+        let mut together = self.simultaneous_links(event).into_iter().rev();
+        together.find(|other| link_change(other).is_some_and(|(ends, _)| ends.contains(&node))).unwrap_or(event)
+    }
+
+    /// The latest change that has left a link of a node cut or slow. `leads_to` selects the other end.
+    pub fn link_fault(&self, node: &NodeId, leads_to: &dyn Fn(&NodeId) -> bool) -> Option<&'a Event> {
+        let mut seen = Vec::new();
+        self.events().find(|event| {
+            let Some((ends, state)) = link_change(event).filter(|(ends, _)| ends.contains(&node)) else { return false };
+            let other = if ends[0] == node { ends[1] } else { ends[0] };
+            let is_latest = !seen.contains(&other);
+            seen.push(other);
+            is_latest && state != LinkState::Whole && leads_to(other)
+        })
+    }
+
+    /// The latest fault that has stopped a broker's heartbeats, even if it is over.
+    pub fn broker_outage(&self, id: u32) -> Option<&'a Event> {
+        let ends = [NodeId::Broker { id }, NodeId::Controller];
+        self.latest(&|kind| match kind {
+            EventKind::BrokerStopped { broker, .. } | EventKind::BrokerPaused { broker } => *broker == id,
+            EventKind::LinkChanged { from, to, link: LinkState::Cut } => ends.contains(from) && ends.contains(to),
+            _ => false,
+        })
+    }
+
+    /// The fault that keeps a broker from leading or following now.
+    pub fn broker_fault(&self, id: u32) -> Option<&'a Event> {
+        let broker = self.broker(id)?;
+        let has_no_session = self.inspection.timer(TimerKind::BrokerSession, &Owner::Broker(id)).is_some();
+        if matches!(broker.state, BrokerState::Stopped | BrokerState::Paused) || has_no_session {
+            return self.broker_outage(id);
+        }
+        self.fetch_fault(id)
+    }
+
+    /// The fault that keeps a running broker from fetching, as of the end of this run's history.
+    pub fn fetch_fault(&self, id: u32) -> Option<&'a Event> {
+        let switch = latest_command!(self, Command::HoldFetches { broker } | Command::ReleaseFetches { broker } if *broker == id);
+        let is_held = |event: &&Event| matches!(&event.kind, EventKind::CommandApplied { command, .. } if matches!(**command, Command::HoldFetches { .. }));
+        switch.filter(is_held).or_else(|| self.link_fault(&NodeId::Broker { id }, &is_server))
+    }
+
+    /// The latest crash, freeze or close of a client, even if it is over.
+    pub fn client_outage(&self, client: &str) -> Option<&'a Event> {
+        self.latest(&|kind| match kind {
+            EventKind::Transaction(
+                TransactionEvent::ClientCrashed { client: NodeId::Consumer { name } | NodeId::Producer { name } }
+                | TransactionEvent::ClientFrozen { client: NodeId::Consumer { name } | NodeId::Producer { name } },
+            )
+            | EventKind::Group(GroupEvent::ConsumerClosed { consumer: name })
+            | EventKind::ProducerClosed { producer: name } => **name == *client,
+            _ => false,
+        })
+    }
+
+    /// The latest time that a consumer exceeded `max.poll.interval.ms`.
+    pub fn poll_timeout(&self, name: &str) -> Option<&'a Event> {
+        self.latest(&|kind| match kind {
+            EventKind::Group(GroupEvent::ClientMemberStateChanged { consumer, state, .. }) => {
+                *state == ClientMemberState::Stale && **consumer == *name
+            }
+            // A librdkafka member of a KIP-848 group changes its state only at its next poll.
+            EventKind::Group(GroupEvent::PollFailed { consumer, error, .. }) => {
+                error.error == "_MAX_POLL_EXCEEDED" && **consumer == *name
+            }
+            _ => false,
+        })
+    }
+
+    /// The command that keeps a consumer out of `poll`, unless it has polled or restarted since.
+    pub fn poll_fault(&self, name: &str) -> Option<&'a Event> {
+        let latest = latest_command!(
+            self,
+            Command::StopPoll { consumer }
+                | Command::ResumePoll { consumer }
+                | Command::SetProcessing { consumer, .. }
+                | Command::SlowCallback { consumer, .. }
+                | Command::Consumer(engine::scenario::ConsumerSpec { name: consumer, .. })
+                if consumer == name
+        )?;
+        let EventKind::CommandApplied { command, .. } = &latest.kind else { return None };
+        (!matches!(**command, Command::ResumePoll { .. } | Command::Consumer(_))).then_some(latest)
+    }
+
+    /// The latest fault that has stopped a consumer's heartbeats.
+    pub fn heartbeat_fault(&self, name: &Name) -> Option<&'a Event> {
+        let link = self.link_fault(&NodeId::Consumer { name: name.clone() }, &is_server);
+        let faults = [self.client_outage(name), self.poll_timeout(name), link];
+        faults.into_iter().flatten().max_by_key(|event| event.index)
+    }
+
+    /// The producer that owns a transactional id, which is the one that initialized it last.
+    pub fn producer_with_id(&self, id: &str) -> Option<&'a ProducerSnapshot> {
+        let producers =
+            self.snapshot.producers.iter().filter(|producer| producer.transactional_id.as_deref() == Some(id));
+        producers.max_by_key(|producer| (producer.producer_id, producer.producer_epoch))
+    }
+}

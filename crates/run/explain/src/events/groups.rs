@@ -1,0 +1,175 @@
+//! Explains what has just happened in a group: a finished rebalance, a restart without one, or a consumer's error.
+
+use engine::group::{GroupEvent, GroupState};
+use engine::inspection::ConsumerState;
+use engine::share::ShareEvent;
+use engine::snapshot::GroupSnapshot;
+use engine::{Command, Event, EventKind};
+use messages::{tr, trn};
+
+use crate::explanation::{Color, Explanation, Subject};
+use crate::harms::consuming::{deletion, disruption};
+use crate::kind::{Kind, Source};
+use crate::rebalance::{self, Rebalance};
+use crate::run::{Run, error_name, error_sentence};
+
+pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
+    for group in
+        run.snapshot.groups.iter().filter(|group| matches!(group.state, GroupState::Stable | GroupState::Empty))
+    {
+        let latest = rebalance::latest(run, &group.group);
+        found.extend(static_restart(run, group, latest.as_ref()));
+        found.extend(latest.and_then(|latest| rebalanced(run, group, &latest)));
+    }
+    found.extend(run.recent().find_map(|event| commit_failed(run, event)));
+    found.extend(run.recent().find_map(|event| offset_reset(run, event)));
+    found.extend(run.recent().find_map(|event| share_event(run, event)));
+}
+
+fn rebalanced(run: &Run<'_>, state: &GroupSnapshot, rebalance: &Rebalance<'_>) -> Option<Explanation> {
+    let end = rebalance.end.filter(|end| run.now <= end.moment.time + crate::RECENT)?;
+    let group = &state.group;
+    let headline = match state.state {
+        GroupState::Empty => tr!("{group} has no members left"),
+        _ if rebalance.is_first => tr!("{group} has assigned its partitions"),
+        _ => tr!("{group} has rebalanced"),
+    };
+    let mut explanation = Explanation::new(Kind::Rebalanced, Color::Neutral, &headline);
+    let trigger = rebalance.add_trigger(run, &mut explanation);
+    let mut owned = state.members.iter().map(|member| member.assigned.len());
+    let outcome = match (owned.clone().min(), owned.by_ref().max()) {
+        (Some(partitions), _) if state.members.len() == 1 => {
+            trn!(
+                partitions,
+                "The only member has {partitions} partition.",
+                "The only member has {partitions} partitions."
+            )
+        }
+        (Some(fewest), Some(most)) if fewest < most => tr!("The members have {fewest} to {most} partitions each."),
+        (Some(partitions), _) => {
+            trn!(partitions, "Each member has {partitions} partition.", "Each member has {partitions} partitions.")
+        }
+        _ => String::new(),
+    };
+    let is_asked_for = explanation.causes.len() > 1;
+    explanation.because_both(if rebalance.is_first { "" } else { &trigger }, &outcome);
+    for change in rebalance.later_changes(run).into_iter().take(2) {
+        rebalance::add_membership_change(run, change, &mut explanation);
+    }
+    if rebalance.is_first && !is_asked_for {
+        explanation.source = Source::Routine;
+    }
+    let done = crate::Cause { event: Some(end.index), ..crate::Cause::new(end.moment, headline) };
+    explanation.caused_by(Some(done));
+    Some(explanation)
+}
+
+/// Explains why a member that has just restarted has its partitions back without a rebalance.
+fn static_restart(run: &Run<'_>, group: &GroupSnapshot, rebalance: Option<&Rebalance<'_>>) -> Option<Explanation> {
+    let (rejoined, name) = run.recent().find_map(|event| match &event.kind {
+        EventKind::Group(GroupEvent::MemberIdAssigned { consumer, member }) => {
+            group.members.iter().any(|own| own.member == *member && own.instance.is_some()).then_some((event, consumer))
+        }
+        _ => None,
+    })?;
+    let outage = run.client_outage(name)?;
+    let is_back = run.inspection.consumer(name)?.state == ConsumerState::Running;
+    if !is_back || rebalance.is_some_and(|rebalance| rebalance.start.index > outage.index) {
+        return None;
+    }
+    let headline = tr!("{consumer} restarted without a rebalance", consumer = run.title(name));
+    let mut explanation = Explanation::new(Kind::StaticRestart, Color::Neutral, headline);
+    explanation.or(tr!("No rebalance was needed"));
+    explanation.because(tr!("It is a static member, so its group.instance.id got it the same partitions back."));
+    explanation
+        .because(tr!("It is a static member."))
+        .about(Subject::consumer(name))
+        .about(Subject::group(&group.group));
+    let closed = latest_command!(run, Command::CloseConsumer { consumer, .. } if **consumer == **name);
+    let started = latest_command!(run, Command::Consumer(spec) if *spec.name == **name);
+    for step in [
+        closed.filter(|closed| outage.moment.time <= closed.moment.time + crate::RECENT).or(Some(outage)),
+        started,
+        Some(rejoined),
+    ] {
+        explanation.caused_by(run.cause(step));
+    }
+    explanation.decided_by("group.instance.id", Some(Subject::consumer(name)));
+    Some(explanation)
+}
+
+fn commit_failed(run: &Run<'_>, event: &Event) -> Option<Explanation> {
+    let EventKind::Group(GroupEvent::CommitReturned { consumer: name, error: Some(error), .. }) = &event.kind else {
+        return None;
+    };
+    // librdkafka reports this when there was nothing to commit.
+    if error.error == "_NO_OFFSET" {
+        return None;
+    }
+    let headline = tr!("{consumer} could not commit its offsets", consumer = run.title(name));
+    let mut explanation = Explanation::new(Kind::CommitFailed, Color::Amber, headline);
+    explanation.or(tr!("An offset commit failed")).about(Subject::consumer(name));
+    explanation.error = Some(error_name(error).to_owned());
+
+    let is_about_membership = !error.flags.is_some_and(|flags| flags.is_retriable)
+        && !matches!(error.exception.as_str(), "RetriableCommitFailedException" | "TimeoutException");
+    let group = run.inspection.consumer(name).and_then(|consumer| consumer.group.as_ref());
+    explanation.subjects.extend(group.map(Subject::group));
+    let reason = match group.filter(|_| is_about_membership) {
+        Some(group) => disruption(&run.before(event), group, &mut explanation),
+        None => String::new(),
+    };
+    let reason = if reason.is_empty() { error_sentence(error) } else { reason };
+    explanation.because_of(run.cause(Some(event)), &reason);
+    Some(explanation)
+}
+
+fn offset_reset(run: &Run<'_>, event: &Event) -> Option<Explanation> {
+    let EventKind::PositionReset { consumer, partition, before, position, error: Some(error) } = &event.kind else {
+        return None;
+    };
+    let cause = run.cause(Some(event))?;
+    let mut explanation = Explanation::new(Kind::OffsetReset, Color::Amber, &cause.title);
+    explanation
+        .or(tr!("Offset was reset"))
+        .about(Subject::consumer(consumer))
+        .about(Subject::Partition(partition.clone()));
+    explanation.error = Some(error.error.clone());
+    if before < position {
+        deletion(run, partition, &mut explanation);
+    }
+    explanation
+        .because(&tr!("Its offset {offset} is not in the log, so auto.offset.reset chose a new one.", offset = before));
+    explanation.because(&error.error).caused_by(Some(cause));
+    explanation.decided_by("auto.offset.reset", Some(Subject::consumer(consumer)));
+    Some(explanation)
+}
+
+fn share_event(run: &Run<'_>, event: &Event) -> Option<Explanation> {
+    let EventKind::Share(own) = &event.kind else { return None };
+    let cause = run.cause(Some(event))?;
+    let (range, member) = match own {
+        ShareEvent::RecordsArchived { range, .. } => (range, None),
+        ShareEvent::LocksExpired { range, member }
+        | ShareEvent::LocksReleased { range, member }
+        | ShareEvent::RecordsAcknowledged { range, member, .. } => (range, Some(member)),
+        _ => return None,
+    };
+    let kind = if member.is_some() { Kind::Redelivery } else { Kind::Archived };
+    let mut explanation = Explanation::new(kind, cause.color, &cause.title);
+    explanation.about(Subject::group(&range.group)).about(Subject::Partition(range.partition.clone()));
+    match member.and_then(|member| run.consumer_with_id(member)) {
+        Some(name) => {
+            let is_running = run.inspection.consumer(name).is_some_and(|own| own.state == ConsumerState::Running);
+            let outage = if is_running { None } else { run.client_outage(name).or_else(|| run.poll_fault(name)) };
+            explanation.because_of(
+                run.cause(outage),
+                tr!("A share group delivers a record again unless it is accepted in time."),
+            );
+            explanation.about(Subject::consumer(name)).decided_by("group.share.record.lock.duration.ms", None)
+        }
+        None => explanation.because(&cause.note).decided_by("group.share.delivery.count.limit", None),
+    };
+    explanation.caused_by(Some(cause));
+    Some(explanation)
+}

@@ -1,0 +1,142 @@
+//! The kinds of explanation, each with its id, its source, the views that it concerns, its question and its lesson.
+
+use messages::{Message, msg};
+
+use crate::scope::Aspects;
+
+/// Where an explanation comes from, in the order of rank.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Source {
+    Harm,
+    Event,
+    /// A wait or a refusal.
+    Wait,
+    Fact,
+    /// An event that nobody asked for and that is expected, such as each commit of a steady producer.
+    Routine,
+    Healthy,
+}
+
+const LOST: Message = msg!("Why were records lost?");
+const TWICE: Message = msg!("Why did it happen twice?");
+const UNREAD: Message = msg!("Why are records not read?");
+const ORDER: Message = msg!("Why is the order wrong?");
+const HAPPENED: Message = msg!("Why did this happen?");
+const FAILED: Message = msg!("Why did it fail?");
+const LEADER: Message = msg!("Why did the leader change?");
+const ENDED: Message = msg!("Why did the transaction end?");
+const REBALANCE: Message = msg!("Why is there a rebalance?");
+const UNAVAILABLE: Message = msg!("Why is it unavailable?");
+const WAITING: Message = msg!("What is it waiting for?");
+const FENCED: Message = msg!("Why is the producer fenced?");
+const STUCK: Message = msg!("Why is the rebalance stuck?");
+const SPLIT: Message = msg!("Why are keys split?");
+const UNEVEN: Message = msg!("Why is it uneven?");
+const FINE: Message = msg!("Is anything wrong?");
+
+macro_rules! kinds {
+    ($($kind:ident $id:literal $source:ident $aspects:ident $question:ident $lesson:literal;)*) => {
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+        pub enum Kind { $($kind,)* }
+
+        impl Kind {
+            pub const ALL: &[Kind] = &[$(Kind::$kind,)*];
+
+            /// Its stable id in the API and in `outcome.kind`.
+            pub fn id(self) -> &'static str {
+                [$($id,)*][self as usize]
+            }
+
+            pub(crate) fn source(self) -> Source {
+                [$(Source::$source,)*][self as usize]
+            }
+
+            pub(crate) fn aspects(self) -> Aspects {
+                [$(Aspects::$aspects,)*][self as usize]
+            }
+
+            /// The title of the "Why?" panel.
+            pub fn question(self) -> &'static str {
+                [$($question,)*][self as usize].text()
+            }
+
+            /// The slug of the lesson on the subject.
+            pub fn lesson(self) -> Option<&'static str> {
+                Some([$($lesson,)*][self as usize]).filter(|slug| !slug.is_empty())
+            }
+        }
+    };
+}
+
+kinds! {
+    Lost "lost" Harm ALL LOST "min-isr";
+    Duplicated "duplicated" Harm ALL TWICE "idempotent-producer";
+    Skipped "skipped" Harm ALL UNREAD "committing-offsets";
+    Reordered "reordered" Harm ALL ORDER "order-per-key";
+    Reprocessed "reprocessed" Harm ALL TWICE "committing-offsets";
+    Action "action" Event NONE HAPPENED "";
+    Refused "refused" Event ALL FAILED "";
+    LeaderElected "leader-elected" Event BROKERS LEADER "replication-factor";
+    IsrChanged "isr-changed" Event BROKERS HAPPENED "high-watermark";
+    Truncated "truncated" Event BROKERS HAPPENED "leader-epochs";
+    Reassigned "reassigned" Event BROKERS HAPPENED "move-replicas";
+    RecordsDeleted "records-deleted" Event STORAGE HAPPENED "retention-and-tiering";
+    Compacted "compacted" Event STORAGE HAPPENED "compaction";
+    DuplicateIgnored "duplicate-ignored" Event PRODUCERS HAPPENED "idempotent-producer";
+    Committed "committed" Event TRANSACTIONS ENDED "commit-in-two-phases";
+    Aborted "aborted" Event TRANSACTIONS ENDED "abort-and-readers";
+    TransactionTimedOut "transaction-timed-out" Event TRANSACTIONS ENDED "transaction-limits";
+    Rebalanced "rebalanced" Event GROUPS REBALANCE "eager-rebalance";
+    StaticRestart "static-restart" Event GROUPS HAPPENED "static-membership";
+    CommitFailed "commit-failed" Event GROUPS FAILED "revoked-or-lost";
+    OffsetReset "offset-reset" Event CONSUMERS HAPPENED "first-offset";
+    Redelivery "redelivery" Event CONSUMERS HAPPENED "";
+    Archived "archived" Event CONSUMERS UNREAD "";
+    LeaderDown "leader-down" Wait PARTITIONS UNAVAILABLE "replication-factor";
+    Offline "offline" Wait PARTITIONS UNAVAILABLE "replication-factor";
+    BelowMinIsr "below-min-isr" Wait PARTITIONS UNAVAILABLE "min-isr";
+    LeaderCutOff "leader-cut-off" Wait PARTITIONS WAITING "leader-epochs";
+    AwaitingFollower "awaiting-follower" Wait PARTITIONS WAITING "high-watermark";
+    NoController "no-controller" Wait BROKERS WAITING "";
+    Reassigning "reassigning" Wait BROKERS WAITING "move-replicas";
+    NoGroupCoordinator "no-group-coordinator" Wait GROUPS WAITING "find-the-coordinator";
+    NoTransactionCoordinator "no-transaction-coordinator" Wait TRANSACTIONS WAITING "crash-anywhere";
+    CallBlocked "call-blocked" Wait PRODUCERS WAITING "fill-the-buffer";
+    Unacknowledged "unacknowledged" Wait PRODUCERS WAITING "one-dead-leader";
+    SendsFailed "sends-failed" Wait PRODUCERS FAILED "blocked-send";
+    ProducerError "producer-error" Wait PRODUCERS FAILED "transaction-limits";
+    Fenced "fenced" Wait TRANSACTIONS FENCED "zombie-fencing";
+    OldMetadata "old-metadata" Wait ROUTING WAITING "grow-the-topic";
+    TransactionOpen "transaction-open" Fact TRANSACTIONS WAITING "abort-and-readers";
+    TransactionBlocks "transaction-blocks" Wait ISOLATION WAITING "abort-and-readers";
+    TransactionStuck "transaction-stuck" Wait TRANSACTIONS WAITING "transaction-limits";
+    TransactionEnding "transaction-ending" Wait TRANSACTIONS WAITING "commit-in-two-phases";
+    JoinRefused "join-refused" Wait MEMBERS FAILED "change-the-protocol";
+    ConsumerFailed "consumer-failed" Wait MEMBERS FAILED "";
+    Rebalancing "rebalancing" Wait GROUPS REBALANCE "eager-rebalance";
+    RebalanceStuck "rebalance-stuck" Wait GROUPS STUCK "poll-timeout";
+    MemberSilent "member-silent" Wait MEMBERS UNREAD "static-membership";
+    NotPolling "not-polling" Wait MEMBERS UNREAD "poll-timeout";
+    SlowPoll "slow-poll" Wait MEMBERS WAITING "poll-timeout";
+    PollTimeout "poll-timeout" Wait MEMBERS HAPPENED "poll-timeout";
+    Unassigned "unassigned" Wait GROUPS UNREAD "grow-the-topic";
+    MissingTopic "missing-topic" Wait MEMBERS UNREAD "create-and-describe";
+    Paused "paused" Wait CONSUMERS UNREAD "";
+    CutOff "cut-off" Wait CONSUMERS UNREAD "";
+    Locked "locked" Wait CONSUMERS UNREAD "";
+    NoConsumer "no-consumer" Wait MEMBERS UNREAD "share-the-work";
+    Behind "behind" Fact CONSUMERS UNREAD "size-a-topic";
+    UnderReplicated "under-replicated" Fact BROKERS HAPPENED "replication-factor";
+    BrokerDown "broker-down" Fact BROKERS HAPPENED "replication-factor";
+    ProducerDown "producer-down" Fact PRODUCERS HAPPENED "two-sends-one-crash";
+    KeysSplit "keys-split" Fact KEYS SPLIT "one-key-two-libraries";
+    HotKey "hot-key" Fact KEYS UNEVEN "hot-keys";
+    OnePartition "one-partition" Fact KEYS UNEVEN "no-key-sticky";
+    StartedLate "started-late" Fact CONSUMERS UNREAD "first-offset";
+    DeletedUnread "deleted-unread" Fact CONSUMERS UNREAD "retention-and-tiering";
+    ReadAborted "read-aborted" Fact TRANSACTIONS HAPPENED "abort-and-readers";
+    MarkerLag "marker-lag" Fact CONSUMERS HAPPENED "commit-in-two-phases";
+    IdleMembers "idle-members" Fact GROUPS UNEVEN "share-the-work";
+    UnevenAssignment "uneven-assignment" Fact GROUPS UNEVEN "range-vs-round-robin";
+    Healthy "healthy" Healthy ALL FINE "log-not-queue";
+}

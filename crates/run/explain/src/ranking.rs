@@ -1,0 +1,90 @@
+//! Puts explanations in order, and makes sure that good news hides no problem.
+
+use std::cmp::Reverse;
+
+use engine::sorting::Order;
+use engine::{Duration, Time};
+
+use crate::explanation::{Color, Explanation};
+use crate::kind::{Kind, Source};
+
+/// For how long an event is recent.
+pub const RECENT: Duration = Duration::from_secs(3);
+/// For how long after its latest record a harm leads, whatever else happens.
+pub(crate) const HARM_FRESH: Duration = Duration::from_secs(10);
+const EXPLANATIONS_MAX: usize = 12;
+const CAUSES_MAX: usize = 4;
+
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Rank {
+    FreshHarm,
+    /// An event, or a situation that a recent event has caused. A failure comes first, and then the latest.
+    Recent {
+        is_failure: Reverse<bool>,
+        time: Reverse<Time>,
+    },
+    OldHarm,
+    /// Problems come before descriptions, and waits before facts.
+    Standing {
+        is_problem: Reverse<bool>,
+        source: Source,
+        color: Reverse<Color>,
+    },
+}
+
+fn rank_of(explanation: &Explanation, now: Time) -> Rank {
+    let latest = explanation.causes.iter().rfind(|cause| cause.is_news).map(|cause| cause.moment.time);
+    let is_within = |span: Duration| latest.is_some_and(|time| now <= time + span);
+    let Explanation { source, color, .. } = *explanation;
+    match source {
+        Source::Harm if is_within(HARM_FRESH) => Rank::FreshHarm,
+        Source::Harm => Rank::OldHarm,
+        Source::Event | Source::Wait | Source::Fact if is_within(RECENT) => {
+            Rank::Recent { is_failure: Reverse(color == Color::Red), time: Reverse(latest.unwrap_or(now)) }
+        }
+        _ => Rank::Standing { is_problem: Reverse(color >= Color::Amber), source, color: Reverse(color) },
+    }
+}
+
+/// Whether `other` tells the story of an event, and goes on from there.
+fn is_told_by(event: &Explanation, other: &Explanation) -> bool {
+    let Some(own) = event.causes.last().and_then(|cause| cause.event) else { return false };
+    let goes_further = match other.source {
+        Source::Event | Source::Routine => {
+            other.causes.len() > event.causes.len() || (event.kind == Kind::Action && other.kind != Kind::Action)
+        }
+        _ => true,
+    };
+    goes_further && other.causes.iter().any(|cause| cause.event == Some(own))
+}
+
+pub fn rank(found: Vec<Explanation>, now: Time) -> Vec<Explanation> {
+    // An event never hides what it caused: the consequence takes its place.
+    let is_event = |explanation: &Explanation| matches!(explanation.source, Source::Event | Source::Routine);
+    let is_told = |own: &Explanation| is_event(own) && found.iter().any(|other| is_told_by(own, other));
+    let told: Vec<bool> = found.iter().map(is_told).collect();
+    let mut list = Vec::new();
+    for (explanation, is_told) in found.into_iter().zip(told) {
+        if !is_told {
+            list.push(explanation);
+        }
+    }
+    list.order_by_key(|own| (rank_of(own, now), own.source));
+
+    // Nothing is green while something is stuck or harmed.
+    let is_stuck = |own: &Explanation| own.color >= Color::Amber || own.source == Source::Wait;
+    if list.iter().any(is_stuck) {
+        list.retain(|own| own.kind != Kind::Healthy);
+        list.iter_mut().filter(|own| own.color == Color::Green).for_each(|own| own.color = Color::Neutral);
+    }
+
+    list.truncate(EXPLANATIONS_MAX);
+    for explanation in &mut list {
+        // The first cause and the latest ones matter most.
+        let surplus = explanation.causes.len().saturating_sub(CAUSES_MAX);
+        if surplus > 0 {
+            explanation.causes.drain(1..=surplus);
+        }
+    }
+    list
+}

@@ -1,0 +1,198 @@
+//! Finds a group's latest rebalance, and what triggered it.
+
+use engine::event::Name;
+use engine::group::{GroupEvent, GroupState, GroupType, RemovalReason};
+use engine::{Command, Duration, Event, EventKind};
+
+use crate::explanation::{Cause, Color, Explanation, Subject, joined};
+use crate::find::Find;
+use crate::run::Run;
+
+/// A cooperative rebalance has a second round. Unless a callback is slow, it follows the first within this time.
+const SECOND_ROUND_WITHIN: Duration = Duration::from_secs(5);
+
+pub(crate) struct Rebalance<'a> {
+    pub group: &'a Name,
+    /// The event with which the group stopped being stable or empty.
+    pub start: &'a Event,
+    /// The event with which it became stable or empty again.
+    pub end: Option<&'a Event>,
+    /// The end of the rebalance before this one.
+    pub previous_end: Option<&'a Event>,
+    /// `None` if the history does not show one.
+    pub trigger: Option<&'a Event>,
+    /// Whether the group had no members before.
+    pub is_first: bool,
+}
+
+fn is_settled(state: GroupState) -> bool {
+    matches!(state, GroupState::Stable | GroupState::Empty | GroupState::Dead)
+}
+
+/// Returns the latest rebalance of a group. The two rounds of a cooperative rebalance count as one.
+pub(crate) fn latest<'a>(run: &Run<'a>, wanted: &Name) -> Option<Rebalance<'a>> {
+    let mut round = latest_round(run, wanted)?;
+    if round.trigger.is_none()
+        && round.previous_end.is_some_and(|end| round.start.moment.time <= end.moment.time + SECOND_ROUND_WITHIN)
+        && let Some(first) = latest_round(&run.before(round.start), wanted)
+    {
+        round = Rebalance { end: round.end, ..first };
+    }
+    Some(round)
+}
+
+fn latest_round<'a>(run: &Run<'a>, wanted: &Name) -> Option<Rebalance<'a>> {
+    let mut changes = run.events().filter_map(|event| match &event.kind {
+        EventKind::Group(GroupEvent::GroupStateChanged { group, before, state, .. }) if group == wanted => {
+            Some((event, group, before.unwrap_or_default(), *state))
+        }
+        _ => None,
+    });
+    let (latest, .., state) = changes.clone().next()?;
+    let (start, group, before, _) = changes.find(|(.., before, state)| is_settled(*before) && before != state)?;
+    let previous_end = changes.next().map(|(event, ..)| event);
+    Some(Rebalance {
+        group,
+        start,
+        end: is_settled(state).then_some(latest),
+        previous_end,
+        trigger: trigger(run, group, start, previous_end),
+        is_first: before != GroupState::Stable,
+    })
+}
+
+/// The change that made a stable group rebalance.
+fn trigger<'a>(run: &Run<'a>, wanted: &Name, start: &Event, previous_end: Option<&Event>) -> Option<&'a Event> {
+    let members = run.consumers_of(wanted);
+    let is_member = |name: &str| members.iter().any(|member| *member.name == *name);
+    let is_read = |topic: &str| members.iter().any(|member| member.reads(topic));
+    let is_classic = run.snapshot.group(wanted).is_some_and(|group| group.group_type == GroupType::Classic);
+
+    // The coordinator changes the state in the same step in which it adds or removes a member.
+    let until_start = run.events().skip_while(|event| event.moment > start.moment);
+    let candidates = until_start.take_while(|event| previous_end.is_none_or(|end| event.index > end.index));
+    let membership = candidates.clone().find(|event| match &event.kind {
+        EventKind::Group(GroupEvent::MemberRemoved { reason: RemovalReason::Replaced, .. }) => false,
+        EventKind::Group(GroupEvent::MemberJoined { group, .. } | GroupEvent::MemberRemoved { group, .. }) => {
+            group == wanted && (event.moment == start.moment || !is_classic)
+        }
+        _ => false,
+    });
+    membership.or_else(|| {
+        candidates.clone().find(|event| match &event.kind {
+            EventKind::CommandApplied { command, .. } => match &**command {
+                Command::Subscribe { consumer, .. } | Command::EnforceRebalance { consumer } => is_member(consumer),
+                _ => false,
+            },
+            EventKind::PartitionsCreated { topic, .. } | EventKind::TopicDeleted { topic } => is_read(topic),
+            EventKind::TopicCreated { topic, .. } => is_read(topic) && previous_end.is_some(),
+            _ => false,
+        })
+    })
+}
+
+impl Rebalance<'_> {
+    /// Adds the trigger and its own causes to a chain, and returns them as one or two sentences.
+    pub fn add_trigger(&self, run: &Run<'_>, explanation: &mut Explanation) -> String {
+        explanation.about(Subject::group(self.group));
+        self.trigger.map(|trigger| add_membership_change(run, trigger, explanation)).unwrap_or_default()
+    }
+
+    /// The members that have joined or left since the trigger, which this rebalance handles too. Newest first.
+    pub fn later_changes<'a>(&self, run: &Run<'a>) -> Vec<&'a Event> {
+        let since = self.trigger.unwrap_or(self.start).index;
+        let later = run.events().take_while(|event| event.index > since);
+        let is_change = |event: &&Event| {
+            matches!(
+                &event.kind,
+                EventKind::Group(GroupEvent::MemberJoined { group, .. } | GroupEvent::MemberRemoved { group, .. })
+                    if group == self.group
+            )
+        };
+        later.filter(|event| self.end.is_none_or(|end| event.index < end.index)).filter(is_change).collect()
+    }
+}
+
+/// Adds a change of a group and what led to it to a chain, and returns them as one or two sentences. A change that a
+/// fault has caused makes the explanation amber.
+pub(crate) fn add_membership_change(run: &Run<'_>, change: &Event, explanation: &mut Explanation) -> String {
+    let origin = match &change.kind {
+        EventKind::Group(GroupEvent::MemberJoined { member, .. }) => {
+            run.consumer_with_id(member).and_then(|name| join_origin(run, change, name, explanation))
+        }
+        EventKind::Group(GroupEvent::MemberRemoved { member, reason, .. }) => {
+            run.consumer_with_id(member).and_then(|name| removal_origin(run, change, name, *reason, explanation))
+        }
+        _ => {
+            let subject = run.account(change).and_then(|account| account.news?.1);
+            explanation.subjects.extend(subject);
+            None
+        }
+    };
+    let cause = run.cause(Some(change));
+    let sentence = |cause: &Option<Cause>| cause.as_ref().map(Cause::sentence).unwrap_or_default();
+    let text = joined(&sentence(&origin), &sentence(&cause));
+    if origin.iter().chain(&cause).any(|cause| cause.color >= Color::Amber) {
+        explanation.color = explanation.color.max(Color::Amber);
+    }
+    explanation.caused_by(origin).caused_by(cause);
+    text
+}
+
+/// Adds the start of a consumer that has joined. Nothing about it needs a sentence.
+fn join_origin(run: &Run<'_>, joined: &Event, name: &Name, explanation: &mut Explanation) -> Option<Cause> {
+    let earlier = run.before(joined);
+    let started = earlier.latest_command(&|command| match command {
+        Command::Consumer(spec) => *spec.name == **name,
+        Command::ShareConsumer(spec) => *spec.name == **name,
+        Command::ResumePoll { consumer } => **consumer == **name,
+        _ => false,
+    });
+    let is_prompt = |event: &&Event| joined.moment.time <= event.moment.time + crate::RECENT;
+    explanation.about(Subject::consumer(name)).caused_by(run.cause(started.filter(is_prompt)));
+    None
+}
+
+/// Returns the fault that made a member leave or be removed.
+fn removal_origin(
+    run: &Run<'_>,
+    removed: &Event,
+    name: &Name,
+    reason: RemovalReason,
+    explanation: &mut Explanation,
+) -> Option<Cause> {
+    let earlier = run.before(removed);
+    let owner = Subject::consumer(name);
+    explanation.about(owner.clone());
+    let group = run.inspection.consumer(name).and_then(|consumer| run.snapshot.group(consumer.group.as_ref()?));
+    let joined = latest!(earlier, EventKind::Group(GroupEvent::MemberIdAssigned { consumer, .. }) if consumer == name);
+    let timeout = earlier.poll_timeout(name).filter(|timeout| {
+        joined.is_none_or(|joined| joined.index < timeout.index)
+            || removed.moment.time <= timeout.moment.time + crate::RECENT
+    });
+
+    if let Some(timeout) = timeout {
+        explanation.caused_by(run.cause(run.before(timeout).poll_fault(name)));
+        explanation.decided_by("max.poll.interval.ms", Some(owner));
+        return run.cause(Some(timeout));
+    }
+    match reason {
+        RemovalReason::SessionExpired | RemovalReason::NeverSynced => {
+            match group.map(|group| group.group_type) {
+                Some(GroupType::Consumer) => explanation.decided_by("group.consumer.session.timeout.ms", None),
+                Some(GroupType::Share) => explanation.decided_by("group.share.session.timeout.ms", None),
+                _ => explanation.decided_by("session.timeout.ms", Some(owner)),
+            };
+            run.cause(earlier.heartbeat_fault(name))
+        }
+        RemovalReason::RebalanceTimeout | RemovalReason::RevocationTimeout => {
+            explanation.decided_by("max.poll.interval.ms", Some(owner));
+            run.cause(earlier.poll_fault(name))
+        }
+        _ => {
+            let closed = latest_command!(earlier, Command::CloseConsumer { consumer, .. } | Command::Unsubscribe { consumer } if **consumer == **name);
+            explanation.caused_by(run.cause(closed));
+            None
+        }
+    }
+}

@@ -1,0 +1,222 @@
+//! Everything that an explanation may look at, and the names that it uses.
+
+use std::collections::BTreeMap;
+
+use audit::Audit;
+use engine::event::{LinkState, Name, TopicPartition};
+use engine::group::GroupEvent;
+use engine::inspection::{ConsumerInspection, Inspection};
+use engine::simulation::evidence::Evidence;
+use engine::snapshot::{BrokerSnapshot, BrokerState, PartitionSnapshot};
+use engine::{Command, Duration, Event, EventKind, KafkaError, NodeId, Snapshot, Time, Timeline};
+use messages::{tr, trn};
+use run_stats::{Past, RunStats};
+
+use crate::scope::Scope;
+use crate::split_keys::KeyIndex;
+
+/// Finds the latest kept event whose kind matches a pattern.
+macro_rules! latest {
+    ($run:expr, $pattern:pat $(if $guard:expr)?) => {
+        $run.latest(&|kind| matches!(kind, $pattern $(if $guard)?))
+    };
+}
+
+/// Finds the latest kept event that applied a command which matches a pattern.
+macro_rules! latest_command {
+    ($run:expr, $pattern:pat $(if $guard:expr)?) => {
+        $run.latest_command(&|command| matches!(command, $pattern $(if $guard)?))
+    };
+}
+
+/// A shorter wait is ordinary latency. Without this threshold, a steady stream would make the headline flicker.
+pub(crate) const WAIT_MIN: Duration = Duration::from_secs(1);
+/// The number of things that a sentence lists by name.
+pub(crate) const NAMED_MAX: usize = 3;
+
+/// One moment of a simulation.
+#[derive(Clone, Copy)]
+pub struct Sources<'a> {
+    pub timeline: &'a Timeline<RunStats>,
+    /// The timeline's present state. It needs no records.
+    pub snapshot: &'a Snapshot,
+    pub inspection: &'a Inspection,
+    pub keys: &'a KeyIndex,
+    pub naming: Naming<'a>,
+}
+
+/// What the picture calls things, so that sentences use the same names.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Naming<'a> {
+    /// Display labels, by the name of a client.
+    pub labels: Option<&'a BTreeMap<String, String>>,
+    /// Whether partitions are called "P0" instead of "orders-0".
+    pub has_short_partitions: bool,
+}
+
+#[derive(Clone, Copy)]
+pub(crate) struct Run<'a> {
+    pub timeline: &'a Timeline<RunStats>,
+    pub snapshot: &'a Snapshot,
+    pub inspection: &'a Inspection,
+    pub keys: &'a KeyIndex,
+    pub audit: &'a Audit,
+    pub evidence: Evidence<'a>,
+    pub scope: &'a Scope,
+    pub now: Time,
+    past: &'a Past,
+    /// Only events with a lower index are looked at.
+    end: u64,
+    naming: Naming<'a>,
+}
+
+impl<'a> Run<'a> {
+    pub fn new(sources: Sources<'a>, scope: &'a Scope) -> Run<'a> {
+        let Sources { timeline, snapshot, inspection, keys, naming } = sources;
+        let stats = timeline.observer();
+        Run {
+            timeline,
+            snapshot,
+            inspection,
+            keys,
+            audit: stats.audit(),
+            evidence: timeline.evidence(),
+            scope,
+            now: snapshot.moment.time,
+            past: &stats.history().past,
+            end: u64::MAX,
+            naming,
+        }
+    }
+
+    /// The same run with the history of an earlier moment.
+    pub fn with_past(&self, past: &'a Past) -> Run<'a> {
+        Run { past, ..*self }
+    }
+
+    /// The same run with only the events before this one.
+    pub fn before(&self, event: &Event) -> Run<'a> {
+        Run { end: event.index, ..*self }
+    }
+
+    /// The kept events, newest first.
+    pub fn events(&self) -> impl Iterator<Item = &'a Event> + Clone + use<'a> {
+        let end = self.end;
+        self.past.events().skip_while(move |event| event.index >= end)
+    }
+
+    /// The events of the last three seconds, newest first. What exists at time 0 is no news.
+    pub fn recent(&self) -> impl Iterator<Item = &'a Event> + Clone + use<'a> {
+        let now = self.now;
+        self.events()
+            .take_while(move |event| event.moment.time > Time::ZERO && now <= event.moment.time + crate::RECENT)
+    }
+
+    pub fn latest(&self, is_wanted: &dyn Fn(&EventKind) -> bool) -> Option<&'a Event> {
+        self.events().find(|event| is_wanted(&event.kind))
+    }
+
+    pub fn latest_command(&self, is_wanted: &dyn Fn(&Command) -> bool) -> Option<&'a Event> {
+        self.latest(&|kind| matches!(kind, EventKind::CommandApplied { command, .. } if is_wanted(command)))
+    }
+
+    /// Whether something that began at a time has lasted long enough to be a wait.
+    pub fn is_long_ago(&self, time: Time) -> bool {
+        time + WAIT_MIN <= self.now
+    }
+
+    /// The partitions of the topics that are not internal.
+    pub fn partitions(&self) -> impl Iterator<Item = (TopicPartition, &'a PartitionSnapshot)> + use<'a> {
+        let topics = self.snapshot.topics.iter().filter(|topic| !topic.is_internal);
+        topics.flat_map(|topic| {
+            let name =
+                |state: &PartitionSnapshot| TopicPartition { topic: topic.name.clone(), partition: state.partition };
+            topic.partitions.iter().map(move |state| (name(state), state))
+        })
+    }
+
+    pub fn broker(&self, id: u32) -> Option<&'a BrokerSnapshot> {
+        self.snapshot.brokers.iter().find(|broker| broker.id == id)
+    }
+
+    pub fn is_up(&self, id: u32) -> bool {
+        self.broker(id).is_some_and(|broker| matches!(broker.state, BrokerState::Running | BrokerState::ShuttingDown))
+    }
+
+    pub fn is_cut(&self, one: &NodeId, other: &NodeId) -> bool {
+        let mut cut = self.snapshot.links.iter().filter(|link| link.link == LinkState::Cut);
+        cut.any(|link| (link.from == *one && link.to == *other) || (link.from == *other && link.to == *one))
+    }
+
+    /// The consumers that have a `group.id`, or the one consumer that has this name and no group.
+    pub fn consumers_of(&self, reader: &Name) -> Vec<&'a ConsumerInspection> {
+        let all = self.inspection.consumers.iter();
+        all.filter(|consumer| consumer.group.as_ref().unwrap_or(&consumer.name) == reader).collect()
+    }
+
+    /// The name of the consumer that has or had a member id.
+    pub fn consumer_with_id(&self, id: &Name) -> Option<&'a Name> {
+        let mut events = self.timeline.observer().history().past.events();
+        self.inspection.member(id).map(|member| &member.consumer).or_else(|| {
+            events.find_map(|event| match &event.kind {
+                EventKind::Group(GroupEvent::MemberIdAssigned { consumer, member }) if member == id => Some(consumer),
+                _ => None,
+            })
+        })
+    }
+
+    /// What the picture calls a client.
+    pub fn label<'b>(&self, name: &'b str) -> &'b str
+    where
+        'a: 'b,
+    {
+        self.naming.labels.and_then(|labels| labels.get(name)).map_or(name, String::as_str)
+    }
+
+    /// A consumer's name for a headline, where a single letter would be hard to read.
+    pub fn title(&self, name: &str) -> String {
+        let name = self.label(name);
+        if name.len() <= 2 { tr!("Consumer {name}") } else { name.to_owned() }
+    }
+
+    pub fn labels(&self, names: &[&Name]) -> String {
+        messages::list_at_most(names.iter().map(|name| self.label(name)), NAMED_MAX)
+    }
+
+    pub fn partition_name(&self, partition: &TopicPartition) -> String {
+        if self.naming.has_short_partitions { format!("P{}", partition.partition) } else { partition.to_string() }
+    }
+
+    /// The names of a few partitions, or the number of many.
+    pub fn partition_names(&self, partitions: &[TopicPartition]) -> String {
+        match partitions.len() {
+            ..=2 => messages::list(partitions.iter().map(|partition| self.partition_name(partition))),
+            count => trn!(partitions = count, "{partitions} partition", "{partitions} partitions"),
+        }
+    }
+
+    pub fn node_name(&self, node: &NodeId) -> String {
+        match node {
+            NodeId::Broker { id } => tr!("broker {broker}", broker = id),
+            NodeId::Producer { name } | NodeId::Consumer { name } => self.label(name).to_owned(),
+            NodeId::Controller => tr!("the controller").to_owned(),
+            NodeId::Admin => "Admin".to_owned(),
+        }
+    }
+}
+
+/// The exception that the application sees, or the error code if its library has no exceptions.
+pub(crate) fn error_name(error: &KafkaError) -> &str {
+    // Java wraps the real error of a transactional producer in a `KafkaException`.
+    match &error.cause {
+        Some(cause) if error.exception == "KafkaException" => error_name(cause),
+        _ if error.exception.is_empty() => &error.error,
+        _ => &error.exception,
+    }
+}
+
+/// The first sentence of Kafka's own message.
+pub(crate) fn error_sentence(error: &KafkaError) -> String {
+    let first = error.message.split(". ").next().unwrap_or_default().trim_end_matches('.');
+    if first.is_empty() { String::new() } else { format!("{first}.") }
+}

@@ -1,0 +1,42 @@
+//! Explains who waits for whom and until when, and the errors that clients have received.
+
+mod brokers;
+mod consumers;
+mod coordinators;
+mod groups;
+mod members;
+mod producers;
+mod refusals;
+mod sends;
+mod transactions;
+
+use crate::explanation::Explanation;
+use crate::run::Run;
+use crate::scope::Aspects;
+
+/// The order matters twice. Of two equally severe situations the earlier leads, and a later part leaves out the clients
+/// whose wait an earlier part has explained.
+pub(crate) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
+    let draws = |aspects: Aspects| run.scope.aspects.overlaps(aspects);
+    if draws(Aspects::MEMBERS) {
+        refusals::add(run, found);
+    }
+    if draws(Aspects::MEMBERS.and(Aspects::TRANSACTIONS)) {
+        coordinators::add(run, found);
+    }
+    if draws(Aspects::PARTITIONS) {
+        brokers::add(run, found);
+    }
+    if draws(Aspects::ISOLATION.and(Aspects::PRODUCERS)) {
+        transactions::add(run, found);
+    }
+    if draws(Aspects::ROUTING) {
+        sends::add(run, found);
+        producers::add(run, found);
+    }
+    if draws(Aspects::MEMBERS) {
+        groups::add(run, found);
+        members::add(run, found);
+        consumers::add(run, found);
+    }
+}

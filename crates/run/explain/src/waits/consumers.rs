@@ -1,0 +1,217 @@
+//! Explains records that a working group has not read: paused partitions, a cut link, a backlog or no consumer at all.
+
+use engine::event::{Name, TopicPartition};
+use engine::inspection::{ConsumerInspection, ConsumerState};
+use engine::{Command, NodeId};
+use messages::{tr, trn};
+
+use crate::explanation::{Color, Explanation, Subject};
+use crate::find::Find;
+use crate::kind::Kind;
+use crate::run::Run;
+
+pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
+    let running = run.inspection.consumers.iter().filter(|consumer| consumer.state == ConsumerState::Running);
+    found.extend(running.clone().find_map(|consumer| paused(run, consumer)));
+    if !run.snapshot.links.is_empty() {
+        found.extend(running.clone().find_map(|consumer| cut_off(run, consumer)));
+    }
+    found.extend(running.clone().find_map(|consumer| missing_topic(run, consumer)));
+
+    for reader in run.readers() {
+        let members = run.consumers_of(reader);
+        let is_explained = found
+            .iter()
+            .any(|other| other.kind == Kind::ConsumerFailed && other.subjects.contains(&Subject::group(reader)));
+        found.extend(
+            match members.iter().any(|member| member.state.is_alive() || member.state == ConsumerState::NotStarted) {
+                true => behind(run, reader, &members),
+                false if is_explained => None,
+                false => no_consumer(run, reader, &members),
+            },
+        );
+    }
+}
+
+impl<'a> Run<'a> {
+    /// The groups, and the consumers that have no group.
+    pub fn readers(&self) -> Vec<&'a Name> {
+        let mut readers = Vec::new();
+        for consumer in &self.inspection.consumers {
+            let reader = consumer.group.as_ref().unwrap_or(&consumer.name);
+            if !readers.contains(&reader) {
+                readers.push(reader);
+            }
+        }
+        readers
+    }
+}
+
+fn about_consumer(consumer: &ConsumerInspection, explanation: &mut Explanation) {
+    explanation.about(Subject::consumer(&consumer.name)).subjects.extend(consumer.group.as_ref().map(Subject::group));
+}
+
+fn paused_partitions<'a>(run: &Run<'a>, consumer: &ConsumerInspection) -> &'a [TopicPartition] {
+    let membership = run.snapshot.consumer(&consumer.name).and_then(|client| client.membership.as_ref());
+    membership.map_or(&[], |membership| &membership.paused)
+}
+
+fn paused(run: &Run<'_>, own: &ConsumerInspection) -> Option<Explanation> {
+    let paused = Some(paused_partitions(run, own)).filter(|paused| !paused.is_empty())?;
+    // An application that polls ahead pauses its partitions by itself, for a moment.
+    let call = latest_command!(run, Command::Pause { consumer, .. } if **consumer == *own.name)?;
+    let positions = own.positions.iter().filter(|(partition, _)| paused.contains(partition));
+    let records: u64 = positions.map(|(partition, position)| run.unread(partition, *position)).sum();
+
+    let headline = tr!(
+        "{consumer} has paused {partitions}",
+        consumer = run.title(&own.name),
+        partitions = run.partition_names(paused)
+    );
+    let mut explanation = Explanation::new(Kind::Paused, Color::Amber, headline);
+    let waiting = match records {
+        0 => String::new(),
+        _ => crate::as_sentence(&trn!(
+            records,
+            "{records} record is waiting to be read",
+            "{records} records are waiting to be read"
+        )),
+    };
+    explanation
+        .or(tr!("Partitions are paused"))
+        .because_both(&waiting, tr!("It fetches nothing from there until it calls resume()."));
+    explanation.counting(records).about_partitions(paused).blocked_by(Subject::consumer(&own.name));
+    explanation.caused_by(run.cause(Some(call)));
+    about_consumer(own, &mut explanation);
+    Some(explanation)
+}
+
+fn is_unreachable(run: &Run<'_>, consumer: &ConsumerInspection, partition: &TopicPartition) -> bool {
+    let leader = run.state_of(partition).and_then(|state| state.leader);
+    leader.is_some_and(|id| run.is_cut(&NodeId::Consumer { name: consumer.name.clone() }, &NodeId::Broker { id }))
+}
+
+fn cut_off(run: &Run<'_>, own: &ConsumerInspection) -> Option<Explanation> {
+    let owned = own.positions.iter().map(|(partition, _)| partition);
+    let partitions: Vec<TopicPartition> =
+        owned.filter(|partition| is_unreachable(run, own, partition)).cloned().collect();
+    let leader = NodeId::Broker { id: run.state_of(partitions.first()?)?.leader? };
+    let headline = tr!(
+        "{consumer} cannot fetch {partitions}",
+        consumer = run.title(&own.name),
+        partitions = run.partition_names(&partitions)
+    );
+    let mut explanation = Explanation::new(Kind::CutOff, Color::Amber, headline);
+    let link = run.link_fault(&NodeId::Consumer { name: own.name.clone() }, &|other| *other == leader);
+    explanation.or(tr!("A consumer is cut off")).because_of(run.cause(link), tr!("It cannot reach the leader."));
+    explanation
+        .counting(partitions.len() as u64)
+        .about_partitions(&partitions)
+        .holding_up(Subject::consumer(&own.name));
+    about_consumer(own, &mut explanation);
+    Some(explanation)
+}
+
+fn missing_topic(run: &Run<'_>, own: &ConsumerInspection) -> Option<Explanation> {
+    let (topic, _) = own.topics.iter().find(|(topic, _)| run.snapshot.topic(topic).is_none())?;
+    if !run.is_long_ago(engine::Time::ZERO) {
+        return None;
+    }
+    let headline = tr!("{consumer} is waiting for {topic}, which does not exist", consumer = run.title(&own.name));
+    let mut explanation = Explanation::new(Kind::MissingTopic, Color::Amber, headline);
+    let deleted = latest!(run, engine::EventKind::TopicDeleted { topic: own } if own == topic);
+    explanation.or(tr!("The topic does not exist")).because_of(run.cause(deleted), "");
+    explanation.decided_by("allow.auto.create.topics", Some(Subject::consumer(&own.name)));
+    about_consumer(own, &mut explanation);
+    Some(explanation)
+}
+
+/// The records that a consumer could read but has not, leaving out those that have only just arrived.
+fn unread(run: &Run<'_>, consumer: &ConsumerInspection) -> u64 {
+    let mut records = 0;
+    for (partition, position) in &consumer.positions {
+        let Some(state) = run.state_of(partition).filter(|state| *position < state.high_watermark) else { continue };
+        let is_committed_only = run.snapshot.consumer(&consumer.name).is_some_and(|client| client.is_read_committed);
+        let end = if is_committed_only { state.last_stable_offset } else { state.high_watermark };
+        // Each of these has an explanation of its own.
+        let is_held_up = paused_partitions(run, consumer).contains(partition)
+            || is_unreachable(run, consumer, partition)
+            || !state.leader.is_some_and(|leader| run.is_up(leader));
+        let has_waited = run.appended(partition, *position).is_some_and(|at| run.is_long_ago(at.time));
+        if let Some(log) =
+            run.log(partition).filter(|_| !is_held_up && (has_waited || consumer.unprocessed_count() > 1))
+        {
+            records += crate::logs::records_between(log, *position, end);
+        }
+    }
+    records
+}
+
+fn behind(run: &Run<'_>, reader: &Name, members: &[&ConsumerInspection]) -> Option<Explanation> {
+    let running = members.iter().filter(|member| member.state == ConsumerState::Running);
+    let backlogs: Vec<_> = running.map(|member| (unread(run, member) + member.unprocessed_count(), *member)).collect();
+    let (most, slowest) = *backlogs.iter().rev().max_by_key(|(records, _)| *records)?;
+    // A consumer whose only remaining record is the one in hand is keeping up. One that takes no time is not behind.
+    let link = run.link_fault(&NodeId::Consumer { name: slowest.name.clone() }, &|_| true);
+    if most <= slowest.unprocessed_count().min(1) || (slowest.processing.0 == 0 && link.is_none()) {
+        return None;
+    }
+
+    let records: u64 = backlogs.iter().map(|(records, _)| records).sum();
+    let headline = trn!(
+        records,
+        "{reader} is {records} record behind",
+        "{reader} is {records} records behind",
+        reader = run.label(reader)
+    );
+    let mut explanation = Explanation::new(Kind::Behind, Color::Amber, headline);
+    explanation.or(&trn!(count = records, "{records} behind", "{records} behind")).counting(records);
+    if slowest.processing.0 > 0 {
+        let consumer = run.label(&slowest.name);
+        let duration = messages::short_duration(slowest.processing.0);
+        let slowed = latest_command!(run, Command::SetProcessing { consumer, time } if **consumer == *slowest.name && *time == slowest.processing);
+        let polled = trn!(
+            polled = backlogs.iter().map(|(_, member)| member.unprocessed_count()).sum::<u64>(),
+            "This includes {polled} record already polled.",
+            "This includes {polled} records already polled."
+        );
+        let polled = if slowest.unprocessed_count() > 0 { &polled } else { "" };
+        explanation
+            .because_both(&tr!("{consumer} takes {duration} for each record."), polled)
+            .caused_by(run.cause(slowed));
+    } else {
+        explanation.because_of(run.cause(link), "");
+    }
+    explanation.subjects.extend(slowest.topics.iter().map(|(topic, _)| Subject::Topic(topic.clone())));
+    about_consumer(slowest, &mut explanation);
+    Some(explanation)
+}
+
+/// Explains a group whose consumers have all ended, once the coordinator has removed them.
+fn no_consumer(run: &Run<'_>, group: &Name, members: &[&ConsumerInspection]) -> Option<Explanation> {
+    if !run.snapshot.group(group)?.members.is_empty()
+        || members.iter().any(|own| run.audit.refusal_of(&own.name).is_some())
+    {
+        return None;
+    }
+    let offsets = run.snapshot.group_offsets.iter().find(|offsets| offsets.group == *group)?;
+    let read = run.partitions().filter(|(partition, _)| members.iter().any(|member| member.reads(&partition.topic)));
+    let committed =
+        |wanted: &TopicPartition| offsets.committed.iter().find(|(own, _)| own == wanted).map_or(0, |own| own.1);
+    let records: u64 = read.map(|(partition, _)| run.unread(&partition, committed(&partition))).sum();
+
+    let color = if records > 0 { Color::Amber } else { Color::Neutral };
+    let mut explanation = Explanation::new(Kind::NoConsumer, color, tr!("{group} has no running consumer"));
+    let last = members.iter().filter_map(|member| run.client_outage(&member.name)).max_by_key(|event| event.index);
+    let waiting = match records {
+        0 => String::new(),
+        _ => crate::as_sentence(&trn!(
+            records,
+            "{records} record is waiting to be read",
+            "{records} records are waiting to be read"
+        )),
+    };
+    explanation.or(tr!("No consumer is running")).because_of(run.cause(last), &waiting);
+    explanation.counting(records).about(Subject::group(group));
+    Some(explanation)
+}

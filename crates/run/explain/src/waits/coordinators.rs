@@ -1,0 +1,104 @@
+//! Explains groups and transactions whose coordinator is missing or cannot be reached.
+
+use engine::NodeId;
+use engine::event::Name;
+use engine::inspection::{Owner, ProducerCondition, TimerKind};
+use engine::topic_names::{CONSUMER_OFFSETS, TRANSACTION_STATE};
+use engine::transaction::WaitReason;
+use messages::{tr, trn};
+
+use crate::explanation::{Color, Explanation, Subject};
+use crate::find::Find;
+use crate::kind::Kind;
+use crate::run::Run;
+
+pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
+    for (producer, inspected) in run.snapshot.producers.iter().zip(&run.inspection.producers) {
+        let call = producer.calls.first().filter(|call| call.reason == WaitReason::Coordinator);
+        let (Some(call), Some(id), ProducerCondition::Running) = (call, &producer.transactional_id, inspected.state)
+        else {
+            continue;
+        };
+        let label = run.label(&producer.name);
+        let headline =
+            tr!("{call}() of {producer} is waiting for its coordinator", call = call.call.method(), producer = label);
+        let mut explanation = Explanation::new(Kind::NoTransactionCoordinator, Color::Amber, headline);
+        let client = NodeId::Producer { name: producer.name.clone() };
+        if add_reason(run, TRANSACTION_STATE, id, Some(&client), &mut explanation) {
+            explanation.or(tr!("No coordinator")).holding_up(Subject::producer(&producer.name));
+            found.push(explanation);
+        }
+    }
+
+    let mut groups: Vec<&Name> = Vec::new();
+    for consumer in run.inspection.consumers.iter().filter(|own| own.is_subscribed && own.state.is_alive()) {
+        groups.extend(consumer.group.as_ref().filter(|group| !groups.contains(group)));
+    }
+    for group in groups {
+        let mut explanation =
+            Explanation::new(Kind::NoGroupCoordinator, Color::Amber, tr!("{group} has no working coordinator"));
+        if add_reason(run, CONSUMER_OFFSETS, group, None, &mut explanation) {
+            explanation.or(tr!("No coordinator")).holding_up(Subject::group(group));
+            found.push(explanation);
+        }
+    }
+}
+
+/// Says what is wrong with the coordinator of an id, which is the leader of one partition of an internal topic. Returns
+/// false if nothing is.
+fn add_reason(run: &Run<'_>, topic: &str, id: &str, client: Option<&NodeId>, explanation: &mut Explanation) -> bool {
+    let Some(internal) = run.snapshot.topic(topic) else { return add_shortage(run, topic, explanation) };
+    let number = engine::internal_partition::partition_for(id, internal.partitions.len() as u32);
+    let state = &internal.partitions[number as usize];
+    let partition = format!("{topic}-{number}");
+    let absent = state.replicas.iter().copied().filter(|id| !state.isr.contains(id) || !run.is_up(*id));
+
+    match state.leader {
+        Some(broker) if !run.is_up(broker) => {
+            let rule = tr!("It is the coordinator, and another broker takes over only when its session expires.");
+            explanation.because_of(run.cause(run.broker_fault(broker)), rule).blocked_by(Subject::Broker(broker));
+            run.ends_with(explanation, run.inspection.timer(TimerKind::BrokerSession, &Owner::Broker(broker)));
+        }
+        Some(broker) if client.is_some_and(|client| run.is_cut(client, &NodeId::Broker { id: broker })) => {
+            let link =
+                client.and_then(|client| run.link_fault(client, &|other| *other == NodeId::Broker { id: broker }));
+            explanation.because_of(run.cause(link), &tr!("Broker {broker} is its coordinator."));
+            explanation.blocked_by(Subject::Broker(broker));
+        }
+        Some(_) if state.isr.len() >= state.replicas.len().min(state.min_isr as usize) => {
+            // The coordinator's own write waits for a follower that has failed and is still in the ISR.
+            let failed = state.isr.iter().copied().find(|id| !run.is_up(*id));
+            let Some(broker) = failed.filter(|_| client.is_some()) else { return false };
+            let rule = tr!("The coordinator cannot replicate {partition} while that broker is in the ISR.");
+            explanation.because_of(run.cause(run.broker_fault(broker)), &rule).blocked_by(Subject::Broker(broker));
+            run.ends_with(explanation, run.inspection.timer(TimerKind::BrokerSession, &Owner::Broker(broker)));
+        }
+        _ => {
+            explanation.color = Color::Red;
+            explanation
+                .because(&tr!("The coordinator stores its state in {partition}, which has too few in-sync replicas."));
+            explanation.because(tr!("Too few replicas are in sync."));
+            for broker in absent {
+                explanation.blocked_by(Subject::Broker(broker)).caused_by(run.cause(run.broker_fault(broker)));
+            }
+            let config =
+                if topic == TRANSACTION_STATE { "transaction.state.log.min.isr" } else { "min.insync.replicas" };
+            explanation.decided_by(config, None).decided_by(engine::replication_config(topic), None);
+        }
+    }
+    true
+}
+
+/// Says that the cluster has too few brokers to create an internal topic, if that is so.
+fn add_shortage(run: &Run<'_>, topic: &str, explanation: &mut Explanation) -> bool {
+    let needed = engine::brokers_needed(topic, &run.timeline.scenario().cluster);
+    let brokers = run.snapshot.brokers.iter().filter(|broker| !broker.is_fenced).count();
+    if brokers >= needed as usize || run.now.0 == 0 {
+        return false;
+    }
+    let needs = trn!(brokers = needed, "{topic} needs {brokers} broker", "{topic} needs {brokers} brokers");
+    explanation.color = Color::Red;
+    explanation.because(&crate::as_sentence(&tr!("{needs} and the cluster has {brokers}")));
+    explanation.because(&crate::as_sentence(&needs)).decided_by(engine::replication_config(topic), None);
+    true
+}

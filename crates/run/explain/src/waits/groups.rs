@@ -1,0 +1,188 @@
+//! Explains a rebalance that is under way or stuck, and partitions that a stable group has not assigned.
+
+use engine::event::{Name, TopicPartition};
+use engine::group::{GroupEvent, GroupState, GroupType};
+use engine::inspection::{ConsumerInspection, ConsumerState, Owner, TimerKind};
+use engine::snapshot::{GroupMemberSnapshot, GroupSnapshot};
+use engine::sorting::Order;
+use engine::{Command, EventKind};
+use messages::{tr, trn};
+
+use super::members::Holdup;
+use crate::explanation::{Color, Explanation, Subject};
+use crate::find::Find;
+use crate::kind::{Kind, Source};
+use crate::rebalance;
+use crate::run::Run;
+
+pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
+    for group in run.snapshot.groups.iter().filter(|group| run.scope.draws(&Subject::group(&group.group))) {
+        found.extend(match group.state {
+            GroupState::Empty | GroupState::Dead => None,
+            GroupState::Stable => unassigned(run, group),
+            _ => Some(rebalancing(run, group)),
+        });
+    }
+}
+
+/// Whether a rebalance cannot finish until this member acts.
+fn is_awaited(group: &GroupSnapshot, member: &GroupMemberSnapshot) -> bool {
+    match group.state {
+        GroupState::PreparingRebalance => !member.is_joining,
+        GroupState::CompletingRebalance => group.leader.as_ref() == Some(&member.member),
+        _ => !member.revoking.is_empty() || member.assigned.iter().any(|own| !member.target.contains(own)),
+    }
+}
+
+fn rebalancing(run: &Run<'_>, state: &GroupSnapshot) -> Explanation {
+    let group = &state.group;
+    let awaited = state.members.iter().filter(|member| is_awaited(state, member));
+    let awaited: Vec<_> = awaited.filter_map(|member| Some((member, run.inspection.member(&member.member)?))).collect();
+    let holdup = awaited.iter().find_map(|(member, known)| Some((*member, Holdup::of_member(run, known)?)));
+    let latest = rebalance::latest(run, group);
+    let is_first = latest.as_ref().is_some_and(|latest| latest.is_first);
+
+    let headline = if is_first { tr!("{group} is starting") } else { tr!("{group} is rebalancing") };
+    let mut explanation = Explanation::new(Kind::Rebalancing, Color::Amber, headline);
+    explanation.or(tr!("A rebalance is under way")).about(Subject::group(group));
+    let trigger = latest.as_ref().map(|latest| latest.add_trigger(run, &mut explanation)).unwrap_or_default();
+    if let Some((member, holdup)) = holdup {
+        stuck(run, state, member, &holdup, &mut explanation);
+        return explanation;
+    }
+
+    let names: Vec<&Name> = awaited.iter().map(|(_, known)| &known.consumer).collect();
+    let consumers = run.labels(&names);
+    let delay = run.inspection.timer(TimerKind::InitialDelay, &Owner::Group(group.clone()));
+    let progress = match state.state {
+        _ if delay.is_some() => tr!("The coordinator waits for more members before the first assignment.").to_owned(),
+        GroupState::PreparingRebalance if !names.is_empty() => {
+            tr!("The rebalance is waiting for {consumers} to rejoin.")
+        }
+        GroupState::PreparingRebalance | GroupState::CompletingRebalance => {
+            tr!("The members are waiting for the new assignment.").to_owned()
+        }
+        _ if !names.is_empty() => tr!("{consumers} must revoke partitions first."),
+        _ => tr!("The members get their assignments at their next heartbeats.").to_owned(),
+    };
+    if is_first && explanation.causes.len() <= 1 {
+        // Nobody asked for the start of a scenario's own group, and nothing is wrong with it.
+        explanation.color = Color::Neutral;
+        explanation.source = Source::Routine;
+    }
+    explanation.because_both(if is_first { "" } else { &trigger }, &progress);
+    for change in latest.iter().flat_map(|latest| latest.later_changes(run)).take(2) {
+        rebalance::add_membership_change(run, change, &mut explanation);
+    }
+    run.ends_with(&mut explanation, delay);
+    explanation
+}
+
+/// Turns the explanation of a rebalance into that of one which a member holds up.
+fn stuck(
+    run: &Run<'_>,
+    group: &GroupSnapshot,
+    member: &GroupMemberSnapshot,
+    holdup: &Holdup<'_>,
+    explanation: &mut Explanation,
+) {
+    let name = &holdup.consumer.name;
+    let consumer = run.title(name);
+    let headline = match holdup.consumer.state {
+        _ if holdup.is_old_session() => tr!("The rebalance is waiting for the old session of {consumer}"),
+        ConsumerState::NotPolling => tr!("The rebalance is stuck because {consumer} stopped polling"),
+        ConsumerState::Crashed => tr!("The rebalance is stuck because {consumer} crashed"),
+        ConsumerState::Frozen => tr!("The rebalance is stuck because {consumer} is frozen"),
+        _ => tr!("The rebalance is waiting for {consumer}"),
+    };
+    explanation.kind = Kind::RebalanceStuck;
+    explanation.headline = vec![headline, tr!("{consumer} blocks the rebalance", consumer = run.label(name))];
+    explanation.or(tr!("The rebalance is stuck")).blocked_by(Subject::consumer(name));
+
+    // A classic group has no assignment yet, so everybody waits. With KIP-848, only the next owners do.
+    let is_classic = group.group_type == GroupType::Classic;
+    let held: Vec<TopicPartition> = member.described().into_iter().filter(|own| !member.target.contains(own)).collect();
+    let members = run.consumers_of(&group.group);
+    let waits = |consumer: &&ConsumerInspection| match is_classic {
+        true => consumer.state == ConsumerState::Rebalancing,
+        false => group.members.iter().any(|other| {
+            other.target.iter().any(|own| held.contains(own))
+                && run.consumer_with_id(&other.member) == Some(&consumer.name)
+        }),
+    };
+    let waiters: Vec<&Name> = members.into_iter().filter(waits).map(|consumer| &consumer.name).collect();
+    let consumers = run.labels(&waiters);
+    let count = waiters.len();
+    let waiting = match count {
+        0 => String::new(),
+        _ if is_classic => {
+            trn!(count, "{consumers} is waiting for an assignment.", "{consumers} are waiting for an assignment.")
+        }
+        _ => trn!(
+            count,
+            "{consumers} is waiting for {partitions}.",
+            "{consumers} are waiting for {partitions}.",
+            partitions = run.partition_names(&held)
+        ),
+    };
+    explanation.because_both(&waiting, &holdup.release(run));
+    waiters.iter().for_each(|name| _ = explanation.holding_up(Subject::consumer(name)));
+    if !is_classic {
+        let asked =
+            latest!(run, EventKind::Group(GroupEvent::MemberReconciled { member: id, .. }) if *id == member.member);
+        explanation.about_partitions(&held).caused_by(run.cause(asked.filter(|_| !member.revoking.is_empty())));
+    }
+    explanation.caused_by(run.cause(holdup.fault));
+
+    let barrier = run.inspection.timer(TimerKind::RebalanceTimeout, &Owner::Group(group.group.clone()));
+    explanation.configs.clear();
+    run.ends_with(explanation, holdup.timer.into_iter().chain(barrier).min_by_key(|timer| timer.until));
+}
+
+/// Explains partitions that the members subscribe to, but that the group's assignment lacks.
+fn unassigned(run: &Run<'_>, state: &GroupSnapshot) -> Option<Explanation> {
+    let group = &state.group;
+    let mut members = run.consumers_of(group);
+    members.retain(|member| member.is_subscribed && !member.is_share && member.state == ConsumerState::Running);
+    let mut assigned: Vec<&TopicPartition> =
+        state.members.iter().flat_map(|own| own.assigned.iter().chain(&own.target)).collect();
+    assigned.order();
+    let mut partitions = Vec::new();
+    for topic in run.snapshot.user_topics().filter(|topic| members.iter().any(|member| member.reads(&topic.name))) {
+        let all =
+            (0..topic.partitions.len() as u32).map(|partition| TopicPartition { topic: topic.name.clone(), partition });
+        partitions.extend(all.filter(|partition| assigned.binary_search(&partition).is_err()));
+    }
+    let topic = &partitions.first()?.topic;
+    let is_whole_topic = assigned.iter().all(|partition| partition.topic != *topic);
+
+    let names = if is_whole_topic { topic.to_string() } else { run.partition_names(&partitions) };
+    // Translators: {partitions} is the name of a topic or a partition, two names, or a label such as "3 partitions".
+    let headline = tr!("Nobody in {group} reads {partitions}", partitions = names);
+    let mut explanation = Explanation::new(Kind::Unassigned, Color::Amber, headline);
+    explanation.or(tr!("Some partitions have no owner")).counting(partitions.len() as u64);
+    explanation.about(Subject::group(group)).about_partitions(&partitions);
+
+    let refresh = members.iter().find_map(|member| {
+        run.inspection.timers_of_consumer(&member.name).find(|timer| timer.kind == TimerKind::Metadata)
+    });
+    let last_start = rebalance::latest(run, group).map_or(0, |latest| latest.start.index);
+    let is_static_restart = |command: &Command| matches!(command, Command::Consumer(spec) if spec.configs.contains_key("group.instance.id") && members.iter().any(|own| *own.name == *spec.name && own.reads(topic)));
+    let restart = run.latest_command(&is_static_restart).filter(|restart| restart.index > last_start);
+    let grown = latest!(run, EventKind::PartitionsCreated { topic: own, .. } | EventKind::TopicCreated { topic: own, .. } if own == topic);
+    if refresh.is_some() {
+        explanation
+            .because_of(run.cause(grown), tr!("The group's leader notices that only at its next metadata refresh."));
+        run.ends_with(&mut explanation, refresh);
+    } else if restart.is_some() && is_whole_topic && state.group_type == GroupType::Classic {
+        explanation
+            .because(tr!("A static member's restart starts no rebalance, so its new subscription is never assigned."));
+        explanation.because(tr!("A static restart starts no rebalance.")).caused_by(run.cause(restart));
+        let owner = restart.and_then(|restart| run.account(restart)?.news?.1);
+        explanation.decided_by("group.instance.id", owner);
+    } else {
+        let grown = run.cause(grown.filter(|grown| grown.index > last_start));
+        explanation.because_of(grown, tr!("The current assignment does not cover every partition."));
+    }
+    Some(explanation)
+}

@@ -1,0 +1,232 @@
+//! Explains consumers that keep partitions without reading them, or that have exceeded `max.poll.interval.ms`.
+
+use engine::event::TopicPartition;
+use engine::inspection::{ConsumerInspection, ConsumerState, Member, Timer, TimerKind};
+use engine::snapshot::GroupMemberSnapshot;
+use engine::{Command, Event};
+use messages::{tr, trn};
+
+use crate::explanation::{Cause, Color, Explanation, Subject};
+use crate::find::Find;
+use crate::kind::Kind;
+use crate::run::Run;
+
+/// The number of consumers that get an explanation each.
+const CONSUMERS_MAX: usize = 4;
+
+/// A member that does not do its part, the fault behind that, and the timer that will end it.
+pub(super) struct Holdup<'a> {
+    pub consumer: &'a ConsumerInspection,
+    pub fault: Option<&'a Event>,
+    pub timer: Option<&'a Timer>,
+}
+
+impl<'a> Holdup<'a> {
+    /// Returns `None` if the member is about to act.
+    pub fn of_member(run: &Run<'a>, member: &Member) -> Option<Holdup<'a>> {
+        let name = &member.consumer;
+        let consumer = run.inspection.consumer(name)?;
+        let timer = run.inspection.timers_of_consumer(name).find(|timer| match timer.kind {
+            TimerKind::OldSession => !member.is_current,
+            TimerKind::Session | TimerKind::PollInterval | TimerKind::PollCheck => member.is_current,
+            _ => false,
+        });
+        let is_silent = timer.is_some_and(|timer| matches!(timer.kind, TimerKind::Session | TimerKind::OldSession));
+        let membership = run.snapshot.consumer(name).and_then(|client| client.membership.as_ref());
+        let is_busy = membership.is_some_and(|own| {
+            let is_slow = own.busy_until.is_some_and(|until| run.now + crate::RECENT < until);
+            is_slow || (own.callback.is_some() && run.poll_fault(name).is_some())
+        });
+        if timer.is_none() && !is_busy && consumer.state != ConsumerState::NotPolling {
+            return None;
+        }
+        let fault = if is_silent { run.heartbeat_fault(name) } else { run.poll_fault(name) };
+        Some(Holdup { consumer, fault, timer })
+    }
+
+    pub fn is_old_session(&self) -> bool {
+        self.timer.is_some_and(|timer| timer.kind == TimerKind::OldSession)
+    }
+
+    fn is_silent(&self) -> bool {
+        self.timer.is_some_and(|timer| matches!(timer.kind, TimerKind::Session | TimerKind::OldSession))
+    }
+
+    /// Says until when the member keeps its partitions.
+    pub fn release(&self, run: &Run<'_>) -> String {
+        let consumer = run.label(&self.consumer.name);
+        match self.consumer.state {
+            _ if self.is_old_session() => {
+                tr!("{consumer} restarted as a new member. The group waits for its old session to expire.")
+            }
+            ConsumerState::Closed => {
+                tr!("{consumer} is a static member, so it keeps its partitions until its session expires.")
+            }
+            _ if self.is_silent() => {
+                tr!("{consumer} sends no heartbeats, but keeps its partitions until its session expires.")
+            }
+            _ if self.timer.is_some() => {
+                tr!("{consumer} keeps its partitions until it polls or max.poll.interval.ms expires.")
+            }
+            _ => tr!("{consumer} can give up partitions only inside poll()."),
+        }
+    }
+}
+
+pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
+    let mut own = Vec::new();
+    let is_blocker = |name: &str| found.iter().any(|other| other.blockers.contains(&Subject::consumer(name)));
+    let has_timer = |member: &Member| run.inspection.timers_of_consumer(&member.consumer).next().is_some();
+    for group in run.snapshot.groups.iter().filter(|group| run.scope.draws(&Subject::group(&group.group))) {
+        for member in group.members.iter().filter(|_| !run.inspection.timers.is_empty()) {
+            let known =
+                run.inspection.member(&member.member).filter(|known| has_timer(known) && !is_blocker(&known.consumer));
+            let holdup = known.and_then(|known| Holdup::of_member(run, known));
+            own.extend(holdup.and_then(|holdup| holding(run, member, &holdup)));
+        }
+    }
+    for consumer in &run.inspection.consumers {
+        let subject = Subject::consumer(&consumer.name);
+        if consumer.state != ConsumerState::Running
+            && !own.iter().chain(&*found).any(|other| other.blockers.contains(&subject))
+        {
+            own.extend(stopped(run, consumer));
+        }
+    }
+    found.extend(own.into_iter().take(CONSUMERS_MAX));
+}
+
+fn not_read(run: &Run<'_>, kind: Kind, consumer: &ConsumerInspection, held: &[TopicPartition]) -> Explanation {
+    let count = held.len();
+    let partitions = run.partition_names(held);
+    // Translators: {partitions} is the name of a partition, two names, or a label such as "3 partitions".
+    let headline = trn!(count, "{partitions} is not being read", "{partitions} are not being read");
+    let mut explanation = Explanation::new(kind, Color::Amber, headline);
+    explanation.or(&trn!(partitions = count, "{partitions} partition not read", "{partitions} partitions not read"));
+    explanation.counting(count as u64).about_partitions(held).blocked_by(Subject::consumer(&consumer.name));
+    explanation.subjects.extend(consumer.group.as_ref().map(Subject::group));
+    explanation
+}
+
+/// Explains a member that the coordinator still counts on.
+fn holding(run: &Run<'_>, member: &GroupMemberSnapshot, holdup: &Holdup<'_>) -> Option<Explanation> {
+    let consumer = holdup.consumer;
+    let timer = holdup.timer?;
+    let held = member.described();
+    if held.is_empty() || consumer.is_share || run.audit.refusal_of(&consumer.name).is_some() {
+        return None;
+    }
+    let is_working = !holdup.is_silent() && consumer.state != ConsumerState::NotPolling;
+    let mut explanation;
+    if is_working {
+        explanation = slow_poll(run, consumer, timer);
+        explanation.about_partitions(&held).caused_by(run.cause(holdup.fault));
+    } else {
+        let kind = if holdup.is_silent() { Kind::MemberSilent } else { Kind::NotPolling };
+        explanation = not_read(run, kind, consumer, &held);
+        // The sentence on a static member or an old session tells the whole story.
+        let is_whole = holdup.is_old_session() || consumer.state == ConsumerState::Closed;
+        let cause = run.cause(holdup.fault);
+        let sentence = cause.as_ref().map(Cause::sentence).unwrap_or_default();
+        let rule = match kind {
+            _ if is_whole => holdup.release(run),
+            Kind::MemberSilent => tr!("It keeps its partitions until its session expires.").to_owned(),
+            _ => tr!("It keeps its partitions until max.poll.interval.ms expires.").to_owned(),
+        };
+        match is_whole {
+            true => explanation.because(&rule).because(&sentence),
+            false => explanation.because_both(&sentence, &rule),
+        };
+        let closed = latest_command!(run, Command::CloseConsumer { consumer: name, .. } if **name == *consumer.name);
+        explanation.caused_by(run.cause(closed.filter(|_| consumer.state == ConsumerState::Closed))).caused_by(cause);
+    }
+    run.ends_with(&mut explanation, Some(timer));
+    if consumer.state == ConsumerState::Closed {
+        explanation.decided_by("group.instance.id", Some(Subject::consumer(&consumer.name)));
+    }
+    Some(explanation)
+}
+
+/// Explains a consumer whose current work takes longer than `max.poll.interval.ms`.
+fn slow_poll(run: &Run<'_>, consumer: &ConsumerInspection, timer: &Timer) -> Explanation {
+    let subject = Subject::consumer(&consumer.name);
+    let headline = tr!("{consumer} will not poll again in time", consumer = run.title(&consumer.name));
+    let mut explanation = Explanation::new(Kind::SlowPoll, Color::Amber, headline);
+    explanation
+        .or(tr!("A poll will be too late"))
+        .blocked_by(subject.clone())
+        .decided_by(timer.config, Some(subject.clone()));
+    explanation.subjects.extend(consumer.group.as_ref().map(Subject::group));
+    match consumer.unprocessed_count() {
+        0 => explanation.because(tr!("Its rebalance callback takes longer than max.poll.interval.ms.")),
+        records => {
+            let duration = messages::short_duration(consumer.processing.0);
+            explanation.because(&trn!(
+                records,
+                "It has {records} record left, at {duration} each. That exceeds max.poll.interval.ms.",
+                "It has {records} records left, at {duration} each. That exceeds max.poll.interval.ms."
+            ));
+            explanation
+                .because(tr!("Its batch exceeds max.poll.interval.ms."))
+                .decided_by("max.poll.records", Some(subject))
+        }
+    };
+    explanation
+}
+
+/// Explains a consumer that reads nothing, and that no coordinator waits for.
+fn stopped(run: &Run<'_>, consumer: &ConsumerInspection) -> Option<Explanation> {
+    let name = &consumer.name;
+    let subject = Subject::consumer(name);
+    if let Some(lock) = run.inspection.timers_of_consumer(name).find(|timer| timer.kind == TimerKind::RecordLock) {
+        return Some(locked(run, consumer, lock));
+    }
+    if consumer.state == ConsumerState::TimedOut {
+        let headline = tr!("{consumer} exceeded max.poll.interval.ms", consumer = run.title(name));
+        let mut explanation = Explanation::new(Kind::PollTimeout, Color::Amber, headline);
+        let timeout = run.poll_timeout(name);
+        let fault = timeout.and_then(|timeout| run.before(timeout).poll_fault(name));
+        explanation.or(tr!("Poll timeout")).about(subject.clone()).caused_by(run.cause(timeout));
+        explanation.because_of(
+            run.cause(fault),
+            tr!("It has lost its partitions, and rejoins the group when it polls again."),
+        );
+        explanation.subjects.extend(consumer.group.as_ref().map(Subject::group));
+        explanation.decided_by("max.poll.interval.ms", Some(subject));
+        return Some(explanation);
+    }
+
+    // A member of a group is replaced by the others. Nobody takes over from a consumer that assigns itself partitions.
+    let held: Vec<TopicPartition> = consumer.positions.iter().map(|(partition, _)| partition.clone()).collect();
+    let (kind, fault) = match consumer.state {
+        _ if held.is_empty() => return None,
+        ConsumerState::NotPolling => (Kind::NotPolling, run.poll_fault(name).filter(|fault| fault.moment.time.0 > 0)?),
+        ConsumerState::Crashed | ConsumerState::Frozen if !consumer.is_subscribed => {
+            (Kind::MemberSilent, run.client_outage(name)?)
+        }
+        _ => return None,
+    };
+    let mut explanation = not_read(run, kind, consumer, &held);
+    explanation.because_of(run.cause(Some(fault)), tr!("No other consumer takes over its partitions."));
+    Some(explanation)
+}
+
+fn locked(run: &Run<'_>, consumer: &ConsumerInspection, lock: &Timer) -> Explanation {
+    let client = run.snapshot.share_consumers.iter().find(|own| own.name == consumer.name);
+    let in_flight = run.snapshot.share_partitions.iter().flat_map(|partition| &partition.in_flight);
+    let records = in_flight
+        .filter(|record| record.locked_until.is_some() && record.member.as_ref() == client.map(|own| &own.member))
+        .count();
+    let headline = trn!(records, "{records} record is locked", "{records} records are locked");
+    let mut explanation = Explanation::new(Kind::Locked, Color::Amber, headline);
+    let fault = if consumer.state == ConsumerState::NotPolling {
+        run.poll_fault(&consumer.name)
+    } else {
+        run.client_outage(&consumer.name)
+    };
+    explanation.because_of(run.cause(fault), tr!("No other member can acquire its records until their locks expire."));
+    explanation.counting(records as u64).blocked_by(Subject::consumer(&consumer.name));
+    explanation.subjects.extend(consumer.group.as_ref().map(Subject::group));
+    run.ends_with(&mut explanation, Some(lock));
+    explanation
+}

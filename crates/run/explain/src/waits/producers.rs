@@ -1,0 +1,160 @@
+//! Explains producers that are blocked, that get no acknowledgments, or that have not seen new partitions.
+
+use engine::event::Name;
+use engine::inspection::{Owner, ProducerCondition, TimerKind};
+use engine::snapshot::{CallSnapshot, ProducerSnapshot};
+use engine::transaction::WaitReason;
+use engine::{Command, Duration, EventKind, NodeId};
+use messages::{tr, trn};
+
+use crate::explanation::{Cause, Color, Explanation, Subject};
+use crate::find::Find;
+use crate::kind::Kind;
+use crate::run::Run;
+
+/// A call that has waited this long is blocked. Shorter waits only slow the application down.
+const BLOCKED_AFTER: Duration = Duration::from_millis(250);
+
+pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
+    let mut own = Vec::new();
+    for (producer, inspected) in run.snapshot.producers.iter().zip(&run.inspection.producers) {
+        if inspected.state != ProducerCondition::Running {
+            continue;
+        }
+        let subject = Subject::producer(&producer.name);
+        let waits_for = |kind: Kind| found.iter().any(|other| other.kind == kind && other.waiters.contains(&subject));
+        let call = producer.calls.first().filter(|call| call.since + BLOCKED_AFTER <= run.now);
+        match call {
+            _ if waits_for(Kind::NoTransactionCoordinator) => {}
+            Some(call) => own.push(blocked(run, producer, call, found)),
+            None => own.extend(unacknowledged(run, &producer.name, inspected.linger, found)),
+        }
+    }
+    own.extend(old_metadata(run));
+    // A blocked application is the consequence of a partition's trouble, so it goes before that.
+    found.splice(
+        ..0,
+        own.extract_if(.., |own| own.kind == Kind::CallBlocked && own.color >= Color::Amber).collect::<Vec<_>>(),
+    );
+    found.extend(own);
+}
+
+/// Adds whatever keeps a producer from getting acknowledgments, and returns it as a sentence.
+pub(super) fn add_obstacle(run: &Run<'_>, name: &Name, found: &[Explanation], explanation: &mut Explanation) -> String {
+    let subject = Subject::producer(name);
+    let topics = run.snapshot.producer(name).map(|producer| &producer.metadata);
+    let is_written = |other: &Subject| matches!(other, Subject::Partition(at) if topics.is_some_and(|it| it.contains_key(&at.topic)));
+    let is_outage = |other: &&Explanation| {
+        matches!(
+            other.kind,
+            Kind::Offline | Kind::LeaderDown | Kind::BelowMinIsr | Kind::LeaderCutOff | Kind::AwaitingFollower
+        )
+    };
+    let outage =
+        found.iter().filter(is_outage).find(|it| it.waiters.contains(&subject) || it.subjects.iter().any(is_written));
+    if let Some(outage) = outage {
+        explanation.following(outage).color = explanation.color.max(outage.color);
+        return crate::as_sentence(&outage.headline[0]);
+    }
+
+    let pace = latest_command!(run, Command::SetBatchTime { .. });
+    let pace = pace.filter(|event| match &event.kind {
+        EventKind::CommandApplied { command, .. } => {
+            !matches!(**command, Command::SetBatchTime { time: None | Some(Duration::ZERO), is_stalled: false })
+        }
+        _ => false,
+    });
+    let slow_disk = latest_command!(run, Command::SlowDisk { broker, time } if run.broker(*broker).is_some_and(|it| it.produce_time == *time && time.0 > 0));
+    let link = run.link_fault(&NodeId::Producer { name: name.clone() }, &|_| true);
+    let cause = run.cause(link.or(pace).or(slow_disk));
+    let sentence = cause.as_ref().map(Cause::sentence).unwrap_or_default();
+    explanation.caused_by(cause);
+    sentence
+}
+
+fn blocked(run: &Run<'_>, state: &ProducerSnapshot, call: &CallSnapshot, found: &[Explanation]) -> Explanation {
+    let subject = Subject::producer(&state.name);
+    let headline =
+        tr!("{call}() of {producer} is blocked", call = call.call.method(), producer = run.label(&state.name));
+    let mut explanation = Explanation::new(Kind::CallBlocked, Color::Amber, headline);
+    explanation.or(tr!("A call is blocked")).holding_up(subject.clone());
+    let reason = match call.reason {
+        WaitReason::Buffer => {
+            explanation.decided_by("buffer.memory", Some(subject));
+            tr!("Its buffer is full of unacknowledged records.")
+        }
+        WaitReason::Metadata => tr!("It is waiting for the metadata of a topic or partition that it does not know."),
+        WaitReason::Batches => tr!("It is waiting for its records to be acknowledged."),
+        WaitReason::Coordinator => tr!("It is waiting for the transaction coordinator."),
+    };
+    if state.transactional_id.is_some() {
+        explanation.aspects = crate::Aspects::TRANSACTIONS.and(crate::Aspects::PRODUCERS);
+    }
+    let obstacle = add_obstacle(run, &state.name, found, &mut explanation);
+    explanation.because_both(reason, &obstacle);
+    run.ends_with(&mut explanation, run.inspection.timer(TimerKind::BlockedCall, &Owner::Producer(state.name.clone())));
+    explanation
+}
+
+/// Explains a producer that has had no acknowledgment for a while, unless a partition's trouble explains it.
+fn unacknowledged(run: &Run<'_>, name: &Name, linger: Duration, found: &[Explanation]) -> Option<Explanation> {
+    let subject = Subject::producer(name);
+    let waits = run.audit.unacknowledged(run.evidence).into_iter();
+    let waits: Vec<_> = waits.filter(|(producer, _, since)| producer == name && run.is_long_ago(*since)).collect();
+    let since = waits.iter().map(|(.., since)| *since).min()?;
+    if found.iter().any(|other| other.waiters.contains(&subject)) {
+        return None;
+    }
+    let partitions: Vec<_> = waits.into_iter().map(|(_, partition, _)| partition).collect();
+    let producer = run.label(name);
+    let mut explanation;
+    if run.now < since + linger {
+        explanation =
+            Explanation::new(Kind::Unacknowledged, Color::Neutral, tr!("{producer} has not sent its batch yet"));
+        explanation.because(tr!("It waits for more records until linger.ms has passed or the batch is full."));
+        explanation.decided_by("linger.ms", Some(subject.clone()));
+    } else {
+        explanation =
+            Explanation::new(Kind::Unacknowledged, Color::Amber, tr!("{producer} is waiting for an acknowledgment"));
+        let obstacle = add_obstacle(run, name, found, &mut explanation);
+        let retried = run
+            .recent()
+            .find(|event| matches!(&event.kind, EventKind::BatchRetried { producer, .. } if producer == name));
+        let retry = run.cause(retried);
+        let reason =
+            if obstacle.is_empty() { retry.as_ref().map(Cause::sentence).unwrap_or_default() } else { obstacle };
+        explanation
+            .because_both(&reason, tr!("It keeps trying until delivery.timeout.ms has passed."))
+            .caused_by(retry);
+        explanation.decided_by("delivery.timeout.ms", Some(subject.clone()));
+    }
+    explanation.or(tr!("A producer is waiting")).holding_up(subject).about_partitions(&partitions);
+    Some(explanation)
+}
+
+fn old_metadata(run: &Run<'_>) -> Option<Explanation> {
+    let mut stale = run.inspection.timers.iter().filter_map(|timer| match &timer.owner {
+        Owner::Producer(name) if timer.kind == TimerKind::Metadata => Some((timer, run.snapshot.producer(name)?)),
+        _ => None,
+    });
+    let (timer, state) = stale.next()?;
+    let (topic, known, partitions) = state.metadata.iter().find_map(|(topic, known)| {
+        let count = run.snapshot.topic(topic)?.partitions.len();
+        (1..count).contains(&(*known as usize)).then_some((topic, *known, count))
+    })?;
+    let producer = run.label(&state.name);
+    let headline = trn!(
+        known,
+        "{producer} still sees {known} of the {partitions} partitions of {topic}",
+        "{producer} still sees {known} of the {partitions} partitions of {topic}"
+    );
+    let mut explanation = Explanation::new(Kind::OldMetadata, Color::Amber, headline);
+    explanation.or(tr!("A client has old metadata")).counting((partitions - known as usize) as u64);
+    explanation.because(tr!("It learns of new partitions only at its next metadata refresh."));
+    explanation.because(tr!("It is waiting for a metadata refresh."));
+    explanation.caused_by(run.cause(latest!(run, EventKind::PartitionsCreated { topic: own, .. } if own == topic)));
+    explanation.about(Subject::Topic(topic.clone())).holding_up(Subject::producer(&state.name));
+    stale.for_each(|(_, other)| _ = explanation.holding_up(Subject::producer(&other.name)));
+    run.ends_with(&mut explanation, Some(timer));
+    Some(explanation)
+}

@@ -1,0 +1,137 @@
+//! Explains consumers that cannot join their group, or that an error has stopped.
+
+use engine::event::Name;
+use engine::group::GroupEvent;
+use engine::inspection::{ConsumerState, TimerKind};
+use engine::{Command, EventKind, KafkaError};
+use messages::{tr, trn};
+
+use crate::explanation::{Color, Explanation, Subject};
+use crate::find::Find;
+use crate::harms::consuming::deletion;
+use crate::kind::Kind;
+use crate::run::{Run, error_name, error_sentence};
+
+pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
+    found.extend(join_refused(run));
+    let failed = run.inspection.consumers.iter().filter(|consumer| consumer.state == ConsumerState::Failed);
+    let mut unexplained = failed.filter(|consumer| run.audit.refusal_of(&consumer.name).is_none());
+    found.extend(unexplained.find_map(|consumer| consumer_failed(run, &consumer.name)));
+}
+
+fn join_refused(run: &Run<'_>) -> Option<Explanation> {
+    let refusals = run.audit.refusals();
+    let first = refusals.first()?;
+    let error = first.error_name();
+    let alike: Vec<&Name> = refusals.iter().filter(|it| it.error_name() == error).map(|it| &it.consumer).collect();
+    let who = match alike.len() {
+        1 => tr!("{consumer} cannot join", consumer = run.label(&first.consumer)),
+        consumers => trn!(consumers, "{consumers} consumer cannot join", "{consumers} consumers cannot join"),
+    };
+    let mut explanation = Explanation::new(Kind::JoinRefused, Color::Red, format!("{who}: {error}"));
+    explanation.or(&who).or(tr!("A consumer cannot join")).counting(alike.len() as u64);
+    explanation.subjects.extend(alike.iter().map(|name| Subject::consumer(name)));
+    add_error(run, &first.consumer, error, &first.error, &mut explanation);
+    explanation.because(&tr!("Kafka refuses the join with {error}.")).because(error);
+    Some(explanation)
+}
+
+fn consumer_failed(run: &Run<'_>, name: &Name) -> Option<Explanation> {
+    let reported = run.events().find_map(|event| match &event.kind {
+        EventKind::Group(GroupEvent::PollFailed { consumer, error, .. }) if consumer == name => Some(&**error),
+        _ => None,
+    });
+    let stored = run.snapshot.consumer(name).and_then(|consumer| consumer.error.as_ref());
+    let shared = run.snapshot.share_consumers.iter().find(|own| own.name == *name).and_then(|own| own.error.as_ref());
+    let error = stored.or(shared).or(reported)?;
+
+    let consumer = run.label(name);
+    let headline = tr!("{consumer} failed with {error}", error = error_name(error));
+    let mut explanation = Explanation::new(Kind::ConsumerFailed, Color::Red, headline);
+    explanation.or(&tr!("{consumer} has stopped reading")).or(tr!("A consumer failed")).about(Subject::consumer(name));
+    let code = if error.error.is_empty() { &error.exception } else { &error.error };
+    add_error(run, name, code, error, &mut explanation);
+    explanation.error = Some(error_name(error).to_owned());
+    explanation.because(error_name(error));
+    Some(explanation)
+}
+
+/// Says what an error means for a consumer, and which config decides it.
+fn add_error(run: &Run<'_>, name: &Name, code: &str, error: &KafkaError, explanation: &mut Explanation) {
+    let owner = || Some(Subject::consumer(name));
+    let inspected = run.inspection.consumer(name);
+    explanation.subjects.extend(inspected.and_then(|consumer| consumer.group.as_ref()).map(Subject::group));
+    explanation.error = Some(code.to_owned());
+    let start = latest_command!(run, Command::Consumer(spec) if *spec.name == **name);
+    let report = latest!(run, EventKind::Group(GroupEvent::PollFailed { consumer, .. }) | EventKind::ConsumerFailed { consumer, .. } if consumer == name);
+    let mut report = run.cause(report);
+
+    match code {
+        "UNRELEASED_INSTANCE_ID" => unreleased(run, name, explanation),
+        "FENCED_INSTANCE_ID" => {
+            let replaced = latest!(run, EventKind::Group(GroupEvent::MemberRemoved { member, .. }) if run.consumer_with_id(member) == Some(name));
+            explanation
+                .because(tr!("Another consumer joined with the same group.instance.id, and the newer one wins."));
+            explanation.caused_by(run.cause(replaced)).decided_by("group.instance.id", owner());
+        }
+        "INCONSISTENT_GROUP_PROTOCOL" => {
+            explanation.because(tr!("It has no protocol or assignor in common with the group's other members."));
+            explanation.decided_by("partition.assignment.strategy", owner()).decided_by("group.protocol", owner());
+        }
+        "INVALID_SESSION_TIMEOUT" => {
+            explanation.because(tr!("Its session.timeout.ms is outside the range that the brokers allow."));
+            explanation.decided_by("session.timeout.ms", owner());
+        }
+        "NoOffsetForPartitionException"
+        | "_AUTO_OFFSET_RESET"
+        | "OFFSET_OUT_OF_RANGE"
+        | "OffsetOutOfRangeException" => {
+            let positions = inspected.iter().flat_map(|consumer| &consumer.positions);
+            for (partition, _) in
+                positions.filter(|(at, offset)| run.log(at).is_some_and(|log| *offset < log.log_start_offset)).take(1)
+            {
+                deletion(run, partition, explanation);
+            }
+            explanation.because(tr!(
+                "It has no valid offset, and auto.offset.reset tells it to fail instead of choosing one."
+            ));
+            explanation.decided_by("auto.offset.reset", owner());
+        }
+        _ => {
+            explanation.because(&error_sentence(error));
+            match code {
+                "GROUP_MAX_SIZE_REACHED" => {
+                    explanation.decided_by("group.max.size", None).decided_by("group.consumer.max.size", None)
+                }
+                "UNSUPPORTED_ASSIGNOR" => explanation.decided_by("group.remote.assignor", owner()),
+                "UNSUPPORTED_VERSION" | "UnsupportedVersionException" | "GROUP_ID_NOT_FOUND" => {
+                    explanation.decided_by("group.protocol", owner())
+                }
+                _ => explanation,
+            };
+        }
+    }
+
+    // Some libraries retry forever, and librdkafka reports only that the error is fatal.
+    if let Some(report) = report.as_mut().filter(|_| explanation.kind == Kind::JoinRefused) {
+        report.title = tr!("{client} got {error}", client = run.label(name), error = code);
+        report.is_news = false;
+    }
+    explanation.caused_by(run.cause(start)).caused_by(report);
+}
+
+/// With KIP-848, a static member cannot join while another member has its `group.instance.id`.
+fn unreleased(run: &Run<'_>, name: &Name, explanation: &mut Explanation) {
+    let session = run.inspection.timers_of_consumer(name).find(|timer| timer.kind == TimerKind::OldSession);
+    explanation.decided_by("group.instance.id", Some(Subject::consumer(name)));
+    let crash = run.client_outage(name).filter(|outage| matches!(outage.kind, EventKind::Transaction(_)));
+    match (session, crash) {
+        (Some(_), _) => {
+            explanation.because(tr!("Its crashed instance holds the same group.instance.id until its session expires."))
+        }
+        (None, Some(_)) => explanation.because(tr!("Its crashed instance still held the same group.instance.id.")),
+        (None, None) => explanation.because(tr!("Another member of the group has the same group.instance.id.")),
+    };
+    explanation.caused_by(run.cause(crash));
+    run.ends_with(explanation, session);
+}

@@ -1,0 +1,208 @@
+//! Explains open transactions and whom they block, markers that are held up, and fenced producers.
+
+use engine::EventKind;
+use engine::event::{Name, TopicPartition};
+use engine::inspection::{Owner, ProducerCondition, TimerKind};
+use engine::snapshot::{ProducerSnapshot, TransactionSnapshot};
+use engine::transaction::{ClientState, TransactionEvent, TransactionState};
+use messages::{tr, trn};
+
+use crate::events::transactions::steps;
+use crate::explanation::{Color, Explanation, Subject};
+use crate::kind::{Kind, Source};
+use crate::run::{Run, error_name};
+
+/// The number of batches behind an open transaction that are searched for those of other producers.
+const BATCHES_MAX: usize = 500;
+
+pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
+    found.extend(run.snapshot.producers.iter().filter_map(|producer| fenced(run, producer)).take(3));
+    for known in &run.snapshot.transactions {
+        found.extend(match known.state {
+            TransactionState::Ongoing => open(run, known),
+            TransactionState::PrepareCommit | TransactionState::PrepareAbort => ending(run, known),
+            _ => None,
+        });
+    }
+    found.extend(hanging(run));
+}
+
+/// What an open transaction keeps `read_committed` consumers from reading.
+#[derive(Default)]
+struct Blocked {
+    partitions: Vec<TopicPartition>,
+    consumers: Vec<Name>,
+    records: u64,
+    /// Whether other producers' records are among them.
+    has_others: bool,
+    /// Whether a `send` command wrote the first record, as opposed to a workload or a pipeline.
+    is_by_hand: bool,
+}
+
+fn blocked(run: &Run<'_>, producer_id: u64) -> Blocked {
+    let mut blocked = Blocked::default();
+    for (partition, state) in run.partitions().filter(|(_, state)| state.last_stable_offset < state.high_watermark) {
+        let start = state.last_stable_offset;
+        if !state.producers.iter().any(|own| own.producer_id == producer_id && own.transaction_start == Some(start)) {
+            continue;
+        }
+        let batches = run.log(&partition).into_iter().flat_map(|log| log.batches_from(start)).take(BATCHES_MAX);
+        let mut data = batches.filter(|batch| batch.control.is_none());
+        blocked.has_others |= data.any(|batch| batch.stamp.is_none_or(|stamp| stamp.producer_id != producer_id));
+        blocked.is_by_hand |= run.record_at(&partition, start).is_some_and(|record| record.command.is_some());
+
+        let mut is_read = false;
+        for (client, consumer) in run.snapshot.consumers.iter().zip(&run.inspection.consumers) {
+            let reads_it = client.is_read_committed && consumer.positions.iter().any(|(own, _)| *own == partition);
+            if reads_it && consumer.state.is_alive() {
+                is_read = true;
+                blocked.consumers.extend((!blocked.consumers.contains(&consumer.name)).then(|| consumer.name.clone()));
+            }
+        }
+        blocked.records += if is_read { run.unread(&partition, start) } else { 0 };
+        blocked.partitions.push(partition);
+    }
+    blocked
+}
+
+fn open(run: &Run<'_>, known: &TransactionSnapshot) -> Option<Explanation> {
+    let name = &run.producer_with_id(&known.transactional_id)?.name;
+    let producer = run.label(name);
+    let blocked = blocked(run, known.producer_id);
+    let opened = steps(run, &known.transactional_id).opened;
+    let is_running = run.inspection.producer(name)?.state == ProducerCondition::Running;
+    let outage = if is_running { None } else { run.client_outage(name) };
+    // The transactions of a steady producer come and go too quickly to be a wait.
+    if is_running && !blocked.is_by_hand && !run.is_long_ago(known.started?) {
+        return None;
+    }
+
+    let consumers = run.labels(&blocked.consumers.iter().collect::<Vec<_>>());
+    let count = blocked.consumers.len();
+    let mut explanation;
+    if outage.is_some() {
+        explanation =
+            Explanation::new(Kind::TransactionStuck, Color::Amber, tr!("The transaction of {producer} is stuck"));
+        let rule = tr!("read_committed consumers wait for a restart, or for the abort after transaction.timeout.ms.");
+        explanation.or(tr!("The transaction is stuck")).because_of(run.cause(outage), rule);
+    } else if count > 0 {
+        let headline = trn!(
+            count,
+            "{consumers} is waiting for the transaction of {producer}",
+            "{consumers} are waiting for the transaction of {producer}"
+        );
+        let color = if blocked.has_others { Color::Amber } else { Color::Neutral };
+        explanation = Explanation::new(Kind::TransactionBlocks, color, headline);
+        let rule = trn!(
+            records = blocked.records,
+            "With read_committed, {records} record cannot be read until that transaction ends.",
+            "With read_committed, {records} records cannot be read until that transaction ends."
+        );
+        let others = if blocked.has_others { tr!("It also blocks the records that follow it.") } else { "" };
+        explanation.or(tr!("A transaction blocks reading")).because_both(&rule, others);
+        explanation.because(tr!("read_committed consumers wait for it to end."));
+        explanation.decided_by("isolation.level", Some(Subject::consumer(&blocked.consumers[0])));
+    } else {
+        explanation =
+            Explanation::new(Kind::TransactionOpen, Color::Neutral, tr!("{producer} has an open transaction"));
+        explanation.or(tr!("The transaction is open"));
+        explanation.because(tr!("Its records are stored, but they count only once it commits."));
+    }
+
+    explanation.counting(blocked.records).blocked_by(Subject::producer(name)).about_partitions(&blocked.partitions);
+    for name in &blocked.consumers {
+        explanation.holding_up(Subject::consumer(name));
+        let group = run.inspection.consumer(name).and_then(|consumer| consumer.group.as_ref());
+        group.into_iter().for_each(|group| _ = explanation.about(Subject::group(group)));
+    }
+    if count > 0 {
+        explanation.aspects = crate::Aspects::ISOLATION;
+    }
+    explanation.caused_by(run.cause(opened));
+    let owner = Owner::Transaction(known.transactional_id.clone());
+    run.ends_with(&mut explanation, run.inspection.timer(TimerKind::Transaction, &owner));
+    Some(explanation)
+}
+
+/// Explains a transaction that is decided, but whose markers have not all been written.
+fn ending(run: &Run<'_>, known: &TransactionSnapshot) -> Option<Explanation> {
+    let decided = steps(run, &known.transactional_id).decided.filter(|event| run.is_long_ago(event.moment.time))?;
+    let marker = if known.state == TransactionState::PrepareCommit { "COMMIT" } else { "ABORT" };
+    let partitions = run.partition_names(&known.partitions);
+    let headline = tr!("The transaction is decided, but its {marker} markers are held up");
+    let mut explanation = Explanation::new(Kind::TransactionEnding, Color::Amber, headline);
+    explanation.aspects = crate::Aspects::ISOLATION;
+    explanation.or(tr!("Markers are held up")).about_partitions(&known.partitions).caused_by(run.cause(Some(decided)));
+    explanation.subjects.extend(run.producer_with_id(&known.transactional_id).map(|it| Subject::producer(&it.name)));
+
+    let states = known.partitions.iter().filter_map(|partition| run.state_of(partition));
+    let mut brokers = known.coordinator.into_iter().chain(states.flat_map(|state| state.replicas.iter().copied()));
+    let fault = brokers.find_map(|id| Some((id, run.broker_fault(id)?)));
+    let missing = match known.partitions.is_empty() {
+        true => String::new(),
+        false => tr!("The coordinator keeps trying until the marker is replicated in {partitions}."),
+    };
+    explanation.because_of(run.cause(fault.map(|(_, event)| event)), &missing);
+    fault.into_iter().for_each(|(id, _)| _ = explanation.blocked_by(Subject::Broker(id)));
+    Some(explanation)
+}
+
+/// Explains records of a transaction that its coordinator does not consider open, so that no marker will follow.
+fn hanging(run: &Run<'_>) -> Option<Explanation> {
+    let is_known = |id: u64| run.snapshot.transactions.iter().any(|it| it.producer_id == id && !it.state.is_over());
+    let has_coordinators = run.snapshot.transactions.iter().all(|known| known.coordinator.is_some());
+    let (partition, state) = run.partitions().find(|(partition, state)| {
+        let mut open = state.producers.iter().filter(|own| !is_known(own.producer_id));
+        open.any(|own| {
+            own.transaction_start
+                .and_then(|start| run.appended(partition, start))
+                .is_some_and(|at| run.is_long_ago(at.time))
+        })
+    })?;
+    if !has_coordinators {
+        return None;
+    }
+    let headline = tr!("{partition} has a hanging transaction", partition = run.partition_name(&partition));
+    let mut explanation = Explanation::new(Kind::TransactionStuck, Color::Red, headline);
+    explanation.aspects = crate::Aspects::ISOLATION;
+    let offset = state.last_stable_offset;
+    explanation.or(tr!("The transaction is stuck")).about(Subject::Partition(partition));
+    explanation.because(&tr!("No coordinator knows of it, so the last stable offset stays at {offset}."));
+    Some(explanation)
+}
+
+/// Explains a producer whose transactional id another producer has taken over.
+fn fenced(run: &Run<'_>, old: &ProducerSnapshot) -> Option<Explanation> {
+    let new = run.producer_with_id(old.transactional_id.as_ref()?).filter(|new| new.name != old.name)?;
+    let state = run.inspection.producer(&old.name)?.state;
+    let has_failed = matches!(old.client_state?, ClientState::FatalError | ClientState::AbortableError);
+    let has_ended = matches!(state, ProducerCondition::Crashed | ProducerCondition::Closed);
+    if old.producer_epoch.is_none() || (has_ended && !has_failed) {
+        return None;
+    }
+
+    let producer = run.label(&old.name);
+    let color = if has_failed { Color::Amber } else { Color::Neutral };
+    let mut explanation = Explanation::new(Kind::Fenced, color, tr!("{producer} is fenced"));
+    let failed = latest!(run, EventKind::SendFailed { producer, .. } | EventKind::Transaction(TransactionEvent::CallReturned { producer, .. } | TransactionEvent::ClientStateChanged { producer, error: Some(_), .. }) if *producer == old.name);
+    let failure = if has_failed { run.cause(failed) } else { None };
+    let sequel =
+        failure.as_ref().map_or_else(|| tr!("{producer} can no longer write or commit."), crate::Cause::sentence);
+    explanation.because_both(
+        &tr!("{producer} took over its transactional.id with a newer epoch.", producer = run.label(&new.name)),
+        &sequel,
+    );
+    explanation.because(tr!("A newer producer uses its transactional ID."));
+    explanation.error = old.client_error.as_ref().map(|error| error_name(error).to_owned());
+    explanation.aspects = crate::Aspects::TRANSACTIONS.and(crate::Aspects::PRODUCERS);
+    if !has_failed {
+        explanation.source = Source::Fact;
+    }
+
+    let takeover = latest!(run, EventKind::Transaction(TransactionEvent::ClientStateChanged { producer, state: ClientState::Initializing, .. }) if *producer == new.name);
+    let frozen = takeover.and_then(|takeover| run.before(takeover).client_outage(&old.name));
+    explanation.caused_by(run.cause(frozen)).caused_by(run.cause(takeover)).caused_by(failure);
+    explanation.holding_up(Subject::producer(&old.name)).about(Subject::producer(&new.name));
+    explanation.decided_by("transactional.id", Some(Subject::producer(&new.name)));
+    Some(explanation)
+}

@@ -1,0 +1,90 @@
+//! What every view says about a consumer that is not simply reading, and about its part in the leading explanation.
+
+use engine::inspection::ConsumerState;
+use explain::{Kind, Subject};
+use messages::tr;
+use picture::{Icon, Tone};
+
+use crate::{Find, Input};
+
+/// A line for a consumer's card.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Status {
+    /// The same status in several wordings, the longest first.
+    pub wordings: Vec<String>,
+    pub tone: Tone,
+    /// Color is never the only cue for a problem.
+    pub icon: Option<Icon>,
+}
+
+/// The part that a client or a broker has in the leading explanation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Part {
+    Blocks,
+    Waits,
+}
+
+impl Status {
+    fn of(tone: Tone, icon: Option<Icon>, wordings: &[&str]) -> Status {
+        Status { wordings: wordings.iter().map(|wording| (*wording).to_owned()).collect(), tone, icon }
+    }
+}
+
+/// Returns the status of a consumer that has stopped or is in trouble, and `None` for one that polls.
+pub fn trouble(input: &Input<'_>, name: &str) -> Option<Status> {
+    let run = input.run();
+    let state = run.inspection().consumer(name)?.state;
+    let refusal = run.audit.refusal_of(name);
+    let error = run.snapshot.consumer(name).and_then(|consumer| consumer.error.as_ref());
+    Some(match state {
+        ConsumerState::NotStarted => {
+            Status::of(Tone::Dim, None, &[tr!("Not started yet"), tr!("Not started"), tr!("Later")])
+        }
+        ConsumerState::Crashed => Status::of(Tone::Bad, Some(Icon::Bolt), &[tr!("Crashed")]),
+        ConsumerState::Frozen => Status::of(Tone::Warn, Some(Icon::Pause), &[tr!("Frozen")]),
+        _ if refusal.is_some() => Status::of(Tone::Bad, Some(Icon::Cross), &[refusal?.error_name(), tr!("Refused")]),
+        ConsumerState::Failed => {
+            let error = error.map_or(tr!("Failed"), crate::sample::error_name);
+            Status::of(Tone::Bad, Some(Icon::Cross), &[error, tr!("Failed")])
+        }
+        ConsumerState::Closed => Status::of(Tone::Dim, None, &[tr!("Closed")]),
+        ConsumerState::Leaving => Status::of(Tone::Dim, Some(Icon::Arrow), &[tr!("Leaving the group"), tr!("Leaving")]),
+        ConsumerState::TimedOut => {
+            Status::of(Tone::Bad, Some(Icon::Clock), &[tr!("Exceeded max.poll.interval.ms"), tr!("Poll timeout")])
+        }
+        ConsumerState::NotPolling => Status::of(Tone::Warn, Some(Icon::Clock), &[tr!("Not polling"), tr!("Busy")]),
+        _ => return None,
+    })
+}
+
+/// Whether something blocks or waits in the leading explanation. In an incident, that would give the cause away.
+pub fn part(input: &Input<'_>, subject: &Subject) -> Option<Part> {
+    let leading = input.subject.symptom.is_none().then(|| input.leading()).flatten()?;
+    if leading.blockers.contains(subject) {
+        return Some(Part::Blocks);
+    }
+    leading.waiters.contains(subject).then_some(Part::Waits)
+}
+
+/// Says whom a consumer blocks or waits for in the leading explanation.
+pub fn in_explanation(input: &Input<'_>, name: &str) -> Option<Status> {
+    let part = part(input, &Subject::Consumer(name.into()))?;
+    let leading = input.leading()?;
+    let blocker = leading.blockers.first()?.name();
+    let blocker = input.subject.label(&blocker);
+    Some(match (part, leading.kind) {
+        (Part::Blocks, Kind::RebalanceStuck) => {
+            Status::of(Tone::Warn, Some(Icon::Pause), &[tr!("Blocks the rebalance"), tr!("Blocking")])
+        }
+        (Part::Waits, Kind::RebalanceStuck) => Status::of(
+            Tone::Ink,
+            Some(Icon::Clock),
+            &[&tr!("Waiting for {consumer}", consumer = blocker), tr!("Waiting")],
+        ),
+        (Part::Waits, Kind::TransactionBlocks | Kind::TransactionStuck) => {
+            let long = tr!("Waiting for {producer}'s commit", producer = blocker);
+            Status::of(Tone::Ink, Some(Icon::Clock), &[&long, tr!("Awaits commit"), tr!("Waits")])
+        }
+        _ => return None,
+    })
+}
