@@ -3,6 +3,7 @@
 
 mod exercise;
 mod keys;
+mod lead;
 mod left_out;
 mod lettering;
 mod notes;

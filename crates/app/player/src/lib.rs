@@ -20,6 +20,7 @@ mod film;
 mod focus_names;
 pub mod hash_strip;
 mod headline;
+mod lead;
 mod lesson;
 mod look_ahead;
 pub mod metrics;

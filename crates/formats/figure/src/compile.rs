@@ -84,6 +84,7 @@ pub async fn compile(sides: &[Story], variants: &Variants, mut report: Reporter)
         focus: report.take(focus(story)).flatten(),
         select: selection(story),
         headline: headline(story).map(str::to_owned),
+        lead: options.lead.map(str::to_owned),
         panels: listed(items(options.show), PANELS),
         runs,
         ..Compiled::default()

@@ -127,6 +127,7 @@ pub const FIGURE: Table = &[
     ("show panels", Text),
     ("focus", Text),
     ("select", Text),
+    ("lead", Text),
     ("seed", Number(0, u32::MAX as u64)),
     ("caption title", Text),
     ("infer", Flag),

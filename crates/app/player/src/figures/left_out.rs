@@ -200,7 +200,7 @@ fn no_room(figure: &Figure, things: Vec<String>) -> Option<Diagnostic> {
     (!things.is_empty()).then(|| warning(message, hint))
 }
 
-fn warning(message: String, hint: &str) -> Diagnostic {
+pub(super) fn warning(message: String, hint: &str) -> Diagnostic {
     Diagnostic { line: Some(1), column: Some(1), ..Diagnostic::new(Severity::Warning, message, hint.to_owned()) }
 }
 

@@ -215,9 +215,10 @@ impl FigureRun {
     }
 
     fn subject(&self, mut subject: Subject) -> Subject {
-        let Compiled { runs, layers, focus, select, headline, labels, .. } = &self.compiled;
+        let Compiled { runs, layers, focus, select, headline, lead, labels, .. } = &self.compiled;
         let options = &mut subject.options;
         options.headline = headline.as_deref().and_then(views::Headline::from_id).or(options.headline);
+        options.explanation = lead.clone().or(options.explanation.take());
         options.shows_details |= layers.is_none();
         options.from = self.start();
         crate::subjects::for_figure(options);

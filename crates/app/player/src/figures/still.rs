@@ -12,10 +12,10 @@ use slices::at_once;
 
 use super::exercise::slides::{self, Slide};
 use super::keys::{key_map, key_map_height, key_map_picture};
-use super::left_out;
 use super::report::FigureError;
 use super::run::{FigureRun, facts, go_back_to};
 use super::sketches::LetteredSketch;
+use super::{lead, left_out};
 use crate::annotations::without_controls;
 use crate::film::Film;
 use crate::lesson::check_length;
@@ -30,7 +30,7 @@ const MARGIN: f32 = 16.0;
 pub fn check(text: &str) -> Report {
     let warnings = |figure: Figure| match figure.is_exercise() {
         true => checked(&figure),
-        false => Ok([checked(&figure)?, left_out::warnings(&figure)].concat()),
+        false => Ok([checked(&figure)?, left_out::warnings(&figure), lead::warnings(&figure)].concat()),
     };
     let (Ok(problems) | Err(problems)) = figure::parse_with_configs(text).and_then(warnings);
     Report { problems, ..Report::default() }
@@ -49,7 +49,9 @@ fn checked(figure: &Figure) -> Result<Vec<Diagnostic>, Vec<Diagnostic>> {
     let _english = Language::ENGLISH.enter();
     if figure.is_exercise() {
         let exercise = at_once(Exercise::new(figure, &[], facts))?;
-        return Ok([at_once(exercise.check())?, left_out::of_exercise(&exercise)].concat());
+        return Ok(
+            [at_once(exercise.check())?, left_out::of_exercise(&exercise), lead::of_exercise(&exercise)].concat()
+        );
     }
     figure.check(&mut |compiled, side| at_once(facts(figure, compiled, side)))
 }

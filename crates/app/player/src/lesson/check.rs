@@ -10,11 +10,13 @@ use engine::sorting::Order;
 use engine::{Command, Event, EventKind, InputError, KafkaError, Time};
 
 use super::figure_text::read_own;
+use super::formats::FORMATS;
 use super::opening::Opening;
 use super::own::Shipped;
 use super::proof::prove_goal;
 use super::runner::{LessonEvent, LessonRunner};
 use super::script::restarts;
+use crate::lead;
 use crate::player::Player;
 use finding::{Finding, finding};
 
@@ -63,8 +65,13 @@ pub fn check_opened(own: &OwnLesson, opening: &Opening) -> Report {
         };
         focus(act.focus.as_deref(), opening).into_iter().for_each(|found| add(String::new(), found));
         let known = missing.len();
-        match play(Opening { act: Some(act.id.clone()), only_act: true, ..opening.clone() }, &mut missing) {
+        let mut claims = Vec::new();
+        match play(Opening { act: Some(act.id.clone()), only_act: true, ..opening.clone() }, &mut missing, &mut claims)
+        {
             Ok(steps) => {
+                if let Some(found) = unknown_lead(act.lead.as_deref(), &claims, "at the end of a step") {
+                    add(String::new(), found);
+                }
                 let played = steps.len();
                 for (place, findings) in steps.into_iter().enumerate() {
                     findings.into_iter().for_each(|found| add(format!("step[{place}]."), found));
@@ -109,9 +116,13 @@ fn unmodelled_producers(own: &OwnLesson) -> Vec<InputError> {
     warnings.collect()
 }
 
-/// Presses the buttons of one act and skips its questions. Returns the findings of each step, and adds the
-/// coordinators that its runs lack to `missing`.
-fn play(opening: Opening, missing: &mut Vec<InputError>) -> Result<Vec<Vec<Finding>>, InputError> {
+/// Presses the buttons of one act and skips its questions. Returns the findings of each step. Adds the
+/// coordinators that its runs lack to `missing`, and the view's claim at the end of each step to `claims`.
+fn play(
+    opening: Opening,
+    missing: &mut Vec<InputError>,
+    claims: &mut Vec<String>,
+) -> Result<Vec<Vec<Finding>>, InputError> {
     let (mut runner, mut player) = LessonRunner::open(opening)?;
     let (mut steps, mut findings) = (Vec::new(), text::check_introduction(&runner, &mut player));
     loop {
@@ -129,6 +140,10 @@ fn play(opening: Opening, missing: &mut Vec<InputError>) -> Result<Vec<Vec<Findi
             findings.extend(focus(step.focus.as_deref(), &runner.stage.opening));
             findings.extend(runner.take_events().into_iter().filter_map(unanswerable));
             findings.extend(text::check(&step, &runner, &mut player));
+            let picture = player.picture(FORMATS[0].size);
+            let claim = picture.and_then(|picture| picture.facts.get(lead::CLAIM).cloned());
+            findings.extend(unknown_lead(step.lead.as_deref(), claim.as_slice(), "at the end of this step"));
+            claims.extend(claim);
             steps.push(std::mem::take(&mut findings));
         }
         add_missing(missing, &runner.act().steps, steps.len(), &player);
@@ -160,6 +175,12 @@ fn focus(name: Option<&str>, opening: &Opening) -> Option<Finding> {
     let mut words = actions.flat_map(|action| &action.console).flat_map(|line| line.split([' ', '=']));
     let is_typed = words.any(|word| word.starts_with(char::is_alphabetic) && word.len() > 1 && name.contains(word));
     opening.check_focus(name).err().filter(|_| !is_typed).map(|error| (Severity::Error, error))
+}
+
+/// Only a warning, because the view may make the claim while the step is still playing.
+fn unknown_lead(lead: Option<&str>, claims: &[String], when: &str) -> Option<Finding> {
+    let (message, hint) = lead::problem(lead?, claims, when)?;
+    Some(finding(Severity::Warning, "lead", message, hint))
 }
 
 fn unanswerable(event: LessonEvent) -> Option<Finding> {

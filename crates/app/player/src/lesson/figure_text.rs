@@ -27,7 +27,8 @@ pub fn figure_scenario(text: &str) -> Result<FigureScenario, Vec<Diagnostic>> {
         let hint = "Use this text as a figure, or write these lines as [[step]] tables.";
         return Err(vec![Diagnostic::new(Severity::Error, message.into(), hint.into())]);
     }
-    let Compiled { mut runs, focus, select, mut layers, headline, labels, mut warnings, .. } = figure.compile(&[])?;
+    let Compiled { mut runs, focus, select, mut layers, headline, lead, labels, mut warnings, .. } =
+        figure.compile(&[])?;
     let line_where = |holds: fn(&str) -> bool| text.to_ascii_lowercase().lines().position(holds).map(|index| index + 1);
     let Some(run) = runs.pop().filter(|_| runs.is_empty() && figure.switches().is_empty()) else {
         let message = "A lesson's scenario cannot contain | or vs.";
@@ -59,6 +60,7 @@ pub fn figure_scenario(text: &str) -> Result<FigureScenario, Vec<Diagnostic>> {
         select,
         layers,
         headline,
+        lead,
         labels,
         warnings,
     })

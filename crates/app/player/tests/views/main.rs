@@ -29,6 +29,7 @@ mod home_tabs;
 mod keys;
 mod languages;
 mod layers;
+mod lead;
 mod lesson_pictures;
 mod lessons;
 mod live;

@@ -60,6 +60,9 @@ pub struct Step {
     /// What the outcome line counts in this step, if it differs from the lesson's or act's.
     #[serde(default)]
     pub headline: Option<Headline>,
+    /// What the headline says in this step whenever it is true, if it differs from the lesson's or act's.
+    #[serde(default)]
+    pub lead: Option<String>,
     /// The id of the item that is selected when the step begins.
     #[serde(default)]
     pub select: Option<String>,

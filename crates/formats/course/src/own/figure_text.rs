@@ -24,6 +24,7 @@ pub struct FigureScenario {
     pub select: Option<String>,
     pub layers: Option<Vec<String>>,
     pub headline: Option<String>,
+    pub lead: Option<String>,
     pub labels: BTreeMap<String, String>,
     pub warnings: Vec<Diagnostic>,
 }
@@ -40,6 +41,7 @@ impl FigureScenario {
         }
         let mut headlines = [Headline::Stopped, Headline::Moved, Headline::Unread].into_iter();
         act.headline = act.headline.or(headlines.find(|it| Some(it.id()) == self.headline.as_deref()));
+        act.lead = act.lead.take().or(self.lead.clone());
         for step in act.steps.iter_mut().filter(|step| step.view.as_deref().is_none_or(|view| view == self.view)) {
             step.focus = step.focus.take().or(act.focus.clone()).or(self.focus.clone());
             step.layers = step.layers.take().or(act.layers.clone()).or(self.layers.clone());

@@ -38,6 +38,10 @@ pub struct LessonFile {
     /// What the outcome line of the `group` and `timeline` views counts.
     #[serde(default)]
     pub headline: Option<Headline>,
+    /// What the headline says whenever it is true: a kind of explanation, such as `transaction-open`, or a claim of the
+    /// view.
+    #[serde(default)]
+    pub lead: Option<String>,
     /// Labels to show instead of client names, by client name.
     #[serde(default)]
     pub labels: BTreeMap<String, String>,
@@ -118,6 +122,7 @@ impl LessonFile {
             act.focus = act.focus.take().or(focus.clone());
             act.layers = act.layers.take().or(self.layers.clone());
             act.headline = act.headline.or(self.headline);
+            act.lead = act.lead.take().or(self.lead.clone());
             for step in &mut act.steps {
                 step_number += 1;
                 fill(&mut step.id, format!("step-{step_number}"));

@@ -1,0 +1,67 @@
+//! A lesson or a figure chooses which true statement is its headline.
+
+use player::{LessonRunner, Opening, Report, check_lesson, figures, read_own};
+
+use crate::support::LAPTOP;
+
+/// Two things are true at its end: one topic is offline, and the other is under-replicated.
+const STORY: &str = "topic orders\ntopic logs partitions=3 replicas=1\n2s broker-1 stop";
+
+fn no_scenario(name: &str) -> Result<engine::Scenario, engine::InputError> {
+    Err(engine::InputError::new("scenario.unknown", name))
+}
+
+fn lesson(of_lesson: &str, of_step: &str) -> String {
+    format!(
+        "title = 'Lead'\n{of_lesson}\nscenario = '''\ncluster\n{STORY}\n'''\n\
+         [[step]]\n{of_step}\ncaption = 'A broker stops.'\naction = {{ run_to = '3s' }}\n"
+    )
+}
+
+fn kind_at_end(text: &str) -> String {
+    let own = read_own("mine.toml", text.as_bytes()).unwrap();
+    let opening = Opening { step: Some("step-1".to_owned()), ..Opening::of_own(&own, &no_scenario).unwrap() };
+    let (_, mut player) = LessonRunner::open(opening).unwrap();
+    player.picture(LAPTOP).unwrap().facts["outcome.kind"].clone()
+}
+
+fn problems(report: Report) -> Vec<String> {
+    report.problems.iter().map(ToString::to_string).collect()
+}
+
+#[test]
+fn a_step_leads_with_its_own_choice_or_else_with_that_of_its_lesson() {
+    assert_eq!(kind_at_end(&lesson("", "")), "offline");
+    assert_eq!(kind_at_end(&lesson("lead = 'under-replicated'", "")), "under-replicated");
+    assert_eq!(kind_at_end(&lesson("lead = 'lost'", "lead = 'under-replicated'")), "under-replicated");
+}
+
+#[test]
+fn a_figure_leads_with_its_choice_only_while_that_is_true() {
+    for (lead, condition) in [("under-replicated", "=under-replicated"), ("lost", "=offline")] {
+        let text = format!("cluster lead={lead} at=3s\n{STORY}\nexpect outcome.kind{condition}");
+        assert_eq!(problems(figures::check(&text)), [""; 0]);
+    }
+}
+
+#[test]
+fn the_check_accepts_a_claim_of_the_view() {
+    let text = "storage find=1 lead=found\npartition orders-0 offset=5\nexpect outcome.claim=found";
+    assert_eq!(problems(figures::check(text)), [""; 0]);
+}
+
+#[test]
+fn the_check_suggests_a_correction_for_an_unknown_id() {
+    let check = |text: String| check_lesson("mine.toml", text.as_bytes(), &no_scenario);
+    let reports = [
+        (figures::check(&format!("cluster lead=under-replicate\n{STORY}")), 1),
+        (check(lesson("lead = 'under-replicate'", "")), 2),
+        (check(lesson("", "lead = 'under-replicate'")), 10),
+    ];
+    for (report, line) in reports {
+        let [problem] = &report.problems[..] else { panic!("{:?}", report.problems) };
+        assert!(problem.message.contains("neither a kind of explanation nor a claim"), "{problem}");
+        assert_eq!(problem.hint.as_deref(), Some("Did you mean \"under-replicated\"?"));
+        assert_eq!(problem.line, Some(line), "{problem}");
+    }
+}
