@@ -75,7 +75,7 @@ impl Run<'_> {
             EventKind::CommandApplied { command, .. } => commands::account(self, event, command),
             EventKind::Group(own) => groups::account(self, own),
             EventKind::Share(own) => groups::share_account(own),
-            EventKind::Transaction(own) => of_transaction(self, own),
+            EventKind::Transaction(own) => of_transaction(&self.before(event), own),
             EventKind::LinkChanged { from, to, link } => Some(of_link(self, event, [from, to], *link)),
             kind => of_broker(self, event).or_else(|| of_partition(self, kind)).or_else(|| of_client(self, event)),
         }
@@ -187,7 +187,7 @@ fn of_client(run: &Run<'_>, event: &Event) -> Option<Account> {
                         .noting(tr!("Stored records stay where they are, but a key can now hash to another partition."))
                 }
                 Some(_) => Account::plain(tr!("{client} restarted", client = producer)),
-                None => Account::plain(tr!("{client} started", client = producer)),
+                None => return Some(Account::plain(tr!("{client} started", client = producer))),
             };
             account.of_producer(name)
         }
@@ -243,7 +243,7 @@ fn of_link(run: &Run<'_>, event: &Event, ends: [&NodeId; 2], link: LinkState) ->
 }
 
 fn of_transaction(run: &Run<'_>, event: &TransactionEvent) -> Option<Account> {
-    let owner = |id: &str| run.label(run.producer_with_id(id).map_or(id, |producer| &producer.name)).to_owned();
+    let owner = |id: &str| run.label(run.owner_of(id).map_or(id, |name| name)).to_owned();
     Some(match event {
         TransactionEvent::ClientCrashed { client: node } => {
             Account::fault(tr!("{client} crashed", client = run.node_name(node)))

@@ -1,8 +1,9 @@
 //! Explains what has happened in the last three seconds.
 
+mod coordinators;
 pub(crate) mod elections;
 mod groups;
-mod partitions;
+pub(crate) mod partitions;
 pub(crate) mod transactions;
 
 use engine::command::Outcome;
@@ -19,6 +20,7 @@ const ACTIONS_MAX: usize = 6;
 pub(crate) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
     found.extend(run.recent().find_map(|event| refused(run, event)));
     found.extend(elections::explain(run));
+    found.extend(run.recent().filter_map(|event| coordinators::explain(run, event)).take(2));
     partitions::add(run, found);
     transactions::add(run, found);
     groups::add(run, found);

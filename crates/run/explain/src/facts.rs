@@ -6,12 +6,15 @@ pub(crate) mod keys;
 mod reading;
 mod serializers;
 
+use engine::event::TopicPartition;
 use engine::inspection::{ConsumerState, ProducerCondition};
-use engine::snapshot::BrokerState;
+use engine::snapshot::{BrokerState, PartitionSnapshot};
 use messages::{tr, trn};
 
-use crate::explanation::{Color, Explanation, Subject};
-use crate::kind::Kind;
+use crate::events::partitions::retention_rule;
+use crate::explanation::{Color, Explanation, Subject, joined};
+use crate::harms::consuming::deletion;
+use crate::kind::{Kind, Source};
 use crate::run::Run;
 use crate::scope::Aspects;
 
@@ -21,7 +24,10 @@ pub(crate) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
     if draws(Aspects::KEYS) {
         found.extend(keys::split(run, None));
         found.extend(serializers::split(run));
-        found.extend(keys::concentration(run));
+        if let Some(concentration) = keys::concentration(run) {
+            blame_backlog_on(run, &concentration, found);
+            found.push(concentration);
+        }
     }
     if draws(Aspects::ISOLATION) {
         reading::add(run, found);
@@ -29,9 +35,51 @@ pub(crate) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
     if draws(Aspects::GROUPS) {
         assignments::add(run, found);
     }
+    if draws(Aspects::STORAGE) {
+        found.extend(emptied(run));
+    }
     found.extend(broker_down(run, found));
     found.extend(producer_down(run, found));
     found.push(healthy(run));
+}
+
+/// Adds the busiest partition to the explanation of a backlog, if the consumer that is furthest behind reads it.
+fn blame_backlog_on(run: &Run<'_>, concentration: &Explanation, found: &mut [Explanation]) {
+    let Some(Subject::Partition(busiest)) = concentration.subjects.first() else { return };
+    let readers =
+        run.inspection.consumers.iter().filter(|own| own.positions.iter().any(|(partition, _)| partition == busiest));
+    for reader in readers {
+        let is_own = |other: &&mut Explanation| {
+            other.kind == Kind::Behind && other.subjects.contains(&Subject::consumer(&reader.name))
+        };
+        if let Some(backlog) = found.iter_mut().find(is_own) {
+            let reason = joined(
+                &crate::as_sentence(&concentration.headline[0]),
+                concentration.detail.last().map_or("", String::as_str),
+            );
+            let whole = joined(&reason, backlog.detail.last().map_or("", String::as_str));
+            backlog.following(concentration).detail.splice(..0, [whole, reason]);
+        }
+    }
+}
+
+/// Explains a topic whose records have all been deleted.
+fn emptied(run: &Run<'_>) -> Option<Explanation> {
+    let (partition, _) = run.partitions().find(|(partition, state)| {
+        let siblings =
+            || crate::Find::topic(run.snapshot, &partition.topic).into_iter().flat_map(|topic| &topic.partitions);
+        state.log_start_offset > 0 && siblings().all(|own| own.record_count == 0 && own.leader.is_some())
+    })?;
+    let headline = tr!("Every record of {topic} has been deleted", topic = partition.topic);
+    let mut explanation = Explanation::new(Kind::RecordsDeleted, Color::Neutral, headline);
+    explanation.source = Source::Fact;
+    let deletion = deletion(run, &partition, &mut explanation);
+    let rule = retention_rule(&explanation);
+    explanation
+        .or(tr!("Old records were deleted"))
+        .because_both(&deletion, &rule)
+        .about(Subject::Topic(partition.topic));
+    (!deletion.is_empty()).then_some(explanation)
 }
 
 /// States that a broker is down, unless its consequences have an explanation.
@@ -74,8 +122,18 @@ fn producer_down(run: &Run<'_>, found: &[Explanation]) -> Option<Explanation> {
         _ => (tr!("{client} is frozen"), tr!("It sends nothing until it resumes.")),
     };
     let mut explanation = Explanation::new(Kind::ProducerDown, Color::Amber, headline);
+    let state = crate::Find::producer(run.snapshot, &producer.name)?;
+    let records = state.sent_count.saturating_sub(state.acknowledged_count + state.failed_count);
+    let unfinished = match records {
+        0 => String::new(),
+        _ => trn!(
+            records,
+            "{records} record in its buffer has not been acknowledged.",
+            "{records} records in its buffer have not been acknowledged."
+        ),
+    };
     explanation
-        .because(rule)
+        .because_both(&unfinished, rule)
         .about(Subject::producer(&producer.name))
         .caused_by(run.cause(run.client_outage(&producer.name)));
     Some(explanation)
@@ -85,8 +143,17 @@ fn healthy(run: &Run<'_>) -> Explanation {
     let drawn = run.partitions().filter(|(partition, _)| run.scope.draws(&Subject::Partition(partition.clone())));
     let records: u64 = drawn.map(|(partition, state)| crate::record_count(run.evidence, &partition, state)).sum();
     let stored = trn!(records, "{records} record stored", "{records} records stored");
-    let is_read =
-        run.inspection.consumers.iter().any(|own| own.state == ConsumerState::Running && !own.positions.is_empty());
+    let running = || run.inspection.consumers.iter().filter(|own| own.state == ConsumerState::Running);
+    // A consumer that assigns itself partitions can leave some of a topic unread.
+    let is_left_out = |(partition, state): (TopicPartition, &PartitionSnapshot)| {
+        let mut readers = running().filter(|own| own.reads(&partition.topic)).peekable();
+        state.record_count > 0
+            && readers.peek().is_some()
+            && readers.all(|own| !own.is_subscribed && own.positions.iter().all(|(read, _)| *read != partition))
+    };
+    let has_manual = running().any(|own| !own.is_subscribed);
+    let is_read = running().any(|own| own.is_share || !own.positions.is_empty())
+        && !(has_manual && run.partitions().any(is_left_out));
     let mut explanation = match records {
         0 => Explanation::new(Kind::Healthy, Color::Neutral, tr!("No records are stored")),
         _ if !is_read => Explanation::new(Kind::Healthy, Color::Neutral, &stored),

@@ -78,6 +78,7 @@ kinds! {
     Refused "refused" Event ALL FAILED "";
     LeaderElected "leader-elected" Event BROKERS LEADER "replication-factor";
     IsrChanged "isr-changed" Event BROKERS HAPPENED "high-watermark";
+    CoordinatorMoved "coordinator-moved" Event GROUPS HAPPENED "find-the-coordinator";
     Truncated "truncated" Event BROKERS HAPPENED "leader-epochs";
     Reassigned "reassigned" Event BROKERS HAPPENED "move-replicas";
     RecordsDeleted "records-deleted" Event STORAGE HAPPENED "retention-and-tiering";
@@ -118,6 +119,7 @@ kinds! {
     MemberSilent "member-silent" Wait MEMBERS UNREAD "static-membership";
     NotPolling "not-polling" Wait MEMBERS UNREAD "poll-timeout";
     SlowPoll "slow-poll" Wait MEMBERS WAITING "poll-timeout";
+    SlowCallback "slow-callback" Wait MEMBERS UNREAD "sticky-moves-less";
     PollTimeout "poll-timeout" Wait MEMBERS HAPPENED "poll-timeout";
     Unassigned "unassigned" Wait GROUPS UNREAD "grow-the-topic";
     MissingTopic "missing-topic" Wait MEMBERS UNREAD "create-and-describe";

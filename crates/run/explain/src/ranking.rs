@@ -80,10 +80,11 @@ pub fn rank(found: Vec<Explanation>, now: Time) -> Vec<Explanation> {
 
     list.truncate(EXPLANATIONS_MAX);
     for explanation in &mut list {
-        // The first cause and the latest ones matter most.
-        let surplus = explanation.causes.len().saturating_sub(CAUSES_MAX);
-        if surplus > 0 {
-            explanation.causes.drain(1..=surplus);
+        // The first cause, the faults and the latest steps matter most.
+        while explanation.causes.len() > CAUSES_MAX {
+            let last = explanation.causes.len() - 1;
+            let plain = (1..last).find(|place| explanation.causes[*place].color < Color::Amber);
+            explanation.causes.remove(plain.unwrap_or(1));
         }
     }
     list

@@ -43,7 +43,9 @@ pub(crate) fn latest<'a>(run: &Run<'a>, wanted: &Name) -> Option<Rebalance<'a>> 
 
 fn latest_round<'a>(run: &Run<'a>, wanted: &Name) -> Option<Rebalance<'a>> {
     let mut changes = run.events().filter_map(|event| match &event.kind {
-        EventKind::Group(GroupEvent::GroupStateChanged { group, before, state, .. }) if group == wanted => {
+        EventKind::Group(GroupEvent::GroupStateChanged { group, before, state, .. })
+            if group == wanted && *before != Some(*state) =>
+        {
             Some((event, group, before.unwrap_or_default(), *state))
         }
         _ => None,
@@ -98,8 +100,15 @@ impl Rebalance<'_> {
         self.trigger.map(|trigger| add_membership_change(run, trigger, explanation)).unwrap_or_default()
     }
 
+    /// Adds the changes since the trigger to a chain. Returns the latest as one or two sentences, if there is one.
+    pub fn add_later_changes(&self, run: &Run<'_>, explanation: &mut Explanation) -> Option<String> {
+        let changes = self.later_changes(run).into_iter().take(2);
+        let sentences: Vec<String> = changes.map(|change| add_membership_change(run, change, explanation)).collect();
+        sentences.into_iter().next()
+    }
+
     /// The members that have joined or left since the trigger, which this rebalance handles too. Newest first.
-    pub fn later_changes<'a>(&self, run: &Run<'a>) -> Vec<&'a Event> {
+    fn later_changes<'a>(&self, run: &Run<'a>) -> Vec<&'a Event> {
         let since = self.trigger.unwrap_or(self.start).index;
         let later = run.events().take_while(|event| event.index > since);
         let is_change = |event: &&Event| {
@@ -115,7 +124,7 @@ impl Rebalance<'_> {
 
 /// Adds a change of a group and what led to it to a chain, and returns them as one or two sentences. A change that a
 /// fault has caused makes the explanation amber.
-pub(crate) fn add_membership_change(run: &Run<'_>, change: &Event, explanation: &mut Explanation) -> String {
+fn add_membership_change(run: &Run<'_>, change: &Event, explanation: &mut Explanation) -> String {
     let origin = match &change.kind {
         EventKind::Group(GroupEvent::MemberJoined { member, .. }) => {
             run.consumer_with_id(member).and_then(|name| join_origin(run, change, name, explanation))

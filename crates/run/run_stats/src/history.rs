@@ -192,6 +192,7 @@ fn of_group_event(event: &GroupEvent) -> Option<Subject<'_>> {
         | GroupEvent::PollFailed { consumer: name, .. }
         | GroupEvent::CommitReturned { consumer: name, error: Some(_), .. }
         | GroupEvent::ConsumerClosed { consumer: name } => Some((name, 0)),
+        GroupEvent::GroupsLoaded { partition, groups: 1.., .. } => Some(("", *partition)),
         _ => None,
     }
 }
@@ -210,7 +211,7 @@ fn of_transaction_event(event: &TransactionEvent) -> Option<Subject<'_>> {
         TransactionEvent::CallReturned { producer: name, error: Some(_), .. }
         | TransactionEvent::TransactionTimedOut { transactional_id: name, .. }
         | TransactionEvent::TransactionalIdExpired { transactional_id: name, .. } => Some((name, 0)),
-        TransactionEvent::MarkerSkipped { partition, .. } => of_partition(partition),
+        TransactionEvent::CoordinatorLoaded { partition, transactional_ids: 1.., .. } => Some(("", *partition)),
         _ => None,
     }
 }

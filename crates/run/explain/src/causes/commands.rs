@@ -115,7 +115,7 @@ fn of_consumer(run: &Run<'_>, event: &Event, command: &Command) -> Option<Accoun
         }
         Command::CloseConsumer { .. } => Account::plain(tr!("{client} called close()", client = consumer)),
         _ if has_run_before(&run.before(event), name) => Account::plain(tr!("{client} restarted", client = consumer)),
-        _ => Account::plain(tr!("{client} started", client = consumer)),
+        _ => return Some(Account::plain(tr!("{client} started", client = consumer))),
     };
     // A librdkafka producer can stop polling too.
     Some(if run.inspection.consumer(name).is_some() { account.of_consumer(name) } else { account.of_producer(name) })

@@ -4,9 +4,10 @@ use engine::event::{LinkState, Name};
 use engine::group::{ClientMemberState, GroupEvent};
 use engine::inspection::{Owner, TimerKind};
 use engine::snapshot::{BrokerState, ProducerSnapshot};
-use engine::transaction::TransactionEvent;
+use engine::transaction::{ClientState, TransactionEvent};
 use engine::{Command, Event, EventKind, NodeId};
 
+use crate::find::Find;
 use crate::run::Run;
 
 /// The two ends of the link that an event changes, and its new state.
@@ -135,6 +136,21 @@ impl<'a> Run<'a> {
         let link = self.link_fault(&NodeId::Consumer { name: name.clone() }, &is_server);
         let faults = [self.client_outage(name), self.poll_timeout(name), link];
         faults.into_iter().flatten().max_by_key(|event| event.index)
+    }
+
+    /// The name of the producer that owned a transactional id at the end of this run's history.
+    pub fn owner_of(&self, id: &str) -> Option<&'a Name> {
+        let has_id =
+            |name: &Name| self.snapshot.producer(name).is_some_and(|own| own.transactional_id.as_deref() == Some(id));
+        let initialized = self.events().find_map(|event| match &event.kind {
+            EventKind::Transaction(TransactionEvent::ClientStateChanged {
+                producer,
+                state: ClientState::Initializing,
+                ..
+            }) => has_id(producer).then_some(producer),
+            _ => None,
+        });
+        initialized.or_else(|| Some(&self.producer_with_id(id)?.name))
     }
 
     /// The producer that owns a transactional id, which is the one that initialized it last.

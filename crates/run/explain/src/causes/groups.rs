@@ -3,10 +3,11 @@
 use engine::event::Name;
 use engine::group::{GroupEvent, RemovalReason};
 use engine::share::{ArchiveReason, ShareEvent};
+use engine::snapshot::{ClientProcess, ConsumerSnapshot};
 use messages::{tr, trn};
 
 use super::{Account, failure};
-use crate::explanation::Subject;
+use crate::explanation::{Color, Subject};
 use crate::run::Run;
 use crate::scope::Aspects;
 
@@ -17,7 +18,18 @@ pub fn account(run: &Run<'_>, event: &GroupEvent) -> Option<Account> {
             Account::plain(tr!("{consumer} joined {group}", consumer = name(member).unwrap_or(client)))
         }
         GroupEvent::MemberRemoved { group, member, reason, .. } => {
-            removal(name(member).unwrap_or(tr!("a member")), group, *reason)
+            let account = removal(name(member).unwrap_or(tr!("a member")), group, *reason);
+            // No rebalance follows a replacement, so a consumer that is still running hears of it only later.
+            let holds_id = |own: &&ConsumerSnapshot| {
+                own.process == ClientProcess::Running
+                    && own.membership.as_ref().is_some_and(|it| it.member == *member && !it.is_closed)
+            };
+            match run.snapshot.consumers.iter().find(holds_id) {
+                Some(replaced) if *reason == RemovalReason::Replaced => {
+                    Account { color: Color::Amber, ..account.of_consumer(&replaced.name) }
+                }
+                _ => account,
+            }
         }
         GroupEvent::MemberIdAssigned { consumer, .. } => {
             Account::plain(tr!("{consumer} got a new member id", consumer = run.label(consumer)))
@@ -60,7 +72,8 @@ fn removal(consumer: &str, group: &str, reason: RemovalReason) -> Account {
         RemovalReason::NeverSynced => {
             Account::fault(tr!("The coordinator removed {consumer}, which never asked for its assignment"))
         }
-        RemovalReason::Replaced => Account::plain(tr!("A new instance took over the group.instance.id of {consumer}")),
+        RemovalReason::Replaced => Account::plain(tr!("A new instance took over the group.instance.id of {consumer}"))
+            .noting(tr!("The old instance is fenced if it is still running.")),
         RemovalReason::ByAdmin => Account::plain(tr!("An Admin client removed {consumer} from {group}")),
     }
 }

@@ -2,7 +2,7 @@
 
 use engine::group::{GroupEvent, GroupState};
 use engine::inspection::ConsumerState;
-use engine::share::ShareEvent;
+use engine::share::{ArchiveReason, ShareEvent};
 use engine::snapshot::GroupSnapshot;
 use engine::{Command, Event, EventKind};
 use messages::{tr, trn};
@@ -18,8 +18,9 @@ pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
         run.snapshot.groups.iter().filter(|group| matches!(group.state, GroupState::Stable | GroupState::Empty))
     {
         let latest = rebalance::latest(run, &group.group);
-        found.extend(static_restart(run, group, latest.as_ref()));
-        found.extend(latest.and_then(|latest| rebalanced(run, group, &latest)));
+        // With KIP-848, the group's state changes while a static member is away, although no partition moves.
+        let restart = static_restart(run, group, latest.as_ref());
+        found.extend(restart.or_else(|| rebalanced(run, group, &latest?)));
     }
     found.extend(run.recent().find_map(|event| commit_failed(run, event)));
     found.extend(run.recent().find_map(|event| offset_reset(run, event)));
@@ -29,6 +30,10 @@ pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
 fn rebalanced(run: &Run<'_>, state: &GroupSnapshot, rebalance: &Rebalance<'_>) -> Option<Explanation> {
     let end = rebalance.end.filter(|end| run.now <= end.moment.time + crate::RECENT)?;
     let group = &state.group;
+    // The timeout of the last member says more than the empty group does.
+    if state.members.is_empty() && run.consumers_of(group).iter().any(|own| own.state == ConsumerState::TimedOut) {
+        return None;
+    }
     let headline = match state.state {
         GroupState::Empty => tr!("{group} has no members left"),
         _ if rebalance.is_first => tr!("{group} has assigned its partitions"),
@@ -52,10 +57,9 @@ fn rebalanced(run: &Run<'_>, state: &GroupSnapshot, rebalance: &Rebalance<'_>) -
         _ => String::new(),
     };
     let is_asked_for = explanation.causes.len() > 1;
-    explanation.because_both(if rebalance.is_first { "" } else { &trigger }, &outcome);
-    for change in rebalance.later_changes(run).into_iter().take(2) {
-        rebalance::add_membership_change(run, change, &mut explanation);
-    }
+    let change = rebalance.add_later_changes(run, &mut explanation).unwrap_or(trigger);
+    let is_start = rebalance.is_first && state.state == GroupState::Stable;
+    explanation.because_both(if is_start { "" } else { &change }, &outcome);
     if rebalance.is_first && !is_asked_for {
         explanation.source = Source::Routine;
     }
@@ -113,6 +117,10 @@ fn commit_failed(run: &Run<'_>, event: &Event) -> Option<Explanation> {
 
     let is_about_membership = !error.flags.is_some_and(|flags| flags.is_retriable)
         && !matches!(error.exception.as_str(), "RetriableCommitFailedException" | "TimeoutException");
+    if !is_about_membership {
+        // The next commit tries again, and whatever keeps the coordinator from answering is the story.
+        explanation.source = Source::Routine;
+    }
     let group = run.inspection.consumer(name).and_then(|consumer| consumer.group.as_ref());
     explanation.subjects.extend(group.map(Subject::group));
     let reason = match group.filter(|_| is_about_membership) {
@@ -167,6 +175,9 @@ fn share_event(run: &Run<'_>, event: &Event) -> Option<Explanation> {
                 tr!("A share group delivers a record again unless it is accepted in time."),
             );
             explanation.about(Subject::consumer(name)).decided_by("group.share.record.lock.duration.ms", None)
+        }
+        None if matches!(own, ShareEvent::RecordsArchived { reason: ArchiveReason::Rejected, .. }) => {
+            explanation.because(&cause.note)
         }
         None => explanation.because(&cause.note).decided_by("group.share.delivery.count.limit", None),
     };

@@ -64,7 +64,8 @@ fn add_reason(run: &Run<'_>, event: &Event, explanation: &mut Explanation) {
         EventKind::LogStartMoved { partition: wanted, .. } => {
             let reason = deletion(run, wanted, explanation);
             explanation.or(tr!("Old records were deleted"));
-            explanation.because_both(&reason, tr!("Kafka deletes old records whether or not they were read."));
+            let rule = retention_rule(explanation);
+            explanation.because_both(&reason, &rule);
             // A topic at its size limit deletes a segment every few seconds.
             let deletions = run.events().filter(|other| {
                 matches!(&other.kind, EventKind::SegmentDeleted { partition, reason: DeleteReason::Size, .. } if partition == wanted)
@@ -114,4 +115,10 @@ fn reassigned(run: &Run<'_>, wanted: &TopicPartition, replicas: &[u32], explanat
     for step in steps.chain(started) {
         explanation.caused_by(run.cause(Some(step)));
     }
+}
+
+/// Says which limit has deleted records, given an explanation that has the config for it.
+pub(crate) fn retention_rule(explanation: &Explanation) -> String {
+    let limit = explanation.configs.first().map(|config| config.name);
+    limit.map(|config| tr!("Kafka deletes what exceeds {config}, read or not.")).unwrap_or_default()
 }

@@ -71,7 +71,7 @@ fn explain(run: &Run<'_>, known: &TransactionSnapshot) -> Option<Explanation> {
         return None;
     }
 
-    let name = run.producer_with_id(id).map_or(id, |producer| &producer.name);
+    let name = run.before(steps.opened.unwrap_or(decided)).owner_of(id).unwrap_or(id);
     let mut explanation = match (timeout, state) {
         (Some(timeout), _) => timed_out(run, name, timeout, since),
         (None, TransactionState::PrepareCommit) => committed(run, name, steps.completed.is_some(), since),
@@ -161,13 +161,20 @@ fn aborted(run: &Run<'_>, known: &TransactionSnapshot, name: &str, steps: &Steps
 
     let producer = run.label(name);
     let headline = match is_takeover {
-        true => tr!("The coordinator aborted an unfinished transaction").to_owned(),
+        true => tr!("The coordinator aborted the open transaction of {producer}"),
         false => tr!("{producer} aborted its transaction"),
     };
     let mut explanation = Explanation::new(Kind::Aborted, Color::Neutral, headline);
     explanation.or(tr!("The transaction was aborted"));
     if is_takeover {
-        explanation.because(&tr!("A new instance, {producer}, initialized the same transactional.id."));
+        let successor = run.owner_of(&known.transactional_id).map_or(name, |successor| successor);
+        explanation.about(Subject::producer(successor)).because(&match successor == name {
+            true => tr!("Its new instance initialized the same transactional.id, which fences the old one.").to_owned(),
+            false => tr!(
+                "{successor} initialized the same transactional.id, which fences {producer}.",
+                successor = run.label(successor)
+            ),
+        });
         explanation.because(tr!("A new process took over and can try again."));
         explanation.caused_by(run.cause(run.client_outage(name).filter(|outage| outage.index > since)));
         explanation.decided_by("transactional.id", Some(Subject::producer(name)));

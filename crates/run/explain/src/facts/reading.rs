@@ -20,7 +20,8 @@ const MARKER_LAG_AFTER: Duration = Duration::from_secs(10);
 
 pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
     let consumers = &run.inspection.consumers;
-    found.extend(consumers.iter().find_map(|consumer| deleted_unread(run, consumer)));
+    // Records that are gone matter more than the pause that let it happen.
+    found.splice(..0, consumers.iter().find_map(|consumer| deleted_unread(run, consumer)));
     found.extend(consumers.iter().find_map(|consumer| started_late(run, consumer)));
     if !run.snapshot.transactions.is_empty() {
         found.extend(run.snapshot.consumers.iter().find_map(|consumer| read_aborted(run, consumer)));

@@ -38,7 +38,7 @@ pub fn disruption(run: &Run<'_>, group: &Name, explanation: &mut Explanation) ->
     let rebalance = rebalance::latest(run, group);
     let interruption = interruption(run, group);
     // An interruption is the cause unless an unrelated rebalance has completed in between.
-    let settled = rebalance.as_ref().and_then(|own| own.previous_end);
+    let settled = rebalance.as_ref().filter(|own| !own.is_first).and_then(|own| own.previous_end);
     let is_current = |(event, _): &(&Event, &Name)| settled.is_none_or(|end| event.index > end.index);
     let Some((event, consumer)) = interruption.filter(is_current) else {
         let Some(rebalance) = rebalance.filter(|own| !own.is_first) else { return String::new() };

@@ -58,9 +58,8 @@ pub fn lost(run: &Run<'_>, finding: &Finding, explanation: &mut Explanation) {
         (Some(Election { previous: Some(broker), .. }), Some(sender)) => {
             let producer = run.label(&sender.name);
             let acks = sender.acks;
-            explanation.because(&tr!(
-                "{producer} uses acks={acks}, and broker {broker} lost its leadership before its followers had the data."
-            ));
+            let outage = run.cause(run.broker_outage(*broker)).map(|cause| cause.sentence()).unwrap_or_default();
+            explanation.because_both(&tr!("{producer} uses acks={acks}, and only the leader had the data."), &outage);
             explanation.because(&tr!("{producer} uses acks={acks}."));
             explanation.decided_by("acks", Some(Subject::producer(&sender.name)));
         }
@@ -141,14 +140,8 @@ pub fn reordered(run: &Run<'_>, finding: &Finding, explanation: &mut Explanation
     let sender = sender(run, finding, explanation);
     let key = finding.record.as_ref().and_then(|record| record.key_text.as_deref());
 
-    // A group sees another order than the log's only if the key is in several partitions.
-    if finding.group.is_some()
-        && let Some(split) = keys::split(run, key)
-    {
-        explanation.following(&split).detail.clone_from(&split.detail);
-        return;
-    }
-    if let Some(sender) = sender.as_ref().filter(|sender| !sender.is_idempotent)
+    // A retry changes the order in the log, and not that in which a group processes the log.
+    if let Some(sender) = sender.as_ref().filter(|sender| !sender.is_idempotent && finding.group.is_none())
         && retry(run, &sender.name, finding, explanation).is_some()
     {
         let owner = Subject::producer(&sender.name);
@@ -158,6 +151,11 @@ pub fn reordered(run: &Run<'_>, finding: &Finding, explanation: &mut Explanation
             .because(tr!("A later batch overtook a retry."))
             .decided_by("enable.idempotence", Some(owner.clone()));
         explanation.decided_by("max.in.flight.requests.per.connection", Some(owner));
+        return;
+    }
+    // Partitions are written and read independently of each other.
+    if let Some(split) = keys::split(run, key) {
+        explanation.following(&split).detail.clone_from(&split.detail);
         return;
     }
     if let Some(sender) = sender.filter(|sender| sender.resends) {

@@ -187,6 +187,7 @@ fn below_min_isr(run: &Run<'_>, troubled: &Troubled<'_>) -> Explanation {
         "Only {replicas} replicas are in sync, and min.insync.replicas is {minimum}."
     );
     add_missing_replicas(run, troubled, &mut explanation);
+    let fault = explanation.causes.last().cloned();
     add_isr_change(run, troubled, &mut explanation);
 
     let raised = latest!(run, EventKind::ConfigChanged { name, .. } if **name == *"min.insync.replicas");
@@ -197,7 +198,7 @@ fn below_min_isr(run: &Run<'_>, troubled: &Troubled<'_>) -> Explanation {
     if let Some(EventKind::BatchRetried { error, .. }) = retried.map(|event| &event.kind) {
         explanation.error = Some(error.error.clone());
     }
-    let sequel = refusal.as_ref().or(explanation.causes.first()).map(crate::Cause::sentence).unwrap_or_default();
+    let sequel = refusal.as_ref().or(fault.as_ref()).map(crate::Cause::sentence).unwrap_or_default();
     explanation
         .or(tr!("Writes are refused"))
         .because_both(&shortage, &sequel)
@@ -270,6 +271,10 @@ fn under_replicated(run: &Run<'_>, troubled: &Troubled<'_>) -> Explanation {
     explanation.or(tr!("A replica is out of sync"));
     explanation.because_both(&reason, tr!("Reads and writes go on with the replicas that are in sync."));
     add_isr_change(run, troubled, &mut explanation);
+    // If the same fault has just moved a leadership, that is the news.
+    if run.recent().any(|event| matches!(event.kind, EventKind::LeaderElected { .. })) {
+        explanation.causes.iter_mut().for_each(|cause| cause.is_news = false);
+    }
     if run.broker(broker).is_some_and(|broker| !broker.is_fenced) {
         explanation.decided_by("replica.lag.time.max.ms", None);
     }

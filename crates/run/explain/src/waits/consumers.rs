@@ -2,6 +2,8 @@
 
 use engine::event::{Name, TopicPartition};
 use engine::inspection::{ConsumerInspection, ConsumerState};
+use engine::share::RecordState;
+use engine::snapshot::InFlightRecord;
 use engine::{Command, NodeId};
 use messages::{tr, trn};
 
@@ -147,13 +149,51 @@ fn unread(run: &Run<'_>, consumer: &ConsumerInspection) -> u64 {
     records
 }
 
+/// The records that a share group has not finished, once they have waited for a while.
+fn queued(run: &Run<'_>, group: &Name) -> u64 {
+    let mut records = 0;
+    for share in run.snapshot.share_partitions.iter().filter(|share| share.group == *group) {
+        let Some(start) = share.start_offset else { continue };
+        let is_done =
+            |record: &&InFlightRecord| !matches!(record.state, RecordState::Available | RecordState::Acquired);
+        let done = share.in_flight.iter().filter(is_done).count() as u64;
+        if run.appended(&share.partition, start).is_some_and(|at| run.is_long_ago(at.time)) {
+            records += run.unread(&share.partition, start).saturating_sub(done);
+        }
+    }
+    // The record that each member has in hand is not waiting.
+    let busy =
+        run.snapshot.share_consumers.iter().filter(|member| member.group == *group && member.working_on.is_some());
+    records.saturating_sub(busy.count() as u64)
+}
+
+/// Whether a consumer's fetches wait until the leader has collected some amount of data.
+fn waits_for_bytes(run: &Run<'_>, name: &Name) -> bool {
+    let started = run.events().find_map(|event| match &event.kind {
+        engine::EventKind::CommandApplied { command, .. } => match &**command {
+            Command::Consumer(spec) if *spec.name == **name => Some(spec),
+            _ => None,
+        },
+        _ => None,
+    });
+    let spec = started.or_else(|| run.timeline.scenario().consumers.iter().find(|spec| *spec.name == **name));
+    spec.and_then(|spec| spec.configs.get("fetch.min.bytes")).is_some_and(|bytes| bytes != "1")
+}
+
 fn behind(run: &Run<'_>, reader: &Name, members: &[&ConsumerInspection]) -> Option<Explanation> {
     let running = members.iter().filter(|member| member.state == ConsumerState::Running);
-    let backlogs: Vec<_> = running.map(|member| (unread(run, member) + member.unprocessed_count(), *member)).collect();
+    let mut backlogs: Vec<_> =
+        running.map(|member| (unread(run, member) + member.unprocessed_count(), *member)).collect();
+    // The members of a share group have one queue.
+    if let Some((records, _)) = backlogs.iter_mut().find(|(_, member)| member.is_share && member.processing.0 > 0) {
+        *records = queued(run, reader);
+    }
     let (most, slowest) = *backlogs.iter().rev().max_by_key(|(records, _)| *records)?;
     // A consumer whose only remaining record is the one in hand is keeping up. One that takes no time is not behind.
     let link = run.link_fault(&NodeId::Consumer { name: slowest.name.clone() }, &|_| true);
-    if most <= slowest.unprocessed_count().min(1) || (slowest.processing.0 == 0 && link.is_none()) {
+    if most <= slowest.unprocessed_count().min(1)
+        || (slowest.processing.0 == 0 && link.is_none() && !waits_for_bytes(run, &slowest.name))
+    {
         return None;
     }
 
@@ -179,6 +219,11 @@ fn behind(run: &Run<'_>, reader: &Name, members: &[&ConsumerInspection]) -> Opti
         explanation
             .because_both(&tr!("{consumer} takes {duration} for each record."), polled)
             .caused_by(run.cause(slowed));
+    } else if link.is_none() {
+        let owner = Some(Subject::consumer(&slowest.name));
+        explanation.because(tr!("The leader holds its fetch until fetch.min.bytes have arrived or the wait is over."));
+        explanation.decided_by("fetch.min.bytes", owner.clone());
+        explanation.decided_by(if slowest.is_librdkafka { "fetch.wait.max.ms" } else { "fetch.max.wait.ms" }, owner);
     } else {
         explanation.because_of(run.cause(link), "");
     }
@@ -195,7 +240,11 @@ fn no_consumer(run: &Run<'_>, group: &Name, members: &[&ConsumerInspection]) -> 
         return None;
     }
     let offsets = run.snapshot.group_offsets.iter().find(|offsets| offsets.group == *group)?;
-    let read = run.partitions().filter(|(partition, _)| members.iter().any(|member| member.reads(&partition.topic)));
+    // A consumer forgets its subscription when it closes.
+    let is_read = |topic: &Name| {
+        members.iter().any(|member| member.reads(topic)) || offsets.committed.iter().any(|(own, _)| own.topic == *topic)
+    };
+    let read = run.partitions().filter(|(partition, _)| is_read(&partition.topic));
     let committed =
         |wanted: &TopicPartition| offsets.committed.iter().find(|(own, _)| own == wanted).map_or(0, |own| own.1);
     let records: u64 = read.map(|(partition, _)| run.unread(&partition, committed(&partition))).sum();

@@ -15,14 +15,28 @@ use crate::kind::{Kind, Source};
 use crate::rebalance;
 use crate::run::Run;
 
+/// The epoch of a static member that has left for the time being.
+const STATIC_LEAVE_EPOCH: i32 = -2;
+
 pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
     for group in run.snapshot.groups.iter().filter(|group| run.scope.draws(&Subject::group(&group.group))) {
         found.extend(match group.state {
             GroupState::Empty | GroupState::Dead => None,
             GroupState::Stable => unassigned(run, group),
+            _ if awaits_only_static_members(group) => None,
             _ => Some(rebalancing(run, group)),
         });
     }
+}
+
+/// Whether a KIP-848 group is not stable only because static members are away. No partition moves then.
+fn awaits_only_static_members(group: &GroupSnapshot) -> bool {
+    let is_away = |member: &GroupMemberSnapshot| member.epoch == STATIC_LEAVE_EPOCH;
+    let is_settled = |member: &GroupMemberSnapshot| {
+        let has_target = member.revoking.is_empty() && member.assigned.len() == member.target.len();
+        has_target && (is_away(member) || member.epoch == group.epoch)
+    };
+    group.state == GroupState::Reconciling && group.members.iter().any(is_away) && group.members.iter().all(is_settled)
 }
 
 /// Whether a rebalance cannot finish until this member acts.
@@ -70,10 +84,8 @@ fn rebalancing(run: &Run<'_>, state: &GroupSnapshot) -> Explanation {
         explanation.color = Color::Neutral;
         explanation.source = Source::Routine;
     }
-    explanation.because_both(if is_first { "" } else { &trigger }, &progress);
-    for change in latest.iter().flat_map(|latest| latest.later_changes(run)).take(2) {
-        rebalance::add_membership_change(run, change, &mut explanation);
-    }
+    let change = latest.and_then(|latest| latest.add_later_changes(run, &mut explanation)).unwrap_or(trigger);
+    explanation.because_both(if explanation.source == Source::Routine { "" } else { &change }, &progress);
     run.ends_with(&mut explanation, delay);
     explanation
 }
@@ -135,7 +147,12 @@ fn stuck(
     explanation.caused_by(run.cause(holdup.fault));
 
     let barrier = run.inspection.timer(TimerKind::RebalanceTimeout, &Owner::Group(group.group.clone()));
+    // A member that is only busy will rejoin long before the rebalance times out.
+    let barrier = barrier.filter(|_| holdup.timer.is_some() || holdup.consumer.state == ConsumerState::NotPolling);
     explanation.configs.clear();
+    if holdup.consumer.unprocessed_count() > 0 && holdup.timer.is_none() {
+        explanation.decided_by("max.poll.records", Some(Subject::consumer(name)));
+    }
     run.ends_with(explanation, holdup.timer.into_iter().chain(barrier).min_by_key(|timer| timer.until));
 }
 

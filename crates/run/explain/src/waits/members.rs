@@ -1,8 +1,9 @@
 //! Explains consumers that keep partitions without reading them, or that have exceeded `max.poll.interval.ms`.
 
 use engine::event::TopicPartition;
+use engine::group::Callback;
 use engine::inspection::{ConsumerInspection, ConsumerState, Member, Timer, TimerKind};
-use engine::snapshot::GroupMemberSnapshot;
+use engine::snapshot::{ConsumerSnapshot, GroupMemberSnapshot};
 use engine::{Command, Event};
 use messages::{tr, trn};
 
@@ -68,7 +69,13 @@ impl<'a> Holdup<'a> {
             _ if self.timer.is_some() => {
                 tr!("{consumer} keeps its partitions until it polls or max.poll.interval.ms expires.")
             }
-            _ => tr!("{consumer} can give up partitions only inside poll()."),
+            _ if self.consumer.unprocessed_count() > 0 => trn!(
+                records = self.consumer.unprocessed_count(),
+                "{consumer} must process {records} more record before it polls again.",
+                "{consumer} must process {records} more records before it polls again."
+            ),
+            ConsumerState::NotPolling => tr!("{consumer} can give up partitions only inside poll()."),
+            _ => tr!("{consumer} is still in a rebalance callback."),
         }
     }
 }
@@ -93,7 +100,16 @@ pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
             own.extend(stopped(run, consumer));
         }
     }
-    found.extend(own.into_iter().take(CONSUMERS_MAX));
+    let is_free = |client: &&ConsumerSnapshot| {
+        own.iter().chain(&*found).all(|it| !it.blockers.contains(&Subject::consumer(&client.name)))
+    };
+    let in_callbacks = run
+        .snapshot
+        .consumers
+        .iter()
+        .filter(|client| client.membership.as_ref().is_some_and(|it| it.callback.is_some()));
+    let slow = in_callbacks.filter(is_free).find_map(|client| slow_callback(run, client));
+    found.extend(own.into_iter().chain(slow).take(CONSUMERS_MAX));
 }
 
 fn not_read(run: &Run<'_>, kind: Kind, consumer: &ConsumerInspection, held: &[TopicPartition]) -> Explanation {
@@ -141,9 +157,14 @@ fn holding(run: &Run<'_>, member: &GroupMemberSnapshot, holdup: &Holdup<'_>) -> 
         explanation.caused_by(run.cause(closed.filter(|_| consumer.state == ConsumerState::Closed))).caused_by(cause);
     }
     run.ends_with(&mut explanation, Some(timer));
-    if consumer.state == ConsumerState::Closed {
-        explanation.decided_by("group.instance.id", Some(Subject::consumer(&consumer.name)));
-    }
+    let owner = Some(Subject::consumer(&consumer.name));
+    match consumer.state {
+        ConsumerState::Closed => explanation.decided_by("group.instance.id", owner),
+        ConsumerState::TimedOut => {
+            explanation.caused_by(run.cause(run.poll_fault(&consumer.name))).decided_by("max.poll.interval.ms", owner)
+        }
+        _ => &mut explanation,
+    };
     Some(explanation)
 }
 
@@ -172,6 +193,22 @@ fn slow_poll(run: &Run<'_>, consumer: &ConsumerInspection, timer: &Timer) -> Exp
         }
     };
     explanation
+}
+
+/// Explains partitions that have an owner, which is still in its callback for them.
+fn slow_callback(run: &Run<'_>, client: &ConsumerSnapshot) -> Option<Explanation> {
+    let membership = client.membership.as_ref()?;
+    let (Callback::Assigned, partitions) = membership.callback.as_ref()? else { return None };
+    let inspected =
+        run.inspection.consumer(&client.name).filter(|own| own.state.sends_heartbeats() && !partitions.is_empty())?;
+    let mut explanation = not_read(run, Kind::SlowCallback, inspected, partitions);
+    let callback = Callback::Assigned.name_in(membership.is_librdkafka);
+    explanation.because(&tr!(
+        "{consumer} is still in {callback}, and reads nothing until that returns.",
+        consumer = run.label(&client.name)
+    ));
+    explanation.because(tr!("Consumers are loading their partitions."));
+    Some(explanation)
 }
 
 /// Explains a consumer that reads nothing, and that no coordinator waits for.

@@ -1,10 +1,10 @@
 //! Explains producers that are blocked, that get no acknowledgments, or that have not seen new partitions.
 
-use engine::event::Name;
+use engine::event::{Name, TopicPartition};
 use engine::inspection::{Owner, ProducerCondition, TimerKind};
-use engine::snapshot::{CallSnapshot, ProducerSnapshot};
+use engine::snapshot::{BrokerState, CallSnapshot, ProducerSnapshot};
 use engine::transaction::WaitReason;
-use engine::{Command, Duration, EventKind, NodeId};
+use engine::{Command, Duration, Event, EventKind, NodeId};
 use messages::{tr, trn};
 
 use crate::explanation::{Cause, Color, Explanation, Subject};
@@ -67,7 +67,11 @@ pub(super) fn add_obstacle(run: &Run<'_>, name: &Name, found: &[Explanation], ex
     let slow_disk = latest_command!(run, Command::SlowDisk { broker, time } if run.broker(*broker).is_some_and(|it| it.produce_time == *time && time.0 > 0));
     let link = run.link_fault(&NodeId::Producer { name: name.clone() }, &|_| true);
     let cause = run.cause(link.or(pace).or(slow_disk));
-    let sentence = cause.as_ref().map(Cause::sentence).unwrap_or_default();
+    let declared = run.timeline.scenario().cluster.batch_time.filter(|time| time.0 > 0);
+    let limit = declared.map(|time| {
+        tr!("The brokers accept only one batch every {duration}.", duration = messages::short_duration(time.0))
+    });
+    let sentence = cause.as_ref().map(Cause::sentence).or(limit).unwrap_or_default();
     explanation.caused_by(cause);
     sentence
 }
@@ -113,6 +117,14 @@ fn unacknowledged(run: &Run<'_>, name: &Name, linger: Duration, found: &[Explana
             Explanation::new(Kind::Unacknowledged, Color::Neutral, tr!("{producer} has not sent its batch yet"));
         explanation.because(tr!("It waits for more records until linger.ms has passed or the batch is full."));
         explanation.decided_by("linger.ms", Some(subject.clone()));
+    } else if let Some(fault) = silent_leader(run, &partitions) {
+        explanation =
+            Explanation::new(Kind::Unacknowledged, Color::Amber, tr!("{producer} is waiting for an acknowledgment"));
+        explanation.because_of(
+            run.cause(Some(fault)),
+            tr!("The producer tries the new leader only after request.timeout.ms."),
+        );
+        explanation.decided_by("request.timeout.ms", Some(subject.clone()));
     } else {
         explanation =
             Explanation::new(Kind::Unacknowledged, Color::Amber, tr!("{producer} is waiting for an acknowledgment"));
@@ -130,6 +142,16 @@ fn unacknowledged(run: &Run<'_>, name: &Name, linger: Duration, found: &[Explana
     }
     explanation.or(tr!("A producer is waiting")).holding_up(subject).about_partitions(&partitions);
     Some(explanation)
+}
+
+/// The fault of a former leader of these partitions that keeps its connections open, but does not answer.
+fn silent_leader<'a>(run: &Run<'a>, partitions: &[TopicPartition]) -> Option<&'a Event> {
+    let replicas = partitions
+        .iter()
+        .filter_map(|partition| run.state_of(partition))
+        .flat_map(|state| state.logs.iter().filter(|log| log.is_leader && Some(log.broker) != state.leader));
+    let mut deposed = replicas.filter(|log| run.broker(log.broker).is_some_and(|it| it.state != BrokerState::Stopped));
+    deposed.find_map(|log| run.broker_outage(log.broker))
 }
 
 fn old_metadata(run: &Run<'_>) -> Option<Explanation> {

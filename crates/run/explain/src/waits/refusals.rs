@@ -3,6 +3,7 @@
 use engine::event::Name;
 use engine::group::GroupEvent;
 use engine::inspection::{ConsumerState, TimerKind};
+use engine::transaction::TransactionEvent;
 use engine::{Command, EventKind, KafkaError};
 use messages::{tr, trn};
 
@@ -74,6 +75,9 @@ fn add_error(run: &Run<'_>, name: &Name, code: &str, error: &KafkaError, explana
                 .because(tr!("Another consumer joined with the same group.instance.id, and the newer one wins."));
             explanation.caused_by(run.cause(replaced)).decided_by("group.instance.id", owner());
         }
+        "PRODUCER_FENCED" | "INVALID_PRODUCER_EPOCH" | "INVALID_TXN_STATE" => {
+            output_fenced(run, name, error, explanation)
+        }
         "INCONSISTENT_GROUP_PROTOCOL" => {
             explanation.because(tr!("It has no protocol or assignor in common with the group's other members."));
             explanation.decided_by("partition.assignment.strategy", owner()).decided_by("group.protocol", owner());
@@ -134,4 +138,21 @@ fn unreleased(run: &Run<'_>, name: &Name, explanation: &mut Explanation) {
     };
     explanation.caused_by(run.cause(crash));
     run.ends_with(explanation, session);
+}
+
+/// A pipeline stops when its producer is fenced. The coordinator also fences a producer whose transaction times out.
+fn output_fenced(run: &Run<'_>, name: &Name, error: &KafkaError, explanation: &mut Explanation) {
+    let producer = engine::pipeline::producer_name(name);
+    let id = run.snapshot.producer(&producer).and_then(|own| own.transactional_id.as_ref());
+    let timeout = latest!(run, EventKind::Transaction(TransactionEvent::TransactionTimedOut { transactional_id, .. }) if Some(transactional_id) == id);
+    let owner = Some(Subject::producer(&producer));
+    explanation.caused_by(
+        run.cause(run.client_outage(name).filter(|outage| matches!(outage.kind, EventKind::Transaction(_)))),
+    );
+    match timeout {
+        Some(_) => explanation
+            .because_of(run.cause(timeout), tr!("The coordinator had already aborted it."))
+            .decided_by("transaction.timeout.ms", owner),
+        None => explanation.because(&error_sentence(error)).decided_by("transactional.id", owner),
+    };
 }

@@ -141,11 +141,11 @@ fn config_of(error: &KafkaError) -> Option<(&'static str, bool)> {
     let is_too_large = error.exception == "RecordTooLargeException" || error.error.ends_with("TOO_LARGE");
     Some(match error.error.as_str() {
         "NOT_ENOUGH_REPLICAS" | "NOT_ENOUGH_REPLICAS_AFTER_APPEND" => ("min.insync.replicas", false),
-        "INVALID_TRANSACTION_TIMEOUT" => ("transaction.timeout.ms", true),
         "UNKNOWN_TOPIC_OR_PARTITION" | "UNKNOWN_TOPIC_OR_PART" | "_UNKNOWN_TOPIC" => {
             ("auto.create.topics.enable", false)
         }
-        // The Java client quotes the config that it has checked itself.
+        // The Java client has no code for these, but Kafka's message quotes the config.
+        _ if error.message.contains("transaction.max.timeout.ms") => ("transaction.timeout.ms", true),
         _ if is_too_large && error.message.contains("max.request.size") => ("max.request.size", true),
         _ if is_too_large => ("max.message.bytes", false),
         _ if error.exception == "TimeoutException" => ("max.block.ms", true),
