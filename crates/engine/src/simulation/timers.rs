@@ -119,7 +119,13 @@ impl Simulation {
         if group.members.iter().all(|member| member.is_joining) {
             let config = "group.initial.rebalance.delay.ms";
             let delay = self.controller.configs(group.coordinator).broker_millis(config);
-            return timers.add(TimerKind::InitialDelay, owner, ending_at(until, delay), config);
+            let coordinator = group.coordinator.and_then(|id| self.broker_with_id(id));
+            let end = coordinator.map_or(until, |broker| broker.initial_delay_end(group, until, delay));
+            return timers.add(TimerKind::InitialDelay, owner, (ending_at(until, delay).0, end), config);
+        }
+        // Static members are not removed for being late. If none has rejoined, the timer only starts again.
+        if group.members.iter().all(|member| member.instance.is_some() && !member.is_joining) {
+            return;
         }
         // The rebalance timeout is the longest `max.poll.interval.ms` of the members.
         let members = self.consumers.iter().filter(|it| it.plan.settings.member.group.as_ref() == Some(&group.group));
@@ -214,7 +220,9 @@ impl Simulation {
     fn add_replica_lags(&self, timers: &mut Timers) {
         for (follower, process) in self.brokers.iter().zip(&self.processes) {
             let mut first: Option<(Time, Time)> = None;
-            for leader in self.brokers.iter().filter(|leader| self.is_running(Some(leader.id()))) {
+            // Only the controller can change an ISR, so the leader must reach it.
+            let leaders = self.brokers.iter().zip(&self.processes).filter(|(_, process)| process.has_session());
+            for (leader, _) in leaders {
                 let is_cut_off = self.runtime.links.is_cut(&leader.node(), &follower.node());
                 if process.is_running() && !follower.fetches_held() && !is_cut_off {
                     continue;

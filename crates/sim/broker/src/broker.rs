@@ -11,6 +11,7 @@ use config::view::ConfigView;
 use protocol::event::MessageView;
 use protocol::ids::{Name, NodeId, TopicPartition};
 use protocol::message::ClusterImage;
+use protocol::snapshot::GroupSnapshot;
 use protocol::time::{Duration, Time};
 use replication::configs::BrokerConfig;
 use replication::context::Context;
@@ -70,6 +71,11 @@ impl Broker {
     /// When this broker, as a coordinator, will abort a transaction that stays open past its deadline.
     pub fn abort_time(&self, deadline: Time, now: Time) -> Time {
         self.transactions.abort_time(deadline, now, &self.context)
+    }
+
+    /// When this broker, as a coordinator, will stop waiting for more members of a new group, if no more join.
+    pub fn initial_delay_end(&self, group: &GroupSnapshot, due: Time, delay: Duration) -> Time {
+        due + self.groups.initial_delay_extension(group.partition, &group.group, delay)
     }
 
     /// When this broker, as a leader, will remove a follower from the ISR that has not caught up since a time.

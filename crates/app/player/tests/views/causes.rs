@@ -159,3 +159,8 @@ fn the_headline_tells_the_story_of_keys() {
 fn the_headline_tells_the_story_of_transactions() {
     check("transactions");
 }
+
+#[test]
+fn the_headline_tells_the_story_of_other_faults_and_refusals() {
+    check("faults");
+}

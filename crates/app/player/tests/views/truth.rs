@@ -7,6 +7,7 @@ mod blocking;
 mod claims;
 mod cut_text;
 mod durations;
+mod explained;
 mod faults;
 mod generate;
 mod goals;

@@ -5,10 +5,19 @@ use std::rc::Rc;
 use coordinator::groups::group::Group;
 use protocol::ids::Name;
 use protocol::snapshot::{GroupOffsetsSnapshot, GroupSnapshot};
+use protocol::time::Duration;
 
 use super::GroupCoordinator;
 
 impl GroupCoordinator {
+    /// How much longer than its timer the initial rebalance of a classic group will wait.
+    pub fn initial_delay_extension(&self, partition: u32, group: &Name, delay: Duration) -> Duration {
+        match self.partitions.get(&partition).and_then(|own| own.groups.get(group)).map(|group| &**group) {
+            Some(Group::Classic(group)) => group.initial_delay_extension(delay),
+            _ => Duration::ZERO,
+        }
+    }
+
     /// The offsets of the groups in one partition of `__consumer_offsets`.
     pub fn offset_snapshots(&self, partition: u32, broker: u32) -> impl Iterator<Item = GroupOffsetsSnapshot> {
         self.partitions.get(&partition).into_iter().flat_map(move |own| {

@@ -49,6 +49,14 @@ impl ClassicGroup {
         }
     }
 
+    /// How much longer than its timer the initial rebalance will wait, because a member has joined in the meantime.
+    pub fn initial_delay_extension(&self, delay: Duration) -> Duration {
+        match self.join.and_then(|timer| timer.remaining) {
+            Some(remaining) if self.has_newcomer => delay.min(remaining),
+            _ => Duration::ZERO,
+        }
+    }
+
     /// Handles the join timer.
     pub(super) fn join_expired(&mut self, timer: JoinTimer, context: &GroupContext, effects: &mut Effects) {
         match timer.remaining {
