@@ -44,6 +44,12 @@ pub struct Outcome {
     pub clients: Vec<(String, String)>,
     /// The explanation that the headline gives. `None` for a claim that only the view can make.
     pub kind: Option<Kind>,
+    /// See [`Outcome::despite`].
+    pub passes_over: Vec<Kind>,
+    /// See [`Outcome::fallback`].
+    pub is_fallback: bool,
+    /// Whether the detail line confirms the user's latest command, and so stays under an explanation's headline.
+    pub is_receipt: bool,
     /// The explanations that the headline puts in the view's own words.
     pub tells: &'static [Kind],
     /// Whether the headline answers what the author or the user has asked, so that only a harm replaces it.
@@ -64,6 +70,9 @@ impl Outcome {
             vouches_for_delivery: false,
             clients: Vec::new(),
             kind: None,
+            passes_over: Vec::new(),
+            is_fallback: false,
+            is_receipt: false,
             tells: &[],
             is_pinned: false,
         }

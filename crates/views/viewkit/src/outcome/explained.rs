@@ -36,6 +36,18 @@ impl Outcome {
         Outcome { tells: kinds, ..self }
     }
 
+    /// Declares explanations that the picture already shows, or that are older news than the headline. Unless one of
+    /// them is chosen, it neither leads nor lends its color. A problem among them still keeps the headline from being green.
+    pub fn despite(mut self, kinds: &[Kind]) -> Outcome {
+        self.passes_over.extend(kinds);
+        self
+    }
+
+    /// Declares a problem that the list explains better. The headline stays only until the list reports a problem.
+    pub fn fallback(self) -> Outcome {
+        Outcome { is_fallback: true, ..self }
+    }
+
     /// See [`Outcome::is_pinned`].
     pub fn pinned(self) -> Outcome {
         Outcome { is_pinned: true, ..self }
@@ -48,6 +60,7 @@ impl Outcome {
         match leading.source {
             _ if self.tells.contains(&leading.kind) => true,
             Source::Healthy => true,
+            _ if self.is_fallback && !theirs.is_fine() => false,
             _ if self.is_pinned => leading.source != Source::Harm || theirs <= self.severity,
             Source::Fact | Source::Routine => is_own_problem && theirs <= self.severity,
             _ => is_own_problem && theirs < self.severity,
@@ -56,31 +69,41 @@ impl Outcome {
 
     /// Returns the headline for the first run: the leading explanation, unless the view's own headline tells the same
     /// story or has something more important to say. Either way, its color and its detail line hide no problem.
-    pub fn explained(self, input: &Input<'_>) -> Outcome {
-        let Some(leading) = input.leading() else { return self };
+    pub fn explained(mut self, input: &Input<'_>) -> Outcome {
+        let all = input.explanations();
         let choice = input.subject.options.explanation.as_ref();
-        let is_chosen = choice.is_some_and(|id| leading.is_called(id));
+        let chosen = choice.and_then(|id| all.iter().find(|other| other.is_called(id)));
+        let first = all.iter().find(|other| !self.passes_over.contains(&other.kind));
+        let Some(leading) = chosen.or(first) else { return self.hiding_nothing(input) };
+        let is_chosen = chosen.is_some();
         let is_own_chosen = !is_chosen && choice.is_some() && choice == self.claim.as_ref().map(|claim| &claim.id);
+        if is_own_chosen {
+            // The author has chosen this claim over the standing facts, which may be far ahead of the lesson.
+            self.passes_over.extend(all.iter().filter(|other| other.source == Source::Fact).map(|other| other.kind));
+        }
         let is_told = self.tells.contains(&leading.kind);
-        let mut shown = match is_told || is_own_chosen || (self.outranks(&leading) && !is_chosen) {
+        let shown = match is_told || is_own_chosen || (self.outranks(leading) && !is_chosen) {
             true => Outcome { kind: is_told.then_some(leading.kind), ..self },
-            false => self.replaced_by(&leading, input),
+            false => self.replaced_by(leading, input),
         };
+        shown.hiding_nothing(input)
+    }
 
+    /// Makes the color and the detail line reflect the problems that do not lead.
+    fn hiding_nothing(self, input: &Input<'_>) -> Outcome {
+        let mut shown = self;
         for other in input.explanations().iter() {
             let theirs = severity(other.color);
             let is_untold = shown.kind != Some(other.kind);
+            let is_missing = shown.kind.is_none() && !shown.passes_over.contains(&other.kind);
             match harm_of(other.kind) {
                 Some(harm) if !shown.harms.contains(&harm) => shown = shown.after(other),
                 // A headline that is no explanation must still say what is stuck.
-                None if shown.kind.is_none() && theirs >= Severity::Warning && shown.severity < theirs => {
+                None if is_missing && theirs >= Severity::Warning && shown.severity < theirs => {
                     shown = Outcome { severity: theirs, ..shown.and(other.into()) };
                 }
                 _ if !is_untold && !theirs.is_fine() => shown.severity = shown.severity.max(theirs),
-                _ if shown.severity == Severity::Good
-                    && is_untold
-                    && (other.source == Source::Wait || !theirs.is_fine()) =>
-                {
+                _ if shown.severity == Severity::Good && (other.source == Source::Wait || !theirs.is_fine()) => {
                     shown.severity = Severity::Neutral;
                 }
                 _ => {}
@@ -95,6 +118,9 @@ impl Outcome {
             // The longer wordings say what comes next, which is what the learner is asked to predict.
             let kept = usize::from(shown.detail.len() > 1);
             shown.detail.drain(..shown.detail.len() - kept);
+        }
+        if self.is_receipt && !matches!(leading.kind, Kind::Action | Kind::Refused) {
+            shown.detail = self.detail;
         }
         if !matches!(leading.kind, Kind::Refused | Kind::SendsFailed | Kind::ProducerError | Kind::Fenced) {
             shown.mention_refusal(input.run());
