@@ -556,7 +556,7 @@ export interface AssignResult {
 }
 
 /** A situation in a simulation, with its causes. Later releases may reword `headline`, `detail` and `text`. */
-export interface Explanation {
+export interface Situation {
   /** A stable id, such as `rebalance-stuck`. Later releases may add kinds. */
   kind: string;
   color: "neutral" | "green" | "amber" | "red";
@@ -625,7 +625,7 @@ export class Simulation {
   /** How many records have suffered each harm so far. A record counts once for each harm. */
   audit(): Record<Harm, number>;
   /** What is going on at `now`, most important first. A healthy run has an entry too. */
-  explain(): Explanation[];
+  explain(): Situation[];
   /**
    * Runs a shell snippet with Kafka's tools, which takes simulated time. Variables and files last as long as the
    * simulation.

@@ -330,6 +330,25 @@ export async function run(t) {
     assert.throws(() => Simulation.fromLink(""), (error) => /^link\./.test(error.code));
   });
 
+  await t.test("explain gives causes and deadlines in milliseconds, and null without a timer", () => {
+    const consumer = { name: "A", subscribe: ["orders"], configs: { "group.id": "shipping", "max.poll.interval.ms": "60000" } };
+    const simulation = new Simulation({ name: "stuck", topic: [{ name: "orders", partitions: 3 }], consumer: [consumer] });
+    simulation.advance(16_000);
+    assert.deepEqual(simulation.explain().map(({ kind, until }) => [kind, until]), [["healthy", null]]);
+
+    simulation.act({ do: "stop_poll", consumer: "A" });
+    simulation.advance(10_000);
+    const [stuck] = simulation.explain();
+    assert.deepEqual(Object.keys(stuck).sort(), ["causes", "color", "configs", "detail", "headline", "kind", "subjects", "until"]);
+    assert.deepEqual([stuck.kind, stuck.color, stuck.configs[0]], ["not-polling", "amber", "max.poll.interval.ms"]);
+    assert.ok(stuck.subjects.includes("A"), `${stuck.subjects}`);
+    assert.equal(stuck.causes[0].time, 16_000);
+    assert.match(stuck.causes[0].text, /stopped polling/);
+    assert.ok(stuck.until > 75_000 && stuck.until <= 76_000, `${stuck.until}`);
+    assert.deepEqual(Simulation.fromLink(simulation.link()).explain(), simulation.explain());
+    simulation.free();
+  });
+
   await t.test("audit counts the same after playing, seeking and opening a link", () => {
     const none = { lost: 0, duplicated: 0, reordered: 0, reprocessed: 0, skipped: 0 };
     for (const [acks, lost] of [["1", 1], ["all", 0]]) {

@@ -6,8 +6,8 @@
 pub mod assign;
 pub mod catalog;
 pub mod error;
-pub mod explanation;
-mod exports;
+mod explanation;
+pub mod exports;
 pub mod figures;
 mod identify;
 pub mod key_file;
