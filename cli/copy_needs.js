@@ -11,9 +11,9 @@ import { siteFolder } from "./site.js";
 /** Every copy has these files. */
 const ALWAYS = /^(_headers|licenses\.txt|assets\/(main\.wasm|fonts\/.*|styles\/(fonts|tokens|keys_widget)\.css))$/;
 /** The parts that every simulation can load. The parsers read glossary terms, and restore a widget that was moved. */
-const SIMULATION_PARTS = ["lesson_widget", "parsers"];
-/** The parts that open a figure, and that save its picture. */
-const FIGURE_PARTS = ["figure", "figure_player", "exercise", "download"];
+const SIMULATION_PARTS = ["lesson_widget", "parsers", "why"];
+/** The parts that open a figure, explain its headline, and save its picture. */
+const FIGURE_PARTS = ["figure", "figure_player", "exercise", "why", "download"];
 /** The first word of figure text names its view. */
 const FIGURE_VIEW = /^\s*(?:#.*\n\s*)*([a-z]+)/i;
 /** The option for panels, which are in the tools. */

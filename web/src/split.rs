@@ -65,6 +65,7 @@ async fn install(part: Part) -> Result<(), Failed> {
         Part::Download => keep(&ui::tables::DOWNLOAD, with_simulator(points::download().await?).2),
         Part::Parsers => keep_parsing(with_simulator(points::parsers().await?)),
         Part::Slider => keep(&ui::lesson::goal::SLIDER_PANEL, with_simulator(points::slider().await?)),
+        Part::Why => keep(&ui::figure::why::WHY_PANEL, with_simulator(points::why().await?)),
         Part::Console => with_simulator(points::console().await?).install(),
         Part::View(view) => view.install(with_simulator(load_view(view).await?)),
         Part::Failures => {

@@ -6,6 +6,7 @@ mod add_menu;
 mod address;
 mod card;
 mod compare;
+mod deciding_config;
 mod draft;
 mod editor;
 mod files;

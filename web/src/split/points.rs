@@ -137,6 +137,7 @@ parts! {
     parsers: WithSimulator<&'static Parsing> = (&SIMULATOR, &PARSING);
     console: WithSimulator<&'static Interpreter> = (&SIMULATOR, Interpreter::CODE);
     slider: WithSimulator<ui::lesson::goal::SliderPanel> = (&SIMULATOR, ui::lesson::slider::panel);
+    why: WithSimulator<ui::figure::why::WhyPanel> = (&SIMULATOR, ui::figure::why::panel::panel);
     tools: WithSimulator<&'static Tools> = (&SIMULATOR, &TOOLS);
     labs: WithSimulator<Labs> = (&SIMULATOR, (&TOOLS, pages::labs::page));
     api: WithSimulator<ScriptApi> = (&SIMULATOR, (&TOOLS, &API));

@@ -31,6 +31,7 @@ mod tabs;
 mod time_bar;
 mod track;
 mod tree;
+pub mod why;
 mod worker;
 
 pub use crate::icons::icon;

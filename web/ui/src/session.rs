@@ -73,6 +73,8 @@ struct Inner {
     size: Cell<Option<Size>>,
     picture: RefCell<Option<Rc<Picture>>>,
     reduces_motion: Cell<bool>,
+    /// The figure that shows this session can open the "Why?" panel.
+    offers_why: Cell<bool>,
     motion_watch: RefCell<Option<theme::Watch>>,
     membership: RefCell<Option<Membership>>,
 }
@@ -135,6 +137,7 @@ impl Session {
             size: Cell::new(None),
             picture: RefCell::default(),
             reduces_motion: Cell::new(reduces_motion),
+            offers_why: Cell::new(false),
             motion_watch: RefCell::default(),
             membership: RefCell::default(),
         }));
@@ -219,6 +222,11 @@ impl Session {
             self.paint(self.0.draw());
             frame_loop::wake();
         }
+    }
+
+    /// Gives the picture its "Why?" button, from the next frame on.
+    pub fn set_offers_why(&self, offers_why: bool) {
+        self.0.offers_why.set(offers_why);
     }
 
     fn paint(&self, picture: Option<Rc<Picture>>) {

@@ -11,6 +11,8 @@ use slices::pause;
 use views::{Baseline, Cue, Definition, Input, Subject, View};
 
 use crate::annotations::Annotations;
+use crate::cursor::KeyMoment;
+use crate::deadline;
 use crate::elections;
 use crate::look_ahead::LookAhead;
 use crate::pacing::{self, Keyframe, PaceMode};
@@ -89,10 +91,12 @@ pub struct Animation {
     /// It was made from a rehearsal.
     pub is_lesson: bool,
     pub mode: PaceMode,
+    /// In the playground, a timer that is still running at the end.
+    pub deadline: Option<KeyMoment>,
 }
 
 impl Animation {
-    pub async fn new(extent: Extent, definition: &Definition, subject: &Subject) -> Animation {
+    pub async fn new(extent: Extent, view: View, definition: &Definition, subject: &Subject) -> Animation {
         let Extent { timelines, here, mut start, mut end, stops, is_lesson, mode, wait_shown_max, sampler } = extent;
         let mut sides = Vec::new();
         for (side, mut timeline) in timelines.into_iter().enumerate() {
@@ -125,6 +129,7 @@ impl Animation {
             is_cut: cut.is_some(),
             is_lesson,
             mode,
+            deadline: None,
         };
         pause().await;
         let mut keyframes = animation.unpaced(definition, subject, (start, end), &stops);
@@ -155,6 +160,14 @@ impl Animation {
             Some(*sum)
         };
         animation.arrivals = animation.keyframes.iter().scan(0, arrive).collect();
+        if subject.options.follows_user && is_live && !animation.is_cut && animation.sides.len() == 1 {
+            let annotations = &Annotations::default();
+            let size = views::SIZE_MIN;
+            let options =
+                DrawOptions { view, size, subject, baseline: None, shows_future: true, annotations, overlay: None };
+            animation.deadline = animation.with_input(end, None, options, deadline::pending);
+            pause().await;
+        }
         // The copies stand at the end of the look-ahead, and the first picture is usually that of the playhead.
         animation.revisit(here).await;
         animation

@@ -29,7 +29,8 @@ pub struct Annotations {
     /// The control for this action gets a ring.
     pub hinted: Option<Action>,
     pub callout: Option<Callout>,
-    /// The learner's moves have not met the goal, so the outcome line must not look like success.
+    /// The learner's moves have not met the goal, so the outcome line must not look like success, and
+    /// "Why?" must not give the solution away.
     pub is_goal_unmet: bool,
     /// A click on a client selects it for the inspector, and opens no menu of faults.
     pub examines_clients: bool,
@@ -50,6 +51,7 @@ impl Annotations {
         }
         if self.is_goal_unmet {
             views::withhold_approval(picture);
+            crate::headline::remove_controls(picture);
         }
         offered::remove_switches(picture, &self.in_card);
         if picture.size.width <= PHONE_WIDTH_MAX {

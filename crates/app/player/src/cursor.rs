@@ -126,7 +126,7 @@ impl Cursor {
         if *is_lesson || *mode == PaceMode::Even {
             return Scale::default();
         }
-        Scale::fitted(keyframes, arrivals, self.played)
+        Scale::fitted(keyframes, arrivals, self.played, self.animation.deadline.is_some())
     }
 
     /// The display time that is left until a keyframe.

@@ -6,7 +6,7 @@ use picture::{Control, Item, Picture, Shape, Tone};
 
 const ITEM: &str = "outcome";
 /// The controls that stand after the headline's text, and belong to it.
-const CONTROLS: [&str; 2] = ["why", "more-explanations"];
+const CONTROLS: [&str; 2] = [views::WHY, views::MORE];
 /// How long a new headline stays on screen at least, in microseconds of real time at any speed.
 const READING_TIME: u64 = 1_500_000;
 
@@ -71,11 +71,16 @@ pub fn keep_controls_in_step(from: &Picture, to: &Picture, frame: &mut Picture) 
     }
 }
 
+/// Removes the "Why?" button and its menu. The headline keeps its wording.
+pub fn remove_controls(picture: &mut Picture) {
+    picture.controls.retain(|control| !CONTROLS.contains(&control.id.as_str()));
+}
+
 fn copy_controls(source: &Picture, target: &mut Picture) {
     let belongs = |control: &Control| CONTROLS.contains(&control.id.as_str());
     // The order of the controls is their order for the keyboard.
     let place = target.controls.iter().position(belongs).or_else(|| source.controls.iter().position(belongs));
-    target.controls.retain(|control| !belongs(control));
+    remove_controls(target);
     let place = place.unwrap_or(0).min(target.controls.len());
     for control in source.controls.iter().rev().filter(|control| belongs(control)) {
         target.controls.insert(place, control.clone());

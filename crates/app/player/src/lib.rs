@@ -11,6 +11,7 @@ mod click;
 pub mod comparison;
 mod conflicts;
 mod cursor;
+mod deadline;
 mod drag;
 mod drawings;
 mod elections;

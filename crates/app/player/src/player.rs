@@ -1,5 +1,6 @@
 //! The player: its four parts, and replacing or copying them. It is told how much real time has passed.
 
+mod explaining;
 mod playback;
 mod replaying;
 mod viewing;

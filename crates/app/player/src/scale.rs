@@ -12,18 +12,24 @@ const TAIL: u64 = 3_000_000;
 /// The longest periods become breaks, and each takes this share of the track.
 const BREAKS_MAX: usize = 4;
 const BREAK_SHARE: f32 = 0.05;
+/// With a deadline after its end, the run ends at this place, and a break leads to the deadline's dot.
+const END_BEFORE_DEADLINE: f32 = 0.85;
+const DEADLINE_BREAK: Range<f32> = 0.87..0.91;
+pub const DEADLINE_PLACE: f32 = 0.95;
 
 /// Converts between a share of the display time and a place on the track. Both run from 0 to 1.
 #[derive(Clone, Debug, Default)]
 pub struct Scale {
     /// The shares of the display time that are squeezed, in order.
     squeezed: Vec<Range<f32>>,
+    /// Whether the end of the track is kept for a deadline that lies after the run.
+    has_deadline: bool,
 }
 
 impl Scale {
     /// Fits the scale to what has happened, which is the display time up to `played`. Until then every beat keeps its
     /// room, and afterward only the key moments do.
-    pub fn fitted(keyframes: &[Keyframe], arrivals: &[u64], played: u64) -> Scale {
+    pub fn fitted(keyframes: &[Keyframe], arrivals: &[u64], played: u64, has_deadline: bool) -> Scale {
         let total = arrivals.last().copied().unwrap_or(0);
         let mut quiet: Vec<Range<u64>> = Vec::new();
         let mut previous = 0;
@@ -50,22 +56,28 @@ impl Scale {
             quiet.remove(shortest.unwrap_or(0));
         }
         let share = |time: u64| time as f32 / total as f32;
-        Scale { squeezed: quiet.iter().map(|period| share(period.start)..share(period.end)).collect() }
+        Scale { squeezed: quiet.iter().map(|period| share(period.start)..share(period.end)).collect(), has_deadline }
     }
 
     /// The place on the track of a share of the display time.
     pub fn place(&self, share: f32) -> f32 {
-        interpolate(self.corners(), share)
+        interpolate(self.corners(), share) * self.end()
     }
 
     /// The inverse of [`Scale::place`].
     pub fn share(&self, place: f32) -> f32 {
-        interpolate(self.corners().into_iter().map(|(share, place)| (place, share)).collect(), place)
+        interpolate(self.corners().into_iter().map(|(share, place)| (place, share)).collect(), place / self.end())
+    }
+
+    /// The place at which the run ends.
+    fn end(&self) -> f32 {
+        if self.has_deadline { END_BEFORE_DEADLINE } else { 1.0 }
     }
 
     /// The parts of the track that are breaks.
     pub fn breaks(&self) -> Vec<Range<f32>> {
-        self.squeezed.iter().map(|period| self.place(period.start)..self.place(period.end)).collect()
+        let within = self.squeezed.iter().map(|period| self.place(period.start)..self.place(period.end));
+        within.chain(self.has_deadline.then_some(DEADLINE_BREAK)).collect()
     }
 
     /// The share and the place at both ends of each break.

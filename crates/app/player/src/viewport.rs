@@ -5,6 +5,7 @@ mod building;
 
 use std::rc::Rc;
 
+use explain::Explanation;
 use picture::{Picture, Size, tween};
 use views::{Baseline, Subject, View};
 
@@ -91,7 +92,8 @@ impl Viewport {
         self.cut();
     }
 
-    pub fn set_subject(&mut self, subject: Subject) {
+    pub fn set_subject(&mut self, mut subject: Subject) {
+        subject.options.offers_why = self.options.subject.options.offers_why;
         // Beats depend on the focus, the labels, the layers, the colors of keys, the faults and the language.
         let Subject { focus, labels, layers, options, earlier_keys, faults, language, .. } = &self.options.subject;
         if (&subject.focus, &subject.labels, &subject.layers, &subject.options) == (focus, labels, layers, options)
@@ -104,6 +106,27 @@ impl Viewport {
             self.invalidate();
         }
         self.options.subject = subject;
+    }
+
+    /// The choice outlasts every subject, because it depends on the page and not on what is drawn.
+    pub fn set_offers_why(&mut self, offers_why: bool) {
+        if std::mem::replace(&mut self.options.subject.options.offers_why, offers_why) != offers_why {
+            self.cursor.iter_mut().for_each(Cursor::redraw);
+            self.touch();
+        }
+    }
+
+    pub fn may_explain(&self) -> bool {
+        let ViewOptions { subject, hides_future, annotations, .. } = &self.options;
+        let is_secret = *hides_future || annotations.is_goal_unmet || subject.symptom.is_some();
+        subject.options.offers_why && !is_secret
+    }
+
+    /// The explanations of the picture that the present motion began with.
+    pub fn explanations(&mut self) -> Option<Rc<[Explanation]>> {
+        let cursor = self.cursor.as_mut()?;
+        let position = cursor.position();
+        Some(cursor.animation.with_input(position, None, self.options.for_drawing(), |input| input.explanations()))
     }
 
     pub fn mode(&self) -> PaceMode {

@@ -3,6 +3,7 @@
 //! Names, defaults and error messages all come from the engine.
 
 mod change;
+pub mod deciding;
 mod owner;
 mod rows;
 mod values;

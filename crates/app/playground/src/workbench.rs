@@ -30,6 +30,7 @@ use secrets::Dropped;
 use slices::Slices;
 
 use crate::Change;
+use crate::configs::{Edit, Owner, deciding};
 use crate::examples::Example;
 use crate::recording::Recording;
 pub use current::current_setup;
@@ -207,6 +208,7 @@ impl Workbench {
         player.skip_replay();
         self.follow(player);
         commands::settle(player, self.recording.has_begun());
+        player.forget_chosen_explanation();
     }
 
     fn finish_move(
@@ -310,6 +312,21 @@ impl Workbench {
         self.begin(player, Task::Seek(version.into()), Purpose::Change);
         // At its first instant no consumer has joined, which would look like the effect of the change.
         self.work.iter_mut().for_each(|work| work.plays |= player.now() == Time::ZERO);
+        Ok(())
+    }
+
+    /// Starts replaying the run as if a config had had another value ever since its owner was created.
+    ///
+    /// # Errors
+    /// Kafka would refuse the value.
+    pub fn reconfigure(&mut self, player: &mut Player, owner: &Owner, edit: &Edit) -> Result<(), InputError> {
+        player.skip_replay();
+        let run = player.timeline(0);
+        let first = current::restarted(run, deciding::applied(run, &current_setup(run), owner, edit)?)?;
+        let earlier = player.before_setting();
+        let version = Version::around(first, Position::after(player.now()), self.varied_setup()?)?;
+        let run = Box::new(version.timelines[0].clone());
+        self.begin(player, Task::Seek(version.into()), Purpose::Switch { run, earlier });
         Ok(())
     }
 

@@ -11,3 +11,4 @@ pub mod panels;
 pub mod settings;
 pub mod slider;
 pub mod storage;
+pub mod why;

@@ -11,7 +11,7 @@ use messages::tr;
 use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon, Picture, Size};
 
 use crate::outcome::SharedClaim;
-use crate::{Claim, DETAILS, Input, Outcome, Press, Subject, switches};
+use crate::{Claim, DETAILS, Input, Outcome, Press, Subject, switches, why};
 
 /// Below this height, the line under the headline is omitted if the rest of the picture needs the space.
 pub(crate) const TWO_LINES_FROM: f32 = 340.0;
@@ -100,7 +100,9 @@ pub fn above(
     picture.controls.extend(below.into_iter().map(|control| control.moved(0.0, height)));
 
     let outcome = shown_outcome(input, outcome);
-    picture.items.insert(0, Rc::new(outcome.item("outcome", line, (detail.height > 0.0).then_some(detail))));
+    let (headline, buttons) = why::headline(input, &outcome, line, (detail.height > 0.0).then_some(detail));
+    picture.items.insert(0, Rc::new(headline));
+    picture.controls.splice(0..0, buttons);
     add_facts(&mut picture, &outcome);
     picture
 }

@@ -37,6 +37,7 @@ pub mod status;
 pub mod switches;
 pub mod titles;
 pub mod touched;
+pub mod why;
 
 pub use beat::{Beat, Milestone, Trace};
 pub use board::{BOARD_ERROR, BoardState};

@@ -22,6 +22,8 @@ pub struct Options {
     pub headline: Option<Headline>,
     /// What leads for as long as it holds: an explanation by its id or the id of its kind, or the view's own claim.
     pub explanation: Option<String>,
+    /// Whether the headline has its "Why?" button. Only a picture on screen has a panel to open.
+    pub offers_why: bool,
     /// The index of the simulation run to draw if the compared runs do not fit side by side.
     pub shown_run: usize,
     /// The first producer to show if not all producer cards fit.

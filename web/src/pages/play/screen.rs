@@ -28,7 +28,7 @@ use super::script::ScriptPanel;
 use super::sheets::{Sheet, SheetAction, SheetState, Sheets};
 use super::status::{Problems, StatusLine};
 use super::toolbar::Toolbar;
-use super::{files, focus};
+use super::{deciding_config, files, focus};
 
 #[derive(PartialEq, Properties)]
 pub struct ScreenProps {
@@ -221,13 +221,15 @@ fn Stage(StageProps { playground, watched, onsheet, oninspect }: &StageProps) ->
         });
         result.map_err(Refusal::from)
     });
+    let editor = use_memo(playground.clone(), deciding_config::editor);
+    let config_editor = watched.is_none().then(|| Callback::clone(&editor));
     // The toolbar's menu has the shortcuts, but a finding is also shown on a page without the toolbar.
     let parts = BarParts { help: watched.is_some(), branches: false, ..BarParts::ALL };
     let marks = watched.clone().map(|watched| html! { <FaultMarks ..watched /> });
     html! {
         <div class="play-main">
             <div class="play-stage" ref={figure_box.clone()}>
-                <Figure session={session.clone()} {on_action} magnifies=false label="The simulation" />
+                <Figure session={session.clone()} {on_action} {config_editor} magnifies=false label="The simulation" />
                 if watched.is_some() {
                     <ProgressDialog playground={playground.clone()} />
                 } else {

@@ -25,7 +25,7 @@ pub struct ControlBoxProps {
     pub language: Language,
     /// Whether its last action was refused.
     pub is_invalid: bool,
-    /// Whether its menu is open.
+    /// Whether its menu or its panel is open.
     pub is_open: bool,
     pub surface: Surface,
     pub on_action: OnAction,
@@ -100,11 +100,12 @@ impl ControlBoxProps {
         };
         // A menu's text may be its current value, which a screen reader has to say too.
         let name = if is_menu && !label.contains(text) { format!("{label}, {text}") } else { label.clone() };
+        let opens = is_menu || id == views::WHY;
         let (surface, id) = (self.surface.clone(), id.clone());
         let onclick = if is_menu { Callback::from(move |_| surface.toggle_menu(&id)) } else { self.press(0) };
         html! {
             <button type="button" {class} aria-label={(text != label).then_some(name)} title={text.is_empty().then(|| label.clone())}
-                aria-pressed={is_pressed} aria-haspopup={is_menu.then_some("menu")} aria-expanded={is_menu.then(|| aria(self.is_open))}
+                aria-pressed={is_pressed} aria-haspopup={is_menu.then_some("menu")} aria-expanded={opens.then(|| aria(self.is_open))}
                 aria-disabled={matches!(kind, ControlKind::Button(Action::Refuse(_), _)).then_some("true")} {onclick}>
                 { style.icon.map(|it| icon(it.path())) }{ text }
                 if is_menu && !text.is_empty() { { Icon::Down.html() } }

@@ -61,9 +61,9 @@ pub fn Menu(props: &MenuProps) -> Html {
 impl MenuProps {
     fn return_focus(&self) {
         let tree = self.opener.cast::<Element>();
-        let button = tree
-            .as_ref()
-            .and_then(|tree| tree.parent_element()?.query_selector(".picture-button[aria-expanded=true]").ok()?);
+        let button = tree.as_ref().and_then(|tree| {
+            tree.parent_element()?.query_selector("[aria-haspopup][aria-expanded=true].picture-button").ok()?
+        });
         focus(button.or(tree));
     }
 

@@ -32,6 +32,9 @@ pub struct PictureBoxProps {
     /// Whether a large box magnifies the picture. Otherwise the picture gets all the room.
     #[prop_or(true)]
     pub magnifies: bool,
+    /// Whether the "Why?" panel is open.
+    #[prop_or_default]
+    pub is_explaining: bool,
     /// The name of the accessibility tree.
     pub label: AttrValue,
 }
@@ -66,7 +69,8 @@ pub fn PictureBox(props: &PictureBoxProps) -> Html {
 
     let control = |control: &Control| {
         let is_invalid = overlay.problem.as_ref().is_some_and(|problem| problem.source == control.id);
-        let is_open = overlay.menu.as_ref().is_some_and(|menu| menu.id == control.id);
+        let is_open = overlay.menu.as_ref().is_some_and(|menu| menu.id == control.id)
+            || (props.is_explaining && control.id == views::WHY);
         html! { <ControlBox key={control.id.as_str()} control={control.clone()} language={overlay.language} {is_invalid} {is_open} surface={surface.clone()} on_action={on_action.clone()} /> }
     };
     let onkeydown = {

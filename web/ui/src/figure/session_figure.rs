@@ -5,6 +5,7 @@ use picture::Action;
 use views::View;
 use yew::{
     AttrValue, Callback, Html, Properties, component, html, use_callback, use_effect_with, use_memo, use_node_ref,
+    use_state_eq,
 };
 
 use super::drag::{Dragging, hold_page_under_tiles};
@@ -14,6 +15,7 @@ use super::picture_box::PictureBox;
 use super::refusal::Refusal;
 use super::replay::Previous;
 use super::surface::Surface;
+use super::why::{self, ConfigEditor, WhyProps};
 use super::{OnAction, colors};
 use crate::loading::parts::{Part, lazy};
 use crate::session::{Rate, Session, use_selector};
@@ -35,6 +37,12 @@ pub struct FigureProps {
     /// Whether a large box magnifies the picture. The overview always uses the room to show more.
     #[prop_or(true)]
     pub magnifies: bool,
+    /// Whether the headline may have its "Why?" button.
+    #[prop_or(true)]
+    pub offers_why: bool,
+    /// Lets the user change the config that the "Why?" panel names.
+    #[prop_or_default]
+    pub config_editor: Option<ConfigEditor>,
     /// What a screen reader calls the figure.
     #[prop_or(AttrValue::Static("Figure"))]
     pub label: AttrValue,
@@ -62,7 +70,25 @@ pub fn Figure(props: &FigureProps) -> Html {
         (tables::panels().differences)(session)
     });
     let below = panel(props.strip, |session| (tables::panels().strip)(session));
-    let props = FigureProps { magnifies: props.magnifies && view != View::Overview, ..props.clone() };
+    session.set_offers_why(props.offers_why);
+    let explained = use_state_eq(|| None::<AttrValue>);
+    let is_explaining = explained.is_some();
+    let onclose = use_callback(explained.setter(), |(), explained| explained.set(None));
+    let inputs = (session.clone(), props.on_action.clone(), explained.setter(), is_explaining);
+    let on_action = use_callback(inputs, |action, (session, on_action, explained, is_explaining)| match action {
+        Action::Show(name, id) if name == views::WHY => {
+            session.apply(why::prepare);
+            explained.set((!is_explaining).then(|| id.into()));
+            Ok(())
+        }
+        action => perform(session, on_action.as_ref(), action),
+    });
+    let why = (*explained).clone().map(|id| {
+        let (on_action, config_editor) = (on_action.clone(), props.config_editor.clone());
+        why::render(WhyProps { session: session.clone(), id, figure: node.clone(), on_action, config_editor, onclose })
+    });
+    let figure = FigureProps { magnifies: props.magnifies && view != View::Overview, ..props.clone() };
+    let props = SessionPictureProps { figure, on_action, is_explaining };
     let picture = lazy(Part::View(view), move || html! { <SessionPicture ..props.clone() /> });
     html! {
         <div class="figure" data-view={view.id()} aria-busy={is_busy.then_some("true")} ref={node}>
@@ -70,12 +96,35 @@ pub fn Figure(props: &FigureProps) -> Html {
             if let Some(above) = above { <div class="figure-panel">{ above }</div> }
             { picture }
             if let Some(below) = below { <div class="figure-panel">{ below }</div> }
+            if let Some(why) = why { { why } }
         </div>
     }
 }
 
+/// Seeking and choosing the headline only change what the user looks at, so a lesson must not count them as moves.
+fn perform(session: &Session, on_action: Option<&OnAction>, action: Action) -> Result<(), Refusal> {
+    let chooses_headline = matches!(&action, Action::Show(name, _) if name == views::EXPLANATION);
+    match (action, on_action) {
+        // The surface has narrowed the axis to the time under the pointer.
+        (Action::SeekAlong(time, _), _) => {
+            session.apply(|player| player.seek(Time(time)));
+            Ok(())
+        }
+        (action, Some(on_action)) if !chooses_headline => on_action.emit(action),
+        (action, _) => session.apply(|player| player.perform(&action)).map_err(Refusal::from),
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct SessionPictureProps {
+    figure: FigureProps,
+    on_action: OnAction,
+    /// Whether the "Why?" panel is open.
+    is_explaining: bool,
+}
+
 #[component]
-fn SessionPicture(props: &FigureProps) -> Html {
+fn SessionPicture(SessionPictureProps { figure: props, on_action, is_explaining }: &SessionPictureProps) -> Html {
     let session = &props.session;
     let surface = use_memo(session.clone(), |session| {
         let session = session.clone();
@@ -96,20 +145,9 @@ fn SessionPicture(props: &FigureProps) -> Html {
     });
     let dragging = use_memo(session.clone(), |session| Dragging::new(session.clone()));
     let on_size = use_callback(session.clone(), |size, session| session.resize(size));
-    let on_action = use_callback((session.clone(), props.on_action.clone()), |action, (session, on_action)| {
-        match (action, on_action) {
-            // The surface has narrowed the axis to the time under the pointer.
-            (Action::SeekAlong(time, _), _) => {
-                session.apply(|player| player.seek(Time(time)));
-                Ok(())
-            }
-            (action, Some(on_action)) => on_action.emit(action),
-            (action, None) => session.apply(|player| player.perform(&action)).map_err(Refusal::from),
-        }
-    });
     html! {
         <>
-            <PictureBox {surface} {on_size} {on_action} dragging={Dragging::clone(&dragging)} magnifies={props.magnifies}
+            <PictureBox {surface} {on_size} {on_action} is_explaining={*is_explaining} dragging={Dragging::clone(&dragging)} magnifies={props.magnifies}
                 highlight={props.highlight.clone()} label={props.label.clone()} />
             <Live session={session.clone()} />
         </>

@@ -5,7 +5,7 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use messages::tr;
-use picture::{Color, Tone};
+use picture::{Action, Color, Tone};
 use player::{KeyMoment, Player};
 use presentation::figure::time_bar::clock;
 use presentation::figure::track::{Dot, dots};
@@ -188,6 +188,14 @@ impl Slider {
         let near = dots.iter().filter(|dot| distance(dot) <= REACH || is_on_label(dot));
         let nearest = near.min_by(|one, other| distance(one).total_cmp(&distance(other))).map(|dot| &dot.moment);
         self.name(session, nearest);
+        // A deadline after the end of the run has no place to seek to.
+        let horizon = session.read(|player| player.runs.horizon());
+        if let Some(&KeyMoment { time, .. }) = nearest.filter(|moment| moment.time > horizon)
+            && event.type_() == "pointerdown"
+        {
+            self.held.set(None);
+            return session.queue(move |player| player.perform(&Action::Skip(time.0)));
+        }
         let place = match nearest {
             Some(moment) if event.type_() == "pointerdown" => moment.progress,
             _ => place as f32,

@@ -51,6 +51,8 @@ pub enum Part {
     Parsers,
     /// A goal's slider and its chart.
     Slider,
+    /// The "Why?" panel.
+    Why,
     /// One view.
     View(View),
     /// Kafka's command-line tools.

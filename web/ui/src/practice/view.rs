@@ -99,7 +99,7 @@ fn figure_section(props: &PracticeViewProps, lesson: &LessonHandle, drawer: &Use
                     <Legend session={session.clone()} />
                 </div>
             }
-            <Figure session={session.clone()} {on_action} label={handle.entry().title.clone()} />
+            <Figure session={session.clone()} {on_action} offers_why=false label={handle.entry().title.clone()} />
             if is_asking {
                 <p class="practice-waiting">{ "Paused until you answer" }</p>
             } else {

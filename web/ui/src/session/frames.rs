@@ -79,6 +79,8 @@ impl Inner {
     pub(super) fn draw(&self) -> Option<Rc<Picture>> {
         let size = self.size.get()?;
         let mut player = self.player.borrow_mut();
+        // A job may have replaced the player, or changed the number of its runs.
+        player.set_offers_why(self.offers_why.get());
         let mut picture = player.picture(size);
         // Off screen there are no further frames, and a printout must not show the start of a blend.
         if player.is_animating() && !player.is_playing() && !self.places.is_seen() {

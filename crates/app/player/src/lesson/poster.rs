@@ -64,8 +64,11 @@ impl Poster {
         let still = |&size: &Size| {
             let drawn = Size::new((size.width / size.zoom()).floor(), (size.height / size.zoom()).floor());
             let mut player = player.clone();
+            // The headline must have the wording of the live picture, which leaves room for "Why?".
+            player.set_offers_why(true);
             let (light, dark) = (player.svg(drawn, Theme::Light), player.svg(drawn, Theme::Dark));
-            let buttons = player.picture(drawn).unwrap_or_default().controls.iter().filter_map(Button::of).collect();
+            let buttons =
+                player.exported_picture(drawn).unwrap_or_default().controls.iter().filter_map(Button::of).collect();
             Still { width: size.width, height: size.height, drawn: [drawn.width, drawn.height], light, dark, buttons }
         };
         Poster {

@@ -81,7 +81,11 @@ impl Player {
 
     /// The present frame for a file. It has its own headline, even if the screen still shows an earlier one.
     pub fn exported_picture(&mut self, size: Size) -> Option<Rc<Picture>> {
-        self.prepared().picture(size, false)
+        let mut picture = self.prepared().picture(size, false)?;
+        if self.may_explain() {
+            crate::headline::remove_controls(Rc::make_mut(&mut picture));
+        }
+        Some(picture)
     }
 
     /// The present frame as a standalone SVG document.
@@ -114,6 +118,7 @@ impl Player {
                 let plays = matches!(action, Action::Run(_));
                 if plays {
                     self.catch_up();
+                    self.forget_chosen_explanation();
                     self.transport.set_playing(true);
                 } else {
                     self.pause();

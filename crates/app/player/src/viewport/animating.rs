@@ -44,7 +44,8 @@ impl Viewport {
         let here = extent.here;
         let language = self.options.view.language(self.options.subject.language);
         let subject = Subject { language, ..self.options.subject.clone() };
-        self.building.begin(async move { Animation::new(extent, definition, &subject).await }, here);
+        let view = self.options.view;
+        self.building.begin(async move { Animation::new(extent, view, definition, &subject).await }, here);
     }
 
     /// See [`Building::is_urgent`](super::Building::is_urgent).
@@ -69,6 +70,7 @@ impl Viewport {
 
     pub fn key_moments(&self) -> Vec<KeyMoment> {
         let mut moments = self.cursor().map(|cursor| cursor.key_moments(&self.scale())).unwrap_or_default();
+        moments.extend(self.cursor().and_then(|cursor| cursor.animation.deadline.clone()));
         moments.retain(|moment| moment.is_past || !self.options.hides_future);
         moments
     }

@@ -102,7 +102,7 @@ fn commands<O: Observer>(timeline: &Timeline<O>, owner: &Owner, edits: &[Edit]) 
 }
 
 /// An edit also removes librdkafka's other names for its config, which would otherwise compete with it.
-fn apply(edits: &[Edit], owner: &Owner, library: &'static Library, configs: &mut Configs) {
+pub(super) fn apply(edits: &[Edit], owner: &Owner, library: &'static Library, configs: &mut Configs) {
     let definitions = definitions(owner, library, When::Now);
     let canonical = |name: &str| {
         definitions.iter().find(|known| known.name == name).and_then(|known| known.alias_of).unwrap_or(name).to_string()

@@ -79,6 +79,9 @@ fn spare_largest_page<'a>(pack: &'a str, users: &BTreeSet<&str>) -> &'a str {
 /// The pack for a module that these parts use. The earlier a part loads, the less it may get that it does not need.
 fn pack_name(users: &BTreeSet<&str>, bytes: u64) -> String {
     let uses = |part: &str| users.contains(part);
+    if uses("why") {
+        return pack_name_with_why(users, bytes);
+    }
     if uses("download") {
         return pack_name_with_download(users, bytes);
     }
@@ -129,6 +132,19 @@ fn pack_of_tools<'a>(users: &BTreeSet<&'a str>) -> &'a str {
         [] => "api",
         [page] => page,
         _ => "tools",
+    }
+}
+
+/// The "Why?" panel must not add to any page's first download. Nor must it load the tools, the terminal or the parsers
+/// for the little that it shares with them.
+fn pack_name_with_why(users: &BTreeSet<&str>, bytes: u64) -> String {
+    let others = users - &BTreeSet::from(["why"]);
+    let name = pack_name(&others, bytes);
+    match name.as_str() {
+        _ if others.is_empty() => "why".to_owned(),
+        _ if TOOL_PARTS.contains(&name.as_str()) => "why-shared".to_owned(),
+        "console" | "parsers" => "why-shared".to_owned(),
+        _ => name,
     }
 }
 
@@ -201,6 +217,8 @@ mod tests {
         assert_eq!(["exercise", "exercise tools", "exercise figure"].map(name), ["exercise", "exercise", "figure"]);
         assert_eq!(["failures", "failures tools", "failures topic tools"].map(name), ["failures", "tools", "topic"]);
         assert_eq!(["logs", "failures logs", "failures logs topic tools"].map(name), ["logs", "tools", "topic"]);
+        assert_eq!(["why", "tools why", "console tools why"].map(name), ["why", "why-shared", "why-shared"]);
+        assert_eq!(["simulator why", "topic tools why"].map(name), ["simulator", "topic"]);
         assert_eq!(name("topic group tools"), "simulator");
         assert_eq!(name("lesson_page lesson_widget parsers tools"), "lesson-shared");
         assert_eq!(name("lesson_page lesson_widget tools"), "lesson");

@@ -1,0 +1,204 @@
+//! What the "Why?" panel shows: the causes of the headline, what happens next, and the config that decides it.
+
+pub mod config;
+mod result;
+
+use engine::{Moment, Scenario, Time};
+use explain::{Color, Explanation, Source};
+use messages::tr;
+use picture::{Action, Picture};
+use player::Player;
+use views::{Countdown, View, WHY};
+
+use crate::figure::time_bar::clock;
+pub use config::DecidingConfig;
+
+/// The rows of the chain, including "Now".
+const ROWS_MAX: usize = 4;
+
+/// One step of the chain of causes.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Row {
+    /// Its time, or "Now".
+    pub when: String,
+    /// Where a press on it seeks to.
+    pub moment: Moment,
+    pub title: String,
+    pub note: String,
+    pub color: Color,
+    /// Whether it is the situation itself and not one of its causes.
+    pub is_now: bool,
+    /// Whether the playhead has gone back to it.
+    pub is_current: bool,
+}
+
+/// What happens unless something intervenes.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Upcoming {
+    /// "A times out in 31 s".
+    pub countdown: String,
+    /// How much of the timer is left, from 0 to 100.
+    pub percent_left: u64,
+    pub then: &'static str,
+    /// The time to skip to, where the user may act.
+    pub skip_to: Option<Time>,
+}
+
+/// The panel's content, in the language of the picture.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Content {
+    pub title: &'static str,
+    pub rows: Vec<Row>,
+    /// Says that the situation is over, if nothing has taken its place.
+    pub ending: Option<&'static str>,
+    pub upcoming: Option<Upcoming>,
+    pub config: Option<DecidingConfig>,
+    /// The slug of the lesson on the subject.
+    pub lesson: Option<&'static str>,
+}
+
+/// What an explanation was found in. If any of it changes, the explanation is outdated.
+#[derive(Clone, Debug, PartialEq)]
+struct Origin {
+    scenario: Scenario,
+    command_count: usize,
+    view: View,
+    choice: Option<String>,
+    language: messages::Language,
+}
+
+impl Origin {
+    fn of(player: &Player) -> Origin {
+        let run = player.timeline(0);
+        Origin {
+            scenario: run.scenario().clone(),
+            command_count: run.commands().len(),
+            view: player.view(),
+            choice: player.subject().options.explanation.clone(),
+            language: player.language(),
+        }
+    }
+}
+
+/// An open panel. It follows the headline, except that it keeps its explanation while the user looks at the causes.
+#[derive(Clone, Debug)]
+pub struct Why {
+    explanation: Explanation,
+    /// The latest moment at which the explanation was seen to hold.
+    seen: Moment,
+    origin: Origin,
+    is_over: bool,
+}
+
+/// The id of the explanation that a picture's "Why?" button opens.
+pub fn offered_in(picture: &Picture) -> Option<&str> {
+    match picture.controls.iter().find(|control| control.id == WHY)?.actions()[..] {
+        [Action::Show(_, id)] => Some(id),
+        _ => None,
+    }
+}
+
+impl Why {
+    /// Opens the explanation with this id. `None` if it does not hold at the playhead, or must not be shown.
+    pub fn open(player: &Player, id: &str) -> Option<Why> {
+        if !player.may_explain() {
+            return None;
+        }
+        let explanation = player.explanations()?.iter().find(|explanation| explanation.id() == id)?.clone();
+        Some(Why { explanation, seen: player.timeline(0).moment(), origin: Origin::of(player), is_over: false })
+    }
+
+    /// Brings it up to date with the picture on screen.
+    pub fn follow(&mut self, player: &Player, picture: &Picture) {
+        let is_same_run = self.origin == Origin::of(player);
+        if player.is_replaying() || (is_same_run && player.timeline(0).moment() < self.seen) {
+            self.is_over &= !is_same_run;
+            return;
+        }
+        // The headline on screen may lag behind the run, and then its explanation stays too.
+        let own = self.explanation.id();
+        let offered = offered_in(picture);
+        match Why::open(player, offered.unwrap_or(&own)) {
+            Some(current) => *self = current,
+            None if offered.is_some() => {}
+            None => {
+                self.is_over = true;
+                if !is_same_run {
+                    self.explanation.causes.clear();
+                }
+            }
+        }
+    }
+
+    pub fn content(&self, player: &Player) -> Content {
+        let _language = player.view().language(player.language()).enter();
+        let Explanation { kind, configs, .. } = &self.explanation;
+        Content {
+            title: kind.question(),
+            rows: self.rows(player),
+            ending: self.is_over.then(|| tr!("This is no longer the case.")),
+            upcoming: self.upcoming(player),
+            config: configs.first().map(|config| DecidingConfig::new(player, config)),
+            lesson: kind.lesson(),
+        }
+    }
+
+    /// The time by which the result of the next event has arrived. Call it with the playhead near that event.
+    pub fn result_time(&self, player: &Player) -> Option<Time> {
+        result::arrival(player.timeline(0), &self.explanation)
+    }
+
+    fn rows(&self, player: &Player) -> Vec<Row> {
+        let Explanation { source, causes, headline, color, .. } = &self.explanation;
+        let row = |when: String, moment: Moment, title: &str, note: &str, color: Color| Row {
+            when,
+            moment,
+            title: title.to_owned(),
+            note: note.to_owned(),
+            color,
+            is_now: false,
+            is_current: false,
+        };
+        let mut rows = Vec::new();
+        for cause in causes {
+            // Tenths of a second are enough to tell a story.
+            rows.push(row(clock(cause.moment.time, true), cause.moment, &cause.title, &cause.note, cause.color));
+        }
+        let is_standing = matches!(source, Source::Wait | Source::Fact | Source::Healthy);
+        if !self.is_over && (is_standing || rows.is_empty()) {
+            let note = self.explanation.full_detail();
+            let now = row(tr!("Now").to_owned(), self.seen, &headline[headline.len() - 1], note, *color);
+            rows.push(Row { is_now: true, ..now });
+        }
+
+        // The first cause and the latest steps matter most.
+        let surplus = rows.len().saturating_sub(ROWS_MAX);
+        if surplus > 0 {
+            rows.drain(1..=surplus);
+        }
+        let playhead = player.timeline(0).moment();
+        if playhead < self.seen {
+            let has_happened = |row: &&mut Row| row.moment <= playhead || row.moment.time == playhead.time;
+            rows.iter_mut().rfind(has_happened).into_iter().for_each(|row| row.is_current = true);
+        }
+        rows
+    }
+
+    fn upcoming(&self, player: &Player) -> Option<Upcoming> {
+        let next = self.explanation.next.as_ref()?;
+        let timer = &next.timer;
+        let now = player.now().max(timer.since);
+        if self.is_over || now >= timer.until || player.is_replaying() {
+            return None;
+        }
+        let countdown = Countdown { id: "", what: &[], since: timer.since, until: timer.until };
+        // A number stays on one line with its unit.
+        let time = countdown.time_left(now).replace(' ', "\u{a0}");
+        Some(Upcoming {
+            countdown: tr!("{event} in {time}", event = next.event),
+            percent_left: timer.until.since(now).0 * 100 / timer.until.since(timer.since).0,
+            then: next.then,
+            skip_to: player.subject().may_adjust("commands").then_some(timer.until),
+        })
+    }
+}

@@ -1,0 +1,58 @@
+//! The config that decides a situation, with the value that it has at the playhead.
+
+use engine::config_view::ConfigsOf;
+use explain::{Config, Subject};
+use messages::tr;
+use moves::actions::Starts;
+use player::Player;
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct DecidingConfig {
+    pub name: &'static str,
+    /// `None` for a config of the brokers.
+    pub owner: Option<Subject>,
+    /// Says whose config it is.
+    pub sentence: String,
+    /// `None` if it is not set and has no default.
+    pub value: Option<String>,
+}
+
+impl DecidingConfig {
+    pub(super) fn new(player: &Player, config: &Config) -> DecidingConfig {
+        let sentence = match &config.owner {
+            Some(owner) => tr!("This config of {owner} decides it.", owner = player.subject().label(&owner.name())),
+            None => tr!("This config of the brokers decides it.").to_owned(),
+        };
+        let value = value_of(player, config).filter(|value| !value.is_empty());
+        DecidingConfig { name: config.name, owner: config.owner.clone(), sentence, value }
+    }
+
+    /// A value with its meaning, such as "300000 (5 min)".
+    pub fn label(&self, value: &str) -> String {
+        match value.parse::<u64>() {
+            Ok(millis @ 1_000..) if self.name.ends_with(".ms") && millis < u64::MAX / 1_000 => {
+                format!("{value} ({})", messages::clock(millis * 1_000, if millis % 1_000 == 0 { 0 } else { 3 }))
+            }
+            Ok(size @ 1_024..) if self.name.ends_with(".bytes") || self.name.ends_with(".memory") => {
+                format!("{value} ({})", messages::bytes(size))
+            }
+            _ => value.replace("org.apache.kafka.clients.consumer.", ""),
+        }
+    }
+}
+
+fn value_of(player: &Player, Config { name, owner }: &Config) -> Option<String> {
+    let run = player.timeline(0);
+    let starts = || Starts::new(run.scenario(), run.commands());
+    let described = |of: ConfigsOf| run.configs(&of)?.into_iter().find(|entry| entry.name == *name)?.value;
+    match owner {
+        Some(Subject::Producer(client)) => config_keys::of_producer(&starts().producer(client, run.moment())?, name),
+        Some(Subject::Consumer(client)) => config_keys::of_consumer(&starts().consumer(client, run.moment())?, name),
+        Some(Subject::Topic(topic)) => described(ConfigsOf::Topic(topic.to_string())),
+        Some(Subject::Partition(partition)) => described(ConfigsOf::Topic(partition.topic.to_string())),
+        Some(Subject::Group(group)) => described(ConfigsOf::Group(group.to_string())),
+        Some(Subject::Broker(id)) => described(ConfigsOf::Broker(*id)),
+        Some(Subject::Key(_)) => None,
+        None => described(ConfigsOf::Broker(run.snapshot(0).brokers.first()?.id)),
+    }
+}

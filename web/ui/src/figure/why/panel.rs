@@ -1,0 +1,170 @@
+//! The "Why?" panel: it follows the session, takes and returns the focus, and stays clear of the headline.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use engine::{Moment, Time};
+use gloo_events::EventListener;
+use messages::tr;
+use picture::Action;
+use player::Player;
+use presentation::why::{Content, Why, offered_in};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement, KeyboardEvent};
+use yew::{Callback, Html, NodeRef, component, hook, html, use_effect_with, use_mut_ref, use_node_ref, use_state_eq};
+
+use super::WhyProps;
+use super::sections::{self, LessonLink};
+use crate::figure::menu::focus;
+use crate::figure::sheet;
+use crate::frame_loop::Throttle;
+use crate::icons::Icon;
+use crate::session::Session;
+
+/// While playing, the panel follows in the same frames as tables and lists.
+const INTERVAL_MS: f64 = 100.0;
+
+type Model = Rc<RefCell<Option<Why>>>;
+
+pub fn panel(props: WhyProps) -> Html {
+    html! { <Panel ..props /> }
+}
+
+#[component]
+fn Panel(props: &WhyProps) -> Html {
+    let model = use_mut_ref(|| None);
+    let content = use_content(props, &model);
+    let node = use_node_ref();
+    let close = use_focus(props, &node, content.is_some());
+    let Some(Content { title, rows, ending, upcoming, config, lesson }) = content else { return Html::default() };
+    let language = props.session.view_language();
+    let _language = language.enter();
+    let session = props.session.clone();
+    let onseek = Callback::from(move |moment: Moment| {
+        // A seek is never refused.
+        drop(session.apply(|player| player.perform(&Action::Seek(moment.time.0, moment.sequence))));
+    });
+    let onskip = {
+        let (props, node) = (props.clone(), node.clone());
+        Callback::from(move |until| {
+            // The button goes away with its countdown.
+            focus(node.cast());
+            skip_ahead(&props, &model, until);
+        })
+    };
+    html! {
+        <div class="why-panel" role="dialog" aria-label={title} tabindex="-1" lang={language.tag()} ref={node}>
+            <div class="why-head">
+                <h2>{ title }</h2>
+                <button type="button" aria-label={tr!("Close" as "button")} onclick={close.reform(|_| ())}>{ Icon::Close.html() }</button>
+            </div>
+            <div class="why-body">
+                { sections::causes(&rows, &onseek) }
+                if let Some(ending) = ending { <p class="why-ending">{ ending }</p> }
+                if let Some(upcoming) = &upcoming { { sections::upcoming(upcoming, &onskip) } }
+                if let Some(config) = &config { { sections::config(config, props.config_editor.as_ref()) } }
+                if let Some(slug) = lesson { <LessonLink {slug} {language} figure={props.figure.clone()} /> }
+            </div>
+        </div>
+    }
+}
+
+/// Jumps to the timer's end, and plays until its result has arrived.
+fn skip_ahead(props: &WhyProps, model: &Model, until: Time) {
+    let Some(why) = model.borrow().clone() else { return };
+    if props.on_action.emit(Action::Skip(until.0)).is_err() {
+        return;
+    }
+    let session = props.session.clone();
+    props.session.after_work(move || {
+        session.apply(|player| {
+            // In a busy run, one press may not get that far.
+            let has_arrived = player.now().0 + 1 >= until.0;
+            if has_arrived && let Some(time) = why.result_time(player) {
+                player.play_until(time);
+            }
+        });
+    });
+}
+
+/// The content for the frame on screen. The panel closes when a card opens, or when it would give something away.
+#[hook]
+fn use_content(props: &WhyProps, model: &Model) -> Option<Content> {
+    let content = use_state_eq(|| None);
+    let (setter, model) = (content.setter(), Rc::clone(model));
+    let WhyProps { session, id, figure, onclose, .. } = props.clone();
+    use_effect_with((session, id, onclose), move |(session, id, onclose)| {
+        figure.get().iter().for_each(|node| sheet::adopt(node, "why", || include_str!("why.css").to_owned()));
+        let (id, onclose, throttle) = (id.clone(), onclose.clone(), Throttle::default());
+        let subscription = session.on_frame(move |session| {
+            if !throttle.is_due(INTERVAL_MS) && session.read(Player::is_playing) {
+                return;
+            }
+            keep_below_headline(session, &figure);
+            let next = update(session, &model, &id);
+            match next {
+                Some(next) => setter.set(Some(next)),
+                None => onclose.emit(()),
+            }
+        });
+        move || drop(subscription)
+    });
+    (*content).clone()
+}
+
+fn update(session: &Session, model: &Model, id: &str) -> Option<Content> {
+    let picture = session.picture().unwrap_or_default();
+    session.read(|player| {
+        let subject = player.subject();
+        let has_card = subject.options.opens_cards && subject.selection.as_deref().is_some_and(views::has_card);
+        if has_card || !player.may_explain() {
+            return None;
+        }
+        let mut model = model.borrow_mut();
+        match &mut *model {
+            Some(why) => why.follow(player, &picture),
+            // The pause may have revealed a newer headline than the one that the button belonged to.
+            None => *model = Why::open(player, id).or_else(|| Why::open(player, offered_in(&picture)?)),
+        }
+        Some(model.as_ref()?.content(player))
+    })
+}
+
+/// Tells the stylesheet where the headline ends, which is as far up as a sheet may reach.
+fn keep_below_headline(session: &Session, figure: &NodeRef) -> Option<()> {
+    let picture = session.picture()?;
+    let figure = figure.cast::<HtmlElement>()?;
+    let picture_box = figure.query_selector(".picture-box").ok()??.dyn_into::<HtmlElement>().ok()?;
+    let buttons = picture.controls.iter().filter(|control| [views::WHY, views::MORE].contains(&control.id.as_str()));
+    let bottom = buttons.map(|button| button.area.bottom()).fold(picture.item("outcome")?.bounds().bottom(), f32::max);
+    let zoom = picture_box.client_width() as f32 / picture.size.width;
+    let top = picture_box.offset_top() + (bottom * zoom).ceil() as i32;
+    figure.style().set_property("--headline-end", &format!("{top}px")).ok()
+}
+
+/// Focuses the panel once it is shown. Returns the callback that closes it and returns the focus, as Escape does.
+#[hook]
+fn use_focus(props: &WhyProps, node: &NodeRef, is_shown: bool) -> Callback<()> {
+    use_effect_with((node.clone(), is_shown), |(node, _)| focus(node.cast()));
+    let (figure, onclose) = (props.figure.clone(), props.onclose.clone());
+    let close = Callback::from(move |()| {
+        let find = |selector: &str| figure.cast::<Element>()?.query_selector(selector).ok()?;
+        focus(find("[data-control=why] > button").or_else(|| find(".picture-tree")));
+        onclose.emit(());
+    });
+    let on_escape = close.clone();
+    use_effect_with((props.figure.clone(), props.onclose.clone()), move |(figure, _)| {
+        let listener = figure.get().map(|figure| {
+            EventListener::new(&figure, "keydown", move |event| {
+                // An open menu has used the key already.
+                let is_escape = event.dyn_ref::<KeyboardEvent>().is_some_and(|event| event.key() == "Escape");
+                if is_escape && !event.default_prevented() {
+                    event.stop_propagation();
+                    on_escape.emit(());
+                }
+            })
+        });
+        move || drop(listener)
+    });
+    close
+}
