@@ -36,6 +36,7 @@ const START: &[Page] = &[
     guide("playground", "Playground", "Build a system, break it and undo the damage."),
     reference("playground-controls", "Playground controls", "Change configs, undo actions and record a lesson."),
     reference("views", "Views and the audit", "How to read each view, and how lost or duplicated records are counted."),
+    reference("explanations", "Explanations", "The situations that a headline can explain, and which of them leads."),
     reference("terminal", "Terminal and tools", "Run Kafka's command line tools against the simulation."),
     reference("labs", "Labs", "Try your own keys, groups and throughput."),
     reference("lesson-list", "Lesson list", "Every lesson, with its id."),

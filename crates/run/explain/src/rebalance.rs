@@ -199,7 +199,11 @@ fn removal_origin(
             run.cause(earlier.poll_fault(name))
         }
         _ => {
-            let closed = latest_command!(earlier, Command::CloseConsumer { consumer, .. } | Command::Unsubscribe { consumer } if **consumer == **name);
+            let closed = latest_command!(
+                earlier,
+                Command::CloseConsumer { consumer, .. } | Command::Unsubscribe { consumer }
+                    if **consumer == **name
+            );
             explanation.caused_by(run.cause(closed));
             None
         }

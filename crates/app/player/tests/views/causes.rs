@@ -164,3 +164,13 @@ fn the_headline_tells_the_story_of_transactions() {
 fn the_headline_tells_the_story_of_other_faults_and_refusals() {
     check("faults");
 }
+
+#[test]
+fn every_kind_is_documented_and_names_a_lesson_that_exists() {
+    let page = std::fs::read_to_string("../../../docs/reference/explanations.md").unwrap();
+    for kind in explain::Kind::ALL {
+        assert!(page.contains(&format!("`{}`", kind.id())), "{} is not documented", kind.id());
+        let lesson = kind.lesson().map(|slug| PathBuf::from(format!("../../../static/lessons/{slug}.toml")));
+        assert!(lesson.is_none_or(|path| path.exists()), "the lesson of {} does not exist", kind.id());
+    }
+}

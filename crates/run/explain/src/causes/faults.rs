@@ -84,8 +84,18 @@ impl<'a> Run<'a> {
 
     /// The fault that keeps a running broker from fetching, as of the end of this run's history.
     pub fn fetch_fault(&self, id: u32) -> Option<&'a Event> {
-        let switch = latest_command!(self, Command::HoldFetches { broker } | Command::ReleaseFetches { broker } if *broker == id);
-        let is_held = |event: &&Event| matches!(&event.kind, EventKind::CommandApplied { command, .. } if matches!(**command, Command::HoldFetches { .. }));
+        let switch = latest_command!(
+            self,
+            Command::HoldFetches { broker } | Command::ReleaseFetches { broker }
+                if *broker == id
+        );
+        let is_held = |event: &&Event| {
+            matches!(
+                &event.kind,
+                EventKind::CommandApplied { command, .. }
+                    if matches!(**command, Command::HoldFetches { .. })
+            )
+        };
         switch.filter(is_held).or_else(|| self.link_fault(&NodeId::Broker { id }, &is_server))
     }
 

@@ -24,7 +24,11 @@ impl<'a> Election<'a> {
     pub fn of(run: &Run<'a>, event: &'a Event) -> Option<Election<'a>> {
         let EventKind::LeaderElected { partition: wanted, leader, .. } = &event.kind else { return None };
         let earlier = run.before(event);
-        let before = latest!(earlier, EventKind::LeaderElected { partition, .. } | EventKind::LeaderLost { partition } if partition == wanted);
+        let before = latest!(
+            earlier,
+            EventKind::LeaderElected { partition, .. } | EventKind::LeaderLost { partition }
+                if partition == wanted
+        );
         let elected = latest!(earlier, EventKind::LeaderElected { partition, .. } if partition == wanted);
         let previous = match elected.map(|event| &event.kind) {
             Some(EventKind::LeaderElected { leader, .. }) => Some(*leader),
@@ -117,7 +121,11 @@ fn add_reason(run: &Run<'_>, election: &Election<'_>, explanation: &mut Explanat
             .decided_by("unclean.leader.election.enable", Some(Subject::Topic(election.partition.topic.clone())));
     } else if election.was_offline {
         let broker = election.leader;
-        let back = latest!(run, EventKind::BrokerStarted { broker: id } | EventKind::BrokerResumed { broker: id } if *id == broker);
+        let back = latest!(
+            run,
+            EventKind::BrokerStarted { broker: id } | EventKind::BrokerResumed { broker: id }
+                if *id == broker
+        );
         explanation.because_of(run.cause(back), tr!("The partition is available again."));
     } else if let Some(origin) = origin {
         let is_requested = matches!(origin.kind, EventKind::CommandApplied { .. });

@@ -68,7 +68,11 @@ fn add_reason(run: &Run<'_>, event: &Event, explanation: &mut Explanation) {
             explanation.because_both(&reason, &rule);
             // A topic at its size limit deletes a segment every few seconds.
             let deletions = run.events().filter(|other| {
-                matches!(&other.kind, EventKind::SegmentDeleted { partition, reason: DeleteReason::Size, .. } if partition == wanted)
+                matches!(
+                    &other.kind,
+                    EventKind::SegmentDeleted { partition, reason: DeleteReason::Size, .. }
+                        if partition == wanted
+                )
             });
             if deletions.clone().any(|other| other.moment.time + crate::RECENT < event.moment.time) {
                 explanation.source = Source::Routine;

@@ -65,7 +65,11 @@ fn explain(run: &Run<'_>, known: &TransactionSnapshot) -> Option<Explanation> {
     }
     let is_recent = run.now <= steps.completed.unwrap_or(decided).moment.time + crate::RECENT;
     let since = steps.opened.map_or(decided.index, |opened| opened.index);
-    let timeout = latest!(run, EventKind::Transaction(TransactionEvent::TransactionTimedOut { transactional_id, .. }) if transactional_id == id);
+    let timeout = latest!(
+        run,
+        EventKind::Transaction(TransactionEvent::TransactionTimedOut { transactional_id, .. })
+            if transactional_id == id
+    );
     let timeout = timeout.filter(|timeout| timeout.index > since);
     if !is_recent && (timeout.is_none() || known.state == TransactionState::Empty) {
         return None;
@@ -147,8 +151,8 @@ fn aborted(run: &Run<'_>, known: &TransactionSnapshot, name: &str, steps: &Steps
     };
     let request = latest!(
         steps.decided.map_or(*run, |decided| run.before(decided)),
-        EventKind::Transaction(TransactionEvent::ClientStateChanged { producer, state: ClientState::Initializing | ClientState::AbortingTransaction, .. })
-            if shares_id(producer)
+        EventKind::Transaction(TransactionEvent::ClientStateChanged { producer, state, .. })
+            if matches!(state, ClientState::Initializing | ClientState::AbortingTransaction) && shares_id(producer)
     );
     let since = steps.opened.map_or(0, |opened| opened.index);
     let is_takeover = request.is_some_and(|request| {
@@ -179,7 +183,11 @@ fn aborted(run: &Run<'_>, known: &TransactionSnapshot, name: &str, steps: &Steps
         explanation.caused_by(run.cause(run.client_outage(name).filter(|outage| outage.index > since)));
         explanation.decided_by("transactional.id", Some(Subject::producer(name)));
     } else {
-        let error = latest!(run, EventKind::Transaction(TransactionEvent::ClientStateChanged { producer, state: ClientState::AbortableError, .. }) if **producer == *name);
+        let error = latest!(
+            run,
+            EventKind::Transaction(TransactionEvent::ClientStateChanged { producer, state, .. })
+                if *state == ClientState::AbortableError && **producer == *name
+        );
         explanation.because(tr!("Its records stay in the log. Only read_committed consumers skip them."));
         explanation.because(tr!("Only read_committed consumers skip it."));
         explanation.caused_by(run.cause(error.filter(|error| error.index > since)));

@@ -133,7 +133,11 @@ fn add_reason(run: &Run<'_>, key: &SplitKey, records: [&Record; 2], explanation:
             }
         }
         split_keys::Cause::PartitionCount { before, after } => {
-            let grown = latest!(run, EventKind::PartitionsCreated { topic, after: count, .. } if *topic == key.topic && count == after);
+            let grown = latest!(
+                run,
+                EventKind::PartitionsCreated { topic, after: count, .. }
+                    if *topic == key.topic && count == after
+            );
             explanation.caused_by(run.cause(grown));
             tr!("The partition count went from {before} to {after}.")
         }

@@ -60,7 +60,11 @@ fn started_late(run: &Run<'_>, consumer: &ConsumerInspection) -> Option<Explanat
         .about(Subject::group(group))
         .about(Subject::consumer(&consumer.name));
     let first_round = crate::rebalance::latest(run, group).filter(|rebalance| rebalance.is_first);
-    let joined = latest!(run, EventKind::Group(GroupEvent::MemberJoined { member, .. }) if run.consumer_with_id(member) == Some(&consumer.name));
+    let joined = latest!(
+        run,
+        EventKind::Group(GroupEvent::MemberJoined { member, .. })
+            if run.consumer_with_id(member) == Some(&consumer.name)
+    );
     explanation.caused_by(run.cause(joined.filter(|_| first_round.is_some())));
     explanation.decided_by(
         config,
@@ -145,7 +149,11 @@ fn read_aborted(run: &Run<'_>, client: &ConsumerSnapshot) -> Option<Explanation>
             }))
         )
     };
-    let timeout = latest!(run, EventKind::Transaction(TransactionEvent::TransactionTimedOut { transactional_id, .. }) if known.is_some_and(|known| known.transactional_id == *transactional_id));
+    let timeout = latest!(
+        run,
+        EventKind::Transaction(TransactionEvent::TransactionTimedOut { transactional_id, .. })
+            if known.is_some_and(|known| known.transactional_id == *transactional_id)
+    );
     // A timeout is the more surprising news, so it keeps its own headline.
     if let Some(steps) = steps.filter(is_abort).filter(|_| timeout.is_none()) {
         explanation

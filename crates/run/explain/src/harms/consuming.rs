@@ -53,7 +53,11 @@ pub fn disruption(run: &Run<'_>, group: &Name, explanation: &mut Explanation) ->
         explanation.caused_by(run.cause(run.before(event).poll_fault(consumer)));
         explanation.decided_by("max.poll.interval.ms", Some(owner.clone())).decided_by("max.poll.records", Some(owner));
     }
-    let removal = latest!(run, EventKind::Group(GroupEvent::MemberRemoved { member, .. }) if run.consumer_with_id(member) == Some(consumer));
+    let removal = latest!(
+        run,
+        EventKind::Group(GroupEvent::MemberRemoved { member, .. })
+            if run.consumer_with_id(member) == Some(consumer)
+    );
     explanation.caused_by(run.cause(removal.filter(|removal| removal.index > event.index)));
     sentence
 }
@@ -117,9 +121,15 @@ fn forced_reset<'a>(run: &Run<'a>, group: &Name, wanted: &TopicPartition) -> Opt
 /// Adds what deleted the start of a partition, and returns it as a sentence.
 pub(crate) fn deletion(run: &Run<'_>, wanted: &TopicPartition, explanation: &mut Explanation) -> String {
     let deleted = run.latest(&|kind| match kind {
-        EventKind::SegmentDeleted { partition, reason: DeleteReason::Time | DeleteReason::Size, .. } => partition == wanted,
+        EventKind::SegmentDeleted { partition, reason: DeleteReason::Time | DeleteReason::Size, .. } => {
+            partition == wanted
+        }
         EventKind::CommandApplied { command, .. } => {
-            matches!(&**command, Command::DeleteRecords { topic, partition, .. } if **topic == *wanted.topic && *partition == wanted.partition)
+            matches!(
+                &**command,
+                Command::DeleteRecords { topic, partition, .. }
+                    if **topic == *wanted.topic && *partition == wanted.partition
+            )
         }
         _ => false,
     });
@@ -144,7 +154,11 @@ pub fn skipped(run: &Run<'_>, finding: &Finding, since: Time, explanation: &mut 
     let owner = Some(Subject::consumer(&member.name));
     let reset = forced_reset(run, group, &finding.partition);
 
-    let moved = latest!(run, EventKind::LogStartMoved { partition, log_start_offset, .. } if *partition == finding.partition && finding.offset < Some(*log_start_offset));
+    let moved = latest!(
+        run,
+        EventKind::LogStartMoved { partition, log_start_offset, .. }
+            if *partition == finding.partition && finding.offset < Some(*log_start_offset)
+    );
     if moved.is_some() {
         let deletion = deletion(run, &finding.partition, explanation);
         explanation.because_both(&deletion, &tr!("{group} had not read those records yet."));
@@ -172,7 +186,11 @@ pub fn skipped(run: &Run<'_>, finding: &Finding, since: Time, explanation: &mut 
     }
 
     if member.starts_at_end {
-        let grown = latest!(run, EventKind::PartitionsCreated { topic, before, .. } if *topic == finding.partition.topic && *before <= finding.partition.partition);
+        let grown = latest!(
+            run,
+            EventKind::PartitionsCreated { topic, before, .. }
+                if *topic == finding.partition.topic && *before <= finding.partition.partition
+        );
         let origin = run.cause(reset.or(grown).or(interrupted.map(|(event, _)| event)));
         let partition = run.partition_name(&finding.partition);
         explanation.because(&tr!("{group} had no valid offset for {partition}, and auto.offset.reset is latest."));

@@ -36,7 +36,11 @@ pub fn lost(run: &Run<'_>, finding: &Finding, explanation: &mut Explanation) {
         return;
     }
 
-    let wiped = latest!(run, EventKind::BrokerStopped { broker, .. } if replicas.contains(broker) && run.evidence.is_ephemeral(*broker));
+    let wiped = latest!(
+        run,
+        EventKind::BrokerStopped { broker, .. }
+            if replicas.contains(broker) && run.evidence.is_ephemeral(*broker)
+    );
     let elected =
         latest!(run, EventKind::LeaderElected { partition, leader_epoch: 1.., .. } if *partition == finding.partition);
     let election = elected.and_then(|event| Election::of(run, event));
@@ -79,7 +83,11 @@ pub fn lost(run: &Run<'_>, finding: &Finding, explanation: &mut Explanation) {
 
 /// The retry of a batch to the finding's partition, which is added to the chain with what provoked it.
 fn retry<'a>(run: &Run<'a>, name: &str, finding: &Finding, explanation: &mut Explanation) -> Option<&'a Event> {
-    let retried = latest!(run, EventKind::BatchRetried { producer, batch, .. } if **producer == *name && batch.partition == finding.partition)?;
+    let retried = latest!(
+        run,
+        EventKind::BatchRetried { producer, batch, .. }
+            if **producer == *name && batch.partition == finding.partition
+    )?;
     explanation.caused_by(run.cause(provocation(run, retried))).caused_by(run.cause(Some(retried)));
     Some(retried)
 }
@@ -92,7 +100,11 @@ pub(crate) fn provocation<'a>(run: &Run<'a>, retried: &Event) -> Option<&'a Even
     let carries_batch = |message: &engine::event::MessageView| {
         message.is_response || message.batches.iter().any(|own| own.partition == batch.partition)
     };
-    let lost = latest!(earlier, EventKind::MessageLost { message } if (message.to == node || message.from == node) && carries_batch(message));
+    let lost = latest!(
+        earlier,
+        EventKind::MessageLost { message }
+            if (message.to == node || message.from == node) && carries_batch(message)
+    );
     let dropped = latest_command!(earlier, Command::Disconnect { producer } if **producer == **name);
     let sent = batch.records.first()?.timestamp;
     lost.into_iter().chain(dropped).filter(|event| event.moment.time >= sent).max_by_key(|event| event.index)

@@ -170,7 +170,11 @@ fn add_missing_replicas(run: &Run<'_>, troubled: &Troubled<'_>, explanation: &mu
 
 fn add_isr_change(run: &Run<'_>, troubled: &Troubled<'_>, explanation: &mut Explanation) {
     let first = &troubled.partitions[0];
-    let shrunk = latest!(run, EventKind::IsrChanged { partition, before, isr, .. } if partition == first && isr.len() < before.len());
+    let shrunk = latest!(
+        run,
+        EventKind::IsrChanged { partition, before, isr, .. }
+            if partition == first && isr.len() < before.len()
+    );
     explanation.caused_by(run.cause(shrunk));
 }
 

@@ -209,7 +209,11 @@ fn behind(run: &Run<'_>, reader: &Name, members: &[&ConsumerInspection]) -> Opti
     if slowest.processing.0 > 0 {
         let consumer = run.label(&slowest.name);
         let duration = messages::short_duration(slowest.processing.0);
-        let slowed = latest_command!(run, Command::SetProcessing { consumer, time } if **consumer == *slowest.name && *time == slowest.processing);
+        let slowed = latest_command!(
+            run,
+            Command::SetProcessing { consumer, time }
+                if **consumer == *slowest.name && *time == slowest.processing
+        );
         let polled = trn!(
             polled = backlogs.iter().map(|(_, member)| member.unprocessed_count()).sum::<u64>(),
             "This includes {polled} record already polled.",

@@ -184,9 +184,20 @@ fn unassigned(run: &Run<'_>, state: &GroupSnapshot) -> Option<Explanation> {
         run.inspection.timers_of_consumer(&member.name).find(|timer| timer.kind == TimerKind::Metadata)
     });
     let last_start = rebalance::latest(run, group).map_or(0, |latest| latest.start.index);
-    let is_static_restart = |command: &Command| matches!(command, Command::Consumer(spec) if spec.configs.contains_key("group.instance.id") && members.iter().any(|own| *own.name == *spec.name && own.reads(topic)));
+    let is_static_restart = |command: &Command| {
+        matches!(
+            command,
+            Command::Consumer(spec)
+                if spec.configs.contains_key("group.instance.id")
+                    && members.iter().any(|own| *own.name == *spec.name && own.reads(topic))
+        )
+    };
     let restart = run.latest_command(&is_static_restart).filter(|restart| restart.index > last_start);
-    let grown = latest!(run, EventKind::PartitionsCreated { topic: own, .. } | EventKind::TopicCreated { topic: own, .. } if own == topic);
+    let grown = latest!(
+        run,
+        EventKind::PartitionsCreated { topic: own, .. } | EventKind::TopicCreated { topic: own, .. }
+            if own == topic
+    );
     if refresh.is_some() {
         explanation
             .because_of(run.cause(grown), tr!("The group's leader notices that only at its next metadata refresh."));

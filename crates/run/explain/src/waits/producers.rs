@@ -43,7 +43,13 @@ pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
 pub(super) fn add_obstacle(run: &Run<'_>, name: &Name, found: &[Explanation], explanation: &mut Explanation) -> String {
     let subject = Subject::producer(name);
     let topics = run.snapshot.producer(name).map(|producer| &producer.metadata);
-    let is_written = |other: &Subject| matches!(other, Subject::Partition(at) if topics.is_some_and(|it| it.contains_key(&at.topic)));
+    let is_written = |other: &Subject| {
+        matches!(
+            other,
+            Subject::Partition(at)
+                if topics.is_some_and(|it| it.contains_key(&at.topic))
+        )
+    };
     let is_outage = |other: &&Explanation| {
         matches!(
             other.kind,
@@ -64,7 +70,11 @@ pub(super) fn add_obstacle(run: &Run<'_>, name: &Name, found: &[Explanation], ex
         }
         _ => false,
     });
-    let slow_disk = latest_command!(run, Command::SlowDisk { broker, time } if run.broker(*broker).is_some_and(|it| it.produce_time == *time && time.0 > 0));
+    let slow_disk = latest_command!(
+        run,
+        Command::SlowDisk { broker, time }
+            if run.broker(*broker).is_some_and(|it| it.produce_time == *time && time.0 > 0)
+    );
     let link = run.link_fault(&NodeId::Producer { name: name.clone() }, &|_| true);
     let cause = run.cause(link.or(pace).or(slow_disk));
     let declared = run.timeline.scenario().cluster.batch_time.filter(|time| time.0 > 0);

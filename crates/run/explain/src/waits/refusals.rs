@@ -64,13 +64,21 @@ fn add_error(run: &Run<'_>, name: &Name, code: &str, error: &KafkaError, explana
     explanation.subjects.extend(inspected.and_then(|consumer| consumer.group.as_ref()).map(Subject::group));
     explanation.error = Some(code.to_owned());
     let start = latest_command!(run, Command::Consumer(spec) if *spec.name == **name);
-    let report = latest!(run, EventKind::Group(GroupEvent::PollFailed { consumer, .. }) | EventKind::ConsumerFailed { consumer, .. } if consumer == name);
+    let report = latest!(
+        run,
+        EventKind::Group(GroupEvent::PollFailed { consumer, .. }) | EventKind::ConsumerFailed { consumer, .. }
+            if consumer == name
+    );
     let mut report = run.cause(report);
 
     match code {
         "UNRELEASED_INSTANCE_ID" => unreleased(run, name, explanation),
         "FENCED_INSTANCE_ID" => {
-            let replaced = latest!(run, EventKind::Group(GroupEvent::MemberRemoved { member, .. }) if run.consumer_with_id(member) == Some(name));
+            let replaced = latest!(
+                run,
+                EventKind::Group(GroupEvent::MemberRemoved { member, .. })
+                    if run.consumer_with_id(member) == Some(name)
+            );
             explanation
                 .because(tr!("Another consumer joined with the same group.instance.id, and the newer one wins."));
             explanation.caused_by(run.cause(replaced)).decided_by("group.instance.id", owner());
@@ -144,7 +152,11 @@ fn unreleased(run: &Run<'_>, name: &Name, explanation: &mut Explanation) {
 fn output_fenced(run: &Run<'_>, name: &Name, error: &KafkaError, explanation: &mut Explanation) {
     let producer = engine::pipeline::producer_name(name);
     let id = run.snapshot.producer(&producer).and_then(|own| own.transactional_id.as_ref());
-    let timeout = latest!(run, EventKind::Transaction(TransactionEvent::TransactionTimedOut { transactional_id, .. }) if Some(transactional_id) == id);
+    let timeout = latest!(
+        run,
+        EventKind::Transaction(TransactionEvent::TransactionTimedOut { transactional_id, .. })
+            if Some(transactional_id) == id
+    );
     let owner = Some(Subject::producer(&producer));
     explanation.caused_by(
         run.cause(run.client_outage(name).filter(|outage| matches!(outage.kind, EventKind::Transaction(_)))),

@@ -7,6 +7,7 @@ use engine::{Event, EventKind, KafkaError};
 use messages::{tr, trn};
 
 use super::producers::add_obstacle;
+use crate::events::transactions::steps;
 use crate::explanation::{Color, Explanation, Subject};
 use crate::kind::{Kind, Source};
 use crate::ranking::HARM_FRESH;
@@ -88,8 +89,12 @@ fn add_error(
     let is_librdkafka = run.inspection.producer(&state.name).is_some_and(|own| own.is_librdkafka);
     let name = error_name(error);
     let refresh = run.inspection.timer(TimerKind::Metadata, &Owner::Producer(state.name.clone()));
-    let opened = latest!(run, EventKind::Transaction(TransactionEvent::TransactionStateChanged { transactional_id, state: engine::transaction::TransactionState::Ongoing, .. }) if state.transactional_id.as_ref() == Some(transactional_id));
-    let timeout = latest!(run, EventKind::Transaction(TransactionEvent::TransactionTimedOut { transactional_id, .. }) if state.transactional_id.as_ref() == Some(transactional_id));
+    let opened = state.transactional_id.as_ref().and_then(|id| steps(run, id).opened);
+    let timeout = latest!(
+        run,
+        EventKind::Transaction(TransactionEvent::TransactionTimedOut { transactional_id, .. })
+            if state.transactional_id.as_ref() == Some(transactional_id)
+    );
     explanation.about(subject.clone()).error = Some(name.to_owned());
 
     match name {

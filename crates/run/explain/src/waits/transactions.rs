@@ -10,6 +10,7 @@ use messages::{tr, trn};
 use crate::events::transactions::steps;
 use crate::explanation::{Color, Explanation, Subject};
 use crate::kind::{Kind, Source};
+use crate::ranking::HARM_FRESH;
 use crate::run::{Run, error_name};
 
 /// The number of batches behind an open transaction that are searched for those of other producers.
@@ -184,8 +185,18 @@ fn fenced(run: &Run<'_>, old: &ProducerSnapshot) -> Option<Explanation> {
     let producer = run.label(&old.name);
     let color = if has_failed { Color::Amber } else { Color::Neutral };
     let mut explanation = Explanation::new(Kind::Fenced, color, tr!("{producer} is fenced"));
-    let failed = latest!(run, EventKind::SendFailed { producer, .. } | EventKind::Transaction(TransactionEvent::CallReturned { producer, .. } | TransactionEvent::ClientStateChanged { producer, error: Some(_), .. }) if *producer == old.name);
+    let failed = latest!(
+        run,
+        EventKind::SendFailed { producer, .. }
+            | EventKind::Transaction(TransactionEvent::CallReturned { producer, .. })
+            | EventKind::Transaction(TransactionEvent::ClientStateChanged { producer, error: Some(_), .. })
+            if *producer == old.name
+    );
     let failure = if has_failed { run.cause(failed) } else { None };
+    // Once the old instance is gone, its failure is only of interest for a while.
+    if has_ended && failure.as_ref().is_none_or(|failure| failure.moment.time + HARM_FRESH < run.now) {
+        return None;
+    }
     let sequel =
         failure.as_ref().map_or_else(|| tr!("{producer} can no longer write or commit."), crate::Cause::sentence);
     explanation.because_both(
@@ -199,7 +210,11 @@ fn fenced(run: &Run<'_>, old: &ProducerSnapshot) -> Option<Explanation> {
         explanation.source = Source::Fact;
     }
 
-    let takeover = latest!(run, EventKind::Transaction(TransactionEvent::ClientStateChanged { producer, state: ClientState::Initializing, .. }) if *producer == new.name);
+    let takeover = latest!(
+        run,
+        EventKind::Transaction(TransactionEvent::ClientStateChanged { producer, state: ClientState::Initializing, .. })
+            if *producer == new.name
+    );
     let frozen = takeover.and_then(|takeover| run.before(takeover).client_outage(&old.name));
     explanation.caused_by(run.cause(frozen)).caused_by(run.cause(takeover)).caused_by(failure);
     explanation.holding_up(Subject::producer(&old.name)).about(Subject::producer(&new.name));
