@@ -45,6 +45,7 @@ mod wires;
 
 use moves::variation;
 use picture::{Control, Item, Part, Picture, Tone};
+use viewkit::explain::Subject;
 use viewkit::{Aspects, Claim, Definition, Input, Outcome, Scope, header, switches};
 
 use layout::{Layout, Plan};
@@ -57,14 +58,13 @@ pub const HEIGHT_MIN: f32 = 28.0 + 218.0;
 
 pub const LAYERS: &[&str] = &["offsets", "producers", "coordinators", "rates", "groups"];
 
-pub const DEFINITION: Definition = Definition {
-    keeps: beats::keeps,
-    beats: beats::beats,
-    has_clock: true,
-    scope: |_| Scope::of(Aspects::BROKERS),
-    draw,
-    measure,
-};
+pub const DEFINITION: Definition =
+    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, scope, draw, measure };
+
+fn scope(input: &Input<'_>) -> Scope {
+    let topic = model::focused_topic(input.run().last, input.subject);
+    Scope::of(Aspects::BROKERS).with(topic.map(|name| Subject::Topic(name.into())))
+}
 
 fn draw(input: &Input<'_>) -> Picture {
     header::above(input, Vec::from_iter(source_switch(input)), layers(input), &body)

@@ -28,6 +28,7 @@ pub fn confirmed(input: &Input<'_>, mut outcome: Outcome) -> Outcome {
         let mut effects = input.run().past.iter().rev().take_while(|it| it.moment >= event.moment);
         let effect = effects.find(|it| it.moment == event.moment && matches!(it.kind, EventKind::LinkChanged { .. }));
         outcome.replace_detail(vec![without_you(effect.unwrap_or(event).description()) + &times]);
+        outcome.is_receipt = true;
     }
     outcome
 }

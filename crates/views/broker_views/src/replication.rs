@@ -53,6 +53,7 @@ mod watermark;
 mod wording;
 
 use picture::{Picture, Size, marks};
+use viewkit::explain::Subject;
 use viewkit::{Aspects, Claim, Definition, Input, Outcome, SIZE_MIN, Scope, header, logs};
 
 use bandwidth::Bandwidth;
@@ -64,14 +65,13 @@ use survey::Survey;
 pub const LAYERS: &[&str] = &["isr", "min-isr", "watermark", "offsets", "epochs", "fetches", "clients", "positions"];
 pub const LESSON_LAYERS: &[&str] = &[model::DURABILITY];
 
-pub const DEFINITION: Definition = Definition {
-    keeps: beats::keeps,
-    beats: beats::beats,
-    has_clock: true,
-    scope: |_| Scope::of(Aspects::BROKERS),
-    draw,
-    measure,
-};
+pub const DEFINITION: Definition =
+    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, scope, draw, measure };
+
+fn scope(input: &Input<'_>) -> Scope {
+    let run = input.run();
+    Scope::of(Aspects::BROKERS).with(survey::choose(run.events(), run.last, input.subject).map(Subject::Partition))
+}
 
 fn draw(input: &Input<'_>) -> Picture {
     let run = input.run();

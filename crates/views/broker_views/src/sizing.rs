@@ -29,8 +29,9 @@ mod outcome;
 use engine::group::GroupEvent;
 use engine::{Event, EventKind};
 use picture::{Area, Picture};
+use viewkit::explain::Subject;
 use viewkit::layout::{self, Extent};
-use viewkit::{Aspects, Claim as _, Definition, Input, Outcome, SIZE_MIN, Scope, header, logs, side_by_side};
+use viewkit::{Aspects, Claim as _, Definition, Input, Kind, Outcome, SIZE_MIN, Scope, header, logs, side_by_side};
 
 use crate::{cluster, timers};
 use model::Model;
@@ -38,14 +39,13 @@ use model::Model;
 pub const LAYERS: &[&str] = &["need", "batches", "brokers"];
 pub const LESSON_LAYERS: &[&str] = &[backlog::BACKLOG];
 
-pub const DEFINITION: Definition = Definition {
-    keeps,
-    beats: cluster::DEFINITION.beats,
-    has_clock: true,
-    scope: |_| Scope::of(Aspects::NONE),
-    draw,
-    measure,
-};
+pub const DEFINITION: Definition =
+    Definition { keeps, beats: cluster::DEFINITION.beats, has_clock: true, scope, draw, measure };
+
+fn scope(input: &Input<'_>) -> Scope {
+    let topic = model::topic(input.run().snapshot, input.subject);
+    Scope::of(Aspects::BROKERS).with(topic.map(|topic| Subject::Topic(topic.name.clone())))
+}
 
 fn keeps(event: &Event) -> bool {
     use EventKind as Kind;
@@ -119,7 +119,11 @@ fn body(input: &Input<'_>, model: &Model<'_>, scale: u64) -> (Picture, Outcome) 
     }
     bars::draw(&mut picture, input, model, scale, rows);
     costs::draw(&mut picture, input, model, heights, footer);
-    let outcome = outcome::of(model).outcome();
-    outcome::describe(&mut picture, model, &outcome);
+    let outcome = match outcome::of(model) {
+        claim @ outcome::Claim::Unavailable { .. } => claim.outcome().fallback(),
+        // The capacity is what the view was asked for, and a lagging replica does not change it.
+        claim => claim.outcome().pinned().despite(&[Kind::UnderReplicated, Kind::BrokerDown]),
+    };
+    outcome::describe(&mut picture, model, &header::shown_outcome(input, outcome.clone()));
     (picture, crate::receipt::confirmed(input, outcome))
 }

@@ -42,7 +42,9 @@ mod wording;
 
 use std::rc::Rc;
 
+use engine::event::TopicPartition;
 use picture::{Area, Item, Picture};
+use viewkit::explain::Subject;
 use viewkit::layout::{Extent, Priority, Row, Section, Stack};
 use viewkit::{Aspects, Claim as _, Definition, Input, Scope, gap, header, logs, shapes};
 
@@ -57,14 +59,16 @@ pub const LAYERS: &[&str] = &["indexes", "figures", "zones", "table"];
 /// The maximum number of partitions drawn. A count is shown for the rest.
 const PARTITIONS_MAX: usize = 6;
 
-pub const DEFINITION: Definition = Definition {
-    keeps: beats::keeps,
-    beats: beats::beats,
-    has_clock: true,
-    scope: |_| Scope::of(Aspects::NONE),
-    draw,
-    measure,
-};
+pub const DEFINITION: Definition =
+    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, scope, draw, measure };
+
+fn scope(input: &Input<'_>) -> Scope {
+    let run = input.run();
+    let replica = Replica::pick(run.snapshot, run.last, input.subject);
+    let partition =
+        replica.map(|it| TopicPartition { topic: it.topic.name.clone(), partition: it.partition.partition });
+    Scope::of(Aspects::STORAGE).with(partition.map(Subject::Partition))
+}
 
 fn measure(input: &Input<'_>) -> f32 {
     let Some(own) = Model::new(input) else { return viewkit::SIZE_MIN.height };
@@ -83,7 +87,8 @@ fn draw(input: &Input<'_>) -> Picture {
         let room = Toolbar::new(&model, input.size).draw(&mut picture, &model);
         draw_logs(&mut picture, &model, &others, room);
         // In a side-by-side comparison, the values and the headline of one run must not depend on the other run.
-        let mut outcome = describe(&mut picture, &own).outcome();
+        let claim = describe(&mut picture, &own);
+        let mut outcome = claim.outcome().telling(claim.told()).pinned();
         if !others.is_empty() {
             outcome.headline.iter_mut().for_each(|headline| *headline += &format!(" ({})", own.title()));
         }

@@ -1,10 +1,11 @@
-//! When a broker's timers fire. This follows from its configs, since the look-ahead may end before they do.
+//! The timers of brokers: their sessions, which the engine reports, and the periodic tasks that maintain their logs.
 
 use engine::config_view::ConfigEntry;
-use engine::event::LinkState;
-use engine::{Duration, Event, EventKind, NodeId, Time};
+use engine::inspection::{Owner, Timer, TimerKind};
+use engine::{Duration, Event, EventKind, Time};
 use viewkit::{Countdown, Run};
 
+/// A wait for a periodic task. The engine reports no timers for those.
 #[derive(Clone, Copy)]
 pub struct Wait {
     pub since: Time,
@@ -52,7 +53,7 @@ impl Schedule {
     }
 }
 
-/// Whether [`sessions`] needs an event.
+/// Whether an event starts or ends the countdown of a broker's session.
 pub fn affects_sessions(event: &Event) -> bool {
     use EventKind as Kind;
     matches!(
@@ -68,41 +69,15 @@ pub fn affects_sessions(event: &Event) -> bool {
     )
 }
 
-/// The brokers whose heartbeats have stopped, and when the controller will fence each.
-pub fn sessions(run: &Run<'_>) -> Vec<(u32, Wait)> {
-    let events: Vec<&Event> = run.past.iter().filter(|event| affects_sessions(event)).collect();
-    let session = |broker: u32| {
-        let cause = silence(&events, broker)?;
-        let (time, schedule) = (cause.moment.time, Schedule::new(run, broker, cause.moment.time));
-        let since = match cause.kind {
-            EventKind::ControllerElected { .. } => time,
-            _ => schedule.around(time, Duration::ZERO, schedule.duration("broker.heartbeat.interval.ms")).since,
-        };
-        let until = since + schedule.duration("broker.session.timeout.ms");
-        (until >= run.snapshot.moment.time).then_some((broker, Wait { since, until }))
-    };
-    let unfenced = run.snapshot.brokers.iter().filter(|broker| !broker.is_fenced && run.snapshot.controller.is_some());
-    unfenced.filter_map(|broker| session(broker.id)).collect()
+/// The session of a broker whose heartbeats have stopped. The controller fences the broker when it expires.
+pub fn session<'a>(run: &Run<'a>, broker: u32) -> Option<&'a Timer> {
+    run.inspection().timer(TimerKind::BrokerSession, &Owner::Broker(broker))
 }
 
-/// The event that stopped a broker's heartbeats, or a later election: a new controller starts every session afresh.
-fn silence<'a>(events: &[&'a Event], id: u32) -> Option<&'a Event> {
-    let (mut has_died, mut is_frozen, mut is_cut, mut cause) = (false, false, false, None);
-    let ends = [NodeId::Broker { id }, NodeId::Controller];
-    for event in events {
-        match &event.kind {
-            EventKind::BrokerStopped { broker, .. } if *broker == id => (has_died, is_frozen) = (true, false),
-            // A restarted broker cannot register until its old session has expired.
-            EventKind::BrokerUnfenced { broker } if *broker == id => has_died = false,
-            EventKind::BrokerPaused { broker } if *broker == id => is_frozen = true,
-            EventKind::BrokerResumed { broker } if *broker == id => is_frozen = false,
-            EventKind::LinkChanged { from, to, link } if ends.contains(from) && ends.contains(to) => {
-                is_cut = *link == LinkState::Cut;
-            }
-            EventKind::ControllerElected { .. } => cause = None,
-            _ => {}
-        }
-        cause = cause.or(Some(*event)).filter(|_| has_died || is_frozen || is_cut);
-    }
-    cause
+/// The session that expires first, with its broker.
+pub fn next_session<'a>(run: &Run<'a>) -> Option<(u32, &'a Timer)> {
+    run.inspection().timers.iter().find_map(|timer| match (timer.kind, &timer.owner) {
+        (TimerKind::BrokerSession, Owner::Broker(id)) => Some((*id, timer)),
+        _ => None,
+    })
 }

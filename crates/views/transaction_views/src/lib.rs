@@ -4,8 +4,6 @@
 mod badge;
 mod call;
 mod code;
-mod deadline;
-mod halt;
 mod noun;
 mod owner;
 pub mod pipeline;

@@ -39,6 +39,7 @@ mod waits;
 use std::rc::Rc;
 
 use picture::{Action, ButtonStyle, Control, ControlKind, Picture, Segment};
+use viewkit::explain::Subject;
 use viewkit::{Aspects, Definition, Input, Outcome, Press, SIZE_MIN, Scope, header, side_by_side, switches};
 
 use application::Application;
@@ -48,14 +49,22 @@ use model::Model;
 pub const LAYERS: &[&str] = &["epochs"];
 pub const LESSON_LAYERS: &[&str] = &[crate::code::LAYER, effects::DELIVERED, effects::EFFECTS];
 
-pub const DEFINITION: Definition = Definition {
-    keeps: beats::keeps,
-    beats: beats::beats,
-    has_clock: false,
-    scope: |_| Scope::of(Aspects::MEMBERS.and(Aspects::TRANSACTIONS).and(Aspects::PRODUCERS)),
-    draw,
-    measure,
-};
+pub const DEFINITION: Definition =
+    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, scope, draw, measure };
+
+/// The application in focus with its topics, or every application if the picture follows the records.
+fn scope(input: &Input<'_>) -> Scope {
+    let scope = Scope::of(Aspects::MEMBERS.and(Aspects::TRANSACTIONS).and(Aspects::PRODUCERS));
+    if input.subject.options.follows_records {
+        return scope;
+    }
+    let all = Application::all(input.run());
+    let Some(application) = Application::focused(&all, input.subject) else { return scope };
+    let topics = application.inputs.iter().chain([&application.output]);
+    let producers = application.instances.iter().map(|instance| Subject::Producer(instance.producer.as_str().into()));
+    let group = application.group.as_deref().map(|group| Subject::Group(group.into()));
+    scope.with(topics.map(|topic| Subject::Topic(topic.as_str().into()))).with(producers).with(group)
+}
 
 fn draw(input: &Input<'_>) -> Picture {
     let mut picture = side_by_side::draw(input, &draw_run, measure_run, SIZE_MIN.height);

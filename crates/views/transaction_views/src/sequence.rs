@@ -51,7 +51,7 @@ mod timeouts;
 
 use engine::Event;
 use picture::{Picture, Size};
-use viewkit::{Aspects, Definition, Input, header, logs};
+use viewkit::{Definition, Input, header, logs};
 
 use card::Card;
 use digest::Digest;
@@ -65,16 +65,8 @@ use scope::Scope;
 pub const LAYERS: &[&str] = &["times", "waits", "sequence-numbers", "followers", "setup"];
 pub const LESSON_LAYERS: &[&str] = &[crate::code::LAYER, "heartbeats"];
 
-pub const DEFINITION: Definition = Definition {
-    keeps: scope::keeps,
-    beats: beats::of,
-    has_clock: false,
-    scope: |_| {
-        viewkit::Scope::of(Aspects::MEMBERS.and(Aspects::TRANSACTIONS).and(Aspects::PRODUCERS).and(Aspects::BROKERS))
-    },
-    draw,
-    measure,
-};
+pub const DEFINITION: Definition =
+    Definition { keeps: scope::keeps, beats: beats::of, has_clock: false, scope: outcome::scope, draw, measure };
 
 /// The maximum height of a diagram. A taller diagram scrolls and uses `SCROLLING_HEIGHT`.
 const HEIGHT_MAX: f32 = 1_880.0;

@@ -35,6 +35,7 @@ mod coordinator;
 mod detail;
 mod entries;
 mod excerpt;
+mod explained;
 mod fleet;
 mod guides;
 mod lane;
@@ -72,14 +73,14 @@ pub(crate) use state_log::marker_of;
 
 pub use layers::{LAYERS, LESSON_LAYERS};
 
-pub const DEFINITION: Definition = Definition {
-    keeps: beats::keeps,
-    beats: beats::beats,
-    has_clock: false,
-    scope: |_| Scope::of(Aspects::TRANSACTIONS.and(Aspects::PRODUCERS)),
-    draw,
-    measure,
-};
+pub const DEFINITION: Definition =
+    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, scope, draw, measure };
+
+/// A focus on a transactional producer, or on its id, leaves out the producers of other ids.
+fn scope(input: &Input<'_>) -> Scope {
+    let producers = crate::owner::producers_in_focus(input);
+    Scope::of(Aspects::TRANSACTIONS.and(Aspects::PRODUCERS)).with(producers)
+}
 
 fn draw(input: &Input<'_>) -> Picture {
     if input.run().last.producers.is_empty() {

@@ -1,4 +1,7 @@
 //! Says why clients wait in vain for a coordinator: the cluster has too few brokers to create its internal topic.
+//!
+//! The shared explanations say this too, but only in views that draw the waiting client, and only once it waits. The
+//! band is about the scenario, so every view has it from the start.
 
 use engine::group::ClientMemberState;
 use engine::snapshot::ConsumerSnapshot;

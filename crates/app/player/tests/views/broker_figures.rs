@@ -113,7 +113,7 @@ fn the_key_moment_of_an_election_shows_its_loss() {
 
 #[test]
 fn a_record_lost_with_acks_zero_is_not_called_acknowledged() {
-    for (acks, headline) in [("acks=0", "1 record was lost"), ("acks=1", "1 acknowledged record was lost")] {
+    for (acks, headline) in [("acks=0", "1 record was lost: a"), ("acks=1", "1 acknowledged record was lost: a")] {
         let picture = export(&format!("replication / {}", LOSS.replace("acks=1", acks)));
         assert_eq!(picture.facts["outcome.headline"], headline);
     }

@@ -103,7 +103,7 @@ fn a_few_clicks_lose_an_acknowledged_record_and_acks_all_prevents_it() {
             assert!(items.any(|item| item.tone_as(name.unwrap_or(&item.id)) == Some(Tone::Bad)), "{prefix}");
         }
         figure.press(&["acks: all"]);
-        assert_eq!(["leader", "outcome.severity"].map(|name| figure.fact(name)), ["2", "good"]);
+        assert_eq!(["leader", "outcome.claim"].map(|name| figure.fact(name)), ["2", "nothing-lost"]);
     }
 }
 
@@ -141,7 +141,8 @@ fn the_cluster_survives_one_rack_but_not_two() {
         assert_eq!(figure.fact("outcome.partitions"), "4");
         figure.press(&["Restore rack: Rack B"]);
         figure.wait(5_000);
-        assert_eq!(figure.fact("outcome.severity"), "good");
+        // The other rack is still down.
+        assert_eq!(["outcome.claim", "outcome.kind"].map(|name| figure.fact(name)), ["available", "under-replicated"]);
     }
 }
 

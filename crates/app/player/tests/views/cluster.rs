@@ -305,11 +305,11 @@ fn a_consumer_without_a_rack_that_reads_from_several_is_a_warning() {
 
 #[test]
 fn a_cut_link_is_confirmed_for_a_moment_with_both_its_ends() {
-    for (millis, is_confirmed) in [(6_200, true), (7_000, false)] {
+    for (millis, is_confirmed) in [(6_200, true), (10_000, false)] {
         let mut player = three_racks(&["do = 'cut_link', from = 'broker-1', to = 'broker-2'"], millis);
         let picture = player.picture(Size::new(1_920.0, 1_080.0)).expect("the view draws");
         let outcome = words(&picture, "outcome");
-        assert_eq!(outcome.contains("The link between broker 1 and broker 2 is cut."), is_confirmed, "{outcome}");
+        assert_eq!(outcome.contains("The link between broker 1 and broker 2 was cut"), is_confirmed, "{outcome}");
     }
 }
 

@@ -89,7 +89,8 @@ fn a_transaction_does_not_help_a_consumer_that_reads_aborted_records() {
     let half = goal.set("transactions", "on");
     assert_eq!((tone(&half), is_marked(&half)), (Tone::Bad, true));
     let whole = goal.set("consumer.isolation.level", "read_committed");
-    assert_eq!((tone(&whole), is_marked(&whole)), (Tone::Good, false));
+    assert_eq!([&whole.facts["outcome.claim"], &whole.facts["outcome.severity"]], ["committed", "good"]);
+    assert!(!is_marked(&whole));
 }
 
 #[test]

@@ -76,7 +76,10 @@ fn a_crash_bills_orders_twice_and_transactions_make_the_same_crash_harmless() {
         figure.1.seek(Time::from_millis(millis));
         assert_eq!(named(&figure.wait(2_000), "aborted"), repeated);
         let picture = figure.wait(12_000);
-        assert_eq!(["duplicates", "committed", "outcome.severity"].map(|it| &*picture.facts[it]), ["0", "12", "good"]);
+        assert_eq!(
+            ["duplicates", "committed", "outcome.claim"].map(|it| &*picture.facts[it]),
+            ["0", "12", "no-duplicates"]
+        );
     }
 }
 
@@ -114,7 +117,7 @@ fn compared_runs_stand_side_by_side_with_an_outcome_each() {
     player.set_view(View::Pipeline);
     player.seek(Time::from_millis(6_400));
     let picture = legible(&mut player);
-    assert_eq!(["outcome.severity", "run2.outcome.severity"].map(|it| &*picture.facts[it]), ["bad", "good"]);
+    assert_eq!(["outcome.claim", "run2.outcome.claim"].map(|it| &*picture.facts[it]), ["duplicated", "no-duplicates"]);
     let [first, second] = ["outcome", "run-1/outcome"].map(|id| picture.item(id).expect("an outcome").position());
     assert_eq!(second, first.offset(LAPTOP.width / 2.0, 0.0));
 }

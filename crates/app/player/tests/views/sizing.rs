@@ -56,7 +56,7 @@ fn bars_share_a_scale_that_holds_still_while_the_count_is_stepped() {
 fn a_crash_takes_capacity_away_until_the_elections() {
     let mut figure = payments(&[]);
     figure.press("Kill: Broker 2");
-    assert_eq!(facts(&figure.wait(100), "unavailable capacity elections outcome.severity"), "6 120 MB/s 0 bad");
+    assert_eq!(facts(&figure.wait(100), "unavailable capacity elections outcome.severity"), "6 120 MB/s 0 warning");
     figure.press("Skip ahead");
     assert_eq!(facts(&figure.wait(1_000), "unavailable capacity elections outcome.severity"), "0 144 MB/s 6 good");
 }

@@ -3,10 +3,8 @@
 //! A claim is a headline (the sentence above the picture) as a typed value, from which the text is built.
 
 use serde::Serialize;
-use units::{agree, count, grouped, list_at_most};
-use viewkit::Outcome;
-
-const NAMED_MAX: usize = 4;
+use units::{agree, count, grouped};
+use viewkit::{Kind, Outcome};
 
 #[derive(Serialize)]
 #[serde(tag = "claim", rename_all = "kebab-case")]
@@ -23,14 +21,14 @@ pub enum Claim<'a> {
     Available { total: usize, under_replicated: usize, reads_locally: bool },
 }
 
-/// A headline, together with the faults that caused it.
+/// A claim, with the fields about faults that every claim of this view has.
 #[derive(Serialize)]
 pub struct Finding<'a> {
     #[serde(flatten)]
     pub claim: Claim<'a>,
-    /// The names of the affected partitions.
+    /// Why writes are refused, in the words of the shared explanation.
     #[serde(skip)]
-    pub affected: Vec<String>,
+    pub cause: Vec<String>,
     /// The ISR size and replica count, if they are the same for all affected partitions.
     pub sizes: Option<(usize, usize)>,
     pub faulty: Vec<u32>,
@@ -41,22 +39,17 @@ pub struct Finding<'a> {
 
 impl viewkit::Claim for Finding<'_> {
     fn words(&self) -> Outcome {
-        let (outcome, Finding { affected, faulty, .. }) = (self.claim.words(), self);
-        let lack = match (&self.claim, self.sizes) {
-            _ if affected.is_empty() => return outcome,
-            (Claim::Offline { .. }, _) => "no running leader",
-            (Claim::Unwritable { .. }, _) => "too few replicas in sync",
-            (Claim::WritesDelayed { .. }, _) => "an unresponsive replica in the ISR",
-            (_, Some((in_sync, replicas))) => &format!("{in_sync} of {replicas} replicas in sync"),
-            (_, None) => "replicas that are out of sync",
-        };
-        let effect = format!("{} {} {lack}.", list_at_most(affected, NAMED_MAX), agree(affected.len(), "has", "have"));
-        if faulty.is_empty() {
-            return outcome.because(effect);
+        let outcome = self.claim.words();
+        match self.claim {
+            Claim::Offline { .. } | Claim::WritesDelayed { .. } => outcome.fallback(),
+            // Released lessons match these words, so only the cause comes from the list.
+            Claim::Unwritable { .. } => Outcome { detail: self.cause.clone(), ..outcome }.telling(&[Kind::BelowMinIsr]),
+            // These answer the question of the `rates` layer.
+            Claim::CrossRackTraffic { .. } | Claim::ReadsCrossRacks { .. } | Claim::LocalReads { .. } => {
+                outcome.pinned()
+            }
+            _ => outcome,
         }
-        let (noun, verb) = (units::plural(faulty.len(), "Broker"), agree(faulty.len(), "is", "are"));
-        let cause = format!("{noun} {} {verb} {}", list_at_most(faulty, NAMED_MAX), self.fault.unwrap_or("unhealthy"));
-        Outcome { detail: vec![format!("{cause}, so {effect}"), effect, format!("{cause}.")], ..outcome }
     }
 }
 
@@ -115,7 +108,11 @@ impl Claim<'_> {
                 let outcome = match under_replicated {
                     0 if reads_locally => healthy.because("No consumer reads from another rack."),
                     0 => healthy.because("No partition is under-replicated."),
-                    _ => Outcome::good(format!("{all} can still be read and written")),
+                    _ => Outcome::good(format!("{all} can still be read and written")).because(format!(
+                        "{} {} a replica out of sync.",
+                        count(under_replicated, "partition"),
+                        agree(under_replicated, "has", "have")
+                    )),
                 };
                 outcome.or(format!("{all} {} available", agree(total, "is", "are"))).or("All available")
             }

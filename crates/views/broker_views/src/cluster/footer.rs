@@ -49,11 +49,11 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, traffic: 
 
 /// Draws a countdown to the next broker session expiry at the right end of `line`, and shortens `line`.
 fn countdown(picture: &mut Picture, model: &Model<'_>, line: &mut Area) {
-    let Some((broker, wait)) = model.sessions.iter().min_by_key(|(_, wait)| wait.until) else { return };
+    let Some((broker, timer)) = crate::timers::next_session(model.run) else { return };
     let area;
     (area, *line) = line.split_right((line.width - 104.0).min(290.0), GAP);
-    let (id, what) = (format!("session:{broker}"), format!("Broker {broker} is fenced"));
-    wait.countdown(&id, &[&what, "Fenced"]).draw(picture, model.input, Area { height: 22.0, ..area });
+    let wait = viewkit::Wait::naming(timer, format!("session:{broker}"), &broker.to_string());
+    wait.draw(picture, model.input, Area { height: 22.0, ..area });
 }
 
 fn describe(topic: &TopicSnapshot) -> Vec<String> {

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use engine::event::TopicPartition;
+use engine::inspection::Timer;
 use engine::snapshot::{
     BrokerSnapshot, BrokerState, ConsumerSnapshot, PartitionSnapshot, ProducerSnapshot, TopicSnapshot,
 };
@@ -12,7 +13,7 @@ use picture::{Icon, Tone};
 use viewkit::{Font, Input, Run, Subject, logs};
 
 use crate::health;
-use crate::timers::{self, Wait};
+use crate::timers;
 
 /// Orange is left to traffic that crosses racks, and red to failures.
 const SERIES: [u8; 7] = [0, 3, 2, 7, 6, 8, 5];
@@ -40,8 +41,6 @@ pub struct Model<'a> {
     pub keys: Vec<PartitionKey>,
     /// The partitions that are pointed at or selected.
     pub marked_keys: Vec<PartitionKey>,
-    /// The brokers that are about to be fenced.
-    pub sessions: Vec<(u32, Wait)>,
     topic_indexes: BTreeMap<&'a str, usize>,
 }
 
@@ -143,20 +142,7 @@ impl<'a> Model<'a> {
         };
         let marked_keys =
             input.subject.pointed.iter().chain(&input.subject.selection).filter_map(key_of_item).collect();
-        let sessions = timers::sessions(run);
-        Model {
-            input,
-            run,
-            topics,
-            brokers,
-            racks,
-            clients,
-            has_group_boxes,
-            keys,
-            marked_keys,
-            sessions,
-            topic_indexes,
-        }
+        Model { input, run, topics, brokers, racks, clients, has_group_boxes, keys, marked_keys, topic_indexes }
     }
 
     pub fn shows(&self, layer: &str) -> bool {
@@ -170,8 +156,8 @@ impl<'a> Model<'a> {
             || self.is_marked(&client.id)
     }
 
-    pub fn session(&self, broker: u32) -> Option<Wait> {
-        self.sessions.iter().find(|(id, _)| *id == broker).map(|(_, wait)| *wait)
+    pub fn session(&self, broker: u32) -> Option<&'a Timer> {
+        timers::session(self.run, broker)
     }
 
     pub fn has_producers(&self) -> bool {

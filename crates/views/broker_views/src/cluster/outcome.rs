@@ -1,10 +1,10 @@
-//! Chooses the headline of the cluster view, which says which partitions can be read and written, and why.
+//! Chooses the claim of the cluster view, which says which partitions can be read and written.
 //!
-//! The headline is the sentence above the picture.
+//! The shared explanations say why a partition cannot, so they are the headline of such a claim.
 
 use audit::Availability;
-use engine::event::TopicPartition;
 use engine::snapshot::PartitionSnapshot;
+use viewkit::Kind;
 
 use super::brokers::faults;
 use super::claim::{Claim, Finding};
@@ -14,35 +14,33 @@ use crate::health::{is_changing_leader, is_under_replicated};
 
 pub fn of<'a>(model: &Model<'a>, traffic: &Traffic) -> Finding<'a> {
     let Availability { partition_count: total, unreadable, unwritable, .. } = Availability::of(model.run.snapshot);
-    let name = |partition: &TopicPartition| model.run.partition_name(&partition.topic, partition.partition);
-    let those = |test: &dyn Fn(&PartitionSnapshot) -> bool| {
-        let keys = model.keys.iter().filter(|key| model.partition(**key).is_some_and(test));
-        Vec::from_iter(keys.map(|key| model.title(*key)))
-    };
-    let (stalled, short) = (those(&|state| is_stalled(model, state)), those(&is_under_replicated));
-    let (claim, affected) = if total == 0 {
-        (Claim::NoTopic, Vec::new())
+    let those = |test: &dyn Fn(&PartitionSnapshot) -> bool| model.partitions().filter(|state| test(state)).count();
+    let short = those(&is_under_replicated);
+    let claim = if total == 0 {
+        Claim::NoTopic
     } else if !unreadable.is_empty() {
-        (Claim::Offline { partitions: unreadable.len(), total }, unreadable.iter().map(name).collect())
+        Claim::Offline { partitions: unreadable.len(), total }
     } else if !unwritable.is_empty() {
-        (Claim::Unwritable { partitions: unwritable.len(), total }, unwritable.iter().map(name).collect())
-    } else if let partitions @ 1.. = those(&is_changing_leader).len() {
-        (Claim::LeadersChanging { partitions }, Vec::new())
-    } else if !stalled.is_empty() {
-        (Claim::WritesDelayed { partitions: stalled.len() }, stalled)
+        Claim::Unwritable { partitions: unwritable.len(), total }
+    } else if let partitions @ 1.. = those(&is_changing_leader) {
+        Claim::LeadersChanging { partitions }
+    } else if let partitions @ 1.. = those(&|state| is_stalled(model, state)) {
+        Claim::WritesDelayed { partitions }
     } else {
         let consumers = model.clients.iter().zip(&traffic.flows).filter(|(client, _)| !client.is_producer());
         let crosses_racks = common(consumers.flat_map(|(_, flows)| flows).map(|flow| flow.crosses_racks));
         let reads_locally = crosses_racks.flatten() == Some(false);
-        let notable = locality(model, traffic).or_else(|| only_leader(model, total).filter(|_| short.is_empty()));
-        (notable.unwrap_or(Claim::Available { total, under_replicated: short.len(), reads_locally }), short)
+        let notable = locality(model, traffic).or_else(|| only_leader(model, total).filter(|_| short == 0));
+        notable.unwrap_or(Claim::Available { total, under_replicated: short, reads_locally })
     };
     let sizes = model.partitions().filter(|it| is_under_replicated(it)).map(|it| (it.isr.len(), it.replicas.len()));
     let worst = model.brokers.iter().filter_map(|it| Some((it.state.id, faults(model, it.state).first()?.state)));
     let (faulty, states): (Vec<u32>, Vec<_>) = worst.unzip();
+    let explanations = model.input.explanations();
+    let refusal = explanations.iter().find(|explanation| explanation.kind == Kind::BelowMinIsr);
     Finding {
         claim,
-        affected,
+        cause: refusal.map(|refusal| refusal.detail.clone()).unwrap_or_default(),
         sizes: common(sizes),
         first_faulty: faulty.first().copied(),
         faulty,

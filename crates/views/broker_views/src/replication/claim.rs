@@ -5,15 +5,20 @@
 use audit::Harm;
 use serde::Serialize;
 use units::{agree, byte_rate, count};
-use viewkit::{Outcome, harm};
+use viewkit::explain::Color;
+use viewkit::{Kind, Outcome, harm};
 
 use super::bandwidth::Bandwidth;
 use super::model::Model;
-use super::wording::{brokers, record_name, records};
+use super::wording::{brokers, records};
 
 /// The lowest throttle for which the remaining copy time can be estimated. A lower throttle has no further effect,
 /// because Kafka's defaults always allow one fetch of 1 MiB every 11 s.
 const THROTTLE_FLOOR: u64 = 1_048_576 / 11;
+
+/// The rows show these, and the view's own warnings say what they mean for the records.
+const IN_ROWS: &[Kind] =
+    &[Kind::Action, Kind::BrokerDown, Kind::UnderReplicated, Kind::LeaderElected, Kind::IsrChanged];
 
 #[derive(Clone, Copy, Serialize)]
 #[serde(tag = "claim", rename_all = "kebab-case")]
@@ -52,8 +57,31 @@ impl viewkit::Claim for Finding<'_> {
         let Finding(claim, model) = *self;
         let detail = if model.input.shows_future { details(claim, model) } else { Vec::new() };
         let names_isr = matches!(claim, Claim::NothingLost { .. });
-        Outcome { detail, ..headline(claim, model) }
+        explained(claim, model, Outcome { detail, ..headline(claim, model) })
             .with_brokers_down(model.ids(|it| names_isr && it.is_in_sync && it.is_down()))
+    }
+}
+
+/// Says how a claim relates to the shared explanations.
+fn explained(claim: Claim<'_>, model: &Model<'_>, outcome: Outcome) -> Outcome {
+    let is_troubled =
+        |kind: Kind| model.input.explanations().iter().any(|it| it.kind == kind && it.color >= Color::Amber);
+    match claim {
+        Claim::Offline { .. }
+        | Claim::WritesRefused
+        | Claim::TooFewInSync
+        | Claim::AwaitingFollowers { .. }
+        | Claim::LeaderCutOff { .. } => outcome.fallback().despite(IN_ROWS),
+        // A lesson on durability presents the refusal as the safe result.
+        Claim::UnsafeWritesRefused => outcome.despite(IN_ROWS).despite(&[Kind::BelowMinIsr]),
+        Claim::AtRisk { .. } | Claim::OnOneBroker { .. } => outcome.despite(IN_ROWS).despite(&[Kind::AwaitingFollower]),
+        Claim::Lost | Claim::LeaderLacksRecords { .. } | Claim::StaleLeader { .. } => outcome.despite(IN_ROWS),
+        Claim::Reassigning { .. } if is_troubled(Kind::Reassigning) => outcome.fallback(),
+        Claim::Reassigning { .. } => outcome.telling(&[Kind::Reassigning]).despite(IN_ROWS),
+        Claim::OnlyLeaderInSync { .. } | Claim::Throttled { .. } => {
+            outcome.telling(&[Kind::UnderReplicated]).despite(&[Kind::Action, Kind::LeaderElected, Kind::IsrChanged])
+        }
+        _ => outcome,
     }
 }
 
@@ -109,26 +137,23 @@ fn headline(claim: Claim<'_>, model: &Model<'_>) -> Outcome {
     }
 }
 
-/// Returns alternative texts for the line below the headline, longest first.
+/// Returns alternative texts for the line below the headline, longest first. What the list explains has none.
 fn details(claim: Claim<'_>, model: &Model<'_>) -> Vec<String> {
     let election = model.election.zip(model.leader()).map(|(election, leader)| election.sentence(leader.id));
     let shortage = format!("{} in sync, and min.insync.replicas is {}.", model.in_sync_count(), model.min_isr());
     let wordings: &[&str] = match claim {
-        Claim::Lost => return cause_of_loss(model, election),
+        Claim::Lost
+        | Claim::Offline { .. }
+        | Claim::WritesRefused
+        | Claim::TooFewInSync
+        | Claim::LeaderCutOff { .. } => &[],
         Claim::NothingLost { .. } => return state_of_isr(model, election),
         Claim::LeaderChanging { .. } | Claim::LeaderLacksRecords { .. } => {
             return election.into_iter().chain(["It has just been elected.".to_owned()]).collect();
         }
         Claim::TopicDeleted => &["All of its replicas were deleted too."],
-        Claim::Offline { leader: None } => &["No running replica is eligible to lead."],
-        Claim::Offline { leader: Some(id) } => &[
-            &format!("Broker {id} does not respond, but it remains the leader until its session expires."),
-            &format!("The leader, broker {id}, does not respond."),
-        ],
         Claim::WriteRetried { error } | Claim::WriteFailed { error } => &[&format!("The producer got {error}."), error],
-        Claim::UnsafeWritesRefused | Claim::WritesRefused | Claim::TooFewInSync => {
-            &[&format!("{shortage} Consumers see no new records."), &shortage]
-        }
+        Claim::UnsafeWritesRefused => &[&format!("{shortage} Consumers see no new records."), &shortage],
         Claim::OnOneBroker { .. } => &["If that broker fails, data will be lost."],
         Claim::OnlyLeaderInSync { .. } => &["New records are acknowledged by one replica."],
         Claim::AwaitingFollowers { .. } => &[
@@ -143,10 +168,6 @@ fn details(claim: Claim<'_>, model: &Model<'_>) -> Vec<String> {
         Claim::StaleLeader { .. } => &[
             "It missed the election because it cannot reach the controller. Its new records will be discarded.",
             "It missed the election.",
-        ],
-        Claim::LeaderCutOff { broker } => &[
-            &format!("The controller will fence broker {broker} when its session expires."),
-            &format!("Broker {broker} will be fenced."),
         ],
         Claim::Reassigning { throttle: None, .. } => &["Replication is not throttled."],
         Claim::Reassigning { throttle: Some(rate @ ..THROTTLE_FLOOR), .. } => {
@@ -164,23 +185,6 @@ fn details(claim: Claim<'_>, model: &Model<'_>) -> Vec<String> {
         }
     };
     wordings.iter().map(|wording| (*wording).to_owned()).collect()
-}
-
-fn cause_of_loss(model: &Model<'_>, election: Option<String>) -> Vec<String> {
-    let Some(loss) = &model.loss else { return vec!["The loss was in another partition.".to_owned()] };
-    let only = loss.record.as_deref().filter(|_| loss.count == 1);
-    let name = only.map_or(records(loss.count as u64), |record| format!("“{}”", record_name(record)));
-    let cause = match loss.broker {
-        _ if loss.offset.is_none() => format!("No broker stored {name}."),
-        Some(broker) if !loss.was_replicated && loss.count > 1 => format!("{name} were only on broker {broker}."),
-        Some(broker) if !loss.was_replicated => format!("Only broker {broker} had {name}."),
-        _ => format!("The new leader did not have {name}."),
-    };
-    let story = match loss.offset.filter(|offset| *offset < model.end) {
-        Some(offset) => format!("{cause} The new leader reused offset {} for another record.", units::grouped(offset)),
-        None => cause.clone(),
-    };
-    election.map(|why| format!("{story} {why}")).into_iter().chain([story, cause]).collect()
 }
 
 fn state_of_isr(model: &Model<'_>, election: Option<String>) -> Vec<String> {

@@ -1,12 +1,13 @@
 //! Lays out the replication view: the clients' boxes (cards), the replica rows and the offset axis.
 
 use picture::{Area, Point, Size, point};
+use viewkit::Wait;
 use viewkit::layout::{Extent, rows_of};
 
 use super::axis::Axis;
 use super::bandwidth::Bandwidth;
 use super::model::{Model, Replica};
-use super::waits::{self, Deadline};
+use super::waits;
 use super::{history, positions, status};
 
 /// The minimum and maximum height of a replica's row, including the gap below it.
@@ -58,7 +59,7 @@ pub struct Layout {
     pub axis: Axis,
 }
 
-#[derive(Clone, Copy)]
+#[derive(Clone)]
 pub struct Row {
     pub card: Area,
     pub lane: Area,
@@ -69,12 +70,12 @@ pub struct Row {
     /// The status area beside the records. In the narrow layout, the area is below the records and shows only a
     /// countdown.
     pub status: Area,
-    pub deadline: Option<Deadline>,
+    pub deadline: Option<Wait>,
     pub has_epochs: bool,
 }
 
 impl Row {
-    fn new(model: &Model<'_>, area: Area, form: Form, deadline: Option<Deadline>, has_status: bool) -> Row {
+    fn new(model: &Model<'_>, area: Area, form: Form, deadline: Option<Wait>, has_status: bool) -> Row {
         let (has_wires, may_act) = (model.shows("fetches"), model.has_buttons());
         let (card_width, gap, wire_width, status_width) = match form {
             Form::Narrow => (if may_act { 130.0 } else { 98.0 }, 4.0, 18.0, 0.0),
@@ -185,7 +186,7 @@ impl Layout {
             title: Area::new(card.x + 4.0, body.y, card.width - 4.0, header),
             band: Area::new(lane.x, body.y + 2.0, body.right() - pad - lane.x, header - 4.0),
             axis: Axis::new(model, track, form),
-            leader: rows[model.replicas[..count].iter().position(|replica| replica.is_leader).unwrap_or(0)],
+            leader: rows[model.replicas[..count].iter().position(|replica| replica.is_leader).unwrap_or(0)].clone(),
             rows,
             name,
             footer,

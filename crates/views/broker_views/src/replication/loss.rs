@@ -12,9 +12,7 @@ pub struct Loss {
     pub record: Option<Rc<Record>>,
     /// `None` if it never reached a log.
     pub offset: Option<u64>,
-    /// The leader that appended it.
-    pub broker: Option<u32>,
-    /// Whether a follower fetched it from that leader.
+    /// Whether a follower fetched it from the leader that appended it.
     pub was_replicated: bool,
 }
 
@@ -26,24 +24,17 @@ impl Loss {
         findings.retain(|finding| finding.time == time);
         let first = findings.iter().min_by_key(|finding| finding.offset.unwrap_or(u64::MAX))?;
         let is_first = |record: &Rc<Record>| first.record.as_ref().is_some_and(|lost| lost.id == record.id);
-        let (mut leader, mut was_replicated) = (None, false);
+        let mut was_appended = false;
+        let mut was_replicated = false;
         for event in past.iter().take_while(|event| event.moment.time < time) {
             match &event.kind {
-                EventKind::BatchAppended { broker, batch, .. } if batch.records.iter().any(is_first) => {
-                    leader = Some(*broker)
-                }
+                EventKind::BatchAppended { batch, .. } => was_appended |= batch.records.iter().any(is_first),
                 EventKind::BatchReplicated { log_end_offset, .. } => {
-                    was_replicated |= leader.is_some() && Some(*log_end_offset) > first.offset
+                    was_replicated |= was_appended && Some(*log_end_offset) > first.offset
                 }
                 _ => {}
             }
         }
-        Some(Loss {
-            count: findings.len(),
-            record: first.record.clone(),
-            offset: first.offset,
-            broker: leader,
-            was_replicated,
-        })
+        Some(Loss { count: findings.len(), record: first.record.clone(), offset: first.offset, was_replicated })
     }
 }

@@ -1,6 +1,7 @@
 //! The partition and its replicas at the moment of the picture.
 
 use engine::event::Api;
+use engine::inspection::Timer;
 use engine::snapshot::{BrokerSnapshot, BrokerState, LogRecord, PartitionSnapshot, ReplicaSnapshot};
 use engine::sorting::Order;
 use engine::{Command, Event, EventKind, NodeId, Snapshot, Time};
@@ -11,7 +12,7 @@ use super::election::{Election, leader_after};
 use super::loss::Loss;
 use super::survey::Survey;
 use crate::health;
-use crate::timers::{self, Wait};
+use crate::timers;
 
 pub const DURABILITY: &str = "durability";
 
@@ -19,11 +20,8 @@ pub struct Model<'a> {
     pub input: &'a Input<'a>,
     pub survey: &'a Survey<'a>,
     pub snapshot: &'a Snapshot,
-    /// The survey's events up to now, and after now.
+    /// The survey's events up to now.
     pub past: &'a [&'a Event],
-    pub future: &'a [&'a Event],
-    /// The brokers that are about to be fenced.
-    pub sessions: Vec<(u32, Wait)>,
     pub loss: Option<Loss>,
     pub election: Option<Election>,
     /// `None` before the topic is created and after it is deleted.
@@ -82,7 +80,7 @@ fn divergence(log: &ReplicaSnapshot, leader: &ReplicaSnapshot) -> Option<u64> {
 impl<'a> Model<'a> {
     pub fn new(input: &'a Input<'a>, survey: &'a Survey<'a>) -> Model<'a> {
         let snapshot = input.run().snapshot;
-        let (past, future) = survey.events.split_at(survey.events.partition_point(|it| it.moment <= snapshot.moment));
+        let past = &survey.events[..survey.events.partition_point(|it| it.moment <= snapshot.moment)];
         let state = snapshot.partition(&survey.partition.topic, survey.partition.partition);
         let logs = state.map_or(&[][..], |state| &state.logs);
         let leader = logs.iter().find(|log| state.is_some_and(|state| state.leader == Some(log.broker)));
@@ -111,7 +109,6 @@ impl<'a> Model<'a> {
         let known = logs.iter().map(|log| log.high_watermark).chain(past.iter().rev().filter_map(reached).take(1));
         let high_watermark = if is_led { highest(|log| log.high_watermark) } else { known.fold(0, u64::max) };
         Model {
-            sessions: timers::sessions(input.run()),
             loss: Loss::latest(input.run().audit, &survey.partition, past),
             election: state.and_then(|state| Election::latest(state.leader?, past)),
             is_deleted: state.is_none() && past.iter().any(deletes),
@@ -122,7 +119,6 @@ impl<'a> Model<'a> {
             survey,
             snapshot,
             past,
-            future,
             state,
             replicas,
         }
@@ -173,8 +169,8 @@ impl<'a> Model<'a> {
         if is_tiered { log.local_log_start_offset } else { log.log_start_offset }
     }
 
-    pub fn session(&self, broker: u32) -> Option<Wait> {
-        self.sessions.iter().find(|(id, _)| *id == broker).map(|(_, wait)| *wait)
+    pub fn session(&self, broker: u32) -> Option<&'a Timer> {
+        timers::session(self.input.run(), broker)
     }
 
     /// Whether a replica has stopped fetching or serving.

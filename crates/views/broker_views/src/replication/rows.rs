@@ -8,7 +8,6 @@ use super::actions::pause_choices;
 use super::layout::{Form, Layout, Row};
 use super::model::{Model, Replica};
 use super::status::{self, Status};
-use super::waits::Deadline;
 use crate::buttons::{self, ICON_WIDTH, KILL};
 
 /// Enough for "Resume".
@@ -150,16 +149,16 @@ fn draw_status(
     let (item, body) = (Item::new(&id).named(&id, status.tone), Part::rect(area, 10.0));
     let inner = area.inset(if form == Form::Wide { 10.0 } else { 4.0 }, 0.0);
     // Without a button to skip it, a countdown leaves room for the status that explains it.
-    if let Some(Deadline { wait, what }) = row.deadline.filter(|_| model.has_buttons() || form == Form::Narrow) {
+    if let Some(wait) = row.deadline.as_ref().filter(|_| model.has_buttons() || form == Form::Narrow) {
         picture.add(item.with(if model.shows("fetches") { body.fill(Tone::Warn.shade(Shade::Wash)) } else { body }));
-        wait.countdown(&ItemId::Broker(replica.id).to_string(), what).draw(picture, model.input, inner);
+        wait.draw(picture, model.input, inner);
     } else if status::is_shown(model, replica, status) {
         let has_detail = area.height >= 36.0;
         let top = inner.at(0.0, 0.5).offset(0.0, if has_detail { -9.0 } else { 0.0 });
         let title = Font::BODY_BOLD.fit(top, &[&status.title, &status.short], inner.width);
-        let due = row.deadline.map(|Deadline { wait, what }| {
-            let left = wait.countdown(&id, what).time_left(model.input.now);
-            Vec::from_iter(what.iter().map(|what| format!("{what} in {left}")))
+        let due = row.deadline.as_ref().map(|wait| {
+            let left = wait.with_countdown(|countdown| countdown.time_left(model.input.now));
+            Vec::from_iter(wait.what.iter().map(|what| format!("{what} in {left}")))
         });
         let item = due.iter().fold(item, |item, due| item.named("countdown", Tone::Warn).label(&due[0]));
         let detail = Font::SMALL.fit(top.offset(0.0, 18.0), due.as_ref().unwrap_or(&status.details), inner.width);

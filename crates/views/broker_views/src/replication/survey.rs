@@ -35,7 +35,7 @@ pub struct Survey<'a> {
 }
 
 /// The partition in focus, else the first that gets records, else the first of a topic that is deleted.
-fn choose<'a>(
+pub fn choose<'a>(
     mut events: impl Iterator<Item = &'a Event>,
     last: &Snapshot,
     subject: &Subject,

@@ -1,47 +1,32 @@
 //! The countdown of a replica: until its broker's session expires, or until the leader removes it from the ISR.
 
-use engine::{Duration, Event, EventKind};
+use engine::inspection::{Owner, Timer, TimerKind};
+use picture::ItemId;
+use viewkit::Wait;
 
 use super::model::{Model, Replica};
-use crate::timers::{Schedule, Wait};
-
-#[derive(Clone, Copy)]
-pub struct Deadline {
-    pub wait: Wait,
-    /// What will happen, the longest wording first.
-    pub what: &'static [&'static str],
-}
 
 /// `None` while a prediction is open.
-pub fn deadline(model: &Model<'_>, replica: &Replica<'_>) -> Option<Deadline> {
-    let expiry = model.session(replica.id).map(|wait| Deadline { wait, what: &["Session expires", "Fenced"] });
-    let removal = removal(model, replica).map(|wait| Deadline { wait, what: &["Leaves the ISR", "Leaves ISR", "Out"] });
-    let first = expiry.into_iter().chain(removal).min_by_key(|deadline| deadline.wait.until);
-    first.filter(|_| model.input.shows_future && replica.log.is_some())
-}
-
-/// The leader looks for lagging followers twice in each `replica.lag.time.max.ms`. One that has every record stays.
-fn removal(model: &Model<'_>, replica: &Replica<'_>) -> Option<Wait> {
-    let lags = replica.is_in_sync && !replica.is_leader && (model.behind(replica) > 0 || model.is_unconfirmed(replica));
-    let leader = model.leader().filter(|leader| lags && !model.is_stalled(leader))?;
-    let (since, now) = (model.last_sign(replica), model.input.now);
-    let outcome = |event: &&Event| match &event.kind {
-        EventKind::IsrChanged { isr, .. } if !isr.contains(&replica.id) => Some(Some(event.moment.time)),
-        EventKind::BatchReplicated { broker, .. } if *broker == replica.id => Some(None),
-        EventKind::BrokerStopped { .. } => Some(None),
-        _ => None,
-    };
-    if let Some(until) = model.future.iter().find_map(outcome).flatten() {
-        return Some(Wait { since, until });
-    }
-    // While a lesson steps through single fetches, its followers are not in trouble.
-    if !model.is_stalled(replica) || (model.survey.has_single_fetches && !model.input.subject.options.offers_all_moves)
-    {
+pub fn deadline(model: &Model<'_>, replica: &Replica<'_>) -> Option<Wait> {
+    if !model.input.shows_future || replica.log.is_none() {
         return None;
     }
-    let election = model.past.iter().rfind(|event| matches!(event.kind, EventKind::LeaderElected { .. }));
-    let since = election.map_or(since, |event| since.max(event.moment.time));
-    let schedule = Schedule::new(model.input.run(), leader.id, now);
-    let lag_max = schedule.duration("replica.lag.time.max.ms");
-    Some(Wait { since, ..schedule.around((since + lag_max).max(now), Duration::ZERO, Duration(lag_max.0 / 2)) })
+    let timers = model.session(replica.id).into_iter().chain(removal(model, replica));
+    let first = timers.min_by_key(|timer| timer.until)?;
+    let mut wait = Wait::on_owner(first, ItemId::Broker(replica.id).to_string());
+    // A row is narrow, and a plain "Timeout" would not say which of the two timers it is.
+    let short: &[&str] = if first.kind == TimerKind::ReplicaLag { &["Leaves ISR", "Out"] } else { &["Fenced"] };
+    wait.what.splice(1.., short.iter().map(|wording| (*wording).to_owned()));
+    Some(wait)
+}
+
+fn removal<'a>(model: &Model<'a>, replica: &Replica<'_>) -> Option<&'a Timer> {
+    // The timer belongs to the broker, which may lag only in another partition.
+    let lags = replica.is_in_sync && !replica.is_leader && (model.behind(replica) > 0 || model.is_unconfirmed(replica));
+    // While a lesson steps through single fetches, its followers are not in trouble.
+    let is_stepped = model.survey.has_single_fetches && !model.input.subject.options.offers_all_moves;
+    if !lags || is_stepped || model.leader().is_none_or(|leader| model.is_stalled(leader)) {
+        return None;
+    }
+    model.input.run().inspection().timer(TimerKind::ReplicaLag, &Owner::Broker(replica.id))
 }

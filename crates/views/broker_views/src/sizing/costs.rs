@@ -72,10 +72,12 @@ pub fn draw(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, heights
         return;
     }
     let ((mut line, cards), brokers) = (rest.split_top(heights.brokers, 0.0), &model.run.snapshot.brokers);
-    if let Some((_, wait)) = timers::sessions(model.run).into_iter().min_by_key(|(_, wait)| wait.until) {
+    if let Some((_, timer)) = timers::next_session(model.run) {
         let area;
         (area, line) = line.split_right((line.width * 0.6).min(330.0), gap::SMALL);
-        wait.countdown("session", &["Leader elections", "Elections"]).draw(picture, input, area);
+        // This view counts what the expiry costs.
+        let what = ["Leader elections", "Elections"].map(str::to_owned).into();
+        viewkit::Wait { what, ..viewkit::Wait::on_owner(timer, "session".to_owned()) }.draw(picture, input, area);
     }
     let most = brokers.iter().map(|broker| model.leaders(broker.id)).max().unwrap_or(0);
     let (replicas, most) = (count(replicas(model), "replica"), format!("up to {} per broker", count(most, "leader")));

@@ -50,11 +50,16 @@ struct Group {
     members: u64,
 }
 
+/// The topic in focus, or else the first.
+pub fn topic<'a>(snapshot: &'a engine::Snapshot, subject: &Subject) -> Option<&'a TopicSnapshot> {
+    let mut topics = snapshot.user_topics();
+    topics.clone().find(|it| Some(&*it.name) == subject.focus.as_deref()).or_else(|| topics.next())
+}
+
 impl<'a> Model<'a> {
     /// `None` without a topic.
     pub fn new(run: &'a Run<'a>, subject: &Subject) -> Option<Model<'a>> {
-        let mut topics = run.snapshot.user_topics();
-        let topic = topics.clone().find(|it| Some(&*it.name) == subject.focus.as_deref()).or_else(|| topics.next())?;
+        let topic = topic(run.snapshot, subject)?;
         let names = run.snapshot.producers.iter().map(|producer| &*producer.name);
         let mut writers: Vec<(&str, Workload)> = Vec::new();
         for name in names {

@@ -47,8 +47,6 @@ impl viewkit::Claim for Claim<'_> {
                 let (share, verb) = (grouped(unavailable), agree(unavailable, "is", "are"));
                 Outcome::bad(format!("{share} of {} {verb} unavailable", counted(partitions)))
                     .or(format!("{share} {verb} unavailable"))
-                    .because("A partition needs a running leader and enough in-sync replicas.")
-                    .because("They lack a leader or in-sync replicas.")
             }
             Claim::TooFewPartitions { partitions, demand, capacity } => {
                 Outcome::bad(format!("{} can't keep up with {}", counted(partitions), byte_rate(demand)))

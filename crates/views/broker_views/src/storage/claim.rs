@@ -5,7 +5,7 @@
 use engine::event::RollReason;
 use serde::Serialize;
 use units::{agree, count, grouped, list_at_most};
-use viewkit::Outcome;
+use viewkit::{Kind, Outcome};
 
 use super::wording::roll_cause;
 
@@ -43,6 +43,17 @@ pub enum Reason {
     AwaitsCleaner,
     TombstoneRetained,
     SegmentActive,
+}
+
+impl Claim {
+    /// The shared explanations that it puts in the view's words, which also say why other records are still there.
+    pub fn told(&self) -> &'static [Kind] {
+        match self {
+            Claim::Deleted { .. } => &[Kind::RecordsDeleted],
+            Claim::KeysRemoved { .. } | Claim::Compacted { .. } => &[Kind::Compacted],
+            _ => &[],
+        }
+    }
 }
 
 impl viewkit::Claim for Claim {

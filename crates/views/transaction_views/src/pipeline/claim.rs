@@ -51,9 +51,9 @@ impl Claim for PipelineClaim<'_> {
                     .because(format!("The offset had not been committed, so the application processed {again} again."))
                     .because(format!("The app processed {again} again."))
             }
-            Self::Offline { partition } => Outcome::warning(format!("{partition} is offline"))
-                .or("A partition is offline")
-                .because("Its records wait until it has a leader."),
+            Self::Offline { partition } => {
+                Outcome::warning(format!("{partition} is offline")).or("A partition is offline")
+            }
             Self::NotRunning { nouns: Context((_, output)) } => Outcome::warning("The application is not running")
                 .or("The app is not running")
                 .because(format!("No {output} will be duplicated when it resumes.")),

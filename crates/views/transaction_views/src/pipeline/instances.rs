@@ -1,21 +1,21 @@
 //! A card for each instance of the application: what it is doing, what it waits for, and Crash or Restart.
 
-use engine::Time;
 use engine::group::ClientMemberState;
-use engine::snapshot::{ClientProcess, ProducerSnapshot, ProducerState};
-use engine::transaction::ClientState;
+use engine::inspection::{ConsumerState, ProducerCondition};
+use engine::snapshot::{ClientProcess, ConsumerSnapshot, ProducerSnapshot};
+use engine::transaction::{ClientState, TransactionEvent};
+use engine::{EventKind, NodeId, Time};
 use moves::actions;
 use moves::actions::Verb;
 use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Dash, Icon, Item, ItemId, Part};
 use picture::{Picture, Point, Tone, marks};
 use viewkit::options::INSTANCE_PAGE;
-use viewkit::{Countdown, Font, Offers, Press, font_size, gap};
+use viewkit::{Font, Offers, Press, font_size, gap, status};
 
 use super::application::Instance;
 use super::layout::Stage;
 use super::model::Model;
 use super::waits;
-use crate::halt::{self, Halt};
 
 const GAP: f32 = gap::TIGHT;
 const ROW_MIN: f32 = 21.0;
@@ -73,7 +73,7 @@ fn card(picture: &mut Picture, model: &Model<'_>, instance: &Instance, area: Are
     let name = Font::bold(font_size::HEADING).text(head.at(0.0, 0.5), title).tone(tone).fit(head.width);
     let item = Item::new(&id).with(body).with(name).label(format!("{title}: {}", status.2[0])).cause();
     let item = item.named(id.replace(' ', "-"), tone).named("app", tone);
-    let crash = last(model, instance, Halt::Crash);
+    let crash = latest_crash(model, instance);
     picture.add(offers.attach(if crash.is_some() { item.named("crash", Tone::Bad) } else { item }));
 
     let count = ((rest.height / ROW_MIN) as usize).clamp(1, 4);
@@ -96,8 +96,7 @@ fn card(picture: &mut Picture, model: &Model<'_>, instance: &Instance, area: Are
         picture.add(item.label(&wordings[0]).inside(&id).cause());
     }
     for (wait, (_, area)) in waits.iter().zip(rows) {
-        let id = format!("{}:{}", wait.id, instance.name);
-        Countdown { id: &id, ..*wait }.draw(picture, model.input, area);
+        wait.draw(picture, model.input, area);
     }
 }
 
@@ -107,38 +106,39 @@ pub fn producer<'a>(model: &Model<'a>, instance: &Instance) -> Option<&'a Produc
 
 /// A copier's producer is a process of its own.
 pub fn has_lost_producer(model: &Model<'_>, instance: &Instance) -> bool {
-    let has_ended = |it: &ProducerSnapshot| it.process == ClientProcess::Crashed || it.state == ProducerState::Closed;
-    model.application.is_copier && producer(model, instance).is_some_and(has_ended)
+    let state = model.run.inspection().producer(&instance.producer).map(|producer| producer.state);
+    model.application.is_copier && matches!(state, Some(ProducerCondition::Crashed | ProducerCondition::Closed))
 }
 
 fn status(model: &Model<'_>, instance: &Instance) -> Line {
     let line = |icon, tone, wordings: &[&str]| Line(icon, tone, wordings.iter().map(|it| (*it).to_owned()).collect());
     let plain = |icon, wordings: &[&str]| line(icon, Tone::Dim, wordings);
     let Some(consumer) = model.consumer(instance) else { return plain(Icon::Clock, &["Not started"]) };
-    if let Some(error) = &consumer.error {
-        return line(Icon::Cross, Tone::Bad, &[viewkit::sample::error_name(error), "Failed"]);
+    let state = model.run.inspection().consumer(&instance.name).map(|consumer| consumer.state);
+    if state != Some(ConsumerState::Failed) && has_lost_producer(model, instance) {
+        return line(Icon::Cross, Tone::Bad, &["Its producer is down", "No producer"]);
+    }
+    if let (Some(ConsumerState::Crashed), Some(time)) = (state, latest_crash(model, instance)) {
+        return crash_line(model, instance, time, false);
+    }
+    if state == Some(ConsumerState::NotPolling) && model.run.is_resting(consumer) {
+        return resting(consumer);
+    }
+    let shared = status::in_explanation(model.input, &instance.name);
+    if let Some(status) = shared.or_else(|| status::trouble(model.input, &instance.name)) {
+        // Only the shared status of a waiting consumer has a color that this card does not use.
+        let tone = if status.tone == Tone::Ink { Tone::Dim } else { status.tone };
+        return Line(status.icon.unwrap_or(Icon::Cross), tone, status.wordings);
     }
     let (member, inputs) = (consumer.membership.as_ref(), units::plural(2_u32, model.nouns.0));
     let is_settled = |state| matches!(state, ClientMemberState::Stable | ClientMemberState::Unsubscribed);
     let producer = producer(model, instance);
-    match (consumer.process, producer.and_then(|producer| producer.client_state)) {
-        _ if has_lost_producer(model, instance) => {
-            line(Icon::Cross, Tone::Bad, &["Its producer is down", "No producer"])
-        }
-        (ClientProcess::Crashed, _) => match last(model, instance, Halt::Crash) {
-            Some(time) => crash_line(model, instance, time, false),
-            None => line(Icon::Bolt, Tone::Bad, &["Crashed"]),
-        },
-        (ClientProcess::Frozen, _) => line(Icon::Pause, Tone::Warn, &["Frozen"]),
-        _ if actions::has_ended(consumer) => plain(Icon::Cross, &["Closed"]),
-        _ if model.run.is_resting(consumer) => {
-            let offsets = units::list(consumer.positions.iter().map(|at| at.position.to_string()));
-            plain(Icon::Arrow, &[&format!("Reads offset {offsets} next"), &format!("At {offsets}")])
-        }
-        _ if consumer.is_paused => plain(Icon::Pause, &["Not polling"]),
-        (_, Some(ClientState::Uninitialized | ClientState::Initializing)) => plain(Icon::Restart, &["Starting"]),
-        (_, Some(ClientState::CommittingTransaction)) => plain(Icon::Check, &["Committing"]),
-        (_, Some(ClientState::AbortingTransaction)) => plain(Icon::Cross, &["Aborting"]),
+    match producer.and_then(|producer| producer.client_state) {
+        _ if model.run.is_resting(consumer) => resting(consumer),
+        _ if consumer.is_paused => plain(Icon::Pause, &["Paused"]),
+        Some(ClientState::Uninitialized | ClientState::Initializing) => plain(Icon::Restart, &["Starting"]),
+        Some(ClientState::CommittingTransaction) => plain(Icon::Check, &["Committing"]),
+        Some(ClientState::AbortingTransaction) => plain(Icon::Cross, &["Aborting"]),
         _ if member.is_some_and(|it| it.busy_until.is_some()) || producer.is_some_and(|it| !it.calls.is_empty()) => {
             plain(Icon::Arrow, &[&format!("Processing {inputs}"), "Processing"])
         }
@@ -148,8 +148,27 @@ fn status(model: &Model<'_>, instance: &Instance) -> Line {
     }
 }
 
-fn last(model: &Model<'_>, instance: &Instance, halt: Halt) -> Option<Time> {
-    halt::latest(model.input, &|kind| halt::of_consumer(kind) == Some((&*instance.name, halt)))
+/// An instance that its author has put at an offset is not in trouble, although it does not poll.
+fn resting(consumer: &ConsumerSnapshot) -> Line {
+    let offsets = units::list(consumer.positions.iter().map(|at| at.position.to_string()));
+    Line(Icon::Arrow, Tone::Dim, vec![format!("Reads offset {offsets} next"), format!("At {offsets}")])
+}
+
+/// When an instance's consumer last had the fault that `client_of` recognizes.
+fn latest(model: &Model<'_>, instance: &Instance, client_of: fn(&TransactionEvent) -> Option<&NodeId>) -> Option<Time> {
+    let is_own = |client: &NodeId| matches!(client, NodeId::Consumer { name } if **name == *instance.name);
+    let mut past = model.run.past.iter();
+    let event =
+        past.rfind(|event| matches!(&event.kind, EventKind::Transaction(own) if client_of(own).is_some_and(is_own)));
+    Some(event?.moment.time)
+}
+
+fn latest_crash(model: &Model<'_>, instance: &Instance) -> Option<Time> {
+    latest(
+        model,
+        instance,
+        |event| if let TransactionEvent::ClientCrashed { client } = event { Some(client) } else { None },
+    )
 }
 
 /// "Crashed after invoice 2".
@@ -183,5 +202,10 @@ fn assignment(model: &Model<'_>, instance: &Instance) -> Option<Line> {
 
 fn thawed(model: &Model<'_>, instance: &Instance) -> Option<Line> {
     model.consumer(instance).filter(|it| it.process == ClientProcess::Running)?;
-    last(model, instance, Halt::Freeze).map(|_| Line(Icon::Pause, Tone::Warn, vec!["Froze, then woke up".to_owned()]))
+    latest(
+        model,
+        instance,
+        |event| if let TransactionEvent::ClientFrozen { client } = event { Some(client) } else { None },
+    )?;
+    Some(Line(Icon::Pause, Tone::Warn, vec!["Froze, then woke up".to_owned()]))
 }

@@ -3,23 +3,51 @@
 //! The headline is the sentence above the picture. Reported values are named values that lessons can check.
 
 use audit::Harm;
-use engine::snapshot::{ClientProcess, Fate};
-use moves::actions;
+use engine::inspection::ConsumerState;
+use engine::snapshot::{ConsumerSnapshot, Fate};
 use picture::Picture;
-use viewkit::{Claim, Context, Outcome};
+use viewkit::explain::{Color, Source};
+use viewkit::{Claim, Context, Explanation, Kind, Outcome, header};
 
 use super::claim::{Commits, PipelineClaim};
 use super::effects::EFFECTS;
 use super::instances::has_lost_producer;
 use super::model::{Model, fate};
 
+/// What every working application does, and the picture animates.
+const ROUTINE: &[Kind] = &[Kind::Committed, Kind::Aborted, Kind::Rebalanced, Kind::ReadAborted];
+/// What follows when an instance stops. Its card shows that, so the headline says what becomes of the records.
+const OUTAGE: &[Kind] =
+    &[Kind::Action, Kind::MemberSilent, Kind::NoConsumer, Kind::Rebalancing, Kind::TransactionStuck];
+/// Up to this many waiting inputs are the ones that the picture is about to process, and not a backlog.
+const QUEUE_MAX: u64 = 10;
+
 pub fn outcome(model: &Model<'_>) -> Outcome {
     let offline = model.inputs.iter().chain(&model.outputs).find(|log| log.is_offline());
     let trouble = duplicates(model).or(offline.map(|log| PipelineClaim::Offline { partition: &log.name }));
-    let outcome = trouble.or_else(|| interrupted(model)).unwrap_or_else(|| running(model)).outcome();
+    let claim = trouble.or_else(|| interrupted(model)).unwrap_or_else(|| running(model));
+    let outcome = explained(model, &claim);
     // Java auto-commits only after processing. Other libraries can commit earlier and skip records, so add a caveat.
     let Some(library) = &model.application.overridden_library else { return outcome };
     outcome.with_caveat(&format!("This application runs {library} with auto-commit off."), "Auto-commit is off here.")
+}
+
+/// Says how a claim relates to the shared explanations.
+fn explained(model: &Model<'_>, claim: &PipelineClaim<'_>) -> Outcome {
+    let is_plain = |explanation: &&Explanation| match explanation.kind {
+        Kind::Behind => explanation.count <= QUEUE_MAX,
+        Kind::TransactionTimedOut => explanation.source == Source::Fact,
+        Kind::Action | Kind::TransactionOpen | Kind::TransactionBlocks => explanation.color == Color::Neutral,
+        _ => false,
+    };
+    let plain: Vec<Kind> = model.input.explanations().iter().filter(is_plain).map(|it| it.kind).collect();
+    let outcome = claim.outcome().despite(ROUTINE).despite(&plain);
+    match claim {
+        PipelineClaim::Duplicated { reprocessed: 1.., .. } => outcome.telling(&[Kind::Duplicated, Kind::Reprocessed]),
+        PipelineClaim::Offline { .. } | PipelineClaim::NotRunning { .. } => outcome.fallback().despite(&[Kind::Action]),
+        PipelineClaim::OpenTransaction { .. } | PipelineClaim::Uncommitted { .. } => outcome.despite(OUTAGE),
+        _ => outcome,
+    }
 }
 
 /// Returns a headline for duplicates in the output topic. The shared header reports duplicates in other topics.
@@ -37,7 +65,11 @@ fn duplicates<'a>(model: &Model<'a>) -> Option<PipelineClaim<'a>> {
 fn interrupted<'a>(model: &Model<'a>) -> Option<PipelineClaim<'a>> {
     let (instances, nouns) = (&model.application.instances, Context(model.nouns));
     let consumers = || instances.iter().filter(|it| !has_lost_producer(model, it)).filter_map(|it| model.consumer(it));
-    let running = || consumers().filter(|it| it.process == ClientProcess::Running && !actions::has_ended(it));
+    let is_running = |it: &&ConsumerSnapshot| {
+        let state = model.run.inspection().consumer(&it.name).map(|inspected| inspected.state);
+        state.is_some_and(|state| state.is_alive() && state != ConsumerState::Frozen)
+    };
+    let running = || consumers().filter(is_running);
     let is_unread = |index: &usize| {
         let log = &model.inputs[*index];
         !running().flat_map(|it| &it.positions).any(|it| &*it.topic == log.topic && it.partition == log.number)
@@ -83,7 +115,7 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>, outcome: &Outcome) {
         units::list(&application.inputs),
         application.output,
         application.transactions(),
-        outcome.clone().audited(model.run).sentence()
+        header::shown_outcome(model.input, outcome.clone()).sentence()
     );
     picture.fact("transactions", application.transactions());
     picture.fact("committed", model.progress.iter().filter_map(|progress| progress.committed).sum::<u64>());

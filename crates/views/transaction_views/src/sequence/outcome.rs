@@ -11,12 +11,25 @@ use engine::{Event, EventKind, NodeId};
 use moves::variation::acks_of;
 use serde::Serialize;
 use units::{agree, count, grouped};
+use viewkit::explain::Subject;
 use viewkit::sample::error_name;
-use viewkit::{Claim, Context, Input, Outcome, harm};
+use viewkit::{Aspects, Claim, Context, Input, Kind, Outcome, harm};
 
 use super::controls::processes;
 use super::scope::Scope;
 use super::summary::{Ending, name};
+
+/// The diagram notes these on its lanes, and they do not decide how a transaction ends.
+const ON_LANES: &[Kind] = &[
+    Kind::Action,
+    Kind::Refused,
+    Kind::ProducerDown,
+    Kind::ReadAborted,
+    Kind::BrokerDown,
+    Kind::UnderReplicated,
+    Kind::LeaderElected,
+    Kind::IsrChanged,
+];
 
 #[derive(Serialize)]
 #[serde(tag = "claim", rename_all = "kebab-case")]
@@ -34,29 +47,37 @@ impl Claim for SequenceClaim<'_> {
     fn words(&self) -> Outcome {
         match *self {
             Self::Transaction { ending, .. } => transaction(ending.0),
-            Self::RetryAppended { audit } => harm::stated(audit.0, Harm::Duplicated)
-                .because("A response was lost, and the broker appended the retry too.")
-                .because("The retry was appended too."),
-            Self::SendsFailed { records, ref error } => {
-                Outcome::bad(format!("{} failed", count(records, "send"))).because(format!("The error is {error}."))
-            }
-            Self::Unwritable { partitions: number } => {
-                Outcome::warning(format!("{} cannot be written", count(number, "partition"))).or("Writes are blocked")
-            }
+            Self::RetryAppended { audit } => harm::stated(audit.0, Harm::Duplicated),
+            Self::SendsFailed { records, .. } => Outcome::bad(format!("{} failed", count(records, "send"))).fallback(),
+            Self::Unwritable { .. } => Outcome::warning("Writes are blocked").fallback(),
             Self::SendsCompleted { acknowledged, unconfirmed, ignored: 0 } => completed(acknowledged, unconfirmed),
             Self::SendsCompleted { acknowledged, unconfirmed, ignored } => completed(acknowledged, unconfirmed)
+                .telling(&[Kind::DuplicateIgnored])
                 .because(format!("The broker recognized {} and wrote nothing twice.", count(ignored, "retry")))
                 .because(format!("The broker ignored {}.", count(ignored, "duplicate"))),
-            Self::NoMembers => Outcome::warning("The group has no members").or("No members"),
-            Self::Assigned { unread, is_rebalancing } => {
+            Self::NoMembers => Outcome::warning("The group has no members").or("No members").fallback(),
+            Self::Assigned { unread, .. } => {
                 let (number, verb) = (count(unread, "partition"), agree(unread, "is", "are"));
                 let outcome = match unread {
                     0 => Outcome::good("Every partition has a consumer").or("All partitions owned"),
                     _ => Outcome::warning(format!("{number} {verb} not being read")).or(format!("{number} unread")),
                 };
-                if is_rebalancing { outcome.because("The group is rebalancing.") } else { outcome }
+                outcome.fallback()
             }
         }
+    }
+}
+
+/// What the diagram draws: one group, or the records of every producer or of one transactional ID.
+pub fn scope(input: &Input<'_>) -> viewkit::Scope {
+    let records = Aspects::PRODUCERS.and(Aspects::TRANSACTIONS).and(Aspects::CONSUMERS);
+    let brokers = if super::followers::are_shown(input.subject) { Aspects::BROKERS } else { Aspects::NONE };
+    match Scope::new(input.run().scenario, input.run().last, input.subject) {
+        Scope::Group(group, _, has_records) => {
+            let others = if has_records { records.and(brokers) } else { Aspects::NONE };
+            viewkit::Scope::of(Aspects::MEMBERS.and(others)).with([Subject::Group(group)])
+        }
+        Scope::Records(_) => viewkit::Scope::of(records.and(brokers)).with(crate::owner::producers_in_focus(input)),
     }
 }
 
@@ -97,7 +118,17 @@ fn transaction(ending: Ending) -> Outcome {
             .because("The transaction is never committed, so read_committed consumers skip its records.")
             .because("The transaction is never committed."),
     };
-    outcome.or(short)
+    let told: &[Kind] = match ending {
+        Ending::Nothing => &[],
+        Ending::Open => &[Kind::TransactionOpen, Kind::TransactionBlocks],
+        Ending::Ends(MarkerKind::Commit, true) => &[Kind::Committed],
+        Ending::Ends(MarkerKind::Commit, false) => &[Kind::TransactionOpen, Kind::TransactionBlocks, Kind::Committed],
+        Ending::Ends(MarkerKind::Abort, true) => &[Kind::Aborted],
+        Ending::Ends(MarkerKind::Abort, false) => {
+            &[Kind::TransactionOpen, Kind::TransactionBlocks, Kind::TransactionStuck, Kind::Aborted]
+        }
+    };
+    outcome.or(short).telling(told).despite(ON_LANES)
 }
 
 fn writes<'a>(input: &Input<'a>) -> SequenceClaim<'a> {

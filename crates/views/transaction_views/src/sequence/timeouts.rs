@@ -1,69 +1,62 @@
 //! The next timeout that the run is waiting for, as a countdown below the lifeline of the waiting node.
 
-use engine::snapshot::{BrokerState, ClientProcess};
-use engine::transaction::TransactionState;
-use engine::{EventKind, NodeId};
-use moves::actions;
-use viewkit::{Countdown, Input};
+use engine::NodeId;
+use engine::event::Api;
+use engine::inspection::{Owner, ProducerCondition, Timer, TimerKind};
+use engine::snapshot::TransactionSnapshot;
+use viewkit::{Input, Wait};
 
 use super::scope::Scope;
-use crate::deadline;
-use crate::halt::{self, latest};
 
-/// With the broker that it belongs to.
-type Timeout = (Countdown<'static>, Option<u32>);
+/// Returns the countdown, with the broker that it belongs to.
+pub fn next(input: &Input<'_>, scope: &Scope) -> Option<(Wait, Option<u32>)> {
+    if !input.shows_future {
+        return None;
+    }
+    let mut running = input.run().inspection().timers.iter().filter(|timer| timer.until > input.now);
+    running.find_map(|timer| countdown(input, scope, timer))
+}
 
-pub fn next(input: &Input<'_>, scope: &Scope) -> Option<Timeout> {
-    let own = match scope {
-        Scope::Group(group, ..) => session(input, group),
-        Scope::Records(id) => transaction(input, id.as_deref()),
+fn countdown(input: &Input<'_>, scope: &Scope, timer: &Timer) -> Option<(Wait, Option<u32>)> {
+    let state = input.run().snapshot;
+    // The first wording is part of the name of the "Skip ahead" button, so it stays as it was released.
+    let worded = |id: &str, released: &str| {
+        let mut wait = Wait::on_owner(timer, id.to_owned());
+        wait.what.insert(0, released.to_owned());
+        wait
     };
-    let all = own.into_iter().chain(failover(input)).filter(|(it, _)| input.shows_future && it.until > input.now);
-    all.min_by_key(|(countdown, _)| countdown.until)
-}
-
-/// An open transaction that no running producer can end.
-fn transaction(input: &Input<'_>, focus: Option<&str>) -> Option<Timeout> {
-    let state = input.run().snapshot;
-    let open =
-        state.transactions.iter().filter(|it| it.state == TransactionState::Ongoing && it.pending_state.is_none());
-    open.filter(|it| focus.is_none_or(|id| *id == *it.transactional_id)).find_map(|open| {
-        let owners =
-            || state.producers.iter().filter(|it| it.transactional_id.as_ref() == Some(&open.transactional_id));
-        let is_own = |node: &NodeId| matches!(node, NodeId::Producer { name } if owners().any(|it| it.name == *name));
-        let is_ending = state.in_flight.iter().any(|it| it.api == engine::event::Api::EndTxn && is_own(&it.from));
-        if is_ending || owners().any(|it| it.process == ClientProcess::Running) {
-            return None;
+    match (timer.kind, &timer.owner, scope) {
+        (TimerKind::BrokerSession, Owner::Broker(id), _) => {
+            Some((worded("failover", "The broker's session expires"), Some(*id)))
         }
-        let (since, until) = (open.started?, deadline::of(input, open)?.0);
-        let what = &["The transaction times out", "Times out"];
-        Some((Countdown { id: "transaction", what, since, until }, open.coordinator))
-    })
+        (TimerKind::Transaction, Owner::Transaction(id), Scope::Records(focus)) => {
+            let open = state.transactions.iter().find(|known| known.transactional_id == *id)?;
+            let is_drawn = focus.as_ref().is_none_or(|focus| focus == id);
+            (is_drawn && is_abandoned(input, open))
+                .then(|| (worded("transaction", "The transaction times out"), open.coordinator))
+        }
+        (kind, Owner::Consumer(name), Scope::Group(group, members, _)) if members.contains(name) => {
+            let wait = match kind {
+                TimerKind::Session | TimerKind::OldSession => worded("session", "A member's session expires"),
+                TimerKind::PollInterval | TimerKind::PollCheck => {
+                    Wait::naming(timer, format!("poll:{name}"), input.subject.label(name))
+                }
+                _ => return None,
+            };
+            Some((wait, state.groups.iter().find(|known| known.group == *group)?.coordinator))
+        }
+        _ => None,
+    }
 }
 
-/// A member that sends no more heartbeats.
-fn session(input: &Input<'_>, group: &str) -> Option<Timeout> {
-    let state = input.run().snapshot;
-    let group = state.groups.iter().find(|it| *it.group == *group)?;
-    let running = state.consumers.iter().filter(|it| it.process == ClientProcess::Running && !actions::has_ended(it));
-    let running: Vec<&str> = running.filter_map(|it| Some(&*it.membership.as_ref()?.member)).collect();
-    let silent = group.members.iter().filter(|it| !it.is_joining && !running.contains(&&*it.member));
-    let until = silent.filter_map(|member| member.session_ends).min()?;
-    let since = latest(input, &|kind| halt::of_consumer(kind).is_some())?;
-    let what = &["A member's session expires", "Session expires"];
-    Some((Countdown { id: "session", what, since, until }, group.coordinator))
-}
-
-/// A broker that is gone keeps its partitions until the controller fences it.
-fn failover(input: &Input<'_>) -> Option<Timeout> {
+/// Whether no producer can end an open transaction, and no request to end it is on its way.
+fn is_abandoned(input: &Input<'_>, open: &TransactionSnapshot) -> bool {
     let run = input.run();
-    let mut gone = run.snapshot.brokers.iter().filter(|it| it.state != BrokerState::Running && !it.is_fenced);
-    gone.find_map(|gone| {
-        let fenced = run.future.iter().find(|it| matches!(it.kind, EventKind::BrokerFenced { broker } if broker == gone.id))?;
-        let since = latest(input, &|kind| {
-            matches!(kind, EventKind::BrokerStopped { broker, .. } | EventKind::BrokerPaused { broker } if *broker == gone.id)
-        })?;
-        let what = &["The broker's session expires", "Failover"];
-        Some((Countdown { id: "failover", what, since, until: fenced.moment.time }, Some(gone.id)))
+    let producers = run.snapshot.producers.iter().zip(&run.inspection().producers);
+    let mut owners = producers.filter(|(own, _)| own.transactional_id.as_ref() == Some(&open.transactional_id));
+    owners.all(|(own, inspected)| {
+        let node = NodeId::Producer { name: own.name.clone() };
+        let is_ending = run.snapshot.in_flight.iter().any(|request| request.api == Api::EndTxn && request.from == node);
+        inspected.state != ProducerCondition::Running && !is_ending
     })
 }

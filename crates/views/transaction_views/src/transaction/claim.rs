@@ -58,6 +58,15 @@ pub enum Halt {
 }
 
 impl<'a> Claim<'a> {
+    /// Whether it gives the state of one transaction.
+    pub fn is_about_transaction(&self) -> bool {
+        use Claim::{Aborted, Committed, Decided, Open, Stuck, TimedOut};
+        matches!(
+            self,
+            Open { .. } | Stuck { .. } | Decided { .. } | Committed { .. } | Aborted { .. } | TimedOut { .. }
+        )
+    }
+
     /// Returns the record key with which the headline starts, if there is one.
     pub fn key(&self) -> Option<&'a str> {
         match *self {
@@ -97,7 +106,6 @@ impl viewkit::Claim for Claim<'_> {
             Claim::Idle => Outcome::neutral(tr!("No transaction is open"))
                 .because(tr!("A transaction opens with its first record.")),
             Claim::Fenced { producer } => Outcome::neutral(tr!("{producer} is fenced", producer = title(producer)))
-                .because(tr!("A newer producer uses the same transactional ID, so this producer can no longer commit."))
                 .because(tr!("A newer producer uses its transactional ID.")),
             Claim::ManyFenced { fenced, producers } => Outcome::bad(trn!(
                 fenced,
@@ -109,7 +117,7 @@ impl viewkit::Claim for Claim<'_> {
             Claim::Open { key, has_records, holds_back, awaits_user } => {
                 open(key, has_records, holds_back, awaits_user)
             }
-            Claim::Stuck { key, cause } => stuck(key, cause),
+            Claim::Stuck { key, .. } => stuck(key),
             Claim::Decided { key, commits } => decided(key, commits),
             Claim::Committed { key } => {
                 // Translators: In these headlines, {key} names a transaction by its records' key, such as "Trip 3".
@@ -119,7 +127,7 @@ impl viewkit::Claim for Claim<'_> {
                     .because(tr!("read_committed consumers can now read it."))
             }
             Claim::Aborted { key, is_taken_over } => aborted(key, is_taken_over),
-            Claim::TimedOut { key, limit_micros } => timed_out(key, limit_micros),
+            Claim::TimedOut { key, .. } => timed_out(key),
             Claim::FallingBehind { throughput: records } => {
                 Outcome::warning(trn!(records, "Only {records} record per second", "Only {records} records per second"))
                     .or(tr!("Falling behind"))
@@ -224,30 +232,13 @@ fn open(key: Option<&str>, has_records: bool, holds_back: bool, awaits_user: boo
     }
 }
 
-fn stuck(key: Option<&str>, cause: Halt) -> Outcome {
-    let [long, short] = match cause {
-        Halt::Crashed => [
-            tr!("Its producer crashed. read_committed consumers wait for a restart or the timeout."),
-            tr!("Its producer crashed, so read_committed waits."),
-        ],
-        Halt::Frozen => [
-            tr!("Its producer is frozen. read_committed consumers wait for a restart or the timeout."),
-            tr!("Its producer is frozen, so read_committed waits."),
-        ],
-        Halt::Restarting => [
-            tr!("Its producer is restarting. read_committed consumers wait for a restart or the timeout."),
-            tr!("Its producer is restarting, so read_committed waits."),
-        ],
-        Halt::Closed => [
-            tr!("Its producer has closed. read_committed consumers wait for a restart or the timeout."),
-            tr!("Its producer has closed, so read_committed waits."),
-        ],
-    };
+fn stuck(key: Option<&str>) -> Outcome {
     let unnamed = tr!("The transaction is stuck");
-    Outcome::warning(about(key, unnamed, |key| tr!("{key} is stuck in an open transaction")))
-        .or(about(key, unnamed, |key| tr!("{key} is stuck")))
-        .because(long)
-        .because(short)
+    Outcome::warning(about(key, unnamed, |key| tr!("{key} is stuck in an open transaction"))).or(about(
+        key,
+        unnamed,
+        |key| tr!("{key} is stuck"),
+    ))
 }
 
 fn decided(key: Option<&str>, commits: bool) -> Outcome {
@@ -260,14 +251,10 @@ fn decided(key: Option<&str>, commits: bool) -> Outcome {
         .because(tr!("A marker is written to each partition."))
 }
 
-fn timed_out(key: Option<&str>, limit_micros: u64) -> Outcome {
-    let timeout = messages::short_duration(limit_micros);
+fn timed_out(key: Option<&str>) -> Outcome {
     let long =
         about(key, tr!("The transaction timed out and was aborted"), |key| tr!("{key} timed out and was aborted"));
-    Outcome::warning(long)
-        .or(about(key, tr!("The transaction timed out"), |key| tr!("{key} timed out")))
-        .because(tr!("It was not committed within {timeout}. read_committed consumers skip its records."))
-        .because(tr!("It was not committed within {timeout}."))
+    Outcome::warning(long).or(about(key, tr!("The transaction timed out"), |key| tr!("{key} timed out")))
 }
 
 fn aborted(key: Option<&str>, is_taken_over: bool) -> Outcome {

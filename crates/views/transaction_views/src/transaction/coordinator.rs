@@ -51,7 +51,7 @@ pub fn draw<'a>(picture: &mut Picture, model: &'a Model<'a>, layout: &Layout) ->
     }
     let (header, body) = area.inset(PADDING, 3.0).split_top(TITLE - 6.0, 0.0);
     let has_sentence = !has_log && body.height >= 24.0;
-    let (clock, header) = match countdown {
+    let (clock, header) = match &countdown {
         Some(_) if !has_sentence => {
             header.split_right((header.width - 112.0).min(if has_log { 186.0 } else { 270.0 }), 0.0)
         }

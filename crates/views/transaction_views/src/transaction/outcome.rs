@@ -4,13 +4,15 @@
 //! The headline is the sentence above the picture.
 
 use audit::UnevenWrite;
-use engine::snapshot::{ClientProcess, ProducerSnapshot, ProducerState, TransactionSnapshot};
+use engine::inspection::ProducerCondition;
+use engine::snapshot::{ClientProcess, ProducerSnapshot, TransactionSnapshot};
 use engine::transaction::{ClientState, MarkerKind, TransactionEvent, TransactionState};
 use engine::{Event, EventKind, NodeId};
 use messages::tr;
 use viewkit::{Claim as _, Outcome, as_sentence, switches};
 
 use super::claim::{Claim, Gap, Halt};
+use super::explained::explained;
 use super::model::Model;
 use super::participants::id_of;
 use super::partition::{Partition, fate};
@@ -21,10 +23,10 @@ const KEY_MAX: usize = 16;
 
 pub fn outcome(model: &Model<'_>) -> Outcome {
     if let Some(claim) = received_twice(model) {
-        return claim.outcome();
+        return explained(model, &claim, None);
     }
     let steady = model.rates.as_ref().filter(|rates| rates.is_steady);
-    let outcome = steady.map_or_else(|| of_the_data(model), |rates| rates.claim().outcome());
+    let outcome = steady.map_or_else(|| of_the_data(model), |rates| explained(model, &rates.claim(), None));
     let detail = match switches::just_switched(model.input, "transactions").as_deref() {
         Some("off") => [
             tr!("The same actions were replayed without transactions, so nothing can be aborted."),
@@ -38,7 +40,7 @@ pub fn outcome(model: &Model<'_>) -> Outcome {
         ],
         None => return outcome,
     };
-    Outcome { detail: detail.map(str::to_owned).into(), ..outcome }
+    Outcome { detail: detail.map(str::to_owned).into(), ..outcome }.pinned()
 }
 
 /// Returns a headline if all consumers use `read_uncommitted` and received both an aborted record and its retry.
@@ -54,20 +56,21 @@ fn received_twice<'a>(model: &'a Model<'_>) -> Option<Claim<'a>> {
 fn of_the_data(model: &Model<'_>) -> Outcome {
     let is_open = |known: &&TransactionSnapshot| known.state == TransactionState::Ongoing;
     let oldest = model.log.transactions.iter().copied().filter(is_open).min_by_key(|known| known.started);
-    let claim = match followed(model).or(oldest).or(model.log.latest()) {
+    let known = followed(model).or(oldest).or(model.log.latest());
+    let claim = match known {
         _ if model.participants.ids.is_empty() => without_transactions(model),
         Some(known) => fenced(model, known).unwrap_or_else(|| latest_transaction(model, known)),
         None => idle(model),
     };
     let unfinished = model.uneven.unfinished().filter(|_| claim.words().severity.is_fine());
     let claim = unfinished.map_or(claim, |write| uneven(model, write));
-    let mut present = claim.outcome();
+    let mut present = explained(model, &claim, known);
     // An explanation could reveal the answer while the learner is making a prediction.
     if !model.input.shows_future {
         present.detail.clear();
     }
     let Some(write) = model.uneven.latest_harm() else { return present };
-    let mut harm = uneven(model, write).outcome();
+    let mut harm = explained(model, &uneven(model, write), None);
     // Keep the incomplete or duplicate write in the headline, and describe the latest transaction below it.
     let has_news = !model.participants.ids.is_empty() || model.uneven.unfinished().is_some();
     if has_news && claim.key() != Some(&write.key) {
@@ -198,11 +201,11 @@ fn latest_transaction<'a>(model: &'a Model<'a>, known: &'a TransactionSnapshot) 
 fn open<'a>(model: &Model<'_>, id: &str, key: Option<&'a str>, has_records: bool) -> Claim<'a> {
     let producers = model.participants.producers.iter().filter_map(|one| model.producer(&one.name));
     let owner = producers.filter(|one| id_of(one) == Some(id)).max_by_key(|one| one.producer_epoch);
-    let halt = owner.and_then(|owner| match owner.process {
-        ClientProcess::Crashed => Some(Halt::Crashed),
-        ClientProcess::Frozen => Some(Halt::Frozen),
-        ClientProcess::Running if owner.producer_epoch.is_none() => Some(Halt::Restarting),
-        ClientProcess::Running => (owner.state == ProducerState::Closed).then_some(Halt::Closed),
+    let halt = owner.and_then(|owner| match model.input.run().inspection().producer(&owner.name)?.state {
+        ProducerCondition::Crashed => Some(Halt::Crashed),
+        ProducerCondition::Frozen => Some(Halt::Frozen),
+        ProducerCondition::Closed => Some(Halt::Closed),
+        _ => owner.producer_epoch.is_none().then_some(Halt::Restarting),
     });
     let holds_back = model.consumer_sets.iter().any(|consumers| consumers.held() > 0);
     let is_manual = owner.is_some_and(|owner| engine::pipeline::consumer_of(owner).is_none());

@@ -1,11 +1,14 @@
 //! `transaction.timeout.ms`: the countdown to the abort, and a gauge for a run in which a transaction times out.
 
+use config_keys::{Broker, Configured, Key};
+use engine::inspection::{Owner, Timer, TimerKind};
+use engine::snapshot::TransactionSnapshot;
 use engine::transaction::{TransactionEvent, TransactionState};
-use engine::{Event, EventKind, Time};
+use engine::{Event, EventKind};
 use messages::tr;
-use picture::{Area, Item, Part, Picture, Shade, Tone, point};
+use picture::{Area, Item, Part, Shade, Tone, point};
 use viewkit::shapes::{Pill, progress};
-use viewkit::{Countdown, Font, Input};
+use viewkit::{Font, Input, Wait};
 
 use super::excerpt;
 use super::model::Model;
@@ -20,40 +23,38 @@ pub const HEIGHT: f32 = 48.0;
 const CHECKS_MAX: u64 = 12;
 
 /// Counts down to the next abort: the coordinator's first check after an open transaction's timeout.
-pub fn countdown(model: &Model<'_>) -> Option<Abort> {
+pub fn countdown(model: &Model<'_>) -> Option<Wait> {
     // In a picture that is read without motion, a timeout that nobody has set or will reach only distracts.
     let is_set =
         model.input.run().scenario.producers.iter().any(|it| it.configs.contains_key("transaction.timeout.ms"));
     if model.input.subject.options.hides_default_limits && model.timeout.is_none() && !is_set {
         return None;
     }
-    let open =
-        model.log.transactions.iter().filter(|known| {
-            known.state == TransactionState::Ongoing && known.pending_state.and_then(marker_of).is_none()
-        });
-    let countdowns = open.filter_map(|known| {
-        let (since, (until, every)) = (known.started?, crate::deadline::of(model.input, known)?);
-        // With rare checks, the abort comes well after the timeout.
-        // Translators: These are about a transaction, and are the event of the countdown "{event} in {time}".
-        let what = if every <= 1_000_000 { vec![tr!("Times out")] } else { vec![tr!("Aborts"), tr!("Auto-abort")] };
-        Some(Abort { what, since, until })
-    });
     let is_steady = model.rates.as_ref().is_some_and(|rates| rates.is_steady);
-    countdowns.min_by_key(|countdown| countdown.until).filter(|_| model.input.shows_future && !is_steady)
-}
-
-/// The countdown until the coordinator aborts an open transaction.
-pub struct Abort {
-    what: Vec<&'static str>,
-    since: Time,
-    until: Time,
-}
-
-impl Abort {
-    pub fn draw(&self, picture: &mut Picture, input: &Input<'_>, area: Area) {
-        Countdown { id: "transaction", what: &self.what, since: self.since, until: self.until }
-            .draw(picture, input, area);
+    if is_steady || !model.input.shows_future {
+        return None;
     }
+    let open = model.log.transactions.iter().filter_map(|known| Some((*known, abort_timer(model.input, known)?)));
+    let (known, timer) = open.min_by_key(|(_, timer)| timer.until)?;
+    let mut wait = Wait::on_owner(timer, "transaction".to_owned());
+    // With frequent checks, the abort comes at the timeout itself. The card's title already names the transaction.
+    wait.what = match check_interval(model.input, known)? {
+        // Translators: These are about a transaction, and are the event of the countdown "{event} in {time}".
+        ..=1_000_000 => vec![tr!("Times out").to_owned()],
+        _ => wait.what.split_off(1),
+    };
+    Some(wait)
+}
+
+fn abort_timer<'a>(input: &Input<'a>, known: &TransactionSnapshot) -> Option<&'a Timer> {
+    input.run().inspection().timer(TimerKind::Transaction, &Owner::Transaction(known.transactional_id.clone()))
+}
+
+/// The microseconds between a coordinator's checks for transactions that have timed out.
+fn check_interval(input: &Input<'_>, known: &TransactionSnapshot) -> Option<u64> {
+    let run = input.run();
+    let broker = run.snapshot.brokers.iter().find(|broker| Some(broker.id) == known.coordinator)?;
+    Some(Broker { scenario: run.scenario, state: Some(broker) }.number(Key::TransactionCheck)?.max(1) * 1_000)
 }
 
 /// How long the transaction of one id has been open, in microseconds.
@@ -95,9 +96,11 @@ impl Timeout {
         let known = run.snapshot.transactions.iter().find(|known| *known.transactional_id == *id);
         let started = known.filter(|known| known.state == TransactionState::Ongoing).and_then(|known| known.started);
         let open_for = expired.or(started.map(|started| input.now.0.saturating_sub(started.0)));
-        let checks = known.filter(|_| open_for.is_some()).and_then(|known| {
-            let (check, every) = crate::deadline::of(input, known)?;
-            Some((check.since(known.started?).0 % every, every)).filter(|_| limit / every <= CHECKS_MAX)
+        let checks = known.and_then(|known| {
+            // The abort comes at a check, so it fixes the times of the others.
+            let abort = expired.or_else(|| abort_timer(input, known).map(|timer| timer.until.since(timer.since).0))?;
+            let every = check_interval(input, known)?;
+            (limit / every <= CHECKS_MAX).then_some((abort % every, every))
         });
         Some(Timeout { limit, aborted_after, open_for, has_expired: expired.is_some(), checks })
     }
