@@ -115,7 +115,11 @@ pub fn shown_outcome(input: &Input<'_>, own: Outcome) -> Outcome {
     match &input.subject.symptom {
         None => {
             let is_old = |harm| crate::harm::is_old(input, harm);
+            let unworded = own.is_unworded.then(|| own.clone());
             let audited = own.with_refused_member(input).audited_by_age(input.run(), &is_old);
+            if let Some(unworded) = unworded {
+                return unworded.worded(audited, input);
+            }
             // A view that compares runs explains each of them by itself.
             if input.runs.len() == 1 { audited.explained(input) } else { audited }
         }

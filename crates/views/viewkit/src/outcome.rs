@@ -54,6 +54,8 @@ pub struct Outcome {
     pub tells: &'static [Kind],
     /// Whether the headline answers what the author or the user has asked, so that only a harm replaces it.
     pub is_pinned: bool,
+    /// See [`Outcome::unworded`].
+    pub is_unworded: bool,
 }
 
 impl Outcome {
@@ -75,6 +77,7 @@ impl Outcome {
             is_receipt: false,
             tells: &[],
             is_pinned: false,
+            is_unworded: false,
         }
     }
 

@@ -25,6 +25,17 @@ pub enum Part {
 }
 
 impl Status {
+    pub fn new(wording: impl Into<String>, tone: Tone) -> Status {
+        Status { wordings: vec![wording.into()], tone, icon: None }
+    }
+
+    /// Adds a shorter wording.
+    #[must_use]
+    pub fn or(mut self, wording: impl Into<String>) -> Status {
+        self.wordings.push(wording.into());
+        self
+    }
+
     fn of(tone: Tone, icon: Option<Icon>, wordings: &[&str]) -> Status {
         Status { wordings: wordings.iter().map(|wording| (*wording).to_owned()).collect(), tone, icon }
     }
@@ -81,10 +92,24 @@ pub fn in_explanation(input: &Input<'_>, name: &str) -> Option<Status> {
             Some(Icon::Clock),
             &[&tr!("Waiting for {consumer}", consumer = blocker), tr!("Waiting")],
         ),
-        (Part::Waits, Kind::TransactionBlocks | Kind::TransactionStuck) => {
-            let long = tr!("Waiting for {producer}'s commit", producer = blocker);
-            Status::of(Tone::Ink, Some(Icon::Clock), &[&long, tr!("Awaits commit"), tr!("Waits")])
-        }
+        (Part::Waits, Kind::TransactionBlocks | Kind::TransactionStuck) => awaiting(blocker),
         _ => return None,
     })
+}
+
+/// Says whose transaction a `read_committed` consumer waits for, even if another explanation leads.
+pub fn awaiting_commit(input: &Input<'_>, name: &str) -> Option<Status> {
+    if input.subject.symptom.is_some() {
+        return None;
+    }
+    let consumer = Subject::Consumer(name.into());
+    let all = input.explanations();
+    let mut open = all.iter().filter(|it| matches!(it.kind, Kind::TransactionBlocks | Kind::TransactionStuck));
+    let producer = open.find(|it| it.waiters.contains(&consumer))?.blockers.first()?.name();
+    Some(awaiting(input.subject.label(&producer)))
+}
+
+fn awaiting(producer: &str) -> Status {
+    let long = tr!("Waiting for {producer}'s commit");
+    Status::of(Tone::Ink, Some(Icon::Clock), &[&long, tr!("Awaits commit"), tr!("Waits")])
 }

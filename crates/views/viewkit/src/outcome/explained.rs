@@ -31,6 +31,30 @@ impl From<&Explanation> for Outcome {
 }
 
 impl Outcome {
+    /// Creates the outcome of a claim that has no words of its own, so the leading explanation is always its headline.
+    ///
+    /// The severity only ranks the claim against those that all views share. A detail line that the view adds is shown
+    /// in a healthy run, and under any headline but a harm if the outcome is pinned. An explanation that the outcome
+    /// is [telling](Outcome::telling) is preferred to a leading one that is no worse.
+    pub fn unworded(severity: Severity) -> Outcome {
+        Outcome { is_unworded: true, ..Outcome::new(severity, "") }
+    }
+
+    /// Gives an unworded outcome the words of the leading explanation. `audited` has the claim to report.
+    pub(crate) fn worded(self, audited: Outcome, input: &Input<'_>) -> Outcome {
+        let Some(mut leading) = input.leading() else { return audited };
+        let is_chosen = input.subject.options.explanation.as_ref().is_some_and(|id| leading.is_called(id));
+        let all = input.explanations();
+        let worst = if leading.color < Color::Amber { Color::Neutral } else { leading.color };
+        if !is_chosen && let Some(told) = all.iter().find(|it| self.tells.contains(&it.kind) && it.color >= worst) {
+            leading = told.clone();
+        }
+        if leading.source == Source::Healthy || (self.is_pinned && leading.source != Source::Harm) {
+            leading.detail = self.detail;
+        }
+        audited.replaced_by(&leading, input).hiding_nothing(input)
+    }
+
     /// Declares that the headline puts these explanations in the view's own words. It stays while one of them leads.
     pub fn telling(self, kinds: &'static [Kind]) -> Outcome {
         Outcome { tells: kinds, ..self }
