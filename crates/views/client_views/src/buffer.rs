@@ -34,7 +34,7 @@ mod switches;
 mod thread;
 
 use picture::{Area, Item, Picture, Tone};
-use viewkit::{Aspects, Claim as _, Definition, Font, Input, Scope, font_size, gap, header, logs};
+use viewkit::{Aspects, Claim as _, Definition, Font, Input, Scope, explain, font_size, gap, header, logs};
 
 use layout::Layout;
 use model::Model;
@@ -43,14 +43,16 @@ pub const LAYERS: &[&str] = &["chart"];
 
 const PURPOSE: &str = "This view shows the memory in which a producer holds records until they are acknowledged.";
 
-pub const DEFINITION: Definition = Definition {
-    keeps: |_| false,
-    beats: |_| Vec::new(),
-    has_clock: true,
-    scope: |_| Scope::of(Aspects::PRODUCERS),
-    draw,
-    measure,
-};
+pub const DEFINITION: Definition =
+    Definition { keeps: |_| false, beats: |_| Vec::new(), has_clock: true, scope, draw, measure };
+
+fn scope(input: &Input<'_>) -> Scope {
+    let Some(model) = Model::new(input, 0) else { return Scope::of(Aspects::PRODUCERS) };
+    // The explanations count every refused call as a failed send, even if the application repeats it.
+    let repeats_refused = model.failures.is_some() && model.given_up() == 0;
+    let aspects = if repeats_refused { Aspects::NONE } else { Aspects::PRODUCERS };
+    Scope::of(aspects).with([explain::Subject::Producer(model.name.into())])
+}
 
 fn measure(input: &Input<'_>) -> f32 {
     let Some(model) = Model::new(input, 0) else { return viewkit::SIZE_MIN.height };

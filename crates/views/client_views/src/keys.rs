@@ -19,8 +19,8 @@ use picture::{Action, Area, ControlKind, Item, ItemId, Picture, Segment, Tone, m
 use viewkit::buttons::is_listed;
 use viewkit::logs::Topic;
 use viewkit::{
-    Aspects, Beat, Definition, Find, Input, Milestone, Offers, Outcome, Press, Scope, Trace, click, gap, header,
-    verb_entry,
+    Aspects, Beat, Definition, Find, Input, Milestone, Offers, Outcome, Press, Scope, Trace, click, explain, gap,
+    header, verb_entry,
 };
 
 use self::source::Source;
@@ -28,8 +28,7 @@ pub(crate) use self::source::client;
 
 pub const LAYERS: &[&str] = &[];
 
-pub const DEFINITION: Definition =
-    Definition { keeps, beats, has_clock: false, scope: |_| Scope::of(Aspects::KEYS), draw, measure };
+pub const DEFINITION: Definition = Definition { keeps, beats, has_clock: false, scope, draw, measure };
 
 /// How long keys take to slide, and a record to reach its partition.
 const SLIDE_MILLIS: u32 = 1_000;
@@ -41,6 +40,12 @@ const PLACES_MAX: usize = 48;
 const TOGETHER_MICROS: u64 = 150_000;
 /// Entries in the menu that switches to another producer or topic.
 const MENU_MAX: usize = 8;
+
+fn scope(input: &Input<'_>) -> Scope {
+    let sources = Source::all(input.run().scenario, input.run().snapshot, input.run().past);
+    let source = source::focused(&sources, input.subject.focus.as_deref());
+    Scope::of(Aspects::KEYS).with(source.map(|source| explain::Subject::Topic(source.topic.into())))
+}
 
 fn keeps(event: &Event) -> bool {
     match &event.kind {
@@ -122,15 +127,22 @@ fn beats(trace: &Trace<'_>) -> Vec<Beat> {
 struct RunOverlay<'a> {
     input: &'a Input<'a>,
     source: &'a Source<'a>,
+    /// Whether the picture compares two mappings, so that its headline answers which keys differ.
+    is_comparing: bool,
 }
 
 impl Overlay for RunOverlay<'_> {
     fn revise(&self, picture: &mut Picture, headline: Headline) -> Headline {
         let Headline { mut claims, severity, result, detail, label } = headline;
         let own = Outcome { claim: claims.pop(), headline: result, detail, ..Outcome::new(severity, "") };
-        let outcome = header::shown_outcome(self.input, own);
+        let own_headline = own.headline.clone();
+        // No key has moved yet while the producer still uses the old partition count.
+        let is_pending = self.input.leading().is_some_and(|leading| leading.kind == explain::Kind::OldMetadata);
+        let outcome =
+            header::shown_outcome(self.input, if self.is_comparing && !is_pending { own.pinned() } else { own });
         header::add_facts(picture, &outcome);
-        let is_own = outcome.harms.is_empty() && self.input.subject.symptom.is_none();
+        let is_own =
+            outcome.headline == own_headline && outcome.harms.is_empty() && self.input.subject.symptom.is_none();
         let label = if is_own { label } else { outcome.sentence() };
         claims.extend(outcome.claim.into_iter().chain(outcome.mentions));
         Headline { claims, severity: outcome.severity, result: outcome.headline, detail: outcome.detail, label }
@@ -143,10 +155,10 @@ impl Overlay for RunOverlay<'_> {
     fn draw_wait(&self, picture: &mut Picture, line: Area) -> Area {
         let run = self.input.run();
         let producer = run.snapshot.producers.iter().rfind(|producer| &*producer.name == self.source.name);
-        let wait = producer.and_then(|it| crate::topic::metadata_refresh(it, &Topic::new(run, self.source.topic)));
+        let wait = producer.and_then(|it| crate::topic::metadata_refresh(run, it, &Topic::new(run, self.source.topic)));
         let Some(wait) = wait.filter(|_| self.input.shows_future) else { return line };
         let (area, rest) = line.split_right((line.width * 0.36).clamp(130.0, 320.0), gap::LARGE);
-        wait.countdown().draw(picture, self.input, area.inset(0.0, -3.0));
+        wait.draw(picture, self.input, area.inset(0.0, -3.0));
         rest
     }
 }
@@ -197,7 +209,7 @@ fn draw(input: &Input<'_>) -> Picture {
     if map.keys.is_empty() {
         return notice(input, Some(source));
     }
-    let mut picture = map.draw_with(input.size, &RunOverlay { input, source });
+    let mut picture = map.draw_with(input.size, &RunOverlay { input, source, is_comparing: map.baseline.is_some() });
     picture.fact("has_grown", if source.grown.is_some() { "yes" } else { "no" });
     add_menus(&mut picture, input, source, &sources);
     for control in &mut picture.controls {

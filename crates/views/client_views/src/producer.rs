@@ -43,7 +43,7 @@ mod switch;
 use messages::tr;
 use picture::{Picture, Size};
 use viewkit::logs::{self, RecordIds};
-use viewkit::{Aspects, Definition, Find, Input, Outcome, Scope, shapes};
+use viewkit::{Aspects, Definition, Find, Input, Outcome, Scope, explain, shapes};
 
 use layout::Layout;
 use model::{Model, Source};
@@ -53,14 +53,20 @@ pub const LAYERS: &[&str] = &["code", "offsets", "empty-partitions"];
 /// The height of the note about hidden topics.
 const NOTE: f32 = 18.0;
 
-pub const DEFINITION: Definition = Definition {
-    keeps: beats::keeps,
-    beats: beats::beats,
-    has_clock: false,
-    scope: |_| Scope::of(Aspects::PRODUCERS),
-    draw,
-    measure,
-};
+pub const DEFINITION: Definition =
+    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, scope, draw, measure };
+
+fn scope(input: &Input<'_>) -> Scope {
+    let run = input.run();
+    let Some(source) = Source::choose(run.scenario, run.last, input.subject) else {
+        return Scope::of(Aspects::PRODUCERS);
+    };
+    // Transactions are not drawn, but they are why the sends of a fenced producer fail.
+    let has_failed = run.snapshot.producer(&source.producer.name).is_some_and(|now| now.failed_count > 0);
+    let aspects = if has_failed { Aspects::PRODUCERS.and(Aspects::TRANSACTIONS) } else { Aspects::PRODUCERS };
+    let producer = explain::Subject::Producer(source.producer.name.clone());
+    Scope::of(aspects).with([producer, explain::Subject::Topic(source.topic.into())])
+}
 
 fn measure(input: &Input<'_>) -> f32 {
     let run = input.run();

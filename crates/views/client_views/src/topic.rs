@@ -32,8 +32,8 @@
 //!
 //! Layers: `offsets` (offset labels, always on for a single log), `replicas` (the followers on each broker), `states`
 //! (the group's state and rebalance callbacks), `empty-partitions` (a lane for every empty partition) and `flow` (hides
-//! the tracks). The layer `split-keys` marks keys that are in several partitions with the item name `split`. The value
-//! `split_keys` counts these keys in all topics, even without that layer.
+//! the tracks). Keys that are in several partitions have the item name `split`, and the value `split_keys` counts them
+//! in all topics. The layer `split-keys` also reports them as the claim `keys-split`.
 
 mod attention;
 mod backlog;
@@ -44,11 +44,14 @@ mod card;
 mod claim;
 mod consumers;
 mod contents;
+mod coordinators;
 mod copies;
 mod follow;
 mod groups;
+mod handovers;
 mod hashing;
 mod header;
+mod headline;
 mod incidents;
 mod lanes;
 mod layers;
@@ -89,7 +92,7 @@ pub(crate) use producers::{
 };
 use viewkit::labels::Space;
 use viewkit::logs::RecordIds;
-use viewkit::{Aspects, Claim as _, Definition, Input, Outcome, Scope, switches};
+use viewkit::{Aspects, Claim as _, Definition, Find, Input, Outcome, Scope, explain, switches};
 pub(crate) use waits::metadata_refresh;
 
 pub const LAYERS: &[&str] = &["offsets", "replicas", "states", "empty-partitions"];
@@ -100,7 +103,7 @@ pub const DEFINITION: Definition = Definition {
     keeps: beats::keeps,
     beats: |trace| beats::beats(trace, Layers::of_topic(trace.subject)),
     has_clock: false,
-    scope: |_| Scope::of(Aspects::ALL),
+    scope,
     draw,
     measure: |input| {
         let switch = commit_switch(input).or_else(|| viewkit::header::details(input, LAYERS));
@@ -110,10 +113,29 @@ pub const DEFINITION: Definition = Definition {
 
 pub const OVERVIEW: Definition = Definition {
     beats: |trace| beats::beats(trace, Layers::of_overview(trace.subject)),
+    scope: |_| Scope::of(Aspects::ALL),
     draw: draw_overview,
     measure: |input| measure(input, Layers::of_overview(input.subject), false),
     ..DEFINITION
 };
+
+/// Limits the explanations to the topics in view and their clients.
+fn scope(input: &Input<'_>) -> Scope {
+    let run = input.run();
+    let topics =
+        model::topics_in_view(run.scenario, run.last, input.subject, Layers::of_topic(input.subject), run.touched);
+    let everything = Scope::of(Aspects::ALL);
+    if run.snapshot.user_topics().all(|topic| topics.contains(&&*topic.name)) {
+        return everything;
+    }
+    let consumers = run.inspection().consumers.iter().filter(|it| topics.iter().any(|topic| it.reads(topic)));
+    let writes_one = |producer: &&_| model::writes(run.scenario, producer).iter().any(|topic| topics.contains(topic));
+    let producers = run.snapshot.producers.iter().filter(writes_one);
+    everything
+        .with(topics.iter().map(|topic| explain::Subject::Topic((*topic).into())))
+        .with(consumers.filter_map(|consumer| consumer.group.clone().map(explain::Subject::Group)))
+        .with(producers.map(|producer| explain::Subject::Producer(producer.name.clone())))
+}
 
 fn commit_switch(input: &Input<'_>) -> Option<Control> {
     let values = [
@@ -128,7 +150,7 @@ fn commit_switch(input: &Input<'_>) -> Option<Control> {
 fn draw(input: &Input<'_>) -> Picture {
     let body = |input: &Input<'_>| body(input, Layers::of_topic(input.subject));
     let mut picture = viewkit::header::above(input, Vec::from_iter(commit_switch(input)), LAYERS, &body);
-    if let Some(line) = outcome::switched_commit(input).and(picture.items.iter_mut().find(|item| item.id == "outcome"))
+    if let Some(line) = headline::switched_commit(input).and(picture.items.iter_mut().find(|item| item.id == "outcome"))
     {
         Rc::make_mut(line).motion.is_cause = true;
     }
@@ -183,13 +205,13 @@ fn body(input: &Input<'_>, layers: Layers) -> (Picture, Outcome) {
     copies::draw(&mut picture, model, layout);
     draw_labels(&mut picture, model, layout);
     summary::describe(&mut picture, model);
-    (picture, outcome::of(model))
+    (picture, headline::of(model))
 }
 
 /// Draws the layers whose labels are placed in the remaining free space.
 fn draw_labels(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
-    let Layers { hashing, transactions, split_keys, tracks, .. } = model.layers;
-    if !model.is_scaled && (hashing || transactions || split_keys) {
+    let Layers { hashing, transactions, tracks, .. } = model.layers;
+    if !model.is_scaled && (hashing || transactions || splits::warned(model).next().is_some()) {
         let mut space = Space::between_words(picture);
         let cards = layout.consumers.shown.iter().map(|(_, card)| *card).chain(layout.brokers).chain(layout.arrivals);
         cards.chain(layout.topics.iter().map(|topic| topic.body)).for_each(|area| space.reserve(area));

@@ -37,6 +37,7 @@ mod metrics;
 mod migration;
 mod move_ids;
 mod overview;
+mod overview_marks;
 mod own;
 mod own_runs;
 mod pipeline;

@@ -152,7 +152,7 @@ fn a_partition_travels_from_one_member_to_another() {
 fn another_library_splits_keys_and_the_headline_says_why() {
     let mut player = example(20_000);
     let before = after(&mut player, 0, LAPTOP);
-    assert_eq!(["split_keys", "outcome.color"].map(|fact| &before.facts[fact]), ["0", "neutral"]);
+    assert_eq!(["split_keys", "outcome.kind"].map(|fact| &before.facts[fact]), ["0", "transaction-blocks"]);
     press(&mut player, "use-library:librdkafka@producer:mobile-app");
     after(&mut player, 3_000, LAPTOP);
     for size in SIZES {
@@ -164,17 +164,18 @@ fn another_library_splits_keys_and_the_headline_says_why() {
 }
 
 #[test]
-fn split_keys_are_a_warning_only_with_the_layer_and_a_partitioner() {
+fn split_keys_are_marked_unless_their_partitions_were_set_by_hand() {
     let libraries = "producer a client=java\nproducer b client=librdkafka\na send t dave\nb send t dave";
-    for (first_line, sends, is_warned) in [
-        ("overview", libraries, true),
-        ("topic show=split-keys", libraries, true),
-        ("topic", libraries, false),
-        ("overview", "a send t-0 dave\na send t-1 dave", false),
+    for (first_line, sends, is_warned, is_claimed) in [
+        ("overview", libraries, true, true),
+        ("topic show=split-keys", libraries, true, true),
+        ("topic", libraries, true, false),
+        ("overview", "a send t-0 dave\na send t-1 dave", false, false),
     ] {
         let text = format!("{first_line}\ntopic t partitions=3\n{sends}\nexpect split_keys=1");
         let picture = Still::new(&text, None, None).unwrap().picture(640.0, None);
-        assert_eq!(picture.facts["outcome.claim"] == "keys-split", is_warned, "{text}");
+        assert_eq!(picture.facts["outcome.claim"] == "keys-split", is_claimed, "{text}");
+        assert_eq!(picture.facts["outcome.kind"] == "keys-split", is_warned, "{text}");
         assert_eq!(picture.tone_of("split").is_some(), is_warned, "{text}");
     }
 }
@@ -187,7 +188,7 @@ fn a_duplicate_comes_before_split_keys() {
     press(&mut player, "drop-response@producer:mobile-app");
     let picture = after(&mut player, 70_000, LAPTOP);
     assert_eq!(picture.facts["outcome.claim"], "duplicated");
-    assert!(mentions(&picture, "keys-split"));
+    assert!(picture.tone_of("split").is_some());
 }
 
 #[test]
@@ -196,7 +197,7 @@ fn a_producer_counts_down_to_the_refresh_that_moves_its_keys() {
     press(&mut player, "add-partition@topic:orders");
     let picture = after(&mut player, 200, LAPTOP);
     let skip = picture.controls.iter().find(|control| control.id == "skip:metadata:mobile-app").expect("a countdown");
-    assert!(skip.text() == "Skip ahead" && area(&picture, "producer:mobile-app").holds(skip.area));
+    assert!(area(&picture, "producer:mobile-app").holds(skip.area));
     assert!(after(&mut player, 0, PHONE).controls.iter().any(|control| control.id.starts_with("skip:")));
     assert!(label(&after(&mut player, 10_000, LAPTOP), "outcome").contains("The partition count went from 3 to 4"));
 }

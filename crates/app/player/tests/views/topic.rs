@@ -141,7 +141,7 @@ fn menus_add_clients_and_partitions_and_break_brokers() {
     assert!(state(choose(&mut player, "broker:2", "Isolate"), "broker:2").contains("Isolated"));
     assert!(!state(choose(&mut player, "broker:2", "Reconnect"), "broker:2").contains("Isolated"));
     assert!(state(choose(&mut player, "broker:3", "Kill"), "broker:3").contains("Down"));
-    assert!(state(choose(&mut player, "consumer:A", "Stop polling"), "consumer:A").contains("Not polling"));
+    assert!(state(choose(&mut player, "consumer:A", "Stop polling"), "consumer:A").contains("Blocks the rebalance"));
 }
 
 #[test]

@@ -7,7 +7,7 @@ use picture::{Action, Picture, Size, Tone, check};
 use player::Player;
 use views::{Subject, View};
 
-use crate::support::{claim, mentions, player_at};
+use crate::support::{claim, player_at};
 
 const WIDE: Size = Size::new(1_340.0, 480.0);
 const PHONE: Size = Size::new(375.0, 480.0);
@@ -79,7 +79,6 @@ fn a_new_partition_waits_for_the_metadata_of_the_producer_and_then_of_the_group(
         let written = skip(&mut player, &grown, "skip:unused");
         assert_eq!(written.facts["knows.web"], "4");
         assert_eq!(written.facts["outcome.claim"], "keys-split");
-        assert!(mentions(&written, "old-metadata"));
         assert!(label(&skip(&mut player, &written, "skip:metadata:A"), "consumer:A").contains("4 partitions"));
     }
 }
@@ -109,7 +108,7 @@ fn a_consumer_that_stops_polling_counts_down_to_its_poll_timeout() {
 fn a_commit_error_goes_away_after_the_coordinator_has_moved() {
     let text = SHOP.replace("\"6000\"", "\"45000\"");
     let mut player = player_at(&course::scenario_from_text(&text).expect("it is valid"), View::Topic, 3_500);
-    assert_eq!(press(&mut player, "broker:1/kill", WIDE).facts["outcome.severity"], "bad");
+    assert_eq!(press(&mut player, "broker:1/kill", WIDE).facts["outcome.kind"], "leader-down");
     let healed = at(&mut player, Time::from_millis(30_000), WIDE);
     let failure =
         player.key_moments().iter().find(|it| it.label.contains("CommitFailed")).expect("a commit fails").time;

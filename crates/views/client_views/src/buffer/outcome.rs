@@ -7,7 +7,7 @@ use engine::snapshot::ClientProcess;
 use serde::Serialize;
 use units::{agree, count};
 use viewkit::sample::{error_name, is_expiry, is_refusal};
-use viewkit::{Context, Outcome};
+use viewkit::{Context, Kind, Outcome};
 
 use super::model::{Model, State};
 use super::{pool, thread};
@@ -57,9 +57,29 @@ pub fn of<'a>(model: &'a Model<'a>) -> Claim<'a> {
     }
 }
 
+impl Claim<'_> {
+    /// The explanations that this claim tells in terms of the producer's memory.
+    fn tells(&self) -> &'static [Kind] {
+        match self {
+            Claim::Dropped { .. } | Claim::Failed { .. } => &[Kind::SendsFailed],
+            Claim::Crashed | Claim::Frozen => &[Kind::ProducerDown],
+            Claim::Blocked { cause, .. }
+            | Claim::Throttled { cause }
+            | Claim::QueueFull { cause }
+            | Claim::HeldUp { cause }
+            | Claim::PilingUp { cause } => match cause.0.level.unreachable {
+                0 => &[Kind::CallBlocked, Kind::Unacknowledged],
+                // The detail line names the partitions whose leaders are down.
+                _ => &[Kind::CallBlocked, Kind::Unacknowledged, Kind::LeaderDown, Kind::Offline],
+            },
+            _ => &[],
+        }
+    }
+}
+
 impl viewkit::Claim for Claim<'_> {
     fn words(&self) -> Outcome {
-        match self {
+        let outcome = match self {
             Claim::Dropped { records, error, is_queue } => {
                 let cause = if *is_queue { "The queue was full" } else { "No memory was freed within max.block.ms" };
                 failed(*records, agree(*records, "was dropped", "were dropped"), cause, error)
@@ -92,14 +112,16 @@ impl viewkit::Claim for Claim<'_> {
                 .because("The application sends refused records later, so newer records arrive first.")
                 .because("Refused records are sent later, out of order."),
             Claim::NothingDropped { cause } => healthy(cause.0),
-        }
+        };
+        outcome.telling(self.tells())
     }
 }
 
 fn failed(records: u64, verb: &str, cause: &str, error: &str) -> Outcome {
     let records = count(records, "record");
     let outcome = Outcome::bad(format!("{records} {verb}")).or(format!("{records} failed"));
-    outcome.because(format!("{cause}: {error}.")).because(format!("{cause}.")).because(error)
+    // Records that are gone matter more than the wait of the next call.
+    outcome.because(format!("{cause}: {error}.")).because(format!("{cause}.")).because(error).pinned()
 }
 
 fn waiting(model: &Model<'_>, headline: &str) -> Outcome {

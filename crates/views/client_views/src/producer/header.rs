@@ -110,7 +110,7 @@ fn draw_client_controls(picture: &mut Picture, model: &Model<'_>, room: &mut Are
 
 /// Draws what the producer waits for at the right end of `room`: new metadata, or else the end of `linger.ms`.
 fn draw_wait(picture: &mut Picture, model: &Model<'_>, room: &mut Area) {
-    let refresh = model.now.and_then(|now| topic::metadata_refresh(now, &model.topic));
+    let refresh = model.now.and_then(|now| topic::metadata_refresh(model.run, now, &model.topic));
     let what = [tr!("linger.ms ends" as "countdown"), tr!("Sent" as "countdown")];
     let linger = model
         .batch
@@ -121,11 +121,12 @@ fn draw_wait(picture: &mut Picture, model: &Model<'_>, room: &mut Area) {
     let name = Font::BODY_BOLD.width(model.topic.name) + gap::LARGE;
     let keep = if has_others { name.min(120.0) } else { 40.0 };
     let width = (room.width * 0.6).min(room.width - keep).floor().clamp(110.0, 270.0);
-    if let Some(countdown) =
-        refresh.as_ref().map(|wait| wait.countdown()).or(linger).filter(|_| room.width >= width + keep)
-    {
+    if (refresh.is_some() || linger.is_some()) && room.width >= width + keep {
         let (area, rest) = room.split_right(width, gap::SMALL);
-        countdown.draw(picture, &model.input, area);
+        match refresh {
+            Some(wait) => wait.draw(picture, &model.input, area),
+            None => linger.into_iter().for_each(|countdown| countdown.draw(picture, &model.input, area)),
+        }
         *room = rest;
     }
 }

@@ -6,7 +6,8 @@ use engine::event::Decision;
 use engine::snapshot::ClientProcess;
 use messages::{tr, trn};
 use serde::Serialize;
-use viewkit::{Claim as _, Context, Outcome, Severity, events};
+use viewkit::explain::Color;
+use viewkit::{Claim as _, Context, Kind, Outcome, Severity, events};
 
 use super::model::{Model, SendState};
 use crate::topic;
@@ -39,7 +40,11 @@ pub fn of(model: &Model<'_>) -> Outcome {
     if let Some(now) = model.now.filter(|now| now.process != ClientProcess::Running) {
         return Claim::NotSending { producer, has_crashed: now.process == ClientProcess::Crashed }.outcome();
     }
-    topic::failed_sends(&model.input, &model.source.producer.name).unwrap_or_else(|| newest(model).outcome())
+    let outcome =
+        topic::failed_sends(&model.input, &model.source.producer.name).unwrap_or_else(|| newest(model).outcome());
+    // The view is asked where a record goes, which matters more than harmless news such as a restart.
+    let is_harmless = model.input.leading().is_some_and(|leading| leading.color < Color::Amber);
+    if is_harmless && !outcome.is_unworded { outcome.pinned() } else { outcome }
 }
 
 fn newest<'a>(model: &'a Model<'_>) -> Claim<'a> {
@@ -74,7 +79,8 @@ impl viewkit::Claim for Claim<'_> {
     fn words(&self) -> Outcome {
         match *self {
             Claim::NotSending { producer, has_crashed } => Outcome::warning(tr!("No records are being sent"))
-                .because(if has_crashed { tr!("{producer} has crashed.") } else { tr!("{producer} is frozen.") }),
+                .because(if has_crashed { tr!("{producer} has crashed.") } else { tr!("{producer} is frozen.") })
+                .telling(&[Kind::ProducerDown]),
             Claim::NothingSent => Outcome::neutral(tr!("Nothing has been sent yet")),
             Claim::Blocked => {
                 Outcome::warning(tr!("send() is blocked")).because(tr!("It is waiting for metadata or free memory."))

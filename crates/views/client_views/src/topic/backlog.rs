@@ -1,6 +1,5 @@
 //! Computes how far a consumer is behind, including the records that it has polled but not yet processed.
 
-use engine::EventKind;
 use engine::event::TopicPartition;
 use engine::snapshot::{ClientProcess, ConsumerSnapshot};
 use messages::{tr, trn};
@@ -9,40 +8,22 @@ use viewkit::logs::Log;
 use super::model::Model;
 use super::words;
 
-/// Counts the unprocessed records from a consumer's latest poll. Returns 0 if the view's optional `backlog` layer is
-/// off.
-pub fn unprocessed(model: &Model<'_>, consumer: &ConsumerSnapshot) -> u64 {
-    let until = consumer.membership.as_ref().and_then(|membership| membership.busy_until);
-    let Some(until) = until.filter(|_| model.layers.backlog && consumer.process == ClientProcess::Running) else {
-        return 0;
-    };
-    let polled = consumer.recent.last().map_or(model.run.snapshot.moment, |record| record.read);
-    match model.run.starts.processing(&consumer.name, polled).1.0 {
-        0 => 0,
-        each => until.0.saturating_sub(model.input.now.0).div_ceil(each).min(consumer.read_count),
+/// Returns how many records of a consumer's latest poll are unprocessed, by partition. Returns nothing if the view's
+/// optional `backlog` layer is off.
+fn polled<'a>(model: &Model<'a>, consumer: &ConsumerSnapshot) -> &'a [(TopicPartition, u64)] {
+    if !model.layers.backlog || consumer.process != ClientProcess::Running {
+        return &[];
     }
+    model.run.inspection().consumer(&consumer.name).map_or(&[], |inspected| &inspected.unprocessed)
+}
+
+pub fn unprocessed(model: &Model<'_>, consumer: &ConsumerSnapshot) -> u64 {
+    polled(model, consumer).iter().map(|(_, count)| count).sum()
 }
 
 /// Returns how many of a consumer's unprocessed records are in this log.
 pub fn unprocessed_in(model: &Model<'_>, consumer: &ConsumerSnapshot, log: &Log<'_>) -> u64 {
-    let (mut left, mut own) = (unprocessed(model, consumer), 0);
-    // Reading preloaded records emits no event. A consumer that has read only one partition needs no search.
-    let mut read = consumer.positions.iter().filter(|at| at.position > 0);
-    if let (Some(only), None) = (read.next(), read.next()) {
-        return if (&*only.topic, only.partition) == (log.topic, log.number) { left } else { 0 };
-    }
-    for event in model.run.past.iter().rev() {
-        match &event.kind {
-            _ if left == 0 => break,
-            EventKind::RecordsRead { consumer: name, partition, records, .. } if *name == consumer.name => {
-                let count = left.min(records.len() as u64);
-                left -= count;
-                own += if log.is(partition) { count } else { 0 };
-            }
-            _ => {}
-        }
-    }
-    own
+    polled(model, consumer).iter().filter(|(partition, _)| log.is(partition)).map(|(_, count)| count).sum()
 }
 
 /// The partitions on which a running consumer has called `pause()`.

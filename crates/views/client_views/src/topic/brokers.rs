@@ -9,15 +9,17 @@ use moves::actions;
 use moves::actions::{Verb, removal};
 use picture::{Area, Dash, Icon, Item, ItemId, Part, Picture, Point, Shade, Swatch, Text, Tone, marks};
 use viewkit::logs::{self, Topic};
-use viewkit::{Font, Input, Offers, events, font_size, gap, shapes};
+use viewkit::{Font, Input, Offers, events, explain, font_size, gap, shapes, status};
 
 use super::layers::Layers;
 use super::racks::Racks;
 use super::words::Noun;
-use super::{blank, card, menu_card, waits};
+use super::{blank, card, coordinators, menu_card, waits};
 
 const CARD_MIN: f32 = 84.0;
 const CARD_MAX: f32 = 640.0;
+/// From this height on, a card of the overview has a second line for what its broker coordinates.
+pub const TWO_LINES: f32 = 42.0;
 const BUTTONS: &[&[Verb]] =
     &[&[Verb::Kill, Verb::Start], &[Verb::Stop, Verb::Unfreeze], &[Verb::Isolate, Verb::Reconnect]];
 /// The pitch of replicas with and without their partition's number.
@@ -157,8 +159,10 @@ fn draw_card(
 ) {
     let mut replicas: Vec<_> = topics.iter().flat_map(|topic| replicas(input, topic, broker.id)).collect();
     let trouble = trouble(input, broker);
+    let is_blocker = card::part(input, &explain::Subject::Broker(broker.id)) == Some(status::Part::Blocks);
     let (tone, body) = match trouble {
         Some(_) => (Tone::Bad, marks::tinted_card(area, Tone::Bad)),
+        None if is_blocker => (Tone::Warn, marks::tinted_card(area, Tone::Warn).stroke(Tone::Warn, 1.75)),
         None if replicas.iter().any(|each| each.is_selected && each.role == Role::Leader) => {
             (Tone::Accent, marks::tinted_card(area, Tone::Accent).stroke(Tone::Accent, 2.0))
         }
@@ -167,6 +171,14 @@ fn draw_card(
     let id = ItemId::Broker(broker.id).to_string();
     let is_wide = area.width >= 170.0;
     let mut room = area.inset(if is_wide { 12.0 } else { 7.0 }, 0.0);
+    let coordinated = if layers.whole_system { coordinators::wordings(input, broker.id) } else { Vec::new() };
+    let has_two_lines = layers.whole_system && area.height >= TWO_LINES;
+    let mut second_line = Vec::new();
+    if has_two_lines {
+        let line;
+        (line, room) = room.inset(0.0, 2.0).split_bottom(area.height / 2.0 - 4.0, 0.0);
+        second_line = coordinators::parts(&coordinated, line);
+    }
     let title = title(broker.id);
     let offers = Offers::of(input, |state| actions::broker(state, broker.id));
     let row = Area::around(room.center(), area.width - if is_wide { 16.0 } else { 6.0 }, 24.0);
@@ -199,14 +211,19 @@ fn draw_card(
         "leader of {led} partitions, follower of {followed}"
     );
     let state = trouble.map(|(word, _)| format!("{word}, ")).unwrap_or_default();
-    let label = format!("{title}: {state}{roles}");
-    item = item.with(name).label(label);
+    let coordinates = coordinated.first().map(|words| format!(". {words}")).unwrap_or_default();
+    let label = format!("{title}: {state}{roles}{coordinates}");
+    item = item.with(name).with_all(second_line).label(label);
     if let Some(wait) = waits::of_broker(input, broker).filter(|_| room.width >= 110.0) {
         picture.add(item);
-        return wait.countdown().draw(picture, input, Area::around(room.center(), room.width, 24.0));
+        return wait.draw(picture, input, Area::around(room.center(), room.width, room.height.min(24.0)));
     }
     if names_partitions(layers) {
-        return picture.add(item.with(leadership(input, topics, broker.id, room)));
+        let leads = leadership(input, topics, broker.id, room);
+        if !has_two_lines {
+            item = item.with_all(coordinators::parts(&coordinated, room.split_left(leads.width(), gap::LARGE).1));
+        }
+        return picture.add(item.with(leads));
     }
     picture.add(item.with_all(replica_marks(&replicas, topics, room)));
 }

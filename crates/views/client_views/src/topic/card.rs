@@ -5,12 +5,13 @@ use moves::actions::Verb;
 use picture::{Action, Area, Dash, Icon, Item, Part, Picture, Segment, Tone, marks};
 use viewkit::buttons::is_listed;
 use viewkit::labels::Space;
-use viewkit::{Font, Input, Offers, Press, font_size, shapes};
+use viewkit::status::{self, Status};
+use viewkit::{Font, Input, Offers, Press, Wait, explain, font_size, shapes};
 
 use super::layout::Folded;
 use super::menu_card::{self, Lines};
 use super::model::Model;
-use super::waits::Wait;
+use super::waits;
 use super::words::Noun;
 
 /// From this width on, a line holds two things.
@@ -18,27 +19,21 @@ const WIDE: f32 = 150.0;
 /// From this height on, the buttons of a wide card have their own row.
 pub const WITH_BUTTONS: f32 = 84.0;
 const BUTTON: f32 = 24.0;
+/// The narrowest line that holds a countdown or a notice.
+const BODY_MIN: f32 = WIDE - 12.0;
+/// The room for the icon before a status.
+const ICON: f32 = 17.0;
 /// The height of a card with only a name and a state, and the pitch of the rows of records that may follow.
 pub const BRIEF: f32 = 42.0;
 pub const COPY_PITCH: f32 = 23.0;
 
-/// The state of a client.
-pub struct Status {
-    /// The longest first.
-    pub wordings: Vec<String>,
-    pub tone: Tone,
-}
-
-impl Status {
-    pub fn new(wording: impl Into<String>, tone: Tone) -> Status {
-        Status { wordings: vec![wording.into()], tone }
-    }
-
-    /// Adds a shorter wording.
-    pub fn or(mut self, wording: impl Into<String>) -> Status {
-        self.wordings.push(wording.into());
-        self
-    }
+/// The part that a client or a broker has in the leading explanation, if that is a problem.
+pub fn part(input: &Input<'_>, subject: &explain::Subject) -> Option<status::Part> {
+    let all = input.explanations();
+    // Most pictures have no problem, and each card would otherwise copy the leading explanation.
+    all.iter().find(|it| it.color >= explain::Color::Amber && it.subjects.contains(subject))?;
+    let is_problem = input.leading()?.color >= explain::Color::Amber;
+    if is_problem { status::part(input, subject) } else { None }
 }
 
 /// What a card says.
@@ -52,6 +47,8 @@ pub struct Client<'a> {
     pub tone: Tone,
     pub status: Status,
     pub has_ended: bool,
+    /// Whether it blocks or waits in a problem that the headline reports.
+    pub part: Option<status::Part>,
     /// An error or a callback.
     pub notice: Option<Status>,
     pub wait: Option<&'a Wait>,
@@ -98,12 +95,19 @@ impl Card {
         Card { area, ..Card::new(Area { x: area.x + 2.0, y: area.y, width: area.width - 2.0, height: BRIEF }, false) }
     }
 
-    /// A card with the button for its menu beside the name. Its body is only for a countdown.
+    /// A card with the button for its menu beside the name. A countdown takes the line of the status, which moves
+    /// beside the name, so that the card keeps its size.
     pub fn with_menu(picture: &mut Picture, input: &Input<'_>, client: &Client<'_>, area: Area, lines: Lines) -> Card {
         let mut name = Area { width: lines.name.width + 4.0, ..lines.name };
         menu_card::place_more(picture, input, (&client.id, client.name), &mut name);
-        let status = if lines.status.width > 0.0 { lines.status } else { name };
-        Card { area, name, status, body: lines.countdown, buttons: Area::default() }
+        let card = Card { area, name, status: name, ..Card::default() };
+        match lines.status {
+            line if line.width == 0.0 => card,
+            line if client.wait.is_some() && line.width >= BODY_MIN && line.height >= menu_card::COUNTDOWN => {
+                Card { body: line, ..card }
+            }
+            line => Card { status: line, ..card },
+        }
     }
 
     /// Keeps the right end of the lines free that would reach into `taken`.
@@ -119,6 +123,13 @@ impl Card {
     pub fn draw(mut self, picture: &mut Picture, input: &Input<'_>, client: &Client<'_>, details: Vec<Part>) {
         let body = match (client.status.tone, client.tone) {
             (Tone::Bad, _) => marks::tinted_card(self.area, Tone::Bad).stroke(Tone::Bad, 1.5),
+            _ if client.part == Some(status::Part::Blocks) => {
+                marks::tinted_card(self.area, Tone::Warn).stroke(Tone::Warn, 1.75)
+            }
+            (_, tone) if client.part == Some(status::Part::Waits) => {
+                let outline = if tone == Tone::Ink { Tone::Dim } else { tone };
+                marks::card(self.area).stroke(outline, 1.25).dash(Dash::Dashed)
+            }
             _ if client.has_ended => marks::card(self.area).dash(Dash::Dashed),
             (Tone::Warn, Tone::Ink) => marks::card(self.area).stroke(Tone::Warn, 1.25),
             (_, Tone::Ink) => marks::card(self.area),
@@ -126,17 +137,17 @@ impl Card {
         };
         let mut item = client.offers.attach(Item::new(&client.id).with(body).named(&client.id, client.tone));
         item.menu.extend_from_slice(&client.menu);
-        let has_body = self.body.width >= WIDE - 12.0;
+        let has_body = self.body.width >= BODY_MIN;
         let brief_wait = client.wait.filter(|_| !has_body);
         self.place_buttons(picture, input, client, brief_wait);
-        let countdown = brief_wait.map(|wait| wait.status(input.now));
+        let countdown = brief_wait.map(|wait| waits::status(wait, input.now));
         let status = countdown.as_ref().or(client.notice.as_ref().filter(|_| !has_body && !client.has_ended));
         // The response to a press comes first.
         let status = status.filter(|_| client.status.tone != Tone::Accent);
         item = item.with_all(self.heading(client, status.unwrap_or(&client.status)));
         match (client.wait, &client.notice) {
             (Some(wait), _) if input.subject.may_adjust("commands") && !has_body && input.now < wait.until => {
-                let name = Press::SKIP.with(wait.countdown().id, "");
+                let name = Press::SKIP.with(&wait.id, "");
                 item = item.offers(Segment::new(tr!("Skip ahead"), Action::Skip(wait.until.0)).named(name));
             }
             (None, Some(notice)) if has_body => {
@@ -152,14 +163,14 @@ impl Card {
                 .selectable(),
         );
         if let Some(wait) = client.wait.filter(|_| has_body) {
-            wait.countdown().draw(picture, input, self.body);
+            wait.draw(picture, input, self.body);
         }
     }
 
     fn place_buttons(&mut self, picture: &mut Picture, input: &Input<'_>, client: &Client<'_>, wait: Option<&Wait>) {
         let row = Area { x: self.buttons.x - 4.0, width: self.buttons.width + 4.0, ..self.buttons };
         let has_own_row = row.y + 0.5 >= self.status.bottom() && self.buttons.width > 0.0;
-        let skip = wait.filter(|_| has_own_row).and_then(|wait| wait.countdown().skip(input, tr!("Skip")));
+        let skip = wait.filter(|_| has_own_row).and_then(|wait| wait.with_countdown(|it| it.skip(input, tr!("Skip"))));
         let skip = skip.filter(|skip| skip.natural_width() + 36.0 <= row.width);
         let keep = match &skip {
             Some(skip) => skip.natural_width() + 4.0,
@@ -176,7 +187,7 @@ impl Card {
 
     fn heading(&self, client: &Client<'_>, status: &Status) -> Vec<Part> {
         let has_crashed = client.has_ended && client.status.tone == Tone::Bad;
-        let icon =
+        let mut icon =
             has_crashed.then(|| Part::icon(Icon::Bolt, self.name.at(0.0, 0.5).offset(5.0, 0.0), 13.0, Tone::Bad));
         let mut room = self.name.split_left(if has_crashed { 14.0 } else { 0.0 }, 0.0).1;
         let size =
@@ -190,7 +201,15 @@ impl Card {
             room.width -= state.width() + 4.0;
             state
         } else {
-            Font::SMALL.text(self.status.at(0.0, 0.5), words(self.status.width))
+            // An icon never costs words.
+            let chosen = words(self.status.width);
+            let has_icon = icon.is_none() && Font::SMALL.width(&chosen) + ICON <= self.status.width;
+            let mut start = self.status.at(0.0, 0.5);
+            if has_icon && let Some(own) = status.icon {
+                icon = Some(Part::icon(own, start.offset(6.0, 0.0), 13.0, status.tone));
+                start = start.offset(ICON, 0.0);
+            }
+            Font::SMALL.text(start, chosen)
         };
         let suffix = client.suffix.map(|suffix| format!(" · {suffix}"));
         if let Some(suffix) = suffix.filter(|it| title.width() + Font::SMALL.width(it) <= room.width) {

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use config_keys::{Configured, Key};
+use engine::inspection::{ConsumerState, TimerKind};
 use engine::snapshot::{ClientProcess, ConsumerSnapshot, PositionSnapshot};
 use engine::{Command, NodeId};
 use messages::{msg, tr, trn};
@@ -13,14 +14,14 @@ use picture::{Area, Dash, Item, ItemId, Part, Picture, Point, Shade, Tone, curve
 use viewkit::logs::{self, Lane};
 use viewkit::names::short_partition;
 use viewkit::sample::error_name;
-use viewkit::{Find, Font, Offers, gap, role};
+use viewkit::status::{self, Status};
+use viewkit::{Find, Font, Offers, explain, gap, role};
 
-use super::card::{self, Card, Client, Status};
+use super::card::{self, Card, Client};
 use super::layout::Layout;
 use super::model::{Consumer, Model, assigned, is_share, recent_commands};
-use super::waits::Timer;
 use super::words::{self, Noun};
-use super::{backlog, groups, links, menu_card, rails, tiles};
+use super::{backlog, groups, handovers, links, menu_card, rails, tiles};
 
 /// The maximum total number of wires to consumer cards.
 const WIRES_MAX: usize = 48;
@@ -39,19 +40,8 @@ pub fn split(body: Area) -> (Area, Area) {
     )
 }
 
-/// Whether `close()` has finished.
-pub fn is_closed(consumer: &ConsumerSnapshot) -> bool {
-    consumer.membership.as_ref().is_some_and(|membership| membership.is_closed)
-}
-
 fn reads_elsewhere<'a>(model: &Model<'_>, layout: &Layout<'_>, consumer: &'a ConsumerSnapshot) -> Option<&'a str> {
     layout.elsewhere(model, &Vec::from_iter(assigned(consumer).map(|(topic, ..)| topic)))
-}
-
-/// Whether a consumer's start time is still in the future. Snapshots include such consumers too.
-fn starts_later(model: &Model<'_>, consumer: &ConsumerSnapshot) -> bool {
-    let spec = model.run.scenario.consumers.iter().find(|spec| *spec.name == *consumer.name);
-    consumer.positions.is_empty() && spec.and_then(|spec| spec.start).is_some_and(|start| model.input.now.0 < start.0)
 }
 
 /// Returns a label for the consumer's most recent API call, if it has just made one.
@@ -87,17 +77,15 @@ fn status(model: &Model<'_>, layout: &Layout<'_>, consumer: &ConsumerSnapshot, h
         true => Status::new(word, Tone::Warn),
         false => Status::new(with_lag(word), Tone::Warn).or(word),
     };
-    match (consumer.process, latest_call(model, &consumer.name), reads_elsewhere(model, layout, consumer)) {
-        _ if model.conceals(ItemId::consumer(&consumer.name)) => {
-            Status::new(tr!("Select to examine"), Tone::Dim).or(tr!("Examine")).or("?")
-        }
-        (ClientProcess::Crashed, ..) => Status::new(tr!("Crashed"), Tone::Bad),
-        (ClientProcess::Frozen, ..) => Status::new(tr!("Frozen"), Tone::Warn),
-        _ if consumer.error.is_some() => Status::new(tr!("Failed"), Tone::Bad),
-        _ if model.run.audit.refusal_of(&consumer.name).is_some() => Status::new(tr!("Refused"), Tone::Bad),
-        _ if is_closed(consumer) => Status::new(tr!("Closed"), Tone::Dim),
-        (_, Some(call), _) if is_plain => Status::new(call, Tone::Accent),
-        (_, Some(call), _) => Status::new(with_lag(&call), Tone::Accent).or(call),
+    if model.conceals(ItemId::consumer(&consumer.name)) {
+        return Status::new(tr!("Select to examine"), Tone::Dim).or(tr!("Examine")).or("?");
+    }
+    if let Some(status) = shared_status(model, consumer) {
+        return status;
+    }
+    match (latest_call(model, &consumer.name), reads_elsewhere(model, layout, consumer)) {
+        (Some(call), _) if is_plain => Status::new(call, Tone::Accent),
+        (Some(call), _) => Status::new(with_lag(&call), Tone::Accent).or(call),
         _ if consumer.is_paused && processing > usual => hindered(tr!("Slow, paused")),
         _ if consumer.is_paused => hindered(tr!("Not polling")).or(tr!("Paused")),
         _ if !backlog::paused(consumer).is_empty() => {
@@ -108,13 +96,10 @@ fn status(model: &Model<'_>, layout: &Layout<'_>, consumer: &ConsumerSnapshot, h
             status.or(trn!(count, "{count} paused", "{count} paused")).or(tr!("Paused"))
         }
         _ if processing > usual => hindered(tr!("Slow")),
-        _ if model.layers.whole_system && starts_later(model, consumer) => {
-            Status::new(tr!("Not started"), Tone::Dim).or(tr!("Later"))
-        }
         _ if is_share(consumer) => Status::new(read, Tone::Dim),
         _ if consumer.positions.is_empty() => Status::new(tr!("No partitions"), Tone::Dim).or(tr!("Idle")),
         _ if model.layers.has_menus() => pace(model, consumer, lag),
-        (.., Some(topic)) => {
+        (_, Some(topic)) => {
             Status::new(tr!("Reads {topic}"), Tone::Dim).or(tr!("On {topic}")).or(tr!("Other topic")).or(tr!("Busy"))
         }
         // A narrow picture may have no arrow per partition. In that case, the card lists the partitions.
@@ -135,6 +120,26 @@ fn status(model: &Model<'_>, layout: &Layout<'_>, consumer: &ConsumerSnapshot, h
             let owned: String = owned.map(|(_, number, _)| short_partition(number) + " ").collect();
             Status::new(format!("{owned}· {}", tr!("lag {lag}")), Tone::Dim).or(tr!("Lag {lag}")).or(lag.to_string())
         }
+    }
+}
+
+/// Returns what every view says about a consumer that has stopped, or that has a part in the leading explanation.
+fn shared_status(model: &Model<'_>, consumer: &ConsumerSnapshot) -> Option<Status> {
+    let (input, name) = (&model.input, &*consumer.name);
+    let trouble = match model.run.inspection().consumer(name)?.state {
+        // The card says more about these, such as the lag or the call that was just made.
+        ConsumerState::NotPolling | ConsumerState::Leaving if model.run.audit.refusal_of(name).is_none() => None,
+        ConsumerState::NotStarted if !model.layers.whole_system => None,
+        _ => status::trouble(input, name),
+    };
+    let has_part = card::part(input, &explain::Subject::Consumer(consumer.name.clone())).is_some();
+    let part = if has_part { status::in_explanation(input, name) } else { None };
+    match (trouble, part) {
+        (Some(mut trouble), Some(part)) => {
+            trouble.wordings.insert(0, format!("{} · {}", trouble.wordings[0], part.wordings[0]));
+            Some(trouble)
+        }
+        (trouble, part) => trouble.or(part),
     }
 }
 
@@ -170,7 +175,10 @@ fn pace(model: &Model<'_>, consumer: &ConsumerSnapshot, lag: u64) -> Status {
     match lag {
         0 => Status::new(tr!("Caught up"), Tone::Dim).or(tr!("Lag {lag}")),
         _ if consumer.is_read_committed && consumer.positions.iter().any(is_held_back) => {
-            Status::new(tr!("Waits for a transaction"), Tone::Dim).or(tr!("Awaits commit")).or(tr!("Waits"))
+            // A steady producer's transactions end too soon to have an explanation.
+            let brief =
+                Status::new(tr!("Waits for a transaction"), Tone::Dim).or(tr!("Awaits commit")).or(tr!("Waits"));
+            status::awaiting_commit(&model.input, &consumer.name).unwrap_or(brief)
         }
         _ if model.is_assigning() && consumer.positions.iter().any(|at| at.position == 0) => {
             Status::new(tr!("Assigned"), Tone::Dim)
@@ -189,8 +197,7 @@ pub fn notice(model: &Model<'_>, consumer: &ConsumerSnapshot) -> Option<Status> 
     let fatal = consumer.error.as_ref().map(|error| Status::new(error_name(error), Tone::Bad));
     let incident = model.incidents.get(&*consumer.name);
     let incident = incident.filter(|incident| incident.tone != Tone::Ink || model.layers.states);
-    fatal.or(incident
-        .map(|incident| Status { wordings: incident.wordings().map(str::to_owned).into(), tone: incident.tone }))
+    fatal.or(incident.map(|incident| incident.status()))
 }
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
@@ -264,7 +271,9 @@ fn draw_wires(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     for lane in layout.lanes.iter().filter(|lane| lane.log.state.is_some()) {
         for reader in model.readers_of(&lane.log) {
             let owners = model.owners(&lane.log, reader).filter(|(place, _)| {
-                layout.consumers.has(*place) && model.consumers[*place].now.is_some_and(|now| !model.is_gone(now))
+                let is_owner =
+                    |now| !model.is_gone(now) && (!model.layers.has_menus() || !model.has_lost_partitions(now));
+                layout.consumers.has(*place) && model.consumers[*place].now.is_some_and(is_owner)
             });
             for (index, (place, _)) in owners.enumerate().take(WIRES_MAX.saturating_sub(count)) {
                 let Some(card) = layout.consumers.of(place) else { continue };
@@ -319,8 +328,10 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, plac
     let who = consumer.group.map_or_else(|| tr!("Consumer {name}"), |group| tr!("Consumer {name} of group {group}"));
     let partitions = words::partitions(assigned(now).count());
     let status = status(model, layout, now, room.is_some());
+    let part = card::part(&model.input, &explain::Subject::Consumer(now.name.clone()));
     let client = Client {
         id: id.clone(),
+        part,
         name,
         label: format!("{who}: {partitions}, {}", status.wordings[0]),
         suffix: group.filter(|_| !is_brief && (!layout.is_single || room.is_none())),
@@ -329,7 +340,7 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, plac
         has_ended: actions::has_ended(now) && !is_concealed,
         notice: notice(model, now).filter(|notice| !is_brief || notice.tone != Tone::Ink),
         // A small card has only one line, so show the state instead of the countdown.
-        wait: consumer.wait.as_ref().filter(|wait| !is_brief || wait.timer == Timer::Metadata),
+        wait: consumer.wait.as_ref().filter(|wait| !is_brief || wait.kind == TimerKind::Metadata),
         offers: Offers::of(&model.input, |state| actions::consumer(state, &now.name)),
         menu: Vec::new(),
         buttons: match layout.is_single {
@@ -339,10 +350,14 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, plac
         },
     };
     if model.layers.has_menus() {
-        let (title, lines) = (title(model, place, area), menu_card::of_consumer(model, consumer).lines(area));
-        let client = Client { name: &title, suffix: now.is_read_committed.then_some("read_committed"), ..client };
+        let title = title(model, place, area);
+        let lines = menu_card::of_consumer(model).lines(area);
+        let apart = handovers::countdown_row(model, layout, place, area).zip(client.wait);
+        let wait = if apart.is_some() { None } else { client.wait };
+        let client = Client { name: &title, suffix: now.is_read_committed.then_some("read_committed"), wait, ..client };
         Card::with_menu(picture, &model.input, &client, area, lines).draw(picture, &model.input, &client, Vec::new());
         tiles::draw_owned(picture, model, place, lines.rows[0]);
+        apart.into_iter().for_each(|(row, wait)| wait.draw(picture, &model.input, row));
     } else {
         let details = room.map(|room| assignment(model, layout, consumer, room)).unwrap_or_default();
         card.draw(picture, &model.input, &client, details);
@@ -377,6 +392,9 @@ fn assignment(model: &Model<'_>, layout: &Layout<'_>, consumer: &Consumer<'_>, a
     let Some(now) = consumer.now.filter(|now| !model.is_gone(now)) else {
         return line(tr!("No partitions").to_owned());
     };
+    if model.has_lost_partitions(now) && assigned(now).next().is_some() {
+        return line(tr!("Partitions lost").to_owned());
+    }
     let shown = assigned(now).filter(|(name, ..)| model.topics.iter().any(|topic| topic.name == *name));
     let owned: Vec<_> = shown.collect();
     let is_mixed = owned.iter().any(|(topic, partition, _)| *topic != owned[0].0 || *partition >= 100);

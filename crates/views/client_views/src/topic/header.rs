@@ -236,7 +236,7 @@ fn count_hidden_topics(picture: &mut Picture, model: &Model<'_>, room: &mut Area
 
 fn title(model: &Model<'_>, topic: &Topic<'_>, area: Area, size: f32) -> Item {
     let partitions = words::partitions(topic.partition_count());
-    let count: u64 = topic.logs().map(|log| log.record_count.min(log.end.saturating_sub(log.start))).sum();
+    let count: u64 = topic.logs().map(|log| model.record_count(&log)).sum();
     let records = words::records(count);
     let heading = |message: &str| words::heading(area.at(0.0, 0.5), size, message, topic.name);
     let whole = heading(&tr!("Topic {topic}", topic = words::NAME));

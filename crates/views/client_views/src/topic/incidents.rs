@@ -7,6 +7,7 @@ use messages::{Message, msg, tr};
 use picture::Tone;
 use small_maps::SmallMap;
 use viewkit::sample::error_name;
+use viewkit::status::Status;
 use viewkit::{Archive, Input};
 
 /// How far back incidents are looked for.
@@ -49,7 +50,7 @@ fn with_reason(event: &Event, reason: Option<WarningReason>) -> Option<Incident<
             }
         }
         EventKind::Group(GroupEvent::CommitReturned { consumer, error: Some(error), .. }) => {
-            (consumer, Some(error_name(error)), msg!("Commit failed"), Tone::Bad)
+            (consumer, Some(error_name(error)), msg!("Offset commit failed"), Tone::Bad)
         }
         EventKind::Group(GroupEvent::PollFailed { consumer, error, .. }) => {
             (consumer, Some(error_name(error)), msg!("Poll failed"), Tone::Bad)
@@ -79,10 +80,23 @@ pub fn open<'a>(input: &Input<'a>) -> SmallMap<&'a str, Incident<'a>> {
     open
 }
 
-impl Incident<'_> {
+impl<'a> Incident<'a> {
+    /// Returns Kafka's name for it and a summary, as the claim `consumer-error` reports them.
+    pub fn reported(&self) -> [&'a str; 2] {
+        let summary = if self.is_commit { "Commit failed" } else { self.summary.text() };
+        [self.wordings()[0], summary]
+    }
+
     /// Returns a long and a short description.
-    pub fn wordings(&self) -> [&str; 2] {
+    pub fn wordings(&self) -> [&'a str; 2] {
         [self.name.unwrap_or(tr!("max.poll.interval.ms exceeded")), self.summary.text()]
+    }
+
+    /// What a consumer's card says about it.
+    pub fn status(&self) -> Status {
+        let [long, short] = self.wordings();
+        let status = Status::new(long, self.tone).or(short);
+        if self.is_commit { status.or(tr!("Offset error")) } else { status }
     }
 
     fn ends_with(&self, event: &Event, now: Time) -> bool {

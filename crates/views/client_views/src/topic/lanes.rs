@@ -146,9 +146,10 @@ fn next_slot(model: &Model<'_>, lane: &Lane<'_>) -> Item {
 /// Draws a countdown to the next metadata refresh in a new partition that no producer has discovered yet.
 fn explain_unused(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, topic: &Topic<'_>) {
     let lane = model.first_unused(topic).and_then(|number| layout.lane(topic.name, number));
-    let waiting = model.producers.iter().filter(|producer| producer.wait.is_some());
-    let wait =
-        waiting.filter_map(|producer| waits::metadata_refresh(producer.now?, topic)).min_by_key(|wait| wait.until);
+    let waiting = model.producers.iter().filter(|producer| producer.awaits_metadata());
+    let wait = waiting
+        .filter_map(|producer| waits::metadata_refresh(model.run, producer.now?, topic))
+        .min_by_key(|wait| wait.until);
     let (Some(lane), Some(wait)) = (lane, wait) else { return };
     let id = if topic.name == model.topic().name { "unused".to_owned() } else { format!("unused:{}", topic.name) };
     let slot = lane.slot(0);
@@ -164,7 +165,7 @@ fn explain_unused(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>,
     ];
     if area.width >= 130.0 {
         let line = Area::around(area.center(), area.width, area.height.clamp(18.0, 26.0));
-        Countdown { id: &id, what, ..wait.countdown() }.draw(picture, &model.input, line);
+        Countdown { id: &id, what, since: wait.since, until: wait.until }.draw(picture, &model.input, line);
     }
 }
 
@@ -236,7 +237,8 @@ pub fn draw_records(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_
             if is_landing(entry) { item.via(routes::route(layout, lane, card, entry.offset)) } else { item }
         };
         // Do not outline the newest record if outlines already mark the keys that are in several partitions.
-        let has_edge = !model.layers.contents && !model.layers.split_keys;
+        let has_edge =
+            !model.layers.contents && !model.layers.claims_split_keys && splits::warned(model).next().is_none();
         let first = picture.items.len();
         lane.draw(picture, &model.input, ids, |entry| is_newest(entry) && has_edge, from_producer);
         // Name every offset, so that a figure's notes can point at it.

@@ -47,6 +47,8 @@ pub struct Layers {
     pub transactions: bool,
     /// Marks the keys that are stored in more than one partition.
     pub split_keys: bool,
+    /// Reports such keys with the claim `keys-split`.
+    pub claims_split_keys: bool,
 }
 
 impl Layers {
@@ -58,6 +60,7 @@ impl Layers {
         };
         // Small cards have no space for details, so the logs show record values and the backlog.
         let has_brief_cards = cards == CardForm::Brief;
+        let claims_split_keys = subject.options.marks_split_keys || subject.names_layer("split-keys");
         Layers {
             cards,
             follows_user: subject.options.follows_user,
@@ -68,7 +71,9 @@ impl Layers {
             contents: has_brief_cards,
             backlog: has_brief_cards,
             unused_routes: !has_brief_cards,
-            split_keys: subject.options.marks_split_keys || subject.names_layer("split-keys"),
+            // In an incident, the marks would give the cause away.
+            split_keys: claims_split_keys || subject.symptom.is_none(),
+            claims_split_keys,
             ..Layers::default()
         }
     }
@@ -88,6 +93,7 @@ impl Layers {
             hashing: true,
             transactions: true,
             split_keys: true,
+            claims_split_keys: true,
             ..Layers::default()
         }
     }

@@ -11,11 +11,12 @@ use picture::{
 use viewkit::layout::{Extent, Priority, Row, Section, Stack};
 use viewkit::{Input, Offers, Press, gap};
 
-use super::model::{Consumer, Model, Producer};
+use super::model::{Model, Producer};
 
 /// The height of a card when the cards are arranged in a row. Such a card shows the client's name and one more line.
 pub const IN_ROW: Extent = Extent::new(54.0, 61.0);
-const STATUS: Extent = Extent::new(16.0, 20.0);
+/// The height of a status line that can hold a countdown.
+pub const COUNTDOWN: f32 = 20.0;
 const PADDING: Extent = Extent::new(1.0, 5.0);
 
 /// The preferred heights of the lines under a card's name. Unused lines have zero height.
@@ -24,7 +25,6 @@ pub struct Wanted {
     growth: f32,
     status: Extent,
     rows: [Extent; 2],
-    countdown: Extent,
 }
 
 /// The areas of a card's lines. Lines that do not fit have zero width.
@@ -34,28 +34,21 @@ pub struct Lines {
     pub status: Area,
     /// The rows for controls or partitions.
     pub rows: [Area; 2],
-    pub countdown: Area,
 }
 
 pub fn of_producer(model: &Model<'_>, producer: &Producer<'_>) -> Wanted {
     let is_transactional =
         model.run.last.producers.iter().any(|it| *it.name == *producer.name && it.transactional_id.is_some());
     let controls = Extent::new(25.0, 33.0).only_if(model.may_command());
-    Wanted {
-        growth: growth(model),
-        status: STATUS,
-        rows: [controls, controls.only_if(is_transactional)],
-        countdown: Extent::fixed(44.0).only_if(producer.wait.is_some() && !model.is_compact()),
-    }
+    Wanted { growth: growth(model), status: status_line(model), rows: [controls, controls.only_if(is_transactional)] }
 }
 
-pub fn of_consumer(model: &Model<'_>, consumer: &Consumer<'_>) -> Wanted {
-    Wanted {
-        growth: growth(model),
-        status: STATUS.only_if(model.is_compact()),
-        rows: [Extent::new(23.0, 27.0), Extent::ZERO],
-        countdown: Extent::new(24.0, 26.0).only_if(consumer.wait.is_some() && !model.is_compact()),
-    }
+pub fn of_consumer(model: &Model<'_>) -> Wanted {
+    Wanted { growth: growth(model), status: status_line(model), rows: [Extent::new(23.0, 27.0), Extent::ZERO] }
+}
+
+fn status_line(model: &Model<'_>) -> Extent {
+    if model.is_compact() { Extent::new(16.0, 20.0) } else { Extent::fixed(COUNTDOWN) }
 }
 
 fn growth(model: &Model<'_>) -> f32 {
@@ -66,7 +59,7 @@ impl Wanted {
     const NAME: Extent = Extent::new(20.0, 28.0);
 
     pub fn height(&self) -> Extent {
-        let all = Wanted::NAME + self.status + self.rows[0] + self.rows[1] + self.countdown + PADDING;
+        let all = Wanted::NAME + self.status + self.rows[0] + self.rows[1] + PADDING;
         Extent::new((Wanted::NAME + PADDING).min + self.rows[0].min.max(self.status.min), all.at(self.growth))
     }
 
@@ -77,19 +70,18 @@ impl Wanted {
             (self.status, Priority::Idle),
             (self.rows[0], needed),
             (self.rows[1], Priority::Normal),
-            (self.countdown, Priority::Normal),
         ];
         let rows = rows.map(|(size, priority)| Row { size, priority }).into();
         let sections = vec![Section { rows, foot: PADDING, ..Section::default() }];
         let fitted = Stack { sections, gap: Extent::ZERO, note: 0.0, rows_max: usize::MAX }.fit(card.height + 0.01);
         let inner = card.inset(if card.width >= 190.0 { 11.0 } else { 7.0 }, 0.0);
-        let mut lines = [Area::default(); 5];
+        let mut lines = [Area::default(); 4];
         for (line, span) in fitted.sections.iter().flat_map(|it| &it.rows).filter(|(_, span)| span.length > 0.0) {
             lines[*line] = span.row_of(inner);
         }
-        let [name, status, first, second, countdown] = lines;
+        let [name, status, first, second] = lines;
         let padded = |row: Area| row.inset(0.0, 0.5 + 2.0 * fitted.growth);
-        Lines { name, status, rows: [first, second].map(padded), countdown }
+        Lines { name, status, rows: [first, second].map(padded) }
     }
 }
 

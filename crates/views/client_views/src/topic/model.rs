@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use engine::event::TopicPartition;
 use engine::group::GroupType;
+use engine::inspection::{ConsumerState, TimerKind};
 use engine::snapshot::{ClientProcess, ConsumerSnapshot, ProducerSnapshot};
 use engine::sorting::{self, Order};
 use engine::{Command, Event, EventKind, Scenario, Snapshot};
@@ -15,14 +16,14 @@ use picture::{ItemId, Tone};
 use small_maps::SmallMap;
 use viewkit::logs::{self, Bundle, Log, Topic};
 use viewkit::split_keys::SplitKeys;
-use viewkit::{Find, Input, Run, Subject, events};
+use viewkit::{Find, Input, Run, Subject, Wait, events, explain};
 
 use super::follow::Followed;
 use super::incidents::{self, Incident};
 use super::layers::Layers;
 use super::rerouted::{self, Rerouted};
 use super::spans::{self, Span};
-use super::waits::{self, Wait};
+use super::waits;
 use super::words::{self, Bilingual};
 use super::{producers, scale};
 
@@ -80,6 +81,12 @@ pub struct Producer<'a> {
     /// The topics that it writes to at any time.
     pub topics: Vec<&'a str>,
     pub wait: Option<Wait>,
+}
+
+impl Producer<'_> {
+    pub fn awaits_metadata(&self) -> bool {
+        self.wait.as_ref().is_some_and(|wait| wait.kind == TimerKind::Metadata)
+    }
 }
 
 /// A consumer, which may not have started yet.
@@ -382,7 +389,7 @@ impl<'a> Model<'a> {
             self.producers[place].wait = self.producers[place]
                 .now
                 .filter(|now| !self.conceals(ItemId::producer(&now.name)))
-                .and_then(|now| self.topics.iter().find_map(|topic| waits::metadata_refresh(now, topic)));
+                .and_then(|now| waits::of_producer(self, now));
         }
         for place in 0..self.consumers.len() {
             let now = self.consumers[place].now.filter(|now| !self.conceals(ItemId::consumer(&now.name)));
@@ -407,6 +414,23 @@ impl<'a> Model<'a> {
         // A concealed card cannot explain why a removed member still claims its partitions.
         let is_concealed = own.is_some() && self.conceals(ItemId::consumer(&consumer.name));
         (actions::has_ended(consumer) || is_concealed) && members.all(|member| Some(&member.member) != own)
+    }
+
+    /// Whether a consumer still has partitions that its group has taken away, because it has not polled since.
+    pub fn has_lost_partitions(&self, consumer: &ConsumerSnapshot) -> bool {
+        let inspection = self.run.inspection();
+        let is_member = || inspection.members.iter().any(|member| member.consumer == consumer.name);
+        inspection.consumer(&consumer.name).is_some_and(|own| match own.state {
+            ConsumerState::TimedOut => true,
+            ConsumerState::Frozen | ConsumerState::NotPolling => own.is_subscribed && !is_member(),
+            _ => false,
+        })
+    }
+
+    /// The number of records in a log. Transaction markers are not records.
+    pub fn record_count(&self, log: &Log<'_>) -> u64 {
+        let partition = TopicPartition { topic: log.topic.into(), partition: log.number };
+        log.state.map_or(0, |state| explain::record_count(self.run.disks.evidence(), &partition, state))
     }
 
     /// Whether the beat may be an assignment. A new owner reports position 0 until it has fetched the committed offset.
@@ -501,7 +525,10 @@ impl<'a> Model<'a> {
         let has_incident = |place: usize| self.incidents.contains_key(self.consumers[place].name);
         let all = self.positions.get(&(number, topic))?.iter().copied();
         let owners = all.filter(|(place, _)| self.consumers[*place].reader == reader);
-        owners.min_by_key(|(place, _)| is_stopped(*place) || has_incident(*place))
+        let has_lost = |place: usize| self.consumers[place].now.is_some_and(|now| self.has_lost_partitions(now));
+        // Most partitions have one owner, which needs no ranking.
+        let rank = |(place, _): &(usize, u64)| (is_stopped(*place) || has_incident(*place), has_lost(*place));
+        owners.reduce(|best, next| if rank(&next) < rank(&best) { next } else { best })
     }
 
     /// Whether a log gets no records, unless that could answer an open prediction.

@@ -1,6 +1,7 @@
-//! Chooses the headline of the topic view. Blocked writes or reads usually have priority over other problems.
+//! Chooses the claim of the topic view. Blocked writes or reads usually have priority over other problems.
 //!
-//! The headline is the sentence above the picture. A reader is a consumer group, or a consumer without a group.
+//! Claims are released, so each keeps its conditions and its rank. A reader is a consumer group, or a consumer without a
+//! group.
 
 use std::collections::BTreeMap;
 
@@ -8,66 +9,48 @@ use audit::{Availability, Harm};
 use engine::EventKind;
 use engine::event::TopicPartition;
 use engine::group::GroupState;
+use engine::inspection::TimerKind;
 use engine::share::RecordState;
 use engine::snapshot::{ClientProcess, ConsumerSnapshot};
-use messages::{tr, trn};
+use messages::Language;
 use moves::actions;
-use moves::variation;
 use picture::Tone;
 
 use viewkit::logs::{Log, key_label};
 use viewkit::sample::error_name;
-use viewkit::split_keys::Cause;
-use viewkit::{Claim as _, Context, Find, Input, Outcome, harm};
+use viewkit::{Claim as _, Context, Find, Outcome, Severity, harm};
 
 use super::backlog::{self, unprocessed};
 use super::claim::{Claim, Delay, KeysSplit, Stall};
 use super::model::{Model, ignores, is_share};
 use super::spans::{Kind, Span};
-use super::waits::Timer;
 use super::words::Bilingual;
 use super::{follow, locks, producers, splits};
 
 /// The delay in microseconds after which an unread record counts as waiting. Without it, a steady stream of records
 /// would make the headline flicker.
 const WAITING_AFTER: u64 = 1_000_000;
-/// How long the explanation of a changed setting is shown, in microseconds.
-const SWITCH_SHOWN: u64 = 3_000_000;
 
 pub fn of(model: &Model<'_>) -> Outcome {
-    let logs = model.logs();
     let outage = unavailable(model).or_else(|| failure(model));
-    let holdup = || stalled(model).or_else(|| locked(model)).or_else(|| unused(model));
-    let outcome = match keys_split(model) {
-        Some(split) => match harmed(model, &[Harm::Lost, Harm::Duplicated, Harm::Skipped]).or(outage) {
-            Some(worse) => worse.outcome().and(split.outcome()),
-            None => holdup()
-                .or_else(|| unnoticed(model))
-                .into_iter()
-                .fold(split.outcome(), |line, lesser| line.and(lesser.outcome())),
-        },
-        None => match (outage.or_else(holdup), harmed(model, &Harm::ALL)) {
-            (Some(claim), _) => claim.outcome(),
-            // The headline keeps reporting the past problem. Append the current state, so that new actions show an
-            // effect.
-            (None, Some(harm)) if model.input.subject.options.follows_user => {
-                harm.outcome().and(Outcome { detail: Vec::new(), ..flow(model, &logs) })
-            }
-            (None, Some(harm)) => harm.outcome(),
-            (None, None) => with_rerouted(model, flow(model, &logs)),
-        },
-    };
-    match switched_commit(&model.input) {
-        Some(sentence) if outcome.harms.is_empty() => Outcome { detail: vec![sentence.to_owned()], ..outcome },
-        _ => outcome,
+    if let Some(split) = keys_split(model).map(|claim| claim.outcome()) {
+        let harm = harmed(model, &[Harm::Lost, Harm::Duplicated, Harm::Skipped]);
+        return harm.or(outage.map(|claim| claim.outcome())).unwrap_or(split);
     }
+    let holdup = outage.or_else(|| stalled(model)).or_else(|| locked(model)).or_else(|| unused(model));
+    holdup
+        .map(|claim| claim.outcome())
+        .or_else(|| harmed(model, &Harm::ALL))
+        .unwrap_or_else(|| with_rerouted(model, flow(model, &model.logs())))
 }
 
-/// Returns a headline about the consumers' progress.
+/// Returns a claim about the consumers' progress.
 fn flow<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Outcome {
-    follow::is_out_of_order(model)
-        .then_some(Claim::ReadOutOfOrder)
-        .or_else(|| unnoticed(model))
+    if follow::is_out_of_order(model) {
+        // The author or the user has selected this key to see its order.
+        return Claim::ReadOutOfOrder.outcome().pinned();
+    }
+    unnoticed(model)
         .or_else(|| passed_over(model))
         .or_else(|| deleted_unread(model, logs))
         .or_else(|| unreplicated(model, logs))
@@ -78,26 +61,13 @@ fn flow<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Outcome {
         .map_or_else(|| healthy(model, logs), |claim| claim.outcome())
 }
 
-/// Adds the keys that changed partition to the headline. If the headline reports no problem, it is replaced.
+/// Replaces a claim that reports no problem with the keys that changed partition.
 fn with_rerouted(model: &Model<'_>, outcome: Outcome) -> Outcome {
     let Some(first) = model.rerouted.first() else { return outcome };
     let [before, now] = [first.before, first.now].map(|number| model.run.partition_name(first.topic, number));
     let key = key_label(Some(first.key));
     let keys = Claim::KeysRerouted { keys: Context(&model.rerouted), key, before, now }.outcome();
-    if outcome.severity.is_fine() { Outcome { clients: outcome.clients, ..keys } } else { outcome.and(keys) }
-}
-
-/// Returns an explanation if the user has just changed how consumers commit. This is needed because the change has no
-/// visible effect until a consumer crashes.
-pub fn switched_commit(input: &Input<'_>) -> Option<&'static str> {
-    let baseline = input.baseline.filter(|it| it.snapshot.moment.time.0.abs_diff(input.now.0) < SWITCH_SHOWN)?;
-    let [before, now] = [&baseline.scenario, input.run().scenario].map(|it| variation::current(it, "commit"));
-    match now.as_deref().filter(|_| before.is_some() && now != before)? {
-        "auto" => Some(tr!("Consumers now commit on a timer.")),
-        "before" => Some(tr!("Consumers now commit before processing.")),
-        "after" => Some(tr!("Consumers now commit after processing.")),
-        _ => None,
-    }
+    if outcome.severity.is_fine() { Outcome { clients: outcome.clients, ..keys } } else { outcome }
 }
 
 fn unavailable<'a>(model: &Model<'a>) -> Option<Claim<'a>> {
@@ -119,55 +89,55 @@ fn failure<'a>(model: &Model<'a>) -> Option<Claim<'a>> {
     model.producers.iter().find_map(|producer| producers::failure(&model.input, producer.name))
 }
 
-/// Returns a headline if a member owns partitions but is not reading them.
+/// Returns a claim if a member owns partitions but is not reading them.
 fn stalled<'a>(model: &Model<'a>) -> Option<Claim<'a>> {
     model.consumers.iter().find_map(|consumer| {
         let (now, wait) = (consumer.now?, consumer.wait.as_ref()?);
         let membership = now.membership.as_ref().filter(|_| !is_share(now))?;
         let mut members = model.run.snapshot.groups.iter().flat_map(|group| &group.members);
         let held = members.find(|member| member.member == membership.member)?.assigned.len();
-        let cause = match (wait.timer, now.process) {
-            (Timer::Metadata | Timer::Lock, _) => return None,
-            (Timer::Poll, _) => Stall::NotPolling,
-            (_, ClientProcess::Crashed) => Stall::Crashed,
-            (_, ClientProcess::Frozen) => Stall::Frozen,
-            (_, ClientProcess::Running) => Stall::Closed,
+        let cause = match (wait.kind, now.process) {
+            (TimerKind::PollInterval | TimerKind::PollCheck, _) => Stall::NotPolling,
+            (TimerKind::Session, ClientProcess::Crashed) => Stall::Crashed,
+            (TimerKind::Session, ClientProcess::Frozen) => Stall::Frozen,
+            (TimerKind::Session, _) if actions::has_ended(now) => Stall::Closed,
+            _ => return None,
         };
-        (held > 0 && (wait.timer == Timer::Session || !now.is_paused || Model::lag(now, &model.topics) > 0))
+        (held > 0 && (wait.kind == TimerKind::Session || !now.is_paused || Model::lag(now, &model.topics) > 0))
             .then(|| Claim::Stalled { partitions: held, consumer: model.input.subject.label(consumer.name), cause })
     })
 }
 
-/// Returns a headline if a share group member has stopped while it holds record locks.
+/// Returns a claim if a share group member has stopped while it holds record locks.
 fn locked<'a>(model: &Model<'a>) -> Option<Claim<'a>> {
     let stopped = model.consumers.iter().filter_map(|it| it.now).filter(|now| now.process != ClientProcess::Running);
     let (now, held) = stopped.map(|now| (now, locks::held(model, now).len())).find(|(_, held)| *held > 0)?;
     Some(Claim::Locked { records: held, holder: model.input.subject.label(&now.name) })
 }
 
-/// Returns a headline for the first problem in `harms`, such as lost records, that has occurred recently.
-fn harmed<'a>(model: &Model<'a>, harms: &[Harm]) -> Option<Claim<'a>> {
+/// Returns a claim for the first problem in `harms`, such as lost records, that has occurred recently.
+fn harmed(model: &Model<'_>, harms: &[Harm]) -> Option<Outcome> {
+    use viewkit::Kind::{Duplicated, Lost, Reordered, Reprocessed, Skipped};
     let audit = model.run.audit;
     let harm = *harms.iter().find(|harm| audit.count(**harm) > 0 && !harm::is_old(&model.input, **harm))?;
-    let has_share_group = !model.run.last.share_consumers.is_empty();
-    Some(Claim::Harmed { harm: Context(harm), audit: Context(audit), has_share_group })
+    Some(harm::stated(audit, harm).telling(&[Lost, Duplicated, Skipped, Reordered, Reprocessed]))
 }
 
-/// Returns a headline if some keys are in several partitions. A cause is stated only if it applies to all keys.
-fn keys_split<'a>(model: &'a Model<'_>) -> Option<Claim<'a>> {
+/// Returns a claim if some keys are in several partitions.
+fn keys_split<'a>(model: &Model<'a>) -> Option<Claim<'a>> {
+    if !model.layers.claims_split_keys {
+        return None;
+    }
     let keys = Vec::from_iter(splits::warned(model));
-    let cause = Some(&keys.first()?.cause).filter(|cause| keys.iter().all(|key| key.cause == **cause));
     Some(Claim::KeysSplit(KeysSplit {
-        keys: keys.iter().map(|it| key_label(Some(&it.key))).collect(),
         split: keys.len(),
         total: model.split_keys.is_complete.then_some(model.split_keys.total),
         partitions: keys.iter().map(|key| key.places.len()).max()?,
-        cause: Context(cause.unwrap_or(&Cause::Unknown)),
         reordered: model.run.audit.count(Harm::Reordered),
     }))
 }
 
-/// Returns a headline if partitions were added and no producer knows about them yet.
+/// Returns a claim if partitions were added and no producer knows about them yet.
 fn unused<'a>(model: &Model<'a>) -> Option<Claim<'a>> {
     model.main_topics().iter().find_map(|topic| {
         let known = model.first_unused(topic)?;
@@ -176,24 +146,24 @@ fn unused<'a>(model: &Model<'a>) -> Option<Claim<'a>> {
     })
 }
 
-/// Returns a headline if partitions were added and some clients have not refreshed their metadata yet.
+/// Returns a claim if partitions were added and some clients have not refreshed their metadata yet.
 fn unnoticed<'a>(model: &Model<'a>) -> Option<Claim<'a>> {
     let subject = model.input.subject;
-    if let Some(producer) = model.producers.iter().find(|producer| producer.wait.is_some()) {
+    if let Some(producer) = model.producers.iter().find(|producer| producer.awaits_metadata()) {
         return Some(Claim::OldMetadata { client: subject.label(producer.name), is_producer: true });
     }
     let leader =
-        model.consumers.iter().find(|it| it.wait.as_ref().is_some_and(|wait| wait.timer == Timer::Metadata))?;
+        model.consumers.iter().find(|it| it.wait.as_ref().is_some_and(|wait| wait.kind == TimerKind::Metadata))?;
     Some(Claim::OldMetadata { client: subject.label(leader.name), is_producer: false })
 }
 
-/// Returns a headline if a consumer had an error, or missed records because it started at a later offset.
+/// Returns a claim if a consumer had an error, or missed records because it started at a later offset.
 fn passed_over<'a>(model: &Model<'a>) -> Option<Claim<'a>> {
     let mut incidents = model.consumers.iter().filter_map(|consumer| model.incidents.get(consumer.name));
     if let Some(incident) = incidents.find(|incident| incident.tone != Tone::Ink) {
         let consumer = model.input.subject.label(incident.consumer);
-        let [error, summary] = [0, 1].map(|index| Bilingual::new(&|| incident.wordings()[index].to_owned()));
-        return Some(Claim::ConsumerError { consumer, error, summary });
+        let [error, summary] = Language::ENGLISH.within(|| incident.reported());
+        return Some(Claim::ConsumerError { consumer, error, summary, wordings: Context(incident.wordings()) });
     }
     let spans = || model.spans.iter().filter(|span| span.kind == Kind::BeforeStart);
     let reader = spans().next()?.reader?;
@@ -201,7 +171,7 @@ fn passed_over<'a>(model: &Model<'a>) -> Option<Claim<'a>> {
     Some(Claim::StartedLate { reader: model.reader_title(reader), records })
 }
 
-/// Returns a headline if the log start offset has passed the position of a consumer that is not polling.
+/// Returns a claim if the log start offset has passed the position of a consumer that is not polling.
 fn deleted_unread<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Option<Claim<'a>> {
     (0..model.readers.len()).find_map(|reader| {
         let missed = |log: &Log<'a>| {
@@ -213,7 +183,7 @@ fn deleted_unread<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Option<Claim<'a>> 
     })
 }
 
-/// Returns a headline if a consumer reset its position because unread records were deleted.
+/// Returns a claim if a consumer reset its position because unread records were deleted.
 fn missed<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Option<Claim<'a>> {
     model.run.past.iter().enumerate().rev().find_map(|(place, event)| {
         let EventKind::PositionReset { consumer, partition, position, error: Some(_), .. } = &event.kind else {
@@ -233,7 +203,7 @@ fn missed<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Option<Claim<'a>> {
     })
 }
 
-/// Returns a headline if records are stuck above the high watermark.
+/// Returns a claim if records are stuck above the high watermark.
 fn unreplicated<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Option<Claim<'a>> {
     let is_stuck = |log: &&Log<'_>| {
         log.records
@@ -262,10 +232,11 @@ fn unread<'a>(model: &Model<'a>, log: &Log<'a>, reader: usize) -> (u64, Option<&
 
 /// Whether a group or standalone consumer will find new partitions at its next metadata refresh.
 fn has_stale_metadata(model: &Model<'_>, reader: usize) -> bool {
-    model.members(reader).filter_map(|now| super::waits::of_consumer(model, now)).any(|it| it.timer == Timer::Metadata)
+    let mut timers = model.members(reader).flat_map(|now| model.run.inspection().timers_of_consumer(&now.name));
+    timers.any(|timer| timer.kind == TimerKind::Metadata)
 }
 
-/// Returns a headline with the slowest group's backlog, while its consumers are still processing polled records.
+/// Returns a claim with the slowest group's backlog, while its consumers are still processing polled records.
 fn behind<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Option<Claim<'a>> {
     let polled = |reader: usize| model.members(reader).map(|now| unprocessed(model, now));
     let total = |reader: usize| {
@@ -287,7 +258,7 @@ fn behind<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Option<Claim<'a>> {
     Some(Claim::Unprocessed { reader: title, records: total, polled: polled(reader).sum() })
 }
 
-/// Returns a headline with the number of unread records, and the reason why the slowest group is behind.
+/// Returns a claim with the number of unread records, and the reason why the slowest group is behind.
 fn backlog<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Option<Claim<'a>> {
     let mut lags = vec![(0, 0, None); model.readers.len()];
     let mut waiting = 0;
@@ -313,9 +284,7 @@ fn backlog<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Option<Claim<'a>> {
     let slowest = slowest.filter(|_| !is_rebalancing);
     let cause = match slowest {
         Some(now) if now.is_paused || now.process != ClientProcess::Running => Delay::NotPolling,
-        Some(now) if !backlog::paused(now).is_empty() => {
-            Delay::Paused { partitions: backlog::paused_words(model, now) }
-        }
+        Some(now) if !backlog::paused(now).is_empty() => Delay::Paused {},
         Some(now) if now.is_read_committed && is_open => Delay::OpenTransaction,
         Some(now) if is_share(now) => Delay::Queued,
         Some(_) if model.members(reader).count() == 1 => Delay::Behind,
@@ -335,14 +304,14 @@ fn backlog<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Option<Claim<'a>> {
     Some(Claim::Waiting { records: waiting, reader, group: name, cause })
 }
 
-/// Returns a headline if adding partitions left a key in two partitions. Used only without the `split-keys` layer.
+/// Returns a claim if adding partitions left a key in two partitions. Used only without the `split-keys` layer.
 fn key_left_behind<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Option<Claim<'a>> {
     let mut homes = BTreeMap::new();
     let topics = &model.run.scenario.topics;
     let is_added = |log: &&Log<'_>| {
         topics.iter().any(|spec| spec.name == log.topic && spec.partitions.is_some_and(|count| log.number >= count))
     };
-    let topic = logs.iter().find(is_added).filter(|_| !model.layers.split_keys)?.topic;
+    let topic = logs.iter().find(is_added).filter(|_| !model.layers.claims_split_keys)?.topic;
     let (key, first, second) = logs.iter().filter(|log| log.topic == topic).find_map(|log| {
         let mut keys = log.records.iter().filter_map(|entry| entry.record.key_text.as_deref());
         keys.find_map(|key| {
@@ -353,7 +322,7 @@ fn key_left_behind<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Option<Claim<'a>>
     Some(Claim::KeyLeftBehind { key, first, second })
 }
 
-/// Returns a headline if a consumer has reread records. Only the application knows whether that is a problem.
+/// Returns a claim if a consumer has reread records. Only the application knows whether that is a problem.
 fn read_again<'a>(model: &Model<'a>) -> Option<Claim<'a>> {
     let spans = || model.spans.iter().filter(|span| span.kind == Kind::Replayed);
     let reader = spans().next_back()?.reader?;
@@ -361,7 +330,7 @@ fn read_again<'a>(model: &Model<'a>) -> Option<Claim<'a>> {
     Some(Claim::ReadAgain { reader: model.reader_title(reader), records })
 }
 
-/// Returns the headline to show when no records are waiting. The headline is green only while consumers are polling.
+/// Returns the claim for when no records are waiting. Consumers are keeping up only while they are polling.
 fn caught_up(model: &Model<'_>, number: u64, is_read: bool) -> Outcome {
     let is_live = |now: &ConsumerSnapshot| now.process == ClientProcess::Running && !actions::has_ended(now);
     let started = || model.consumers.iter().filter_map(|consumer| Some((consumer.reader, consumer.now?)));
@@ -379,25 +348,9 @@ fn healthy(model: &Model<'_>, logs: &[Log<'_>]) -> Outcome {
     if logs.is_empty() {
         return Claim::NoTopic.outcome();
     }
-    let number: u64 = logs.iter().map(|log| log.record_count.min(log.end.saturating_sub(log.start))).sum();
+    let number: u64 = logs.iter().map(|log| model.record_count(log)).sum();
     let is_read = logs.iter().any(|log| model.readers_of(log).any(|reader| model.owner(log, reader).is_some()));
     let outcome = caught_up(model, number, is_read);
-    let degraded = logs.iter().filter_map(|log| log.state).filter(|state| state.isr.len() < state.replicas.len());
-    match degraded.count() {
-        0 if model.layers.has_menus() && model.may_command() && !model.producers.is_empty() => outcome
-            .because(tr!("Try another library for a producer, or add a partition or a consumer."))
-            .because(tr!("Try another library for a producer.")),
-        0 if model.input.subject.options.offers_all_moves && is_read => outcome
-            .because(tr!("Try crashing a consumer, killing a broker or adding a partition."))
-            .because(tr!("Try crashing a consumer.")),
-        0 => outcome,
-        partitions => {
-            let cause = trn!(
-                partitions,
-                "{partitions} partition has a replica out of sync.",
-                "{partitions} partitions have a replica out of sync."
-            );
-            Outcome { severity: viewkit::Severity::Warning, ..outcome.because(cause) }
-        }
-    }
+    let is_degraded = logs.iter().filter_map(|log| log.state).any(|state| state.isr.len() < state.replicas.len());
+    if is_degraded { Outcome { severity: Severity::Warning, ..outcome } } else { outcome }
 }

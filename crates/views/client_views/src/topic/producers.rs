@@ -9,9 +9,10 @@ use moves::actions::Verb;
 use picture::{Area, ItemId, Part, Picture, Tone};
 use viewkit::buttons::is_listed;
 use viewkit::sample::error_name;
-use viewkit::{Claim as _, Font, Input, Offers, Outcome, events, logs, role};
+use viewkit::status::Status;
+use viewkit::{Claim as _, Font, Input, Offers, Outcome, events, explain, logs, role};
 
-use super::card::{self, Card, Client, Status};
+use super::card::{self, Card, Client};
 use super::claim::Claim;
 use super::layout::Layout;
 use super::model::{Model, Producer, recent_commands, writes};
@@ -169,6 +170,11 @@ fn library_name(id: &str) -> &str {
     partitioner::client(id).map_or(id, |client| client.name)
 }
 
+/// Returns the library in a name such as "librdkafka · murmur2_random".
+fn family(name: &str) -> &str {
+    name.split_once(" · ").map_or(name, |(library, _)| library)
+}
+
 /// Returns a status that shows the age of the open transaction, or the producer's last change of library.
 fn history(model: &Model<'_>, now: &ProducerSnapshot) -> Option<Status> {
     let run = model.run;
@@ -200,6 +206,10 @@ fn history(model: &Model<'_>, now: &ProducerSnapshot) -> Option<Status> {
         let status = Status::new(tr!("{present}, was {library}"), Tone::Dim).or(present);
         // The name may be "library · partitioner". Prefer the partitioner, which says more about the change.
         return Some(present.rsplit(" · ").fold(status, |status, part| status.or(part)));
+    }
+    if family(library) == family(library_name(&now.client)) {
+        let dated = Status::new(tr!("Partitioner changed at {time}", time = seconds(start.time.0)), Tone::Dim);
+        return Some(dated.or(tr!("Partitioner changed")).or(words::sent(now.sent_count)));
     }
     let dated = Status::new(tr!("Switched from {library} at {time}", time = seconds(start.time.0)), Tone::Dim);
     Some(dated.or(tr!("Switched from {library}")).or(words::sent(now.sent_count)))
@@ -282,6 +292,7 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, prod
         tone: pipeline::tone(model, now),
         status: state.unwrap_or(if details.is_some() { Status::new("", Tone::Dim) } else { usual }),
         has_ended: has_ended(now),
+        part: card::part(&model.input, &explain::Subject::Producer(now.name.clone())),
         notice: now.client_error.as_ref().map(|error| Status::new(error_name(error), Tone::Bad)),
         wait: producer.wait.as_ref(),
         offers: offers(&model.input, producer.name, send),

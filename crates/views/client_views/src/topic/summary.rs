@@ -14,7 +14,7 @@ const NAMED_MAX: usize = 3;
 pub fn describe(picture: &mut Picture, model: &Model<'_>) {
     let topic = model.topic();
     let logs = Vec::from_iter(topic.logs());
-    let records: u64 = logs.iter().map(|log| log.record_count).sum();
+    let records: u64 = logs.iter().map(|log| model.record_count(log)).sum();
     let in_flight: u64 = model.bundles.iter().filter(|each| each.topic == topic.name).map(|each| each.count).sum();
     picture.fact("topic", topic.name);
     picture.fact("partitions", logs.len());

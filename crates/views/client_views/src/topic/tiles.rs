@@ -4,12 +4,12 @@
 use engine::group::{GroupEvent, GroupState};
 use engine::{Event, EventKind};
 use messages::{tr, trn};
-use picture::{Area, Item, ItemId, Part, Picture, Shade, Tone};
+use picture::{Area, Dash, Item, ItemId, Part, Picture, Shade, Tone};
 use viewkit::{Find, Font, gap};
 
 use super::layout::Layout;
 use super::model::{Model, assigned, is_share};
-use super::words;
+use super::{handovers, words};
 
 /// The maximum number of events to search for a partition's previous and next owner.
 const EVENTS_MAX: usize = 1_000;
@@ -58,6 +58,13 @@ impl Tile<'_> {
             .with(Font::SMALL.text(self.area.center(), &self.name).middle().tone(ink))
             .floating()
     }
+
+    /// Draws the outline of a partition that is not its consumer's: not yet, or no longer.
+    fn outline(&self, id: String, tone: Tone) -> Item {
+        Item::new(format!("{id}:{}-{}", self.partition.0, self.partition.1))
+            .with(Part::rect(self.area, 6.0).stroke(tone, 1.25).dash(Dash::Dashed))
+            .with(Font::SMALL.text(self.area.center(), &self.name).middle().tone(tone))
+    }
 }
 
 fn note(id: String, wordings: &[String], area: Area) -> Item {
@@ -67,7 +74,10 @@ fn note(id: String, wordings: &[String], area: Area) -> Item {
 /// Returns the index of the group member that reads a partition.
 fn owner<'a>(model: &Model<'a>, reader: usize, partition: Partition<'a>) -> Option<usize> {
     let (place, _) = model.owner_of(partition, reader)?;
-    model.consumers[place].now.is_some_and(|now| !model.is_gone(now)).then_some(place)
+    model.consumers[place]
+        .now
+        .is_some_and(|now| !model.is_gone(now) && !model.has_lost_partitions(now))
+        .then_some(place)
 }
 
 /// Draws the partitions of the consumer with index `place` in a row of its card.
@@ -76,16 +86,38 @@ pub fn draw_owned(picture: &mut Picture, model: &Model<'_>, place: usize, row: A
     let Some(now) = consumer.now.filter(|now| !model.is_gone(now)) else { return };
     let owned = Vec::from_iter(assigned(now).map(|(topic, number, _)| (topic, number)));
     let (reader, id) = (&model.readers[consumer.reader], ItemId::consumer(consumer.name).to_string());
-    let (tiles, rest) = line_up(model, consumer.reader, &owned, row);
-    for tile in &tiles {
-        let is_of_group =
-            reader.is_group && !is_share(now) && owner(model, consumer.reader, tile.partition) == Some(place);
-        picture.add(tile.item(if is_of_group { reader.name } else { &id }, false));
+    let has_lost = model.has_lost_partitions(now);
+    let outgoing = handovers::outgoing(model, consumer.name, &owned);
+    let all = [owned.clone(), handovers::incoming(model, place)].concat();
+    let (tiles, rest) = line_up(model, consumer.reader, &all, row);
+    for (index, tile) in tiles.iter().enumerate() {
+        let (partition, name) = (&tile.name, model.input.subject.label(consumer.name));
+        picture.add(if index >= owned.len() {
+            let label = tr!("{consumer} is waiting for {partition}", consumer = name);
+            tile.outline(format!("awaited:{}", consumer.name), Tone::Ink).label(label)
+        } else if has_lost {
+            let label = tr!("{consumer} has lost {partition}", consumer = name);
+            tile.outline(format!("lost:{}", consumer.name), Tone::Bad).label(label)
+        } else {
+            let is_of_group =
+                reader.is_group && !is_share(now) && owner(model, consumer.reader, tile.partition) == Some(place);
+            tile.item(if is_of_group { reader.name } else { &id }, outgoing.contains(&tile.partition))
+        });
     }
-    if let hidden @ 1.. = owned.len() - tiles.len() {
+    if let hidden @ 1.. = owned.len().saturating_sub(tiles.len()) {
         let wordings = [format!("+{}", words::partitions(hidden)), format!("+{hidden}")];
         picture.add(note(format!("more-tiles:{}", consumer.name), &wordings, rest));
     }
+}
+
+/// Returns the subscribed partitions that no member of a group reads.
+pub fn unowned<'a>(model: &Model<'a>, reader: usize) -> Vec<Partition<'a>> {
+    let is_read = |name: &str| {
+        model.members(reader).flat_map(|it| &it.membership).flat_map(|it| &it.topics).any(|it| **it == *name)
+    };
+    let topics = model.topics.iter().filter(|topic| is_read(topic.name));
+    let partitions = topics.flat_map(|topic| (0..topic.partition_count() as u32).map(|number| (topic.name, number)));
+    Vec::from_iter(partitions.filter(|partition| owner(model, reader, *partition).is_none()))
 }
 
 /// Draws the partitions that have no owner while their group rebalances.
@@ -95,12 +127,7 @@ pub fn draw_in_transit<'a>(picture: &mut Picture, model: &Model<'a>, layout: &La
     if model.is_share_group(reader) || matches!(state, None | Some(GroupState::Empty | GroupState::Dead)) {
         return;
     }
-    let is_read = |name: &str| {
-        model.members(reader).flat_map(|it| &it.membership).flat_map(|it| &it.topics).any(|it| **it == *name)
-    };
-    let topics = model.topics.iter().filter(|topic| is_read(topic.name));
-    let partitions = topics.flat_map(|topic| (0..topic.partition_count() as u32).map(|number| (topic.name, number)));
-    let unowned = Vec::from_iter(partitions.filter(|partition| owner(model, reader, *partition).is_none()));
+    let unowned = unowned(model, reader);
     let (tiles, rest) = line_up(model, reader, &unowned, row);
     let mut next = None;
     for tile in &tiles {
@@ -116,8 +143,14 @@ pub fn draw_in_transit<'a>(picture: &mut Picture, model: &Model<'a>, layout: &La
             group = group.name
         )));
     }
+    let has_countdown = layout.consumers.shown.iter().any(|(place, card)| {
+        let consumer = &model.consumers[*place];
+        consumer.reader == reader
+            && consumer.wait.is_some()
+            && handovers::countdown_row(model, layout, *place, *card).is_some()
+    });
     let wordings = match (unowned.len() - tiles.len(), next) {
-        (0, _) if tiles.is_empty() && state == Some(GroupState::Stable) => return,
+        (0, _) if tiles.is_empty() && (state == Some(GroupState::Stable) || has_countdown) => return,
         (0, _) if tiles.is_empty() => vec![tr!("Rebalancing").to_owned()],
         (0, Some(next)) if tiles.len() == 1 => {
             let consumer = model.input.subject.label(model.consumers[next].name);

@@ -133,7 +133,7 @@ pub fn column_widths(model: &Model<'_>, page: f32) -> [Extent; 2] {
             name_widths(model).map(|name| Extent::fixed(name.min(page * 0.24).max(page * 0.18).max(104.0)))
         }
         CardForm::WithMenu => {
-            [Extent::new(176.0, page.max(1_300.0) * 0.15), Extent::new(186.0, page.max(1_300.0) * 0.19)]
+            [Extent::new(176.0, page.max(1_300.0) * 0.15), Extent::new(212.0, page.max(1_300.0) * 0.19)]
         }
     }
 }
@@ -207,7 +207,7 @@ impl<'a, 'b> Band<'a, 'b> {
             for consumer in team.entries.iter().flatten().map(|place| &model.consumers[*place]) {
                 let height = match (model.layers.cards, flow) {
                     (CardForm::Brief, _) => Extent::new(BRIEF, BRIEF + list.height),
-                    (CardForm::WithMenu, Flow::Column) => menu_card::of_consumer(model, consumer).height(),
+                    (CardForm::WithMenu, Flow::Column) => menu_card::of_consumer(model).height(),
                     (CardForm::WithMenu, Flow::Row) => menu_card::IN_ROW,
                     (CardForm::WithButtons, _) => band.usual_height([40.0, 64.0, card::WITH_BUTTONS]),
                     (CardForm::Detailed, _) => band.usual_height([40.0, 60.0, 68.0]),

@@ -6,9 +6,9 @@ use viewkit::gap;
 
 use super::Layout;
 use super::logs::Logs;
-use crate::topic::follow;
 use crate::topic::model::Model;
 use crate::topic::racks::Racks;
+use crate::topic::{brokers, follow};
 
 /// The minimum height of the broker row, including its gap.
 pub const BROKERS: f32 = 36.0;
@@ -39,7 +39,14 @@ impl Footer {
         let can_spare = |height: f32| {
             room - height >= logs.legible_height() || (room - BROKERS / 2.0 < least && model.readers.is_empty())
         };
-        let row = if is_roomy && !model.is_compact() && can_spare(44.0) { 44.0 } else { BROKERS };
+        let two_lines = brokers::TWO_LINES + gap::LARGE;
+        let has_coordinators = !model.run.last.groups.is_empty() || !model.run.last.transactions.is_empty();
+        let wants_two_lines = model.layers.whole_system && (has_coordinators || model.may_command());
+        let row = match is_roomy && !model.is_compact() {
+            true if wants_two_lines && !model.input.size.is_narrow() && can_spare(two_lines) => two_lines,
+            true if can_spare(44.0) => 44.0,
+            _ => BROKERS,
+        };
         let racks = Racks::new(&model.input).map(|racks| racks.height() + gap::LARGE);
         let height = racks.filter(|height| room - height >= least).unwrap_or(row);
         let is_drawn = model.layers.whole_system
