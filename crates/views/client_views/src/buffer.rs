@@ -47,11 +47,10 @@ pub const DEFINITION: Definition =
     Definition { keeps: |_| false, beats: |_| Vec::new(), has_clock: true, scope, draw, measure };
 
 fn scope(input: &Input<'_>) -> Scope {
-    let Some(model) = Model::new(input, 0) else { return Scope::of(Aspects::PRODUCERS) };
-    // The explanations count every refused call as a failed send, even if the application repeats it.
-    let repeats_refused = model.failures.is_some() && model.given_up() == 0;
-    let aspects = if repeats_refused { Aspects::NONE } else { Aspects::PRODUCERS };
-    Scope::of(aspects).with([explain::Subject::Producer(model.name.into())])
+    let run = input.run();
+    let focused = run.last.producers.iter().find(|producer| input.subject.focus.as_deref() == Some(&*producer.name));
+    let drawn = focused.or(run.last.producers.first());
+    Scope::of(Aspects::PRODUCERS).with(drawn.map(|producer| explain::Subject::Producer(producer.name.clone())))
 }
 
 fn measure(input: &Input<'_>) -> f32 {
@@ -80,7 +79,9 @@ fn single(input: &Input<'_>, model: &Model<'_>) -> Picture {
         let layout = Layout::single(input, has_values);
         layout.title.into_iter().for_each(|line| picture.add(switches::values(model, &settings, line)));
         draw_run(&mut picture, model, &layout);
-        (picture, outcome::of(model).outcome())
+        let outcome = outcome::of(model).outcome();
+        // A refused record that the application sends again has not failed.
+        (picture, if model.given_up() == 0 { outcome.despite(&[explain::Kind::SendsFailed]) } else { outcome })
     })
 }
 

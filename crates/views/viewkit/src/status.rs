@@ -111,5 +111,6 @@ pub fn awaiting_commit(input: &Input<'_>, name: &str) -> Option<Status> {
 
 fn awaiting(producer: &str) -> Status {
     let long = tr!("Waiting for {producer}'s commit");
-    Status::of(Tone::Ink, Some(Icon::Clock), &[&long, tr!("Awaits commit"), tr!("Waits")])
+    let short = tr!("Waiting for {producer}");
+    Status::of(Tone::Ink, Some(Icon::Clock), &[&long, &short, tr!("Awaits commit"), tr!("Waits")])
 }

@@ -9,8 +9,8 @@ use views::Subject;
 
 use crate::group::words;
 
-const LAPTOP: Size = Size::new(960.0, 516.0);
-const SIZES: [Size; 4] = [LAPTOP, Size::new(1_340.0, 516.0), Size::new(638.0, 520.0), Size::new(375.0, 600.0)];
+const LAPTOP: Size = Size::new(1_340.0, 516.0);
+const SIZES: [Size; 4] = [LAPTOP, Size::new(960.0, 516.0), Size::new(638.0, 520.0), Size::new(375.0, 600.0)];
 
 const STUCK: &str = "overview until=330s
 topic orders partitions=3

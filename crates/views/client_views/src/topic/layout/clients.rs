@@ -133,7 +133,7 @@ pub fn column_widths(model: &Model<'_>, page: f32) -> [Extent; 2] {
             name_widths(model).map(|name| Extent::fixed(name.min(page * 0.24).max(page * 0.18).max(104.0)))
         }
         CardForm::WithMenu => {
-            [Extent::new(176.0, page.max(1_300.0) * 0.15), Extent::new(212.0, page.max(1_300.0) * 0.19)]
+            [Extent::new(176.0, page.max(1_300.0) * 0.15), Extent::new(186.0, page.max(1_300.0) * 0.19)]
         }
     }
 }
