@@ -136,15 +136,31 @@ impl Outcome {
         shown
     }
 
-    fn replaced_by(self, leading: &Explanation, input: &Input<'_>) -> Outcome {
-        let mut shown = Outcome { claim: self.claim, mentions: self.mentions, ..Outcome::from(leading) };
+    /// Keeps the claim, and takes the words and the color of an explanation.
+    #[must_use]
+    pub fn retold(self, explanation: &Explanation, input: &Input<'_>) -> Outcome {
+        let mut shown = Outcome { claim: self.claim, mentions: self.mentions, ..Outcome::from(explanation) };
         if !input.shows_future {
             // The longer wordings say what comes next, which is what the learner is asked to predict.
             let kept = usize::from(shown.detail.len() > 1);
             shown.detail.drain(..shown.detail.len() - kept);
         }
-        if self.is_receipt && !matches!(leading.kind, Kind::Action | Kind::Refused) {
-            shown.detail = self.detail;
+        shown
+    }
+
+    /// Says which of several runs or groups the headline is about. Only the shortest wording leaves that out.
+    #[must_use]
+    pub fn in_run(self, title: &str) -> Outcome {
+        let named = self.headline.iter().map(|headline| format!("{headline} ({title})"));
+        Outcome { headline: named.chain(self.headline.last().cloned()).collect(), ..self }
+    }
+
+    fn replaced_by(self, leading: &Explanation, input: &Input<'_>) -> Outcome {
+        let keeps_detail = self.is_receipt && !matches!(leading.kind, Kind::Action | Kind::Refused);
+        let receipt = keeps_detail.then(|| self.detail.clone());
+        let mut shown = self.retold(leading, input);
+        if let Some(receipt) = receipt {
+            shown.detail = receipt;
         }
         if !matches!(leading.kind, Kind::Refused | Kind::SendsFailed | Kind::ProducerError | Kind::Fenced) {
             shown.mention_refusal(input.run());

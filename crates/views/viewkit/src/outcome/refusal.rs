@@ -1,7 +1,8 @@
-//! The headline that is shown when a consumer cannot join its group. The headline is the sentence above the picture.
+//! The claim `join-refused`, which every view makes when a consumer cannot join its group in one of its runs.
 
 use audit::Refusal;
-use messages::{Language, tr, trn};
+use explain::{Aspects, Color, Kind, Scope};
+use messages::Language;
 use serde::Serialize;
 
 use super::{Claim, Outcome, Severity};
@@ -24,7 +25,8 @@ impl Outcome {
 /// that run's name.
 fn refused_member(input: &Input<'_>) -> Option<Outcome> {
     let (index, run) = input.runs.iter().enumerate().find(|(_, run)| !run.audit.refusals().is_empty())?;
-    let (refusals, first) = (run.audit.refusals(), run.audit.refusals().first()?);
+    let refusals = run.audit.refusals();
+    let first = refusals.first()?;
     let error = first.error_name();
     let is_common = input.runs.iter().all(|other| other.audit.refusals() == refusals);
     let claim = JoinRefused {
@@ -32,11 +34,26 @@ fn refused_member(input: &Input<'_>) -> Option<Outcome> {
         consumers: refusals.iter().filter(|other| other.error_name() == error).count(),
         error,
         run: (!is_common).then(|| Language::ENGLISH.within(|| title(input, index, first))),
-        shown_run: (!is_common).then(|| title(input, index, first)),
-        // In a narrow picture, the detail line is needed for the error's name, so omit the message.
-        message: (!input.size.is_narrow()).then(|| first.error.message.trim_end_matches('.')),
     };
-    Some(claim.outcome())
+
+    let mut outcome = claim.outcome();
+    let explanations = run.explain(input.subject, Scope::of(Aspects::MEMBERS));
+    if let Some(explanation) = explanations.iter().find(|explanation| explanation.kind == Kind::JoinRefused) {
+        outcome = outcome.retold(explanation, input);
+    }
+    if input.size.is_narrow() {
+        // The headline has no room for the error's name, so the detail line must give it.
+        outcome.detail.retain(|detail| detail.contains(error));
+    }
+    if !is_common {
+        outcome = outcome.in_run(&title(input, index, first));
+    }
+    Some(match input.leading().map(|leading| (leading.kind, leading.color)) {
+        Some((Kind::JoinRefused, _)) => outcome.telling(&[Kind::JoinRefused]),
+        // The list also reports the error of each further consumer, but without the reason.
+        Some((Kind::Action, Color::Red)) if run.audit.refusals().len() > 1 => outcome.pinned(),
+        _ => outcome,
+    })
 }
 
 #[derive(Serialize)]
@@ -46,26 +63,12 @@ struct JoinRefused<'a> {
     consumers: usize,
     error: &'a str,
     run: Option<String>,
-    #[serde(skip)]
-    shown_run: Option<String>,
-    #[serde(skip)]
-    message: Option<&'a str>,
 }
 
 impl Claim for JoinRefused<'_> {
+    /// The explanation of the refusal supplies the sentences.
     fn words(&self) -> Outcome {
-        let JoinRefused { consumer, consumers, error, .. } = *self;
-        let who = match consumers {
-            1 => tr!("{consumer} cannot join"),
-            _ => trn!(consumers, "{consumers} consumer cannot join", "{consumers} consumers cannot join"),
-        };
-        let brief = who + &self.shown_run.as_ref().map_or(String::new(), |title| format!(" ({title})"));
-        let mut outcome = Outcome::bad(format!("{brief}: {error}")).or(brief).or(tr!("A consumer cannot join"));
-        if let Some(message) = self.message {
-            let first_sentence = message.split(". ").next().unwrap_or(message);
-            outcome = outcome.because(format!("{message}.")).because(format!("{first_sentence}."));
-        }
-        outcome.because(tr!("Kafka refuses the join with {error}.")).because(error)
+        Outcome::bad(self.error)
     }
 }
 
