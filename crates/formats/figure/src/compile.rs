@@ -84,6 +84,7 @@ pub async fn compile(sides: &[Story], variants: &Variants, mut report: Reporter)
         focus: report.take(focus(story)).flatten(),
         select: selection(story),
         headline: headline(story).map(str::to_owned),
+        is_headline_implied: story.options.of_figure().headline.is_none() && headline(story).is_some(),
         lead: options.lead.map(str::to_owned),
         panels: listed(items(options.show), PANELS),
         runs,

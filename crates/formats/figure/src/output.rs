@@ -48,6 +48,8 @@ pub struct Compiled {
     pub select: Option<String>,
     /// `stopped`, `moved` or `unread`.
     pub headline: Option<String>,
+    /// Whether `headline` follows from what the figure compares, because its author has not chosen one.
+    pub is_headline_implied: bool,
     /// The kind of explanation or the claim that the headline gives whenever it is true.
     pub lead: Option<String>,
     /// Named as in a widget's `panels`.

@@ -39,9 +39,10 @@ mod steps;
 mod timers;
 
 use picture::{Item, ItemId, Picture, marks};
-use viewkit::{Aspects, Claim, Definition, Font, Input, Outcome, Run, Scope, header, shapes};
+use viewkit::{Definition, Font, Input, Outcome, Run, header, shapes};
 
 use crate::ownership::group_offer;
+use crate::situation;
 use layout::Layout;
 use model::Model;
 
@@ -51,7 +52,7 @@ pub const DEFINITION: Definition = Definition {
     keeps: beats::keeps,
     beats: beats::beats,
     has_clock: true,
-    scope: |_| Scope::of(Aspects::MEMBERS),
+    scope: |input| situation::scope(input, model::group_in_focus(input.run().last, input.subject).as_slice()),
     draw,
     measure,
 };
@@ -95,8 +96,8 @@ fn body(input: &Input<'_>, model: &Model<'_>) -> (Picture, Outcome) {
     }
     ledger::draw(&mut picture, model, &layout);
     footnote(&mut picture, model, &layout);
-    let outcome = outcome::of(model).outcome();
-    outcome::describe(&mut picture, model, &outcome);
+    let outcome = outcome::of(model);
+    outcome::describe(&mut picture, model, &header::shown_outcome(input, outcome.clone()));
     (picture, outcome)
 }
 

@@ -57,9 +57,10 @@ use engine::group::{ClientMemberState, GroupEvent, GroupState};
 use engine::{EventKind, Time};
 use messages::{tr, trn};
 use picture::{Control, Picture};
-use viewkit::{Aspects, Beat, Definition, Input, Scope, Subject, Trace, as_sentence};
+use viewkit::{Beat, Definition, Input, Scope, Subject, Trace, as_sentence};
 
 use crate::ownership::{self, Aspect, Backlog, FUTURE, Kind, Measure, Pace, others, switches};
+use crate::situation;
 pub(crate) use cards::draw_strip;
 use lanes::Lanes;
 pub(crate) use model::Model;
@@ -82,7 +83,7 @@ pub const DEFINITION: Definition = Definition {
     keeps: |event| ownership::keeps(event) || lookup::keeps(event),
     beats,
     has_clock: true,
-    scope: |_| Scope::of(Aspects::MEMBERS),
+    scope,
     draw,
     measure,
 };
@@ -90,6 +91,11 @@ pub const DEFINITION: Definition = Definition {
 /// Whether a layer was asked for by name, and not as one of all.
 fn is_named(subject: &Subject, layer: &str) -> bool {
     subject.names_layer(layer) && subject.layers.as_ref().is_some_and(|named| named.len() < LAYERS.len())
+}
+
+fn scope(input: &Input<'_>) -> Scope {
+    let first = ownership::group_of(input.run().scenario, input.run().last, input.subject);
+    situation::scope(input, &first.map_or(Vec::new(), |first| lanes::groups(input, first, input.runs.len() > 1)))
 }
 
 fn beats(trace: &Trace<'_>) -> Vec<Beat> {
@@ -174,6 +180,7 @@ fn summary(model: &Model<'_>) -> String {
         let partitions = model.ledger.list(&unowned);
         sentences.push(trn!(count = unowned.len(), "{partitions} has no owner.", "{partitions} have no owner."));
     }
+    sentences.extend(model.shown_problem().map(|problem| as_sentence(&problem.headline[0])));
     sentences.join(" ")
 }
 

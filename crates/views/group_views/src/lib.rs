@@ -4,6 +4,7 @@
 pub mod consumer;
 pub mod group;
 mod ownership;
+mod situation;
 pub mod timeline;
 
 // These items are exported so that the same bars can show partition ownership from real client logs.

@@ -21,6 +21,7 @@
 
 mod brackets;
 mod callout;
+mod headline;
 mod heartbeats;
 mod layout;
 mod ruler;
@@ -32,10 +33,11 @@ use std::rc::Rc;
 use engine::Time;
 use engine::sorting::Order;
 use picture::{Action, Area, Control, Dash, Item, Part, Picture, Shape, Tone, point};
-use viewkit::{Aspects, Definition, Font, Input, Outcome, Scope, font_size, gap, header};
+use viewkit::{Definition, Font, Input, Outcome, as_sentence, font_size, gap, header};
 
-use crate::group::{self, HEARTBEATS, Model, harms, outcome, waits};
+use crate::group::{self, HEARTBEATS, Model, waits};
 use crate::ownership::{self, Axis, Bars, Cause, FUTURE, Inflow, Kind, Measure, Pace, Roster, others, switches};
+use crate::situation;
 use layout::Layout;
 use side::Side;
 
@@ -50,7 +52,7 @@ pub const DEFINITION: Definition = Definition {
     },
     beats: |trace| ownership::beats(trace, PACE),
     has_clock: true,
-    scope: |_| Scope::of(Aspects::MEMBERS),
+    scope: |input| situation::scope(input, group_in_focus(input).as_slice()),
     draw,
     measure,
 };
@@ -99,7 +101,8 @@ fn draw_runs(input: &Input<'_>, models: &[Model<'_>]) -> (Picture, Outcome) {
         let (model, id) = (side.model, format!("bars{}", side.number));
         let bars = Bars { id: &id, ledger: &model.ledger, roster, axis, area, now: input.now, shows_future: false };
         let totals = totals::inline(&sides, side, &bars, line, layout.panel.is_some());
-        draw_title(&mut picture, side, line.split_right(totals.bounds().width, 6.0).1, layout.panel.is_some());
+        let title = line.split_right(totals.bounds().width, 6.0).1;
+        draw_title(&mut picture, side, title, layout.panel.is_some(), sides.len() > 1);
         picture.add(totals);
         draw_records(&mut picture, model, &bars, layout.inflow_width);
         draw_bars(&mut picture, input, side, &bars);
@@ -123,16 +126,7 @@ fn draw_runs(input: &Input<'_>, models: &[Model<'_>]) -> (Picture, Outcome) {
     ownership::explain(&mut picture, roster, &side::owners(&sides, axis, until), &ledgers, until);
     ownership::topics::add_key(&mut picture, &ledgers[0].topic_names());
     describe(&mut picture, input, roster.group, &sides);
-    (picture, headline(models, &sides, Measure::of(input.subject)))
-}
-
-fn headline(models: &[Model<'_>], sides: &[Side<'_>], measure: Measure) -> Outcome {
-    let is_unbroken = measure != Measure::Moved && sides.iter().all(|side| side.total.cost.stopped == 0);
-    let measure = if is_unbroken && models.iter().any(totals::has_outage) { Measure::Unowned } else { measure };
-    let costs: Vec<_> = sides.iter().map(|side| (side.title.name.as_str(), side.total.cost)).collect();
-    let names: Vec<&str> = costs.iter().map(|(name, _)| *name).collect();
-    let own = outcome::with_state(measure.outcome(&costs), &outcome::worst(models, &names));
-    harms::added(own, models, &names)
+    (picture, headline::of(input, models, &sides))
 }
 
 /// Draws a legend for the stripes and heartbeat ticks, omitting entries that do not fit.
@@ -143,6 +137,7 @@ fn draw_legend(picture: &mut Picture, roster: &Roster<'_>, causes: &[Cause], lin
         (causes.iter().find(|cause| **cause == Cause::Loading), "Owner loads its state"),
         (causes.iter().find(|cause| cause.holder().is_some()), "Assigned, but not read"),
         (causes.iter().find(|cause| cause.is_startup()), "Start-up"),
+        (causes.iter().find(|cause| **cause == Cause::LeftOut), "Not assigned"),
     ];
     for (cause, meaning) in keys {
         let (swatch, rest) = room.split_left(20.0, gap::MEDIUM);
@@ -186,8 +181,9 @@ fn draw_records(picture: &mut Picture, model: &Model<'_>, bars: &Bars<'_>, width
     }
 }
 
-/// Draws a simulation run's name, followed by a description of the run and any countdown.
-fn draw_title(picture: &mut Picture, side: &Side<'_>, line: Area, has_countdown: bool) {
+/// Draws a simulation run's name, its description and any countdown. The headline can explain only one run, so a
+/// compared run that is stuck says why in place of its description.
+fn draw_title(picture: &mut Picture, side: &Side<'_>, line: Area, has_countdown: bool, is_compared: bool) {
     let size = if picture.size.is_narrow() { font_size::LARGE } else { font_size::TITLE };
     let name = Font::bold(size).left(line, &[&side.title.name]);
     let (id, mut rest) = (format!("run:{}", side.number), line.split_left(name.width(), 6.0).1);
@@ -195,8 +191,13 @@ fn draw_title(picture: &mut Picture, side: &Side<'_>, line: Area, has_countdown:
     if has_countdown && !waits::draw(picture, side.model, room, &[], &format!("{}:", side.number)).is_empty() {
         rest = left;
     }
-    let detail = Font::BODY.left(rest, &[side.title.detail.as_str(), ""]).dim();
-    let label = format!("{}. {}", side.title.name, side.title.detail);
+    let mut detail = Font::BODY.left(rest, &[side.title.detail.as_str(), ""]).dim();
+    let mut label = format!("{}. {}", side.title.name, side.title.detail);
+    if is_compared && let Some(problem) = side.stuck_on() {
+        let wordings = Vec::from_iter(problem.headline.iter().map(String::as_str).chain([""]));
+        detail = Font::BODY_BOLD.left(rest, &wordings).tone(Outcome::from(problem).severity.tone());
+        label = format!("{}. {}", side.title.name, as_sentence(&problem.headline[0]));
+    }
     picture.add(Item::new(&id).with(name).with(detail).named(id, Tone::Ink).label(label));
 }
 
@@ -265,4 +266,9 @@ fn describe(picture: &mut Picture, input: &Input<'_>, group: &str, sides: &[Side
         units::duration(input.now.0),
         sides.iter().map(total).collect::<Vec<_>>().join(", "),
     );
+    for side in sides {
+        if let Some(problem) = side.stuck_on() {
+            picture.summary += &format!(" {}: {}", side.title.name, as_sentence(&problem.headline[0]));
+        }
+    }
 }

@@ -20,6 +20,8 @@ pub struct Options {
     pub shows_details: bool,
     /// The rebalance metric to show in the headline.
     pub headline: Option<Headline>,
+    /// Whether `headline` is only a figure's default, which gives way to a run that is stuck.
+    pub is_headline_implied: bool,
     /// What leads for as long as it holds: an explanation by its id or the id of its kind, or the view's own claim.
     pub explanation: Option<String>,
     /// Whether the headline has its "Why?" button. Only a picture on screen has a panel to open.

@@ -57,7 +57,7 @@ fn the_countdown_ends_when_the_consumer_times_out() {
     assert_eq!(picture.facts["batch.A"], "100");
     let offers = player::offered(&picture);
     let picture::Action::Skip(until) = player::find_move(&offers, "skip").unwrap().action else { panic!("no skip") };
-    let has_timed_out = |millis| label(&picture_at(&scenario, millis), "consumer:A").contains("exceeded");
+    let has_timed_out = |millis| label(&picture_at(&scenario, millis), "consumer:A").contains("Exceeded");
     assert_eq!([until / 1_000 - 1, until / 1_000 + 200].map(has_timed_out), [false, true]);
 }
 

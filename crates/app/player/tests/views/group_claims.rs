@@ -73,7 +73,7 @@ fn a_crash_does_not_bring_revoked_partitions_back() {
 #[test]
 fn repeats_are_explained_and_blamed_on_their_run() {
     let picture = look(&mut at_step("cooperative-rebalance", "saved").1, LAPTOP);
-    assert!(label(&picture, "outcome").contains("processed again (Cooperative). The new owner repeats"));
+    assert!(label(&picture, "outcome").contains("processed again (Cooperative). C joined analytics. The work since"));
 }
 
 #[test]

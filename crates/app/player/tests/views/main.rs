@@ -21,6 +21,7 @@ mod formats;
 mod goals;
 mod group;
 mod group_aspects;
+mod group_causes;
 mod group_claims;
 mod growth;
 mod headlines;

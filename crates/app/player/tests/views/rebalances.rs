@@ -99,12 +99,14 @@ fn a_restarted_member_waits_for_its_old_session() {
 }
 
 #[test]
-fn the_outcome_states_both_the_recovery_and_the_records_that_a_crash_repeats() {
+fn the_outcome_blames_repeated_records_on_the_crash() {
     let mut tab = Tab::healthy(&[]);
     tab.press("Crash: Consumer B").after(100);
     let picture = tab.press("Skip ahead: B's session expires").after(15_000);
     let count = tab.1.timeline(0).observer().audit().count(audit::Harm::Reprocessed);
-    assert_says(&picture, &format!("All 6 partitions are being read; {count} records"));
+    assert_says(&picture, &format!("{count} records were processed again"));
+    assert_says(&picture, "B crashed.");
+    assert!(crate::support::mentions(&picture, "all-read"));
     assert_eq!(picture.facts["outcome.severity"], "warning");
 }
 
@@ -114,7 +116,11 @@ fn each_timeout_takes_effect_when_its_countdown_ends() {
     for (settings, presses, countdown) in [
         (&[][..], &["Freeze on consumer:B"][..], "B's session expires"),
         (&[("membership", "static")], &["Leave: Consumer B"], "B's session expires"),
-        (&[poll], &["Stop polling on consumer:B", "Skip ahead: B's poll interval expires"], "B leaves the group"),
+        (
+            &[poll],
+            &["Stop polling on consumer:B", "Skip ahead: B's poll interval expires"],
+            "B notices the poll timeout",
+        ),
         (&[poll, ("protocol", "eager")], &["Stop polling on consumer:B"], "B's poll interval expires"),
         (&[poll, ("protocol", "eager")], &["Crash: Consumer B", "Add a consumer"], "The rebalance times out"),
     ] {
@@ -177,7 +183,7 @@ fn a_group_grows_to_a_stated_limit_and_forgets_departed_members() {
         }
     }
     assert!(matches!(tab.action("Add a consumer"), Action::Refuse(reason) if reason.contains("8 consumers")));
-    assert_says(&tab.after(15_000), "No partition is left for");
+    assert_says(&tab.after(15_000), "G and H are idle");
     for name in added {
         tab.press(&format!("Leave: Consumer {name}"));
     }

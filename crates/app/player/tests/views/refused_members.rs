@@ -59,14 +59,15 @@ fn a_refused_share_consumer_is_shown() {
 fn a_comparison_names_the_side_with_the_refusal() {
     for view in ["group", "timeline"] {
         let picture = picture(&joining(view, "assignor=range vs roundrobin"));
-        assert_eq!(picture.facts["outcome.headline"], format!("B cannot join (Round-robin): {INCONSISTENT}"));
+        assert_eq!(picture.facts["outcome.headline"], format!("B cannot join: {INCONSISTENT} (Round-robin)"));
     }
 }
 
 #[test]
 fn the_refusal_ends_when_the_member_is_admitted_or_stopped() {
     for action in ["A leave", "B leave", "B crash"] {
-        let text = format!("{}\n15s {action}", joining("group", "client=librdkafka assignor=roundrobin"));
+        let text =
+            format!("{}\n15s {action}", joining("group at=30s until=30s", "client=librdkafka assignor=roundrobin"));
         let picture = picture(&text);
         assert_eq!(picture.facts["outcome.color"], "green", "{action}");
         assert!(!picture::svg(&picture, Theme::Light).contains(INCONSISTENT), "{action}");

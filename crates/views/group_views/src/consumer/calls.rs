@@ -71,7 +71,7 @@ impl Calls {
         let run = model.input.run();
         let mut current = run.past.iter().rev().take_while(|event| event.moment == run.snapshot.moment);
         let is_routine = model.input.subject.options.leaves_trails
-            && (model.members.len() == 1 || !member.condition.is_alive())
+            && (model.members.len() == 1 || !member.state.is_alive())
             && calls.iter().all(|(_, tone)| *tone == Tone::Dim)
             && (member.batch.is_empty() || events.iter().all(|event| events::command(event).is_none()))
             && current.all(|event| call(event, member.name, shows_callbacks).is_none());

@@ -1,6 +1,7 @@
 //! Draws a consumer's box (card), with its name, heartbeat, buttons, status, current batch and timers.
 
 use config_keys::{Configured, Key};
+use engine::inspection::ConsumerState;
 use engine::snapshot::ClientProcess;
 use moves::actions;
 use picture::{Area, Icon, Item, ItemId, Part, Picture, Shade, Tone, marks};
@@ -8,7 +9,7 @@ use viewkit::{Font, Offers, font_size, gap};
 
 use super::calls::{CALLBACKS, Calls};
 use super::lanes::Lane;
-use super::member::{Condition, Member};
+use super::member::Member;
 use super::model::Model;
 use super::{batch, buffer, controls, history, timers};
 use crate::ownership::Roster;
@@ -72,7 +73,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, area:
     let history = has_history.then(|| history::item(model, member, trays)).flatten();
     if let Some(calls) = calls {
         // Instead of empty record boxes, show how the consumer lost its partitions.
-        if !has_work && history.is_none() && member.condition != Condition::Crashed {
+        if !has_work && history.is_none() && member.state != ConsumerState::Crashed {
             return picture.add(calls.item(member, trays));
         }
         picture.add(calls.item(member, line));
@@ -86,32 +87,39 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, area:
     }
 }
 
-/// Returns the status in a long and a short form. Both are empty for a consumer that is working normally.
-fn status(model: &Model<'_>, member: &Member<'_>) -> ([String; 2], Tone) {
-    let run = model.input.run();
-    let refusal = run.audit.refusal_of(member.name).map(|refusal| &refusal.error);
-    let error = member.client.and_then(|client| client.error.as_ref()).or(refusal).map(viewkit::sample::error_name);
-    let failure = error.map_or_else(|| "Failed".to_owned(), |name| format!("Failed with {name}"));
-    let (wordings, tone) = match member.condition {
-        Condition::NotStarted => (["Not started"; 2], Tone::Dim),
-        Condition::Crashed => (["Crashed: its batch and its position are gone", "Crashed"], Tone::Bad),
-        Condition::Failed => ([failure.as_str(), "Failed"], Tone::Bad),
-        Condition::Closed => (["Closed"; 2], Tone::Dim),
-        Condition::Frozen => (["Frozen"; 2], Tone::Warn),
-        Condition::TimedOut => (["max.poll.interval.ms exceeded", "Polled too late"], Tone::Bad),
-        Condition::Resting => (["Ready to poll", "Ready"], Tone::Dim),
-        Condition::NotPolling => (["Not polling"; 2], Tone::Warn),
-        Condition::Rebalancing => (["Rebalancing"; 2], Tone::Dim),
-        Condition::Running if member.membership().is_some_and(|it| it.owned.is_empty()) => {
-            (["No partitions"; 2], Tone::Dim)
+/// Returns the wordings of the status, longest first. For a consumer that is working normally, the only one is empty.
+fn activity(model: &Model<'_>, member: &Member<'_>) -> (Vec<String>, Tone) {
+    let quiet = |wordings: &[&str]| (Vec::from_iter(wordings.iter().map(|words| (*words).to_owned())), Tone::Dim);
+    if member.is_resting {
+        return quiet(&["Ready to poll", "Ready"]);
+    }
+    let part = viewkit::status::in_explanation(&model.input, member.name);
+    match (viewkit::status::trouble(&model.input, member.name), part) {
+        (Some(mut trouble), part) => {
+            if member.state == ConsumerState::Crashed {
+                trouble.wordings.insert(0, "Crashed: its batch and its position are gone".to_owned());
+            }
+            let both = part.map(|part| format!("{} · {}", trouble.wordings[0], part.wordings[0]));
+            trouble.wordings.splice(..0, both);
+            (trouble.wordings, trouble.tone)
         }
-        Condition::Running => ([""; 2], Tone::Dim),
-    };
+        (None, Some(part)) => (part.wordings, part.tone),
+        _ if member.state == ConsumerState::NotStarted => quiet(&["Not started"]),
+        _ if member.state == ConsumerState::Rebalancing => quiet(&["Rebalancing"]),
+        _ if member.membership().is_some_and(|it| it.owned.is_empty()) => quiet(&["No partitions"]),
+        _ => quiet(&[""]),
+    }
+}
+
+/// Returns the status, with the injected faults that it does not mention.
+fn status(model: &Model<'_>, member: &Member<'_>) -> (Vec<String>, Tone) {
+    let run = model.input.run();
+    let (wordings, tone) = activity(model, member);
     let (usual, current) = run.starts.processing(member.name, run.snapshot.moment);
     // A consumer that has timed out, or that its group refuses, still runs. Its status must not hide injected faults.
     let running =
-        member.client.filter(|client| member.condition != Condition::NotStarted && !actions::has_ended(client));
-    let is_hiding = matches!(member.condition, Condition::Failed | Condition::TimedOut);
+        member.client.filter(|client| member.state != ConsumerState::NotStarted && !actions::has_ended(client));
+    let is_hiding = matches!(member.state, ConsumerState::Failed | ConsumerState::TimedOut);
     let hidden = match running.filter(|_| is_hiding) {
         Some(client) if client.process == ClientProcess::Frozen => ", frozen",
         Some(client) if client.is_paused => ", not polling",
@@ -122,11 +130,11 @@ fn status(model: &Model<'_>, member: &Member<'_>) -> ([String; 2], Tone) {
         "" => format!("Slow: {} per record", units::short_duration(current.0)),
         _ => format!("{words}{hidden}, slow"),
     };
-    (wordings.map(with_faults), tone)
+    (wordings.iter().map(|words| with_faults(words)).collect(), tone)
 }
 
 fn heart(model: &Model<'_>, member: &Member<'_>, area: Area) -> Item {
-    let due = member.membership().and_then(|it| it.heartbeat_due).filter(|_| !member.condition.is_silent());
+    let due = member.membership().and_then(|it| it.heartbeat_due).filter(|_| member.state.sends_heartbeats());
     // Java and librdkafka have a heartbeat thread. Some other libraries send heartbeats from the processing thread.
     let has_thread = member.membership().is_some_and(|it| it.is_librdkafka) || controls::library(member) == "java";
     let tuned = member.spec.as_ref().filter(|spec| spec.configs.contains_key(Key::SessionTimeout.name()));

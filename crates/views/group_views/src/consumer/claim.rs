@@ -1,19 +1,19 @@
 //! The possible headlines (claims) of the consumer view, and their text.
 //!
-//! A claim is a headline (the sentence above the picture) as a typed value, from which the text is built.
+//! A claim is a headline (the sentence above the picture) as a typed value, from which the text is built. Where an
+//! explanation covers the same situation, the claim stays and the explanation supplies the text.
 
 use audit::{Audit, Harm};
 use serde::Serialize;
 use units::{agree, count, grouped};
 use viewkit::{Claim, Context, Outcome, harm};
 
-use super::member::Condition;
 use crate::ownership::Roster;
 
 #[derive(Serialize)]
 #[serde(tag = "claim", rename_all = "kebab-case")]
 pub enum ConsumerClaim<'a> {
-    Harmed { finding: Context<(&'a Audit, Harm, Cause)>, keys: Option<String> },
+    Harmed { finding: Context<(&'a Audit, Harm)>, keys: Option<String> },
     Stalled { consumer: &'a str, consumers: usize, condition: Condition, uncommitted: u64 },
     // The group reread the records on purpose, so they do not count as duplicates.
     Rewound { records: u64 },
@@ -28,53 +28,24 @@ pub enum ConsumerClaim<'a> {
     Progress { processed: u64, records: u64 },
 }
 
-/// Why records were skipped or processed again.
-#[derive(Clone, Copy)]
-pub enum Cause {
-    BackgroundCommit,
-    EarlyCommit,
-    LaterOffset,
-    CommitInPoll,
-    PollTimeout,
-    EarlierOffset,
-}
-
-impl Cause {
-    /// Returns the explanation in a long and a short form.
-    fn wordings(self) -> [&'static str; 2] {
-        match self {
-            Cause::BackgroundCommit => [
-                "Auto-commit ran in the background before the records were processed.",
-                "Auto-commit ran before processing finished.",
-            ],
-            Cause::EarlyCommit => [
-                "The consumer committed the offsets, then crashed before processing the records.",
-                "The consumer committed before processing.",
-            ],
-            Cause::LaterOffset => ["The group resumed at a later offset."; 2],
-            Cause::CommitInPoll => [
-                "Auto-commit runs only inside poll(), so commits lag behind processing.",
-                "Auto-commit waits for the next poll().",
-            ],
-            Cause::PollTimeout => [
-                "A consumer that exceeds max.poll.interval.ms cannot commit its batch.",
-                "After a poll timeout, the commit fails.",
-            ],
-            Cause::EarlierOffset => [
-                "The group resumed at an offset that it had already processed.",
-                "The group resumed at an earlier offset.",
-            ],
-        }
-    }
+/// Why a consumer is not reading.
+#[derive(Clone, Copy, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Condition {
+    TimedOut,
+    Crashed,
+    Failed,
+    Frozen,
+    NotPolling,
 }
 
 impl Claim for ConsumerClaim<'_> {
     fn words(&self) -> Outcome {
         match *self {
-            Self::Harmed { finding: Context((audit, harm, cause)), ref keys } => {
+            Self::Harmed { finding: Context((audit, harm)), ref keys } => {
                 let mut outcome = harm::stated(audit, harm);
                 keys.iter().for_each(|keys| outcome.headline.insert(0, format!("{}: {keys}", outcome.headline[0])));
-                cause.wordings().into_iter().fold(outcome, Outcome::because)
+                outcome
             }
             Self::Stalled { consumer, consumers, condition, uncommitted } => {
                 let who = if consumers == 1 { Roster::title_of(consumer) } else { count(consumers, "consumer") };
@@ -83,7 +54,7 @@ impl Claim for ConsumerClaim<'_> {
                     Condition::Crashed => ["crashed"; 2],
                     Condition::Failed => ["stopped with an error", "failed"],
                     Condition::Frozen => ["froze"; 2],
-                    _ => ["stopped polling"; 2],
+                    Condition::NotPolling => ["stopped polling"; 2],
                 };
                 with_uncommitted(Outcome::warning(format!("{who} {long}")).or(format!("{who} {short}")), uncommitted)
             }
@@ -91,10 +62,7 @@ impl Claim for ConsumerClaim<'_> {
                 Outcome::warning(format!("The group went back and repeated {}", count(records, "record")))
                     .or(format!("{} repeated", count(records, "record")))
             }
-            Self::BatchTooLong { consumer } => {
-                let headline = format!("{}'s batch takes longer than max.poll.interval.ms", Roster::title_of(consumer));
-                Outcome::warning(headline).or("A batch exceeds the poll interval").or("A batch takes too long")
-            }
+            Self::BatchTooLong { .. } => Outcome::warning("A batch takes too long"),
             Self::Paused { partitions } => Outcome::warning(format!(
                 "{} {} paused",
                 count(partitions, "partition"),

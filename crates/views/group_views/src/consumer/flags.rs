@@ -32,7 +32,7 @@ fn flags(model: &Model<'_>, lane: &Lane<'_>) -> Vec<Flag> {
     });
     // A consumer that has lost the partition keeps its position until it notices the loss.
     let holders = model.members.iter().filter_map(|member| Some((member, member.position(&lane.log.partition)?)));
-    let position = holders.min_by_key(|(member, _)| member.condition.is_silent()).map(|(member, offset)| {
+    let position = holders.min_by_key(|(member, _)| !member.state.sends_heartbeats()).map(|(member, offset)| {
         let label = model.input.subject.label(member.name);
         let name = if Font::SMALL_BOLD.width(label) <= lane.heading.width / 6.0 {
             label.to_owned()

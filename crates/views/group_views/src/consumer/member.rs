@@ -1,34 +1,15 @@
-//! The state of one consumer: its condition, its timers, and its progress through the current batch.
+//! The state of one consumer: what it is doing, and its progress through the current batch.
 
 use audit::{Progress, Span};
-use engine::Time;
 use engine::event::TopicPartition;
-use engine::group::ClientMemberState;
+use engine::inspection::ConsumerState;
 use engine::scenario::ConsumerSpec;
 use engine::simulation::evidence::PollLoop;
-use engine::snapshot::{ClientProcess, ConsumerSnapshot, MembershipSnapshot};
+use engine::snapshot::{ConsumerSnapshot, MembershipSnapshot};
 use moves::variation;
-use serde::Serialize;
-use viewkit::{Find, Input, Run};
+use viewkit::{Find, Input};
 
 use crate::ownership::Roster;
-
-#[derive(Clone, Copy, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum Condition {
-    NotStarted,
-    Crashed,
-    Failed,
-    Closed,
-    Frozen,
-    /// The consumer has exceeded `max.poll.interval.ms`.
-    TimedOut,
-    NotPolling,
-    /// The consumer was placed at an offset and has not started reading.
-    Resting,
-    Rebalancing,
-    Running,
-}
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Stage {
@@ -47,7 +28,12 @@ pub struct Held {
 pub struct Member<'a> {
     pub name: &'a str,
     pub title: String,
-    pub condition: Condition,
+    /// A consumer that its group refuses counts as failed, even if its library keeps trying.
+    pub state: ConsumerState,
+    /// Whether it was placed at an offset and has not started reading. That is no fault.
+    pub is_resting: bool,
+    /// Whether it is going to exceed `max.poll.interval.ms`.
+    pub is_late: bool,
     pub client: Option<&'a ConsumerSnapshot>,
     pub spec: Option<ConsumerSpec>,
     /// The state of the poll loop. Empty once the consumer has stopped.
@@ -57,39 +43,19 @@ pub struct Member<'a> {
     pub batch: Vec<Held>,
 }
 
-impl Condition {
-    fn of(run: &Run<'_>, client: &ConsumerSnapshot) -> Condition {
-        let Some(membership) = &client.membership else { return Condition::NotStarted };
-        match (client.process, membership.state) {
-            (ClientProcess::Crashed, _) => Condition::Crashed,
-            _ if client.error.is_some() || run.audit.refusal_of(&client.name).is_some() => Condition::Failed,
-            _ if membership.is_closed => Condition::Closed,
-            (ClientProcess::Frozen, _) => Condition::Frozen,
-            (_, ClientMemberState::Fatal) => Condition::Failed,
-            (_, ClientMemberState::Stale) => Condition::TimedOut,
-            _ if run.is_resting(client) => Condition::Resting,
-            _ if client.is_paused => Condition::NotPolling,
-            (_, ClientMemberState::Stable | ClientMemberState::Unsubscribed) => Condition::Running,
-            _ => Condition::Rebalancing,
-        }
-    }
-
-    pub fn is_alive(self) -> bool {
-        !matches!(self, Condition::NotStarted | Condition::Crashed | Condition::Failed | Condition::Closed)
-    }
-
-    /// Whether the consumer has stopped sending heartbeats.
-    pub fn is_silent(self) -> bool {
-        !matches!(self, Condition::NotPolling | Condition::Resting | Condition::Rebalancing | Condition::Running)
-    }
-}
-
 impl<'a> Member<'a> {
     pub fn new(input: &Input<'a>, group: &str, name: &'a str) -> Member<'a> {
         let run = input.run();
         let client = run.snapshot.consumer(name);
-        let condition = client.map_or(Condition::NotStarted, |client| Condition::of(run, client));
-        let poll = run.disks.evidence().poll_loop(name).filter(|_| condition.is_alive()).unwrap_or_default();
+        let inspected = run.inspection().consumer(name);
+        let state = match inspected.map_or(ConsumerState::NotStarted, |inspected| inspected.state) {
+            ConsumerState::Crashed => ConsumerState::Crashed,
+            _ if run.audit.refusal_of(name).is_some() => ConsumerState::Failed,
+            state => state,
+        };
+        let is_resting = state == ConsumerState::NotPolling && client.is_some_and(|client| run.is_resting(client));
+        let is_late = inspected.is_some_and(|inspected| inspected.poll_deadline.is_some());
+        let poll = if state.is_alive() { run.disks.evidence().poll_loop(name) } else { None }.unwrap_or_default();
         let progress = client.map(|client| run.audit.progress(&client.name)).unwrap_or_default();
         let mut spans = Vec::new();
         for (partition, span) in &poll.batch {
@@ -100,7 +66,7 @@ impl<'a> Member<'a> {
         // A member that starts later has configs too, and the switches show them.
         let spec =
             run.starts.consumer(name, run.snapshot.moment).or_else(|| run.starts.consumer(name, run.last.moment));
-        Member { name, title, condition, client, spec, poll, progress, batch }
+        Member { name, title, state, is_resting, is_late, client, spec, poll, progress, batch }
     }
 
     pub fn membership(&self) -> Option<&'a MembershipSnapshot> {
@@ -113,7 +79,7 @@ impl<'a> Member<'a> {
 
     /// Whether the consumer is running and has called `pause()` on this partition.
     pub fn has_paused(&self, partition: &TopicPartition) -> bool {
-        !self.condition.is_silent() && self.membership().is_some_and(|it| it.paused.contains(partition))
+        self.state.sends_heartbeats() && self.membership().is_some_and(|it| it.paused.contains(partition))
     }
 
     pub fn batch_size(&self) -> u64 {
@@ -123,12 +89,6 @@ impl<'a> Member<'a> {
     /// Returns the commit mode: `auto`, `manual`, `before` (processing) or `after` (processing).
     pub fn commit_order(&self) -> Option<&str> {
         self.spec.as_ref().map(variation::commit_order)
-    }
-
-    /// Returns the poll deadline if the application is going to miss it.
-    pub fn missed_deadline(&self) -> Option<Time> {
-        let deadline = self.poll.polled? + self.poll.interval_max?;
-        (self.client?.is_paused || self.membership()?.busy_until > Some(deadline)).then_some(deadline)
     }
 }
 

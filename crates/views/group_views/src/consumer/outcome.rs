@@ -5,64 +5,76 @@
 use audit::Harm;
 use config_keys::{Configured, Key};
 use engine::group::{ClientMemberState, GroupEvent};
+use engine::inspection::ConsumerState;
 use engine::{Duration, Event, EventKind};
 use picture::Picture;
 use units::count;
-use viewkit::{Context, Outcome};
+use viewkit::{Claim, Context, Kind, Outcome, Severity};
 
-use super::claim::{Cause, ConsumerClaim};
+use super::claim::{Condition, ConsumerClaim};
 use super::log::{Fate, Log};
-use super::member::{Condition, Member, Stage};
+use super::member::{Member, Stage};
 use super::model::Model;
-use crate::ownership::{Kind, process_change};
+use crate::situation;
 
 /// Kafka's default for `max.poll.interval.ms`.
 const USUAL_INTERVAL: Duration = Duration::from_secs(300);
 
-pub fn of<'a>(model: &Model<'a>) -> ConsumerClaim<'a> {
-    harmed(model, Harm::Skipped, &[Fate::Skipped])
+pub fn of(model: &Model<'_>) -> Outcome {
+    let input = &model.input;
+    let claim = harmed(model, Harm::Skipped, &[Fate::Skipped])
         .or_else(|| harmed(model, Harm::Reprocessed, Fate::REPEATED))
         .or_else(|| disturbed(model))
-        .unwrap_or_else(|| progress(model))
+        .unwrap_or_else(|| progress(model));
+    let own = claim.outcome();
+    match (claim, situation::problem(input, model.group)) {
+        // This view counts a record as soon as it is processed, whereas the list waits for the end of the batch.
+        (ConsumerClaim::Harmed { finding: Context((_, harm)), .. }, _) => {
+            let kinds: &[Kind] = if harm == Harm::Skipped { &[Kind::Skipped] } else { &[Kind::Reprocessed] };
+            Outcome { detail: situation::cause_of(input, harm), ..own }.telling(kinds)
+        }
+        // What a stopped consumer has left uncommitted is this view's subject.
+        (ConsumerClaim::Stalled { uncommitted: 1.., .. }, _) => {
+            own.telling(&[Kind::MemberSilent, Kind::NotPolling, Kind::PollTimeout, Kind::NoConsumer])
+        }
+        // The other members have taken over, or nothing is left to read.
+        (ConsumerClaim::Stalled { .. }, None) => Outcome { severity: Severity::Neutral, ..own },
+        (
+            ConsumerClaim::Stalled { .. } | ConsumerClaim::BatchTooLong { .. } | ConsumerClaim::Paused { .. },
+            Some(problem),
+        ) => own.retold(&problem, input),
+        (ConsumerClaim::PollsInTime { .. }, _) => own.pinned(),
+        _ => situation::above_routine(own, input),
+    }
 }
 
 fn harmed<'a>(model: &Model<'a>, harm: Harm, fates: &[Fate]) -> Option<ConsumerClaim<'a>> {
-    let (audit, own) = (model.input.run().audit, model.count(fates));
-    let keys = model.keys(fates).filter(|_| own == audit.count(harm));
-    (own > 0 && audit.count(harm) > 0)
-        .then(|| ConsumerClaim::Harmed { finding: Context((audit, harm, cause(model, harm))), keys })
-}
-
-fn cause(model: &Model<'_>, harm: Harm) -> Cause {
-    let run = model.input.run();
-    // A crash explains skipped records only if both happened at the same time. Other causes include retention.
-    let skipped_at = run.audit.findings(Harm::Skipped).last().map(|finding| finding.time);
-    let events = run.past.iter().rev().filter(|it| harm != Harm::Skipped || Some(it.moment.time) == skipped_at);
-    let mut crashes = events.filter_map(|event| process_change(&event.kind)).filter(|(_, kind)| *kind == Kind::Crashes);
-    let crashed = crashes.find_map(|(name, _)| model.members.iter().find(|member| member.name == &**name));
-    let poll = crashed.and_then(|member| run.disks.evidence().poll_loop(member.name));
-    let in_background = poll.filter(|poll| poll.commit_interval.is_some()).map(|poll| poll.commits_in_background);
-    match (harm, in_background) {
-        (Harm::Skipped, Some(true)) => Cause::BackgroundCommit,
-        (Harm::Skipped, _) if crashed.is_some() => Cause::EarlyCommit,
-        (Harm::Skipped, _) => Cause::LaterOffset,
-        (_, Some(false)) => Cause::CommitInPoll,
-        _ if poll_timeouts(model) > 0 => Cause::PollTimeout,
-        _ => Cause::EarlierOffset,
+    let audit = model.input.run().audit;
+    let own = model.count(fates);
+    if own == 0 || audit.count(harm) == 0 {
+        return None;
     }
+    let keys = if own == audit.count(harm) { model.keys(fates) } else { None };
+    Some(ConsumerClaim::Harmed { finding: Context((audit, harm)), keys })
 }
 
 /// Returns a headline for the most serious problem that interrupts the group's reading, if any.
 fn disturbed<'a>(model: &Model<'a>) -> Option<ConsumerClaim<'a>> {
-    use Condition::{Crashed, Failed, Frozen, NotPolling, TimedOut};
-    let (label, uncommitted) =
-        (|member: &Member<'a>| model.input.subject.label(member.name), model.count(&[Fate::Uncommitted]));
-    let stalled = [TimedOut, Crashed, Failed, Frozen, NotPolling].into_iter().find_map(|condition| {
-        let alike = Vec::from_iter(model.members.iter().filter(|member| member.condition == condition));
+    let label = |member: &Member<'a>| model.input.subject.label(member.name);
+    let uncommitted = model.count(&[Fate::Uncommitted]);
+    let conditions = [
+        (ConsumerState::TimedOut, Condition::TimedOut),
+        (ConsumerState::Crashed, Condition::Crashed),
+        (ConsumerState::Failed, Condition::Failed),
+        (ConsumerState::Frozen, Condition::Frozen),
+        (ConsumerState::NotPolling, Condition::NotPolling),
+    ];
+    let stalled = conditions.into_iter().find_map(|(state, condition)| {
+        let alike = Vec::from_iter(model.members.iter().filter(|member| member.state == state && !member.is_resting));
         Some(ConsumerClaim::Stalled { consumer: label(alike.first()?), consumers: alike.len(), condition, uncommitted })
     });
     let records = model.count(Fate::REPEATED);
-    let late = model.members.iter().find(|member| member.missed_deadline().is_some());
+    let late = model.members.iter().find(|member| member.is_late);
     let partitions =
         model.logs.iter().filter(|log| model.members.iter().any(|it| it.has_paused(&log.partition))).count();
     stalled
@@ -115,7 +127,7 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>, outcome: &Outcome) {
     let share = format!("{} of {}", units::grouped(done), count(total, "record"));
     picture.summary = format!("Group {} has processed {share}. {}", model.group, outcome.sentence());
     let reads = |member: &Member<'_>, log: &Log| {
-        member.condition == Condition::Running && member.position(&log.partition).is_some()
+        member.state == ConsumerState::Running && member.position(&log.partition).is_some()
     };
     let unread = model.logs.iter().filter(|log| log.exists && !model.members.iter().any(|member| reads(member, log)));
     picture.fact("group", model.group);

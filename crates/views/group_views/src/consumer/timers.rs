@@ -1,65 +1,79 @@
 //! Draws the timers at the bottom of a consumer's box (card): the poll deadline, the next commit and any other
 //! countdown.
 
-use config_keys::{Configured, Key};
-use engine::group::GroupType;
+use engine::inspection::{ConsumerState, Owner, Timer, TimerKind};
 use engine::{Duration, Time};
 use picture::{Area, Item, ItemId, Picture, Shade, Tone};
-use viewkit::{Countdown, Font, gap, shapes};
+use viewkit::explain::Subject;
+use viewkit::status::{self, Part};
+use viewkit::{Countdown, Font, Wait, gap, shapes};
 
-use super::member::{Condition, Member};
+use super::member::Member;
 use super::model::Model;
+use crate::situation;
 
 pub const DEADLINE: &str = "deadline";
 
-/// Kafka's default session timeout. It is only used to scale the countdown ring if the start time is unknown.
-const RING: Duration = Duration::from_secs(45);
 const TWO_LINES_FROM: f32 = 36.0;
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, mut area: Area) {
     let input = &model.input;
-    if let Some((what, until)) = group_wait(model, member).filter(|(_, until)| *until > input.now) {
-        let timeout = member.spec.as_ref().and_then(|spec| spec.number(Key::SessionTimeout));
-        let since = Time(until.0.saturating_sub(timeout.map_or(RING, Duration::from_millis).0));
-        return Countdown { id: &format!("session:{}", member.name), what: &[what], since, until }
-            .draw(picture, input, area);
+    let timers = input.run().inspection().timers_of_consumer(member.name);
+    let timers = Vec::from_iter(timers.filter(|timer| timer.until > input.now));
+    let session = timers.iter().copied().find(|it| matches!(it.kind, TimerKind::Session | TimerKind::OldSession));
+    if let Some(timer) = session.or_else(|| initial_delay(model, member)) {
+        return countdown(picture, model, timer, format!("session:{}", member.name), area);
     }
-    if !member.condition.is_alive() || member.condition == Condition::Frozen {
+    if !member.state.is_alive() || member.state == ConsumerState::Frozen {
         return;
     }
-    let missed = member.missed_deadline();
-    let is_wanted = input.subject.shows(DEADLINE);
-    if let Some(limit) = member.poll.interval_max.filter(|_| missed.is_some() || is_wanted) {
+
+    let is_wanted = member.is_late || member.state == ConsumerState::TimedOut || input.subject.shows(DEADLINE);
+    if is_wanted && let Some(limit) = member.poll.interval_max {
         let (left, right) = area.split_left(area.width * if area.width >= 600.0 { 0.6 } else { 0.44 }, 14.0);
         picture.add(deadline(input.now, member, limit, left).inside(ItemId::consumer(member.name)));
         area = right;
     }
-    match (member.poll.polled, missed) {
-        (Some(since), Some(until)) if until > input.now => {
-            let area = Area::around(area.center(), area.width, area.height.min(TWO_LINES_FROM));
-            let id = format!("poll:{}", member.name);
-            Countdown { id: &id, what: &["The poll interval expires", "Times out", "Due"], since, until }
-                .draw(picture, input, area);
-        }
-        _ => picture.add(commit(input.now, member, area).inside(ItemId::consumer(member.name))),
+    let line = Area::around(area.center(), area.width, area.height.min(TWO_LINES_FROM));
+    if let Some(timer) = timers.iter().find(|it| matches!(it.kind, TimerKind::PollInterval | TimerKind::PollCheck)) {
+        countdown(picture, model, timer, format!("poll:{}", member.name), line);
+    } else if let Some(wait) = awaited(model, member) {
+        wait.draw(picture, input, line);
+    } else {
+        picture.add(commit(input.now, member, area).inside(ItemId::consumer(member.name)));
     }
 }
 
-/// Returns the label and the end time of a countdown: either a session expiry or the initial rebalance delay.
-fn group_wait(model: &Model<'_>, member: &Member<'_>) -> Option<(&'static str, Time)> {
-    let (group, own) = (model.coordinated()?, member.membership()?);
-    // A classic member cannot expire while it waits for its JoinGroup response.
-    let mut expiring = group.members.iter().filter(|record| !record.is_joining);
-    if group.group_type == GroupType::Classic && expiring.clone().next().is_none() && !member.condition.is_silent() {
-        return Some(("The initial delay ends", group.due?));
+fn countdown(picture: &mut Picture, model: &Model<'_>, timer: &Timer, id: String, area: Area) {
+    let wait = Wait::on_owner(timer, id);
+    wait.draw(picture, &model.input, area);
+    let released_label = match timer.kind {
+        TimerKind::Session => "Its session expires",
+        TimerKind::OldSession => "Its old session expires",
+        TimerKind::InitialDelay => "The initial delay ends",
+        _ => "The poll interval expires",
+    };
+    situation::name_skip(picture, &wait.id, released_label);
+}
+
+fn initial_delay<'a>(model: &Model<'a>, member: &Member<'_>) -> Option<&'a Timer> {
+    let owner = Owner::Group(model.coordinated()?.group.clone());
+    let timer = model.input.run().inspection().timer(TimerKind::InitialDelay, &owner)?;
+    (member.state.sends_heartbeats() && timer.until > model.input.now).then_some(timer)
+}
+
+/// The countdown of the transaction or the broker that this consumer waits for. Other members have their own.
+fn awaited(model: &Model<'_>, member: &Member<'_>) -> Option<Wait> {
+    let input = &model.input;
+    if !input.shows_future || status::part(input, &Subject::Consumer(member.name.into())) != Some(Part::Waits) {
+        return None;
     }
-    if member.condition.is_silent() {
-        let has_left = own.instance.is_none() && matches!(member.condition, Condition::Closed | Condition::TimedOut);
-        let record = expiring.find(|it| it.member == own.member || &*it.client == member.name).filter(|_| !has_left)?;
-        return Some(("Its session expires", record.session_ends?));
+    let leading = input.leading()?;
+    if matches!(leading.next.as_ref()?.timer.owner, Owner::Consumer(_)) {
+        return None;
     }
-    let old = expiring.find(|it| &*it.client == member.name && it.member != own.member && it.instance.is_none())?;
-    Some(("Its old session expires", old.session_ends?))
+    let wait = situation::countdown(&leading)?;
+    Some(Wait { id: format!("{}:{}", wait.id, member.name), ..wait })
 }
 
 fn deadline(now: Time, member: &Member<'_>, limit: Duration, area: Area) -> Item {
@@ -98,14 +112,14 @@ fn commit(now: Time, member: &Member<'_>, mut area: Area) -> Item {
     let mut item = Item::new(format!("commit:{}", member.name)).named("commit", Tone::Accent).counting();
     let (is_tall, poll) = (area.height >= TWO_LINES_FROM, &member.poll);
     let mut wordings = match member.commit_order() {
-        _ if member.condition == Condition::TimedOut => ["Must rejoin before it can commit", "Must rejoin"],
+        _ if member.state == ConsumerState::TimedOut => ["Must rejoin before it can commit", "Must rejoin"],
         Some("before") => ["Commits before processing", "Commits first"],
         Some("after") => ["Commits after processing", "Commits afterward"],
         Some("manual") => ["Auto-commit is off", "No auto-commit"],
         _ => ["Auto-commit is on", "Auto-commit"],
     }
     .map(str::to_owned);
-    let timer = poll.commit_due.zip(poll.commit_interval).filter(|_| member.condition != Condition::TimedOut);
+    let timer = poll.commit_due.zip(poll.commit_interval).filter(|_| member.state != ConsumerState::TimedOut);
     if let Some((until, interval)) = timer {
         let countdown = Countdown { id: "", what: &[], since: Time(until.0.saturating_sub(interval.0)), until };
         let (ring, rest) = area.split_left(if is_tall && area.width >= 220.0 { 32.0 } else { 18.0 }, gap::MEDIUM);

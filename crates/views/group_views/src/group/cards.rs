@@ -11,12 +11,13 @@ use super::layout::Layout;
 use super::member::Member;
 use super::menu::{self, BUTTONS};
 use super::model::Model;
-use super::status::{self, Status};
+use super::status::{self, Parts, Status};
 use crate::ownership::Roster;
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
+    let parts = Parts::new(model);
     for (card, member) in model.members.iter().enumerate() {
-        add(picture, model, member, layout.frame(card), layout.slot(card, 0));
+        add(picture, model, member, &parts, layout.frame(card), layout.slot(card, 0));
     }
 }
 
@@ -26,22 +27,31 @@ pub fn draw_strip(picture: &mut Picture, model: &Model<'_>, line: Area) {
     picture.add(
         Item::new("coordinator").with(Part::rect(line, 0.0)).label(tr!("Group {group}", group = model.roster.group)),
     );
+    let parts = Parts::new(model);
     for (index, member) in model.members.iter().enumerate() {
         let card = line.column(index, count, (line.width / count as f32 / 16.0).min(8.0));
         let width = [BUTTONS.0, BUTTONS.1].into_iter().find(|width| card.width >= width + 96.0);
         let (buttons, caption) = card.inset(6.0, 5.0).split_right(width.unwrap_or(0.0), 0.0);
-        add(picture, model, member, Frame { card, caption, buttons: width.map(|_| buttons), ..Frame::default() }, None);
+        let frame = Frame { card, caption, buttons: width.map(|_| buttons), ..Frame::default() };
+        add(picture, model, member, &parts, frame, None);
     }
 }
 
-fn add(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, frame: Frame, first_slot: Option<Area>) {
+fn add(
+    picture: &mut Picture,
+    model: &Model<'_>,
+    member: &Member<'_>,
+    parts: &Parts,
+    frame: Frame,
+    first_slot: Option<Area>,
+) {
     let (id, tone) = (model.roster.id(member.place), model.roster.tone(member.place));
     let (area, is_present) = (frame.card, member.has_started && !member.client.has_ended());
     let (plain, item) = (body(area, is_present.then_some(tone)), Item::new(&id).named(&id, tone));
     if !member.has_started && !model.input.shows_future {
         return picture.add(item.with(plain));
     }
-    let status = status::of(model, member);
+    let status = status::of(model, member, parts);
     let (body, tone) = match status.alarm {
         Some((_, Tone::Bad)) if member.has_departed() => (plain, Tone::Bad),
         Some((_, Tone::Bad)) => (body(area, Some(Tone::Bad)).stroke(Tone::Bad, 1.3), Tone::Bad),

@@ -1,6 +1,7 @@
 //! The possible headlines (claims) of the group view, and their text.
 //!
-//! A claim is a headline (the sentence above the picture) as a typed value, from which the text is built.
+//! A claim is a headline (the sentence above the picture) as a typed value, from which the text is built. Where an
+//! explanation covers the same situation, the claim stays and the explanation supplies the text.
 
 use messages::{tr, trn};
 use serde::Serialize;
@@ -14,50 +15,18 @@ use crate::ownership::Cost;
 #[serde(tag = "claim", rename_all = "kebab-case")]
 pub enum GroupClaim<'a> {
     NoTopic,
-    AllRead {
-        partitions: usize,
-        remark: Option<Remark>,
-    },
+    AllRead { partitions: usize, remark: Option<Remark> },
     // Used if several groups read different numbers of partitions. Contains each group's title and partition count.
-    AllLanesRead {
-        lanes: Vec<(&'a str, usize)>,
-    },
-    // `consumers` lists the affected consumers in English, and `names` in the reader's language.
-    NotRead {
-        unread: usize,
-        partitions: usize,
-        cause: Cause,
-        consumers: String,
-        #[serde(skip)]
-        names: String,
-    },
-    MemberOut {
-        consumer: &'a str,
-        error: Option<&'a str>,
-    },
-    SharedGroupId {
-        application: &'a str,
-        read: usize,
-        partitions: usize,
-    },
-    Uneven {
-        run: Option<&'a str>,
-        most: usize,
-        fewest: usize,
-        owners: [&'a str; 2],
-    },
-    FallingBehind {
-        consumer: &'a str,
-    },
-    RecordsWaiting {
-        records: u64,
-        partitions: usize,
-    },
+    AllLanesRead { lanes: Vec<(&'a str, usize)> },
+    // `consumers` lists the affected consumers in English.
+    NotRead { unread: usize, partitions: usize, cause: Cause, consumers: String },
+    MemberOut { consumer: &'a str, error: Option<&'a str> },
+    SharedGroupId { application: &'a str, read: usize, partitions: usize },
+    Uneven { run: Option<&'a str>, most: usize, fewest: usize, owners: [&'a str; 2] },
+    FallingBehind { consumer: &'a str },
+    RecordsWaiting { records: u64, partitions: usize },
     CoordinatorUnknown,
-    Coordinator {
-        broker: u32,
-        committed: Vec<u64>,
-    },
+    Coordinator { broker: u32, committed: Vec<u64> },
     NoCoordinator,
 }
 
@@ -123,14 +92,12 @@ impl Claim for GroupClaim<'_> {
                 Outcome::good(tr!("All partitions are read: {counts}", counts = each))
                     .or(tr!("All partitions are read"))
             }
-            Self::NotRead { unread, partitions, cause, names, .. } => {
-                Outcome { detail: cause.wordings(names), ..not_read(*unread, *partitions) }
+            Self::NotRead { unread, partitions, cause, .. } => {
+                Outcome { detail: cause.wordings(), ..not_read(*unread, *partitions) }
             }
-            Self::MemberOut { consumer, error } => Outcome::warning(tr!("{consumer} is no longer in the group"))
-                .or(tr!("A consumer left the group"))
-                .because(error.map_or(tr!("It exceeded max.poll.interval.ms.").into(), |it| {
-                    tr!("It failed with {error}.", error = it)
-                })),
+            Self::MemberOut { consumer, .. } => {
+                Outcome::warning(tr!("{consumer} is no longer in the group")).or(tr!("A consumer left the group"))
+            }
             Self::SharedGroupId { application, read, partitions } => Outcome::warning(trn!(
                 partitions = *partitions,
                 "{application} reads {read} of {partitions} partition",
@@ -148,8 +115,7 @@ impl Claim for GroupClaim<'_> {
                 Outcome::warning(tr!("The assignment is uneven"))
                     .because(tr!("{consumer} has {most} partitions, and {other} has {fewest}.", consumer = one))
             }
-            Self::FallingBehind { consumer } => Outcome::warning(tr!("{consumer} is falling behind"))
-                .because(tr!("Records arrive faster than it processes them.")),
+            Self::FallingBehind { consumer } => Outcome::warning(tr!("{consumer} is falling behind")),
             Self::RecordsWaiting { records, partitions } => Outcome::warning(trn!(
                 records = *records,
                 "{records} record is waiting",
@@ -218,68 +184,20 @@ impl Remark {
 }
 
 impl Cause {
-    /// Returns alternative explanations, longest first. Only at the barrier can `consumer` be a list of names.
-    fn wordings(self, consumer: &str) -> Vec<String> {
+    /// Returns alternative detail lines, longest first, for the causes that the list of explanations does not cover.
+    fn wordings(self) -> Vec<String> {
         let wordings: &[&str] = match self {
-            Self::OldSession => &[
-                &tr!("{consumer} restarted as a new member. The group waits for its old session to expire."),
-                &tr!("{consumer}'s old session must expire first."),
-            ],
-            Self::PollTimeout => {
-                &[&tr!("{consumer} exceeded max.poll.interval.ms."), &tr!("{consumer} polled too late.")]
-            }
-            Self::Removed => &[
-                &tr!("{consumer} is frozen, and the coordinator has removed it."),
-                &tr!("{consumer} is frozen and was removed."),
-            ],
-            Self::Crashed => &[
-                &tr!("{consumer} crashed, but it keeps its partitions until its session expires."),
-                &tr!("{consumer} crashed, but its session is still open."),
-            ],
-            Self::Frozen => &[
-                &tr!("{consumer} is frozen, so it neither reads nor sends heartbeats."),
-                &tr!("{consumer} is frozen."),
-            ],
-            Self::Static => &[
-                &tr!("{consumer} is a static member, so it keeps its partitions until its session expires."),
-                &tr!("{consumer} is static and may return."),
-            ],
-            Self::NotPolling => &[
-                &tr!("{consumer} is still running, but it has stopped calling poll()."),
-                &tr!("{consumer} is not calling poll()."),
-            ],
-            Self::Paused => {
-                &[&tr!("{consumer} has paused partitions with pause()."), &tr!("{consumer} has called pause().")]
-            }
-            Self::LeaderDown => {
-                &[tr!("A partition cannot be read while its leader is down."), tr!("A leader is down.")]
-            }
             Self::NoneRunning => &[tr!("No consumer is running.")],
             Self::Emptied => &[tr!("The group has no members.")],
             Self::NoneJoined => &[tr!("No consumer has joined the group yet.")],
-            Self::Barrier => &[
-                &tr!("The rebalance is waiting for {consumers} to rejoin.", consumers = consumer),
-                &tr!("Waiting for {consumers}.", consumers = consumer),
-            ],
-            Self::InitialDelay => &[
-                tr!("The coordinator waits for more members before the first assignment."),
-                tr!("Waiting for more members."),
-            ],
-            Self::Loading => &[
-                tr!("A consumer must load the state of a newly assigned partition before reading it."),
-                tr!("Consumers are loading their partitions."),
-            ],
             Self::Assigning => &[tr!("Partitions are being assigned.")],
-            Self::Uncovered => &[
-                tr!("The current assignment does not cover every partition."),
-                tr!("Not every partition is assigned."),
-            ],
             Self::Syncing => {
                 &[tr!("The members are waiting for the new assignment."), tr!("Waiting for the assignment.")]
             }
             Self::Heartbeat => {
                 &[tr!("The new owner receives its assignment at its next heartbeat."), tr!("Waiting for a heartbeat.")]
             }
+            _ => &[],
         };
         wordings.iter().map(|&wording| wording.to_owned()).collect()
     }

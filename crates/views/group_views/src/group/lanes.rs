@@ -32,25 +32,31 @@ pub struct Lane<'a> {
     number: usize,
 }
 
-/// Returns the groups to draw, with one `Lane` per group and simulation run. `first` is the main group.
-pub fn choose<'a>(input: &Input<'a>, first: &'a str) -> Vec<Lane<'a>> {
+/// Returns the groups to draw of the input's first run. `first` is the main group.
+pub fn groups<'a>(input: &Input<'a>, first: &'a str, is_compared: bool) -> Vec<&'a str> {
     let subject = input.subject;
-    let runs = if super::compares(subject) { input.runs } else { &input.runs[..1] };
-    let groups_of = |own: &Input<'a>| match subject.focus.as_deref() {
-        Some(topic) if runs.len() == 1 => {
-            let readers = ownership::groups_reading(own.run().scenario, own.run().last, topic);
+    let groups = match subject.focus.as_deref() {
+        Some(topic) if !is_compared => {
+            let readers = ownership::groups_reading(input.run().scenario, input.run().last, topic);
             if readers.len() > READERS_MAX && !subject.options.shows_everything { Vec::new() } else { readers }
         }
         // The ownership history needs the whole picture, so show all groups only if the history is off.
-        None if subject.options.shows_everything && !subject.shows(HISTORY) => ownership::groups_in(own),
+        None if subject.options.shows_everything && !subject.shows(HISTORY) => ownership::groups_in(input),
         _ => Vec::new(),
     };
+    if groups.is_empty() { vec![first] } else { groups }
+}
+
+/// Returns one `Lane` per group and simulation run. `first` is the main group.
+pub fn choose<'a>(input: &Input<'a>, first: &'a str) -> Vec<Lane<'a>> {
+    let subject = input.subject;
+    let runs = if super::compares(subject) { input.runs } else { &input.runs[..1] };
+    let groups_of = |own: &Input<'a>| groups(own, first, runs.len() > 1);
     let inputs = runs.chunks(1).map(|runs| Input { runs, ..*input });
     let has_others = inputs.clone().flat_map(|own| groups_of(&own)).any(|group| group != first);
     let (mut lanes, mut last_number) = (Vec::new(), runs.len());
     for (index, (own, side)) in inputs.zip(titles::of(input, first)).enumerate() {
-        let groups = Some(groups_of(&own)).filter(|groups| !groups.is_empty()).unwrap_or(vec![first]);
-        for (place, group) in groups.into_iter().enumerate().take(LANES_MAX / runs.len()) {
+        for (place, group) in groups_of(&own).into_iter().enumerate().take(LANES_MAX / runs.len()) {
             let roster = Roster::new(group, runs.iter().map(|run| (run.scenario, run.last)), subject);
             let is_shared = own.run().last.share_consumers.iter().any(|consumer| &*consumer.group == group);
             let title = match runs.len() {
@@ -126,7 +132,7 @@ impl<'a> Lanes<'a> {
         self.footer.into_iter().for_each(|line| self.add_footer(&mut picture, line));
         self.describe(&mut picture);
         let titles = Vec::from_iter(self.lanes.iter().map(|lane| lane.title.as_str()));
-        (picture, outcome::of(&self.models, &titles))
+        (picture, outcome::of(input, &self.models, &titles))
     }
 
     /// Adds the legend and the summary.

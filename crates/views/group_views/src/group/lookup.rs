@@ -160,7 +160,7 @@ pub fn draw(input: &Input<'_>, group: &str) -> (Picture, Outcome) {
     let slot = strip::draw(&mut picture, &lookup, topic, result);
     brokers::draw(&mut picture, &lookup, cluster, slot);
     let outcome = describe(&mut picture, &lookup).outcome();
-    (picture, outcome)
+    (picture, outcome.pinned())
 }
 
 fn add_header(picture: &mut Picture, lookup: &Lookup<'_>, line: Area) {

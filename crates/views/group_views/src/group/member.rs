@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 
 use engine::event::TopicPartition;
 use engine::group::{Callback, ClientMemberState, GroupType};
-use engine::snapshot::{ClientProcess, GroupMemberSnapshot, HeldRecord, ReadRecord};
+use engine::inspection::ConsumerState;
+use engine::snapshot::{ClientProcess, GroupMemberSnapshot, HeldRecord};
 use engine::sorting;
-use engine::{Command, EventKind, Snapshot, Time};
+use engine::{Snapshot, Time};
 
 use super::model::Model;
-use crate::ownership::Kind;
 
 /// A consumer's own state.
 #[derive(Clone, Copy, Default)]
@@ -27,7 +27,6 @@ pub struct Client<'a> {
     pub owned: &'a [TopicPartition],
     /// What it has paused with `pause()`.
     pub paused: &'a [TopicPartition],
-    pub recent: &'a [ReadRecord],
     pub busy_until: Option<Time>,
     pub heartbeat_due: Option<Time>,
     pub callback: Option<(Callback, &'a [TopicPartition])>,
@@ -41,6 +40,8 @@ pub struct Member<'a> {
     /// Its place in the roster.
     pub place: usize,
     pub client: Client<'a>,
+    /// `None` before a command has created the consumer.
+    pub state: Option<ConsumerState>,
     /// `None` while the coordinator does not count it as a member.
     pub record: Option<&'a GroupMemberSnapshot>,
     /// The membership of an earlier process with its name, whose session has not expired yet.
@@ -48,8 +49,6 @@ pub struct Member<'a> {
     pub has_started: bool,
     /// It takes longer for each record than when it started.
     pub is_slow: bool,
-    /// `close()` was called and has not returned yet.
-    pub is_leaving: bool,
     /// Rows of the partitions that it owns.
     pub held: Vec<usize>,
     /// Rows of the partitions that it was given, while its `onPartitionsAssigned` still runs.
@@ -76,6 +75,10 @@ impl Client<'_> {
 }
 
 impl Member<'_> {
+    pub fn is_leaving(&self) -> bool {
+        self.state == Some(ConsumerState::Leaving)
+    }
+
     /// Whether its process is gone, and the coordinator keeps its place until its session expires.
     pub fn is_expected_back(&self) -> bool {
         let is_crashed = self.client.process == ClientProcess::Crashed;
@@ -100,40 +103,22 @@ pub fn all<'a>(model: &Model<'a>) -> Vec<Member<'a>> {
     let records = || model.group.into_iter().flat_map(|group| &group.members);
     let by_id: BTreeMap<&str, _> = sorting::map(records().map(|record| (&*record.member, record)));
     let by_client: BTreeMap<&str, _> = sorting::map(records().map(|record| (&*record.client, record)));
+    let inspection = run.inspection();
+    let states: BTreeMap<&str, _> = sorting::map(inspection.consumers.iter().map(|own| (&*own.name, own.state)));
     let member = |(place, name): (usize, &&str)| {
         let client = clients.get(name).copied().unwrap_or_default();
         let record = by_id.get(client.id).or(by_client.get(name)).copied();
-        let has_started = client.state != ClientMemberState::Unsubscribed
-            || client.has_ended()
-            || client.error.is_some()
-            || record.is_some();
+        let state = states.get(name).copied();
+        let has_started = state.is_some_and(|state| state != ConsumerState::NotStarted);
         let (usual, current) = run.starts.processing(name, run.snapshot.moment);
-        Member { place, client, record, has_started, is_slow: current > usual, ..Member::default() }
+        Member { place, client, state, record, has_started, is_slow: current > usual, ..Member::default() }
     };
     let mut members: Vec<Member<'a>> = roster.names.iter().enumerate().map(member).collect();
-    for activity in model.past() {
-        let Some(member) = activity.member.map(|member| &mut members[member]) else { continue };
-        member.has_started |= activity.time() < model.input.now;
-        if activity.kind == Kind::Crashes {
-            let own = records().filter(|record| *record.client == *roster.names[member.place]);
-            let old = own.filter(|record| *record.member != *member.client.id && !record.is_joining);
-            let is_replaced = |record: &&GroupMemberSnapshot| {
-                !member.client.has_ended() || member.record.is_some_and(|new| new.member != record.member)
-            };
-            member.old_record = old.filter(is_replaced).min_by_key(|record| record.session_ends);
-        }
-    }
-    for event in run.past {
-        let EventKind::CommandApplied { command, .. } = &event.kind else { continue };
-        let (name, is_closing, is_delayed) = match &**command {
-            Command::CloseConsumer { consumer, .. } => (consumer, true, false),
-            Command::Consumer(spec) => (&spec.name, false, spec.start.is_some()),
-            Command::ShareConsumer(spec) => (&spec.name, false, spec.start.is_some()),
-            _ => continue,
-        };
-        let Some(member) = roster.place(name).map(|member| &mut members[member]) else { continue };
-        member.is_leaving = is_closing && !member.client.has_ended();
-        member.has_started |= !is_delayed;
+    for replaced in inspection.members.iter().filter(|known| !known.is_current) {
+        let record = by_id.get(&*replaced.id).copied().filter(|record| !record.is_joining);
+        let (Some(record), Some(place)) = (record, roster.place(&replaced.consumer)) else { continue };
+        let old = &mut members[place].old_record;
+        *old = old.iter().copied().chain([record]).min_by_key(|record| record.session_ends);
     }
     members
 }
@@ -154,7 +139,6 @@ fn clients<'a>(snapshot: &'a Snapshot, group: &str) -> BTreeMap<&'a str, Client<
             is_classic: membership.protocol == GroupType::Classic,
             owned: &membership.owned,
             paused: &membership.paused,
-            recent: &consumer.recent,
             busy_until: membership.busy_until,
             heartbeat_due: membership.heartbeat_due,
             callback: membership.callback.as_ref().map(|(callback, partitions)| (*callback, &partitions[..])),

@@ -69,7 +69,7 @@ fn offers(model: &Model<'_>, member: &Member<'_>) -> Offers {
     Offers::of(model.input, |state| {
         let mut offers = actions::consumer(state, model.roster.names[member.place]);
         offers.retain(|offer| !matches!(offer.verb, Verb::Rewind | Verb::SeekToEnd | Verb::CommitOffsets));
-        let is_moot = |verb: Verb| member.is_leaving && !matches!(verb, Verb::Crash | Verb::Unfreeze | Verb::Restart);
+        let is_moot = |verb: Verb| member.is_leaving() && !matches!(verb, Verb::Crash | Verb::Unfreeze | Verb::Restart);
         for offer in offers.iter_mut().filter(|offer| is_moot(offer.verb)) {
             offer.commands = Err(tr!("This consumer is already leaving."));
         }

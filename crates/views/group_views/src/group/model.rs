@@ -1,16 +1,19 @@
 //! What the group view shows, before it has a size: the members, and where each partition is, was and will be.
 
+use std::cell::OnceCell;
+
 use audit::Availability;
 use engine::Time;
 use engine::group::{Callback, GroupState, GroupType};
 use engine::snapshot::GroupSnapshot;
 use engine::sorting::Order;
-use viewkit::{Find, Input};
+use viewkit::{Explanation, Find, Input};
 
 use super::member::{self, Member};
 use crate::ownership::{
     Activity, Aspect, Axis, Backlog, FUTURE, Kind, Ledger, Measure, Roster, Row, Span, TOGETHER, activities, backlogs,
 };
+use crate::situation;
 
 /// Members beyond this many get no card.
 const CARDS_MAX: usize = 240;
@@ -65,6 +68,8 @@ pub struct Model<'a> {
     pub partitions: Vec<Ownership>,
     /// By row too. Empty in a run without records.
     pub backlogs: Vec<Backlog<'a>>,
+    /// Measuring a picture does not need it.
+    problem: OnceCell<Option<Explanation>>,
 }
 
 impl Ownership {
@@ -92,6 +97,7 @@ impl<'a> Model<'a> {
             members: Vec::new(),
             hidden_count: 0,
             partitions: Vec::new(),
+            problem: OnceCell::new(),
         };
         let mut members = member::all(&model);
         model.partitions = model.ledger.rows.iter().map(|row| model.locate(row, &members)).collect();
@@ -225,6 +231,16 @@ impl<'a> Model<'a> {
                 }
             }
         }
+    }
+
+    /// See [`situation::problem`].
+    pub fn problem(&self) -> Option<&Explanation> {
+        self.problem.get_or_init(|| situation::problem(self.input, self.roster.group)).as_ref()
+    }
+
+    /// The problem, unless the learner has to find it in an incident.
+    pub fn shown_problem(&self) -> Option<&Explanation> {
+        if self.input.subject.symptom.is_some() { None } else { self.problem() }
     }
 
     pub fn state(&self) -> GroupState {

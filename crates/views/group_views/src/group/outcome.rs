@@ -1,28 +1,39 @@
-//! Chooses the group view's headline, which says which partitions are being read and why the others are not.
-//!
-//! The headline is the sentence above the picture.
+//! Chooses the group view's claim, and puts it into the words of the explanation that covers it.
 
 use audit::Harm;
 use engine::Time;
-use engine::group::{ClientMemberState, GroupState, GroupType};
-use engine::snapshot::ClientProcess;
+use engine::group::{GroupState, GroupType};
+use engine::inspection::ConsumerState;
 use messages::{Language, tr};
-use viewkit::{Claim, Outcome, as_sentence, switches};
+use viewkit::explain::Color;
+use viewkit::{Claim, Explanation, Input, Kind, Outcome, Severity, as_sentence, switches};
 
 use super::claim::{Cause, GroupClaim, Remark};
 use super::member::Member;
 use super::model::Model;
 use super::{APPLICATIONS, HISTORY, TURNS, harms, is_named};
 use crate::ownership::{Backlog, Cost, Measure};
+use crate::situation::{self, HANDOVER};
 
 /// The number of unread records at which a slow member is reported as falling behind.
 const BEHIND: u64 = 4;
 
+/// The state of a group.
+pub struct State {
+    /// The claim, in the words and the color of the group's problem if it has one.
+    pub outcome: Outcome,
+    /// The severity of the claim itself. A harm that is more severe becomes the claim.
+    pub claimed: Severity,
+    /// Whether it is waiting for something other than an ordinary rebalance.
+    pub is_stuck: bool,
+}
+
 /// Returns the headline. It states the cost of the latest rebalance if a cost metric is selected, and otherwise the
 /// group's current state.
-pub fn of(models: &[Model<'_>], titles: &[&str]) -> Outcome {
-    let (input, mut present) = (models[0].input, worst(models, titles));
-    if let Some(protocol) = switches::just_switched(input, "protocol").filter(|_| models.len() == 1) {
+pub fn of(input: &Input<'_>, models: &[Model<'_>], titles: &[&str]) -> Outcome {
+    let State { outcome: mut present, mut claimed, .. } = worst(models, titles);
+    let switched = if models.len() == 1 { switches::just_switched(input, "protocol") } else { None };
+    if let Some(protocol) = switched {
         let rule = match protocol.as_str() {
             "eager" => tr!("Every rebalance pauses all partitions."),
             "cooperative" => tr!("Only moved partitions pause (2 rebalances)."),
@@ -30,24 +41,37 @@ pub fn of(models: &[Model<'_>], titles: &[&str]) -> Outcome {
         };
         present.detail =
             vec![format!("{} {rule}", tr!("The same actions were replayed with this protocol.")), rule.to_owned()];
+        present = present.pinned();
     }
     let lanes = || titles.iter().copied().zip(models);
     if let Some(measure) = Measure::chosen(input.subject) {
         let costs = Vec::from_iter(lanes().map(|(title, model)| (title, latest_cost(model))));
-        present = with_state(measure.outcome(&costs), &present);
-    } else if present.severity.is_fine() && models.len() > 1 && !input.subject.titles.is_empty() {
+        let cost = measure.outcome(&costs);
+        claimed = claimed.max(cost.severity);
+        present = with_state(cost, &present).pinned();
+    } else if claimed.is_fine() && models.len() > 1 && !input.subject.titles.is_empty() {
         // Runs with titles are meant to show a difference, so report an uneven assignment even in a healthy group.
-        present = lanes().find_map(|(title, model)| uneven(model, Some(title))).map_or(present, |it| it.outcome());
+        if let Some(uneven) = lanes().find_map(|(title, model)| uneven(model, Some(title))) {
+            present = uneven.outcome();
+            claimed = present.severity;
+        }
     }
-    harms::added(present, models, titles)
+    let outcome = harms::added(present, claimed, models, titles);
+    if outcome.harms.is_empty() { situation::above_routine(outcome, input) } else { outcome }
 }
 
 /// Returns the `cost` headline with the current state on the line below it.
 pub fn with_state(cost: Outcome, present: &Outcome) -> Outcome {
-    let whole = present.detail.iter().map(|detail| as_sentence(&present.headline[0]) + " " + detail);
-    let whole = whole.filter(|_| !present.severity.is_fine());
-    let detail = whole.chain(present.headline.iter().map(|headline| as_sentence(headline))).collect();
-    Outcome { severity: cost.severity.max(present.severity), detail, ..cost.and(present.clone()) }
+    let mut detail = Vec::new();
+    if present.severity != Severity::Good {
+        detail.extend(present.detail.iter().map(|detail| as_sentence(&present.headline[0]) + " " + detail));
+    }
+    detail.extend(present.headline.iter().map(|headline| as_sentence(headline)));
+    let severity = match cost.severity {
+        Severity::Good => present.severity,
+        severity => severity.max(present.severity),
+    };
+    Outcome { severity, detail, passes_over: present.passes_over.clone(), ..cost.and(present.clone()) }
 }
 
 /// Measures how long partitions were unread since the latest membership change, including an ongoing outage.
@@ -56,45 +80,114 @@ fn latest_cost(model: &Model<'_>) -> Cost {
     model.ledger.measured(Measure::Unread, since, Time::MAX, model.input.now)
 }
 
-/// Returns the headline of the group in the worst state. If the groups differ, the headline includes the group's name.
-pub fn worst(models: &[Model<'_>], names: &[&str]) -> Outcome {
+/// Returns the state of the group that is worst off. If the groups differ, its headline includes the group's name.
+pub fn worst(models: &[Model<'_>], names: &[&str]) -> State {
     let claims = Vec::from_iter(models.iter().map(present));
-    let mut all = Vec::from_iter(claims.iter().map(Claim::outcome));
+    let mut all = Vec::from_iter(claims.iter().zip(models).map(|(claim, model)| state(claim, model)));
     let lanes = Vec::from_iter(names.iter().copied().zip(models.iter().map(|model| model.ledger.count())));
-    if all.iter().all(|own| own.severity.is_fine()) && lanes.iter().any(|(_, total)| *total != lanes[0].1) {
-        return GroupClaim::AllLanesRead { lanes }.outcome();
+    let is_healthy = |state: &State| state.outcome.severity == Severity::Good;
+    let have_same_size = lanes.iter().all(|(_, total)| *total == lanes[0].1);
+    let all_read = (!have_same_size && all.iter().all(|state| state.claimed.is_fine()))
+        .then(|| GroupClaim::AllLanesRead { lanes }.outcome());
+    if all.iter().all(is_healthy)
+        && let Some(outcome) = all_read.clone()
+    {
+        return State { claimed: outcome.severity, outcome, is_stuck: false };
     }
-    let index =
-        (0..all.len()).rev().max_by_key(|&index| (all[index].severity, models[index].unread().len())).unwrap_or(0);
-    let mut worst = all.swap_remove(index);
-    if claims.iter().any(|other| !other.is_like(&claims[index])) {
-        let named = worst.headline.iter().map(|headline| format!("{headline} ({})", names[index]));
-        worst.headline = named.chain(worst.headline.last().cloned()).collect();
-    } else if claims.iter().any(|other| *other != claims[index]) {
-        worst.detail.clear();
+
+    // The claim is that of the group with the most unread partitions, but the words are about the worst problem.
+    let places = || (0..all.len()).rev();
+    let claimant = places().max_by_key(|&index| (all[index].claimed, models[index].unread().len())).unwrap_or(0);
+    let rank = |&index: &usize| {
+        let state = &all[index];
+        (!is_healthy(state), state.outcome.severity, state.is_stuck, index == claimant)
+    };
+    let index = places().max_by_key(rank).unwrap_or(0);
+    let claim = all_read.map_or_else(|| all[claimant].outcome.claim.clone(), |outcome| outcome.claim);
+    let claimed = all[claimant].claimed;
+    let worst = all.swap_remove(index);
+
+    let mut outcome = Outcome { claim, ..worst.outcome };
+    let is_like = |other: &GroupClaim<'_>| other.is_like(&claims[index]);
+    if !claims.iter().all(is_like) || all.iter().any(|other| other.outcome.kind != outcome.kind) {
+        outcome = outcome.in_run(names[index]);
+    } else if all.iter().any(|other| other.outcome.detail != outcome.detail) {
+        outcome.detail.clear();
     }
-    worst
+    State { outcome, claimed, ..worst }
+}
+
+fn state(claim: &GroupClaim<'_>, model: &Model<'_>) -> State {
+    let own = claim.outcome();
+    let claimed = own.severity;
+    let leading = model.input.leading().map(|leading| (leading.kind, leading.color));
+    let outcome = match (claim, model.problem()) {
+        // An author has asked for these with a layer.
+        (GroupClaim::SharedGroupId { .. } | GroupClaim::Uneven { .. }, _) => own.pinned(),
+        // The remark says what the rebalance has cost, or whom it has left idle.
+        (GroupClaim::AllRead { remark: Some(Remark::LastChange(_) | Remark::Idle { .. }), .. }, None)
+            if leading == Some((Kind::Rebalanced, Color::Neutral)) =>
+        {
+            own.telling(&[Kind::Rebalanced])
+        }
+        (_, None) => own,
+        // A lesson that varies the number of topics subscribes to all of them, and sets `lead` to pass over that.
+        (_, Some(problem))
+            if problem.kind == Kind::MissingTopic && model.input.subject.options.explanation.is_some() =>
+        {
+            own.despite(&[Kind::MissingTopic])
+        }
+        // The header reports a refusal in every view.
+        (_, Some(problem)) if problem.kind == Kind::JoinRefused => own,
+        // What a rebalance costs is this view's subject, so the headline counts the partitions that it stops.
+        (GroupClaim::NotRead { .. }, Some(problem)) if HANDOVER.contains(&problem.kind) => {
+            let outcome = above(own, problem, model.input);
+            if leading.is_some_and(|(kind, _)| HANDOVER.contains(&kind)) { outcome.telling(HANDOVER) } else { outcome }
+        }
+        (GroupClaim::NotRead { .. }, Some(problem)) if situation::is_lead(model.input, &own) => {
+            above(own, problem, model.input)
+        }
+        (_, Some(problem)) => own.retold(problem, model.input),
+    };
+    let is_stuck = model.problem().is_some_and(|it| situation::is_stuck(it) && outcome.kind == Some(it.kind));
+    State { outcome, claimed, is_stuck }
+}
+
+/// Keeps the view's headline, and takes the color and the detail line from the explanation of its cause.
+fn above(own: Outcome, cause: &Explanation, input: &Input<'_>) -> Outcome {
+    let headline = own.headline.clone();
+    let told = own.retold(cause, input);
+    let mut detail = Vec::new();
+    // The other headlines only say again which partitions are not read.
+    if matches!(cause.kind, Kind::Rebalancing | Kind::RebalanceStuck) {
+        detail.extend(told.detail.iter().map(|detail| as_sentence(&told.headline[0]) + " " + detail));
+    }
+    if cause.kind == Kind::RebalanceStuck {
+        detail.extend(told.headline.iter().map(|headline| as_sentence(headline)));
+    } else {
+        detail.truncate(1);
+        detail.extend(told.detail.iter().cloned());
+    }
+    Outcome { headline, detail, ..told }
 }
 
 fn present<'a>(model: &Model<'a>) -> GroupClaim<'a> {
-    let (partitions, rows) = (model.ledger.count(), model.unread());
+    let partitions = model.ledger.count();
+    let rows = model.unread();
     if !rows.is_empty() {
         let blamed = model.members.iter().find_map(|member| Some((fault(model, member)?, vec![member.place])));
         let (cause, members) = blamed.unwrap_or_else(|| (handover(model, &rows), model.awaited()));
-        let list = || model.roster.list(&members);
-        let (consumers, names) = (Language::ENGLISH.within(list), list());
-        return GroupClaim::NotRead { unread: rows.len(), partitions, cause, consumers, names };
+        let consumers = Language::ENGLISH.within(|| model.roster.list(&members));
+        return GroupClaim::NotRead { unread: rows.len(), partitions, cause, consumers };
     }
     // Report a failed or timed-out member even if the other members read all partitions.
-    if let Some(out) = model.members.iter().find(|it| it.client.error.is_some() || is_stale(it)) {
+    if let Some(out) =
+        model.members.iter().find(|it| it.client.error.is_some() || it.state == Some(ConsumerState::TimedOut))
+    {
         return GroupClaim::MemberOut { consumer: model.roster.label(out.place), error: out.client.error };
     }
     let is_about_assignor = is_named(model.input.subject, TURNS) && model.state() == GroupState::Stable;
     shortfall(model).or(uneven(model, None).filter(|_| is_about_assignor)).unwrap_or_else(|| reading(model))
-}
-
-fn is_stale(member: &Member<'_>) -> bool {
-    member.client.state == ClientMemberState::Stale && !member.client.has_ended()
 }
 
 /// Returns a headline if an application reads only some of the partitions. The application with the fewest partitions
@@ -149,16 +242,16 @@ fn reading<'a>(model: &Model<'a>) -> GroupClaim<'a> {
 fn fault(model: &Model<'_>, member: &Member<'_>) -> Option<Cause> {
     let holds = !member.held.is_empty() || model.partitions.iter().any(|place| place.keeper == Some(member.place));
     let has_lost_some = model.partitions.iter().any(|place| place.origin == Some(member.place));
-    Some(match member.client.process {
+    Some(match member.state? {
         _ if member.old_record.is_some_and(|old| !old.assigned.is_empty() || model.is_at_barrier()) => {
             Cause::OldSession
         }
-        ClientProcess::Running if is_stale(member) => Cause::PollTimeout,
-        ClientProcess::Frozen if member.record.is_none() && has_lost_some => Cause::Removed,
+        ConsumerState::TimedOut => Cause::PollTimeout,
+        ConsumerState::Frozen if member.record.is_none() && has_lost_some => Cause::Removed,
         _ if !holds => return None,
-        ClientProcess::Crashed => Cause::Crashed,
-        ClientProcess::Frozen => Cause::Frozen,
-        _ if member.client.is_closed => Cause::Static,
+        ConsumerState::Crashed => Cause::Crashed,
+        ConsumerState::Frozen => Cause::Frozen,
+        ConsumerState::Closed => Cause::Static,
         _ if member.client.is_paused => Cause::NotPolling,
         _ if !member.client.paused.is_empty() => Cause::Paused,
         _ => return None,

@@ -1,10 +1,11 @@
 //! What a member is doing, in a line for its card.
 
 use engine::group::{Callback, ClientMemberState, GroupState, GroupType};
-use engine::snapshot::ClientProcess;
+use engine::inspection::ConsumerState;
 use messages::{tr, trn};
 use picture::{Icon, Tone};
 use viewkit::Find;
+use viewkit::explain::Subject;
 
 use super::member::Member;
 use super::model::Model;
@@ -12,7 +13,7 @@ use super::{EPOCHS, HEARTBEATS, STATES};
 use crate::ownership::Kind;
 
 /// The same status in several wordings, the longest first.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Status {
     pub wordings: Vec<String>,
     /// The listener call behind it, which is shown instead where it fits.
@@ -27,13 +28,56 @@ fn plain<const N: usize>(wordings: [&str; N]) -> Status {
     Status { wordings: wordings.map(str::to_owned).to_vec(), ..Status::default() }
 }
 
-fn alarm<const N: usize>(icon: Icon, tone: Tone, wordings: [&str; N]) -> Status {
-    Status { alarm: Some((icon, tone)), ..plain(wordings) }
+impl From<viewkit::status::Status> for Status {
+    fn from(shared: viewkit::status::Status) -> Status {
+        let alarm = shared.icon.map(|icon| (icon, shared.tone));
+        Status { wordings: shared.wordings, alarm, ..Status::default() }
+    }
 }
 
-pub fn of(model: &Model<'_>, member: &Member<'_>) -> Status {
-    let status = activity(model, member);
-    if !member.is_slow || !member.client.is_running() || member.is_leaving {
+/// The members that block or wait in the leading explanation, by their places in the roster.
+#[derive(Default)]
+pub struct Parts {
+    blockers: Vec<usize>,
+    waiters: Vec<usize>,
+    /// All blockers have the same status, and so do all waiters.
+    blocking: Option<Status>,
+    waiting: Option<Status>,
+}
+
+impl Parts {
+    pub fn new(model: &Model<'_>) -> Parts {
+        let Some(leading) = model.input.leading() else { return Parts::default() };
+        let place = |subject: &Subject| match subject {
+            Subject::Consumer(name) => model.roster.place(name),
+            _ => None,
+        };
+        let blockers = Vec::from_iter(leading.blockers.iter().filter_map(place));
+        let waiters = Vec::from_iter(leading.waiters.iter().filter_map(place));
+        let status = |members: &[usize]| {
+            let name = model.roster.names[*members.first()?];
+            viewkit::status::in_explanation(model.input, name).map(Status::from)
+        };
+        Parts { blocking: status(&blockers), waiting: status(&waiters), blockers, waiters }
+    }
+
+    /// Adds a member's part to its status.
+    fn added(&self, member: &Member<'_>, own: Status) -> Status {
+        match (&self.blocking, &self.waiting) {
+            (Some(blocking), _) if self.blockers.contains(&member.place) => {
+                let both = own.wordings.iter().map(|wording| format!("{wording} · {}", blocking.wordings[0]));
+                let wordings = both.chain(blocking.wordings.iter().cloned()).collect();
+                Status { wordings, alarm: own.alarm.or(blocking.alarm), ..Status::default() }
+            }
+            (_, Some(waiting)) if own.alarm.is_none() && self.waiters.contains(&member.place) => waiting.clone(),
+            _ => own,
+        }
+    }
+}
+
+pub fn of(model: &Model<'_>, member: &Member<'_>, parts: &Parts) -> Status {
+    let status = parts.added(member, activity(model, member));
+    if !member.is_slow || !member.client.is_running() || member.is_leaving() {
         return status;
     }
     let short = if member.client.is_paused { tr!("Slow, busy") } else { tr!("Slow") };
@@ -100,35 +144,31 @@ fn remark(model: &Model<'_>, member: &Member<'_>, usual: &str) -> Option<Status>
     })
 }
 
+/// The status that all views share, with the details that this view has room for.
 fn trouble(model: &Model<'_>, member: &Member<'_>) -> Option<Status> {
-    let client = &member.client;
-    let crashed = || {
-        let ago = model.input.now.since(model.latest(member.place, &[Kind::Crashes])?).0 / 1_000_000;
-        (ago > 0).then(|| tr!("Crashed {duration} ago", duration = messages::short_duration(ago * 1_000_000)))
+    let Some(state) = member.state else { return Some(plain([tr!("Not started yet"), tr!("Not started")])) };
+    // Most members are simply running, and looking each of them up would be slow in a large group.
+    if state == ConsumerState::Running && model.input.run().audit.refusals().is_empty() {
+        return None;
+    }
+    let mut status = Status::from(viewkit::status::trouble(model.input, model.roster.names[member.place])?);
+    let longer = match state {
+        ConsumerState::Crashed => {
+            let crash = model.latest(member.place, &[Kind::Crashes]);
+            let seconds = crash.map_or(0, |crash| model.input.now.since(crash).0 / 1_000_000);
+            let duration = messages::short_duration(seconds * 1_000_000);
+            (seconds > 0).then(|| tr!("Crashed {duration} ago"))
+        }
+        ConsumerState::Frozen => {
+            member.client.record.map(|record| tr!("Frozen at offset {offset}", offset = record.offset))
+        }
+        ConsumerState::Closed if member.record.is_some() => Some(tr!("Closed, but still a member").to_owned()),
+        ConsumerState::Closed => Some(tr!("Left the group").to_owned()),
+        ConsumerState::NotPolling => Some(tr!("Busy: not calling poll()").to_owned()),
+        _ => None,
     };
-    let refusal = model.input.run().audit.refusal_of(model.roster.names[member.place]);
-    Some(match client.process {
-        _ if !member.has_started => plain([tr!("Not started yet"), tr!("Not started")]),
-        ClientProcess::Crashed => {
-            alarm(Icon::Bolt, Tone::Bad, [crashed().as_deref().unwrap_or(tr!("Crashed")), tr!("Crashed")])
-        }
-        ClientProcess::Frozen => {
-            let at = client.record.map(|record| tr!("Frozen at offset {offset}", offset = record.offset));
-            alarm(Icon::Pause, Tone::Warn, [at.as_deref().unwrap_or(tr!("Frozen")), tr!("Frozen")])
-        }
-        _ if refusal.is_some() => alarm(Icon::Cross, Tone::Bad, [refusal?.error_name(), tr!("Refused")]),
-        _ if client.error.is_some() => alarm(Icon::Cross, Tone::Bad, [client.error?, tr!("Failed")]),
-        _ if client.is_closed && member.record.is_some() => plain([tr!("Closed, but still a member"), tr!("Closed")]),
-        _ if client.is_closed => plain([tr!("Left the group"), tr!("Left" as "the group")]),
-        _ if member.is_leaving => alarm(Icon::Arrow, Tone::Dim, [tr!("Leaving the group"), tr!("Leaving")]),
-        _ if client.state == ClientMemberState::Stale => {
-            alarm(Icon::Clock, Tone::Bad, [tr!("Exceeded max.poll.interval.ms"), tr!("Poll timeout")])
-        }
-        _ if client.is_paused => {
-            alarm(Icon::Clock, Tone::Warn, [tr!("Busy: not calling poll()"), tr!("Not polling"), tr!("Busy")])
-        }
-        _ => return None,
-    })
+    status.wordings.splice(..0, longer);
+    Some(status)
 }
 
 fn call(model: &Model<'_>, member: &Member<'_>, callback: Callback, rows: &[usize]) -> Option<String> {

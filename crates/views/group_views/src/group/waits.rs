@@ -1,18 +1,19 @@
 //! What a group is waiting for, as countdowns.
 
 use engine::group::{ClientMemberState, GroupState, GroupType};
-use engine::snapshot::ClientProcess;
+use engine::inspection::{Owner, Timer, TimerKind};
 use engine::sorting::Order;
 use engine::{Duration, Time};
-use messages::tr;
+use messages::{Language, tr};
 use picture::{Area, Item, Part, Picture, Tone};
+use viewkit::explain::{Subject, countdown};
 use viewkit::labels::Space;
-use viewkit::{Countdown, Font};
+use viewkit::{Countdown, Font, Wait};
 
 use super::HEARTBEATS;
 use super::member::Member;
 use super::model::Model;
-use crate::ownership::Kind;
+use crate::situation;
 
 /// A ring stands for at least this long, so that its time is written in seconds.
 const RING_MIN: u64 = 2_000_000;
@@ -28,77 +29,51 @@ const COMPACT: (f32, f32) = (225.0, 250.0);
 /// The least room that a countdown can be drawn in.
 const WIDTH_MIN: f32 = 110.0;
 
-pub struct Wait {
+/// A countdown and where it belongs.
+struct Entry {
     id: String,
-    /// The member that it is about.
-    member: Option<usize>,
     what: Vec<String>,
     since: Time,
     until: Time,
+    /// The member above whose card it stands.
+    member: Option<usize>,
+    /// The label by which lessons refer to its button, if that is not its longest wording.
+    released_label: Option<String>,
+}
+
+impl Entry {
+    fn new(wait: Wait, member: Option<usize>) -> Entry {
+        let Wait { id, what, since, until, .. } = wait;
+        Entry { id, what, since, until, member, released_label: None }
+    }
 }
 
 /// Says what will happen to a consumer, in a long and a short form.
 type Wordings = fn(&str) -> [String; 2];
 
-impl Wait {
-    fn of(model: &Model<'_>, member: usize, kind: &str, what: Wordings, (since, until): (Time, Time)) -> Wait {
-        let ([long, short], [_, shortest]) = (what(model.roster.label(member)), what(&model.roster.initial(member)));
-        let what = vec![long, short, shortest];
-        Wait { id: format!("{kind}:{}", model.roster.names[member]), member: Some(member), what, since, until }
-    }
-}
-
-fn session(model: &Model<'_>, member: &Member<'_>) -> Option<Wait> {
-    let until = member.old_record.or(member.record)?.session_ends?;
-    let client = &member.client;
-    // Only the look-ahead shows that the heartbeats of a running member do not get through.
-    let later = &model.activities[model.activities.partition_point(|activity| activity.time() < until)..];
-    let mut then = later.iter().take_while(|activity| activity.time() == until);
-    let expires = then.any(|activity| activity.kind == Kind::IsRemoved && activity.member == Some(member.place));
-    let is_stale = client.state == ClientMemberState::Stale && member.record.is_some_and(|own| own.instance.is_some());
-    let is_silent = is_stale || client.process == ClientProcess::Frozen;
-    let what: Wordings = match member.old_record {
-        Some(_) => |consumer| [tr!("{consumer}'s old session expires"), tr!("{consumer}'s session ends")],
-        // A classic member cannot expire while it waits for its JoinGroup response.
-        None if member.record?.is_joining => return None,
-        None if member.is_expected_back() || is_silent || expires => {
-            |consumer| [tr!("{consumer}'s session expires"), tr!("{consumer}'s session ends")]
-        }
-        None => return None,
+/// The session or the poll interval of a member.
+fn timeout(model: &Model<'_>, timer: &Timer) -> Option<Entry> {
+    let Owner::Consumer(name) = &timer.owner else { return None };
+    let member = model.roster.place(name)?;
+    let id = match timer.kind {
+        TimerKind::Session | TimerKind::OldSession => format!("session:{name}"),
+        TimerKind::PollInterval | TimerKind::PollCheck => format!("poll:{name}"),
+        _ => return None,
     };
-    let since = model.latest(member.place, &[Kind::Crashes, Kind::Freezes, Kind::Leaves, Kind::ShutsDown]);
-    Some(Wait::of(model, member.place, "session", what, (since.unwrap_or(model.axis.from), until)))
-}
-
-/// The end of `max.poll.interval.ms`, for a member that will not poll before it.
-fn poll_timeout(model: &Model<'_>, member: &Member<'_>) -> Option<Wait> {
-    let (client, run, name) = (&member.client, model.input.run(), model.roster.names[member.place]);
-    member.record.filter(|_| client.is_running() && (client.is_paused || client.busy_until.is_some()))?;
-    let paused = model.latest(member.place, &[Kind::StopsPolling]).filter(|_| client.is_paused);
-    let batch = client.recent.last().map(|last| {
-        let count = client.recent.iter().filter(|read| read.read == last.read).count() as u64;
-        let work = Duration(run.starts.processing(name, last.read).1.0.saturating_mul(count));
-        (last.read.time, client.busy_until.unwrap_or(last.read.time + work))
-    });
-    let since =
-        batch.filter(|(_, end)| paused.is_none_or(|paused| paused < *end)).map(|(start, _)| start).or(paused)?;
-    let spec = run.starts.consumer(name, run.snapshot.moment)?;
-    let until = since + Duration::from_millis(moves::variation::poll_timeout_ms(&spec)?);
-    // With KIP-848, Java notices the timeout at its next heartbeat, and librdkafka only when it polls again.
-    let leaves: Wordings = |consumer| [tr!("{consumer} leaves the group"), tr!("{consumer} leaves")];
-    let expires: Wordings = |consumer| [tr!("{consumer}'s poll interval expires"), tr!("{consumer} times out")];
-    let (what, until) = match client.is_classic {
-        false if client.is_librdkafka => return None,
-        false if until <= model.input.now => (leaves, client.heartbeat_due?),
-        _ => (expires, until),
-    };
-    (client.is_paused || client.busy_until >= Some(until))
-        .then(|| Wait::of(model, member.place, "poll", what, (since, until)))
+    let label = model.roster.label(member);
+    let mut entry = Entry::new(Wait::naming(timer, id, label), Some(member));
+    let [_, shortest] = countdown::naming(timer.kind, &model.roster.initial(member));
+    entry.what.push(shortest);
+    let [english, _] = Language::ENGLISH.within(|| countdown::naming(timer.kind, label));
+    entry.released_label =
+        Some(if timer.kind == TimerKind::PollCheck { format!("{label} leaves the group") } else { english });
+    Some(entry)
 }
 
 /// The heartbeat or the poll at which a member takes its next step in a rebalance.
-fn next_step(model: &Model<'_>, member: &Member<'_>) -> Option<Wait> {
-    let (client, record) = (&member.client, member.record?);
+fn next_step(model: &Model<'_>, member: &Member<'_>) -> Option<Entry> {
+    let client = &member.client;
+    let record = member.record?;
     let is_needed = match model.protocol() {
         GroupType::Classic => model.state() == GroupState::PreparingRebalance && !record.is_joining,
         _ => {
@@ -117,32 +92,54 @@ fn next_step(model: &Model<'_>, member: &Member<'_>) -> Option<Wait> {
         Some(until) => (polls, until),
         None => (beats, heartbeat?),
     };
-    Some(Wait::of(model, member.place, "step", what, (model.latest_change(), until)))
+    let [long, short] = what(model.roster.label(member.place));
+    let [_, shortest] = what(&model.roster.initial(member.place));
+    Some(Entry {
+        id: format!("step:{}", model.roster.names[member.place]),
+        what: vec![long, short, shortest],
+        since: model.latest_change(),
+        until,
+        member: Some(member.place),
+        released_label: None,
+    })
 }
 
 /// The initial rebalance delay, or the rebalance timeout if no earlier timeout will open the barrier.
-fn barrier(model: &Model<'_>, timeouts: &[Wait]) -> Option<Wait> {
-    let (until, awaited) = (model.group?.due?, model.awaited());
-    let outlasts = |wait: &Wait| wait.until >= until && wait.member.is_some_and(|member| awaited.contains(&member));
-    let what = match () {
-        () if awaited.is_empty() => [tr!("Initial rebalance delay ends"), tr!("Initial delay ends")],
-        () if timeouts.iter().any(outlasts) => [tr!("The rebalance times out"), tr!("Timeout")],
-        () => return None,
-    };
-    let what = what.map(str::to_owned).to_vec();
-    Some(Wait { id: "barrier".to_owned(), member: None, what, since: model.latest_change(), until })
+fn barrier(model: &Model<'_>, timeouts: &[Entry]) -> Option<Entry> {
+    let owner = Owner::Group(model.group?.group.clone());
+    let timer = model.input.run().inspection().timers.iter().find(|timer| timer.owner == owner)?;
+    let awaited = model.awaited();
+    let outlasts = |entry: &Entry| entry.until >= timer.until && entry.member.is_some_and(|it| awaited.contains(&it));
+    let is_next = timer.kind == TimerKind::InitialDelay || timeouts.iter().any(outlasts);
+    is_next.then(|| Entry::new(Wait::on_owner(timer, "barrier".to_owned()), None))
+}
+
+/// The countdown of the group's problem, such as an open transaction's. It stands above the first member involved.
+fn of_problem(model: &Model<'_>) -> Option<Entry> {
+    let problem = model.shown_problem()?;
+    let member = problem.blockers.iter().chain(&problem.waiters).find_map(|subject| match subject {
+        Subject::Consumer(name) => model.roster.place(name),
+        _ => None,
+    });
+    Some(Entry::new(situation::countdown(problem)?, member))
 }
 
 /// The timeouts that are running, the earliest first. Without any, the next step of a rebalance.
-pub fn all(model: &Model<'_>) -> Vec<Wait> {
-    let is_ahead = |wait: &Wait| wait.until > model.input.now && model.input.shows_future;
-    let timeouts = model.members.iter().flat_map(|member| [session(model, member), poll_timeout(model, member)]);
-    let mut waits: Vec<Wait> = timeouts.flatten().collect();
+fn all(model: &Model<'_>) -> Vec<Entry> {
+    let timers = &model.input.run().inspection().timers;
+    let mut waits = Vec::from_iter(timers.iter().filter_map(|timer| timeout(model, timer)));
     waits.extend(barrier(model, &waits));
-    waits.retain(is_ahead);
+    waits.extend(of_problem(model));
+    // A consumer that has restarted twice has two old sessions, and the problem's timer is usually one of the others.
+    let mut ids = Vec::new();
+    waits.retain(|wait| {
+        let is_wanted = wait.until > model.input.now && !ids.contains(&wait.id);
+        ids.push(wait.id.clone());
+        is_wanted
+    });
     if waits.is_empty() {
         let steps = model.members.iter().filter_map(|member| next_step(model, member));
-        waits.extend(steps.filter(is_ahead).min_by_key(|wait| wait.until));
+        waits.extend(steps.filter(|step| step.until > model.input.now).min_by_key(|step| step.until));
     }
     waits.order_by_key(|wait| wait.until);
     waits
@@ -158,8 +155,12 @@ fn stretch_above(card: Area, line: Area) -> Area {
 
 /// Draws the waits that fit on a line, each above its member's card. Returns the room that they take.
 pub fn draw(picture: &mut Picture, model: &Model<'_>, line: Area, cards: &[Area], prefix: &str) -> Vec<Area> {
-    let (mut space, mut taken) = (Space::unbounded(), Vec::new());
-    for wait in all(model).iter().filter(|_| line.width >= WIDTH_MIN) {
+    if line.width < WIDTH_MIN || !model.input.shows_future {
+        return Vec::new();
+    }
+    let mut space = Space::unbounded();
+    let mut taken = Vec::new();
+    for wait in all(model) {
         let is_long = wait.until.since(wait.since) > Duration::from_secs(99);
         let width = Font::SMALL_BOLD.width(&wait.what[0]) + CHROME + if is_long { 16.0 } else { -8.0 };
         let width = width - if model.input.subject.may_adjust("commands") { 0.0 } else { SKIP_WIDTH };
@@ -182,6 +183,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, line: Area, cards: &[Area]
         let since = wait.since.min(Time(wait.until.0.saturating_sub(RING_MIN)));
         let what = Vec::from_iter(wait.what.iter().map(String::as_str));
         Countdown { id: &id, what: &what, since, until: wait.until }.draw(picture, model.input, area);
+        if let Some(label) = &wait.released_label {
+            situation::name_skip(picture, &id, label);
+        }
         if wait.until.since(model.input.now) < SKIP_MIN {
             picture.controls.retain(|control| !area.holds(control.area));
         }

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use engine::event::{Name, NodeId, TopicPartition};
-use engine::group::{Callback, ClientMemberState, GroupEvent, RemovalReason};
+use engine::group::{Callback, ClientMemberState, GroupEvent, GroupState, RemovalReason};
 use engine::share::ShareEvent;
 use engine::transaction::TransactionEvent;
-use engine::{Command, Event, EventKind, Scenario, Time};
+use engine::{Command, Event, EventKind, Moment, Scenario, Time};
 use messages::trn;
 use picture::Tone;
 
@@ -26,6 +26,9 @@ pub enum Kind {
     PollsAgain,
     /// The coordinator gave up on a member.
     IsRemoved,
+    /// A new member of a classic group has waited five minutes for a rebalance. The coordinator drops its request, and
+    /// it sends another.
+    KeepsWaiting,
     GivesUp,
     Loses,
     Gets,
@@ -57,6 +60,7 @@ impl Kind {
             Kind::StopsPolling => trn!(count, "{consumers} stops polling", "{consumers} stop polling"),
             Kind::PollsAgain => trn!(count, "{consumers} polls again", "{consumers} poll again"),
             Kind::IsRemoved => trn!(count, "{consumers} is removed", "{consumers} are removed"),
+            Kind::KeepsWaiting => trn!(count, "{consumers} keeps waiting", "{consumers} keep waiting"),
             // Translators: This label and the next two are about partitions, but have no room to name them.
             Kind::GivesUp => trn!(count, "{consumers} gives up", "{consumers} give up"),
             Kind::Loses => trn!(count, "{consumers} loses", "{consumers} lose"),
@@ -78,7 +82,10 @@ impl Kind {
 
     /// Whether the set of members changes, which is what starts a rebalance.
     pub fn is_change(self) -> bool {
-        matches!(self, Kind::Joins | Kind::Leaves | Kind::ShutsDown | Kind::Crashes | Kind::IsRemoved)
+        matches!(
+            self,
+            Kind::Joins | Kind::Leaves | Kind::ShutsDown | Kind::Crashes | Kind::IsRemoved | Kind::KeepsWaiting
+        )
     }
 
     /// Whether it happens to a member itself, and so gets a pin on any time axis.
@@ -202,6 +209,35 @@ fn stays(event: &EventKind, is_static: bool) -> bool {
     }
 }
 
+/// Follows the new members that wait for a classic rebalance.
+#[derive(Default)]
+struct Barrier<'a> {
+    is_closed: bool,
+    /// The ids of the members that have joined, and when they did.
+    joined: Vec<(&'a Name, Moment)>,
+}
+
+impl<'a> Barrier<'a> {
+    /// Takes the group's next event, and returns whether it ends the wait of a new member. The coordinator reports that
+    /// as an expired session, although the session of a member cannot expire while it waits.
+    fn observe(&mut self, event: &'a Event) -> bool {
+        let EventKind::Group(own) = &event.kind else { return false };
+        match own {
+            GroupEvent::MemberJoined { member, .. } => self.joined.push((member, event.moment)),
+            GroupEvent::GroupStateChanged { state, .. } => {
+                self.is_closed = *state == GroupState::PreparingRebalance;
+                // The join that starts a rebalance happens at the same moment.
+                self.joined.retain(|(_, moment)| *moment == event.moment);
+            }
+            GroupEvent::MemberRemoved { member, reason: RemovalReason::SessionExpired, .. } => {
+                return self.is_closed && self.joined.iter().any(|(id, _)| *id == member);
+            }
+            _ => {}
+        }
+        false
+    }
+}
+
 /// The events of the roster's group. A departure takes several events; only the first one counts as leaving.
 pub fn activities<'a>(
     events: impl Iterator<Item = &'a Event>,
@@ -220,6 +256,7 @@ pub fn activities<'a>(
     let mut is_static = is_gone.clone();
     let planned = scenario.consumers.iter().filter(|spec| spec.configs.contains_key("group.instance.id"));
     planned.filter_map(|spec| roster.place(&spec.name)).for_each(|member| is_static[member] = true);
+    let mut barrier = Barrier::default();
     let mut found = Vec::new();
     for event in events {
         let mut partitions = &[][..];
@@ -240,6 +277,9 @@ pub fn activities<'a>(
         };
         if let (Some(member), EventKind::Group(GroupEvent::MemberJoined { instance, .. })) = (member, &event.kind) {
             is_static[member] = instance.is_some();
+        }
+        if barrier.observe(event) {
+            kind = Kind::KeepsWaiting;
         }
         match (member, kind) {
             (None, _) => kind = Kind::Other,

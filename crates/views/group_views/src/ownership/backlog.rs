@@ -1,9 +1,12 @@
 //! How far a group has got in each of its partitions. It is read from the snapshot, so records need no events.
 
+use std::ops::Range;
+
 use audit::Harm;
 use engine::Time;
-use engine::snapshot::{ConsumerSnapshot, LogRecord};
-use moves::actions;
+use engine::event::TopicPartition;
+use engine::inspection::ConsumerInspection;
+use engine::snapshot::{LogRecord, PartitionSnapshot};
 use viewkit::Run;
 
 use super::{Ledger, Roster};
@@ -17,6 +20,8 @@ pub struct Backlog<'a> {
     pub next: u64,
     /// The group may read the offsets below this one.
     pub end: u64,
+    /// The number of transaction markers between those two offsets.
+    markers: u64,
     /// The newest records of the log.
     pub records: &'a [LogRecord],
     pub harm: Option<Harm>,
@@ -24,7 +29,7 @@ pub struct Backlog<'a> {
 
 impl Backlog<'_> {
     pub fn unread(&self) -> u64 {
-        self.end.saturating_sub(self.next)
+        self.end.saturating_sub(self.next + self.markers)
     }
 }
 
@@ -49,14 +54,18 @@ pub fn backlogs<'a>(run: &Run<'a>, roster: &Roster<'_>, ledger: &Ledger, now: Ti
         consumer.recent.iter().for_each(|read| reach(ledger.find(&read.topic, read.partition), read.offset + 1));
         consumer.positions.iter().for_each(|at| reach(ledger.find(&at.topic, at.partition), at.position));
     }
-    for consumer in members().filter(|consumer| !actions::has_ended(consumer) && !ledger.is_shared) {
-        hold_back(&mut next, run, ledger, consumer, now);
+    for consumer in run.inspection().consumers.iter().filter(|consumer| !consumer.unprocessed.is_empty()) {
+        if roster.place(&consumer.name).is_some() {
+            hold_back(&mut next, ledger, consumer);
+        }
     }
     let mut found = vec![Backlog::default(); next.len()];
     for (topic, log) in state.topics.iter().flat_map(|topic| topic.partitions.iter().map(move |log| (topic, log))) {
         let Some(row) = ledger.find(&topic.name, log.partition) else { continue };
         let end = if is_read_committed { log.last_stable_offset } else { log.high_watermark };
-        found[row] = Backlog { next: next[row].max(log.log_start_offset), end, records: &log.records, harm: None };
+        let next = next[row].max(log.log_start_offset);
+        let markers = marker_count(run, &ledger.rows[row].partition, log, next..end);
+        found[row] = Backlog { next, end, markers, records: &log.records, harm: None };
     }
     for finding in Harm::ALL.into_iter().flat_map(|harm| run.audit.findings(harm)) {
         let is_shown = now.since(finding.time).0 < HARM_SHOWN && finding.group.is_none_or(|own| &*own == roster.group);
@@ -68,17 +77,24 @@ pub fn backlogs<'a>(run: &Run<'a>, roster: &Roster<'_>, ledger: &Ledger, now: Ti
 }
 
 /// `poll()` moves the position past a whole batch. The records that the application has not reached are still unread.
-fn hold_back(next: &mut [u64], run: &Run<'_>, ledger: &Ledger, consumer: &ConsumerSnapshot, now: Time) {
-    let until = consumer.membership.as_ref().and_then(|membership| membership.busy_until);
-    let (Some(until), Some(last)) = (until, consumer.recent.last()) else { return };
-    let each = run.starts.processing(&consumer.name, last.read).1;
-    let waiting = until.since(now).0.saturating_sub(1).checked_div(each.0).unwrap_or(0);
-    let first = consumer.recent.len().saturating_sub(waiting as usize);
-    // A snapshot lists only the end of a large batch. The rest is taken to be from the first partition that it lists.
-    let mut unlisted = waiting.saturating_sub(consumer.recent.len() as u64);
-    for read in &consumer.recent[first..] {
-        if let Some(row) = ledger.find(&read.topic, read.partition) {
-            next[row] = next[row].min(read.offset.saturating_sub(std::mem::take(&mut unlisted)));
+fn hold_back(next: &mut [u64], ledger: &Ledger, consumer: &ConsumerInspection) {
+    // The first unprocessed record is in the application's hands, so it is no longer waiting.
+    let mut in_hand = 1;
+    for (partition, count) in &consumer.unprocessed {
+        let waiting = count.saturating_sub(std::mem::take(&mut in_hand));
+        let position = consumer.positions.iter().find(|(own, _)| own == partition);
+        if let (Some(row), Some((_, position)), 1..) = (ledger.place(partition), position, waiting) {
+            next[row] = next[row].min(position.saturating_sub(waiting));
         }
     }
+}
+
+fn marker_count(run: &Run<'_>, partition: &TopicPartition, state: &PartitionSnapshot, offsets: Range<u64>) -> u64 {
+    if offsets.is_empty() {
+        return 0;
+    }
+    let replica = state.leader.and_then(|leader| run.disks.evidence().replica(leader, partition));
+    let Some(replica) = replica.filter(|replica| replica.log.has_transactions()) else { return 0 };
+    let batches = replica.log.batches_from(offsets.start).take_while(|batch| batch.base_offset < offsets.end);
+    batches.filter(|batch| batch.control.is_some()).count() as u64
 }

@@ -205,6 +205,7 @@ impl Bars<'_> {
     fn wordings(&self, pause: &Pause, length: String) -> Vec<String> {
         match pause.cause {
             cause if cause.is_startup() && pause.from < self.axis.from => Vec::new(),
+            Cause::LeftOut if pause.from < self.axis.from => vec![tr!("Not assigned").to_owned()],
             Cause::Reserved(member) => {
                 let long = tr!(
                     "Reserved for {consumer}, not read for {duration}",
@@ -215,7 +216,7 @@ impl Bars<'_> {
             }
             Cause::NoOwner => vec![tr!("No owner for {duration}", duration = length), length],
             Cause::Stalled(_) => vec![tr!("Not read for {duration}", duration = length), length],
-            Cause::Unassigned => vec![tr!("Not assigned for {duration}", duration = length), length],
+            Cause::Unassigned | Cause::LeftOut => vec![tr!("Not assigned for {duration}", duration = length), length],
             Cause::Loading | Cause::FirstLoading => vec![tr!("Loading {duration}", duration = length), length],
         }
     }

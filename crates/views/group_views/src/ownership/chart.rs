@@ -28,7 +28,7 @@ pub fn draw(bars: &Bars<'_>, picture: &mut Picture, parent: &str) {
     picture.add(Item::new(format!("{}:passed", bars.id)).with(passed));
     if let Some(holder) = bars.causes().into_iter().find_map(Cause::holder) {
         // The red columns cover the lower part of these.
-        let unread = columns(bars, bars.now, |cause| !cause.is_startup());
+        let unread = columns(bars, bars.now, |cause| !cause.precedes_reading());
         let stripes = unread.into_iter().flat_map(|column| reserved(column, 0.0, bars.roster.tone(holder)));
         let item = Item::new(format!("{}:reserved", bars.id)).with(Part::rect(area, 0.0)).with_all(stripes);
         picture.add(

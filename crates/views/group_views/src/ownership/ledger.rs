@@ -38,6 +38,8 @@ pub struct Row {
     pub reserved: Vec<Span>,
     /// When a member was in `onPartitionsAssigned` for it and, without a member, the wait for its first assignment.
     pub startups: Vec<Span>,
+    /// Whether the group began to read other partitions while this one had never been assigned.
+    pub is_left_out: bool,
     /// False before it is created and after its topic is deleted.
     pub exists: bool,
 }
@@ -72,7 +74,15 @@ impl Span {
 
 impl Row {
     fn new(partition: TopicPartition, spans: Vec<Span>, exists: bool) -> Row {
-        Row { partition, spans, stalls: Vec::new(), reserved: Vec::new(), startups: Vec::new(), exists }
+        Row {
+            partition,
+            spans,
+            stalls: Vec::new(),
+            reserved: Vec::new(),
+            startups: Vec::new(),
+            is_left_out: false,
+            exists,
+        }
     }
 
     /// Its gaps in ownership, and optionally its stalls.

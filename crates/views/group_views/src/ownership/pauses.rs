@@ -18,6 +18,8 @@ pub enum Cause {
     /// The partition is waiting for its first assignment. This wait does not count toward the cost of rebalancing.
     Unassigned,
     FirstLoading,
+    /// The group is running, but has never assigned the partition. This is no cost of rebalancing either.
+    LeftOut,
 }
 
 /// An interval in which a partition is not read, and the reason why.
@@ -38,14 +40,19 @@ impl Cause {
         matches!(self, Cause::Unassigned | Cause::FirstLoading)
     }
 
+    /// Whether the partition has not been read yet, so that no cost counts the pause.
+    pub fn precedes_reading(self) -> bool {
+        self.is_startup() || self == Cause::LeftOut
+    }
+
     pub fn tone(self, roster: &Roster<'_>) -> Tone {
-        self.holder().map_or(if self.is_startup() { Tone::Dim } else { Tone::Bad }, |member| roster.tone(member))
+        self.holder().map_or(if self.precedes_reading() { Tone::Dim } else { Tone::Bad }, |member| roster.tone(member))
     }
 
     pub fn stripes(self, roster: &Roster<'_>, area: Area) -> [Part; 2] {
         match (self, reserved(area, 0.0, self.tone(roster))) {
             (Cause::NoOwner, _) => unowned(area, 0.0),
-            (Cause::Unassigned, [fill, stripes]) => [fill, stripes.opacity(0.25)],
+            (Cause::Unassigned | Cause::LeftOut, [fill, stripes]) => [fill, stripes.opacity(0.25)],
             (_, parts) => parts,
         }
     }
@@ -66,7 +73,11 @@ pub fn of(row: &Row) -> Vec<Pause> {
         pauses.extend((from < stop.to || stop.from == stop.to).then_some(Pause { cause, from, to: stop.to }));
     }
     for span in row.startups.iter().filter(|span| row.spans.first().is_none_or(|first| span.from < first.from)) {
-        let cause = if span.owner.is_some() { Cause::FirstLoading } else { Cause::Unassigned };
+        let cause = match span.owner {
+            Some(_) => Cause::FirstLoading,
+            None if row.is_left_out => Cause::LeftOut,
+            None => Cause::Unassigned,
+        };
         pauses.push(Pause { cause, from: span.from, to: span.to });
     }
     pauses

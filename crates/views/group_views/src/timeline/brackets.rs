@@ -24,6 +24,7 @@ struct Bracket {
 /// If the activity is a timeout, returns the config's name, a phrase for the expiry, and what the member missed.
 fn expiry(activity: &Activity<'_>) -> Option<[&'static str; 3]> {
     match &activity.event.kind {
+        _ if activity.kind == Kind::KeepsWaiting => None,
         EventKind::Group(GroupEvent::MemberRemoved { reason: RemovalReason::SessionExpired, .. }) => {
             Some(["session.timeout.ms", "'s session expires", "a heartbeat"])
         }

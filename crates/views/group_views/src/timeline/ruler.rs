@@ -84,22 +84,41 @@ pub fn restarts(sides: &[Side<'_>], change: &Change) -> bool {
     })
 }
 
+fn is_followed_by(earlier: &Change, later: &Change) -> bool {
+    earlier.members == later.members && later.time.0.wrapping_sub(earlier.time.0) < RESTART
+}
+
+/// Returns a label such as "B waits for A" if members keep waiting for one that had stopped polling or was frozen.
+fn waiting(roster: &Roster<'_>, sides: &[Side<'_>], change: &Change) -> Option<String> {
+    if change.kind != Kind::KeepsWaiting {
+        return None;
+    }
+    let side = sides.iter().find(|side| side.pins.iter().any(|pin| std::ptr::eq(pin, change)))?;
+    let is_absent = |member: &usize| {
+        let latest = side.pins.iter().rfind(|pin| pin.time <= change.time && pin.members.contains(member));
+        latest.is_some_and(|pin| matches!(pin.kind, Kind::StopsPolling | Kind::Freezes))
+    };
+    let blockers = Vec::from_iter((0..roster.names.len()).filter(is_absent));
+    let verb = units::agree(change.members.len(), "waits", "wait");
+    (!blockers.is_empty()).then(|| format!("{} {verb} for {}", roster.list(&change.members), roster.list(&blockers)))
+}
+
 /// Returns the axis labels for events that affect members. Membership changes come first, so they have priority.
 fn member_pins(input: &Input<'_>, roster: &Roster<'_>, sides: &[Side<'_>], axis: Axis, width: f32) -> Vec<Pin> {
     let is_shown = |change: &&Change| axis.holds(change.time) && (input.shows_future || change.time <= input.now);
     let mut changes = Vec::from_iter(sides.iter().flat_map(|side| side.pins.iter().filter(is_shown).take(PINS_MAX)));
     let closings: Vec<&Change> = changes.iter().copied().filter(|change| restarts(sides, change)).collect();
-    changes.retain(|change| {
-        let precedes = |it: &&Change| it.members == change.members && change.time.0.wrapping_sub(it.time.0) < RESTART;
-        change.kind != Kind::Joins || !closings.iter().any(precedes)
-    });
+    changes.retain(|change| change.kind != Kind::Joins || !closings.iter().any(|it| is_followed_by(it, change)));
+    // A member that keeps waiting has never left, as far as its application can tell.
+    let retries = Vec::from_iter(changes.iter().copied().filter(|change| change.kind == Kind::KeepsWaiting));
+    changes.retain(|change| change.kind != Kind::Joins || !retries.iter().any(|retry| is_followed_by(retry, change)));
     changes.order_by_key(|change| (axis.opens_with(change.time), !change.kind.is_change()));
     let is_timed = sides.len() == 1 && width > 220.0 * changes.len() as f32;
     let pin = |change: &Change| {
         let (alternative, tone) = (alternative(change, sides), change.tone(roster));
         let sentence = match restarts(sides, change) {
             true => format!("{} restarts{alternative}", roster.list(&change.members)),
-            false => change.sentence(roster) + &alternative,
+            false => waiting(roster, sides, change).unwrap_or_else(|| change.sentence(roster)) + &alternative,
         };
         let timed = is_timed.then(|| format!("{} · {sentence}", units::duration(change.time.0)));
         let wordings = timed.into_iter().chain([sentence.clone(), change.brief(roster) + &alternative]).collect();

@@ -3,11 +3,12 @@
 use std::collections::BTreeSet;
 
 use engine::Time;
-use viewkit::Input;
 use viewkit::titles::{self, Title};
+use viewkit::{Explanation, Input};
 
 use crate::group::Model;
 use crate::ownership::{self, Axis, Change, Cost, Kind, Measure, Span};
+use crate::situation;
 
 /// Changes that get totals of their own. The last one takes in all that follow.
 const PERIODS_MAX: usize = 8;
@@ -42,6 +43,11 @@ pub struct Side<'a> {
 }
 
 impl<'a> Side<'a> {
+    /// The explanation of what this run is waiting for, unless that is an ordinary rebalance.
+    pub fn stuck_on(&self) -> Option<&'a Explanation> {
+        self.model.shown_problem().filter(|problem| situation::is_stuck(problem))
+    }
+
     pub fn all(input: &Input<'_>, models: &'a [Model<'_>], axis: Axis) -> Vec<Side<'a>> {
         let (measure, horizon) = (Measure::of(input.subject), if input.shows_future { axis.to } else { input.now });
         let shutdowns = |model: &Model<'_>| ownership::changes(&model.activities, |kind| kind == Kind::ShutsDown);
