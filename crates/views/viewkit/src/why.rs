@@ -21,7 +21,13 @@ const KEPT_SHARE_MIN: f32 = 0.66;
 
 /// The explanation that "Why?" opens: the headline's own, or else the leading one if anything is going on.
 fn explained(input: &Input<'_>, outcome: &Outcome) -> Option<Explanation> {
-    input.leading().filter(|leading| outcome.kind.is_some() || leading.source != Source::Healthy)
+    let leading = input.leading()?;
+    match outcome.kind {
+        // The view has passed over the leading explanation.
+        Some(kind) if kind != leading.kind => input.explanations().iter().find(|other| other.kind == kind).cloned(),
+        Some(_) => Some(leading),
+        None => (leading.source != Source::Healthy).then_some(leading),
+    }
 }
 
 /// Returns "Why?", followed by the menu if other situations hold. It is empty if they would give something away.
