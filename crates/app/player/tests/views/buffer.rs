@@ -176,6 +176,6 @@ fn a_stuck_partition_keeps_its_color_and_its_records_expire_when_the_countdown_e
     figure.press("Kill: Broker 2");
     assert_eq!(tones(&figure.wait(4_000)), before);
     figure.press("Skip ahead");
-    assert_eq!(figure.wait(0).facts["outcome.severity"], "warning");
-    assert_eq!(figure.wait(2_000).facts["outcome.severity"], "bad");
+    assert_eq!(figure.wait(0).facts["outcome.claim"], "held-up");
+    assert_eq!(figure.wait(2_000).facts["outcome.claim"], "failed");
 }

@@ -158,7 +158,7 @@ fn another_library_splits_keys_and_the_headline_says_why() {
     for size in SIZES {
         let picture = after(&mut player, 0, size);
         assert_eq!(["outcome.claim", "outcome.color"].map(|fact| &picture.facts[fact]), ["keys-split", "amber"]);
-        assert!(label(&picture, "outcome").contains("librdkafka hashes keys differently from Java"));
+        assert!(label(&picture, "outcome").contains("librdkafka hashes keys with"));
         assert!(with_prefix(&picture, "record:").any(|record| record.tone_as("split").is_some()));
     }
 }

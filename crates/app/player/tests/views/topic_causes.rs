@@ -108,7 +108,7 @@ fn a_consumer_that_stops_polling_counts_down_to_its_poll_timeout() {
 fn a_commit_error_goes_away_after_the_coordinator_has_moved() {
     let text = SHOP.replace("\"6000\"", "\"45000\"");
     let mut player = player_at(&course::scenario_from_text(&text).expect("it is valid"), View::Topic, 3_500);
-    assert_eq!(press(&mut player, "broker:1/kill", WIDE).facts["outcome.kind"], "leader-down");
+    assert_eq!(press(&mut player, "broker:1/kill", WIDE).facts["outcome.claim"], "offline");
     let healed = at(&mut player, Time::from_millis(30_000), WIDE);
     let failure =
         player.key_moments().iter().find(|it| it.label.contains("CommitFailed")).expect("a commit fails").time;
