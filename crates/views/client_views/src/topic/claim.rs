@@ -89,6 +89,7 @@ impl Claim<'_> {
         match self {
             Claim::KeysSplit(_) | Claim::KeyLeftBehind { .. } => &[Kind::KeysSplit],
             Claim::PartitionsUnused { .. } | Claim::OldMetadata { .. } => &[Kind::OldMetadata, Kind::Unassigned],
+            Claim::StartedLate { .. } => &[Kind::StartedLate],
             Claim::DeletedUnread { .. } => &[Kind::DeletedUnread],
             Claim::Waiting { cause: Delay::NotPolling, .. } => &[Kind::NotPolling],
             Claim::Waiting { cause: Delay::Behind | Delay::Slowest, .. } => &[Kind::Behind],
@@ -133,7 +134,12 @@ impl viewkit::Claim for Claim<'_> {
             | Claim::Unreplicated { .. }
             | Claim::Unprocessed { .. } => Outcome::unworded(Severity::Warning),
             Claim::KeepingUp { .. } => Outcome::unworded(Severity::Good),
-            Claim::AwaitingCommit { .. } | Claim::Stored { .. } => Outcome::unworded(Severity::Neutral),
+            Claim::AwaitingCommit { .. } => Outcome::unworded(Severity::Neutral),
+            // The explanations count records only while nothing at all is waiting.
+            Claim::Stored { records: 0 } => Outcome::neutral(tr!("No records are stored")),
+            Claim::Stored { records } => {
+                Outcome::neutral(trn!(records, "{records} record stored", "{records} records stored"))
+            }
         };
         outcome.telling(self.tells())
     }

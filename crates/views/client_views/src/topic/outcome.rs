@@ -352,5 +352,5 @@ fn healthy(model: &Model<'_>, logs: &[Log<'_>]) -> Outcome {
     let is_read = logs.iter().any(|log| model.readers_of(log).any(|reader| model.owner(log, reader).is_some()));
     let outcome = caught_up(model, number, is_read);
     let is_degraded = logs.iter().filter_map(|log| log.state).any(|state| state.isr.len() < state.replicas.len());
-    if is_degraded { Outcome { severity: Severity::Warning, ..outcome } } else { outcome }
+    if is_degraded { Outcome { severity: Severity::Warning, is_unworded: true, ..outcome } } else { outcome }
 }
