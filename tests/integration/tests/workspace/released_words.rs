@@ -11,7 +11,12 @@ use crate::sources::{self, Source};
 
 const ALIASES: &str = "crates/app/player/src/figures/notes/aliases.txt";
 /// The code that writes labels.
-const DRAWING_CODE: [&str; 3] = ["crates/views/", "crates/draw/keymap/", "crates/run/moves/src/variation/titles"];
+const DRAWING_CODE: [&str; 4] = [
+    "crates/views/",
+    "crates/draw/keymap/",
+    "crates/run/moves/src/variation/titles",
+    "crates/run/explain/src/countdown",
+];
 /// Notes cannot point at headlines, descriptions for screen readers, key moments or buttons. These modules and the
 /// arguments of these calls hold such text.
 const OTHER_MODULES: [&str; 6] = ["outcome", "claim", "summary", "beat", "beats", "press"];

@@ -21,8 +21,11 @@ pub fn check(screen: &Screen<'_>) -> Vec<Breach> {
             rules.push("false claim");
         }
     }
+    // The claim under a shared explanation may be about something else, such as a transaction in an offline partition.
+    let is_explained =
+        screen.picture.facts.iter().any(|(name, kind)| name.ends_with("outcome.kind") && !kind.is_empty());
     match tone {
-        Tone::Bad if claims::judge(headline, &screen.states[0], screen).is_none() => {
+        Tone::Bad if !is_explained && claims::judge(headline, &screen.states[0], screen).is_none() => {
             rules.push("red without a known claim");
         }
         Tone::Bad | Tone::Warn => {}
