@@ -96,9 +96,12 @@ fn activity(model: &Model<'_>, member: &Member<'_>) -> (Vec<String>, Tone) {
     let part = viewkit::status::in_explanation(&model.input, member.name);
     match (viewkit::status::trouble(&model.input, member.name), part) {
         (Some(mut trouble), part) => {
-            if member.state == ConsumerState::Crashed {
-                trouble.wordings.insert(0, "Crashed: its batch and its position are gone".to_owned());
-            }
+            let longer = match (member.state, &trouble.wordings[..]) {
+                (ConsumerState::Crashed, _) => Some("Crashed: its batch and its position are gone".to_owned()),
+                (ConsumerState::Failed, [name, shorter]) if name != shorter => Some(format!("Failed with {name}")),
+                _ => None,
+            };
+            trouble.wordings.splice(..0, longer);
             let both = part.map(|part| format!("{} · {}", trouble.wordings[0], part.wordings[0]));
             trouble.wordings.splice(..0, both);
             (trouble.wordings, trouble.tone)
