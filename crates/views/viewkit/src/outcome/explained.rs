@@ -46,7 +46,8 @@ impl Outcome {
         let is_chosen = input.subject.options.explanation.as_ref().is_some_and(|id| leading.is_called(id));
         let all = input.explanations();
         let worst = if leading.color < Color::Amber { Color::Neutral } else { leading.color };
-        if !is_chosen && let Some(told) = all.iter().find(|it| self.tells.contains(&it.kind) && it.color >= worst) {
+        let is_told = |kind: Kind| self.tells.contains(&kind) || (audited.is_pinned && audited.kind == Some(kind));
+        if !is_chosen && let Some(told) = all.iter().find(|it| is_told(it.kind) && it.color >= worst) {
             leading = told.clone();
         }
         if leading.source == Source::Healthy || (self.is_pinned && leading.source != Source::Harm) {
