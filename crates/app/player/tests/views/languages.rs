@@ -67,7 +67,9 @@ fn own_text(text: &str, phrases: &[String]) -> String {
     if text.contains(' ') && phrases.iter().any(|phrase| phrase.contains(text.trim_end_matches('…'))) {
         return String::new();
     }
-    let long_phrases = phrases.iter().filter(|phrase| phrase.contains(' '));
+    // A headline quotes only the first sentence of a long message.
+    let first_sentences = phrases.iter().filter_map(|phrase| Some(phrase.split_once(". ")?.0));
+    let long_phrases = phrases.iter().map(String::as_str).chain(first_sentences).filter(|phrase| phrase.contains(' '));
     long_phrases.fold(text.to_owned(), |text, phrase| text.replace(phrase.trim_end_matches('.'), ""))
 }
 
