@@ -128,7 +128,9 @@ fn transaction(ending: Ending) -> Outcome {
             &[Kind::TransactionOpen, Kind::TransactionBlocks, Kind::TransactionStuck, Kind::Aborted]
         }
     };
-    outcome.or(short).telling(told).despite(ON_LANES)
+    let outcome = outcome.or(short).telling(told).despite(ON_LANES);
+    // A producer that crashes after it has sent EndTxn leaves nothing stuck.
+    if ending == Ending::Ends(MarkerKind::Commit, false) { outcome.despite(&[Kind::TransactionStuck]) } else { outcome }
 }
 
 fn writes<'a>(input: &Input<'a>) -> SequenceClaim<'a> {
