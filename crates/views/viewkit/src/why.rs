@@ -15,7 +15,7 @@ pub const MORE: &str = "more-explanations";
 const GAP: f32 = 6.0;
 const HEIGHT: f32 = 24.0;
 /// On the detail line, a button must stay clear of the headline's text.
-const LOW_HEIGHT: f32 = 20.0;
+const LOW_HEIGHT: f32 = 19.0;
 /// To make room for the buttons, the headline gives up at most a third of its characters.
 const KEPT_SHARE_MIN: f32 = 0.66;
 

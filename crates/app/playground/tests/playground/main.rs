@@ -16,6 +16,7 @@ mod recording;
 mod script;
 mod steps;
 mod switches;
+mod why;
 
 use engine::{Duration, Snapshot};
 use picture::{Picture, Segment, Size};

@@ -30,8 +30,12 @@ impl DecidingConfig {
     /// A value with its meaning, such as "300000 (5 min)".
     pub fn label(&self, value: &str) -> String {
         match value.parse::<u64>() {
+            // A measured duration stays in seconds for longer, but a config is usually given in whole minutes.
+            Ok(millis @ 60_000..600_000) if self.name.ends_with(".ms") && millis % 60_000 == 0 => {
+                format!("{value} ({} min)", millis / 60_000)
+            }
             Ok(millis @ 1_000..) if self.name.ends_with(".ms") && millis < u64::MAX / 1_000 => {
-                format!("{value} ({})", messages::clock(millis * 1_000, if millis % 1_000 == 0 { 0 } else { 3 }))
+                format!("{value} ({})", messages::short_duration(millis * 1_000))
             }
             Ok(size @ 1_024..) if self.name.ends_with(".bytes") || self.name.ends_with(".memory") => {
                 format!("{value} ({})", messages::bytes(size))
