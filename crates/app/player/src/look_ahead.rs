@@ -78,7 +78,9 @@ fn snapshot(timeline: &Timeline<RunStats>) -> Snapshot {
 fn refusal(timeline: &Timeline<RunStats>) -> Option<KafkaError> {
     let commands = timeline.commands();
     let number = commands.iter().rposition(|timed| timed.moment <= timeline.moment())?;
-    timeline.outcome(number as u64)?.error.filter(|_| timeline.now() <= commands[number].moment.time + REFUSAL_SHOWN)
+    // A call that ends because its process was killed has not been refused.
+    let error = timeline.outcome(number as u64)?.error.filter(|error| error.error != "CLIENT_CRASHED");
+    error.filter(|_| timeline.now() <= commands[number].moment.time + REFUSAL_SHOWN)
 }
 
 /// How far to look ahead. An entry's cost grows with the number of partitions, so a large cluster gets fewer.

@@ -6,12 +6,14 @@ mod groups;
 
 use engine::event::{DeleteReason, LinkState};
 use engine::transaction::{ClientState, TransactionEvent, TransactionState};
-use engine::{Event, EventKind, NodeId};
+use engine::{Duration, Event, EventKind, NodeId, Time};
 use messages::{tr, trn};
 
 use crate::explanation::{Cause, Color, Subject};
 use crate::run::{Run, error_name};
 use crate::scope::Aspects;
+
+const SETUP_TIME: Duration = Duration::from_millis(500);
 
 /// What an event means.
 pub(crate) struct Account {
@@ -110,6 +112,10 @@ fn of_broker(run: &Run<'_>, event: &Event) -> Option<Account> {
                 Some(value) => tr!("{config} was set to {value}", config = name),
                 None => tr!("{config} was reset to its default", config = name),
             };
+            // A figure sets the configs of its groups with commands, which arrive just after the start.
+            if event.moment.time < Time::ZERO + SETUP_TIME {
+                return Some(Account::plain(title));
+            }
             Account::plain(title).news(Aspects::BROKERS.and(Aspects::STORAGE), topic.clone().map(Subject::Topic))
         }
         EventKind::TopicCreated { topic, partitions, .. } => Account::plain(trn!(

@@ -45,6 +45,10 @@ fn refused(run: &Run<'_>, event: &Event) -> Option<Explanation> {
     let EventKind::CommandFinished { outcome } = &event.kind else { return None };
     let Outcome { command: wanted, error, partitions, surfaced: None, .. } = &**outcome else { return None };
     let error = error.as_ref().or_else(|| partitions.iter().find_map(|partition| partition.error.as_ref()))?;
+    // A call that ends because its process was killed has not been refused.
+    if error.error == "CLIENT_CRASHED" {
+        return None;
+    }
     let request = latest!(run, EventKind::CommandApplied { number, .. } if number == wanted)?;
 
     let name = if error.error.is_empty() { error_name(error) } else { &error.error };

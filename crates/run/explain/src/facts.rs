@@ -7,12 +7,13 @@ mod reading;
 mod serializers;
 
 use engine::event::TopicPartition;
-use engine::inspection::{ConsumerState, ProducerCondition};
+use engine::inspection::{ConsumerState, Owner, ProducerCondition};
 use engine::snapshot::{BrokerState, PartitionSnapshot};
 use messages::{tr, trn};
 
 use crate::events::partitions::retention_rule;
 use crate::explanation::{Color, Explanation, Subject, joined};
+use crate::find::Find;
 use crate::harms::consuming::deletion;
 use crate::kind::{Kind, Source};
 use crate::run::Run;
@@ -66,8 +67,7 @@ fn blame_backlog_on(run: &Run<'_>, concentration: &Explanation, found: &mut [Exp
 /// Explains a topic whose records have all been deleted.
 fn emptied(run: &Run<'_>) -> Option<Explanation> {
     let (partition, _) = run.partitions().find(|(partition, state)| {
-        let siblings =
-            || crate::Find::topic(run.snapshot, &partition.topic).into_iter().flat_map(|topic| &topic.partitions);
+        let siblings = || run.snapshot.topic(&partition.topic).into_iter().flat_map(|topic| &topic.partitions);
         state.log_start_offset > 0 && siblings().all(|own| own.record_count == 0 && own.leader.is_some())
     })?;
     let headline = tr!("Every record of {topic} has been deleted", topic = partition.topic);
@@ -93,7 +93,7 @@ fn broker_down(run: &Run<'_>, found: &[Explanation]) -> Option<Explanation> {
     let is_in_sync = run.partitions().any(|(_, state)| state.isr.contains(&broker));
     let rule = if is_in_sync { tr!("It stays in the ISR until its session expires.") } else { "" };
     explanation.because_of(run.cause(run.broker_fault(broker)), rule).about(Subject::Broker(broker));
-    let timer = run.inspection.timers.iter().find(|timer| timer.owner == engine::inspection::Owner::Broker(broker));
+    let timer = run.inspection.timers.iter().find(|timer| timer.owner == Owner::Broker(broker));
     run.ends_with(&mut explanation, timer);
     Some(explanation)
 }
@@ -106,23 +106,26 @@ fn producer_down(run: &Run<'_>, found: &[Explanation]) -> Option<Explanation> {
                 && other.subjects.contains(&Subject::producer(name))
         })
     };
-    let down = run
+    let mut down = run
         .inspection
         .producers
         .iter()
         .filter(|own| matches!(own.state, ProducerCondition::Crashed | ProducerCondition::Frozen));
     // The producer of a pipeline stops with its consumer, whose wait is explained.
-    let is_own_process = |name: &str| {
-        crate::Find::producer(run.snapshot, name).is_some_and(|own| engine::pipeline::consumer_of(own).is_none())
+    let is_own_process = |name: &str| run.application_of(name).is_none();
+    let has_successor = |name: &str| {
+        let id = run.snapshot.producer(name).and_then(|own| own.transactional_id.as_ref());
+        id.and_then(|id| run.producer_with_id(id)).is_some_and(|owner| *owner.name != *name)
     };
-    let producer = down.into_iter().find(|own| !is_explained(&own.name) && is_own_process(&own.name))?;
+    let producer =
+        down.find(|own| !is_explained(&own.name) && is_own_process(&own.name) && !has_successor(&own.name))?;
     let client = run.label(&producer.name);
     let (headline, rule) = match producer.state {
         ProducerCondition::Crashed => (tr!("{client} has crashed"), tr!("It sends nothing until it restarts.")),
         _ => (tr!("{client} is frozen"), tr!("It sends nothing until it resumes.")),
     };
     let mut explanation = Explanation::new(Kind::ProducerDown, Color::Amber, headline);
-    let state = crate::Find::producer(run.snapshot, &producer.name)?;
+    let state = run.snapshot.producer(&producer.name)?;
     let records = state.sent_count.saturating_sub(state.acknowledged_count + state.failed_count);
     let unfinished = match records {
         0 => String::new(),

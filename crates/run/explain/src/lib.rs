@@ -61,5 +61,12 @@ pub fn explain(sources: Sources<'_>, scope: &Scope) -> Vec<Explanation> {
         facts::add(&run, &mut found);
     }
     found.retain(|explanation| scope.includes(explanation));
+    for explanation in &mut found {
+        let producers = explanation.subjects.iter().filter(|subject| matches!(subject, Subject::Producer(_)));
+        let applications: Vec<&str> = producers.filter_map(|producer| run.application_of(&producer.name())).collect();
+        for application in applications {
+            explanation.about(Subject::consumer(application));
+        }
+    }
     ranking::rank(found, run.now)
 }

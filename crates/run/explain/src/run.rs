@@ -8,10 +8,12 @@ use engine::group::GroupEvent;
 use engine::inspection::{ConsumerInspection, Inspection};
 use engine::simulation::evidence::Evidence;
 use engine::snapshot::{BrokerSnapshot, BrokerState, PartitionSnapshot};
+use engine::sorting::Order;
 use engine::{Command, Duration, Event, EventKind, KafkaError, NodeId, Snapshot, Time, Timeline};
 use messages::{tr, trn};
 use run_stats::{Past, RunStats};
 
+use crate::find::Find;
 use crate::scope::Scope;
 use crate::split_keys::KeyIndex;
 
@@ -170,7 +172,13 @@ impl<'a> Run<'a> {
     where
         'a: 'b,
     {
+        let name = self.application_of(name).unwrap_or(name);
         self.naming.labels.and_then(|labels| labels.get(name)).map_or(name, String::as_str)
+    }
+
+    /// The name of the pipeline that a producer is part of. Its producer and its consumer are one process.
+    pub fn application_of(&self, producer: &str) -> Option<&'a str> {
+        self.snapshot.producer(producer).and_then(engine::pipeline::consumer_of)
     }
 
     /// A consumer's name for a headline, where a single letter would be hard to read.
@@ -180,7 +188,9 @@ impl<'a> Run<'a> {
     }
 
     pub fn labels(&self, names: &[&Name]) -> String {
-        messages::list_at_most(names.iter().map(|name| self.label(name)), NAMED_MAX)
+        let mut labels: Vec<&str> = names.iter().map(|name| self.label(name)).collect();
+        labels.order();
+        messages::list_at_most(labels, NAMED_MAX)
     }
 
     pub fn partition_name(&self, partition: &TopicPartition) -> String {

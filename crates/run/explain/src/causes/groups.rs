@@ -46,6 +46,10 @@ pub fn account(run: &Run<'_>, event: &GroupEvent) -> Option<Account> {
                 .noting(tr!("It can no longer commit their offsets."))
                 .of_consumer(consumer)
         }
+        // A refused join has an explanation of its own, which names the coordinator's error.
+        GroupEvent::PollFailed { consumer, error, .. } if run.audit.refusal_of(consumer).is_some() => {
+            failure(run, consumer, error)
+        }
         GroupEvent::PollFailed { consumer, error, .. } => failure(run, consumer, error).of_consumer(consumer),
         GroupEvent::CommitReturned { consumer, error, .. } => failure(run, consumer, error.as_ref()?),
         GroupEvent::OffsetsRemoved { group, .. } => {

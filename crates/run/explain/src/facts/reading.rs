@@ -22,7 +22,8 @@ pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
     let consumers = &run.inspection.consumers;
     // Records that are gone matter more than the pause that let it happen.
     found.splice(..0, consumers.iter().find_map(|consumer| deleted_unread(run, consumer)));
-    found.extend(consumers.iter().find_map(|consumer| started_late(run, consumer)));
+    let mut running = consumers.iter().rev().filter(|consumer| consumer.state.is_alive());
+    found.extend(running.find_map(|consumer| started_late(run, consumer)));
     if !run.snapshot.transactions.is_empty() {
         found.extend(run.snapshot.consumers.iter().find_map(|consumer| read_aborted(run, consumer)));
         found.extend(run.snapshot.group_offsets.iter().find_map(|offsets| marker_lag(run, offsets)));
@@ -154,6 +155,10 @@ fn read_aborted(run: &Run<'_>, client: &ConsumerSnapshot) -> Option<Explanation>
         EventKind::Transaction(TransactionEvent::TransactionTimedOut { transactional_id, .. })
             if known.is_some_and(|known| known.transactional_id == *transactional_id)
     );
+    // Once a later transaction has begun, this is only something that happened.
+    if !steps.as_ref().is_some_and(is_abort) {
+        explanation.color = Color::Neutral;
+    }
     // A timeout is the more surprising news, so it keeps its own headline.
     if let Some(steps) = steps.filter(is_abort).filter(|_| timeout.is_none()) {
         explanation

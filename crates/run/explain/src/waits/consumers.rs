@@ -121,6 +121,11 @@ fn missing_topic(run: &Run<'_>, own: &ConsumerInspection) -> Option<Explanation>
     }
     let headline = tr!("{consumer} is waiting for {topic}, which does not exist", consumer = run.title(&own.name));
     let mut explanation = Explanation::new(Kind::MissingTopic, Color::Amber, headline);
+    // A subscription may well name a topic that is created later.
+    if !own.positions.is_empty() {
+        explanation.color = Color::Neutral;
+        explanation.source = crate::Source::Fact;
+    }
     let deleted = latest!(run, engine::EventKind::TopicDeleted { topic: own } if own == topic);
     explanation.or(tr!("The topic does not exist")).because_of(run.cause(deleted), "");
     explanation.decided_by("allow.auto.create.topics", Some(Subject::consumer(&own.name)));

@@ -4,7 +4,7 @@ use engine::event::Name;
 use engine::group::GroupEvent;
 use engine::inspection::{ConsumerState, TimerKind};
 use engine::transaction::TransactionEvent;
-use engine::{Command, EventKind, KafkaError};
+use engine::{Command, Event, EventKind, KafkaError};
 use messages::{tr, trn};
 
 use crate::explanation::{Color, Explanation, Subject};
@@ -127,7 +127,10 @@ fn add_error(run: &Run<'_>, name: &Name, code: &str, error: &KafkaError, explana
     // Some libraries retry forever, and librdkafka reports only that the error is fatal.
     if let Some(report) = report.as_mut().filter(|_| explanation.kind == Kind::JoinRefused) {
         report.title = tr!("{client} got {error}", client = run.label(name), error = code);
-        report.is_news = false;
+        let is_report = |event: &&Event| matches!(&event.kind, EventKind::Group(GroupEvent::PollFailed { consumer, .. }) if consumer == name);
+        report.is_news =
+            run.events().filter(is_report).filter(|event| start.is_none_or(|start| start.index < event.index)).count()
+                <= 1;
     }
     explanation.caused_by(run.cause(start)).caused_by(report);
 }

@@ -109,6 +109,11 @@ fn add_error(
             explanation.because(tr!("Its metadata is out of date.")).caused_by(run.cause(grown));
             run.ends_with(explanation, refresh);
         }
+        // The Java client has no code for this error, but Kafka's message quotes the config.
+        _ if error.error == "INVALID_TRANSACTION_TIMEOUT" || error.message.contains("transaction.max.timeout.ms") => {
+            explanation.because(tr!("Its transaction.timeout.ms exceeds the brokers' transaction.max.timeout.ms."));
+            explanation.because(tr!("Its timeout is too long.")).decided_by("transaction.timeout.ms", owner());
+        }
         "BufferExhaustedException" | "_QUEUE_FULL" => {
             let obstacle = add_obstacle(run, &state.name, found, explanation);
             explanation.because_both(tr!("Its buffer is full of unacknowledged records."), &obstacle);
@@ -149,8 +154,7 @@ fn config_of(error: &KafkaError) -> Option<(&'static str, bool)> {
         "UNKNOWN_TOPIC_OR_PARTITION" | "UNKNOWN_TOPIC_OR_PART" | "_UNKNOWN_TOPIC" => {
             ("auto.create.topics.enable", false)
         }
-        // The Java client has no code for these, but Kafka's message quotes the config.
-        _ if error.message.contains("transaction.max.timeout.ms") => ("transaction.timeout.ms", true),
+        // The Java client quotes the config that it has checked itself.
         _ if is_too_large && error.message.contains("max.request.size") => ("max.request.size", true),
         _ if is_too_large => ("max.message.bytes", false),
         _ if error.exception == "TimeoutException" => ("max.block.ms", true),

@@ -1,7 +1,7 @@
 //! The claim `join-refused`, which every view makes when a consumer cannot join its group in one of its runs.
 
 use audit::Refusal;
-use explain::{Aspects, Color, Kind, Scope};
+use explain::{Aspects, Kind, Scope};
 use messages::Language;
 use serde::Serialize;
 
@@ -48,10 +48,8 @@ fn refused_member(input: &Input<'_>) -> Option<Outcome> {
     if !is_common {
         outcome = outcome.in_run(&title(input, index, first));
     }
-    Some(match input.leading().map(|leading| (leading.kind, leading.color)) {
-        Some((Kind::JoinRefused, _)) => outcome.telling(&[Kind::JoinRefused]),
-        // The list also reports the error of each further consumer, but without the reason.
-        Some((Kind::Action, Color::Red)) if run.audit.refusals().len() > 1 => outcome.pinned(),
+    Some(match input.leading().map(|leading| leading.kind) {
+        Some(Kind::JoinRefused) => outcome.telling(&[Kind::JoinRefused]),
         _ => outcome,
     })
 }
