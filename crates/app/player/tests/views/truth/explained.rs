@@ -1,5 +1,6 @@
 //! Checks explanations and countdowns against what the simulation then does, on random figures.
 
+mod agreement;
 mod countdowns;
 mod removal;
 
@@ -71,7 +72,7 @@ fn well_formed(case: &Case) -> Vec<Breach> {
 }
 
 fn breaches(case: &Case) -> Vec<Breach> {
-    [well_formed(case), countdowns::check(case), removal::check(case)].concat()
+    [well_formed(case), countdowns::check(case), removal::check(case), agreement::check(case)].concat()
 }
 
 #[test]
