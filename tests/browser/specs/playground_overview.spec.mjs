@@ -6,7 +6,7 @@ import { copyLink } from "../share_dialog.mjs";
 
 test.use({ viewport: LAPTOP });
 
-/** The site's header has 10, the toolbar 13, the picture 22 and the time bar 5. */
+/** The site's header has 10, the toolbar 13, the picture 24 and the time bar 5. */
 const CONTROLS_MAX = 52;
 const KEY_PRESSES_MAX = 15;
 const WORKBENCH = { tag: "@workbench" };

@@ -161,16 +161,20 @@ impl Animation {
         };
         animation.arrivals = animation.keyframes.iter().scan(0, arrive).collect();
         if subject.options.follows_user && is_live && !animation.is_cut && animation.sides.len() == 1 {
-            let annotations = &Annotations::default();
-            let size = views::SIZE_MIN;
-            let options =
-                DrawOptions { view, size, subject, baseline: None, shows_future: true, annotations, overlay: None };
-            animation.deadline = animation.with_input(end, None, options, deadline::pending);
+            animation.deadline = animation.deadline_after(end, view, subject);
             pause().await;
         }
         // The copies stand at the end of the look-ahead, and the first picture is usually that of the playhead.
         animation.revisit(here).await;
         animation
+    }
+
+    fn deadline_after(&mut self, end: Position, view: View, subject: &Subject) -> Option<KeyMoment> {
+        let annotations = &Annotations::default();
+        let size = views::SIZE_MIN;
+        let options =
+            DrawOptions { view, size, subject, baseline: None, shows_future: true, annotations, overlay: None };
+        self.with_input(end, None, options, deadline::pending)
     }
 
     /// The beats and stops after the start, up to the end.
