@@ -83,7 +83,7 @@ fn figure(outcome: &Outcome<'_>, size: Size, overlay: &dyn Overlay, progress: Op
     let [above, body, footer] = divide(outcome.map, size);
     let is_opening = outcome.change == Change::None && progress.is_some_and(|progress| !progress.is_done());
     let claim = if is_opening { Claim::Sending { keys: outcome.keys.len() } } else { Claim::of(outcome) };
-    let headline = overlay.revise(&mut picture, Headline::new(claim, outcome));
+    let headline = overlay.revise(&mut picture, &|| Headline::new(claim, outcome));
     match is_narrow {
         true => header::add_narrow(&mut picture, outcome, &headline, above),
         false => header::add_wide(&mut picture, outcome, &headline, above, is_roomy),

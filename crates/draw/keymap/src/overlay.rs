@@ -8,9 +8,9 @@ use crate::wording::Headline;
 
 /// Optional additions to the key map. The default methods change nothing.
 pub trait Overlay {
-    /// Returns the headline to show, which may replace the default `headline`.
-    fn revise(&self, _picture: &mut Picture, headline: Headline) -> Headline {
-        headline
+    /// Returns the headline to show, which may replace the default one. `headline` words that in the current language.
+    fn revise(&self, _picture: &mut Picture, headline: &dyn Fn() -> Headline) -> Headline {
+        headline()
     }
 
     /// Returns the observed number of keys in these partitions, to show instead of the computed number.

@@ -132,19 +132,21 @@ struct RunOverlay<'a> {
 }
 
 impl Overlay for RunOverlay<'_> {
-    fn revise(&self, picture: &mut Picture, headline: Headline) -> Headline {
-        let Headline { mut claims, severity, result, detail, label } = headline;
-        let own = Outcome { claim: claims.pop(), headline: result, detail, ..Outcome::new(severity, "") };
-        let own_headline = own.headline.clone();
+    fn revise(&self, picture: &mut Picture, headline: &dyn Fn() -> Headline) -> Headline {
         // No key has moved yet while the producer still uses the old partition count.
         let is_pending = self.input.leading().is_some_and(|leading| leading.kind == explain::Kind::OldMetadata);
-        let outcome =
-            header::shown_outcome(self.input, if self.is_comparing && !is_pending { own.pinned() } else { own });
+        let own = Outcome::translated(&|| {
+            let Headline { mut claims, severity, result, detail, .. } = headline();
+            let own = Outcome { claim: claims.pop(), headline: result, detail, ..Outcome::new(severity, "") };
+            if self.is_comparing && !is_pending { own.pinned() } else { own }
+        });
+        let own_headline = own.headline.clone();
+        let outcome = header::shown_outcome(self.input, own);
         header::add_facts(picture, &outcome);
         let is_own =
             outcome.headline == own_headline && outcome.harms.is_empty() && self.input.subject.symptom.is_none();
-        let label = if is_own { label } else { outcome.sentence() };
-        claims.extend(outcome.claim.into_iter().chain(outcome.mentions));
+        let label = if is_own { own_headline[0].clone() } else { outcome.sentence() };
+        let claims = outcome.claim.into_iter().chain(outcome.mentions).collect();
         Headline { claims, severity: outcome.severity, result: outcome.headline, detail: outcome.detail, label }
     }
 

@@ -53,5 +53,5 @@ fn body(input: &Input<'_>) -> (Picture, Outcome) {
     if let Some((area, hidden)) = layout.note {
         picture.add(shapes::omitted("more-partitions", area, &[(hidden, "partition")]));
     }
-    (picture, claim::outcome(input))
+    (picture, Outcome::translated(&|| claim::outcome(input)))
 }

@@ -104,7 +104,7 @@ fn body<'a>(input: &Input<'a>, source: Source<'a>) -> (Picture, Outcome) {
         picture.add(shapes::omitted("more-topics", note.inset(16.0, 0.0), &[(others, "topic")]));
     }
     summary::describe(&mut picture, &model);
-    (picture, outcome::of(&model))
+    (picture, Outcome::translated(&|| outcome::of(&model)))
 }
 
 fn newest_record(model: &Model<'_>) -> Picture {

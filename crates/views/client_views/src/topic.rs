@@ -179,7 +179,7 @@ fn body(input: &Input<'_>, layers: Layers) -> (Picture, Outcome) {
         let mut picture = brokers::without_topic(input, layers);
         picture.fact("split_keys", 0);
         let claim = if layers.invites_building { claim::Claim::Empty } else { claim::Claim::Stored { records: 0 } };
-        return (picture, claim.outcome());
+        return (picture, Outcome::translated(&|| claim.outcome()));
     };
     let layout = &Layout::new(model);
     let (mut picture, mut ids) = (Picture::new(input.size), RecordIds::default());
@@ -205,7 +205,7 @@ fn body(input: &Input<'_>, layers: Layers) -> (Picture, Outcome) {
     copies::draw(&mut picture, model, layout);
     draw_labels(&mut picture, model, layout);
     summary::describe(&mut picture, model);
-    (picture, headline::of(model))
+    (picture, Outcome::translated(&|| headline::of(model)))
 }
 
 /// Draws the layers whose labels are placed in the remaining free space.

@@ -55,7 +55,7 @@ pub(crate) mod waits;
 
 use engine::group::{ClientMemberState, GroupEvent, GroupState};
 use engine::{EventKind, Time};
-use messages::{tr, trn};
+use messages::{Language, tr, trn};
 use picture::{Control, Picture};
 use viewkit::{Beat, Definition, Input, Scope, Subject, Trace, as_sentence};
 
@@ -200,6 +200,7 @@ fn add_balance_facts(picture: &mut Picture, model: &Model<'_>) {
 }
 
 fn add_facts(picture: &mut Picture, model: &Model<'_>) {
+    let _english = Language::ENGLISH.enter();
     let list = |rows: &[usize]| if rows.is_empty() { "nothing".to_owned() } else { model.ledger.list(rows) };
     let (unowned, now) = (model.unowned(), model.input.now);
     picture.fact("group", model.roster.group);

@@ -2,9 +2,8 @@
 
 use audit::Harm;
 use engine::inspection::{Owner, TimerKind};
-use picture::Picture;
 use viewkit::explain::{Source, Subject};
-use viewkit::{Aspects, Explanation, Input, Kind, Outcome, Press, Scope, Wait};
+use viewkit::{Aspects, Explanation, Input, Kind, Outcome, Scope, Wait};
 
 /// The waits of an ordinary rebalance, whose cost the group and timeline views measure.
 pub const HANDOVER: &[Kind] = &[Kind::Rebalancing, Kind::SlowCallback];
@@ -60,7 +59,8 @@ pub fn above_routine(own: Outcome, input: &Input<'_>) -> Outcome {
     if input.leading().is_some_and(is_routine) { own.pinned() } else { own }
 }
 
-/// Returns the countdown of an explanation, for a picture that does not draw it on the timer's owner.
+/// Returns the countdown of an explanation, for a picture that does not draw it on the timer's owner. Its alias is in
+/// the language of the explanation.
 pub fn countdown(explanation: &Explanation) -> Option<Wait> {
     let next = explanation.next.as_ref()?;
     let id = match (&next.timer.owner, next.timer.kind) {
@@ -74,13 +74,6 @@ pub fn countdown(explanation: &Explanation) -> Option<Wait> {
     };
     let mut wait = Wait::on_owner(&next.timer, id);
     wait.what[0].clone_from(&next.event);
+    wait.alias.clone_from(&next.event);
     Some(wait)
-}
-
-/// Gives the "Skip ahead" button of a countdown the English label under which lessons know it.
-pub fn name_skip(picture: &mut Picture, id: &str, released_label: &str) {
-    let button = format!("skip:{id}");
-    if let Some(control) = picture.controls.iter_mut().rfind(|control| control.id == button) {
-        control.name = Some(Press::SKIP.with(id, released_label).titled(released_label));
-    }
 }

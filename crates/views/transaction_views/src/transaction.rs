@@ -138,5 +138,5 @@ fn body(input: &Input<'_>) -> (Picture, Outcome) {
     }
     sources::draw(&mut picture, &model, layout.sources);
     model.describe(&mut picture);
-    (picture, outcome::outcome(&model))
+    (picture, Outcome::translated(&|| outcome::outcome(&model)))
 }

@@ -4,7 +4,7 @@ use std::f32::consts::TAU;
 
 use engine::inspection::{Timer, TimerKind};
 use engine::{Duration, Time};
-use messages::tr;
+use messages::{Language, tr};
 use picture::{
     Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Item, Part, Picture, Point, Shade, Tone,
 };
@@ -22,6 +22,8 @@ pub struct Countdown<'a> {
     pub id: &'a str,
     /// What will happen, longest wording first, such as "B's session expires". It is followed by "in 31 s".
     pub what: &'a [&'a str],
+    /// The English words by which lesson files refer to its "Skip ahead" button. Usually the longest wording.
+    pub alias: &'a str,
     pub since: Time,
     pub until: Time,
 }
@@ -34,6 +36,8 @@ pub struct Wait {
     pub id: String,
     /// What will happen, longest wording first.
     pub what: Vec<String>,
+    /// See [`Countdown::alias`].
+    pub alias: String,
     pub since: Time,
     pub until: Time,
 }
@@ -41,19 +45,33 @@ pub struct Wait {
 impl Wait {
     /// For a countdown that is drawn on the timer's owner.
     pub fn on_owner(timer: &Timer, id: String) -> Wait {
-        let what = explain::countdown::on_owner(timer.kind).into_iter().map(str::to_owned).collect();
-        Wait { kind: timer.kind, id, what, since: timer.since, until: timer.until }
+        let wait = Wait {
+            kind: timer.kind,
+            id,
+            what: Vec::new(),
+            alias: String::new(),
+            since: timer.since,
+            until: timer.until,
+        };
+        wait.worded(&|| explain::countdown::on_owner(timer.kind).into_iter().map(str::to_owned).collect())
     }
 
     /// For a countdown that stands apart from its owner, and so names it.
     pub fn naming(timer: &Timer, id: String, owner: &str) -> Wait {
-        Wait { what: explain::countdown::naming(timer.kind, owner).into(), ..Wait::on_owner(timer, id) }
+        Wait::on_owner(timer, id).worded(&|| explain::countdown::naming(timer.kind, owner).into())
+    }
+
+    /// Replaces its wordings. The longest of them, in English, becomes its alias.
+    #[must_use]
+    pub fn worded(self, what: &dyn Fn() -> Vec<String>) -> Wait {
+        let alias = Language::ENGLISH.within(what).into_iter().next().unwrap_or_default();
+        Wait { what: what(), alias, ..self }
     }
 
     /// Calls `read` with its countdown.
     pub fn with_countdown<T>(&self, read: impl FnOnce(&Countdown<'_>) -> T) -> T {
         let what = Vec::from_iter(self.what.iter().map(String::as_str));
-        read(&Countdown { id: &self.id, what: &what, since: self.since, until: self.until })
+        read(&Countdown { id: &self.id, what: &what, alias: &self.alias, since: self.since, until: self.until })
     }
 
     /// See [`Countdown::draw`].
@@ -114,7 +132,7 @@ impl Countdown<'_> {
     pub fn skip(&self, input: &Input<'_>, text: &str) -> Option<Control> {
         let kind = ControlKind::Button(Action::Skip(self.until.0), ButtonStyle::text(text, ButtonVariant::Link));
         let what = self.what.first()?;
-        let name = Press::SKIP.with(self.id, what).titled(what);
+        let name = Press::SKIP.with(self.id, self.alias).titled(self.alias);
         (input.subject.may_adjust("commands") && input.now.0 + SKIP_MIN <= self.until.0).then(|| {
             Control::new(format!("skip:{}", self.id), tr!("Skip ahead: {event}", event = what), kind).named(name)
         })

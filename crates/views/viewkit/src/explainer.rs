@@ -17,6 +17,8 @@ pub struct Explainer {
     inspection: Inspection,
     /// A picture is measured and drawn with the same list, so the latest is kept.
     latest: RefCell<Option<Answer>>,
+    /// The English list has its own place, because a translated picture uses it too, for its facts.
+    latest_english: RefCell<Option<Answer>>,
 }
 
 #[derive(Clone, Debug)]
@@ -29,7 +31,11 @@ struct Answer {
 impl Explainer {
     /// `snapshot` is the timeline's present state.
     pub fn new(timeline: &Timeline<RunStats>, snapshot: &Snapshot) -> Explainer {
-        Explainer { inspection: timeline.evidence().inspect(snapshot), latest: RefCell::default() }
+        Explainer {
+            inspection: timeline.evidence().inspect(snapshot),
+            latest: RefCell::default(),
+            latest_english: RefCell::default(),
+        }
     }
 }
 
@@ -42,7 +48,8 @@ impl<'a> Run<'a> {
     /// What is going on within a scope, most important first, in the picture's names and the current language.
     pub fn explain(&self, subject: &Subject, scope: Scope) -> Rc<[Explanation]> {
         let language = Language::current();
-        let mut latest = self.explainer.latest.borrow_mut();
+        let cache = if language.is_english() { &self.explainer.latest_english } else { &self.explainer.latest };
+        let mut latest = cache.borrow_mut();
         if let Some(answer) = latest.as_ref().filter(|answer| answer.scope == scope && answer.language == language) {
             return Rc::clone(&answer.explanations);
         }

@@ -7,7 +7,7 @@
 
 use std::rc::Rc;
 
-use messages::tr;
+use messages::{Language, tr};
 use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon, Picture, Size};
 
 use crate::outcome::SharedClaim;
@@ -110,8 +110,20 @@ pub fn above(
 /// Returns the headline to show.
 ///
 /// An exercise in which the learner fixes an incident always shows the incident's symptom. Other pictures show the
-/// leading explanation or the view's own headline, as [`Outcome::explained`] decides.
-pub fn shown_outcome(input: &Input<'_>, own: Outcome) -> Outcome {
+/// leading explanation or the view's own headline, as [`Outcome::explained`] decides. The claims of a
+/// translated headline are those of the English one.
+pub fn shown_outcome(input: &Input<'_>, mut own: Outcome) -> Outcome {
+    let Some(english) = own.english.take() else { return in_current_language(input, own) };
+    let english = Language::ENGLISH.within(|| in_current_language(input, *english));
+    Outcome {
+        claim: english.claim.clone(),
+        mentions: english.mentions.clone(),
+        english: Some(Box::new(english)),
+        ..in_current_language(input, own)
+    }
+}
+
+fn in_current_language(input: &Input<'_>, own: Outcome) -> Outcome {
     match &input.subject.symptom {
         None => {
             let is_old = |harm| crate::harm::is_old(input, harm);
@@ -131,7 +143,9 @@ pub fn shown_outcome(input: &Input<'_>, own: Outcome) -> Outcome {
 }
 
 /// Adds a headline's `outcome.*` values to the picture. Views that draw their own header call this directly.
-pub fn add_facts(picture: &mut Picture, outcome: &Outcome) {
+pub fn add_facts(picture: &mut Picture, shown: &Outcome) {
+    picture.translated_headline = shown.english.is_some().then(|| shown.headline[0].clone());
+    let outcome = shown.english.as_deref().unwrap_or(shown);
     if let Some(claim) = &outcome.claim {
         picture.fact("outcome.claim", &claim.id);
         picture.facts.extend(claim.values.iter().map(|(field, value)| (format!("outcome.{field}"), value.clone())));

@@ -14,7 +14,7 @@ pub use claim::{Claim, Context, SharedClaim};
 use engine::client::libraries::is_partitioner_only;
 use engine::snapshot::ClientProcess;
 use explain::{Kind, as_sentence};
-use messages::tr;
+use messages::{Language, tr};
 pub use picture::Severity;
 use picture::{Area, Item, Picture, Point, Shape, Statement, Tone};
 
@@ -56,6 +56,8 @@ pub struct Outcome {
     pub is_pinned: bool,
     /// See [`Outcome::unworded`].
     pub is_unworded: bool,
+    /// The same outcome in English, if this one is translated. See [`Outcome::translated`].
+    pub english: Option<Box<Outcome>>,
 }
 
 impl Outcome {
@@ -78,7 +80,16 @@ impl Outcome {
             tells: &[],
             is_pinned: false,
             is_unworded: false,
+            english: None,
         }
+    }
+
+    /// Chooses the outcome of a translated view. Goals read the claim and the headline in English, so in another
+    /// language `choose` is called once more, in English. It must not use text that was translated beforehand.
+    pub fn translated(choose: &dyn Fn() -> Outcome) -> Outcome {
+        let is_translated = !Language::current().is_english();
+        let english = is_translated.then(|| Box::new(Language::ENGLISH.within(choose)));
+        Outcome { english, ..choose() }
     }
 
     /// Creates a headline that only describes the state.

@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use messages::tr;
+use messages::{Language, tr};
 use picture::{Action, Area, Control, ControlKind, Item, Part, Picture, Segment, Shade, Size, Text, Tone, text};
 
 use crate::layout::{Extent, UNLIMITED};
@@ -34,7 +34,8 @@ pub fn draw(input: &Input<'_>, view: &dyn Fn(&Input<'_>) -> Picture, measure: Me
         return one(0, whole);
     }
     let group = input.run().last.groups.first().map_or("", |group| &group.group);
-    let titles: Vec<String> = titles::of(input, group).into_iter().map(|title| title.name).collect();
+    let name_runs = || Vec::from_iter(titles::of(input, group).into_iter().map(|title| title.name));
+    let titles = name_runs();
     let mut picture = Picture::new(input.size);
     let rows = rows(input, measure, height_min);
     if let Some(places) = rows.clone().or_else(|| columns(input, measure, height_min)) {
@@ -55,7 +56,9 @@ pub fn draw(input: &Input<'_>, view: &dyn Fn(&Input<'_>) -> Picture, measure: Me
     let shown = input.subject.options.shown_run.min(count - 1);
     let (row, body) = whole.split_top(SWITCH, 0.0);
     insert(&mut picture, one(shown, body), body, 0, &titles[shown]);
-    picture.controls.push(switch(&titles, shown, row.inset(8.0, 2.0)));
+    let row = row.inset(8.0, 2.0);
+    let aliases = Language::ENGLISH.within(|| labels(&name_runs(), row));
+    picture.controls.push(switch(&labels(&titles, row), &aliases, shown).at(row));
     picture
 }
 
@@ -168,20 +171,26 @@ fn insert(whole: &mut Picture, part: Picture, area: Area, side: usize, title: &s
     whole.summary = summary.trim_start().to_owned();
     if side == 0 {
         whole.controls = part.controls.into_iter().map(|control| control.moved(area.x, area.y)).collect();
-        (whole.legend, whole.facts) = (part.legend, part.facts);
+        whole.legend = part.legend;
+        whole.facts = part.facts;
+        whole.translated_headline = part.translated_headline;
     }
 }
 
-fn switch(titles: &[String], shown: usize, area: Area) -> Control {
-    let control = |label: &dyn Fn(usize) -> String| {
-        let segment = |side: usize| {
-            let (label, number) = (label(side), (side + 1).to_string());
-            let action = Action::Show(SHOWN_RUN.to_owned(), side.to_string());
-            Segment::new(&label, action).named(Press::SHOW_RUN.with(&number, &label)).chosen(side == shown)
-        };
-        let kind = ControlKind::Segments((0..titles.len()).map(segment).collect());
-        Control::new(SHOWN_RUN, tr!("Run" as "simulation run"), kind).named(Press::RUN_CHOICES).at(area)
+/// Returns the labels for the switch between runs: their titles if these fit, and otherwise their numbers.
+fn labels(titles: &[String], area: Area) -> Vec<String> {
+    if switch(titles, titles, 0).natural_width() <= area.width {
+        return titles.to_vec();
+    }
+    (1..=titles.len()).map(|number| tr!("Run {number}")).collect()
+}
+
+fn switch(labels: &[String], aliases: &[String], shown: usize) -> Control {
+    let segment = |side: usize| {
+        let action = Action::Show(SHOWN_RUN.to_owned(), side.to_string());
+        let name = Press::SHOW_RUN.with(&(side + 1).to_string(), &aliases[side]);
+        Segment::new(&labels[side], action).named(name).chosen(side == shown)
     };
-    let named = control(&|side| titles[side].clone());
-    if named.natural_width() <= area.width { named } else { control(&|side| tr!("Run {number}", number = side + 1)) }
+    let kind = ControlKind::Segments((0..labels.len()).map(segment).collect());
+    Control::new(SHOWN_RUN, tr!("Run" as "simulation run"), kind).named(Press::RUN_CHOICES)
 }

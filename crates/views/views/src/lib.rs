@@ -5,7 +5,6 @@
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 mod cards;
-mod english;
 mod faults;
 mod no_coordinator;
 mod registry;

@@ -23,7 +23,8 @@ pub fn explained(input: &Input<'_>, draw: &dyn Fn(&Input<'_>) -> Picture) -> Pic
     let (lines, height) = wrapped(&sentence, size.width);
     let (band, rest) = size.area().split_bottom(height, 0.0);
     if size.width < SIZE_MIN.width || rest.height < SIZE_MIN.height {
-        return Picture { facts: draw(input).facts, ..marks::notice(size, tr!("No coordinator"), &reason, None) };
+        let Picture { facts, translated_headline, .. } = draw(input);
+        return Picture { facts, translated_headline, ..marks::notice(size, tr!("No coordinator"), &reason, None) };
     }
     let mut picture = draw(&Input { size: Size::new(rest.width, rest.height), ..*input });
     picture.size = size;

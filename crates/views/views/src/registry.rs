@@ -12,7 +12,7 @@ use transaction_views::{pipeline, sequence, transaction};
 use viewkit::side_by_side::{self, Measure};
 use viewkit::{Definition, Input, SIZE_MIN, Subject};
 
-use crate::{cards, english, faults, no_coordinator};
+use crate::{cards, faults, no_coordinator};
 
 const COUNT: usize = View::Board as usize + 1;
 static INSTALLED: [OnceLock<&Definition>; COUNT] = [const { OnceLock::new() }; COUNT];
@@ -200,16 +200,8 @@ impl View {
     pub fn draw(self, input: &Input<'_>) -> Option<Picture> {
         let code = self.definition()?;
         let marked = |input: &Input<'_>| faults::marked(input, &|input| self.draw_with(code, input));
-        let draw_in = |language: Language| {
-            let _language = language.enter();
-            if self.shows_clients() { no_coordinator::explained(input, &marked) } else { marked(input) }
-        };
-        let language = self.language(input.subject.language);
-        let mut picture = draw_in(language);
-        if !language.is_english() {
-            english::adopt_names(&mut picture, draw_in(Language::ENGLISH));
-        }
-        Some(picture)
+        let _language = self.language(input.subject.language).enter();
+        Some(if self.shows_clients() { no_coordinator::explained(input, &marked) } else { marked(input) })
     }
 
     /// The height that it needs at the input's width; `None` if it is not installed yet.
@@ -265,7 +257,8 @@ impl View {
             };
         }
         let whole = draw(&Input { size: SIZE_MIN, ..*input });
-        Picture { facts: whole.facts, ..marks::notice(input.size, self.title(), &whole.summary, None) }
+        let notice = marks::notice(input.size, self.title(), &whole.summary, None);
+        Picture { facts: whole.facts, translated_headline: whole.translated_headline, ..notice }
     }
 
     /// The views that have something to show for a scenario and its commands, the most fitting one first.

@@ -101,6 +101,46 @@ fn identifiers(picture: &Picture) -> Vec<String> {
     items.chain(offers).chain(picture.controls.iter().map(|control| control.id.clone())).collect()
 }
 
+/// Returns the alias of each move, by the move's id and the control or item that offers it.
+fn aliases(picture: &Picture) -> BTreeMap<String, &str> {
+    let mut names = Vec::new();
+    for control in &picture.controls {
+        names.push((&control.id, &control.name));
+        if let ControlKind::Menu(entries, _) | ControlKind::Segments(entries) = &control.kind {
+            names.extend(entries.iter().map(|entry| (&control.id, &entry.name)));
+        }
+    }
+    for item in &picture.items {
+        names.extend(item.menu.iter().map(|entry| (&item.id, &entry.name)));
+    }
+    names.extend(picture.drops.iter().map(|zone| (&zone.item, &zone.entry.name)));
+    let named = names.into_iter().filter_map(|(owner, name)| Some((owner, name.as_ref()?)));
+    named.map(|(owner, name)| (format!("{} in {owner}", name.id), name.alias.as_str())).collect()
+}
+
+/// Describes each fact and alias that is not the same in both pictures.
+fn differences(english: &Picture, translated: &Picture) -> Vec<String> {
+    let mut faults = Vec::new();
+    for name in BTreeSet::from_iter(english.facts.keys().chain(translated.facts.keys())) {
+        let expected = english.facts.get(name);
+        let found = translated.facts.get(name);
+        if found != expected {
+            faults.push(format!("the fact {name} is {found:?}, but {expected:?} in English"));
+        }
+    }
+    let english_aliases = aliases(english);
+    for (place, found) in aliases(translated) {
+        // Longer text can push a button out of the picture or into a menu, so not every move is in the same place.
+        if let Some(expected) = english_aliases.get(&place).filter(|expected| **expected != found) {
+            faults.push(format!("the alias of {place} is {found:?}, but {expected:?} in English"));
+        }
+    }
+    if english.headline().is_some() && translated.translated_headline.is_none() {
+        faults.push("the translated headline is missing".to_owned());
+    }
+    faults
+}
+
 fn in_language(source: &Player, view: View, subject: &Subject, language: Language) -> Player {
     let mut player = Player::of_timelines(source.runs.timelines().to_vec());
     player.runs.set_horizon(source.runs.horizon());
@@ -126,8 +166,7 @@ fn pseudo_faults(source: &Player, view: View, subject: &Subject, turn: usize) ->
         if check::flaws(&original, &[]).is_empty() {
             faults.extend(check::flaws(&picture, &[]).iter().map(|flaw| format!("at {} px: {flaw}", size.width)));
         }
-        let differing = original.facts.iter().filter(|(name, value)| picture.facts.get(*name) != Some(value));
-        faults.extend(differing.map(|(name, _)| format!("the fact {name} depends on the language")));
+        faults.extend(differences(&original, &picture));
         let translated = identifiers(&picture).into_iter().filter(|text| text.contains(['á', 'é', 'í', 'ó', 'ú']));
         faults.extend(translated.map(|text| format!("programs read translated text: {text}")));
         shown.extend(texts(&picture));
@@ -138,7 +177,10 @@ fn pseudo_faults(source: &Player, view: View, subject: &Subject, turn: usize) ->
     let selections = Vec::from_iter(clicks.filter(|action| matches!(action, Action::Select(_))));
     if let Some(action) = selections.get(turn % selections.len().max(1)) {
         pseudo.perform(action).expect("selecting cannot fail");
-        shown.extend(texts(&draw(&mut pseudo, LAPTOP)));
+        english.perform(action).expect("selecting cannot fail");
+        let selected = draw(&mut pseudo, LAPTOP);
+        faults.extend(differences(&draw(&mut english, LAPTOP), &selected));
+        shown.extend(texts(&selected));
     }
     let (names, phrases) = (names(source), kafka_phrases(source));
     let has_english = |text: &str| words(text).any(|it| is_english(it) && !names.contains(it));

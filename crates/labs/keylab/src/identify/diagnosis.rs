@@ -121,7 +121,7 @@ impl Diagnosis {
 }
 
 impl Overlay for Diagnosis {
-    fn revise(&self, _: &mut Picture, _: Headline) -> Headline {
+    fn revise(&self, _: &mut Picture, _: &dyn Fn() -> Headline) -> Headline {
         self.headline.clone()
     }
 

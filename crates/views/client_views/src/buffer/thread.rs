@@ -188,7 +188,8 @@ fn remedy(picture: &mut Picture, model: &Model<'_>, area: Area) -> bool {
             let (id, what) = (model.id(&call.since.0.to_string()), format!("{} times out", model.call()));
             // The config gives this deadline, so a prediction may build on it. Only skipping would give the answer away.
             let (known, controls) = (Input { shows_future: true, ..*model.input }, picture.controls.len());
-            Countdown { id: &id, what: &[&what, "Timeout"], since: call.since, until }.draw(picture, &known, area);
+            Countdown { id: &id, what: &[&what, "Timeout"], alias: &what, since: call.since, until }
+                .draw(picture, &known, area);
             if !model.input.shows_future {
                 picture.controls.truncate(controls);
             }

@@ -2,7 +2,7 @@
 
 use engine::limits::PARTITIONS_MAX;
 use keymap::descriptions;
-use messages::{tr, trn};
+use messages::{msg, tr, trn};
 use moves::actions;
 use moves::actions::Verb;
 use partitioner::encoding::Encoding;
@@ -111,11 +111,11 @@ fn draw_client_controls(picture: &mut Picture, model: &Model<'_>, room: &mut Are
 /// Draws what the producer waits for at the right end of `room`: new metadata, or else the end of `linger.ms`.
 fn draw_wait(picture: &mut Picture, model: &Model<'_>, room: &mut Area) {
     let refresh = model.now.and_then(|now| topic::metadata_refresh(model.run, now, &model.topic));
-    let what = [tr!("linger.ms ends" as "countdown"), tr!("Sent" as "countdown")];
-    let linger = model
-        .batch
-        .filter(|_| model.phase == SendPhase::Sent)
-        .and_then(|batch| Some(Countdown { id: "linger", what: &what, since: batch.opened, until: batch.due? }));
+    let event = msg!("linger.ms ends" as "countdown");
+    let what = [event.text(), tr!("Sent" as "countdown")];
+    let linger = model.batch.filter(|_| model.phase == SendPhase::Sent).and_then(|batch| {
+        Some(Countdown { id: "linger", what: &what, alias: event.english(), since: batch.opened, until: batch.due? })
+    });
     // Shortened, the topic's name could be taken for that of another.
     let has_others = model.source.producer.metadata.len() > 1;
     let name = Font::BODY_BOLD.width(model.topic.name) + gap::LARGE;

@@ -260,14 +260,8 @@ fn single_fetches(input: &Input<'_>, broker: &BrokerSnapshot) -> usize {
 
 /// Places a broker's buttons at the right end of `row`, and returns the rest of the row.
 fn place_buttons(picture: &mut Picture, offers: &Offers, broker: u32, buttons: &[&[Verb]], row: Area) -> Area {
-    let (first, translated) = (picture.controls.len(), title(broker));
-    let rest = offers.place(picture, (&ItemId::Broker(broker).to_string(), &translated), buttons, row, 60.0);
-    // Lesson files refer to a button by its English label, such as "Kill: Broker 1".
-    let english = Language::ENGLISH.within(|| title(broker));
-    for name in picture.controls[first..].iter_mut().filter_map(|control| control.name.as_mut()) {
-        name.alias = name.alias.replace(&translated, &english);
-    }
-    rest
+    let offers = offers.clone().in_english(Language::ENGLISH.within(|| title(broker)));
+    offers.place(picture, (&ItemId::Broker(broker).to_string(), &title(broker)), buttons, row, 60.0)
 }
 
 /// The word and the icon for a broker that is not simply running.

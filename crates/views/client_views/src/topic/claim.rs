@@ -8,7 +8,6 @@ use serde::Serialize;
 use viewkit::{Context, Kind, Outcome, Severity, logs};
 
 use super::rerouted::Rerouted;
-use super::words::Bilingual;
 
 /// The maximum number of keys that a headline lists by name.
 const LISTED_KEYS_MAX: usize = 4;
@@ -32,15 +31,15 @@ pub enum Claim<'a> {
     PartitionsUnused { first: String, known: u32, partitions: usize },
     OldMetadata { client: &'a str, is_producer: bool },
     ConsumerError { consumer: &'a str, error: &'a str, summary: &'a str, wordings: Context<[&'a str; 2]> },
-    StartedLate { reader: Bilingual, records: u64 },
-    DeletedUnread { reader: Bilingual, records: u64 },
+    StartedLate { reader: String, records: u64 },
+    DeletedUnread { reader: String, records: u64 },
     Missed { consumer: &'a str, records: u64 },
     Unreplicated { records: u64 },
-    Unprocessed { reader: Option<Bilingual>, records: u64, polled: u64 },
-    Waiting { records: u64, reader: Bilingual, group: &'a str, cause: Delay },
+    Unprocessed { reader: Option<String>, records: u64, polled: u64 },
+    Waiting { records: u64, reader: String, group: &'a str, cause: Delay },
     // Used instead of the `Waiting` warning if the picture already shows the open transaction.
-    AwaitingCommit { records: u64, reader: Bilingual },
-    ReadAgain { reader: Bilingual, records: u64 },
+    AwaitingCommit { records: u64, reader: String },
+    ReadAgain { reader: String, records: u64 },
     KeepingUp { records: u64, are_all_live: bool },
     Stored { records: u64 },
     Empty,
@@ -146,7 +145,7 @@ impl viewkit::Claim for Claim<'_> {
 }
 
 /// For a consumer that was moved past records, or that has no group.
-fn started_late(reader: &Bilingual, records: u64) -> Outcome {
+fn started_late(reader: &str, records: u64) -> Outcome {
     // Translators: The reader is the name of a consumer, or a label such as "Group billing".
     let headline = trn!(records, "{reader} will not read {records} record", "{reader} will not read {records} records");
     Outcome::warning(headline)
@@ -161,7 +160,7 @@ fn missed(consumer: &str, records: u64) -> Outcome {
         .because(tr!("The data was deleted before it was read."))
 }
 
-fn read_again(reader: &Bilingual, records: u64) -> Outcome {
+fn read_again(reader: &str, records: u64) -> Outcome {
     // Translators: The reader is the name of a consumer, or a label such as "Group billing".
     let headline =
         trn!(records, "{reader} has read {records} record again", "{reader} has read {records} records again");
@@ -196,7 +195,7 @@ fn key_left_behind(key: &str, [first, second]: [&str; 2]) -> Outcome {
 }
 
 /// Counts the records between the positions and the ends of the logs, as the picture draws them.
-fn waiting(records: u64, reader: &Bilingual, cause: &Delay) -> Outcome {
+fn waiting(records: u64, reader: &str, cause: &Delay) -> Outcome {
     let headline = trn!(records, "{records} record is waiting to be read", "{records} records are waiting to be read");
     let outcome = Outcome::warning(headline).or(trn!(records, "{records} record unread", "{records} records unread"));
     match cause {

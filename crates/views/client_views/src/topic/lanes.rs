@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use engine::snapshot::LogRecord;
-use messages::tr;
+use messages::{msg, tr};
 use picture::marks::Emphasis;
 use picture::{Action, Area, Item, ItemId, Part, Picture, Point, Shade, Shape, Tone, marks, point, text};
 use viewkit::logs::{self, Lane, RecordIds, Topic};
@@ -156,16 +156,17 @@ fn explain_unused(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>,
     let area = Area { width: lane.row.width.min(620.0), ..slot }
         .split_left(if model.layers.hashing { 0.0 } else { slot.width }, gap::LARGE)
         .1;
-    let what = &[
-        // Translators: Describes a partition, and becomes {event} in "{event} in {time}".
-        tr!("Unused until a producer refreshes its metadata"),
-        tr!("Unused until the metadata refresh"),
-        tr!("Metadata refresh"),
-        tr!("Refresh" as "event"),
-    ];
+    // Translators: Describes a partition, and becomes {event} in "{event} in {time}".
+    let event = msg!("Unused until a producer refreshes its metadata");
+    let what =
+        &[event.text(), tr!("Unused until the metadata refresh"), tr!("Metadata refresh"), tr!("Refresh" as "event")];
     if area.width >= 130.0 {
         let line = Area::around(area.center(), area.width, area.height.clamp(18.0, 26.0));
-        Countdown { id: &id, what, since: wait.since, until: wait.until }.draw(picture, &model.input, line);
+        Countdown { id: &id, what, alias: event.english(), since: wait.since, until: wait.until }.draw(
+            picture,
+            &model.input,
+            line,
+        );
     }
 }
 

@@ -24,7 +24,7 @@ use super::layers::Layers;
 use super::rerouted::{self, Rerouted};
 use super::spans::{self, Span};
 use super::waits;
-use super::words::{self, Bilingual};
+use super::words;
 use super::{producers, scale};
 
 /// Topics are drawn together up to this many, with this many partitions between them.
@@ -454,9 +454,9 @@ impl<'a> Model<'a> {
     }
 
     /// What a sentence calls a reader.
-    pub fn reader_title(&self, place: usize) -> Bilingual {
+    pub fn reader_title(&self, place: usize) -> String {
         let Reader { name, is_group, .. } = self.readers[place];
-        Bilingual::new(&|| if is_group { words::group(name) } else { self.input.subject.label(name).to_owned() })
+        if is_group { words::group(name) } else { self.input.subject.label(name).to_owned() }
     }
 
     /// The topic that facts and controls are about.

@@ -12,7 +12,6 @@ use engine::group::GroupState;
 use engine::inspection::TimerKind;
 use engine::share::RecordState;
 use engine::snapshot::{ClientProcess, ConsumerSnapshot};
-use messages::Language;
 use moves::actions;
 use picture::Tone;
 
@@ -24,7 +23,6 @@ use super::backlog::{self, unprocessed};
 use super::claim::{Claim, Delay, KeysSplit, Stall};
 use super::model::{Model, ignores, is_share};
 use super::spans::{Kind, Span};
-use super::words::Bilingual;
 use super::{follow, locks, producers, splits};
 
 /// The delay in microseconds after which an unread record counts as waiting. Without it, a steady stream of records
@@ -162,7 +160,7 @@ fn passed_over<'a>(model: &Model<'a>) -> Option<Claim<'a>> {
     let mut incidents = model.consumers.iter().filter_map(|consumer| model.incidents.get(consumer.name));
     if let Some(incident) = incidents.find(|incident| incident.tone != Tone::Ink) {
         let consumer = model.input.subject.label(incident.consumer);
-        let [error, summary] = Language::ENGLISH.within(|| incident.reported());
+        let [error, summary] = incident.reported();
         return Some(Claim::ConsumerError { consumer, error, summary, wordings: Context(incident.wordings()) });
     }
     let spans = || model.spans.iter().filter(|span| span.kind == Kind::BeforeStart);
@@ -297,7 +295,7 @@ fn backlog<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Option<Claim<'a>> {
         }
         None => Delay::NoConsumer,
     };
-    let reader = slowest.map_or(title, |now| Bilingual::new(&|| model.input.subject.label(&now.name).to_owned()));
+    let reader = slowest.map_or(title, |now| model.input.subject.label(&now.name).to_owned());
     if model.layers.transactions && matches!(cause, Delay::OpenTransaction) {
         return Some(Claim::AwaitingCommit { records: waiting, reader });
     }

@@ -1,38 +1,13 @@
 //! Labels that several parts of the view use, and helpers for translated text.
 
-use std::fmt::{self, Display};
+use std::fmt::Display;
 
-use messages::{Language, tr, trn};
+use messages::{tr, trn};
 use picture::{Point, Text};
-use serde::{Serialize, Serializer};
 use viewkit::Font;
 
 /// The value to pass to a message in place of a name that is drawn in its own style. See [`around_name`].
 pub const NAME: char = '\u{fffc}';
-
-/// A field of a claim that is shown in the reader's language, but reported to lessons in English.
-pub struct Bilingual {
-    english: String,
-    translated: String,
-}
-
-impl Bilingual {
-    pub fn new(text: &dyn Fn() -> String) -> Bilingual {
-        Bilingual { english: Language::ENGLISH.within(text), translated: text() }
-    }
-}
-
-impl Display for Bilingual {
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        out.write_str(&self.translated)
-    }
-}
-
-impl Serialize for Bilingual {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.serialize_str(&self.english)
-    }
-}
 
 /// The kinds of items that the view counts or hides.
 #[derive(Clone, Copy)]

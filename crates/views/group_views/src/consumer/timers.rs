@@ -45,15 +45,13 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, mut a
 }
 
 fn countdown(picture: &mut Picture, model: &Model<'_>, timer: &Timer, id: String, area: Area) {
-    let wait = Wait::on_owner(timer, id);
-    wait.draw(picture, &model.input, area);
     let released_label = match timer.kind {
         TimerKind::Session => "Its session expires",
         TimerKind::OldSession => "Its old session expires",
         TimerKind::InitialDelay => "The initial delay ends",
         _ => "The poll interval expires",
     };
-    situation::name_skip(picture, &wait.id, released_label);
+    Wait { alias: released_label.to_owned(), ..Wait::on_owner(timer, id) }.draw(picture, &model.input, area);
 }
 
 fn initial_delay<'a>(model: &Model<'a>, member: &Member<'_>) -> Option<&'a Timer> {
@@ -121,7 +119,8 @@ fn commit(now: Time, member: &Member<'_>, mut area: Area) -> Item {
     .map(str::to_owned);
     let timer = poll.commit_due.zip(poll.commit_interval).filter(|_| member.state != ConsumerState::TimedOut);
     if let Some((until, interval)) = timer {
-        let countdown = Countdown { id: "", what: &[], since: Time(until.0.saturating_sub(interval.0)), until };
+        let countdown =
+            Countdown { id: "", what: &[], alias: "", since: Time(until.0.saturating_sub(interval.0)), until };
         let (ring, rest) = area.split_left(if is_tall && area.width >= 220.0 { 32.0 } else { 18.0 }, gap::MEDIUM);
         let [track, arc] = countdown.ring(now, ring.center(), ring.width / 2.0 - 2.0);
         item = item.with(track.stroke(Tone::Accent.shade(Shade::Tint), 3.0)).with(arc.stroke(Tone::Accent, 3.0));

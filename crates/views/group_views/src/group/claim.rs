@@ -18,7 +18,7 @@ pub enum GroupClaim<'a> {
     AllRead { partitions: usize, remark: Option<Remark> },
     // Used if several groups read different numbers of partitions. Contains each group's title and partition count.
     AllLanesRead { lanes: Vec<(&'a str, usize)> },
-    // `consumers` lists the affected consumers in English.
+    // `consumers` lists the affected consumers.
     NotRead { unread: usize, partitions: usize, cause: Cause, consumers: String },
     MemberOut { consumer: &'a str, error: Option<&'a str> },
     SharedGroupId { application: &'a str, read: usize, partitions: usize },

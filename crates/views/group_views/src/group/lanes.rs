@@ -5,9 +5,10 @@
 
 use std::rc::Rc;
 
-use messages::tr;
+use messages::{Language, tr};
 use picture::{Action, Area, Control, Item, Picture, Swatch, Tone};
 use viewkit::layout::{Extent, Priority, Row, Section, Stack};
+use viewkit::titles::Title;
 use viewkit::{Input, Outcome, gap, shapes, titles};
 
 use super::layout::Layout;
@@ -28,6 +29,8 @@ pub struct Lane<'a> {
     input: Input<'a>,
     pub roster: Roster<'a>,
     title: String,
+    /// The title in the headline that goals read.
+    english_title: String,
     /// The `N` in the `runN` prefix of item ids. The first group of each simulation run uses that run's number.
     number: usize,
 }
@@ -55,11 +58,12 @@ pub fn choose<'a>(input: &Input<'a>, first: &'a str) -> Vec<Lane<'a>> {
     let inputs = runs.chunks(1).map(|runs| Input { runs, ..*input });
     let has_others = inputs.clone().flat_map(|own| groups_of(&own)).any(|group| group != first);
     let (mut lanes, mut last_number) = (Vec::new(), runs.len());
+    let english_sides = Language::ENGLISH.within(|| titles::of(input, first));
     for (index, (own, side)) in inputs.zip(titles::of(input, first)).enumerate() {
         for (place, group) in groups_of(&own).into_iter().enumerate().take(LANES_MAX / runs.len()) {
             let roster = Roster::new(group, runs.iter().map(|run| (run.scenario, run.last)), subject);
             let is_shared = own.run().last.share_consumers.iter().any(|consumer| &*consumer.group == group);
-            let title = match runs.len() {
+            let title_on = |side: &Title| match runs.len() {
                 // Translators: A share group. The value is a name such as "group-1".
                 1 if tally::is_numbered(group) && is_shared => tr!("Share {group}"),
                 // Translators: A consumer group. The value is a name such as "group-1".
@@ -69,8 +73,16 @@ pub fn choose<'a>(input: &Input<'a>, first: &'a str) -> Vec<Lane<'a>> {
                 _ if has_others => format!("{} · {group}", side.name),
                 _ => side.name.clone(),
             };
+            let title = title_on(&side);
+            let english_title = Language::ENGLISH.within(|| title_on(&english_sides[index]));
             last_number += usize::from(place > 0);
-            lanes.push(Lane { input: own, roster, title, number: if place > 0 { last_number } else { index + 1 } });
+            lanes.push(Lane {
+                input: own,
+                roster,
+                title,
+                english_title,
+                number: if place > 0 { last_number } else { index + 1 },
+            });
         }
     }
     lanes
@@ -131,8 +143,13 @@ impl<'a> Lanes<'a> {
         }
         self.footer.into_iter().for_each(|line| self.add_footer(&mut picture, line));
         self.describe(&mut picture);
-        let titles = Vec::from_iter(self.lanes.iter().map(|lane| lane.title.as_str()));
-        (picture, outcome::of(input, &self.models, &titles))
+        (picture, Outcome::translated(&|| self.outcome()))
+    }
+
+    fn outcome(&self) -> Outcome {
+        let is_english = Language::current().is_english();
+        let titles = self.lanes.iter().map(|lane| if is_english { &*lane.english_title } else { &*lane.title });
+        outcome::of(self.input, &self.models, &Vec::from_iter(titles))
     }
 
     /// Adds the legend and the summary.

@@ -159,8 +159,8 @@ pub fn draw(input: &Input<'_>, group: &str) -> (Picture, Outcome) {
     let result = add_formula(&mut picture, &lookup, formula);
     let slot = strip::draw(&mut picture, &lookup, topic, result);
     brokers::draw(&mut picture, &lookup, cluster, slot);
-    let outcome = describe(&mut picture, &lookup).outcome();
-    (picture, outcome.pinned())
+    let claim = describe(&mut picture, &lookup);
+    (picture, Outcome::translated(&|| claim.outcome().pinned()))
 }
 
 fn add_header(picture: &mut Picture, lookup: &Lookup<'_>, line: Area) {

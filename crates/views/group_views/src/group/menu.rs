@@ -82,6 +82,7 @@ pub fn migrations(model: &Model<'_>, member: &Member<'_>) -> Option<Control> {
     let entries = if member.client.has_ended() { offers(model, member).menu() } else { Vec::new() };
     let item = model.roster.id(member.place);
     let title = model.roster.title(member.place);
+    let english = Language::ENGLISH.within(|| model.roster.title(member.place));
     let style = ButtonStyle::text(tr!("Restart with"), ButtonVariant::Primary);
     (entries.len() > 1).then(|| {
         Control::new(
@@ -89,7 +90,7 @@ pub fn migrations(model: &Model<'_>, member: &Member<'_>) -> Option<Control> {
             tr!("Restart with: {consumer}", consumer = title),
             ControlKind::Menu(entries, style),
         )
-        .named(Press::RESTART_MENU.on(&item).titled(&title))
+        .named(Press::RESTART_MENU.on(&item).titled(&english))
     })
 }
 
@@ -105,12 +106,10 @@ pub fn for_member(
     if !member.has_started || !is_listed {
         return item;
     }
-    let (offers, title) = (offers(model, member), model.roster.title(member.place));
-    // A button may be missing from the English picture, so it cannot rely on getting its alias from there.
-    let (id, english) = (item.id.clone(), Language::ENGLISH.within(|| model.roster.title(member.place)));
-    let offered = |verbs: [Verb; 2]| {
-        Some(Control { name: offers.button(&id, &english, &verbs)?.name, ..offers.button(&id, &title, &verbs)? })
-    };
+    let title = model.roster.title(member.place);
+    let offers = offers(model, member).in_english(Language::ENGLISH.within(|| model.roster.title(member.place)));
+    let id = item.id.clone();
+    let offered = |verbs: [Verb; 2]| offers.button(&id, &title, &verbs);
     let mut buttons =
         Vec::from_iter([[Verb::Leave, Verb::Unfreeze], [Verb::Crash, Verb::Restart]].into_iter().filter_map(offered));
     let item = offers.attach(item);

@@ -7,6 +7,7 @@ use engine::Time;
 use engine::group::{Callback, GroupState, GroupType};
 use engine::snapshot::GroupSnapshot;
 use engine::sorting::Order;
+use messages::Language;
 use viewkit::{Explanation, Find, Input};
 
 use super::member::{self, Member};
@@ -70,6 +71,8 @@ pub struct Model<'a> {
     pub backlogs: Vec<Backlog<'a>>,
     /// Measuring a picture does not need it.
     problem: OnceCell<Option<Explanation>>,
+    /// A translated picture also needs the problem in English, for its facts and aliases.
+    english_problem: OnceCell<Option<Explanation>>,
 }
 
 impl Ownership {
@@ -98,6 +101,7 @@ impl<'a> Model<'a> {
             hidden_count: 0,
             partitions: Vec::new(),
             problem: OnceCell::new(),
+            english_problem: OnceCell::new(),
         };
         let mut members = member::all(&model);
         model.partitions = model.ledger.rows.iter().map(|row| model.locate(row, &members)).collect();
@@ -235,7 +239,8 @@ impl<'a> Model<'a> {
 
     /// See [`situation::problem`].
     pub fn problem(&self) -> Option<&Explanation> {
-        self.problem.get_or_init(|| situation::problem(self.input, self.roster.group)).as_ref()
+        let cache = if Language::current().is_english() { &self.english_problem } else { &self.problem };
+        cache.get_or_init(|| situation::problem(self.input, self.roster.group)).as_ref()
     }
 
     /// The problem, unless the learner has to find it in an incident.

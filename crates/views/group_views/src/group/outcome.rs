@@ -4,7 +4,7 @@ use audit::Harm;
 use engine::Time;
 use engine::group::{GroupState, GroupType};
 use engine::inspection::ConsumerState;
-use messages::{Language, tr};
+use messages::tr;
 use viewkit::explain::Color;
 use viewkit::{Claim, Explanation, Input, Kind, Outcome, Severity, as_sentence, switches};
 
@@ -177,7 +177,7 @@ fn present<'a>(model: &Model<'a>) -> GroupClaim<'a> {
     if !rows.is_empty() {
         let blamed = model.members.iter().find_map(|member| Some((fault(model, member)?, vec![member.place])));
         let (cause, members) = blamed.unwrap_or_else(|| (handover(model, &rows), model.awaited()));
-        let consumers = Language::ENGLISH.within(|| model.roster.list(&members));
+        let consumers = model.roster.list(&members);
         return GroupClaim::NotRead { unread: rows.len(), partitions, cause, consumers };
     }
     // Report a failed or timed-out member even if the other members read all partitions.

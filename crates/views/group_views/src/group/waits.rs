@@ -37,14 +37,14 @@ struct Entry {
     until: Time,
     /// The member above whose card it stands.
     member: Option<usize>,
-    /// The label by which lessons refer to its button, if that is not its longest wording.
-    released_label: Option<String>,
+    /// See [`Countdown::alias`].
+    alias: String,
 }
 
 impl Entry {
     fn new(wait: Wait, member: Option<usize>) -> Entry {
-        let Wait { id, what, since, until, .. } = wait;
-        Entry { id, what, since, until, member, released_label: None }
+        let Wait { id, what, alias, since, until, .. } = wait;
+        Entry { id, what, since, until, member, alias }
     }
 }
 
@@ -64,9 +64,9 @@ fn timeout(model: &Model<'_>, timer: &Timer) -> Option<Entry> {
     let mut entry = Entry::new(Wait::naming(timer, id, label), Some(member));
     let [_, shortest] = countdown::naming(timer.kind, &model.roster.initial(member));
     entry.what.push(shortest);
-    let [english, _] = Language::ENGLISH.within(|| countdown::naming(timer.kind, label));
-    entry.released_label =
-        Some(if timer.kind == TimerKind::PollCheck { format!("{label} leaves the group") } else { english });
+    if timer.kind == TimerKind::PollCheck {
+        entry.alias = format!("{label} leaves the group");
+    }
     Some(entry)
 }
 
@@ -93,6 +93,7 @@ fn next_step(model: &Model<'_>, member: &Member<'_>) -> Option<Entry> {
         None => (beats, heartbeat?),
     };
     let [long, short] = what(model.roster.label(member.place));
+    let [alias, _] = Language::ENGLISH.within(|| what(model.roster.label(member.place)));
     let [_, shortest] = what(&model.roster.initial(member.place));
     Some(Entry {
         id: format!("step:{}", model.roster.names[member.place]),
@@ -100,7 +101,7 @@ fn next_step(model: &Model<'_>, member: &Member<'_>) -> Option<Entry> {
         since: model.latest_change(),
         until,
         member: Some(member.place),
-        released_label: None,
+        alias,
     })
 }
 
@@ -121,7 +122,8 @@ fn of_problem(model: &Model<'_>) -> Option<Entry> {
         Subject::Consumer(name) => model.roster.place(name),
         _ => None,
     });
-    Some(Entry::new(situation::countdown(problem)?, member))
+    let english = Language::ENGLISH.within(|| situation::countdown(model.problem()?))?;
+    Some(Entry::new(Wait { alias: english.alias, ..situation::countdown(problem)? }, member))
 }
 
 /// The timeouts that are running, the earliest first. Without any, the next step of a rebalance.
@@ -182,10 +184,11 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, line: Area, cards: &[Area]
         picture.add(Item::new(format!("plate:{id}")).with(Part::rect(area.inset(-2.0, 2.0), 9.0).fill(Tone::Panel)));
         let since = wait.since.min(Time(wait.until.0.saturating_sub(RING_MIN)));
         let what = Vec::from_iter(wait.what.iter().map(String::as_str));
-        Countdown { id: &id, what: &what, since, until: wait.until }.draw(picture, model.input, area);
-        if let Some(label) = &wait.released_label {
-            situation::name_skip(picture, &id, label);
-        }
+        Countdown { id: &id, what: &what, alias: &wait.alias, since, until: wait.until }.draw(
+            picture,
+            model.input,
+            area,
+        );
         if wait.until.since(model.input.now) < SKIP_MIN {
             picture.controls.retain(|control| !area.holds(control.area));
         }

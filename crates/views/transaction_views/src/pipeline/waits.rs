@@ -46,6 +46,7 @@ fn wait(timer: &Timer, instance: &str) -> Option<Wait> {
     };
     let mut wait = Wait::on_owner(timer, format!("{name}:{instance}"));
     wait.what.splice(..0, released.map(str::to_owned));
+    wait.alias.clone_from(&wait.what[0]);
     Some(wait)
 }
 
@@ -61,6 +62,6 @@ fn expired_session(model: &Model<'_>, instance: &Instance, has_restarted: bool) 
     };
     let since = model.run.past.iter().find(is_own_join)?.moment.time;
     let kind = if has_restarted { TimerKind::OldSession } else { TimerKind::Session };
-    let what = viewkit::explain::countdown::on_owner(kind).into_iter().map(str::to_owned).collect();
-    Some(Wait { kind, id: format!("session:{}", instance.name), what, since, until: now })
+    let what = Vec::from_iter(viewkit::explain::countdown::on_owner(kind).into_iter().map(str::to_owned));
+    Some(Wait { kind, id: format!("session:{}", instance.name), alias: what[0].clone(), what, since, until: now })
 }

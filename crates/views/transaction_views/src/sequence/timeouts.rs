@@ -23,6 +23,7 @@ fn countdown(input: &Input<'_>, scope: &Scope, timer: &Timer) -> Option<(Wait, O
     let worded = |id: &str, released: &str| {
         let mut wait = Wait::on_owner(timer, id.to_owned());
         wait.what.insert(0, released.to_owned());
+        wait.alias = released.to_owned();
         wait
     };
     match (timer.kind, &timer.owner, scope) {

@@ -8,7 +8,6 @@ use serde::Serialize;
 use viewkit::names::capitalized;
 use viewkit::{Outcome, Severity};
 
-use super::model::translated_title as title;
 use crate::noun::translated_noun;
 
 /// A headline of the transaction view. The `key` fields identify a transaction by a record key. These fields are set if
@@ -94,18 +93,16 @@ impl viewkit::Claim for Claim<'_> {
             }
             Claim::WrittenTwice { key, topic, copies, is_committed } => written_twice(key, topic, copies, is_committed),
             Claim::HalfWritten { key, present, missing, cause } => half_written(&subject(key), present, missing, cause),
-            Claim::SameRecords { old, new } => {
-                Outcome::warning(tr!("{old} and {new} write the same records", old = title(old), new = title(new)))
-                    .or(tr!("Two producers, same records"))
-                    .because(tr!("Without a transactional ID, neither is fenced."))
-            }
+            Claim::SameRecords { old, new } => Outcome::warning(tr!("{old} and {new} write the same records"))
+                .or(tr!("Two producers, same records"))
+                .because(tr!("Without a transactional ID, neither is fenced.")),
             Claim::NoTransactions { has_records } => without_transactions(has_records),
             Claim::NotBegun { exception } => {
                 Outcome::warning(tr!("No transaction has begun")).because(tr!("A call threw {exception}."))
             }
             Claim::Idle => Outcome::neutral(tr!("No transaction is open"))
                 .because(tr!("A transaction opens with its first record.")),
-            Claim::Fenced { producer } => Outcome::neutral(tr!("{producer} is fenced", producer = title(producer)))
+            Claim::Fenced { producer } => Outcome::neutral(tr!("{producer} is fenced"))
                 .because(tr!("A newer producer uses its transactional ID.")),
             Claim::ManyFenced { fenced, producers } => Outcome::bad(trn!(
                 fenced,

@@ -49,11 +49,6 @@ pub struct Model<'a> {
 /// The title of a producer whose name is just "producer".
 const PRODUCER: Message = msg!("Producer");
 
-/// Translates a result of [`Model::english_title`].
-pub fn translated_title(title: &str) -> &str {
-    if title == PRODUCER.english() { PRODUCER.text() } else { title }
-}
-
 impl<'a> Model<'a> {
     /// Reads the first run.
     pub fn new(input: &'a Input<'a>) -> Model<'a> {
@@ -150,10 +145,11 @@ impl<'a> Model<'a> {
 
     /// What to call a producer.
     pub fn title<'n>(&'n self, name: &'n str) -> &'n str {
-        translated_title(self.english_title(name))
+        let title = self.english_title(name);
+        if title == PRODUCER.english() { PRODUCER.text() } else { title }
     }
 
-    /// What to call a producer in claims and aliases, which do not depend on the language.
+    /// What to call a producer in aliases, which do not depend on the language.
     pub fn english_title<'n>(&'n self, name: &'n str) -> &'n str {
         match crate::owner::of(self.input, name).unwrap_or(self.input.subject.label(name)) {
             "producer" => PRODUCER.english(),

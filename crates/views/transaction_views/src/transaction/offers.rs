@@ -110,7 +110,6 @@ impl Buttons {
             let send = outputs.get(index).map(|output| output.send(model, &producer.name, cursor.next(index)));
             offers(model, producer, cursor, send)
         };
-        // A button may be missing from the English picture, so it cannot rely on getting its alias from there.
         let english = model.english_title(&producer.name);
         let control = |id: &str, name: MoveName, text: &str, kind| {
             Control::new(format!("{item}/{id}"), format!("{text}: {title}"), kind).named(name.on(&item).titled(english))
@@ -125,10 +124,8 @@ impl Buttons {
             let kind = ControlKind::Button(action, ButtonStyle::text(&text, ButtonVariant::Plain));
             Some(control(&format!("send:{topic}"), Press::SEND_TO.with(topic, &noun(topic)), &text, kind))
         });
-        let all = sending(cursor.next_output(outputs));
-        let offered = |verb: Verb| {
-            Some(Control { name: all.button(&item, english, &[verb])?.name, ..all.button(&item, title, &[verb])? })
-        };
+        let all = sending(cursor.next_output(outputs)).in_english(english.to_owned());
+        let offered = |verb: Verb| all.button(&item, title, &[verb]);
         let send = offered(Verb::Send);
         // The buttons stay in place while transactions are switched off.
         let keeps_endings = send.is_some() && model.is_flow() && switch(model.input).is_some();

@@ -134,9 +134,8 @@ fn doubled<'a>(model: &'a Model<'_>, partition: &Partition<'a>) -> Option<Claim<
     let mut equal = records.filter(|it| it.key == last.key && it.value == last.value);
     let other = equal.next().filter(|it| it.producer != last.producer)?;
     let [old, new] = if other.id.producer < last.id.producer { [other, last] } else { [last, other] };
-    (equal.any(|it| it.producer == last.producer) && has_replaced(model, &new.producer, &old.producer)).then(|| {
-        Claim::SameRecords { old: model.english_title(&old.producer), new: model.english_title(&new.producer) }
-    })
+    (equal.any(|it| it.producer == last.producer) && has_replaced(model, &new.producer, &old.producer))
+        .then(|| Claim::SameRecords { old: model.title(&old.producer), new: model.title(&new.producer) })
 }
 
 fn idle<'a>(model: &Model<'a>) -> Claim<'a> {
@@ -161,7 +160,7 @@ fn fenced<'a>(model: &'a Model<'_>, known: &TransactionSnapshot) -> Option<Claim
         return Some(Claim::ManyFenced { fenced: zombies.len(), producers: model.started() });
     }
     let zombie = zombies.iter().find(has_tried).or(zombies.last().filter(|_| is_news))?;
-    Some(Claim::Fenced { producer: model.english_title(&zombie.name) })
+    Some(Claim::Fenced { producer: model.title(&zombie.name) })
 }
 
 /// Returns the headline for the latest transaction of one transactional ID.

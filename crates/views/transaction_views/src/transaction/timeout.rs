@@ -7,6 +7,7 @@ use engine::transaction::{TransactionEvent, TransactionState};
 use engine::{Event, EventKind};
 use messages::tr;
 use picture::{Area, Item, Part, Shade, Tone, point};
+use viewkit::explain::countdown;
 use viewkit::shapes::{Pill, progress};
 use viewkit::{Font, Input, Wait};
 
@@ -36,14 +37,14 @@ pub fn countdown(model: &Model<'_>) -> Option<Wait> {
     }
     let open = model.log.transactions.iter().filter_map(|known| Some((*known, abort_timer(model.input, known)?)));
     let (known, timer) = open.min_by_key(|(_, timer)| timer.until)?;
-    let mut wait = Wait::on_owner(timer, "transaction".to_owned());
+    let interval = check_interval(model.input, known)?;
     // With frequent checks, the abort comes at the timeout itself. The card's title already names the transaction.
-    wait.what = match check_interval(model.input, known)? {
+    let what = || match interval {
         // Translators: These are about a transaction, and are the event of the countdown "{event} in {time}".
         ..=1_000_000 => vec![tr!("Times out").to_owned()],
-        _ => wait.what.split_off(1),
+        _ => countdown::on_owner(timer.kind).into_iter().skip(1).map(str::to_owned).collect(),
     };
-    Some(wait)
+    Some(Wait::on_owner(timer, "transaction".to_owned()).worded(&what))
 }
 
 fn abort_timer<'a>(input: &Input<'a>, known: &TransactionSnapshot) -> Option<&'a Timer> {

@@ -2,7 +2,6 @@
 
 use audit::Refusal;
 use explain::{Aspects, Kind, Scope};
-use messages::Language;
 use serde::Serialize;
 
 use super::{Claim, Outcome, Severity};
@@ -33,7 +32,7 @@ fn refused_member(input: &Input<'_>) -> Option<Outcome> {
         consumer: input.subject.label(&first.consumer),
         consumers: refusals.iter().filter(|other| other.error_name() == error).count(),
         error,
-        run: (!is_common).then(|| Language::ENGLISH.within(|| title(input, index, first))),
+        run: (!is_common).then(|| title(input, index, first)),
     };
 
     let mut outcome = claim.outcome();

@@ -1,7 +1,7 @@
 //! The brokers under the strip. The group rests on the leader of its partition, and travels when that changes.
 
 use engine::sorting::Order;
-use messages::{tr, trn};
+use messages::{Language, tr, trn};
 use moves::actions;
 use moves::actions::Verb;
 use picture::{Area, Dash, Icon, Item, ItemId, Part, Picture, Tone, marks, point};
@@ -38,9 +38,11 @@ pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area, slot: Area) 
         let is_host = is_found && host == Some(id);
         let content = content_area(card);
         let line = Area::around(point(content.center().x, (card.y + content.y) / 2.0), content.width, 24.0);
+        let title = || tr!("Broker {id}");
         let offers = Offers::of(lookup.input, |state| actions::broker(state, id));
-        let names = (ItemId::Broker(id).to_string(), tr!("Broker {id}"));
-        let rest = offers.place(picture, (&names.0, &names.1), &[&[Verb::Kill, Verb::Start]], line, 40.0);
+        let offers = offers.in_english(Language::ENGLISH.within(title));
+        let item = ItemId::Broker(id).to_string();
+        let rest = offers.place(picture, (&item, &title()), &[&[Verb::Kill, Verb::Start]], line, 40.0);
         picture.add(broker(lookup, id, card, rest.width, is_found && !is_host && replicas.contains(&id)));
         if is_host {
             add_group(picture, lookup, card, slot);
