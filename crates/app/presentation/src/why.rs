@@ -132,14 +132,14 @@ impl Why {
 
     pub fn content(&self, player: &Player) -> Content {
         let _language = player.view().language(player.language()).enter();
-        let Explanation { kind, configs, .. } = &self.explanation;
+        let Explanation { kind, configs, lesson, .. } = &self.explanation;
         Content {
             title: kind.question(),
             rows: self.rows(player),
             ending: self.is_over.then(|| tr!("This is no longer the case.")),
             upcoming: self.upcoming(player),
             config: configs.first().map(|config| DecidingConfig::new(player, config)),
-            lesson: kind.lesson(),
+            lesson: *lesson,
         }
     }
 

@@ -142,6 +142,8 @@ pub struct Explanation {
     pub count: u64,
     /// The error that a client has received.
     pub error: Option<String>,
+    /// The slug of the lesson on the subject.
+    pub lesson: Option<&'static str>,
     pub(crate) aspects: Aspects,
 }
 
@@ -176,6 +178,7 @@ impl Explanation {
             configs: Vec::new(),
             count: 0,
             error: None,
+            lesson: kind.lesson(),
             aspects: kind.aspects(),
         }
     }

@@ -2,6 +2,7 @@
 
 use engine::event::Name;
 use engine::group::{GroupEvent, GroupState, GroupType, RemovalReason};
+use engine::snapshot::GroupSnapshot;
 use engine::{Command, Duration, Event, EventKind};
 
 use crate::explanation::{Cause, Color, Explanation, Subject, joined};
@@ -207,5 +208,15 @@ fn removal_origin(
             explanation.caused_by(run.cause(closed));
             None
         }
+    }
+}
+
+/// The lesson on the rebalances of this group's protocol.
+pub(crate) fn lesson(group: &GroupSnapshot) -> Option<&'static str> {
+    match group.group_type {
+        GroupType::Classic if &*group.assignor == "cooperative-sticky" => Some("cooperative-rebalance"),
+        GroupType::Classic => Some("eager-rebalance"),
+        GroupType::Consumer => Some("consumer-protocol-rebalance"),
+        GroupType::Share => None,
     }
 }

@@ -30,6 +30,10 @@ pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
 fn rebalanced(run: &Run<'_>, state: &GroupSnapshot, rebalance: &Rebalance<'_>) -> Option<Explanation> {
     let end = rebalance.end.filter(|end| run.now <= end.moment.time + crate::RECENT)?;
     let group = &state.group;
+    // The members of a new share group get their partitions only after the group is stable.
+    if !state.members.is_empty() && state.members.iter().all(|member| member.assigned.is_empty()) {
+        return None;
+    }
     // The timeout of the last member says more than the empty group does.
     if state.members.is_empty() && run.consumers_of(group).iter().any(|own| own.state == ConsumerState::TimedOut) {
         return None;
@@ -40,6 +44,7 @@ fn rebalanced(run: &Run<'_>, state: &GroupSnapshot, rebalance: &Rebalance<'_>) -
         _ => tr!("{group} has rebalanced"),
     };
     let mut explanation = Explanation::new(Kind::Rebalanced, Color::Neutral, &headline);
+    explanation.lesson = rebalance::lesson(state);
     let trigger = rebalance.add_trigger(run, &mut explanation);
     let mut owned = state.members.iter().map(|member| member.assigned.len());
     let outcome = match (owned.clone().min(), owned.by_ref().max()) {

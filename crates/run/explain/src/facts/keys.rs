@@ -207,6 +207,7 @@ fn concentrated(run: &Run<'_>, topic: &TopicSnapshot) -> Option<Explanation> {
             ),
         };
         explanation.kind = Kind::HotKey;
+        explanation.lesson = explanation.kind.lesson();
         explanation
             .because_both(&share, tr!("One key always goes to the same partition."))
             .about(Subject::Key(Rc::clone(key)));
@@ -214,6 +215,7 @@ fn concentrated(run: &Run<'_>, topic: &TopicSnapshot) -> Option<Explanation> {
         add_keyless_rule(sender.client, Subject::producer(&sender.name), &mut explanation)?;
     } else if matches!(run.timeline.observer().routes().of(&topic.name, &record), Route::Hashed { .. }) {
         explanation.kind = Kind::HotKey;
+        explanation.lesson = explanation.kind.lesson();
         explanation.because(tr!("Several busy keys hash to that partition."));
     } else {
         return None;

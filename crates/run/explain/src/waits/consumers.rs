@@ -224,7 +224,11 @@ fn behind(run: &Run<'_>, reader: &Name, members: &[&ConsumerInspection]) -> Opti
             "This includes {polled} record already polled.",
             "This includes {polled} records already polled."
         );
-        let polled = if slowest.unprocessed_count() > 0 { &polled } else { "" };
+        let polled = match slowest.unprocessed_count() {
+            _ if slowest.is_share => tr!("Any member can acquire the next record."),
+            0 => "",
+            _ => &polled,
+        };
         explanation
             .because_both(&tr!("{consumer} takes {duration} for each record."), polled)
             .caused_by(run.cause(slowed));

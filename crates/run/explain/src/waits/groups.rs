@@ -22,6 +22,7 @@ pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
     for group in run.snapshot.groups.iter().filter(|group| run.scope.draws(&Subject::group(&group.group))) {
         found.extend(match group.state {
             GroupState::Empty | GroupState::Dead => None,
+            GroupState::Stable if group.group_type == GroupType::Share => unassigned_share(run, group),
             GroupState::Stable => unassigned(run, group),
             _ if awaits_only_static_members(group) => None,
             _ => Some(rebalancing(run, group)),
@@ -65,6 +66,7 @@ fn rebalancing(run: &Run<'_>, state: &GroupSnapshot) -> Explanation {
         return explanation;
     }
 
+    explanation.lesson = rebalance::lesson(state);
     let names: Vec<&Name> = awaited.iter().map(|(_, known)| &known.consumer).collect();
     let consumers = run.labels(&names);
     let delay = run.inspection.timer(TimerKind::InitialDelay, &Owner::Group(group.clone()));
@@ -108,6 +110,7 @@ fn stuck(
         _ => tr!("The rebalance is waiting for {consumer}"),
     };
     explanation.kind = Kind::RebalanceStuck;
+    explanation.lesson = explanation.kind.lesson();
     explanation.headline = vec![headline, tr!("{consumer} blocks the rebalance", consumer = run.label(name))];
     explanation.or(tr!("The rebalance is stuck")).blocked_by(Subject::consumer(name));
 
@@ -212,5 +215,28 @@ fn unassigned(run: &Run<'_>, state: &GroupSnapshot) -> Option<Explanation> {
         let grown = run.cause(grown.filter(|grown| grown.index > last_start));
         explanation.because_of(grown, tr!("The current assignment does not cover every partition."));
     }
+    Some(explanation)
+}
+
+/// Explains a new share group, whose members get partitions only once the state of those has been initialized.
+fn unassigned_share(run: &Run<'_>, state: &GroupSnapshot) -> Option<Explanation> {
+    let group = &state.group;
+    let mut members = run.consumers_of(group);
+    members.retain(|own| {
+        own.state.sends_heartbeats() && own.topics.iter().any(|(topic, _)| run.snapshot.topic(topic).is_some())
+    });
+    let count = members.len();
+    if count == 0 || state.members.iter().any(|member| !member.assigned.is_empty()) {
+        return None;
+    }
+    let consumers = run.labels(&members.iter().map(|member| &member.name).collect::<Vec<_>>());
+    let mut explanation = Explanation::new(Kind::Rebalancing, Color::Neutral, tr!("{group} is starting"));
+    explanation.lesson = None;
+    explanation.about(Subject::group(group));
+    explanation.because(&trn!(
+        count,
+        "{consumers} is waiting for an assignment.",
+        "{consumers} are waiting for an assignment."
+    ));
     Some(explanation)
 }
