@@ -11,9 +11,9 @@ use slices::pause;
 use views::{Baseline, Cue, Definition, Input, Subject, View};
 
 use crate::annotations::Annotations;
-use crate::cursor::KeyMoment;
 use crate::deadline;
 use crate::elections;
+use crate::key_moment::KeyMoment;
 use crate::look_ahead::LookAhead;
 use crate::pacing::{self, Keyframe, PaceMode};
 use crate::position::Position;
@@ -142,24 +142,7 @@ impl Animation {
         } else if definition.has_clock {
             keyframes = pacing::with_waits(keyframes, start.time, wait_shown_max);
         }
-        animation.keyframes.push(Keyframe { micros: 0, ..Keyframe::resting(start, true) });
-        if mode == PaceMode::Even {
-            animation.keyframes.extend(pacing::evenly(keyframes, window));
-        } else if is_lesson {
-            let steps = keyframes.split_inclusive(|keyframe| keyframe.is_stop);
-            animation.keyframes.extend(steps.flat_map(|step| pacing::fit(step, pacing::STEP)));
-        } else {
-            // Each of several quick actions gets the time of a whole second.
-            let is_past = |keyframe: &Keyframe| is_live && animation.rank(keyframe.position) <= animation.rank(here);
-            let (past, future) = keyframes.split_at(keyframes.partition_point(is_past));
-            let seconds = [past, future].into_iter().flat_map(|part| part.chunk_by(pacing::in_one_second));
-            animation.keyframes.extend(seconds.flat_map(|second| pacing::fit(second, pacing::FREE_SECOND)));
-        }
-        let arrive = |sum: &mut u64, keyframe: &Keyframe| {
-            *sum += keyframe.micros;
-            Some(*sum)
-        };
-        animation.arrivals = animation.keyframes.iter().scan(0, arrive).collect();
+        animation.pace(keyframes, start, is_live.then_some(here));
         if subject.options.follows_user && is_live && !animation.is_cut && animation.sides.len() == 1 {
             animation.deadline = animation.deadline_after(end, view, subject);
             pause().await;
@@ -167,6 +150,31 @@ impl Animation {
         // The copies stand at the end of the look-ahead, and the first picture is usually that of the playhead.
         animation.revisit(here).await;
         animation
+    }
+
+    /// Gives each keyframe its display time. `playhead` is the present of a live run, which has no fixed end.
+    fn pace(&mut self, keyframes: Vec<Keyframe>, start: Position, playhead: Option<Position>) {
+        let paced = if self.mode == PaceMode::Even {
+            pacing::evenly(keyframes, self.window)
+        } else if self.is_lesson {
+            let steps = keyframes.split_inclusive(|keyframe| keyframe.is_stop);
+            steps.flat_map(|step| pacing::fit(step, pacing::STEP)).collect()
+        } else {
+            // Each of several quick actions gets the time of a whole second.
+            let is_past =
+                |keyframe: &Keyframe| playhead.is_some_and(|here| self.rank(keyframe.position) <= self.rank(here));
+            let (past, future) = keyframes.split_at(keyframes.partition_point(is_past));
+            let seconds = [past, future].into_iter().flat_map(|part| part.chunk_by(pacing::in_one_second));
+            seconds.flat_map(|second| pacing::fit(second, pacing::FREE_SECOND)).collect()
+        };
+        self.keyframes.push(Keyframe { micros: 0, ..Keyframe::resting(start, true) });
+        self.keyframes.extend(paced);
+
+        let arrive = |sum: &mut u64, keyframe: &Keyframe| {
+            *sum += keyframe.micros;
+            Some(*sum)
+        };
+        self.arrivals = self.keyframes.iter().scan(0, arrive).collect();
     }
 
     fn deadline_after(&mut self, end: Position, view: View, subject: &Subject) -> Option<KeyMoment> {

@@ -11,6 +11,7 @@ use crate::animation::{Animation, DrawOptions};
 use crate::annotations::Annotations;
 use crate::drawings::{Drawings, Still};
 use crate::headline;
+use crate::key_moment::KeyMoment;
 use crate::pacing::PaceMode;
 use crate::position::Position;
 use crate::scale::Scale;
@@ -19,24 +20,6 @@ use crate::scale::Scale;
 const MOTION_SHARE: f32 = 0.88;
 /// Dots on a time bar. Beyond this, problems and other key moments are each thinned out evenly.
 const KEY_MOMENTS_MAX: usize = 40;
-
-/// A labelled dot on the time bar.
-#[derive(Clone, Debug, PartialEq)]
-pub struct KeyMoment {
-    /// Its place on the bar, from 0 to 1.
-    pub progress: f32,
-    /// When it happens.
-    pub time: Time,
-    /// A short sentence.
-    pub label: String,
-    /// The words above the dot. A lesson or figure withholds them until the playhead arrives, because a later step may
-    /// ask what happens.
-    pub short_label: Option<String>,
-    /// The color of what it is about.
-    pub tone: Tone,
-    /// Whether the playhead has reached it.
-    pub is_past: bool,
-}
 
 #[derive(Clone, Debug)]
 pub struct Cursor {

@@ -4,7 +4,7 @@ use explain::{Color, Explanation, Next};
 use picture::Tone;
 use views::Input;
 
-use crate::cursor::KeyMoment;
+use crate::key_moment::KeyMoment;
 use crate::scale::DEADLINE_PLACE;
 
 /// The next event of the leading explanation, or else of the first problem that has one.

@@ -21,6 +21,7 @@ mod film;
 mod focus_names;
 pub mod hash_strip;
 mod headline;
+mod key_moment;
 mod lead;
 mod lesson;
 mod look_ahead;
@@ -45,10 +46,10 @@ pub use archive::causes;
 pub use click::commands_of;
 pub use conflicts::refuse_conflict;
 pub use course::{Diagnostic, Report, Severity};
-pub use cursor::KeyMoment;
 pub use drag::Drag;
 pub use film::Film;
 pub use focus_names::focus_names;
+pub use key_moment::KeyMoment;
 pub use lesson::{
     Answers, Bindings, Census, CheckResult, FORMATS, Format, GoalButton, GoalButtons, GoalPage, GoalState, HomeTab,
     Journal, Judgment, LessonEvent, LessonRunner, Marks, Odds, Opening, Page, Poster, Preview, Prose, Reply, Response,

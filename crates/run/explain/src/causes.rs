@@ -9,9 +9,9 @@ use engine::transaction::{ClientState, TransactionEvent, TransactionState};
 use engine::{Duration, Event, EventKind, NodeId, Time};
 use messages::{tr, trn};
 
+use crate::aspects::Aspects;
 use crate::explanation::{Cause, Color, Subject};
 use crate::run::{Run, error_name};
-use crate::scope::Aspects;
 
 const SETUP_TIME: Duration = Duration::from_millis(500);
 

@@ -7,8 +7,8 @@ use engine::inspection::Timer;
 use engine::{Moment, Time};
 use messages::tr;
 
+use crate::aspects::Aspects;
 use crate::kind::{Kind, Source};
-use crate::scope::Aspects;
 
 /// How good or bad a situation is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

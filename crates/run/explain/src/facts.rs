@@ -11,13 +11,12 @@ use engine::inspection::{ConsumerState, Owner, ProducerCondition};
 use engine::snapshot::{BrokerState, PartitionSnapshot};
 use messages::{tr, trn};
 
-use crate::events::partitions::retention_rule;
+use crate::aspects::Aspects;
 use crate::explanation::{Color, Explanation, Subject, joined};
 use crate::find::Find;
-use crate::harms::consuming::deletion;
 use crate::kind::{Kind, Source};
+use crate::origins::{deletion, retention_rule};
 use crate::run::Run;
-use crate::scope::Aspects;
 
 pub(crate) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
     let draws = |aspects: Aspects| run.scope.aspects.overlaps(aspects);

@@ -2,7 +2,7 @@
 
 use messages::{Message, msg};
 
-use crate::scope::Aspects;
+use crate::aspects::Aspects;
 
 /// Where an explanation comes from, in the order of rank.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

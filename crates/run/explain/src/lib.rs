@@ -17,6 +17,7 @@
 #[macro_use]
 mod run;
 
+mod aspects;
 mod causes;
 pub mod countdown;
 mod events;
@@ -26,20 +27,21 @@ mod find;
 mod harms;
 mod kind;
 mod logs;
+mod origins;
 mod ranking;
 mod rebalance;
 mod scope;
 pub mod split_keys;
 mod waits;
 
+pub use aspects::Aspects;
 pub use explanation::{Cause, Color, Config, Explanation, Next, Subject, as_sentence};
 pub use find::Find;
 pub use harms::headlines as harm_headlines;
 pub use kind::{Kind, Source};
 pub use logs::record_count;
-pub use ranking::RECENT;
-pub use run::{Naming, Sources};
-pub use scope::{Aspects, Scope};
+pub use run::{Naming, RECENT, Sources};
+pub use scope::Scope;
 
 /// Returns everything that is going on at a timeline's present moment, most important first.
 pub fn explain_all(timeline: &engine::Timeline<run_stats::RunStats>) -> Vec<Explanation> {

@@ -7,11 +7,8 @@ use engine::{Duration, Time};
 
 use crate::explanation::{Color, Explanation};
 use crate::kind::{Kind, Source};
+use crate::run::{HARM_FRESH, RECENT};
 
-/// For how long an event is recent.
-pub const RECENT: Duration = Duration::from_secs(3);
-/// For how long after its latest record a harm leads, whatever else happens.
-pub(crate) const HARM_FRESH: Duration = Duration::from_secs(10);
 const EXPLANATIONS_MAX: usize = 12;
 const CAUSES_MAX: usize = 4;
 

@@ -31,6 +31,10 @@ macro_rules! latest_command {
     };
 }
 
+/// For how long an event is recent.
+pub const RECENT: Duration = Duration::from_secs(3);
+/// For how long after its latest record a harm leads, whatever else happens.
+pub(crate) const HARM_FRESH: Duration = Duration::from_secs(10);
 /// A shorter wait is ordinary latency. Without this threshold, a steady stream would make the headline flicker.
 pub(crate) const WAIT_MIN: Duration = Duration::from_secs(1);
 /// The number of things that a sentence lists by name.
@@ -110,8 +114,7 @@ impl<'a> Run<'a> {
     /// The events of the last three seconds, newest first. What exists at time 0 is no news.
     pub fn recent(&self) -> impl Iterator<Item = &'a Event> + Clone + use<'a> {
         let now = self.now;
-        self.events()
-            .take_while(move |event| event.moment.time > Time::ZERO && now <= event.moment.time + crate::RECENT)
+        self.events().take_while(move |event| event.moment.time > Time::ZERO && now <= event.moment.time + RECENT)
     }
 
     pub fn latest(&self, is_wanted: &dyn Fn(&EventKind) -> bool) -> Option<&'a Event> {

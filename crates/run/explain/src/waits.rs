@@ -10,9 +10,9 @@ mod refusals;
 mod sends;
 mod transactions;
 
+use crate::aspects::Aspects;
 use crate::explanation::Explanation;
 use crate::run::Run;
-use crate::scope::Aspects;
 
 /// The order matters twice. Of two equally severe situations the earlier leads, and a later part leaves out the clients
 /// whose wait an earlier part has explained.

@@ -24,7 +24,6 @@ use viewkit::{
 };
 
 use self::source::Source;
-pub(crate) use self::source::client;
 
 pub const LAYERS: &[&str] = &[];
 
@@ -78,7 +77,7 @@ fn beats(trace: &Trace<'_>) -> Vec<Beat> {
             }
             EventKind::CommandApplied { command, .. } => match &**command {
                 Command::Producer(spec) => {
-                    let (producer, client) = (trace.subject.label(&spec.name), source::client(spec).name);
+                    let (producer, client) = (trace.subject.label(&spec.name), crate::library::client(spec).name);
                     beats.push(slide.key_moment(tr!("{producer} started with {client}"), Tone::Accent).short(client));
                 }
                 Command::SetWorkload { .. } => {

@@ -4,6 +4,7 @@
 pub mod buffer;
 mod idle;
 pub mod keys;
+mod library;
 pub mod offsets;
 pub mod producer;
 pub mod topic;

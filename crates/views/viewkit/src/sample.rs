@@ -10,7 +10,7 @@ use engine::transaction::{Call, TransactionEvent, WaitReason};
 use engine::{Event, KafkaError, Snapshot, Time};
 use picture::Tone;
 
-use crate::beat::Milestone;
+use crate::milestone::Milestone;
 
 /// A call that has waited this many microseconds is blocked. Shorter waits only slow the application down.
 const BLOCKED_AFTER: u64 = 250_000;

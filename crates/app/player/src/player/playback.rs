@@ -5,7 +5,8 @@ use std::ops::Range;
 use engine::{Event, Time};
 
 use super::Player;
-use crate::cursor::{Cursor, KeyMoment};
+use crate::cursor::Cursor;
+use crate::key_moment::KeyMoment;
 use crate::pacing::PaceMode;
 use crate::position::Position;
 use crate::runs::Runs;

@@ -10,7 +10,8 @@ use views::{Definition, Subject};
 
 use super::Viewport;
 use crate::animation::{Animation, Extent, Rehearsal};
-use crate::cursor::{Cursor, KeyMoment};
+use crate::cursor::Cursor;
+use crate::key_moment::KeyMoment;
 use crate::pacing::{HIGHLIGHT_WAIT_SHOWN_MAX, PaceMode, WAIT_SHOWN_MAX};
 use crate::position::Position;
 use crate::runs::Runs;

@@ -30,11 +30,12 @@ struct Seen {
 
 fn cases(file: &str) -> Vec<Case> {
     let path = PathBuf::from("../../../tests/data/causes").join(format!("{file}.json"));
-    let all: Vec<Value> = serde_json::from_str(&std::fs::read_to_string(path).unwrap()).unwrap();
+    let all: Vec<Value> =
+        serde_json::from_str(&std::fs::read_to_string(path).expect("the file exists")).expect("the file is JSON");
     let case = |case: &Value| {
-        let list = |field: &str| serde_json::from_value(case[field].clone()).unwrap();
+        let list = |field: &str| serde_json::from_value(case[field].clone()).expect("the field is a list");
         Case {
-            title: case["title"].as_str().unwrap().to_owned(),
+            title: case["title"].as_str().expect("a case has a title").to_owned(),
             figure: list("figure"),
             tone: list("tone"),
             says: list("says"),
@@ -59,10 +60,15 @@ fn has(pattern: &str, words: &str) -> bool {
     ] {
         if pattern.contains(lookaround) {
             pattern = pattern.replace(lookaround, "");
-            words = Regex::new(&format!("(?i)\\b{excluded}")).unwrap().replace_all(&words, "").into_owned();
+            words = Regex::new(&format!("(?i)\\b{excluded}"))
+                .expect("the pattern is valid")
+                .replace_all(&words, "")
+                .into_owned();
         }
     }
-    Regex::new(&format!("(?i){}", pattern.replace("(?! to rejoin)", ""))).unwrap().is_match(&words)
+    Regex::new(&format!("(?i){}", pattern.replace("(?! to rejoin)", "")))
+        .expect("the pattern is valid")
+        .is_match(&words)
 }
 
 fn drawn(picture: &Picture) -> Seen {
@@ -123,7 +129,7 @@ fn check(file: &str) {
             let seen = drawn(&still(&case, view).picture(WIDTH, None));
             results.push((view.clone(), faults(&case, &seen, &[]), seen));
         }
-        let all = explain::explain_all(overview.player().unwrap().timeline(0));
+        let all = explain::explain_all(overview.player().expect("the figure runs").timeline(0));
         let first = &all[0];
         let words = format!("{} {}", first.headline[0], first.full_detail());
         let seen = Seen { color: first.color.name().to_owned(), words };

@@ -19,10 +19,13 @@ fn lesson(of_lesson: &str, of_step: &str) -> String {
 }
 
 fn kind_at_end(text: &str) -> String {
-    let own = read_own("mine.toml", text.as_bytes()).unwrap();
-    let opening = Opening { step: Some("step-1".to_owned()), ..Opening::of_own(&own, &no_scenario).unwrap() };
-    let (_, mut player) = LessonRunner::open(opening).unwrap();
-    player.picture(LAPTOP).unwrap().facts["outcome.kind"].clone()
+    let own = read_own("mine.toml", text.as_bytes()).expect("the lesson is valid");
+    let opening = Opening {
+        step: Some("step-1".to_owned()),
+        ..Opening::of_own(&own, &no_scenario).expect("the lesson has a scenario")
+    };
+    let (_, mut player) = LessonRunner::open(opening).expect("the lesson opens");
+    player.picture(LAPTOP).expect("the step has a picture").facts["outcome.kind"].clone()
 }
 
 fn problems(report: Report) -> Vec<String> {

@@ -27,11 +27,12 @@ group C name=billing topics=payments read_committed coordinator=1
 
 /// Draws a figure's run as the playground does, after asserting that it is legible in every size.
 fn playground(text: &str, seconds: u64) -> Rc<Picture> {
-    let mut player = Still::new(text, None, None).unwrap().player().unwrap().clone();
+    let mut player =
+        Still::new(text, None, None).expect("the figure is valid").player().expect("the figure runs").clone();
     player.set_subject(Subject { layers: Some(Vec::new()), ..player::subjects::playground() });
     player.set_reduced_motion(true);
     player.seek(Time::from_millis(seconds * 1_000));
-    let pictures = SIZES.map(|size| crate::support::frames(&mut player, size).pop().unwrap());
+    let pictures = SIZES.map(|size| crate::support::frames(&mut player, size).pop().expect("there is a frame"));
     for picture in &pictures {
         assert_eq!(check::flaws(picture, &[]), [], "at {} px", picture.size.width);
     }

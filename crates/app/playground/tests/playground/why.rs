@@ -42,11 +42,12 @@ fn follow(page: &mut Page, why: &mut Why) -> Content {
 }
 
 fn headline_length(picture: &Picture) -> usize {
-    let line = picture.item("outcome").unwrap().parts.iter().find_map(|part| match &part.shape {
-        Shape::Text(text) => Some(text.content()),
-        _ => None,
-    });
-    line.unwrap().chars().count()
+    let line =
+        picture.item("outcome").expect("the picture has a headline").parts.iter().find_map(|part| match &part.shape {
+            Shape::Text(text) => Some(text.content()),
+            _ => None,
+        });
+    line.expect("the headline has text").chars().count()
 }
 
 #[test]

@@ -8,9 +8,9 @@ use engine::{Command, Duration, Event, EventKind, NodeId};
 use messages::tr;
 
 use super::Account;
+use crate::aspects::Aspects;
 use crate::explanation::Subject;
 use crate::run::Run;
-use crate::scope::Aspects;
 
 pub fn account(run: &Run<'_>, event: &Event, command: &Command) -> Option<Account> {
     of_cluster(run, command).or_else(|| of_consumer(run, event, command)).or_else(|| of_group(command))

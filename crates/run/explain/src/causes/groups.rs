@@ -7,9 +7,9 @@ use engine::snapshot::{ClientProcess, ConsumerSnapshot};
 use messages::{tr, trn};
 
 use super::{Account, failure};
+use crate::aspects::Aspects;
 use crate::explanation::{Color, Subject};
 use crate::run::Run;
-use crate::scope::Aspects;
 
 pub fn account(run: &Run<'_>, event: &GroupEvent) -> Option<Account> {
     let name = |member: &Name| run.consumer_with_id(member).map(|name| run.label(name));

@@ -6,11 +6,11 @@ use engine::transaction::TransactionEvent;
 use engine::{Event, EventKind};
 use messages::tr;
 
+use crate::aspects::Aspects;
 use crate::explanation::{Cause, Color, Explanation, Subject};
 use crate::find::Find;
 use crate::kind::Kind;
 use crate::run::Run;
-use crate::scope::Aspects;
 
 pub(super) fn explain(run: &Run<'_>, event: &Event) -> Option<Explanation> {
     let (broker, topic, number, client, aspects) = match event.kind {

@@ -8,8 +8,8 @@ use engine::{Command, Event, EventKind};
 use messages::{tr, trn};
 
 use crate::explanation::{Color, Explanation, Subject};
-use crate::harms::consuming::{deletion, disruption};
 use crate::kind::{Kind, Source};
+use crate::origins::{deletion, disruption};
 use crate::rebalance::{self, Rebalance};
 use crate::run::{Run, error_name, error_sentence};
 

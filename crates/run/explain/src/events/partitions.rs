@@ -5,9 +5,8 @@ use engine::{Event, EventKind};
 use messages::{tr, trn};
 
 use crate::explanation::{Color, Explanation, Subject};
-use crate::harms::consuming::deletion;
-use crate::harms::producing::provocation;
 use crate::kind::{Kind, Source};
+use crate::origins::{deletion, provocation, retention_rule};
 use crate::run::Run;
 
 pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
@@ -53,7 +52,7 @@ fn add_reason(run: &Run<'_>, event: &Event, explanation: &mut Explanation) {
             let Some(id) = isr.iter().find(|broker| !before.contains(broker)) else { return };
             let back =
                 latest!(run, EventKind::BrokerStarted { broker } | EventKind::BrokerResumed { broker } if broker == id);
-            let back = back.filter(|back| event.moment.time <= back.moment.time + crate::ranking::HARM_FRESH);
+            let back = back.filter(|back| event.moment.time <= back.moment.time + crate::run::HARM_FRESH);
             explanation.or(tr!("A replica is in sync")).about(Subject::Broker(*id));
             explanation.because_of(run.cause(back), tr!("Its replica has caught up with the leader."));
         }
@@ -119,10 +118,4 @@ fn reassigned(run: &Run<'_>, wanted: &TopicPartition, replicas: &[u32], explanat
     for step in steps.chain(started) {
         explanation.caused_by(run.cause(Some(step)));
     }
-}
-
-/// Says which limit has deleted records, given an explanation that has the config for it.
-pub(crate) fn retention_rule(explanation: &Explanation) -> String {
-    let limit = explanation.configs.first().map(|config| config.name);
-    limit.map(|config| tr!("Kafka deletes what exceeds {config}, read or not.")).unwrap_or_default()
 }

@@ -11,8 +11,8 @@ use messages::{tr, trn};
 use crate::events::transactions::steps;
 use crate::explanation::{Color, Explanation, Subject};
 use crate::find::Find;
-use crate::harms::consuming::deletion;
 use crate::kind::Kind;
+use crate::origins::deletion;
 use crate::run::Run;
 
 /// A consumer that commits past markers does so within two auto-commit intervals.

@@ -1,66 +1,16 @@
 //! The causes of the harms that happen in a group: records that are skipped, and records that are processed again.
 
 use audit::Finding;
-use engine::event::{DeleteReason, Name, TopicPartition};
-use engine::group::{GroupEvent, RemovalReason};
+use engine::event::{Name, TopicPartition};
+use engine::group::GroupEvent;
 use engine::inspection::CommitTiming;
 use engine::share::ShareEvent;
-use engine::transaction::TransactionEvent;
-use engine::{Command, Event, EventKind, NodeId, Time};
+use engine::{Event, EventKind, Time};
 use messages::tr;
 
-use crate::explanation::{Cause, Explanation, Subject};
-use crate::rebalance;
+use crate::explanation::{Explanation, Subject};
+use crate::origins::{deletion, disruption, interruption};
 use crate::run::Run;
-
-/// The latest event that took partitions from a member that had no chance to commit, with that member.
-fn interruption<'a>(run: &Run<'a>, group: &Name) -> Option<(&'a Event, &'a Name)> {
-    let members = run.consumers_of(group);
-    let member = |name: &Name| members.iter().map(|member| &member.name).find(|own| *own == name);
-    run.events().find_map(|event| match &event.kind {
-        EventKind::Transaction(TransactionEvent::ClientCrashed { client: NodeId::Consumer { name } })
-        | EventKind::Group(GroupEvent::ClientMemberStateChanged { consumer: name, .. }) => Some((event, member(name)?)),
-        EventKind::Group(GroupEvent::MemberRemoved { group: own, member, reason, .. })
-            if own == group && !matches!(reason, RemovalReason::Left | RemovalReason::Replaced) =>
-        {
-            // The removal is only the consequence if the member's heartbeats had stopped.
-            let name = run.consumer_with_id(member)?;
-            let fault = run.before(event).heartbeat_fault(name).filter(|_| *reason == RemovalReason::SessionExpired);
-            Some((fault.unwrap_or(event), name))
-        }
-        _ => None,
-    })
-}
-
-/// Adds what last made a group go back to its committed offsets, and returns it as a sentence. That is empty if nothing
-/// did.
-pub fn disruption(run: &Run<'_>, group: &Name, explanation: &mut Explanation) -> String {
-    let rebalance = rebalance::latest(run, group);
-    let interruption = interruption(run, group);
-    // An interruption is the cause unless an unrelated rebalance has completed in between.
-    let settled = rebalance.as_ref().filter(|own| !own.is_first).and_then(|own| own.previous_end);
-    let is_current = |(event, _): &(&Event, &Name)| settled.is_none_or(|end| event.index > end.index);
-    let Some((event, consumer)) = interruption.filter(is_current) else {
-        let Some(rebalance) = rebalance.filter(|own| !own.is_first) else { return String::new() };
-        return rebalance.add_trigger(run, explanation);
-    };
-
-    let owner = Subject::consumer(consumer);
-    let cause = run.cause(Some(event));
-    let sentence = cause.as_ref().map(Cause::sentence).unwrap_or_default();
-    explanation.about(owner.clone()).caused_by(cause);
-    if matches!(event.kind, EventKind::Group(GroupEvent::ClientMemberStateChanged { .. })) {
-        explanation.caused_by(run.cause(run.before(event).poll_fault(consumer)));
-        explanation.decided_by("max.poll.interval.ms", Some(owner.clone())).decided_by("max.poll.records", Some(owner));
-    }
-    let removal = latest!(
-        run,
-        EventKind::Group(GroupEvent::MemberRemoved { member, .. })
-            if run.consumer_with_id(member) == Some(consumer)
-    );
-    explanation.caused_by(run.cause(removal.filter(|removal| removal.index > event.index)));
-    sentence
-}
 
 pub fn reprocessed(run: &Run<'_>, finding: &Finding, explanation: &mut Explanation) {
     let Some(group) = &finding.group else { return };
@@ -116,35 +66,6 @@ fn forced_reset<'a>(run: &Run<'a>, group: &Name, wanted: &TopicPartition) -> Opt
         _ => false,
     })?;
     interruption(run, group).is_none_or(|(event, _)| event.index < reset.index).then_some(reset)
-}
-
-/// Adds what deleted the start of a partition, and returns it as a sentence.
-pub(crate) fn deletion(run: &Run<'_>, wanted: &TopicPartition, explanation: &mut Explanation) -> String {
-    let deleted = run.latest(&|kind| match kind {
-        EventKind::SegmentDeleted { partition, reason: DeleteReason::Time | DeleteReason::Size, .. } => {
-            partition == wanted
-        }
-        EventKind::CommandApplied { command, .. } => {
-            matches!(
-                &**command,
-                Command::DeleteRecords { topic, partition, .. }
-                    if **topic == *wanted.topic && *partition == wanted.partition
-            )
-        }
-        _ => false,
-    });
-    let topic = Some(Subject::Topic(wanted.topic.clone()));
-    match deleted.map(|event| &event.kind) {
-        Some(EventKind::SegmentDeleted { reason: DeleteReason::Time, .. }) => {
-            explanation.decided_by("retention.ms", topic)
-        }
-        Some(EventKind::SegmentDeleted { .. }) => explanation.decided_by("retention.bytes", topic),
-        _ => explanation,
-    };
-    let cause = run.cause(deleted);
-    let sentence = cause.as_ref().map(Cause::sentence).unwrap_or_default();
-    explanation.caused_by(cause);
-    sentence
 }
 
 pub fn skipped(run: &Run<'_>, finding: &Finding, since: Time, explanation: &mut Explanation) {

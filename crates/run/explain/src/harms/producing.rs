@@ -2,13 +2,14 @@
 
 use audit::Finding;
 use engine::inspection::ProducerInspection;
-use engine::{Command, Event, EventKind, NodeId};
+use engine::{Event, EventKind, NodeId};
 use messages::tr;
 
 use crate::events::elections::Election;
 use crate::explanation::{Explanation, Subject};
 use crate::facts::keys;
 use crate::find::Find;
+use crate::origins::{disruption, provocation};
 use crate::run::Run;
 
 fn sender(run: &Run<'_>, finding: &Finding, explanation: &mut Explanation) -> Option<ProducerInspection> {
@@ -92,24 +93,6 @@ fn retry<'a>(run: &Run<'a>, name: &str, finding: &Finding, explanation: &mut Exp
     Some(retried)
 }
 
-/// The fault that made a producer retry, if it can be told.
-pub(crate) fn provocation<'a>(run: &Run<'a>, retried: &Event) -> Option<&'a Event> {
-    let EventKind::BatchRetried { producer: name, batch, .. } = &retried.kind else { return None };
-    let earlier = run.before(retried);
-    let node = NodeId::Producer { name: name.clone() };
-    let carries_batch = |message: &engine::event::MessageView| {
-        message.is_response || message.batches.iter().any(|own| own.partition == batch.partition)
-    };
-    let lost = latest!(
-        earlier,
-        EventKind::MessageLost { message }
-            if (message.to == node || message.from == node) && carries_batch(message)
-    );
-    let dropped = latest_command!(earlier, Command::Disconnect { producer } if **producer == **name);
-    let sent = batch.records.first()?.timestamp;
-    lost.into_iter().chain(dropped).filter(|event| event.moment.time >= sent).max_by_key(|event| event.index)
-}
-
 pub fn duplicated(run: &Run<'_>, finding: &Finding, explanation: &mut Explanation) {
     let fallback = tr!("The same data was written to the log again.");
     let Some(sender) = sender(run, finding, explanation) else {
@@ -133,7 +116,7 @@ pub fn duplicated(run: &Run<'_>, finding: &Finding, explanation: &mut Explanatio
     } else if let Some(consumer) = application.and_then(|name| run.inspection.consumer(name)) {
         explanation.about(Subject::consumer(&consumer.name));
         let group = consumer.group.as_ref().unwrap_or(&consumer.name);
-        let disruption = super::consuming::disruption(run, group, explanation);
+        let disruption = disruption(run, group, explanation);
         let is_transactional = run.snapshot.producer(&sender.name).is_some_and(|own| own.transactional_id.is_some());
         let rule = tr!("Without a transaction, the output was written before the offsets were committed.");
         explanation.because_both(&disruption, if is_transactional { fallback } else { rule });

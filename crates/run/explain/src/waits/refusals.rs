@@ -9,8 +9,8 @@ use messages::{tr, trn};
 
 use crate::explanation::{Color, Explanation, Subject};
 use crate::find::Find;
-use crate::harms::consuming::deletion;
 use crate::kind::Kind;
+use crate::origins::deletion;
 use crate::run::{Run, error_name, error_sentence};
 
 pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
@@ -63,13 +63,6 @@ fn add_error(run: &Run<'_>, name: &Name, code: &str, error: &KafkaError, explana
     let inspected = run.inspection.consumer(name);
     explanation.subjects.extend(inspected.and_then(|consumer| consumer.group.as_ref()).map(Subject::group));
     explanation.error = Some(code.to_owned());
-    let start = latest_command!(run, Command::Consumer(spec) if *spec.name == **name);
-    let report = latest!(
-        run,
-        EventKind::Group(GroupEvent::PollFailed { consumer, .. }) | EventKind::ConsumerFailed { consumer, .. }
-            if consumer == name
-    );
-    let mut report = run.cause(report);
 
     match code {
         "UNRELEASED_INSTANCE_ID" => unreleased(run, name, explanation),
@@ -123,14 +116,28 @@ fn add_error(run: &Run<'_>, name: &Name, code: &str, error: &KafkaError, explana
             };
         }
     }
+    add_report(run, name, code, explanation);
+}
+
+/// Adds the consumer's start, and the moment at which its library reported the error, as causes.
+fn add_report(run: &Run<'_>, name: &Name, code: &str, explanation: &mut Explanation) {
+    let start = latest_command!(run, Command::Consumer(spec) if *spec.name == **name);
+    let report = latest!(
+        run,
+        EventKind::Group(GroupEvent::PollFailed { consumer, .. }) | EventKind::ConsumerFailed { consumer, .. }
+            if consumer == name
+    );
+    let mut report = run.cause(report);
 
     // Some libraries retry forever, and librdkafka reports only that the error is fatal.
     if let Some(report) = report.as_mut().filter(|_| explanation.kind == Kind::JoinRefused) {
         report.title = tr!("{client} got {error}", client = run.label(name), error = code);
-        let is_report = |event: &&Event| matches!(&event.kind, EventKind::Group(GroupEvent::PollFailed { consumer, .. }) if consumer == name);
-        report.is_news =
-            run.events().filter(is_report).filter(|event| start.is_none_or(|start| start.index < event.index)).count()
-                <= 1;
+        let is_report = |event: &&Event| match &event.kind {
+            EventKind::Group(GroupEvent::PollFailed { consumer, .. }) => consumer == name,
+            _ => false,
+        };
+        let is_since_start = |event: &&Event| start.is_none_or(|start| start.index < event.index);
+        report.is_news = run.events().filter(is_report).filter(is_since_start).count() <= 1;
     }
     explanation.caused_by(run.cause(start)).caused_by(report);
 }

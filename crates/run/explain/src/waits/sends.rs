@@ -10,7 +10,7 @@ use super::producers::add_obstacle;
 use crate::events::transactions::steps;
 use crate::explanation::{Color, Explanation, Subject};
 use crate::kind::{Kind, Source};
-use crate::ranking::HARM_FRESH;
+use crate::run::HARM_FRESH;
 use crate::run::{Run, error_name, error_sentence};
 
 pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {

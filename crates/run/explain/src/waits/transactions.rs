@@ -10,7 +10,7 @@ use messages::{tr, trn};
 use crate::events::transactions::steps;
 use crate::explanation::{Color, Explanation, Subject};
 use crate::kind::{Kind, Source};
-use crate::ranking::HARM_FRESH;
+use crate::run::HARM_FRESH;
 use crate::run::{Run, error_name};
 
 /// The number of batches behind an open transaction that are searched for those of other producers.

@@ -10,6 +10,8 @@ use partitioner::Client;
 use partitioner::encoding::Encoding;
 use viewkit::{Find, Subject};
 
+use crate::library::{client, effective};
+
 /// One producer and one topic that it writes to.
 pub struct Source<'a> {
     pub name: &'a str,
@@ -173,13 +175,4 @@ pub fn focused<'s, 'a>(sources: &'s [Source<'a>], focus: Option<&str>) -> Option
 pub fn declared_partitions(scenario: &Scenario, topic: &str) -> Option<u32> {
     let spec = scenario.topics.iter().find(|spec| spec.name == topic)?;
     spec.assignment.as_ref().map(|lists| lists.len() as u32).or(spec.partitions)
-}
-
-/// The catalogue entry whose rules a producer follows.
-pub fn client(spec: &ProducerSpec) -> &'static Client {
-    effective(&spec.client, |name| spec.configs.get(name).map(String::as_str))
-}
-
-fn effective<'c>(id: &str, config: impl Fn(&str) -> Option<&'c str>) -> &'static Client {
-    partitioner::client(id).unwrap_or(Mapping::default().client).with_configs(config)
 }

@@ -14,7 +14,7 @@ pub fn of_command(command: &Command, trace: &Trace<'_>) -> Option<Milestone> {
     Some(match command {
         Command::Producer(spec) => {
             let producer = label(&spec.name);
-            let client = crate::keys::client(spec).name;
+            let client = crate::library::client(spec).name;
             Milestone::new(tr!("{producer} started with {client}"), Tone::Accent).short(client)
         }
         Command::BeginTransaction { producer } => {

@@ -47,7 +47,7 @@ pub fn run_until(scenario: &Scenario, time: Time) -> Option<Timeline<RunStats>> 
 
 /// Checks what holds for every list: it is never empty, its chains are in order, and no cause lies in the future.
 fn well_formed(case: &Case) -> Vec<Breach> {
-    let mut timeline = run_until(&case.scenario, Time::ZERO).unwrap();
+    let mut timeline = run_until(&case.scenario, Time::ZERO).expect("the case runs");
     let mut breaches = Vec::new();
     for time in &case.times {
         timeline.seek(*time);

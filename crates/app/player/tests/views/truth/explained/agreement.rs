@@ -18,16 +18,16 @@ const OF_BROKERS: [View; 3] = [View::Overview, View::Cluster, View::Replication]
 const TIMES_MAX: usize = 5;
 
 fn draw(case: &Case, view: View, time: Time) -> Picture {
-    let mut player = Player::new(vec![(case.scenario.clone(), Vec::new())]).unwrap();
+    let mut player = Player::new(vec![(case.scenario.clone(), Vec::new())]).expect("the case runs");
     player.set_view(view);
     player.seek(time);
-    Picture::clone(&player.picture(SIZE).unwrap())
+    Picture::clone(&player.picture(SIZE).expect("the view has a picture"))
 }
 
 pub fn check(case: &Case) -> Vec<Breach> {
     let mut breaches = Vec::new();
     for time in case.times.iter().rev().step_by(2).take(TIMES_MAX) {
-        let snapshot = super::run_until(&case.scenario, *time).unwrap().snapshot(0);
+        let snapshot = super::run_until(&case.scenario, *time).expect("the case runs").snapshot(0);
         let mut found = Vec::new();
         // With several groups or topics, a view may draw only the healthy one.
         let is_simple = snapshot.groups.len() <= 1 && snapshot.topics.iter().filter(|it| !it.is_internal).count() == 1;

@@ -16,7 +16,7 @@ const ROUND_TRIP: Duration = Duration::from_millis(120);
 const HORIZON: Duration = Duration::from_secs(400);
 
 pub fn check(case: &Case) -> Vec<Breach> {
-    let mut timeline = run_until(&case.scenario, Time::ZERO).unwrap();
+    let mut timeline = run_until(&case.scenario, Time::ZERO).expect("the case runs");
     let mut checked: Vec<Timer> = Vec::new();
     let mut breaches = Vec::new();
     for time in &case.times {

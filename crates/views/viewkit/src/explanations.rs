@@ -1,0 +1,43 @@
+//! Gives a view the engine's inspection and the explanations of the moment that it draws.
+
+use std::rc::Rc;
+
+use engine::inspection::Inspection;
+use explain::{Explanation, Naming, Scope, Sources};
+
+use crate::{Input, Run, Subject};
+
+impl<'a> Run<'a> {
+    /// What each client is doing, and which timers will end a wait.
+    pub fn inspection(&self) -> &'a Inspection {
+        self.explainer.inspection()
+    }
+
+    /// What is going on within a scope, most important first, in the picture's names and the current language.
+    pub fn explain(&self, subject: &Subject, scope: Scope) -> Rc<[Explanation]> {
+        let naming = Naming { labels: Some(&subject.labels), has_short_partitions: self.has_one_topic() };
+        let sources = Sources {
+            timeline: self.disks.timeline(),
+            snapshot: self.snapshot,
+            inspection: self.inspection(),
+            keys: self.key_index,
+            naming,
+        };
+        self.explainer.explain(scope, sources)
+    }
+}
+
+impl Input<'_> {
+    /// What is going on in the things that the view draws of its first run, most important first.
+    pub fn explanations(&self) -> Rc<[Explanation]> {
+        self.run().explain(self.subject, (self.scope)(self))
+    }
+
+    /// The explanation that the user or the author has chosen if it still holds, and otherwise the most important.
+    pub fn leading(&self) -> Option<Explanation> {
+        let all = self.explanations();
+        let chosen = self.subject.options.explanation.as_ref();
+        let chosen = chosen.and_then(|choice| all.iter().find(|explanation| explanation.is_called(choice)));
+        chosen.or(all.first()).cloned()
+    }
+}
