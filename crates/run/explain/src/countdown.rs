@@ -79,7 +79,7 @@ impl Run<'_> {
         };
         let [long, short] = naming(timer.kind, &name);
         let event = if timer.kind == TimerKind::PollInterval { short } else { long };
-        explanation.next = Some(Next { timer: timer.clone(), event, then: consequence(timer.kind) });
+        explanation.next = Some(Next { timer: timer.clone(), event, then: consequence(timer.kind).to_owned() });
         explanation.decided_by(timer.config, config_owner);
     }
 }

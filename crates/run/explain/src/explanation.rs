@@ -106,7 +106,7 @@ pub struct Next {
     /// What the timer ends with, such as "A times out". It becomes `event` in "{event} in {time}".
     pub event: String,
     /// A sentence on what follows from that.
-    pub then: &'static str,
+    pub then: String,
 }
 
 /// A config that decides a situation.

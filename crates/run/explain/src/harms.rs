@@ -36,7 +36,7 @@ fn explain(run: &Run<'_>, harm: Harm) -> Explanation {
     explanation.counting(count);
 
     // Only what had happened when the latest episode began can be its cause.
-    let episode = run.timeline.observer().history().episode(harm);
+    let episode = run.timeline.observer().history().episode(harm, run.audit, run.now);
     let then = run.with_past(&episode.past);
     if let Some(latest) = findings.last() {
         explanation.about(Subject::Partition(latest.partition.clone()));

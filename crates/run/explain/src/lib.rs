@@ -54,7 +54,10 @@ pub fn explain_all(timeline: &engine::Timeline<run_stats::RunStats>) -> Vec<Expl
 /// Returns what is going on, most important first, in the current language. A healthy run has an entry too, unless the
 /// scope has no aspects.
 pub fn explain(sources: Sources<'_>, scope: &Scope) -> Vec<Explanation> {
-    let run = run::Run::new(sources, scope);
+    let mut run = run::Run::new(sources, scope);
+    let caught_up = scope.follows_batches.then(|| run.audit.caught_up(run.evidence));
+    run.audit = caught_up.as_ref().unwrap_or(run.audit);
+
     let mut found = Vec::new();
     harms::add(&run, &mut found);
     if scope.aspects != Aspects::NONE {

@@ -11,6 +11,8 @@ pub struct Scope {
     /// The topics or partitions, the groups and the producers that it draws. If it lists no group, it is not limited to
     /// any, and the same goes for the other two.
     pub subjects: Vec<Subject>,
+    /// Whether a record counts as soon as it is processed. Otherwise it counts at the end of its batch.
+    pub follows_batches: bool,
 }
 
 /// The sorts of subject to which a scope can be limited.
@@ -42,7 +44,7 @@ fn overlap(one: &Subject, other: &Subject) -> bool {
 impl Scope {
     /// A scope that is not limited to any subjects.
     pub fn of(aspects: Aspects) -> Scope {
-        Scope { aspects, subjects: Vec::new() }
+        Scope { aspects, ..Scope::default() }
     }
 
     /// Limits the scope to these subjects, besides those that it has.

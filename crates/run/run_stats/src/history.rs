@@ -63,9 +63,27 @@ impl Past {
     }
 }
 
+impl Episode {
+    /// Takes the number of harmed records. More than before extend the episode, or start another after a gap.
+    fn note(&mut self, count: u64, past: &Past, now: Time) {
+        if count > self.count {
+            if self.count == 0 || self.until + EPISODE_GAP < now {
+                self.past = past.clone();
+                self.since = now;
+                self.earlier_count = self.count;
+            }
+            self.until = now;
+        }
+        self.count = count;
+    }
+}
+
 impl History {
-    pub fn episode(&self, harm: Harm) -> &Episode {
-        &self.episodes[harm as usize]
+    /// The latest episode of a harm. `audit` may be ahead of the history, and its further findings then date from `now`.
+    pub fn episode(&self, harm: Harm, audit: &Audit, now: Time) -> Episode {
+        let mut episode = self.episodes[harm as usize].clone();
+        episode.note(audit.count(harm), &self.past, now);
+        episode
     }
 
     pub(crate) fn note(&mut self, event: &Event) {
@@ -82,16 +100,7 @@ impl History {
     /// Starts or extends an episode for each harm that has more findings than before.
     pub(crate) fn note_harms(&mut self, audit: &Audit, now: Time) {
         for (harm, episode) in Harm::ALL.into_iter().zip(&mut self.episodes) {
-            let count = audit.count(harm);
-            if count > episode.count {
-                if episode.count == 0 || episode.until + EPISODE_GAP < now {
-                    episode.past = self.past.clone();
-                    episode.since = now;
-                    episode.earlier_count = episode.count;
-                }
-                episode.until = now;
-            }
-            episode.count = count;
+            episode.note(audit.count(harm), &self.past, now);
         }
     }
 

@@ -151,6 +151,8 @@ pub struct ProducerInspection {
     pub is_idempotent: bool,
     /// Whether the application sends a record again after the client has reported it as failed.
     pub resends: bool,
+    /// Whether its workload sends a record again that librdkafka's full queue has refused.
+    pub retries_when_full: bool,
     /// `linger.ms`.
     pub linger: Duration,
 }

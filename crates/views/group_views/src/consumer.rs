@@ -39,6 +39,7 @@ mod steps;
 mod timers;
 
 use picture::{Item, ItemId, Picture, marks};
+use viewkit::explain::Scope;
 use viewkit::{Definition, Font, Input, Outcome, Run, header, shapes};
 
 use crate::ownership::group_offer;
@@ -48,14 +49,13 @@ use model::Model;
 
 pub const LAYERS: &[&str] = &[card::HEARTBEATS, timers::DEADLINE, calls::CALLBACKS];
 
-pub const DEFINITION: Definition = Definition {
-    keeps: beats::keeps,
-    beats: beats::beats,
-    has_clock: true,
-    scope: |input| situation::scope(input, model::group_in_focus(input.run().last, input.subject).as_slice()),
-    draw,
-    measure,
-};
+pub const DEFINITION: Definition =
+    Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, scope, draw, measure };
+
+fn scope(input: &Input<'_>) -> Scope {
+    let group = model::group_in_focus(input.run().last, input.subject);
+    Scope { follows_batches: true, ..situation::scope(input, group.as_slice()) }
+}
 
 fn measure(input: &Input<'_>) -> f32 {
     let Some(group) = model::group_in_focus(input.run().last, input.subject) else { return viewkit::SIZE_MIN.height };

@@ -145,7 +145,12 @@ fn stuck(
     if !is_classic {
         let asked =
             latest!(run, EventKind::Group(GroupEvent::MemberReconciled { member: id, .. }) if *id == member.member);
-        explanation.about_partitions(&held).caused_by(run.cause(asked.filter(|_| !member.revoking.is_empty())));
+        let mut request = if member.revoking.is_empty() { None } else { run.cause(asked) };
+        if let Some(request) = &mut request {
+            let partitions = run.partition_names(&held);
+            request.title = tr!("{consumer} was asked to revoke {partitions}", consumer = run.label(name));
+        }
+        explanation.about_partitions(&held).caused_by(request);
     }
     explanation.caused_by(run.cause(holdup.fault));
 
@@ -157,6 +162,14 @@ fn stuck(
         explanation.decided_by("max.poll.records", Some(Subject::consumer(name)));
     }
     run.ends_with(explanation, holdup.timer.into_iter().chain(barrier).min_by_key(|timer| timer.until));
+
+    // Whichever timer ends the wait, it ends the blocker's membership. An old session leaves the new one a member.
+    if let Some(next) = explanation.next.as_mut()
+        && !holdup.is_old_session()
+    {
+        let consumer = run.label(name);
+        next.then = tr!("Then the rebalance goes on without {consumer}.");
+    }
 }
 
 /// Explains partitions that the members subscribe to, but that the group's assignment lacks.

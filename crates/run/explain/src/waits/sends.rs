@@ -10,8 +10,7 @@ use super::producers::add_obstacle;
 use crate::events::transactions::steps;
 use crate::explanation::{Color, Explanation, Subject};
 use crate::kind::{Kind, Source};
-use crate::run::HARM_FRESH;
-use crate::run::{Run, error_name, error_sentence};
+use crate::run::{HARM_FRESH, Run, error_name, error_sentence};
 
 pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
     for (producer, inspected) in run.snapshot.producers.iter().zip(&run.inspection.producers) {
@@ -20,7 +19,11 @@ pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
         if is_fenced || inspected.state == ProducerCondition::Crashed {
             continue;
         }
-        let explanation = sends_failed(run, producer, found).or_else(|| call_failed(run, producer, found));
+        let explanation = if are_all_retried(run, &producer.name) {
+            queue_full(run, producer, found)
+        } else {
+            sends_failed(run, producer, found).or_else(|| call_failed(run, producer, found))
+        };
         found.extend(explanation);
     }
 }
@@ -55,6 +58,22 @@ fn sends_failed(run: &Run<'_>, state: &ProducerSnapshot, found: &[Explanation]) 
         explanation.source = Source::Fact;
     }
     Some(explanation)
+}
+
+/// Explains refusals that only slow the application down, for as long as they go on.
+fn queue_full(run: &Run<'_>, state: &ProducerSnapshot, found: &[Explanation]) -> Option<Explanation> {
+    let (event, (_, error)) = run.recent().find_map(|event| Some((event, error_of(event, &state.name)?)))?;
+    let headline = tr!("{producer} is retrying records that its full queue refused", producer = run.label(&state.name));
+    let mut explanation = Explanation::new(Kind::SendsFailed, Color::Amber, headline);
+    explanation.or(tr!("The queue is full")).counting(state.failed_count);
+    add_error(run, state, event, error, found, &mut explanation);
+    Some(explanation)
+}
+
+/// Whether all that has failed are records which a full queue refused, and which the application sends again.
+fn are_all_retried(run: &Run<'_>, name: &str) -> bool {
+    let retries = run.inspection.producer(name).is_some_and(|producer| producer.retries_when_full);
+    retries && run.audit.failed_sends().iter().any(|it| *it.producer == *name && it.count == it.queue_full_count)
 }
 
 /// Explains a call other than `send` that has just thrown, or that has left the producer in an error state.

@@ -1,17 +1,16 @@
 //! Explains open transactions and whom they block, markers that are held up, and fenced producers.
 
-use engine::EventKind;
-use engine::event::{Name, TopicPartition};
+use engine::event::{Api, Name, TopicPartition};
 use engine::inspection::{Owner, ProducerCondition, TimerKind};
 use engine::snapshot::{ProducerSnapshot, TransactionSnapshot};
 use engine::transaction::{ClientState, TransactionEvent, TransactionState};
+use engine::{EventKind, NodeId};
 use messages::{tr, trn};
 
 use crate::events::transactions::steps;
 use crate::explanation::{Color, Explanation, Subject};
 use crate::kind::{Kind, Source};
-use crate::run::HARM_FRESH;
-use crate::run::{Run, error_name};
+use crate::run::{HARM_FRESH, Run, error_name};
 
 /// The number of batches behind an open transaction that are searched for those of other producers.
 const BATCHES_MAX: usize = 500;
@@ -66,12 +65,22 @@ fn blocked(run: &Run<'_>, producer_id: u64) -> Blocked {
     blocked
 }
 
+/// Whether the producer's EndTxn request is on its way or being handled. The transaction then ends without the producer.
+fn has_asked_to_end(run: &Run<'_>, known: &TransactionSnapshot, name: &Name) -> bool {
+    let producer = NodeId::Producer { name: name.clone() };
+    let is_in_flight =
+        run.snapshot.in_flight.iter().any(|message| message.api == Api::EndTxn && message.from == producer);
+    is_in_flight
+        || matches!(known.pending_state, Some(TransactionState::PrepareCommit | TransactionState::PrepareAbort))
+}
+
 fn open(run: &Run<'_>, known: &TransactionSnapshot) -> Option<Explanation> {
     let name = &run.producer_with_id(&known.transactional_id)?.name;
     let producer = run.label(name);
     let blocked = blocked(run, known.producer_id);
     let opened = steps(run, &known.transactional_id).opened;
-    let is_running = run.inspection.producer(name)?.state == ProducerCondition::Running;
+    let is_running =
+        run.inspection.producer(name)?.state == ProducerCondition::Running || has_asked_to_end(run, known, name);
     let outage = if is_running { None } else { run.client_outage(name) };
     // The transactions of a steady producer come and go too quickly to be a wait.
     if is_running && !blocked.is_by_hand && !run.is_long_ago(known.started?) {

@@ -44,6 +44,7 @@ impl Producer {
             },
             is_idempotent: settings.is_idempotent,
             resends: self.plan.resends,
+            retries_when_full: self.workload.retries_when_full(),
             linger: settings.linger,
         }
     }

@@ -33,6 +33,12 @@ pub(super) struct Workload {
 }
 
 impl Workload {
+    /// Whether the latest workload sends a record again that a full queue has refused.
+    pub fn retries_when_full(&self) -> bool {
+        let latest = self.running.as_ref().or(self.stopped.as_ref());
+        latest.is_some_and(|workload| workload.plan.when_full != WhenFull::Drop)
+    }
+
     /// Replaces the workload. Its start time is relative to now.
     pub fn set(&mut self, plan: Option<Rc<WorkloadPlan>>, number: u32, producer: &Name, outbox: &mut Outbox) {
         self.end();

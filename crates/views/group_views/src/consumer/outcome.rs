@@ -27,12 +27,6 @@ pub fn of(model: &Model<'_>) -> Outcome {
         .or_else(|| disturbed(model))
         .unwrap_or_else(|| progress(model));
     let own = claim.outcome();
-
-    // This view counts a record as soon as it is processed, whereas the list waits for the end of the batch.
-    let listed = input.run().disks.timeline().observer().audit();
-    if Harm::ALL.into_iter().any(|harm| input.run().audit.count(harm) > 0 && listed.count(harm) == 0) {
-        return own.pinned();
-    }
     match (claim, situation::problem(input, model.group)) {
         (ConsumerClaim::Harmed { finding: Context((_, harm)), .. }, _) => {
             let kinds: &[Kind] = if harm == Harm::Skipped { &[Kind::Skipped] } else { &[Kind::Reprocessed] };

@@ -15,7 +15,8 @@ pub fn check(case: &Case) -> Vec<Breach> {
     let blamed =
         Harm::ALL.into_iter().filter_map(|harm| Some((harm, all.iter().find(|it| it.kind.id() == harm.name())?)));
     let innocent = blamed.filter(|(harm, explanation)| {
-        let since = timeline.observer().history().episode(*harm).since;
+        let since =
+            timeline.observer().history().episode(*harm, timeline.observer().audit(), timeline.moment().time).since;
         happens_anyway(case, *harm, explanation, since + MARGIN)
     });
     innocent
