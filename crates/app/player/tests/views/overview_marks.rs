@@ -56,6 +56,7 @@ fn a_stuck_rebalance_marks_the_blocker_the_waiter_and_the_partition() {
     let picture = playground(STUCK, 26);
     assert_says(&picture, &["Blocks the rebalance", "Waiting for A", "Waiting for checkout's commit"]);
     assert!(has_item(&picture, "countdown:poll:A") && has_item(&picture, "awaited:B:orders-"));
+    assert!(has_item(&picture, "handover:"), "an arrow leads from the partition to its slot");
 }
 
 #[test]
@@ -63,6 +64,7 @@ fn a_classic_group_has_no_destination_yet() {
     let picture = playground(&STUCK.replace("protocol=consumer ", ""), 26);
     assert_says(&picture, &["Blocks the rebalance", "Waiting for A"]);
     assert!(has_item(&picture, "countdown:poll:A") && !has_item(&picture, "awaited:"));
+    assert!(!has_item(&picture, "handover:"));
 }
 
 #[test]

@@ -18,6 +18,7 @@ use viewkit::status::{self, Status};
 use viewkit::{Find, Font, Offers, explain, gap, role};
 
 use super::card::{self, Card, Client};
+use super::handovers::End;
 use super::layout::Layout;
 use super::model::{Consumer, Model, assigned, is_share, recent_commands};
 use super::words::{self, Noun};
@@ -204,12 +205,14 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     draw_wires(picture, model, layout);
     // Draw each heading before its cards, because the drawing order determines the tab order.
     let mut headings = Vec::from_iter(&layout.consumers.groups);
+    let mut ends = Vec::new();
     for (place, area) in &layout.consumers.shown {
         headings
             .extract_if(.., |group| group.whole.holds(*area))
             .for_each(|group| groups::draw(picture, model, layout, group));
-        draw_card(picture, model, layout, *place, *area);
+        ends.extend(draw_card(picture, model, layout, *place, *area));
     }
+    handovers::draw_arrows(picture, &ends);
     headings.into_iter().for_each(|group| groups::draw(picture, model, layout, group));
     let client = |place: usize| {
         let consumer = &model.consumers[place];
@@ -313,11 +316,13 @@ fn bent(from: Point, to: Point) -> Vec<Point> {
     points
 }
 
-fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, place: usize, area: Area) {
+/// Returns the tile at which the arrow of a stuck handover begins or ends, if the card has one.
+fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, place: usize, area: Area) -> Option<End> {
     let consumer = &model.consumers[place];
     let id = ItemId::consumer(consumer.name).to_string();
     let Some(now) = consumer.now else {
-        return picture.add(logs::reserved(&id, area, consumer.tone, model.input.shows_future));
+        picture.add(logs::reserved(&id, area, consumer.tone, model.input.shows_future));
+        return None;
     };
     let (is_brief, name) = (model.layers.has_brief_cards(), model.input.subject.label(consumer.name));
     let card = if is_brief { Card::brief(area) } else { Card::new(area, model.may_command()) };
@@ -349,6 +354,7 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, plac
             false => &[CRASH, PACE, PAUSE, SEEK],
         },
     };
+    let mut end = None;
     if model.layers.has_menus() {
         let title = title(model, place, area);
         let lines = menu_card::of_consumer(model).lines(area);
@@ -356,7 +362,7 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, plac
         let wait = if apart.is_some() { None } else { client.wait };
         let client = Client { name: &title, suffix: now.is_read_committed.then_some("read_committed"), wait, ..client };
         Card::with_menu(picture, &model.input, &client, area, lines).draw(picture, &model.input, &client, Vec::new());
-        tiles::draw_owned(picture, model, place, lines.rows[0]);
+        end = tiles::draw_owned(picture, model, place, area, lines.rows[0]);
         apart.into_iter().for_each(|(row, wait)| wait.draw(picture, &model.input, row));
     } else {
         let details = room.map(|room| assignment(model, layout, consumer, room)).unwrap_or_default();
@@ -366,6 +372,7 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, plac
     if let Some(((place, _), item)) = producer.zip(picture.items.iter_mut().rfind(|item| item.id == id)) {
         Rc::make_mut(item).names.push((ItemId::producer(model.producers[*place].name).to_string(), consumer.tone));
     }
+    end
 }
 
 /// Returns the title of a consumer's card, such as "billing", "Pipeline billing" or "Consumer A".

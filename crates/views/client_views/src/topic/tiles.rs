@@ -7,6 +7,7 @@ use messages::{tr, trn};
 use picture::{Area, Dash, Item, ItemId, Part, Picture, Shade, Tone};
 use viewkit::{Find, Font, gap};
 
+use super::handovers::End;
 use super::layout::Layout;
 use super::model::{Model, assigned, is_share};
 use super::{handovers, words};
@@ -26,13 +27,23 @@ struct Tile<'a> {
     area: Area,
 }
 
-/// Places the tiles that fit, and returns them with the unused part of the row. Labels may be shortened to `P0`.
-fn line_up<'a>(model: &Model<'_>, reader: usize, partitions: &[Partition<'a>], row: Area) -> (Vec<Tile<'a>>, Area) {
+/// Places the tiles that fit, and returns them with the unused part of the row. Labels are shortened to `P0` unless
+/// both these partitions and those of `peers` would fit.
+fn line_up<'a>(
+    model: &Model<'_>,
+    reader: usize,
+    partitions: &[Partition<'a>],
+    peers: &[Partition<'a>],
+    row: Area,
+) -> (Vec<Tile<'a>>, Area) {
     let width = |name: &str| Font::SMALL.width(name) + gap::LARGE;
     let fit =
         |names: &[String]| names.iter().map(|name| width(name) + gap::SMALL).sum::<f32>() <= row.width + gap::SMALL;
-    let mut names = Vec::from_iter(partitions.iter().map(|(topic, number)| model.run.partition_name(topic, *number)));
-    if model.readers[reader].has_one_topic() && !fit(&names) {
+    let full_names = |all: &[Partition<'_>]| {
+        Vec::from_iter(all.iter().map(|(topic, number)| model.run.partition_name(topic, *number)))
+    };
+    let mut names = full_names(partitions);
+    if model.readers[reader].has_one_topic() && !(fit(&names) && fit(&full_names(peers))) {
         names = partitions.iter().map(|(_, number)| viewkit::names::short_partition(*number)).collect();
     }
     let kept = if fit(&names) { 0.0 } else { COUNT_WIDTH + gap::SMALL };
@@ -80,16 +91,20 @@ fn owner<'a>(model: &Model<'a>, reader: usize, partition: Partition<'a>) -> Opti
         .then_some(place)
 }
 
-/// Draws the partitions of the consumer with index `place` in a row of its card.
-pub fn draw_owned(picture: &mut Picture, model: &Model<'_>, place: usize, row: Area) {
+/// Draws the partitions of the consumer with index `place` in a row of its card. Returns the last tile if its
+/// partition is about to change owners.
+pub fn draw_owned(picture: &mut Picture, model: &Model<'_>, place: usize, card: Area, row: Area) -> Option<End> {
     let consumer = &model.consumers[place];
-    let Some(now) = consumer.now.filter(|now| !model.is_gone(now)) else { return };
-    let owned = Vec::from_iter(assigned(now).map(|(topic, number, _)| (topic, number)));
+    let now = consumer.now.filter(|now| !model.is_gone(now))?;
+    let mut owned = Vec::from_iter(assigned(now).map(|(topic, number, _)| (topic, number)));
     let (reader, id) = (&model.readers[consumer.reader], ItemId::consumer(consumer.name).to_string());
     let has_lost = model.has_lost_partitions(now);
     let outgoing = handovers::outgoing(model, consumer.name, &owned);
+    // An arrow leaves from the end of the row.
+    owned.retain(|partition| !outgoing.contains(partition));
+    owned.extend(&outgoing);
     let all = [owned.clone(), handovers::incoming(model, place)].concat();
-    let (tiles, rest) = line_up(model, consumer.reader, &all, row);
+    let (tiles, rest) = line_up(model, consumer.reader, &all, &handovers::owned_by_blocker(model, consumer.name), row);
     for (index, tile) in tiles.iter().enumerate() {
         let (partition, name) = (&tile.name, model.input.subject.label(consumer.name));
         picture.add(if index >= owned.len() {
@@ -107,7 +122,11 @@ pub fn draw_owned(picture: &mut Picture, model: &Model<'_>, place: usize, row: A
     if let hidden @ 1.. = owned.len().saturating_sub(tiles.len()) {
         let wordings = [format!("+{}", words::partitions(hidden)), format!("+{hidden}")];
         picture.add(note(format!("more-tiles:{}", consumer.name), &wordings, rest));
+        return None;
     }
+    let is_outgoing = !outgoing.is_empty() && !has_lost;
+    let last = tiles.last()?;
+    (is_outgoing || tiles.len() > owned.len()).then_some(End { place, card, tile: last.area, is_outgoing })
 }
 
 /// Returns the subscribed partitions that no member of a group reads.
@@ -128,7 +147,7 @@ pub fn draw_in_transit<'a>(picture: &mut Picture, model: &Model<'a>, layout: &La
         return;
     }
     let unowned = unowned(model, reader);
-    let (tiles, rest) = line_up(model, reader, &unowned, row);
+    let (tiles, rest) = line_up(model, reader, &unowned, &[], row);
     let mut next = None;
     for tile in &tiles {
         let holder = |event: &Event| holder_in(model, reader, tile.partition, event);
