@@ -60,6 +60,10 @@ pub fn copy(source: &Picture, target: &mut Picture) {
     let Some(place) = target.items.iter().position(|item| item.id == ITEM) else { return };
     let Some(headline) = source.items.iter().find(|item| item.id == ITEM) else { return };
     target.items[place] = Rc::clone(headline);
+    if source.item(views::DEADLINE).is_none() {
+        // That countdown belongs to the later headline, and takes room that the earlier one may need.
+        target.items.retain(|item| item.id != views::DEADLINE);
+    }
     copy_controls(source, target);
 }
 

@@ -21,6 +21,7 @@ use crate::runs::Runs;
 use crate::terminal::{AttachedTerminal, Terminal};
 use crate::transport::Transport;
 use crate::viewport::Viewport;
+pub use explaining::RunExplanations;
 pub use playback::Changed;
 
 /// Plays one run, or two or three that are compared. What concerns a single part is a method of that part.

@@ -5,7 +5,6 @@ mod building;
 
 use std::rc::Rc;
 
-use explain::Explanation;
 use picture::{Picture, Size, tween};
 use views::{Baseline, Subject, View};
 
@@ -122,11 +121,11 @@ impl Viewport {
         subject.options.offers_why && !is_secret
     }
 
-    /// The explanations of the picture that the present motion began with.
-    pub fn explanations(&mut self) -> Option<Rc<[Explanation]>> {
+    /// Calls `read` with the input of the picture that the present motion began with.
+    pub fn read_input<T>(&mut self, read: impl FnOnce(&views::Input<'_>) -> T) -> Option<T> {
         let cursor = self.cursor.as_mut()?;
         let position = cursor.position();
-        Some(cursor.animation.with_input(position, None, self.options.for_drawing(), |input| input.explanations()))
+        Some(cursor.animation.with_input(position, None, self.options.for_drawing(), read))
     }
 
     pub fn mode(&self) -> PaceMode {

@@ -8,7 +8,7 @@ use explain::{Color, Explanation, Source};
 use messages::tr;
 use picture::{Action, Picture};
 use player::Player;
-use views::{Countdown, View, WHY};
+use views::{Countdown, Question, View, WHY};
 
 use crate::figure::time_bar::clock;
 pub use config::DecidingConfig;
@@ -39,7 +39,7 @@ pub struct Upcoming {
     pub countdown: String,
     /// How much of the timer is left, from 0 to 100.
     pub percent_left: u64,
-    pub then: &'static str,
+    pub then: String,
     /// The time to skip to, where the user may act.
     pub skip_to: Option<Time>,
 }
@@ -48,6 +48,8 @@ pub struct Upcoming {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Content {
     pub title: &'static str,
+    /// Which of several compared runs it is about.
+    pub run: Option<String>,
     pub rows: Vec<Row>,
     /// Says that the situation is over, if nothing has taken its place.
     pub ending: Option<&'static str>,
@@ -68,8 +70,8 @@ struct Origin {
 }
 
 impl Origin {
-    fn of(player: &Player) -> Origin {
-        let run = player.timeline(0);
+    fn of(player: &Player, side: usize) -> Origin {
+        let run = player.timeline(side);
         Origin {
             scenario: run.scenario().clone(),
             command_count: run.commands().len(),
@@ -84,41 +86,52 @@ impl Origin {
 #[derive(Clone, Debug)]
 pub struct Why {
     explanation: Explanation,
+    /// The index of the run, and its title if it is compared with others.
+    side: usize,
+    run: Option<String>,
     /// The latest moment at which the explanation was seen to hold.
     seen: Moment,
     origin: Origin,
     is_over: bool,
 }
 
-/// The id of the explanation that a picture's "Why?" button opens.
-pub fn offered_in(picture: &Picture) -> Option<&str> {
-    match picture.controls.iter().find(|control| control.id == WHY)?.actions()[..] {
-        [Action::Show(_, id)] => Some(id),
+/// What a picture's "Why?" button asks about one of its runs.
+pub fn offered_in(picture: &Picture, side: usize) -> Option<Question<'_>> {
+    let actions = picture.controls.iter().find(|control| control.id == WHY)?.actions();
+    actions.into_iter().find_map(|action| match action {
+        Action::Show(_, value) => Question::parse(value).filter(|question| question.side == side),
         _ => None,
-    }
+    })
 }
 
 impl Why {
-    /// Opens the explanation with this id. `None` if it does not hold at the playhead, or must not be shown.
-    pub fn open(player: &Player, id: &str) -> Option<Why> {
+    /// Opens an explanation. `None` if it does not hold at the playhead, or must not be shown.
+    pub fn open(player: &Player, Question { side, id }: Question<'_>) -> Option<Why> {
         if !player.may_explain() {
             return None;
         }
-        let explanation = player.explanations()?.iter().find(|explanation| explanation.id() == id)?.clone();
-        Some(Why { explanation, seen: player.timeline(0).moment(), origin: Origin::of(player), is_over: false })
+        let all = player.explanations(side)?;
+        let explanation = all.explanations.iter().find(|explanation| explanation.id() == id)?.clone();
+        let seen = player.timeline(side).moment();
+        Some(Why { explanation, side, run: all.title, seen, origin: Origin::of(player, side), is_over: false })
+    }
+
+    /// Whether its run is still there. A comparison can end while the panel is open.
+    pub fn has_run(&self, player: &Player) -> bool {
+        self.side < player.sides()
     }
 
     /// Brings it up to date with the picture on screen.
     pub fn follow(&mut self, player: &Player, picture: &Picture) {
-        let is_same_run = self.origin == Origin::of(player);
-        if player.is_replaying() || (is_same_run && player.timeline(0).moment() < self.seen) {
+        let is_same_run = self.origin == Origin::of(player, self.side);
+        if player.is_replaying() || (is_same_run && player.timeline(self.side).moment() < self.seen) {
             self.is_over &= !is_same_run;
             return;
         }
         // The headline on screen may lag behind the run, and then its explanation stays too.
-        let own = self.explanation.id();
-        let offered = offered_in(picture);
-        match Why::open(player, offered.unwrap_or(&own)) {
+        let own = Question { side: self.side, id: &self.explanation.id() };
+        let offered = offered_in(picture, self.side);
+        match Why::open(player, offered.unwrap_or(own)) {
             Some(current) => *self = current,
             None if offered.is_some() => {}
             None => {
@@ -132,27 +145,29 @@ impl Why {
 
     pub fn content(&self, player: &Player) -> Content {
         let _language = player.view().language(player.language()).enter();
-        let Explanation { kind, configs, lesson, .. } = &self.explanation;
+        let Explanation { kind, lesson, .. } = &self.explanation;
         Content {
             title: kind.question(),
+            run: self.run.clone(),
             rows: self.rows(player),
             ending: self.is_over.then(|| tr!("This is no longer the case.")),
             upcoming: self.upcoming(player),
-            config: configs.first().map(|config| DecidingConfig::new(player, config)),
+            config: DecidingConfig::of(player, self.side, &self.explanation),
             lesson: *lesson,
         }
     }
 
     /// The time by which the result of the next event has arrived. Call it with the playhead near that event.
     pub fn result_time(&self, player: &Player) -> Option<Time> {
-        result::arrival(player.timeline(0), &self.explanation)
+        result::arrival(player.timeline(self.side), &self.explanation)
     }
 
     fn rows(&self, player: &Player) -> Vec<Row> {
         let Explanation { source, causes, headline, color, .. } = &self.explanation;
         let row = |when: String, moment: Moment, title: &str, note: &str, color: Color| Row {
             when,
-            moment,
+            // A seek names a moment of the first run, and takes the others to the end of that instant.
+            moment: if self.side == 0 { moment } else { Moment { sequence: u64::MAX, ..moment } },
             title: title.to_owned(),
             note: note.to_owned(),
             color,
@@ -176,7 +191,7 @@ impl Why {
         if surplus > 0 {
             rows.drain(1..=surplus);
         }
-        let playhead = player.timeline(0).moment();
+        let playhead = player.timeline(self.side).moment();
         if playhead < self.seen {
             let has_happened = |row: &&mut Row| row.moment <= playhead || row.moment.time == playhead.time;
             rows.iter_mut().rfind(has_happened).into_iter().for_each(|row| row.is_current = true);
@@ -197,7 +212,7 @@ impl Why {
         Some(Upcoming {
             countdown: tr!("{event} in {time}", event = next.event),
             percent_left: timer.until.since(now).0 * 100 / timer.until.since(timer.since).0,
-            then: next.then,
+            then: next.then.clone(),
             skip_to: player.subject().may_adjust("commands").then_some(timer.until),
         })
     }

@@ -84,10 +84,11 @@ fn figure(outcome: &Outcome<'_>, size: Size, overlay: &dyn Overlay, progress: Op
     let is_opening = outcome.change == Change::None && progress.is_some_and(|progress| !progress.is_done());
     let claim = if is_opening { Claim::Sending { keys: outcome.keys.len() } } else { Claim::of(outcome) };
     let headline = overlay.revise(&mut picture, &|| Headline::new(claim, outcome));
-    match is_narrow {
-        true => header::add_narrow(&mut picture, outcome, &headline, above),
-        false => header::add_wide(&mut picture, outcome, &headline, above, is_roomy),
-    }
+    let lines = match is_narrow {
+        true => header::add_narrow(&mut picture, outcome, above),
+        false => header::add_wide(&mut picture, outcome, above, is_roomy),
+    };
+    header::add_lines(&mut picture, outcome, &headline, &lines, overlay);
     let lay_out = |area: Area| match progress.and_then(|progress| Bands::fitting(outcome, area, is_narrow, progress)) {
         Some((bands, grid)) => (Some(bands), grid),
         None => (None, Grid::new(outcome, area, is_narrow)),

@@ -2,12 +2,13 @@
 
 use messages::{grouped, tr, trn};
 use picture::font::{self, Face};
-use picture::{Area, Item, ItemId, Picture, Point, Severity, Size, Tone, text};
+use picture::{Area, Item, ItemId, Picture, Severity, Size, Text, Tone, text};
 
 use crate::controls::{ControlRow, key_field};
 use crate::grid::Grid;
 use crate::map::{Baseline, KeyMap};
 use crate::outcome::{Change, Outcome};
+use crate::overlay::Overlay;
 use crate::wording::{self, Headline};
 
 /// Keys without a column whose names point at the note that counts them.
@@ -26,8 +27,14 @@ pub fn height(map: &KeyMap, size: Size, width: f32) -> f32 {
     }
 }
 
-/// The headline with the controls beside it.
-pub fn add_wide(picture: &mut Picture, outcome: &Outcome<'_>, headline: &Headline, area: Area, has_field: bool) {
+/// The room for the headline and for the line below it, and the sizes of their texts.
+pub struct Lines {
+    areas: [Area; 2],
+    sizes: [f32; 2],
+}
+
+/// Adds the controls, and returns the lines beside them.
+pub fn add_wide(picture: &mut Picture, outcome: &Outcome<'_>, area: Area, has_field: bool) -> Lines {
     let header = Area { height: if picture.size.height >= TALL { 46.0 } else { 42.0 }, ..area };
     let least = (header.width * 0.36).max(230.0);
     let row = ControlRow::fitting(outcome.map, header.width - least, has_field);
@@ -37,39 +44,55 @@ pub fn add_wide(picture: &mut Picture, outcome: &Outcome<'_>, headline: &Headlin
     let may_grow = !has_field && (outcome.map.controls.client || outcome.change == Change::Comparison);
     let words = if may_grow { words.split_left(words.width.min(least), 0.0).0 } else { words };
     let size = if has_field { 24.0 } else { 18.0 };
-    add_headline(picture, headline, words.at(0.0, 0.0).offset(0.0, 13.0), size, words.width);
-    add_subline(picture, outcome, &headline.detail, words.at(0.0, 1.0).offset(0.0, -7.0), 13.0, words.width);
+    let detail = words.split_bottom(14.0, 0.0).0.inset(0.0, -3.0);
+    Lines { areas: [Area { height: 26.0, ..words }, detail], sizes: [size, 13.0] }
 }
 
-/// The headline with the key field beside it and the other controls below.
-pub fn add_narrow(picture: &mut Picture, outcome: &Outcome<'_>, headline: &Headline, area: Area) {
+/// Adds the key field beside the headline and the other controls below, and returns the lines between them.
+pub fn add_narrow(picture: &mut Picture, outcome: &Outcome<'_>, area: Area) -> Lines {
     let (mut title, rest) = area.split_top(28.0, 1.0);
     // Translators: The placeholder of a text field on a phone, with room for about 12 characters.
     if let Some(mut field) = key_field(outcome.map, tr!("Add key")).filter(|_| area.width >= 310.0) {
         (field.area, title) = title.split_right(field.natural_width(), 6.0);
         picture.controls.push(field);
     }
-    add_headline(picture, headline, title.at(0.0, 0.5), 17.0, title.width);
     let (subline, rest) = rest.split_top(16.0, 6.0);
-    add_subline(picture, outcome, &headline.detail, subline.at(0.0, 0.5), 12.0, subline.width);
     let row = ControlRow::fitting(outcome.map, area.width, false);
     if row.width() > 0.0 {
         row.add(picture, Area { height: 32.0, ..rest });
     }
+    Lines { areas: [title, subline.inset(0.0, -2.0)], sizes: [17.0, 12.0] }
 }
 
-fn add_headline(picture: &mut Picture, headline: &Headline, at: Point, size: f32, room: f32) {
-    let (tone, words) =
-        (headline.severity.tone(), font::first_that_fits(&headline.result, size, Face::Bold, room - Severity::INDENT));
-    let words = text(at.offset(Severity::INDENT, 0.0), words).size(size).bold().tone(tone);
+/// The headline's text, and then that of the line below it if there is one.
+fn texts(headline: &Headline, [first, second]: [Area; 2], [size, detail_size]: [f32; 2]) -> Vec<Text> {
+    let words = font::first_that_fits(&headline.result, size, Face::Bold, first.width - Severity::INDENT);
+    let start = first.at(0.0, 0.5).offset(Severity::INDENT, 0.0);
+    let mut texts = vec![text(start, words).size(size).bold().tone(headline.severity.tone())];
+    if !headline.detail.is_empty() {
+        let words = font::first_that_fits(&headline.detail, detail_size, Face::Sans, second.width);
+        texts.push(text(second.at(0.0, 0.5), words).size(detail_size).dim());
+    }
+    texts
+}
+
+/// Adds the headline and the line below it, with the buttons that an overlay has for them.
+pub fn add_lines(
+    picture: &mut Picture,
+    outcome: &Outcome<'_>,
+    headline: &Headline,
+    lines: &Lines,
+    overlay: &dyn Overlay,
+) {
+    let areas = overlay.add_buttons(picture, lines.areas, &|areas| texts(headline, areas, lines.sizes));
+    let mut texts = texts(headline, areas, lines.sizes).into_iter();
+
+    let tone = headline.severity.tone();
     let item = Item { claims: headline.claims.clone(), ..Item::new("outcome") };
-    let item = item.with(words).with_all(headline.severity.icon(at, false));
+    let item = item.with_all(texts.next()).with_all(headline.severity.icon(areas[0].at(0.0, 0.5), false));
     picture.add(item.named("moved", tone).named("outcome", tone).label(&headline.label).cause());
-}
 
-fn add_subline(picture: &mut Picture, outcome: &Outcome<'_>, wordings: &[String], at: Point, size: f32, room: f32) {
-    let Some(longest) = wordings.first() else { return };
-    let words = text(at, font::first_that_fits(wordings, size, Face::Sans, room)).size(size).dim();
+    let Some((words, longest)) = texts.next().zip(headline.detail.first()) else { return };
     let mut item = Item::new("subline").with(words).label(longest).cause();
     if let Some(Baseline::Beside(_, Some(other))) = &outcome.map.baseline {
         item = item.named(ItemId::producer(&other.name), Tone::Dim);

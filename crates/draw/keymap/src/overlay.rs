@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use picture::{Area, Picture};
+use picture::{Area, Picture, Text};
 
 use crate::wording::Headline;
 
@@ -11,6 +11,17 @@ pub trait Overlay {
     /// Returns the headline to show, which may replace the default one. `headline` words that in the current language.
     fn revise(&self, _picture: &mut Picture, headline: &dyn Fn() -> Headline) -> Headline {
         headline()
+    }
+
+    /// Adds buttons to the headline and the line below it, and returns the room that is left for those two lines.
+    /// `texts` returns what would be drawn in a given room.
+    fn add_buttons(
+        &self,
+        _picture: &mut Picture,
+        lines: [Area; 2],
+        _texts: &dyn Fn([Area; 2]) -> Vec<Text>,
+    ) -> [Area; 2] {
+        lines
     }
 
     /// Returns the observed number of keys in these partitions, to show instead of the computed number.

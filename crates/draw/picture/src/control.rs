@@ -27,6 +27,8 @@ pub struct Control {
     pub name: Option<MoveName>,
     /// It starts the run again with another topic, rather than altering the one on the brokers. Its edge is dashed.
     pub recreates_topic: bool,
+    /// If it follows a text, how far it may move to the left where that text is set in our own font.
+    pub slack: f32,
 }
 
 /// The kinds of control.
@@ -115,7 +117,15 @@ fn padded(label: &str) -> f32 {
 impl Control {
     /// A control that has no place yet.
     pub fn new(id: impl Into<String>, label: impl Into<String>, kind: ControlKind) -> Control {
-        Control { id: id.into(), label: label.into(), area: Area::default(), kind, name: None, recreates_topic: false }
+        Control {
+            id: id.into(),
+            label: label.into(),
+            area: Area::default(),
+            kind,
+            name: None,
+            recreates_topic: false,
+            slack: 0.0,
+        }
     }
 
     /// Returns a label with a note that the control recreates a topic.

@@ -59,6 +59,11 @@ pub fn width(text: &str, size: f32, face: Face) -> f32 {
     text.chars().map(|character| face.advance(character)).sum::<f32>() * size
 }
 
+/// The part of a reserved width that stays empty in our own fonts.
+pub fn slack(reserved: f32) -> f32 {
+    reserved - reserved / SLACK
+}
+
 /// The text, or its start and end around an ellipsis, within `room`. Names often differ only at their ends.
 pub fn fit(text: &str, size: f32, face: Face, room: f32) -> String {
     if width(text, size, face) <= room + 0.01 {

@@ -5,6 +5,7 @@
 mod collect;
 mod source;
 
+use std::cell::OnceCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -15,12 +16,12 @@ use keymap::{Baseline, Controls, Headline, KeyMap, Mapping, Overlay};
 use messages::{tr, trn};
 use moves::actions;
 use moves::actions::Verb;
-use picture::{Action, Area, ControlKind, Item, ItemId, Picture, Segment, Tone, marks};
+use picture::{Action, Area, ControlKind, Item, ItemId, Picture, Segment, Text, Tone, marks};
 use viewkit::buttons::is_listed;
 use viewkit::logs::Topic;
 use viewkit::{
     Aspects, Beat, Definition, Find, Input, Milestone, Offers, Outcome, Press, Scope, Trace, click, explain, gap,
-    header, verb_entry,
+    header, verb_entry, why,
 };
 
 use self::source::Source;
@@ -128,6 +129,8 @@ struct RunOverlay<'a> {
     source: &'a Source<'a>,
     /// Whether the picture compares two mappings, so that its headline answers which keys differ.
     is_comparing: bool,
+    /// The headline that [`Overlay::revise`] has chosen.
+    shown: OnceCell<Outcome>,
 }
 
 impl Overlay for RunOverlay<'_> {
@@ -145,8 +148,25 @@ impl Overlay for RunOverlay<'_> {
         let is_own =
             outcome.headline == own_headline && outcome.harms.is_empty() && self.input.subject.symptom.is_none();
         let label = if is_own { own_headline[0].clone() } else { outcome.sentence() };
+        self.shown.get_or_init(|| outcome.clone());
         let claims = outcome.claim.into_iter().chain(outcome.mentions).collect();
         Headline { claims, severity: outcome.severity, result: outcome.headline, detail: outcome.detail, label }
+    }
+
+    fn add_buttons(
+        &self,
+        picture: &mut Picture,
+        areas: [Area; 2],
+        texts: &dyn Fn([Area; 2]) -> Vec<Text>,
+    ) -> [Area; 2] {
+        let Some(outcome) = self.shown.get() else { return areas };
+        let [headline, detail] = areas;
+        let areas_of = |lines: why::Lines| [lines.headline, lines.detail.unwrap_or(detail)];
+        let whole = why::Lines { headline, detail: Some(detail) };
+        let (lines, buttons) = why::place(self.input, outcome, whole, &|lines| texts(areas_of(lines)));
+        // The order of the controls is their order for the keyboard.
+        picture.controls.splice(0..0, buttons);
+        areas_of(lines)
     }
 
     fn partition_name(&self, number: u32) -> Option<String> {
@@ -210,7 +230,8 @@ fn draw(input: &Input<'_>) -> Picture {
     if map.keys.is_empty() {
         return notice(input, Some(source));
     }
-    let mut picture = map.draw_with(input.size, &RunOverlay { input, source, is_comparing: map.baseline.is_some() });
+    let overlay = RunOverlay { input, source, is_comparing: map.baseline.is_some(), shown: OnceCell::new() };
+    let mut picture = map.draw_with(input.size, &overlay);
     picture.fact("has_grown", if source.grown.is_some() { "yes" } else { "no" });
     add_menus(&mut picture, input, source, &sources);
     for control in &mut picture.controls {

@@ -89,10 +89,6 @@ impl Countdown<'_> {
         }
         let is_stacked = area.height >= 42.0;
         let (ring, rest) = area.split_left(if is_stacked { 32.0 } else { 18.0 }, gap::MEDIUM);
-        let left = self.time_left(input.now);
-        // Translators: A countdown. The event is a sentence such as "B's session expires", and the time is "31 s".
-        let with_time = |event| tr!("{event} in {time}", time = left);
-        let wordings: Vec<String> = self.what.iter().map(with_time).chain([left.clone()]).collect();
         let fits = |skip: &Control| (is_stacked || rest.width >= 230.0) && skip.natural_width() <= rest.width;
         let skip = self.skip(input, tr!("Skip ahead")).filter(fits).or_else(|| self.skip(input, tr!("Skip")));
         let width = skip.as_ref().map_or(0.0, Control::natural_width);
@@ -101,10 +97,24 @@ impl Countdown<'_> {
             false => Area::around(rest.center(), rest.width, rest.height.min(26.0)).split_right(width, gap::TIGHT),
         };
         picture.controls.extend(skip.filter(|_| width <= rest.width).map(|skip| skip.at(Area { width, ..button })));
+        picture.add(self.item(input.now, ring, line));
+    }
+
+    /// The ring and the words, without a button.
+    pub(crate) fn item(&self, now: Time, ring: Area, line: Area) -> Item {
+        let wordings = self.wordings(now);
         let item = Item::new(format!("countdown:{}", self.id))
-            .with_all(self.ring(input.now, ring.center(), ring.width / 2.0 - 2.0))
+            .with_all(self.ring(now, ring.center(), ring.width / 2.0 - 2.0))
             .with(Font::SMALL_BOLD.left(line, &wordings).tone(Tone::Warn));
-        picture.add(item.named("countdown", Tone::Warn).label(&wordings[0]).counting());
+        item.named("countdown", Tone::Warn).label(&wordings[0]).counting()
+    }
+
+    /// Its texts, longest first. The last is only the time.
+    pub(crate) fn wordings(&self, now: Time) -> Vec<String> {
+        let left = self.time_left(now);
+        // Translators: A countdown. The event is a sentence such as "B's session expires", and the time is "31 s".
+        let with_time = |event| tr!("{event} in {time}", time = left);
+        self.what.iter().map(with_time).chain([left.clone()]).collect()
     }
 
     /// "31 s", rounded up to whole seconds.

@@ -30,7 +30,12 @@ impl<'a> Run<'a> {
 impl Input<'_> {
     /// What is going on in the things that the view draws of its first run, most important first.
     pub fn explanations(&self) -> Rc<[Explanation]> {
-        self.run().explain(self.subject, (self.scope)(self))
+        self.explanations_of(0)
+    }
+
+    /// The same for any of the compared runs.
+    pub fn explanations_of(&self, side: usize) -> Rc<[Explanation]> {
+        self.runs[side].explain(self.subject, (self.scope)(self))
     }
 
     /// The explanation that the user or the author has chosen if it still holds, and otherwise the most important.

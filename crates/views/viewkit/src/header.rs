@@ -5,6 +5,8 @@
 //! `warning` or `bad`) and `outcome.color` (`neutral`, `green`, `amber` or `red`). Both `neutral` and `green` have the
 //! severity `good`. The [`Claim`] adds `outcome.claim` and its fields.
 
+mod deadline;
+
 use std::rc::Rc;
 
 use messages::{Language, tr};
@@ -12,6 +14,7 @@ use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Ic
 
 use crate::outcome::SharedClaim;
 use crate::{Claim, DETAILS, Input, Outcome, Press, Subject, switches, why};
+pub use deadline::DEADLINE;
 
 /// Below this height, the line under the headline is omitted if the rest of the picture needs the space.
 pub(crate) const TWO_LINES_FROM: f32 = 340.0;
@@ -103,6 +106,9 @@ pub fn above(
     let (headline, buttons) = why::headline(input, &outcome, line, (detail.height > 0.0).then_some(detail));
     picture.items.insert(0, Rc::new(headline));
     picture.controls.splice(0..0, buttons);
+    // The overview has its legend beside the headline, so the detail line is tried first.
+    let deadline = deadline::item(&picture, input, &outcome, [detail, line]);
+    picture.items.extend(deadline.map(Rc::new));
     add_facts(&mut picture, &outcome);
     picture
 }

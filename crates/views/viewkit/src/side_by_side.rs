@@ -11,7 +11,7 @@ use picture::{Action, Area, Control, ControlKind, Item, Part, Picture, Segment, 
 use crate::layout::{Extent, UNLIMITED};
 use crate::options::SHOWN_RUN;
 use crate::{Input, SIZE_MIN, font_size};
-use crate::{Press, corner, header, titles};
+use crate::{Press, corner, header, why};
 
 /// The compared simulation runs are drawn side by side if each can be at least this many pixels wide.
 const WIDE: f32 = 480.0;
@@ -25,28 +25,37 @@ pub type Measure = fn(&Input<'_>) -> f32;
 
 /// Draws `view` for each simulation run. `height_min` is the view's minimum height.
 pub fn draw(input: &Input<'_>, view: &dyn Fn(&Input<'_>) -> Picture, measure: Measure, height_min: f32) -> Picture {
-    let one = |side: usize, area: Area| {
-        let (runs, size) = (&input.runs[side..=side], Size::new(area.width, area.height));
-        draw_one(&Input { runs, size, cue: input.cue.filter(|_| side == 0), ..*input }, view, measure)
-    };
-    let (count, whole) = (input.runs.len(), input.size.area());
+    let count = input.runs.len();
     if count == 1 {
-        return one(0, whole);
+        return draw_one(input, view, measure);
     }
-    let group = input.run().last.groups.first().map_or("", |group| &group.group);
-    let name_runs = || Vec::from_iter(titles::of(input, group).into_iter().map(|title| title.name));
+    // One "Why?" menu serves all runs, so their headlines have no buttons.
+    let mut why = why::menu_of_runs(input);
+    let mut subject = input.subject.clone();
+    subject.options.offers_why = false;
+    let one = |side: usize, area: Area| {
+        let runs = &input.runs[side..=side];
+        let size = Size::new(area.width, area.height);
+        let cue = if side == 0 { input.cue } else { None };
+        draw_one(&Input { runs, size, cue, subject: &subject, ..*input }, view, measure)
+    };
+    let whole = input.size.area();
+    let name_runs = || why::run_titles(input);
     let titles = name_runs();
     let mut picture = Picture::new(input.size);
     let rows = rows(input, measure, height_min);
     if let Some(places) = rows.clone().or_else(|| columns(input, measure, height_min)) {
         for (side, (title, place)) in titles.iter().zip(places).enumerate() {
             let (heading, body) = place.split_top(HEADING, 0.0);
+            let button = why.take().map(|why| at_right(why, heading));
+            let kept = button.as_ref().map_or(0.0, |button| heading.right() - button.area.x);
             picture.add(if rows.is_some() {
-                row_title(side, title, heading)
+                row_title(side, title, heading, kept)
             } else {
-                column_title(side, title, heading, body)
+                column_title(side, title, heading, body, kept)
             });
             insert(&mut picture, one(side, body), body, side, title);
+            picture.controls.splice(0..0, button);
         }
         return picture;
     }
@@ -56,10 +65,19 @@ pub fn draw(input: &Input<'_>, view: &dyn Fn(&Input<'_>) -> Picture, measure: Me
     let shown = input.subject.options.shown_run.min(count - 1);
     let (row, body) = whole.split_top(SWITCH, 0.0);
     insert(&mut picture, one(shown, body), body, 0, &titles[shown]);
-    let row = row.inset(8.0, 2.0);
+    let button = why.map(|why| at_right(why, row));
+    let mut row = row.inset(8.0, 2.0);
+    row.width -= button.as_ref().map_or(0.0, |button| button.area.width + 8.0);
+    picture.controls.splice(0..0, button);
     let aliases = Language::ENGLISH.within(|| labels(&name_runs(), row));
     picture.controls.push(switch(&labels(&titles, row), &aliases, shown).at(row));
     picture
+}
+
+/// Puts a button at the right end of a heading.
+fn at_right(button: Control, heading: Area) -> Control {
+    let width = button.natural_width();
+    button.at(Area::new(heading.right() - width - 10.0, heading.center().y - 9.0, width, 20.0))
 }
 
 /// Draws one picture. Even a picture with little height shows the detail line under its headline if all of the content
@@ -121,21 +139,25 @@ fn columns(input: &Input<'_>, measure: Measure, height_min: f32) -> Option<Vec<A
     fits.then(|| (0..count).map(|side| whole.column(side, count, 0.0)).collect())
 }
 
-fn name(title: &str, area: Area) -> Text {
-    text(area.center(), title).size(font_size::LARGE).bold().middle().fit(area.width - 16.0)
+/// Centers a title, unless it must move aside for the width that is `kept` at the right end.
+fn name(title: &str, area: Area, kept: f32) -> Text {
+    let mut name = text(area.center(), title).size(font_size::LARGE).bold().middle().fit(area.width - kept - 16.0);
+    name.at.x = name.at.x.min(area.right() - kept - 8.0 - name.width() / 2.0);
+    name
 }
 
-fn column_title(side: usize, title: &str, heading: Area, body: Area) -> Item {
+/// `kept` is the width at the right end that a button takes.
+fn column_title(side: usize, title: &str, heading: Area, body: Area, kept: f32) -> Item {
     let divider = (side > 0).then(|| Part::line([heading.at(0.0, 0.3), body.at(0.0, 0.98)], Tone::Wire, 1.0));
     let line = Area { y: heading.y + 4.0, ..heading };
-    Item::new(format!("run:{side}")).with(name(title, line)).with_all(divider).label(title)
+    Item::new(format!("run:{side}")).with(name(title, line, kept)).with_all(divider).label(title)
 }
 
 /// Draws the full-width title bar above a stacked run.
-fn row_title(side: usize, title: &str, heading: Area) -> Item {
+fn row_title(side: usize, title: &str, heading: Area, kept: f32) -> Item {
     let band = Area::new(heading.x + 8.0, heading.y + 2.0, heading.width - 16.0, HEADING - 2.0);
     let ground = Part::rect(band, 6.0).fill(Tone::Ink.shade(Shade::Wash));
-    Item::new(format!("run:{side}")).with(ground).with(name(title, band)).label(title)
+    Item::new(format!("run:{side}")).with(ground).with(name(title, band, kept)).label(title)
 }
 
 /// Returns the total height for `count` simulation runs, if each run is `size.height` pixels tall.

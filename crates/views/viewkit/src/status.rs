@@ -1,7 +1,7 @@
 //! What every view says about a consumer that is not simply reading, and about its part in the leading explanation.
 
-use engine::inspection::ConsumerState;
-use explain::{Kind, Subject};
+use engine::inspection::{ConsumerState, TimerKind};
+use explain::{Color, Kind, Subject};
 use messages::tr;
 use picture::{Icon, Tone};
 
@@ -75,6 +75,12 @@ pub fn part(input: &Input<'_>, subject: &Subject) -> Option<Part> {
         return Some(Part::Blocks);
     }
     leading.waiters.contains(subject).then_some(Part::Waits)
+}
+
+/// Whether a timer of this kind will end the problem that leads, so that the picture must count down to it.
+pub fn is_awaited(input: &Input<'_>, kind: TimerKind) -> bool {
+    let problem = input.leading().filter(|leading| leading.color >= Color::Amber);
+    problem.and_then(|problem| problem.next).is_some_and(|next| next.timer.kind == kind)
 }
 
 /// Says whom a consumer blocks or waits for in the leading explanation.

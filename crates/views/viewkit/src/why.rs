@@ -1,51 +1,77 @@
-//! Places the "Why?" button and the menu of other situations beside the headline.
+//! The "Why?" button and the menu of other situations: which explanations they offer.
+
+mod placement;
 
 use explain::{Explanation, Source};
 use messages::{tr, trn};
-use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Item, Segment, Shape, Text};
+use picture::{Action, ButtonStyle, ButtonVariant, Control, ControlKind, Segment};
 
 use crate::options::EXPLANATION;
-use crate::{Input, Outcome};
+use crate::{Input, Outcome, titles};
+pub use placement::{Lines, Texts, headline, place};
 
-/// The id of the "Why?" button, and the name in its [`Action::Show`]. The action's value is an explanation's id.
+/// The id of the "Why?" button, and the name in its [`Action::Show`]. The action's value is a [`Question`].
 pub const WHY: &str = "why";
 /// The id of the menu of other situations.
 pub const MORE: &str = "more-explanations";
 
-const GAP: f32 = 6.0;
-const HEIGHT: f32 = 24.0;
-/// On the detail line, a button must stay clear of the headline's text.
-const LOW_HEIGHT: f32 = 19.0;
-/// To make room for the buttons, the headline gives up at most a third of its characters.
-const KEPT_SHARE_MIN: f32 = 0.66;
+/// What "Why?" is asked about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Question<'a> {
+    /// The index of the run.
+    pub side: usize,
+    /// An [`Explanation::id`].
+    pub id: &'a str,
+}
 
-/// The explanation that "Why?" opens: the headline's own, or else the leading one if anything is going on.
-fn explained(input: &Input<'_>, outcome: &Outcome) -> Option<Explanation> {
-    let leading = input.leading()?;
-    match outcome.kind {
-        // The view has passed over the leading explanation.
-        Some(kind) if kind != leading.kind => input.explanations().iter().find(|other| other.kind == kind).cloned(),
-        Some(_) => Some(leading),
-        None => (leading.source != Source::Healthy).then_some(leading),
+impl<'a> Question<'a> {
+    /// Reads the value of a "Why?" action.
+    pub fn parse(value: &'a str) -> Option<Question<'a>> {
+        let (side, id) = value.split_once('/')?;
+        Some(Question { side: side.parse().ok()?, id })
+    }
+
+    fn action(self) -> Action {
+        Action::Show(WHY.to_owned(), format!("{}/{}", self.side, self.id))
     }
 }
 
-/// Returns "Why?", followed by the menu if other situations hold. It is empty if they would give something away.
-fn buttons(input: &Input<'_>, outcome: &Outcome) -> Vec<Control> {
+/// The title of each of several compared runs.
+pub fn run_titles(input: &Input<'_>) -> Vec<String> {
+    let scope = (input.scope)(input);
+    let group = scope.subjects.iter().find(|subject| matches!(subject, explain::Subject::Group(_)));
+    let first_group = || input.run().last.groups.first().map(|group| group.group.to_string());
+    let group = group.map(explain::Subject::name).or_else(first_group).unwrap_or_default();
+    titles::of(input, &group).into_iter().map(|title| title.name).collect()
+}
+
+/// Whether the page wants the buttons, and they would give nothing away.
+fn is_offered(input: &Input<'_>) -> bool {
     let subject = input.subject;
     let is_secret = !input.shows_future || subject.symptom.is_some();
-    if !subject.options.offers_why || subject.options.hides_outcome || is_secret {
+    subject.options.offers_why && !subject.options.hides_outcome && !is_secret
+}
+
+/// Returns "Why?", followed by the menu if other situations hold.
+fn buttons(input: &Input<'_>, outcome: &Outcome) -> Vec<Control> {
+    if !is_offered(input) {
         return Vec::new();
     }
-    let Some(leading) = explained(input, outcome) else { return Vec::new() };
-    let id = leading.id();
+    if input.runs.len() > 1 {
+        return Vec::from_iter(menu_of_runs(input));
+    }
+
+    let id = explained(input, outcome).map(|explanation| explanation.id());
     let mut entries = Vec::new();
     for other in input.explanations().iter() {
-        if other.source < Source::Routine && other.id() != id {
+        if other.source < Source::Routine && Some(other.id()) != id {
             entries.push(Segment::new(&other.headline[0], Action::Show(EXPLANATION.to_owned(), other.id())));
         }
     }
-    let mut buttons = vec![Control::new(WHY, tr!("Why?"), ControlKind::button(Action::Show(WHY.to_owned(), id)))];
+    let mut buttons = Vec::new();
+    if let Some(id) = &id {
+        buttons.push(Control::new(WHY, tr!("Why?"), ControlKind::button(Question { side: 0, id }.action())));
+    }
     if !entries.is_empty() {
         // Translators: A menu beside the headline, which lists the other things that are going on.
         let label = trn!(situations = entries.len(), "{situations} more", "{situations} more");
@@ -55,72 +81,36 @@ fn buttons(input: &Input<'_>, outcome: &Outcome) -> Vec<Control> {
     buttons
 }
 
-fn width(buttons: &[Control]) -> f32 {
-    buttons.iter().map(|button| GAP + button.natural_width()).sum()
-}
-
-/// The headline's text, or for `index` 1 that of the detail line.
-fn text_of(item: &Item, index: usize) -> Option<&Text> {
-    let mut texts = item.parts.iter().filter_map(|part| match &part.shape {
-        Shape::Text(text) => Some(text),
-        _ => None,
-    });
-    texts.nth(index)
-}
-
-/// Lines the buttons up after a text, at the height of `row`.
-fn line_up(buttons: &[Control], text: Option<&Text>, row: Area) -> Vec<Control> {
-    // A text's measured width has enough slack to serve as the first gap.
-    let mut x = text.map_or(row.x, |text| text.at.x + text.width()) + 2.0;
-    let mut placed = Vec::new();
-    for button in buttons {
-        let width = button.natural_width();
-        placed.push(button.clone().at(Area { x: x.floor(), width, ..row }));
-        x += width + GAP;
+/// The explanation that "Why?" opens. There is none if the view's own claim has nothing to do with the list.
+fn explained(input: &Input<'_>, outcome: &Outcome) -> Option<Explanation> {
+    let leading = input.leading()?;
+    match outcome.kind {
+        // The view has passed over the leading explanation.
+        Some(kind) if kind != leading.kind => input.explanations().iter().find(|other| other.kind == kind).cloned(),
+        Some(_) => Some(leading),
+        None => is_behind_claim(&leading, outcome).then_some(leading),
     }
-    placed
 }
 
-/// Draws the headline and its detail line, and places the buttons that belong to them.
-pub fn headline(input: &Input<'_>, outcome: &Outcome, line: Area, detail: Option<Area>) -> (Item, Vec<Control>) {
-    let plain = outcome.item("outcome", line, detail);
-    let buttons = buttons(input, outcome);
-    let Some(full) = text_of(&plain, 0).filter(|_| !buttons.is_empty()) else { return (plain, Vec::new()) };
-    let row = line.inset(0.0, (line.height - HEIGHT) / 2.0);
+/// Whether an explanation accounts for a claim of the view: it has just happened, or it is a problem of the same weight.
+fn is_behind_claim(explanation: &Explanation, claim: &Outcome) -> bool {
+    let is_recent = matches!(explanation.source, Source::Event | Source::Routine);
+    let is_same_problem = !claim.severity.is_fine() && Outcome::from(explanation).severity == claim.severity;
+    !claim.passes_over.contains(&explanation.kind) && (is_recent || is_same_problem)
+}
 
-    // The buttons follow the headline if that keeps `share` of its length, in one of its whole wordings.
-    let beside = |buttons: &[Control], share: f32| {
-        if full.at.x + full.width() + width(buttons) <= line.right() {
-            return Some((plain.clone(), line_up(buttons, Some(full), row)));
+/// Each compared run has its own story, so "Why?" lists the leading explanation of each run in which something is going on.
+pub(crate) fn menu_of_runs(input: &Input<'_>) -> Option<Control> {
+    if !is_offered(input) {
+        return None;
+    }
+    let mut entries = Vec::new();
+    for (side, title) in run_titles(input).into_iter().enumerate() {
+        let explanations = input.explanations_of(side);
+        if let Some(leading) = explanations.first().filter(|leading| leading.source != Source::Healthy) {
+            let question = Question { side, id: &leading.id() };
+            entries.push(Segment::new(format!("{} ({title})", leading.headline[0]), question.action()));
         }
-        let item = outcome.item("outcome", Area { width: line.width - width(buttons), ..line }, detail);
-        let text = text_of(&item, 0)?;
-        let words = text.content();
-        let is_long_enough = words.chars().count() as f32 >= full.content().chars().count() as f32 * share;
-        let placed = line_up(buttons, Some(text), row);
-        (is_long_enough && outcome.headline.contains(&words)).then_some((item, placed))
-    };
-    // Otherwise they follow the detail line, which the panel repeats in full.
-    let below = |buttons: &[Control]| {
-        let detail = detail?;
-        let item = outcome.item("outcome", line, Some(Area { width: detail.width - width(buttons), ..detail }));
-        let row = Area { y: detail.bottom() - LOW_HEIGHT, height: LOW_HEIGHT, ..detail };
-        let placed = line_up(buttons, text_of(&item, 1), row);
-        Some((item, placed))
-    };
-    let (why, more) = buttons.split_at(1);
-    let apart = || {
-        let (_, mut placed) = beside(why, 1.0)?;
-        let (item, menu) = below(more)?;
-        // The two rows are too close for one button to stand above the other.
-        let is_clear = menu.iter().all(|menu| !menu.area.overlaps(placed[0].area));
-        let is_same = text_of(&item, 0) == Some(full) && placed[0].area.x >= full.at.x + full.width();
-        placed.extend(menu);
-        (is_clear && is_same).then_some((item, placed))
-    };
-    let arranged = beside(&buttons, KEPT_SHARE_MIN)
-        .or_else(apart)
-        .or_else(|| below(&buttons))
-        .or_else(|| beside(why, KEPT_SHARE_MIN));
-    arranged.unwrap_or((plain, Vec::new()))
+    }
+    (!entries.is_empty()).then(|| Control::new(WHY, tr!("Why?"), ControlKind::Menu(entries, ButtonStyle::default())))
 }

@@ -140,6 +140,12 @@ impl Drop for Canvas {
     }
 }
 
+/// Whether the text of a picture is set in our own font. A host can choose another.
+pub fn has_own_font(svg: &Element) -> bool {
+    let families = computed(svg).and_then(|style| style.get_property_value("--sans"));
+    families.is_ok_and(|families| fonts::is_ours(&families))
+}
+
 fn computed(element: &Element) -> Result<CssStyleDeclaration, JsValue> {
     Ok(web_sys::window().ok_or("no window")?.get_computed_style(element)?.ok_or("no style")?)
 }

@@ -7,9 +7,14 @@ use web_sys::{CssFontFaceRule, CssStyleSheet, Document, Url};
 /// How the names of the families in `fonts.css` begin.
 const OURS: &str = "Logarium ";
 
+/// Whether a list of families begins with one of ours.
+pub fn is_ours(families: &str) -> bool {
+    unquoted(families).starts_with(OURS)
+}
+
 /// `[family, weight, url]` for each face. `None` unless each list of families begins with one of ours.
 pub fn faces(document: &Document, lists: [&str; 2]) -> Option<Array> {
-    if !lists.iter().all(|list| unquoted(list).starts_with(OURS)) {
+    if !lists.into_iter().all(is_ours) {
         return None;
     }
     our_faces(document)

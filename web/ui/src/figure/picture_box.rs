@@ -71,7 +71,7 @@ pub fn PictureBox(props: &PictureBoxProps) -> Html {
         let is_invalid = overlay.problem.as_ref().is_some_and(|problem| problem.source == control.id);
         let is_open = overlay.menu.as_ref().is_some_and(|menu| menu.id == control.id)
             || (props.is_explaining && control.id == views::WHY);
-        html! { <ControlBox key={control.id.as_str()} control={control.clone()} language={overlay.language} {is_invalid} {is_open} surface={surface.clone()} on_action={on_action.clone()} /> }
+        html! { <ControlBox key={control.id.as_str()} control={control.clone().at(overlay.area_of(control))} language={overlay.language} {is_invalid} {is_open} surface={surface.clone()} on_action={on_action.clone()} /> }
     };
     let onkeydown = {
         let surface = surface.clone();

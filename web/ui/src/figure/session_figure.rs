@@ -76,16 +76,27 @@ pub fn Figure(props: &FigureProps) -> Html {
     let onclose = use_callback(explained.setter(), |(), explained| explained.set(None));
     let inputs = (session.clone(), props.on_action.clone(), explained.setter(), is_explaining);
     let on_action = use_callback(inputs, |action, (session, on_action, explained, is_explaining)| match action {
-        Action::Show(name, id) if name == views::WHY => {
+        Action::Show(name, question) if name == views::WHY => {
             session.apply(why::prepare);
-            explained.set((!is_explaining).then(|| id.into()));
+            // A second press closes the panel. In compared runs the button is a menu, whose entries only open it.
+            let closes = *is_explaining && session.read(|player| player.sides() == 1);
+            explained.set((!closes).then(|| question.into()));
             Ok(())
         }
         action => perform(session, on_action.as_ref(), action),
     });
-    let why = (*explained).clone().map(|id| {
-        let (on_action, config_editor) = (on_action.clone(), props.config_editor.clone());
-        why::render(WhyProps { session: session.clone(), id, figure: node.clone(), on_action, config_editor, onclose })
+    let why = (*explained).clone().map(|question| {
+        // A changed config would reach all compared runs.
+        let config_editor = if sides == 1 { props.config_editor.clone() } else { None };
+        let on_action = on_action.clone();
+        why::render(WhyProps {
+            session: session.clone(),
+            question,
+            figure: node.clone(),
+            on_action,
+            config_editor,
+            onclose,
+        })
     });
     let figure = FigureProps { magnifies: props.magnifies && view != View::Overview, ..props.clone() };
     let props = SessionPictureProps { figure, on_action, is_explaining };

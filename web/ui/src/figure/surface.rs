@@ -26,6 +26,8 @@ pub struct Overlay {
     pub summary: AttrValue,
     /// The picture's language, which is English if its view is not translated.
     pub language: Language,
+    /// Whether text is set in our own font, and not in a host's.
+    has_own_font: bool,
     /// The id of the selected item.
     pub selected: Option<AttrValue>,
     /// The menu that is open.
@@ -89,6 +91,7 @@ impl Surface {
     /// Starts painting into an `<svg>`. `on_overlay` is called on every change of [`Surface::overlay`].
     pub fn attach(&self, svg: web_sys::Element, on_overlay: Callback<()>) {
         let mut state = self.0.borrow_mut();
+        state.overlay.has_own_font = super::canvas::has_own_font(&svg);
         state.display = Display::new(svg);
         state.on_overlay = on_overlay;
         state.paint();
@@ -189,7 +192,12 @@ impl Surface {
     pub fn toggle_menu(&self, id: &str) {
         self.update(|state| {
             let was_open = state.overlay.menu.as_ref().is_some_and(|menu| menu.id == id);
-            state.overlay.menu = OpenMenu::of(&state.picture, id).filter(|_| !was_open);
+            let mut menu = if was_open { None } else { OpenMenu::of(&state.picture, id) };
+            let control = state.picture.controls.iter().find(|control| control.id == id);
+            if let Some((menu, control)) = menu.as_mut().zip(control) {
+                menu.anchor = state.overlay.area_of(control);
+            }
+            state.overlay.menu = menu;
         });
     }
 
@@ -242,6 +250,12 @@ impl Surface {
 }
 
 impl Overlay {
+    /// Where a control is on screen.
+    pub fn area_of(&self, control: &Control) -> Area {
+        let shift = if self.has_own_font { control.slack } else { 0.0 };
+        Area { x: control.area.x - shift, ..control.area }
+    }
+
     /// Lists are replaced only when they differ, so comparing pointers is enough.
     fn is_same(&self, other: &Overlay) -> bool {
         Rc::ptr_eq(&self.controls, &other.controls)

@@ -18,8 +18,8 @@ pub type ConfigEditor = Callback<DecidingConfig, Option<Html>>;
 #[derive(Clone, PartialEq, Properties)]
 pub struct WhyProps {
     pub session: Session,
-    /// The id of the explanation that the button was pressed for.
-    pub id: AttrValue,
+    /// What the button was pressed for, as [`views::Question::parse`] reads it.
+    pub question: AttrValue,
     /// The figure that the panel lies in.
     pub figure: NodeRef,
     /// Carries out "Skip ahead".

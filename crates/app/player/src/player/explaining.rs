@@ -6,11 +6,17 @@ use explain::Explanation;
 
 use super::Player;
 
+pub struct RunExplanations {
+    /// What the run is called, if it is compared with others.
+    pub title: Option<String>,
+    /// The most important comes first.
+    pub explanations: Rc<[Explanation]>,
+}
+
 impl Player {
-    /// Gives the pictures on screen their "Why?" button. Compared runs have none, because each has its own story.
+    /// Gives the pictures on screen their "Why?" button.
     pub fn set_offers_why(&mut self, offers_why: bool) {
-        let is_single = self.sides() == 1;
-        self.viewport().set_offers_why(offers_why && is_single);
+        self.viewport().set_offers_why(offers_why);
     }
 
     /// Whether an explanation may be shown now. It may not while it would give away a question or a goal.
@@ -18,9 +24,13 @@ impl Player {
         self.viewport().may_explain()
     }
 
-    /// What is going on in the picture on screen, most important first. `None` until the view is loaded.
-    pub fn explanations(&self) -> Option<Rc<[Explanation]>> {
-        self.prepared().explanations()
+    /// What is going on in one run of the picture on screen. `None` until the view is loaded.
+    pub fn explanations(&self, side: usize) -> Option<RunExplanations> {
+        self.prepared().read_input(|input| {
+            input.runs.get(side)?;
+            let title = (input.runs.len() > 1).then(|| views::run_titles(input).swap_remove(side));
+            Some(RunExplanations { title, explanations: input.explanations_of(side) })
+        })?
     }
 
     /// Lets the most important explanation lead again, so that the headline reports the effect of a new action.

@@ -2,11 +2,14 @@
 
 use std::path::PathBuf;
 
-use explain::Explanation;
+use explain::{Color, Explanation, Kind};
 use picture::{Picture, Shape};
 use player::figures::Still;
 use regex_lite::Regex;
 use serde_json::Value;
+use views::View;
+
+use crate::support::{LAPTOP, at_step, frames, player_at, shipped};
 
 /// The width at which `renderLesson` draws a figure by default.
 const WIDTH: f32 = 1_012.0;
@@ -98,6 +101,13 @@ fn faults(case: &Case, seen: &Seen, says: &[String]) -> Vec<String> {
     faults
 }
 
+/// Whether the headline gives a problem that a timer will end, and the picture does not count down.
+fn lacks_countdown(picture: &Picture, all: &[Explanation]) -> bool {
+    let told = all.iter().find(|explanation| explanation.kind.id() == picture.facts["outcome.kind"]);
+    let has_timer = told.is_some_and(|told| told.color >= Color::Amber && told.next.is_some());
+    has_timer && picture.items.iter().all(|item| item.tone_as("countdown").is_none())
+}
+
 fn api_faults(case: &Case, first: &Explanation, seen: &Seen) -> Vec<String> {
     let mut faults = faults(case, seen, &case.says);
     let subjects = first.subject_names();
@@ -123,13 +133,15 @@ fn check(file: &str) {
     let mut has_failed = false;
     for case in cases(file) {
         let mut overview = still(&case, "overview");
-        let seen = drawn(&overview.picture(WIDTH, None));
-        let mut results = vec![("overview".to_owned(), faults(&case, &seen, &case.says), seen)];
-        for view in &case.views {
-            let seen = drawn(&still(&case, view).picture(WIDTH, None));
-            results.push((view.clone(), faults(&case, &seen, &[]), seen));
-        }
         let all = explain::explain_all(overview.player().expect("the figure runs").timeline(0));
+        let mut results = Vec::new();
+        for view in std::iter::once("overview").chain(case.views.iter().map(String::as_str)) {
+            let picture = still(&case, view).picture(WIDTH, None);
+            let seen = drawn(&picture);
+            let mut found = faults(&case, &seen, if view == "overview" { &case.says } else { &[] });
+            found.extend(lacks_countdown(&picture, &all).then(|| "has no countdown".to_owned()));
+            results.push((view.to_owned(), found, seen));
+        }
         let first = &all[0];
         let words = format!("{} {}", first.headline[0], first.full_detail());
         let seen = Seen { color: first.color.name().to_owned(), words };
@@ -178,5 +190,44 @@ fn every_kind_is_documented_and_names_a_lesson_that_exists() {
         assert!(page.contains(&format!("`{}`", kind.id())), "{} is not documented", kind.id());
         let lesson = kind.lesson().map(|slug| PathBuf::from(format!("../../../static/lessons/{slug}.toml")));
         assert!(lesson.is_none_or(|path| path.exists()), "the lesson of {} does not exist", kind.id());
+    }
+}
+
+#[test]
+fn a_full_queue_is_a_failure_only_if_the_application_drops_the_records() {
+    for (handler, words) in [("drop", "failed"), ("retry", "is retrying"), ("spill", "is retrying")] {
+        let choices = format!(r#"{{ library = "librdkafka", handler = "{handler}" }}"#);
+        let text =
+            shipped("scenarios/blocked-send-gap.toml").replace(r#"{ library = "java", handler = "drop" }"#, &choices);
+        let player = player_at(&course::scenario_from_text(&text).unwrap(), View::Buffer, 9_000);
+        let all = explain::explain_all(player.timeline(0));
+        let failed = all.iter().find(|explanation| explanation.kind == Kind::SendsFailed).unwrap();
+        assert!(failed.headline[0].contains(words), "{handler}: {}", failed.headline[0]);
+    }
+}
+
+#[test]
+fn a_transaction_is_not_stuck_while_its_last_request_is_on_the_way() {
+    let text = "overview until=10s\ncluster delay=100ms\ntopic t partitions=1\n1s p begin; send t a\n8s p commit\n8050ms p crash";
+    let mut player = Still::new(text, None, None).unwrap().player().unwrap().clone();
+    let mut kinds = Vec::new();
+    for millis in (8_060..=10_000).step_by(20) {
+        player.seek(engine::Time::from_millis(millis));
+        kinds.extend(explain::explain_all(player.timeline(0)).iter().map(|explanation| explanation.kind));
+    }
+    assert!(kinds.contains(&Kind::Committed) && !kinds.contains(&Kind::TransactionStuck), "{kinds:?}");
+}
+
+#[test]
+fn the_consumer_view_and_its_explanation_count_the_same_records() {
+    let (_, mut player) = at_step("poll-timeout", "slow-day");
+    for seconds in 55..=66 {
+        player.seek(engine::Time::from_millis(seconds * 1_000));
+        let picture = frames(&mut player, LAPTOP).pop().unwrap();
+        let all = player.explanations(0).unwrap().explanations;
+        let repeated = all.iter().find(|explanation| explanation.kind == Kind::Reprocessed);
+        let drawn = (picture.facts["outcome.claim"] == "reprocessed").then(|| &picture.facts["outcome.records"]);
+        assert_eq!(repeated.map(|repeated| repeated.count.to_string()).as_ref(), drawn, "at {seconds} s");
+        assert!(seconds < 66 || drawn.is_some());
     }
 }

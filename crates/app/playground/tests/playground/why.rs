@@ -4,6 +4,7 @@ use engine::Time;
 use explain::Find;
 use figure::script::Script;
 use picture::{Action, ControlKind, Picture, Shape, Size};
+use player::figures::Still;
 use playground::Opening;
 use playground::configs::{Edit, Owner, deciding};
 use presentation::why::{Content, Why, offered_in};
@@ -32,7 +33,7 @@ fn stuck() -> Page {
 
 fn open(page: &mut Page) -> Why {
     let picture = page.picture(SIZES[1]);
-    Why::open(&page.player, offered_in(&picture).expect("the headline has its button")).expect("it holds")
+    Why::open(&page.player, offered_in(&picture, 0).expect("the headline has its button")).expect("it holds")
 }
 
 fn follow(page: &mut Page, why: &mut Why) -> Content {
@@ -121,7 +122,7 @@ fn a_changed_config_reaches_declared_clients_and_those_that_the_script_starts() 
 #[test]
 fn the_buttons_leave_the_headline_its_room_and_are_not_exported() {
     let mut page = stuck();
-    for view in [View::Overview, View::Topic, View::Group, View::Timeline, View::Consumer] {
+    for view in [View::Overview, View::Topic, View::Group, View::Timeline, View::Consumer, View::Keys] {
         page.player.set_view(view);
         for size in SIZES.into_iter().chain([Size::new(640.0, 420.0), Size::new(480.0, 440.0)]) {
             page.player.set_offers_why(false);
@@ -129,24 +130,56 @@ fn the_buttons_leave_the_headline_its_room_and_are_not_exported() {
             page.player.set_offers_why(true);
             let picture = page.picture(size);
             assert!(headline_length(&picture) * 100 >= plain * 66, "{view:?} at {size:?}");
-            assert!(offered_in(&picture).is_some(), "{view:?} at {size:?}");
+            assert!(offered_in(&picture, 0).is_some(), "{view:?} at {size:?}");
             let flaws = Vec::from_iter(picture::check::flaws(&picture, &[]).iter().map(|flaw| format!("{flaw:?}")));
             let is_own = |flaw: &&String| flaw.contains(" why") || flaw.contains(views::MORE);
             assert_eq!(flaws.iter().find(is_own), None, "{view:?} at {size:?}");
             let exported = page.player.exported_picture(size).unwrap();
-            assert_eq!(offered_in(&exported), None);
+            assert_eq!(offered_in(&exported, 0), None);
             assert_eq!(exported.items, picture.items);
         }
     }
 }
 
 #[test]
+fn each_compared_run_has_its_own_explanation() {
+    // The first view draws both runs under one headline, and the second draws a picture for each.
+    for view in ["group", "topic"] {
+        let text = STUCK.replace("overview", view).replace("protocol=consumer", "protocol=classic vs consumer");
+        let mut player = Still::new(&text, None, None).unwrap().player().unwrap().clone();
+        player.set_offers_why(true);
+        player.seek(Time(26_000_000));
+        let picture = player.picture(SIZES[1]).unwrap();
+
+        let contents =
+            [0, 1].map(|side| Why::open(&player, offered_in(&picture, side).unwrap()).unwrap().content(&player));
+        assert_eq!(contents.each_ref().map(|content| content.title), ["Why is the rebalance stuck?"; 2]);
+        assert_ne!(contents[0].run, contents[1].run);
+        let waits = contents.each_ref().map(|content| &content.rows.last().unwrap().note);
+        assert!(waits[0].contains("waiting for an assignment") && waits[1].contains("waiting for P2"), "{waits:?}");
+    }
+}
+
+#[test]
+fn why_is_not_offered_for_a_claim_that_no_explanation_accounts_for() {
+    let text = "consumer lead=all-committed until=30s\ntopic orders partitions=1\ngroup A,B\n1s p send orders a,b,c";
+    let mut player = Still::new(text, None, None).unwrap().player().unwrap().clone();
+    player.set_offers_why(true);
+    player.seek(Time(30_000_000));
+    let picture = player.picture(SIZES[1]).unwrap();
+    assert_eq!(picture.facts["outcome.claim"], "all-committed");
+    assert_eq!(offered_in(&picture, 0), None);
+    assert!(picture.controls.iter().any(|control| control.id == views::MORE), "the idle member is listed");
+}
+
+#[test]
 fn nothing_is_explained_while_the_future_is_hidden() {
     let mut page = stuck();
-    let id = offered_in(&page.picture(SIZES[1])).unwrap().to_owned();
+    let picture = page.picture(SIZES[1]);
+    let question = offered_in(&picture, 0).unwrap();
     page.player.set_hides_future(true);
-    assert_eq!(offered_in(&page.picture(SIZES[1])), None);
-    assert!(Why::open(&page.player, &id).is_none());
+    assert_eq!(offered_in(&page.picture(SIZES[1]), 0), None);
+    assert!(Why::open(&page.player, question).is_none());
     assert!(page.player.key_moments().iter().all(|moment| moment.is_past));
 }
 

@@ -1,10 +1,11 @@
 //! The config that decides a situation, with the value that it has at the playhead.
 
+use engine::Timeline;
 use engine::config_view::ConfigsOf;
-use explain::{Config, Subject};
+use explain::{Config, Explanation, Subject};
 use messages::tr;
 use moves::actions::Starts;
-use player::Player;
+use player::{Player, RunStats};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct DecidingConfig {
@@ -18,13 +19,19 @@ pub struct DecidingConfig {
 }
 
 impl DecidingConfig {
-    pub(super) fn new(player: &Player, config: &Config) -> DecidingConfig {
-        let sentence = match &config.owner {
-            Some(owner) => tr!("This config of {owner} decides it.", owner = player.subject().label(&owner.name())),
-            None => tr!("This config of the brokers decides it.").to_owned(),
+    /// The most important config of an explanation in one of the player's runs.
+    pub(super) fn of(player: &Player, side: usize, explanation: &Explanation) -> Option<DecidingConfig> {
+        let config = explanation.configs.first()?;
+        let sets_timer = explanation.next.as_ref().is_some_and(|next| next.timer.config == config.name);
+        let owner = config.owner.as_ref().map(|owner| player.subject().label(&owner.name()).to_owned());
+        let sentence = match (owner, sets_timer) {
+            (Some(owner), true) => tr!("This config of {owner} decides how long that takes."),
+            (Some(owner), false) => tr!("This config of {owner} decides it."),
+            (None, true) => tr!("This config of the brokers decides how long that takes.").to_owned(),
+            (None, false) => tr!("This config of the brokers decides it.").to_owned(),
         };
-        let value = value_of(player, config).filter(|value| !value.is_empty());
-        DecidingConfig { name: config.name, owner: config.owner.clone(), sentence, value }
+        let value = value_of(player.timeline(side), config).filter(|value| !value.is_empty());
+        Some(DecidingConfig { name: config.name, owner: config.owner.clone(), sentence, value })
     }
 
     /// A value with its meaning, such as "300000 (5 min)".
@@ -45,8 +52,7 @@ impl DecidingConfig {
     }
 }
 
-fn value_of(player: &Player, Config { name, owner }: &Config) -> Option<String> {
-    let run = player.timeline(0);
+fn value_of(run: &Timeline<RunStats>, Config { name, owner }: &Config) -> Option<String> {
     let starts = || Starts::new(run.scenario(), run.commands());
     let described = |of: ConfigsOf| run.configs(&of)?.into_iter().find(|entry| entry.name == *name)?.value;
     match owner {

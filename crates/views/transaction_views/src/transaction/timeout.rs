@@ -28,7 +28,8 @@ pub fn countdown(model: &Model<'_>) -> Option<Wait> {
     // In a picture that is read without motion, a timeout that nobody has set or will reach only distracts.
     let is_set =
         model.input.run().scenario.producers.iter().any(|it| it.configs.contains_key("transaction.timeout.ms"));
-    if model.input.subject.options.hides_default_limits && model.timeout.is_none() && !is_set {
+    let is_incidental = model.input.subject.options.hides_default_limits && model.timeout.is_none() && !is_set;
+    if is_incidental && !viewkit::status::is_awaited(model.input, TimerKind::Transaction) {
         return None;
     }
     let is_steady = model.rates.as_ref().is_some_and(|rates| rates.is_steady);

@@ -9,6 +9,7 @@ use messages::tr;
 use picture::Action;
 use player::Player;
 use presentation::why::{Content, Why, offered_in};
+use views::Question;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, KeyboardEvent};
 use yew::{Callback, Html, NodeRef, component, hook, html, use_effect_with, use_mut_ref, use_node_ref, use_state_eq};
@@ -36,7 +37,7 @@ fn Panel(props: &WhyProps) -> Html {
     let content = use_content(props, &model);
     let node = use_node_ref();
     let close = use_focus(props, &node, content.is_some());
-    let Some(Content { title, rows, ending, upcoming, config, lesson }) = content else { return Html::default() };
+    let Some(Content { title, run, rows, ending, upcoming, config, lesson }) = content else { return Html::default() };
     let language = props.session.view_language();
     let _language = language.enter();
     let session = props.session.clone();
@@ -59,8 +60,11 @@ fn Panel(props: &WhyProps) -> Html {
                 <button type="button" aria-label={tr!("Close" as "button")} onclick={close.reform(|_| ())}>{ Icon::Close.html() }</button>
             </div>
             <div class="why-body">
-                { sections::causes(&rows, &onseek) }
-                if let Some(ending) = ending { <p class="why-ending">{ ending }</p> }
+                <div class="why-story">
+                    if let Some(run) = run { <p class="why-run">{ run }</p> }
+                    { sections::causes(&rows, &onseek) }
+                    if let Some(ending) = ending { <p class="why-ending">{ ending }</p> }
+                </div>
                 if let Some(upcoming) = &upcoming { { sections::upcoming(upcoming, &onskip) } }
                 if let Some(config) = &config { { sections::config(config, props.config_editor.as_ref()) } }
                 if let Some(slug) = lesson { <LessonLink {slug} {language} figure={props.figure.clone()} /> }
@@ -92,16 +96,19 @@ fn skip_ahead(props: &WhyProps, model: &Model, until: Time) {
 fn use_content(props: &WhyProps, model: &Model) -> Option<Content> {
     let content = use_state_eq(|| None);
     let (setter, model) = (content.setter(), Rc::clone(model));
-    let WhyProps { session, id, figure, onclose, .. } = props.clone();
-    use_effect_with((session, id, onclose), move |(session, id, onclose)| {
+    let WhyProps { session, question, figure, onclose, .. } = props.clone();
+    use_effect_with((session, question, onclose), move |(session, question, onclose)| {
+        model.take();
         figure.get().iter().for_each(|node| sheet::adopt(node, "why", || include_str!("why.css").to_owned()));
-        let (id, onclose, throttle) = (id.clone(), onclose.clone(), Throttle::default());
+        let question = question.clone();
+        let onclose = onclose.clone();
+        let throttle = Throttle::default();
         let subscription = session.on_frame(move |session| {
             if !throttle.is_due(INTERVAL_MS) && session.read(Player::is_playing) {
                 return;
             }
             keep_below_headline(session, &figure);
-            let next = update(session, &model, &id);
+            let next = update(session, &model, &question);
             match next {
                 Some(next) => setter.set(Some(next)),
                 None => onclose.emit(()),
@@ -112,7 +119,8 @@ fn use_content(props: &WhyProps, model: &Model) -> Option<Content> {
     (*content).clone()
 }
 
-fn update(session: &Session, model: &Model, id: &str) -> Option<Content> {
+fn update(session: &Session, model: &Model, question: &str) -> Option<Content> {
+    let question = Question::parse(question)?;
     let picture = session.picture().unwrap_or_default();
     session.read(|player| {
         let subject = player.subject();
@@ -122,9 +130,12 @@ fn update(session: &Session, model: &Model, id: &str) -> Option<Content> {
         }
         let mut model = model.borrow_mut();
         match &mut *model {
+            Some(why) if !why.has_run(player) => return None,
             Some(why) => why.follow(player, &picture),
             // The pause may have revealed a newer headline than the one that the button belonged to.
-            None => *model = Why::open(player, id).or_else(|| Why::open(player, offered_in(&picture)?)),
+            None => {
+                *model = Why::open(player, question).or_else(|| Why::open(player, offered_in(&picture, question.side)?))
+            }
         }
         Some(model.as_ref()?.content(player))
     })

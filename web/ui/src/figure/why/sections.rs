@@ -49,7 +49,7 @@ pub fn upcoming(upcoming: &Upcoming, onskip: &Callback<Time>) -> Html {
                     <button type="button" onclick={onskip.reform(move |_| until)}>{ tr!("Skip ahead") }{ icon(FAST_FORWARD) }</button>
                 }
             </div>
-            if !upcoming.then.is_empty() { <p>{ upcoming.then }</p> }
+            if !upcoming.then.is_empty() { <p>{ &upcoming.then }</p> }
         </div>
     }
 }
