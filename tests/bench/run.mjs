@@ -1,7 +1,7 @@
 // Measures the app in Chromium on software raster: renders of Yew while nothing changes, and main-thread time per frame
 // in lessons, with 300 and 1,000 moving records, and while a group of 200 members and 1,000 partitions rebalances.
 // Started by `cargo xtask bench`. Prints one line for each target, and exits with 1 if one is missed.
-// Arguments select what to measure: lessons, `idle`, `tabs`, `crowds` or `overview`.
+// Arguments select what to measure: lessons, `idle`, `tabs`, `crowds`, `long` or `overview`.
 import { readFileSync } from "node:fs";
 
 import { launch } from "../browser/chromium.mjs";
@@ -55,16 +55,20 @@ const group = {
   duration: "10 min",
 };
 
-async function play(base, scenario, view, speed) {
+const system = JSON.parse(readFileSync(new URL("overview.json", import.meta.url), "utf8"));
+
+// `start` is the simulated time at which the page opens, in milliseconds.
+async function play(base, scenario, view, { speed, start = 0 } = {}) {
   const context = await browser.newContext({ viewport: { width: 1280, height: 800 } });
   const page = await context.newPage();
   await page.goto(base);
-  const link = await page.evaluate(async (scenario) => {
+  const link = await page.evaluate(async ([scenario, start]) => {
     const api = await import(new URL("logarium.js", document.baseURI).href);
     await api.default();
     const simulation = new api.Simulation(scenario);
+    simulation.seek(start);
     return simulation.link();
-  }, scenario);
+  }, [scenario, start]);
   await page.goto(`${base}#/s/${encodeURIComponent(link)}?debug`);
   await page.reload();
   await page.locator("#loading").waitFor({ state: "detached" });
@@ -78,8 +82,8 @@ async function play(base, scenario, view, speed) {
   return { context, page };
 }
 
-async function frameTime(base, scenario, view) {
-  const { context, page } = await play(base, scenario, view);
+async function frameTime(base, scenario, view, start) {
+  const { context, page } = await play(base, scenario, view, { start });
   // The button is below a tall stage.
   await page.evaluate(() => scrollTo(0, 0));
   await page.waitForTimeout(4_000);
@@ -90,7 +94,6 @@ async function frameTime(base, scenario, view) {
 
 // A frame of 6 topics, 60 partitions, 8 producers and 4 groups may cost as much as one of the slowest other case.
 async function judgeOverview() {
-  const system = JSON.parse(readFileSync(new URL("overview.json", import.meta.url), "utf8"));
   const [times, ratios] = [[], []];
   for (let round = 0; round < 3; round++) {
     const inGroup = await frameTime(ownBase, group, "Group");
@@ -109,7 +112,7 @@ async function renders(page) {
 
 async function judgeIdle() {
   for (const view of ["Topic", "Cluster"]) {
-    const still = await play(ownBase, quiet, view, "0.1×");
+    const still = await play(ownBase, quiet, view, { speed: "0.1×" });
     // The start of the cluster is over by then; one request is on its way.
     await still.page.waitForTimeout(3_000);
     await still.page.getByRole("button", { name: /^pause/i }).first().click();
@@ -137,18 +140,24 @@ async function judgeTabs() {
   }
 }
 
-async function frames(what, scenario, view) {
-  await compare(`main-thread ms a frame, ${what}, ${view} view`, sites.bases, async (base) => ({ time: await frameTime(base, scenario, view) }));
+async function frames(what, scenario, view, start) {
+  await compare(`main-thread ms a frame, ${what}, ${view} view`, sites.bases, async (base) => ({ time: await frameTime(base, scenario, view, start) }));
 }
 
 async function judgeCrowds() {
   for (const view of ["Topic", "Producer", "Keys"]) await frames("1000 moving records", crowd(1000), view);
-  for (const view of ["Group", "Timeline"]) await frames("200 members rebalance", group, view);
+  for (const view of ["Group", "Timeline", "Overview"]) await frames("200 members rebalance", group, view);
   for (const records of [300, 1000]) await frames(`${records} moving records`, crowd(records), "Cluster");
   await frames("200 members rebalance", group, "Cluster");
 }
 
-const PARTS = { idle: judgeIdle, tabs: judgeTabs, crowds: judgeCrowds, overview: judgeOverview };
+// Explanations search the past, which must not make a frame dearer as a run grows.
+async function judgeLongRun() {
+  const scenario = { ...system, duration: "40 min" };
+  for (const view of ["Overview", "Group"]) await frames("after 30 simulated minutes", scenario, view, 30 * 60_000);
+}
+
+const PARTS = { idle: judgeIdle, tabs: judgeTabs, crowds: judgeCrowds, long: judgeLongRun, overview: judgeOverview };
 const named = process.argv.slice(2);
 for (const name of named.length > 0 ? named : [...LESSONS, ...MORE_LESSONS, ...Object.keys(PARTS)]) {
   await (PARTS[name] ?? judgeLesson)(name);

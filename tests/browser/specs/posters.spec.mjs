@@ -80,7 +80,7 @@ test("leaving a tab takes its poster away", async ({ page }) => {
   await page.getByRole("tab", { name: "Transactions" }).click();
   await expect(poster(page)).toContainText("Trip 1 is written");
   await page.getByRole("tab", { name: "Rebalances" }).click();
-  await expect(poster(page)).toContainText("2 partitions are not being read");
+  await expect(poster(page)).toContainText("P2 and P3 are not being read");
   await page.getByRole("tab", { name: "Keys" }).click();
   await expect(poster(page)).toHaveCount(0);
 });

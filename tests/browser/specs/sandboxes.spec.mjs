@@ -4,7 +4,7 @@ import { LAPTOP, PHONE } from "../lesson_page.mjs";
 import { published } from "../snippets.mjs";
 import { snippet, textToCopy } from "../share_dialog.mjs";
 
-const [OPEN, UNREAD, READ] = [/^Trip 3 is written but not committed/, /^2 partitions are not being read/, /^All 6 partitions are being read/];
+const [OPEN, UNREAD, READ] = [/^Trip 3 is written but not committed/, /^P2 and P3 are not being read/, /^All 6 partitions are being read/];
 
 const tab = (page, name) => page.getByRole("tab", { name });
 const button = (page, name) => page.locator(".figure").getByRole("button", { name });
@@ -97,7 +97,7 @@ for (const [input, options, activate] of [
       await owns("A", 3);
       await press(page, "Leave: Consumer A");
       await press(page, "Leave: Consumer C");
-      await says(page, /^No partition is being read/);
+      await says(page, /^analytics has no running consumer/);
       await press(page, "Restart: Consumer B");
       await owns("B", 6);
       await press(page, "Eager");

@@ -164,3 +164,27 @@ ask "D joins the group. How many members will there be?" members=3 | 4
   await answer.click();
   await expect(why(widget)).toBeVisible();
 });
+
+test("in compared runs, the button lists each run and opens the chosen one", async ({ course }) => {
+  const figure = "group at=26s until=26s\ntopic orders partitions=3\ngroup A protocol=classic vs consumer\n16s A stop-polling\n20s B join";
+  const widget = await course(`<logarium-widget figure="${figure}"></logarium-widget>`, { width: 1000 });
+  for (const [run, wait] of [["KIP-848", "waiting for P2"], ["classic", "waiting for an assignment"]]) {
+    await why(widget).click();
+    await widget.getByRole("menuitem", { name: new RegExp(run, "i") }).click();
+    await expect(panel(widget)).toContainText(wait);
+  }
+});
+
+test("the button stands close to the headline in our font, and clear of it in a host's font", async ({ course }) => {
+  for (const [font, gapMax] of [["", 20], ["--logarium-sans: sans-serif", 120]]) {
+    const head = `<style>logarium-widget { ${font} }</style>`;
+    const widget = await course(`<logarium-widget figure='${STUCK.replace("until=", "at=26s until=")}'></logarium-widget>`, { head, width: 1100 });
+    await why(widget).waitFor();
+    const gap = async () => {
+      const [text, button] = await Promise.all([headline(widget).locator("text").first().boundingBox(), why(widget).boundingBox()]);
+      return button.x - text.x - text.width;
+    };
+    await expect.poll(gap).toBeLessThan(gapMax);
+    expect(await gap()).toBeGreaterThan(0);
+  }
+});

@@ -51,7 +51,7 @@ pub struct Content {
     /// Which of several compared runs it is about.
     pub run: Option<String>,
     pub rows: Vec<Row>,
-    /// Says that the situation is over, if nothing has taken its place.
+    /// Says that the situation is over and nothing has taken its place, or that a replay is under way.
     pub ending: Option<&'static str>,
     pub upcoming: Option<Upcoming>,
     pub config: Option<DecidingConfig>,
@@ -146,13 +146,19 @@ impl Why {
     pub fn content(&self, player: &Player) -> Content {
         let _language = player.view().language(player.language()).enter();
         let Explanation { kind, lesson, .. } = &self.explanation;
+        let upcoming = self.upcoming(player);
+        let ending = match () {
+            () if player.is_replaying() => Some(tr!("The run is being replayed.")),
+            () if self.is_over => Some(tr!("This is no longer the case.")),
+            () => None,
+        };
         Content {
             title: kind.question(),
             run: self.run.clone(),
             rows: self.rows(player),
-            ending: self.is_over.then(|| tr!("This is no longer the case.")),
-            upcoming: self.upcoming(player),
-            config: DecidingConfig::of(player, self.side, &self.explanation),
+            ending,
+            config: DecidingConfig::of(player, self.side, &self.explanation, upcoming.is_some()),
+            upcoming,
             lesson: *lesson,
         }
     }
@@ -180,8 +186,10 @@ impl Why {
             rows.push(row(clock(cause.moment.time, true), cause.moment, &cause.title, &cause.note, cause.color));
         }
         let is_standing = matches!(source, Source::Wait | Source::Fact | Source::Healthy);
-        if !self.is_over && (is_standing || rows.is_empty()) {
-            let note = self.explanation.full_detail();
+        if !self.is_over && !player.is_replaying() && (is_standing || rows.is_empty()) {
+            // The detail line often begins with a cause, which has a row of its own here.
+            let detail = self.explanation.full_detail();
+            let note = causes.iter().find_map(|cause| detail.strip_prefix(&cause.sentence())).unwrap_or(detail).trim();
             let now = row(tr!("Now").to_owned(), self.seen, &headline[headline.len() - 1], note, *color);
             rows.push(Row { is_now: true, ..now });
         }
@@ -202,7 +210,8 @@ impl Why {
     fn upcoming(&self, player: &Player) -> Option<Upcoming> {
         let next = self.explanation.next.as_ref()?;
         let timer = &next.timer;
-        let now = player.now().max(timer.since);
+        // The picture's own countdown follows this time.
+        let now = player.shown_time().max(timer.since);
         if self.is_over || now >= timer.until || player.is_replaying() {
             return None;
         }

@@ -73,5 +73,5 @@ pub fn explain(sources: Sources<'_>, scope: &Scope) -> Vec<Explanation> {
             explanation.about(Subject::consumer(application));
         }
     }
-    ranking::rank(found, run.now)
+    ranking::rank(found, run.now, run.timeline.commands())
 }

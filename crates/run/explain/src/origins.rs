@@ -8,7 +8,7 @@ use messages::tr;
 
 use crate::explanation::{Cause, Explanation, Subject};
 use crate::rebalance;
-use crate::run::Run;
+use crate::run::{HARM_FRESH, Run};
 
 /// The latest event that took partitions from a member that had no chance to commit, with that member.
 pub fn interruption<'a>(run: &Run<'a>, group: &Name) -> Option<(&'a Event, &'a Name)> {
@@ -34,9 +34,20 @@ pub fn interruption<'a>(run: &Run<'a>, group: &Name) -> Option<(&'a Event, &'a N
 pub fn disruption(run: &Run<'_>, group: &Name, explanation: &mut Explanation) -> String {
     let rebalance = rebalance::latest(run, group);
     let interruption = interruption(run, group);
-    // An interruption is the cause unless an unrelated rebalance has completed in between.
+    // An interruption is the cause unless an unrelated rebalance has completed in between. A member that comes back at
+    // once starts a second rebalance, which is not unrelated.
     let settled = rebalance.as_ref().filter(|own| !own.is_first).and_then(|own| own.previous_end);
-    let is_current = |(event, _): &(&Event, &Name)| settled.is_none_or(|end| event.index > end.index);
+    let is_current = |(event, consumer): &(&Event, &Name)| {
+        let is_return = rebalance.as_ref().is_some_and(|own| {
+            let joined = latest!(
+                run,
+                EventKind::Group(GroupEvent::MemberJoined { member, .. }) if run.consumer_with_id(member) == Some(consumer)
+            );
+            let is_prompt = own.start.moment.time <= event.moment.time + HARM_FRESH;
+            is_prompt && joined.is_some_and(|joined| joined.index > event.index)
+        });
+        is_return || settled.is_none_or(|end| event.index > end.index)
+    };
     let Some((event, consumer)) = interruption.filter(is_current) else {
         let Some(rebalance) = rebalance.filter(|own| !own.is_first) else { return String::new() };
         return rebalance.add_trigger(run, explanation);

@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 
 use engine::sorting::Order;
+use engine::timeline::TimedCommand;
 use engine::{Duration, Time};
 
 use crate::explanation::{Color, Explanation};
@@ -12,34 +13,59 @@ use crate::run::{HARM_FRESH, RECENT};
 const EXPLANATIONS_MAX: usize = 12;
 const CAUSES_MAX: usize = 4;
 
+/// The fields of a variant are in the order in which they decide.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 enum Rank {
     FreshHarm,
-    /// An event, or a situation that a recent event has caused. A failure comes first, and then the latest.
+    /// An event, or a situation that a recent event has caused.
     Recent {
         is_failure: Reverse<bool>,
+        /// When the user gave the command that it goes back to.
+        commanded: Reverse<Option<Time>>,
         time: Reverse<Time>,
     },
     OldHarm,
-    /// Problems come before descriptions, and waits before facts.
     Standing {
         is_problem: Reverse<bool>,
+        is_outage: Reverse<bool>,
+        /// This counts only for a problem.
+        commanded: Reverse<Option<Time>>,
+        /// Waits come before facts.
         source: Source,
         color: Reverse<Color>,
+        /// A wait that a fault has caused is more telling than one that belongs to normal operation.
+        has_fault: Reverse<bool>,
     },
 }
 
-fn rank_of(explanation: &Explanation, now: Time) -> Rank {
+/// The time of the latest of the user's commands that is among the causes. A command and its first effect share a time.
+fn commanded(explanation: &Explanation, commands: &[TimedCommand]) -> Option<Time> {
+    let mut times = explanation.causes.iter().map(|cause| cause.moment.time);
+    times.rfind(|time| commands.binary_search_by_key(time, |command| command.moment.time).is_ok())
+}
+
+fn rank_of(explanation: &Explanation, now: Time, commands: &[TimedCommand]) -> Rank {
     let latest = explanation.causes.iter().rfind(|cause| cause.is_news).map(|cause| cause.moment.time);
     let is_within = |span: Duration| latest.is_some_and(|time| now <= time + span);
+    let commanded = commanded(explanation, commands);
     let Explanation { source, color, .. } = *explanation;
+    let is_problem = color >= Color::Amber;
     match source {
         Source::Harm if is_within(HARM_FRESH) => Rank::FreshHarm,
         Source::Harm => Rank::OldHarm,
-        Source::Event | Source::Wait | Source::Fact if is_within(RECENT) => {
-            Rank::Recent { is_failure: Reverse(color == Color::Red), time: Reverse(latest.unwrap_or(now)) }
-        }
-        _ => Rank::Standing { is_problem: Reverse(color >= Color::Amber), source, color: Reverse(color) },
+        Source::Event | Source::Wait | Source::Fact if is_within(RECENT) => Rank::Recent {
+            is_failure: Reverse(color == Color::Red),
+            commanded: Reverse(commanded),
+            time: Reverse(latest.unwrap_or(now)),
+        },
+        _ => Rank::Standing {
+            is_problem: Reverse(is_problem),
+            is_outage: Reverse(source == Source::Wait && color == Color::Red),
+            commanded: Reverse(if is_problem { commanded } else { None }),
+            source,
+            color: Reverse(color),
+            has_fault: Reverse(is_problem && explanation.causes.iter().any(|cause| cause.color >= Color::Amber)),
+        },
     }
 }
 
@@ -55,7 +81,7 @@ fn is_told_by(event: &Explanation, other: &Explanation) -> bool {
     goes_further && other.causes.iter().any(|cause| cause.event == Some(own))
 }
 
-pub fn rank(found: Vec<Explanation>, now: Time) -> Vec<Explanation> {
+pub fn rank(found: Vec<Explanation>, now: Time, commands: &[TimedCommand]) -> Vec<Explanation> {
     // An event never hides what it caused: the consequence takes its place.
     let is_event = |explanation: &Explanation| matches!(explanation.source, Source::Event | Source::Routine);
     let is_told = |own: &Explanation| is_event(own) && found.iter().any(|other| is_told_by(own, other));
@@ -66,7 +92,7 @@ pub fn rank(found: Vec<Explanation>, now: Time) -> Vec<Explanation> {
             list.push(explanation);
         }
     }
-    list.order_by_key(|own| (rank_of(own, now), own.source));
+    list.order_by_key(|own| (rank_of(own, now, commands), own.source));
 
     // Nothing is green while something is stuck or harmed.
     let is_stuck = |own: &Explanation| own.color >= Color::Amber || own.source == Source::Wait;

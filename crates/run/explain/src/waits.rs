@@ -27,6 +27,9 @@ pub(crate) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
     if draws(Aspects::PARTITIONS) {
         brokers::add(run, found);
     }
+    if draws(Aspects::TRANSACTIONS) {
+        coordinators::add_delayed(run, found);
+    }
     if draws(Aspects::ISOLATION.and(Aspects::PRODUCERS)) {
         transactions::add(run, found);
     }

@@ -2,7 +2,7 @@
 
 mod placement;
 
-use explain::{Explanation, Source};
+use explain::{Color, Explanation, Kind, Source};
 use messages::{tr, trn};
 use picture::{Action, ButtonStyle, ButtonVariant, Control, ControlKind, Segment};
 
@@ -84,19 +84,20 @@ fn buttons(input: &Input<'_>, outcome: &Outcome) -> Vec<Control> {
 /// The explanation that "Why?" opens. There is none if the view's own claim has nothing to do with the list.
 fn explained(input: &Input<'_>, outcome: &Outcome) -> Option<Explanation> {
     let leading = input.leading()?;
-    match outcome.kind {
+    let all = input.explanations();
+    let found = match outcome.kind {
+        Some(kind) if kind == leading.kind => return Some(leading),
         // The view has passed over the leading explanation.
-        Some(kind) if kind != leading.kind => input.explanations().iter().find(|other| other.kind == kind).cloned(),
-        Some(_) => Some(leading),
-        None => is_behind_claim(&leading, outcome).then_some(leading),
-    }
+        Some(kind) => all.iter().find(|other| other.kind == kind),
+        None => behind_claim(&all, outcome),
+    };
+    found.cloned()
 }
 
-/// Whether an explanation accounts for a claim of the view: it has just happened, or it is a problem of the same weight.
-fn is_behind_claim(explanation: &Explanation, claim: &Outcome) -> bool {
-    let is_recent = matches!(explanation.source, Source::Event | Source::Routine);
-    let is_same_problem = !claim.severity.is_fine() && Outcome::from(explanation).severity == claim.severity;
-    !claim.passes_over.contains(&explanation.kind) && (is_recent || is_same_problem)
+/// The problem that accounts for a claim of the view, or that its detail line mentions. It has the claim's color.
+fn behind_claim<'a>(all: &'a [Explanation], claim: &Outcome) -> Option<&'a Explanation> {
+    let mut problems = all.iter().filter(|it| it.color >= Color::Amber && it.kind != Kind::Action);
+    problems.find(|it| !claim.passes_over.contains(&it.kind) && Outcome::from(*it).severity == claim.severity)
 }
 
 /// Each compared run has its own story, so "Why?" lists the leading explanation of each run in which something is going on.

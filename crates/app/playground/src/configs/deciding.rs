@@ -1,5 +1,6 @@
 //! Changes the config that the "Why?" panel names, as if it had always had the new value.
 
+use engine::client::libraries::Library;
 use engine::{Command, InputError, Observer, Scenario, Timeline};
 use explain::Subject;
 
@@ -29,8 +30,9 @@ pub fn owner_of<O: Observer>(run: &Timeline<O>, subject: Option<&Subject>) -> Op
 
 /// A few values for a menu, including the current one. `None` if the owner has no such config.
 pub fn values<O: Observer>(run: &Timeline<O>, owner: &Owner, name: &str, current: &str) -> Option<Vec<String>> {
-    let sheet = Sheet::new(run, owner, When::FromStart).or_else(|_| Sheet::new(run, owner, When::Now)).ok()?;
-    let row = sheet.rows.into_iter().find(|row| row.name == name)?;
+    // A client may have been started later, or restarted with a library that has other configs.
+    let row_in = |when| Sheet::new(run, owner, when).ok()?.rows.into_iter().find(|row| row.name == name);
+    let row = row_in(When::FromStart).or_else(|| row_in(When::Now))?;
     let mut values = row.choices;
     values.extend(row.suggestions.iter().map(|value| (*value).to_owned()));
     if let (true, Ok(number)) = (values.is_empty(), current.parse()) {
@@ -55,6 +57,7 @@ fn neighbors(name: &str, number: u64) -> Vec<u64> {
 }
 
 /// Returns `setup` with the edit applied to the owner's declaration, and to every command that starts or alters it.
+/// Instances of a client that use another library than the running one stay as they are.
 pub(crate) fn applied<O: Observer>(
     run: &Timeline<O>,
     setup: &Scenario,
@@ -63,16 +66,26 @@ pub(crate) fn applied<O: Observer>(
 ) -> Result<Scenario, InputError> {
     // A script is not validated before it runs, so the edit is first tried by itself.
     let edits = std::slice::from_ref(edit);
-    let library = match owner.initial(run.scenario()) {
-        Ok((_, library)) => change(run, owner, When::FromStart, edits).map(|_| library)?,
-        Err(_) => change(run, owner, When::Now, edits).and_then(|_| super::values::current(run, owner))?.1,
-    };
+    let initial = owner.initial(run.scenario()).map(|(_, library)| library);
+    let library = super::values::current(run, owner).map(|(_, library, _)| library).or_else(|_| initial.clone())?;
+    let is_same = |other: &Library| other.dialect == library.dialect;
+    let is_declared = initial.is_ok_and(is_same);
+    change(run, owner, if is_declared { When::FromStart } else { When::Now }, edits)?;
+
     let apply = |configs: &mut Configs| super::change::apply(edits, owner, library, configs);
-    let mut next = owner.with_initial(setup, &apply);
+    let mut next = if is_declared { owner.with_initial(setup, &apply) } else { setup.clone() };
     for scripted in &mut next.script {
         match (&mut scripted.command, owner) {
-            (Command::Producer(spec), Owner::Producer(name)) if spec.name == *name => apply(&mut spec.configs),
-            (Command::Consumer(spec), Owner::Consumer(name)) if spec.name == *name => apply(&mut spec.configs),
+            (Command::Producer(spec), Owner::Producer(name))
+                if spec.name == *name && is_same(Library::of(&spec.client)) =>
+            {
+                apply(&mut spec.configs)
+            }
+            (Command::Consumer(spec), Owner::Consumer(name))
+                if spec.name == *name && is_same(Library::of_consumer(spec.client.as_deref())) =>
+            {
+                apply(&mut spec.configs)
+            }
             (Command::ShareConsumer(spec), Owner::ShareConsumer(name)) if spec.name == *name => {
                 apply(&mut spec.configs);
             }

@@ -1,9 +1,10 @@
 //! The "Why?" button, the content of its panel, and the deadline on the time bar.
 
-use engine::Time;
-use explain::Find;
+use engine::{Command, Time};
+use explain::{Find, Kind, explain_all};
 use figure::script::Script;
 use picture::{Action, ControlKind, Picture, Shape, Size};
+use player::Player;
 use player::figures::Still;
 use playground::Opening;
 use playground::configs::{Edit, Owner, deciding};
@@ -117,6 +118,46 @@ fn a_changed_config_reaches_declared_clients_and_those_that_the_script_starts() 
         let config = open(&mut page).content(&page.player).config.unwrap();
         assert_eq!(config.value.unwrap(), if consumer == "A" { "30000" } else { "300000" });
     }
+}
+
+#[test]
+fn the_partitioner_of_a_restarted_producer_can_be_changed() {
+    let mut page = stuck();
+    let owner = Owner::Producer("mobile-app".to_owned());
+    let values = deciding::values(page.player.timeline(0), &owner, "partitioner", "consistent_random").unwrap();
+    assert!(values.iter().any(|value| value == "murmur2_random"), "{values:?}");
+
+    let edit = Edit { name: "partitioner".to_owned(), value: "murmur2_random".to_owned() };
+    page.bench.reconfigure(&mut page.player, &owner, &edit).unwrap();
+    page.finish();
+    assert!(explain_all(page.player.timeline(0)).iter().all(|explanation| explanation.kind != Kind::KeysSplit));
+}
+
+/// Gives commands one after another in the default example, and returns the leading kind at times after the last.
+fn kinds_after(commands: Vec<Command>, millis: &[u64]) -> Vec<Kind> {
+    let scenario = course::scenario_from_text(include_str!("../../../../../static/scenarios/try-overview.toml"));
+    let player = Player::new(vec![(scenario.expect("the example is valid"), Vec::new())]).expect("it runs");
+    let mut run = player.timeline(0).clone();
+    run.seek(Time::from_millis(12_200));
+    for command in commands {
+        run.submit(command).expect("the command is valid");
+    }
+    let start = run.now();
+    let leading = |millis: &u64| {
+        run.seek(start + engine::Duration::from_millis(*millis));
+        explain_all(&run)[0].kind
+    };
+    millis.iter().map(leading).collect()
+}
+
+#[test]
+fn what_the_user_has_caused_leads_over_the_script_of_the_example() {
+    let crash = Command::Crash { client: "checkout".to_owned() };
+    assert_eq!(kinds_after(vec![crash], &[500, 2_800, 30_000]), [Kind::TransactionStuck; 3]);
+    let kill = Command::KillBroker { broker: 3 };
+    assert_eq!(kinds_after(vec![kill], &[500, 2_500, 6_000]), [Kind::LeaderDown; 3]);
+    let stop = Command::StopPoll { consumer: "A".to_owned() };
+    assert_eq!(kinds_after(vec![stop], &[4_000, 30_000]), [Kind::RebalanceStuck; 2]);
 }
 
 #[test]

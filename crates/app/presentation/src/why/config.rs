@@ -19,10 +19,17 @@ pub struct DecidingConfig {
 }
 
 impl DecidingConfig {
-    /// The most important config of an explanation in one of the player's runs.
-    pub(super) fn of(player: &Player, side: usize, explanation: &Explanation) -> Option<DecidingConfig> {
-        let config = explanation.configs.first()?;
-        let sets_timer = explanation.next.as_ref().is_some_and(|next| next.timer.config == config.name);
+    /// The most important config of an explanation in one of the player's runs. Below a countdown, that is the timer's.
+    pub(super) fn of(
+        player: &Player,
+        side: usize,
+        explanation: &Explanation,
+        has_countdown: bool,
+    ) -> Option<DecidingConfig> {
+        let timer = if has_countdown { explanation.next.as_ref().map(|next| next.timer.config) } else { None };
+        let of_timer = explanation.configs.iter().find(|config| Some(config.name) == timer);
+        let config = of_timer.or(explanation.configs.first())?;
+        let sets_timer = of_timer.is_some();
         let owner = config.owner.as_ref().map(|owner| player.subject().label(&owner.name()).to_owned());
         let sentence = match (owner, sets_timer) {
             (Some(owner), true) => tr!("This config of {owner} decides how long that takes."),

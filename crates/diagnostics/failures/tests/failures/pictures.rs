@@ -81,8 +81,8 @@ fn unstated(finding: &Finding, player: &mut Player) -> Option<String> {
         Kind::Reprocessed => &["reprocessed"],
         Kind::Unavailable => &["offline", "unwritable", "writes-refused", "unsafe-writes-refused", "too-few-in-sync"],
         Kind::Undelivered => &["failed", "sends-failed", "write-failed"],
-        // This problem is shown on the consumer's card instead of in the headline.
-        Kind::Rebalancing if player.svg(WIDE, Theme::Light).contains("max.poll.interval.ms exceeded") => return None,
+        // No claim states this problem.
+        Kind::Rebalancing if player.svg(WIDE, Theme::Light).contains("exceeded max.poll.interval.ms") => return None,
         Kind::Rebalancing => &[],
     };
     let picture = player.picture(WIDE).expect("the view is loaded");

@@ -105,7 +105,8 @@ pub(crate) fn split(run: &Run<'_>, wanted: Option<&str>) -> Option<Explanation> 
     // Keys can have been split for different reasons.
     let is_common = wanted.is_some() || keys.iter().all(|key| key.cause == example.cause);
     let reason = if is_common || reason.is_empty() { reason } else { tr!("Most recently: {cause}", cause = reason) };
-    explanation.because_both(&reason, risk).caused_by(Some(first_step)).caused_by(Some(second_step));
+    explanation.because_both(&reason, risk).because(tr!("Their order is at risk." as "records of split keys"));
+    explanation.caused_by(Some(first_step)).caused_by(Some(second_step));
     Some(explanation)
 }
 

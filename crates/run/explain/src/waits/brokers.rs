@@ -3,6 +3,7 @@
 use engine::event::TopicPartition;
 use engine::inspection::{Owner, TimerKind};
 use engine::snapshot::PartitionSnapshot;
+use engine::sorting::Order;
 use engine::{EventKind, NodeId};
 use messages::{tr, trn};
 
@@ -30,6 +31,8 @@ pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
             None => all.push(Troubled { kind, partitions: vec![partition], state }),
         }
     }
+    // One failed broker often causes several of these, and a partition that cannot be used at all matters most.
+    all.order_by_key(|troubled| !matches!(troubled.kind, Kind::Offline | Kind::LeaderDown | Kind::LeaderCutOff));
     for troubled in &all {
         let mut explanation = match troubled.kind {
             Kind::Offline => offline(run, troubled),

@@ -3,6 +3,7 @@
 use engine::NodeId;
 use engine::event::Name;
 use engine::inspection::{Owner, ProducerCondition, TimerKind};
+use engine::snapshot::PartitionSnapshot;
 use engine::topic_names::{CONSUMER_OFFSETS, TRANSACTION_STATE};
 use engine::transaction::WaitReason;
 use messages::{tr, trn};
@@ -12,20 +13,12 @@ use crate::find::Find;
 use crate::kind::Kind;
 use crate::run::Run;
 
+/// Adds the clients and groups whose coordinator is missing.
 pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
-    for (producer, inspected) in run.snapshot.producers.iter().zip(&run.inspection.producers) {
-        let call = producer.calls.first().filter(|call| call.reason == WaitReason::Coordinator);
-        let (Some(call), Some(id), ProducerCondition::Running) = (call, &producer.transactional_id, inspected.state)
-        else {
-            continue;
-        };
-        let label = run.label(&producer.name);
-        let headline =
-            tr!("{call}() of {producer} is waiting for its coordinator", call = call.call.method(), producer = label);
-        let mut explanation = Explanation::new(Kind::NoTransactionCoordinator, Color::Amber, headline);
-        let client = NodeId::Producer { name: producer.name.clone() };
+    for (name, id, mut explanation) in waiting_calls(run) {
+        let client = NodeId::Producer { name: name.clone() };
         if add_reason(run, TRANSACTION_STATE, id, Some(&client), &mut explanation) {
-            explanation.or(tr!("No coordinator")).holding_up(Subject::producer(&producer.name));
+            explanation.or(tr!("No coordinator")).holding_up(Subject::producer(name));
             found.push(explanation);
         }
     }
@@ -44,13 +37,52 @@ pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
     }
 }
 
+/// Adds the producers whose coordinator works, but waits for a follower that has failed and is still in the ISR.
+pub(super) fn add_delayed(run: &Run<'_>, found: &mut Vec<Explanation>) {
+    for (name, id, mut explanation) in waiting_calls(run) {
+        let subject = Subject::producer(name);
+        let is_explained = |it: &Explanation| it.kind == explanation.kind && it.waiters.contains(&subject);
+        let Some((partition, state)) = home(run, TRANSACTION_STATE, id) else { continue };
+        let Some(broker) = state.isr.iter().copied().find(|id| !run.is_up(*id)) else { continue };
+        if found.iter().any(is_explained) {
+            continue;
+        }
+        let rule = tr!("The coordinator cannot replicate {partition} while that broker is in the ISR.");
+        explanation.because_of(run.cause(run.broker_fault(broker)), &rule).blocked_by(Subject::Broker(broker));
+        run.ends_with(&mut explanation, run.inspection.timer(TimerKind::BrokerSession, &Owner::Broker(broker)));
+        explanation.or(tr!("A call is blocked")).holding_up(subject);
+        found.push(explanation);
+    }
+}
+
+/// The name and the transactional id of each producer that waits for its coordinator, and an explanation to complete.
+fn waiting_calls<'a>(run: &Run<'a>) -> Vec<(&'a Name, &'a Name, Explanation)> {
+    let mut waiting = Vec::new();
+    for (producer, inspected) in run.snapshot.producers.iter().zip(&run.inspection.producers) {
+        let call = producer.calls.first().filter(|call| call.reason == WaitReason::Coordinator);
+        let (Some(call), Some(id), ProducerCondition::Running) = (call, &producer.transactional_id, inspected.state)
+        else {
+            continue;
+        };
+        let label = run.label(&producer.name);
+        let headline =
+            tr!("{call}() of {producer} is waiting for its coordinator", call = call.call.method(), producer = label);
+        waiting.push((&producer.name, id, Explanation::new(Kind::NoTransactionCoordinator, Color::Amber, headline)));
+    }
+    waiting
+}
+
+/// The partition of an internal topic that an id belongs to, by name and state. `None` until that topic exists.
+fn home<'a>(run: &Run<'a>, topic: &str, id: &str) -> Option<(String, &'a PartitionSnapshot)> {
+    let partitions = &run.snapshot.topic(topic)?.partitions;
+    let number = engine::internal_partition::partition_for(id, partitions.len() as u32);
+    Some((format!("{topic}-{number}"), &partitions[number as usize]))
+}
+
 /// Says what is wrong with the coordinator of an id, which is the leader of one partition of an internal topic. Returns
 /// false if nothing is.
 fn add_reason(run: &Run<'_>, topic: &str, id: &str, client: Option<&NodeId>, explanation: &mut Explanation) -> bool {
-    let Some(internal) = run.snapshot.topic(topic) else { return add_shortage(run, topic, explanation) };
-    let number = engine::internal_partition::partition_for(id, internal.partitions.len() as u32);
-    let state = &internal.partitions[number as usize];
-    let partition = format!("{topic}-{number}");
+    let Some((partition, state)) = home(run, topic, id) else { return add_shortage(run, topic, explanation) };
     let absent = state.replicas.iter().copied().filter(|id| !state.isr.contains(id) || !run.is_up(*id));
 
     match state.leader {
@@ -65,14 +97,7 @@ fn add_reason(run: &Run<'_>, topic: &str, id: &str, client: Option<&NodeId>, exp
             explanation.because_of(run.cause(link), &tr!("Broker {broker} is its coordinator."));
             explanation.blocked_by(Subject::Broker(broker));
         }
-        Some(_) if state.isr.len() >= state.replicas.len().min(state.min_isr as usize) => {
-            // The coordinator's own write waits for a follower that has failed and is still in the ISR.
-            let failed = state.isr.iter().copied().find(|id| !run.is_up(*id));
-            let Some(broker) = failed.filter(|_| client.is_some()) else { return false };
-            let rule = tr!("The coordinator cannot replicate {partition} while that broker is in the ISR.");
-            explanation.because_of(run.cause(run.broker_fault(broker)), &rule).blocked_by(Subject::Broker(broker));
-            run.ends_with(explanation, run.inspection.timer(TimerKind::BrokerSession, &Owner::Broker(broker)));
-        }
+        Some(_) if state.isr.len() >= state.replicas.len().min(state.min_isr as usize) => return false,
         _ => {
             explanation.color = Color::Red;
             explanation

@@ -1,6 +1,7 @@
 //! Draws a callout beside a producer's connection that shows how a record's key is hashed to a partition.
 
 use engine::event::Decision;
+use engine::snapshot::ClientProcess;
 use engine::{Duration, Event};
 use keymap::descriptions::hash_function;
 use messages::tr;
@@ -68,6 +69,10 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, space
     for callout in callouts {
         let place = callout.producer.unwrap_or(0);
         let Some(card) = layout.producers.of(place).filter(|card| !layout.is_of_consumer(*card)) else { continue };
+        // A crashed producer has no wire for the callout to stand on.
+        if model.producers[place].now.is_some_and(|now| now.process == ClientProcess::Crashed) {
+            continue;
+        }
         let chip = routes::waiting_place(layout, card, card);
         let width = if layout.is_compact { card.width } else { width_in(room) };
         let above = Area::around(point(chip.center().x, chip.y - 2.0 - HEIGHT / 2.0), width, HEIGHT);
