@@ -37,7 +37,13 @@ tables! {
 
 /// Pauses the run and closes the open card, which would share the panel's place.
 pub(super) fn prepare(player: &mut Player) {
+    // A picture that stops in mid-motion is only a blend, whose countdown could differ from that of the panel.
+    let is_moving = player.is_playing() && !player.is_replaying();
+    let shown_time = player.shown_time();
     player.pause();
+    if is_moving {
+        player.seek(shown_time);
+    }
     let subject = player.subject();
     if let Some(id) = subject.selection.clone().filter(|id| subject.options.opens_cards && views::has_card(id)) {
         // Selecting it again clears the selection, which cannot fail.
