@@ -58,11 +58,14 @@ impl HeadlineHold {
 /// Gives a picture the headline of another, with its buttons.
 pub fn copy(source: &Picture, target: &mut Picture) {
     let Some(place) = target.items.iter().position(|item| item.id == ITEM) else { return };
-    let Some(headline) = source.items.iter().find(|item| item.id == ITEM) else { return };
-    target.items[place] = Rc::clone(headline);
-    if source.item(views::DEADLINE).is_none() {
-        // That countdown belongs to the later headline, and takes room that the earlier one may need.
-        target.items.retain(|item| item.id != views::DEADLINE);
+    let Some(source_place) = source.items.iter().position(|item| item.id == ITEM) else { return };
+    target.items[place] = Rc::clone(&source.items[source_place]);
+
+    // A countdown that belongs to the later headline takes room that the earlier one may need.
+    let has_deadline =
+        |picture: &Picture, place: usize| picture.items.get(place + 1).is_some_and(|item| item.id == views::DEADLINE);
+    if has_deadline(target, place) && !has_deadline(source, source_place) {
+        target.items.remove(place + 1);
     }
     copy_controls(source, target);
 }

@@ -19,7 +19,7 @@ fn log_of<'a>(evidence: Evidence<'a>, partition: &TopicPartition, state: &Partit
 
 /// The number of records in a partition, without markers and with those of aborted transactions.
 pub fn record_count(evidence: Evidence<'_>, partition: &TopicPartition, state: &PartitionSnapshot) -> u64 {
-    log_of(evidence, partition, state).map_or(0, |log| records_between(log, 0, log.log_end_offset))
+    log_of(evidence, partition, state).map_or(0, Log::data_record_count)
 }
 
 /// The number of records from one offset up to another.

@@ -26,6 +26,8 @@ pub(crate) struct Segment {
     pub batches: ChunkedList<Stored>,
     pub size_bytes: u64,
     pub record_count: u64,
+    /// How many of those records are transaction markers.
+    pub marker_count: u64,
     /// Relative offset and position.
     pub offset_index: ChunkedList<(u32, u32)>,
     /// Timestamp and relative offset.
@@ -45,6 +47,10 @@ pub(crate) struct Segment {
     pub aborted: Vec<AbortedTransaction>,
 }
 
+fn markers_in(batch: &Batch) -> u64 {
+    if batch.control.is_some() { u64::from(batch.count) } else { 0 }
+}
+
 impl Segment {
     pub fn new(base_offset: u64, created: Time, jitter_ms: i64) -> Segment {
         Segment {
@@ -52,6 +58,7 @@ impl Segment {
             batches: ChunkedList::default(),
             size_bytes: 0,
             record_count: 0,
+            marker_count: 0,
             offset_index: ChunkedList::default(),
             time_index: ChunkedList::default(),
             first_timestamp: 0,
@@ -111,6 +118,7 @@ impl Segment {
         self.bytes_since_index += u64::from(batch.size_bytes);
         self.size_bytes += u64::from(batch.size_bytes);
         self.record_count += u64::from(batch.count);
+        self.marker_count += markers_in(&batch);
         self.last_modified = now;
         self.has_index_file = true;
         self.batches.push(Stored { batch, position });
@@ -147,6 +155,7 @@ impl Segment {
         }
         let removed: u64 = self.batches.from(kept).map(|stored| u64::from(stored.batch.count)).sum();
         self.record_count -= removed;
+        self.marker_count -= self.batches.from(kept).map(|stored| markers_in(&stored.batch)).sum::<u64>();
         self.size_bytes = self.batches.get(kept).map_or(self.size_bytes, |first| u64::from(first.position));
         self.batches.truncate(kept);
         let base_offset = self.base_offset;

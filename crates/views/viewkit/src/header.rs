@@ -108,7 +108,7 @@ pub fn above(
     picture.controls.splice(0..0, buttons);
     // The overview has its legend beside the headline, so the detail line is tried first.
     let deadline = deadline::item(&picture, input, &outcome, [detail, line]);
-    picture.items.extend(deadline.map(Rc::new));
+    picture.items.splice(1..1, deadline.map(Rc::new));
     add_facts(&mut picture, &outcome);
     picture
 }

@@ -4,8 +4,8 @@ use engine::Time;
 use picture::Action;
 use views::View;
 use yew::{
-    AttrValue, Callback, Html, Properties, component, html, use_callback, use_effect_with, use_memo, use_node_ref,
-    use_state_eq,
+    AttrValue, Callback, Html, Properties, classes, component, html, use_callback, use_effect_with, use_memo,
+    use_node_ref, use_state_eq,
 };
 
 use super::drag::{Dragging, hold_page_under_tiles};
@@ -102,7 +102,7 @@ pub fn Figure(props: &FigureProps) -> Html {
     let props = SessionPictureProps { figure, on_action, is_explaining };
     let picture = lazy(Part::View(view), move || html! { <SessionPicture ..props.clone() /> });
     html! {
-        <div class="figure" data-view={view.id()} aria-busy={is_busy.then_some("true")} ref={node}>
+        <div class={classes!("figure", is_explaining.then_some("explaining"))} data-view={view.id()} aria-busy={is_busy.then_some("true")} ref={node}>
             <Previous session={session.clone()} />
             if let Some(above) = above { <div class="figure-panel">{ above }</div> }
             { picture }

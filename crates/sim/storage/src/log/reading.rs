@@ -64,6 +64,20 @@ impl Log {
         all - batches.map(|stored| u64::from(stored.batch.count)).sum::<u64>()
     }
 
+    /// Like [`Log::record_count`], but without transaction markers, and with only the visible part of the first batch.
+    pub fn data_record_count(&self) -> u64 {
+        let all: u64 = self.all_segments().map(|segment| segment.record_count - segment.marker_count).sum();
+        let start = self.log_start_offset;
+        let below = self.all_segments().take_while(|segment| segment.base_offset < start);
+        let batches =
+            below.flat_map(|segment| segment.batches.iter().take_while(|stored| stored.batch.base_offset < start));
+        let hidden = batches.filter(|stored| stored.batch.control.is_none()).map(|stored| {
+            let visible = stored.batch.end().saturating_sub(start);
+            u64::from(stored.batch.count).saturating_sub(visible)
+        });
+        all - hidden.sum::<u64>()
+    }
+
     /// The outcome of a batch's transaction, according to this log.
     fn fate(&self, batch: &Batch) -> Option<Fate> {
         let stamp = batch.stamp.filter(|_| batch.is_transactional && batch.control.is_none())?;

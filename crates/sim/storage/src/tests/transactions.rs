@@ -115,6 +115,24 @@ fn markers_take_78_bytes_and_one_offset() {
 }
 
 #[test]
+fn markers_do_not_count_as_data_after_truncation_or_deletion() {
+    let mut log = log_after(&[
+        Data(7, 0, 0, 3),
+        End(7, 0, Commit, 0, 1),
+        Data(7, 0, 3, 2),
+        End(7, 0, Abort, 0, 1),
+        Replicated(4),
+    ]);
+    assert_eq!([log.record_count(), log.data_record_count()], [7, 5]);
+    log.truncate_to(6, HOUR);
+    assert_eq!(log.data_record_count(), 5);
+    log.advance_log_start(1);
+    assert_eq!(log.data_record_count(), 4, "the first batch is partly visible");
+    log.advance_log_start(4);
+    assert_eq!(log.data_record_count(), 2);
+}
+
+#[test]
 fn invalid_epochs_and_sequences_are_rejected() {
     let check = |before: &[Step], step: Step, expected: Result<u64, &str>| {
         let found = take(&mut log_after(before), &step);

@@ -48,20 +48,25 @@ impl Aspect {
 
 /// Each consumer that subscribes as part of a group, with that group: those of the scenario, then those of commands.
 pub fn memberships<'a>(scenario: &'a Scenario, last: &'a Snapshot) -> Vec<(&'a str, &'a str)> {
+    names::distinct(with_repeats(scenario, last))
+}
+
+/// The same, except that a consumer of the scenario comes again once it has started.
+fn with_repeats<'a>(scenario: &'a Scenario, last: &'a Snapshot) -> impl Iterator<Item = (&'a str, &'a str)> + Clone {
     let consumers = scenario.consumers.iter().filter(|spec| spec.assign.is_empty());
     let specs = consumers.map(|spec| (&spec.name, &spec.configs));
     let specs = specs.chain(scenario.share_consumers.iter().map(|spec| (&spec.name, &spec.configs)));
     let planned = specs.filter_map(|(name, configs)| Some((name.as_str(), configs.get("group.id")?.as_str())));
     let assigns_itself =
         |name: &str| scenario.consumers.iter().any(|spec| !spec.assign.is_empty() && spec.name == name);
-    let started = last.consumers.iter().filter_map(|consumer| {
+    let started = last.consumers.iter().filter_map(move |consumer| {
         let membership = consumer.membership.as_ref()?;
         let is_manual = membership.state == ClientMemberState::Unsubscribed
             && (!membership.owned.is_empty() || assigns_itself(&consumer.name));
         (!is_manual).then_some((&*consumer.name, &*membership.group))
     });
     let sharing = last.share_consumers.iter().map(|consumer| (&*consumer.name, &*consumer.group));
-    names::distinct(planned.chain(started).chain(sharing))
+    planned.chain(started).chain(sharing)
 }
 
 fn groups<'a>(memberships: &[(&'a str, &'a str)]) -> Vec<&'a str> {
@@ -70,7 +75,7 @@ fn groups<'a>(memberships: &[(&'a str, &'a str)]) -> Vec<&'a str> {
 
 /// Every group of the first run.
 pub fn groups_in<'a>(input: &Input<'a>) -> Vec<&'a str> {
-    groups(&memberships(input.run().scenario, input.run().last))
+    names::distinct(with_repeats(input.run().scenario, input.run().last).map(|(_, group)| group))
 }
 
 fn subscribes(scenario: &Scenario, consumer: &str, topic: &str) -> bool {
@@ -86,13 +91,13 @@ pub fn groups_reading<'a>(scenario: &'a Scenario, last: &'a Snapshot, topic: &st
 
 /// The group in focus, or that of the consumer or topic in focus, or the first one.
 pub fn group_of<'a>(scenario: &'a Scenario, last: &'a Snapshot, subject: &Subject) -> Option<&'a str> {
-    let memberships = memberships(scenario, last);
+    let mut memberships = with_repeats(scenario, last);
     let focused = subject.focus.as_deref().and_then(|focus| {
         let focus = &focus[Aspect::of(subject).prefix().len()..];
-        let named = memberships.iter().find(|(_, group)| *group == focus);
-        named.or_else(|| memberships.iter().find(|(name, _)| *name == focus || subscribes(scenario, name, focus)))
+        let named = memberships.clone().find(|(_, group)| *group == focus);
+        named.or_else(|| memberships.clone().find(|(name, _)| *name == focus || subscribes(scenario, name, focus)))
     });
-    focused.or(memberships.first()).map(|(_, group)| *group)
+    focused.or_else(|| memberships.next()).map(|(_, group)| group)
 }
 
 /// A switch that leads to the other groups, if there are any.

@@ -6,7 +6,7 @@ use picture::{Area, Item, Picture};
 use crate::labels::Space;
 use crate::{Countdown, Font, Input, Outcome, gap};
 
-/// The id of its item.
+/// The id of its item, which directly follows the headline's.
 pub const DEADLINE: &str = "countdown:headline";
 const RING: f32 = 16.0;
 
