@@ -204,7 +204,8 @@ impl Animation {
         };
         let mut keyframes = pacing::merge(self.sides.iter().map(beats).collect());
         keyframes.extend(pacing::at_samples(self.sides.iter().map(|side| &side.samples[..]), stops));
-        let (first, last) = (self.rank(range.0), self.rank(range.1));
+        let first = self.rank(range.0);
+        let last = self.rank(range.1);
         keyframes.retain(|&Keyframe { position, .. }| {
             // Comparing the times first spares most of the searches for a rank.
             (first.0 < position.time || first < self.rank(position))

@@ -90,8 +90,10 @@ fn is_of_kind(item: &Item, kind: &str) -> bool {
 }
 
 fn ring(id: &str, around: Area, picture: &Picture, tone: Tone) -> Item {
-    let (area, room) = (around.inset(-3.0, -3.0), picture.size.area().inset(1.5, 1.5));
-    let (x, y) = (area.x.max(room.x), area.y.max(room.y));
+    let area = around.inset(-3.0, -3.0);
+    let room = picture.size.area().inset(1.5, 1.5);
+    let x = area.x.max(room.x);
+    let y = area.y.max(room.y);
     let area = Area::new(x, y, area.right().min(room.right()) - x, area.bottom().min(room.bottom()) - y);
     Item::new(id).with(Part::rect(area, 10.0).stroke(tone, 3.0)).floating()
 }
@@ -128,7 +130,8 @@ fn free_place(picture: &Picture, target: Area, width: f32) -> Option<Area> {
     let columns = within_reach(picture.size.width, width, (target.x, target.right()));
     for (y, down) in within_reach(picture.size.height, CALLOUT_HEIGHT, (target.y, target.bottom())) {
         for &(x, across) in &columns {
-            let (area, gap) = (Area::new(x, y, width, CALLOUT_HEIGHT), across + down);
+            let area = Area::new(x, y, width, CALLOUT_HEIGHT);
+            let gap = across + down;
             // The arrow needs some length to be seen.
             let cost = if gap < 12.0 && !target.holds(area) { 40.0 } else { gap };
             let cost = cost + area.center().distance(target.center()) / 8.0;

@@ -25,7 +25,8 @@ pub struct Comparison {
 
 impl Comparison {
     pub fn of(left: &Snapshot, right: &Snapshot) -> Comparison {
-        let (left, right) = (placement(left), placement(right));
+        let left = placement(left);
+        let right = placement(right);
         let differs = left.iter().filter_map(|(key, (_, partitions))| Some(right.get(key)?.1 != *partitions));
         Comparison { shared: differs.clone().count(), differing: differs.filter(|differs| *differs).count() }
     }
@@ -162,7 +163,9 @@ mod tests {
     #[test]
     fn pauses_are_listed_by_run() {
         let paused_for = |micros: u64| {
-            let (group, member, client) = (Name::from("g"), Name::from("A-id"), Name::from("A"));
+            let group = Name::from("g");
+            let member = Name::from("A-id");
+            let client = Name::from("A");
             let owned = vec![TopicPartition { topic: "events".into(), partition: 0 }];
             let owns = |owned| GroupEvent::AssignmentChanged { consumer: "A".into(), owned };
             let joins = GroupEvent::MemberJoined { broker: 1, group, member, client, instance: None };

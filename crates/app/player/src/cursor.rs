@@ -74,7 +74,9 @@ impl Cursor {
 
     pub fn go_to_keyframe(&mut self, index: usize) {
         let keyframe = &self.animation.keyframes[index];
-        (self.from, self.next, self.elapsed) = ((keyframe.position, keyframe.cue), index + 1, 0);
+        self.from = (keyframe.position, keyframe.cue);
+        self.next = index + 1;
+        self.elapsed = 0;
     }
 
     /// The index of the last key moment up to a position, or without one that of the last keyframe.
@@ -256,7 +258,8 @@ impl Cursor {
         if share >= 1.0 {
             return self.still(next, options);
         }
-        let (from, to) = (self.last_still(options), self.still(next, options));
+        let from = self.last_still(options);
+        let to = self.still(next, options);
         self.tween.take_if(|tween| !tween.is_between(&from, &to));
         // A button must not offer what only the next state allows.
         let controls = if share < ARRIVAL { &from } else { &to }.controls.clone();

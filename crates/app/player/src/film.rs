@@ -66,19 +66,22 @@ impl Film {
 
     /// Plays from the playhead to a position.
     pub(crate) async fn playing(mut player: Player, end: Position, size: Size) -> Film {
-        (player.transport, player.terminal) = (Transport::default(), Terminal::default());
+        player.transport = Transport::default();
+        player.terminal = Terminal::default();
         player.set_reduced_motion(false);
         let annotations = Annotations { hinted: None, ..player.viewport().annotations().clone() };
         player.viewport().set_annotations(Annotations { callout: None, ..annotations.clone() });
         player.play_to(end);
         player.prepare().await;
         player.viewport().cut();
-        let (mut pictures, mut micros) = (Vec::new(), u64::from(FRAME_MS) * 1_000);
+        let mut pictures = Vec::new();
+        let mut micros = u64::from(FRAME_MS) * 1_000;
         while player.is_playing() {
             pictures.extend(player.exported_picture(size));
             player.tick(micros);
             if pictures.len() == FRAMES_MAX {
-                (pictures, micros) = (pictures.into_iter().step_by(2).collect(), micros.saturating_mul(2));
+                pictures = pictures.into_iter().step_by(2).collect();
+                micros = micros.saturating_mul(2);
             }
             pause().await;
         }

@@ -7,7 +7,8 @@ use run_stats::RunStats;
 /// The topics, partitions, groups, producers and transactional ids of a run, and
 /// those that its scenario will start later.
 pub fn focus_names(run: &Timeline<RunStats>) -> Vec<String> {
-    let (snapshot, scenario) = (run.snapshot(0), run.scenario());
+    let snapshot = run.snapshot(0);
+    let scenario = run.scenario();
     let mut names: Vec<String> = snapshot.topics.iter().map(|topic| topic.name.to_string()).collect();
     names.extend(snapshot.groups.iter().map(|group| group.group.to_string()));
     names.extend(snapshot.producers.iter().map(|producer| producer.name.to_string()));

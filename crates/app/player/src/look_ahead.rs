@@ -208,7 +208,8 @@ impl LookAhead {
     }
 
     pub fn trace<'a>(&'a self, subject: &'a Subject) -> Trace<'a> {
-        let (scenario, touched) = (self.timeline.scenario(), &self.last_touched[..]);
+        let scenario = self.timeline.scenario();
+        let touched = &self.last_touched[..];
         Trace { scenario, events: &self.events, archive: self, last: &self.last, subject, touched }
     }
 
@@ -251,9 +252,14 @@ impl LookAhead {
     pub fn run<'a>(&'a self, snapshot: &'a Snapshot) -> Run<'a> {
         let (past, future) = self.events.split_at(self.count_until(snapshot.moment));
         let scenario = self.whole.as_ref().map_or(self.timeline.scenario(), |(_, whole)| whole);
-        let (last, disks) = (&*self.last, &self.timeline);
-        let (ownership, keys, samples) = (&self.ownership, &self.keys, &self.samples[..]);
-        let (audit, starts, refusal) = (self.timeline.observer().audit(), &self.starts, self.refusal.as_ref());
+        let last = &*self.last;
+        let disks = &self.timeline;
+        let ownership = &self.ownership;
+        let keys = &self.keys;
+        let samples = &self.samples[..];
+        let audit = self.timeline.observer().audit();
+        let starts = &self.starts;
+        let refusal = self.refusal.as_ref();
         Run {
             archive: self,
             audit,

@@ -89,7 +89,8 @@ impl Recorder {
     pub fn charts(&mut self, player: &mut Player, side: usize, source: Source) -> Vec<Chart> {
         let timeline = &mut player.runs.timelines_mut()[side];
         self.catch_up(timeline);
-        let (now, present) = (timeline.now(), read(timeline));
+        let now = timeline.now();
+        let present = read(timeline);
         let samples = self.samples.range(..now).chain([(&now, &present)]);
         let samples: Vec<_> =
             samples.map(|(time, readings)| (time.0 as f32 / now.0.max(1) as f32, &readings[..])).collect();
@@ -106,7 +107,8 @@ impl Recorder {
             self.run = Some((timeline.scenario().clone(), timeline.commands().to_vec()));
             self.samples.clear();
         }
-        let (here, interval) = (timeline.moment(), sampling::interval(timeline.now()));
+        let here = timeline.moment();
+        let interval = sampling::interval(timeline.now());
         self.samples.retain(|time, _| time.0.is_multiple_of(interval));
         for time in (0..here.time.0.div_ceil(interval)).map(|count| Time(count * interval)) {
             self.samples.entry(time).or_insert_with(|| {

@@ -222,7 +222,8 @@ pub(crate) fn hidden_switches(picture: &Picture) -> Vec<course::Control> {
             continue;
         };
         if controls.last().is_none_or(|last| last.setting != *setting) {
-            let (setting, label) = (setting.clone(), label.to_owned());
+            let setting = setting.clone();
+            let label = label.to_owned();
             controls.push(course::Control { setting, label, choices: Vec::new(), all_clients: false, embedded: None });
         }
         // If the menu does not list the current value, as for a number, the control gets a text field instead of

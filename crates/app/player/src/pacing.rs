@@ -115,7 +115,8 @@ fn join(beats: Vec<(Moment, Beat)>) -> Vec<(Moment, Beat)> {
 
 /// For a view with a clock: time first passes up to each beat, and then the beat happens.
 pub fn with_waits(keyframes: Vec<Keyframe>, start: Time, shown_max: u64) -> Vec<Keyframe> {
-    let (mut paced, mut before) = (Vec::new(), start);
+    let mut paced = Vec::new();
+    let mut before = start;
     for mut keyframe in keyframes {
         let time = keyframe.position.time;
         let gap = time.0.saturating_sub(before.0);
@@ -136,7 +137,8 @@ pub fn with_waits(keyframes: Vec<Keyframe>, start: Time, shown_max: u64) -> Vec<
 /// For live play: the time before each keyframe passes in real time, which leaves the user time to act. In a view
 /// without a clock, a beat's own motion covers the last part of it.
 pub fn with_ticks(keyframes: Vec<Keyframe>, start: Time, has_clock: bool) -> Vec<Keyframe> {
-    let (mut paced, mut before) = (Vec::new(), start.0);
+    let mut paced = Vec::new();
+    let mut before = start.0;
     for keyframe in keyframes {
         let time = keyframe.position.time.0;
         let end = time.saturating_sub(if has_clock { 1 } else { keyframe.micros });
@@ -160,7 +162,8 @@ pub fn fit(keyframes: &[Keyframe], (least, most): (u64, u64)) -> Vec<Keyframe> {
     let total: u64 = keyframes.iter().map(|keyframe| keyframe.micros).sum();
     let stride = keyframes.len().div_ceil((most / KEYFRAME_MIN) as usize).max(1);
     let mut kept = Vec::new();
-    let (mut micros, mut key_moment) = (0, None);
+    let mut micros = 0;
+    let mut key_moment = None;
     for (index, keyframe) in keyframes.iter().enumerate() {
         micros += keyframe.micros;
         key_moment = keyframe.key_moment.clone().or(key_moment);
@@ -178,7 +181,8 @@ pub fn fit(keyframes: &[Keyframe], (least, most): (u64, u64)) -> Vec<Keyframe> {
 pub fn evenly(keyframes: Vec<Keyframe>, (start, end): (Time, Time)) -> Vec<Keyframe> {
     let interval = (end.since(start).0 / EVEN_INTERVALS_MAX).max(EVEN_INTERVAL_MIN);
     let mut regular = (1..).map(|count| Time(start.0 + count * interval)).peekable();
-    let (mut paced, mut before) = (Vec::new(), start);
+    let mut paced = Vec::new();
+    let mut before = start;
     let mut push = |keyframe: Keyframe| {
         let micros = keyframe.position.time.since(before).0.max(1);
         before = keyframe.position.time;

@@ -162,7 +162,9 @@ impl Player {
         other.set_language(self.language());
         other.set_reduced_motion(self.viewport.get_mut().is_motion_reduced);
         self.previous = None;
-        (self.transport, self.viewport, self.subject) = (other.transport, other.viewport, other.subject);
+        self.transport = other.transport;
+        self.viewport = other.viewport;
+        self.subject = other.subject;
         self.runs.replace(other.runs);
     }
 

@@ -58,7 +58,8 @@ pub fn times(stops: &[Time], end: Time) -> Vec<Time> {
 
 /// Samples at the start of the run, at these times, and at the turning points between them.
 pub async fn samples(timeline: &mut Timeline<RunStats>, times: &[Time]) -> Vec<Sample> {
-    let (mut samples, mut located) = (vec![take(timeline, Time::ZERO, &Sample::default()).await], 0);
+    let mut samples = vec![take(timeline, Time::ZERO, &Sample::default()).await];
+    let mut located = 0;
     for &time in times {
         while let Some(before) = samples.last().filter(|before| before.time < time) {
             let mut sample = take(timeline, time, before).await;

@@ -102,7 +102,9 @@ impl Simulated {
             return known.verdict.clone();
         }
         let verdict = prediction.answer_in_slices(scenario, settings).await.map_err(|error| error.to_string());
-        let (prediction, scenario, settings) = (prediction.clone(), scenario.clone(), settings.clone());
+        let prediction = prediction.clone();
+        let scenario = scenario.clone();
+        let settings = settings.clone();
         let answered = &mut self.0.borrow_mut().answered;
         answered.insert(0, Answered { prediction, scenario, settings, verdict: verdict.clone() });
         answered.truncate(ANSWERED_MAX);

@@ -109,7 +109,8 @@ impl Terminal {
     /// Runs a shell snippet to its end on every side, and returns what it printed on the first. The variables and files
     /// of the first side are the ones that are kept. What a user types goes to [`AttachedTerminal::enter`] instead.
     pub(crate) fn run(&mut self, runs: &mut Runs, text: &str) -> Printed {
-        let (time, before) = (runs.now(), self.shell().clone());
+        let time = runs.now();
+        let before = self.shell().clone();
         let results = runs.operate(|timeline| {
             let mut shell = before.clone();
             ((Interpreter::get().run)(&mut shell, timeline, text), shell)
@@ -148,7 +149,9 @@ impl Terminal {
     pub(crate) fn adopt_replay(&mut self, replay: &mut Terminal) {
         let Tab { shell, entries, entry_count, .. } = std::mem::take(replay.active_mut());
         let tab = self.active_mut();
-        (tab.shell, tab.entries, tab.entry_count) = (shell, entries, entry_count);
+        tab.shell = shell;
+        tab.entries = entries;
+        tab.entry_count = entry_count;
     }
 
     /// Removes the finished commands from every tab's screen. The history and the files stay.
@@ -187,7 +190,8 @@ impl Terminal {
             let client = tab.foreground.as_ref().and_then(|it| it.runs.first()?.job.client()).map(str::to_string);
             TerminalTab { number: tab.number, activity: tab.activity(), client }
         };
-        let (tabs, active) = (&self.tabs, self.active());
+        let tabs = &self.tabs;
+        let active = self.active();
         let running =
             active.foreground.iter().map(|it| ConsoleEntry { number: active.entry_count, ..it.entry.clone() });
         let mut jobs = active.foreground.iter().flat_map(|foreground| &foreground.runs).map(|run| &run.job);

@@ -52,7 +52,8 @@ impl TileDrag {
 }
 
 fn hold(player: &mut Player, selection: Option<String>, at: Option<Point>) {
-    let (subject, pointer) = (player.subject().clone(), at.map(|at| (at.x as i32, at.y as i32)));
+    let subject = player.subject().clone();
+    let pointer = at.map(|at| (at.x as i32, at.y as i32));
     let board = subject.board.map(|board| BoardState { pointer, ..board });
     player.set_subject(Subject { selection, board, ..subject });
 }

@@ -67,14 +67,17 @@ impl Transport {
     pub(crate) fn play(&mut self, runs: &mut Runs) -> bool {
         let can_play = runs.make_room_to_play();
         if can_play {
-            (self.is_playing, self.stop, self.unattended) = (true, None, 0);
+            self.is_playing = true;
+            self.stop = None;
+            self.unattended = 0;
             self.replay = None;
         }
         can_play
     }
 
     pub(crate) fn play_to(&mut self, stop: Position) {
-        (self.is_playing, self.stop) = (true, Some(stop));
+        self.is_playing = true;
+        self.stop = Some(stop);
         self.replay = None;
     }
 
@@ -91,7 +94,8 @@ impl Transport {
     /// Sets where the replay has rewound to, and the display time from there to its end and its limit.
     pub(crate) fn pace_replay(&mut self, from: Time, length: u64, display_max: Option<Duration>) {
         if let Some(replay) = &mut self.replay {
-            (replay.from, replay.length) = (from, length);
+            replay.from = from;
+            replay.length = length;
             replay.play_max = display_max.map_or(replay.play_max, |limit| limit.0);
         }
     }
@@ -114,7 +118,8 @@ impl Transport {
 
     /// Plays or pauses, and keeps the stop.
     pub(crate) fn set_playing(&mut self, is_playing: bool) {
-        (self.is_playing, self.unattended) = (is_playing, 0);
+        self.is_playing = is_playing;
+        self.unattended = 0;
     }
 
     /// Lets real time pass. Returns whether the user has acted recently.

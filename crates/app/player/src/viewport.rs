@@ -226,7 +226,8 @@ impl Viewport {
 
     /// Shows the next picture at once.
     pub fn cut(&mut self) {
-        (self.blend, self.shown) = (None, None);
+        self.blend = None;
+        self.shown = None;
         self.headline = HeadlineHold::default();
     }
 
@@ -284,7 +285,8 @@ impl Viewport {
         if self.is_current && self.shown.is_some() && !ends_hold {
             return self.shown.clone();
         }
-        let (cursor, options) = (self.cursor.as_mut()?, self.options.for_drawing());
+        let cursor = self.cursor.as_mut()?;
+        let options = self.options.for_drawing();
         let mut picture = cursor.picture(options, self.is_motion_reduced);
         if self.is_highlight {
             // A press skips to the result first, so a button must offer what is possible there.
@@ -299,7 +301,8 @@ impl Viewport {
             picture = Rc::new(frame);
         }
         let picture = self.headline.apply(picture, holds_headline);
-        (self.shown, self.is_current) = (Some(picture), true);
+        self.shown = Some(picture);
+        self.is_current = true;
         self.shown.clone()
     }
 }

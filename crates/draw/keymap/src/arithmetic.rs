@@ -56,7 +56,8 @@ impl Calculation {
             Ok(hashed) => hashed,
             Err(reason) => return vec![reason.clone(), tr!("Not decided by the key").to_owned()],
         };
-        let (count, partition) = (self.mapping.partitions, hashed.partition);
+        let count = self.mapping.partitions;
+        let partition = hashed.partition;
         let dividend =
             hashed.dividend.map_or(tr!("hash" as "value in a formula").to_owned(), |dividend| dividend.to_string());
         let bar = if hashed.remainder.is_some_and(|remainder| remainder < 0) { "|" } else { "" };
@@ -105,7 +106,8 @@ pub fn add(picture: &mut Picture, outcome: &Outcome<'_>, area: Area, is_staged: 
 fn lines(key: &Key, before: Option<&Calculation>, now: &Calculation, area: Area) -> Vec<Part> {
     let size = if area.width >= 330.0 { 13.0 } else { 12.0 };
     let titled = |calculation: &Calculation| {
-        let (title, results) = (&calculation.title, calculation.results());
+        let title = &calculation.title;
+        let results = calculation.results();
         let hash = wording::hash(&calculation.mapping).map(|hash| format!("{title} ({hash}): {}", results[0]));
         // Of a client with a partitioner in brackets, the partitioner says more.
         let client = wording::client(&calculation.mapping);
@@ -200,10 +202,12 @@ fn result(calculation: &Calculation, area: Area, tone: Tone, is_now: bool, follo
     let body = Part::rect(area, 10.0).stroke(tone.shade(Shade::Vivid), 1.0);
     let (body, ink) =
         if is_now { (body.fill(tone.shade(Shade::Tint)), tone) } else { (body.dash(Dash::Dashed), Tone::Dim) };
-    let (mut titles, mut results) = (vec![calculation.title.clone()], calculation.results());
+    let mut titles = vec![calculation.title.clone()];
+    let mut results = calculation.results();
     match &calculation.hashed {
         Ok(hashed) if follows_hash => {
-            let (count, partition) = (calculation.mapping.partitions, hashed.partition);
+            let count = calculation.mapping.partitions;
+            let partition = hashed.partition;
             let is_negated = hashed.remainder.is_some_and(|remainder| remainder < 0);
             let division = if is_negated { tr!("mod {count}, negated") } else { format!("mod {count}") };
             results = vec![tr!("{division} = partition {partition}"), format!("{division} = P{partition}")];
@@ -214,9 +218,10 @@ fn result(calculation: &Calculation, area: Area, tone: Tone, is_now: bool, follo
         }
         Err(_) => {}
     }
-    let (at, room) = (area.at(0.0, 0.5).offset(14.0, 0.0), area.width - 20.0);
-    let (size, face) =
-        (if calculation.hashed.is_ok() { 15.0 } else { 13.0 }, if is_now { Face::Bold } else { Face::Sans });
+    let at = area.at(0.0, 0.5).offset(14.0, 0.0);
+    let room = area.width - 20.0;
+    let size = if calculation.hashed.is_ok() { 15.0 } else { 13.0 };
+    let face = if is_now { Face::Bold } else { Face::Sans };
     let title =
         text(at.offset(0.0, -11.0), font::first_that_fits(&titles, 12.0, Face::Sans, room)).size(12.0).tone(ink);
     let value = text(at.offset(0.0, 9.0), font::first_that_fits(&results, size, face, room)).size(size).tone(ink);

@@ -99,7 +99,8 @@ impl Cell<'_> {
             false if outcome.moved > 0 && now == before => Emphasis::Quiet,
             false => Emphasis::Edged,
         };
-        let (area, row) = (self.area(now), self.grid.row_of(now));
+        let area = self.area(now);
+        let row = self.grid.row_of(now);
         let ring = Part::rect(area.inset(-2.5, -2.5), (area.height * 0.3).min(10.0) + 2.5).stroke(key.style.tone, 1.25);
         let item = Item::new(key.id())
             .with_all(self.parts(area, emphasis))
@@ -128,14 +129,17 @@ impl Cell<'_> {
     /// In a comparison the key is in both places, so a plain line joins them.
     fn arrow(&self, change: Change) -> Item {
         let Placed { key, now, before } = *self.placed;
-        let (from, to) = (self.area(before), self.area(now));
+        let from = self.area(before);
+        let to = self.area(now);
         let is_down = from.y < to.y;
         let (upper, lower) = if is_down { (from, to) } else { (to, from) };
-        let (top, bottom) = (upper.bottom() + if self.grid.span > 1 { 17.0 } else { 0.0 }, lower.y);
+        let top = upper.bottom() + if self.grid.span > 1 { 17.0 } else { 0.0 };
+        let bottom = lower.y;
         let clearance = ((bottom - top - 6.0) / 2.0).clamp(0.0, if self.is_selected { 6.0 } else { 4.0 });
         let ends = if is_down { [top, bottom - clearance] } else { [bottom, top + clearance] };
         let (shade, width) = if self.is_selected { (Shade::Solid, 2.0) } else { (Shade::Vivid, 1.4) };
-        let (points, color) = (ends.map(|y| point(self.column.x, y)), key.style.tone.shade(shade));
+        let points = ends.map(|y| point(self.column.x, y));
+        let color = key.style.tone.shade(shade);
         let line = if change == Change::Comparison {
             Part::line(points, color, width)
         } else {

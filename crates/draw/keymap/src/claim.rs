@@ -21,7 +21,9 @@ pub enum Claim {
 
 impl Claim {
     pub fn of(outcome: &Outcome<'_>) -> Claim {
-        let (keys, moved, mapping) = (outcome.keys.len(), outcome.moved, &outcome.map.mapping);
+        let keys = outcome.keys.len();
+        let moved = outcome.moved;
+        let mapping = &outcome.map.mapping;
         match outcome.change {
             _ if outcome.undecided == keys => match mapping.client.key_rule {
                 KeyRule::NotReproducible(_) => Claim::UnknownPartitions,
@@ -53,7 +55,8 @@ impl Claim {
                 vec![tr!("The key does not pick the partition").into(), tr!("No fixed partition").into()]
             }
             Claim::Placed { keys, partitions } => {
-                let (keys, partitions) = (key_count(keys), partition_count(partitions));
+                let keys = key_count(keys);
+                let partitions = partition_count(partitions);
                 // Translators: The values include their nouns, as in "6 keys in 3 partitions".
                 vec![tr!("{keys} in {partitions}"), format!("{keys}, {partitions}"), keys]
             }

@@ -30,7 +30,8 @@ impl Demo {
     /// Performs an action in the same way as [`KeyMap::perform`]. If the partition count changes several times in a
     /// row, the map keeps comparing with the original count.
     pub fn perform(&mut self, action: &Action) -> Result<(), SettingError> {
-        let (previous, baseline) = (self.map.mapping, self.map.before());
+        let previous = self.map.mapping;
+        let baseline = self.map.before();
         self.map.perform(action)?;
         let now = self.map.mapping;
         let differs_only_in_count = |other: Mapping| Mapping { partitions: now.partitions, ..other } == now;

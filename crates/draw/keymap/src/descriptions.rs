@@ -89,7 +89,8 @@ pub fn encoding(encoding: Encoding) -> &'static str {
 
 /// Returns a sentence that says why a key cannot be serialized.
 pub fn encoding_error(error: &EncodingError) -> String {
-    let (quoted, quoted_character) = (|text: &str| format!("{text:?}"), |found: &char| format!("{found:?}"));
+    let quoted = |text: &str| format!("{text:?}");
+    let quoted_character = |found: &char| format!("{found:?}");
     match error {
         EncodingError::NotANumber { text } => {
             tr!("Expected a whole decimal number such as 42, found {key}.", key = quoted(text))
@@ -98,14 +99,16 @@ pub fn encoding_error(error: &EncodingError) -> String {
             tr!("{key} does not fit into {bits} bits; choose a smaller number or a wider integer.")
         }
         EncodingError::NotHex { found, position } => {
-            let (found, position) = (quoted_character(found), position + 1);
+            let found = quoted_character(found);
+            let position = position + 1;
             tr!("Expected a hex digit (0-9, a-f), found {found} at character {position}.")
         }
         EncodingError::OddHexDigits { digits } => {
             tr!("Hex needs two digits a byte, found {digits}; add or remove a digit.")
         }
         EncodingError::NotBase64 { found, position } => {
-            let (found, position) = (quoted_character(found), position + 1);
+            let found = quoted_character(found);
+            let position = position + 1;
             tr!("Expected base64, found {found} at character {position}.")
         }
         EncodingError::IncompleteBase64 => {
@@ -136,7 +139,8 @@ pub fn calculation(explanation: &Explanation) -> String {
         Decision::Hashed(hashed) => hashed,
         Decision::NotHashed(why) => return not_hashed(*why),
     };
-    let (bytes, count) = (explanation.key.as_deref().unwrap_or_default(), explanation.partitions);
+    let bytes = explanation.key.as_deref().unwrap_or_default();
+    let count = explanation.partitions;
     let start = match std::str::from_utf8(bytes) {
         _ if explanation.key.is_none() => tr!("A missing key hashes to {hash}"),
         Ok("") => tr!("The empty key hashes to {hash}"),

@@ -64,7 +64,8 @@ impl KeyMap {
 
 /// The places of the header, the lanes and the arithmetic.
 fn divide(map: &KeyMap, size: Size) -> [Area; 3] {
-    let (is_narrow, is_roomy) = (size.is_narrow(), size.width >= ROOMY);
+    let is_narrow = size.is_narrow();
+    let is_roomy = size.width >= ROOMY;
     let (margin, footer_height) = match (is_narrow, is_roomy) {
         (true, _) => (if size.width < 360.0 { 6.0 } else { 10.0 }, 46.0),
         (false, false) => (16.0, 52.0),
@@ -79,7 +80,8 @@ fn divide(map: &KeyMap, size: Size) -> [Area; 3] {
 
 fn figure(outcome: &Outcome<'_>, size: Size, overlay: &dyn Overlay, progress: Option<Progress>) -> Picture {
     let mut picture = Picture::new(size);
-    let (is_narrow, is_roomy) = (size.is_narrow(), size.width >= ROOMY);
+    let is_narrow = size.is_narrow();
+    let is_roomy = size.width >= ROOMY;
     let [above, body, footer] = divide(outcome.map, size);
     let is_opening = outcome.change == Change::None && progress.is_some_and(|progress| !progress.is_done());
     let claim = if is_opening { Claim::Sending { keys: outcome.keys.len() } } else { Claim::of(outcome) };
@@ -116,7 +118,8 @@ fn add_footer(picture: &mut Picture, outcome: &Outcome<'_>, footer: Area, is_roo
     let mut area = footer.inset(0.0, if is_roomy { (footer.height - 52.0) / 2.0 } else { 4.0 });
     if let Some(mut field) = key_field(outcome.map, tr!("Add key")).filter(|_| !is_roomy && !picture.size.is_narrow()) {
         let (place, rest) = area.split_right(field.natural_width() + 12.0, 8.0);
-        (field.area, area) = (Area::around(place.center(), place.width, 32.0), rest);
+        field.area = Area::around(place.center(), place.width, 32.0);
+        area = rest;
         picture.controls.push(field);
     }
     arithmetic::add(picture, outcome, area, is_roomy);

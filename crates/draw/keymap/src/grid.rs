@@ -132,7 +132,8 @@ impl Grid {
     }
 
     fn place_columns(&mut self, outcome: &Outcome<'_>, room: Area, is_narrow: bool) {
-        let (total, gap) = (outcome.keys.len(), if is_narrow { 1.5 } else { 5.0 });
+        let total = outcome.keys.len();
+        let gap = if is_narrow { 1.5 } else { 5.0 };
         let longest = (room.width / total as f32 - gap - 0.1).max(if is_narrow { 96.0 } else { 190.0 });
         let shortest: f32 = if self.span > 1 { 44.0 } else { 34.0 };
         let width = |key: usize, size: f32, has_sign: bool| {
@@ -158,7 +159,9 @@ impl Grid {
         if outcome.map.may_wrap && outcome.moved == 0 && self.span == 1 && total <= WRAPPED_MAX {
             let widest = (0..total).map(|key| width(key, 12.0, false)).fold(0.0, f32::max);
             if let Some(columns) = self.wrapped(outcome, room, widest + WRAPPED_GAP) {
-                (self.columns, self.chip_height, self.is_wrapped) = (columns, LINE - WRAPPED_GAP, true);
+                self.columns = columns;
+                self.chip_height = LINE - WRAPPED_GAP;
+                self.is_wrapped = true;
                 return;
             }
         }
@@ -195,7 +198,8 @@ impl Grid {
         let mut columns = Vec::new();
         for (key, row) in rows.iter().enumerate() {
             let in_row = |keys: &[usize]| keys.iter().filter(|other| *other == row).count();
-            let (place, lines) = (in_row(&rows[..key]), in_row(&rows).div_ceil(across) as f32);
+            let place = in_row(&rows[..key]);
+            let lines = in_row(&rows).div_ceil(across) as f32;
             if lines * LINE > self.rows[*row].area.height {
                 return None;
             }
@@ -209,7 +213,8 @@ impl Grid {
     /// Gives the named columns the room that is left, so that they are equally wide if they can be.
     fn spread(&mut self, widths: &[(usize, f32)], room: Area, gap: f32) {
         let named = || widths.iter().map(|(_, width)| *width).filter(|width| *width > SLIM);
-        let (count, widest) = (named().count() as f32, named().fold(0.0, f32::max));
+        let count = named().count() as f32;
+        let widest = named().fold(0.0, f32::max);
         let shared = room.width - (widths.len() as f32 - count) * SLIM;
         let spare = (shared - named().sum::<f32>()) / count;
         let mut x = room.x;
@@ -230,7 +235,8 @@ fn with_slim(outcome: &Outcome<'_>, room: f32, sized: &dyn Fn(usize) -> (usize, 
     const NAMED_MIN: usize = 5;
     let total = outcome.keys.len();
     let mut widths: Vec<(usize, f32)> = (0..total).map(|key| (key, SLIM)).collect();
-    let (mut left, mut named) = (room - SLIM * total as f32, 0);
+    let mut left = room - SLIM * total as f32;
+    let mut named = 0;
     for key in std::iter::once(outcome.selected).chain((0..total).filter(|key| *key != outcome.selected)) {
         left -= sized(key).1 - SLIM;
         if left < 0.0 {

@@ -108,7 +108,8 @@ pub fn has_context(outcome: &Outcome<'_>, grid: &Grid) -> bool {
 /// What the picture leaves out, from the longest wording to the shortest.
 fn omissions(outcome: &Outcome<'_>, grid: &Grid) -> Vec<String> {
     let named = grid.columns.iter().filter(|column| column.is_named).count();
-    let (counted, omitted) = (outcome.keys.len(), outcome.map.omitted);
+    let counted = outcome.keys.len();
+    let omitted = outcome.map.omitted;
     if named >= counted && omitted == 0 {
         return Vec::new();
     }
@@ -135,7 +136,8 @@ fn omissions(outcome: &Outcome<'_>, grid: &Grid) -> Vec<String> {
 
 /// The producer and the topic on the left, and what is left out on the right.
 pub fn add_context(picture: &mut Picture, outcome: &Outcome<'_>, grid: &Grid, mut area: Area) {
-    let (map, wordings) = (outcome.map, omissions(outcome, grid));
+    let map = outcome.map;
+    let wordings = omissions(outcome, grid);
     if let Some(whole) = wordings.first() {
         let share = if map.topic.is_some() { 0.42 } else { 1.0 };
         let words = font::first_that_fits(&wordings, 12.0, Face::Sans, area.width * share);
@@ -157,7 +159,8 @@ pub fn add_context(picture: &mut Picture, outcome: &Outcome<'_>, grid: &Grid, mu
         let words = text(at, role).size(size).dim().then(&producer.label).bold();
         let words = words.fit(area.width * 0.56);
         at.x = words.bounds().right();
-        let (id, client) = (ItemId::producer(&producer.name).to_string(), wording::client(&map.mapping));
+        let id = ItemId::producer(&producer.name).to_string();
+        let client = wording::client(&map.mapping);
         let item = Item::new(&id).with(words).named(id, if stale.is_some() { Tone::Warn } else { Tone::Ink });
         picture.add(item.label(tr!("Producer {producer}, using {client}", producer = producer.label)).cause());
     }

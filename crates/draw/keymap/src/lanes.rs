@@ -45,7 +45,8 @@ pub fn add(
     let mut tallies = vec![Tally::default(); grid.rows.len()];
     let mut columns = grid.columns.iter().map(|column| column.key).peekable();
     for (index, placed) in outcome.keys.iter().enumerate() {
-        let (tally, is_hidden) = (&mut tallies[grid.row_of(placed.now)], columns.next_if_eq(&index).is_none());
+        let tally = &mut tallies[grid.row_of(placed.now)];
+        let is_hidden = columns.next_if_eq(&index).is_none();
         tally.keys += usize::from(has_arrived(index));
         tally.hidden += usize::from(is_hidden);
         tally.hidden_moved += usize::from(is_hidden && placed.has_moved());
@@ -127,9 +128,11 @@ fn lane(outcome: &Outcome<'_>, grid: &Grid, row: &Row, kind: Kind, keys: usize, 
 
 /// The title and the note under it. In a low row the note is beside the title, or left out.
 fn words(grid: &Grid, area: Area, titles: &[String], notes: &[String], tone: Tone) -> [Text; 2] {
-    let (is_wide, is_tall) = (grid.title_width >= 100.0, area.height >= 38.0 && grid.title_width >= 60.0);
+    let is_wide = grid.title_width >= 100.0;
+    let is_tall = area.height >= 38.0 && grid.title_width >= 60.0;
     let indent = if is_wide { 14.0 } else { 5.0 };
-    let (room, size) = (grid.title_width - indent - 1.0, if is_wide && is_tall { 14.0 } else { 13.0 });
+    let room = grid.title_width - indent - 1.0;
+    let size = if is_wide && is_tall { 14.0 } else { 13.0 };
     let at = point(area.x + indent, area.center().y);
     let title = font::first_that_fits(titles, size, Face::Bold, room);
     let title = text(at.offset(0.0, if is_tall { -9.0 } else { 0.0 }), title).size(size).bold().tone(tone);

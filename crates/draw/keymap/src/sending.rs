@@ -95,8 +95,10 @@ impl Bands {
 
     /// Draws a key's path: its name at the producer, its hash modulo the partition count, and a line to its partition.
     fn add_trail(&self, picture: &mut Picture, outcome: &Outcome<'_>, grid: &Grid, column: &Column) {
-        let (placed, station) = (outcome.keys[column.key], self.station(grid, column.key));
-        let (key, tone) = (placed.key, placed.key.style.tone);
+        let placed = outcome.keys[column.key];
+        let station = self.station(grid, column.key);
+        let key = placed.key;
+        let tone = placed.key.style.tone;
         let words = |band: Area, words: String| text(point(column.x, band.center().y), words).middle();
         if station != Station::Producer && column.is_named {
             let name = words(self.producer, key.shown()).size(12.0).dim().fit(column.chip_width);
@@ -118,7 +120,8 @@ impl Bands {
 /// Draws a band. `titles` contains alternative titles, longest first.
 fn band(id: &str, body: Part, grid: &Grid, titles: &[String], note: &str) -> Item {
     let (indent, size) = if grid.title_width >= 100.0 { (14.0, 13.0) } else { (5.0, 12.0) };
-    let (at, room) = (body.bounds().at(0.0, 0.5).offset(indent, 0.0), grid.title_width - indent);
+    let at = body.bounds().at(0.0, 0.5).offset(indent, 0.0);
+    let room = grid.title_width - indent;
     Item::new(id)
         .with(body)
         .with(text(at.offset(0.0, -7.5), font::first_that_fits(titles, size, Face::Bold, room)).size(size).bold())

@@ -47,7 +47,8 @@ impl KeyMap {
 
     /// Changes a setting and leaves the baseline alone. An empty value restores the default.
     pub fn set(&mut self, name: &str, value: &str) -> Result<(), SettingError> {
-        let (trimmed, default) = (value.trim(), Mapping::default());
+        let trimmed = value.trim();
+        let default = Mapping::default();
         let refused = |message: String| SettingError::new(name, message);
         match (name, trimmed.is_empty()) {
             ("client", true) => self.mapping.client = default.client,

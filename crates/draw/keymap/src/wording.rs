@@ -66,14 +66,16 @@ pub struct Headline {
 impl Headline {
     pub(crate) fn new(claim: Claim, outcome: &Outcome<'_>) -> Headline {
         let severity = if outcome.undecided > 0 { Severity::Warning } else { claim.severity() };
-        let (claims, result) = (vec![claim.statement()], claim.words());
+        let claims = vec![claim.statement()];
+        let result = claim.words();
         Headline { claims, severity, label: result[0].clone(), result, detail: subline(outcome) }
     }
 }
 
 /// The line under the headline: what changed.
 fn subline(outcome: &Outcome<'_>) -> Vec<String> {
-    let (now, client) = (&outcome.map.mapping, client(&outcome.map.mapping));
+    let now = &outcome.map.mapping;
+    let client = client(&outcome.map.mapping);
     let Some(before) = outcome.map.before().filter(|_| outcome.change != Change::None) else {
         return match hash(now).filter(|_| outcome.undecided < outcome.keys.len()) {
             Some(function) => vec![
@@ -84,7 +86,8 @@ fn subline(outcome: &Outcome<'_>) -> Vec<String> {
             None => vec![tr!("The producer uses {client}."), client],
         };
     };
-    let (old_setup, new_setup) = (difference(&before, now), difference(now, &before));
+    let old_setup = difference(&before, now);
+    let new_setup = difference(now, &before);
     // Translators: A setup is a client library, a count or an encoding: "Java", "3 partitions" or "int32 keys".
     let same = tr!("The same as {old_setup}.");
     let outlines = [tr!("Dashed outlines: {old_setup}."), tr!("Outlines: {old_setup}")];
@@ -126,7 +129,8 @@ fn resized(before: u32, now: u32) -> Vec<String> {
 
 /// What a screen reader says about a key.
 pub fn key_label(placed: &Placed<'_>, change: Change) -> String {
-    let (key, is_compared) = (placed.key.shown(), change == Change::Comparison);
+    let key = placed.key.shown();
+    let is_compared = change == Change::Comparison;
     match (placed.before, placed.now) {
         (None, None) => tr!("Key {key}: no fixed partition"),
         (_, Some(now)) if !placed.has_moved() => tr!("Key {key}: partition {now}"),
@@ -146,8 +150,10 @@ pub fn summary(outcome: &Outcome<'_>) -> String {
 
 /// Says who sends how many keys to which topic.
 fn setup_sentence(outcome: &Outcome<'_>) -> String {
-    let (map, client) = (outcome.map, client(&outcome.map.mapping));
-    let (keys, partitions) = (key_count(outcome.keys.len()), partition_count(map.mapping.partitions as usize));
+    let map = outcome.map;
+    let client = client(&outcome.map.mapping);
+    let keys = key_count(outcome.keys.len());
+    let partitions = partition_count(map.mapping.partitions as usize);
     match (map.producer.as_ref().map(|producer| &producer.label), &map.topic) {
         // Translators: The values keys and partitions include their nouns, as in "6 keys" and "3 partitions".
         (None, None) => tr!("{client} sends {keys} to {partitions}."),
@@ -175,8 +181,10 @@ fn result_sentence(outcome: &Outcome<'_>) -> String {
             None => tr!("The key {key} goes to no fixed partition."),
         };
     };
-    let (old_setup, names) = (difference(&before, &outcome.map.mapping), key_list(outcome, true));
-    let (keys, moved) = (outcome.keys.len(), grouped(outcome.moved));
+    let old_setup = difference(&before, &outcome.map.mapping);
+    let names = key_list(outcome, true);
+    let keys = outcome.keys.len();
+    let moved = grouped(outcome.moved);
     match outcome.change {
         // Translators: A setup is, for example, "Java", "3 partitions" or "int32 keys".
         _ if outcome.moved == 0 => tr!("Every key is in the same partition as with {old_setup}."),
@@ -196,7 +204,8 @@ fn result_sentence(outcome: &Outcome<'_>) -> String {
 /// Records the names and numbers that captions can bind.
 pub fn add_facts(picture: &mut Picture, outcome: &Outcome<'_>) {
     let _english = Language::ENGLISH.enter();
-    let (map, total) = (outcome.map, outcome.keys.len());
+    let map = outcome.map;
+    let total = outcome.keys.len();
     for (prefix, mapping) in [("", map.mapping), ("before_", map.before().unwrap_or(map.mapping))] {
         picture.fact(format!("{prefix}client"), client(&mapping));
         picture.fact(format!("{prefix}hash"), hash(&mapping).unwrap_or("none"));

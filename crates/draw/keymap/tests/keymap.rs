@@ -51,7 +51,8 @@ fn assert_legible(map: &KeyMap) {
 fn toggling_the_client_slides_the_same_chip_along_its_column() {
     let java = map(&[("keys", "user-1..4")]);
     for size in SIZES {
-        let (from, to) = (java.draw(size), changed(&java, "client", "librdkafka").draw(size));
+        let from = java.draw(size);
+        let to = changed(&java, "client", "librdkafka").draw(size);
         let halfway = tween(&from, &to, 0.5);
         let [start, middle, end] =
             [&from, &halfway, &to].map(|it| it.item("key:user-3").expect("it is named").position());
@@ -335,7 +336,8 @@ fn a_key_map_is_drawn_in_the_callers_language_with_the_same_ids_and_facts() {
     let language = Language::new(&Marks);
     // At this size, there is room for every caption in both languages.
     let size = Size::new(1900.0, 1000.0);
-    let (english, translated) = (map.draw(size), language.within(|| map.draw(size)));
+    let english = map.draw(size);
+    let translated = language.within(|| map.draw(size));
     assert_eq!((translated.language, translated.summary.as_str()), (language, "¿ ¿"));
     assert_eq!(translated.facts, english.facts);
     let ids = |picture: &Picture| Vec::from_iter(picture.items.iter().map(|item| item.id.clone()));

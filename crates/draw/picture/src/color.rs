@@ -205,7 +205,8 @@ impl Color {
     fn rgb(self, theme: Theme) -> [f32; 3] {
         let (is_vivid, percent, other) = self.recipe();
         let own = if is_vivid { vivid(self.0.rgb(theme)) } else { self.0.rgb(theme) };
-        let (other, share) = (other.rgb(theme), f32::from(percent) / 100.0);
+        let other = other.rgb(theme);
+        let share = f32::from(percent) / 100.0;
         [0, 1, 2].map(|channel| (own[channel] * share + other[channel] * (1.0 - share)).clamp(0.0, 1.0))
     }
 }
@@ -223,7 +224,8 @@ fn vivid(rgb: [f32; 3]) -> [f32; 3] {
     let times = |matrix: [[f32; 3]; 3], vector: [f32; 3]| matrix.map(|row| dot(row, vector));
     let to_cones = [[0.41222, 0.53633, 0.05145], [0.2119, 0.6807, 0.1074], [0.0883, 0.28172, 0.62998]];
     let cones = times(to_cones, rgb.map(linear)).map(f32::cbrt);
-    let (a, b) = (dot([1.978, -2.42859, 0.45059], cones), dot([0.0259, 0.78277, -0.80868], cones));
+    let a = dot([1.978, -2.42859, 0.45059], cones);
+    let b = dot([0.0259, 0.78277, -0.80868], cones);
     let from_lab = [[1.0, 0.39634, 0.2158], [1.0, -0.10556, -0.06385], [1.0, -0.08948, -1.29149]];
     let cones = times(from_lab, [VIVID.0, a * VIVID.1, b * VIVID.1]).map(|cone| cone.powi(3));
     let to_rgb = [[4.07674, -3.30771, 0.23097], [-1.26844, 2.60976, -0.34132], [-0.0042, -0.70342, 1.70761]];

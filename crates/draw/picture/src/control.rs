@@ -212,7 +212,8 @@ impl Control {
                 .with(word(inner.inset(30.0, 0.0), value))
                 .with(word(inner.split_right(30.0, 0.0).0, "+")),
             ControlKind::Segments(segments) => {
-                let (scale, mut rest) = (inner.width / (self.natural_width() - 4.0), inner);
+                let scale = inner.width / (self.natural_width() - 4.0);
+                let mut rest = inner;
                 segments.iter().fold(item.with(tray), |item, segment| {
                     let (area, after) = rest.split_left(padded(&segment.label) * scale, 0.0);
                     rest = after;

@@ -55,7 +55,8 @@ impl Point {
 
     /// The straight distance to `other`.
     pub fn distance(self, other: Point) -> f32 {
-        let (x, y) = (self.x - other.x, self.y - other.y);
+        let x = self.x - other.x;
+        let y = self.y - other.y;
         (x * x + y * y).sqrt()
     }
 }
@@ -161,7 +162,8 @@ impl Area {
     /// The smallest rectangle around both.
     #[must_use]
     pub fn union(self, other: Area) -> Area {
-        let (x, y) = (self.x.min(other.x), self.y.min(other.y));
+        let x = self.x.min(other.x);
+        let y = self.y.min(other.y);
         Area::new(x, y, self.right().max(other.right()) - x, self.bottom().max(other.bottom()) - y)
     }
 
@@ -204,7 +206,8 @@ pub fn curve([start, first, second, end]: [Point; 4]) -> Vec<Point> {
     const LEGS: u8 = 12;
     let at = |share: f32| {
         let middle = first.toward(second, share);
-        let (left, right) = (start.toward(first, share), second.toward(end, share));
+        let left = start.toward(first, share);
+        let right = second.toward(end, share);
         left.toward(middle, share).toward(middle.toward(right, share), share)
     };
     (0..=LEGS).map(|leg| at(f32::from(leg) / f32::from(LEGS))).collect()

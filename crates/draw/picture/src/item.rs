@@ -264,7 +264,8 @@ impl Item {
         };
         let at = at.offset(-self.shift.x, -self.shift.y);
         points.iter().zip(points.iter().skip(1)).any(|(&from, &to)| {
-            let (x, y) = (to.x - from.x, to.y - from.y);
+            let x = to.x - from.x;
+            let y = to.y - from.y;
             let share = ((at.x - from.x) * x + (at.y - from.y) * y) / (x * x + y * y).max(1.0);
             from.toward(to, share.clamp(0.0, 1.0)).distance(at) <= REACH
         })

@@ -61,7 +61,8 @@ pub fn key_chip_width(key: &str, size: f32) -> f32 {
 /// A key in its color. The sign gives way before the key is shortened, and a chip under 30 px shows only the sign.
 /// There are always three parts, so that one chip turns smoothly into another.
 pub fn key_chip(area: Area, key: &str, style: KeyStyle, size: f32, emphasis: Emphasis) -> Vec<Part> {
-    let (tone, body) = (style.tone, Part::rect(area, (area.height * 0.3).min(10.0)));
+    let tone = style.tone;
+    let body = Part::rect(area, (area.height * 0.3).min(10.0));
     let (body, ink) = match emphasis {
         Emphasis::Ghost => (body.stroke(tone.shade(Shade::Vivid), 1.0).dash(Dash::Dashed), tone),
         Emphasis::Quiet => (body.fill(Tone::Panel).stroke(Tone::Wire, 1.0), Tone::Dim),

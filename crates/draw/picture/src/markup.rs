@@ -148,7 +148,8 @@ fn hatch(area: Area, radius: f32) -> String {
     for stripe in 1..((width + height) / HATCH_PITCH).ceil().min(512.0) as u16 {
         // On a stripe, the distances from the left and the top edge add up to this.
         let sum = f32::from(stripe) * HATCH_PITCH;
-        let (low, high) = (sum.min(height), (sum - width).max(0.0));
+        let low = sum.min(height);
+        let high = (sum - width).max(0.0);
         let _ = write!(path, "M{}L{}", pair(point(x + sum - low, y + low)), pair(point(x + sum - high, y + high)));
     }
     path
@@ -158,8 +159,8 @@ fn diamond(at: Point, radius: f32) -> String {
     let corners = [at.offset(0.0, -radius), at.offset(radius, 0.0), at.offset(0.0, radius), at.offset(-radius, 0.0)];
     let mut path = String::new();
     for (index, corner) in corners.iter().enumerate() {
-        let (before, after) =
-            (corner.toward(corners[(index + 3) % 4], 0.14), corner.toward(corners[(index + 1) % 4], 0.14));
+        let before = corner.toward(corners[(index + 3) % 4], 0.14);
+        let after = corner.toward(corners[(index + 1) % 4], 0.14);
         let _ =
             write!(path, "{}{}Q{} {}", if index == 0 { 'M' } else { 'L' }, pair(before), pair(*corner), pair(after));
     }
@@ -176,7 +177,8 @@ fn line(points: &[Point], has_head: bool) -> String {
     let _ = write!(path, "L{}", pair(*last));
     if let Some(before) = points.iter().rev().find(|at| has_head && at.distance(*last) > 1.0) {
         let length = before.distance(*last);
-        let (x, y) = ((before.x - last.x) / length * 5.0, (before.y - last.y) / length * 5.0);
+        let x = (before.x - last.x) / length * 5.0;
+        let y = (before.y - last.y) / length * 5.0;
         let wings = [last.offset(x - y * 0.8, y + x * 0.8), last.offset(x + y * 0.8, y - x * 0.8)];
         let _ = write!(path, "M{}L{}L{}", pair(wings[0]), pair(*last), pair(wings[1]));
     }

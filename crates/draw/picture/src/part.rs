@@ -200,7 +200,8 @@ impl Text {
 
     /// The rectangle that it reserves. Lines need a pitch of 1.2 times their size.
     pub fn bounds(&self) -> Area {
-        let (width, height) = (self.width(), self.height() * 1.2);
+        let width = self.width();
+        let height = self.height() * 1.2;
         let before = match self.align {
             Align::Start => 0.0,
             Align::Middle => width / 2.0,

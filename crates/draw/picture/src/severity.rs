@@ -40,7 +40,8 @@ impl Severity {
 
     /// The icon at the start of a line. A warning has a clock if it is about a wait.
     pub fn icon(self, start: Point, is_wait: bool) -> [Part; 2] {
-        let (tone, center) = (self.tone(), start.offset(10.0, 0.0));
+        let tone = self.tone();
+        let center = start.offset(10.0, 0.0);
         let ring = Part::circle(center, 8.5);
         match self {
             Severity::Neutral => [ring.stroke(Tone::Dim, 1.75), Part::icon(Icon::Info, center, 13.0, Tone::Dim)],

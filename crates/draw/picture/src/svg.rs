@@ -20,8 +20,10 @@ const TRADITIONAL_CHINESE: &str = ", 'PingFang TC', 'Microsoft JhengHei', 'Noto 
 pub fn svg(picture: &Picture, theme: Theme) -> String {
     // The controls are drawn here, and some of them have text of their own.
     let _language = picture.language.enter();
-    let (language, fallbacks) = (language_attributes(picture.language), fallback_fonts(picture.language.tag()));
-    let (width, height) = (number(picture.size.width), number(picture.size.height));
+    let language = language_attributes(picture.language);
+    let fallbacks = fallback_fonts(picture.language.tag());
+    let width = number(picture.size.width);
+    let height = number(picture.size.height);
     let mut out = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\" \
          role=\"img\"{language} fill=\"none\" stroke-linecap=\"round\" stroke-linejoin=\"round\" \

@@ -17,7 +17,8 @@ pub fn toward(mut text: &str, mut goal: &str, weight: f32) -> Option<String> {
         let digits = if is_grouped { grouped(value) } else { value.to_string() };
         counted.push_str(ours.before);
         counted.push_str(if is_name { ours.digits } else { &digits });
-        (text, goal) = (ours.after, theirs.after);
+        text = ours.after;
+        goal = theirs.after;
     }
     (text == goal).then(|| counted + text)
 }

@@ -169,8 +169,10 @@ fn leave(item: &Rc<Item>, share: f32) -> Option<Rc<Item>> {
 
 fn travel(old: &Rc<Item>, new: &Rc<Item>, share: f32) -> Rc<Item> {
     let is_new = new.motion.is_cause || share >= ARRIVAL;
-    let (shown, eased) = (if is_new { new } else { old }, ease(share));
-    let (start, end) = (old.position(), new.position());
+    let shown = if is_new { new } else { old };
+    let eased = ease(share);
+    let start = old.position();
+    let end = new.position();
     let mut item = Item::clone(shown);
     item.tilt = mix(old.tilt, new.tilt, eased);
     item.opacity = mix(old.opacity, new.opacity, eased);
@@ -244,7 +246,8 @@ fn morph(part: &mut Part, target: &Part, offset: Point, weight: f32) {
         (Shape::Circle(at, size), Shape::Circle(goal, goal_size))
         | (Shape::Diamond(at, size), Shape::Diamond(goal, goal_size))
         | (Shape::Icon(_, at, size), Shape::Icon(_, goal, goal_size)) => {
-            (*at, *size) = (toward(*at, *goal), mix(*size, *goal_size, weight));
+            *at = toward(*at, *goal);
+            *size = mix(*size, *goal_size, weight);
         }
         (Shape::Line(points, _), Shape::Line(goals, _)) => {
             points.iter_mut().zip(goals).for_each(|(at, goal)| *at = toward(*at, *goal));
@@ -284,14 +287,16 @@ mod tests {
     #[test]
     fn an_item_enters_from_its_origin_and_leaves_by_its_exit() {
         let item = chip(100.0, 50.0, "x").enters_from(point(0.0, 50.0)).exits_along([point(100.0, 250.0)]);
-        let (empty, full) = (picture(Vec::new()), picture(vec![item]));
+        let empty = picture(Vec::new());
+        let full = picture(vec![item]);
         assert_eq!(tween(&empty, &full, 0.5).items[0].position(), point(50.0, 50.0));
         assert_eq!(tween(&full, &empty, 0.5).items[0].position(), point(100.0, 150.0));
     }
 
     #[test]
     fn an_unchanged_item_is_shared() {
-        let (from, to) = (picture(vec![chip(50.0, 50.0, "x")]), picture(vec![chip(50.0, 50.0, "x")]));
+        let from = picture(vec![chip(50.0, 50.0, "x")]);
+        let to = picture(vec![chip(50.0, 50.0, "x")]);
         assert!(Rc::ptr_eq(&tween(&from, &to, 0.5).items[0], &to.items[0]));
     }
 }

@@ -45,7 +45,8 @@ pub fn item(sketch: &Sketch, index: usize) -> Item {
         }
     };
     let arrow = &sketch.arrows[index];
-    let (from, to) = (called(arrow.from), called(arrow.to));
+    let from = called(arrow.from);
+    let to = called(arrow.to);
     let way = match arrow.kind {
         _ if arrow.from == arrow.to => from,
         ArrowKind::OneWay => format!("From {from} to {to}"),
@@ -58,7 +59,8 @@ pub fn item(sketch: &Sketch, index: usize) -> Item {
 
 /// Returns an arrow's shapes. `points` must contain at least two points.
 pub fn parts(arrow: &Arrow, points: &[Point]) -> Vec<Part> {
-    let (tone, last) = (arrow.style.tone.unwrap_or(Tone::Dim), points.len() - 1);
+    let tone = arrow.style.tone.unwrap_or(Tone::Dim);
+    let last = points.len() - 1;
     let back_from = |tip: Point, other: Point, length: f32| tip.toward(other, length / tip.distance(other).max(length));
     // The arrowhead is a separate shape, so that it stays solid on a dashed line.
     let head = |tip: Point, other: Point| Part::arrow([back_from(tip, other, 3.0), tip], tone, THICKNESS);

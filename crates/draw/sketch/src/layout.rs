@@ -53,7 +53,8 @@ impl<'a> Layout<'a> {
     }
 
     pub fn rows(&self, written: &[Row], left: f32, width: f32) -> Block {
-        let (mut block, mut rows) = (Block::default(), Vec::new());
+        let mut block = Block::default();
+        let mut rows = Vec::new();
         for row in written {
             let pieces = self.wrapped(row, width);
             let first = row.iter().flatten().next().filter(|_| pieces.len() > 1);
@@ -123,7 +124,8 @@ impl<'a> Layout<'a> {
         let peers: Vec<&Row> = all.iter().filter(|other| other.len() == row.len()).collect();
         let shared = self.tracks(&peers);
         let (peers, tracks) = if fit(&shared, width) { (peers, shared) } else { (vec![row], self.tracks(&[row])) };
-        let (mut x, mut blocks) = (left, Vec::new());
+        let mut x = left;
+        let mut blocks = Vec::new();
         for (column, tracks) in widths(&tracks, width).chunks(2).enumerate() {
             if let Some(thing) = row[column] {
                 let above_and_below = peers.iter().filter_map(|peer| peer[column]);
@@ -179,7 +181,8 @@ impl<'a> Layout<'a> {
             let areas = vec![(index, Area::new(left, 0.0, width, height))];
             Block { areas, height, axis, compromises: Vec::new() }
         };
-        let (thing, padding) = (&self.sketch.things[index], self.padding(index));
+        let thing = &self.sketch.things[index];
+        let padding = self.padding(index);
         let Kind::Frame(rows) = &thing.kind else {
             return alone(shapes::height_and_axis(self.sketch, self.logs, index, width));
         };

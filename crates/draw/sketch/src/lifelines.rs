@@ -14,11 +14,13 @@ const PADDING: f32 = 5.0;
 const LOST_SHORT_BY: f32 = 18.0;
 
 pub fn draw(sketch: &Sketch, participants: &[usize], room: Area) -> Sheet {
-    let (mut sheet, logs) = (Sheet::default(), LogColumns::of(sketch));
+    let mut sheet = Sheet::default();
+    let logs = LogColumns::of(sketch);
     let needs = Vec::from_iter(participants.iter().map(|thing| shapes::width_range(sketch, *thing).padded(PADDING)));
     let pitch = room.width / participants.len() as f32;
     let columns = Vec::from_iter(needs.iter().map(|need| WidthRange::new(need.least, need.least.max(pitch))));
-    let (mut x, mut heads) = (room.x, Vec::new());
+    let mut x = room.x;
+    let mut heads = Vec::new();
     for ((thing, need), column) in participants.iter().zip(needs).zip(fill(&columns, room.width)) {
         let width = (need.ideal + GAP).min(column - PADDING);
         let (height, _) = shapes::height_and_axis(sketch, &logs, *thing, width);

@@ -23,7 +23,8 @@ pub fn fitted(mut picture: Picture, size: Size) -> Picture {
                 *radius *= factor;
             }
             Shape::Circle(at, size) | Shape::Diamond(at, size) | Shape::Icon(_, at, size) => {
-                (*at, *size) = (moved(*at), *size * factor);
+                *at = moved(*at);
+                *size = *size * factor;
             }
             Shape::Line(points, _) => points.iter_mut().for_each(|at| *at = moved(*at)),
             Shape::Text(text) => {

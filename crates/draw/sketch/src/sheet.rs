@@ -54,7 +54,8 @@ impl Sheet {
     /// Returns the area at which an arrow starts or ends. For a cell, the area includes the bracket labels below the
     /// cell.
     pub fn target(&self, end: End) -> Area {
-        let (area, card) = (self.area(end), self.area(End::whole(end.thing)));
+        let area = self.area(end);
+        let card = self.area(End::whole(end.thing));
         let is_lower_cell = |(other, below): &&(End, Area)| other.thing == end.thing && below.y > area.bottom() - 1.0;
         let floor = self.areas.iter().filter(is_lower_cell).map(|(_, below)| below.y).fold(card.bottom(), f32::min);
         let column = Area::new(area.center().x - 3.0, area.bottom(), 6.0, floor - area.bottom());

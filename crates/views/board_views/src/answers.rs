@@ -39,7 +39,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
 }
 
 fn row(item: Item, model: &Model<'_>, (title, placement): (&str, &Placement), area: Area) -> Item {
-    let (inner, [.., scores]) = (area.inset(8.0, 3.0), words::description(model, placement));
+    let inner = area.inset(8.0, 3.0);
+    let [.., scores] = words::description(model, placement);
     let (line, rest) = if model.is_narrow {
         inner.split_top(17.0, 1.0)
     } else {

@@ -20,7 +20,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
 }
 
 fn bin(model: &Model<'_>, cell: &Cell) -> Item {
-    let (id, tone, click) = (model.bin_id(cell.bin), model.bin_tone(cell.bin), model.put_held(cell.bin));
+    let id = model.bin_id(cell.bin);
+    let tone = model.bin_tone(cell.bin);
+    let click = model.put_held(cell.bin);
     let is_open = matches!(click, Some(Action::Board(_)));
     let body = Part::rect(cell.area, 10.0).fill(tone.shade(Shade::Wash));
     let body = match model.pointer() {
@@ -43,7 +45,8 @@ fn bin(model: &Model<'_>, cell: &Cell) -> Item {
 
 fn label(model: &Model<'_>, cell: &Cell) -> Vec<Text> {
     let (indent, size) = if model.is_narrow { (7.0, font_size::BODY) } else { (12.0, font_size::HEADING) };
-    let (at, room) = (cell.label.at(0.0, 0.5).offset(indent, 0.0), cell.label.width - indent);
+    let at = cell.label.at(0.0, 0.5).offset(indent, 0.0);
+    let room = cell.label.width - indent;
     let title = Font::bold(size).choose(&model.titles(cell.bin), room);
     let title = |at| Font::bold(size).text(at, &title).tone(model.bin_tone(cell.bin));
     let details = details(model, cell.bin);

@@ -39,7 +39,8 @@ fn claim<'a>(model: &'a Model<'a>) -> BoardClaim<'a> {
         let tile = words::tile(model, &model.puzzle.tiles[held]);
         return BoardClaim::Holding { tile, is_dragged: model.pointer().is_some() };
     }
-    let (unplaced, is_checked) = (model.unplaced(), model.state.is_checked);
+    let unplaced = model.unplaced();
+    let is_checked = model.state.is_checked;
     rack_failure(model).unwrap_or(match is_checked || (unplaced == 0 && model.placement != model.start) {
         true => BoardClaim::Placed { is_checked, model: Context(model) },
         false => BoardClaim::Unfinished { unplaced, model: Context(model) },
@@ -48,12 +49,14 @@ fn claim<'a>(model: &'a Model<'a>) -> BoardClaim<'a> {
 
 /// Returns the effect of the rack failure on this placement, assuming that every replica was in sync.
 fn rack_failure<'a>(model: &Model<'a>) -> Option<BoardClaim<'a>> {
-    let (puzzle, rack) = (&model.puzzle, model.state.failed_rack.as_ref()?);
+    let puzzle = &model.puzzle;
+    let rack = model.state.failed_rack.as_ref()?;
     let failed = (0..puzzle.bins.len()).find(|bin| model.is_down(Some(*bin)))?;
     let left = |tile: &Tile| boardlab::survivors(puzzle, &model.placement, tile.partition, failed);
     let leaders = puzzle.tiles.iter().filter(|tile| tile.is_leader);
     let weakest = leaders.clone().min_by_key(|tile| left(tile))?;
-    let (replicas, needed) = (left(weakest), weakest.min_isr);
+    let replicas = left(weakest);
+    let needed = weakest.min_isr;
     let partitions = units::list(leaders.filter(|tile| left(tile) < needed).map(|tile| puzzle.partition_name(tile)));
     Some(match replicas {
         _ if replicas >= needed => BoardClaim::SurvivesRack { rack, replicas },

@@ -153,7 +153,8 @@ impl Grid<'_> {
         let top = if is_below_label { room.y } else { room.center().y - self.stack_height(down) / 2.0 };
         let Size { width, height } = self.tile;
         let slot = |(place, tile): (usize, usize)| {
-            let (column, line) = ((place % across) as f32, (place / across) as f32);
+            let column = (place % across) as f32;
+            let line = (place / across) as f32;
             (tile, Area::new(room.x + column * (width + self.gap), top + line * (height + self.gap), width, height))
         };
         Cell { bin, area, label, slots: self.slots(bin).into_iter().enumerate().map(slot).collect() }

@@ -30,7 +30,8 @@ pub fn tile_id(tile: &Tile) -> String {
 
 impl<'a> Model<'a> {
     pub fn new(input: &Input<'a>) -> Result<Model<'a>, String> {
-        let (subject, run) = (input.subject, input.run());
+        let subject = input.subject;
+        let run = input.run();
         let state = subject.board.as_ref().ok_or("This step has no board.")?;
         let puzzle = boardlab::set_up(&state.written, run.scenario, run.snapshot)?;
         Ok(Model {
@@ -114,7 +115,8 @@ impl<'a> Model<'a> {
 
     /// Returns an action that moves a tile to a bin, or that explains why the move is not allowed.
     pub fn put(&self, tile: usize, bin: Option<usize>) -> Action {
-        let (moved, [title, _]) = (&self.puzzle.tiles[tile], self.titles(bin));
+        let moved = &self.puzzle.tiles[tile];
+        let [title, _] = self.titles(bin);
         if bin.is_none_or(|bin| self.puzzle.allows(&self.placement, tile, bin)) {
             return Action::Board(BoardMove::Place { tile: moved.name.clone(), bin: self.bin_id(bin).to_owned() });
         }

@@ -31,13 +31,15 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
 }
 
 fn dragged_to(model: &Model<'_>, slot: Area, size: Size) -> Option<Area> {
-    let (at, room) = (model.pointer()?, size.area().inset(slot.width / 2.0, slot.height / 2.0));
+    let at = model.pointer()?;
+    let room = size.area().inset(slot.width / 2.0, slot.height / 2.0);
     let center = point(at.x.clamp(room.x, room.right()), at.y.clamp(room.y, room.bottom()));
     Some(Area::around(center, slot.width, slot.height))
 }
 
 fn drop_zone(model: &Model<'_>, index: usize, cell: &Cell) -> DropZone {
-    let (tile, bin) = (&model.puzzle.tiles[index], model.bin_id(cell.bin));
+    let tile = &model.puzzle.tiles[index];
+    let bin = model.bin_id(cell.bin);
     let name = Press::PLACE.with(&tile.name, &tile.name).on(bin).titled(bin);
     let entry = Segment::new(words::placing(model, index, cell.bin), model.put(index, cell.bin)).named(name);
     DropZone { item: tile_id(tile), area: cell.area, entry }
@@ -50,8 +52,11 @@ fn vacancy(model: &Model<'_>, tile: &Tile, area: Area) -> Item {
 }
 
 fn tile(model: &Model<'_>, index: usize, area: Area) -> Item {
-    let (tile, bin, is_held) = (&model.puzzle.tiles[index], model.placement[index], model.held == Some(index));
-    let (tone, topic) = (model.tile_tone(tile), &model.puzzle.topics[tile.topic]);
+    let tile = &model.puzzle.tiles[index];
+    let bin = model.placement[index];
+    let is_held = model.held == Some(index);
+    let tone = model.tile_tone(tile);
+    let topic = &model.puzzle.topics[tile.topic];
     let body = Part::rect(area, 8.0).fill(tone.shade(Shade::Soft));
     let body = match () {
         () if is_held => body.stroke(Tone::Accent, 3.0),
@@ -81,13 +86,16 @@ fn tile(model: &Model<'_>, index: usize, area: Area) -> Item {
 }
 
 fn face(model: &Model<'_>, index: usize, area: Area) -> Vec<Part> {
-    let (tile, center) = (&model.puzzle.tiles[index], area.center());
+    let tile = &model.puzzle.tiles[index];
+    let center = area.center();
     if area.height < TWO_LINES {
         return vec![text(center, words::abbreviation(model, tile)).bold().middle().into()];
     }
     let size = (area.height * 0.3).round().max(font_size::LARGE);
     let name = |at| Part::from(Font::bold(size).text(at, format!("P{}", tile.partition)).middle());
-    let (upper, lower, note) = (center.offset(0.0, -8.0), center.offset(0.0, size * 0.6 + 0.5), note(model, index));
+    let upper = center.offset(0.0, -8.0);
+    let lower = center.offset(0.0, size * 0.6 + 0.5);
+    let note = note(model, index);
     if tile.is_leader {
         vec![name(upper), Part::icon(Icon::Crown, lower, 14.0, Tone::Ink)]
     } else if note.is_empty() {
@@ -99,7 +107,8 @@ fn face(model: &Model<'_>, index: usize, area: Area) -> Vec<Part> {
 
 /// Returns alternative texts for a tile's second line, longest first.
 fn note(model: &Model<'_>, index: usize) -> Vec<String> {
-    let (puzzle, tile) = (&model.puzzle, &model.puzzle.tiles[index]);
+    let puzzle = &model.puzzle;
+    let tile = &model.puzzle.tiles[index];
     let is_away = tile.home.is_some() && tile.home != model.placement[index];
     if model.shows_load() {
         vec![format!("{}%", boardlab::load(puzzle, [tile]))]

@@ -52,7 +52,8 @@ pub fn description(model: &Model<'_>, placement: &Placement) -> [String; 3] {
 
 /// Describes one score in three forms: a clause, a short clause and a list entry.
 fn clauses(model: &Model<'_>, placement: &Placement, score: Score) -> [String; 3] {
-    let (value, noun) = (boardlab::score(&model.puzzle, placement, score), noun(model));
+    let value = boardlab::score(&model.puzzle, placement, score);
+    let noun = noun(model);
     let counted = |noun: &str, [one, several, listed]: [&'static str; 3]| {
         let verb = units::agree(value, one, several);
         [format!("{} {verb}", units::count(value, noun)), format!("{value} {verb}"), format!("{value} {listed}")]
@@ -61,7 +62,8 @@ fn clauses(model: &Model<'_>, placement: &Placement, score: Score) -> [String; 3
         Score::Imbalance => {
             let counts: Vec<_> = boardlab::counts(&model.puzzle, placement).iter().map(usize::to_string).collect();
             let holders = if model.kind == BoardKind::Replicas { "brokers" } else { "consumers" };
-            let (list, sum) = (units::list(&counts), counts.join("+"));
+            let list = units::list(&counts);
+            let sum = counts.join("+");
             [format!("the {holders} end up with {list} {noun}s"), format!("the split is {sum}"), format!("split {sum}")]
         }
         Score::Moved if model.kind == BoardKind::Replicas => counted(noun, ["is copied", "are copied", "copied"]),

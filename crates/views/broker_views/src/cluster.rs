@@ -88,7 +88,8 @@ fn source_switch(input: &Input<'_>) -> Option<Control> {
 
 fn body(input: &Input<'_>) -> (Picture, Outcome) {
     let model = Model::new(input);
-    let (layout, traffic) = (Layout::new(&model), Traffic::new(&model));
+    let layout = Layout::new(&model);
+    let traffic = Traffic::new(&model);
     let mut picture = Picture::new(input.size);
     brokers::draw(&mut picture, &model, &layout);
     tiles::draw(&mut picture, &model, &layout);

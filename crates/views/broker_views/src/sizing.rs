@@ -81,7 +81,8 @@ fn room(input: &Input<'_>) -> Area {
 /// Returns the heights of the six rows (title, bars, costs, backlog, formula, margin) and of the parts of the costs
 /// row.
 fn rows(input: &Input<'_>, model: &Model<'_>) -> ([Extent; 6], costs::Heights) {
-    let (title, bars) = (Extent::new(30.0, 36.0), bars::ROW * (model.sides.len() + 1));
+    let title = Extent::new(30.0, 36.0);
+    let bars = bars::ROW * (model.sides.len() + 1);
     let spare = input.size.height - title.min - bars.min;
     let backlog = backlog::HEIGHT.only_if(input.subject.names_layer(backlog::BACKLOG) && spare >= backlog::HEIGHT.min);
     let costs = costs::Heights::new(input, room(input).width, spare - backlog.min);

@@ -83,7 +83,8 @@ fn draw(input: &Input<'_>) -> Picture {
     let Some(own) = Model::new(input) else { return logs::no_topic(input) };
     let model = own.in_shared_picture();
     header::above(input, commands::switches(&own), &[model.query.layer()], &|input| {
-        let (mut picture, others) = (Picture::new(input.size), model.others());
+        let mut picture = Picture::new(input.size);
+        let others = model.others();
         let room = Toolbar::new(&model, input.size).draw(&mut picture, &model);
         draw_logs(&mut picture, &model, &others, room);
         // In a side-by-side comparison, the values and the headline of one run must not depend on the other run.
@@ -123,12 +124,14 @@ fn draw_logs(picture: &mut Picture, model: &Model<'_>, others: &[Replica<'_>], r
     let Some(section) = fitted.flatten() else { return draw_log(picture, model, room) };
     draw_log(picture, model, section.rows[0].1.row_of(room));
     for (place, span) in &section.rows[1..] {
-        let (other, mut part) = (model.beside(others[place - 1]), Picture::new(picture.size));
+        let other = model.beside(others[place - 1]);
+        let mut part = Picture::new(picture.size);
         let (heading, area) = span.row_of(room).split_top(toolbar::ROW, 0.0);
         picture.add(toolbar::title(&other, heading));
         draw_log(&mut part, &other, area);
         for item in part.items.into_iter().map(Rc::unwrap_or_clone) {
-            let (id, parent) = (format!("{}/{}", other.name, item.id), item.parent.as_ref().map(|_| other.id()));
+            let id = format!("{}/{}", other.name, item.id);
+            let parent = item.parent.as_ref().map(|_| other.id());
             picture.add(Item { id, parent, click: None, ..item });
         }
     }

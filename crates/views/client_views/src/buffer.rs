@@ -94,7 +94,8 @@ fn compared(input: &Input<'_>, models: &[Model<'_>]) -> Picture {
         let largest =
             models.iter().filter(|other| other.is_queue() == model.is_queue()).map(Model::limit).max().unwrap_or(0);
         layout.tank.width = (layout.tank.width * model.limit().max(1) as f32 / largest.max(1) as f32).max(140.0);
-        let (mut line, is_last) = (layout.title.unwrap_or_default(), model.side + 1 == shown);
+        let mut line = layout.title.unwrap_or_default();
+        let is_last = model.side + 1 == shown;
         if let Some(details) = header::details(input, LAYERS).filter(|_| is_last) {
             logs::place_right(&mut picture, &mut line, 300.0, details);
         }

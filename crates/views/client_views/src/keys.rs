@@ -78,7 +78,8 @@ fn beats(trace: &Trace<'_>) -> Vec<Beat> {
             }
             EventKind::CommandApplied { command, .. } => match &**command {
                 Command::Producer(spec) => {
-                    let (producer, client) = (trace.subject.label(&spec.name), crate::library::client(spec).name);
+                    let producer = trace.subject.label(&spec.name);
+                    let client = crate::library::client(spec).name;
                     beats.push(slide.key_moment(tr!("{producer} started with {client}"), Tone::Accent).short(client));
                 }
                 Command::SetWorkload { .. } => {
@@ -198,7 +199,8 @@ fn count_setting(input: &Input<'_>, source: &Source<'_>) -> Option<String> {
 }
 
 fn key_map(input: &Input<'_>, source: &Source<'_>, sources: &[Source<'_>]) -> KeyMap {
-    let (run, producer) = (input.run(), source.producer(input.subject));
+    let run = input.run();
+    let producer = source.producer(input.subject);
     let (keys, omitted) = collect::keys(source, run);
     // A switch also reaches a producer that the user has restarted.
     let is_declared = source.is_declared
@@ -237,7 +239,8 @@ fn draw(input: &Input<'_>) -> Picture {
     for control in &mut picture.controls {
         let ControlKind::Stepper { less, more, .. } = &mut control.kind else { continue };
         let Some(setting) = count_setting(input, source) else {
-            (*less, *more) = (None, growth(input, source));
+            *less = None;
+            *more = growth(input, source);
             control.name = Some(Press::growing(source.topic));
             continue;
         };

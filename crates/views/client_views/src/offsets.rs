@@ -44,7 +44,8 @@ fn measure_run(input: &Input<'_>) -> f32 {
 }
 
 fn body(input: &Input<'_>) -> (Picture, Outcome) {
-    let (layout, mut picture) = (Layout::new(input), Picture::new(input.size));
+    let layout = Layout::new(input);
+    let mut picture = Picture::new(input.size);
     layout.strips.iter().for_each(|strip| strip.draw(&mut picture, input.run()));
     // Arrows pass behind the cards of other rows.
     layout.cards.iter().for_each(|card| picture.add(card.arrows()));

@@ -109,7 +109,8 @@ fn body<'a>(input: &Input<'a>, source: Source<'a>) -> (Picture, Outcome) {
 
 fn newest_record(model: &Model<'_>) -> Picture {
     let layout = Layout::new(model);
-    let (mut picture, mut ids) = (Picture::new(model.input.size), RecordIds::default());
+    let mut picture = Picture::new(model.input.size);
+    let mut ids = RecordIds::default();
     header::draw(&mut picture, model, &layout);
     stations::draw(&mut picture, model, &layout);
     pipes::draw(&mut picture, model, &layout, &mut ids);

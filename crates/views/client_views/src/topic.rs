@@ -182,7 +182,8 @@ fn body(input: &Input<'_>, layers: Layers) -> (Picture, Outcome) {
         return (picture, Outcome::translated(&|| claim.outcome()));
     };
     let layout = &Layout::new(model);
-    let (mut picture, mut ids) = (Picture::new(input.size), RecordIds::default());
+    let mut picture = Picture::new(input.size);
+    let mut ids = RecordIds::default();
     lanes::draw_backgrounds(&mut picture, model, layout);
     if model.is_scaled {
         scale::draw(&mut picture, model, layout);

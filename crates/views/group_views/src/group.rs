@@ -189,7 +189,8 @@ fn add_balance_facts(picture: &mut Picture, model: &Model<'_>) {
     let counts = model.joined().map(|member| member.held.len());
     picture.fact("imbalance", counts.clone().max().unwrap_or(0) - counts.min().unwrap_or(0));
     // Rows of one topic are in order, so a partition number is at most the length of this list.
-    let (mut first_owners, mut separated) = (Vec::new(), 0);
+    let mut first_owners = Vec::new();
+    let mut separated = 0;
     for (row, place) in model.ledger.rows.iter().zip(&model.partitions) {
         match first_owners.get(row.partition.partition as usize) {
             Some(first) => separated += usize::from(*first != place.owners.first()),
@@ -202,7 +203,8 @@ fn add_balance_facts(picture: &mut Picture, model: &Model<'_>) {
 fn add_facts(picture: &mut Picture, model: &Model<'_>) {
     let _english = Language::ENGLISH.enter();
     let list = |rows: &[usize]| if rows.is_empty() { "nothing".to_owned() } else { model.ledger.list(rows) };
-    let (unowned, now) = (model.unowned(), model.input.now);
+    let unowned = model.unowned();
+    let now = model.input.now;
     picture.fact("group", model.roster.group);
     picture.fact("state", model.state().name());
     picture.fact("epoch", model.group.map_or(0, |group| group.epoch));
@@ -238,7 +240,10 @@ fn add_facts(picture: &mut Picture, model: &Model<'_>) {
 }
 
 fn add_past_facts(picture: &mut Picture, model: &Model<'_>) {
-    let (since, mut taken, mut poll_timeouts, mut emptied) = (model.latest_change(), 0, 0, 0);
+    let since = model.latest_change();
+    let mut taken = 0;
+    let mut poll_timeouts = 0;
+    let mut emptied = 0;
     for activity in model.past() {
         match &activity.event.kind {
             EventKind::Group(GroupEvent::ClientMemberStateChanged { state: ClientMemberState::Stale, .. }) => {

@@ -89,7 +89,9 @@ fn draw(input: &Input<'_>) -> Picture {
 }
 
 fn draw_runs(input: &Input<'_>, models: &[Model<'_>]) -> (Picture, Outcome) {
-    let (roster, layout, mut picture) = (models[0].roster, Layout::new(input, models), Picture::new(input.size));
+    let roster = models[0].roster;
+    let layout = Layout::new(input, models);
+    let mut picture = Picture::new(input.size);
     let axis = Axis::new(input, roster.group);
     let axis = if input.subject.shows(FUTURE) { axis } else { axis.until(input.now, u64::MAX) };
     let sides = Side::all(input, models, axis);
@@ -98,7 +100,8 @@ fn draw_runs(input: &Input<'_>, models: &[Model<'_>]) -> (Picture, Outcome) {
     ruler::draw(&mut picture, input, roster, &sides, axis, layout.ruler);
     let mut causes = Vec::new();
     for (side, &(line, area)) in sides.iter().zip(&layout.runs) {
-        let (model, id) = (side.model, format!("bars{}", side.number));
+        let model = side.model;
+        let id = format!("bars{}", side.number);
         let bars = Bars { id: &id, ledger: &model.ledger, roster, axis, area, now: input.now, shows_future: false };
         let totals = totals::inline(&sides, side, &bars, line, layout.panel.is_some());
         let title = line.split_right(totals.bounds().width, 6.0).1;
@@ -131,7 +134,8 @@ fn draw_runs(input: &Input<'_>, models: &[Model<'_>]) -> (Picture, Outcome) {
 
 /// Draws a legend for the stripes and heartbeat ticks, omitting entries that do not fit.
 fn draw_legend(picture: &mut Picture, roster: &Roster<'_>, causes: &[Cause], line: Area) {
-    let (mut item, mut room) = (Item::new("legend"), Area { y: line.y + 8.0, height: 12.0, ..line });
+    let mut item = Item::new("legend");
+    let mut room = Area { y: line.y + 8.0, height: 12.0, ..line };
     let keys = [
         (Some(&Cause::NoOwner), "No owner"),
         (causes.iter().find(|cause| **cause == Cause::Loading), "Owner loads its state"),
@@ -186,7 +190,8 @@ fn draw_records(picture: &mut Picture, model: &Model<'_>, bars: &Bars<'_>, width
 fn draw_title(picture: &mut Picture, side: &Side<'_>, line: Area, has_countdown: bool, is_compared: bool) {
     let size = if picture.size.is_narrow() { font_size::LARGE } else { font_size::TITLE };
     let name = Font::bold(size).left(line, &[&side.title.name]);
-    let (id, mut rest) = (format!("run:{}", side.number), line.split_left(name.width(), 6.0).1);
+    let id = format!("run:{}", side.number);
+    let mut rest = line.split_left(name.width(), 6.0).1;
     let (room, left) = rest.split_right(rest.width.min(330.0), gap::MEDIUM);
     if has_countdown && !waits::draw(picture, side.model, room, &[], &format!("{}:", side.number)).is_empty() {
         rest = left;
@@ -202,7 +207,9 @@ fn draw_title(picture: &mut Picture, side: &Side<'_>, line: Area, has_countdown:
 }
 
 fn draw_bars(picture: &mut Picture, input: &Input<'_>, side: &Side<'_>, bars: &Bars<'_>) {
-    let (axis, rows, id) = (bars.axis, bars.area, bars.id);
+    let axis = bars.axis;
+    let rows = bars.area;
+    let id = bars.id;
     let upright = |x: f32| [point(x, rows.y), point(x, rows.bottom())];
     let seek = Action::SeekAlong(axis.from.0, axis.to.0);
     picture.add(Item::new(format!("{id}:axis")).with(Part::rect(rows, 0.0)).on_click(seek));

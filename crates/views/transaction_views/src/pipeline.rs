@@ -111,7 +111,8 @@ fn chooser(all: &[Application], shown: &Application) -> Option<Control> {
 }
 
 fn body(chain: &[Model<'_>], all: &[Application]) -> (Picture, Outcome) {
-    let (mut picture, layout) = (Picture::new(chain[0].input.size), Layout::new(chain, all));
+    let mut picture = Picture::new(chain[0].input.size);
+    let layout = Layout::new(chain, all);
     for (number, (model, stage)) in chain.iter().zip(&layout.stages).enumerate() {
         let start = picture.items.len();
         lanes::draw(&mut picture, model, stage);

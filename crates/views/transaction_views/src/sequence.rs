@@ -107,7 +107,8 @@ fn body_height(input: &Input<'_>) -> f32 {
 
 impl<'a> Diagram<'a> {
     fn new(input: &'a Input<'a>, scope: &Scope, card: Option<Card<'a>>) -> Diagram<'a> {
-        let (run, options) = (input.run(), &input.subject.options);
+        let run = input.run();
+        let options = &input.subject.options;
         let mut events = scope.nearby(input);
         let interests = interests::Interests::new(run.scenario, run.last, input.subject, input.now);
         let digest = Digest::new(&events, run.archive, interests);

@@ -33,10 +33,12 @@ impl KeyStyles {
 
     /// Keys that `earlier` has keep their style if it is free, and the others take the first styles that are left.
     pub fn continue_from(&mut self, earlier: &KeyStyles) {
-        let (mut is_taken, mut others) = ([false; LISTED_MAX], [const { None }; LISTED_MAX]);
+        let mut is_taken = [false; LISTED_MAX];
+        let mut others = [const { None }; LISTED_MAX];
         for (key, style) in &mut self.0 {
             if let Some(kept) = earlier.0.get(key).filter(|kept| !is_taken[**kept]) {
-                (*style, is_taken[*kept]) = (*kept, true);
+                *style = *kept;
+                is_taken[*kept] = true;
             } else {
                 let place = *style;
                 others[place] = Some(style);

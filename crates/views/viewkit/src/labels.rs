@@ -133,7 +133,8 @@ impl Space {
                     continue;
                 }
                 let [from, to] = pointer(area, target);
-                let (length, is_inside) = (from.distance(to), target.holds(area));
+                let length = from.distance(to);
+                let is_inside = target.holds(area);
                 let offset =
                     (area.center().x - target.center().x).abs().min((area.center().y - target.center().y).abs());
                 let growth = if area.bottom() > self.room.bottom() { GROWTH_COST } else { 0.0 };

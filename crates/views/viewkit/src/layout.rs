@@ -125,7 +125,8 @@ pub fn spread(spans: &mut [Span], gap: f32, room: f32) {
 
 /// Moves overlapping spans forward, and returns how far the last span moved.
 fn push_apart(spans: &mut [Span], gap: f32) -> f32 {
-    let (mut free, mut pushed) = (0.0, 0.0);
+    let mut free = 0.0;
+    let mut pushed = 0.0;
     for span in spans {
         pushed = (free - span.start).max(0.0);
         span.start += pushed;

@@ -78,14 +78,18 @@ impl<'a> Topic<'a> {
         let mut log = Log { topic: self.name, number, name: format!("{}-{number}", self.name), ..Log::default() };
         if let Some(state) = partition(self.now) {
             log.state = Some(state);
-            (log.start, log.end, log.high_watermark) =
-                (state.log_start_offset, state.log_end_offset, state.high_watermark);
-            (log.record_count, log.records) = (state.record_count, &state.records);
+            log.start = state.log_start_offset;
+            log.end = state.log_end_offset;
+            log.high_watermark = state.high_watermark;
+            log.record_count = state.record_count;
+            log.records = &state.records;
             let longest = state.logs.iter().max_by_key(|replica| replica.log_end_offset);
             if let Some(replica) = longest.filter(|_| state.leader.is_none()) {
-                (log.start, log.end, log.high_watermark) =
-                    (replica.log_start_offset, replica.log_end_offset, replica.high_watermark);
-                (log.record_count, log.records) = (log.end.saturating_sub(log.start), &replica.records);
+                log.start = replica.log_start_offset;
+                log.end = replica.log_end_offset;
+                log.high_watermark = replica.high_watermark;
+                log.record_count = log.end.saturating_sub(log.start);
+                log.records = &replica.records;
             }
         }
         log.final_end = log.end.max(partition(self.last).map_or(0, |last| last.log_end_offset));
@@ -128,7 +132,9 @@ impl Log<'_> {
     pub fn label(&self) -> String {
         let leader = self.state.and_then(|state| state.leader);
         let leader = leader.map_or(tr!("no leader").to_owned(), |broker| tr!("led by broker {broker}"));
-        let (partition, start, end) = (&self.name, self.start, self.end);
+        let partition = &self.name;
+        let start = self.start;
+        let end = self.end;
         // Translators: {leader} is "led by broker 1" or "no leader".
         trn!(
             records = self.record_count,
@@ -166,7 +172,8 @@ pub fn value_of(record: &Record) -> &str {
 
 /// Returns the text of a record's value, or a label such as "1000 bytes" for a value that has only a size.
 pub fn described_value(record: &Record) -> Option<String> {
-    let (value, bytes) = (record.value.as_deref()?, record.value_size);
+    let value = record.value.as_deref()?;
+    let bytes = record.value_size;
     // The simulator gives such a value this English text.
     let is_size = value == format!("{bytes} bytes");
     Some(if is_size { trn!(count = bytes, "{bytes} byte", "{bytes} bytes") } else { value.to_owned() })

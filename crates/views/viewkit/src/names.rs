@@ -53,7 +53,8 @@ pub struct ConsumerTones<'a>(SmallMap<&'a str, usize>);
 impl<'a> ConsumerTones<'a> {
     /// Assigns colors to consumers in order of appearance. Each element of `runs` is a scenario and its last snapshot.
     pub fn new(runs: impl IntoIterator<Item = (&'a Scenario, &'a Snapshot)>, subject: &Subject) -> ConsumerTones<'a> {
-        let (mut names, mut seen) = (Vec::new(), BTreeSet::new());
+        let mut names = Vec::new();
+        let mut seen = BTreeSet::new();
         for (scenario, last) in runs {
             names.extend(scenario.consumers.iter().map(|spec| spec.name.as_str()));
             names.extend(scenario.share_consumers.iter().map(|spec| spec.name.as_str()));

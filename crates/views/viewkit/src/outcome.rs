@@ -243,7 +243,8 @@ impl Outcome {
 
     /// Draws the icon and the headline in one area, and the detail in another.
     pub fn item(&self, id: &str, line: Area, detail: Option<Area>) -> Item {
-        let (tone, at) = (self.severity.tone(), line.at(0.0, 0.5));
+        let tone = self.severity.tone();
+        let at = line.at(0.0, 0.5);
         let (size, detail_size) = if line.width >= 420.0 {
             (font_size::HEADLINE, font_size::BODY)
         } else {

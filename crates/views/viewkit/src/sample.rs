@@ -77,7 +77,8 @@ fn failure(event: &Event) -> Option<(&Name, &KafkaError)> {
 impl Level {
     /// What a snapshot does not contain is carried over from the level `before`.
     pub fn new(snapshot: &Snapshot, producer: &ProducerSnapshot, before: Option<&Level>) -> Level {
-        let (buffer, call) = (&producer.buffer, producer.calls.first());
+        let buffer = &producer.buffer;
+        let call = producer.calls.first();
         let share = |part: u64, whole: u64| (part as f32 / whole.max(1) as f32).min(1.0);
         let by_bytes = share(buffer.total_bytes.saturating_sub(buffer.available_bytes), buffer.total_bytes);
         let used = by_bytes.max(buffer.messages.map_or(0.0, |(most, queued)| share(queued, most)));

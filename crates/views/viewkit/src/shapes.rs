@@ -73,7 +73,8 @@ pub type KeyEntry = (&'static str, fn(Point) -> Part);
 pub fn key(id: &str, line: Area, entries: &[KeyEntry]) -> Item {
     let mut at = line.at(0.0, 0.5).offset(10.0, 0.0);
     entries.iter().fold(Item::new(id), |item, (meaning, mark)| {
-        let (mark, words) = (mark(at), Font::SMALL.text(at.offset(9.0, 0.0), meaning).dim());
+        let mark = mark(at);
+        let words = Font::SMALL.text(at.offset(9.0, 0.0), meaning).dim();
         at.x = words.bounds().right() + 14.0;
         item.with(mark).with(words)
     })

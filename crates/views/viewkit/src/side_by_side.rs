@@ -119,9 +119,10 @@ fn rows(input: &Input<'_>, measure: Measure, height_min: f32) -> Option<Vec<Area
     let needs = prefers_rows(input).then(|| heights(input, input.size.width, measure))?;
     let extents =
         Vec::from_iter(needs.map(|height| Extent::new(height.min(height_min), height) + Extent::fixed(HEADING)));
-    let (total, mut rest) = (extents.iter().copied().sum::<Extent>(), input.size.area());
-    let (growth, spare) =
-        (total.growth_in(rest.height), (rest.height - total.preferred).max(0.0) / extents.len() as f32);
+    let total = extents.iter().copied().sum::<Extent>();
+    let mut rest = input.size.area();
+    let growth = total.growth_in(rest.height);
+    let spare = (rest.height - total.preferred).max(0.0) / extents.len() as f32;
     let next = |extent: &Extent| {
         let (row, below) = rest.split_top(extent.at(growth) + spare, 0.0);
         rest = below;
@@ -132,8 +133,10 @@ fn rows(input: &Input<'_>, measure: Measure, height_min: f32) -> Option<Vec<Area
 
 /// Returns the area of each run in the side-by-side layout, or `None` if the areas would be too small.
 fn columns(input: &Input<'_>, measure: Measure, height_min: f32) -> Option<Vec<Area>> {
-    let (count, whole) = (input.runs.len(), input.size.area());
-    let (width, room) = (whole.width / count as f32, whole.height - HEADING);
+    let count = input.runs.len();
+    let whole = input.size.area();
+    let width = whole.width / count as f32;
+    let room = whole.height - HEADING;
     let fits = width >= SIZE_MIN.width
         && (room >= height_min || heights(input, width, measure).all(|height| height <= room + 0.5));
     fits.then(|| (0..count).map(|side| whole.column(side, count, 0.0)).collect())

@@ -40,7 +40,8 @@ pub fn outdated(mut control: Control) -> Control {
 /// A count from 1 to `max`. `None` if the subject does not allow the setting.
 pub fn count(input: &Input<'_>, setting: &str, label: &str, current: u32, max: u32) -> Option<Control> {
     let set = |count: u32| Action::Set(setting.to_owned(), count.to_string());
-    let (less, more) = ((current > 1).then(|| set(current - 1)), (current < max).then(|| set(current + 1)));
+    let less = (current > 1).then(|| set(current - 1));
+    let more = (current < max).then(|| set(current + 1));
     let kind = ControlKind::Stepper { value: current.to_string(), less, more };
     input.subject.may_adjust(setting).then(|| Control::new(setting, label, kind))
 }
@@ -61,7 +62,8 @@ pub fn recreating(mut control: Control, noun: &str) -> Control {
 /// The new value of a variation, if the user has just switched it.
 pub fn just_switched(input: &Input<'_>, name: &str) -> Option<String> {
     let before = input.baseline.filter(|_| input.subject.may_adjust("commands"))?;
-    let (time, value) = (before.snapshot.moment.time, variation::current(input.run().scenario, name));
+    let time = before.snapshot.moment.time;
+    let value = variation::current(input.run().scenario, name);
     let is_new = (time..time + EXPLAINED).contains(&input.now) && value != variation::current(&before.scenario, name);
     value.filter(|_| is_new)
 }

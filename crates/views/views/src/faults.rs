@@ -28,7 +28,8 @@ pub fn with_fault_beats(trace: &Trace<'_>, mut beats: Vec<Beat>) -> Vec<Beat> {
 
 /// Draws a view with the faults that have happened so far. If the list does not fit, only the frames are drawn.
 pub fn marked(input: &Input<'_>, draw: &dyn Fn(&Input<'_>) -> Picture) -> Picture {
-    let (faults, size) = (&input.subject.faults, input.size);
+    let faults = &input.subject.faults;
+    let size = input.size;
     if faults.is_empty() {
         return draw(input);
     }

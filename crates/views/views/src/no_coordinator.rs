@@ -19,7 +19,8 @@ const LINES_MAX: usize = 4;
 /// Draws a view, with the reason in a band below it if a coordinator is missing.
 pub fn explained(input: &Input<'_>, draw: &dyn Fn(&Input<'_>) -> Picture) -> Picture {
     let Some(reason) = reason(input.runs) else { return draw(input) };
-    let (size, sentence) = (input.size, tr!("No coordinator: {reason}"));
+    let size = input.size;
+    let sentence = tr!("No coordinator: {reason}");
     let (lines, height) = wrapped(&sentence, size.width);
     let (band, rest) = size.area().split_bottom(height, 0.0);
     if size.width < SIZE_MIN.width || rest.height < SIZE_MIN.height {

@@ -38,7 +38,8 @@ impl ExerciseLesson {
     ///
     /// Returns the errors of [`Exercise::new`].
     pub async fn new(figure: &Figure) -> Result<Rc<ExerciseLesson>, FigureError> {
-        let (exercise, mut ends) = (Exercise::new(figure, &[], facts).await?, Vec::new());
+        let exercise = Exercise::new(figure, &[], facts).await?;
+        let mut ends = Vec::new();
         for (index, section) in exercise.sections.iter().enumerate() {
             let scene = (!matches!(section.task, Task::Step)).then_some((None, &section.scene));
             for (words, take) in scene.into_iter().chain([(Some(index), &section.result)]) {
@@ -67,7 +68,8 @@ impl ExerciseLesson {
     /// Returns the parameters that open the lesson. Call [`ExerciseLesson::begin`] after opening it.
     pub fn opening(self: &Rc<Self>) -> Opening {
         let exercise = self.exercise();
-        let (lesson, mut scenarios) = (lesson::of(&exercise), BTreeMap::new());
+        let lesson = lesson::of(&exercise);
+        let mut scenarios = BTreeMap::new();
         scenarios.insert(lesson.acts[0].scenario.clone(), exercise.sections[0].scene.compiled.runs[0].scenario.clone());
         Opening { director: Some(Rc::clone(self) as _), ..Opening::new(Rc::new(lesson), scenarios) }
     }

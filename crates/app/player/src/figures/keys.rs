@@ -28,7 +28,8 @@ pub fn key_map(figure: &Figure, choices: &[usize], before: Option<&KeyMap>) -> R
 
 /// Returns the height that a key map needs at the given width.
 pub fn key_map_height(map: &KeyMap, words: &Words, width: f32) -> f32 {
-    let (lettering, bare) = (Lettering::new(words.clone()), Words { notes: Vec::new(), ..words.clone() });
+    let lettering = Lettering::new(words.clone());
+    let bare = Words { notes: Vec::new(), ..words.clone() };
     let height = map.measure(width) + lettering.shift(width, KEY_MAP_LINE);
     lettering.with_room_for_notes(height, &|height| key_map_picture(map, &bare, Size::new(width, height)))
 }

@@ -53,7 +53,8 @@ impl Lettering {
 
     /// Draws the picture between the heading and the notes. If there is too little space, everything is scaled down.
     pub fn draw(&self, size: Size, ground: BasePicture<'_>) -> Picture {
-        let (shift, needed) = (self.shift(size.width, ground.line), LazyCell::new(ground.measure));
+        let shift = self.shift(size.width, ground.line);
+        let needed = LazyCell::new(ground.measure);
         let within = |room: f32| {
             let height = if room >= ground.height_min { room } else { needed.min(ground.height_min).max(room) };
             self.headed((ground.draw)(Size::new(size.width, height)), shift)
@@ -69,7 +70,8 @@ impl Lettering {
             let taken = picture.size.height - bare.size.height;
             let lower = (taken > footer && picture.size.height > size.height + 1.0).then(|| above(taken));
             let Some(lower) = lower.filter(|lower| is_stacked(lower) == is_stacked(&bare)) else { break };
-            (footer, bare) = (taken, lower);
+            footer = taken;
+            bare = lower;
             picture = self.with_notes(&bare);
         }
         self.footer.set((size, footer));

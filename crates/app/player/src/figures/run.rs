@@ -133,7 +133,8 @@ impl FigureRun {
         let Subject { options, language, .. } = player.subject().clone();
         player.set_subject(self.subject(Subject { options, language, ..Subject::default() }));
         set_words(player, &self.words);
-        let (timelines, start) = (player.runs.timelines().to_vec(), start.runs.position());
+        let timelines = player.runs.timelines().to_vec();
+        let start = start.runs.position();
         player.viewport().set_rehearsal(Some(Rehearsal { timelines, start, stops, simulated: Simulated::default() }));
     }
 

@@ -30,7 +30,8 @@ impl LetteredSketch {
     /// Returns the figure's sketch, or `None` if the figure is not a sketch.
     pub fn of(figure: &Figure) -> Option<LetteredSketch> {
         let sketch = figure.sketch()?.sketch.clone();
-        let (words, language) = (figure.words(None), Language::current());
+        let words = figure.words(None);
+        let language = Language::current();
         Some(LetteredSketch { sketch, words, language, last: RefCell::default(), in_column: OnceCell::new() })
     }
 
@@ -40,7 +41,9 @@ impl LetteredSketch {
     }
 
     pub fn set_language(&mut self, language: Language) {
-        (self.language, self.last, self.in_column) = (language, RefCell::default(), OnceCell::new());
+        self.language = language;
+        self.last = RefCell::default();
+        self.in_column = OnceCell::new();
     }
 
     pub fn height(&self, width: f32) -> f32 {

@@ -168,7 +168,8 @@ impl Still {
         let (size, caption) = self.layout(width, height);
         let film = match &self.drawn {
             Drawn::Run(both) if both.0.compiled.has_actions => {
-                let (run, mut player) = (&both.0, both.1.clone());
+                let run = &both.0;
+                let mut player = both.1.clone();
                 run.rewind(&mut player).await;
                 Film::playing(player, Position::after(self.at.unwrap_or(run.end())), size).await
             }
@@ -183,16 +184,20 @@ impl Still {
 
     /// Animates each step, with the step's text as the caption. The view and the focus are copied from `last`.
     async fn film_of_slides(&self, last: &Player, width: f32, height: Option<f32>) -> Film {
-        let (mut shots, mut needed, mut below) = (Vec::new(), 0.0, 0.0);
+        let mut shots = Vec::new();
+        let mut needed = 0.0;
+        let mut below = 0.0;
         for slide in &self.slides {
-            let (mut player, caption) =
-                (slide.run.open().await, caption(&slide.caption, width, height.or(self.height_max())));
+            let mut player = slide.run.open().await;
+            let caption = caption(&slide.caption, width, height.or(self.height_max()));
             player.set_view(last.view());
             player.set_subject(last.subject().clone());
-            (needed, below) = (slide.run.height(&player, width).max(needed), caption_height(&caption).max(below));
+            needed = slide.run.height(&player, width).max(needed);
+            below = caption_height(&caption).max(below);
             shots.push((slide, player, caption));
         }
-        let (size, mut film) = (Size::new(width, self.view_height(height, below, &|| needed)), Film::default());
+        let size = Size::new(width, self.view_height(height, below, &|| needed));
+        let mut film = Film::default();
         for (slide, mut player, caption) in shots {
             go_back_to(slide.start, &mut player).await;
             let part = match slide.is_hidden {
@@ -206,12 +211,14 @@ impl Still {
     }
 
     async fn states(&self) -> Result<Vec<Still>, FigureError> {
-        let (mut state, mut states) = (self.clone(), Vec::new());
+        let mut state = self.clone();
+        let mut states = Vec::new();
         let Some(switch) = self.figure.switches().first() else {
             if let Drawn::Keys(map) = &mut state.drawn
                 && let Some(Baseline::Earlier(mapping) | Baseline::Beside(mapping, _)) = map.baseline.take()
             {
-                (map.reserved_partitions, map.mapping) = (map.mapping.partitions, mapping);
+                map.reserved_partitions = map.mapping.partitions;
+                map.mapping = mapping;
                 states.push(state);
             }
             states.push(self.clone());

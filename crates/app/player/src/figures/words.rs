@@ -23,7 +23,8 @@ pub fn set_words(player: &mut Player, words: &Words) {
 
 /// Returns a height that fits the view during the whole run. It includes the heading and the notes shown at `result`.
 pub async fn height_with(player: &Player, words: &Words, result: Position, width: f32) -> f32 {
-    let (view, bare) = (player.view(), Lettering::new(Words { notes: Vec::new(), ..words.clone() }));
+    let view = player.view();
+    let bare = Lettering::new(Words { notes: Vec::new(), ..words.clone() });
     let draw = |height| player.sketch_with(result, Size::new(width, height), &bare);
     let lettering = Lettering::new(words.clone());
     let subject = bare.subject(view, player.subject());

@@ -148,7 +148,9 @@ impl LessonRunner {
             solved.set(name, value).ok();
         }
         self.stage.detour.yield_to(&solved);
-        let (before, settings, own) = (run_of(player), self.stage.settings.clone(), self.own_solution(player));
+        let before = run_of(player);
+        let settings = self.stage.settings.clone();
+        let own = self.own_solution(player);
         if let Some(own) = &own {
             self.stage.opening.journal.solutions.retain(|earlier| earlier.step != own.step);
         }

@@ -31,7 +31,8 @@ pub struct Answers {
 impl Answers {
     /// Captures the learner's state, or returns `None` if there is nothing to save. `link` encodes the current run.
     pub fn of(runner: &LessonRunner, player: &Player, marks: &Marks, link: Option<String>) -> Option<Answers> {
-        let (goal, has_moves) = (runner.goal.as_ref().map(|goal| goal.page().state), runner.has_own_moves(player));
+        let goal = runner.goal.as_ref().map(|goal| goal.page().state);
+        let has_moves = runner.has_own_moves(player);
         // If "Show me" is playing the solution, its actions must not be restored as the learner's own actions.
         let is_showing = goal == Some(GoalState::Showing);
         let mut journal = runner.current_journal();

@@ -121,7 +121,8 @@ pub trait Bindings {
         let mut unmet = Vec::new();
         for (name, written) in needs {
             let mut unbound = Vec::new();
-            let (found, wanted) = (self.read(name), self.bind(written, false, &mut unbound));
+            let found = self.read(name);
+            let wanted = self.bind(written, false, &mut unbound);
             let holds = |found: &String| found == written || (unbound.is_empty() && satisfies(found, &wanted));
             if !found.as_ref().is_some_and(holds) {
                 unmet.push(differs(name, found, &wanted));
@@ -156,12 +157,14 @@ impl Bindings for Sources<'_> {
 impl Sources<'_> {
     /// Binds the texts of a step, and checks its claims.
     pub fn bind_step(&self, step: &Step) -> BoundText {
-        let (mut unbound, mut false_claims) = (Vec::new(), self.unmet(&step.requires));
+        let mut unbound = Vec::new();
+        let mut false_claims = self.unmet(&step.requires);
         let mut plain = |text: &str| self.bind(text, false, &mut unbound);
         let heading = plain(step.heading.as_deref().unwrap_or_default());
         let callout =
             step.callout.as_ref().map(|callout| Callout { at: plain(&callout.at), text: plain(&callout.text) });
-        let (caption, watch) = (self.prose(&step.caption, &mut unbound), self.prose(&step.watch, &mut unbound));
+        let caption = self.prose(&step.caption, &mut unbound);
+        let watch = self.prose(&step.watch, &mut unbound);
         for claim in &step.claims {
             let found = self.read(&claim.source);
             if !found.as_ref().is_some_and(|found| claim.states(found)) {

@@ -57,7 +57,8 @@ pub(super) fn count_placements(goal: &Goal, player: &Player) -> Option<(u64, u64
     }
     // The values that describe Kafka's own placement do not depend on the learner's placement.
     names.retain(|name| !name.starts_with("kafka.") && !puzzle.answers.iter().any(|it| name.starts_with(&it.id)));
-    let (mut winning, mut all) = (0, 0);
+    let mut winning = 0;
+    let mut all = 0;
     for (example, count) in boardlab::tally(&puzzle, &names) {
         let facts = PlacementFacts(boardlab::facts(&puzzle, &example));
         all += count;

@@ -139,14 +139,18 @@ impl GoalPage {
     /// Records that the learner has acted, and clears the feedback on the previous action.
     pub fn note_move(&mut self) {
         self.has_acted = true;
-        (self.reply, self.shortfall, self.hint, self.hinted) = (None, None, None, None);
+        self.reply = None;
+        self.shortfall = None;
+        self.hint = None;
+        self.hinted = None;
     }
 
     /// Updates the card with the result of the goal's checks. A reply is shown only after the learner has acted.
     pub fn record(&mut self, judgment: &Judgment) {
         let passing = |checks: &[CheckResult]| checks.iter().filter(|check| check.is_met).count();
         self.is_closer = passing(&judgment.checks) > passing(&self.checks);
-        (self.checks, self.is_late) = (judgment.checks.clone(), judgment.is_late);
+        self.checks = judgment.checks.clone();
+        self.is_late = judgment.is_late;
         let needs_reply = self.has_acted && !judgment.is_met();
         self.shortfall = needs_reply.then(|| self.describe_shortfall());
         self.reply = judgment.reply.clone().filter(|_| needs_reply);
@@ -164,14 +168,17 @@ impl GoalPage {
 
     /// Ends the goal as [`GoalState::Met`] or [`GoalState::Shown`].
     pub fn end(&mut self, state: GoalState) {
-        (self.state, self.hint) = (state, None);
+        self.state = state;
+        self.hint = None;
     }
 
     /// Shows the next hint, and wraps around after the last hint. `control` is the id of the control to highlight.
     pub fn give_hint(&mut self, hints: &[Prose], control: Option<String>) {
         let index = self.hints_given % hints.len().max(1);
-        (self.hint, self.hints_given) = (hints.get(index).cloned(), index + 1);
-        (self.hinted, self.reply) = (control, None);
+        self.hint = hints.get(index).cloned();
+        self.hints_given = index + 1;
+        self.hinted = control;
+        self.reply = None;
     }
 
     /// Whether the hint is shown and points at the given setting or button.

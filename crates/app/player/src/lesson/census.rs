@@ -88,7 +88,8 @@ impl Trial {
     }
 
     fn offers(&self) -> Vec<Offered> {
-        let (script, step) = (self.runner.stage.script(), self.runner.stage.place.step);
+        let script = self.runner.stage.script();
+        let step = self.runner.stage.place.step;
         let drawn = at_once(script.as_written(step, &self.player)).picture(FORMATS[0].size);
         offered(&drawn.unwrap_or_default())
     }

@@ -124,7 +124,8 @@ fn play(
     claims: &mut Vec<String>,
 ) -> Result<Vec<Vec<Finding>>, InputError> {
     let (mut runner, mut player) = LessonRunner::open(opening)?;
-    let (mut steps, mut findings) = (Vec::new(), text::check_introduction(&runner, &mut player));
+    let mut steps = Vec::new();
+    let mut findings = text::check_introduction(&runner, &mut player);
     loop {
         if let Some(step) = runner.step().filter(|_| !runner.questions.is_asking).cloned() {
             player.pause();
@@ -169,7 +170,8 @@ fn add_missing(missing: &mut Vec<InputError>, steps: &[Step], played: usize, pla
 }
 
 fn focus(name: Option<&str>, opening: &Opening) -> Option<Finding> {
-    let (name, acts) = (name?, &opening.lesson.acts);
+    let name = name?;
+    let acts = &opening.lesson.acts;
     let actions = acts.iter().flat_map(|act| &act.steps).flat_map(|step| &step.action);
     // A terminal line may create what the focus names.
     let mut words = actions.flat_map(|action| &action.console).flat_map(|line| line.split([' ', '=']));

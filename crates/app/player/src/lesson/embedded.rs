@@ -12,7 +12,8 @@ impl Opening {
     /// a step whose end is not written down, so nothing has to be loaded or simulated to find it.
     pub fn step_at(&self, time: Time) -> Option<String> {
         let act = self.find(self.act.as_deref(), None).ok().filter(|_| self.lesson.is_custom())?.act;
-        let (mut now, mut found) = (Time::ZERO, None);
+        let mut now = Time::ZERO;
+        let mut found = None;
         for step in &self.lesson.acts[act].steps {
             if now >= time || step.ask.is_some() || step.goal.is_some() || (now > Time::ZERO && restarts(step)) {
                 break;

@@ -98,9 +98,11 @@ impl GoalPage {
 impl OpenGoal {
     /// Creates the goal state for a step that has just started. Returns `None` if the step has no goal.
     pub async fn enter(stage: &Stage, player: &Player) -> Option<OpenGoal> {
-        let (goal, attempt) = (stage.written_goal()?, stage.taken.attempt.as_ref()?);
+        let goal = stage.written_goal()?;
+        let attempt = stage.taken.attempt.as_ref()?;
         let mut observed = stage.observe(player, stage.taken.stop).await;
-        let (sources, mut unbound) = (observed.sources(&stage.settings), Vec::new());
+        let sources = observed.sources(&stage.settings);
+        let mut unbound = Vec::new();
         let has_checks = goal.slider.is_some() || (!goal.checks.is_empty() && !attempt.is_solved);
         let lacks_switch = |control: &&Control| {
             player.subject().may_adjust(&control.setting)
@@ -179,7 +181,8 @@ impl OpenGoal {
                 attempt.make(&stage.script(), player, &turn).await.ok();
             }
         }
-        (attempt.moves, attempt.end) = (moves, player.runs.position());
+        attempt.moves = moves;
+        attempt.end = player.runs.position();
         if !attempt.is_solved && attempt.moves.iter().any(MadeMove::changes_run) {
             // Some values are measured from the start of the time bar. A link does not store that start, so it is set
             // here.
@@ -187,7 +190,8 @@ impl OpenGoal {
             player.viewport().set_rehearsal(Some(rehearsal));
         }
         stage.taken.attempt = Some(attempt);
-        (self.judged, self.page.has_acted) = (None, true);
+        self.judged = None;
+        self.page.has_acted = true;
     }
 
     /// Starts "Show me". The simulation must be at the start of the goal.
@@ -338,7 +342,8 @@ impl OpenGoal {
         self.page.record(&judgment);
         if board::is_unchecked(player) {
             // Give no feedback on a placement until the learner asks to check it.
-            (self.page.reply, self.page.shortfall) = (None, None);
+            self.page.reply = None;
+            self.page.shortfall = None;
         }
         self.page.buttons.update(stage, player).await;
         if judgment.is_met() && self.page.state != GoalState::Shown {

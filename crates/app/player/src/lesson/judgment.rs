@@ -49,7 +49,8 @@ impl Judgment {
 
     /// Judges the next line of the checklist.
     pub(super) fn add_check(&mut self, check: &GoalCheck, values: &dyn Bindings, is_done: bool) {
-        let (missing, mut unbound) = (values.unmet(&check.needs), Vec::new());
+        let missing = values.unmet(&check.needs);
+        let mut unbound = Vec::new();
         let found = values.bind(&check.found, false, &mut unbound);
         let found = if unbound.is_empty() { found } else { String::new() };
         self.checks.push(CheckResult { text: check.text.clone(), found, is_met: missing.is_empty() && is_done });

@@ -64,7 +64,8 @@ impl MadeMove {
         // used, because the effect of that click depends on the selected tile.
         let is_second_tap = |it: &Offered| matches!(it.action, Action::Board(_)) && Press::CLICK.begins(it.id.verb);
         let offer = offers.iter().rfind(|it| it.action == offer.action && !is_second_tap(it)).unwrap_or(offer);
-        let (id, (words, target)) = (offer.id.to_string(), words_and_target(offer, offers, subject));
+        let id = offer.id.to_string();
+        let (words, target) = words_and_target(offer, offers, subject);
         let labelled = |label: &str| MadeMove::quoted(kind_of(&offer.action), &id, label);
         match VERBS.iter().find(|(verb, ..)| verb.id() == offer.id.verb).zip(target_name(offer, subject)) {
             Some(((_, past, participle), object)) => MadeMove {
@@ -90,12 +91,14 @@ impl MadeMove {
         let Some((label, chosen)) = stop.or(choice) else {
             return MadeMove::quoted(kind, &written, &variation::title(name, &amount));
         };
-        let (deed, state) = (format!("set “{label}” to {chosen}"), format!("“{label}” is {chosen}"));
+        let deed = format!("set “{label}” to {chosen}");
+        let state = format!("“{label}” is {chosen}");
         MadeMove { kind, written, label: tr!("{label}: {value}", value = chosen), deed, state }
     }
 
     pub(super) fn quoted(kind: MoveKind, written: &str, label: &str) -> MadeMove {
-        let (deed, state) = (String::new(), String::new());
+        let deed = String::new();
+        let state = String::new();
         MadeMove { kind, written: written.to_owned(), label: label.to_owned(), deed, state }
     }
 
@@ -182,7 +185,8 @@ pub fn summary_of_labels(labels: &[String]) -> String {
 /// lesson. The sentences are in English and need a verb for each action, so the result is `None` if a verb is missing.
 pub fn difference(own: &[MadeMove], written: &[MadeMove], lead: &str) -> Option<String> {
     let only = |moves: &[MadeMove], others: &[MadeMove], words: fn(&MadeMove) -> &String| {
-        let (others, mut found) = (in_force(others), Vec::new());
+        let others = in_force(others);
+        let mut found = Vec::new();
         for made in in_force(moves).into_iter().filter(|made| made.changes_run()) {
             let is_shared = others.iter().any(|it| it.written == made.written);
             if !is_shared && !found.contains(&words(made)) {

@@ -120,7 +120,8 @@ impl Opening {
     pub fn continue_run(&mut self, commands: &[TimedCommand], moment: Moment) -> Result<(), InputError> {
         let Some(scenario) = self.scenarios.values_mut().next() else { return Ok(()) };
         let added = self.settings.added(scenario, commands);
-        let (from, to) = (added.whole.chosen(), self.settings.apply(&added.whole)?);
+        let from = added.whole.chosen();
+        let to = self.settings.apply(&added.whole)?;
         self.saved =
             Some((if from == to { commands.to_vec() } else { variation::carry(&from, &to, commands) }, moment));
         scenario.clone_from(&added.whole);
@@ -140,9 +141,13 @@ impl Opening {
         let act = &self.lesson.acts[act];
         let missing = || InputError::new("scenario.unknown", format!("There is no scenario \"{}\".", act.scenario));
         let scenario = self.scenarios.get(&act.scenario).ok_or_else(missing)?;
-        let (progress, simulated, has_console) = (&self.progress, &self.simulated, (self.has_console)());
-        let (solutions, director) = (&self.journal.solutions, self.director.as_deref());
-        let (lesson, added) = (&*self.lesson, self.added.as_deref());
+        let progress = &self.progress;
+        let simulated = &self.simulated;
+        let has_console = (self.has_console)();
+        let solutions = &self.journal.solutions;
+        let director = self.director.as_deref();
+        let lesson = &*self.lesson;
+        let added = self.added.as_deref();
         Ok(Script { lesson, act, scenario, added, own, solutions, progress, simulated, has_console, director })
     }
 

@@ -28,7 +28,8 @@ impl Opening {
     /// # Errors
     /// The file names an unknown scenario, view or layer, its settings do not fit, or a step runs too long.
     pub fn of_own(own: &OwnLesson, shipped: Shipped<'_>) -> Result<Opening, FileError> {
-        let (mut lesson, mut scenarios) = (Lesson::clone(&own.lesson), BTreeMap::new());
+        let mut lesson = Lesson::clone(&own.lesson);
+        let mut scenarios = BTreeMap::new();
         for (number, act) in lesson.acts.iter_mut().enumerate().filter(|(_, act)| act.later.is_none()) {
             let locate = |error: InputError| {
                 let path = format!("act[{number}].{}", error.path);

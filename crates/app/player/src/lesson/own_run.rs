@@ -85,13 +85,15 @@ impl LessonRunner {
         if is_same || !self.may_adopt(player, &own) {
             return false;
         }
-        let (mut runner, mut copy) = (self.clone(), player.clone());
+        let mut runner = self.clone();
+        let mut copy = player.clone();
         runner.stage.opening.journal.solutions.push(own.clone());
         let is_restored = runner.replay_to(&mut copy, self.stage.place, Settings::default()).await.is_ok();
         if !is_restored || runner.stage.settings != *settings || !runner.mismatches(&copy).is_empty() {
             return false;
         }
-        let (mut written, mut written_copy) = (self.clone(), player.clone());
+        let mut written = self.clone();
+        let mut written_copy = player.clone();
         for index in self.dependent_steps() {
             let gist = runner.try_step(&mut copy, index).await;
             if gist.is_none() || gist != written.try_step(&mut written_copy, index).await {
@@ -104,7 +106,8 @@ impl LessonRunner {
 
     /// Whether the learner's solution passes the checks that need no simulation.
     fn may_adopt(&self, player: &Player, own: &OwnSolution) -> bool {
-        let (steps, written) = (&self.act().steps[self.dependent_steps()], self.written_moves());
+        let steps = &self.act().steps[self.dependent_steps()];
+        let written = self.written_moves();
         let covers = |some: &[MadeMove], others: &[MadeMove]| {
             let others = in_force(others);
             in_force(some).iter().all(|made| !made.changes_run() || others.iter().any(|other| other.is_like(made)))
@@ -156,7 +159,8 @@ impl LessonRunner {
         }
         let observed = self.stage.observe(player, self.stage.taken.stop).await;
         let sources = observed.sources(&self.stage.settings);
-        let (picture, names) = (sources.picture?, shown_names(&self.text.bound.caption.text));
+        let picture = sources.picture?;
+        let names = shown_names(&self.text.bound.caption.text);
         Some(StepOutcome {
             outcome_color: picture.facts.get("outcome.color").cloned(),
             harms: Harm::ALL.into_iter().filter(|harm| sources.audit.count(*harm) > 0).collect(),

@@ -73,7 +73,8 @@ impl LessonRunner {
         let _language = self.language().enter();
         let places = self.stage.path().places();
         let steps = places.iter().filter(|place| place.step.is_some());
-        let (has_ended, is_watching) = (self.has_ended(player), self.is_watching(player));
+        let has_ended = self.has_ended(player);
+        let is_watching = self.is_watching(player);
         let next = match self.goal.as_ref().map(|goal| goal.page().state) {
             Some(GoalState::Open) => Some(tr!("Show me").to_owned()),
             state if is_watching || state == Some(GoalState::Showing) => Some(tr!("Skip to the result").to_owned()),
@@ -116,12 +117,15 @@ impl LessonRunner {
         };
         if let (Transition::Undone(named), false) = (&self.stage.detour.transition, self.stage.detour.is_active(player))
         {
-            (page.has_undone, page.difference) = (true, named.clone());
+            page.has_undone = true;
+            page.difference = named.clone();
         }
         if page.step.is_some() {
             let Prose { text, template, tones } = self.text.bound.caption.clone();
-            (page.heading, page.text, page.template, page.tones) =
-                (self.text.bound.heading.clone(), text, template, tones);
+            page.heading = self.text.bound.heading.clone();
+            page.text = text;
+            page.template = template;
+            page.tones = tones;
         } else {
             let text = match (self.stage.place.act, page.number) {
                 (0, _) => self.lesson().intro.as_str(),
@@ -129,14 +133,16 @@ impl LessonRunner {
                 _ => &escape(tr!("This part starts a new simulation. The picture shows its setup.")),
             };
             page.heading = self.act().title.clone();
-            (page.text, page.template) = (text.to_owned(), Template::fixed(text));
+            page.text = text.to_owned();
+            page.template = Template::fixed(text);
         }
         page
     }
 
     /// Returns the headings and captions of the earlier steps, in order.
     pub fn earlier_texts(&self) -> Vec<(&str, &Prose)> {
-        let (here, path) = (self.stage.place, self.stage.path().places());
+        let here = self.stage.place;
+        let path = self.stage.path().places();
         self.text.earlier(&|place| path.contains(&place) && (place < here || place == here && self.questions.is_asking))
     }
 

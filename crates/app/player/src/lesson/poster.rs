@@ -59,14 +59,17 @@ impl Poster {
     pub fn of(runner: &LessonRunner, player: &Player, sizes: &[Size]) -> Poster {
         let mut page = runner.page(player);
         if let Some(goal) = page.goal.take().filter(|goal| !goal.is_over()) {
-            (page.heading, page.text, page.tones) = (goal.task, goal.text.text, goal.text.tones);
+            page.heading = goal.task;
+            page.text = goal.text.text;
+            page.tones = goal.text.tones;
         }
         let still = |&size: &Size| {
             let drawn = Size::new((size.width / size.zoom()).floor(), (size.height / size.zoom()).floor());
             let mut player = player.clone();
             // The headline must have the wording of the live picture, which leaves room for "Why?".
             player.set_offers_why(true);
-            let (light, dark) = (player.svg(drawn, Theme::Light), player.svg(drawn, Theme::Dark));
+            let light = player.svg(drawn, Theme::Light);
+            let dark = player.svg(drawn, Theme::Dark);
             let buttons =
                 player.exported_picture(drawn).unwrap_or_default().controls.iter().filter_map(Button::of).collect();
             Still { width: size.width, height: size.height, drawn: [drawn.width, drawn.height], light, dark, buttons }

@@ -48,7 +48,8 @@ impl Preview {
 }
 
 fn thumbnail(picture: &Picture) -> String {
-    let (width, height) = (number(picture.size.width), number(picture.size.height));
+    let width = number(picture.size.width);
+    let height = number(picture.size.height);
     let mut svg = format!("<svg class='thumbnail' viewBox='0 0 {width} {height}' aria-hidden='true'>");
     // Without its words, a callout would be a black bar.
     let parts =

@@ -73,7 +73,8 @@ pub(super) fn prove_goal(runner: &LessonRunner, player: &Player, look: Look<'_>)
 
 /// Returns an error for the first invalid value of a slider. This does not simulate the values.
 fn refused_stop(runner: &LessonRunner, slider: &Slider, player: &Player) -> Option<InputError> {
-    let (stage, field) = (&runner.stage, "goal.slider.stops");
+    let stage = &runner.stage;
+    let field = "goal.slider.stops";
     let Some(setting) = &slider.setting else {
         let offers = at_once(stage.script().offers(stage.place.step, player));
         let missing = slider.moves().find(|written| find_move(&offers, written).is_none())?;
@@ -133,7 +134,8 @@ fn after_moves(
     player: &Player,
     look: Look<'_>,
 ) -> Result<(LessonRunner, Player), InputError> {
-    let (mut runner, mut player) = (runner.clone(), player.clone());
+    let mut runner = runner.clone();
+    let mut player = player.clone();
     player.set_reduced_motion(true);
     for written in moves {
         if !runner.has_open_goal() {

@@ -72,7 +72,8 @@ fn watch(
     (size, other_sizes): (Size, &[Size]),
     before: Option<Rc<Picture>>,
 ) -> Option<ReviewedStep> {
-    let (mut frames, mut flaws) = (Vec::new(), Vec::new());
+    let mut frames = Vec::new();
+    let mut flaws = Vec::new();
     let mut look = |player: &mut Player| {
         let Some(picture) = player.picture(size) else { return };
         // Another size ends a blend, so those are drawn by a copy.
@@ -163,7 +164,8 @@ fn try_goal(
         }
         moves.extend(pictures.pop().map(|picture| (name.to_owned(), page, picture)));
     };
-    let (mut hinted, mut copy) = (runner.clone(), player.clone());
+    let mut hinted = runner.clone();
+    let mut copy = player.clone();
     hinted.hint(&mut copy);
     look("Hint", &hinted, &mut copy);
     let unproved = prove_goal(runner, player, &mut look);

@@ -84,7 +84,8 @@ impl LessonRunner {
     pub async fn open_in_slices(mut opening: Opening) -> Result<(LessonRunner, Player), InputError> {
         let language = *opening.language.get_or_insert_with(Language::current);
         let place = opening.reachable_place()?;
-        let (saved, given) = (opening.saved.take(), opening.settings.clone());
+        let saved = opening.saved.take();
+        let given = opening.settings.clone();
         let script = opening.script(place.act, &given)?;
         let is_solved = opening.is_solved || opening.step.as_ref().is_some_and(|id| opening.is_alias(id));
         let [mut own, of_page] = [&given, &opening.page_settings].map(|settings| {
@@ -177,7 +178,8 @@ impl LessonRunner {
             return self.skip_to_result(player);
         }
         let Some(next) = self.stage.path().next() else { return };
-        let (was_asking, was_goal) = (self.questions.is_asking, self.goal.is_some());
+        let was_asking = self.questions.is_asking;
+        let was_goal = self.goal.is_some();
         if !was_asking {
             self.text.remember(self.stage.place);
         }
@@ -356,7 +358,8 @@ impl LessonRunner {
     /// Notices that the step has reached its end. Call it after the player has moved.
     pub fn sync(&mut self, player: &Player) {
         let Some(step) = self.step().filter(|_| !self.is_reported && self.has_ended(player)) else { return };
-        let (act, ids) = (self.act().id.clone(), [&step.aliases[..], std::slice::from_ref(&step.id)].concat());
+        let act = self.act().id.clone();
+        let ids = [&step.aliases[..], std::slice::from_ref(&step.id)].concat();
         self.is_reported = true;
         // A page may be waiting for one of the steps that this one has replaced.
         for step in ids {

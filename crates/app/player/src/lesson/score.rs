@@ -100,7 +100,8 @@ impl Scorecard {
     /// Creates a scorecard. It omits questions that conflict with the host page's settings, and points before the
     /// starting step. If `is_resumed` is true, the points before the starting step count as lost instead.
     pub fn new(runner: &LessonRunner, is_resumed: bool) -> Scorecard {
-        let (stage, mut points) = (&runner.stage, Vec::<Point>::new());
+        let stage = &runner.stage;
+        let mut points = Vec::<Point>::new();
         let path = stage.path().places();
         for &place in &path {
             let Some(step) = place.step.map(|step| &stage.lesson().acts[place.act].steps[step]) else { continue };
@@ -146,7 +147,8 @@ impl Scorecard {
 
 impl Point {
     fn response(&self, runner: &LessonRunner) -> Option<Response> {
-        let (id, slug) = (self.question.as_ref()?, &runner.lesson().slug);
+        let id = self.question.as_ref()?;
+        let slug = &runner.lesson().slug;
         let right = runner.verdicts().of(slug, id)?.as_ref().ok()?.clone();
         let choices = match &runner.lesson().prediction(id)?.compute {
             Question::Given { choices, .. } => choices.clone(),
@@ -158,7 +160,8 @@ impl Point {
     /// Whether the learner earned the point, or `None` if that is undecided. Skipping a question or goal loses the
     /// point, because later steps reveal the answer.
     fn result(&self, runner: &LessonRunner) -> Option<bool> {
-        let (here, slug) = (runner.stage.place, &runner.lesson().slug);
+        let here = runner.stage.place;
+        let slug = &runner.lesson().slug;
         if let Some(id) = &self.question {
             return match runner.verdicts().of(slug, id) {
                 Some(Ok(right)) => Some(runner.progress().answered(slug, id) == Some(right)),

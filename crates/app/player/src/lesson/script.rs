@@ -67,7 +67,8 @@ pub struct Taken {
 impl Taken {
     /// Nothing was done.
     pub fn nothing(player: &Player) -> Taken {
-        let (here, first_event) = (player.runs.position(), player.timeline(0).observer().event_count());
+        let here = player.runs.position();
+        let first_event = player.timeline(0).observer().event_count();
         Taken {
             start: here,
             stop: here,
@@ -177,7 +178,8 @@ impl Script<'_> {
             return Taken { stop: played.as_ref().map_or(taken.stop, |it| it.stop), refused: played.err(), ..taken };
         }
         player.pause();
-        let (step, settings) = (&self.act.steps[index], self.scene_settings(index));
+        let step = &self.act.steps[index];
+        let settings = self.scene_settings(index);
         if restarts(step) {
             match new_player(self.scenario, &settings, &[]) {
                 Ok(fresh) => {
@@ -228,7 +230,8 @@ impl Script<'_> {
     }
 
     async fn find_stop(&self, index: usize, action: &StepAction, taken: &Taken, player: &mut Player) -> Position {
-        let (here, horizon) = (player.runs.position(), player.runs.horizon());
+        let here = player.runs.position();
+        let horizon = player.runs.horizon();
         let mut events = player.runs.timelines_mut()[0].recent_from(taken.first_event, EVENTS_SEEN_MAX, &|_| true);
         let known = events.len();
         let settings = self.scene_settings(index);

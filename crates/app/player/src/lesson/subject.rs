@@ -61,7 +61,8 @@ impl<'a> Script<'a> {
 
     /// The subject of a step as the lesson has it. What a goal's solution uses is always offered.
     pub fn subject(&self, index: Option<usize>) -> Subject {
-        let (act, step) = (self.act, self.step(index));
+        let act = self.act;
+        let step = self.step(index);
         let mut adjustable: Vec<String> = self.controls(index).iter().map(|control| control.setting.clone()).collect();
         adjustable.extend(self.listed_settings(index).into_iter().flatten().cloned());
         // A switch in the picture would offer more than the choices that a teacher has declared.

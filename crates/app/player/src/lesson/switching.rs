@@ -90,8 +90,11 @@ impl LessonRunner {
         let has_commands = !carried.timeline(0).commands().is_empty();
         // `grow` changes the commands of the steps, so the steps must be replayed.
         let keeps_run = self.stage.place.step.is_none() || (self.stage.detour.is_forked(player) && name != "grow");
-        let (before, view, subject) = (player.as_baseline(), player.view(), player.subject().clone());
-        let (now, is_playing) = (player.now(), player.is_playing());
+        let before = player.as_baseline();
+        let view = player.view();
+        let subject = player.subject().clone();
+        let now = player.now();
+        let is_playing = player.is_playing();
         pause().await;
         self.replay_to(player, self.stage.place, own).await?;
         if keeps_run {

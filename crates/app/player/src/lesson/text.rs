@@ -109,7 +109,8 @@ impl StepText {
 
 pub(super) async fn bound_to(stage: &Stage, player: &Player, stop: Position, settings: &Settings) -> BoundText {
     let observed = stage.observe(player, stop).await;
-    let (sources, label) = (observed.sources(settings), stage.path().next_label());
+    let sources = observed.sources(settings);
+    let label = stage.path().next_label();
     let mut bound = stage.step().map(|step| sources.bind_step(step)).unwrap_or_default();
     let filled = sources.bind(&label, false, &mut bound.unbound);
     bound.next_label = if stage.step().is_some() || bound.unbound.is_empty() { filled } else { label };

@@ -72,7 +72,8 @@ impl Tries {
         let made = attempt.map(|attempt| in_force(&attempt.moves)).unwrap_or_default();
         let is_current = |tried: &&mut Try| tried.moves.iter().eq(made.iter().map(|made| &made.written));
         let Some(tried) = self.all.last_mut().filter(is_current) else { return };
-        (tried.is_judged, tried.is_met) = (true, judgment.is_met());
+        tried.is_judged = true;
+        tried.is_met = judgment.is_met();
         tried.checks.clone_from(&judgment.checks);
         tried.result = Language::ENGLISH.within(|| tried.describe_result(slider, judgment.is_late));
     }

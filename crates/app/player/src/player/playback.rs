@@ -168,7 +168,8 @@ impl Player {
     /// Advances by `elapsed_us` of real time.
     pub fn tick(&mut self, elapsed_us: u64) -> Changed {
         let moved = self.viewport().tick(elapsed_us) || self.is_playing();
-        let (stop, micros) = (self.transport.stop(), self.transport.spend(elapsed_us));
+        let stop = self.transport.stop();
+        let micros = self.transport.spend(elapsed_us);
         let has_arrived = self.is_playing() && !self.terminal.is_busy() && !self.runs.is_out_of_memory() && {
             let (viewport, runs) = self.prepared_with_runs();
             viewport.advance(runs, stop, micros)

@@ -38,7 +38,8 @@ impl Player {
     /// [`Player::replay_against`] with pauses.
     pub async fn replay_against_in_slices(&mut self, earlier: &EarlierRuns) {
         let (Some(side), Some(view)) = (self.show_previous_result(earlier), self.view().definition()) else { return };
-        let (old, new) = (&earlier.timelines[side], &self.runs.timelines()[side]);
+        let old = &earlier.timelines[side];
+        let new = &self.runs.timelines()[side];
         let is_recreated = recreates_topic(&self.setup_of(old), &self.setup_of(new));
         // If the setting has started a lesson step, that step is already playing.
         if !self.viewport().is_motion_reduced && self.transport.stop().is_none() {
@@ -57,7 +58,8 @@ impl Player {
 
     /// Shows the earlier result if a run has changed, and returns the index of that run.
     pub(crate) fn show_previous_result(&mut self, earlier: &EarlierRuns) -> Option<usize> {
-        let (side, picture) = (changed_side(&earlier.timelines, self.runs.timelines())?, earlier.picture.as_ref()?);
+        let side = changed_side(&earlier.timelines, self.runs.timelines())?;
+        let picture = earlier.picture.as_ref()?;
         let old = &earlier.timelines[side];
         let setups = [old, self.timeline(side)].map(|run| self.setup_of(run));
         let _language = self.language().enter();

@@ -94,7 +94,8 @@ fn the_revision_stays_between_keyframes() {
     player.play();
     let mut frames = 0;
     for _ in 0..15 {
-        let (before, changed) = (player.runs.revision(), player.tick(16_667));
+        let before = player.runs.revision();
+        let changed = player.tick(16_667);
         assert!(changed.moved);
         frames += u32::from(changed.revision == before);
     }
@@ -136,7 +137,8 @@ fn stepping_back_undoes_a_step() {
     for _ in 0..12 {
         player.step_event(true);
     }
-    let (before, events) = (picture(&mut player), player.timeline(0).observer().event_count());
+    let before = picture(&mut player);
+    let events = player.timeline(0).observer().event_count();
     let forward = player.step_event(true);
     let back = player.step_event(false);
     let moments =
@@ -225,7 +227,8 @@ fn playing_and_seeking_stop_at_the_memory_limit_and_say_so() {
     const LIMIT: u64 = 6 << 20;
     let mut busy = scenario("java", 3, "1 h");
     let workload = busy.producers[0].workload.as_mut().expect("it has one");
-    (workload.burst, workload.count) = (Some(500), Some(u64::MAX));
+    workload.burst = Some(500);
+    workload.count = Some(u64::MAX);
     for view in [View::Cluster, View::Topic] {
         let mut player = Player::new(vec![(busy.clone(), Vec::new()); 3]).expect("the scenarios are valid");
         player.runs.set_memory_limit(LIMIT);

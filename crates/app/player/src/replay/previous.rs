@@ -83,7 +83,8 @@ fn titles(earlier: &Scenario, later: &Scenario) -> [String; 2] {
     let titles = variation::titles(&[earlier, later]).and_then(|titles| <[String; 2]>::try_from(titles).ok());
     let Some([before, now]) = titles else { return Default::default() };
     let changed = |name: &str| {
-        let (old, new) = (variation::current(earlier, name)?, variation::current(later, name)?);
+        let old = variation::current(earlier, name)?;
+        let new = variation::current(later, name)?;
         (old != new).then(|| (variation::title(name, &old), variation::title(name, &new)))
     };
     let (mut old, new): (Vec<_>, Vec<_>) = LINKED_CONFIGS.into_iter().filter_map(changed).unzip();

@@ -25,7 +25,8 @@ impl Runs {
         let adapted =
             |index| (index, if side.is_some() { vec![command.clone()] } else { self.adapted(command, index) });
         for (index, commands) in sides.map(adapted).collect::<Vec<_>>() {
-            let (run, mut last) = (&mut self.timelines[index], None);
+            let run = &mut self.timelines[index];
+            let mut last = None;
             for command in commands {
                 last = Some(if is_playing { Outcome::pending(run.submit(command)?) } else { run.act(command)? });
             }

@@ -40,7 +40,8 @@ impl Runs {
 
     /// The same with pauses. What is in `simulated` is not simulated again.
     pub(crate) async fn go_in_slices(&mut self, position: Position, simulated: Option<&Simulated>) {
-        let (before, share) = (Time(position.time.0.saturating_sub(1)), self.memory_share());
+        let before = Time(position.time.0.saturating_sub(1));
+        let share = self.memory_share();
         for (index, run) in self.timelines.iter_mut().enumerate() {
             if let Some(simulated) = simulated {
                 let go = async |run: &mut Timeline<RunStats>| {

@@ -30,7 +30,8 @@ async fn seek_start(timeline: &mut Timeline<RunStats>) {
     timeline.seek_moment(Moment::default());
     while timeline.peek().is_some_and(|next| next.time == Time::ZERO) {
         pause_at_entry(timeline.moment().sequence).await;
-        let (here, before) = (timeline.moment(), timeline.observer().event_count());
+        let here = timeline.moment();
+        let before = timeline.observer().event_count();
         timeline.step_entry();
         if !timeline.recent_from(before, EVENTS_MAX, &|_| true).iter().all(is_setting_up) {
             timeline.seek_moment(here);

@@ -89,7 +89,8 @@ impl AttachedTerminal<'_> {
 
     fn signal(&mut self, index: usize, send: &dyn Fn(&mut Job, &mut engine::Timeline<RunStats>)) {
         self.runs.align();
-        let (before, tab) = (self.moments(), &mut self.terminal.tabs[index]);
+        let before = self.moments();
+        let tab = &mut self.terminal.tabs[index];
         tab.typed.clear();
         tab.signal(self.runs.timelines_mut(), "^C\n", send);
         self.follow_commands(&before, true);
@@ -109,7 +110,8 @@ impl AttachedTerminal<'_> {
                 }
             }
         }
-        let (was_busy, mut has_acted) = (self.terminal.is_busy(), false);
+        let was_busy = self.terminal.is_busy();
+        let mut has_acted = false;
         if was_busy || self.runs.revision() != self.terminal.follower.revision {
             self.runs.align();
             let before = self.moments();

@@ -48,7 +48,8 @@ pub(super) struct Run {
 /// A job cannot be copied, so in a copy it has ended.
 impl Clone for Tab {
     fn clone(&self) -> Tab {
-        let (entries, entry_count) = (self.entries.clone(), self.entry_count);
+        let entries = self.entries.clone();
+        let entry_count = self.entry_count;
         let mut copy = Tab { number: self.number, shell: self.shell.clone(), entries, entry_count, ..Tab::default() };
         if let Some(foreground) = &self.foreground {
             copy.push(foreground.with_output(LINES_MAX));
@@ -172,7 +173,8 @@ impl Tab {
     /// Brings the running command's entry up to date; false if it was.
     pub(super) fn refresh(&mut self) -> bool {
         let Some(foreground) = self.foreground.as_mut().filter(|foreground| foreground.is_stale) else { return false };
-        (foreground.entry, foreground.is_stale) = (foreground.with_output(RUNNING_LINES_MAX), false);
+        foreground.entry = foreground.with_output(RUNNING_LINES_MAX);
+        foreground.is_stale = false;
         true
     }
 }

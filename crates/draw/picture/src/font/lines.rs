@@ -42,7 +42,8 @@ pub fn words(content: &str) -> Vec<&str> {
 /// Splits text into pieces. `is_boundary` receives the current piece and the next character, and returns true to start
 /// a new piece.
 fn split(content: &str, is_boundary: fn(&str, char) -> bool) -> Vec<&str> {
-    let (mut pieces, mut start) = (Vec::new(), 0);
+    let mut pieces = Vec::new();
+    let mut start = 0;
     for (at, next) in content.char_indices().skip(1) {
         if is_boundary(&content[start..at], next) {
             pieces.push(&content[start..at]);

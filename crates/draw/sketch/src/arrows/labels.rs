@@ -107,17 +107,21 @@ impl Room<'_> {
             place.cost += AMBIGUITY_COST;
         }
         if self.borders.iter().any(|border| lines::enters(border, area)) {
-            (place.cost, place.covers) = (place.cost + ON_BORDER_COST, true);
+            place.cost = place.cost + ON_BORDER_COST;
+            place.covers = true;
         }
         Some(place)
     }
 }
 
 fn places(route: &[Point], Size { width, height }: Size) -> Vec<Place> {
-    let (mut places, total) = (Vec::new(), lines::length(route).max(1.0));
+    let mut places = Vec::new();
+    let total = lines::length(route).max(1.0);
     for segment in route.windows(2) {
-        let (from, to) = (segment[0], segment[1]);
-        let (across, down) = (to.x - from.x, to.y - from.y);
+        let from = segment[0];
+        let to = segment[1];
+        let across = to.x - from.x;
+        let down = to.y - from.y;
         let is_slanted = across.abs().min(down.abs()) > 1.0;
         // On a slanted line, prefer to place the label on the line itself. A label beside the line would be close to it
         // at only one corner.

@@ -10,7 +10,8 @@ pub fn length(points: &[Point]) -> f32 {
 }
 
 pub fn outline(area: Area) -> [Point; 5] {
-    let (low, high) = (point(area.x, area.y), area.at(1.0, 1.0));
+    let low = point(area.x, area.y);
+    let high = area.at(1.0, 1.0);
     [low, Point { x: high.x, ..low }, high, Point { y: high.y, ..low }, low]
 }
 
@@ -20,12 +21,15 @@ pub fn enters(points: &[Point], area: Area) -> bool {
         if (to - from).abs() < 0.01 {
             return if low < from && from < high { (0.0, 1.0) } else { (1.0, 0.0) };
         }
-        let (one, other) = ((low - from) / (to - from), (high - from) / (to - from));
+        let one = (low - from) / (to - from);
+        let other = (high - from) / (to - from);
         (one.min(other).max(0.0), one.max(other).min(1.0))
     };
-    let (right, bottom) = (area.x + area.width, area.y + area.height);
+    let right = area.x + area.width;
+    let bottom = area.y + area.height;
     for ends in points.windows(2) {
-        let (from, to) = (ends[0], ends[1]);
+        let from = ends[0];
+        let to = ends[1];
         // Fast path: most segments lie entirely on one side of the area.
         if (from.y <= area.y && to.y <= area.y)
             || (from.y >= bottom && to.y >= bottom)
@@ -34,7 +38,8 @@ pub fn enters(points: &[Point], area: Area) -> bool {
         {
             continue;
         }
-        let (across, down) = (within(from.x, to.x, area.x, right), within(from.y, to.y, area.y, bottom));
+        let across = within(from.x, to.x, area.x, right);
+        let down = within(from.y, to.y, area.y, bottom);
         if across.0.max(down.0) < across.1.min(down.1) {
             return true;
         }
@@ -61,7 +66,8 @@ pub struct Segment {
 
 impl Segment {
     pub fn new(ends: &[Point]) -> Segment {
-        let (start, length) = (ends[0], ends[0].distance(ends[1]).max(0.01));
+        let start = ends[0];
+        let length = ends[0].distance(ends[1]).max(0.01);
         let direction = point((ends[1].x - start.x) / length, (ends[1].y - start.y) / length);
         let low = point(start.x.min(ends[1].x) - APART, start.y.min(ends[1].y) - APART);
         let high = point(start.x.max(ends[1].x) + APART, start.y.max(ends[1].y) + APART);
@@ -78,16 +84,19 @@ impl Segment {
 
     pub fn meetings(&self, other: &[Point]) -> Meetings {
         let along_and_off = |at: Point| {
-            let (x, y) = (at.x - self.start.x, at.y - self.start.y);
+            let x = at.x - self.start.x;
+            let y = at.y - self.start.y;
             (x * self.direction.x + y * self.direction.y, y * self.direction.x - x * self.direction.y)
         };
         let mut found = Meetings { crossings: 0, overlaps: 0 };
         for ends in other.windows(2) {
-            let (from, to) = (ends[0], ends[1]);
+            let from = ends[0];
+            let to = ends[1];
             if self.misses(from, to) {
                 continue;
             }
-            let ((start, start_off), (end, end_off)) = (along_and_off(from), along_and_off(to));
+            let (start, start_off) = along_and_off(from);
+            let (end, end_off) = along_and_off(to);
             if start_off.abs() < APART && end_off.abs() < APART {
                 found.overlaps += u16::from(start.max(end).min(self.length) - start.min(end).max(0.0) > 2.0);
             } else if start_off * end_off < 0.0 {

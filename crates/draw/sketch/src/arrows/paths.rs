@@ -57,7 +57,9 @@ fn up_or_down(from: Area, to: Area, lane: f32, grazing_cost: f32) -> Vec<Path> {
         let points = vec![point(from_x, start), point(to_x, end)];
         Path { cost: lines::length(&points) + extra, points }
     };
-    let (mut paths, low, high) = (Vec::new(), from.x.max(to.x), from.right().min(to.right()));
+    let mut paths = Vec::new();
+    let low = from.x.max(to.x);
+    let high = from.right().min(to.right());
     if gap < 2.0 * CORNER - 1.0 {
         return paths;
     }
@@ -70,13 +72,15 @@ fn up_or_down(from: Area, to: Area, lane: f32, grazing_cost: f32) -> Vec<Path> {
     }
     // Shift each end toward the other end, so that several arrows from one shape stay apart and do not cross.
     let leaning = |own: Area, other: Area, shift: f32| {
-        let (reach, distance) = ((own.width / 2.0 - CORNER).max(0.0), other.center().x - own.center().x);
+        let reach = (own.width / 2.0 - CORNER).max(0.0);
+        let distance = other.center().x - own.center().x;
         let lean = distance / (distance.abs() + 2.0 * own.width.max(60.0)) + (lane - 0.5) * 2.0 + shift;
         own.center().x + reach * lean.clamp(-1.0, 1.0)
     };
     for from_shift in [0.0_f32, -0.5, 0.5] {
         for to_shift in [0.0_f32, -0.5, 0.5] {
-            let (from_x, to_x) = (leaning(from, to, from_shift), leaning(to, from, to_shift));
+            let from_x = leaning(from, to, from_shift);
+            let to_x = leaning(to, from, to_shift);
             let off_center = (from_shift.abs() * from.width + to_shift.abs() * to.width) / 2.0;
             let flatness = (to_x - from_x).abs() / gap;
             if flatness <= FLATNESS_MAX {
@@ -123,10 +127,13 @@ pub fn angled(
         let (free, blocked): (Vec<Port>, _) = ports(area).into_iter().partition(|it| is_free(&[it.at, it.outside]));
         if free.is_empty() { blocked } else { free }
     };
-    let (mut batches, ends) = (Vec::new(), free_ports(to));
+    let mut batches = Vec::new();
+    let ends = free_ports(to);
     for start in free_ports(from) {
         for end in ends.iter().filter(|end| end.at.distance(start.at) > STUB) {
-            let (one, other, off_center) = (start.outside, end.outside, start.cost + end.cost);
+            let one = start.outside;
+            let other = end.outside;
+            let off_center = start.cost + end.cost;
             if start.at.distance(end.at) + off_center + BEND_COST >= limit {
                 continue;
             }
@@ -141,7 +148,8 @@ pub fn angled(
                     batches[batch].push((points, cost));
                 }
             };
-            let (xs, ys) = ([one.x.midpoint(other.x), one.x, other.x], [one.y.midpoint(other.y)]);
+            let xs = [one.x.midpoint(other.x), one.x, other.x];
+            let ys = [one.y.midpoint(other.y)];
             xs.iter().chain(&channels.xs).for_each(|&x| add(Point { x, ..one }, Point { x, ..other }));
             ys.iter().chain(&channels.ys).for_each(|&y| add(Point { y, ..one }, Point { y, ..other }));
         }
@@ -152,10 +160,13 @@ pub fn angled(
 
 /// Returns the cost of a path's length and bends. It is infinite if the path reverses direction.
 fn angled_cost(points: &[Point]) -> f32 {
-    let (mut cost, mut last) = (-BEND_COST, (0.0, 0.0));
+    let mut cost = -BEND_COST;
+    let mut last = (0.0, 0.0);
     for (from, to) in points.iter().zip(points.iter().skip(1)) {
-        let (across, down) = (to.x - from.x, to.y - from.y);
-        let (length, onward) = ((across + down).abs(), across * last.0 + down * last.1);
+        let across = to.x - from.x;
+        let down = to.y - from.y;
+        let length = (across + down).abs();
+        let onward = across * last.0 + down * last.1;
         match onward {
             _ if length < 0.01 => continue,
             ..0.0 => return f32::INFINITY,

@@ -55,7 +55,8 @@ fn lane(sketch: &Sketch, index: usize) -> f32 {
 /// Returns the penalty for crossing obstacles, up to `limit`. Each obstacle that is hit moves to the front of `solids`,
 /// which speeds up the next call.
 fn collisions(points: &[Point], solids: &mut [Area], limit: f32) -> f32 {
-    let (mut hits, mut index) = (0, 0);
+    let mut hits = 0;
+    let mut index = 0;
     while index < solids.len() && hits as f32 * BLOCKED_COST < limit {
         if lines::enters(points, solids[index]) {
             solids.swap(hits, index);
@@ -77,7 +78,8 @@ struct Terrain<'a> {
 
 impl<'a> Terrain<'a> {
     fn new(sheet: &Sheet, sketch: &Sketch, arrow: &Arrow, routes: &'a [Route], width: f32) -> Terrain<'a> {
-        let (ends, mut frames) = ([arrow.from, arrow.to], Vec::new());
+        let ends = [arrow.from, arrow.to];
+        let mut frames = Vec::new();
         let targets = ends.map(|end| sheet.target(end));
         let is_in_end = |area: Area| targets.iter().any(|target| target.holds(area));
         let mut solids = Vec::from_iter(sheet.words.iter().copied().filter(|it| it.height > 0.0 && !is_in_end(*it)));
@@ -164,7 +166,8 @@ impl<'a> Terrain<'a> {
                 cost += price(own.meetings(&route.points), CROSSING_COST);
             }
         }
-        let (start, end) = (points[0], points[points.len() - 1]);
+        let start = points[0];
+        let end = points[points.len() - 1];
         for route in self.routes {
             let [their_start, .., their_end] = route.points[..] else { continue };
             let nearest = start.distance(their_end).min(end.distance(their_start)).min(end.distance(their_end));

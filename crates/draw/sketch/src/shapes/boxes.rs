@@ -28,7 +28,8 @@ pub fn painted(shape: Part, style: Style) -> Part {
 }
 
 pub fn draw(sheet: &mut Sheet, sketch: &Sketch, index: usize, area: Area) {
-    let (thing, room) = (&sketch.things[index], area.width - 2.0 * PADDING);
+    let thing = &sketch.things[index];
+    let room = area.width - 2.0 * PADDING;
     let title_tone = thing.style.tone.filter(|_| thing.kind == Kind::Text).unwrap_or(Tone::Ink);
     let mut paragraphs = vec![(TITLE.wrap(&thing.title, room), title_tone)];
     paragraphs.extend(thing.details.iter().map(|line| (SMALL.wrap(line, room), Tone::Dim)));
@@ -59,7 +60,9 @@ fn cylinder(area: Area, style: Style) -> Vec<Part> {
     let arc = |from: f32, to: f32, y: f32, depth: f32| {
         curve([point(from, y), point(from, y + depth / 0.75), point(to, y + depth / 0.75), point(to, y)])
     };
-    let (left, right, top) = (area.x, area.right(), area.y + LID);
+    let left = area.x;
+    let right = area.right();
+    let top = area.y + LID;
     let outline = [arc(left, right, top, -LID), arc(right, left, area.bottom() - LID, LID), vec![point(left, top)]];
     let lines = [outline.concat(), arc(left, right, top, LID)];
     lines.map(|points| painted(Part::line(points, Tone::Ink, 1.0), style)).into()

@@ -116,11 +116,14 @@ impl Columns {
 
     /// Wraps the cells, and returns the range of cells on each line.
     fn lines(&self, count: usize, room: f32) -> Vec<Range<usize>> {
-        let (mut lines, mut start, mut used) = (Vec::new(), 0, self.title);
+        let mut lines = Vec::new();
+        let mut start = 0;
+        let mut used = self.title;
         for (cell, pitch) in self.pitches.iter().enumerate().take(count) {
             if used + pitch > room + 1.0 && cell > start {
                 lines.push(start..cell);
-                (start, used) = (cell, self.title);
+                start = cell;
+                used = self.title;
             }
             used += pitch;
         }
@@ -130,7 +133,8 @@ impl Columns {
 }
 
 pub fn draw(sheet: &mut Sheet, sketch: &Sketch, logs: &LogColumns, index: usize, cells: &Cells, area: Area) {
-    let (thing, inner) = (&sketch.things[index], area.inset(PADDING, 0.0));
+    let thing = &sketch.things[index];
+    let inner = area.inset(PADDING, 0.0);
     let columns = Columns::of(thing, cells, logs.0[index].as_ref(), inner.width);
     let wrapped = cells.texts.iter().zip(&columns.pitches).map(|(it, pitch)| SMALL_BOLD.wrap(it, pitch - 3.0 * GAP));
     let paragraphs = Vec::from_iter(wrapped);
@@ -201,8 +205,10 @@ fn add_marks(sheet: &mut Sheet, thing: usize, marks: &[Mark], line: Range<usize>
         while let Some([label, _]) = taken.iter().find(|other| collide(other, &both_at(top))) {
             top = label.bottom();
         }
-        let (tone, [high, low]) = (mark.style.tone.unwrap_or(Tone::Dim), [top + GAP, top + BRACKET - 1.0]);
-        let (from, to) = (span.x + 1.0, span.right() - 1.0);
+        let tone = mark.style.tone.unwrap_or(Tone::Dim);
+        let [high, low] = [top + GAP, top + BRACKET - 1.0];
+        let from = span.x + 1.0;
+        let to = span.right() - 1.0;
         let bracket = Part::line([point(from, high), point(from, low), point(to, low), point(to, high)], tone, 1.25);
         let item = Item::new(format!("sketch-mark:{thing}:{}:{number}", line.start)).with(bracket);
         sheet.items.push(item.with_all(words.centered(label_at(top)).map(|line| line.tone(tone))));

@@ -24,7 +24,8 @@ pub fn header(frame: &Thing, width: f32) -> f32 {
 }
 
 pub fn draw(sheet: &mut Sheet, sketch: &Sketch, thing: usize, area: Area) {
-    let (frame, item) = (&sketch.things[thing], sheet.start(sketch, End::whole(thing), area));
+    let frame = &sketch.things[thing];
+    let item = sheet.start(sketch, End::whole(thing), area);
     if frame.is_visible_frame() {
         let tone = frame.style.tone.unwrap_or(Tone::Dim);
         let ground = Part::rect(area, 12.0).fill(tone.shade(Shade::Trace)).stroke(tone.shade(Shade::Soft), 1.0);

@@ -26,11 +26,14 @@ pub fn width_range(thing: &Thing, rows: &[Vec<String>]) -> WidthRange {
 }
 
 pub fn draw(sheet: &mut Sheet, sketch: &Sketch, thing: usize, rows: &[Vec<String>], area: Area) {
-    let (table, inner) = (&sketch.things[thing], area.inset(PADDING, 0.0));
-    let (title, widths) = (TITLE.wrap(&table.title, inner.width), fill(&columns(rows), inner.width));
+    let table = &sketch.things[thing];
+    let inner = area.inset(PADDING, 0.0);
+    let title = TITLE.wrap(&table.title, inner.width);
+    let widths = fill(&columns(rows), inner.width);
     let title_area = Area::new(inner.x, area.y + PADDING, inner.width, title.height());
     let mut y = title_area.bottom() + if table.title.is_empty() { 0.0 } else { PADDING };
-    let (tone, mut items) = (table.style.tone.unwrap_or(Tone::Series(6)), Vec::new());
+    let tone = table.style.tone.unwrap_or(Tone::Series(6));
+    let mut items = Vec::new();
     for (row, texts) in rows.iter().enumerate() {
         let wrapped = texts.iter().zip(&widths).map(|(text, width)| font(row).wrap(text, width - 2.0 * PADDING));
         let paragraphs: Vec<Paragraph> = wrapped.collect();

@@ -33,7 +33,8 @@ pub struct Fault {
 
 /// Returns a broker's faults, most severe first.
 pub fn faults(model: &Model<'_>, broker: &BrokerSnapshot) -> Vec<Fault> {
-    let (snapshot, node) = (model.run.snapshot, NodeId::Broker { id: broker.id });
+    let snapshot = model.run.snapshot;
+    let node = NodeId::Broker { id: broker.id };
     // A cut link to an isolated broker is shown as a fault of the isolated broker only.
     let is_isolated_peer =
         |end: &NodeId| matches!(end, NodeId::Broker { id } if *id != broker.id && actions::is_cut_off(snapshot, *id));
@@ -94,7 +95,8 @@ fn indent(layout: &Layout) -> f32 {
 }
 
 fn draw_frame(picture: &mut Picture, model: &Model<'_>, layout: &Layout, rack: (Option<&str>, usize), frame: Area) {
-    let ((name, count), padding) = (rack, layout.plan.grid.padding);
+    let (name, count) = rack;
+    let padding = layout.plan.grid.padding;
     let row = frame.inset(padding, 0.0).split_top(layout.title, 0.0).0.split_left(indent(layout), 0.0).1;
     let body = Part::rect(frame, padding + 6.0).fill(Color::LANE).stroke(Tone::Wire, 1.0);
     if model.rack_count() == 0 {
@@ -103,7 +105,8 @@ fn draw_frame(picture: &mut Picture, model: &Model<'_>, layout: &Layout, rack: (
         return picture.add(Item::new("cluster-frame").with(body).with(title));
     }
     let known = name.filter(|_| model.brokers.iter().any(|broker| broker.state.rack.as_deref() == name));
-    let (id, title) = (rack_id(name), known.map_or(name.unwrap_or("No rack").to_owned(), |it| format!("Rack {it}")));
+    let id = rack_id(name);
+    let title = known.map_or(name.unwrap_or("No rack").to_owned(), |it| format!("Rack {it}"));
     let offers = Offers::of(model.input, |state| known.map(|name| actions::rack(state, name)).unwrap_or_default());
     let row = place_button(picture, &offers, (&id, &title), (&FAIL, 76.0), row);
     let font = Font::bold(if row.height > 30.0 && row.width > 120.0 { font_size::HEADING } else { font_size::SMALL });
@@ -112,9 +115,12 @@ fn draw_frame(picture: &mut Picture, model: &Model<'_>, layout: &Layout, rack: (
 }
 
 fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout, index: usize, broker: &Broker<'_>) {
-    let (area, number) = (layout.cards[index], broker.state.id);
-    let (faults, replicas) = (faults(model, broker.state), model.replicas(broker));
-    let (fault, left) = (faults.first().copied(), indent(layout));
+    let area = layout.cards[index];
+    let number = broker.state.id;
+    let faults = faults(model, broker.state);
+    let replicas = model.replicas(broker);
+    let fault = faults.first().copied();
+    let left = indent(layout);
     let row = Area::new(area.x + left, area.y, area.width - left - left.min(7.0), layout.heading);
     let body = Part::rect(area, (area.height.min(area.width) / 6.0).min(12.0));
     let body = match fault {
@@ -152,7 +158,8 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout, index: u
     let state = fault.map_or("running".to_owned(), |_| units::list(faults.iter().map(|fault| fault.word)));
     let led = replicas.iter().filter(|replica| replica.role == Role::Leader).count();
     let label = format!("Broker {number}{rack}: {state}, {}, leader of {led}", units::count(replicas.len(), "replica"));
-    let (item, rack) = (item.named(id, fault.map_or(Tone::Ink, |it| it.tone)).label(label), rack_id(broker.rack));
+    let item = item.named(id, fault.map_or(Tone::Ink, |it| it.tone)).label(label);
+    let rack = rack_id(broker.rack);
     let is_in_rack = layout.plan.has_frames && model.rack_count() > 0;
     picture.add(if is_in_rack { item.inside(rack) } else { item.named(rack, Tone::Ink) });
     tag.into_iter().for_each(|tag| picture.add(Item::new(format!("fault:{number}")).with_all(tag)));
@@ -204,7 +211,9 @@ fn counts(room: Area, replicas: &[Replica<'_>]) -> Vec<Part> {
         (Role::Adding, "being added", Tone::Dim, Tone::Wire.into()),
     ];
     let (bar, rest) = room.split_top((room.height / 5.0).clamp(4.0, 24.0), room.height / 20.0);
-    let (mut parts, mut lines, mut x) = (Vec::new(), Vec::new(), bar.x);
+    let mut parts = Vec::new();
+    let mut lines = Vec::new();
+    let mut x = bar.x;
     for (role, word, tone, fill) in roles {
         let count = replicas.iter().filter(|replica| replica.role == role).count();
         if count > 0 && room.holds(bar) {

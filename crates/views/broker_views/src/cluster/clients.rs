@@ -89,7 +89,8 @@ fn activity(model: &Model<'_>, client: &Client<'_>, flows: &[Flow]) -> Vec<Strin
     let read = match client.state {
         _ if flows.iter().any(|flow| flow.is_refused(model, client)) => return vec!["acks=all".to_owned()],
         ClientState::Producer(state) => {
-            let (sent, failed) = (units::grouped(state.sent_count), units::grouped(state.failed_count));
+            let sent = units::grouped(state.sent_count);
+            let failed = units::grouped(state.failed_count);
             return match state.failed_count {
                 0 => vec![format!("Sent {}", units::count(state.sent_count, "record")), format!("{sent} sent")],
                 _ => vec![format!("{sent} sent · {failed} failed"), format!("{failed} failed")],
@@ -144,7 +145,8 @@ fn one(model: &Model<'_>, client: &Client<'_>, flows: &[Flow], area: Area) -> It
         ClientState::Producer(state) => ("Producer", producer_status(state)),
         ClientState::Consumer(state) => ("Consumer", consumer_status(model, state)),
     };
-    let (status, mut wordings) = (ending(client).or(status), activity(model, client, flows));
+    let status = ending(client).or(status);
+    let mut wordings = activity(model, client, flows);
     if let Some((word, _)) = status {
         wordings = wordings.iter().map(|activity| format!("{word} · {activity}")).chain([word.to_owned()]).collect();
     }
@@ -207,7 +209,8 @@ fn pill(area: Area, name: &str, wordings: &[String], tone: Tone, has_ended: bool
         Tone::Dim => body.fill(Tone::Panel).stroke(Tone::Wire, 1.0),
         _ => body.fill(tone.shade(Shade::Wash)).stroke(tone.shade(Shade::Strong), 1.0),
     };
-    let (room, rise) = (area.width - 6.0, if wordings.is_empty() { 0.0 } else { 7.5 });
+    let room = area.width - 6.0;
+    let rise = if wordings.is_empty() { 0.0 } else { 7.5 };
     let is_roomy = area.height >= 40.0 && Font::BODY_BOLD.width(name) <= room;
     let font = if is_roomy { Font::BODY_BOLD } else { Font::SMALL_BOLD };
     let name = font.fit(area.center().offset(0.0, -rise), &[name], room).middle();

@@ -81,7 +81,9 @@ fn topics(picture: &mut Picture, model: &Model<'_>, row: Area) -> f32 {
     let share = (row.width - 250.0) / topics.len() as f32;
     let mut room = row;
     for (nth, (index, topic)) in topics.iter().enumerate() {
-        let (at, sign, details) = (room.at(0.0, 0.5), model.sign(*index), describe(topic));
+        let at = room.at(0.0, 0.5);
+        let sign = model.sign(*index);
+        let details = describe(topic);
         let tone = if sign.is_some() { model.tone((*index, 0)) } else { Tone::Ink };
         let start = if sign.is_some() { text(at.offset(13.0, 0.0), "") } else { text(at, "Topic ") };
         let name = start.size(font_size::SMALL).dim().then(&topic.name).bold().tone(tone).fit(share.max(170.0));
@@ -107,7 +109,8 @@ fn topics(picture: &mut Picture, model: &Model<'_>, row: Area) -> f32 {
 
 /// Returns a right-aligned legend of the arrows, roles and badges. Entries that do not fit are omitted.
 fn legend(picture: &Picture, model: &Model<'_>, traffic: &Traffic, room: Area) -> Item {
-    let (swatch, mut entries) = (Area { width: SWATCH, ..room.inset(0.0, 2.0) }, Vec::new());
+    let swatch = Area { width: SWATCH, ..room.inset(0.0, 2.0) };
+    let mut entries = Vec::new();
     let arrow = |tone: Tone| vec![Part::arrow([swatch.at(0.0, 0.5), swatch.at(1.0, 0.5)], tone, 1.5)];
     if picture.items.iter().any(|item| item.id.starts_with(rows::ARROW)) {
         entries.push((arrow(Tone::Series(0)), "Replication".to_owned()));
@@ -124,7 +127,8 @@ fn legend(picture: &Picture, model: &Model<'_>, traffic: &Traffic, room: Area) -
     for (index, group) in clients::groups(model).enumerate() {
         entries.push((clients::group_badge(swatch.center(), index).to_vec(), format!("Group {group}")));
     }
-    let (mut parts, mut width) = (Vec::new(), 0.0);
+    let mut parts = Vec::new();
+    let mut width = 0.0;
     for (sign, word) in entries {
         let word = Font::SMALL.text(swatch.at(1.0, 0.5).offset(5.0, 0.0), word).dim();
         let entry = Item::new("").with_all(sign).with(word).moved(width + GAP, 0.0);

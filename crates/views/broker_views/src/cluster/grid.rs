@@ -50,7 +50,8 @@ impl Grid {
     /// Returns the areas of the rack frames and of the brokers. `title` is the height reserved for a frame's title.
     pub fn place(&self, area: Area, title: f32) -> (Vec<Area>, Vec<Area>) {
         let Grid { lines, depth, card_width, gap, padding, .. } = *self;
-        let (mut frames, mut cells) = (Vec::new(), Vec::new());
+        let mut frames = Vec::new();
+        let mut cells = Vec::new();
         for (line, racks) in self.racks.chunks(self.racks.len().div_ceil(lines)).enumerate() {
             let mut rest = area.row(line, lines, gap);
             for &brokers in racks {

@@ -86,7 +86,8 @@ impl Plan {
     }
 
     fn new(model: &Model<'_>, room: Area, (setting, detail): (Setting, Detail)) -> Option<Plan> {
-        let (has_wires, has_buttons) = (setting == Setting::Wired, model.input.subject.may_adjust("commands"));
+        let has_wires = setting == Setting::Wired;
+        let has_buttons = model.input.subject.may_adjust("commands");
         let shown = (0..model.clients.len()).filter(|index| model.shows_client(&model.clients[*index]));
         let (above, below): (Vec<_>, Vec<_>) = shown.partition(|it| has_wires && model.clients[*it].is_producer());
         let (card_min, heading_min) = match detail {
@@ -103,7 +104,8 @@ impl Plan {
         let has_frames = has_wires || (setting == Setting::Unwired && model.rack_count() > 0);
         let racks: Vec<usize> =
             if has_frames { model.racks.iter().map(|rack| rack.1).collect() } else { vec![model.brokers.len()] };
-        let (width, card_max) = (room.width - health_width, if detail <= Detail::Words { 300.0 } else { 600.0 });
+        let width = room.width - health_width;
+        let card_max = if detail <= Detail::Words { 300.0 } else { 600.0 };
         let grid = Grid::new(&racks, has_frames, width, (card_min, card_max));
         let is_crowded = [&above, &below].iter().any(|row| row.len() > seats::across(model, row, width));
         if has_wires && (is_crowded || grid.lines > 1 || above.len() + below.len() == 0) {
@@ -179,10 +181,12 @@ pub struct Layout {
 
 impl Layout {
     pub fn new(model: &Model<'_>) -> Layout {
-        let (mut plan, room) = (Plan::fitting(model), room(model.input.size));
+        let mut plan = Plan::fitting(model);
+        let room = room(model.input.size);
         let stretch = (room.height - plan.extent().preferred) / (plan.tiling.rows * plan.grid.rows()) as f32;
         plan.tiling.height.preferred += stretch.clamp(0.0, STRETCH_MAX).floor();
-        let (growth, rest) = (plan.extent().growth_in(room.height), room.split_right(plan.health_width, 0.0).1);
+        let growth = plan.extent().growth_in(room.height);
+        let rest = room.split_right(plan.health_width, 0.0).1;
         let [above, upper, brokers, lower, below, footer] = rows_of(rest, plan.bands().map(|band| band.at(growth)));
         let [title, heading, tab, tile_gap] =
             [plan.title, plan.heading, TAB.only_if(plan.has_tabs), plan.tiling.gap].map(|it| it.at(growth));
@@ -210,7 +214,8 @@ impl Layout {
 
     /// Returns the area of the `nth` tile on the broker with this index.
     pub fn slot(&self, broker: usize, nth: usize) -> Area {
-        let (Tiling { columns, rows, margin, .. }, gap) = (self.plan.tiling, self.tile_gap);
+        let Tiling { columns, rows, margin, .. } = self.plan.tiling;
+        let gap = self.tile_gap;
         let room = self.cards[broker].inset(margin, 0.0).split_top(self.heading, 0.0).1.split_bottom(gap, 0.0).1;
         room.column(nth % columns, columns, gap).row(nth / columns, rows, gap)
     }
@@ -218,13 +223,15 @@ impl Layout {
     /// Returns the area of a partition's tile on a broker's card. If the cards show only replica counts, returns `None`
     /// unless the partition is highlighted.
     pub fn tile(&self, model: &Model<'_>, broker: usize, key: PartitionKey) -> Option<Area> {
-        let (slots, detail) = (&model.brokers[broker].slots, self.plan.tiling.detail);
+        let slots = &model.brokers[broker].slots;
+        let detail = self.plan.tiling.detail;
         if detail < Detail::Counts {
             let order = if detail == Detail::Rows { &model.keys } else { slots };
             return Some(self.slot(broker, order.binary_search(&key).ok()?));
         }
         let nth = model.marked_keys.iter().filter(|key| slots.binary_search(key).is_ok()).position(|it| *it == key)?;
-        let (room, Size { width, height }) = (self.slot(broker, 0), MARKED_TILE);
+        let room = self.slot(broker, 0);
+        let Size { width, height } = MARKED_TILE;
         let tile = Area::new(room.x + nth as f32 * (width + 6.0), room.bottom() - height, width, height);
         room.holds(tile).then_some(tile)
     }

@@ -98,7 +98,8 @@ impl<'a> Model<'a> {
         let run = input.run();
         let focus = focused_topic(run.last, input.subject);
         let is_shown = |topic: &&TopicSnapshot| focus.map_or(!topic.is_internal, |name| *name == *topic.name);
-        let (mut topics, mut topic_indexes) = (Vec::new(), BTreeMap::new());
+        let mut topics = Vec::new();
+        let mut topic_indexes = BTreeMap::new();
         let mut slots: BTreeMap<u32, Vec<PartitionKey>> = BTreeMap::new();
         let mut reserve = |key, brokers: &[u32]| brokers.iter().for_each(|id| slots.entry(*id).or_default().push(key));
         for topic in run.snapshot.topics.iter().chain(&run.last.topics).filter(is_shown) {
@@ -311,7 +312,8 @@ impl<'a> Client<'a> {
 
 /// The newest instance of each client.
 fn clients<'a>(run: &Run<'a>) -> Vec<Client<'a>> {
-    let (mut clients, mut indexes) = (Vec::new(), BTreeMap::new());
+    let mut clients = Vec::new();
+    let mut indexes = BTreeMap::new();
     for (snapshot, exists) in [(run.last, false), (run.snapshot, true)] {
         let producers = snapshot
             .producers

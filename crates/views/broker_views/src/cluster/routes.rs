@@ -9,7 +9,8 @@ use super::traffic::{Flow, Traffic};
 
 /// Returns the points of each line that connects the client's box (card) to a replica that the client uses.
 pub fn of(model: &Model<'_>, layout: &Layout, traffic: &Traffic, (client, seat): (usize, Area)) -> Vec<Vec<Point>> {
-    let (is_producer, flows) = (model.clients[client].is_producer(), &traffic.flows[client]);
+    let is_producer = model.clients[client].is_producer();
+    let flows = &traffic.flows[client];
     if !layout.plan.has_wires {
         return flows.iter().map(|flow| vec![layout.cards[flow.broker].at(0.5, 1.0), seat.at(0.5, 0.0)]).collect();
     }
@@ -39,7 +40,8 @@ pub fn of(model: &Model<'_>, layout: &Layout, traffic: &Traffic, (client, seat):
             x = port.x.max(reach.x).min(reach.right());
             route.extend([port.x, x].map(|x| point(x, edge + (end - edge) * level * 0.8)));
         } else {
-            let (neck, bend) = (point(x, end - if is_producer { -1.0 } else { 7.0 }), (end - edge) * 0.35);
+            let neck = point(x, end - if is_producer { -1.0 } else { 7.0 });
+            let bend = (end - edge) * 0.35;
             route.extend(curve([port, port.offset(0.0, bend), neck.offset(0.0, -bend), neck]));
         }
         route.push(point(x, end));
@@ -54,8 +56,10 @@ pub fn of(model: &Model<'_>, layout: &Layout, traffic: &Traffic, (client, seat):
 /// Producers connect to the left of a replica's tile, and consumers connect to the right. If other tiles are in the
 /// way, the line starts at the edge of the broker's card.
 fn exit(model: &Model<'_>, layout: &Layout, flow: &Flow, is_producer: bool, track: &dyn Fn() -> f32) -> Vec<Point> {
-    let (Tiling { columns, rows, margin, .. }, card) = (layout.plan.tiling, layout.cards[flow.broker]);
-    let (side, grid) = (if is_producer { -1.0 } else { 1.0 }, &layout.plan.grid);
+    let Tiling { columns, rows, margin, .. } = layout.plan.tiling;
+    let card = layout.cards[flow.broker];
+    let side = if is_producer { -1.0 } else { 1.0 };
+    let grid = &layout.plan.grid;
     let gutter = card.center().x + side * (card.width + grid.gap) / 2.0;
     let is_blocked = layout.cards.iter().any(|other| other.x == card.x && (other.y - card.y) * side > 0.0);
     let tile = layout.tile(model, flow.broker, flow.key);

@@ -64,7 +64,8 @@ fn route(from: Area, to: Area, tiles: &[(u32, Area)], detour: f32) -> Vec<Point>
     if tiles.iter().all(|(_, other)| (other.x - from.x) * (other.x - to.x) >= 0.0) {
         return vec![from.at(0.5 + side / 2.0, 0.5), to.at(0.5 - side / 2.0, 0.5).offset(-2.0 * side, 0.0)];
     }
-    let (start, end) = (from.at(0.5 + side / 4.0, 1.0), to.at(0.5 - side / 4.0, 1.0));
+    let start = from.at(0.5 + side / 4.0, 1.0);
+    let end = to.at(0.5 - side / 4.0, 1.0);
     vec![start, start.offset(0.0, detour), end.offset(0.0, detour), end.offset(0.0, 1.0)]
 }
 

@@ -31,7 +31,8 @@ pub fn across(model: &Model<'_>, clients: &[usize], room: f32) -> usize {
 
 /// Centers clients in rows. If they do not all fit, the last card summarizes the remaining clients.
 pub fn line_up(model: &Model<'_>, mut clients: Vec<usize>, room: Area, rows: usize) -> Vec<Seat> {
-    let (capacity, mut hidden) = (across(model, &clients, room.width) * rows, None);
+    let capacity = across(model, &clients, room.width) * rows;
+    let mut hidden = None;
     let badge = if model.shows("coordinators") { 60.0 } else { 0.0 };
     let pitch = WIDTH.2.max(name_width(model, &clients) * 1.2) + badge + GAP;
     if clients.len() > capacity {

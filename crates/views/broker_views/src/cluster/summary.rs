@@ -9,7 +9,9 @@ use super::model::{Model, Role};
 use super::traffic::Traffic;
 
 pub fn describe(picture: &mut Picture, model: &Model<'_>, traffic: &Traffic) {
-    let (brokers, racks, partitions) = (model.brokers.len(), model.rack_count(), model.partitions().count());
+    let brokers = model.brokers.len();
+    let racks = model.rack_count();
+    let partitions = model.partitions().count();
     let leaderless = model.partitions().filter(|state| state.leader.is_none()).count();
     let under_replicated = model.partitions().filter(|state| crate::health::is_under_replicated(state)).count();
     let down = model.brokers.iter().filter(|broker| broker.state.state == BrokerState::Stopped).count();
@@ -21,7 +23,8 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>, traffic: &Traffic) {
     picture.fact("under_replicated", under_replicated);
     picture.fact("controller", coordinators::controller(model).map_or("none".to_owned(), |id| id.to_string()));
     for broker in &model.brokers {
-        let (id, replicas) = (broker.state.id, model.replicas(broker));
+        let id = broker.state.id;
+        let replicas = model.replicas(broker);
         picture.fact(format!("leaders.{id}"), replicas.iter().filter(|replica| replica.role == Role::Leader).count());
         picture.fact(format!("replicas.{id}"), replicas.len());
     }

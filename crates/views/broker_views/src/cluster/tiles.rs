@@ -25,7 +25,8 @@ struct Form {
 
 impl Form {
     fn new(model: &Model<'_>, tile: Area) -> Form {
-        let (spare, name) = (tile.width - CROWN - 2.0, model.name_width());
+        let spare = tile.width - CROWN - 2.0;
+        let name = model.name_width();
         Form {
             font: Font::bold(if spare >= name * 1.2 + 20.0 && tile.height >= 36.0 { 14.0 } else { 12.0 }),
             has_title: spare >= name,
@@ -106,7 +107,9 @@ fn role_words(model: &Model<'_>, replica: Replica<'_>) -> &'static [&'static str
 /// Returns a replica's tile and the position of its crown icon.
 fn tile(model: &Model<'_>, replica: Replica<'_>, area: Area, form: &Form) -> (Item, Option<Point>) {
     let Replica { key: (topic, number), partition, broker, role, .. } = replica;
-    let (tone, name, status) = (model.tone(replica.key), model.name(replica.key), status(replica));
+    let tone = model.tone(replica.key);
+    let name = model.name(replica.key);
+    let status = status(replica);
     let (body, ink) = body(area, role, tone);
     let end = partition.logs.iter().find(|log| log.broker == broker).map_or(0, |log| log.log_end_offset);
     let mut lines = details(model, replica, end, form, area.width - 2.0);
@@ -166,7 +169,9 @@ fn details(model: &Model<'_>, replica: Replica<'_>, end: u64, form: &Form, room:
 
 /// Returns the leader marker: a crown on the leader's tile, or a red cross on the first replica if there is no leader.
 fn leadership(model: &Model<'_>, replica: Replica<'_>, area: Area, place: Option<Point>) -> Item {
-    let (partition, name, tone) = (replica.partition, model.name(replica.key), model.tone(replica.key));
+    let partition = replica.partition;
+    let name = model.name(replica.key);
+    let tone = model.tone(replica.key);
     let (shape, ink) = body(area, replica.role, tone);
     let (fill, outline) = (shape.fill, Part { fill: None, stroke: None, ..shape });
     let id = ItemId::partition(&name).to_string();

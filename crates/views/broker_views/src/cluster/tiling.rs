@@ -53,7 +53,8 @@ impl Tiling {
             Detail::Rows => ((grid.card_width - 50.0) * 0.15).max(5.0),
             _ => (grid.card_width * 0.05).clamp(3.0, 10.0),
         };
-        let (room, named) = (grid.card_width - 2.0 * margin, model.name_width() + 22.0);
+        let room = grid.card_width - 2.0 * margin;
+        let named = model.name_width() + 22.0;
         let line = if model.shows("offsets") { Extent::new(48.0, 68.0) } else { Extent::new(34.0, 40.0) };
         let (width, height, gap) = match detail {
             Detail::Rows if model.shows("offsets") => (room, line, Extent::new(12.0, 19.0)),

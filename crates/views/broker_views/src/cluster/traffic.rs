@@ -54,14 +54,16 @@ pub struct Traffic {
 
 impl Traffic {
     pub fn new(model: &Model<'_>) -> Traffic {
-        let (now, past) = (model.input.now.0, model.run.past);
+        let now = model.input.now.0;
+        let past = model.run.past;
         let span = match past.first().filter(|_| past.len() >= LONG_PAST) {
             Some(first) => now.saturating_sub(first.moment.time.0).clamp(TOGETHER, WINDOW.0),
             None => now.clamp(Duration::from_secs(1).0, WINDOW.0),
         };
         let start = past.partition_point(|event| event.moment.time.0 + span <= now);
         let rate = |bytes: u64| (bytes as f64 * Duration::from_secs(1).0 as f64 / span as f64).round() as u64;
-        let (mut flows, mut crossing) = (Vec::new(), [0, 0]);
+        let mut flows = Vec::new();
+        let mut crossing = [0, 0];
         let (transfers, replication) = scan(model, start);
         for (client, moved) in model.clients.iter().zip(transfers) {
             let flow = |(key, broker): (PartitionKey, Option<u32>)| {
@@ -138,7 +140,8 @@ type Transfers = BTreeMap<PartitionKey, (u64, Option<u64>, Option<u64>)>;
 /// What each client has written or read, and what followers have fetched. The window begins at index `start` of the
 /// past.
 fn scan(model: &Model<'_>, start: usize) -> (Vec<Transfers>, Replication) {
-    let (mut replication, has_racks) = (Replication::default(), model.rack_count() > 1);
+    let mut replication = Replication::default();
+    let has_racks = model.rack_count() > 1;
     let indexes = sorting::map(
         model.clients.iter().enumerate().map(|(index, client)| ((client.is_producer(), client.name), index)),
     );

@@ -26,7 +26,8 @@ struct Wire<'a> {
 
 /// Draws the lines between clients and replicas. Returns the space that these lines leave free.
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, traffic: &Traffic) -> Space {
-    let (mut wires, mut dots) = (Vec::<Wire<'_>>::new(), Vec::new());
+    let mut wires = Vec::<Wire<'_>>::new();
+    let mut dots = Vec::new();
     for (client, seat) in layout.seats.iter().flat_map(|seat| seat.clients.iter().map(|client| (*client, seat.area))) {
         for (flow, mut route) in traffic.flows[client].iter().zip(routes::of(model, layout, traffic, (client, seat))) {
             if model.clients[client].is_producer() {
@@ -86,7 +87,8 @@ fn label(model: &Model<'_>, flows: &[Flow], wires: &[Wire<'_>], channel: Area, m
     let ends = |wire: &Wire<'_>| (wire.route[0].x, wire.route[wire.route.len() - 1].x);
     let working = wires.iter().filter(|wire| model.brokers[wire.flow.broker].state.state != BrokerState::Stopped);
     let longest = working.max_by_key(|wire| (wire.flow.crosses_racks, (ends(wire).0 - ends(wire).1).abs() as u32))?;
-    let (client, crosses_racks) = (&model.clients[longest.client], longest.flow.crosses_racks);
+    let client = &model.clients[longest.client];
+    let crosses_racks = longest.flow.crosses_racks;
     let verb = if client.is_producer() { "produce" } else { "fetch" };
     // A rate is not meaningful if only a few individual records are sent.
     let has_rate = model.shows("rates") || model.run.scenario.producers.iter().any(|spec| spec.workload.is_some());
@@ -98,7 +100,8 @@ fn label(model: &Model<'_>, flows: &[Flow], wires: &[Wire<'_>], channel: Area, m
     };
     let rate = units::byte_rate(traffic::total(flows, crosses_racks));
     let wordings = if has_rate { vec![format!("{title} · {rate}"), rate] } else { vec![title] };
-    let (levels, (from, to)) = (channel.inset(0.0, LABEL_HEIGHT / 2.0 + 2.0), ends(longest));
+    let levels = channel.inset(0.0, LABEL_HEIGHT / 2.0 + 2.0);
+    let (from, to) = ends(longest);
     let corner = longest.route.iter().find(|at| channel.inset(0.0, 3.0).contains(**at) && crosses_racks.is_some());
     let y = corner.unwrap_or(&channel.center()).y.clamp(levels.y, levels.bottom());
     let (wording, area) = wordings.iter().find_map(|wording| {
@@ -108,7 +111,8 @@ fn label(model: &Model<'_>, flows: &[Flow], wires: &[Wire<'_>], channel: Area, m
         let places = on_wire.into_iter().chain(beside).filter(|_| width < channel.width / 2.0);
         Some((wording, space.place(places.map(|x| Area::around(point(x, y), width, LABEL_HEIGHT)))?))
     })?;
-    let (body, words) = (Part::rect(area, LABEL_HEIGHT / 2.0), Font::SMALL.text(area.center(), wording).middle());
+    let body = Part::rect(area, LABEL_HEIGHT / 2.0);
+    let words = Font::SMALL.text(area.center(), wording).middle();
     let item = Item::new(format!("rate:{}", client.id)).inside(&client.id).label(&wordings[0]);
     Some(if crosses_racks == Some(true) {
         let body = body.fill(CROSS_RACK.shade(Shade::Tint)).stroke(CROSS_RACK.shade(Shade::Vivid), 1.0);

@@ -42,7 +42,9 @@ fn may_switch_minimum(model: &Model<'_>) -> bool {
 }
 
 pub fn switches(model: &Model<'_>) -> Vec<Control> {
-    let (input, run, names) = (model.input, model.input.run(), producer_names(model));
+    let input = model.input;
+    let run = model.input.run();
+    let names = producer_names(model);
     let mut used: Vec<&str> =
         names.iter().filter_map(|name| run.last.producers.iter().rfind(|it| *it.name == **name)).map(acks_of).collect();
     used.dedup();

@@ -40,12 +40,14 @@ impl Axis {
             (false, Form::Wide) => (0.0, 100.0, 124.0),
             (false, _) => (0.0, 56.0, 90.0),
         };
-        let (left, room) = (track.x, (track.width - label).max(1.0));
+        let left = track.x;
+        let room = (track.width - label).max(1.0);
         if model.survey.is_bulk {
             return Axis { left, first: start, last, pitch: room / (last - start).max(1) as f32, skipped: 0..0 };
         }
         // Records get as narrow as on a phone if the whole log then fits. Where no button adds to it, they always do.
-        let (whole, narrowest) = (room / (last - start).max(1) as f32, digits(12.0).max(14.0) + 10.0);
+        let whole = room / (last - start).max(1) as f32;
+        let narrowest = digits(12.0).max(14.0) + 10.0;
         let is_crowded = !model.has_buttons() && whole < pitch_min;
         let pitch_min = match model.shows("offsets") {
             true if is_crowded || (narrowest..pitch_min).contains(&whole) => narrowest,
@@ -75,7 +77,8 @@ impl Axis {
 
     /// The left edge of an offset, or the nearest end of the axis.
     pub fn x(&self, offset: u64) -> f32 {
-        let (offset, Range { start, end }) = (offset.clamp(self.first, self.last), self.skipped.clone());
+        let offset = offset.clamp(self.first, self.last);
+        let Range { start, end } = self.skipped.clone();
         let hidden = offset.clamp(start, end) - start;
         self.left
             + (offset - self.first - hidden) as f32 * self.pitch

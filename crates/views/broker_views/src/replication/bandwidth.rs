@@ -22,7 +22,8 @@ impl Bandwidth {
     /// Returns the leader's bandwidth, or `None` if it is unlimited or the simulation has no reassignment.
     pub fn of(model: &Model<'_>) -> Option<Bandwidth> {
         let Brokers::List(brokers) = &model.input.run().scenario.cluster.brokers else { return None };
-        let (leader, state) = (model.leader().filter(|_| model.survey.has_reassignment)?, model.state?);
+        let leader = model.leader().filter(|_| model.survey.has_reassignment)?;
+        let state = model.state?;
         let total = brokers.iter().find(|broker| broker.id == leader.id)?.bandwidth?.0.max(1);
         let new = model.replicas.iter().filter(|it| state.adding.contains(&it.id) && !it.is_down() && !it.is_held());
         let moving = new.map(|replica| model.throttle(replica).unwrap_or(total).min(total)).max().unwrap_or(0);

@@ -89,7 +89,8 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
     let Some(survey) = Survey::new(trace.events.iter(), trace.last, trace.subject) else { return Vec::new() };
     let time_of = |event: Option<&&Event>| event.map_or(0, |event| event.moment.time.0);
     let stride = ((time_of(survey.events.last()) - time_of(survey.events.first())) / SAMPLES).max(1_000_000);
-    let (mut beats, mut errors) = (Vec::new(), BTreeMap::new());
+    let mut beats = Vec::new();
+    let mut errors = BTreeMap::new();
     let mut current: Option<(u64, Motion)> = None;
     for event in &survey.events {
         let Some(motion) = motion(event, &survey, &mut errors) else { continue };

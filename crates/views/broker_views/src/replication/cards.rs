@@ -52,7 +52,8 @@ pub fn finish(card: &Card, item: Item) -> Item {
 }
 
 fn title(card: &Card, area: Area, form: Form) -> Text {
-    let (at, font) = (area.at(0.0, 0.2), if form == Form::Narrow { Font::SMALL_BOLD } else { Font::BODY_BOLD });
+    let at = area.at(0.0, 0.2);
+    let font = if form == Form::Narrow { Font::SMALL_BOLD } else { Font::BODY_BOLD };
     let titles = card.titles.iter().map(|(bold, plain)| font.text(at, bold).then(plain).size(font_size::SMALL).dim());
     let title = titles.reduce(|longer, shorter| if longer.width() <= area.width { longer } else { shorter });
     title.unwrap_or_else(|| text(at, "")).fit(area.width)

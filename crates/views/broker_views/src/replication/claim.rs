@@ -111,7 +111,9 @@ fn headline(claim: Claim<'_>, model: &Model<'_>) -> Outcome {
         }
         Claim::OnlyLeaderInSync { broker } => Outcome::warning(format!("Only broker {broker} is in sync")),
         Claim::AwaitingFollowers { records: number } => {
-            let (records, verb, awaited) = (records(number), agree(number, "is", "are"), brokers(&model.awaited()));
+            let records = records(number);
+            let verb = agree(number, "is", "are");
+            let awaited = brokers(&model.awaited());
             Outcome::warning(format!("{records} {verb} waiting for {awaited}")).or(format!("{records} waiting"))
         }
         Claim::AtRisk { records: number, .. } => {
@@ -188,7 +190,8 @@ fn details(claim: Claim<'_>, model: &Model<'_>) -> Vec<String> {
 }
 
 fn state_of_isr(model: &Model<'_>, election: Option<String>) -> Vec<String> {
-    let (in_sync, total) = (model.in_sync_count(), model.state.map_or(0, |state| state.replicas.len()));
+    let in_sync = model.in_sync_count();
+    let total = model.state.map_or(0, |state| state.replicas.len());
     // A crashed follower counts as in sync until it is fenced or has lagged for too long.
     let state = match &model.ids(|it| it.is_in_sync && it.is_down())[..] {
         [] => format!("{in_sync} of {total} replicas {} in sync.", agree(in_sync, "is", "are")),

@@ -120,7 +120,8 @@ fn assignment(model: &Model<'_>) -> Card {
     let Some(state) = model.state else { return card.says(Tone::Bad, &["Deleted"], &[]) };
     let replicas = format!("Replicas: {}", wording::ids(&state.replicas));
     if let Some(percent) = model.copied_percent() {
-        let (adding, removing) = (wording::ids(&state.adding), wording::ids(&state.removing));
+        let adding = wording::ids(&state.adding);
+        let removing = wording::ids(&state.removing);
         let change = format!("Adding {adding}, removing {removing}");
         let details = [&*format!("{replicas}. {change}"), &change, &format!("Adding {adding}")];
         return card.says(PENDING, &[&format!("Moving: {percent}% copied"), &format!("{percent}% copied")], &details);
@@ -207,7 +208,8 @@ struct Writes<'a> {
 }
 
 fn writes<'a>(model: &Model<'a>, name: &str) -> Writes<'a> {
-    let (mut writes, mut is_settled) = (Writes::default(), false);
+    let mut writes = Writes::default();
+    let mut is_settled = false;
     for event in model.past.iter().rev() {
         match &event.kind {
             EventKind::BatchAppended { batch, base_offset, .. } => {
@@ -276,15 +278,16 @@ fn progress(model: &Model<'_>, producer: &ProducerSnapshot, card: Card) -> Card 
         (_, ProducerState::Closed) => return card.says(Tone::Dim, &["Stopped"], &totals),
         _ => {}
     }
-    let (partition, writes) = (&model.survey.partition, writes(model, &producer.name));
+    let partition = &model.survey.partition;
+    let writes = writes(model, &producer.name);
     let batches =
         producer.batches.iter().filter(|it| it.topic == partition.topic && it.partition == partition.partition);
     let pending: u64 = batches.map(|batch| u64::from(batch.record_count)).sum();
     let waiting =
         [&*format!("No ack yet for {}", records(pending)), &format!("{} without ack", grouped(pending)), "No ack yet"];
     if let Some(error) = writes.failed.or(writes.retried.filter(|error| error.error.starts_with(TOO_FEW))) {
-        let (card, failed) =
-            (Card { link: Link::Failed(events::exception(error).to_owned()), ..card }, producer.failed_count);
+        let card = Card { link: Link::Failed(events::exception(error).to_owned()), ..card };
+        let failed = producer.failed_count;
         if writes.failed.is_some() {
             let details = [&*format!("Could not send {}", records(failed)), &format!("{} failed", grouped(failed))];
             return card.says(Tone::Bad, &["Send failed", "Failed"], &details);

@@ -28,8 +28,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     if !model.shows("offsets") && !model.shows("watermark") && !model.survey.is_bulk {
         let end = model.replicas.iter().map(|replica| replica.end()).max().unwrap_or(0);
         for offset in layout.axis.offsets().take_while(|offset| *offset < end) {
-            let (cell, wordings) =
-                (layout.axis.cell(layout.footer, offset), [format!("Offset {}", grouped(offset)), grouped(offset)]);
+            let cell = layout.axis.cell(layout.footer, offset);
+            let wordings = [format!("Offset {}", grouped(offset)), grouped(offset)];
             let words = Font::SMALL.fit(cell.at(0.5, 0.3), &wordings, cell.width);
             picture.add(Item::new(format!("offset:{offset}")).with(words.middle().dim()));
         }
@@ -61,7 +61,8 @@ pub fn draw_earlier(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
 
 /// Rows keep their places, so each run of in-sync rows has its own frame. A title that is apart from them lists them.
 fn draw_isr(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
-    let (tone, whole) = (model.isr_tone(), layout.frame);
+    let tone = model.isr_tone();
+    let whole = layout.frame;
     let rows: Vec<_> = model.replicas.iter().zip(&layout.rows).collect();
     let runs = rows.chunk_by(|one, next| one.0.is_in_sync == next.0.is_in_sync).filter(|run| run[0].0.is_in_sync);
     for (nth, run) in runs.enumerate() {

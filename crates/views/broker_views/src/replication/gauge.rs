@@ -8,10 +8,13 @@ use super::layout::Layout;
 use super::model::Model;
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
-    let (area, count, needed) = (layout.gauge, model.in_sync_count(), model.min_isr());
+    let area = layout.gauge;
+    let count = model.in_sync_count();
+    let needed = model.min_isr();
     let tone = model.isr_tone();
     let body = if model.has_enough() { marks::card(area) } else { marks::tinted_card(area, tone) };
-    let (inner, config) = (area.inset(10.0, 0.0), format!("min.insync.replicas={needed}"));
+    let inner = area.inset(10.0, 0.0);
+    let config = format!("min.insync.replicas={needed}");
     let needs = if model.state.is_some() { format!("  minimum {needed}") } else { String::new() };
     let is_line = area.height < 40.0;
     let title = text(inner.at(0.0, if is_line { 0.5 } else { 0.21 }), format!("{count} in sync")).bold();

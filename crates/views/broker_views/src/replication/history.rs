@@ -33,7 +33,8 @@ fn lines(model: &Model<'_>, (brokers, words, _): &HistoryEntry) -> Vec<String> {
 
 /// Draws the latest history entries that fit. If earlier entries are hidden, the first line shows their count.
 pub fn draw(picture: &mut Picture, model: &Model<'_>, room: Area) {
-    let (mut steps, mut left) = (steps(model, model.past), room.height - LINE / 2.0);
+    let mut steps = steps(model, model.past);
+    let mut left = room.height - LINE / 2.0;
     let fits = |(_, entry): &&(Time, HistoryEntry)| {
         left -= lines(model, entry).len() as f32 * LINE;
         left >= 0.0
@@ -64,7 +65,8 @@ fn steps(model: &Model<'_>, events: &[&Event]) -> Vec<(Time, HistoryEntry)> {
     if !is_wanted || (model.loss.is_none() && !events.iter().any(is_change)) {
         return Vec::new();
     }
-    let (mut steps, mut in_sync) = (Vec::<(Time, HistoryEntry)>::new(), &[][..]);
+    let mut steps = Vec::<(Time, HistoryEntry)>::new();
+    let mut in_sync = &[][..];
     for (index, event) in events.iter().enumerate() {
         if let EventKind::IsrChanged { isr, .. } = &event.kind {
             in_sync = isr;
@@ -95,7 +97,8 @@ pub fn fault(event: &Event) -> Option<(u32, &'static str, Tone)> {
 
 /// If the event at `index` is a broker recovery, returns the broker, a description and a color.
 fn recovery(model: &Model<'_>, events: &[&Event], index: usize) -> Option<(u32, &'static str, Tone)> {
-    let (event, mut earlier) = (events[index], events[..index].iter().rev());
+    let event = events[index];
+    let mut earlier = events[..index].iter().rev();
     match &event.kind {
         EventKind::BrokerStarted { broker } if event.moment.time > Time::ZERO => {
             Some(match engine::disk::is_ephemeral(&model.input.run().scenario.cluster, *broker) {
@@ -157,7 +160,8 @@ fn change(model: &Model<'_>, events: &[&Event], index: usize) -> Option<HistoryE
         EventKind::PositionReset { consumer, before, position, error: Some(error), .. } if before != position => {
             let why =
                 if error.exception == "LogTruncationException" { "detected truncation" } else { "was out of range" };
-            let (name, how) = (model.input.subject.label(consumer), jump("offset ", *before, *position));
+            let name = model.input.subject.label(consumer);
+            let how = jump("offset ", *before, *position);
             let kind = if name == &**consumer { "Consumer " } else { "" };
             return Some((Vec::new(), format!("{kind}{name} {why} and went {how}"), Tone::Warn));
         }

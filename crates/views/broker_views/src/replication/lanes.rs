@@ -12,8 +12,8 @@ use super::wording::records;
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     for (replica, row) in model.replicas.iter().zip(&layout.rows) {
-        let (lane, name) =
-            (background(model, layout, replica, row), ItemId::Partition(model.survey.partition.to_string()));
+        let lane = background(model, layout, replica, row);
+        let name = ItemId::Partition(model.survey.partition.to_string());
         picture.add(if row.lane == layout.leader.lane { lane.named(name, Tone::Ink) } else { lane });
         if replica.log.is_some() {
             draw_end(picture, model, layout, replica, row);
@@ -46,7 +46,8 @@ fn background(model: &Model<'_>, layout: &Layout, replica: &Replica<'_>, row: &R
 
 /// The log end offset, and an outline of the records that have not been fetched.
 fn draw_end(picture: &mut Picture, model: &Model<'_>, layout: &Layout, replica: &Replica<'_>, row: &Row) {
-    let (track, x) = (row.track, layout.axis.x(replica.end()));
+    let track = row.track;
+    let x = layout.axis.x(replica.end());
     let is_titled = layout.form != Form::Narrow && track.height >= 36.0;
     let size = if is_titled { font_size::HEADLINE } else { font_size::LARGE };
     let at = point(x + if layout.form == Form::Narrow { 8.0 } else { 10.0 }, track.center().y);

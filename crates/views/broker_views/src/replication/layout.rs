@@ -76,7 +76,8 @@ pub struct Row {
 
 impl Row {
     fn new(model: &Model<'_>, area: Area, form: Form, deadline: Option<Wait>, has_status: bool) -> Row {
-        let (has_wires, may_act) = (model.shows("fetches"), model.has_buttons());
+        let has_wires = model.shows("fetches");
+        let may_act = model.has_buttons();
         let (card_width, gap, wire_width, status_width) = match form {
             Form::Narrow => (if may_act { 130.0 } else { 98.0 }, 4.0, 18.0, 0.0),
             Form::Medium => (if may_act { 136.0 } else { 108.0 }, 8.0, 30.0, 140.0),
@@ -149,9 +150,11 @@ impl Layout {
         };
         let (margin, pad) = if form == Form::Narrow { (5.0, 4.0) } else { (12.0, 8.0) };
         let needs = Needs::new(model).folded(size.height);
-        let (spare, strips) = (size.height - needs.height(), needs.positions + needs.bandwidth + needs.history);
+        let spare = size.height - needs.height();
+        let strips = needs.positions + needs.bandwidth + needs.history;
         let growth = needs.core.growth_in(size.height - strips);
-        let (header, spacing) = (TITLE.at(growth), SPACING.at(growth));
+        let header = TITLE.at(growth);
+        let spacing = SPACING.at(growth);
         let card_height =
             CARD.at(growth) + spare.clamp(0.0, if form == Form::Wide && model.shows("clients") { 20.0 } else { 4.0 });
         let whole = size.area().inset(margin, 0.0).split_top(MARGIN.at(growth), 0.0).1;

@@ -49,7 +49,8 @@ pub fn readers<'a>(model: &Model<'a>) -> BTreeSet<Reader<'a>> {
 }
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
-    let (readers, count) = (readers(model), (layout.positions.height / ROW_HEIGHT).round() as usize);
+    let readers = readers(model);
+    let count = (layout.positions.height / ROW_HEIGHT).round() as usize;
     for (index, own) in readers.iter().take(count).enumerate() {
         let alive =
             model.snapshot.consumers.iter().filter(|it| reader(it) == *own && it.process != ClientProcess::Crashed);
@@ -86,7 +87,8 @@ impl Reader<'_> {
         let at = |offset: Option<u64>| point(axis.x(offset.unwrap_or(0)), area.y + 9.0);
         let rail = Part::line([at(None), at(Some(axis.last))], Tone::Wire, 1.0);
         picture.add(Item::new(self.id("rail")).with(rail.dash(Dash::Dotted)));
-        let (mut marks, room) = (Vec::new(), (area.width - LABEL_GAP) / 2.0);
+        let mut marks = Vec::new();
+        let room = (area.width - LABEL_GAP) / 2.0;
         if self.is_group {
             let wordings = match committed.map(grouped) {
                 Some(offset) => [format!("Committed {offset}"), format!("Commit {offset}"), offset],

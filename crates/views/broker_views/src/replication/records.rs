@@ -90,9 +90,11 @@ fn draw_remote(picture: &mut Picture, layout: &Layout, replica: &Replica<'_>, ro
     if offsets.is_empty() || offsets.end <= layout.axis.first {
         return;
     }
-    let (span, count) = (layout.axis.span(row.track, offsets.start, offsets.end), offsets.end - offsets.start);
+    let span = layout.axis.span(row.track, offsets.start, offsets.end);
+    let count = offsets.end - offsets.start;
     let area = span.inset((span.width / 4.0).min(2.0), 0.0);
-    let (label, number) = (format!("{} in remote storage", records(count)), grouped(count));
+    let label = format!("{} in remote storage", records(count));
+    let number = grouped(count);
     let line = |down: f32, wordings: &[&str], font: Font| {
         let room = (area.width - 4.0).max(0.0);
         font.fit(area.center().offset(0.0, down), wordings, room).middle().dim()
@@ -123,12 +125,14 @@ fn cell(
     record: Option<&Record>,
     durability: Durability,
 ) -> Item {
-    let (audit, partition) = (model.input.run().audit, &model.survey.partition);
+    let audit = model.input.run().audit;
+    let partition = &model.survey.partition;
     let is_lost = record.is_some_and(|record| audit.is_lost(record));
     let (parts, tone) = paint(area, if is_lost { Durability::Lost } else { durability }, replica.is_down());
     // Two records can have one offset, one before and one after a truncation.
     let identity = record.map(|record| format!(":{}.{}", record.id.producer, record.id.number)).unwrap_or_default();
-    let (key, digits) = (record.and_then(|record| record.key_text.as_deref()), grouped(offset));
+    let key = record.and_then(|record| record.key_text.as_deref());
+    let digits = grouped(offset);
     let fits = |words: &&str| Font::SMALL_BOLD.width(words) <= area.width - 2.0;
     // Where logs diverge, the key tells the records at one offset apart.
     let (title, below) = match key.filter(fits) {

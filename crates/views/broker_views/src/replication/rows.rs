@@ -30,8 +30,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
         if let Some(icon) = status.obstacle.filter(|_| has_wires && !replica.is_leader) {
             let radius = if layout.form == Form::Narrow { 7.0 } else { 10.0 };
             let at = row.lane.at(1.0, 0.55).offset(radius - 3.0, 0.0);
-            let (disc, sign) =
-                (Part::circle(at, radius).fill(status.tone), Part::icon(icon, at, radius * 1.2, Tone::Panel));
+            let disc = Part::circle(at, radius).fill(status.tone);
+            let sign = Part::icon(icon, at, radius * 1.2, Tone::Panel);
             picture.add(Item::new(format!("obstacle:{}", replica.id)).with(disc).with(sign));
         }
         if row.status.width > 0.0 {
@@ -41,7 +41,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
 }
 
 fn wire(replica: &Replica<'_>, row: &Row, status: &Status, layout: &Layout) -> Item {
-    let (from, to) = (layout.leader.lane.at(1.0, 0.5), row.lane.at(1.0, 0.55).offset(2.0, 0.0));
+    let from = layout.leader.lane.at(1.0, 0.5);
+    let to = row.lane.at(1.0, 0.55).offset(2.0, 0.0);
     let route = [from, point(row.trunk, from.y), point(row.trunk, to.y), to];
     let wire = match status.obstacle {
         None => Part::arrow(route, Tone::Good, 2.0),
@@ -66,8 +67,9 @@ fn draw_buttons(picture: &mut Picture, offers: &Offers, replica: &Replica<'_>, a
         let tray = Area::around(tray.center(), tray.width, tray.height.min(28.0 * count as f32));
         ((0..count).map(|index| tray.row(index, count, 3.0)).collect(), rest)
     };
-    let (id, title, before) =
-        (ItemId::Broker(replica.id).to_string(), format!("Broker {}", replica.id), picture.controls.len());
+    let id = ItemId::Broker(replica.id).to_string();
+    let title = format!("Broker {}", replica.id);
+    let before = picture.controls.len();
     for (choices, place) in [&KILL[..], pause_choices(replica)].into_iter().zip(places) {
         picture.controls.extend(buttons::first_of(offers, (&id, &title), choices, place));
     }
@@ -75,7 +77,8 @@ fn draw_buttons(picture: &mut Picture, offers: &Offers, replica: &Replica<'_>, a
 }
 
 fn draw_card(picture: &mut Picture, model: &Model<'_>, replica: &Replica<'_>, row: &Row, status: &Status, form: Form) {
-    let (role, id) = (status::role(model, replica), ItemId::Broker(replica.id).to_string());
+    let role = status::role(model, replica);
+    let id = ItemId::Broker(replica.id).to_string();
     let (icon, tone) = match replica.is_leader {
         _ if replica.is_down() => (Icon::Bolt, Tone::Bad),
         true => (Icon::Crown, Tone::Warn),
@@ -145,8 +148,10 @@ fn draw_status(
     status: &Status,
     form: Form,
 ) {
-    let (id, area) = (format!("status:{}", replica.id), row.status);
-    let (item, body) = (Item::new(&id).named(&id, status.tone), Part::rect(area, 10.0));
+    let id = format!("status:{}", replica.id);
+    let area = row.status;
+    let item = Item::new(&id).named(&id, status.tone);
+    let body = Part::rect(area, 10.0);
     let inner = area.inset(if form == Form::Wide { 10.0 } else { 4.0 }, 0.0);
     // Without a button to skip it, a countdown leaves room for the status that explains it.
     if let Some(wait) = row.deadline.as_ref().filter(|_| model.has_buttons() || form == Form::Narrow) {

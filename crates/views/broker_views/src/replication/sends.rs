@@ -59,7 +59,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[
 }
 
 fn draw_card(picture: &mut Picture, model: &Model<'_>, card: &Card, area: Area, form: Form) {
-    let (names, inner) = (producer_names(model), area.inset(if form == Form::Wide { 12.0 } else { 7.0 }, 0.0));
+    let names = producer_names(model);
+    let inner = area.inset(if form == Form::Wide { 12.0 } else { 7.0 }, 0.0);
     let more = if names.len() > 1 { format!(" +{}", names.len() - 1) } else { String::new() };
     let name = format!("{}{more}", model.input.subject.label(names[0]));
     // The records in the row show the usual round of sending, waiting and acknowledgment.
@@ -116,7 +117,10 @@ fn sent<'a>(model: &Model<'a>) -> Vec<Sent<'a>> {
 
 /// A record whose column is taken, as by a lost record with the same offset, moves to the right.
 fn draw_chips(picture: &mut Picture, model: &Model<'_>, layout: &Layout, row: Area) {
-    let (axis, mut free, mut end, mut hidden) = (&layout.axis, 0, None, 0_usize);
+    let axis = &layout.axis;
+    let mut free = 0;
+    let mut end = None;
+    let mut hidden = 0_usize;
     let mut placed = Vec::new();
     for sent in sent(model) {
         let own = sent.offset.or(end.filter(|_| sent.fate != Fate::Waiting)).unwrap_or(model.end);
@@ -171,7 +175,8 @@ fn chip(sent: &Sent<'_>, area: Area) -> Item {
         Fate::Failed => (Icon::Cross, Tone::Bad, "failed"),
         Fate::Lost => (Icon::Check, Tone::Bad, "acknowledged, but lost"),
     };
-    let (name, id) = (record_name(sent.record), sent.record.id);
+    let name = record_name(sent.record);
+    let id = sent.record.id;
     let is_wide = area.width >= Font::BODY.width(name).max(50.0) + 34.0;
     let body = Part::rect(area, if is_wide { area.height / 2.0 } else { 10.0 });
     let (body, ink) = match sent.fate {
@@ -192,7 +197,8 @@ fn chip(sent: &Sent<'_>, area: Area) -> Item {
 
 /// An arrow up to a lost record, and why it was lost.
 fn loss_note(model: &Model<'_>, layout: &Layout, sent: &Sent<'_>, chip: Area) -> Item {
-    let (tip, band) = (chip.at(0.5, 1.0).offset(0.0, 2.0), layout.band);
+    let tip = chip.at(0.5, 1.0).offset(0.0, 2.0);
+    let band = layout.band;
     let is_below = model.replicas[0].records.iter().any(|entry| entry.record.id == sent.record.id);
     let start = point(tip.x, if is_below { layout.rows[0].track.y } else { band.center().y });
     let why = match model.loss.as_ref().is_some_and(|loss| loss.was_replicated) {
@@ -200,7 +206,8 @@ fn loss_note(model: &Model<'_>, layout: &Layout, sent: &Sent<'_>, chip: Area) ->
         true => "Acknowledged before the new leader had it",
         false => "Acknowledged before any follower had it",
     };
-    let (before, after) = (tip.x - band.x - 10.0, band.right() - tip.x - 10.0);
+    let before = tip.x - band.x - 10.0;
+    let after = band.right() - tip.x - 10.0;
     let at = |side: f32| point(tip.x + side, band.y + 3.0);
     let wordings = [why, "Acknowledged, but lost", "Acked, but lost", "Lost"];
     let words = match after >= before.min(300.0) {

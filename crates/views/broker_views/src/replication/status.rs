@@ -120,7 +120,8 @@ fn leading(model: &Model<'_>, replica: &Replica<'_>) -> Status {
     if !model.has_enough() {
         Status::new("Too few followers", "Too few", "Below the minimum", Tone::Bad)
     } else if model.shows_epochs() {
-        let (epoch, detail) = (state.leader_epoch, model.election.map_or("Accepts writes", Election::short));
+        let epoch = state.leader_epoch;
+        let detail = model.election.map_or("Accepts writes", Election::short);
         Status::new(&format!("Leader epoch {epoch}"), &format!("Epoch {epoch}"), detail, Tone::Ink)
     } else if !awaited.is_empty() {
         let details = vec![format!("From {}", brokers(&awaited)), format!("From {}", ids(&awaited))];
@@ -145,7 +146,8 @@ fn leading(model: &Model<'_>, replica: &Replica<'_>) -> Status {
 }
 
 fn following(model: &Model<'_>, replica: &Replica<'_>) -> Status {
-    let (behind, fetching) = (model.behind(replica), format!("Next offset {}", grouped(replica.end())));
+    let behind = model.behind(replica);
+    let fetching = format!("Next offset {}", grouped(replica.end()));
     if model.leader().is_none() {
         let place = if model.shows("fetches") { "Not in ISR or ELR" } else { "Out of the ISR" };
         return Status::new("Cannot lead", "Cannot lead", place, Tone::Bad);

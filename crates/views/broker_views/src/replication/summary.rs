@@ -30,7 +30,8 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>, cards: &[Card]) {
         picture.summary = format!("{} and all of its replicas were deleted.", partition.topic);
         return;
     };
-    let (down, isr) = (model.ids(Replica::is_down), model.ids(|replica| replica.is_in_sync));
+    let down = model.ids(Replica::is_down);
+    let isr = model.ids(|replica| replica.is_in_sync);
     let unreplicated = model.end.saturating_sub(model.high_watermark);
     let throttle = model.replicas.iter().find_map(|replica| model.throttle(replica));
     picture.fact("leader", ids(state.leader.as_slice()));

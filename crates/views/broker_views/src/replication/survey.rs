@@ -75,9 +75,14 @@ impl<'a> Survey<'a> {
         let events: Vec<&Event> = events.filter(is_relevant).collect();
         let state = last.partition(&partition.topic, partition.partition);
         let mut brokers: BTreeSet<u32> = sorting::set(state.iter().flat_map(|state| state.replicas.iter().copied()));
-        let (mut producers, mut ends) = (BTreeSet::new(), BTreeMap::new());
-        let (mut end, mut spread, mut appended) = (0, 0, 0);
-        let (mut has_truncation, mut has_reassignment, mut has_single_fetches) = (false, false, false);
+        let mut producers = BTreeSet::new();
+        let mut ends = BTreeMap::new();
+        let mut end = 0;
+        let mut spread = 0;
+        let mut appended = 0;
+        let mut has_truncation = false;
+        let mut has_reassignment = false;
+        let mut has_single_fetches = false;
         for event in &events {
             match &event.kind {
                 EventKind::BatchAppended { broker, batch, base_offset } => {

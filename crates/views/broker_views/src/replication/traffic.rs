@@ -12,7 +12,8 @@ use super::layout::Layout;
 use super::model::Model;
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[Card]) {
-    let (mut band, mut notes) = (free_band(model, layout, cards), Vec::new());
+    let mut band = free_band(model, layout, cards);
+    let mut notes = Vec::new();
     for (index, (card, area)) in cards.iter().zip(&layout.cards).enumerate() {
         // Each client has its own level, so that wires never run on top of each other.
         let level = area.bottom() + (layout.frame.y - area.bottom()) * (0.72 - 0.16 * index as f32);
@@ -137,9 +138,10 @@ fn draw_source(picture: &mut Picture, model: &Model<'_>, layout: &Layout, (card,
     let Some((_, row)) = model.replicas.iter().zip(&layout.rows).find(|(replica, _)| replica.id == broker) else {
         return;
     };
-    let (start, gutter) = (row.card.at(1.0, 0.5), (row.card.right() + row.lane.x) / 2.0);
-    let (x, level) =
-        (gutter.clamp(area.x + 18.0, area.right() - 18.0), layout.frame.y - (layout.frame.y - area.bottom()) * 0.3);
+    let start = row.card.at(1.0, 0.5);
+    let gutter = (row.card.right() + row.lane.x) / 2.0;
+    let x = gutter.clamp(area.x + 18.0, area.right() - 18.0);
+    let level = layout.frame.y - (layout.frame.y - area.bottom()) * 0.3;
     let route = [start, point(gutter, start.y), point(gutter, level), point(x, level), point(x, area.bottom() + 1.0)];
     let ring = Part::rect(row.card, 12.0).stroke(card.tone, 2.5);
     picture.add(Item::new("source").with(ring).with(Part::arrow(route, card.tone, 2.5)).named("source", card.tone));
@@ -182,7 +184,8 @@ fn is_in_leader_log(model: &Model<'_>, card: &Card, offset: u64) -> bool {
 /// Room for a pill as near to `x` as possible. The wider of the two sides stays free for the next one.
 fn take(band: &mut Area, x: f32, wordings: &[&str]) -> Option<Pill> {
     let pill = Pill::near(x, Area::around(band.center(), band.width, 20.0), wordings);
-    let (before, after) = (pill.area.x - band.x - 4.0, band.right() - pill.area.right() - 4.0);
+    let before = pill.area.x - band.x - 4.0;
+    let after = band.right() - pill.area.right() - 4.0;
     *band = if before > after { band.split_left(before, 0.0).0 } else { band.split_right(after, 0.0).0 };
     (pill.area.width >= 50.0).then_some(pill)
 }

@@ -22,7 +22,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     if model.state.is_none() || !model.shows("watermark") {
         return;
     }
-    let (axis, offset, track) = (&layout.axis, model.high_watermark, layout.leader.track);
+    let axis = &layout.axis;
+    let offset = model.high_watermark;
+    let track = layout.leader.track;
     for (name, from, to, tone) in
         [("replicated", 0, offset, Tone::Accent), ("unreplicated", offset, model.end, PENDING)]
     {
@@ -31,7 +33,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let rows = model.replicas.iter().zip(&layout.rows);
     for (replica, row) in rows.filter(|(replica, _)| replica.is_held() && model.survey.has_single_fetches) {
         let own = replica.log.map_or(0, |log| log.high_watermark);
-        let (at, id) = (point(axis.x(own), row.lane.bottom() - 4.0), format!("watermark:{}", replica.id));
+        let at = point(axis.x(own), row.lane.bottom() - 4.0);
+        let id = format!("watermark:{}", replica.id);
         let pin = Part::circle(at, 5.5).fill(Tone::Panel).stroke(Tone::Accent, 2.5);
         let label = format!("The high watermark on broker {} is {own}", replica.id);
         picture.add(Item::new(&id).with(pin).named(id, Tone::Accent).label(label).floating());
@@ -47,7 +50,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
 }
 
 fn draw_labels(picture: &mut Picture, model: &Model<'_>, layout: &Layout, x: f32) {
-    let (footer, offset) = (layout.footer, grouped(model.high_watermark));
+    let footer = layout.footer;
+    let offset = grouped(model.high_watermark);
     let label = Font::BODY_BOLD.choose(&[format!("High watermark {offset}"), offset], footer.width - 16.0);
     let width = marks::pill_width(&label, 13.0).min(footer.width);
     let left = (x - width / 2.0).min(footer.right() - width).max(footer.x - 4.0);

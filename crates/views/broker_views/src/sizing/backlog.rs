@@ -23,7 +23,8 @@ pub fn draw(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, area: A
     let span = |from: f64, to: f64| Area { x: x(from), width: x(to) - x(from), ..track };
     let waiting = units::bytes((arrived - processed) as u64);
     let tone = if arrived > processed { Tone::Bad } else { Tone::Ink };
-    let (title, whole) = (format!("Backlog: {waiting}"), format!(" of {} so far", units::bytes(arrived as u64)));
+    let title = format!("Backlog: {waiting}");
+    let whole = format!(" of {} so far", units::bytes(arrived as u64));
     let words = Font::bold(font_size::LARGE).text(heading.at(0.0, 0.5), &title).tone(tone);
     let item = Item::new(BACKLOG)
         .with(marks::lane(track))

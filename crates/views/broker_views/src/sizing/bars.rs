@@ -76,7 +76,8 @@ pub fn draw(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, scale: 
 pub fn formula(model: &Model<'_>, line: Area) -> Item {
     let each = |term: &dyn Fn(&Side) -> String| model.sides.iter().map(term).collect::<Vec<_>>().join(", ");
     let quotients = each(&|side| format!("{} ÷ {}", byte_rate(model.demand()), byte_rate(side.rate.bytes)));
-    let (needs, most) = (each(&|side| grouped(model.need(side))), count(model.need(model.bottleneck()), "partition"));
+    let needs = each(&|side| grouped(model.need(side)));
+    let most = count(model.need(model.bottleneck()), "partition");
     let wordings =
         [format!("Needs {most}: max({quotients})"), format!("Needs {most}: max({needs})"), format!("Needs {most}")];
     let words = Font::bold(font_size::LARGE).choose(&wordings, line.width - gap::LARGE);
@@ -85,7 +86,9 @@ pub fn formula(model: &Model<'_>, line: Area) -> Item {
 }
 
 fn draw_demand(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, row: &Row) {
-    let (peak, growth, total) = (byte_rate(model.peak.bytes), model.growth, model.demand());
+    let peak = byte_rate(model.peak.bytes);
+    let growth = model.growth;
+    let total = model.demand();
     let sums = match growth {
         1 => [format!("{peak} at the peak"), peak],
         _ => [format!("{peak} at the peak × {growth} for growth"), format!("{peak} × {growth}")],
@@ -96,14 +99,20 @@ fn draw_demand(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, row:
         .with(Part::rect(row.span(0, model.peak.bytes), 4.0).fill(Tone::Ink.shade(Shade::Vivid)));
     let bar = model.writers.iter().fold(bar, |bar, (name, _)| bar.named(ItemId::producer(name), Tone::Ink));
     picture.add(bar.named("demand", Tone::Ink).label(format!("Demand: {}", sums[0])).cause());
-    let (rate, per) = (model.peak, "at the peak".to_owned());
+    let rate = model.peak;
+    let per = "at the peak".to_owned();
     let words = Words { id: "peak", title: "Demand", tone: Tone::Ink, sums, rate, per, total, is_bottleneck: false };
     draw_words(picture, input, &words, row);
 }
 
 fn draw_side(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, (side, tone): (&Side, Tone), row: &Row) {
-    let (id, rate, total, demand) = (side.id, side.rate, model.capacity(side), model.demand());
-    let (blocks, each, is_bottleneck) = (total / rate.bytes, byte_rate(rate.bytes), model.bottleneck().id == id);
+    let id = side.id;
+    let rate = side.rate;
+    let total = model.capacity(side);
+    let demand = model.demand();
+    let blocks = total / rate.bytes;
+    let each = byte_rate(rate.bytes);
+    let is_bottleneck = model.bottleneck().id == id;
     let need =
         if input.subject.shows("need") { format!(", needs {}", grouped(model.need(side))) } else { String::new() };
     let most = if side.id != "produce" { "up to " } else { "" };
@@ -141,7 +150,8 @@ fn draw_side(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, (side,
 }
 
 fn draw_words(picture: &mut Picture, input: &Input<'_>, words: &Words<'_>, row: &Row) {
-    let (mut line, mut item) = (row.heading, Item::new(format!("words:{}", words.id)));
+    let mut line = row.heading;
+    let mut item = Item::new(format!("words:{}", words.id));
     let is_wide = line.width >= 760.0;
     let label = format!("{}: rate {}", words.title, words.per);
     if let Some(stepper) = controls::rate(input, words.id, &label, words.rate.bytes) {

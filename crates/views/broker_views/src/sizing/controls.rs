@@ -33,7 +33,9 @@ pub fn switches(input: &Input<'_>, model: &Model<'_>) -> Vec<Control> {
     let chooser = (names.len() > 1)
         .then(|| logs::switcher("topic", &names, &model.topic.name, input.size.width * 0.3, input.subject));
     let growth = switches::count(input, "sizing.growth", "Growth factor", model.growth as u32, GROWTH_MAX as u32);
-    let (setting, label, is_on) = ("sizing.second", "Second group", model.sides.len() > 2);
+    let setting = "sizing.second";
+    let label = "Second group";
+    let is_on = model.sides.len() > 2;
     let action = Action::Set(setting.to_owned(), if is_on { 0 } else { model.sides[1].rate.bytes }.to_string());
     let kind = ControlKind::Button(action, ButtonStyle::text(label, ButtonVariant::Toggle(is_on)));
     let second = input.subject.may_adjust(setting).then(|| Control::new("second-group", label, kind));
@@ -44,16 +46,18 @@ pub fn switches(input: &Input<'_>, model: &Model<'_>) -> Vec<Control> {
 pub fn rate(input: &Input<'_>, id: &str, label: &str, rate: u64) -> Option<Control> {
     let setting = format!("sizing.{id}");
     let set = |rate: u64| Action::Set(setting.clone(), rate.to_string());
-    let (less, more) = (below(rate).map(set), above(rate, RATE_MAX).map(set));
+    let less = below(rate).map(set);
+    let more = above(rate, RATE_MAX).map(set);
     let kind = ControlKind::Stepper { value: units::byte_rate(rate), less, more };
     input.subject.may_adjust(&setting).then(|| Control::new(setting, label, kind))
 }
 
 /// The topic's name and partition count, with the controls that change it.
 pub fn draw_topic(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, mut line: Area) {
-    let (name, count) = (&*model.topic.name, units::count(model.partitions(), "partition"));
-    let (controls, size) =
-        (partitions(input, model), if input.size.is_narrow() { font_size::SMALL } else { font_size::HEADING });
+    let name = &*model.topic.name;
+    let count = units::count(model.partitions(), "partition");
+    let controls = partitions(input, model);
+    let size = if input.size.is_narrow() { font_size::SMALL } else { font_size::HEADING };
     let recreates = controls.iter().any(|control| control.recreates_topic);
     for control in controls.into_iter().rev() {
         let is_stepper = matches!(control.kind, ControlKind::Stepper { .. });
@@ -78,7 +82,9 @@ pub fn draw_topic(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, m
 
 /// A topic of the scenario is replayed with another count. One that commands have created or grown can only grow.
 fn partitions(input: &Input<'_>, model: &Model<'_>) -> Vec<Control> {
-    let (name, count, scenario) = (&*model.topic.name, model.partitions(), model.run.scenario);
+    let name = &*model.topic.name;
+    let count = model.partitions();
+    let scenario = model.run.scenario;
     let is_first = scenario.topics.first().is_some_and(|topic| topic.name == name);
     let setting = if is_first { "partitions".to_owned() } else { format!("partitions.{name}") };
     let less = if count <= SINGLE_STEPS_MAX { (count > 1).then(|| count - 1) } else { below(count) };
@@ -95,7 +101,8 @@ fn partitions(input: &Input<'_>, model: &Model<'_>) -> Vec<Control> {
         return vec![Control::new("count", "Count", ControlKind::Field { setting, prefix: String::new() }), stepper];
     }
     let grow = |count: u64| {
-        let (topic, partitions) = (name.to_owned(), count as i32);
+        let topic = name.to_owned();
+        let partitions = count as i32;
         click::run(&[engine::Command::CreatePartitions { topic, partitions, assignment: None }])
     };
     Vec::from_iter(buttons::has_any(input.subject).then(|| stepper(None, more.map(grow)).named(Press::growing(name))))

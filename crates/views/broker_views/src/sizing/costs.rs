@@ -30,7 +30,8 @@ impl Heights {
     pub fn new(input: &Input<'_>, width: f32, room: f32) -> Heights {
         let of = |layer: &str, height: f32| if input.subject.shows(layer) { height } else { 0.0 };
         let batch = of("batches", if room >= 120.0 { BATCH_LINE + 12.0 } else { BATCH_LINE });
-        let (brokers, card) = (of("brokers", BROKER_LINE), width / input.run().snapshot.brokers.len().max(1) as f32);
+        let brokers = of("brokers", BROKER_LINE);
+        let card = width / input.run().snapshot.brokers.len().max(1) as f32;
         let cards = of("brokers", if card >= CARD_WIDE || !input.subject.may_adjust("commands") { 38.0 } else { 64.0 });
         Heights { batch, brokers, cards: if card >= CARD_MIN && batch + brokers + cards <= room { cards } else { 0.0 } }
     }
@@ -50,7 +51,8 @@ pub struct Batch {
 pub fn batch(model: &Model<'_>) -> Batch {
     let set = |key: Key| variation::current(model.run.scenario, &format!("producer.{}", key.name()))?.parse().ok();
     let config = |key: Key| set(key).unwrap_or_else(|| key.default_number());
-    let (limit, linger_ms) = (config(Key::BatchSize).max(1), config(Key::Linger));
+    let limit = config(Key::BatchSize).max(1);
+    let linger_ms = config(Key::Linger);
     Batch { bytes: (model.per_partition().saturating_mul(linger_ms) / 1_000).min(limit), limit, linger_ms }
 }
 
@@ -71,7 +73,8 @@ pub fn draw(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, heights
     if heights.brokers == 0.0 {
         return;
     }
-    let ((mut line, cards), brokers) = (rest.split_top(heights.brokers, 0.0), &model.run.snapshot.brokers);
+    let (mut line, cards) = rest.split_top(heights.brokers, 0.0);
+    let brokers = &model.run.snapshot.brokers;
     if let Some((_, timer)) = timers::next_session(model.run) {
         let area;
         (area, line) = line.split_right((line.width * 0.6).min(330.0), gap::SMALL);
@@ -80,7 +83,8 @@ pub fn draw(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, heights
         viewkit::Wait { what, ..viewkit::Wait::on_owner(timer, "session".to_owned()) }.draw(picture, input, area);
     }
     let most = brokers.iter().map(|broker| model.leaders(broker.id)).max().unwrap_or(0);
-    let (replicas, most) = (count(replicas(model), "replica"), format!("up to {} per broker", count(most, "leader")));
+    let replicas = count(replicas(model), "replica");
+    let most = format!("up to {} per broker", count(most, "leader"));
     let first = if elections(model) > 0 { count(elections(model), "election") } else { replicas };
     let wordings = [format!("{first}, {most}"), first];
     let words = Font::BODY_BOLD.left(line, &wordings);
@@ -106,8 +110,10 @@ fn draw_batch(picture: &mut Picture, batch: &Batch, line: Area) {
 }
 
 fn draw_broker(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, broker: &BrokerSnapshot, area: Area) {
-    let (id, title) = (ItemId::Broker(broker.id).to_string(), format!("Broker {}", broker.id));
-    let (leaders, is_up) = (model.leaders(broker.id), broker.state == BrokerState::Running);
+    let id = ItemId::Broker(broker.id).to_string();
+    let title = format!("Broker {}", broker.id);
+    let leaders = model.leaders(broker.id);
+    let is_up = broker.state == BrokerState::Running;
     let offers = Offers::of(input, |state| actions::broker(state, broker.id));
     let mut inner = area.inset(3.0, 2.0);
     let (place, rest) = match area.height > 50.0 {

@@ -71,7 +71,8 @@ impl<'a> Model<'a> {
             let known = setting(run, id).filter(|rate| *rate > 0).or(found);
             Rate { bytes: known.unwrap_or(example.0 * 1_000).clamp(1, RATE_MAX), is_assumed: known.is_none() }
         };
-        let (example, groups) = (Sizing::default(), groups(run, &topic.name));
+        let example = Sizing::default();
+        let groups = groups(run, &topic.name);
         let size = writers.iter().map(|(_, workload)| record_bytes(workload)).min();
         let consumers = |id: &'static str, title: &str, group: Option<&Group>| Side {
             id,
@@ -93,7 +94,8 @@ impl<'a> Model<'a> {
             sides.push(consumers("second", "Group 2", groups.get(1)));
         }
         let traffic = writers.iter().map(|(_, workload)| byte_rate(workload)).reduce(u64::saturating_add);
-        let (peak, growth) = (rate("peak", traffic, example.peak), setting(run, "growth").unwrap_or(1));
+        let peak = rate("peak", traffic, example.peak);
+        let growth = setting(run, "growth").unwrap_or(1);
         let hidden_groups = groups.len().saturating_sub(sides.len() - 1);
         Some(Model { run, topic, writers, peak, growth: growth.clamp(1, GROWTH_MAX), sides, hidden_groups })
     }

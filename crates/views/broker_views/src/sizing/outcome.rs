@@ -26,8 +26,11 @@ pub enum Claim<'a> {
 }
 
 pub fn of<'a>(model: &'a Model<'_>) -> Claim<'a> {
-    let (side, partitions, unavailable) = (model.bottleneck(), model.partitions(), model.unavailable());
-    let (demand, capacity) = (model.demand(), model.capacity(side));
+    let side = model.bottleneck();
+    let partitions = model.partitions();
+    let unavailable = model.unavailable();
+    let demand = model.demand();
+    let capacity = model.capacity(side);
     let short = model.sides.iter().find_map(|side| Some((side, side.members.filter(|it| *it < model.need(side))?)));
     match short {
         _ if unavailable > 0 => Claim::Unavailable { unavailable, partitions },
@@ -44,7 +47,8 @@ impl viewkit::Claim for Claim<'_> {
         let counted = |partitions: u64| count(partitions, "partition");
         match *self {
             Claim::Unavailable { unavailable, partitions } => {
-                let (share, verb) = (grouped(unavailable), agree(unavailable, "is", "are"));
+                let share = grouped(unavailable);
+                let verb = agree(unavailable, "is", "are");
                 Outcome::bad(format!("{share} of {} {verb} unavailable", counted(partitions)))
                     .or(format!("{share} {verb} unavailable"))
             }
@@ -80,7 +84,8 @@ impl viewkit::Claim for Claim<'_> {
 }
 
 pub fn describe(picture: &mut Picture, model: &Model<'_>, outcome: &Outcome) {
-    let (bottleneck, partitions) = (model.bottleneck(), model.partitions());
+    let bottleneck = model.bottleneck();
+    let partitions = model.partitions();
     let need = model.need(bottleneck);
     picture.summary = format!("Topic {}: {}", model.topic.name, outcome.sentence());
     picture.fact("bottleneck", bottleneck.id);

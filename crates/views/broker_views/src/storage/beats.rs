@@ -53,7 +53,9 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
     });
     let is_append = |event: &&Event| matches!(event.kind, EventKind::BatchAppended { .. });
     let is_stream = events.clone().filter(is_append).count() > APPENDS_FEW;
-    let (mut beats, mut appended, mut before) = (Vec::new(), None::<u64>, None::<&Event>);
+    let mut beats = Vec::new();
+    let mut appended = None::<u64>;
+    let mut before = None::<&Event>;
     for event in events {
         let time = event.moment.time.0;
         let is_soon_after_append = |within: u64| appended.is_some_and(|appended| time < appended + within);

@@ -110,7 +110,8 @@ impl viewkit::Claim for Claim {
             Claim::DeletionMissed { ref names } => deletion_missed(names),
             Claim::ValueElsewhere { ref key, ref value, ref name, keys, .. } => value_elsewhere(key, value, name, keys),
             Claim::KeysRemoved { ref names, reason } => {
-                let (noun, verb) = (units::plural(names.len(), "Key"), agree(names.len(), "is", "are"));
+                let noun = units::plural(names.len(), "Key");
+                let verb = agree(names.len(), "is", "are");
                 let headline = format!("{noun} {} {verb} completely removed", list_at_most(names, 3));
                 reason.explain(neutral(headline, format!("{} removed", count(names.len(), "key"))))
             }

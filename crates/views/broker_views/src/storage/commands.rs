@@ -20,7 +20,8 @@ const TOMBSTONE: Switch =
 const KEYS_MAX: usize = 8;
 
 pub fn switches(model: &Model<'_>) -> Vec<Control> {
-    let (scenario, mut controls) = (model.run.scenario, Vec::new());
+    let scenario = model.run.scenario;
+    let mut controls = Vec::new();
     let offered: &[Switch] = match model.query {
         // Topic settings apply to the scenario's first topic.
         _ if scenario.topics.first().is_none_or(|topic| *topic.name != *model.log.topic) => &[],
@@ -79,7 +80,8 @@ fn all(model: &Model<'_>) -> Menu {
         "There is no closed segment to compact. Send a record and roll the active segment first.",
     );
     let enable = (roll.is_some() && model.query == Query::Compaction && !model.has_policy("compact")).then(|| {
-        let (name, value) = ("cleanup.policy".to_owned(), Some("compact".to_owned()));
+        let name = "cleanup.policy".to_owned();
+        let value = Some("compact".to_owned());
         click::run(&[Command::AlterTopicConfig { topic: log.topic.to_string(), name, value }])
     });
     let write = send(model, live_keys(model).first().unwrap_or(&"alice"), Some("new"));

@@ -41,7 +41,8 @@ struct Heights {
 
 impl Heights {
     fn new(model: &Model<'_>, lines: &Lines, table: Extent) -> Heights {
-        let (subject, count) = (model.input.subject, lines.count());
+        let subject = model.input.subject;
+        let count = lines.count();
         let legend = Extent::new(0.0, NOTE).only_if(model.is_chosen && subject.options.leaves_trails);
         Heights {
             log: if count == 1 { ONLY_LINE } else { WRAPPED_LINE * count },
@@ -64,7 +65,8 @@ pub fn extent(model: &Model<'_>, width: f32) -> Extent {
 }
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) {
-    let (slots, mut lines) = (slots::newest(model), Lines::new(model, body.width));
+    let slots = slots::newest(model);
+    let mut lines = Lines::new(model, body.width);
     let table = Table::shown(model, &slots);
     let mut heights = Heights::new(model, &lines, table.extent(model, body.width));
     if heights.total().min > body.height + 0.1 {

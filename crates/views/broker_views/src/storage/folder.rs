@@ -84,11 +84,13 @@ impl<'a> Listing<'a> {
 
     /// Draws the newest segments that fit, and outlines of future segments. Returns the remaining area.
     fn draw_rows(&self, picture: &mut Picture, mut room: Area) -> Area {
-        let (model, stored) = (self.model, self.bars.segments.len());
+        let model = self.model;
+        let stored = self.bars.segments.len();
         let fits = |first: usize, end: usize| self.rows(first, end).min <= room.height + 0.1;
         let first = (0..stored).find(|first| fits(*first, stored)).unwrap_or(stored);
         let end = (stored..=stored + self.coming.len()).rfind(|end| fits(first, *end)).unwrap_or(stored);
-        let (rows, older) = (self.rows(first, end), self.older(first));
+        let rows = self.rows(first, end);
+        let older = self.older(first);
         let stretch = ((room.height - rows.preferred) / (end - first).max(1) as f32).clamp(0.0, STRETCH_MAX);
         let growth = rows.growth_in(room.height);
         if older > 0 {
@@ -102,7 +104,8 @@ impl<'a> Listing<'a> {
             room = room.split_top(NOTE, 0.0).1;
         }
         for place in first..end {
-            let (padding, area) = (PADDING.at(growth), Area { height: self.row(place).at(growth) + stretch, ..room });
+            let padding = PADDING.at(growth);
+            let area = Area { height: self.row(place).at(growth) + stretch, ..room };
             room = room.split_top(area.height, 0.0).1;
             let area = area.split_bottom(padding, 0.0).1;
             let Some(segment) = self.bars.segments.get(place) else {
@@ -136,7 +139,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) {
     let spare = body.height - listing.gauges_height - listing.rows(0, listing.bars.segments.len()).min.min(ROWS_MIN);
     let countdown = if spare >= listing.countdown_height { listing.countdown_height } else { 0.0 };
     let rest = listing.draw_rows(picture, body.split_bottom(listing.gauges_height + countdown, 0.0).1);
-    let ((gauges, below), count) = (rest.split_top(listing.gauges_height, 0.0), listing.gauges.len());
+    let (gauges, below) = rest.split_top(listing.gauges_height, 0.0);
+    let count = listing.gauges.len();
     for (place, gauge) in listing.gauges.iter().enumerate() {
         let area = if model.input.size.is_narrow() {
             gauges.row(place, count, 0.0)
@@ -154,7 +158,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) {
 fn draw_card(picture: &mut Picture, model: &Model<'_>, segment: &SegmentView, area: Area, title: Area) {
     let endings = if model.input.subject.shows("indexes") { segment::endings_width(segment) } else { 0.0 };
     let name = file_name(title.at(0.0, 0.5), segment.base_offset, ".log", (title.width - endings - 54.0).max(80.0));
-    let (rest, (word, _, tone)) = (title.split_left(name.width(), 0.0).1, segment::state_of(segment));
+    let rest = title.split_left(name.width(), 0.0).1;
+    let (word, _, tone) = segment::state_of(segment);
     let mut rolls = model.run.past.iter().filter_map(|event| model.replica.rolled(event));
     let state = match rolls.rfind(|(base, _)| !segment.is_active && base.checked_sub(1) == segment.last_offset) {
         None | Some((_, RollReason::Command)) => format!("{word} segment"),
@@ -171,7 +176,8 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, segment: &SegmentView, ar
 }
 
 pub fn describe(picture: &mut Picture, model: &Model<'_>) -> Claim {
-    let (records, segments) = (model.record_count(), model.log.segments.len());
+    let records = model.record_count();
+    let segments = model.log.segments.len();
     let contents = format!("{} in {}", count(records, "record"), count(segments, "segment"));
     picture.summary = format!("The directory of {} on broker {} contains {contents}.", model.name, model.log.broker);
     if let Some(active) = model.log.segments.last() {
@@ -189,7 +195,8 @@ fn age_ms(model: &Model<'_>, active: &SegmentView) -> i64 {
 
 /// Returns gauges that show how close the active segment is to its size and age limits.
 fn gauges(model: &Model<'_>, active: &SegmentView) -> Vec<Gauge<'static>> {
-    let (size, size_max) = (bytes(active.size_bytes), model.number("segment.bytes").unwrap_or(i64::MAX));
+    let size = bytes(active.size_bytes);
+    let size_max = model.number("segment.bytes").unwrap_or(i64::MAX);
     let by_size = Gauge {
         id: "size",
         value: [format!("Active segment: {size}"), size],

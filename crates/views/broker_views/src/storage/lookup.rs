@@ -36,7 +36,8 @@ struct Row {
 }
 
 fn rows(body: Area) -> [Row; 3] {
-    let (is_beside, body) = (body.width >= BESIDE_MIN, body.inset(0.0, (body.height - HEIGHT_MAX).max(0.0) / 2.0));
+    let is_beside = body.width >= BESIDE_MIN;
+    let body = body.inset(0.0, (body.height - HEIGHT_MAX).max(0.0) / 2.0);
     let gap = if is_beside { (body.height * 0.06).min(26.0) } else { ((body.height - 340.0) / 4.0).clamp(2.0, 8.0) };
     let total = body.height - 2.0 * gap;
     let (first, rest) = body.split_top(total * if total >= 240.0 { 0.29 } else { 0.33 }, gap);
@@ -54,7 +55,8 @@ fn rows(body: Area) -> [Row; 3] {
 }
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area, target: Target, steps: u8) {
-    let (rows, search) = (rows(body), Search::new(model, target));
+    let rows = rows(body);
+    let search = Search::new(model, target);
     let chosen = draw_segments(picture, model, rows[0].content, search.as_ref());
     let (Some(search), Some(chosen)) = (search, chosen) else {
         picture.add(heading(model, rows[0], (1, target), None, true));
@@ -80,7 +82,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area, target: Target
         if let Some(place) = second {
             let from = entry.at(0.5, 1.0);
             entry = files::draw_position(picture, &search, place, right);
-            let (to, y) = (entry.at(0.2, 1.0), row.bottom() + (rows[2].wire_y - row.bottom()) * 0.4);
+            let to = entry.at(0.2, 1.0);
+            let y = row.bottom() + (rows[2].wire_y - row.bottom()) * 0.4;
             let link = Part::arrow([from, point(from.x, y), point(to.x, y), to], SEARCH, 2.0);
             picture.add(Item::new("wire:position").with(link).cause());
         }
@@ -145,7 +148,8 @@ fn heading(
     search: Option<&Search<'_>>,
     is_on: bool,
 ) -> Item {
-    let (wanted, is_offset) = (target.short(), matches!(target, Target::Offset(_)));
+    let wanted = target.short();
+    let is_offset = matches!(target, Target::Offset(_));
     let skipped = search.map_or(0, |search| search.found - search.first) as u64;
     let (title, detail) = match step {
         1 if is_offset => ("Pick the segment", format!("The last segment that starts at or before {wanted}")),
@@ -153,7 +157,8 @@ fn heading(
         2 => ("Search its index", format!("Binary search: the last entry at or before {wanted}")),
         _ => ("Scan forward", format!("From there, skip {} to reach {wanted}", count(skipped, "batch"))),
     };
-    let (area, tone) = (row.heading, if is_on { SEARCH } else { Tone::Faint });
+    let area = row.heading;
+    let tone = if is_on { SEARCH } else { Tone::Faint };
     let is_beside = area.height > 40.0;
     let (radius, size) = if is_beside { (12.0, font_size::HEADING) } else { (9.0, font_size::BODY) };
     let at = point(area.x + radius, area.y + if is_beside { 18.0 } else { 9.5 });

@@ -77,10 +77,12 @@ impl<'a> Model<'a> {
 
     fn of(input: &'a Input<'a>, replica: Replica<'a>) -> Model<'a> {
         let run = input.run();
-        let (topic, number) = (&*replica.topic.name, replica.partition.partition);
+        let topic = &*replica.topic.name;
+        let number = replica.partition.partition;
         // A broker creates the directory a moment after the controller creates the partition.
         let log = run.disks.log(replica.broker, topic, number).unwrap_or_else(|| empty_log(replica)).into();
-        let (name, configs) = (format!("{topic}-{number}"), Rc::new(run.disks.topic_configs(topic)));
+        let name = format!("{topic}-{number}");
+        let configs = Rc::new(run.disks.topic_configs(topic));
         let mut model = Model { input, run, replica, name, log, query: Query::Files, is_chosen: true, configs };
         let is_limited = |name: &&str| replica.topic.configs.get(*name).is_some_and(|value| &**value != "-1");
         model.query = match input.subject.selection.as_deref().and_then(Query::parse) {
@@ -106,7 +108,8 @@ impl<'a> Model<'a> {
 
     /// The leaders of the other partitions that belong in the picture: those in focus that the run writes to.
     pub fn others(&self) -> Vec<Replica<'a>> {
-        let (subject, mut others) = (self.input.subject, Vec::new());
+        let subject = self.input.subject;
+        let mut others = Vec::new();
         let focus = subject.focus.as_deref().filter(|focus| !focus.ends_with("@all"));
         let focus = focus.filter(|focus| focus.starts_with(&*self.log.topic));
         let topics = self.run.snapshot.user_topics().filter(|_| subject.options.shows_everything);

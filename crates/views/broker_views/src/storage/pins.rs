@@ -27,8 +27,11 @@ pub struct Pin {
 
 /// Returns the labels, such as consumer positions, that point into `offsets`. They are sorted by offset.
 pub fn within(model: &Model<'_>, offsets: Range<u64>) -> Vec<Pin> {
-    let (log, mut pins) = (&model.log, Vec::new());
-    let (start, local, clean) = (log.log_start_offset, log.local_log_start_offset, log.clean_until);
+    let log = &model.log;
+    let mut pins = Vec::new();
+    let start = log.log_start_offset;
+    let local = log.local_log_start_offset;
+    let clean = log.clean_until;
     let noun = if model.input.size.is_narrow() { "start" } else { "start offset" };
     let has_tail_and_head = has_zones(model) && local < clean && clean < log.log_end_offset;
     for (id, name, offset, applies) in [
@@ -41,8 +44,10 @@ pub fn within(model: &Model<'_>, offsets: Range<u64>) -> Vec<Pin> {
     }
     for (name, offset) in model.consumers().take(CONSUMERS_MAX) {
         let tone = if offset < start { Tone::Bad } else { Tone::Ink };
-        let (id, name) = (ItemId::consumer(name).to_string(), model.input.subject.label(name));
-        let (words, label) = (format!("{name} at {}", grouped(offset)), format!("{name} is at offset {offset}"));
+        let id = ItemId::consumer(name).to_string();
+        let name = model.input.subject.label(name);
+        let words = format!("{name} at {}", grouped(offset));
+        let label = format!("{name} is at offset {offset}");
         pins.insert(pins.partition_point(|pin| pin.offset <= offset), Pin { id, words, label, offset, tone });
     }
     pins.retain(|pin| offsets.contains(&pin.offset));
@@ -79,7 +84,8 @@ pub fn draw(picture: &mut Picture, pins: &[Pin], row: Area, parent: &str, tip: &
     let mut spans = Vec::from_iter(pins.iter().map(wanted));
     spread(&mut spans, gap::SMALL, row.width);
     for (place, pin) in pins.iter().enumerate() {
-        let (at, area) = (tip(pin.offset), Area { height: PIN, ..spans[place].column_of(row) });
+        let at = tip(pin.offset);
+        let area = Area { height: PIN, ..spans[place].column_of(row) };
         let has_arrow = place == 0 || pins[place - 1].offset != pin.offset;
         let foot = point(at.x.min(area.right() - 6.0).max(area.x + 6.0), row.y);
         let item = Item::new(&pin.id)

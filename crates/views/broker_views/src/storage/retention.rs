@@ -40,10 +40,13 @@ pub fn extent(model: &Model<'_>) -> Extent {
 }
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) {
-    let (axis, subject, has_pins) = (Axis::new(model), model.input.subject, pins::are_expected(model));
+    let axis = Axis::new(model);
+    let subject = model.input.subject;
+    let has_pins = pins::are_expected(model);
     // In a static figure, give each segment a column. On a proportional axis, deleted segments would be out of view.
     let columns = subject.options.leaves_trails.then(|| Columns::new(model, &axis, body.width)).flatten();
-    let (tiers, least) = (if axis.is_tiered { 2 } else { 1 }, lanes_extent(model).min);
+    let tiers = if axis.is_tiered { 2 } else { 1 };
+    let least = lanes_extent(model).min;
     let body = body.inset(0.0, (body.height - TIER_MAX * tiers as f32 - RULER - FIGURES - 20.0).max(0.0) / 2.0);
     let has_footer = body.height >= least.min(LANES_MIN) + waits::HEIGHT;
     let (footer, body) = body.split_bottom(if has_footer { waits::HEIGHT } else { 0.0 }, 0.0);
@@ -54,7 +57,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) {
     let (figures, rest) = if has_figures { body.split_bottom(FIGURES, gap::LARGE) } else { (body, body) };
     let (ruler, lanes) = rest.split_bottom(RULER, 0.0);
     let tier = |id, place| Tier::new(id, &axis, columns.as_ref(), lanes.row(place, tiers, gap::LARGE), has_pins);
-    let (disk, remote) = (tier("disk", 0), axis.is_tiered.then(|| tier("remote", 1)));
+    let disk = tier("disk", 0);
+    let remote = axis.is_tiered.then(|| tier("remote", 1));
     draw_tiers(picture, model, &axis, &disk, remote.as_ref());
     match &columns {
         Some(columns) => {
@@ -110,7 +114,8 @@ fn draw_tiers(picture: &mut Picture, model: &Model<'_>, axis: &Axis, disk: &Tier
 
 /// Returns when the whole oldest segment will have exceeded the retention limit, if nothing more is written.
 fn due_ms(model: &Model<'_>, axis: &Axis) -> Option<i64> {
-    let (limit, oldest) = (axis.local_limit?, model.log.segments.first()?);
+    let limit = axis.local_limit?;
+    let oldest = model.log.segments.first()?;
     let aged = |limit: i64| oldest.largest_timestamp.filter(|_| limit >= 0).map(|newest| newest.saturating_add(limit));
     match axis.is_size {
         true if axis.local.first()?.newest >= limit.value as f64 => Some(model.now_ms()),
@@ -127,7 +132,8 @@ fn overdue(axis: &Axis) -> Option<(Limit, &Span)> {
 }
 
 fn claim(model: &Model<'_>, axis: &Axis) -> Claim {
-    let (deleted, local) = (model.log.log_start_offset, model.log.local_log_start_offset);
+    let deleted = model.log.log_start_offset;
+    let local = model.log.local_log_start_offset;
     let reason = match overdue(axis) {
         _ if model.has_obsolete_segment() => Reason::AwaitsCheck,
         Some((limit, span)) if span.newest > limit.value as f64 => Reason::AwaitsCheck,
@@ -146,7 +152,9 @@ fn claim(model: &Model<'_>, axis: &Axis) -> Claim {
 }
 
 fn draw_ruler(axis: &Axis, tier: &Tier<'_>, area: Area) -> Item {
-    let (left, now, y) = (tier.x(axis.far), tier.x(0.0), area.y + 14.0);
+    let left = tier.x(axis.far);
+    let now = tier.x(0.0);
+    let y = area.y + 14.0;
     let end = line(point(now, y), &[if axis.is_size { "End" } else { "Now" }], Font::SMALL_BOLD, area.width);
     let end = if now + 20.0 <= area.right() && now >= area.x + 20.0 { end.middle() } else { end.end() };
     let tick = |x: f32| Part::line([point(x, area.y), point(x, area.y + 5.0)], Tone::Faint, 1.5);
@@ -188,7 +196,8 @@ fn draw_figures(picture: &mut Picture, model: &Model<'_>, axis: &Axis, area: Are
 }
 
 pub fn describe(picture: &mut Picture, model: &Model<'_>) -> Claim {
-    let (log, axis) = (&model.log, Axis::new(model));
+    let log = &model.log;
+    let axis = Axis::new(model);
     let oldest_ms = axis.oldest_ms();
     picture.fact("limit", axis.local_limit.map_or(-1, |limit| limit.value));
     picture.fact("oldest_ms", oldest_ms.unwrap_or(0));

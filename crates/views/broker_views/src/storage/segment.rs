@@ -26,7 +26,8 @@ pub enum Role {
 
 /// Draws a segment's card during an offset or timestamp lookup. `role` says whether the lookup chose the segment.
 pub fn draw(picture: &mut Picture, model: &Model<'_>, segment: &SegmentView, area: Area, role: Role) {
-    let (is_chosen, has_status) = (role != Role::PassedOver, area.height >= STATUS_MIN);
+    let is_chosen = role != Role::PassedOver;
+    let has_status = area.height >= STATUS_MIN;
     let inner = area.inset(if area.width >= 200.0 { 12.0 } else { 6.0 }, ((area.height - 35.0) / 2.0).clamp(0.0, 4.0));
     let (name, rest) = inner.split_top((inner.height * 0.3).clamp(16.0, 26.0), 0.0);
     let (bar, status) = rest.split_top(rest.height - if has_status { 25.0 } else { 1.0 }, 3.0);
@@ -44,7 +45,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, segment: &SegmentView, are
 
 /// Draws an icon and a label in the color of the segment's state.
 pub fn badge(segment: &SegmentView, row: Area, wordings: &[&str]) -> [Part; 2] {
-    let (at, tone) = (row.at(0.0, 0.5), state_of(segment).2);
+    let at = row.at(0.0, 0.5);
+    let tone = state_of(segment).2;
     let icon = Part::icon(if segment.is_active { Icon::Key(0) } else { Icon::Lock }, at.offset(5.0, 0.0), 11.0, tone);
     [icon, line(at.offset(15.0, 0.0), wordings, Font::SMALL_BOLD, row.width - 12.0).tone(tone).into()]
 }

@@ -29,7 +29,8 @@ pub struct Toolbar {
 impl Toolbar {
     pub fn new(model: &Model<'_>, size: Size) -> Toolbar {
         let (first, rest) = size.area().inset(if size.is_narrow() { 8.0 } else { 20.0 }, 1.0).split_top(ROW, GAP);
-        let (tools, name_width) = (tools(model), (TITLE.width(&model.name) + 24.0).max(100.0));
+        let tools = tools(model);
+        let name_width = (TITLE.width(&model.name) + 24.0).max(100.0);
         let needed: f32 = tools.iter().chain([&pictures(model)]).map(|it| it.natural_width() + gap::LARGE).sum();
         let (second, below) = (needed + name_width > first.width).then(|| rest.split_top(ROW, GAP)).unzip();
         Toolbar { tools, first, second, name_width, below: below.unwrap_or(rest) }
@@ -88,7 +89,8 @@ fn tools(model: &Model<'_>) -> Vec<Control> {
         tools.push(Control::new("find", "Find offset or timestamp", field));
     }
     tools.extend(commands::buttons(model));
-    let (less, more) = (neighbor(model, -1), neighbor(model, 1));
+    let less = neighbor(model, -1);
+    let more = neighbor(model, 1);
     if less.is_some() || more.is_some() {
         let value = format!("P{}", model.log.partition);
         let stepper = Control::new("partition", "Partition", ControlKind::Stepper { value, less, more });

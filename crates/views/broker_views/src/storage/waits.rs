@@ -32,7 +32,8 @@ impl Deadline {
 
     /// At the right end of a row.
     pub fn draw(&self, picture: &mut Picture, model: &Model<'_>, row: Area) {
-        let (controls, until) = (picture.controls.len(), self.wait.until);
+        let controls = picture.controls.len();
+        let until = self.wait.until;
         let extra = if model.input.subject.may_adjust("commands") { 176.0 } else { 96.0 };
         let area = row.split_right(row.width.min(Font::SMALL_BOLD.width(&self.what.0) + extra), 0.0).0;
         self.wait.countdown(self.id, &[&self.what.0, self.what.1]).draw(picture, model.input, area);
@@ -76,7 +77,8 @@ pub fn roll(model: &Model<'_>) -> Option<Deadline> {
 
 /// The check that deletes the oldest segment, whose newest record passes the limit at `due_ms`.
 pub fn deletion(model: &Model<'_>, due_ms: Option<i64>) -> Option<Deadline> {
-    let (oldest, now) = (model.log.segments.first()?, model.input.now);
+    let oldest = model.log.segments.first()?;
+    let now = model.input.now;
     let due_ms = if model.has_obsolete_segment() { Some(model.now_ms()) } else { due_ms };
     let Some(due) = due_ms.map(time) else { return roll(model) };
     // Each append postpones the deletion of the active segment.
@@ -84,7 +86,8 @@ pub fn deletion(model: &Model<'_>, due_ms: Option<i64>) -> Option<Deadline> {
         return roll(model);
     }
     let schedule = Schedule::new(model.run, model.log.broker, now);
-    let (delay, interval) = (initial_delay(model)?, schedule.duration("log.retention.check.interval.ms"));
+    let delay = initial_delay(model)?;
+    let interval = schedule.duration("log.retention.check.interval.ms");
     let wait =
         Wait { since: time(oldest.largest_timestamp?).min(now), ..schedule.around(due.max(now), delay, interval) };
     let local = if model.log.remote_segments.is_empty() { "" } else { "local " };

@@ -68,7 +68,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let slots = brokers.len().min(((length + GAP) / (least + GAP)) as usize);
     let slot = |index| if layout.is_wide { area.row(index, slots, GAP) } else { area.column(index, slots, gap::SMALL) };
     if brokers.len() > slots {
-        let (hidden, last) = (brokers.len() + 1 - slots, slot(slots - 1));
+        let hidden = brokers.len() + 1 - slots;
+        let last = slot(slots - 1);
         brokers.order_by_key(|broker| (broker.outage.is_none(), broker.partitions.is_empty()));
         brokers.truncate(slots - 1);
         brokers.order_by_key(|broker| broker.id);
@@ -86,7 +87,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
 
 /// The pipe from the outlet, which ends at height `y`, to a card.
 fn branch(picture: &mut Picture, model: &Model<'_>, broker: &Broker<'_>, card: Area, y: f32) {
-    let (x, end) = (card.x - BRANCH + 4.0, card.at(0.0, 0.5).offset(-4.0, 0.0));
+    let x = card.x - BRANCH + 4.0;
+    let end = card.at(0.0, 0.5).offset(-4.0, 0.0);
     let route = [point(x, y), point(x, end.y), end];
     let item = Item::new(model.id(&format!("branch:{}", broker.id)));
     let line = match broker.outage {
@@ -104,7 +106,8 @@ fn branch(picture: &mut Picture, model: &Model<'_>, broker: &Broker<'_>, card: A
 }
 
 fn card(picture: &mut Picture, model: &Model<'_>, broker: &Broker<'_>, area: Area) {
-    let (id, is_large) = (model.id(&ItemId::Broker(broker.id).to_string()), area.height >= HEIGHT_MIN);
+    let id = model.id(&ItemId::Broker(broker.id).to_string());
+    let is_large = area.height >= HEIGHT_MIN;
     let (body, tone) = match broker.outage {
         Some(_) => (marks::tinted_card(area, Tone::Bad).stroke(Tone::Bad, 1.0).dash(Dash::Dashed), Tone::Bad),
         None if broker.is_slow || broker.is_stalled => (marks::tinted_card(area, Tone::Warn), Tone::Warn),
@@ -112,7 +115,8 @@ fn card(picture: &mut Picture, model: &Model<'_>, broker: &Broker<'_>, area: Are
     };
     let inner = if is_large { area.inset(10.0, ((area.height - 52.0) / 2.0).max(4.0)) } else { area.inset(4.0, 3.0) };
     let (line, rest) = inner.split_top(if is_large { 20.0 } else { 18.0 }, if is_large { 3.0 } else { 0.0 });
-    let (titles, size) = (broker.titles(model), if is_large { font_size::BODY } else { font_size::SMALL });
+    let titles = broker.titles(model);
+    let size = if is_large { font_size::BODY } else { font_size::SMALL };
     let title = Font::bold(size).choose(&titles, line.width);
     let led: Vec<String> = broker.partitions.iter().map(|partition| model.label(partition)).collect();
     let label = if led.is_empty() { titles[0].clone() } else { format!("{}: {}", titles[0], units::list(&led)) };

@@ -81,7 +81,8 @@ fn tick_labels(plot: Plot, line: Area) -> impl Iterator<Item = Part> {
 
 /// The area under a share up to now. Samples still to come wait at its end, so that it grows smoothly.
 fn curve(model: &Model<'_>, plot: Plot, name: &str, tone: Tone, share: fn(&Level) -> f32) -> Item {
-    let (now, end) = (model.input.now, plot.at(model.input.now, share(&model.level)));
+    let now = model.input.now;
+    let end = plot.at(model.input.now, share(&model.level));
     let sampled =
         model.history.iter().map(|(time, level)| if *time < now { plot.at(*time, share(level)) } else { end });
     let line: Vec<Point> = sampled.chain([end, end]).collect();
@@ -119,7 +120,8 @@ fn backlog_line(model: &Model<'_>, plot: Plot, legend: Area) -> Option<Item> {
 
 /// A bar along a blocked call, with its duration if that fits.
 fn wait(model: &Model<'_>, plot: Plot, (start, end): (Time, Time)) -> Item {
-    let (left, right) = (plot.at(start, 0.5), plot.at(end, 0.5));
+    let left = plot.at(start, 0.5);
+    let right = plot.at(end, 0.5);
     let bar = Area::new(left.x, left.y - 10.0, (right.x - left.x - 2.0).max(1.0), 20.0);
     let time = units::duration(end.since(start).0);
     let brief = time.replace(".0 ", " ");

@@ -36,7 +36,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, line: Area) {
 /// Draws how much memory the stuck partitions use, and how much the healthy partitions use.
 fn stuck(picture: &mut Picture, model: &Model<'_>, line: Area, [long, short]: &[String; 2]) {
     let [held, rest] = [true, false].map(|is_stuck| partitions::held(&model.partitions, is_stuck));
-    let (number, others) = (units::count(held, model.unit()), format!("{} healthy", units::grouped(rest)));
+    let number = units::count(held, model.unit());
+    let others = format!("{} healthy", units::grouped(rest));
     let others = Font::SMALL_BOLD.text(line.at(1.0, 0.5), others).end();
     let wordings = [format!("{number} for {long}"), format!("{number} for {short}"), format!("{held} stuck")];
     let room = line.width - others.width() - gap::MEDIUM;
@@ -52,7 +53,8 @@ fn stuck(picture: &mut Picture, model: &Model<'_>, line: Area, [long, short]: &[
 fn batch(model: &Model<'_>, line: Area) -> Option<Item> {
     let (count, bytes) = Some(model.level.fullest_batch).filter(|(count, _)| *count > 0 && !model.is_queue())?;
     let (cell, rest) = line.split_left(BATCH_WIDTH.min(line.width / 3.0), gap::MEDIUM);
-    let (inner, drawn) = (cell.inset(3.0, 3.0), (count as usize).min(RECORDS_MAX));
+    let inner = cell.inset(3.0, 3.0);
+    let drawn = (count as usize).min(RECORDS_MAX);
     let share = (bytes as f32 / model.producer.buffer.buffer_bytes.max(1) as f32).min(1.0);
     let filled = Area { width: (inner.width * share).max(2.0), ..inner };
     let space = (filled.width / drawn as f32 / 3.0).min(1.5);

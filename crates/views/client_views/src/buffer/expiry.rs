@@ -34,7 +34,8 @@ fn countdown<'a>(model: &Model<'_>, id: &'a str) -> Option<Countdown<'a>> {
     if !model.input.shows_future || !model.is_held_up() {
         return None;
     }
-    let (now, timeout) = (model.input.now, timeout(model)?);
+    let now = model.input.now;
+    let timeout = timeout(model)?;
     let has_expired = |level: &Level| level.error.as_deref().is_some_and(is_expiry);
     let ahead = model.history.iter().filter(|(time, _)| *time > now && time.0 <= now.0.saturating_add(timeout));
     let seen = ahead.filter(|_| !has_expired(&model.level)).find(|(_, level)| has_expired(level));

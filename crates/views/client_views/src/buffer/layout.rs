@@ -32,7 +32,8 @@ pub struct Layout {
 
 impl Layout {
     fn room(input: &Input<'_>) -> Area {
-        let (size, height_max) = (input.size, SIZE_MAX.height * input.runs.len() as f32);
+        let size = input.size;
+        let height_max = SIZE_MAX.height * input.runs.len() as f32;
         let all = if size.width < 700.0 { size.area().inset(10.0, 4.0) } else { size.area().inset(16.0, 8.0) };
         Area::around(all.center(), all.width.min(SIZE_MAX.width), all.height.min(height_max))
     }
@@ -51,7 +52,8 @@ impl Layout {
 
     /// Its title, if it has one, is a line at the bottom.
     pub fn single(input: &Input<'_>, has_title: bool) -> Layout {
-        let (all, wants_chart) = (Layout::room(input), input.subject.shows("chart"));
+        let all = Layout::room(input);
+        let wants_chart = input.subject.shows("chart");
         let (title, rest) = if has_title { all.split_bottom(15.0, 3.0) } else { (all, all) };
         let is_wide = input.size.width >= WIDE.width && rest.height >= WIDE.height;
         let layout = if is_wide { Layout::across(rest, wants_chart) } else { Layout::downward(rest, wants_chart) };
@@ -86,7 +88,8 @@ impl Layout {
         let (inlet, rest) = rest.split_left(132.0, 0.0);
         let (outlet, pool) = rest.split_right(158.0, 0.0);
         let (header, tank) = pool.split_top(28.0, gap::SMALL);
-        let (pipes, chart) = (Some([inlet, outlet]), below.or(between.map(|area| area.inset(gap::LARGE, 0.0))));
+        let pipes = Some([inlet, outlet]);
+        let chart = below.or(between.map(|area| area.inset(gap::LARGE, 0.0)));
         Layout { is_wide: true, title: None, thread, pipes, header, tank, brokers: Some(brokers), chart }
     }
 

@@ -89,12 +89,15 @@ impl<'a> Model<'a> {
 
     /// Sets the rates and the state from what has happened in the last second.
     fn measure(&mut self) {
-        let (now, level, blank) = (self.input.now, &self.level, Level::default());
+        let now = self.input.now;
+        let level = &self.level;
+        let blank = Level::default();
         let earlier = self.history.iter().rev().find(|(time, _)| now.0 >= time.0 + RATE_WINDOW);
         let (span, before) = earlier.map_or((now.0.max(1), &blank), |(time, level)| (now.0 - time.0, *level));
-        let (sent, failed) = (level.sent.saturating_sub(before.sent), level.failed.saturating_sub(before.failed));
-        let (taken, acknowledged) =
-            (accepted(sent, failed, level.error.as_deref()), level.acknowledged.saturating_sub(before.acknowledged));
+        let sent = level.sent.saturating_sub(before.sent);
+        let failed = level.failed.saturating_sub(before.failed);
+        let taken = accepted(sent, failed, level.error.as_deref());
+        let acknowledged = level.acknowledged.saturating_sub(before.acknowledged);
         self.rates = (per_second(taken, span), per_second(acknowledged, span));
         let waited = level.waited.saturating_sub(before.waited);
         let call = self.producer.calls.first();
@@ -300,7 +303,8 @@ impl<'a> Model<'a> {
     /// The actions that halve and double a setting within a range, or `None` if it may not be changed.
     pub fn scaling(&self, setting: &str, value: u64, range: (u64, u64), unit: &str) -> Option<[Option<Action>; 2]> {
         let set = |value: u64| Action::Set(setting.to_owned(), format!("{value}{unit}"));
-        let (half, double) = ((value / 2).min(range.1), value.saturating_mul(2));
+        let half = (value / 2).min(range.1);
+        let double = value.saturating_mul(2);
         let may_adjust = self.input.runs.len() == 1 && self.input.subject.may_adjust(setting);
         may_adjust.then(|| [(half >= range.0).then(|| set(half)), (double <= range.1).then(|| set(double))])
     }

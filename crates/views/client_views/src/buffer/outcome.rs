@@ -34,7 +34,8 @@ pub enum Claim<'a> {
 type Cause<'a> = Context<&'a Model<'a>>;
 
 pub fn of<'a>(model: &'a Model<'a>) -> Claim<'a> {
-    let (records, cause) = (model.given_up(), Context(model));
+    let records = model.given_up();
+    let cause = Context(model);
     if let Some(last) = model.failures.as_ref().map(|failed| &failed.last_error).filter(|_| records > 0) {
         // Say "dropped" only for records that the producer refused. An expired record may still be in the log.
         return match is_refusal(last) {
@@ -125,7 +126,8 @@ fn failed(records: u64, verb: &str, cause: &str, error: &str) -> Outcome {
 }
 
 fn waiting(model: &Model<'_>, headline: &str) -> Outcome {
-    let (outcome, doing) = (Outcome::warning(headline), thread::status(model).1);
+    let outcome = Outcome::warning(headline);
+    let doing = thread::status(model).1;
     match model.stuck_words() {
         Some(whose) => whose.iter().fold(outcome, |it, whose| it.because(format!("The records are for {whose}."))),
         None if model.level.unreachable > 0 => outcome.because("No leader can be reached."),

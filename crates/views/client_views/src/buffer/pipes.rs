@@ -95,12 +95,14 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let Some([before, mut after]) = layout.pipes else { return };
     after.width -= if layout.is_wide { BRANCH } else { 0.0 };
     for (pipe, area) in [(inlet(model), before), (outlet(model), after)] {
-        let (id, is_inlet) = (model.id(pipe.name.0), pipe.name.0 == "in");
+        let id = model.id(pipe.name.0);
+        let is_inlet = pipe.name.0 == "in";
         let (ends, body) = if layout.is_wide {
             let ends = [point(area.x, area.y + PIPE_Y), point(area.right(), area.y + PIPE_Y)];
             (ends, Area::new(area.x, area.y + PIPE_Y - 10.0, area.width, 20.0))
         } else {
-            let (x, bottom) = (area.x + GUTTER / 2.0, if is_inlet { layout.tank.y } else { area.bottom() });
+            let x = area.x + GUTTER / 2.0;
+            let bottom = if is_inlet { layout.tank.y } else { area.bottom() };
             ([point(x, area.y), point(x, bottom)], Area::new(x - 10.0, area.y, 20.0, bottom - area.y))
         };
         let label = format!("{}: {} records per second", pipe.name.1, units::grouped(pipe.rate));
@@ -124,7 +126,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
 /// Leads to the producer's card, where rates are typed. It takes the place of a missing stepper.
 fn card_button(model: &Model<'_>, pipe: &Pipe, area: Area) -> Option<Control> {
     let action = model.open_card().filter(|_| pipe.actions.is_none())?;
-    let (id, thread) = (format!("{}/card", model.id(pipe.name.0)), model.id("thread"));
+    let id = format!("{}/card", model.id(pipe.name.0));
+    let thread = model.id("thread");
     let button = Control::new(id, pipe.card_label, ControlKind::button(action));
     let place = Area::around(point(area.center().x, area.y + PIPE_Y + 34.0), button.natural_width(), 28.0);
     Some(button.named(Press::CLICK.on(&thread).titled(&thread)).at(place))

@@ -29,7 +29,8 @@ impl Grid {
     fn new(model: &Model<'_>, area: Area) -> Grid {
         let (most, factor) = if model.is_queue() { (CELLS_MAX.1, 10) } else { (CELLS_MAX.0, 2) };
         let most = most.min((area.width * area.height / CELL_AREA_MIN) as u64).max(1);
-        let (capacity, mut scale) = (model.capacity().max(1), 1);
+        let capacity = model.capacity().max(1);
+        let mut scale = 1;
         while capacity.div_ceil(scale) > most {
             scale *= factor;
         }
@@ -46,7 +47,8 @@ impl Grid {
     /// the highest down, so that no gap opens between them while they grow.
     fn fill(&self, share: f32, color: Color) -> [Part; 2] {
         let rows = share * self.cells / self.columns as f32;
-        let (whole, pitch) = ((rows + 1e-4).floor().min(self.rows as f32 - 1.0), self.area.height / self.rows as f32);
+        let whole = (rows + 1e-4).floor().min(self.rows as f32 - 1.0);
+        let pitch = self.area.height / self.rows as f32;
         let (below, above) = self.area.split_bottom(whole * pitch, 0.0);
         let partial = Area::new(above.x, above.bottom() - pitch, above.width * (rows - whole).min(1.0), pitch);
         [below, partial].map(|area| Part::rect(area, 0.0).fill(color))
@@ -65,7 +67,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let inner = if layout.is_wide { tank.inset(8.0, 8.0) } else { tank.inset(5.0, 5.0) };
     let (line, cells) = contents::split(model, inner);
     let grid = Grid { area: expiry::below(model, cells), ..Grid::new(model, cells) };
-    let (id, walls) = (model.id("pool"), tank.inset(1.0, 1.0));
+    let id = model.id("pool");
+    let walls = tank.inset(1.0, 1.0);
     let edge = if model.is_full() { Tone::Warn } else { Tone::Dim };
     let label = format!("{}: {} in use", noun(model), usage(model));
     let mut item = Item::new(&id).with(Part::rect(walls, 8.0).stroke(edge, 2.5)).named(id, Tone::Ink).label(label);
@@ -141,8 +144,10 @@ fn header(picture: &mut Picture, model: &Model<'_>, layout: &Layout, room: Area)
 
 /// Stuck partitions lie at the bottom in a red outline, and the others follow in their order.
 fn bands(picture: &mut Picture, model: &Model<'_>, grid: &Grid) {
-    let (level, total) = (&model.level, model.used().max(1) as f32);
-    let (mut bands, mut top) = (Vec::new(), 0.0);
+    let level = &model.level;
+    let total = model.used().max(1) as f32;
+    let mut bands = Vec::new();
+    let mut top = 0.0;
     let those = |is_stuck: bool| model.partitions.iter().filter(move |partition| partition.is_stuck == is_stuck);
     for partition in those(true).chain(those(false)).take(BANDS_MAX) {
         top += level.used * partition.held as f32 / total;
@@ -170,7 +175,8 @@ fn former_size(picture: &mut Picture, model: &Model<'_>, area: Area) {
     if model.is_queue() || model.is_held_up() || model.level.stuck > 0.0 || !(1..model.limit()).contains(&before) {
         return;
     }
-    let (y, words) = (1.0 - before as f32 / model.limit() as f32, format!("Before: {}", units::memory(before)));
+    let y = 1.0 - before as f32 / model.limit() as f32;
+    let words = format!("Before: {}", units::memory(before));
     let center = point(area.center().x, area.at(0.0, y).y.min(area.bottom() - 9.0).max(area.y + 9.0));
     let item = Item::new(model.id("former-size"))
         .with(Part::line([area.at(0.0, y), area.at(1.0, y)], Tone::Ink, 2.0))

@@ -15,7 +15,8 @@ const REPLICAS: &str = "replication_factor";
 pub struct Setting(Control, [String; 2]);
 
 pub fn settings(model: &Model<'_>) -> Vec<Setting> {
-    let (input, run) = (model.input, model.run);
+    let input = model.input;
+    let run = model.run;
     let timeout = |(config, short, values): (&str, &str, [u64; 4])| {
         let setting = format!("producer.{config}");
         let current = model.millis(config).filter(|_| input.subject.may_adjust(&setting))?;

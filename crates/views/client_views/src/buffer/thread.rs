@@ -72,7 +72,9 @@ fn failure<'a>(model: &'a Model<'_>) -> Option<(&'a str, String, Tone)> {
 }
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
-    let (area, tone, (status, detail)) = (layout.thread, model.tone(), status(model));
+    let area = layout.thread;
+    let tone = model.tone();
+    let (status, detail) = status(model);
     let is_tinted = !layout.is_wide && matches!(tone, Tone::Warn | Tone::Bad);
     let body = if is_tinted { marks::tinted_card(area, tone) } else { marks::card(area) };
     let failed = failure(model).map(|(name, count, _)| format!(" {count}: {name}.")).unwrap_or_default();
@@ -84,7 +86,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
 }
 
 fn card(picture: &mut Picture, model: &Model<'_>, area: Area) {
-    let (inner, tone, (status, detail)) = (area.inset(8.0, 8.0), model.tone(), status(model));
+    let inner = area.inset(8.0, 8.0);
+    let tone = model.tone();
+    let (status, detail) = status(model);
     let line = |y: f32, words: &str| text(point(inner.center().x, area.y + y), words).middle();
     let call = model.call();
     let code =
@@ -173,7 +177,8 @@ fn sign(picture: &mut Picture, model: &Model<'_>, center: Point, radius: f32) {
         State::Throttled(_) => Icon::Pause,
         State::Refusing => Icon::Cross,
     };
-    let (tone, radius) = (model.tone(), radius.min(36.0) - 2.0);
+    let tone = model.tone();
+    let radius = radius.min(36.0) - 2.0;
     let (fill, ink) = if model.state == State::Refusing { (Shade::Text, Tone::Panel) } else { (Shade::Tint, tone) };
     let disc = Part::circle(center, radius).fill(tone.shade(fill));
     picture.add(Item::new(model.id("sign")).with(disc).with(Part::icon(icon, center, radius, ink)));
@@ -185,9 +190,11 @@ fn remedy(picture: &mut Picture, model: &Model<'_>, area: Area) -> bool {
         State::Blocked(call) => {
             let Some(until) = call.deadline else { return false };
             // Each call has its own ring, so that a new countdown does not wind the last one back.
-            let (id, what) = (model.id(&call.since.0.to_string()), format!("{} times out", model.call()));
+            let id = model.id(&call.since.0.to_string());
+            let what = format!("{} times out", model.call());
             // The config gives this deadline, so a prediction may build on it. Only skipping would give the answer away.
-            let (known, controls) = (Input { shows_future: true, ..*model.input }, picture.controls.len());
+            let known = Input { shows_future: true, ..*model.input };
+            let controls = picture.controls.len();
             Countdown { id: &id, what: &[&what, "Timeout"], alias: &what, since: call.since, until }
                 .draw(picture, &known, area);
             if !model.input.shows_future {

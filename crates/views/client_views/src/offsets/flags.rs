@@ -47,7 +47,9 @@ pub struct Card {
 
 impl Flag {
     fn new(log: &Log<'_>, name: impl Into<String>, title: &str, offset: u64, tone: Tone) -> Flag {
-        let (names, log, title) = (vec![name.into()], log.name.clone(), title.to_owned());
+        let names = vec![name.into()];
+        let log = log.name.clone();
+        let title = title.to_owned();
         let detail = tr!("Offset {offset}", offset = grouped(offset));
         Flag { kind: Kind::Other, names, log, title, group: None, detail, offset, tone, bracket: None }
     }
@@ -80,7 +82,9 @@ pub fn group(consumer: &ConsumerSnapshot) -> Option<&str> {
 
 /// Returns the labels for a log's consumer positions, committed offsets and ends, sorted by offset.
 pub fn of(input: &Input<'_>, log: &Log<'_>) -> Vec<Flag> {
-    let (snapshot, tones, mut flags) = (input.run().snapshot, input.consumer_tones(), Vec::<Flag>::new());
+    let snapshot = input.run().snapshot;
+    let tones = input.consumer_tones();
+    let mut flags = Vec::<Flag>::new();
     let title = |with_role: String, name: &str| match input.subject.labels.get(name) {
         Some(label) => label.clone(),
         None if name.chars().count() > 3 => name.to_owned(),
@@ -89,9 +93,11 @@ pub fn of(input: &Input<'_>, log: &Log<'_>) -> Vec<Flag> {
     let is_here = |topic: &str, number: u32| topic == log.topic && number == log.number;
     for consumer in &snapshot.consumers {
         let Some(at) = consumer.positions.iter().find(|at| is_here(&at.topic, at.partition)) else { continue };
-        let (name, tone) = (&*consumer.name, tones.of(&consumer.name));
+        let name = &*consumer.name;
+        let tone = tones.of(&consumer.name);
         let mut flag = Flag::new(log, ItemId::consumer(name), &title(tr!("Consumer {name}"), name), at.position, tone);
-        (flag.kind, flag.group) = (Kind::Position, group(consumer).map(str::to_owned));
+        flag.kind = Kind::Position;
+        flag.group = group(consumer).map(str::to_owned);
         if let Some(group) = consumer.membership.as_ref().map(|member| &*member.group) {
             flag.names.push(ItemId::group(group).into());
             let offsets = snapshot.group_offsets.iter().filter(|it| &*it.group == group).flat_map(|it| &it.committed);
@@ -128,7 +134,8 @@ pub fn of(input: &Input<'_>, log: &Log<'_>) -> Vec<Flag> {
     // A single label represents both the log end and all producers that write to the log.
     let mut end = edge("log-end", tr!("Log end offset"), log.end);
     end.names.splice(..0, names);
-    let (count, offset) = (writers.len(), grouped(log.end));
+    let count = writers.len();
+    let offset = grouped(log.end);
     match writers[..] {
         [] => end.kind = Kind::LogEnd,
         _ if has_watermark => {
@@ -164,7 +171,9 @@ impl Card {
     }
 
     pub fn item(&self) -> Item {
-        let (flag, area, lines) = (&self.flag, self.area, self.flag.lines());
+        let flag = &self.flag;
+        let area = self.area;
+        let lines = self.flag.lines();
         let y = |index: usize| LINE * (index as f32 - lines.len() as f32 / 2.0);
         let line = |y: f32, words: &str| Font::SMALL.text(area.center().offset(0.0, y), words).middle();
         let item = Item::new(self.id())

@@ -30,7 +30,8 @@ impl<'a> Layout<'a> {
     pub fn new(input: &Input<'a>) -> Layout<'a> {
         let run = input.run();
         let mut logs = Vec::from_iter(run.scenario.topics.iter().flat_map(|spec| Topic::new(run, &spec.name).lanes()));
-        let (total, mut is_roomy) = (logs.len(), true);
+        let total = logs.len();
+        let mut is_roomy = true;
         if total > LOGS_MAX {
             logs.retain(|log| !flags::of(input, log).is_empty());
             logs.truncate(LOGS_MAX);
@@ -51,11 +52,14 @@ impl<'a> Layout<'a> {
         let page = input.size.area().inset(if input.size.is_narrow() { 8.0 } else { 16.0 }, 2.0);
         let beside = members::width(input, page.width).filter(|_| logs.len() > 1);
         let (side, column) = beside.map_or((page, page), |width| page.split_right(width, members::GAP));
-        let (mut layout, mut top, mut wired) = (Layout::default(), page.y, Vec::new());
+        let mut layout = Layout::default();
+        let mut top = page.y;
+        let mut wired = Vec::new();
         let gap = if is_roomy { 12.0 } else { 6.0 };
         for (place, log) in logs.iter().enumerate() {
             let strip = Strip::new(input, log, logs, Area { y: top, ..column }, is_roomy);
-            let (mut lane, mut below) = (strip.area, Vec::new());
+            let mut lane = strip.area;
+            let mut below = Vec::new();
             for flag in strip.flags.iter().rev() {
                 if beside.is_some() && flag.kind == Kind::Position {
                     lane.height += gap;
@@ -84,11 +88,13 @@ impl<'a> Layout<'a> {
             let mut spans = Vec::from_iter(own.iter().map(wanted));
             spread(&mut spans, SPACING, row.width);
             for (flag, span) in own.iter().zip(spans) {
-                let (area, tip) = (span.column_of(row), strip.tip(flag));
+                let area = span.column_of(row);
+                let tip = strip.tip(flag);
                 let tail = point(tip.x.clamp(area.x + 12.0, area.right() - 12.0), area.y);
                 self.cards.push(Card::new(flag, area, vec![tail, tip]));
             }
-            (flags, bottom) = (rest, row.bottom());
+            flags = rest;
+            bottom = row.bottom();
         }
         bottom
     }

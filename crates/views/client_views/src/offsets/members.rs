@@ -37,13 +37,15 @@ pub fn place(wires: &[Card], column: Area, cards: &mut Vec<Card>, frames: &mut V
     let has_one_group = wires.iter().all(|it| it.flag.group == wires[0].flag.group);
     let mut bottom = column.y;
     for group in ordered.chunk_by(|a, b| a.flag.group == b.flag.group) {
-        let (mut top, name) = (f32::MAX, group[0].flag.group.as_deref());
+        let mut top = f32::MAX;
+        let name = group[0].flag.group.as_deref();
         bottom += if name.is_some() { TITLE } else { 0.0 };
         for own in group.chunk_by(|a, b| a.flag.names == b.flag.names) {
             let level = own.iter().map(|wire| wire.routes[0][0].y).sum::<f32>() / own.len() as f32;
             let y = if has_one_group { bottom.max(level - CARD / 2.0) } else { bottom };
             cards.push(merged(own, Area { y, height: CARD, ..column.inset(PADDING, 0.0) }));
-            (top, bottom) = (top.min(y - TITLE), y + CARD + PADDING);
+            top = top.min(y - TITLE);
+            bottom = y + CARD + PADDING;
         }
         frames.extend(name.map(|name| (name.to_owned(), Area { y: top, height: bottom - top, ..column })));
         bottom += 2.0 * PADDING;
@@ -60,7 +62,8 @@ fn merged(wires: &[&Card], area: Area) -> Card {
     let wordings =
         [trn!(count = wires.len(), "Offset {offsets}", "Offsets {offsets}" as "list"), words::partitions(wires.len())];
     let mut flag = wires[0].flag.clone();
-    (flag.group, flag.detail) = (None, Font::SMALL.choose(&wordings, area.width - 6.0));
+    flag.group = None;
+    flag.detail = Font::SMALL.choose(&wordings, area.width - 6.0);
     Card { flag, area, routes: routes.collect() }
 }
 

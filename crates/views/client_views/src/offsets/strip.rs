@@ -71,15 +71,18 @@ impl<'a> Strip<'a> {
     }
 
     pub fn draw(&self, picture: &mut Picture, run: &Run<'_>) {
-        let (log, flags) = (&self.log, &self.flags);
+        let log = &self.log;
+        let flags = &self.flags;
         for (index, (offsets, words, tone)) in flags.iter().rev().flat_map(|flag| &flag.bracket).enumerate() {
-            let (left, right) = (self.cell(offsets.start).x, self.cell(offsets.end - 1).right());
+            let left = self.cell(offsets.start).x;
+            let right = self.cell(offsets.end - 1).right();
             let row = Area { y: self.area.y - BRACKET * (index + 1) as f32, height: 18.0, ..self.area };
             let line = Part::line(bracket(left, right, row.bottom() + 3.0, 7.0), *tone, 2.0);
             let pill = Pill::near(left.midpoint(right), row, &[words]).tinted(*tone);
             picture.add(Item::new(format!("bracket:{}:{index}", log.name)).with(line).with_all(pill));
         }
-        let (records, at) = (words::records(log.record_count), self.name.at(0.0, 0.5));
+        let records = words::records(log.record_count);
+        let at = self.name.at(0.0, 0.5);
         let lines = match self.area.width >= NAME_BESIDE_FROM {
             true => {
                 vec![title(run, log, at.offset(0.0, -8.0)), Font::SMALL.text(at.offset(0.0, 9.0), records).dim()]
@@ -90,7 +93,8 @@ impl<'a> Strip<'a> {
         let lane = Item::new(log.id()).with(marks::lane(self.area)).with_all(lines).label(log.label());
         picture.add(lane.named(log.id(), Tone::Ink).named(ItemId::topic(log.topic), Tone::Ink));
         for (index, &offset) in self.offsets.iter().enumerate() {
-            let (area, tone) = (self.cell(offset), flags.iter().find(|it| it.offset == offset).map(|it| it.tone));
+            let area = self.cell(offset);
+            let tone = flags.iter().find(|it| it.offset == offset).map(|it| it.tone);
             if self.offsets.get(index + 1).is_some_and(|next| *next > offset + 1) {
                 let dots = text(area.center(), "…").middle().dim().fit(area.width);
                 picture.add(Item::new(format!("gap:{}:{index}", log.name)).with(dots));

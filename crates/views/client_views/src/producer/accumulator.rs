@@ -26,8 +26,12 @@ pub fn plan(model: &Model<'_>) -> Option<ProducerPlan> {
 
 impl Batch {
     pub fn of(model: &Model<'_>) -> Option<Batch> {
-        let (run, now, number, newest) = (model.run, model.now?, model.partition()?, model.record?);
-        let (mut record_count, mut size) = (0, None);
+        let run = model.run;
+        let now = model.now?;
+        let number = model.partition()?;
+        let newest = model.record?;
+        let mut record_count = 0;
+        let mut size = None;
         let first = run.past.iter().rfind(|event| match &event.kind {
             EventKind::RecordPartitioned { record, partition, opened_batch, batch_size_bytes, .. }
                 if partition.partition == number && record.id <= newest.id && model.source.sent(event).is_some() =>
@@ -42,7 +46,8 @@ impl Batch {
         let each = (size?.saturating_sub(BATCH_HEADER_BYTES) / record_count).max(1);
         let capacity =
             (record_count + settings.batch_size.saturating_sub(size?) / each).min(settings.batch_records_max);
-        let (opened, due) = (first.moment.time, first.moment.time + settings.linger);
+        let opened = first.moment.time;
+        let due = first.moment.time + settings.linger;
         let is_held =
             now.batches.iter().any(|it| !it.is_in_flight && it.partition == number && &*it.topic == model.source.topic);
         let due = (is_held && model.input.now < due && crate::topic::is_running(now)).then_some(due);

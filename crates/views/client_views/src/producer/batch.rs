@@ -18,7 +18,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: 
     if !model.is_keyless() {
         return 0;
     }
-    let (area, is_row, records) = (layout.panel(), layout.form == Form::Rows, open_batch(model));
+    let area = layout.panel();
+    let is_row = layout.form == Form::Rows;
+    let records = open_batch(model);
     let inner = if is_row { area.inset(6.0, 3.0) } else { area.inset(12.0, 9.0) };
     let (head, rest) = inner.split_top(15.0, if is_row { gap::TIGHT } else { gap::LARGE });
     let (meter, rest) = rest.split_bottom(if is_row { 4.0 } else { 7.0 }, if is_row { 3.0 } else { gap::TIGHT });

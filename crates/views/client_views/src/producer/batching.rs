@@ -61,7 +61,8 @@ pub fn height(model: &Model<'_>) -> Option<f32> {
 
 /// Returns the picture and its height. Returns `None` if the layer is off, or there is no producer or partition.
 fn arrange(model: &Model<'_>) -> Option<(Picture, f32)> {
-    let (size, plan) = (model.input.size, model.source.shows_batches.then(|| super::accumulator::plan(model))??);
+    let size = model.input.size;
+    let plan = model.source.shows_batches.then(|| super::accumulator::plan(model))??;
     let line = Area::around(point(size.width / 2.0, 4.0), (size.width - 36.0).min(WIDTH_MAX), 0.0);
     let mut logs = queues::logs(model);
     let hidden = drop_columns(model, &mut logs, line.width);
@@ -72,7 +73,9 @@ fn arrange(model: &Model<'_>) -> Option<(Picture, f32)> {
     // them would make the layout jump.
     let whole = [(LIMITS[0], true), (LIMITS[0], false)].into_iter().filter(|_| model.input.cue.is_none());
     whole.chain(LIMITS.map(|limit| (limit, limit > 0))).find_map(|(limit, has_stages)| {
-        let (picture, ids, source) = (Picture::new(size), RecordIds::default(), line.at(0.85, 0.0).offset(0.0, 50.0));
+        let picture = Picture::new(size);
+        let ids = RecordIds::default();
+        let source = line.at(0.85, 0.0).offset(0.0, 50.0);
         let boxes = Boxes { model, plan: &plan, picture, ids, source, limit, is_crowded };
         let mut sheet = Sheet { boxes, model, queues: &queues, line, is_roomy: size.height >= ROOMY && has_stages };
         sheet.producer();
@@ -146,7 +149,8 @@ impl Sheet<'_> {
 
     /// Whether to show the whole path of a few records, instead of focusing on the size or timing of batches.
     fn is_overview(&self) -> bool {
-        let (input, configs) = (&self.model.input, &self.boxes.plan.configs);
+        let input = &self.model.input;
+        let configs = &self.boxes.plan.configs;
         let has_room = self.is_roomy && self.line.width >= OVERVIEW_MIN.0 && input.size.height >= OVERVIEW_MIN.1;
         let run = self.model.run;
         let is_stream = run.starts.last_workload(&self.model.source.producer.name, run.last.moment).is_some();
@@ -156,7 +160,8 @@ impl Sheet<'_> {
     }
 
     fn producer(&mut self) {
-        let (model, head) = (self.model, self.take(28.0));
+        let model = self.model;
+        let head = self.take(28.0);
         let name = model.input.subject.label(&model.source.producer.name);
         let lead = viewkit::role::before_producer(model.input.subject, &model.source.producer.name);
         let title = Font::sans(LARGE).text(head.at(0.0, 0.5), lead).dim().then(name).bold().fit(head.width * 0.6);
@@ -169,7 +174,8 @@ impl Sheet<'_> {
         let status = Font::SMALL.choose(&wordings, head.width - title.width() - PAD);
         let parts = vec![title.into(), Font::SMALL.text(head.at(1.0, 0.5), &status).tone(tone).end().into()];
         if self.is_overview() {
-            let (area, gap) = (self.take(call::RECORD_HEIGHT), self.take(ARROW));
+            let area = self.take(call::RECORD_HEIGHT);
+            let gap = self.take(ARROW);
             let onward = down(gap.column(0, 3, ARROW).center().x, gap, Tone::Dim);
             self.boxes.picture.add(call::record(model, area).with(onward));
         }
@@ -185,7 +191,9 @@ impl Sheet<'_> {
     }
 
     fn stages(&mut self) {
-        let (model, row, gap) = (self.model, self.take(40.0), self.take(ARROW));
+        let model = self.model;
+        let row = self.take(40.0);
+        let gap = self.take(ARROW);
         let records = model.now.map_or(0, |now| now.sent_count);
         let sent = trn!(records, "{records} record", "{records} records");
         let keyless = trn!(records, "{records} record without a key", "{records} records without a key");
@@ -211,10 +219,12 @@ impl Sheet<'_> {
 
     /// Draws the title of the accumulator or the sender. Its explicitly set configs are listed on the right.
     fn heading(&mut self, title: &str, detail: &str, configs: &[&str]) -> Vec<Part> {
-        let (mut line, is_roomy) = (self.take(26.0).inset(2.0 * PAD, 0.0), self.is_roomy);
+        let mut line = self.take(26.0).inset(2.0 * PAD, 0.0);
+        let is_roomy = self.is_roomy;
         let title = text(line.at(0.0, 0.5), title).bold().then(detail).fit(line.width);
         line = line.split_left(title.width(), PAD).1;
-        let (mut parts, plan) = (vec![title.into()], self.boxes.plan);
+        let mut parts = vec![title.into()];
+        let plan = self.boxes.plan;
         for (name, value) in
             plan.configs.iter().filter(|(name, _)| is_roomy && configs.iter().any(|it| name.starts_with(it)))
         {
@@ -238,9 +248,11 @@ impl Sheet<'_> {
     }
 
     fn accumulator(&mut self) {
-        let (top, queues) = (self.line, self.queues);
+        let top = self.line;
+        let queues = self.queues;
         let title = if self.is_java() { tr!("Record accumulator") } else { tr!("Partition queues") };
-        let (parts, head) = (self.heading(title, "", &BATCH_CONFIGS), self.take(22.0));
+        let parts = self.heading(title, "", &BATCH_CONFIGS);
+        let head = self.take(22.0);
         let mut bottom = self.line.y + if self.boxes.limit > 0 { self.boxes.least_height() + PAD } else { LINE + 2.0 };
         let id = |queue: &Queue<'_>| format!("queue:{}", queue.log.name);
         for (index, queue) in queues.iter().enumerate() {
@@ -250,13 +262,15 @@ impl Sheet<'_> {
         }
         let body = self.take(bottom - self.line.y);
         let span = self.span();
-        let (width, height) = (self.column(body, 0).width - 2.0 * PAD, self.boxes.least_height().min(body.height));
+        let width = self.column(body, 0).width - 2.0 * PAD;
+        let height = self.boxes.least_height().min(body.height);
         let run = self.model.run;
         let name = |log: &Log<'_>| run.partition_name(log.topic, log.number);
         let long = |log: &Log<'_>| tr!("Queue for {partition}", partition = name(log));
         let is_narrow = queues.iter().any(|queue| Font::SMALL_BOLD.width(&long(&queue.log)) > width);
         for (index, queue) in queues.iter().enumerate() {
-            let (area, log) = (self.column(body, index), &queue.log);
+            let area = self.column(body, index);
+            let log = &queue.log;
             let wordings = [long(log), name(log), format!("P{}", log.number)];
             let name = Font::SMALL_BOLD.choose(&wordings[usize::from(is_narrow)..], width);
             let is_empty = queue.unlisted == 0 && queue.held.iter().all(|batch| self.is_in_sender(batch));
@@ -272,7 +286,9 @@ impl Sheet<'_> {
     }
 
     fn sender(&mut self) {
-        let (gap, top, queues) = (self.take(ARROW), self.line, self.queues);
+        let gap = self.take(ARROW);
+        let top = self.line;
+        let queues = self.queues;
         let stored = || queues.iter().flat_map(|queue| &queue.stored);
         let records: usize = stored().map(|batch| batch.records.len()).sum();
         let flying = self.model.now.map_or(0, |now| now.batches.iter().filter(|it| it.is_in_flight).count());
@@ -333,14 +349,17 @@ impl Sheet<'_> {
     }
 
     fn logs(&mut self, hidden: usize) {
-        let (gap, queues, subject) = (self.take(22.0), self.queues, self.model.input.subject);
+        let gap = self.take(22.0);
+        let queues = self.queues;
+        let subject = self.model.input.subject;
         let leader = |log: &Log<'_>| log.state.and_then(|state| state.leader);
         let broker =
             |log: &Log<'_>| leader(log).map_or(tr!("No leader").to_owned(), |id| subject.broker_titles(id)[0].clone());
         let width = self.column(gap, 0).width - 2.0 * PAD;
         let is_beside =
             queues.iter().all(|it| Font::SMALL_BOLD.width(&(broker(&it.log) + &it.log.name)) + PAD <= width);
-        let (head, line) = (self.take(if is_beside { 24.0 } else { 24.0 + LINE }), self.line);
+        let head = self.take(if is_beside { 24.0 } else { 24.0 + LINE });
+        let line = self.line;
         self.take(if self.is_roomy { self.boxes.least_height() + PAD } else { LINE + 2.0 });
         for (index, Queue { log, stored, .. }) in queues.iter().enumerate() {
             let others = log.record_count.saturating_sub(stored.iter().map(|it| it.records.len() as u64).sum());
@@ -348,9 +367,10 @@ impl Sheet<'_> {
             self.line.y = self.line.y.max(self.boxes.flow(&log.id(), log, &Vec::from_iter(stored), others, room));
         }
         for (index, queue) in queues.iter().enumerate() {
-            let (area, log) = (self.column(head.union(self.line), index), &queue.log);
-            let (at, tone) =
-                (point(area.x + PAD + 2.0, area.y + 12.0), if self.is_down(log) { Tone::Bad } else { Tone::Ink });
+            let area = self.column(head.union(self.line), index);
+            let log = &queue.log;
+            let at = point(area.x + PAD + 2.0, area.y + 12.0);
+            let tone = if self.is_down(log) { Tone::Bad } else { Tone::Ink };
             let name = Font::SMALL_BOLD
                 .choose(&[self.model.run.partition_name(log.topic, log.number), format!("P{}", log.number)], width);
             let host = if is_beside {

@@ -64,8 +64,12 @@ fn placement(key: Option<&str>, partition: u32) -> Milestone {
 pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
     let Some(source) = Source::choose(trace.scenario, trace.last, trace.subject) else { return Vec::new() };
     let is_own = |producer: &str, topic: &str| producer == &*source.producer.name && source.covers(topic);
-    let (mut beats, mut sent, mut switch) = (Vec::new(), 0, None);
-    let (mut last_sent, mut last_landed, mut is_stale) = (None, None, false);
+    let mut beats = Vec::new();
+    let mut sent = 0;
+    let mut switch = None;
+    let mut last_sent = None;
+    let mut last_landed = None;
+    let mut is_stale = false;
     for event in trace.events {
         let time = event.moment.time.0;
         let landing = match &event.kind {
@@ -82,7 +86,9 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
                 if let (Some(beat), Some(milestone)) = (beats.last_mut(), switch.take().or(placed)) {
                     beat.key_moment = Some(milestone);
                 }
-                (sent, last_sent, last_landed) = (sent + 1, Some(time), None);
+                sent = sent + 1;
+                last_sent = Some(time);
+                last_landed = None;
                 continue;
             }
             EventKind::StickyPartitionSwitched { producer, topic, after, records, .. } if is_own(producer, topic) => {

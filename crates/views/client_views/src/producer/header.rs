@@ -25,13 +25,18 @@ const FIELD_MIN: f32 = 76.0;
 const KEYS_TRIED_MAX: usize = 64;
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
-    let (subject, producer) = (model.input.subject, &*model.source.producer.name);
-    let (name, client) = (subject.label(producer), model.client.map_or("", |client| client.name));
-    let (id, sending, mut room) = (ItemId::producer(producer).to_string(), Sending::new(model), layout.header);
+    let subject = model.input.subject;
+    let producer = &*model.source.producer.name;
+    let name = subject.label(producer);
+    let client = model.client.map_or("", |client| client.name);
+    let id = ItemId::producer(producer).to_string();
+    let sending = Sending::new(model);
+    let mut room = layout.header;
     let buttons = sending.buttons(&id, name, layout.form != Form::Roomy);
     let has_client_control =
         draw_client_controls(picture, model, &mut room, if layout.form == Form::Rows { 90.0 } else { 280.0 });
-    let (chip, station) = (layout.key_chip(), layout.station(SendPhase::Key));
+    let chip = layout.key_chip();
+    let station = layout.station(SendPhase::Key);
     let mut field = Area::new(chip.x, chip.bottom() + 8.0, chip.width, 28.0);
     if layout.form == Form::Rows {
         field = Area::new(chip.right() + 4.0, station.y + 1.0, station.right() - chip.right() - 4.0, 28.0);
@@ -160,7 +165,8 @@ pub fn encodings(model: &Model<'_>) -> Vec<(Encoding, Action)> {
 
 /// A switch between the encoding in use and another, if it fits the area. The station's menu has the rest.
 pub fn serializer_control(model: &Model<'_>, area: Area) -> Option<Control> {
-    let (current, all) = (model.encoding()?, encodings(model));
+    let current = model.encoding()?;
+    let all = encodings(model);
     let common = [Encoding::Utf8, current, Encoding::Int32, Encoding::Json];
     let mut segments: Vec<Segment> = Vec::new();
     for (encoding, action) in common.iter().filter_map(|wanted| all.iter().find(|(other, _)| other == wanted)) {
@@ -180,7 +186,8 @@ pub fn serializer_control(model: &Model<'_>, area: Area) -> Option<Control> {
 }
 
 fn draw_title(picture: &mut Picture, model: &Model<'_>, mut room: Area) {
-    let (topic, count) = (&model.topic, model.topic.partition_count() as u32);
+    let topic = &model.topic;
+    let count = model.topic.partition_count() as u32;
     let specs = &model.run.scenario.topics;
     let place = specs.iter().position(|spec| spec.name == topic.name);
     let setting = if place == Some(0) { "partitions".to_owned() } else { format!("partitions.{}", topic.name) };

@@ -85,7 +85,8 @@ impl<'a> Layout<'a> {
             Form::Rows => 6.0,
         };
         let area = size.area().inset(margin, if form == Form::Roomy { 5.0 } else { 2.0 });
-        let (count, gap) = (model.topic.lane_count(), if form == Form::Roomy { 5.0 } else { 3.0 });
+        let count = model.topic.lane_count();
+        let gap = if form == Form::Roomy { 5.0 } else { 3.0 };
         let room = area.height - card_height - TITLE - gap * 2.0;
         let capacity = (((room + 2.0) / LANE_MIN) as usize).clamp(2, LANES_MAX);
         let unfolded = idle::unfolded(&model.input, &model.topic).filter(|used| used.len() < capacity);
@@ -144,7 +145,8 @@ impl<'a> Layout<'a> {
         let has_next = |log: &Log<'_>| model.bundles.iter().any(|bundle| bundle.partition == log.number);
         let needed =
             logs.iter().map(|log| log.final_end.max(log.end + u64::from(has_next(log)))).fold(SLOTS_MIN, u64::max);
-        let (key_width, subject) = (logs::key_width(model.run, &logs), model.input.subject);
+        let key_width = logs::key_width(model.run, &logs);
+        let subject = model.input.subject;
         let cells =
             |height| Cells::new(row(Area { height, ..area }), key_width, needed, logs.len(), subject.shows("offsets"));
         let wrapped =
@@ -190,7 +192,8 @@ impl<'a> Layout<'a> {
 
     /// The center of the outlet for the lane or row at this place.
     pub fn outlet(&self, index: usize) -> Point {
-        let (content, pitch) = (self.content(SendPhase::Pick), self.outlet_pitch.unwrap_or(0.0));
+        let content = self.content(SendPhase::Pick);
+        let pitch = self.outlet_pitch.unwrap_or(0.0);
         let from_middle = pitch * (index as f32 - (self.lanes.len() as f32 - 1.0) / 2.0);
         match self.form {
             Form::Rows => content.at(0.0, 0.5).offset(pitch * (index as f32 + 0.5), 0.0),
@@ -241,7 +244,8 @@ impl<'a> Layout<'a> {
 
     /// The key that is sent.
     pub fn key_chip(&self) -> Area {
-        let (station, content) = (self.station(SendPhase::Key), self.content(SendPhase::Key));
+        let station = self.station(SendPhase::Key);
+        let content = self.content(SendPhase::Key);
         match self.form {
             Form::Rows if self.has_buttons => {
                 let indent = (Font::SMALL_BOLD.width(tr!("Key")).min(ROW_TITLE_MAX) + 8.0).floor().max(34.0);
@@ -264,7 +268,8 @@ fn side_by_side(card: Area, form: Form) -> (Area, [Area; 5]) {
         false => Area::new(rest.x, rest.y, rest.width, rest.height - 9.0),
     };
     let gap = if is_roomy { 28.0 } else { 13.0 };
-    let (unit, mut rest) = ((row.width - 4.0 * gap) / 100.0, row);
+    let unit = (row.width - 4.0 * gap) / 100.0;
+    let mut rest = row;
     let shares = if is_roomy { [13.0, 21.0, 19.5, 19.5, 27.0] } else { [14.5, 19.5, 19.0, 19.0, 28.0] };
     let stations = shares.map(|share| {
         let (station, after) = rest.split_left(unit * share, gap);

@@ -99,7 +99,8 @@ impl<'a> Source<'a> {
             .or(workload.map(|workload| workload.topic.as_str()))
             .or(producer.last.as_ref().map(|last| &*last.topic))
             .or(last.user_topics().next().map(|topic| &*topic.name))?;
-        let (shows_batches, has_focus) = (subject.names_layer("batches"), focused.is_some());
+        let shows_batches = subject.names_layer("batches");
+        let has_focus = focused.is_some();
         Some(Source { producer, workload: workload.filter(|it| it.topic == topic), topic, shows_batches, has_focus })
     }
 

@@ -56,7 +56,9 @@ fn newest<'a>(model: &'a Model<'_>) -> Claim<'a> {
         SendState::Placed { partition, decision } => (partition, decision),
     };
     let has_landed = model.bundles.iter().all(|bundle| bundle.partition != partition);
-    let (known, count, others) = (model.divisor(), model.topic.partition_count(), super::forms::others(model));
+    let known = model.divisor();
+    let count = model.topic.partition_count();
+    let others = super::forms::others(model);
     let name = |number: u32| model.run.partition_name(model.topic.name, number);
     let reason = match decision {
         _ if !has_landed && model.topic.log(partition).is_offline() => Reason::NoLeader,

@@ -13,7 +13,8 @@ use super::model::{Model, SendPhase, SendState};
 use crate::idle;
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: &mut RecordIds) {
-    let (tone, chosen) = (model.tone, model.partition());
+    let tone = model.tone;
+    let chosen = model.partition();
     let width = layout.outlet_pitch.filter(|_| layout.form != Form::Rows).map_or(10.0, |pitch| (pitch * 0.4).min(13.0));
     let pipe = |index: usize, color: Color| {
         let [start, bend, end] = layout.pipe(index);
@@ -31,7 +32,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: 
         picture.add(if layout.is_folded { idle::row(overflow, &model.topic) } else { overflow.item(&model.topic) });
     }
     for (index, lane) in existing() {
-        let (number, next, [start, bend, _]) = (lane.log.number, lane.slot(lane.log.end), layout.pipe(index));
+        let number = lane.log.number;
+        let next = lane.slot(lane.log.end);
+        let [start, bend, _] = layout.pipe(index);
         if chosen == Some(number) && model.bundles.iter().any(|bundle| bundle.partition == number) {
             let way = Part::arrow([start, bend, point(next.right() + 5.0, bend.y)], tone, 2.0).dash(Dash::Dotted);
             picture.add(Item::new(format!("way:{number}")).with(way));
@@ -67,7 +70,8 @@ fn numbered(model: &Model<'_>, lane: &Lane<'_>, mut item: Item, entry: &LogRecor
     let is_plain = entry.offset < lane.log.high_watermark && entry.origin.is_none_or(|origin| origin.fate.is_none());
     if record.key.is_none() && is_plain && model.record.is_some_and(|newest| newest.id.producer == record.id.producer) {
         let number = record.id.number + 1;
-        let (wordings, room) = ([format!("#{number}"), number.to_string(), String::new()], lane.content(entry.offset));
+        let wordings = [format!("#{number}"), number.to_string(), String::new()];
+        let room = lane.content(entry.offset);
         let label = Font::bold(lane.cells.font_size).choose(&wordings, room.width - 4.0);
         let chip = lane.chip(entry.offset, &label, KeyStyle::KEYLESS, Emphasis::Plain);
         item.parts.splice(..chip.len(), chip);
@@ -104,7 +108,8 @@ pub fn draw_travellers(
     batched: usize,
     ids: &mut RecordIds,
 ) {
-    let (mut current, mut inside) = (None, batched);
+    let mut current = None;
+    let mut inside = batched;
     if let (Some(record), SendState::Placed { partition, .. }) = (model.record, model.state) {
         current = Some(partition);
         if model.phase < SendPhase::Sent {
@@ -117,7 +122,8 @@ pub fn draw_travellers(
     let mut pipes: Vec<(usize, u64, Option<&Record>)> = Vec::new();
     for bundle in &model.bundles {
         let skipped = if current == Some(bundle.partition) { inside } else { 0 };
-        let (index, count) = (layout.index_of(bundle.partition), bundle.count.saturating_sub(skipped as u64));
+        let index = layout.index_of(bundle.partition);
+        let count = bundle.count.saturating_sub(skipped as u64);
         match pipes.iter_mut().find(|(other, ..)| *other == index) {
             Some((_, sum, _)) => *sum += count,
             None if count == 0 || (index == layout.lanes.len() && layout.overflow.is_none()) => {}
@@ -132,7 +138,8 @@ pub fn draw_travellers(
             None => (format!("× {count}"), KeyStyle::KEYLESS),
         };
         let id = newest.map_or_else(|| format!("bundle:{index}"), |record| ids.claim(record));
-        let (area, [start, ..]) = (layout.waiting_place(index), layout.pipe(index));
+        let area = layout.waiting_place(index);
+        let [start, ..] = layout.pipe(index);
         let chip = Item::new(id).with_all(logs::record_chip(area, &label, style, 12.0, Emphasis::Solid)).floating();
         let chip = chip.enters_from(layout.key_chip().center()).via([start]);
         picture.add(chip.label(trn!(records = count, "{records} record on the way", "{records} records on the way")));

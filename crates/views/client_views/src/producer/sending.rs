@@ -63,7 +63,8 @@ impl Sending {
         let text = if is_brief { tr!("No key" as "button") } else { KEYLESS.text() };
         let style = ButtonStyle::text(text, ButtonVariant::Plain);
         let keyless = self.keyless.action(Verb::Send).map(|action| {
-            let (id, label) = (format!("{item}/send-keyless"), format!("{KEYLESS}: {title}"));
+            let id = format!("{item}/send-keyless");
+            let label = format!("{KEYLESS}: {title}");
             Control::new(id, label, ControlKind::Button(action, style))
                 .named(Press::SEND_KEYLESS.on(item).titled(title))
         });

@@ -50,7 +50,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
 
 /// A station's box with the first title that fits. In a row, the last title is the only one.
 pub fn station(model: &Model<'_>, layout: &Layout<'_>, phase: SendPhase, name: &str, titles: &[String]) -> Item {
-    let (area, tone) = (layout.station(phase), model.tone);
+    let area = layout.station(phase);
+    let tone = model.tone;
     let is_active = model.record.is_some() && model.phase.min(SendPhase::Pick) == phase;
     let (body, title) = if layout.form == Form::Rows {
         let fill = if is_active { tone.shade(Shade::Wash) } else { Color::LANE };
@@ -90,7 +91,8 @@ fn frames(layout: &Layout<'_>) -> Item {
 fn conveyor(model: &Model<'_>, layout: &Layout<'_>) -> Item {
     let steps = [SendPhase::Key, SendPhase::Bytes, SendPhase::Hash, SendPhase::Sign, SendPhase::Pick];
     let link = |pair: &[SendPhase]| {
-        let (from, to) = (layout.station(pair[0]), layout.station(pair[1]));
+        let from = layout.station(pair[0]);
+        let to = layout.station(pair[1]);
         let is_passed = model.phase >= pair[1];
         let band = if is_passed { model.tone.shade(Shade::Tint) } else { Tone::Ink.shade(Shade::Wash) };
         let ink = if is_passed { model.tone } else { Tone::Faint };
@@ -107,7 +109,8 @@ fn conveyor(model: &Model<'_>, layout: &Layout<'_>) -> Item {
 
 /// Draws the key. A caption that names a key that is drawn nowhere else points at this station.
 pub fn draw_key(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
-    let (chip, station) = (layout.key_chip(), layout.station(SendPhase::Key));
+    let chip = layout.key_chip();
+    let station = layout.station(SendPhase::Key);
     let name = |key: Option<&str>| key.map_or("keyless".to_owned(), |key| ItemId::key(key).to_string());
     let size = if layout.form == Form::Roomy { font_size::TITLE } else { font_size::BODY };
     let heading = match layout.form {
@@ -251,7 +254,8 @@ fn draw_arithmetic(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>
         KeyRule::Ignored(_) | KeyRule::NotReproducible(_) => None,
     });
     let Some((function, sign)) = hashed.map(|hashed| (hashed.function, hashed.sign)).or(planned) else { return };
-    let (name, is_digest) = (descriptions::hash_function(function), function == HashFunction::Sha1);
+    let name = descriptions::hash_function(function);
+    let is_digest = function == HashFunction::Sha1;
     let short = if function.label().len() <= 7 { name } else { tr!("Hash") };
     let hash_titles = [tr!("Hash with {function}", function = name), name.to_owned(), short.to_owned()];
     let sign_titles: Vec<String> = sign_titles(sign, is_digest).iter().map(|title| (*title).to_owned()).collect();
@@ -287,7 +291,8 @@ fn bits(
     value: Option<(u32, String)>,
     has_sign: bool,
 ) -> Vec<Part> {
-    let (content, is_row) = (layout.content(phase), layout.form == Form::Rows);
+    let content = layout.content(phase);
+    let is_row = layout.form == Form::Rows;
     let (line, grid) =
         if is_row { content.split_right(82.0, gap::SMALL) } else { content.split_bottom(20.0, gap::TIGHT) };
     let grid = match is_row {
@@ -324,12 +329,14 @@ fn bits(
 
 /// A heading and a sentence in place of the hash and sign stations.
 fn message(layout: &Layout<'_>, name: &str, heading: &str, detail: &str, tone: Tone) -> Item {
-    let (area, is_row) = (layout.panel(), layout.form == Form::Rows);
+    let area = layout.panel();
+    let is_row = layout.form == Form::Rows;
     let body = match tone {
         Tone::Dim => marks::card(area).dash(Dash::Dashed),
         _ => marks::tinted_card(area, tone),
     };
-    let (room, pitch) = (area.width - 14.0, if is_row { 14.6 } else { 17.0 });
+    let room = area.width - 14.0;
+    let pitch = if is_row { 14.6 } else { 17.0 };
     let lines = font::wrap(detail, font_size::SMALL, Face::Sans, room, if is_row { 2 } else { 4 });
     let at = |row: usize| area.center().offset(0.0, (row as f32 - lines.len() as f32 / 2.0) * pitch);
     let title = text(at(0), heading)

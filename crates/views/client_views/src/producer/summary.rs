@@ -57,8 +57,11 @@ fn add_facts(picture: &mut Picture, model: &Model<'_>) {
 }
 
 fn sentence(model: &Model<'_>) -> String {
-    let (producer, topic) = (model.input.subject.label(&model.source.producer.name), model.topic.name);
-    let (client, key, has_key) = (model.client.map_or("", |it| it.name), model.key_label(), model.key.is_some());
+    let producer = model.input.subject.label(&model.source.producer.name);
+    let topic = model.topic.name;
+    let client = model.client.map_or("", |it| it.name);
+    let key = model.key_label();
+    let has_key = model.key.is_some();
     match model.state {
         SendState::Unsent if has_key => {
             tr!("Producer {producer} ({client}) is about to send a record with key {key} to {topic}.")

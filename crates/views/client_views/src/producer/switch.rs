@@ -46,7 +46,9 @@ fn wording(model: &Model<'_>) -> (Vec<String>, Option<String>) {
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let (titles, formula) = wording(model);
-    let (content, tone, partition) = (layout.content(SendPhase::Pick), model.tone, model.partition());
+    let content = layout.content(SendPhase::Pick);
+    let tone = model.tone;
+    let partition = model.partition();
     let result = partition.map(i64::from).or(model.explicit()).map_or("?".to_owned(), |number| number.to_string());
     let name = result.parse().map_or("?".to_owned(), |number| model.run.partition_name(model.topic.name, number));
     let formula = formula.map_or(name.clone(), |formula| format!("{formula} {result}"));
@@ -86,7 +88,8 @@ fn outlets(model: &Model<'_>, layout: &Layout<'_>, chosen: Option<usize>) -> Ite
     let radius = layout.outlet_pitch.map_or(7.0, |pitch| (pitch / 2.0 - 1.0).min(largest));
     let outlet = |index: usize| {
         let is_chosen = chosen.is_some_and(|chosen| chosen == index || layout.outlet_pitch.is_none());
-        let (at, number) = (layout.outlet(index), layout.outlet_pitch.map(|_| index.to_string()).unwrap_or_default());
+        let at = layout.outlet(index);
+        let number = layout.outlet_pitch.map(|_| index.to_string()).unwrap_or_default();
         let number = Font::SMALL.text(at, number).middle();
         let circle = Part::circle(at, radius);
         match is_chosen {

@@ -259,7 +259,8 @@ fn unfolding(mut item: Item, note: &Folded, client: &str) -> Item {
 /// The card for the clients without one: each has a name, a tone and whether it has started.
 pub fn rest(noun: Noun, area: Area, hidden: Vec<(&str, Tone, bool)>, group_count: usize) -> Item {
     let count = hidden.iter().filter(|(_, _, has_started)| *has_started).count();
-    let (label, brief) = (shapes::more(count, noun.id()), format!("+{}", noun.count(count)));
+    let label = shapes::more(count, noun.id());
+    let brief = format!("+{}", noun.count(count));
     let longest = match group_count {
         0 => label.clone(),
         groups => format!("+{}, {brief}", trn!(groups, "{groups} group", "{groups} groups")),

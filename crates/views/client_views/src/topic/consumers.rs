@@ -69,7 +69,8 @@ fn latest_call(model: &Model<'_>, name: &str) -> Option<String> {
 }
 
 fn status(model: &Model<'_>, layout: &Layout<'_>, consumer: &ConsumerSnapshot, has_body: bool) -> Status {
-    let (lag, read) = (Model::lag(consumer, &model.topics), words::read(consumer.read_count));
+    let lag = Model::lag(consumer, &model.topics);
+    let read = words::read(consumer.read_count);
     let with_lag = |state: &str| format!("{state} · {}", tr!("lag {lag}"));
     let (usual, processing) = model.run.starts.processing(&consumer.name, model.run.snapshot.moment);
     // With a single log, the bar below the log already shows the lag.
@@ -90,7 +91,8 @@ fn status(model: &Model<'_>, layout: &Layout<'_>, consumer: &ConsumerSnapshot, h
         _ if consumer.is_paused && processing > usual => hindered(tr!("Slow, paused")),
         _ if consumer.is_paused => hindered(tr!("Not polling")).or(tr!("Paused")),
         _ if !backlog::paused(consumer).is_empty() => {
-            let (which, count) = (backlog::paused_words(model, consumer), backlog::paused(consumer).len());
+            let which = backlog::paused_words(model, consumer);
+            let count = backlog::paused(consumer).len();
             // Translators: The value is the name of a partition, or a label such as "2 partitions".
             let status = Status::new(tr!("Paused {partitions}", partitions = which), Tone::Warn);
             // Translators: The number of paused partitions.
@@ -126,7 +128,8 @@ fn status(model: &Model<'_>, layout: &Layout<'_>, consumer: &ConsumerSnapshot, h
 
 /// Returns what every view says about a consumer that has stopped, or that has a part in the leading explanation.
 fn shared_status(model: &Model<'_>, consumer: &ConsumerSnapshot) -> Option<Status> {
-    let (input, name) = (&model.input, &*consumer.name);
+    let input = &model.input;
+    let name = &*consumer.name;
     let trouble = match model.run.inspection().consumer(name)?.state {
         // The card says more about these, such as the lag or the call that was just made.
         ConsumerState::NotPolling | ConsumerState::Leaving if model.run.audit.refusal_of(name).is_none() => None,
@@ -257,7 +260,8 @@ fn draw_wires(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     if !layout.has_columns() {
         // Omit these arrows in the cluster overview, where they would all seem to come from the last topic.
         for (place, card) in layout.consumers.shown.iter().filter(|_| !model.layers.whole_system) {
-            let (consumer, top) = (&model.consumers[*place], card.at(0.5, 0.0));
+            let consumer = &model.consumers[*place];
+            let top = card.at(0.5, 0.0);
             if consumer.now.is_some_and(|now| {
                 assigned(now).next().is_some() && reads_elsewhere(model, layout, now).is_none() && !model.is_gone(now)
             }) {
@@ -324,7 +328,8 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, plac
         picture.add(logs::reserved(&id, area, consumer.tone, model.input.shows_future));
         return None;
     };
-    let (is_brief, name) = (model.layers.has_brief_cards(), model.input.subject.label(consumer.name));
+    let is_brief = model.layers.has_brief_cards();
+    let name = model.input.subject.label(consumer.name);
     let card = if is_brief { Card::brief(area) } else { Card::new(area, model.may_command()) };
     let room = Some(split(card.body).1).filter(|room| room.width > 0.0);
     // If there is only one group, the heading already shows its name.

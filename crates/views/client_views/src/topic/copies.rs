@@ -48,7 +48,8 @@ fn list_copies(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, no
     for (index, read) in now.recent.iter().enumerate() {
         let y = area.y + card::BRIEF + card::COPY_PITCH * (index / columns) as f32;
         let slot = Area::new(area.x + 6.0, y, width, card::COPY_PITCH - 3.0).column(index % columns, columns, 3.0);
-        let (label, style) = (contents.copy_label(model, &read.record), model.key_style(logs::key_of(&read.record)));
+        let label = contents.copy_label(model, &read.record);
+        let style = model.key_style(logs::key_of(&read.record));
         if let Some(lane) = layout.lane(&read.topic, read.partition).filter(|_| area.holds(slot)) {
             let chip =
                 marks::key_chip(slot, &label, KeyStyle { sign: None, ..style }, font_size::SMALL, Emphasis::Plain);
@@ -82,7 +83,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         let shown = numbered.filter(|(read, _)| model.topics.iter().any(|topic| topic.name == &*read.topic));
         let shown = shown.filter(|(read, _)| is_free || model.input.now.0 < read.read.time.0 + RECENT);
         for (age, (read, number)) in shown.take(count).enumerate() {
-            let (key, slot) = (logs::key_of(&read.record), tray.column(count - 1 - age, count, gap::SMALL));
+            let key = logs::key_of(&read.record);
+            let slot = tray.column(count - 1 - age, count, gap::SMALL);
             let slot = Area::around(slot.center(), slot.width.min(84.0), slot.height);
             let chip = marks::key_chip(slot, logs::key_label(key), model.key_style(key), 12.0, Emphasis::Edged);
             let source = layout.lane(&read.topic, read.partition).map(|lane| lane.slot(read.offset));

@@ -55,8 +55,8 @@ pub fn name(key: Option<&str>) -> String {
 impl<'a> Followed<'a> {
     /// Returns the followed records, if any are selected. The `follow` option takes precedence over the selection.
     pub fn new(input: &Input<'a>, topics: &[Topic<'a>]) -> Option<Followed<'a>> {
-        let (run, selection) =
-            (input.run(), input.subject.options.follow.as_deref().or(input.subject.selection.as_deref())?);
+        let run = input.run();
+        let selection = input.subject.options.follow.as_deref().or(input.subject.selection.as_deref())?;
         let sender = selection.strip_prefix("sent:");
         let key = if selection == "keyless" || sender.is_some() { None } else { Some(ItemId::key_in(selection)?) };
         let partitions = topics.iter().filter_map(|topic| topic.now).flat_map(|topic| &topic.partitions);
@@ -237,7 +237,9 @@ pub fn is_out_of_order(model: &Model<'_>) -> bool {
 
 /// Returns, for each read, whether it was a duplicate or out of order.
 fn faults(arrivals: &[Arrival<'_>]) -> Vec<Option<Fault>> {
-    let (mut seen, mut highest, mut faults) = (BTreeSet::new(), 0, Vec::new());
+    let mut seen = BTreeSet::new();
+    let mut highest = 0;
+    let mut faults = Vec::new();
     for read in arrivals {
         faults.push(match seen.insert(read.number) {
             true => (read.number < highest).then_some(Fault::OutOfOrder),
@@ -256,7 +258,8 @@ fn latest_numbers(arrivals: &[Arrival<'_>]) -> String {
 /// that lessons can check, such as `order` and `received`.
 pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>) {
     let Some(followed) = &model.followed else { return };
-    let (style, key) = (followed.style(model.run), followed.title(model));
+    let style = followed.style(model.run);
+    let key = followed.title(model);
     let first = model.consumers.first().and_then(|first| first.group);
     picture.explain(Swatch::Filled, style.tone, tr!("{key}, numbered in the order sent"));
     logs::keep_name(picture, &name(followed.key), layout.heading(), style.tone);
@@ -279,9 +282,11 @@ pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>) {
 /// Draws the followed records in the order in which a group read them, and says whether that matches the send order.
 fn draw_row<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>, group: Option<&str>, area: Area) {
     let Some(followed) = &model.followed else { return };
-    let (style, key) = (followed.style(model.run), followed.title(model));
+    let style = followed.style(model.run);
+    let key = followed.title(model);
     let arrivals = followed.arrivals(model, group, model.run.past.iter());
-    let (faults, numbers) = (faults(&arrivals), latest_numbers(&arrivals));
+    let faults = faults(&arrivals);
+    let numbers = latest_numbers(&arrivals);
     let (head, row) = area.inset(8.0, 4.0).split_top(16.0, gap::TIGHT);
     let (verdict, tone) = match (faults.iter().flatten().max().copied(), arrivals.first().zip(arrivals.last())) {
         (Some(fault), _) => (fault.verdict().text(), Tone::Bad),

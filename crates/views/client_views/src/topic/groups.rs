@@ -32,7 +32,8 @@ fn plain_heading(model: &Model<'_>, layout: &Layout<'_>, area: Area) -> Item {
 }
 
 fn draw_heading(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, reader: usize, group: &GroupBox) {
-    let (name, mut room) = (model.readers[reader].name, header::line_of(group.heading));
+    let name = model.readers[reader].name;
+    let mut room = header::line_of(group.heading);
     let id = ItemId::group(name).to_string();
     let (state, tone) = match model.run.snapshot.group(name).map(|it| it.state) {
         Some(GroupState::Stable) => ("Stable", Tone::Good),
@@ -80,7 +81,8 @@ fn draw_heading(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, r
 }
 
 fn frame(model: &Model<'_>, layout: &Layout<'_>, reader: usize, group: &GroupBox) -> Item {
-    let (name, id) = (model.readers[reader].name, ItemId::group(model.readers[reader].name).to_string());
+    let name = model.readers[reader].name;
+    let id = ItemId::group(model.readers[reader].name).to_string();
     let is_share = model.is_share_group(reader);
     let (kind, whole, brief) = match is_share {
         // Translators: "Share: {group}" is short for "Share group {group}".

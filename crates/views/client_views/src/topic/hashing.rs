@@ -148,7 +148,8 @@ fn hash_word() -> &'static str {
 /// Returns two lines that show a key's hash modulo the partition count, after the library's sign correction.
 fn arithmetic(key: &str, explanation: &Explanation) -> Option<[Vec<String>; 2]> {
     let partitioner::Decision::Hashed(hashed) = &explanation.decision else { return None };
-    let (function, count) = (hash_function(hashed.function), explanation.partitions);
+    let function = hash_function(hashed.function);
+    let count = explanation.partitions;
     let dividend = hashed.dividend.map_or(hash_word().to_owned(), |number| number.to_string());
     let titles = match hashed.dividend.is_none() || dividend == hashed.raw {
         // Translators: {function} is the name of a hash function, such as murmur2.

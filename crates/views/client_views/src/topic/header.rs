@@ -23,7 +23,8 @@ const ADMIN_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Whether a request for more partitions is still waiting for the controller.
 fn is_growing(model: &Model<'_>, topic: &Topic<'_>) -> bool {
-    let (name, count) = (topic.name, topic.partition_count());
+    let name = topic.name;
+    let count = topic.partition_count();
     let pending = model.run.past.iter().rev().take_while(|event| model.input.now < event.moment.time + ADMIN_TIMEOUT);
     model.run.refusal.is_none()
         && pending.filter_map(events::command).any(|command| match command {
@@ -51,8 +52,8 @@ fn additions(model: &Model<'_>, topic: &Topic<'_>) -> Offers {
 
 /// Returns the input field for the producers' keys, unless the keys are edited on each producer's card.
 fn key_field(model: &Model<'_>) -> Option<Control> {
-    let (subject, kind) =
-        (model.input.subject, ControlKind::Field { setting: "keys".to_owned(), prefix: String::new() });
+    let subject = model.input.subject;
+    let kind = ControlKind::Field { setting: "keys".to_owned(), prefix: String::new() };
     let has_workload = model.run.scenario.producers.iter().any(|spec| spec.workload.is_some());
     (has_workload && model.may_command() && subject.may_adjust("keys") && !subject.options.opens_cards)
         .then(|| Control::new("keys", tr!("Other keys"), kind))
@@ -127,7 +128,8 @@ fn folded_topics(model: &Model<'_>, layout: &Layout<'_>, area: Area) -> Item {
 }
 
 fn draw_topic(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, placed: &TopicBox) {
-    let (topic, mut room) = (&model.topics[placed.place], line_of(placed.heading));
+    let topic = &model.topics[placed.place];
+    let mut room = line_of(placed.heading);
     let id = ItemId::topic(topic.name).to_string();
     if topic.now.is_none() && !model.input.shows_future {
         return picture.add(logs::reserved(&id, room, Tone::Ink, false));
@@ -148,7 +150,8 @@ fn draw_topic(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, pla
 
 /// Draws the main topic's heading and controls. One control may be placed in the `producers` heading.
 fn draw_main(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, producers: &mut Option<Area>) {
-    let (topic, mut room) = (model.topic(), line_of(layout.heading()));
+    let topic = model.topic();
+    let mut room = line_of(layout.heading());
     let offers = additions(model, topic);
     let target = ItemId::topic(topic.name).to_string();
     let add_producer = |label: &str, press: Press| {

@@ -70,7 +70,8 @@ fn with_reason(event: &Event, reason: Option<WarningReason>) -> Option<Incident<
 
 /// The latest incident of each consumer, unless it has recovered since.
 pub fn open<'a>(input: &Input<'a>) -> SmallMap<&'a str, Incident<'a>> {
-    let (run, mut open) = (input.run(), SmallMap::new());
+    let run = input.run();
+    let mut open = SmallMap::new();
     for event in &run.past[run.past.len().saturating_sub(EVENTS_MAX)..] {
         match of(event, run.archive) {
             Some(incident) => drop(open.insert(incident.consumer, incident)),

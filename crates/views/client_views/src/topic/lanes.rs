@@ -50,7 +50,8 @@ pub fn draw_backgrounds(picture: &mut Picture, model: &Model<'_>, layout: &Layou
         picture.add(item);
     }
     if let Some(area) = layout.note {
-        let (shown, total) = (layout.tracks.0, model.readers.len());
+        let shown = layout.tracks.0;
+        let total = model.readers.len();
         let note = tr!("Positions of {shown} of {total} groups and consumers");
         let line = Font::SMALL.text(area.center(), &note).dim().middle().fit(area.width);
         let hidden = total - shown;
@@ -80,7 +81,8 @@ pub fn below_topic(model: &Model<'_>, layout: &Layout<'_>, lane: &Lane<'_>, x: f
 /// color of the consumer that owns it.
 fn tile<'a>(model: &Model<'a>, layout: &Layout<'_>, lane: &Lane<'a>) -> [Part; 2] {
     let log = &lane.log;
-    let (x, slot) = (lane.area.x + 4.0, lane.slot(0));
+    let x = lane.area.x + 4.0;
+    let slot = lane.slot(0);
     let area = Area::new(x, slot.y, lane.row.x - x - 4.0, slot.height);
     if layout.has_full_names {
         let name = model.run.partition_name(log.topic, log.number);
@@ -113,8 +115,8 @@ fn description(model: &Model<'_>, layout: &Layout<'_>, lane: &Lane<'_>) -> Optio
         format!("Replicas: {}", ids(&state.replicas)),
         format!("Isr: {}", ids(&state.isr)),
     ];
-    let (room, size) =
-        (lane.row.width - 8.0, if lane.row.width >= 520.0 { font_size::HEADING } else { font_size::SMALL });
+    let room = lane.row.width - 8.0;
+    let size = if lane.row.width >= 520.0 { font_size::HEADING } else { font_size::SMALL };
     let wordings = [fields.join("   "), fields.join(" "), fields[..2].join(" "), fields[0].clone()];
     let is_selected = brokers::is_selected(&model.input, lane.log.topic, state);
     let line = Font::mono(size).fit(lane.slot(0).at(0.0, 0.5).offset(8.0, 0.0), &wordings, room);
@@ -126,7 +128,8 @@ fn description(model: &Model<'_>, layout: &Layout<'_>, lane: &Lane<'_>) -> Optio
 /// Returns the label "Partition" for a lane, if the picture contains no records at all.
 fn caption(layout: &Layout<'_>, lane: &Lane<'_>) -> Option<Item> {
     layout.contents.filter(|contents| contents.is_filler && layout.lanes.iter().all(|lane| lane.log.final_end == 0))?;
-    let (id, slot) = (format!("next:{}", lane.log.name), lane.slot(0));
+    let id = format!("next:{}", lane.log.name);
+    let slot = lane.slot(0);
     let words = Font::SMALL.text(slot.at(0.0, 0.5), tr!("Partition")).dim();
     slot.holds(words.bounds()).then(|| Item::new(&id).with(words).named(&id, Tone::Dim))
 }
@@ -193,7 +196,8 @@ fn restyle(model: &Model<'_>, layout: &Layout<'_>, lane: &Lane<'_>, mut item: It
     // Replace only the first parts, to keep the strike-through line of an aborted record.
     item.parts.splice(..chip.len(), chip);
     if let Some(contents) = layout.contents {
-        let (content, size) = (lane.content(entry.offset), lane.cells.font_size);
+        let content = lane.content(entry.offset);
+        let size = lane.cells.font_size;
         if let Some(Part { shape: Shape::Text(label), .. }) =
             item.parts.get_mut(2).filter(|_| numbered.is_some() || !contents.has_keys)
         {
@@ -226,8 +230,8 @@ pub fn draw_records(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_
         let is_landing = |entry: &LogRecord| is_newest(entry) && entry.appended.time == model.input.now;
         let card_of = |entry: &LogRecord| layout.producers.of(model.place_of_producer(&entry.record.producer)?);
         let lit = lane.log.records.last().filter(|entry| is_landing(entry)).and_then(|entry| {
-            let (id, tone) =
-                (format!("{}@{}", lane.log.name, entry.offset), model.key_style(logs::key_of(&entry.record)).tone);
+            let id = format!("{}@{}", lane.log.name, entry.offset);
+            let tone = model.key_style(logs::key_of(&entry.record)).tone;
             routes::lit_wire(model, layout, &id, card_of(entry)?, lane.slot(entry.offset), tone)
         });
         lit.into_iter().for_each(|lit| picture.add(lit));

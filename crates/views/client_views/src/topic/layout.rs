@@ -172,7 +172,8 @@ impl<'a> Layout<'a> {
     }
 
     fn stacked(&mut self, model: &Model<'a>, attention: &Attention<'_>, logs: &Logs<'a, '_>, page: Area) {
-        let (layers, heading) = (model.layers, heading_height(model));
+        let layers = model.layers;
+        let heading = heading_height(model);
         let bands = |flow: Flow, width: f32| {
             let producers = Band::of_producers(model, attention, flow, &Cards::default());
             (producers, Band::of_consumers(model, attention, flow, width, None))
@@ -185,7 +186,9 @@ impl<'a> Layout<'a> {
             let listed = bands(Flow::Column, between.width);
             let needed = (listed.0.height() + listed.1.height()).min + heading + logs.least_height() + 2.0 * gap::LARGE;
             if needed <= page.height {
-                (self.has_rails, column, (producers, consumers)) = (true, between, listed);
+                self.has_rails = true;
+                column = between;
+                (producers, consumers) = listed;
             }
         }
         let arrow = match layers.cards {

@@ -30,7 +30,8 @@ const ENTRIES: [Entry; 5] = [
 
 pub fn draw(picture: &mut Picture) {
     let Some(line) = picture.item("outcome").map(Item::position) else { return };
-    let (mut space, mut right) = (Space::between_words(picture), picture.size.width - MARGIN);
+    let mut space = Space::between_words(picture);
+    let mut right = picture.size.width - MARGIN;
     for (name, meaning, sample) in ENTRIES {
         if picture.tone_of(name).is_none() {
             continue;

@@ -65,7 +65,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
 
 /// Fills a record with the color of the member that has acquired or accepted it.
 fn tint(picture: &mut Picture, model: &Model<'_>, lane: &Lane<'_>, record: &InFlightRecord) {
-    let (name, parent) = (format!("offset:{}", record.offset), Some(lane.log.id()));
+    let name = format!("offset:{}", record.offset);
+    let parent = Some(lane.log.id());
     let item = picture.items.iter_mut().find(|item| item.parent == parent && item.tone_as(&name).is_some());
     let fill = match member(model, record) {
         Some(member) => member.tone.shade(Shade::Tint),
@@ -154,7 +155,9 @@ fn mark(
     let holder = member(model, record).filter(|_| record.state == RecordState::Acquired);
     let (icon, tone, state, short) = look(record.state, holder.map_or(Tone::Dim, |holder| holder.tone));
     let name = holder.map(|holder| model.input.subject.label(holder.name));
-    let (slot, state_id, state) = (lane.slot(record.offset), state.english(), state.text());
+    let slot = lane.slot(record.offset);
+    let state_id = state.english();
+    let state = state.text();
     let words = name.map_or(state.to_owned(), |consumer| tr!("acquired by {consumer}"));
     let holder_id = name.map(|name| format!(" by {name}")).unwrap_or_default();
     let mut item =
@@ -193,7 +196,8 @@ fn mark(
             .with_all(member.map(|(consumer, tone)| line(1, &[&tr!("by {consumer}"), consumer], tone)))
             .with_all(delivery.map(|[words, brief]| line(2, &[&words, &brief], Tone::Warn)));
     }
-    let (at, room) = (slot.at(0.5, 1.0).offset(0.0, -10.0), slot.width - 6.0);
+    let at = slot.at(0.5, 1.0).offset(0.0, -10.0);
+    let room = slot.width - 6.0;
     let line = match delivery {
         Some(wordings) => Font::SMALL_BOLD.fit(at, &wordings, room).tone(Tone::Warn),
         None => Font::SMALL.fit(at, &[&words, state, short, ""], room),

@@ -121,7 +121,8 @@ pub fn place_controls(
     offers: &Offers,
     rows: [Area; 2],
 ) -> bool {
-    let (id, name) = (ItemId::producer(&producer.name).to_string(), model.input.subject.label(&producer.name));
+    let id = ItemId::producer(&producer.name).to_string();
+    let name = model.input.subject.label(&producer.name);
     let button = |verbs: &[Verb]| offers.button(&id, name, verbs);
     let entries = libraries(model, &producer.name);
     let switch = (!entries.is_empty()).then(|| {

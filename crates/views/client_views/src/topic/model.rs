@@ -312,7 +312,8 @@ impl<'a> Model<'a> {
         let mut places = SmallMap::new();
         let tones = self.input.consumer_tones();
         for last in &run.last.consumers {
-            let (name, tone) = (&*last.name, tones.of(&last.name));
+            let name = &*last.name;
+            let tone = tones.of(&last.name);
             let now = running.get(name).copied();
             let mut read = reads(last);
             read.extend(now.into_iter().flat_map(reads));
@@ -332,7 +333,8 @@ impl<'a> Model<'a> {
             let group = group_of(last).or(now.and_then(group_of));
             let reader = *places.entry((group.is_some(), group.unwrap_or(name))).or_insert(self.readers.len());
             if reader == self.readers.len() {
-                let (name, is_group) = (group.unwrap_or(name), group.is_some());
+                let name = group.unwrap_or(name);
+                let is_group = group.is_some();
                 self.readers.push(Reader { name, is_group, tone, reads: Reads::new() });
             }
             self.readers[reader].reads.extend(read);
@@ -352,7 +354,9 @@ impl<'a> Model<'a> {
     }
 
     fn is_about_long_stream(&self) -> bool {
-        let (run, subject, topic) = (self.run, self.input.subject, self.topic());
+        let run = self.run;
+        let subject = self.input.subject;
+        let topic = self.topic();
         self.layers.backlog
             && subject.focus.is_none()
             && subject.selection.is_none()
@@ -480,7 +484,8 @@ impl<'a> Model<'a> {
             return None;
         }
         let last = self.run.last.producer(self.producers[producer].name)?;
-        let (subject, own) = (self.input.subject, engine::pipeline::consumer_of(last));
+        let subject = self.input.subject;
+        let own = engine::pipeline::consumer_of(last);
         let may_be_namesake = self.layers.has_brief_cards() && self.topics.len() > 1;
         let is_namesake = |name: &str| may_be_namesake && subject.label(name) == subject.label(&last.name);
         self.consumers.iter().position(|it| Some(it.name) == own || is_namesake(it.name))
@@ -500,7 +505,8 @@ impl<'a> Model<'a> {
 
     /// The places of the readers that have a track under this log.
     pub fn readers_of(&self, log: &Log<'a>) -> impl Iterator<Item = usize> {
-        let (whole, single) = ((log.topic, None), (log.topic, Some(log.number)));
+        let whole = (log.topic, None);
+        let single = (log.topic, Some(log.number));
         let reads = move |reader: &Reader<'a>| reader.reads.contains(&whole) || reader.reads.contains(&single);
         (0..self.readers.len()).filter(move |place| reads(&self.readers[*place]))
     }

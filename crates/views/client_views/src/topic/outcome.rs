@@ -90,7 +90,8 @@ fn failure<'a>(model: &Model<'a>) -> Option<Claim<'a>> {
 /// Returns a claim if a member owns partitions but is not reading them.
 fn stalled<'a>(model: &Model<'a>) -> Option<Claim<'a>> {
     model.consumers.iter().find_map(|consumer| {
-        let (now, wait) = (consumer.now?, consumer.wait.as_ref()?);
+        let now = consumer.now?;
+        let wait = consumer.wait.as_ref()?;
         let membership = now.membership.as_ref().filter(|_| !is_share(now))?;
         let mut members = model.run.snapshot.groups.iter().flat_map(|group| &group.members);
         let held = members.find(|member| member.member == membership.member)?.assigned.len();
@@ -214,7 +215,8 @@ fn unreplicated<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Option<Claim<'a>> {
 
 /// Returns how many records of a log a group has not read, and the consumer that should read them.
 fn unread<'a>(model: &Model<'a>, log: &Log<'a>, reader: usize) -> (u64, Option<&'a ConsumerSnapshot>) {
-    let (name, owner) = (model.readers[reader].name, model.owner(log, reader));
+    let name = model.readers[reader].name;
+    let owner = model.owner(log, reader);
     let mut shares = model.run.snapshot.share_partitions.iter();
     let share = shares.find(|share| log.is(&share.partition) && &*share.group == name);
     let delivered = share.iter().flat_map(|it| &it.in_flight).filter(|it| it.state != RecordState::Available).count();
@@ -247,7 +249,8 @@ fn behind<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Option<Claim<'a>> {
     };
     let readers = (0..model.readers.len()).filter(|it| model.layers.backlog && !model.members(*it).any(is_share));
     let reader = readers.max_by_key(|reader| total(*reader))?;
-    let (total, busy) = (total(reader), polled(reader).filter(|number| *number > 0).count() as u64);
+    let total = total(reader);
+    let busy = polled(reader).filter(|number| *number > 0).count() as u64;
     // A consumer is keeping up if its only remaining record is the one that it is processing.
     if busy == 0 || total == busy {
         return None;
@@ -263,18 +266,22 @@ fn backlog<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Option<Claim<'a>> {
     for log in logs {
         let mut longest = 0;
         for reader in model.readers_of(log).filter(|it| model.members(*it).any(|now| !ignores(now, log.topic))) {
-            let ((lag, owner), (sum, most, slowest)) = (unread(model, log, reader), &mut lags[reader]);
+            let (lag, owner) = unread(model, log, reader);
+            let (sum, most, slowest) = &mut lags[reader];
             *sum += lag;
             longest = lag.max(longest);
             if lag > *most {
-                (*most, *slowest) = (lag, owner);
+                *most = lag;
+                *slowest = owner;
             }
         }
         waiting += longest;
     }
     let started = model.consumers.iter().filter(|consumer| consumer.now.is_some()).map(|consumer| consumer.reader);
     let reader = started.max_by_key(|reader| lags[*reader].0).filter(|reader| lags[*reader].0 > 0)?;
-    let ((.., slowest), title, name) = (lags[reader], model.reader_title(reader), model.readers[reader].name);
+    let (.., slowest) = lags[reader];
+    let title = model.reader_title(reader);
+    let name = model.readers[reader].name;
     let group = model.run.snapshot.group(name);
     let is_open = model.run.snapshot.transactions.iter().any(|transaction| !transaction.partitions.is_empty());
     let is_rebalancing =

@@ -126,8 +126,10 @@ pub fn offers(input: &Input<'_>, producer: &str, send: Option<Command>) -> Offer
 
 /// Returns a producer's status, or `None` if it is running normally.
 pub fn status(input: &Input<'_>, producer: &ProducerSnapshot) -> Option<Status> {
-    let (lost, sent) = (input.run().audit.lost_by(&producer.name), producer.sent_count);
-    let (waiting, failed) = (producer.waiting_count, producer.failed_count);
+    let lost = input.run().audit.lost_by(&producer.name);
+    let sent = producer.sent_count;
+    let waiting = producer.waiting_count;
+    let failed = producer.failed_count;
     let may_confirm = input.subject.may_adjust("commands") && is_running(producer);
     if may_confirm && let Some(confirmation) = confirmation(input, &producer.name) {
         let word = match confirmation {
@@ -258,7 +260,8 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, prod
         Some(_) if layout.is_of_consumer(area) => return,
         Some(now) => now,
     };
-    let (mut card, name) = (Card::new(area, model.may_command()), model.input.subject.label(producer.name));
+    let mut card = Card::new(area, model.may_command());
+    let name = model.input.subject.label(producer.name);
     if !layout.is_beside && area.holds(tray(model, area)) {
         card.reserve(tray(model, area).inset(-4.0, 0.0));
     }

@@ -27,7 +27,8 @@ impl<'a> Racks<'a> {
         for broker in &input.run().snapshot.brokers {
             brokers.entry(broker.rack.as_deref()?).or_default().push(broker);
         }
-        let (most, width) = (brokers.values().map(Vec::len).max()?, (input.size.width - 16.0) / brokers.len() as f32);
+        let most = brokers.values().map(Vec::len).max()?;
+        let width = (input.size.width - 16.0) / brokers.len() as f32;
         let rows = if width >= BESIDE_MIN * most as f32 { 1 } else { most };
         let fits = width >= RACK_MIN && rows <= ROWS_MAX;
         (brokers.len() > 1 && fits).then_some(Racks { brokers, rows })
@@ -41,9 +42,11 @@ impl<'a> Racks<'a> {
     pub fn draw(&self, picture: &mut Picture, area: Area) -> Vec<(&'a BrokerSnapshot, Area)> {
         let mut places = Vec::new();
         for (index, (name, brokers)) in self.brokers.iter().enumerate() {
-            let (frame, id) = (area.column(index, self.brokers.len(), gap::MEDIUM), ItemId::rack(name).to_string());
+            let frame = area.column(index, self.brokers.len(), gap::MEDIUM);
+            let id = ItemId::rack(name).to_string();
             let (head, body) = frame.inset(GAP, 0.0).split_top(TITLE, 0.0);
-            let (body, title) = (body.split_bottom(GAP, 0.0).1, tr!("Rack {rack}", rack = name));
+            let body = body.split_bottom(GAP, 0.0).1;
+            let title = tr!("Rack {rack}", rack = name);
             let words = Font::SMALL_BOLD.text(head.at(0.0, 0.52).offset(6.0, 0.0), &title).fit(head.width - 6.0);
             let shape = Part::rect(frame, 12.0).fill(Tone::Ink.shade(Shade::Wash));
             picture.add(Item::new(&id).with(shape).with(words).named(id, Tone::Ink).label(title));

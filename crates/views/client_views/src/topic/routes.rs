@@ -82,14 +82,17 @@ pub fn waiting_place(layout: &Layout<'_>, card: Area, row: Area) -> Area {
 
 /// Returns the route from a card above the log down to a record's slot.
 fn elbow(layout: &Layout<'_>, card: Area, slot: Area) -> [Point; 4] {
-    let (from, x) = (card.at(0.5, 1.0), slot.center().x);
+    let from = card.at(0.5, 1.0);
+    let x = slot.center().x;
     let y = from.y + (layout.logs.y - from.y) * 0.4;
     [from, point(from.x, y), point(x, y), point(x, layout.logs.y + 2.0)]
 }
 
 /// Like `elbow`, but goes around the right end of a wrapped log to reach a slot on a later line.
 fn detour(layout: &Layout<'_>, card: Area, slot: Area) -> [Point; 5] {
-    let ([from, turn, ..], x, tip) = (elbow(layout, card, slot), layout.logs.right() + 3.0, slot.at(1.0, 0.5));
+    let [from, turn, ..] = elbow(layout, card, slot);
+    let x = layout.logs.right() + 3.0;
+    let tip = slot.at(1.0, 0.5);
     [from, turn, point(x, turn.y), point(x, tip.y), tip]
 }
 
@@ -97,7 +100,8 @@ fn wire(layout: &Layout<'_>, card: Area, row: Area) -> Vec<Point> {
     if let Some(corners) = trunk(layout, card, row) {
         return corners;
     }
-    let (from, to) = (outlet(layout, card), layout.inlet(card, row));
+    let from = outlet(layout, card);
+    let to = layout.inlet(card, row);
     let bend = (to.x - from.x) * 0.45;
     curve([from, from.offset(bend, 0.0), to.offset(-bend * 1.4, 0.0), to])
 }
@@ -111,7 +115,8 @@ fn arrow(layout: &Layout<'_>, card: Area, lane: &Lane<'_>) -> Vec<Point> {
         return corners;
     }
     let goes_back = layout.is_of_consumer(card) && lane.area.center().y < card.y;
-    let (from, next) = (if goes_back { card.at(0.0, 0.15) } else { outlet(layout, card) }, lane.slot(lane.log.end));
+    let from = if goes_back { card.at(0.0, 0.15) } else { outlet(layout, card) };
+    let next = lane.slot(lane.log.end);
     let (edge, tip) = match card.x > layout.logs.x {
         // The arrow enters the log only if the right end is empty. A log drawn to scale shows its record count there.
         true if layout.consumers.shown.is_empty() && lane.row.right() + 8.0 > lane.area.right() => {
@@ -144,9 +149,11 @@ fn used_routes<'a>(model: &Model<'a>, layout: &Layout<'a>) -> Used<'a> {
 /// Returns the corners of a producer's line that runs past the hash calculation, or `None` if no hash is shown.
 fn trunk(layout: &Layout<'_>, card: Area, row: Area) -> Option<Vec<Point>> {
     let room = layout.hashing.filter(|_| !layout.is_beside || card.x < layout.logs.x)?;
-    let (from, to) = (outlet(layout, card), point(layout.logs.x, row.center().y));
+    let from = outlet(layout, card);
+    let to = point(layout.logs.x, row.center().y);
     if !layout.is_beside {
-        let (x, y) = (to.x - 11.0, room.center().y);
+        let x = to.x - 11.0;
+        let y = room.center().y;
         return Some(vec![from, point(from.x, y), point(x, y), point(x, to.y), to]);
     }
     // Shift the vertical lines of neighboring producers, so that they do not overlap.

@@ -40,8 +40,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         picture.add(
             Item::new(format!("bar:{}", log.name)).with(body).omitting(log.end.saturating_sub(log.start), "offset"),
         );
-        let (keys, progress) =
-            (keys(model, lane, bar), progress(model, lane).filter(|_| layout.is_single && !model.layers.backlog));
+        let keys = keys(model, lane, bar);
+        let progress = progress(model, lane).filter(|_| layout.is_single && !model.layers.backlog);
         let is_divided = keys.is_some();
         has_keys |= is_divided;
         keys.into_iter().flatten().chain(progress.into_iter().flatten()).for_each(|part| picture.add(part));
@@ -90,7 +90,8 @@ fn key_counts<'a>(log: &Log<'a>) -> Option<BTreeMap<&'a str, usize>> {
 
 /// Divides a bar by each key's share of the newest records, if the keys are few. Consumers need the bar for their lag.
 fn keys(model: &Model<'_>, lane: &Lane<'_>, bar: Area) -> Option<Vec<Item>> {
-    let (log, counts) = (&lane.log, key_counts(&lane.log)?);
+    let log = &lane.log;
+    let counts = key_counts(&lane.log)?;
     let mut x = bar.x;
     let share = |(key, count): (&str, usize)| {
         let area = Area { x, width: bar.width * count as f32 / log.records.len() as f32, ..bar };
@@ -106,14 +107,16 @@ fn keys(model: &Model<'_>, lane: &Lane<'_>, bar: Area) -> Option<Vec<Item>> {
 
 /// Names the key of most of the newest records of a log that has most of its topic's.
 fn hot_key(model: &Model<'_>, lane: &Lane<'_>, area: Area) -> Option<Item> {
-    let (log, topic) = (&lane.log, model.topics.iter().find(|topic| topic.name == lane.log.topic)?.now?);
+    let log = &lane.log;
+    let topic = model.topics.iter().find(|topic| topic.name == lane.log.topic)?.now?;
     let total: u64 = topic.partitions.iter().map(|partition| partition.log_end_offset).sum();
     if !model.layers.contents || log.end * 2 <= total || topic.partitions.len() == 1 || !model.spans.is_empty() {
         return None;
     }
     let keys = || log.records.iter().filter_map(|entry| logs::key_of(&entry.record));
     let key = keys().find(|key| keys().filter(|other| other == key).count() * 3 > log.records.len() * 2)?;
-    let (id, wordings) = (format!("share:{}:{key}", log.name), [tr!("Hot key: {key}"), key.to_owned()]);
+    let id = format!("share:{}:{key}", log.name);
+    let wordings = [tr!("Hot key: {key}"), key.to_owned()];
     Some(stretch(id, area, Tone::Dim.shade(Shade::Soft), &wordings).named(ItemId::key(key), Tone::Ink))
 }
 
@@ -141,7 +144,8 @@ fn progress<'a>(model: &Model<'a>, lane: &Lane<'a>) -> Option<[Item; 2]> {
         return None;
     }
     let within = |offset: u64| offset.max(log.start).min(log.end);
-    let (committed, owner) = (within(model.committed(reader.name, log).unwrap_or(0)), model.owner(log, 0));
+    let committed = within(model.committed(reader.name, log).unwrap_or(0));
+    let owner = model.owner(log, 0);
     let position = owner.map(|(_, position)| position).filter(|position| *position > 0).map_or(committed, within);
     let tone = owner.map_or(reader.tone, |(place, _)| model.consumers[place].tone);
     let is_twice = model.owners(log, 0).filter(|(_, other)| *other >= position).count() > 1;
@@ -173,7 +177,8 @@ fn progress<'a>(model: &Model<'a>, lane: &Lane<'a>) -> Option<[Item; 2]> {
 
 /// The records that the only reader of a log has yet to read. It has no width while there are none.
 fn lag<'a>(model: &Model<'a>, lane: &Lane<'a>) -> Option<Item> {
-    let (log, mut readers) = (&lane.log, model.readers_of(&lane.log));
+    let log = &lane.log;
+    let mut readers = model.readers_of(&lane.log);
     let reader = readers.next().filter(|_| readers.next().is_none())?;
     let (owner, position) = model.owner(log, reader)?;
     let tone = model.consumers[owner].tone;
@@ -181,7 +186,8 @@ fn lag<'a>(model: &Model<'a>, lane: &Lane<'a>) -> Option<Item> {
     let end = log.high_watermark.min(log.end);
     let polled = model.consumers[owner].now.map_or(0, |now| backlog::unprocessed_in(model, now, log));
     let offsets = committed.unwrap_or(position).saturating_sub(polled).max(log.start).min(end)..end;
-    let (count, area) = (offsets.end - offsets.start, lane.frame(offsets.clone()));
+    let count = offsets.end - offsets.start;
+    let area = lane.frame(offsets.clone());
     let is_marked = model.spans.iter().any(|span| span.is_in(log) && span.offsets.end > offsets.start);
     let mut wordings = Vec::from_iter((!is_marked).then(|| backlog::words(model, count)));
     wordings.extend((!is_marked && model.layers.backlog).then(|| count.to_string()));

@@ -154,7 +154,8 @@ fn replayed_without_group<'a>(
         if reader.is_none() {
             continue;
         }
-        let (partition, new) = (key(partition), *first_offset..first_offset + records.len() as u64);
+        let partition = key(partition);
+        let new = *first_offset..first_offset + records.len() as u64;
         // In offset order, and without overlaps.
         let stretches = read.entry((reader, partition)).or_default();
         let first = stretches.partition_point(|old| old.end < new.start);
@@ -192,7 +193,8 @@ fn judged<'a>(model: &Model<'a>, span: Span<'a>) -> [Span<'a>; 2] {
     let harm = if span.kind.is_unread() { Harm::Skipped } else { Harm::Reprocessed };
     let is_harmed = |offset: u64| model.run.audit.harm_at(span.partition.0, span.partition.1, offset) == Some(harm);
     let Range { start, end } = span.offsets;
-    let (mut low, mut high) = (start, if is_harmed(start) { end } else { start });
+    let mut low = start;
+    let mut high = if is_harmed(start) { end } else { start };
     while low < high {
         let middle = low.midpoint(high);
         (low, high) = if is_harmed(middle) { (middle + 1, high) } else { (low, middle) };
@@ -206,8 +208,10 @@ fn key(partition: &TopicPartition) -> (&str, u32) {
 
 /// No event reports where a reader starts, so this goes by its first read, or by its position until it has read.
 fn skipped<'a>(model: &Model<'a>, readers: &BTreeMap<&str, usize>) -> Vec<Span<'a>> {
-    let (run, mut first_reads) = (model.run, BTreeMap::new());
-    let (mut is_whole, mut has_ended) = (false, false);
+    let run = model.run;
+    let mut first_reads = BTreeMap::new();
+    let mut is_whole = false;
+    let mut has_ended = false;
     let mut reported = vec![0; model.readers.len()];
     for event in run.past.iter().take(EVENTS_MAX) {
         match &event.kind {
@@ -280,7 +284,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
                 continue;
             }
             reached = offsets.end;
-            let (kind, wordings) = (span.kind, span.kind.wordings(span.count()));
+            let kind = span.kind;
+            let wordings = span.kind.wordings(span.count());
             let is_told = model.is_scaled && offsets == span.offsets;
             let parts = lane
                 .by_line(offsets.clone())

@@ -32,7 +32,8 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>) {
         let known = producer.metadata.get(topic.name).into_iter();
         known.for_each(|count| picture.fact(format!("knows.{}", producer.name), count));
     }
-    let (mut readers, mut total_lag) = (Vec::new(), 0);
+    let mut readers = Vec::new();
+    let mut total_lag = 0;
     for consumer in &model.run.snapshot.consumers {
         let positions = consumer.positions.iter().filter(|at| &*at.topic == topic.name);
         let position = positions.map(|at| at.position).reduce(|sum, next| sum + next);
@@ -74,7 +75,9 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>) {
 
 /// Says how many records a topic contains, and how many are on their way to it.
 fn contents(topic: &Topic<'_>, records: u64, in_flight: u64) -> String {
-    let (exists, partitions, topic) = (topic.now.is_some(), words::partitions(topic.logs().count()), topic.name);
+    let exists = topic.now.is_some();
+    let partitions = words::partitions(topic.logs().count());
+    let topic = topic.name;
     match (exists, in_flight) {
         // Translators: {partitions} is a label such as "2 partitions".
         (true, 0) => trn!(

@@ -47,7 +47,8 @@ fn line_up<'a>(
         names = partitions.iter().map(|(_, number)| viewkit::names::short_partition(*number)).collect();
     }
     let kept = if fit(&names) { 0.0 } else { COUNT_WIDTH + gap::SMALL };
-    let (mut tiles, mut rest) = (Vec::new(), Area::around(row.center(), row.width, row.height.min(HEIGHT_MAX)));
+    let mut tiles = Vec::new();
+    let mut rest = Area::around(row.center(), row.width, row.height.min(HEIGHT_MAX));
     for (&partition, name) in partitions.iter().zip(names) {
         if width(&name) + kept > rest.width + 0.1 {
             break;
@@ -97,7 +98,8 @@ pub fn draw_owned(picture: &mut Picture, model: &Model<'_>, place: usize, card: 
     let consumer = &model.consumers[place];
     let now = consumer.now.filter(|now| !model.is_gone(now))?;
     let mut owned = Vec::from_iter(assigned(now).map(|(topic, number, _)| (topic, number)));
-    let (reader, id) = (&model.readers[consumer.reader], ItemId::consumer(consumer.name).to_string());
+    let reader = &model.readers[consumer.reader];
+    let id = ItemId::consumer(consumer.name).to_string();
     let has_lost = model.has_lost_partitions(now);
     let outgoing = handovers::outgoing(model, consumer.name, &owned);
     // An arrow leaves from the end of the row.
@@ -106,7 +108,8 @@ pub fn draw_owned(picture: &mut Picture, model: &Model<'_>, place: usize, card: 
     let all = [owned.clone(), handovers::incoming(model, place)].concat();
     let (tiles, rest) = line_up(model, consumer.reader, &all, &handovers::owned_by_blocker(model, consumer.name), row);
     for (index, tile) in tiles.iter().enumerate() {
-        let (partition, name) = (&tile.name, model.input.subject.label(consumer.name));
+        let partition = &tile.name;
+        let name = model.input.subject.label(consumer.name);
         picture.add(if index >= owned.len() {
             let label = tr!("{consumer} is waiting for {partition}", consumer = name);
             tile.outline(format!("awaited:{}", consumer.name), Tone::Ink).label(label)
@@ -141,7 +144,8 @@ pub fn unowned<'a>(model: &Model<'a>, reader: usize) -> Vec<Partition<'a>> {
 
 /// Draws the partitions that have no owner while their group rebalances.
 pub fn draw_in_transit<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'_>, reader: usize, row: Area) {
-    let (run, group) = (model.run, &model.readers[reader]);
+    let run = model.run;
+    let group = &model.readers[reader];
     let state = run.snapshot.group(group.name).map(|it| it.state);
     if model.is_share_group(reader) || matches!(state, None | Some(GroupState::Empty | GroupState::Dead)) {
         return;

@@ -150,7 +150,8 @@ fn read_deleted(model: &Model<'_>, lane: &Lane<'_>, reader: usize) -> Vec<Range<
 
 impl<'a, 'b> Track<'a, 'b> {
     fn new(model: &'b Model<'a>, lane: &'b Lane<'a>, place: usize, line: usize, area: Area) -> Track<'a, 'b> {
-        let (reader, log) = (&model.readers[place], &lane.log);
+        let reader = &model.readers[place];
+        let log = &lane.log;
         let share = share_of(model, log, reader);
         let committed = if reader.is_group { model.committed(reader.name, log) } else { None };
         let owner = model.owner(log, place).map(|(owner, offset)| (&model.consumers[owner], offset));
@@ -227,7 +228,9 @@ impl<'a, 'b> Track<'a, 'b> {
     ///
     /// If the position or commit marker is missing, the bar takes over its name so that lessons can still refer to it.
     fn bar(&self) -> Item {
-        let (y, left, end) = (self.area.center().y, self.area.x + 4.0, self.x(self.lane.log.end));
+        let y = self.area.center().y;
+        let left = self.area.x + 4.0;
+        let end = self.x(self.lane.log.end);
         let reached = self.reached.map_or(left, |offset| self.x(offset));
         let width = if self.is_labelled() { 5.0 } else { 3.0 };
         let lag = Part::line([point(reached, y), point(end, y)], self.tone.shade(Shade::Vivid), 2.0).dash(Dash::Dotted);
@@ -235,7 +238,8 @@ impl<'a, 'b> Track<'a, 'b> {
         let stretch = |from: f32, to: f32| {
             Part::line([point(from.min(to), y), point(to, y)], trail, width).opacity(if from < to { 1.0 } else { 0.0 })
         };
-        let (mut read, mut from) = (Vec::new(), left);
+        let mut read = Vec::new();
+        let mut from = left;
         if self.lane.log.start > self.lane.first() {
             let under = |it: &Range<u64>| stretch(self.in_slot(it.start, 0.0), self.in_slot(it.end, 0.0).min(reached));
             read.extend(self.read_deleted.iter().map(under));
@@ -273,7 +277,8 @@ impl<'a, 'b> Track<'a, 'b> {
     /// Returns the area and color of the band under the pending records on this line.
     fn band(&self) -> Option<(Area, Tone)> {
         let (offsets, _, tone) = self.pending().filter(|_| self.is_labelled())?;
-        let (left, right) = (self.in_slot(offsets.start, 0.0), self.in_slot(offsets.end - 1, 1.0));
+        let left = self.in_slot(offsets.start, 0.0);
+        let right = self.in_slot(offsets.end - 1, 1.0);
         (left < right).then(|| (Area { x: left, width: right - left, ..self.area.inset(0.0, 5.0) }, tone))
     }
 
@@ -313,7 +318,8 @@ impl<'a, 'b> Track<'a, 'b> {
 
     /// Draws a label such as "lag 3" near the middle of the pending records, avoiding the other markers.
     fn band_label(&self, others: &[Item]) -> Option<Item> {
-        let ((offsets, words, tone), (band, _)) = (self.pending()?, self.band()?);
+        let (offsets, words, tone) = self.pending()?;
+        let (band, _) = self.band()?;
         if self.lane.line_of(offsets.start.midpoint(offsets.end)) != self.line {
             return None;
         }
@@ -335,7 +341,8 @@ impl<'a, 'b> Track<'a, 'b> {
     }
 
     fn arrow_to(&self, offset: u64) -> Part {
-        let (x, top) = (self.x(offset), self.lane.slot(offset).bottom() + 2.0);
+        let x = self.x(offset);
+        let top = self.lane.slot(offset).bottom() + 2.0;
         Part::arrow([point(x, self.area.center().y), point(x, top)], self.tone, 1.75)
     }
 
@@ -348,7 +355,9 @@ impl<'a, 'b> Track<'a, 'b> {
     /// Draws markers at the position and the committed offset. Overlapping labels are moved apart, but markers never
     /// move.
     fn marks(&self, is_terse: bool) -> Vec<Item> {
-        let (mut items, mut taken, y) = (Vec::new(), None, self.area.center().y);
+        let mut items = Vec::new();
+        let mut taken = None;
+        let y = self.area.center().y;
         if let Some((name, label, offset)) = self.position {
             let lag = self.lane.log.high_watermark.saturating_sub(offset.max(self.lane.log.start));
             let mut item = Item::new(format!("position:{}", self.key))
@@ -361,7 +370,8 @@ impl<'a, 'b> Track<'a, 'b> {
             items.push(item.label(tr!("{consumer} is at offset {offset}, lag {lag}", consumer = label)));
         }
         if let Some(offset) = self.committed {
-            let (group, at) = (self.reader.name, point(self.x(offset), y));
+            let group = self.reader.name;
+            let at = point(self.x(offset), y);
             let item = Item::new(format!("committed:{}", self.key)).named(format!("committed:{group}"), self.tone);
             let item = match self.is_labelled() {
                 true => item

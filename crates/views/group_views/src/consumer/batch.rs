@@ -128,8 +128,10 @@ fn fill(model: &Model<'_>, member: &Member<'_>, stage: Stage, slots: &[Area], la
 /// Draws a bracket that connects the polled batch in the log to the consumer's box (card).
 pub fn bracket(picture: &mut Picture, member: &Member<'_>, lane: &Lane<'_>, card: Area) {
     let Some((_, span)) = member.poll.batch.first() else { return };
-    let (span, y) = (lane.area_of(*span), lane.track.bottom() + 10.0);
-    let (middle, brace) = (span.center().x, shapes::bracket(span.x, span.right(), y, -7.0));
+    let span = lane.area_of(*span);
+    let y = lane.track.bottom() + 10.0;
+    let middle = span.center().x;
+    let brace = shapes::bracket(span.x, span.right(), y, -7.0);
     let label = format!("poll() returned {}", units::count(member.batch_size(), "record"));
     let (left, right) = Area { y, height: card.y - y, ..card }.split_left(middle - card.x - 10.0, 20.0);
     let wordings = [label.as_str(), "poll()"];

@@ -72,7 +72,9 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
     let title = |name: &Name| Roster::title_of(trace.subject.label(name));
     let polls = trace.events.iter().filter(|event| matches!(event.kind, EventKind::RecordsRead { .. }));
     let labels_polls = polls.count() <= LABELLED_POLLS_MAX;
-    let (mut beats, mut committed, mut latest) = (Vec::new(), BTreeMap::new(), None);
+    let mut beats = Vec::new();
+    let mut committed = BTreeMap::new();
+    let mut latest = None;
     for event in trace.events.iter().filter(viewkit::poll_timeouts::without_repeats()) {
         let moment = |sentence: String, tone: Tone| Beat::at(event, MOMENT_MILLIS).key_moment(sentence, tone);
         let beat = match &event.kind {

@@ -23,7 +23,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, area:
         return area;
     }
     let (tray, rest) = area.split_left(WIDTH, ARROW);
-    let (title, edge) = (format!("Fetch buffer: {}", units::grouped(count)), tray.at(1.0, 0.5));
+    let title = format!("Fetch buffer: {}", units::grouped(count));
+    let edge = tray.at(1.0, 0.5);
     let item = Item::new(format!("buffer:{}", member.name))
         .with(Part::arrow([edge.offset(5.0, 0.0), edge.offset(ARROW - 5.0, 0.0)], Tone::Faint, 1.3))
         .with(Font::SMALL.text(edge.offset(ARROW / 2.0, -14.0), "poll()").middle());

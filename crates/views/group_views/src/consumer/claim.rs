@@ -79,7 +79,8 @@ impl Claim for ConsumerClaim<'_> {
             }
             Self::Repeating => Outcome::warning("The group is repeating records"),
             Self::AllCommitted { records } => {
-                let (all, verb) = (count(records, "record"), agree(records, "was", "were"));
+                let all = count(records, "record");
+                let verb = agree(records, "was", "were");
                 Outcome::good(format!("{all} {verb} processed once and committed")).or(format!("{all} processed once"))
             }
             Self::Progress { processed: 0, .. } => {

@@ -34,7 +34,8 @@ pub fn library<'a>(member: &'a Member<'_>) -> &'a str {
 }
 
 pub fn switches(model: &Model<'_>) -> Vec<Control> {
-    let (input, first) = (&model.input, &model.members[0]);
+    let input = &model.input;
+    let first = &model.members[0];
     let setting = format!("client.{}", model.group);
     let mut all = Vec::new();
 
@@ -53,14 +54,16 @@ pub fn switches(model: &Model<'_>) -> Vec<Control> {
 
 /// Returns the control for `max.poll.records`. It is shown with the `deadline` layer, or if all actions are enabled.
 fn batch_size(model: &Model<'_>) -> Option<Control> {
-    let (input, setting) = (&model.input, "consumer.max.poll.records");
+    let input = &model.input;
+    let setting = "consumer.max.poll.records";
     let is_wanted = input.subject.options.offers_all_moves || input.subject.names_layer(DEADLINE);
     let current = variation::current(input.run().scenario, setting).filter(|_| is_wanted)?;
     switches::choice(input, setting, POLL_RECORDS, &["10", "100", "500"].map(|size| (size, size)), &current)
 }
 
 fn add_consumer(model: &Model<'_>) -> Option<Control> {
-    let (verb, topic) = (Verb::AddConsumer, &model.logs.first()?.partition.topic);
+    let verb = Verb::AddConsumer;
+    let topic = &model.logs.first()?.partition.topic;
     let offers = Offers::of(&model.input, |state| vec![actions::add_consumer(state, model.group, topic)]);
     let action = offers.action(verb).filter(|_| is_listed(model.input.subject, verb))?;
     let name = Press::of(verb).on(&ItemId::group(model.group).to_string());

@@ -63,20 +63,21 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, lane: &Lane<'_>) {
     if !lane.log.exists {
         return;
     }
-    let (row, partition, flags) = (lane.heading, &lane.log.partition, flags(model, lane));
+    let row = lane.heading;
+    let partition = &lane.log.partition;
+    let flags = flags(model, lane);
     let width_of = |flag: &Flag| (marks::pill_width(&flag.words, font_size::SMALL) - 6.0).min(row.width * 0.38);
     let mut needed: f32 = flags.iter().map(|flag| width_of(flag) + gap::TIGHT).sum();
-    let (name, short) = (
-        model.input.run().partition_name(&partition.topic, partition.partition),
-        names::short_partition(partition.partition),
-    );
+    let name = model.input.run().partition_name(&partition.topic, partition.partition);
+    let short = names::short_partition(partition.partition);
     let name = if name == short { format!("{} {name}", partition.topic) } else { name };
     let room = Area { width: row.width - needed - gap::SMALL, ..row };
     let title = Font::SMALL_BOLD.left(room, &[name, short]);
     let mut taken = vec![title.bounds()];
     picture.add(Item::new(format!("title:{partition}")).with(title));
     for (index, flag) in flags.iter().enumerate() {
-        let (x, width) = (lane.x(flag.offset), width_of(flag));
+        let x = lane.x(flag.offset);
+        let width = width_of(flag);
         let flies_left = index + 1 < flags.len() || (index == 0 && flag.tone == Tone::Accent);
         let wanted = if flies_left { x - width + 1.0 } else { x - 1.0 };
         let area = Area { x: wanted.min(row.right() - needed).max(taken[index].right() + gap::TIGHT), width, ..row };

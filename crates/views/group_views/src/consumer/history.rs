@@ -39,7 +39,8 @@ fn window(steps: &[Step], room: f32) -> Range<usize> {
 
 /// Draws the history, merging consecutive polls if necessary. Returns `None` if it is empty or does not fit.
 pub fn item(model: &Model<'_>, member: &Member<'_>, area: Area) -> Option<Item> {
-    let (mut steps, mut room) = (steps::of(model, member), area.width + ARROW);
+    let mut steps = steps::of(model, member);
+    let mut room = area.width + ARROW;
     if window(&steps, room).len() < steps.len() {
         steps.dedup_by(|next, step| step.absorb(next, Kind::Polls));
     }
@@ -47,14 +48,16 @@ pub fn item(model: &Model<'_>, member: &Member<'_>, area: Area) -> Option<Item> 
         room -= 2.0 * ARROW;
     }
     let range = Some(window(&steps, room)).filter(|range| !range.is_empty() && area.height >= STEP_HEIGHT.0)?;
-    let (shown, count) = (&steps[range.clone()], range.len() as f32);
+    let shown = &steps[range.clone()];
+    let count = range.len() as f32;
     let least: f32 = shown.iter().map(width).sum();
     let padding = ((room - least) / count).min(PADDING_MAX);
     let row =
         Area::around(area.center(), least + padding * count - ARROW, area.height.min(STEP_HEIGHT.1 + TIME_HEIGHT));
     let has_times = row.height >= STEP_HEIGHT.0 + TIME_HEIGHT;
     let mut cell = Area { height: row.height - if has_times { TIME_HEIGHT } else { 0.0 }, ..row };
-    let (mut item, mut words) = (Item::new(format!("history:{}", member.name)), Vec::new());
+    let mut item = Item::new(format!("history:{}", member.name));
+    let mut words = Vec::new();
     for step @ Step { title, detail, tone, .. } in shown {
         cell.width = width(step) + padding - ARROW;
         let line = |words: &str, y: f32| text(cell.center().offset(0.0, y), words).middle();

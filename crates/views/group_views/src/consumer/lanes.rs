@@ -36,7 +36,8 @@ impl<'a> Lane<'a> {
         let is_roomy = area.height >= 80.0;
         let (heading, track) = if is_roomy { area.split_top(24.0, gap::SMALL) } else { area.split_top(16.0, 1.0) };
         let mut cells = track.inset(4.0, if is_roomy { 8.0 } else { 2.0 });
-        let (mut window, length) = (log.extent, log.extent.1 - log.extent.0);
+        let mut window = log.extent;
+        let length = log.extent.1 - log.extent.0;
         let is_scaled = length > PAGED_MAX;
         let is_short = |offset: u64| model.key(&log.partition, offset).is_none_or(|key| key.len() <= 2);
         let is_tight = !is_scaled && window.1 <= 100 && (window.0..window.1).all(is_short);
@@ -97,10 +98,12 @@ impl<'a> Lane<'a> {
 
     /// Draws the processing state as a caption below each range of records.
     pub fn add_captions(&self, picture: &mut Picture) {
-        let (row, mut space) = (Area { y: self.track.bottom() + 7.0, height: 20.0, ..self.track }, Space::unbounded());
+        let row = Area { y: self.track.bottom() + 7.0, height: 20.0, ..self.track };
+        let mut space = Space::unbounded();
         let stretches = || self.log.within(self.window).filter(|it| !self.is_scaled && it.fate != Fate::Unread);
         for stretch in stretches().filter(|it| it.fate.is_harm()).chain(stretches().filter(|it| !it.fate.is_harm())) {
-            let (span, tone) = (self.area_of((stretch.first, stretch.end)), records::tone(stretch.fate));
+            let span = self.area_of((stretch.first, stretch.end));
+            let tone = records::tone(stretch.fate);
             let Pill { area, words } = Pill::near(span.center().x, row, &[records::meaning(stretch.fate)]);
             if let Some(words) = space.place_text([Font::SMALL_BOLD.centered(area, &[words]).tone(tone)]) {
                 let brace = Part::line(shapes::bracket(span.x + 2.0, span.right() - 2.0, row.y, -5.0), tone, 1.3);
@@ -112,7 +115,8 @@ impl<'a> Lane<'a> {
     fn draw_to_scale(&self, picture: &mut Picture, parent: &str) {
         let mut bars = Vec::new();
         for alike in self.log.stretches.chunk_by(|one, next| one.fate == next.fate) {
-            let (fate, area) = (alike[0].fate, self.area_of((alike[0].first, alike[alike.len() - 1].end)));
+            let fate = alike[0].fate;
+            let area = self.area_of((alike[0].first, alike[alike.len() - 1].end));
             let count: u64 = alike.iter().map(|stretch| stretch.count()).sum();
             let label = format!("{} {}", units::grouped(count), records::meaning(fate));
             let wordings = [label.clone(), units::count(count, "record"), units::grouped(count), String::new()];
@@ -133,7 +137,8 @@ fn page(log: &Log, size: u64) -> Span {
     let (start, end) = log.extent;
     let next = log.stretches.iter().rfind(|it| !Fate::PENDING.contains(&it.fate)).map_or(start, |it| it.end);
     let harmed = log.stretches.iter().find(|it| next == end && it.fate.is_harm());
-    let (next, step) = (harmed.map_or(next, |it| it.first), size / 2);
+    let next = harmed.map_or(next, |it| it.first);
+    let step = size / 2;
     let first = start + ((next - start) / step).saturating_sub(1) * step;
     let first = first.min(end.saturating_sub(size)).max(start);
     (first, first + size)

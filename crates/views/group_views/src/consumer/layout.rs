@@ -36,7 +36,8 @@ pub struct Layout {
 
 impl Layout {
     pub fn new(size: Size, model: &Model<'_>) -> Layout {
-        let (logs, members) = (model.logs.len(), model.members.len());
+        let logs = model.logs.len();
+        let members = model.members.len();
         let all = size.area().inset(if size.is_narrow() { 10.0 } else { 20.0 }, 3.0);
         // Troubleshooting exercises need the full table of processed records, because it marks repeated keys.
         let has_column =
@@ -63,7 +64,8 @@ impl Layout {
         shown.order_by_key(|log| model.logs[*log].extent.1 == 0 && (*log > 0 || model.input.subject.focus.is_none()));
         shown.truncate(((height - (CARD * rows_beside(1).min(2)).min) / lane.min) as usize);
         shown.order();
-        let (lanes, rows) = (shown.len(), rows_beside(shown.len()));
+        let lanes = shown.len();
+        let rows = rows_beside(shown.len());
         let zoom = (height / extent((lanes, rows)).preferred).clamp(1.0, 1.25);
         let pitch = lane.at(extent((lanes, rows)).growth_in(height)) * zoom;
         let grid = main.split_bottom(height - lanes as f32 * pitch, 0.0).0;

@@ -96,7 +96,8 @@ fn row(item: Item, model: &Model<'_>, log: &Log, stretch: Stretch, area: Area) -
     let key = (stretch.count() == 1).then(|| model.key(&log.partition, stretch.first)).flatten();
     let is_repeat =
         model.input.subject.symptom.is_some() && key.as_ref().is_some_and(|key| repeats_key(model, log, stretch, key));
-    let (fate, tone) = (stretch.fate, if is_repeat { Tone::Warn } else { records::tone(stretch.fate) });
+    let fate = stretch.fate;
+    let tone = if is_repeat { Tone::Warn } else { records::tone(stretch.fate) };
     let offsets = match stretch.count() {
         1 => stretch.first.to_string(),
         _ => format!("{}–{}", stretch.first, stretch.end - 1),

@@ -61,7 +61,8 @@ fn victims<'a>(subject: &'a Subject, prefix: &'a str) -> impl Iterator<Item = &'
 
 impl<'a> Model<'a> {
     pub fn new(input: Input<'a>, group: &'a str) -> Model<'a> {
-        let (run, focus) = (input.run(), input.subject.focus.as_deref().unwrap_or_default());
+        let run = input.run();
+        let focus = input.subject.focus.as_deref().unwrap_or_default();
         let clients = run.last.consumers.iter().filter(|client| group_of(client) == Some(group));
         let mut members: Vec<_> = clients.map(|client| Member::new(&input, group, &client.name)).collect();
         members.order_by_key(|it| (it.name != focus, victims(input.subject, "consumer:").all(|name| name != it.name)));

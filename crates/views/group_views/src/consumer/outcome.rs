@@ -91,7 +91,8 @@ fn is_about_deadline(model: &Model<'_>) -> bool {
 }
 
 fn progress<'a>(model: &Model<'a>) -> ConsumerClaim<'a> {
-    let (processed, records) = (model.processed_count(), model.record_count());
+    let processed = model.processed_count();
+    let records = model.record_count();
     // Without a committed offset, `auto.offset.reset` decides where the group resumes after a crash.
     let resumes = model.stretches().all(|(log, it)| it.fate != Fate::Uncommitted || log.committed.is_some());
     let can_crash = model.input.shows_future && model.members.iter().any(|member| !member.poll.positions.is_empty());
@@ -122,7 +123,8 @@ fn poll_timeouts(model: &Model<'_>) -> usize {
 }
 
 pub fn describe(picture: &mut Picture, model: &Model<'_>, outcome: &Outcome) {
-    let (done, total) = (model.processed_count(), model.record_count());
+    let done = model.processed_count();
+    let total = model.record_count();
     let share = format!("{} of {}", units::grouped(done), count(total, "record"));
     picture.summary = format!("Group {} has processed {share}. {}", model.group, outcome.sentence());
     let reads = |member: &Member<'_>, log: &Log| {

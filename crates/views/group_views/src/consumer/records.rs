@@ -36,7 +36,8 @@ pub fn meaning(fate: Fate) -> &'static str {
 
 /// Returns a record's shape. It is filled if the record was processed, and dashed if it was or may be skipped.
 pub fn body(area: Area, fate: Fate) -> Part {
-    let (shape, tone) = (Part::rect(area, (area.height.min(area.width) / 4.0).min(9.0)), tone(fate));
+    let shape = Part::rect(area, (area.height.min(area.width) / 4.0).min(9.0));
+    let tone = tone(fate);
     match fate {
         Fate::Unread => shape.fill(Tone::Panel).stroke(Tone::Line, 1.0),
         Fate::Polled => shape.fill(Tone::Panel).stroke(Tone::Faint, 1.0),
@@ -68,7 +69,9 @@ pub fn chip(
     fate: Fate,
     area: Area,
 ) -> Item {
-    let (key, number, room) = (model.key(partition, offset), offset.to_string(), area.width - 2.0);
+    let key = model.key(partition, offset);
+    let number = offset.to_string();
+    let room = area.width - 2.0;
     // If the key does not fit, show the offset instead of a truncated key.
     let written = key.as_ref().filter(|key| Font::SMALL_BOLD.width(key) <= room);
     let name = written.unwrap_or(&number);

@@ -124,11 +124,15 @@ fn add_commit(steps: &mut Vec<Step>, offsets: &[(TopicPartition, u64)], time: Ti
 /// Returns a consumer's history. Commits are taken from the coordinator's events, because clients report some commits
 /// late or not at all.
 pub fn of(model: &Model<'_>, member: &Member<'_>) -> Vec<Step> {
-    let (run, name, mut steps) = (model.input.run(), member.name, Vec::<Step>::new());
+    let run = model.input.run();
+    let name = member.name;
+    let mut steps = Vec::<Step>::new();
     let limit = member.spec.as_ref().and_then(|spec| spec.number(Key::PollRecords));
-    let (mut committed, mut busy_until) = (BTreeMap::new(), 0);
+    let mut committed = BTreeMap::new();
+    let mut busy_until = 0;
     // The partitions in the latest poll, and the partitions that this member most recently owned or read.
-    let (mut in_poll, mut own) = (Vec::new(), Vec::<&TopicPartition>::new());
+    let mut in_poll = Vec::new();
+    let mut own = Vec::<&TopicPartition>::new();
     for event in run.past.iter().filter(viewkit::poll_timeouts::without_repeats()) {
         let time = event.moment.time;
         if let Some((holder, held)) = holding(&event.kind).filter(|it| model.members.iter().any(|one| one.name == it.0))
@@ -161,7 +165,8 @@ pub fn of(model: &Model<'_>, member: &Member<'_>) -> Vec<Step> {
             }
             EventKind::Group(GroupEvent::OffsetsRemoved { group, partitions, .. }) if **group == *model.group => {
                 committed.retain(|partition, _| !partitions.contains(partition));
-                let (kind, detail) = (Kind::Other, "removed".to_owned());
+                let kind = Kind::Other;
+                let detail = "removed".to_owned();
                 steps.push(Step { kind, title: "Offsets", detail, tone: Tone::Bad, time, polled: None });
             }
             other => {

@@ -108,7 +108,8 @@ fn deadline(now: Time, member: &Member<'_>, limit: Duration, area: Area) -> Item
 /// Draws a label that says when the next commit will be sent.
 fn commit(now: Time, member: &Member<'_>, mut area: Area) -> Item {
     let mut item = Item::new(format!("commit:{}", member.name)).named("commit", Tone::Accent).counting();
-    let (is_tall, poll) = (area.height >= TWO_LINES_FROM, &member.poll);
+    let is_tall = area.height >= TWO_LINES_FROM;
+    let poll = &member.poll;
     let mut wordings = match member.commit_order() {
         _ if member.state == ConsumerState::TimedOut => ["Must rejoin before it can commit", "Must rejoin"],
         Some("before") => ["Commits before processing", "Commits first"],

@@ -155,7 +155,8 @@ impl Demand {
             Style::Full => {
                 if self.has_buttons && card.height >= TALL_CARD.height && card.width < 330.0 {
                     let (status, rest) = inner.split_bottom(16.0, gap::TIGHT);
-                    (frame.status, frame.slots) = (Some(status), rest);
+                    frame.status = Some(status);
+                    frame.slots = rest;
                 }
                 let height = if frame.status.is_some() { 26.0 } else { (card.height * 0.42).clamp(24.0, 34.0) };
                 (frame.caption, frame.slots) = frame.slots.split_bottom(height, (card.height / 24.0).min(gap::MEDIUM));
@@ -163,7 +164,8 @@ impl Demand {
                 if self.has_buttons {
                     let is_roomy = inner.width >= if frame.status.is_some() { 144.0 } else { 240.0 };
                     let (buttons, rest) = frame.caption.split_right(if is_roomy { BUTTONS.0 } else { BUTTONS.1 }, 0.0);
-                    (frame.buttons, frame.caption) = (Some(buttons), rest);
+                    frame.buttons = Some(buttons);
+                    frame.caption = rest;
                 }
             }
             Style::Row => {
@@ -225,7 +227,8 @@ impl Demand {
         let most = Area::new(0.0, 0.0, room.width.min(320.0 * self.capacity as f32), room.height.min(280.0));
         let filled = Grid::new(most, self.capacity, self.capacity, gap::LARGE);
         if self.has_records && found.slots.is_some() && filled.score() >= 16.0 {
-            (found.slots, found.has_records) = (Some(filled), true);
+            found.slots = Some(filled);
+            found.has_records = true;
         }
         let spare = room.height - found.slots.map_or(TILE_MAX, |slots| slots.size()).height;
         found.cards.cell.height -= spare.min(found.cards.cell.height - height).max(0.0);

@@ -66,14 +66,16 @@ pub fn draw(settings: &Settings, assignors: &[Assignor], size: Size) -> Picture 
     }
 
     let counts = lanes.iter().flat_map(|lane| positions.iter().map(|position| lane.held(position).len()));
-    let (count, capacity) = (positions.len(), counts.clone().fold(1, usize::max));
+    let count = positions.len();
+    let capacity = counts.clone().fold(1, usize::max);
     let item_count = counts.sum::<usize>() + count * lanes.len();
     let name_width = Font::BODY_BOLD.widest(positions.iter().map(|position| position.label));
     let demand =
         Demand { count, capacity, reserved: capacity, item_count, tile: TILE, name_width, ..Demand::default() };
     let title = if size.is_narrow() { 24.0 } else { 29.0 };
     let zone = |index: usize| all.row(index, lanes.len(), gap::SMALL).split_top(title, 0.0).1;
-    let (arranged, mut picture) = (demand.arrange(zone(0)), Picture { summary, ..Picture::new(size) });
+    let arranged = demand.arrange(zone(0));
+    let mut picture = Picture { summary, ..Picture::new(size) };
     for (index, lane) in lanes.iter().enumerate() {
         let frame = |card: usize| demand.frame(arranged.style, arranged.cards.place(zone(index), card));
         let mut drawn = Picture::new(size);
@@ -90,7 +92,8 @@ pub fn draw(settings: &Settings, assignors: &[Assignor], size: Size) -> Picture 
 }
 
 fn positions<'a>(settings: &'a Settings, lanes: &[Lane<'_>]) -> Vec<CardPosition<'a>> {
-    let (ids, plan) = (settings.history.ids(), &settings.history.step().plan);
+    let ids = settings.history.ids();
+    let plan = &settings.history.step().plan;
     let position = |(place, &label): (usize, &&'a str)| CardPosition {
         label,
         member: plan.member(label),
@@ -134,7 +137,8 @@ impl Lane<'_> {
 
     /// What came of the step, from the longest wording to the shortest.
     fn results(&self) -> Vec<String> {
-        let (outcome, moved) = (self.outcome, self.outcome.moves.len());
+        let outcome = self.outcome;
+        let moved = self.outcome.moves.len();
         let copartition_owners = outcome.copartition_owners(&self.step.plan);
         if outcome.error.is_some() {
             return vec!["The assignor failed".to_owned(), "Failed".to_owned()];
@@ -144,7 +148,8 @@ impl Lane<'_> {
             return vec![format!("{share} partition numbers stay together"), format!("{share} together"), share];
         }
         if self.step.change.is_some() {
-            let (revoked, short) = (outcome.revoked, format!("{moved} moved"));
+            let revoked = outcome.revoked;
+            let short = format!("{moved} moved");
             let long = format!("{} revoked, {short}", units::count(revoked, "partition"));
             return vec![long, format!("{revoked} revoked, {short}"), short];
         }
@@ -197,7 +202,9 @@ impl Lane<'_> {
     }
 
     fn add_card(&self, lane: &mut Picture, position: &CardPosition<'_>, frame: Frame, slots: Option<Grid>) {
-        let (held, label, tone) = (self.held(position), position.label, position.member.map(|_| position.tone));
+        let held = self.held(position);
+        let label = position.label;
+        let tone = position.member.map(|_| position.tone);
         let status = Status { wordings: self.status(position, &held), ..Status::default() };
         let card = Card { label, status: &status, role: None, frame, tone: tone.unwrap_or(Tone::Faint) };
         let spoken = format!("{}: {}. {}", Roster::title_of(label), self.list(&held), status.wordings[0]);
@@ -211,9 +218,11 @@ impl Lane<'_> {
 
     /// The tiles on a card. If the settings ask for it, a line joins partitions that have the same number.
     fn add_tiles(&self, lane: &mut Picture, position: &CardPosition<'_>, room: Area, slots: Grid) {
-        let (plan, mut previous) = (&self.step.plan, None::<(u32, Area)>);
+        let plan = &self.step.plan;
+        let mut previous = None::<(u32, Area)>;
         for (slot, own) in self.held(position).into_iter().enumerate() {
-            let (area, topic) = (slots.place(room, slot), own.topic as usize);
+            let area = slots.place(room, slot);
+            let topic = own.topic as usize;
             let partition = engine::event::TopicPartition {
                 topic: plan.topics[topic].name.as_str().into(),
                 partition: own.partition,

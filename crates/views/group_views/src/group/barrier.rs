@@ -15,7 +15,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, taken: &[
     if model.protocol() != GroupType::Classic || !(model.shows(STATES) || model.is_at_barrier()) {
         return;
     }
-    let (strip, is_closed) = (layout.barrier, model.is_at_barrier());
+    let strip = layout.barrier;
+    let is_closed = model.is_at_barrier();
     let ends = if layout.is_narrow {
         [strip.at(0.5, 0.0), strip.at(0.5, 1.0)]
     } else {
@@ -26,7 +27,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, taken: &[
         let line = Part::line(ends, Tone::Wire, 1.5).dash(Dash::Dotted);
         return picture.add(item.with(line).label(tr!("The barrier is open")).cause());
     }
-    let (awaited, count) = (model.awaited(), model.group.map_or(0, |group| group.members.len()));
+    let awaited = model.awaited();
+    let count = model.group.map_or(0, |group| group.members.len());
     let wordings = match model.state() {
         GroupState::CompletingRebalance => {
             [tr!("Barrier: waiting for the new assignment"), tr!("Barrier: assigning")].map(str::to_owned)

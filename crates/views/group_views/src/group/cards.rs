@@ -23,7 +23,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
 
 /// Draws a compact row of members and their actions, for pictures that show the partitions elsewhere.
 pub fn draw_strip(picture: &mut Picture, model: &Model<'_>, line: Area) {
-    let (count, line) = (model.members.len(), menu::end_with_add_button(picture, model, line));
+    let count = model.members.len();
+    let line = menu::end_with_add_button(picture, model, line);
     picture.add(
         Item::new("coordinator").with(Part::rect(line, 0.0)).label(tr!("Group {group}", group = model.roster.group)),
     );
@@ -45,9 +46,12 @@ fn add(
     frame: Frame,
     first_slot: Option<Area>,
 ) {
-    let (id, tone) = (model.roster.id(member.place), model.roster.tone(member.place));
-    let (area, is_present) = (frame.card, member.has_started && !member.client.has_ended());
-    let (plain, item) = (body(area, is_present.then_some(tone)), Item::new(&id).named(&id, tone));
+    let id = model.roster.id(member.place);
+    let tone = model.roster.tone(member.place);
+    let area = frame.card;
+    let is_present = member.has_started && !member.client.has_ended();
+    let plain = body(area, is_present.then_some(tone));
+    let item = Item::new(&id).named(&id, tone);
     if !member.has_started && !model.input.shows_future {
         return picture.add(item.with(plain));
     }
@@ -82,7 +86,8 @@ fn role(model: &Model<'_>, member: &Member<'_>) -> Option<String> {
 }
 
 fn describe(model: &Model<'_>, member: &Member<'_>, status: &Status) -> String {
-    let (consumer, partitions) = (model.roster.title(member.place), model.ledger.list(&member.held));
+    let consumer = model.roster.title(member.place);
+    let partitions = model.ledger.list(&member.held);
     let owns =
         if member.held.is_empty() { tr!("{consumer} owns no partition") } else { tr!("{consumer} owns {partitions}") };
     format!("{owns}. {}", status.wordings[0])
@@ -109,7 +114,8 @@ pub struct Card<'a> {
 impl Card<'_> {
     /// Adds the caption to a card. Also adds an "Idle" label, or a partition count if there is no space for tiles.
     pub fn fill(&self, item: Item, first_slot: Option<Area>, count: usize) -> Item {
-        let (item, area) = (item.with_all(self.caption()), first_slot.unwrap_or(self.frame.slots));
+        let item = item.with_all(self.caption());
+        let area = first_slot.unwrap_or(self.frame.slots);
         let body = Part::rect(area, (area.height / 4.0).min(10.0));
         let font = Font::bold((area.height * 0.35).clamp(12.0, 16.0));
         let label = |words: &[String]| font.whole(area.center(), words, area.width).filter(|_| area.height >= 15.0);
@@ -171,7 +177,8 @@ impl Card<'_> {
 
     /// Draws a disc with the member's initial. A warning icon replaces the initial if the card also shows the name.
     fn avatar(&self, area: Area, is_named: bool) -> [Part; 2] {
-        let (initial, radius) = (Roster::initial_of(self.label), area.width / 2.0);
+        let initial = Roster::initial_of(self.label);
+        let radius = area.width / 2.0;
         let font = Font::bold(if initial.chars().count() == 1 { radius } else { font_size::SMALL });
         let sign = match self.status.alarm.filter(|_| is_named) {
             Some((icon, _)) => Part::icon(icon, area.center(), radius * 1.1, Tone::Panel),

@@ -44,7 +44,8 @@ fn draw_states(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     }
     let (states, room) = layout.header.split_right(width(&cycle), gap::LARGE);
     picture.add(coordinator(model, layout, room));
-    let (mut rest, mut others) = (states.inset(0.0, 1.0), Item::new("states"));
+    let mut rest = states.inset(0.0, 1.0);
+    let mut others = Item::new("states");
     for (index, &other) in cycle.iter().enumerate() {
         let (area, after) = rest.split_left(pill_width(other), ARROW);
         let arrow = Part::icon(Icon::Arrow, area.at(0.0, 0.5).offset(-ARROW / 2.0, 0.0), 13.0, Tone::Faint);
@@ -103,7 +104,8 @@ fn coordinator(model: &Model<'_>, layout: &Layout, area: Area) -> Item {
             GroupType::Classic => tr!("generation {generation}", generation = group.epoch),
             _ => tr!("epoch {epoch}", epoch = group.epoch),
         });
-    let (group, round) = (tr!("Group {group}", group = name), round(model));
+    let group = tr!("Group {group}", group = name);
+    let round = round(model);
     let strategy = model.group.map(|group| &*group.assignor).filter(|name| !name.is_empty());
     let assignor = strategy.map(|name| tr!("{assignor} assignor", assignor = name));
     let [count, assignor, round] = [&count, &assignor, &round].map(Option::as_deref);
@@ -117,8 +119,8 @@ fn coordinator(model: &Model<'_>, layout: &Layout, area: Area) -> Item {
         join(&[count]),
         String::new(),
     ];
-    let (room, size) =
-        (area.width - 24.0, if model.input.size.is_narrow() { font_size::BODY } else { font_size::HEADING });
+    let room = area.width - 24.0;
+    let size = if model.input.size.is_narrow() { font_size::BODY } else { font_size::HEADING };
     let host = broker.map_or(tr!("Group coordinator").to_owned(), |broker| tr!("Group coordinator on broker {broker}"));
     let label = format!("{host}. {}", details[0]);
     let mut titles = vec![tr!("Group coordinator").to_owned(), tr!("Coordinator").to_owned()];

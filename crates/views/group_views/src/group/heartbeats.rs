@@ -18,9 +18,11 @@ const WIRES_MAX: usize = 16;
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[Area]) {
     let wired = model.members.iter().zip(cards).take(WIRES_MAX);
     let wired = wired.filter(|(member, _)| member.record.or(member.old_record).is_some());
-    let (mut hearts, mut first) = (Vec::new(), None);
+    let mut hearts = Vec::new();
+    let mut first = None;
     for (member, &card) in wired {
-        let (route, tone) = (route(layout, card), model.roster.tone(member.place));
+        let route = route(layout, card);
+        let tone = model.roster.tone(member.place);
         let heart = heart(model, member, &route);
         let wire = match heart {
             Some(_) => Part::arrow(route, tone.shade(Shade::Strong), 1.3),
@@ -46,7 +48,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[
 fn route(layout: &Layout, card: Area) -> Vec<Point> {
     let hub = layout.hub;
     if layout.is_narrow {
-        let (start, x) = (card.at(1.0, 0.5), layout.transit.center().x + 8.0);
+        let start = card.at(1.0, 0.5);
+        let x = layout.transit.center().x + 8.0;
         return vec![start, point(x, start.y), point(x, hub.bottom() + 2.0)];
     }
     let start = card.at(0.5, 0.0);
@@ -65,14 +68,16 @@ fn heart(model: &Model<'_>, member: &Member<'_>, route: &[Point]) -> Option<Item
     let has_coordinator = model.group?.coordinator.is_some();
     let due = member.client.heartbeat_due.filter(|_| member.client.is_running() && has_coordinator)?;
     let share = (1.0 - due.since(model.input.now).0 as f32 / FLIGHT).max(0.0);
-    let (last, mut path) = (route.len() - 1, route.to_vec());
+    let last = route.len() - 1;
+    let mut path = route.to_vec();
     for (end, next) in [(0, 1), (last, last - 1)] {
         path[end] = route[end].toward(route[next], ((RADIUS + 2.0) / route[end].distance(route[next])).min(1.0));
     }
     let length = |points: &[Point]| points.windows(2).map(|leg| leg[0].distance(leg[1])).sum::<f32>();
     let passed =
         |share: f32| (1..last).take_while(|&corner| length(&path[..=corner]) < share * length(&path)).count() + 1;
-    let (at, tone) = (along(&path, share), model.roster.tone(member.place));
+    let at = along(&path, share);
+    let tone = model.roster.tone(member.place);
     let radius = if share > 0.0 { RADIUS + 2.0 } else { RADIUS - 2.0 };
     let name = format!("heartbeat:{}", model.roster.names[member.place]);
     let item = Item::new(format!("{name}:{}", due.0)).with(Part::circle(at, radius).fill(tone.shade(Shade::Tint)));

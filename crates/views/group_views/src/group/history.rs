@@ -21,7 +21,8 @@ const PINS_MAX: usize = 60;
 const RECENT: u64 = 60_000_000;
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
-    let (input, has_future) = (model.input, model.shows(FUTURE));
+    let input = model.input;
+    let has_future = model.shows(FUTURE);
     let (title, rest) = area.split_top(TITLE, 0.0);
     let (ticks, rest) = rest.split_bottom(TICKS, 0.0);
     let has_pins = has_future && rest.height - PINS >= (model.ledger.rows.len() as f32 * 14.5).min(87.0);
@@ -39,11 +40,13 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
     if !input.subject.has_reset || has_future {
         picture.add(seek);
     }
-    let (ledger, roster, shows_future) = (&model.ledger, model.roster, input.shows_future && has_future);
+    let ledger = &model.ledger;
+    let roster = model.roster;
+    let shows_future = input.shows_future && has_future;
     Bars { id: "bars", ledger, roster, axis, area: rows, now: input.now, shows_future }.draw(picture, "history");
     pins.into_iter().for_each(|line| add_pins(picture, model, axis, line));
-    let (x, clock) =
-        (axis.x(input.now), if has_future { messages::duration(input.now.0) } else { tr!("Now").to_owned() });
+    let x = axis.x(input.now);
+    let clock = if has_future { messages::duration(input.now.0) } else { tr!("Now").to_owned() };
     let pill = Pill::near(x, Area { y: ticks.y + 3.0, height: 19.0, ..rows }, &[clock]);
     let space = Space::unbounded().avoiding([pill.area]);
     for (time, label) in axis.ticks(pill.area.center().y).into_iter().filter(|(_, label)| space.is_free(label.bounds()))
@@ -57,8 +60,10 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
 /// The time without an owner in several wordings: since the latest change, if that is only a part of it, and in all.
 fn sums(model: &Model<'_>) -> Vec<String> {
     let cost = |from: Time| model.ledger.cost(from.max(model.counted_from), Time::MAX, model.input.now);
-    let (total, last) = (cost(Time::ZERO), cost(model.latest_change()));
-    let ([long, short], [last_long, last_short]) = (total.phrases(), last.phrases());
+    let total = cost(Time::ZERO);
+    let last = cost(model.latest_change());
+    let [long, short] = total.phrases();
+    let [last_long, last_short] = last.phrases();
     let all = total.total();
     match last.micros {
         _ if total.micros == 0 => Vec::new(),
@@ -75,7 +80,8 @@ fn sums(model: &Model<'_>) -> Vec<String> {
 
 fn heading(model: &Model<'_>, line: Area) -> Item {
     let size = if model.input.size.is_narrow() { font_size::SMALL } else { font_size::BODY };
-    let (sums, has_future) = (sums(model), model.shows(FUTURE));
+    let sums = sums(model);
+    let has_future = model.shows(FUTURE);
     let mut written = sums.iter().map(|sum| Font::SMALL_BOLD.text(line.at(1.0, 0.5), sum).end().tone(Tone::Bad));
     let sum = written.find(|sum| has_future && sum.width() <= line.width - 84.0);
     let room = line.width - sum.as_ref().map_or(0.0, |sum| sum.width() + 4.0);
@@ -106,7 +112,8 @@ fn pin_label(model: &Model<'_>, change: &Change) -> String {
 
 /// Changes of membership get their labels first; handovers get the room that is left.
 fn add_pins(picture: &mut Picture, model: &Model<'_>, axis: Axis, line: Area) {
-    let (input, has_future) = (model.input, model.shows(FUTURE));
+    let input = model.input;
+    let has_future = model.shows(FUTURE);
     let mut changes =
         ownership::changes(&model.activities, |kind| kind.is_pinned() || (has_future && kind != Kind::Other));
     changes

@@ -57,7 +57,8 @@ pub fn choose<'a>(input: &Input<'a>, first: &'a str) -> Vec<Lane<'a>> {
     let groups_of = |own: &Input<'a>| groups(own, first, runs.len() > 1);
     let inputs = runs.chunks(1).map(|runs| Input { runs, ..*input });
     let has_others = inputs.clone().flat_map(|own| groups_of(&own)).any(|group| group != first);
-    let (mut lanes, mut last_number) = (Vec::new(), runs.len());
+    let mut lanes = Vec::new();
+    let mut last_number = runs.len();
     let english_sides = Language::ENGLISH.within(|| titles::of(input, first));
     for (index, (own, side)) in inputs.zip(titles::of(input, first)).enumerate() {
         for (place, group) in groups_of(&own).into_iter().enumerate().take(LANES_MAX / runs.len()) {
@@ -125,7 +126,8 @@ impl<'a> Lanes<'a> {
     }
 
     pub fn draw(mut self) -> (Picture, Outcome) {
-        let (input, count) = (self.input, self.lanes.len());
+        let input = self.input;
+        let count = self.lanes.len();
         let fitted = self.stack((input.size.height - self.height()) / count as f32).fit(self.room.height);
         let section = fitted.sections.into_iter().next().unwrap_or_default();
         let mut picture = Picture::new(input.size);
@@ -168,7 +170,8 @@ impl<'a> Lanes<'a> {
 
     /// Adds the footer: the clock, the button that adds a member, and either a countdown or a legend.
     fn add_footer(&self, picture: &mut Picture, line: Area) {
-        let (input, models) = (self.input, &self.models);
+        let input = self.input;
+        let models = &self.models;
         let mut line = rows::add_clock(picture, input, line);
         if input.subject.may_adjust("commands") {
             if input.runs.len() > 1 {
@@ -189,7 +192,8 @@ fn draw_lane(picture: &mut Picture, lane: &Lane<'_>, model: &Model<'_>, layout: 
         heartbeats::draw(picture, model, layout, &areas);
     }
     // Draw the countdowns in a separate picture, because they are positioned first but must appear on top.
-    let (mut countdowns, mut taken) = (Picture::new(picture.size), Vec::new());
+    let mut countdowns = Picture::new(picture.size);
+    let mut taken = Vec::new();
     if !layout.has_title || (layout.has_badge && !model.input.subject.may_adjust("commands")) {
         taken = waits::draw(&mut countdowns, model, layout.waits, &areas, "");
     }

@@ -62,7 +62,8 @@ pub struct Layout {
 impl Layout {
     /// Chooses the sections and column widths for the group `model`. `models` contains all groups in the picture.
     pub fn new(model: &Model<'_>, models: &[Model<'_>], room: Area) -> Layout {
-        let (subject, is_alone) = (model.input.subject, models.len() == 1);
+        let subject = model.input.subject;
+        let is_alone = models.len() == 1;
         let has_details = model.shows(STATES) || model.shows(EPOCHS);
         let panel = if is_alone { panel_height(model) } else { 0.0 };
         // In a narrow picture, the heartbeat lines run through the area for unowned partitions.
@@ -137,7 +138,8 @@ impl Layout {
     fn place_narrow(&mut self, body: Area) {
         let (line, rest) = body.split_bottom(LINE, gap::SMALL);
         for column in [&mut self.zone, &mut self.barrier, &mut self.transit] {
-            (column.y, column.height) = (rest.y, rest.height);
+            column.y = rest.y;
+            column.height = rest.height;
         }
         (self.add, self.waits) = line.split_left(if self.demand.has_buttons { ADD_WIDTH } else { 0.0 }, gap::MEDIUM);
         self.hub = self.header;
@@ -148,9 +150,11 @@ impl Layout {
     }
 
     fn place_wide(&mut self, (lines, rest): (Area, Area)) {
-        (self.barrier, self.waits) = (lines.split_top(LINE, 0.0).0, Area { y: rest.y - LINE, height: LINE, ..lines });
+        self.barrier = lines.split_top(LINE, 0.0).0;
+        self.waits = Area { y: rest.y - LINE, height: LINE, ..lines };
         for column in [&mut self.zone, &mut self.add] {
-            (column.y, column.height) = (rest.y, rest.height);
+            column.y = rest.y;
+            column.height = rest.height;
         }
         self.hub = match self.has_badge {
             true => Area { x: self.zone.center().x - 125.0, width: 250.0, ..self.header },
@@ -193,7 +197,9 @@ impl Layout {
 }
 
 fn demand(model: &Model<'_>, models: &[Model<'_>], room: Area, has_title: bool) -> Demand {
-    let (subject, count, lanes) = (model.input.subject, model.members.len().max(1), models.len());
+    let subject = model.input.subject;
+    let count = model.members.len().max(1);
+    let lanes = models.len();
     // Use the same tile size for a group in all compared simulation runs.
     let peers = || models.iter().filter(|it| it.roster.group == model.roster.group);
     let alike = || peers().filter(|it| it.members.len() == model.members.len());
@@ -241,7 +247,8 @@ fn panel_height(model: &Model<'_>) -> f32 {
 
 /// Returns the panel's minimum height, which it keeps even if the cards have to shrink.
 fn least_panel_height(model: &Model<'_>) -> f32 {
-    let (size, count) = (model.input.size, model.members.len());
+    let size = model.input.size;
+    let count = model.members.len();
     let is_crowded = count > if size.is_narrow() { 3 } else { 6 } || size.height < 370.0;
     match model.shows(FUTURE) || Aspect::of(model.input.subject) != Aspect::Ownership {
         true => size.height * if is_crowded { 0.345 } else { 0.43 },

@@ -75,7 +75,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
 
 /// A member's track with its percentage. It is filled here unless segments lie on it.
 fn bar(model: &Model<'_>, member: &Member<'_>, load: f32, track: Area, is_divided: bool) -> Item {
-    let (id, tone) = (format!("load:{}", model.roster.names[member.place]), model.roster.tone(member.place));
+    let id = format!("load:{}", model.roster.names[member.place]);
+    let tone = model.roster.tone(member.place);
     let lane = Part::rect(track, 6.0);
     let item = Item::new(&id).named(id, tone);
     if !member.has_started {

@@ -144,7 +144,8 @@ pub fn height(size: Size) -> f32 {
 }
 
 pub fn draw(input: &Input<'_>, group: &str) -> (Picture, Outcome) {
-    let (run, size) = (input.run(), input.size);
+    let run = input.run();
+    let size = input.size;
     let count = partition_count(run.last);
     let number = partition_for(group, count as u32) as usize;
     let lookup =
@@ -191,7 +192,8 @@ fn add_formula(picture: &mut Picture, lookup: &Lookup<'_>, area: Area) -> Area {
         ("modulo", 0.25, LookupPhase::Modulo, format!("abs % {}", lookup.count), lookup.number.to_string()),
     ];
     let gap = (area.width * 0.045).max(14.0);
-    let (mut rest, mut before) = (area, None::<Area>);
+    let mut rest = area;
+    let mut before = None::<Area>;
     for (name, share, phase, caption, value) in stations {
         let (card, after) = rest.split_left((area.width - gap * 2.0) * share, gap);
         let heading = Font::SMALL.text(card.at(0.5, 0.27), &caption).mono().dim().middle().fit(card.width - 4.0);
@@ -208,7 +210,8 @@ fn add_formula(picture: &mut Picture, lookup: &Lookup<'_>, area: Area) -> Area {
             let item = if phase == LookupPhase::Id { item.cause() } else { item };
             picture.add(item.enters_from(before.unwrap_or(card).at(0.5, 0.67)));
         }
-        (rest, before) = (after, Some(card));
+        rest = after;
+        before = Some(card);
     }
     before.unwrap_or(area)
 }
@@ -219,7 +222,9 @@ fn hash(group: &str) -> String {
 
 /// Adds the facts and the summary, and returns the claim.
 fn describe(picture: &mut Picture, lookup: &Lookup<'_>) -> GroupClaim<'static> {
-    let (group, number, leader) = (lookup.group, lookup.number, lookup.leader(lookup.number));
+    let group = lookup.group;
+    let number = lookup.number;
+    let leader = lookup.leader(lookup.number);
     let groups = lookup.input.run().snapshot.groups.iter();
     let neighbors = groups.filter(|other| other.partition as usize == number && &*other.group != group);
     let neighbors: Vec<&str> = neighbors.map(|other| &*other.group).collect();

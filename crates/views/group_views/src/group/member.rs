@@ -98,7 +98,8 @@ impl Member<'_> {
 
 /// Every member of the roster, without its partitions.
 pub fn all<'a>(model: &Model<'a>) -> Vec<Member<'a>> {
-    let (run, roster) = (model.input.run(), model.roster);
+    let run = model.input.run();
+    let roster = model.roster;
     let clients = clients(run.snapshot, roster.group);
     let records = || model.group.into_iter().flat_map(|group| &group.members);
     let by_id: BTreeMap<&str, _> = sorting::map(records().map(|record| (&*record.member, record)));

@@ -192,7 +192,8 @@ impl<'a> Model<'a> {
             if removal < span.to && removal <= now && members[owner].record.is_none() {
                 // The wait began when the member stopped reading.
                 let stall = row.stalls.iter().find(|stall| stall.to == removal);
-                let (since, unowned_since) = (span.from, Some(stall.map_or(removal, |stall| stall.from)));
+                let since = span.from;
+                let unowned_since = Some(stall.map_or(removal, |stall| stall.from));
                 return Ownership { since, unowned_since, origin: span.owner, ..Ownership::default() };
             }
             return Ownership { owners: span.owners().collect(), since: span.from, ..Ownership::default() };

@@ -198,19 +198,22 @@ fn shortfall<'a>(model: &Model<'a>) -> Option<GroupClaim<'a>> {
     let started = || model.members.iter().filter(|it| it.has_started && is_named(model.input.subject, APPLICATIONS));
     let held = |name: &str| started().filter(|own| name_of(own) == name).map(|own| own.held.len()).sum::<usize>();
     let application = started().rev().map(name_of).min_by_key(|name| held(name))?;
-    let (read, partitions) = (held(application), model.ledger.count());
+    let read = held(application);
+    let partitions = model.ledger.count();
     (read < partitions).then_some(GroupClaim::SharedGroupId { application, read, partitions })
 }
 
 /// Returns a headline if one member has at least two partitions more than another.
 fn uneven<'a>(model: &Model<'a>, run: Option<&'a str>) -> Option<GroupClaim<'a>> {
     let ends = [model.joined().max_by_key(|it| it.held.len())?, model.joined().min_by_key(|it| it.held.len())?];
-    let ([most, fewest], owners) = (ends.map(|it| it.held.len()), ends.map(|it| model.roster.label(it.place)));
+    let [most, fewest] = ends.map(|it| it.held.len());
+    let owners = ends.map(|it| model.roster.label(it.place));
     (most > fewest + 1).then_some(GroupClaim::Uneven { run, most, fewest, owners })
 }
 
 fn reading<'a>(model: &Model<'a>) -> GroupClaim<'a> {
-    let (input, partitions) = (model.input, model.ledger.count());
+    let input = model.input;
+    let partitions = model.ledger.count();
     let unread = |member: &Member<'_>| member.held.iter().filter_map(|&row| model.pile(row)).sum::<u64>();
     if let Some(slow) = model.members.iter().find(|member| member.is_slow && unread(member) >= BEHIND) {
         return GroupClaim::FallingBehind { consumer: model.roster.label(slow.place) };

@@ -85,8 +85,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
     picture.fact("cooperative", cooperative);
     let (title, area) = area.split_top(rows::TITLE + 2.0, gap::TIGHT);
     let title = rows::add_clock(picture, model.input, title);
-    let (size, pill_width) =
-        (if model.input.size.is_narrow() { font_size::BODY } else { font_size::HEADING }, marks::pill_width);
+    let size = if model.input.size.is_narrow() { font_size::BODY } else { font_size::HEADING };
+    let pill_width = marks::pill_width;
     let room = title.width - pill_width(COOPERATIVE, size);
     // Translators: The name of an assignor or a protocol follows. The label may end with a colon.
     let lead = Font::bold(size).fit(title.at(0.0, 0.5), &[tr!("The group uses"), tr!("Group:"), ""], room);
@@ -115,7 +115,8 @@ fn add_row(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, used: 
         (ways.area, room) = room.split_right(ways.natural_width(), gap::MEDIUM);
         picture.controls.push(ways);
     }
-    let (names, end) = (supported(model, member), room.at(1.0, 0.5));
+    let names = supported(model, member);
+    let end = room.at(1.0, 0.5);
     let size = if room.height >= 28.0 && room.width >= 400.0 { font_size::LARGE } else { font_size::SMALL };
     let lead = (room.width >= 480.0)
         .then(|| text(room.at(0.0, 0.5).offset(8.0, 0.0), tr!("supports" as "before a list of assignors")).dim());
@@ -143,8 +144,8 @@ fn add_row(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, used: 
         _ => [tr!("Eager: revokes everything"), tr!("Eager"), ""],
     };
     let note = Font::bold(size).fit(end, &manner, room.width).end();
-    let (consumer, protocols) =
-        (model.roster.title(member.place), messages::list(names.iter().map(|it| translated(it))));
+    let consumer = model.roster.title(member.place);
+    let protocols = messages::list(names.iter().map(|it| translated(it)));
     let label = format!("{} {}", tr!("{consumer} supports {protocols}."), manner[0]);
     picture.add(row.with_all(lead).with(note).label(label).inside("protocol"));
 }

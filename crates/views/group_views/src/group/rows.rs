@@ -51,7 +51,8 @@ pub fn add(picture: &mut Picture, model: &Model<'_>, shown: &[&Member<'_>], area
         false => model.roster.title(member.place),
     };
     let widest = shown.iter().map(|member| Font::BODY_BOLD.width(&name(member))).fold(0.0, f32::max);
-    let (mut labels, mut rooms) = (Item::new("rows"), Vec::new());
+    let mut labels = Item::new("rows");
+    let mut rooms = Vec::new();
     for (index, member) in shown.iter().enumerate() {
         let (left, room) = area.row(index, count, 0.0).split_left(widest.min(area.width * 0.45), gap::MEDIUM);
         let label = text(left.at(0.0, 0.5), name(member)).bold().tone(model.roster.tone(member.place));

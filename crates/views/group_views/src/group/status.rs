@@ -124,7 +124,9 @@ fn activity(model: &Model<'_>, member: &Member<'_>) -> Status {
 
 /// What sets a member apart: that it leads, its subscription, or its configs. `usual` is for a card without room.
 fn remark(model: &Model<'_>, member: &Member<'_>, usual: &str) -> Option<Status> {
-    let (group, record, is_classic) = (model.group?, member.record?, member.client.is_classic);
+    let group = model.group?;
+    let record = member.record?;
+    let is_classic = member.client.is_classic;
     let topics = Vec::from_iter(record.topics.iter().map(|topic| &**topic)).join(", ");
     let is_mixed = model.joined().any(|other| other.client.is_classic != is_classic);
     let client = model.input.run().snapshot.consumer(model.roster.names[member.place]);
@@ -191,7 +193,8 @@ fn in_callback(model: &Model<'_>, member: &Member<'_>) -> Option<Status> {
 
 fn processing(model: &Model<'_>, member: &Member<'_>) -> Option<Status> {
     let record = member.client.record?;
-    let (offset, count) = (record.offset, record.delivery_count);
+    let offset = record.offset;
+    let count = record.delivery_count;
     let partition = model.ledger.label(model.ledger.place(&record.partition)?);
     let long = tr!("Processing offset {offset} of {partition}");
     Some(match count {

@@ -59,7 +59,9 @@ pub fn is_numbered(group: &str) -> bool {
 ///
 /// The longest description includes the group's name, unless `title` already contains it.
 fn wordings(model: &Model<'_>, title: &str) -> Vec<String> {
-    let (group, topics, [long, short]) = (model.roster.group, model.ledger.topic_names(), result(model));
+    let group = model.roster.group;
+    let topics = model.ledger.topic_names();
+    let [long, short] = result(model);
     let read = format!("{}: {long}", topics::list(&topics));
     let named = (!is_numbered(group) && !title.ends_with(group)).then(|| format!("{} · {read}", tr!("Group {group}")));
     let of_topics = named.into_iter().chain([read, format!("{}: {short}", messages::list(&topics))]);

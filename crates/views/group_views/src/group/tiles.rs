@@ -114,7 +114,8 @@ impl Slots {
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, slots: &Slots) {
     let latest = (layout.has_title || model.marks_moves()).then(|| model.latest_change());
     for (card, (member, slots)) in model.members.iter().zip(&slots.0).enumerate() {
-        let (tone, name) = (model.roster.tone(member.place), model.roster.names[member.place]);
+        let tone = model.roster.tone(member.place);
+        let name = model.roster.names[member.place];
         let mut outlines = Vec::new();
         for (index, &(row, content)) in slots.iter().enumerate() {
             let Some(mut slot) = layout.slot(card, index) else { continue };
@@ -185,8 +186,10 @@ fn inflow<'a>(model: &Model<'a>, member: usize, row: usize, tile: Area, area: Ar
 
 /// A tile on a card. It is marked if it has moved or was added `since` a change of membership.
 fn resting(model: &Model<'_>, layout: &Layout, member: usize, row: usize, area: Area, since: Option<Time>) -> Item {
-    let (place, partition) = (&model.partitions[row], &model.ledger.rows[row].partition);
-    let (is_loading, tone) = (place.loader.is_some(), model.roster.tone(member));
+    let place = &model.partitions[row];
+    let partition = &model.ledger.rows[row].partition;
+    let is_loading = place.loader.is_some();
+    let tone = model.roster.tone(member);
     let moved = since.filter(|since| model.has_moved(row, *since));
     let origin = moved.and_then(|since| model.ledger.rows[row].owner_before(since.max(model.counted_from)));
     let mut recent = model.past().iter().rev().take_while(|it| since.is_some() && !it.kind.is_change());
@@ -234,9 +237,11 @@ fn annotated(inscription: &TileLabel<'_>, area: Area) -> Option<[Text; 2]> {
     let size = if inscription.name == inscription.short { font_size::HEADING } else { font_size::SMALL };
     let mut name = Font::bold(size).text(area.center(), &inscription.name).middle();
     if name.width() + note.width() + 16.0 <= area.width {
-        (name.at.x, note.at.x) = (area.x + 8.0 + name.width() / 2.0, area.right() - 6.0 - note.width() / 2.0);
+        name.at.x = area.x + 8.0 + name.width() / 2.0;
+        note.at.x = area.right() - 6.0 - note.width() / 2.0;
     } else {
-        (name.at.y, note.at.y) = (name.at.y - 7.5, note.at.y + 9.0);
+        name.at.y = name.at.y - 7.5;
+        note.at.y = note.at.y + 9.0;
     }
     area.holds(name.bounds().union(note.bounds())).then_some([name, note])
 }
@@ -244,7 +249,8 @@ fn annotated(inscription: &TileLabel<'_>, area: Area) -> Option<[Text; 2]> {
 /// The fullest name that fits, with its note. A name that is too wide becomes a number below its topic.
 fn labels(inscription: &TileLabel<'_>, area: Area, is_bold: bool) -> [Text; 2] {
     let TileLabel { partition, name, short, .. } = inscription;
-    let (number, bare) = (names::short_partition(partition.partition), partition.partition.to_string());
+    let number = names::short_partition(partition.partition);
+    let bare = partition.partition.to_string();
     let large = (area.height * 0.38).max((area.height / 2.0).min(15.0)).clamp(12.0, 30.0).round();
     let forms = [
         ("", name, if name == short { large } else { font_size::SMALL }),

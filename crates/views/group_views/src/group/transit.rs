@@ -69,7 +69,8 @@ fn places(model: &Model<'_>, layout: &Layout, room: Area, flights: &mut [Flight]
         return (grid.cell.height >= 4.0).then(|| (0..flights.len()).map(|index| grid.place(room, index)).collect());
     }
     let along = |at: Point| layout.turn(at).x;
-    let (start, length) = (along(room.at(0.0, 0.0)), along(point(grid.cell.width, grid.cell.height)));
+    let start = along(room.at(0.0, 0.0));
+    let length = along(point(grid.cell.width, grid.cell.height));
     let wish = |flight: &Flight| {
         let from = flight.from.or(flight.to).map_or(start, |(slot, _)| along(slot.center()));
         let to = flight.to.filter(|_| !model.is_at_barrier()).map_or(from, |(slot, _)| along(slot.center()));
@@ -115,7 +116,8 @@ fn trails(model: &Model<'_>, layout: &Layout, flight: &Flight, tile: Area) -> Ve
 fn route(layout: &Layout, slot: Area, tile: Area) -> Vec<Point> {
     let top = point(slot.center().x, slot.y.min(layout.barrier.bottom() + 16.0) - 3.0);
     let start = layout.turn(if layout.is_narrow { slot.at(1.0, 0.5).offset(3.0, 0.0) } else { top });
-    let (center, near) = (layout.turn(tile.center()), layout.turn(tile.at(0.0, 1.0)));
+    let center = layout.turn(tile.center());
+    let near = layout.turn(tile.at(0.0, 1.0));
     let half = (near.x - center.x).abs();
     let reach = (start.x - center.x).clamp(-half, half);
     let is_opposite = (start.x - center.x).abs() < half + 4.0;
@@ -126,7 +128,8 @@ fn route(layout: &Layout, slot: Area, tile: Area) -> Vec<Point> {
 
 /// Draws a single tile that shows the number of unowned partitions.
 fn pile(model: &Model<'_>, layout: &Layout, room: Area, rows: &[usize]) -> Item {
-    let (width, height) = (room.width.min(68.0), room.height.min(44.0));
+    let width = room.width.min(68.0);
+    let height = room.height.min(44.0);
     let center = if layout.is_narrow { room.center() } else { point(room.x + width / 2.0, room.center().y) };
     let area = Area::around(center, width, height);
     let count = Font::bold(font_size::HEADING).centered(area, &[rows.len().to_string()]).tone(Tone::Panel);
@@ -140,7 +143,8 @@ fn pile(model: &Model<'_>, layout: &Layout, room: Area, rows: &[usize]) -> Item 
 
 /// Draws a note on how long the partitions in `rows` have been paused. It avoids the areas in `taken`.
 fn note(model: &Model<'_>, layout: &Layout, rows: &[usize], taken: &[Area]) -> Item {
-    let (room, now) = (layout.transit, model.input.now);
+    let room = layout.transit;
+    let now = model.input.now;
     // This fixed, invisible anchor stops the note from sliding across the tiles when it changes.
     let anchor = Part::rect(Area::around(room.center(), 0.0, 0.0), 0.0);
     let item = Item::new("unowned").with(anchor).named("unowned", Tone::Bad).counting();

@@ -285,7 +285,8 @@ pub fn activities<'a>(
             (None, _) => kind = Kind::Other,
             (Some(member), Kind::Leaves) if is_gone[member] => kind = Kind::Other,
             (Some(member), Kind::Leaves) if stays(&event.kind, is_static[member]) => {
-                (kind, is_gone[member]) = (Kind::ShutsDown, true);
+                kind = Kind::ShutsDown;
+                is_gone[member] = true;
             }
             (Some(member), Kind::Leaves | Kind::Crashes) => is_gone[member] = true,
             (Some(member), Kind::Joins | Kind::Gets) => is_gone[member] = false,

@@ -31,7 +31,8 @@ impl Axis {
     /// The time bar's window with a short lead-in, so that the first frame already shows who owns what.
     /// The lead-in leaves out a rebalance that was over before the window began.
     pub fn new(input: &Input<'_>, group: &str) -> Axis {
-        let (from, to) = (input.window.0.min(input.now), input.window.1.max(input.now));
+        let from = input.window.0.min(input.now);
+        let to = input.window.1.max(input.now);
         let to = to.max(Time(from.0.saturating_add(Duration::from_secs(1).0)));
         let from = unfinished_join(input, group, from).unwrap_or(from);
         let lead_in = Time(from.0.saturating_sub(to.since(from).0 / 6));

@@ -50,7 +50,8 @@ fn band_size(ledger: &Ledger, height: f32) -> usize {
 /// "P0", "P0, P1", "P0–P3"; with several topics "orders-0" and "orders-0–3", unless that is too long.
 fn band_label(ledger: &Ledger, first: usize, size: usize) -> String {
     let last = (first + size).min(ledger.rows.len()) - 1;
-    let (start, end) = (&ledger.rows[first].partition, &ledger.rows[last].partition);
+    let start = &ledger.rows[first].partition;
+    let end = &ledger.rows[last].partition;
     let is_named = !ledger.has_short_names && start.topic == end.topic && start.topic.len() <= TOPIC_LENGTH_MAX;
     let names = if is_named {
         [start.to_string(), end.partition.to_string()]
@@ -67,7 +68,8 @@ fn band_label(ledger: &Ledger, first: usize, size: usize) -> String {
 impl Bars<'_> {
     /// The room that the labels of rows need, if all rows share this height.
     pub fn gutter(ledger: &Ledger, height: f32) -> f32 {
-        let (count, step) = (ledger.rows.len(), band_size(ledger, height));
+        let count = ledger.rows.len();
+        let step = band_size(ledger, height);
         let labels = (0..count.min(ROWS_MAX)).step_by(step).map(|row| band_label(ledger, row, step));
         Font::SMALL.widest(labels.chain([count.to_string()])) + 7.0
     }
@@ -120,7 +122,8 @@ impl Bars<'_> {
 
     /// The first row and the area of each band that has room for a label.
     fn bands(&self) -> impl Iterator<Item = (usize, Area)> {
-        let (count, step) = (self.ledger.rows.len(), band_size(self.ledger, self.area.height));
+        let count = self.ledger.rows.len();
+        let step = band_size(self.ledger, self.area.height);
         let row = move |index: usize| self.area.row(index.min(count - 1), count, 0.0);
         let bands = (0..count).step_by(step).map(move |first| (first, row(first).union(row(first + step - 1))));
         bands.filter(|(_, band)| band.height >= LINE - 0.1)
@@ -146,14 +149,16 @@ impl Bars<'_> {
 
     /// The part of an interval that has passed by `until`. Its width depends on nothing but its length.
     pub fn extent(&self, row: usize, (from, to): (Time, Time), until: Time) -> Area {
-        let (lane, left) = (self.lane(row), self.axis.x(from.min(until)));
+        let lane = self.lane(row);
+        let left = self.axis.x(from.min(until));
         let width = (self.axis.x(to.min(until)) - left).max(if from <= until { WIDTH_MIN } else { 0.0 });
         Area { x: left.min(lane.right() - width), width, ..lane }
     }
 
     /// Spans that have not begun are there with no width, so that a row keeps its parts and grows smoothly.
     fn parts(&self, index: usize, row: &Row, until: Time) -> Vec<Part> {
-        let (mut parts, radius) = (Vec::new(), if self.pitch() >= LINE { 3.0 } else { 0.0 });
+        let mut parts = Vec::new();
+        let radius = if self.pitch() >= LINE { 3.0 } else { 0.0 };
         for span in self.spans(row) {
             let area = self.extent(index, (span.from, span.to), until);
             let count = span.owners().count().min(SHARERS_MAX);
@@ -173,7 +178,8 @@ impl Bars<'_> {
 
     /// An item for each pause that all rows of a band share. It says how long the pause has lasted, if that fits.
     fn durations(&self, space: &mut Space) -> Vec<Item> {
-        let (step, mut items) = (band_size(self.ledger, self.area.height), Vec::new());
+        let step = band_size(self.ledger, self.area.height);
+        let mut items = Vec::new();
         let length = |pause: &Pause| messages::duration(pause.to.min(self.now).since(pause.from).0);
         for (first, band) in self.bands() {
             let rows = Vec::from_iter(self.ledger.rows[first..].iter().take(step).map(|row| self.pauses(row)));
@@ -279,7 +285,8 @@ impl Bars<'_> {
     fn describe(&self, row: &Row) -> String {
         let past: Vec<&Span> = self.spans(row).iter().filter(|span| span.from <= self.now).collect();
         let phrase = |span: &&Span| {
-            let (owners, end) = (self.roster.list(&Vec::from_iter(span.owners())), span.to.min(self.now));
+            let owners = self.roster.list(&Vec::from_iter(span.owners()));
+            let end = span.to.min(self.now);
             let since = |from: Time| messages::duration(end.since(from).0);
             match (span.owner, row.keeper(span, self.now), row.owned_until(span)) {
                 (Some(_), _, removal) if removal < end => {

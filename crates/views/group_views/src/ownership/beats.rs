@@ -37,14 +37,16 @@ pub fn beats(trace: &Trace<'_>, pace: Pace) -> Vec<Beat> {
             |kind: Kind| matches!(kind, Kind::Gets | Kind::IsRemoved) || (kind.lifts() && kind != Kind::Crashes);
         let hands_over = motion.iter().any(|activity| moves(activity.kind));
         let millis = if hands_over { pace.handover } else { pace.other };
-        let (first, last) = (beats.len(), beats.len() + motion.len() - 1);
+        let first = beats.len();
+        let last = beats.len() + motion.len() - 1;
         beats.extend(motion.iter().map(|activity| Beat::at(activity.event, millis).joined(true)));
         beats[first].is_joined = false;
         beats[last].key_moment = key_moment(motion, &roster, pace);
         let gets = motion.iter().filter(|activity| activity.kind == Kind::Gets);
         let count: usize = gets.map(|activity| activity.partitions.len()).sum();
         if let Some(millis) = pace.turn.filter(|_| (2..=TURNS_MAX).contains(&count)) {
-            let (event, waiting) = (motion[motion.len() - 1].event, count as u8 - 1);
+            let event = motion[motion.len() - 1].event;
+            let waiting = count as u8 - 1;
             beats[last].cue.phase = waiting;
             beats.extend((0..waiting).rev().map(|phase| Beat::at(event, millis).phase(phase)));
         }
@@ -55,7 +57,9 @@ pub fn beats(trace: &Trace<'_>, pace: Pace) -> Vec<Beat> {
 
 /// How many of the first activities make one motion.
 fn motion_length(activities: &[Activity<'_>]) -> usize {
-    let (mut lifts, mut lands, mut joins) = (false, false, false);
+    let mut lifts = false;
+    let mut lands = false;
+    let mut joins = false;
     let ends = |activity: &Activity<'_>| {
         let turns = (activity.kind.lifts() && (lands || joins)) || (activity.kind == Kind::Gets && lifts);
         lifts |= activity.kind.lifts();

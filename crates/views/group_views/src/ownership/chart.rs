@@ -14,7 +14,8 @@ const COLUMNS_MAX: usize = 160;
 
 /// Adds the chart in the place of the bars.
 pub fn draw(bars: &Bars<'_>, picture: &mut Picture, parent: &str) {
-    let (area, total) = (bars.area, bars.ledger.rows.len());
+    let area = bars.area;
+    let total = bars.ledger.rows.len();
     let is_red = |cause| matches!(cause, Cause::NoOwner | Cause::Loading);
     let lane = Item::new(format!("{}:lanes", bars.id)).with(Part::rect(area, 3.0).fill(Tone::Ink.shade(Shade::Trace)));
     let ahead = bars.shows_future.then(|| columns(bars, bars.axis.to, is_red)).into_iter().flatten();
@@ -60,7 +61,8 @@ pub fn draw(bars: &Bars<'_>, picture: &mut Picture, parent: &str) {
 
 /// The columns up to `until`. Each counts the partitions that pause within it for a wanted cause.
 fn columns(bars: &Bars<'_>, until: Time, is_wanted: fn(Cause) -> bool) -> Vec<Area> {
-    let (area, axis) = (bars.area, bars.axis);
+    let area = bars.area;
+    let axis = bars.axis;
     let count = ((area.width / COLUMN) as usize).clamp(1, COLUMNS_MAX);
     let width = area.width / count as f32;
     let column = |time: Time| (((axis.x(time) - area.x) / width) as usize).min(count - 1);

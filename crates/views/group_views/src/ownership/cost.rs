@@ -54,10 +54,8 @@ impl Cost {
 
     /// Explains the total in a long and a short form, such as "2 partitions × 3.0 s" or "6 partitions, longest 2.6 s".
     pub fn breakdown(&self) -> [String; 2] {
-        let (partitions, longest) = (
-            trn!(partitions = self.stopped, "{partitions} partition", "{partitions} partitions"),
-            messages::duration(self.longest),
-        );
+        let partitions = trn!(partitions = self.stopped, "{partitions} partition", "{partitions} partitions");
+        let longest = messages::duration(self.longest);
         match self.each() {
             Some(each) => [format!("{partitions} × {each}"), format!("{} × {each}", self.stopped)],
             None => [format!("{partitions}, longest {longest}"), partitions],

@@ -45,7 +45,8 @@ impl Inflow<'_> {
             true => [area.at(0.5, 0.0), area.at(0.5, 1.0)],
             false => [area.at(1.0, 0.5), area.at(0.0, 0.5)],
         };
-        let (cells, arriving) = (self.cells(room, chip), self.arriving(now));
+        let cells = self.cells(room, chip);
+        let arriving = self.arriving(now);
         let place = |own: &LogRecord| own.offset.checked_sub(self.backlog.next).map(|place| place as usize);
         let has_landed = |index: &usize| arriving.iter().all(|own| place(own) != Some(*index));
         let piled = (0..self.backlog.unread().min(cells.len() as u64) as usize).filter(has_landed);

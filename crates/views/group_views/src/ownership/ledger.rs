@@ -149,7 +149,8 @@ impl Ledger {
         for span in run.ownership.spans(roster.group).filter(|_| !is_shared) {
             let owner = span.owner.as_deref().map(|name| roster.place(name));
             if let Some(row) = ledger.place(&span.partition).filter(|_| owner != Some(None)) {
-                let (from, to) = (span.from, span.to.unwrap_or(Time::MAX));
+                let from = span.from;
+                let to = span.to.unwrap_or(Time::MAX);
                 ledger.rows[row].spans.push(Span::new(owner.flatten(), from, to));
             }
         }
@@ -223,7 +224,8 @@ impl Ledger {
     }
 
     pub fn find(&self, topic: &str, number: u32) -> Option<usize> {
-        let (topic, number) = (self.topic(topic)?, number as usize);
+        let topic = self.topic(topic)?;
+        let number = number as usize;
         (number < topic.count).then_some(topic.first_row + number)
     }
 
@@ -279,7 +281,8 @@ impl Ledger {
 
     /// The same, with stalls if the measure counts them.
     pub fn measured(&self, measure: Measure, from: Time, to: Time, now: Time) -> Cost {
-        let (mut cost, end) = (Cost::default(), to.min(now));
+        let mut cost = Cost::default();
+        let end = to.min(now);
         for row in self.rows.iter().filter(|_| from <= now) {
             let is_inside = |span: &&Span| span.from < to && (span.to > from || span.from == from);
             let gaps = row.stops(measure != Measure::Unowned).filter(|span| span.from <= end).filter(is_inside);

@@ -62,7 +62,8 @@ impl Cause {
 pub fn of(row: &Row) -> Vec<Pause> {
     let mut pauses = Vec::new();
     for stop in row.stops(true) {
-        let (cause, mut from) = (stop.owner.map_or(Cause::NoOwner, Cause::Stalled), stop.from);
+        let cause = stop.owner.map_or(Cause::NoOwner, Cause::Stalled);
+        let mut from = stop.from;
         let reservations = row.reserved.iter().filter_map(|span| Some((span, Cause::Reserved(span.owner?))));
         let parts = reservations.chain(row.startups.iter().map(|span| (span, Cause::Loading)));
         for (part, own_cause) in parts.filter(|(part, _)| (stop.from..stop.to).contains(&part.from)) {

@@ -21,9 +21,11 @@ pub struct Pin {
 /// Places as many event labels on `line` as fit, in list order. Each label has a vertical line down to the y coordinate
 /// `foot`.
 pub fn place(pins: &[Pin], axis: Axis, line: Area, foot: f32) -> Vec<Item> {
-    let (mut space, mut items) = (Space::unbounded().with_gap(2.0), Vec::<Item>::new());
+    let mut space = Space::unbounded().with_gap(2.0);
+    let mut items = Vec::<Item>::new();
     for pin in pins.iter().filter(|pin| axis.x(pin.time) >= line.x) {
-        let (x, sentence) = (axis.x(pin.time), &pin.wordings[pin.wordings.len().saturating_sub(2)]);
+        let x = axis.x(pin.time);
+        let sentence = &pin.wordings[pin.wordings.len().saturating_sub(2)];
         let Pill { area, words } = Pill::near(x, Area { width: line.width * 0.6, ..line }, &pin.wordings);
         // If several simulation runs have the same event, draw only the label of the first run.
         if items

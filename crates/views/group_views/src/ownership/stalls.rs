@@ -9,7 +9,8 @@ use super::{Activity, Kind, Ledger, Span};
 
 /// Returns the intervals during which members were frozen or were not polling.
 fn absences(activities: &[Activity<'_>], member_count: usize) -> Vec<Span> {
-    let (mut states, mut found) = (vec![(false, false); member_count], Vec::<Span>::new());
+    let mut states = vec![(false, false); member_count];
+    let mut found = Vec::<Span>::new();
     for activity in activities {
         let Some((is_frozen, is_paused)) = activity.member.map(|member| &mut states[member]) else { continue };
         let was_away = *is_frozen || *is_paused;
@@ -34,7 +35,8 @@ fn absences(activities: &[Activity<'_>], member_count: usize) -> Vec<Span> {
 /// Returns the times at which the coordinator removed each member. Removals of an earlier process with the same name
 /// are ignored.
 fn removals(activities: &[Activity<'_>], member_count: usize) -> Vec<Vec<Time>> {
-    let (mut ids, mut found) = (vec![None; member_count], vec![Vec::new(); member_count]);
+    let mut ids = vec![None; member_count];
+    let mut found = vec![Vec::new(); member_count];
     for activity in activities {
         let (Some(place), EventKind::Group(event)) = (activity.member, &activity.event.kind) else { continue };
         match event {
@@ -80,7 +82,8 @@ impl Reservation {
 /// Stores two lists of intervals for each partition: when it was not read (`stalls`), and when a stopped member kept it
 /// (`reserved`).
 pub fn add(ledger: &mut Ledger, activities: &[Activity<'_>], member_count: usize) {
-    let (absences, removals) = (absences(activities, member_count), removals(activities, member_count));
+    let absences = absences(activities, member_count);
+    let removals = removals(activities, member_count);
     let reservation = |index: usize| Reservation::new(&activities[index], &activities[index + 1..]);
     let reservations: Vec<Reservation> = (0..activities.len()).filter_map(reservation).collect();
     for row in &mut ledger.rows {

@@ -11,7 +11,8 @@ const FORMING: Duration = Duration::from_secs(6);
 pub fn add(ledger: &mut Ledger, activities: &[Activity<'_>]) {
     for (index, gets) in activities.iter().enumerate().filter(|(_, it)| it.kind == Kind::Gets) {
         let ends = |it: &&Activity<'_>| it.member == gets.member && (it.kind.lifts() || it.kind == Kind::IsRemoved);
-        let (from, end) = (gets.time(), activities[index..].iter().find(ends).map_or(Time::MAX, Activity::time));
+        let from = gets.time();
+        let end = activities[index..].iter().find(ends).map_or(Time::MAX, Activity::time);
         for partition in gets.partitions {
             let Some(row) = ledger.place(partition).map(|row| &mut ledger.rows[row]) else { continue };
             let to = row.within(from, end).iter().find(|span| span.owner.is_some()).map_or(end, |span| span.from);

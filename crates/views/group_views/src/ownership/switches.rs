@@ -118,7 +118,8 @@ fn migration(input: &Input<'_>, group: &GroupSnapshot) -> [String; 2] {
 /// Returns a long and a short caption with the current values of the settings that are hidden in menus.
 fn values(input: &Input<'_>) -> Option<[String; 2]> {
     let value = |name: &str| variation::current(input.run().scenario, name).filter(|_| input.subject.may_adjust(name));
-    let (assignor, membership) = (value("assignor")?, value("membership")?);
+    let assignor = value("assignor")?;
+    let membership = value("membership")?;
     let membership =
         if membership == "static" { tr!("static" as "membership") } else { tr!("dynamic" as "membership") };
     let wordings = [tr!("Assignor: {assignor} · Membership: {membership}"), format!("{assignor} · {membership}")];

@@ -56,8 +56,11 @@ pub fn are_needed(model: &Model<'_>) -> bool {
 /// Returns the bracket for the timeout that expires at `end`. The timeout's length can be read from the client configs
 /// only with the classic protocol.
 fn timeout(model: &Model<'_>, end: &Activity<'_>) -> Option<Bracket> {
-    let ([config, ending, awaited], member, to) = (expiry(end)?, end.member?, end.time());
-    let (id, tone) = (format!("timeout:{}", end.event.index), model.roster.tone(member));
+    let [config, ending, awaited] = expiry(end)?;
+    let member = end.member?;
+    let to = end.time();
+    let id = format!("timeout:{}", end.event.index);
+    let tone = model.roster.tone(member);
     if model.protocol() == GroupType::Classic {
         let spec = model.input.run().starts.consumer(model.roster.names[member], end.event.moment)?;
         let micros = variation::of_consumer(&spec, config)?.parse::<u64>().ok()?.saturating_mul(1_000);
@@ -90,15 +93,17 @@ fn is_second_round(earlier: &[Activity<'_>]) -> bool {
 /// Returns a bracket for each rebalance. A bracket ends when the members start reading, the group becomes empty, or the
 /// next rebalance begins. `reason` is appended to the label of a second round.
 fn rebalances(model: &Model<'_>, counted_from: Time, reason: &str) -> Vec<Bracket> {
-    let (past, mut brackets) = (model.past(), Vec::new());
+    let past = model.past();
+    let mut brackets = Vec::new();
     let ends = |it: &&Activity<'_>| new_state(it).is_some_and(|state| state != GroupState::CompletingRebalance);
     for (index, start) in past.iter().enumerate().filter(|(_, it)| starts_rebalance(it, counted_from)) {
         let stable = past[index + 1..].iter().find(ends).map_or(model.input.now, Activity::time);
         let next = model.activities.iter().skip(index + 1).find(|it| starts_rebalance(it, counted_from));
-        let (from, to) = (start.time(), taken_up(model, stable, next.map_or(Time::MAX, Activity::time)));
+        let from = start.time();
+        let to = taken_up(model, stable, next.map_or(Time::MAX, Activity::time));
         let reason = if is_second_round(&past[..index]) { reason } else { "" };
-        let (id, wordings) =
-            (format!("rebalance:{}", start.event.index), vec![format!("Rebalance {}{reason}", brackets.len() + 1)]);
+        let id = format!("rebalance:{}", start.event.index);
+        let wordings = vec![format!("Rebalance {}{reason}", brackets.len() + 1)];
         brackets.push(Bracket { id, from, to, wordings, tone: Tone::Dim });
     }
     if let [only] = &mut brackets[..] {
@@ -109,7 +114,9 @@ fn rebalances(model: &Model<'_>, counted_from: Time, reason: &str) -> Vec<Bracke
 
 /// Places a bracket if it fits beside the others. Its label may shift to the right.
 fn place(space: &mut Space, bars: &Bars<'_>, bracket: &Bracket) -> Option<Item> {
-    let (left, right, top) = (bars.axis.x(bracket.from), bars.axis.x(bracket.to), bars.area.bottom() + 2.0);
+    let left = bars.axis.x(bracket.from);
+    let right = bars.axis.x(bracket.to);
+    let top = bars.area.bottom() + 2.0;
     let words =
         bracket.wordings.iter().find(|it| Font::SMALL_BOLD.width(it) <= right - left).or(bracket.wordings.last())?;
     let width = Font::SMALL_BOLD.width(words) + 4.0;
@@ -130,7 +137,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, bars: &Bars<'_>) {
     let timeouts = model.past().iter().filter(|it| bars.axis.holds(it.time())).filter_map(|end| timeout(model, end));
     timeouts.filter_map(|bracket| place(&mut space, bars, &bracket)).for_each(|item| picture.add(item));
     let place_all = |reason: &str| -> Option<Vec<Item>> {
-        let (mut space, all) = (space.clone(), rebalances(model, model.counted_from.min(bars.axis.start), reason));
+        let mut space = space.clone();
+        let all = rebalances(model, model.counted_from.min(bars.axis.start), reason);
         all.iter().filter(|it| bars.axis.from < it.to).map(|bracket| place(&mut space, bars, bracket)).collect()
     };
     let reasons = [" waits for all to rejoin, then assigns", " waits for all to rejoin", " reassigns", ""];

@@ -15,7 +15,8 @@ const ARROW: f32 = 16.0;
 /// Draws the callouts, avoiding the pauses and the `labels`. Vertically aligned pauses share one callout.
 pub fn draw(picture: &mut Picture, bars: &Bars<'_>, labels: Vec<Area>) {
     let rows = if bars.is_dense() { &[] } else { &bars.ledger.rows[..] };
-    let (mut space, mut columns) = (Space::new(bars.area).avoiding(labels), Vec::<(Vec<Area>, Cost)>::new());
+    let mut space = Space::new(bars.area).avoiding(labels);
+    let mut columns = Vec::<(Vec<Area>, Cost)>::new();
     for (index, stop) in rows.iter().enumerate().flat_map(|(index, row)| row.stops(true).map(move |it| (index, it))) {
         let area = bars.extent(index, (stop.from, stop.to), bars.now);
         space.reserve(area);
@@ -42,7 +43,8 @@ pub fn draw(picture: &mut Picture, bars: &Bars<'_>, labels: Vec<Area>) {
 
 /// Places a label with an arrow to the right or left of a pause.
 fn beside(space: &mut Space, stop: Area, words: &str) -> Option<[Part; 3]> {
-    let (width, height) = (Font::SMALL_BOLD.width(words) + 8.0, stop.height.clamp(14.4, 20.0));
+    let width = Font::SMALL_BOLD.width(words) + 8.0;
+    let height = stop.height.clamp(14.4, 20.0);
     [1.0, -1.0].into_iter().find_map(|side: f32| {
         let at = |distance: f32| stop.center().offset(side * (stop.width / 2.0 + 2.0 + distance), 0.0);
         space.place([Area::around(at((ARROW + width) / 2.0), ARROW + width, height)])?;

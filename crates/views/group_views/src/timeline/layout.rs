@@ -43,7 +43,8 @@ pub struct Layout {
 impl Layout {
     /// Computes the layout. In a small picture, the brackets are hidden first, then the legend, then the row labels.
     pub fn new(input: &Input<'_>, models: &[Model<'_>]) -> Layout {
-        let (size, count) = (input.size, models.len());
+        let size = input.size;
+        let count = models.len();
         let rows = models.iter().map(|model| model.ledger.rows.len()).fold(1, usize::max);
         let subject = Extent::fixed(RULER) + (TITLE + ROW * rows.clamp(2, LABELLED_MAX)) * count;
         let brackets = if models.iter().any(brackets::are_needed) { brackets::HEIGHT * count as f32 } else { 0.0 };

@@ -115,7 +115,8 @@ fn member_pins(input: &Input<'_>, roster: &Roster<'_>, sides: &[Side<'_>], axis:
     changes.order_by_key(|change| (axis.opens_with(change.time), !change.kind.is_change()));
     let is_timed = sides.len() == 1 && width > 220.0 * changes.len() as f32;
     let pin = |change: &Change| {
-        let (alternative, tone) = (alternative(change, sides), change.tone(roster));
+        let alternative = alternative(change, sides);
+        let tone = change.tone(roster);
         let sentence = match restarts(sides, change) {
             true => format!("{} restarts{alternative}", roster.list(&change.members)),
             false => waiting(roster, sides, change).unwrap_or_else(|| change.sentence(roster)) + &alternative,

@@ -49,7 +49,8 @@ impl<'a> Side<'a> {
     }
 
     pub fn all(input: &Input<'_>, models: &'a [Model<'_>], axis: Axis) -> Vec<Side<'a>> {
-        let (measure, horizon) = (Measure::of(input.subject), if input.shows_future { axis.to } else { input.now });
+        let measure = Measure::of(input.subject);
+        let horizon = if input.shows_future { axis.to } else { input.now };
         let shutdowns = |model: &Model<'_>| ownership::changes(&model.activities, |kind| kind == Kind::ShutsDown);
         let shutdowns: Vec<Change> = models.iter().flat_map(shutdowns).collect();
         let side = |(index, title): (usize, Title)| {
@@ -73,7 +74,8 @@ impl<'a> Side<'a> {
                     peak: measure.value(if is_final { cost } else { ledger.measured(measure, from, to, horizon) }),
                 }
             };
-            let (periods, total) = (periods(&pins, axis, *counted_from, &tally), tally(*counted_from, Time::MAX));
+            let periods = periods(&pins, axis, *counted_from, &tally);
+            let total = tally(*counted_from, Time::MAX);
             let title = Title { name: input.subject.label(&title.name).to_owned(), ..title };
             Side { number: index + 1, title, model: &models[index], pins, periods, total }
         };

@@ -67,7 +67,8 @@ fn item(side: &Side<'_>, sums: &[Sum]) -> Item {
 
 /// Draws the side panel, with a block of totals beside each simulation run.
 pub fn panel(picture: &mut Picture, sides: &[Side<'_>], area: Area) {
-    let (model, inner) = (sides[0].model, area.inset(16.0, 0.0));
+    let model = sides[0].model;
+    let inner = area.inset(16.0, 0.0);
     let measure = Measure::of(model.input.subject);
     let explanation = match measure {
         Measure::Stopped => "Each partition counts once",
@@ -84,7 +85,8 @@ pub fn panel(picture: &mut Picture, sides: &[Side<'_>], area: Area) {
     let sums: Vec<Vec<Sum>> = sides.iter().map(|side| sums(sides, side, columns * rows)).collect();
     let largest = sums.iter().flatten().map(|sum| sum.peak).max().unwrap_or(0);
     for (side, sums) in sides.iter().zip(&sums) {
-        let (block, columns) = (blocks.row(side.number - 1, sides.len(), 0.0), sums.len().div_ceil(rows));
+        let block = blocks.row(side.number - 1, sides.len(), 0.0);
+        let columns = sums.len().div_ceil(rows);
         let rule = Part::line([block.at(0.0, 0.0), block.at(1.0, 0.0)], Tone::Line, 1.0);
         let cells = sums.iter().enumerate().filter(|(_, sum)| !sum.heading.is_empty()).flat_map(|(index, sum)| {
             cell(side.model, sum, largest, block.row(index / columns, rows, 0.0).column(index % columns, columns, 12.0))
@@ -97,8 +99,10 @@ pub fn panel(picture: &mut Picture, sides: &[Side<'_>], area: Area) {
 fn cell(model: &Model<'_>, sum: &Sum, largest: u64, area: Area) -> Vec<Part> {
     let line =
         |font: Font, y: f32, wordings: &[String]| font.fit(point(area.x, area.y + y), wordings, area.width + 8.0);
-    let (measure, cost) = (Measure::of(model.input.subject), sum.cost.unwrap_or_default());
-    let (value, amount) = (measure.value(cost), sum.cost.map_or("–".to_owned(), |cost| measure.amount(cost)));
+    let measure = Measure::of(model.input.subject);
+    let cost = sum.cost.unwrap_or_default();
+    let value = measure.value(cost);
+    let amount = sum.cost.map_or("–".to_owned(), |cost| measure.amount(cost));
     let large = [22.0, 18.0, 15.0].into_iter().map(Font::bold).find(|font| font.width(&amount) <= area.width + 8.0);
     let track = Area::new(area.x, area.y + 47.0, area.width, 10.0);
     let width = if value == 0 { 0.0 } else { (track.width * value as f32 / largest.max(value) as f32).max(6.0) };
@@ -145,9 +149,12 @@ fn scope(model: &Model<'_>, bars: &Bars<'_>) -> Option<&'static str> {
 
 /// Draws totals such as "3 of 3 stopped · 2 moved" beside a run's title. Totals that the panel shows are omitted.
 pub fn inline(sides: &[Side<'_>], side: &Side<'_>, bars: &Bars<'_>, line: Area, has_panel: bool) -> Item {
-    let (model, cost, sums) = (side.model, side.total.cost, sums(sides, side, INLINE_MAX));
-    let (measure, scope, [stopped, moved]) =
-        (Measure::of(model.input.subject), scope(model, bars), counts(model, cost));
+    let model = side.model;
+    let cost = side.total.cost;
+    let sums = sums(sides, side, INLINE_MAX);
+    let measure = Measure::of(model.input.subject);
+    let scope = scope(model, bars);
+    let [stopped, moved] = counts(model, cost);
     let (total, other) = match measure {
         Measure::Stopped => (stopped, moved),
         Measure::Moved => (moved, stopped),

@@ -134,7 +134,8 @@ impl<'a> Cursor<'a> {
     }
 
     fn start(&mut self) {
-        (self.at, self.is_down) = (None, false);
+        self.at = None;
+        self.is_down = false;
         self.has_run.fill(false);
         self.end_with(Statement::Commit);
         if self.producer.transactional_id.is_none() {

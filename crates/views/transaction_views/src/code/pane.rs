@@ -53,7 +53,9 @@ pub fn draw(picture: &mut Picture, listing: &Listing<'_>, area: Area) {
 
 /// Draws a call, with a description below it if there is space.
 fn call(listing: &Listing<'_>, index: usize, row: Area, size: f32) -> Item {
-    let (line, tone, has_note) = (&listing.cursor.lines[index], listing.tone(index), row.height >= 36.0);
+    let line = &listing.cursor.lines[index];
+    let tone = listing.tone(index);
+    let has_note = row.height >= 36.0;
     let at = row.at(0.0, 0.5).offset(INDENT, if has_note { -8.5 } else { 0.0 });
     let code = Font::sans(size).text(at, line.call()).mono().tone(tone).fit(row.width - INDENT);
     let strike = line.is_off.then(|| Part::line([at, at.offset(code.width() / 1.08, 0.0)], Tone::Faint, 1.0));

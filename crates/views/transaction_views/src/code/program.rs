@@ -110,7 +110,8 @@ fn sends(run: &Run<'_>, producer: &ProducerSnapshot) -> Vec<Line> {
 
 fn of_pipeline(spec: &ConsumerSpec, is_transactional: bool) -> Vec<Line> {
     let output = spec.configs.get(OUTPUT_TOPIC).map(|topic| topic.trim());
-    let (poll, send) = (Line::new(Statement::Poll), Line::send(output));
+    let poll = Line::new(Statement::Poll);
+    let send = Line::send(output);
     if is_transactional {
         let [begin, offsets, commit] = [Statement::Begin, Statement::SendOffsets, Statement::Commit].map(Line::new);
         return vec![poll, begin, send, offsets, commit];

@@ -86,7 +86,8 @@ impl<'a> Cell<'a> {
     }
 
     fn item(&self, model: &Model<'a>, source: Option<Source>) -> Item {
-        let (area, role) = (self.lane.cell(self.offset), if self.is_input { "input" } else { "output" });
+        let area = self.lane.cell(self.offset);
+        let role = if self.is_input { "input" } else { "output" };
         let item = Item::new(format!("{role}:{}@{}", self.log.name, self.offset)).inside(self.log.id()).cause();
         let Some(marker) = self.marker() else { return self.record_item(item, model, source, area) };
         let is_commit = marker == MarkerKind::Commit;
@@ -134,7 +135,8 @@ impl<'a> Cell<'a> {
     }
 
     fn record_item(&self, item: Item, model: &Model<'a>, source: Option<Source>, area: Area) -> Item {
-        let (record, fate) = (self.record(model), self.entry.and_then(fate));
+        let record = self.record(model);
+        let fate = self.entry.and_then(fate);
         let harm = model.run.audit.harm_at(self.log.topic, self.log.number, self.offset);
         let is_repeated = matches!(harm, Some(Harm::Duplicated | Harm::Reprocessed))
             || source.is_some_and(|source| model.is_repeated(source));
@@ -153,7 +155,8 @@ impl<'a> Cell<'a> {
         };
         let noun = if self.is_input { model.nouns.0 } else { model.nouns.1 };
         let contents = record.and_then(|record| model.contents(record));
-        let (has_value, tag) = (contents.is_some(), contents.unwrap_or_else(|| model.tag(record, source)));
+        let has_value = contents.is_some();
+        let tag = contents.unwrap_or_else(|| model.tag(record, source));
         // The badge of a repeated input is on its second output.
         let badge = harm.filter(|harm| *harm != Harm::Reprocessed);
         let badge = badge.map(|harm| Badge { harm, copies: source.map_or(0, |source| model.copies(source)) });

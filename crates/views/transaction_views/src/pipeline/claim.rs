@@ -38,11 +38,12 @@ impl Claim for PipelineClaim<'_> {
         let are = |records: u64, noun: &str| format!("{} {}", count(records, noun), agree(records, "is", "are"));
         match *self {
             Self::Duplicated { records, most_copies, reprocessed, nouns: Context((input, output)) } => {
-                let (extra, verb) = (count(records, &format!("duplicate {output}")), agree(records, "was", "were"));
+                let extra = count(records, &format!("duplicate {output}"));
+                let verb = agree(records, "was", "were");
                 let twice = format!("{} {verb} written twice", count(records, output));
                 let headline = if most_copies > 2 { format!("{extra} {verb} written") } else { twice };
-                let (mut outcome, again) =
-                    (Outcome::harm(Harm::Duplicated, headline).or(extra), count(reprocessed, input));
+                let mut outcome = Outcome::harm(Harm::Duplicated, headline).or(extra);
+                let again = count(reprocessed, input);
                 if reprocessed == 0 {
                     return outcome;
                 }
@@ -79,7 +80,8 @@ impl Claim for PipelineClaim<'_> {
             Self::NoDuplicates { commits, aborted, uncommitted, nouns: Context((input, output)) } => {
                 let outcome = Outcome::good(format!("No {output} is duplicated")).or("No duplicates");
                 let Some(commits) = commits else { return outcome };
-                let (skipped, inputs) = (count(aborted, &format!("aborted {output}")), count(uncommitted, input));
+                let skipped = count(aborted, &format!("aborted {output}"));
+                let inputs = count(uncommitted, input);
                 match commits {
                     Commits::InTransaction if aborted > 0 => outcome
                         .because(format!("read_committed consumers skip the {skipped}."))

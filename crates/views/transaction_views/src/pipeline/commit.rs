@@ -35,7 +35,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, stage: &Stage) {
 
 /// Marks the input records that would be processed again after a crash. Also marks where the application last resumed.
 fn notes(picture: &mut Picture, model: &Model<'_>, lane: &Lane, row: Option<Area>) {
-    let (progress, name) = (model.progress[lane.index], &model.inputs[lane.index].name);
+    let progress = model.progress[lane.index];
+    let name = &model.inputs[lane.index].name;
     let from = lane.x(progress.pending);
     // A label starts at its marker, and is omitted if it would overlap the next marker.
     let note = |x: f32, limit: f32, words: &str| {
@@ -51,7 +52,9 @@ fn notes(picture: &mut Picture, model: &Model<'_>, lane: &Lane, row: Option<Area
         picture.add(item.named("resumed", Tone::Dim).label(format!("Resumed {name} at offset {offset}")));
     }
     let underline = |line: Lane| {
-        let (from, to, y) = (line.x(progress.pending), line.x(progress.written), line.cells.bottom() + 3.0);
+        let from = line.x(progress.pending);
+        let to = line.x(progress.written);
+        let y = line.cells.bottom() + 3.0;
         (from < to).then(|| Part::line([point(from + 5.0, y), point(to - 5.0, y)], Tone::Warn, 2.0))
     };
     let underlines: Vec<Part> = lane.lines().filter_map(underline).collect();
@@ -72,7 +75,8 @@ fn flag(picture: &mut Picture, model: &Model<'_>, row: Area, lanes: &[Lane], ton
         Some(if name.is_empty() { offset.to_string() } else { format!("{offset} in {name}") })
     };
     let numbers: Vec<String> = lanes.iter().filter_map(number).collect();
-    let (has_any, numbers) = (!numbers.is_empty(), numbers.join(", "));
+    let has_any = !numbers.is_empty();
+    let numbers = numbers.join(", ");
     let title = format!("Committed {}", units::plural(model.inputs.len(), "offset"));
     let wordings = match has_any {
         true => vec![format!("{title} {numbers}"), format!("Committed {numbers}"), title],

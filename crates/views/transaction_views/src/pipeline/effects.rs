@@ -84,7 +84,8 @@ impl<'a> List<'a> {
 
     /// Draws the list's title and a badge for each output record. Repeated outputs for the same input are red.
     pub fn draw(&self, picture: &mut Picture, area: Area) {
-        let (model, (id, titles)) = (self.model, self.title());
+        let model = self.model;
+        let (id, titles) = self.title();
         let mut item = Item::new(&id).named(&id, Tone::Ink);
         let (head, row) = if area.height >= 46.0 {
             let (card, above) = area.split_bottom(area.height.min(58.0), 0.0);

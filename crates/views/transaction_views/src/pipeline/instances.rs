@@ -25,13 +25,16 @@ struct Line(Icon, Tone, Vec<String>);
 
 /// Returns the center of each card, by the name of the instance's producer.
 pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, stage: &Stage) -> Vec<(&'a str, Point)> {
-    let (all, mut area, (rows, columns)) = (&model.application.instances, stage.cards, stage.grid);
+    let all = &model.application.instances;
+    let mut area = stage.cards;
+    let (rows, columns) = stage.grid;
     let mut shown = &all[..];
     if all.len() > rows * columns {
         let button;
         (button, area) = area.split_right(76.0, gap::TIGHT);
 
-        let (size, subject) = (rows * columns, model.input.subject);
+        let size = rows * columns;
+        let subject = model.input.subject;
         let focused = all.iter().position(|instance| subject.focus.as_ref() == Some(&instance.name)).unwrap_or(0);
         let page = subject.options.instance_page.unwrap_or(focused / size);
         let page = page % all.len().div_ceil(size);
@@ -53,7 +56,8 @@ pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, stage: &Stage) -> Vec<
 }
 
 fn card(picture: &mut Picture, model: &Model<'_>, instance: &Instance, area: Area) {
-    let (id, title) = (ItemId::consumer(&instance.name).to_string(), model.input.subject.label(&instance.name));
+    let id = ItemId::consumer(&instance.name).to_string();
+    let title = model.input.subject.label(&instance.name);
     let status = status(model, instance);
     let (body, tone) = match status.1 {
         tone @ (Tone::Bad | Tone::Warn) => (marks::tinted_card(area, tone).stroke(tone, 1.5).dash(Dash::Dashed), tone),
@@ -89,7 +93,8 @@ fn card(picture: &mut Picture, model: &Model<'_>, instance: &Instance, area: Are
     let lines = lines.into_iter().skip(skipped).flatten().take(count - waits.len());
     let mut rows = (0..count).map(|row| (row, rest.row(row, count, 0.0)));
     for (Line(icon, tone, wordings), (row, area)) in lines.zip(&mut rows) {
-        let (at, words) = (area.at(0.0, 0.5), Font::SMALL.choose(&wordings, area.width - 24.0));
+        let at = area.at(0.0, 0.5);
+        let words = Font::SMALL.choose(&wordings, area.width - 24.0);
         let item = Item::new(format!("status:{}:{row}", instance.name))
             .with(Part::icon(icon, at.offset(9.0, 0.0), 14.0, tone))
             .with(Font::SMALL.text(at.offset(24.0, 0.0), words).tone(tone));
@@ -130,7 +135,8 @@ fn status(model: &Model<'_>, instance: &Instance) -> Line {
         let tone = if status.tone == Tone::Ink { Tone::Dim } else { status.tone };
         return Line(status.icon.unwrap_or(Icon::Cross), tone, status.wordings);
     }
-    let (member, inputs) = (consumer.membership.as_ref(), units::plural(2_u32, model.nouns.0));
+    let member = consumer.membership.as_ref();
+    let inputs = units::plural(2_u32, model.nouns.0);
     let is_settled = |state| matches!(state, ClientMemberState::Stable | ClientMemberState::Unsubscribed);
     let producer = producer(model, instance);
     match producer.and_then(|producer| producer.client_state) {

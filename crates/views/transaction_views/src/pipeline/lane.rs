@@ -72,7 +72,8 @@ impl<'a> Grid<'a> {
         let room = width - gutter - 10.0;
         let columns = ((room / pitch(model, room)) as u64).max(1);
         // Show the focused partition first, then partitions with duplicates, then other non-empty partitions.
-        let (subject, duplicates) = (model.input.subject, model.run.audit.findings(Harm::Duplicated));
+        let subject = model.input.subject;
+        let duplicates = model.run.audit.findings(Harm::Duplicated);
         let mut ranked = Vec::from_iter(logs.iter().enumerate());
         ranked.order_by_key(|(_, log)| {
             let is_harmed = duplicates.iter().any(|finding| log.is(&finding.partition));
@@ -108,7 +109,9 @@ impl<'a> Grid<'a> {
         let first_line = inner.split_left(self.gutter, 0.0).1.row(0, lines, LINE_GAP);
         let cells = first_line.split_bottom(if has_notes { 13.0 } else { 0.0 }, 0.0).1;
         let notes = has_notes.then(|| Area { y: cells.bottom() + 3.0, height: 15.0, ..cells });
-        let (log, count, columns) = (&self.logs[index], self.columns * lines as u64, self.columns);
+        let log = &self.logs[index];
+        let count = self.columns * lines as u64;
+        let columns = self.columns;
         let mut first = log.end.saturating_sub(count);
         if std::ptr::eq(self.logs, &self.model.inputs[..]) {
             // Keep uncommitted inputs visible, unless that would hide the most recently processed record.

@@ -37,7 +37,8 @@ fn heading(role: &str, title: &str, logs: &[Log<'_>], Side { heading, lanes, oth
     let earlier: u64 = lanes.iter().map(|lane| lane.offsets.start - logs[lane.index].start).sum();
     let later: u64 = lanes.iter().map(|lane| logs[lane.index].end.saturating_sub(lane.offsets.end)).sum();
     let mut item = Item::new(role).omitting(earlier + later, "offset");
-    let (mut notes, mut briefs) = (Vec::new(), Vec::new());
+    let mut notes = Vec::new();
+    let mut briefs = Vec::new();
     if lanes.len() < logs.len() {
         let drawn = lanes.iter().filter(|lane| logs[lane.index].end > 0).count();
         item = item.omitting((logs.iter().filter(|log| log.end > 0).count() - drawn) as u64, "partition");
@@ -52,7 +53,8 @@ fn heading(role: &str, title: &str, logs: &[Log<'_>], Side { heading, lanes, oth
         notes.push(units::count(count, &format!("more {noun}")));
         briefs.push(format!("+{}", units::count(count, noun)));
     }
-    let (wordings, width) = ([notes.join(", "), briefs.join(", ")], heading.width - 26.0);
+    let wordings = [notes.join(", "), briefs.join(", ")];
+    let width = heading.width - 26.0;
     let room = (width - Font::SMALL.width(&wordings[1])).max(width * 0.3);
     let name = Font::bold(font_size::LARGE).fit(heading.at(0.0, 0.4).offset(18.0, 0.0), &[title], room);
     let with_role = name.clone().then(format!("  {}", if title == role { "topic" } else { role }));

@@ -87,7 +87,8 @@ impl Arrangement {
 
 impl<'a> Layout<'a> {
     pub fn new(chain: &'a [Model<'a>], all: &[Application]) -> Layout<'a> {
-        let (size, subject) = (chain[0].input.size, chain[0].input.subject);
+        let size = chain[0].input.size;
+        let subject = chain[0].input.subject;
         // Reserve the right margin for the commit arrow.
         let room = size.area().inset(if size.is_narrow() { 10.0 } else { 20.0 }, 2.0).split_right(10.0, 0.0).1;
         let [full, compact] = [true, false].map(|has_steps| Arrangement::new(room.width, size.is_narrow(), has_steps));
@@ -127,7 +128,8 @@ impl<'a> Layout<'a> {
             };
             let height = if has_steps { steps.height.min(steps::HEIGHT.preferred) } else { LINE - 2.0 };
             let steps = Area::around(steps.center().offset(7.0, 0.0), steps.width - 14.0, height);
-            let (count, rows) = (chain[nth].application.instances.len(), section.rows.len());
+            let count = chain[nth].application.instances.len();
+            let rows = section.rows.len();
             // If some instances are hidden, reserve one column for the button that shows them.
             let columns = (arrangement.columns - usize::from(count > rows * arrangement.columns)).max(1);
             let output = Side { others: vec![(count.saturating_sub(rows * columns), "consumer")], ..side(nth + 1) };

@@ -53,7 +53,8 @@ fn noun(topic: &str) -> Option<&str> {
 impl<'a> Model<'a> {
     /// An application, followed by those that are drawn with it because each reads the output of the one before.
     pub fn chain(input: &'a Input<'a>, first: &'a Application, all: &'a [Application]) -> Vec<Model<'a>> {
-        let (mut chain, mut output) = (vec![Model::new(input, first)], &first.output);
+        let mut chain = vec![Model::new(input, first)];
+        let mut output = &first.output;
         while input.subject.options.follows_records
             && chain.len() < CHAIN_MAX
             && chain.iter().all(|model| !model.application.inputs.contains(output))

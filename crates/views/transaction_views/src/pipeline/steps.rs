@@ -11,7 +11,8 @@ pub const HEIGHT: Extent = Extent::new(68.0, 90.0);
 
 /// Draws the steps, or only a commit summary if they do not fit. Returns the start point of the commit arrow.
 pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area, tone: Tone) -> Point {
-    let (application, outputs) = (model.application, units::plural(2_u32, model.nouns.1));
+    let application = model.application;
+    let outputs = units::plural(2_u32, model.nouns.1);
     let item = Item::new("commit-caption").named("commit", tone);
     if area.height < HEIGHT.min {
         let wordings = match application.is_transactional {

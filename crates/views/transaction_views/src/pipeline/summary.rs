@@ -63,7 +63,8 @@ fn duplicates<'a>(model: &Model<'a>) -> Option<PipelineClaim<'a>> {
 
 /// Returns a headline if an instance is down or has no partitions yet, and no other instance has taken over.
 fn interrupted<'a>(model: &Model<'a>) -> Option<PipelineClaim<'a>> {
-    let (instances, nouns) = (&model.application.instances, Context(model.nouns));
+    let instances = &model.application.instances;
+    let nouns = Context(model.nouns);
     let consumers = || instances.iter().filter(|it| !has_lost_producer(model, it)).filter_map(|it| model.consumer(it));
     let is_running = |it: &&ConsumerSnapshot| {
         let state = model.run.inspection().consumer(&it.name).map(|inspected| inspected.state);

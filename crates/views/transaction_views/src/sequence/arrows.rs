@@ -46,12 +46,14 @@ fn waits(picture: &mut Picture, diagram: &Diagram<'_>, response: &Message<'_>) {
         None => frame.rows.bottom(),
     };
     let is_client = !matches!(response.view.to, NodeId::Broker { .. }) && !response.is_lost;
-    let (top, bottom) = (y(from), y(to));
+    let top = y(from);
+    let bottom = y(to);
     let client = is_client.then_some(("waits", request.lanes.0, Tone::Accent));
     for (kind, lane, tone) in
         client.into_iter().chain([("held", request.lanes.1, Tone::Faint)]).filter(|_| top < bottom)
     {
-        let (x, now) = (frame.x(lane) - 3.5, placement.playhead().clamp(top, bottom));
+        let x = frame.x(lane) - 3.5;
+        let now = placement.playhead().clamp(top, bottom);
         let bar =
             |bottom: f32, shade: Shade| Part::rect(Area::new(x, top, 7.0, bottom - top), 3.5).fill(tone.shade(shade));
         picture.add(
@@ -74,13 +76,18 @@ fn course(diagram: &Diagram<'_>, message: &Message<'_>, &Route { start, end, .. 
 }
 
 fn arrow(picture: &mut Picture, diagram: &Diagram<'_>, message: &Message<'_>, route: &Route) {
-    let (now, id, view) = (diagram.placement.playhead(), id(message), message.view);
+    let now = diagram.placement.playhead();
+    let id = id(message);
+    let view = message.view;
     let course = course(diagram, message, route);
-    let (start, corner, end) = (route.start, course[course.len() - 2], course[course.len() - 1]);
+    let start = route.start;
+    let corner = course[course.len() - 2];
+    let end = course[course.len() - 1];
     let moment = diagram.input.run().snapshot.moment;
     // Check the arrival time too, because a message can arrive at a frozen process, which does not handle it.
     let has_arrived = view.arrives < moment.time || message.ended.is_some_and(|it| it <= moment);
-    let (is_sent, head) = (start.y < now, start.toward(route.end, IN_FLIGHT));
+    let is_sent = start.y < now;
+    let head = start.toward(route.end, IN_FLIGHT);
     let has_ended = is_sent && has_arrived;
     let is_selected = diagram.input.subject.selection.as_ref() == Some(&id);
     let width = if is_selected { 3.0 } else { 1.5 };
@@ -88,7 +95,8 @@ fn arrow(picture: &mut Picture, diagram: &Diagram<'_>, message: &Message<'_>, ro
     let line = |points: &[_], color: Color, is_seen: bool| {
         Part::line(points, color, width).dash(dash).opacity(f32::from(u8::from(is_seen)))
     };
-    let (faint, own) = (Tone::Faint.shade(Shade::Strong), message.tone.into());
+    let faint = Tone::Faint.shade(Shade::Strong);
+    let own = message.tone.into();
     // The arrowhead is a separate shape, because it is never dashed.
     let tip = [end.toward(corner, 2.0 / end.distance(corner).max(2.0)), end];
     let tip = (!message.is_lost).then(|| Part::arrow(tip, if has_ended { own } else { faint }, width));
@@ -140,7 +148,8 @@ fn tag(picture: &mut Picture, diagram: &Diagram<'_>, message: &Message<'_>, rout
 }
 
 fn spoken(diagram: &Diagram<'_>, message: &Message<'_>) -> String {
-    let (input, view) = (diagram.input, message.view);
+    let input = diagram.input;
+    let view = message.view;
     let kind = if view.is_response { format!("response, {},", message.wordings[0]) } else { "request".to_owned() };
     let (kind, sent) = match message.inferred.zip(message.ended) {
         Some((inferred, moment)) => (if inferred == Inferred::Retry { "retry" } else { "request" }, moment),

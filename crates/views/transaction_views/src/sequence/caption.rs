@@ -22,7 +22,9 @@ pub struct Caption {
 impl Caption {
     /// Lays out the label for an arrow of this length. The message name may be wider than the arrow.
     pub fn new(message: &Message<'_>, frame: &Frame, length: f32) -> Caption {
-        let (pitch, most, phrases) = (frame.pitch(), frame.rows.width - frame.gutter - 8.0, &message.contents);
+        let pitch = frame.pitch();
+        let most = frame.rows.width - frame.gutter - 8.0;
+        let phrases = &message.contents;
         let room = if message.wordings.len() > 1 { pitch.max(84.0) + 30.0 } else { most };
         let name = Font::SMALL_BOLD.choose(&message.wordings, room);
         let in_one_line = |count: usize| Caption {
@@ -49,9 +51,11 @@ impl Caption {
         if self.width() <= room {
             return self;
         }
-        let (name_width, phrases) = (Font::SMALL_BOLD.width(&self.name), &message.contents);
+        let name_width = Font::SMALL_BOLD.width(&self.name);
+        let phrases = &message.contents;
         let width = |words: &str| Font::SMALL.width(words);
-        let (mut lines, room) = (vec![String::new()], room.max(name_width));
+        let mut lines = vec![String::new()];
+        let room = room.max(name_width);
         for phrase in phrases {
             let last = lines.len() - 1;
             let longer = format!("{}{} {phrase}", lines[last], if lines[last].is_empty() { "" } else { "," });

@@ -28,7 +28,8 @@ impl<'a> Card<'a> {
     /// The selection is `message:ID` or `event:INDEX`, followed by anything.
     pub fn selected(input: &Input<'a>) -> Option<Card<'a>> {
         let mut words = input.subject.selection.as_deref()?.split(':');
-        let (kind, number) = (words.next()?, words.next()?.parse::<u64>().ok()?);
+        let kind = words.next()?;
+        let number = words.next()?.parse::<u64>().ok()?;
         let run = input.run();
         let mut events = run.past.iter().chain(if input.shows_future { run.future } else { &[] });
         match kind {

@@ -89,7 +89,8 @@ impl Digest {
     }
 
     fn pair(&mut self, events: &[&Event], archive: &dyn Archive) {
-        let (mut phase, mut follows_broker_fault) = (0, false);
+        let mut phase = 0;
+        let mut follows_broker_fault = false;
         for event in events {
             let EventKind::MessageSent { message } = &event.kind else {
                 if let EventKind::BrokerStopped { broker, is_clean: true } = event.kind {
@@ -150,7 +151,8 @@ impl Digest {
         };
         if is_first_lookup && before.asked.fields == own.asked.fields {
             // The client uses only the last response, so hide the earlier exchange.
-            (before.is_hidden, self.omits_setup) = (true, true);
+            before.is_hidden = true;
+            self.omits_setup = true;
         } else if own.is_repeat_of(before) {
             before.repeats.push(request.sent.time);
             own.is_hidden = true;
@@ -220,7 +222,8 @@ impl Digest {
         let repeats = &self.exchange(request)?.repeats;
         let count = repeats.iter().filter(|time| **time <= now).count();
         let since = |time: Time| time.since(request.sent.time).0;
-        let (span, first) = (since(*repeats[..count].last()?), since(repeats[0]));
+        let span = since(*repeats[..count].last()?);
+        let first = since(repeats[0]);
         let is_periodic = self.exchange(request)?.services.1 == Service::Groups
             && (count > 1 || super::scope::is_routine(request.api))
             && (1..).zip(&repeats[..count]).all(|(nth, time)| since(*time).abs_diff(first * nth) < span / 50);

@@ -121,7 +121,8 @@ impl<'a> Excerpt<'a> {
             EventKind::MessageArrived { message } | EventKind::MessageLost { message } => {
                 let place = self.message(input, participants, message);
                 self.mark_loss(input, event, place);
-                (self.arrived, self.messages[place].ended) = (Some(place), Some(event.moment));
+                self.arrived = Some(place);
+                self.messages[place].ended = Some(event.moment);
                 if self.messages[place].row.is_none() {
                     self.add_row(place, event.moment);
                 }
@@ -299,7 +300,8 @@ impl<'a> Excerpt<'a> {
 }
 
 fn note(input: &Input<'_>, participants: &Participants, event: &Event, lane: usize) -> Note {
-    let (run, titled) = (input.run(), participants.lanes[lane].only_partition().map(|(partition, _)| partition));
+    let run = input.run();
+    let titled = participants.lanes[lane].only_partition().map(|(partition, _)| partition);
     let mut note = Note::of(event, run.keys, &|it| run.partition_name(&it.topic, it.partition));
     // The heading of the lifeline may name the partition already.
     if let Some(own) = note.partition.as_ref().filter(|own| titled != Some(own)) {
@@ -420,7 +422,11 @@ fn retried_request<'a>(input: &Input<'a>, event: &Event) -> Option<&'a MessageVi
 
 impl<'a> Message<'a> {
     fn new(view: &'a MessageView, lanes: (usize, usize), wordings: Vec<String>, tone: Tone) -> Message<'a> {
-        let (sent, row, ended, inferred, request) = (None, None, None, None, None);
+        let sent = None;
+        let row = None;
+        let ended = None;
+        let inferred = None;
+        let request = None;
         Message { view, lanes, sent, row, ended, is_lost: false, inferred, request, wordings, tone, contents: vec![] }
     }
 

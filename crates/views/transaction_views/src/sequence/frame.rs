@@ -50,7 +50,8 @@ impl Frame {
         let is_narrow = diagram.width < 620.0;
         let (header, rest) = diagram.split_top(if is_narrow { 42.0 } else { 48.0 }, gap::TIGHT);
         let (footer, rows) = rest.split_bottom(24.0, 0.0);
-        let (card, gutter) = (has_card.then(|| card.inset(8.0, 8.0)), if is_narrow { 0.0 } else { GUTTER });
+        let card = has_card.then(|| card.inset(8.0, 8.0));
+        let gutter = if is_narrow { 0.0 } else { GUTTER };
         Frame { header, rows, footer, card, shows_rows: is_beside || !has_card, gutter, ..Frame::default() }
     }
 

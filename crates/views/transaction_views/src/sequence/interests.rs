@@ -51,7 +51,8 @@ impl Interests {
         let is_plain =
             commands().all(|it| crate::call::call_of(it).is_some() || matches!(it, Command::SetWorkload { .. }));
         let has_one_party = last.producers.len() + usize::from(!last.consumers.is_empty()) == 1;
-        let (setup, reading) = (subject.shows_extra("setup"), !last.consumers.is_empty() && has_records(last));
+        let setup = subject.shows_extra("setup");
+        let reading = !last.consumers.is_empty() && has_records(last);
         Interests {
             from: if subject.options.from <= now { subject.options.from } else { Time::ZERO },
             roles: subject.options.separates_roles,
@@ -97,7 +98,8 @@ pub fn configs(run: &Run<'_>, node: &NodeId, topic: Option<&str>) -> Vec<String>
             && Some(&**own) == topic
         {
             let before = configs.get(&**name).map(|it| format!("{it}, then ")).unwrap_or_default();
-            let (value, time) = (value.as_deref().unwrap_or("default"), units::clock(event.moment.time.0 + 5_000, 2));
+            let value = value.as_deref().unwrap_or("default");
+            let time = units::clock(event.moment.time.0 + 5_000, 2);
             configs.insert(name.to_string(), format!("{before}{value} from {time}"));
         }
     }

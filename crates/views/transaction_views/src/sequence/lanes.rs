@@ -19,7 +19,8 @@ use super::summary::name;
 use super::{Diagram, controls};
 
 pub fn draw(picture: &mut Picture, diagram: &Diagram<'_>) {
-    let (rows, now) = (diagram.frame.rows, diagram.placement.playhead());
+    let rows = diagram.frame.rows;
+    let now = diagram.placement.playhead();
     let future = Area::new(0.0, now, rows.width, rows.bottom() - now);
     if !diagram.is_finished() {
         picture.add(Item::new("future").with(Part::rect(future, 0.0).fill(Color::LANE)));
@@ -29,7 +30,8 @@ pub fn draw(picture: &mut Picture, diagram: &Diagram<'_>) {
         for (nth, (top, bottom)) in lifetimes(diagram, lane).into_iter().enumerate() {
             let line = |from: f32, to: f32, tone: Tone| Part::line([point(x, from), point(x, to)], tone, 1.5);
             let middle = now.clamp(top, bottom);
-            let (past, future) = (line(top, middle, Tone::Wire), line(middle, bottom, Tone::Wire).dash(Dash::Dotted));
+            let past = line(top, middle, Tone::Wire);
+            let future = line(middle, bottom, Tone::Wire).dash(Dash::Dotted);
             picture.add(Item::new(format!("life:{nth}:{}", lane.id())).with(past).with(future));
         }
         picture.add(heading(diagram, lane, x));
@@ -52,7 +54,9 @@ fn configs(picture: &mut Picture, frame: &Frame) {
 
 /// Returns alternative two-line titles that describe a broker's role. The first title that fits is drawn.
 fn broker_titles(diagram: &Diagram<'_>, lane: &Lane, id: u32) -> Vec<[String; 2]> {
-    let (run, own, lanes) = (diagram.input.run(), &*name(diagram.input, &lane.node), &diagram.participants.lanes);
+    let run = diagram.input.run();
+    let own = &*name(diagram.input, &lane.node);
+    let lanes = &diagram.participants.lanes;
     let titles = |all: &[[&str; 2]]| all.iter().map(|lines| lines.map(str::to_owned)).collect();
     let led = lane.only_partition().map(|(it, _)| (it, run.partition_name(&it.topic, it.partition)));
     let rack = run.last.brokers.iter().find(|it| it.id == id).and_then(|it| it.rack.as_ref());
@@ -87,7 +91,8 @@ fn broker_titles(diagram: &Diagram<'_>, lane: &Lane, id: u32) -> Vec<[String; 2]
         (.., Some(rack)) => {
             let mut partitions = run.last.user_topics().flat_map(|it| &it.partitions);
             let role = if partitions.clone().any(|it| it.leader == Some(id)) { "Leader" } else { "Follower" };
-            let (long, short) = (format!("{role}, rack {rack}"), format!("Rack {rack}"));
+            let long = format!("{role}, rack {rack}");
+            let short = format!("Rack {rack}");
             titles(&[[own, if partitions.any(|it| it.replicas.contains(&id)) { &long } else { &short }], [own, &short]])
         }
         _ => titles(&[[own, ""]]),
@@ -106,7 +111,8 @@ fn lifetimes(diagram: &Diagram<'_>, lane: &Lane) -> Vec<(f32, f32)> {
         Some(kind) => kind != Kind::Start,
         None => !controls::is_down(diagram.input, &lane.node),
     };
-    let (mut since, mut stretches) = (was_running.then_some(frame.header.bottom() - 4.0), Vec::new());
+    let mut since = was_running.then_some(frame.header.bottom() - 4.0);
+    let mut stretches = Vec::new();
     for (index, row) in own() {
         let Some(y) = placement.spot(index).map(|spot| spot.area.center().y) else { break };
         let sends = || row.message.is_some_and(|it| excerpt.messages[it].view.sent >= row.moment);
@@ -123,7 +129,8 @@ fn lifetimes(diagram: &Diagram<'_>, lane: &Lane) -> Vec<(f32, f32)> {
 
 /// Returns a heading's alternative titles, its color, and the names by which lesson text can refer to it.
 fn describe(diagram: &Diagram<'_>, lane: &Lane) -> (Vec<[String; 2]>, Tone, Vec<String>) {
-    let (run, own) = (diagram.input.run(), name(diagram.input, &lane.node));
+    let run = diagram.input.run();
+    let own = name(diagram.input, &lane.node);
     let client = |kind: &str, name: &str| vec![format!("{kind}:{}", name.replace(' ', "-"))];
     match &lane.node {
         NodeId::Producer { name } => {
@@ -156,7 +163,8 @@ fn describe(diagram: &Diagram<'_>, lane: &Lane) -> (Vec<[String; 2]>, Tone, Vec<
 }
 
 fn heading(diagram: &Diagram<'_>, lane: &Lane, x: f32) -> Item {
-    let (frame, (titles, tone, names)) = (&diagram.frame, describe(diagram, lane));
+    let frame = &diagram.frame;
+    let (titles, tone, names) = describe(diagram, lane);
     let is_tight = frame.is_narrow() || frame.pitch() < 120.0;
     let gap = if is_tight { 3.0 } else { 10.0 };
     let need = |[title, detail]: &[String; 2]| Font::SMALL_BOLD.width(title).max(Font::SMALL.width(detail)) + 2.0;
@@ -198,7 +206,9 @@ pub fn grip(id: &str, at: Point, tone: Tone, handle: Handle) -> Item {
 
 pub fn playhead(picture: &mut Picture, diagram: &Diagram<'_>) {
     let Diagram { input, frame, participants, .. } = diagram;
-    let (y, count, drag) = (diagram.placement.playhead(), participants.lanes.len(), Action::Drag(Handle::Playhead));
+    let y = diagram.placement.playhead();
+    let count = participants.lanes.len();
+    let drag = Action::Drag(Handle::Playhead);
     let line = Part::line([point(1.0, y), point(frame.rows.right() - 1.0, y)], Tone::Ink, 1.5);
     // The line is drawn behind the messages that cross it.
     if !diagram.is_finished() {
@@ -215,7 +225,8 @@ pub fn playhead(picture: &mut Picture, diagram: &Diagram<'_>) {
         } else {
             (Icon::Restart, Tone::Accent, "Restart")
         };
-        let (at, item) = (point(frame.x(place), y), Item::new(format!("bolt:{}", lane.node.in_commands())));
+        let at = point(frame.x(place), y);
+        let item = Item::new(format!("bolt:{}", lane.node.in_commands()));
         let item = if place == 0 && !frame.is_narrow() && at.x - frame.gutter >= 90.0 {
             // Put the label on the side that no arrow crosses.
             let pill = Part::rect(Area::around(at.offset(-39.0, 0.0), 102.0, 24.0), 12.0).fill(tone.shade(Shade::Wash));

@@ -59,7 +59,8 @@ pub fn remark(event: &Event) -> Option<(Site<'_>, Note)> {
     let consumer = |name: &str| Site::Process(NodeId::Consumer { name: name.into() });
     let broker = |id: u32| Site::Node(NodeId::Broker { id });
     let on_range = |words: &str, range: &engine::share::RecordRange, tone| {
-        let (first, last) = (range.first_offset, range.last_offset);
+        let first = range.first_offset;
+        let last = range.last_offset;
         let words = if first == last { format!("{words} {first}") } else { format!("{words} {first} to {last}") };
         (broker(range.broker), plain(words, tone))
     };

@@ -57,7 +57,8 @@ impl Claim for SequenceClaim<'_> {
                 .because(format!("The broker ignored {}.", count(ignored, "duplicate"))),
             Self::NoMembers => Outcome::warning("The group has no members").or("No members").fallback(),
             Self::Assigned { unread, .. } => {
-                let (number, verb) = (count(unread, "partition"), agree(unread, "is", "are"));
+                let number = count(unread, "partition");
+                let verb = agree(unread, "is", "are");
                 let outcome = match unread {
                     0 => Outcome::good("Every partition has a consumer").or("All partitions owned"),
                     _ => Outcome::warning(format!("{number} {verb} not being read")).or(format!("{number} unread")),

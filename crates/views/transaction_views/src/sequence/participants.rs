@@ -70,7 +70,8 @@ pub struct Participants {
 impl Participants {
     /// Collects every node that sends or receives a message in these events.
     pub fn new(events: &[&Event], digest: Digest, scope: &Scope, last: &Snapshot, subject: &Subject) -> Participants {
-        let (is_group, leaders) = (matches!(scope, Scope::Group(..)), BTreeMap::new());
+        let is_group = matches!(scope, Scope::Group(..));
+        let leaders = BTreeMap::new();
         let mut participants =
             Participants { lanes: Vec::new(), left_out: 0, digest, leaders, is_group, unseen_election: 0 };
         events.iter().for_each(|event| participants.note(event, last));

@@ -75,7 +75,8 @@ pub fn height(frame: &Frame, excerpt: &Excerpt<'_>) -> Option<f32> {
 impl Placement {
     /// Places rows starting at `first` until `limit` is reached. The playhead is placed above the row `present`.
     fn new(frame: &Frame, excerpt: &Excerpt<'_>, first: usize, present: usize, limit: f32) -> Placement {
-        let (mut placed, top) = (Placement { first, ..Placement::default() }, frame.rows.y);
+        let mut placed = Placement { first, ..Placement::default() };
+        let top = frame.rows.y;
         let mut placer = Placer { frame, excerpt, present, space: Space::unbounded(), barrier: top, floor: top };
         for index in first..=excerpt.rows.len() {
             if index == present {
@@ -139,7 +140,8 @@ impl Placer<'_> {
     /// Reserves a full-width row below all content, and returns its vertical center.
     fn band(&mut self, height: f32) -> f32 {
         self.floor += height + 1.0;
-        (self.barrier, self.space) = (self.floor, Space::unbounded());
+        self.barrier = self.floor;
+        self.space = Space::unbounded();
         self.floor - height / 2.0
     }
 
@@ -157,8 +159,10 @@ impl Placer<'_> {
     }
 
     fn add(&mut self, index: usize, above: Option<&Spot>) -> Spot {
-        let (rows, frame) = (&self.excerpt.rows, self.frame);
-        let (row, before) = (&rows[index], &rows[index - usize::from(above.is_some())]);
+        let rows = &self.excerpt.rows;
+        let frame = self.frame;
+        let row = &rows[index];
+        let before = &rows[index - usize::from(above.is_some())];
         let pause = row.moment.time.since(before.moment.time).0;
         let is_within_pause = |time: &engine::Time| before.moment.time < *time && *time < row.moment.time;
         let least = if row.kind() == Some(Kind::InitialJoin) { GAP_MIN } else { WAIT_MIN };
@@ -188,7 +192,8 @@ impl Placer<'_> {
 
     /// Returns the box of a row's note, centered at y = 0, and its text.
     fn chip(&self, row: &Row<'_>) -> (Area, String) {
-        let (frame, at) = (self.frame, point(self.frame.x(row.lane), 0.0));
+        let frame = self.frame;
+        let at = point(self.frame.x(row.lane), 0.0);
         let Some((_, note)) = &row.note else { return (Area::around(at, 0.0, 0.0), String::new()) };
         let padding = if note.kind == Kind::Crash { 30.0 } else { 10.0 + note.badge_width() };
         let room = (frame.pitch() * 1.6).clamp(if frame.is_narrow() { 135.0 } else { 205.0 }, 270.0) - padding;
@@ -200,22 +205,26 @@ impl Placer<'_> {
 
     /// Places the arrow of a row at `y` or below.
     fn route(&mut self, index: usize, place: usize, y: f32) -> Route {
-        let (frame, message) = (self.frame, &self.excerpt.messages[place]);
-        let (from, to, is_roomy) =
-            (frame.x(message.lanes.0), frame.x(message.lanes.1), frame.density == Density::Roomy);
+        let frame = self.frame;
+        let message = &self.excerpt.messages[place];
+        let from = frame.x(message.lanes.0);
+        let to = frame.x(message.lanes.1);
+        let is_roomy = frame.density == Density::Roomy;
         // To save height, end the arrow at the note that shows the message's effect, if the arrow's label still fits.
         let next = self.excerpt.rows.get(index + 1).filter(|_| !is_roomy && index + 1 != self.present);
         let effect =
             next.filter(|it| it.lane == message.lanes.1 && Some(it.moment) == message.ended && !it.is_folded(frame));
         let edge = |chip: Area| if from < to { chip.x } else { chip.right() };
-        let (sign, least) = ((to - from).signum(), Caption::new(message, frame, 0.0).width() + STUBS + 4.0);
+        let sign = (to - from).signum();
+        let least = Caption::new(message, frame, 0.0).width() + STUBS + 4.0;
         let chip = effect.map(|row| lowered(self.chip(row).0, self.distances().0));
         let chip = chip.filter(|chip| (edge(*chip) - from) * sign >= least);
         let end = chip.map_or(to, edge) - sign * if message.is_lost { 20.0 } else { 4.0 };
 
         let length = (end - from).abs();
         let caption = Caption::new(message, frame, length + if is_roomy { 4.0 } else { 0.0 });
-        let (width, height) = (caption.width(), LINE * caption.lines.len() as f32);
+        let width = caption.width();
+        let height = LINE * caption.lines.len() as f32;
         // Keep the label near the client, and avoid the lifelines that the arrow crosses if possible.
         let inset = frame.pitch().max(width + STUBS).min(length) / 2.0 * sign;
         let x = if message.is_response() { end - inset } else { from + inset };

@@ -35,7 +35,8 @@ pub fn draw(picture: &mut Picture, diagram: &Diagram<'_>) {
     let Diagram { excerpt, placement, .. } = diagram;
     times(picture, diagram);
     for (index, spot) in (placement.first..).zip(&placement.spots) {
-        let (row, is_past) = (&excerpt.rows[index], index < excerpt.present);
+        let row = &excerpt.rows[index];
+        let is_past = index < excerpt.present;
         if let Some((y, micros)) = spot.wait {
             picture.add(wait(diagram, y, micros, row));
         }
@@ -62,14 +63,16 @@ pub fn draw(picture: &mut Picture, diagram: &Diagram<'_>) {
 fn times(picture: &mut Picture, diagram: &Diagram<'_>) {
     let Diagram { input, frame, excerpt, placement, .. } = diagram;
     let playhead = Area::new(0.0, placement.playhead() - 11.0, frame.gutter, 22.0);
-    let (mut space, mut last_time) = (Space::unbounded().avoiding((!diagram.is_finished()).then_some(playhead)), None);
+    let mut space = Space::unbounded().avoiding((!diagram.is_finished()).then_some(playhead));
+    let mut last_time = None;
     let mut rows = Vec::from_iter(excerpt.rows[placement.first..].iter().zip(&placement.spots));
     rows.retain(|(row, _)| excerpt.is_timed(row) && !row.is_folded(frame));
     rows.dedup_by_key(|(row, _)| row.moment);
     for (Row { moment, .. }, spot) in rows {
         // An arrow's stop is level with its words, which sets it apart from that of its effect.
         let y = spot.area.center().y - if spot.route.is_some() { 5.0 } else { 0.0 };
-        let (area, time) = (Area::new(0.0, y - 8.0, frame.gutter.max(16.0), 16.0), clock(moment.time));
+        let area = Area::new(0.0, y - 8.0, frame.gutter.max(16.0), 16.0);
+        let time = clock(moment.time);
         // A goal's move names the first row of a millisecond by the start of this id.
         let mut stop =
             Item::new(format!("time:{}ms:{}", moment.time.millis(), moment.sequence)).with(Part::rect(area, 0.0));
@@ -107,7 +110,9 @@ fn crash(picture: &mut Picture, diagram: &Diagram<'_>, (event, index): (&Event, 
     let id = format!("crash:{}:{}", earlier.count(), diagram.participants.lanes[lane].node.in_commands());
     let is_command = |other: &&Event| matches!(other.kind, EventKind::CommandApplied { number, .. } if number < engine::command::SCRIPT_FROM);
     let is_movable = input.run().events().rfind(is_command).is_some_and(|last| last.moment == event.moment);
-    let (area, y, is_past) = (spot.area, spot.area.center().y, index < excerpt.present);
+    let area = spot.area;
+    let y = spot.area.center().y;
+    let is_past = index < excerpt.present;
     let ends = [point(frame.gutter.max(1.0), y), point(frame.rows.right() - 2.0, y)];
     let line = Part::line(ends, Tone::Bad, 2.5).dash(if is_past { Dash::Solid } else { Dash::Dashed });
     let click =

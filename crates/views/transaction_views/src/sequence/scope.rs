@@ -121,8 +121,8 @@ impl Scope {
     /// The past and the future near the playhead. The range moves in long strides, so that the lanes rarely change.
     pub fn nearby<'a>(&self, input: &Input<'a>) -> Vec<&'a Event> {
         let run = input.run();
-        let (past, future) =
-            (followers::visible(run.past, input.subject), followers::visible(run.future, input.subject));
+        let past = followers::visible(run.past, input.subject);
+        let future = followers::visible(run.future, input.subject);
         let count = past.clone().count();
         let stride = count / NEARBY;
         let ahead = if input.shows_future { (stride + 2) * NEARBY - count } else { 0 };

@@ -94,8 +94,8 @@ pub fn footer(picture: &mut Picture, diagram: &Diagram<'_>, scope: &Scope) {
     let Diagram { input, excerpt, placement, participants, .. } = diagram;
     let mut rest = diagram.frame.footer.inset(6.0, 1.0);
     if let Some((countdown, broker)) = timeouts::next(input, scope) {
-        let (lane, width) =
-            (broker.and_then(|id| participants.place(&NodeId::Broker { id })), (rest.width - 110.0).min(340.0));
+        let lane = broker.and_then(|id| participants.place(&NodeId::Broker { id }));
+        let width = (rest.width - 110.0).min(340.0);
         let x = lane.map_or(rest.right(), |lane| diagram.frame.x(lane) - 9.0);
         let area = Area { x: x.max(rest.x + 110.0).min(rest.right() - width), width, ..rest };
         countdown.draw(picture, input, area);
@@ -172,7 +172,8 @@ pub fn summary(Diagram { input, excerpt, .. }: &Diagram<'_>, scope: &Scope) -> S
     let request = drawn.rev().find(|message| !message.is_response);
     let crash = crash.map(|(node, event)| format!("{} crashed at {}.", name(input, &node), clock(event.moment.time)));
     let request = request.map_or("No request has been sent yet.".to_owned(), |message| {
-        let (from, to) = (name(input, &message.from), name(input, &message.to));
+        let from = name(input, &message.from);
+        let to = name(input, &message.to);
         format!("The latest request is {}, from {from} to {to} at {}.", message.api, clock(message.sent.time))
     });
     let outcome = Ending::of(input, scope).map(|outcome| format!("The transaction {}.", outcome.words().2));

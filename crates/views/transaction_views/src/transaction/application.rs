@@ -94,7 +94,8 @@ impl Output {
     }
 
     fn job(&self, key: &str) -> Option<u64> {
-        let ((stem, first), (other, number)) = (split_number(&self.key), split_number(key));
+        let (stem, first) = split_number(&self.key);
+        let (other, number) = split_number(key);
         number.checked_sub(first).filter(|_| stem == other)
     }
 
@@ -181,7 +182,9 @@ impl Cursor {
     }
 
     fn resume(&mut self, job: u64) {
-        (self.first, self.next, self.has_timed_out) = (job, [job; OUTPUTS_MAX], false);
+        self.first = job;
+        self.next = [job; OUTPUTS_MAX];
+        self.has_timed_out = false;
     }
 
     fn end(&self) -> u64 {

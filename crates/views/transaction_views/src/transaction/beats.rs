@@ -158,7 +158,8 @@ impl Picker<'_> {
     }
 
     fn producer_beat(&mut self, event: &Event, name: &str) -> Option<Beat> {
-        let (producer, own_tone) = (self.subject.label(name), self.participants.tone(name));
+        let producer = self.subject.label(name);
+        let own_tone = self.participants.tone(name);
         let moment = |sentence: String, tone: Tone| Some(Beat::at(event, 600).key_moment(sentence, tone));
         match &event.kind {
             EventKind::CommandApplied { number, command } => {

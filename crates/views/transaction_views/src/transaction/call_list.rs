@@ -45,7 +45,8 @@ fn shown_id(model: &Model<'_>, name: &str) -> Option<u64> {
 }
 
 fn line_parts(model: &Model<'_>, name: &str, line: &Line<'_>, area: Area, tone: Tone, is_last: bool) -> Vec<Part> {
-    let (shows_epochs, id) = (model.shows_epochs(), shown_id(model, name));
+    let shows_epochs = model.shows_epochs();
+    let id = shown_id(model, name);
     let method = line.call.method();
     let verb = method.trim_end_matches("Transactions").trim_end_matches("Transaction").trim_end_matches("To");
     let code = match (line.count, line.key) {

@@ -65,7 +65,9 @@ pub fn listing<'a>(producer: &str, past: &'a [Event], future: &'a [Event]) -> Ve
             let is_sent = |line: &Line<'_>| line.call == Call::Send && line.progress == Progress::Returned;
             let joins = is_sent(line) && is_sent(next) && line.sequel.is_none();
             if joins {
-                (line.count, line.offset, line.sequel) = (line.count + next.count, None, next.sequel);
+                line.count = line.count + next.count;
+                line.offset = None;
+                line.sequel = next.sequel;
             }
             joins
         });

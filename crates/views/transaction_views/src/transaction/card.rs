@@ -17,7 +17,9 @@ use crate::call::Progress;
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, place: usize, area: Area, shows_id: bool) {
     let name = &*model.participants.producers[place].name;
-    let (id, label, tone) = (ItemId::producer(name).to_string(), model.title(name), model.participants.tone(name));
+    let id = ItemId::producer(name).to_string();
+    let label = model.title(name);
+    let tone = model.participants.tone(name);
     let is_alone = model.participants.producers.len() == 1;
     // A link in a caption cannot contain a space.
     let item = Item::new(&id).named(id.replace(' ', "-"), if is_alone || model.is_fleet() { Tone::Ink } else { tone });
@@ -78,8 +80,8 @@ impl Rows {
         buttons: &Buttons,
         area: Area,
     ) -> Rows {
-        let (has_list, is_tall) =
-            (model.layers.calls, area.height >= 120.0 && area.width >= 240.0 && !model.layers.calls);
+        let has_list = model.layers.calls;
+        let is_tall = area.height >= 120.0 && area.width >= 240.0 && !model.layers.calls;
         let inner = match () {
             () if is_tall && area.height >= 170.0 => area.inset(14.0, 13.0),
             () if !has_list && area.height >= 170.0 => area.inset(10.0, 10.0),
@@ -140,7 +142,8 @@ struct Card<'a> {
 
 impl Card<'_> {
     fn parts(&self, area: Area, rows: &Rows, shows_id: bool) -> Vec<Part> {
-        let (model, producer) = (self.model, self.producer);
+        let model = self.model;
+        let producer = self.producer;
         let mut parts = vec![match condition(producer) {
             Some((_, tone, _)) => marks::tinted_card(area, tone).stroke(tone, 1.5),
             None => marks::card(area),
@@ -175,7 +178,8 @@ impl Card<'_> {
         let id = first_fitting(id, line.width - 50.0);
         let line = Area { width: line.width - id.as_ref().map_or(0.0, |id| id.width() + 2.0), ..line };
         parts.extend(id.map(Part::from));
-        let (([lead, brief], words, tone), size) = (self.status(), if rows.is_tall { 13.0 } else { 12.0 });
+        let ([lead, brief], words, tone) = self.status();
+        let size = if rows.is_tall { 13.0 } else { 12.0 };
         let status = |lead: &str| {
             let lead = if lead.is_empty() { String::new() } else { format!("{lead}\u{a0}") };
             Font::sans(size).text(line.at(0.0, 0.5), lead).dim().then(&words).size(size).bold().tone(tone)
@@ -204,7 +208,8 @@ impl Card<'_> {
 
     /// What it is doing: plain words in a long and a short form, then emphasized ones and their color.
     fn status(&self) -> ([&'static str; 2], String, Tone) {
-        let (run, producer) = (self.model.input.run(), self.producer);
+        let run = self.model.input.run();
+        let producer = self.producer;
         let is_open = producer.client_state == Some(ClientState::InTransaction);
         let is_automatic = engine::pipeline::consumer_of(producer).is_some()
             || run.starts.last_workload(&producer.name, run.snapshot.moment).is_some();
@@ -238,7 +243,8 @@ impl Card<'_> {
 
 /// With the producer's label for screen readers.
 fn described(item: Item, model: &Model<'_>, place: usize, producer: &ProducerSnapshot) -> Item {
-    let (name, label) = (&*producer.name, model.input.subject.label(&producer.name));
+    let name = &*producer.name;
+    let label = model.input.subject.label(&producer.name);
     let epoch = producer.producer_epoch.map(|epoch| format!(", {}", tr!("epoch {epoch}"))).unwrap_or_default();
     let called = if label == name { String::new() } else { format!(" ({label})") };
     let state = match model.is_fleet() {

@@ -56,7 +56,9 @@ pub fn first_fitting(lines: impl IntoIterator<Item = Text>, room: f32) -> Option
 
 /// The lines of a chip. A value that does not fit is left out, and a key that does not fit takes both lines.
 fn lines(record: &Record, area: Area) -> [String; 2] {
-    let (key, room, has_two) = (key_of(record), area.width - 6.0, area.height >= 34.0);
+    let key = key_of(record);
+    let room = area.width - 6.0;
+    let has_two = area.height >= 34.0;
     let brief = match record.internal.as_deref() {
         Some(InternalRecord::Offset(commit)) => tr!("at {offset}", offset = commit.offset),
         Some(InternalRecord::Group(_)) => tr!("state" as "of a group").to_owned(),
@@ -81,12 +83,14 @@ fn lines(record: &Record, area: Area) -> [String; 2] {
 /// same parts, so that a small chip in flight grows into its slot.
 pub fn chip(model: &Model<'_>, area: Area, record: &Record, fate: Option<Fate>) -> Vec<Part> {
     let style = model.input.run().keys.of(record.key_text.as_deref());
-    let (is_open, is_aborted) = (fate == Some(Fate::Open), fate == Some(Fate::Aborted));
+    let is_open = fate == Some(Fate::Open);
+    let is_aborted = fate == Some(Fate::Aborted);
     let tone = if is_aborted { Tone::Faint } else { tone_of(model, record) };
     let radius = (area.height.min(area.width) * 0.25).min(11.0);
     let fill = if is_open || is_aborted { Tone::Panel.into() } else { tone.shade(Shade::Tint) };
     let [key, value] = &lines(record, area);
-    let (has_text, has_value) = (!key.is_empty(), !value.is_empty());
+    let has_text = !key.is_empty();
+    let has_value = !value.is_empty();
     let key_width = Font::bold(1.0).width(key).max(0.1);
     let size = ((area.width - 36.0) / key_width)
         .min(area.height * if has_value { 0.31 } else { 0.5 })

@@ -175,7 +175,8 @@ fn written_twice(key: &str, topic: &str, copies: u64, is_committed: bool) -> Out
 }
 
 fn half_written(key: &str, present: &str, missing: &str, cause: Gap) -> Outcome {
-    let (present, missing) = (translated_noun(present), translated_noun(missing));
+    let present = translated_noun(present);
+    let missing = translated_noun(missing);
     let is_early = matches!(cause, Gap::NotSentYet);
     let long = match (present.starts_with(['a', 'e', 'i', 'o']), is_early) {
         // Translators: {present} and {missing} are words from topic names, such as "fare" and "payout".

@@ -79,7 +79,8 @@ fn label_width(model: &Model<'_>, width: f32) -> f32 {
 
 /// Returns a card's height. At full detail, the card has space for the records of the whole simulation run.
 pub fn height(model: &Model<'_>, width: f32, detail: Detail) -> f32 {
-    let (all, label) = (topics(model, None), label_width(model, width - 12.0));
+    let all = topics(model, None);
+    let label = label_width(model, width - 12.0);
     let sections = model.consumer_sets.iter().map(|set| topics(model, Some(set)).len()).fold(1, usize::max) as f32;
     let count = |topic: &&str| {
         let lanes = model.partitions.iter().filter(|one| *one.at.topic == **topic);
@@ -101,7 +102,8 @@ pub fn height(model: &Model<'_>, width: f32, detail: Detail) -> f32 {
 
 /// Returns a card's label for screen readers.
 fn describe(consumers: &ConsumerSet<'_>) -> String {
-    let (level, records) = (consumers.level(), consumers.received);
+    let level = consumers.level();
+    let records = consumers.received;
     let who = trn!(consumers = consumers.names.len(), "Consumer with {level}", "{consumers} consumers with {level}");
     format!("{who}: {}", trn!(records, "{records} record received", "{records} records received"))
 }
@@ -112,7 +114,8 @@ impl Card<'_> {
     }
 
     pub fn draw(&self, picture: &mut Picture) {
-        let (consumers, area) = (self.consumers, self.area);
+        let consumers = self.consumers;
+        let area = self.area;
         let tone = if consumers.is_read_committed { Tone::Accent } else { Tone::Ink };
         let who = if let [_] = consumers.names[..] {
             tr!("consumer").to_owned()
@@ -156,8 +159,8 @@ impl Card<'_> {
         let whole =
             first_fitting([title.clone().then(format!("\u{a0}\u{a0}{note}")).size(font_size::SMALL).dim()], room);
         let footnote = footnote.filter(|_| has_foot && whole.is_none()).map(picture::Text::dim);
-        let (title, list) =
-            (whole.unwrap_or(title), list.split_bottom(if footnote.is_some() { 16.0 } else { 0.0 }, 0.0).1);
+        let title = whole.unwrap_or(title);
+        let list = list.split_bottom(if footnote.is_some() { 16.0 } else { 0.0 }, 0.0).1;
         let card = Item::new(self.id())
             .with(marks::card(area))
             .with(title)
@@ -167,7 +170,8 @@ impl Card<'_> {
             consumers.names.iter().take(NAMED_MAX).fold(card, |card, name| card.named(ItemId::consumer(name), tone));
         picture.add(card.label(describe(consumers)));
 
-        let (needs_heading, topics) = (topics(self.model, None).len() > 1, topics(self.model, Some(consumers)));
+        let needs_heading = topics(self.model, None).len() > 1;
+        let topics = topics(self.model, Some(consumers));
         if topics.len() as f32 * (CHIP_MIN + 2.0) - 2.0 <= list.height {
             for (index, topic) in topics.iter().enumerate() {
                 self.section(picture, Some(topic), list.row(index, topics.len(), gap::TIGHT), needs_heading);
@@ -179,13 +183,15 @@ impl Card<'_> {
 
     /// Draws the records of one topic, or of all topics. The newest records are always visible.
     fn section(&self, picture: &mut Picture, topic: Option<&str>, mut area: Area, needs_heading: bool) {
-        let (model, id) = (self.model, format!("{}:{}", self.consumers.level(), topic.unwrap_or_default()));
+        let model = self.model;
+        let id = format!("{}:{}", self.consumers.level(), topic.unwrap_or_default());
         let is_own = |lane: usize| {
             self.consumers.reads[lane] && topic.is_none_or(|topic| *model.partitions[lane].at.topic == *topic)
         };
         let receipts = || self.consumers.receipts.iter().filter(|receipt| is_own(receipt.lane));
         if let Some(topic) = topic.filter(|_| needs_heading) {
-            let (label, line) = (label_width(model, area.width), area.height.min(26.0));
+            let label = label_width(model, area.width);
+            let line = area.height.min(26.0);
             let is_above = area.height >= CHIP_MIN + 16.0 && (label == 0.0 || model.has_buttons);
             let heading;
             (heading, area) = if is_above { area.split_top(16.0, 0.0) } else { area.split_left(label, 0.0) };
@@ -195,7 +201,8 @@ impl Card<'_> {
         // Reduce the width and then the height of the records before hiding any of them.
         let lanes = (0..model.partitions.len()).filter(|lane| is_own(*lane));
         let expected: usize = lanes.map(|lane| model.partitions[lane].records.len()).sum();
-        let (key, gap) = (key_width(model), if area.width >= 220.0 { gap::SMALL } else { gap::TIGHT });
+        let key = key_width(model);
+        let gap = if area.width >= 220.0 { gap::SMALL } else { gap::TIGHT };
         let columns = |width: f32| (((area.width + gap) / (width + gap)) as usize).max(1);
         let paddings = [36.0, 24.0].into_iter().skip(usize::from(model.layers.pending));
         let fitting = paddings.map(|padding| key + padding).find(|width| expected <= columns(*width));
@@ -241,7 +248,8 @@ impl Card<'_> {
 
     /// Returns how many preloaded records these consumers have read.
     fn initial(&self, topic: Option<&str>) -> u64 {
-        let (model, consumers) = (self.model, self.consumers);
+        let model = self.model;
+        let consumers = self.consumers;
         let lanes = model.partitions.iter().zip(&consumers.reads).filter_map(|(one, is_read)| is_read.then_some(one));
         let lanes = lanes.filter(|one| topic.is_none_or(|topic| *one.at.topic == *topic));
         let kept: u64 = lanes.filter_map(|one| one.first_offset.checked_sub(one.state?.log_start_offset)).sum();
@@ -268,7 +276,8 @@ impl Card<'_> {
 
     /// Draws a record that was received twice, with a red outline and, if it fits, a badge.
     fn repeat(&self, receipt: &Receipt<'_>, cell: Area) -> Vec<Part> {
-        let (record, badge) = (&receipt.record.record, Badge { harm: Harm::Duplicated, copies: 2 });
+        let record = &receipt.record.record;
+        let badge = Badge { harm: Harm::Duplicated, copies: 2 };
         let rest = Area { width: cell.width - badge.width() - 2.0, ..cell };
         let has_badge = rest.width >= Font::SMALL_BOLD.width(chips::key_of(record)).max(26.0) + 8.0;
         let mut parts = chips::chip(self.model, if has_badge { rest } else { cell }, record, None);
@@ -281,7 +290,8 @@ impl Card<'_> {
 
     /// Draws a received record. It shows no transaction state, because the consumer does not know that state.
     fn chip(&self, receipt: &Receipt<'_>, cell: Area, is_scrolling: bool) -> Item {
-        let (record, partition) = (receipt.record, &self.model.partitions[receipt.lane]);
+        let record = receipt.record;
+        let partition = &self.model.partitions[receipt.lane];
         let described = chips::describe(&record.record, None);
         let (parts, label) = match self.consumers.repeats_aborted(receipt) {
             true => (self.repeat(receipt, cell), tr!("Received {record}, again", record = described)),

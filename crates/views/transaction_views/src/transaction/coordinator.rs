@@ -41,7 +41,9 @@ pub fn height(model: &Model<'_>, width: f32, detail: Detail) -> f32 {
 
 /// Draws the coordinator, and returns the visible commit or abort decisions in its log, oldest first.
 pub fn draw<'a>(picture: &mut Picture, model: &'a Model<'a>, layout: &Layout) -> Vec<Outlet<'a>> {
-    let (area, has_log, countdown) = (layout.coordinator, model.has_wires(), timeout::countdown(model));
+    let area = layout.coordinator;
+    let has_log = model.has_wires();
+    let countdown = timeout::countdown(model);
     if !model.has_transactions() {
         without_transactions(picture, model, area);
         return Vec::new();
@@ -198,7 +200,8 @@ fn latest_error(model: &Model<'_>) -> Option<[String; 2]> {
 /// Draws the card's icon, name and transaction state. If the card lists the transaction log, the title shows the latest
 /// error or the coordinator's broker instead of the state.
 fn title(model: &Model<'_>, area: Area, names_log: bool) -> Vec<Part> {
-    let ((crown, area), (word, tone, _)) = (area.inset(2.0, 2.0).split_left(20.0, gap::TIGHT), activity(model));
+    let (crown, area) = area.inset(2.0, 2.0).split_left(20.0, gap::TIGHT);
+    let (word, tone, _) = activity(model);
     let (notes, font, ink) = match latest_error(model) {
         _ if !model.has_wires() => (vec![word.to_owned()], Font::SMALL_BOLD, tone),
         Some(wordings) => (wordings.into(), Font::SMALL_BOLD, Tone::Bad),

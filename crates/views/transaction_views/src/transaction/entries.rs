@@ -46,7 +46,9 @@ pub fn places<'a>(model: &'a Model<'a>, area: Area) -> (Option<Item>, Vec<Outlet
     let is_whole = rows >= lines(model, area.width) && !model.has_buttons;
     if is_whole || (scale < 1.0 && rows >= 3 && area.width < 440.0) {
         let head = if is_whole { HEAD_LINES } else { 0 };
-        let (rows, columns, list) = (rows - head, columns(area.width), area.split_top(head as f32 * LINE, 0.0).1);
+        let rows = rows - head;
+        let columns = columns(area.width);
+        let list = area.split_top(head as f32 * LINE, 0.0).1;
         let cell = |place: usize| Area {
             y: list.y + LINE * (place % rows) as f32,
             height: LINE,
@@ -93,13 +95,17 @@ pub fn tone_of(entry: &Entry<'_>) -> Tone {
 
 /// Draws an entry as a line of the list, or as a box.
 pub fn draw(picture: &mut Picture, model: &Model<'_>, turn: usize, &Outlet { entry, area }: &Outlet<'_>) {
-    let (tone, name, id) = (tone_of(entry), entry.state.name(), entry.transactional_id);
-    let (state, epoch) = (name, entry.epoch);
+    let tone = tone_of(entry);
+    let name = entry.state.name();
+    let id = entry.transactional_id;
+    let state = name;
+    let epoch = entry.epoch;
     let (item, label) = match entry.is_written() {
         true => (Item::new(format!("state:{id}@{}", entry.offset)), tr!("{state} for {id}, epoch {epoch}")),
         false => (Item::new(format!("state-slot:{turn}")), tr!("{state} for {id}, epoch {epoch}, not written yet")),
     };
-    let (item, is_line) = (item.named(format!("state:{name}"), tone).cause(), area.height <= LINE);
+    let item = item.named(format!("state:{name}"), tone).cause();
+    let is_line = area.height <= LINE;
     let body = Part::rect(area, (area.height * 0.25).min(9.0));
     let (body, ink, second_ink) = match (entry.status, is_decision(entry.state)) {
         (EntryStatus::Future, _) => return picture.add(item.with(body.stroke(Tone::Line, 1.0).dash(Dash::Dashed))),
@@ -108,7 +114,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, turn: usize, &Outlet { ent
         (EntryStatus::Appended, true) => (body.fill(tone.shade(Shade::Tint)).stroke(tone, 1.0), tone, tone),
         _ => (if is_line { body } else { body.stroke(Tone::Wire, 1.0) }, tone, Tone::Dim),
     };
-    let (inner, details) = (area.inset(3.0, 0.0), details(model, entry));
+    let inner = area.inset(3.0, 0.0);
+    let details = details(model, entry);
     let (title, detail) = if is_line {
         let offset = Font::mono(font_size::SMALL).text(inner.at(0.0, 0.5), format!("{}\u{a0}", entry.offset));
         let title = offset.tone(second_ink).then(name).bold();
@@ -130,7 +137,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, turn: usize, &Outlet { ent
 
 /// Returns alternative descriptions of an entry, longest first.
 fn details(model: &Model<'_>, entry: &Entry<'_>) -> Vec<String> {
-    let (id, epoch, has_epochs) = (entry.transactional_id, entry.epoch, model.layers.epochs);
+    let id = entry.transactional_id;
+    let epoch = entry.epoch;
+    let has_epochs = model.layers.epochs;
     let before = model.log.written().rfind(|it| it.transactional_id == id && it.offset < entry.offset);
     let known = before.filter(|it| it.state == TransactionState::Ongoing).map_or(&[][..], |it| it.partitions);
     let added = entry.partitions.iter().filter(|at| !known.contains(at));

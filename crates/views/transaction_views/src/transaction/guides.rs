@@ -29,7 +29,8 @@ pub fn draw_inlet(picture: &mut Picture, track: &Track<'_>, producer: Area) {
             && track.model.participants.place(&it.record.producer).is_some()
     };
     if (producer.x + 1.0..producer.right()).contains(&track.lane.band.x) && track.partition.log().iter().any(is_sent) {
-        let (x, y) = (producer.x + 10.0, track.lane.cells.center().y);
+        let x = producer.x + 10.0;
+        let y = track.lane.cells.center().y;
         let route = [point(x, producer.bottom()), point(x, y), point(track.lane.band.x + 3.0, y)];
         picture.add(Item::new(format!("inlet:{}", track.partition.name)).with(Part::arrow(route, Tone::Dim, 1.5)));
     }

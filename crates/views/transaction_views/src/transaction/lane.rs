@@ -63,7 +63,8 @@ impl<'a> Track<'a> {
     /// A line in the free part of the header, as close to starting at `x` as it can be; `None` if no wording fits.
     pub fn note(&self, header: &mut Space, wordings: &[&str], x: f32, tone: Tone) -> Option<Text> {
         header.place_text(wordings.iter().flat_map(|words| {
-            let (width, last) = (Font::SMALL_BOLD.width(words), self.aside.right() - 4.0);
+            let width = Font::SMALL_BOLD.width(words);
+            let last = self.aside.right() - 4.0;
             let starts = [x, x - width - 32.0, f32::MAX, 0.0].map(|x| x.min(last - width).max(self.aside.x));
             starts.map(|x| Font::SMALL_BOLD.text(point(x, self.title.at.y), words).tone(tone))
         }))
@@ -71,7 +72,8 @@ impl<'a> Track<'a> {
 
     /// Draws the log without its markers. `origin` says where a producer's records come from.
     pub fn draw(&self, picture: &mut Picture, origin: impl Fn(&str) -> Point) {
-        let (partition, band) = (self.partition, self.lane.band);
+        let partition = self.partition;
+        let band = self.lane.band;
         let edge = self.slots.edge(partition.stable_offset());
         let label = tr!(
             "Partition {partition}, last stable offset {stable}, log end offset {end}",
@@ -124,7 +126,8 @@ impl<'a> Track<'a> {
         {
             return None;
         }
-        let (cells, x) = (self.lane.cells, self.slots.edge(partition.end_offset()) + 8.0);
+        let cells = self.lane.cells;
+        let x = self.slots.edge(partition.end_offset()) + 8.0;
         let slot = Area::new(x, cells.y, (cells.right() - x).min(140.0), cells.height);
         let words = Font::SMALL_BOLD
             .whole(slot.center(), &[tr!("Nothing written"), tr!("Empty")], slot.width - 4.0)
@@ -193,7 +196,8 @@ impl<'a> Track<'a> {
 
     /// A record from before the run, the gap that compaction has left, or the outline of what will be appended.
     fn placeholder(&self, picture: &mut Picture, offset: u64, slot: Area) {
-        let (partition, body) = (self.partition, Part::rect(slot, (slot.height.min(slot.width) * 0.22).min(10.0)));
+        let partition = self.partition;
+        let body = Part::rect(slot, (slot.height.min(slot.width) * 0.22).min(10.0));
         let item = Item::new(partition.item_id("slot", offset));
         let due = self.model.marker_due(partition).filter(|_| offset == partition.next_marker_offset());
         let diamond = |tone: Tone| {
@@ -259,7 +263,8 @@ impl<'a> Track<'a> {
 
     /// What may stand under a slot, best first: its fate, or its offset with its epoch where that matters.
     fn labels(&self, offset: u64, slot: Area) -> Vec<Text> {
-        let (model, record) = (self.model, self.partition.record(offset));
+        let model = self.model;
+        let record = self.partition.record(offset);
         let at = point(slot.center().x, self.lane.footer.center().y);
         if model.labels_fates() {
             let font = if slot.height >= 44.0 { Font::SMALL_BOLD } else { Font::SMALL };
@@ -312,7 +317,8 @@ fn number(offset: u64, at: Point) -> Text {
 
 /// The name of a partition, then as far as they fit its leader and how much of its topic is drawn.
 fn title(model: &Model<'_>, partition: &Partition<'_>, reserved: f32, (at, size): (Point, f32), width: f32) -> Text {
-    let (run, topic) = (model.input.run(), &partition.at.topic);
+    let run = model.input.run();
+    let topic = &partition.at.topic;
     let then =
         |title: &Text, words: &str| title.clone().then(format!("\u{a0}\u{a0}{words}")).size(font_size::SMALL).dim();
     let name = run.partition_name(topic, partition.at.partition);

@@ -76,7 +76,8 @@ impl<'a> Columns<'a> {
         let size = model.input.size;
         let area = size.area().inset((size.width * 0.019).clamp(8.0, 20.0), PADDING);
         let whole = Area::around(area.center(), area.width.min(WIDTH_MAX), area.height);
-        let (width, longest) = (whole.width, model.partitions.iter().map(Partition::length).fold(0, u64::max));
+        let width = whole.width;
+        let longest = model.partitions.iter().map(Partition::length).fold(0, u64::max);
         let has_several = model.foreground.len() > 1;
         let needs_whole_width = model.input.subject.options.shows_whole_logs && longest > 6;
         let is_stacked_pair = model.is_flow() && model.has_buttons && model.foreground.len() == 2;
@@ -88,7 +89,9 @@ impl<'a> Columns<'a> {
             () => Seat::AboveLanes,
         };
         let gap = if seat == Seat::LeftOfLanes { (width * 0.1 - 72.0).clamp(28.0, 56.0) } else { gap::LARGE };
-        let (mut producers, mut coordinator, mut lanes) = (whole, whole, whole);
+        let mut producers = whole;
+        let mut coordinator = whole;
+        let mut lanes = whole;
         match seat {
             Seat::LeftOfLanes => {
                 (producers, lanes) = whole.split_left((width * 0.23).clamp(226.0, 256.0), gap);
@@ -126,7 +129,8 @@ impl<'a> Columns<'a> {
         };
         let producers = producers::height(model, self.producers.width, detail);
         let coordinator = coordinator::height(model, self.coordinator.width, detail);
-        let (bus, lanes) = (self.bus(), self.lanes_height(detail));
+        let bus = self.bus();
+        let lanes = self.lanes_height(detail);
         let [top, above, middle, below] = match self.seat {
             Seat::BesideProducers => [producers.max(coordinator) + gap::SMALL, bus - gap::SMALL, lanes, 0.0],
             Seat::AboveLanes => [producers + gap::SMALL, coordinator + bus, lanes, 0.0],
@@ -189,7 +193,8 @@ impl<'a> Columns<'a> {
     /// Returns the row heights for the available space.
     fn fit(&self) -> [f32; 8] {
         const MIDDLE: usize = 4;
-        let (room, steps) = (self.whole.height, Detail::ALL.map(|detail| self.rows(detail)));
+        let room = self.whole.height;
+        let steps = Detail::ALL.map(|detail| self.rows(detail));
         let step = steps.iter().rposition(|rows| rows.iter().sum::<f32>() <= room + 0.01).unwrap_or(0);
         let next = (step + 1).min(steps.len() - 1);
         let extent = |row: usize| Extent::new(steps[step][row], steps[next][row]).only_if(steps[step][row] > 0.0);
@@ -200,7 +205,8 @@ impl<'a> Columns<'a> {
     }
 
     pub fn layout(&self) -> Layout {
-        let (model, mut y) = (self.model, self.whole.y);
+        let model = self.model;
+        let mut y = self.whole.y;
         let [gauge, sources, top, above, middle, below, bottom, marker_key] = self.fit().map(|height| {
             y += height;
             Area { y: y - height, height, ..self.whole }
@@ -235,8 +241,10 @@ impl<'a> Columns<'a> {
         let rows = fitted.sections.iter().flat_map(|section| &section.rows);
         let lanes = rows.map(|&(place, span)| (place, Lane::new(model, &model.partitions[place], span.row_of(logs))));
         let note = fitted.note.or_else(|| fitted.sections.first()?.note);
-        let (lanes, overflow) = (lanes.collect(), note.map(|span| span.row_of(logs).inset(0.0, 1.0)));
-        let (seat, consumers) = (self.seat, (0..count).map(card).collect());
+        let lanes = lanes.collect();
+        let overflow = note.map(|span| span.row_of(logs).inset(0.0, 1.0));
+        let seat = self.seat;
+        let consumers = (0..count).map(card).collect();
         Layout { gauge, sources, producers, coordinator, seat, bus, gutter, lanes, overflow, marker_key, consumers }
     }
 }

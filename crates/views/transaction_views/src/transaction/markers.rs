@@ -25,7 +25,8 @@ struct Route {
 
 /// Draws one log's markers and their arrows, and a status note in the free space of its `header`.
 pub fn draw(picture: &mut Picture, track: &Track<'_>, layout: &Layout, outlets: &[Outlet<'_>], header: &mut Space) {
-    let (model, partition) = (track.model, track.partition);
+    let model = track.model;
+    let partition = track.partition;
     let is_straight = layout.gutter.width == 0.0;
     // Arrows along the right edge would cross later records, so they are hidden once the next transaction begins.
     let has_ended = model.log.latest().is_some_and(|known| marker_of(known.state).is_some());
@@ -116,12 +117,14 @@ fn in_flight(
     from: Option<&Outlet<'_>>,
     kind: MarkerKind,
 ) -> Area {
-    let (partition, tone) = (track.partition, marker_tone(kind));
+    let partition = track.partition;
+    let tone = marker_tone(kind);
     let offset = partition.next_marker_offset();
     let cells = track.lane.cells;
     let slot = track.slots.get(offset).unwrap_or_else(|| cells.split_right(cells.height, 0.0).0);
     let route = Route::new(track, layout, from, slot);
-    let (rest, before) = (route.inbound[0], &route.outbound[1..route.outbound.len() - 1]);
+    let rest = route.inbound[0];
+    let before = &route.outbound[1..route.outbound.len() - 1];
     let trail = Item::new(partition.item_id("trail", offset)).with(Part::line(route.outbound.clone(), tone, 2.0));
     if track.model.has_wires() {
         picture.add(trail.with(Part::arrow(route.inbound.clone(), tone, 2.0).dash(Dash::Dotted)));
@@ -137,21 +140,27 @@ fn in_flight(
 
 impl Route {
     fn new(track: &Track<'_>, layout: &Layout, from: Option<&Outlet<'_>>, slot: Area) -> Route {
-        let (lane, center, card, y) = (&track.lane, slot.center(), layout.coordinator, layout.bus.center().y);
+        let lane = &track.lane;
+        let center = slot.center();
+        let card = layout.coordinator;
+        let y = layout.bus.center().y;
         if !track.model.has_wires() {
-            let (room, reach) = (track.aside, track.aside.height / 2.0);
+            let room = track.aside;
+            let reach = track.aside.height / 2.0;
             let rest = point(center.x.max(room.x + reach).min(room.right() - reach), room.center().y);
             return Route { outbound: vec![card.at(0.8, 0.5), rest], inbound: vec![rest, center], radius: reach / 1.2 };
         }
         let (inbound, radius) = if layout.gutter.width == 0.0 {
             (vec![point(center.x, y), point(center.x, lane.band.bottom())], 7.0)
         } else {
-            let (x, tip) = (layout.gutter.center().x, center.offset(track.marker_radius(slot) + 4.0, 0.0));
+            let x = layout.gutter.center().x;
+            let tip = center.offset(track.marker_radius(slot) + 4.0, 0.0);
             let radius = (layout.gutter.width / 2.5).min((lane.band.bottom() - lane.header.y) / 2.5);
             (vec![point(x, (lane.header.y + radius * 1.2).min(center.y)), point(x, center.y), tip], radius)
         };
         // Start the arrow at the point of the log entry that is closest to its destination.
-        let (rest, entry) = (inbound[0], from.map_or(card, |outlet| outlet.area));
+        let rest = inbound[0];
+        let entry = from.map_or(card, |outlet| outlet.area);
         let x = rest.x.max(entry.x + 12.0).min(entry.right() - 12.0);
         let source = point(x, if layout.seat == Seat::BelowLanes { card.y } else { card.bottom() });
         Route { outbound: vec![source, point(x, y), point(rest.x, y), rest], inbound, radius }

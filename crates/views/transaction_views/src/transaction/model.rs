@@ -205,10 +205,12 @@ impl<'a> Model<'a> {
         });
         let received = messages::list(received);
         let news = if self.is_fleet() && self.fenced() > 0 {
-            let (fenced, producers) = (self.fenced(), self.started());
+            let fenced = self.fenced();
+            let producers = self.started();
             Some(tr!("A newer epoch has fenced {fenced} of the {producers} producers."))
         } else if let Some((partition, rejection)) = self.rejection() {
-            let (partition, producer) = (&partition.name, self.input.subject.label(&rejection.record.producer));
+            let partition = &partition.name;
+            let producer = self.input.subject.label(&rejection.record.producer);
             Some(tr!("{partition} rejected a write from {producer} with {error}.", error = rejection.error.error))
         } else {
             let has_records = self.consumer_sets.iter().any(|consumer_set| !consumer_set.receipts.is_empty());
@@ -247,7 +249,8 @@ impl<'a> Model<'a> {
             };
             return sentence.to_owned();
         };
-        let (id, epoch) = (&known.transactional_id, known.epoch.unwrap_or(0));
+        let id = &known.transactional_id;
+        let epoch = known.epoch.unwrap_or(0);
         match known.state {
             TransactionState::Ongoing => trn!(
                 partitions = known.partitions.len(),

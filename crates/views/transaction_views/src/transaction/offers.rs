@@ -105,7 +105,8 @@ fn send_label(topic: &str) -> String {
 
 impl Buttons {
     pub fn new(model: &Model<'_>, producer: &ProducerSnapshot, outputs: &[Output], cursor: &Cursor) -> Buttons {
-        let (item, title) = (ItemId::producer(&producer.name).to_string(), model.title(&producer.name));
+        let item = ItemId::producer(&producer.name).to_string();
+        let title = model.title(&producer.name);
         let sending = |index: usize| {
             let send = outputs.get(index).map(|output| output.send(model, &producer.name, cursor.next(index)));
             offers(model, producer, cursor, send)
@@ -175,7 +176,8 @@ impl Buttons {
     /// Puts Crash and the menu at the right end of a row, as far as they leave `keep` free. Returns what is left.
     pub fn place_process(&self, picture: &mut Picture, row: Area, keep: f32) -> Area {
         let (Some(mut process), Some(more)) = (self.process.clone(), self.more.clone()) else { return row };
-        let (room, icon_width) = (row.width - keep, more.natural_width() + GAP);
+        let room = row.width - keep;
+        let icon_width = more.natural_width() + GAP;
         if room < icon_width {
             return row;
         }
@@ -205,7 +207,8 @@ fn width(row: &[Control]) -> f32 {
 fn fill(picture: &mut Picture, row: &[Control], area: Area) {
     let column = |index: usize| area.column(index, row.len(), if area.height >= 36.0 { 2.0 * GAP } else { GAP });
     let is_even = row.iter().all(|control| control.natural_width() <= column(0).width);
-    let (spare, mut x) = ((area.width - width(row)) / row.len() as f32, area.x);
+    let spare = (area.width - width(row)) / row.len() as f32;
+    let mut x = area.x;
     for (index, control) in row.iter().enumerate() {
         let place = if is_even { column(index) } else { Area { x, width: control.natural_width() + spare, ..area } };
         x = place.right() + GAP;

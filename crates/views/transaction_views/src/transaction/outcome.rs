@@ -48,7 +48,8 @@ pub fn outcome(model: &Model<'_>) -> Outcome {
 fn received_twice<'a>(model: &'a Model<'_>) -> Option<Claim<'a>> {
     let [consumers] = &model.consumer_sets[..] else { return None };
     let repeat = consumers.receipts.iter().rfind(|receipt| consumers.repeats_aborted(receipt))?;
-    let (key, topic) = (repeat.record.record.key_text.as_deref()?, &model.partitions[repeat.lane].at.topic);
+    let key = repeat.record.record.key_text.as_deref()?;
+    let topic = &model.partitions[repeat.lane].at.topic;
     let consumer = if let [name] = consumers.names[..] { Some(model.input.subject.label(name)) } else { None };
     model.uneven.latest_harm().is_none().then_some(Claim::ReceivedTwice { consumer, key, topic })
 }
@@ -89,7 +90,8 @@ fn followed<'a>(model: &Model<'a>) -> Option<&'a TransactionSnapshot> {
 }
 
 fn uneven<'a>(model: &Model<'_>, write: &'a UnevenWrite) -> Claim<'a> {
-    let (key, is_committed) = (&*write.key, model.has_transactions());
+    let key = &*write.key;
+    let is_committed = model.has_transactions();
     if let Some((topic, copies)) = write.copies.iter().find(|(_, copies)| *copies > 1) {
         return Claim::WrittenTwice { key, topic, copies: u64::from(*copies), is_committed };
     }

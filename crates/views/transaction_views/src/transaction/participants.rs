@@ -37,7 +37,8 @@ impl<'a> Participants<'a> {
     /// A focus on a producer leaves out other transactional ids; one on a topic or partition puts it first.
     /// A partition in focus is shown even if nothing is written to it.
     pub fn new(last: &'a Snapshot, events: impl Iterator<Item = &'a Event>, subject: &Subject) -> Participants<'a> {
-        let (focus, layers) = (subject.focus.as_deref(), Layers::of(subject));
+        let focus = subject.focus.as_deref();
+        let layers = Layers::of(subject);
         let mut producers = latest_instances(last);
         let is_focus =
             |one: &ProducerSnapshot| focus.is_some_and(|focus| [Some(&*one.name), id_of(one)].contains(&Some(focus)));

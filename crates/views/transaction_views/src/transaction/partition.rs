@@ -254,7 +254,8 @@ impl<'a> Tracker<'a, '_> {
                     self.change(&batch.partition, |partition| {
                         partition.settle(batch);
                         partition.arriving.push(Write { record, request: message });
-                        (partition.rejection, partition.has_ignored_duplicate) = (None, false);
+                        partition.rejection = None;
+                        partition.has_ignored_duplicate = false;
                     });
                 }
             }

@@ -34,7 +34,8 @@ fn fitting(room: f32, length: f32) -> usize {
 }
 
 pub fn height(model: &Model<'_>, width: f32, detail: Detail) -> f32 {
-    let ((least, comfortable), count) = (card_sizes(model), model.foreground.len().clamp(1, CARDS_MAX));
+    let (least, comfortable) = card_sizes(model);
+    let count = model.foreground.len().clamp(1, CARDS_MAX);
     let is_squeezed = detail < Detail::Full && (count > 2 || detail == Detail::Least);
     let columns = fitting(width, if is_squeezed { least.width } else { comfortable });
     let rows = count.div_ceil(columns).min(match detail {

@@ -54,9 +54,13 @@ impl Rates {
         let workload = run.starts.last_workload(&producer.name, run.last.moment)?;
         let demand =
             u64::from(workload.records_per_transaction.and(workload.rate)?) * u64::from(workload.burst.unwrap_or(1));
-        let (now, until) = (run.snapshot.moment.time, run.last.moment.time);
+        let now = run.snapshot.moment.time;
+        let until = run.last.moment.time;
         let mut rates = Rates { demand, throughput: 0, delay: 0, is_steady: false, spans: Vec::new(), until };
-        let (mut first, mut opened, mut open, mut committed) = (None::<Time>, None::<Time>, 0, 0);
+        let mut first = None::<Time>;
+        let mut opened = None::<Time>;
+        let mut open = 0;
+        let mut committed = 0;
         for Event { kind, moment, .. } in run.past {
             match kind {
                 EventKind::BatchAppended { batch, .. } if !batch.partition.topic.starts_with("__") => {
@@ -96,7 +100,8 @@ impl Rates {
 
     /// Replaces the state of the latest transaction, which changes too often to be read.
     pub fn claim(&self) -> Claim<'static> {
-        let (throughput, delay_micros) = (self.throughput, self.delay);
+        let throughput = self.throughput;
+        let delay_micros = self.delay;
         match () {
             () if throughput * 100 < self.demand * KEEPING_UP => Claim::FallingBehind { throughput },
             () if delay_micros >= Duration::from_secs(1).0 => Claim::Delayed { delay_micros },
@@ -119,7 +124,8 @@ impl Rates {
         let block = |from: Time, to: Time, color: Color| {
             Part::rect(Area { x: track.x + x(from), width: x(to) - x(from), ..track }, 0.0).fill(color)
         };
-        let (sending, waiting) = (Tone::Accent.shade(Shade::Soft), Tone::Ink.shade(Shade::Text));
+        let sending = Tone::Accent.shade(Shade::Soft);
+        let waiting = Tone::Ink.shade(Shade::Text);
         let blocks = |it: &Span| [block(it.opened, it.decided, sending), block(it.decided, it.replaced, waiting)];
         let count = trn!(transactions = spans.len(), "{transactions} transaction", "{transactions} transactions");
         let wordings = [
@@ -143,7 +149,9 @@ impl Rates {
             (strip, area) = area.split_bottom(STRIP_HEIGHT - 4.0, 4.0);
             picture.add(self.strip(strip));
         }
-        let (throughput, demand, delay) = (self.throughput, self.demand, messages::short_duration(self.delay));
+        let throughput = self.throughput;
+        let demand = self.demand;
+        let delay = messages::short_duration(self.delay);
         let rate = [tr!("Throughput: {throughput} of {demand} records/s"), tr!("{throughput} of {demand} records/s")];
         let delay = [tr!("Delay for read_committed: {delay}"), tr!("Delay: {delay}")];
         let bars = [

@@ -46,8 +46,9 @@ impl Slots {
     /// Lays out one partition. If space is short, it first shrinks gaps and markers, then hides values, and finally
     /// scrolls.
     pub fn new(model: &Model<'_>, partition: &Partition<'_>, lane: &Lane) -> Slots {
-        let (row, start, shows_all) =
-            (lane.cells, partition.first_offset, model.input.subject.options.shows_whole_logs);
+        let row = lane.cells;
+        let start = partition.first_offset;
+        let shows_all = model.input.subject.options.shows_whole_logs;
         let due = model.marker_due(partition).map_or(0, |_| partition.next_marker_offset() + 1);
         // Reserve a slot for the marker even if the transaction stays open.
         let is_unfinished =
@@ -80,7 +81,8 @@ impl Slots {
         let markers = partition.markers.range(start..).count() + usize::from(is_unfinished);
         let records = ((end - start) as usize).saturating_sub(markers);
         let kept = start.saturating_sub(partition.state.map_or(0, |state| state.log_start_offset));
-        let (others, old) = ((marker + gap) * markers + gap * records, Extent::new(DENSE, row.height.min(52.0)));
+        let others = (marker + gap) * markers + gap * records;
+        let old = Extent::new(DENSE, row.height.min(52.0));
         let room = row.width - others.min;
         let fitting = |record: f32| ((room - record * records as f32) / (old + gap).min) as u64;
         let shows_start = shows_all && kept <= fitting(key) && kept + end - start <= SLOTS_MAX;

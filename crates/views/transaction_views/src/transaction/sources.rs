@@ -21,7 +21,8 @@ const SLOT: f32 = 96.0;
 
 /// Returns the non-empty partitions that are not drawn elsewhere. If a focus is set, returns only a pipeline's input.
 fn partitions(model: &Model<'_>) -> Vec<TopicPartition> {
-    let (subject, mut found) = (model.input.subject, Vec::new());
+    let subject = model.input.subject;
+    let mut found = Vec::new();
     for topic in model.input.run().last.user_topics() {
         let written = topic.partitions.iter().filter(|log| {
             (subject.options.follows_records && log.log_end_offset > 0) || !writers(model, &log.records).is_empty()
@@ -43,7 +44,8 @@ fn writers<'a>(model: &Model<'a>, log: &[LogRecord]) -> Vec<&'a str> {
 fn count(picture: &mut Picture, model: &Model<'_>, partitions: &[TopicPartition]) {
     let logs = partitions.iter().filter_map(|at| model.input.run().last.partition(&at.topic, at.partition));
     let producers = engine::sorting::set(logs.flat_map(|log| writers(model, &log.records)));
-    let (partitions, producers) = (partitions.len(), producers.len());
+    let partitions = partitions.len();
+    let producers = producers.len();
     let counts = [
         (partitions, "partition", trn!(partitions, "{partitions} partition", "{partitions} partitions")),
         (producers, "producer", trn!(producers, "{producers} producer", "{producers} producers")),
@@ -81,7 +83,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
         let pitch =
             (Font::SMALL_BOLD.widest(records.iter().map(|it| chips::key_of(&it.record))) + 16.0).clamp(SLOT, 270.0);
         let hidden = records.len().saturating_sub(((band.width - gap::MEDIUM) / pitch) as usize);
-        let (name, role) = (at.to_string(), if is_input(model, at) { tr!("input") } else { tr!("no transactions") });
+        let name = at.to_string();
+        let role = if is_input(model, at) { tr!("input") } else { tr!("no transactions") };
         let from = String::from_iter(
             writers(model, log).iter().map(|it| format!(" · {}", tr!("from {producer}", producer = model.title(it)))),
         );

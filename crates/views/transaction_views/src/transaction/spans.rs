@@ -35,7 +35,8 @@ pub fn draw(picture: &mut Picture, track: &Track<'_>) {
 
 fn bracket(track: &Track<'_>, members: &[(&LogRecord, Area)], y: f32) -> Option<Item> {
     let (first, start) = members.first().filter(|(record, _)| marker_in(record).is_none())?;
-    let (model, (last, end)) = (track.model, members.last()?);
+    let model = track.model;
+    let (last, end) = members.last()?;
     let (state, tone, limit) = match marker_in(last) {
         Some(MarkerKind::Commit) => (tr!("committed" as "transaction"), Tone::Good, end.right()),
         Some(MarkerKind::Abort) => (tr!("aborted" as "transaction"), Tone::Bad, end.right()),

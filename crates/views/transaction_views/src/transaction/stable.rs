@@ -18,7 +18,9 @@ fn offsets(track: &Track<'_>) -> [u64; 2] {
 /// Returns the labels of the last stable offset and the high watermark, side by side below the log. If there is little
 /// height, only the first label is shown, in the row of offsets.
 pub fn flags(track: &Track<'_>) -> [Option<Pill>; 2] {
-    let (lane, [stable, watermark], is_named) = (&track.lane, offsets(track), track.model.layers.offsets);
+    let lane = &track.lane;
+    let [stable, watermark] = offsets(track);
+    let is_named = track.model.layers.offsets;
     let row = if lane.flags.height >= 1.0 || !is_named { lane.flags } else { lane.footer };
     if row.height < 1.0 || !track.model.has_transactions() {
         return [None, None];
@@ -39,7 +41,8 @@ pub fn flags(track: &Track<'_>) -> [Option<Pill>; 2] {
     // Keep the label away from the last marker, because an arrow may reach that marker from below.
     let points_left = row == lane.flags && (stable < watermark || !is_named);
     let span = |(words, offset): (&String, u64)| {
-        let (length, x) = ((Font::SMALL_BOLD.width(words) + 10.0).min(row.width), track.slots.edge(offset) - row.x);
+        let length = (Font::SMALL_BOLD.width(words) + 10.0).min(row.width);
+        let x = track.slots.edge(offset) - row.x;
         Span { start: if offset == stable && points_left { x + 1.0 - length } else { x - 1.0 }, length }
     };
     let mut spans = Vec::from_iter(words.iter().zip([stable, watermark]).map(span));
@@ -51,11 +54,15 @@ pub fn flags(track: &Track<'_>) -> [Option<Pill>; 2] {
 
 /// Draws the lines and labels. Without transactions, the last stable offset has no effect, so nothing is drawn.
 pub fn draw(picture: &mut Picture, track: &Track<'_>, header: &mut Space) {
-    let (model, partition, lane) = (track.model, track.partition, &track.lane);
+    let model = track.model;
+    let partition = track.partition;
+    let lane = &track.lane;
     if !model.has_transactions() {
         return;
     }
-    let ([stable, watermark], [low, high], end) = (offsets(track), flags(track), partition.end_offset());
+    let [stable, watermark] = offsets(track);
+    let [low, high] = flags(track);
+    let end = partition.end_offset();
     let line = |offset: u64, bottom: f32, tone: Tone| {
         Part::line([lane.spans.bottom() + 2.0, bottom].map(|y| point(track.slots.edge(offset), y)), tone, 2.0)
     };

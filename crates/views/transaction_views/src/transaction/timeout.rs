@@ -119,10 +119,8 @@ impl Timeout {
             Some(_) => (tr!("Open for {duration}", duration = messages::duration(open_for)), tone),
             None => (tr!("No open transaction").to_owned(), Tone::Dim),
         };
-        let (verdict, limit) = (
-            if self.has_expired { format!(", {}", tr!("aborted" as "transaction")) } else { String::new() },
-            messages::duration(self.limit),
-        );
+        let verdict = if self.has_expired { format!(", {}", tr!("aborted" as "transaction")) } else { String::new() };
+        let limit = messages::duration(self.limit);
         let title = Font::BODY_BOLD.left(line, &[&time]).tone(ink).then(&verdict).bold().tone(ink);
         let checked =
             self.checks.map(|(_, every)| tr!("Checked every {duration}", duration = messages::short_duration(every)));

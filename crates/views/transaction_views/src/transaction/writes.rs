@@ -19,12 +19,14 @@ const ARRIVING_MAX: usize = 2;
 
 /// Draws a log's arriving and rejected writes. Returns the remaining free space in the log's header.
 pub fn draw(picture: &mut Picture, track: &Track<'_>, origin: impl Fn(&str) -> Point) -> Space {
-    let (partition, room) = (track.partition, track.aside);
+    let partition = track.partition;
+    let room = track.aside;
     let mut header = Space::new(room).with_gap(2.0);
     // If the coordinator's arrows are hidden, an in-flight marker occupies the header, so records cannot use it.
     let is_free = partition.marker_in_flight.is_none() || track.model.has_wires();
     for write in partition.arriving.iter().take(if track.lane.side.is_some() { 1 } else { ARRIVING_MAX }) {
-        let (record, offset) = (write.record, partition.offset_for(write.record));
+        let record = write.record;
+        let offset = partition.offset_for(write.record);
         let item = if let (Some(side), None) = (track.lane.side, offset) {
             let area = beside(track, side, 1.0);
             travelling(track, record, None, area).via([point(area.center().x, side.y)])
@@ -50,7 +52,8 @@ pub fn draw(picture: &mut Picture, track: &Track<'_>, origin: impl Fn(&str) -> P
 
 /// Draws a record in flight. If it will be appended, it uses its slot's id so that it animates into the slot.
 fn travelling(track: &Track<'_>, record: &Record, offset: Option<u64>, area: Area) -> Item {
-    let (model, slot) = (track.model, offset.map(|offset| track.partition.item_id("record", offset)));
+    let model = track.model;
+    let slot = offset.map(|offset| track.partition.item_id("record", offset));
     let is_transactional = model.producer(&record.producer).is_some_and(|producer| producer.transactional_id.is_some());
     Item::new(slot.unwrap_or_else(|| format!("write:{}.{}", record.id.producer, record.id.number)))
         .with_all(chips::chip(model, area, record, is_transactional.then_some(Fate::Open)))
@@ -67,7 +70,8 @@ fn beside(track: &Track<'_>, side: Area, distance: f32) -> Area {
 
 /// Returns the partition's current producer epoch, if a running producer still uses an older epoch.
 fn fence_epoch(track: &Track<'_>) -> Option<u16> {
-    let (model, partition) = (track.model, track.partition);
+    let model = track.model;
+    let partition = track.partition;
     if let Some(rejection) = partition.rejection {
         return model.epoch_at(partition, &rejection.record.producer).filter(|epoch| Some(*epoch) > rejection.epoch);
     }
@@ -79,7 +83,8 @@ fn fence_epoch(track: &Track<'_>) -> Option<u16> {
 
 /// Draws the red bar that blocks writes with an old epoch. If no producer is fenced, draws only its outline.
 fn fence(track: &Track<'_>, side: Area, header: Option<&mut Space>) -> Item {
-    let (partition, epoch) = (track.partition, fence_epoch(track));
+    let partition = track.partition;
+    let epoch = fence_epoch(track);
     let bar = Part::rect(Area::new(side.x, side.y + 4.0, FENCE, track.lane.band.bottom() - side.y - 4.0), FENCE / 2.0);
     let item = Item::new(format!("fence:{}", partition.name)).named("fence", Tone::Bad);
     let item = if partition.rejection.is_none() { item.named("rejected", Tone::Bad) } else { item };
@@ -95,7 +100,9 @@ fn fence(track: &Track<'_>, side: Area, header: Option<&mut Space>) -> Item {
 
 /// Draws a rejected record bouncing off the bar beside the log, and then labels it "Rejected" with the reason.
 fn rejected(picture: &mut Picture, track: &Track<'_>, side: Area, rejection: Rejection<'_>, origin: Point) {
-    let (model, lane, record) = (track.model, &track.lane, rejection.record);
+    let model = track.model;
+    let lane = &track.lane;
+    let record = rejection.record;
     let has_bounced = model.input.cue != Some(Cue { event: rejection.event, phase: IMPACT });
     let reasons = match (rejection.epoch, &*rejection.error.error) {
         (_, "INVALID_PRODUCER_EPOCH" | "PRODUCER_FENCED") if !model.layers.epochs => vec![tr!("Fenced").to_owned()],
@@ -118,11 +125,13 @@ fn rejected(picture: &mut Picture, track: &Track<'_>, side: Area, rejection: Rej
         .fit(room.width);
     let reason = Font::SMALL.whole(point(word.at.x, area.bottom() + 11.0), &reasons, room.width);
     let reason = reason.filter(|_| lane.footer.height >= 1.0).map(|reason| reason.middle().dim());
-    let (y, reach) = (area.center().y, (area.x - room.x - 3.0).min(14.0));
+    let y = area.center().y;
+    let reach = (area.x - room.x - 3.0).min(14.0);
     let spark =
         |way: f32| Part::line([point(room.x, y + way * 6.0), point(room.x + reach, y + way * reach)], Tone::Bad, 2.0);
     // Draw a line from the producer, unless another card or log is in the way.
-    let (x, top) = (side.right() - 1.0, side.y - 1.0);
+    let x = side.right() - 1.0;
+    let top = side.y - 1.0;
     let wire = [origin, point(origin.x, top), point(x, top), point(x, y), area.at(1.0, 0.5)];
     let wire = (0.0..8.0)
         .contains(&(top - origin.y))

@@ -110,7 +110,8 @@ impl Stack {
         let selection = self.select(room);
         let extent = self.extent_of(&selection);
         let growth = extent.growth_in(room);
-        let (gap, mut start) = (self.gap.at(growth), 0.0);
+        let gap = self.gap.at(growth);
+        let mut start = 0.0;
         let mut next = |length: f32, gap: f32| {
             let span = Span { start, length };
             start += length + gap;

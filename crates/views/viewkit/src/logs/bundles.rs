@@ -31,7 +31,9 @@ pub fn bundles<'a>(input: &Input<'a>) -> Vec<Bundle<'a>> {
     let mut unseen = 0;
     for producer in &run.snapshot.producers {
         for batch in &producer.batches {
-            let (producer, topic, partition) = (&*producer.name, &*batch.topic, batch.partition);
+            let producer = &*producer.name;
+            let topic = &*batch.topic;
+            let partition = batch.partition;
             let empty = || (Bundle { producer, topic, partition, ..Bundle::default() }, 0);
             let (bundle, left) = held.entry((partition, topic, producer)).or_insert_with(empty);
             bundle.count += u64::from(batch.record_count);
@@ -47,7 +49,8 @@ pub fn bundles<'a>(input: &Input<'a>) -> Vec<Bundle<'a>> {
             EventKind::RecordPartitioned { record, producer, partition, opened_batch, .. } => {
                 let found = held.get_mut(&(partition.partition, &*partition.topic, &**producer));
                 let Some((bundle, left)) = found.filter(|(_, left)| *left > 0) else { continue };
-                (*left, unseen) = (*left - 1, unseen - 1);
+                *left = *left - 1;
+                unseen = unseen - 1;
                 if appended.contains(&record.id) || input.cue.is_some_and(|cue| event.index > cue.event) {
                     bundle.count -= 1;
                 } else if bundle.records.len() < LISTED_MAX {

@@ -116,7 +116,8 @@ impl Cells {
     }
 
     fn in_style(style: (f32, f32), row: Area, key_width: f32, needed: u64, lanes: usize, has_offsets: bool) -> Cells {
-        let ((font_size, gap), is_large) = (style, style == STYLES[0]);
+        let (font_size, gap) = style;
+        let is_large = style == STYLES[0];
         let offset = Font::mono(font_size::SMALL).width(&needed.to_string());
         let lead = if !has_offsets {
             UNNUMBERED
@@ -126,10 +127,12 @@ impl Cells {
             offset + 7.0
         };
         // A long key is cut only if the log would otherwise scroll.
-        let (scale, spare) = (font_size / 12.0, (row.width + gap) / needed as f32 - gap - lead - 5.0);
+        let scale = font_size / 12.0;
+        let spare = (row.width + gap) / needed as f32 - gap - lead - 5.0;
         let key = (key_width * scale).min(spare.max(scale * if row.width < 380.0 { 56.0 } else { 84.0 }));
         let tight = (lead + key + 4.5).max(offset + 4.0) + gap;
-        let (full, width) = (tight + 22.0, row.width + gap);
+        let full = tight + 22.0;
+        let width = row.width + gap;
         let whole = width / needed as f32;
         let pitch = match () {
             () if whole >= tight => whole.min(full * if is_large { 1.6 } else { 1.25 }),
@@ -138,7 +141,8 @@ impl Cells {
         };
         let all_slots = if row.width >= 900.0 { 2 * ALL_SLOTS_MAX } else { ALL_SLOTS_MAX };
         let count = ((width / pitch + 0.01) as usize).min(SLOTS_MAX).min(all_slots / lanes.max(1)).max(1);
-        let (pitch, count) = (pitch.min(width), count as u64);
+        let pitch = pitch.min(width);
+        let count = count as u64;
         let cut = if key_width <= WRAPPED_KEY_MAX { key_width * scale - key } else { 0.0 };
         let cells = Cells { pitch, gap, tight, cut, font_size, lead, ..Cells::to_scale(row, count) };
         if count >= needed {
@@ -151,14 +155,16 @@ impl Cells {
 
     /// Slots without gaps or text, so that `needed` of them fill the row.
     pub fn to_scale(row: Area, needed: u64) -> Cells {
-        let (pitch, font_size) = (row.width / needed as f32, font_size::BODY);
+        let pitch = row.width / needed as f32;
+        let font_size = font_size::BODY;
         Cells { pitch, count: needed, columns: needed, font_size, lead: UNNUMBERED, ..Cells::default() }
     }
 
     /// Slots at least `least` wide, for a row whose height follows from them. Their offsets stand in a ruler above them.
     pub fn fitted(row: Area, least: f32, needed: u64, has_ruler: bool, foot: f32) -> Cells {
         let gap = 3.0;
-        let (width, tight) = (row.width + gap, least.min(row.width) + gap);
+        let width = row.width + gap;
+        let tight = least.min(row.width) + gap;
         // The slot of the next record may be narrower than the others.
         let is_whole = tight * (needed - 1) as f32 + tight.min(if needed > 10 { 28.0 } else { 22.0 }) <= width;
         let fold = if is_whole { 0.0 } else { Font::mono(font_size::SMALL).width(&format!("+{needed}")) + 6.0 };
@@ -225,7 +231,8 @@ impl Lane<'_> {
 
     /// The chip area of an offset, or of the nearest one that has a slot.
     pub fn slot(&self, offset: u64) -> Area {
-        let (index, top) = (self.index(offset) % self.cells.columns, self.line(self.line_of(offset)).y);
+        let index = self.index(offset) % self.cells.columns;
+        let top = self.line(self.line_of(offset)).y;
         let ruler =
             if self.cells.lead > 0.0 { 0.0 } else { ((self.row.height - self.cells.foot) * 0.28).clamp(17.0, 24.0) };
         let fold = if self.first() > 0 { self.cells.fold } else { 0.0 };
@@ -290,7 +297,8 @@ impl Lane<'_> {
 
     /// Counts the offsets that have scrolled out. A caption can point at it by the key of the last of them.
     fn earlier(&self, run: &Run<'_>) -> Option<Item> {
-        let (log, first) = (&self.log, self.first());
+        let log = &self.log;
+        let first = self.first();
         let count = first.checked_sub(log.start).filter(|count| *count > 0)?;
         let at = point(self.row.x, self.slot(first).center().y);
         let number = Font::SMALL.text(at, format!("+{count}")).mono().dim().fit(self.cells.fold - 2.0);
@@ -324,7 +332,8 @@ impl Lane<'_> {
 
     /// The dashed slot of the next record.
     pub fn next_slot(&self, tone: Option<Tone>) -> Item {
-        let (area, end) = (self.slot(self.log.end), self.log.end);
+        let area = self.slot(self.log.end);
+        let end = self.log.end;
         let edge = tone.map_or(Tone::Wire.into(), |tone| tone.shade(Shade::Vivid));
         let item = Item::new(format!("next:{}", self.log.name)).with(outline(area, edge));
         let item = item.named(format!("next:{}", self.log.name), tone.unwrap_or(Tone::Dim));
@@ -350,7 +359,8 @@ impl Lane<'_> {
     }
 
     fn offset(&self, offset: u64) -> Text {
-        let (slot, lead) = (self.slot(offset), self.cells.lead);
+        let slot = self.slot(offset);
+        let lead = self.cells.lead;
         let (at, room) = if lead > 0.0 {
             (point(slot.x + lead.min(slot.width) / 2.0 + 2.0, slot.center().y), lead.min(slot.width) - 5.0)
         } else {
@@ -380,7 +390,8 @@ impl Lane<'_> {
     }
 
     fn record(&self, id: String, entry: &LogRecord, run: &Run<'_>, emphasis: Emphasis) -> Item {
-        let (key, content) = (key_of(&entry.record), self.content(entry.offset));
+        let key = key_of(&entry.record);
+        let content = self.content(entry.offset);
         let style = self.style(run, key);
         let mut item = Item::new(id).with_all(self.chip(entry.offset, key_label(key), style, emphasis));
         let mut label = tr!("Offset {offset}: {content}", offset = entry.offset, content = key_label(key));
@@ -399,7 +410,8 @@ impl Lane<'_> {
     }
 
     fn marker(&self, offset: u64, kind: MarkerKind) -> Item {
-        let (content, is_commit) = (self.content(offset), kind == MarkerKind::Commit);
+        let content = self.content(offset);
+        let is_commit = kind == MarkerKind::Commit;
         let radius = (content.height.min(content.width) / 2.0).min(20.0);
         let (word, label, tone) = match kind {
             MarkerKind::Commit => (tr!("commit" as "marker"), tr!("Offset {offset}: commit marker"), Tone::Good),
@@ -427,7 +439,8 @@ impl Lane<'_> {
 
     /// An offset whose record is gone.
     fn gap(&self, offset: u64, why: &str) -> Item {
-        let (slot, content) = (self.slot(offset), self.content(offset));
+        let slot = self.slot(offset);
+        let content = self.content(offset);
         Item::new(format!("gap:{}@{offset}", self.log.name))
             .with(Part::hatch(slot, 6.0, Tone::Ink.shade(Shade::Wash)))
             .with(
@@ -445,8 +458,8 @@ impl Lane<'_> {
     fn opaque(&self, offset: u64) -> Item {
         let body = marks::key_chip(self.slot(offset), "", KeyStyle::KEYLESS, 12.0, Emphasis::Plain);
         let content = self.content(offset);
-        let (is_numbered, lines) =
-            (self.cells.lead != UNNUMBERED, Area::around(content.center(), content.width * 0.45, 6.0));
+        let is_numbered = self.cells.lead != UNNUMBERED;
+        let lines = Area::around(content.center(), content.width * 0.45, 6.0);
         let line = |y: f32| Part::line([lines.at(0.0, y), lines.at(1.0 - y * 0.4, y)], Tone::Faint, 1.5);
         let number = Font::bold(self.cells.font_size).text(content.center(), offset.to_string()).middle();
         let fits = !is_numbered && content.holds(number.bounds());

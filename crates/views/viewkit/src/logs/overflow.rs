@@ -36,7 +36,8 @@ impl Overflow {
         let caption = caption.fit(self.area.width - 20.0);
         let chart = self.area.inset(10.0, 3.0).split_left(caption.width(), 10.0).1;
         let sums: Vec<u64> = counts.chunks(counts.len().div_ceil(BARS_MAX)).map(|some| some.iter().sum()).collect();
-        let (highest, pitch) = (sums.iter().copied().fold(1, u64::max), (chart.width / sums.len() as f32).min(14.0));
+        let highest = sums.iter().copied().fold(1, u64::max);
+        let pitch = (chart.width / sums.len() as f32).min(14.0);
         let bars = sums.iter().enumerate().filter(|_| pitch >= 1.0).map(|(index, sum)| {
             let height = 1.5 + (chart.height - 1.5) * *sum as f32 / highest as f32;
             let bar = Area::new(chart.x + pitch * index as f32, chart.bottom() - height, pitch * 0.75, height);

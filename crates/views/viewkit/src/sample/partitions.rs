@@ -62,7 +62,8 @@ pub fn of<'a>(snapshot: &'a Snapshot, producer: &ProducerSnapshot) -> Vec<Partit
     };
     let ids = snapshot.brokers.iter().map(|broker| broker.id);
     let reachable: Vec<u32> = ids.filter(|id| outage(snapshot, &producer.name, *id).is_none()).collect();
-    let (held, mut partitions) = (holdings(producer), Vec::new());
+    let held = holdings(producer);
+    let mut partitions = Vec::new();
     for topic in snapshot.topics.iter().filter(is_used) {
         for partition in &topic.partitions {
             partitions.push(Partition {

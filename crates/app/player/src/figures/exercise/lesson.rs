@@ -21,14 +21,16 @@ pub fn of(exercise: &Exercise) -> Lesson {
             }
             Task::Goal { solution, hint, .. } => {
                 let solution = solution.iter().map(|made| made.id()).collect();
-                let (task, hint) = (section.text.clone(), hint.clone().unwrap_or_default());
+                let task = section.text.clone();
+                let hint = hint.clone().unwrap_or_default();
                 Step { goal: Some(Goal { task, hint, solution, ..Goal::default() }), ..step(id, true) }
             }
         });
     }
     let view = Some(exercise.figure.view().to_owned());
     lesson.acts[0] = Act { id: NAME.to_owned(), view, steps, ..lesson.acts[0].clone() };
-    (lesson.slug, lesson.is_own) = (NAME.to_owned(), true);
+    lesson.slug = NAME.to_owned();
+    lesson.is_own = true;
     lesson
 }
 
@@ -53,6 +55,7 @@ fn step(id: String, instant: bool) -> Step {
 
 fn prediction(id: String, choices: &[String], answer: usize) -> Prediction {
     let compute = Question::Given { choices: choices.to_vec(), answer: choices[answer].clone(), replies: Vec::new() };
-    let (question, after) = (String::new(), String::new());
+    let question = String::new();
+    let after = String::new();
     Prediction { id, question, act: None, compute, commands: Vec::new(), after, follows: None }
 }

@@ -54,7 +54,8 @@ pub struct Feedback {
 impl ExerciseLesson {
     /// Returns the content to show for the current step.
     pub fn page(&self, runner: &LessonRunner, player: &Player) -> ExercisePage {
-        let (exercise, page) = (self.exercise(), runner.page(player));
+        let exercise = self.exercise();
+        let page = runner.page(player);
         let is_asking = page.question.is_some();
         let index = lesson::section_of(&exercise, page.number - usize::from(!is_asking)).unwrap_or(0);
         let section = &exercise.sections[index];
@@ -110,9 +111,10 @@ impl ExercisePage {
         answer: usize,
         explain: impl Fn(Option<usize>) -> String,
     ) {
-        let (progress, slug) = (runner.progress(), &runner.lesson().slug);
-        let (given, is_over) =
-            (progress.answered(slug, &self.id), !self.is_asking && progress.is_complete(slug, &self.id));
+        let progress = runner.progress();
+        let slug = &runner.lesson().slug;
+        let given = progress.answered(slug, &self.id);
+        let is_over = !self.is_asking && progress.is_complete(slug, &self.id);
         self.choices.extend(choices.iter().enumerate().map(|(index, &(text, label))| AnswerChoice {
             text: text.clone(),
             label: label.to_owned(),
@@ -143,7 +145,8 @@ impl ExercisePage {
         let pressed =
             made.iter().filter_map(|made| if let Move::Act(index) = made { offers.get(*index) } else { None });
         goal.shown = pressed.map(|offer| format!("{}: {}", offer.subject, offer.label)).collect();
-        (self.switches, self.can_switch) = (Move::switched(&self.switches, made), true);
+        self.switches = Move::switched(&self.switches, made);
+        self.can_switch = true;
         self.is_pending = is_open && goal.is_pending && !made.is_empty();
         self.goal = Some(goal);
     }

@@ -89,7 +89,8 @@ pub(super) fn words(part: &Part) -> Option<String> {
 
 /// Finds text that equals or contains `wanted`.
 fn saying(items: &[&Item], wanted: &str) -> Option<Area> {
-    let (start, end) = (format!("{wanted} "), format!(" {wanted}"));
+    let start = format!("{wanted} ");
+    let end = format!(" {wanted}");
     let tests: [&dyn Fn(&str) -> bool; 4] =
         [&|it| it == wanted, &|it| it.starts_with(&start), &|it| it.ends_with(&end), &|it| has_phrase(it, wanted)];
     tests.iter().find_map(|test| {

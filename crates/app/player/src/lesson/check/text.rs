@@ -14,7 +14,8 @@ const PATH_BYTES_MAX: usize = 120;
 
 /// The player is at the end of the step.
 pub(super) fn check(step: &Step, runner: &LessonRunner, player: &mut Player) -> Vec<Finding> {
-    let (bound, picture) = (&runner.text.bound, player.picture(FORMATS[0].size));
+    let bound = &runner.text.bound;
+    let picture = player.picture(FORMATS[0].size);
     let mut findings = Vec::new();
     for name in &bound.unbound {
         let is_in = |text: &str| text.contains(&format!("{{{name}}}"));

@@ -28,7 +28,8 @@ impl GoalButtons {
         }
         let copy = stage.script().as_written(stage.place.step, player).await;
         let draw = |size| copy.sketch(copy.runs.position(), size);
-        let (laptop, phone) = (draw(FORMATS[0].size), draw(PHONE_WITH_LONG_TEXT.size));
+        let laptop = draw(FORMATS[0].size);
+        let phone = draw(PHONE_WITH_LONG_TEXT.size);
         let offers = offered(&laptop);
         // Seeking needs no button, because the time bar provides it.
         let find = |name| find_move(&offers, name).filter(|offer| !matches!(offer.action, Action::Seek(..)));

@@ -56,7 +56,8 @@ impl Script<'_> {
             player.show_against(before);
         }
         attempt.start = if attempt.start.time < end.time { Position::after(attempt.start.time) } else { end };
-        (attempt.settings, attempt.moves) = (settings, solution.moves.clone());
+        attempt.settings = settings;
+        attempt.moves = solution.moves.clone();
         Ok(())
     }
 }

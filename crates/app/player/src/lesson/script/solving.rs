@@ -65,7 +65,8 @@ impl Attempt {
         let mut carried = new_player(script.scenario, &settings, &commands)?;
         // In a key map, the dashed outlines show the goal's target, so they must not change between attempts.
         let target = if player.view() == views::View::Keys { player.viewport().baseline() } else { None };
-        let (before, until) = (target.unwrap_or_else(|| player.as_baseline()), player.now().max(self.end.time));
+        let before = target.unwrap_or_else(|| player.as_baseline());
+        let until = player.now().max(self.end.time);
         self.start =
             if self.start.time == Time::ZERO { carried.runs.position() } else { Position::after(self.start.time) };
         if until > Time::ZERO || !commands.is_empty() {
@@ -73,7 +74,8 @@ impl Attempt {
         }
         player.replace_runs(carried);
         player.show_against(Some(before));
-        (self.settings, self.end) = (settings, player.runs.position());
+        self.settings = settings;
+        self.end = player.runs.position();
         let rehearsal = self.rehearsal(script, player, self.end);
         player.viewport().set_rehearsal(Some(rehearsal));
         Ok(())
@@ -90,7 +92,8 @@ impl Attempt {
         let mut moves: Vec<String> = self.moves.iter().map(|made| made.written.clone()).collect();
         moves.extend_from_slice(ids);
         let played = director.play(step, &moves, player).await?;
-        (self.end, self.verdict) = (played.stop, Some(played.meets_goal));
+        self.end = played.stop;
+        self.verdict = Some(played.meets_goal);
         for id in ids {
             self.moves.push(MadeMove::quoted(MoveKind::Command, id, id));
         }
@@ -159,8 +162,10 @@ impl Script<'_> {
             player.pause();
             player.runs.go_in_slices(attempt.end, None).await;
         }
-        (attempt.end, attempt.is_solved) = (player.runs.position(), true);
-        (taken.start, taken.stop) = (attempt.start, attempt.end);
+        attempt.end = player.runs.position();
+        attempt.is_solved = true;
+        taken.start = attempt.start;
+        taken.stop = attempt.end;
     }
 
     /// Draws the step's picture, and returns the actions that the picture offers. The picture is always drawn in

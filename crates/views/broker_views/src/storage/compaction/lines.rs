@@ -30,7 +30,8 @@ pub struct Lines {
 
 impl Lines {
     pub fn new(model: &Model<'_>, room: f32) -> Lines {
-        let (end, subject) = (model.log.log_end_offset, model.input.subject);
+        let end = model.log.log_end_offset;
+        let subject = model.input.subject;
         let has_deleted = subject.options.leaves_trails && end <= OFFSETS_MAX;
         let start = if has_deleted { 0 } else { model.log.local_log_start_offset.max(end.saturating_sub(OFFSETS_MAX)) };
         let slots = slots::read(model, start..end);
@@ -86,10 +87,12 @@ impl Lines {
     /// Draws the log. `zones` is the total height of the bands that mark its clean and dirty parts. `pins` is the total
     /// height of the offset labels.
     pub fn draw(&self, picture: &mut Picture, model: &Model<'_>, room: Area, zones: f32, pins: f32) {
-        let (band, height) = (zones / self.count() as f32, (room.height - zones - pins) / self.count() as f32);
+        let band = zones / self.count() as f32;
+        let height = (room.height - zones - pins) / self.count() as f32;
         let mut y = room.y;
         for (line, ends) in self.breaks.windows(2).enumerate() {
-            let (first, widths) = (self.start + ends[0] as u64, &self.widths[ends[0]..ends[1]]);
+            let first = self.start + ends[0] as u64;
+            let widths = &self.widths[ends[0]..ends[1]];
             let area = Area::new(room.x, y + band, room.width.min(widths.len() as f32 * PITCH.1), height - gap::SMALL);
             let grid = Grid { area, first, is_continued: line > 0, has_arcs: self.count() == 1, widths };
             zones::draw(picture, model, grid, (band > 0.0).then_some(y));
@@ -128,7 +131,9 @@ fn width(slot: &Slot) -> f32 {
 /// Returns the first column of each line, followed by the column count. Lines are filled about equally.
 fn breaks(widths: &[f32], room: f32) -> Vec<usize> {
     let total: f32 = widths.iter().sum();
-    let (mut breaks, mut used, even) = (vec![0], 0.0, total / (total / room).ceil());
+    let mut breaks = vec![0];
+    let mut used = 0.0;
+    let even = total / (total / room).ceil();
     for (column, width) in widths.iter().enumerate() {
         if column > 0 && (used >= even || used + width > room) {
             breaks.push(column);

@@ -66,11 +66,14 @@ impl Grid<'_> {
 }
 
 pub fn draw_segments(picture: &mut Picture, model: &Model<'_>, grid: Grid<'_>) {
-    let (segments, end) = (&model.log.segments, model.log.log_end_offset);
+    let segments = &model.log.segments;
+    let end = model.log.log_end_offset;
     let ends = segments.iter().skip(1).map(|next| next.base_offset).chain([end + 1]);
     for (segment, end) in segments.iter().zip(ends).filter(|(it, end)| grid.span(it.base_offset, *end).width > 0.0) {
-        let (base, (word, name, tone)) = (segment.base_offset, segment::state_of(segment));
-        let (area, title) = (grid.span(base, end).inset(1.25, 0.0), format!("{word} segment"));
+        let base = segment.base_offset;
+        let (word, name, tone) = segment::state_of(segment);
+        let area = grid.span(base, end).inset(1.25, 0.0);
+        let title = format!("{word} segment");
         let body = Part::rect(area, 8.0).fill(Tone::Panel);
         let body =
             if segment.is_active { body.stroke(tone.shade(Shade::Vivid), 1.75) } else { body.stroke(Tone::Faint, 1.0) };
@@ -90,7 +93,8 @@ pub fn draw_slots(picture: &mut Picture, model: &Model<'_>, grid: Grid<'_>, slot
     let is_large = grid.chip(grid.first).height >= 50.0 && grid.widths.iter().all(|it| grid.spare() >= it / 2.0);
     let size = if is_large { font_size::TITLE } else { font_size::SMALL };
     for (place, slot) in slots.iter().enumerate().filter(|(_, slot)| (grid.first..grid.end()).contains(&slot.offset)) {
-        let (offset, area) = (slot.offset, grid.chip(slot.offset));
+        let offset = slot.offset;
+        let area = grid.chip(slot.offset);
         let number = Font::SMALL.text(area.at(0.5, 1.0).offset(0.0, NUMBERS / 2.0), grouped(offset));
         picture.add(Item::new(format!("number:{offset}")).with(number.dim().middle()));
         // A gap normally shows the removed record's key, but only while a later record still has that key.
@@ -110,8 +114,11 @@ pub fn draw_slots(picture: &mut Picture, model: &Model<'_>, grid: Grid<'_>, slot
 
 /// Draws a record with its key above its value, or a gap if the record was removed.
 pub fn record(model: &Model<'_>, slot: &Slot, area: Area, size: f32, is_key_stored: bool) -> Item {
-    let (offset, tone, body) = (slot.offset, model.run.keys.of(slot.key()).tone, Part::rect(area, 6.0));
-    let (key, value) = (logs::key_label(slot.key()), slot.value());
+    let offset = slot.offset;
+    let tone = model.run.keys.of(slot.key()).tone;
+    let body = Part::rect(area, 6.0);
+    let key = logs::key_label(slot.key());
+    let value = slot.value();
     // Show a numeric value as "=5", because a bare number could be mistaken for an offset.
     let marked = if value.parse::<i64>().is_ok() { format!("={value}") } else { value.to_owned() };
     let upper = Font::bold(size).fit(area.at(0.5, 0.27), &[key], area.width - 2.0).middle();

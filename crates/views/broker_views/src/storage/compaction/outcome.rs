@@ -31,7 +31,8 @@ fn is_replaced(slot: &Slot, slots: &[Slot]) -> bool {
 }
 
 pub fn describe(picture: &mut Picture, model: &Model<'_>) -> Claim {
-    let (log, slots) = (&model.log, slots::newest(model));
+    let log = &model.log;
+    let slots = slots::newest(model);
     for key in slots.iter().filter_map(Slot::key) {
         let records = slots.iter().filter(|slot| !slot.is_gap() && slot.key() == Some(key));
         picture.fact(format!("values.{key}"), records.clone().filter(|slot| !slot.is_tombstone()).count());
@@ -59,7 +60,8 @@ fn claim(model: &Model<'_>, slots: &[Slot], removed: u64, stale: &[&str]) -> Cla
         None => Reason::SegmentActive,
     };
     let gone = slots.iter().filter(|slot| slot.is_gap() && !is_replaced(slot, slots)).filter_map(Slot::key);
-    let (gone, split) = (Vec::from_iter(gone.map(str::to_owned)), split_keys(model, slots));
+    let gone = Vec::from_iter(gone.map(str::to_owned));
+    let split = split_keys(model, slots);
     let is_outdated = slots.iter().any(|slot| slot.key().is_some() && !slot.is_gap() && is_replaced(slot, slots));
     match split.first() {
         _ if !stale.is_empty() => Claim::DeletionMissed { names: stale.iter().map(|&key| key.to_owned()).collect() },

@@ -115,7 +115,8 @@ pub fn read(model: &Model<'_>, range: Range<u64>) -> Vec<Slot> {
         } else if batch.records.is_empty() {
             (batch.base_offset.max(range.start)..=batch.last_offset).for_each(|offset| put(offset, Content::Opaque));
         } else {
-            let (counts, delete_horizon) = (counts(model, &batch), batch.delete_horizon);
+            let counts = counts(model, &batch);
+            let delete_horizon = batch.delete_horizon;
             for (offset, record) in batch.records {
                 put(offset, Content::Record { record, counts, delete_horizon });
             }

@@ -46,7 +46,8 @@ impl<'a> Table<'a> {
 
     /// Builds the table from the records that the partition's first consumer has read recently.
     pub fn received(model: &Model<'a>, slots: &[Slot]) -> Table<'a> {
-        let (mut table, name) = (Table::default(), model.consumer().map(|(name, _)| name));
+        let mut table = Table::default();
+        let name = model.consumer().map(|(name, _)| name);
         let consumer = model.run.snapshot.consumers.iter().rfind(|it| Some(&*it.name) == name);
         let reads = consumer.into_iter().flat_map(|consumer| consumer.recent.iter().rev());
         for read in reads.filter(|it| it.topic == model.log.topic && it.partition == model.log.partition) {
@@ -85,8 +86,8 @@ impl<'a> Table<'a> {
         let mut place = Area { width: indent, ..first };
         let next = |(nth, key): (usize, &&str)| {
             let room = first.width - if nth < self.values.len() { MORE } else { 0.0 };
-            let (x, width) =
-                (place.right() + gap::SMALL, (marks::pill_width(&self.words(key), text_size(first)) - 4.0).min(room));
+            let x = place.right() + gap::SMALL;
+            let width = (marks::pill_width(&self.words(key), text_size(first)) - 4.0).min(room);
             place = if x + width <= first.x + room {
                 Area { x, width, ..place }
             } else {
@@ -102,14 +103,17 @@ impl<'a> Table<'a> {
         if self.rows_height(model).is_some_and(|height| height <= area.height + 0.1) {
             return self.draw_rows(picture, model, first);
         }
-        let (mut id, mut label) = ("latest", LATEST.to_owned());
+        let mut id = "latest";
+        let mut label = LATEST.to_owned();
         let mut title = Font::SMALL_BOLD.left(first, &[latest_title(model)]);
         let is_below = self.owner.is_some() && area.height > LINE;
         if let Some(name) = self.owner {
-            let (owner, verbs) = (model.input.subject.label(name), [Verb::StopPolling, Verb::ResumePolling]);
+            let owner = model.input.subject.label(name);
+            let verbs = [Verb::StopPolling, Verb::ResumePolling];
             let offers = Offers::of(model.input, |state| actions::consumer(state, name)).on(ItemId::consumer(name));
             let rest = offers.place(picture, ("table", owner), &[&verbs], first.inset(0.0, 1.0), 100.0);
-            (id, label) = ("table", format!("{owner}'s own table"));
+            id = "table";
+            label = format!("{owner}'s own table");
             title = Font::SMALL_BOLD.fit(
                 title.at,
                 &[&*label, "Read"],
@@ -128,7 +132,8 @@ impl<'a> Table<'a> {
                 let room = Area { y: last.y, ..first }.split_left(last.right() - first.x, gap::TIGHT).1;
                 return picture.add(shapes::omitted(&format!("{id}-more"), room, &[(self.values.len() - nth, "key")]));
             }
-            let (words, is_stale) = (self.words(key), self.stale.contains(key));
+            let words = self.words(key);
+            let is_stale = self.stale.contains(key);
             let tone =
                 if is_stale { Tone::Bad } else { value.map_or(Tone::Dim, |_| model.run.keys.of(Some(key)).tone) };
             let pill = marks::pill(place.inset(0.0, 2.0), &words, text_size(first), tone, is_stale);

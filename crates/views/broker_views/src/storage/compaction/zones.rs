@@ -14,7 +14,8 @@ pub const HEIGHT: f32 = 22.0;
 type Zone = (&'static str, u64, Tone, [&'static str; 3]);
 
 fn zones(model: &Model<'_>) -> Vec<Zone> {
-    let (log, end) = (&model.log, model.log.log_end_offset + 1);
+    let log = &model.log;
+    let end = model.log.log_end_offset + 1;
     let deleted = match model.deletions().last() {
         Some((_, DeleteReason::Time | DeleteReason::Size)) => "Deleted by retention",
         _ => "Below the log start offset",

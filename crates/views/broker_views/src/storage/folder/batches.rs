@@ -35,12 +35,15 @@ pub struct Bars<'a> {
 
 impl<'a> Bars<'a> {
     pub fn new(model: &Model<'_>, segments: &'a [SegmentView], width: f32) -> Bars<'a> {
-        let (mut batches, mut largest, mut records) = (Vec::new(), 1, 1);
+        let mut batches = Vec::new();
+        let mut largest = 1;
+        let mut records = 1;
         for segment in segments {
             let own = if segment.batch_count <= BATCHES_MAX { model.batches(segment.base_offset) } else { Vec::new() };
             // Scale by the uncompressed size, so that a compressed segment is visibly shorter.
             let plain: u64 = own.iter().map(uncompressed_bytes).sum();
-            (largest, records) = (segment.size_bytes.max(plain).max(largest), segment.record_count.max(records));
+            largest = segment.size_bytes.max(plain).max(largest);
+            records = segment.record_count.max(records);
             batches.push(own);
         }
         let limit = model.number("segment.bytes").map(i64::unsigned_abs).filter(|limit| *limit <= largest * 4);
@@ -95,7 +98,8 @@ impl<'a> Bars<'a> {
         }
         picture.add(item);
         for batch in &self.batches[place] {
-            let (x, width) = (bar.x + batch.position as f32 * self.scale, batch.size_bytes as f32 * self.scale);
+            let x = bar.x + batch.position as f32 * self.scale;
+            let width = batch.size_bytes as f32 * self.scale;
             self.draw_batch(picture, model, batch, Area { x, width, ..bar });
         }
         if segment.is_active {
@@ -106,10 +110,12 @@ impl<'a> Bars<'a> {
     }
 
     fn draw_batch(&self, picture: &mut Picture, model: &Model<'_>, batch: &BatchInSegment, mut area: Area) {
-        let (first, last) = (batch.base_offset, batch.last_offset);
+        let first = batch.base_offset;
+        let last = batch.last_offset;
         let mut item = Item::new(format!("batch:{first}")).with(Part::rect(area, 4.0));
         if self.has_frames && area.height >= 2.0 * TITLE {
-            let (frame, title) = (Part::rect(area.inset(1.5, 0.0), 6.0), area.split_top(TITLE, 0.0).0);
+            let frame = Part::rect(area.inset(1.5, 0.0), 6.0);
+            let title = area.split_top(TITLE, 0.0).0;
             let codec = if batch.codec == Codec::None { String::new() } else { format!(" · {}", batch.codec.name()) };
             let size = bytes(u64::from(batch.size_bytes)) + &codec;
             let whole = format!("Batch of {} · {size}", count(u64::from(batch.count), "record"));

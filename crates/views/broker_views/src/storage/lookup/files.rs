@@ -64,7 +64,8 @@ fn draw_name(picture: &mut Picture, search: &Search<'_>, ending: &str, title: Ar
 pub fn draw_index(picture: &mut Picture, search: &Search<'_>, area: Area, remarks: Vec<String>) -> Area {
     let ending = format!(".{}", search.target.index());
     let (mut cells, title) = open(picture, &ending, area, 0.0);
-    let (entries, batches) = (search.entry_count(), search.segment.batch_count);
+    let entries = search.entry_count();
+    let batches = search.segment.batch_count;
     let size = count(entries, "entry");
     let ratio = format!("{size} for {}", count(batches, "batch"));
     let whole = match entries {
@@ -119,7 +120,8 @@ pub fn draw_position(picture: &mut Picture, search: &Search<'_>, place: usize, a
 
 /// A bar for what is left of the index after each halving, and an arrow from the last one to `tip`.
 fn halvings(search: &Search<'_>, area: Area, tip: f32) -> Vec<Part> {
-    let (rounds, scale) = (search.halvings(), area.width / search.entry_count() as f32);
+    let rounds = search.halvings();
+    let scale = area.width / search.entry_count() as f32;
     let pitch = (area.height / rounds.len() as f32).min(9.0);
     let bar = |(round, (low, high)): (usize, &(usize, usize))| {
         let width = ((high - low) as f32 * scale).max(2.5);
@@ -127,7 +129,8 @@ fn halvings(search: &Search<'_>, area: Area, tip: f32) -> Vec<Part> {
     };
     let bars: Vec<Area> = rounds.iter().enumerate().map(bar).collect();
     let last = bars.last().map_or(area.center(), |bar| bar.at(1.0, 0.5).offset(4.0, 0.0));
-    let (bend, y) = (tip - 18.0, area.bottom() - CELL_HEIGHT.min(area.height) / 2.0);
+    let bend = tip - 18.0;
+    let y = area.bottom() - CELL_HEIGHT.min(area.height) / 2.0;
     let arrow = Part::arrow([last, point(bend, last.y), point(bend, y), point(tip, y)], SEARCH, 1.5);
     bars.into_iter().map(|bar| Part::rect(bar, 2.0).fill(SEARCH.shade(Shade::Strong))).chain([arrow]).collect()
 }
@@ -180,7 +183,8 @@ pub fn draw_log(picture: &mut Picture, search: &Search<'_>, area: Area) -> Vec<P
     }
     let rise = (cells.y - title.map_or(area.y, Area::bottom) - 2.0).min(HOP) * 1.3;
     let hop = |pair: &[Point]| {
-        let (from, to) = (pair[0].offset(10.0, 0.0), pair[1].offset(-10.0, -2.0));
+        let from = pair[0].offset(10.0, 0.0);
+        let to = pair[1].offset(-10.0, -2.0);
         curve([from, from.toward(to, 0.25).offset(0.0, -rise), from.toward(to, 0.75).offset(0.0, -rise), to])
     };
     let hops: Vec<Vec<Point>> = tops.windows(2).map(hop).collect();

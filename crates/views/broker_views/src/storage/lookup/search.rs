@@ -44,7 +44,8 @@ impl Target {
 impl<'a> Search<'a> {
     /// `None` if the local disk holds no such record.
     pub fn new(model: &'a Model<'_>, target: Target) -> Option<Search<'a>> {
-        let (disks, log) = (model.run.disks, &model.log);
+        let disks = model.run.disks;
+        let log = &model.log;
         let (base, skipped, position, offset) = match target {
             Target::Offset(offset) => {
                 disks.find_offset(log, offset).map(|way| (way.segment, way.batches_scanned, way.position, offset))?
@@ -54,7 +55,8 @@ impl<'a> Search<'a> {
                 .map(|way| (way.segment, way.batches_scanned, way.position, way.found.1))?,
         };
         let place = log.segments.iter().position(|segment| segment.base_offset == base)?;
-        let (segment, batches) = (&log.segments[place], model.batches(base));
+        let segment = &log.segments[place];
+        let batches = model.batches(base);
         let not_past = match target {
             Target::Offset(_) => segment.offset_index.partition_point(|entry| base + u64::from(entry.0) <= offset),
             Target::Timestamp(millis) => segment.time_index.partition_point(|entry| entry.0 <= millis),
@@ -69,7 +71,8 @@ impl<'a> Search<'a> {
     /// Wordings for the way from a time index entry to a position, as in `LogSegment.findOffsetByTimestamp`.
     pub fn second_lookup(&self) -> Vec<String> {
         let (Target::Timestamp(_), Some(entry)) = (self.target, self.entry) else { return Vec::new() };
-        let (offset, byte) = (grouped(self.entry_offset(entry)), grouped(self.batches[self.first].position));
+        let offset = grouped(self.entry_offset(entry));
+        let byte = grouped(self.batches[self.first].position);
         vec![format!("The .index file then maps offset {offset} to byte {byte}"), format!("Then .index: byte {byte}")]
     }
 
@@ -82,7 +85,8 @@ impl<'a> Search<'a> {
     /// [`Search::entry_words`] for the offset index.
     pub fn position_words(&self, place: usize) -> [[String; 2]; 2] {
         let (relative, byte) = self.segment.offset_index[place];
-        let (offset, byte) = (grouped(self.segment.base_offset + u64::from(relative)), grouped(byte));
+        let offset = grouped(self.segment.base_offset + u64::from(relative));
+        let byte = grouped(byte);
         [[format!("Offset {offset}"), offset], [format!("at byte {byte}"), format!("byte {byte}")]]
     }
 
@@ -95,9 +99,11 @@ impl<'a> Search<'a> {
 
     /// The most bytes of the segment that lie between two entries of its offset index.
     fn longest_scan(&self) -> u64 {
-        let (mut longest, mut start) = (0, 0);
+        let mut longest = 0;
+        let mut start = 0;
         for end in self.segment.offset_index.iter().map(|entry| u64::from(entry.1)).chain([self.segment.size_bytes]) {
-            (longest, start) = (end.saturating_sub(start).max(longest), end);
+            longest = end.saturating_sub(start).max(longest);
+            start = end;
         }
         longest
     }
@@ -134,8 +140,11 @@ impl<'a> Search<'a> {
 
     /// Adds the facts and a summary of the first `steps` steps, and returns what is known after them.
     pub fn describe(&self, picture: &mut Picture, steps: u8) -> Claim {
-        let (target, segment, offset) = (self.target.short(), self.segment.base_offset, self.offset);
-        let (start, byte) = (self.batches[self.first].position, self.batches[self.found].position);
+        let target = self.target.short();
+        let segment = self.segment.base_offset;
+        let offset = self.offset;
+        let start = self.batches[self.first].position;
+        let byte = self.batches[self.found].position;
         picture.fact("target", self.target.short());
         picture.fact("offset", grouped(self.offset));
         picture.fact("segment", grouped(self.segment.base_offset));

@@ -171,7 +171,8 @@ fn remote_spans(model: &Model<'_>) -> Vec<Span> {
     let span = |&(base_offset, _): &(u64, u64)| {
         let batches = model.batches(base_offset);
         let ages = batches.iter().map(|batch| model.now_ms() as f64 - batch.max_timestamp as f64);
-        let (oldest, newest) = (ages.clone().next()?, ages.reduce(f64::min)?);
+        let oldest = ages.clone().next()?;
+        let newest = ages.reduce(f64::min)?;
         Some(Span { base_offset, last_offset: Some(batches.last()?.last_offset), is_active: false, oldest, newest })
     };
     all[all.len().saturating_sub(SEGMENTS_MAX)..].iter().filter_map(span).collect()

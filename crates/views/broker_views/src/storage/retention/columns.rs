@@ -36,7 +36,8 @@ impl Columns {
         let mut spans = axis.remote.clone();
         spans.retain(|span| span.base_offset < local);
         spans.extend_from_slice(&axis.local);
-        let (fitting, roomy) = ((width / WIDTH_MIN) as usize, (width / ROOMY) as usize);
+        let fitting = (width / WIDTH_MIN) as usize;
+        let roomy = (width / ROOMY) as usize;
         let deleted = gone::below(model, spans[0].base_offset, roomy.saturating_sub(spans.len()));
         let reason = if axis.is_size { DeleteReason::Size } else { DeleteReason::Time };
         let has_expired =
@@ -71,7 +72,8 @@ impl Columns {
         let Some(span) = self.spans.iter().rfind(|span| span.oldest > limit.value as f64) else {
             return self.has_expired.then(|| self.area(&self.spans[0], track).x - gap::SMALL);
         };
-        let (area, share) = (self.area(span, track), (span.oldest - limit.value as f64) / (span.oldest - span.newest));
+        let area = self.area(span, track);
+        let share = (span.oldest - limit.value as f64) / (span.oldest - span.newest);
         if share > 1.0 {
             return Some(area.right() + gap::SMALL);
         }

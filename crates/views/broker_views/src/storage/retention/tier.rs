@@ -68,7 +68,8 @@ impl<'a> Tier<'a> {
 
     /// The right edge of a box is its newest record, which is what retention goes by. The left edge may give way.
     fn place(&mut self, spans: &[Span], end: f32) {
-        let (mut rights, mut next) = (Vec::new(), end + PITCH_MIN);
+        let mut rights = Vec::new();
+        let mut next = end + PITCH_MIN;
         for span in spans.iter().rev() {
             next = if span.last_offset.is_none() && span.is_active { end } else { self.x(span.newest) }
                 .min(next - PITCH_MIN);
@@ -101,12 +102,14 @@ impl<'a> Tier<'a> {
             _ if remark.is_empty() => vec![name.to_owned(), short.to_owned()],
             _ => vec![format!("{name} ({remark})"), name.to_owned(), short.to_owned()],
         };
-        let (area, x) = (self.area, self.limit_x());
+        let area = self.area;
+        let x = self.limit_x();
         let is_in_view = self.limit_in_view().is_some();
         let heading = area.inset(10.0, 0.0).split_top(TITLE, 0.0).0;
         let words = self.limit.map_or("No retention limit".to_owned(), |limit| self.axis.limit_words(limit));
         let pill = Pill::near(if is_in_view { x } else { heading.right() }, heading.inset(0.0, 3.0), &[&words]).area;
-        let (before, after) = (pill.x - heading.x, heading.right() - pill.right());
+        let before = pill.x - heading.x;
+        let after = heading.right() - pill.right();
         let name = match before >= after || before >= 170.0 {
             true => line(heading.at(0.0, 0.55), title, Font::BODY_BOLD, before - 4.0),
             false => line(heading.at(1.0, 0.55), title, Font::BODY_BOLD, after - 4.0).end(),
@@ -148,7 +151,8 @@ impl<'a> Tier<'a> {
     }
 
     fn outline(&self, id: &str, (word, first, last): (&str, u64, u64), area: Area, tone: Tone) -> Item {
-        let (range, is_tall) = (offsets(first, last), area.height >= 70.0);
+        let range = offsets(first, last);
+        let is_tall = area.height >= 70.0;
         let at = |y: f32| area.center().offset(0.0, y + if is_tall { 10.0 } else { 0.0 });
         let wordings = [word, word.split(' ').next().unwrap_or(word), "Gone"];
         let item = Item::new(id)

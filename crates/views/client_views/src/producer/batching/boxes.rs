@@ -93,7 +93,8 @@ impl Boxes<'_> {
         let wordings = [format!("{count}, {}", record_count(records as u64)), count];
         let mut parts: Vec<Part> =
             vec![Font::SMALL_BOLD.fit(point(room.x, room.y + 7.0), &wordings, room.width).tone(tone).into()];
-        let (mut area, mut lines) = (Area::new(room.x, room.y + LINE + 2.0, 0.0, LINE), (2 * self.limit + 1).min(8));
+        let mut area = Area::new(room.x, room.y + LINE + 2.0, 0.0, LINE);
+        let mut lines = (2 * self.limit + 1).min(8);
         let mut omitted = records;
         for batch in batches {
             area.width = (TICK_PITCH * batch.records.len() as f32 + 4.0).min(room.width);
@@ -110,7 +111,8 @@ impl Boxes<'_> {
                 let tick = area.inset(3.0, 3.0).column(place, ticks, 1.5);
                 parts.push(Part::rect(tick, 1.5).fill(self.style(record).tone.shade(Shade::Strong)));
             }
-            (area.x, omitted) = (area.right() + 3.0, omitted - batch.records.len());
+            area.x = area.right() + 3.0;
+            omitted = omitted - batch.records.len();
         }
         let item = Item::new(format!("pile:{parent}:{}", log.name)).with_all(parts).omitting(omitted as u64, "offset");
         self.picture.add(item.named("batch", tone).label(&wordings[0]).inside(parent).floating());
@@ -124,7 +126,8 @@ impl Boxes<'_> {
 
     /// Returns a batch's state, its size as text, and its color.
     fn caption(&self, batch: &Batch<'_>) -> (String, String, Tone) {
-        let (now, is_running) = (self.model.input.now, self.model.now.is_some_and(crate::topic::is_running));
+        let now = self.model.input.now;
+        let is_running = self.model.now.is_some_and(crate::topic::is_running);
         let lingers = self.plan.configs.contains_key("linger.ms") && self.plan.settings.linger.0 > 0;
         let (state, tone) = match batch.stage {
             Stage::InFlight => (tr!("In flight").to_owned(), Tone::Accent),
@@ -159,7 +162,9 @@ impl Boxes<'_> {
 
     /// Draws the box of one batch below `top`, and returns the bottom edge of the box.
     fn draw(&mut self, parent: &str, log: &Log<'_>, batch: &Batch<'_>, top: Area) -> f32 {
-        let ((state, size, tone), inner, count) = (self.caption(batch), top.inset(PAD, 0.0), batch.records.len());
+        let (state, size, tone) = self.caption(batch);
+        let inner = top.inset(PAD, 0.0);
+        let count = batch.records.len();
         let line =
             |x: f32, row: usize, words: &str| Font::SMALL.text(point(x, top.y + 11.0 + LINE * row as f32), words);
         let lines = font::wrap(&state, SMALL, Face::Bold, inner.width, 3);
@@ -174,7 +179,8 @@ impl Boxes<'_> {
         let columns = ((inner.width / pitch + 0.01) as usize).max(1);
         let y = top.y + 4.0 + LINE * (lines.len() + usize::from(is_below)) as f32;
         let cell = |place: usize| {
-            let (column, row) = ((place % columns) as f32, (place / columns) as f32);
+            let column = (place % columns) as f32;
+            let row = (place / columns) as f32;
             Area::new(inner.x + pitch * column, y + CHIP_PITCH * row, pitch - (pitch / 4.0).min(2.0), CHIP_PITCH - 3.0)
         };
         let mut bottom = cell(if self.has_chips() { count - 1 } else { 0 }).bottom() + 4.0;
@@ -196,7 +202,8 @@ impl Boxes<'_> {
         let words = format!("{state}: {}, {}", record_count(count as u64), bytes(batch.size_bytes));
         self.picture.add(item.with(body).with_all(parts).named("batch", tone).label(words).inside(parent).floating());
         for (place, record) in chips.iter().enumerate() {
-            let (style, words) = (self.style(record), label(record));
+            let style = self.style(record);
+            let words = label(record);
             let name = logs::key_of(record).map_or("keyless".to_owned(), |key| ItemId::key(key).to_string());
             let parts = marks::key_chip(cell(place), &words, style, SMALL, Emphasis::Plain);
             let chip = Item::new(self.ids.claim(record)).with_all(parts);

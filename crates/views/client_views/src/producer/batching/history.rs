@@ -22,14 +22,16 @@ fn wait(batch: &Batch<'_>) -> (Time, Time) {
 pub fn span(queues: &[Queue<'_>]) -> Option<(Time, Time)> {
     let batches = || queues.iter().flat_map(|queue| &queue.stored);
     let sends = || batches().flat_map(|batch| &batch.records).map(|record| record.timestamp);
-    let (start, end) = (sends().min()?, batches().map(|batch| wait(batch).1).max()?);
+    let start = sends().min()?;
+    let end = batches().map(|batch| wait(batch).1).max()?;
     let is_burst = |batch: &Batch<'_>| batch.records.windows(2).any(|pair| pair[0].timestamp == pair[1].timestamp);
     (!batches().any(is_burst) && sends().count() <= DOTS_MAX).then_some((start, end))
 }
 
 /// Draws the batches on a time axis that covers `span`. Without a `span`, draws an outline for each batch.
 pub fn draw(batches: &[Batch<'_>], span: Option<(Time, Time)>, area: Area) -> Vec<Part> {
-    let (count, has_room) = (batches.len(), !batches.is_empty() && area.height >= 2.0 * LINE);
+    let count = batches.len();
+    let has_room = !batches.is_empty() && area.height >= 2.0 * LINE;
     if let Some(span) = span.filter(|_| has_room && area.width >= AXIS_MIN) {
         return axis(batches, span, area);
     }
@@ -44,7 +46,8 @@ pub fn draw(batches: &[Batch<'_>], span: Option<(Time, Time)>, area: Area) -> Ve
         )];
     }
     // Translators: This is the second line of a small box, below "Batch 1" or "Batches".
-    let (numbered, sent) = (|number: usize| tr!("Batch {number}"), tr!("sent" as "batch"));
+    let numbered = |number: usize| tr!("Batch {number}");
+    let sent = tr!("sent" as "batch");
     let width_min = (Font::SMALL.width(&numbered(1)).max(Font::SMALL.width(sent)) + PAD).max(OUTLINE_WIDTH.0);
     let cells = if area.width < width_min * count as f32 { 1 } else { count };
     let row = Area { width: area.width.min(OUTLINE_WIDTH.1 * cells as f32), ..area };
@@ -59,7 +62,8 @@ pub fn draw(batches: &[Batch<'_>], span: Option<(Time, Time)>, area: Area) -> Ve
 
 /// Draws a bar for each batch, with a dot for each `send()` call.
 fn axis(batches: &[Batch<'_>], (start, end): (Time, Time), area: Area) -> Vec<Part> {
-    let (track, whole) = (area.inset(2.0 * PAD, 0.0), end.since(start).0);
+    let track = area.inset(2.0 * PAD, 0.0);
+    let whole = end.since(start).0;
     let at =
         |time: Time| point(track.x + track.width * time.since(start).0 as f32 / whole.max(1) as f32, area.y + 13.0);
     let mut parts = vec![Part::arrow([0.0, 1.0].map(|x| area.at(x, 0.0).offset(0.0, 28.0)), Tone::Faint, 1.0)];
@@ -69,7 +73,8 @@ fn axis(batches: &[Batch<'_>], (start, end): (Time, Time), area: Area) -> Vec<Pa
         longest = to.since(from).0.max(longest);
         // End each bar before the next bar starts, so that no dot appears to belong to two batches.
         let limit = batches.get(place + 1).map_or(f32::MAX, |next| at(wait(next).0).x - 8.0);
-        let (left, right) = (at(from).x - 6.0, limit.min(at(to).x + 6.0));
+        let left = at(from).x - 6.0;
+        let right = limit.min(at(to).x + 6.0);
         let bar = Area::new(left, area.y + 3.0, (right - left).max(12.0), 20.0);
         let tone = if batch.is_full { Tone::Dim } else { Tone::Warn };
         parts.push(Part::rect(bar, 6.0).fill(tone.shade(Shade::Tint)).stroke(tone, 1.0));
@@ -77,7 +82,8 @@ fn axis(batches: &[Batch<'_>], (start, end): (Time, Time), area: Area) -> Vec<Pa
     let records = batches.iter().flat_map(|batch| &batch.records);
     parts.extend(records.map(|record| Part::circle(at(record.timestamp), 4.0).fill(Tone::Accent)));
     let line = |x: f32, words: String| Font::SMALL.text(area.at(x, 0.0).offset(0.0, 40.0), words);
-    let (last, time) = (line(1.0, short_duration(whole)).dim().end(), short_duration(longest));
+    let last = line(1.0, short_duration(whole)).dim().end();
+    let time = short_duration(longest);
     let wordings = [
         tr!("Each dot is a send(). Records took up to {time} to reach the log"),
         tr!("Waited up to {time}"),

@@ -70,7 +70,8 @@ impl<'a> Queue<'a> {
     pub fn new(model: &Model<'a>, plan: &ProducerPlan, log: Log<'a>) -> Queue<'a> {
         let (held, stored) = Default::default();
         let mut queue = Queue { log, held, stored, unlisted: 0, awaits_ack: false };
-        let (mut placed, mut gone) = (Vec::<Placed<'a>>::new(), BTreeSet::new());
+        let mut placed = Vec::<Placed<'a>>::new();
+        let mut gone = BTreeSet::new();
         let is_own = |record: &Record| record.producer == model.source.producer.name;
         for event in model.run.past {
             let at = event.moment.time;
@@ -149,12 +150,16 @@ impl<'a> Batch<'a> {
         size: u32,
     ) -> Option<Self> {
         let find = |record: &Record| placed.get(placed.partition_point(|it| it.record.id < record.id));
-        let (first, last, settings) = (find(records.first()?)?, find(records.last()?)?, &plan.settings);
+        let first = find(records.first()?)?;
+        let last = find(records.last()?)?;
+        let settings = &plan.settings;
         // In librdkafka, the time that a message waits for metadata counts toward `linger.ms`.
         let opened = if plan.dialect == Dialect::Librdkafka { first.record.timestamp } else { first.at };
-        let (plain_bytes, count, due) = (plain_size(&records), records.len() as u64, opened + settings.linger);
-        let (filled, limit) =
-            (if settings.codec == Codec::None { plain_bytes } else { last.estimate }, settings.batch_size);
+        let plain_bytes = plain_size(&records);
+        let count = records.len() as u64;
+        let due = opened + settings.linger;
+        let filled = if settings.codec == Codec::None { plain_bytes } else { last.estimate };
+        let limit = settings.batch_size;
         // An almost full batch stays open until a new record is too large to fit.
         let is_offered = last.followed.is_some_and(|next| next <= due || stage == Stage::Waiting);
         let is_closed = (is_offered || !plan.configs.contains_key("linger.ms"))

@@ -118,7 +118,8 @@ pub fn column_widths(model: &Model<'_>, page: f32) -> [Extent; 2] {
     match model.layers.cards {
         CardForm::Brief => {
             let [producer, consumer] = name_widths(model);
-            let (producer, consumer) = (producer.min(page * 0.25), consumer.min(page * 0.28) + 16.0);
+            let producer = producer.min(page * 0.25);
+            let consumer = consumer.min(page * 0.28) + 16.0;
             let title = |name: &str| Font::SMALL_BOLD.width(&words::group(name)) + FRAME;
             let titled = model.consumers.iter().filter_map(|it| it.group).map(title).fold(116.0, f32::max).min(150.0);
             let spare = ((page - 608.0) * 0.1).clamp(0.0, 40.0);
@@ -162,7 +163,8 @@ impl<'a, 'b> Band<'a, 'b> {
         };
         let note = if flow == Flow::Row { 56.0 } else { 22.0 };
         let stack = Stack { sections: Vec::new(), gap, note, rows_max: CARDS_MAX };
-        let (teams, card_height) = (Vec::new(), Extent::ZERO);
+        let teams = Vec::new();
+        let card_height = Extent::ZERO;
         Band { model, flow, are_consumers, stack, teams, card_height, height_max: f32::INFINITY, copy_columns: 0 }
     }
 
@@ -196,7 +198,8 @@ impl<'a, 'b> Band<'a, 'b> {
         width: f32,
         beside: Option<f32>,
     ) -> Self {
-        let (mut band, count) = (Band::new(model, flow, true), model.consumers.len().max(1) as f32);
+        let mut band = Band::new(model, flow, true);
+        let count = model.consumers.len().max(1) as f32;
         let card_width =
             if flow == Flow::Row { ((width + FRAME) / count).min(280.0) - 3.0 * FRAME } else { width - 2.0 * FRAME };
         let list = copies::list_size(model, card_width, beside);
@@ -341,8 +344,11 @@ impl<'a, 'b> Band<'a, 'b> {
     }
 
     fn place_section(&self, cards: &mut Cards, section: &FittedSection, area_of: &dyn Fn(Span) -> Area) {
-        let (team, height) = (&self.teams[section.index], heading_height(self.model));
-        let (mut whole, mut heading, mut transit) = (area_of(section.whole), area_of(section.heading), None);
+        let team = &self.teams[section.index];
+        let height = heading_height(self.model);
+        let mut whole = area_of(section.whole);
+        let mut heading = area_of(section.heading);
+        let mut transit = None;
         for (entry, span) in &section.rows {
             match team.entries[*entry] {
                 Some(place) => cards.shown.push((place, area_of(*span))),
@@ -354,7 +360,8 @@ impl<'a, 'b> Band<'a, 'b> {
         match self.flow {
             Flow::Column if !has_cards => {
                 let (right, left) = heading.split_right(COUNT_WIDTH.min(heading.width * 0.42), gap::SMALL);
-                (heading, note) = (left, Some(right.inset(0.0, 2.0)));
+                heading = left;
+                note = Some(right.inset(0.0, 2.0));
             }
             Flow::Column if self.has_frame(team) => [whole, heading] = [whole, heading].map(|it| it.inset(-FRAME, 0.0)),
             Flow::Column => {}
@@ -391,7 +398,8 @@ impl<'a, 'b> Band<'a, 'b> {
             let cards = if starts_at_top { 0.0 } else { section.whole.length - section.heading.length };
             Span { start: anchor - cards / 2.0 - section.heading.length, ..section.whole }
         };
-        let (mut spans, gap) = (Vec::from_iter(anchored.iter().map(wanted)), self.stack.gap.at(fitted.growth));
+        let mut spans = Vec::from_iter(anchored.iter().map(wanted));
+        let gap = self.stack.gap.at(fitted.growth);
         let room = column.height - fitted.note.map_or(0.0, |note| note.length + gap);
         layout::spread(&mut spans, gap, room.min(layout.logs.bottom() - column.y));
         if let (Some(note), Some(last)) = (&mut fitted.note, spans.last()) {
@@ -438,7 +446,8 @@ fn teams(model: &Model<'_>, flow: Flow) -> Vec<Team> {
                 last.into_iter().flat_map(assigned).map(|(_, number, _)| number).fold(u32::MAX, u32::min)
             });
         }
-        let (reader, entries) = (has_title(model, reader, flow).then_some(reader), members.into_iter().map(Some));
+        let reader = has_title(model, reader, flow).then_some(reader);
+        let entries = members.into_iter().map(Some);
         match teams.iter_mut().find(|team| team.reader == reader) {
             Some(team) => team.entries.extend(entries),
             None => teams.push(Team { reader, entries: entries.collect() }),

@@ -82,7 +82,9 @@ impl Plan {
 
 impl<'a, 'b> Logs<'a, 'b> {
     pub fn new(model: &'b Model<'a>, attention: &Attention<'_>) -> Logs<'a, 'b> {
-        let (mut all, mut priorities, mut topic_priorities) = (Vec::new(), Vec::new(), Vec::new());
+        let mut all = Vec::new();
+        let mut priorities = Vec::new();
+        let mut topic_priorities = Vec::new();
         for topic in &model.topics {
             let logs = Vec::from_iter(topic.lanes());
             // Always show at least one partition of the first topic, because the controls refer to that topic.
@@ -187,7 +189,8 @@ impl<'a, 'b> Logs<'a, 'b> {
     /// Whether logs may wrap instead of scrolling. Wrapping keeps all records visible in a static figure. It also shows
     /// when one log is much longer than the others.
     fn may_wrap(&self) -> bool {
-        let (model, total) = (self.model, self.all.iter().map(|log| log.final_end).sum::<u64>());
+        let model = self.model;
+        let total = self.all.iter().map(|log| log.final_end).sum::<u64>();
         let lanes = self.ranks.iter().filter(|(priority, _)| *priority != Priority::Folded).count();
         let is_skewed = lanes >= 3 && self.slot_count - 1 > total / 2 && !model.layers.follows_user;
         !model.is_scaled && !model.is_condensed() && (model.input.subject.options.shows_whole_logs || is_skewed)
@@ -212,7 +215,8 @@ impl<'a, 'b> Logs<'a, 'b> {
             has_key: false,
             detail,
         };
-        let (full, thin) = (self.contents.map(|contents| self.with_contents(contents)), self.with_keys(false));
+        let full = self.contents.map(|contents| self.with_contents(contents));
+        let thin = self.with_keys(false);
         let labelled = (self.has_offsets() && self.most_readers() <= TRACKS_MAX).then(|| self.with_keys(true));
         let details =
             [full.and_then(wrapping), full, labelled.and_then(wrapping), wrapping(thin), labelled, Some(thin)];
@@ -257,7 +261,8 @@ impl<'a, 'b> Logs<'a, 'b> {
 
     /// Returns the width of full partition names such as `orders-0`, or `None` if short names should be used.
     fn full_name_width(&self, lane: Area) -> Option<f32> {
-        let (run, topics) = (self.model.run, self.model.topics.iter());
+        let run = self.model.run;
+        let topics = self.model.topics.iter();
         let names = topics.map(|it| run.partition_name(it.name, it.lane_count().saturating_sub(1) as u32));
         let size = if self.model.input.size.is_narrow() { font_size::SMALL } else { font_size::BODY };
         let width = Font::sans(size).widest(names) + gap::LARGE;
@@ -285,7 +290,8 @@ impl<'a, 'b> Logs<'a, 'b> {
     }
 
     fn cells(&self, detail: &Detail, row: Area, lanes: usize) -> Cells {
-        let (model, needed) = (self.model, self.slot_count);
+        let model = self.model;
+        let needed = self.slot_count;
         let cells = match detail.contents {
             Some(_) if model.is_scaled => Cells::to_scale(row, scale::range(&self.all)),
             None if model.is_scaled => Cells::to_scale(row, needed),
@@ -302,7 +308,8 @@ impl<'a, 'b> Logs<'a, 'b> {
 
     /// Places the topics from the top of a column, and returns the bottom edge.
     pub fn place(&self, layout: &mut Layout<'a>, plan: &Plan, column: Area) -> f32 {
-        let (detail, fitted) = (&plan.detail, plan.stack.fit(column.height - plan.notes().min));
+        let detail = &plan.detail;
+        let fitted = plan.stack.fit(column.height - plan.notes().min);
         let slots = self.row(detail, column, detail.line.at(fitted.growth));
         let count = fitted.sections.iter().map(|section| section.rows.len()).sum();
         let cells = detail.wrapping.unwrap_or_else(|| self.cells(detail, slots, count));
@@ -311,7 +318,8 @@ impl<'a, 'b> Logs<'a, 'b> {
             let topic = &self.model.topics[section.index];
             let first: usize = self.model.topics[..section.index].iter().map(logs::Topic::lane_count).sum();
             for (number, span) in &section.rows {
-                let (log, row) = (self.all[first + number].clone(), Area { y: slots.y + span.start, ..slots });
+                let log = self.all[first + number].clone();
+                let row = Area { y: slots.y + span.start, ..slots };
                 let pitch = self.pitch(detail, first + number).at(fitted.growth);
                 let cells =
                     detail.wrapping.and_then(|cells| cells.wrapped(row, self.slot_count, pitch)).unwrap_or(cells);
@@ -320,12 +328,13 @@ impl<'a, 'b> Logs<'a, 'b> {
                 layout.lanes.push(Lane { log, area: span.row_of(column), row, cells, has_next });
             }
             let rows = section.rows.iter().map(|(_, span)| *span).chain(section.note).map(|span| span.row_of(column));
-            let (mut heading, mut note) =
-                (section.heading.row_of(column), section.note.map(|span| span.row_of(column)));
+            let mut heading = section.heading.row_of(column);
+            let mut note = section.note.map(|span| span.row_of(column));
             let body = rows.reduce(Area::union).unwrap_or(heading);
             if section.rows.is_empty() {
                 let (right, left) = heading.split_right(heading.width * 0.56, gap::SMALL);
-                (heading, note) = (left.split_left(gap::SMALL, 0.0).1, Some(right.inset(0.0, 2.0)));
+                heading = left.split_left(gap::SMALL, 0.0).1;
+                note = Some(right.inset(0.0, 2.0));
             }
             let shown = Vec::from_iter(section.rows.iter().map(|(number, _)| *number as u32));
             let overflow = note.map(|area| Overflow::new(area, topic, &shown));

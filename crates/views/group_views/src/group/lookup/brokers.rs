@@ -24,7 +24,8 @@ pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area, slot: Area) 
     let replicas = lookup.partition().map_or(&[][..], |partition| &partition.replicas);
     let host = lookup.partition().and_then(|partition| partition.leader.or(replicas.first().copied()));
     let mut ids: Vec<u32> = lookup.input.run().snapshot.brokers.iter().map(|broker| broker.id).collect();
-    let (total, most) = (ids.len(), (area.width / CARD_MIN) as usize);
+    let total = ids.len();
+    let most = (area.width / CARD_MIN) as usize;
     ids.order_by_key(|id| (Some(*id) != host, !replicas.contains(id)));
     ids.truncate(most);
     ids.order();
@@ -76,15 +77,17 @@ fn follower_role(lookup: &Lookup<'_>, id: u32) -> [String; 3] {
 }
 
 fn broker(lookup: &Lookup<'_>, id: u32, card: Area, title_room: f32, is_follower: bool) -> Item {
-    let (name, is_up, content_area) = (ItemId::Broker(id).to_string(), lookup.is_up(id), content_area(card));
+    let name = ItemId::Broker(id).to_string();
+    let is_up = lookup.is_up(id);
+    let content_area = content_area(card);
     let (tone, icon) = if is_up { (tone(id), Icon::Server) } else { (Tone::Bad, Icon::Bolt) };
     let body = if is_up {
         marks::tinted_card(card, tone)
     } else {
         Part::rect(card, 12.0).stroke(tone, 1.5).dash(Dash::Dashed)
     };
-    let (at, size) =
-        (point(content_area.x + 9.0, (card.y + content_area.y) / 2.0), if card.width < 160.0 { 13.0 } else { 15.0 });
+    let at = point(content_area.x + 9.0, (card.y + content_area.y) / 2.0);
+    let size = if card.width < 160.0 { 13.0 } else { 15.0 };
     let [long, short] = lookup.input.subject.broker_titles(id);
     let titles = [if is_up { long.clone() } else { tr!("{broker} is down", broker = long) }, long, short];
     let title = Font::bold(size).fit(at.offset(12.0, 0.0), &titles, title_room - 20.0).tone(tone);
@@ -97,9 +100,11 @@ fn broker(lookup: &Lookup<'_>, id: u32, card: Area, title_room: f32, is_follower
 }
 
 fn add_group(picture: &mut Picture, lookup: &Lookup<'_>, card: Area, slot: Area) {
-    let (content_area, is_led) = (content_area(card), lookup.leader(lookup.number).is_some());
+    let content_area = content_area(card);
+    let is_led = lookup.leader(lookup.number).is_some();
     let tone = if is_led { Tone::Accent } else { Tone::Bad };
-    let (start, end) = (slot.at(0.5, 1.0), card.at(0.5, 0.0).offset(0.0, -2.0));
+    let start = slot.at(0.5, 1.0);
+    let end = card.at(0.5, 0.0).offset(0.0, -2.0);
     let turn = start.y + (end.y - start.y) * 0.4;
     let route = [start, point(start.x, turn), point(end.x, turn), end];
     let dash = if is_led { Dash::Solid } else { Dash::Dotted };
@@ -115,7 +120,8 @@ fn add_group(picture: &mut Picture, lookup: &Lookup<'_>, card: Area, slot: Area)
     } else {
         [tr!("No coordinator"), tr!("Down"), tr!("Down")]
     };
-    let (room, is_tall) = (content_area.width - 6.0, content_area.height >= 76.0);
+    let room = content_area.width - 6.0;
+    let is_tall = content_area.height >= 76.0;
     let size = if room >= 170.0 && content_area.height >= 42.0 { font_size::TITLE } else { font_size::SMALL };
     let at = content_area.center().offset(0.0, if is_tall { 4.0 } else { -8.0 });
     let title = Font::bold(size).fit(at, &titles, room);

@@ -25,7 +25,8 @@ pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area, source: Area
     let mut item = Item::new("offsets").with(Part::rect(bar, 3.0).fill(Tone::Ink.shade(Shade::Trace)));
     for number in (0..lookup.partitions.len().min(lookup.count)).filter(|_| lookup.count <= CELLS_MAX) {
         let color = lookup.leader(number).map_or(Tone::Bad.into(), |id| brokers::tone(id).shade(Shade::Soft));
-        let (area, is_led) = (cell(number), lookup.leader(number).is_some());
+        let area = cell(number);
+        let is_led = lookup.leader(number).is_some();
         let label = |content: String| Font::SMALL.text(area.center(), content).middle();
         let fits = area.holds(label("8".repeat(lookup.count.to_string().len())).bounds());
         let is_shown = fits && space.is_free(area);
@@ -61,7 +62,8 @@ pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area, source: Area
         picture.add(Item::new("unknown").with(Part::rect(bar, 0.0)).named("slot", Tone::Accent));
         return slot;
     }
-    let (start, turn) = (source.at(0.5, 1.0), source.bottom() + (slot.y - 18.0 - source.bottom()).max(0.0) * 0.5);
+    let start = source.at(0.5, 1.0);
+    let turn = source.bottom() + (slot.y - 18.0 - source.bottom()).max(0.0) * 0.5;
     let route = [start, point(start.x, turn), point(x, turn), point(x, slot.y - 2.0)];
     picture.add(Item::new("route").with(Part::arrow(route, Tone::Accent, 2.0)).cause());
     let is_lost = lookup.partition().is_some() && lookup.leader(lookup.number).is_none();
