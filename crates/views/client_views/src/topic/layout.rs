@@ -3,32 +3,26 @@
 //! Each section is sized to its content, and hides items if the height is limited. A card is the box that represents a
 //! client. A lane is one partition's row, and a track is a consumer's progress bar below a lane.
 
+mod beside;
 mod clients;
 mod footer;
 mod logs;
+mod stacked;
 
-use clients::{Band, Flow};
 pub use clients::{Cards, Folded, GroupBox};
-use footer::Footer;
 use logs::Logs;
 pub use logs::TRACK_LABELLED;
-use moves::actions::Verb;
 use picture::{Area, Point, point};
-use viewkit::buttons::is_listed;
 use viewkit::gap;
-use viewkit::layout::{Extent, share};
 use viewkit::logs::{Lane, Overflow};
 
 use super::attention::Attention;
 use super::contents::Contents;
 use super::layers::CardForm;
 use super::model::{Model, WIDE_OVERVIEW};
-use super::{card, hashing, rails};
 
 /// The top and bottom margin.
 const MARGIN: f32 = 4.0;
-/// The height of the button that adds a consumer, including the gap above it.
-const ADD_CONSUMER: f32 = 38.0;
 /// Below this picture height, clients are placed beside the logs even if there is only one log.
 ///
 /// If the picture is too narrow for that, the hash calculation is omitted.
@@ -139,101 +133,6 @@ impl<'a> Layout<'a> {
         }
     }
 
-    fn beside(&mut self, model: &Model<'a>, attention: &Attention<'_>, logs: &Logs<'a, '_>, page: Area) {
-        let heading = heading_height(model);
-        let footer = Footer::new(model, logs, page.height - heading);
-        let [left, middle, right] = columns(model, logs, Area { height: page.height - footer.height(), ..page });
-        let has_button = model.layers.cards == CardForm::WithButtons && right.width > 0.0;
-        let (button, right) = right.split_bottom(if has_button { ADD_CONSUMER } else { 0.0 }, 0.0);
-        self.add_consumer = has_button.then(|| button.split_top(gap::LARGE, 0.0).1);
-
-        let plan = logs.plan(middle, heading);
-        let logs_height = plan.extent().preferred.min(middle.height);
-        let consumers = Band::of_consumers(model, attention, Flow::Column, right.width, Some(logs_height - heading));
-        // If the consumer column is much taller than the logs, center the logs vertically beside it.
-        let overhang = consumers.height().preferred.min(right.height) - logs_height;
-        let drop = if overhang > 2.0 * card::BRIEF && !model.layers.has_controls() { overhang / 2.0 } else { 0.0 };
-        let logs_end = logs.place(self, &plan, middle.split_top(drop, 0.0).1);
-        self.consumers = consumers.place(self, right);
-
-        let (title, cards) = left.split_top(heading, 0.0);
-        self.producers = Band::of_producers(model, attention, Flow::Column, &self.consumers).place(self, cards);
-        // The heading may be wider than small cards, because the space above the arrows is free.
-        let width = if model.layers.has_brief_cards() { left.width.max(middle.x - left.x - 4.0) } else { left.width };
-        let first = self.producers.shown.iter().map(|(_, card)| card.y - heading).reduce(f32::min);
-        let first = first.filter(|_| !model.layers.has_controls()).unwrap_or(title.y);
-        self.producers_heading = (left.width > 0.0).then_some(Area { y: first, width, ..title });
-        self.producers.share_applications(model, &self.consumers);
-        self.hashing = model.layers.hashing.then(|| Area { x: left.right(), width: middle.x - left.right(), ..left });
-
-        let hash = if self.is_compact { hashing::FOOT } else { 0.0 };
-        let cards_end = (self.producers.bottom + hash).max(self.consumers.bottom + button.height);
-        footer.place(self, model, page, logs_end.max(cards_end));
-    }
-
-    fn stacked(&mut self, model: &Model<'a>, attention: &Attention<'_>, logs: &Logs<'a, '_>, page: Area) {
-        let layers = model.layers;
-        let heading = heading_height(model);
-        let bands = |flow: Flow, width: f32| {
-            let producers = Band::of_producers(model, attention, flow, &Cards::default());
-            (producers, Band::of_consumers(model, attention, flow, width, None))
-        };
-        let mut column = page;
-        let (mut producers, mut consumers) = bands(Flow::Row, page.width);
-        if layers.has_brief_cards() && !(logs.is_single && clients::fit_in_rows(model, page.width)) {
-            let between = page.split_left(rails::width(model.producers.len()), 0.0).1;
-            let between = between.split_right(rails::width(model.consumers.len()), 0.0).1;
-            let listed = bands(Flow::Column, between.width);
-            let needed = (listed.0.height() + listed.1.height()).min + heading + logs.least_height() + 2.0 * gap::LARGE;
-            if needed <= page.height {
-                self.has_rails = true;
-                column = between;
-                (producers, consumers) = listed;
-            }
-        }
-        let arrow = match layers.cards {
-            _ if self.has_rails => gap::LARGE,
-            CardForm::WithMenu => gap::SMALL,
-            CardForm::Brief => 26.0,
-            CardForm::Detailed | CardForm::WithButtons => 12.0,
-        };
-        let has_hash_row = layers.hashing && model.input.size.height >= LOW && !model.producers.is_empty();
-        let above = Extent::fixed(if has_hash_row { hashing::ROW } else { arrow }).only_if(!model.producers.is_empty());
-        let below = Extent::fixed(arrow).only_if(!model.consumers.is_empty());
-        let room = page.height - heading - (producers.height() + above + below).min;
-        if layers.has_menus() {
-            let spare = room - footer::BROKERS - logs.least_height();
-            if !consumers.fits_in_row(page.width) || consumers.height().min > spare {
-                consumers = bands(Flow::Column, page.width).1.within(spare, room);
-            }
-        }
-        let footer = Footer::new(model, logs, room - consumers.height().min);
-        let room = room - consumers.height().min - footer.height();
-
-        // Put the topic's heading above the producers if their vertical arrows would otherwise cross it.
-        let on_top = if self.has_rails || layers.has_menus() { 0.0 } else { heading };
-        let lanes = Area { height: room + heading - on_top, ..column };
-        let lanes = lanes.split_left(if has_hash_row { gap::LARGE } else { 0.0 }, 0.0).1;
-        let plan = logs.plan(lanes, heading - on_top);
-        let (title, rest) = Area { height: page.height - footer.height(), ..column }.split_top(on_top, 0.0);
-        let heights = share([producers.height(), above, plan.extent(), below, consumers.height()], rest.height);
-        let [producers_height, above, logs_height, below, consumers_height] = heights;
-        let may_stretch = !layers.has_brief_cards() && !layers.has_menus();
-        let spare = if may_stretch { rest.height - heights.iter().sum::<f32>() } else { 0.0 };
-        let stretched = |arrow: f32| if arrow > 0.0 { arrow + (spare / 2.0).clamp(0.0, 30.0) } else { 0.0 };
-
-        self.slack = stretched(above) - above + stretched(below) - below;
-        let (cards, rest) = rest.split_top(producers_height, stretched(above));
-        self.hashing = has_hash_row.then(|| Area { y: cards.bottom(), height: above, ..lanes });
-        let end = logs.place(self, &plan, Area { y: rest.y, height: logs_height.min(lanes.height), ..lanes });
-        if let Some(first) = self.topics.first_mut().filter(|_| on_top > 0.0) {
-            first.heading = title;
-        }
-        self.producers = producers.place(self, cards);
-        self.consumers = consumers.place(self, Area { y: end + stretched(below), height: consumers_height, ..column });
-        footer.place(self, model, page, end.max(self.consumers.bottom));
-    }
-
     /// The heading of the first topic.
     pub fn heading(&self) -> Area {
         self.topics.first().map_or(self.logs, |topic| topic.heading)
@@ -289,35 +188,4 @@ fn is_side_by_side(model: &Model<'_>, logs: &Logs<'_, '_>, page: Area) -> bool {
         CardForm::Detailed | CardForm::WithButtons => size.width >= 820.0 && (!logs.is_single || size.height < LOW),
         CardForm::WithMenu => size.width >= WIDE_OVERVIEW || model.is_compact(),
     }
-}
-
-/// Returns the columns for the producers, logs and consumers. Cards and gaps shrink to give the logs enough width.
-fn columns(model: &Model<'_>, logs: &Logs<'_, '_>, page: Area) -> [Area; 3] {
-    let may_add = model.layers.cards == CardForm::WithButtons;
-    let has_left = may_add || (0..model.producers.len()).any(|place| model.application(place).is_none());
-    let has_right = !model.consumers.is_empty() || (may_add && is_listed(model.input.subject, Verb::AddConsumer));
-    let has_crossings = model.readers.len() > 1 || model.topics.len() > 1;
-    let [inward, outward] = match model.layers.cards {
-        CardForm::Brief if !has_right => [Extent::new(46.0, 56.0), Extent::ZERO],
-        CardForm::Brief => [Extent::new(26.0, 40.0), Extent::new(26.0, if has_crossings { 72.0 } else { 48.0 })],
-        CardForm::Detailed | CardForm::WithButtons => [Extent::fixed(84.0), Extent::fixed(56.0)],
-        CardForm::WithMenu if model.is_compact() => [Extent::fixed(28.0), Extent::fixed(22.0)],
-        CardForm::WithMenu => [hashing::COLUMN, Extent::new(26.0, page.width * 0.035)],
-    };
-    let [producers, consumers] = clients::column_widths(model, page.width);
-    let sides = [
-        producers.only_if(has_left),
-        inward.only_if(has_left),
-        outward.only_if(has_right),
-        consumers.only_if(has_right),
-    ];
-    let widest = page.width - sides.into_iter().sum::<Extent>().min;
-    let [producers, inward, outward, consumers] = share(sides, page.width - logs.wanted_width(widest));
-    // Without consumers, small producer cards go on the right, at the end of the logs.
-    let (left, rest) = match model.layers.has_brief_cards() && !has_right {
-        true => page.split_right(producers, inward),
-        false => page.split_left(producers, inward),
-    };
-    let (right, middle) = rest.split_right(consumers, outward);
-    [left, middle, right]
 }
