@@ -42,6 +42,7 @@ mod blank;
 mod brokers;
 mod card;
 mod claim;
+mod client_topics;
 mod consumers;
 mod contents;
 mod coordinators;
@@ -52,6 +53,7 @@ mod handovers;
 mod hashing;
 mod header;
 mod headline;
+mod in_view;
 mod incidents;
 mod lanes;
 mod layers;
@@ -123,13 +125,14 @@ pub const OVERVIEW: Definition = Definition {
 fn scope(input: &Input<'_>) -> Scope {
     let run = input.run();
     let topics =
-        model::topics_in_view(run.scenario, run.last, input.subject, Layers::of_topic(input.subject), run.touched);
+        in_view::topics_in_view(run.scenario, run.last, input.subject, Layers::of_topic(input.subject), run.touched);
     let everything = Scope::of(Aspects::ALL);
     if run.snapshot.user_topics().all(|topic| topics.contains(&&*topic.name)) {
         return everything;
     }
     let consumers = run.inspection().consumers.iter().filter(|it| topics.iter().any(|topic| it.reads(topic)));
-    let writes_one = |producer: &&_| model::writes(run.scenario, producer).iter().any(|topic| topics.contains(topic));
+    let writes_one =
+        |producer: &&_| client_topics::writes(run.scenario, producer).iter().any(|topic| topics.contains(topic));
     let producers = run.snapshot.producers.iter().filter(writes_one);
     everything
         .with(topics.iter().map(|topic| explain::Subject::Topic((*topic).into())))

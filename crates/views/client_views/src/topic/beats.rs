@@ -12,8 +12,8 @@ use picture::Tone;
 use viewkit::{Beat, Milestone, Trace};
 
 use super::hashing::READABLE_PER_SECOND;
+use super::in_view::topics_in_view;
 use super::layers::Layers;
-use super::model::topics_in_view;
 use super::producers::missed_response;
 use super::{incidents, milestones};
 

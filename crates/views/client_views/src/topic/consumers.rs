@@ -18,9 +18,10 @@ use viewkit::status::{self, Status};
 use viewkit::{Find, Font, Offers, explain, gap, role};
 
 use super::card::{self, Card, Client};
+use super::client_topics::{assigned, is_share};
 use super::handovers::End;
 use super::layout::Layout;
-use super::model::{Consumer, Model, assigned, is_share, recent_commands};
+use super::model::{Consumer, Model, recent_commands};
 use super::words::{self, Noun};
 use super::{backlog, groups, handovers, links, menu_card, rails, tiles};
 

@@ -5,8 +5,9 @@ use viewkit::explain::Subject;
 use viewkit::status;
 use viewkit::{Explanation, Find, Kind};
 
+use super::client_topics::assigned;
 use super::layout::Layout;
-use super::model::{Model, assigned};
+use super::model::Model;
 use super::{card, tiles};
 
 /// The room beside the cards that an arrow and its pause sign need.

@@ -5,7 +5,8 @@ use moves::variation;
 use viewkit::explain::Color;
 use viewkit::{Input, Kind, Outcome};
 
-use super::model::{Model, assigned};
+use super::client_topics::assigned;
+use super::model::Model;
 use super::outcome;
 
 /// How long the explanation of a changed setting is shown, in microseconds.

@@ -1,14 +1,13 @@
 //! The topics in view, and the clients that write and read them.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use engine::event::TopicPartition;
-use engine::group::GroupType;
 use engine::inspection::{ConsumerState, TimerKind};
 use engine::snapshot::{ClientProcess, ConsumerSnapshot, ProducerSnapshot};
-use engine::sorting::{self, Order};
-use engine::{Command, Event, EventKind, Scenario, Snapshot};
+use engine::sorting::Order;
+use engine::{Command, Event, EventKind};
 use moves::actions;
 use moves::actions::removal::{is_removed_consumer, is_removed_producer};
 use picture::marks::KeyStyle;
@@ -16,9 +15,11 @@ use picture::{ItemId, Tone};
 use small_maps::SmallMap;
 use viewkit::logs::{self, Bundle, Log, Topic};
 use viewkit::split_keys::SplitKeys;
-use viewkit::{Find, Input, Run, Subject, Wait, events, explain};
+use viewkit::{Find, Input, Run, Wait, events, explain};
 
+use super::client_topics::{Reads, assigned, former_topics, group_of, reads, writes};
 use super::follow::Followed;
+use super::in_view::topics_in_view;
 use super::incidents::{self, Incident};
 use super::layers::Layers;
 use super::rerouted::{self, Rerouted};
@@ -27,10 +28,6 @@ use super::waits;
 use super::words;
 use super::{producers, scale};
 
-/// Topics are drawn together up to this many, with this many partitions between them.
-const TOGETHER_MAX: (usize, usize) = (3, 12);
-/// The same with the option to show everything.
-const EVERYTHING_MAX: (usize, usize) = (8, 24);
 /// With the backlog, a stream's logs are drawn to scale once one that is read is longer than this, or half if it is
 /// about the pace of consumers.
 const STREAMED_MAX: u64 = 24;
@@ -110,8 +107,6 @@ pub struct Reader<'a> {
     reads: Reads<'a>,
 }
 
-type Reads<'a> = BTreeSet<(&'a str, Option<u32>)>;
-
 impl<'a> Reader<'a> {
     /// The topics that it reads, some of them more than once.
     pub fn topics(&self) -> impl Iterator<Item = &'a str> {
@@ -121,50 +116,6 @@ impl<'a> Reader<'a> {
     pub fn has_one_topic(&self) -> bool {
         self.topics().all(|topic| Some(topic) == self.topics().next())
     }
-}
-
-/// The topics that the view shows if it has the room, the most important one first.
-pub fn topics_in_view<'a>(
-    scenario: &'a Scenario,
-    snapshot: &'a Snapshot,
-    subject: &Subject,
-    layers: Layers,
-    touched: &[ItemId],
-) -> Vec<&'a str> {
-    let topics: Vec<_> = snapshot.user_topics().collect();
-    let mut names: Vec<&str> = topics.iter().map(|topic| &*topic.name).collect();
-    if layers.whole_system {
-        return names;
-    }
-    let focus = subject.focus.as_deref().unwrap_or_default();
-    let named = focus.trim_end_matches(scale::SUFFIX);
-    // The topic may be deleted by the time of the snapshot.
-    let planned = scenario.topics.iter().map(|spec| spec.name.as_str()).find(|name| *name == named);
-    if let Some(topic) = logs::focused_topic(snapshot, named).map(|(topic, _)| topic).or(planned)
-        // That focus then sets the scale for all topics.
-        && !(subject.options.shows_everything && focus.ends_with(scale::SUFFIX))
-    {
-        return vec![topic];
-    }
-    let partitions: usize = topics.iter().map(|topic| topic.partitions.len()).sum();
-    let producers = snapshot.producers.iter().filter(|producer| &*producer.name == focus);
-    let consumers = snapshot.consumers.iter().filter(|each| &*each.name == focus || group_of(each) == Some(focus));
-    let mut used: Vec<&str> = producers.flat_map(|producer| writes(scenario, producer)).collect();
-    used.extend(consumers.flat_map(reads).map(|(topic, _)| topic));
-    used.extend(logs::focused_topic(snapshot, named).map(|(topic, _)| topic));
-    names.order_by_key(|name| !used.contains(name));
-    let most = if subject.options.shows_everything { EVERYTHING_MAX } else { TOGETHER_MAX };
-    if names.len() > most.0 || partitions > most.1 {
-        if layers.follows_user && used.is_empty() {
-            names.order_by_key(|name| touched.iter().position(|id| *id == ItemId::topic(name)).unwrap_or(usize::MAX));
-        }
-        names.truncate(1);
-    }
-    if names.is_empty() {
-        // They have all been deleted.
-        names.extend(scenario.topics.iter().map(|spec| spec.name.as_str()).find(|name| !name.starts_with("__")));
-    }
-    names
 }
 
 /// The commands that were given a moment ago, the latest first.
@@ -177,53 +128,6 @@ pub fn recent_commands<'a>(input: &Input<'a>) -> impl Iterator<Item = &'a Comman
         .rev()
         .take_while(move |event| now < event.moment.time.0 + RECENT)
         .filter_map(events::command)
-}
-
-fn group_of(consumer: &ConsumerSnapshot) -> Option<&str> {
-    consumer.membership.as_ref().map(|membership| &*membership.group)
-}
-
-/// Whether it is a member of a share group.
-pub fn is_share(consumer: &ConsumerSnapshot) -> bool {
-    consumer.membership.as_ref().is_some_and(|membership| membership.protocol == GroupType::Share)
-}
-
-/// Its partitions, as topic and number, with its positions. A member of a share group has none and reports 0.
-pub fn assigned(consumer: &ConsumerSnapshot) -> impl Iterator<Item = (&str, u32, u64)> {
-    let shared = consumer.membership.iter().filter(|_| is_share(consumer)).flat_map(|membership| &membership.owned);
-    let positions = consumer.positions.iter().map(|at| (&*at.topic, at.partition, at.position));
-    positions.chain(shared.map(|owned| (&*owned.topic, owned.partition, 0)))
-}
-
-/// The topics that a producer has used so far, or is set to use.
-pub fn writes<'a>(scenario: &'a Scenario, producer: &'a ProducerSnapshot) -> Vec<&'a str> {
-    let spec = scenario.producers.iter().find(|spec| spec.name == *producer.name);
-    let planned = spec.and_then(|spec| spec.workload.as_ref()).map(|workload| workload.topic.as_str());
-    let last = producer.last.as_ref().map(|last| &*last.topic);
-    let planned = planned.or(engine::pipeline::output_topic(producer));
-    planned.into_iter().chain(last).chain(producer.metadata.keys().map(|topic| &**topic)).collect()
-}
-
-/// Whether a consumer is subscribed to other topics only.
-pub fn ignores(consumer: &ConsumerSnapshot, topic: &str) -> bool {
-    consumer.membership.as_ref().is_some_and(|it| !it.topics.is_empty() && it.topics.iter().all(|own| &**own != topic))
-}
-
-fn reads(consumer: &ConsumerSnapshot) -> Reads<'_> {
-    let subscribed = consumer.membership.iter().flat_map(|membership| &membership.topics);
-    let mut reads: Reads<'_> = sorting::set(subscribed.map(|topic| (&**topic, None)));
-    if reads.is_empty() {
-        reads.extend(consumer.positions.iter().map(|position| (&*position.topic, Some(position.partition))));
-    }
-    reads
-}
-
-/// The topics of a consumer that has closed, and so has forgotten them.
-fn former_topics<'a>(run: &Run<'a>, consumer: &'a ConsumerSnapshot) -> Vec<&'a str> {
-    let started = run.starts.consumer(&consumer.name, run.last.moment);
-    let sources = started.iter().flat_map(|spec| spec.subscribe.iter().chain(&spec.assign));
-    let planned = sources.filter_map(|source| logs::focused_topic(run.last, source)).map(|(topic, _)| topic);
-    planned.chain(consumer.recent.iter().map(|record| &*record.topic)).collect()
 }
 
 impl<'a> Model<'a> {

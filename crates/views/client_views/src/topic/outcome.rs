@@ -21,7 +21,8 @@ use viewkit::{Claim as _, Context, Find, Outcome, Severity, harm};
 
 use super::backlog::{self, unprocessed};
 use super::claim::{Claim, Delay, KeysSplit, Stall};
-use super::model::{Model, ignores, is_share};
+use super::client_topics::{ignores, is_share};
+use super::model::Model;
 use super::spans::{Kind, Span};
 use super::{follow, locks, producers, splits};
 

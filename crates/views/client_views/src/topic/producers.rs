@@ -14,8 +14,9 @@ use viewkit::{Claim as _, Font, Input, Offers, Outcome, events, explain, logs, r
 
 use super::card::{self, Card, Client};
 use super::claim::Claim;
+use super::client_topics::writes;
 use super::layout::Layout;
-use super::model::{Model, Producer, recent_commands, writes};
+use super::model::{Model, Producer, recent_commands};
 use super::routes::{self, tray};
 use super::words::{self, Noun};
 use super::{menu_card, pipeline};

@@ -15,8 +15,9 @@ use viewkit::events::{self, Sent};
 use viewkit::labels::Space;
 use viewkit::logs::{self, Bundle, Lane, RecordIds};
 
+use super::client_topics::writes;
 use super::layout::Layout;
-use super::model::{Model, writes};
+use super::model::Model;
 use super::producers::{has_ended, is_running};
 use super::{hashing, links, rails};
 

@@ -4,7 +4,8 @@ use messages::{list, tr, trn};
 use picture::Picture;
 use viewkit::logs::Topic;
 
-use super::model::{Model, assigned, is_share};
+use super::client_topics::{assigned, is_share};
+use super::model::Model;
 use super::words::{self, Noun};
 use super::{pipeline, producers, spans};
 

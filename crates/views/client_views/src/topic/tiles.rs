@@ -7,9 +7,10 @@ use messages::{tr, trn};
 use picture::{Area, Dash, Item, ItemId, Part, Picture, Shade, Tone};
 use viewkit::{Find, Font, gap};
 
+use super::client_topics::{assigned, is_share};
 use super::handovers::End;
 use super::layout::Layout;
-use super::model::{Model, assigned, is_share};
+use super::model::Model;
 use super::{handovers, words};
 
 /// The maximum number of events to search for a partition's previous and next owner.

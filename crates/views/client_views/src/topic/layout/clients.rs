@@ -10,8 +10,9 @@ use viewkit::{Find, Font, events, gap};
 use super::{Layout, heading_height};
 use crate::topic::attention::Attention;
 use crate::topic::card::{self, BRIEF};
+use crate::topic::client_topics::assigned;
 use crate::topic::layers::CardForm;
-use crate::topic::model::{Model, assigned};
+use crate::topic::model::Model;
 use crate::topic::{copies, hashing, menu_card, words};
 
 const CARDS_MAX: usize = 16;
