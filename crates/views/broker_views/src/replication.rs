@@ -12,9 +12,9 @@
 //! and committed offset) is drawn only where it is named, or with "Details". A lesson can also name `durability`, with
 //! which an acknowledged record on a single broker is red, and refusing to accept one is only amber.
 //!
-//! Names: `partition:T-N`, `lost`, `isr`, `min-isr`, `high-watermark`, `replicated` and `unreplicated` (the leader's log
-//! on either side of the high watermark), `broker:N`, `log:N`, `log-end:N`, `status:N`, `watermark:N` (what a follower
-//! that fetches on request takes for the high watermark), `key:K`, `divergent`, `epochs`, `producer:NAME`,
+//! Names: `partition:T-N`, `lost`, `isr`, `min-isr`, `high-watermark`, `replicated` and `unreplicated` (the leader's
+//! log on either side of the high watermark), `broker:N`, `log:N`, `log-end:N`, `status:N`, `watermark:N` (what a
+//! follower that fetches on request takes for the high watermark), `key:K`, `divergent`, `epochs`, `producer:NAME`,
 //! `consumer:NAME`, `source` (the broker that serves a consumer with a rack), `assignment`, and `position:NAME` and
 //! `committed:NAME` for a group, or a consumer that has none.
 //!
@@ -100,11 +100,15 @@ fn body(model: &Model<'_>, size: Size) -> (Picture, Outcome) {
     let cards = clients::cards(model);
     let layout = Layout::new(model, size, cards.len());
     let mut picture = Picture::new(size);
+
+    // Draw the replicas from back to front. The stem of the high watermark passes behind their logs.
     frame::draw(&mut picture, model, &layout);
     watermark::draw_stem(&mut picture, model, &layout);
     lanes::draw(&mut picture, model, &layout);
     rows::draw(&mut picture, model, &layout);
     watermark::draw(&mut picture, model, &layout);
+
+    // Above the replicas are the ISR gauge and either the clients or the row of sent records.
     if model.shows("min-isr") {
         gauge::draw(&mut picture, model, &layout);
     }
@@ -114,12 +118,18 @@ fn body(model: &Model<'_>, size: Size) -> (Picture, Outcome) {
     } else {
         sends::draw(&mut picture, model, &layout, &cards);
     }
+
+    // The records come after the logs and the clients, so that they are drawn on top of both.
     records::draw(&mut picture, model, &layout, &cards);
+
+    // The optional sections are below the replicas.
     positions::draw(&mut picture, model, &layout);
     history::draw(&mut picture, model, layout.history);
     if let Some(bandwidth) = Bandwidth::of(model) {
         bandwidth.draw(&mut picture, model, layout.bandwidth);
     }
+
+    // The count of earlier offsets is drawn last, because it looks for a place that is still free.
     frame::draw_earlier(&mut picture, model, &layout);
     summary::describe(&mut picture, model, &cards);
     (picture, crate::receipt::confirmed(model.input, claim::Finding(outcome::of(model, &cards), model).outcome()))

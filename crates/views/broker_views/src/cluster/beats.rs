@@ -150,8 +150,12 @@ fn is_superseded(event: &Event, together: &[&Event]) -> bool {
 fn sentence(event: &Event, trace: &Trace<'_>) -> Option<(u8, Milestone)> {
     use EventKind as Kind;
     let shared = |rank: u8| Some((rank, trace.key_moment(event)?));
+
+    // `brief` builds a milestone without a short label, and `long` builds one with it.
     let brief = |rank: u8, sentence: String, tone| (rank, Milestone::new(sentence, tone));
     let long = |rank: u8, sentence: String, short: &str, tone| (rank, Milestone::new(sentence, tone).short(short));
+
+    // Broker and link faults rank first, then changes to partitions, and client failures last.
     Some(match &event.kind {
         Kind::BrokerStopped { .. } => shared(0)?,
         Kind::BrokerStarted { .. } if event.moment.time.0 > 0 => shared(0)?,

@@ -69,7 +69,7 @@ fn place_button(
 ) -> Area {
     let (area, rest) = row.split_right(if row.width >= width + 76.0 { width } else { ICON_WIDTH }, gap::TIGHT);
     let area = Area::around(area.center(), area.width, (row.height - 2.0).min(26.0));
-    let button = buttons::first_of(offers, names, choices, area).filter(|_| rest.width >= 30.0);
+    let button = if rest.width >= 30.0 { buttons::first_of(offers, names, choices, area) } else { None };
     let left = if button.is_some() { rest } else { row };
     picture.controls.extend(button);
     left
@@ -104,7 +104,10 @@ fn draw_frame(picture: &mut Picture, model: &Model<'_>, layout: &Layout, rack: (
         let title = Font::SMALL_BOLD.left(room, &["Kafka cluster", "Cluster", ""]).dim();
         return picture.add(Item::new("cluster-frame").with(body).with(title));
     }
-    let known = name.filter(|_| model.brokers.iter().any(|broker| broker.state.rack.as_deref() == name));
+
+    // A zone that comes only from a label is not a `broker.rack`, so it has no rack commands.
+    let is_configured = model.brokers.iter().any(|broker| broker.state.rack.as_deref() == name);
+    let known = if is_configured { name } else { None };
     let id = rack_id(name);
     let title = known.map_or(name.unwrap_or("No rack").to_owned(), |it| format!("Rack {it}"));
     let offers = Offers::of(model.input, |state| known.map(|name| actions::rack(state, name)).unwrap_or_default());
@@ -122,6 +125,8 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout, index: u
     let fault = faults.first().copied();
     let left = indent(layout);
     let row = Area::new(area.x + left, area.y, area.width - left - left.min(7.0), layout.heading);
+
+    // The card's colors show its most severe fault.
     let body = Part::rect(area, (area.height.min(area.width) / 6.0).min(12.0));
     let body = match fault {
         // Show the fault with a dashed border, because a narrow card may have no space for an icon.
@@ -133,17 +138,27 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout, index: u
         }
         _ => body.fill(Tone::Panel).stroke(Tone::Wire, 1.0),
     };
+
+    // The button is placed first, because the name and the fault label get the remaining space.
     let id = ItemId::Broker(number).to_string();
     let has_offers = model.brokers.len() <= MENUS_MAX || model.is_marked(&id);
     let offers = Offers::of(model.input, |state| if has_offers { actions::broker(state, number) } else { Vec::new() });
     let top = place_button(picture, &offers, (&id, &format!("Broker {number}")), (&KILL, 52.0), row);
-    let tag = fault.filter(|_| top == row && row.height > 35.0).and_then(|fault| fault_tag(row, fault));
-    let title = heading(model, top, number, fault.map(|it| if tag.is_some() { Fault { word: "", ..it } } else { it }));
+    let has_room_for_tag = top == row && row.height > 35.0;
+    let tag = if has_room_for_tag { fault.and_then(|fault| fault_tag(row, fault)) } else { None };
+    let heading_fault = fault.map(|it| if tag.is_some() { Fault { word: "", ..it } } else { it });
+    let title = heading(model, top, number, heading_fault);
     let mut item = offers.attach(Item::new(&id)).with(body).with_all(title).selectable();
-    for (nth, other) in faults.iter().enumerate().skip(1).filter(|_| area.width >= 72.0) {
-        let at = area.at(0.0, 0.0).offset(nth as f32 * 13.0, 2.0);
-        item = item.with(Part::circle(at, 5.0).fill(other.tone)).with(Part::icon(other.icon, at, 7.0, Tone::Panel));
+
+    // Further faults get small icons on the top edge.
+    if area.width >= 72.0 {
+        for (nth, other) in faults.iter().enumerate().skip(1) {
+            let at = area.at(0.0, 0.0).offset(nth as f32 * 13.0, 2.0);
+            item = item.with(Part::circle(at, 5.0).fill(other.tone)).with(Part::icon(other.icon, at, 7.0, Tone::Panel));
+        }
     }
+
+    // Without tiles, the card counts its replicas and takes over the names of their partitions.
     if layout.plan.tiling.detail >= Detail::Counts {
         let mut room = layout.slot(index, 0);
         if replicas.iter().any(|replica| layout.tile(model, index, replica.key).is_some()) {
@@ -154,11 +169,15 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout, index: u
         item.names
             .extend(partitions.map(|replica| (ItemId::Partition(model.name(replica.key)).to_string(), Tone::Ink)));
     }
+
+    // The accessible label lists every fault, including those that did not fit.
     let rack = broker.rack.map(|rack| format!(" in rack {rack}")).unwrap_or_default();
     let state = fault.map_or("running".to_owned(), |_| units::list(faults.iter().map(|fault| fault.word)));
     let led = replicas.iter().filter(|replica| replica.role == Role::Leader).count();
     let label = format!("Broker {number}{rack}: {state}, {}, leader of {led}", units::count(replicas.len(), "replica"));
     let item = item.named(id, fault.map_or(Tone::Ink, |it| it.tone)).label(label);
+
+    // If the rack has no frame, its name refers to the cards of its brokers.
     let rack = rack_id(broker.rack);
     let is_in_rack = layout.plan.has_frames && model.rack_count() > 0;
     picture.add(if is_in_rack { item.inside(rack) } else { item.named(rack, Tone::Ink) });
@@ -210,6 +229,8 @@ fn counts(room: Area, replicas: &[Replica<'_>]) -> Vec<Part> {
         (Role::Follower, "following", Tone::Dim, Tone::Series(0).shade(Shade::Soft)),
         (Role::Adding, "being added", Tone::Dim, Tone::Wire.into()),
     ];
+
+    // Each role that occurs gets its share of the bar and a line of text.
     let (bar, rest) = room.split_top((room.height / 5.0).clamp(4.0, 24.0), room.height / 20.0);
     let mut parts = Vec::new();
     let mut lines = Vec::new();
@@ -223,9 +244,13 @@ fn counts(room: Area, replicas: &[Replica<'_>]) -> Vec<Part> {
             x += width;
         }
     }
+
+    // Only leaders are counted, so that a record is not counted once per replica.
     let led = replicas.iter().filter(|replica| replica.role == Role::Leader);
     let records: u64 = led.map(|replica| replica.partition.record_count).sum();
     lines.extend((records > 0).then(|| (units::count(records, "record"), Tone::Dim)));
+
+    // Lines that do not fit below the bar are omitted.
     let pitch = (rest.height / 4.0).clamp(LINE, 22.0);
     for (row, (line, tone)) in lines.into_iter().take((rest.height / pitch) as usize).enumerate() {
         let line = Font::SMALL.text(rest.at(0.0, 0.0).offset(0.0, (row as f32 + 0.5) * pitch), line).tone(tone);

@@ -86,6 +86,7 @@ fn consumer_status(model: &Model<'_>, state: &ConsumerSnapshot) -> Status {
 
 /// What a client has done so far, the longest wording first.
 fn activity(model: &Model<'_>, client: &Client<'_>, flows: &[Flow]) -> Vec<String> {
+    // A producer reports its sends. A consumer's wording also depends on its partitions.
     let read = match client.state {
         _ if flows.iter().any(|flow| flow.is_refused(model, client)) => return vec!["acks=all".to_owned()],
         ClientState::Producer(state) => {
@@ -98,6 +99,8 @@ fn activity(model: &Model<'_>, client: &Client<'_>, flows: &[Flow]) -> Vec<Strin
         }
         ClientState::Consumer(state) => format!("{} read", units::grouped(state.read_count)),
     };
+
+    // A few partitions are listed by name, and their count is the fallback.
     let mut sources = Vec::new();
     let listed_max = if model.topics.len() > 1 { 1 } else { LISTED_MAX };
     if (1..=listed_max).contains(&flows.len()) {
@@ -108,6 +111,8 @@ fn activity(model: &Model<'_>, client: &Client<'_>, flows: &[Flow]) -> Vec<Strin
         return vec!["Reads nothing".to_owned(), "Idle".to_owned()];
     }
     sources.push(units::count(flows.len(), "partition"));
+
+    // The number of records read belongs to the `offsets` layer.
     if !model.shows("offsets") {
         return sources.iter().flat_map(|source| [format!("Reads {source}"), source.clone()]).collect();
     }
@@ -139,6 +144,7 @@ fn introduction(model: &Model<'_>, client: &Client<'_>, kind: &str, mut activity
 }
 
 fn one(model: &Model<'_>, client: &Client<'_>, flows: &[Flow], area: Area) -> Item {
+    // A crash, a fatal error or a close takes precedence over any other status.
     let is_refused = !flows.is_empty() && flows.iter().all(|flow| flow.is_refused(model, client));
     let (kind, status) = match client.state {
         ClientState::Producer(_) if is_refused => ("Producer", Some(("Cannot write", Tone::Bad))),
@@ -150,22 +156,30 @@ fn one(model: &Model<'_>, client: &Client<'_>, flows: &[Flow], area: Area) -> It
     if let Some((word, _)) = status {
         wordings = wordings.iter().map(|activity| format!("{word} · {activity}")).chain([word.to_owned()]).collect();
     }
+
+    // The accessible label uses the longest wording, whatever the size of the pill.
     let name = model.input.subject.label(client.name);
     let rack = client.rack.map(|rack| format!(" in rack {rack}")).unwrap_or_default();
     let mut label = format!("{kind} {name}{rack}: {}", wordings[0].replace(" ·", ","));
     if let rate @ 1.. = traffic::total(flows, Some(true)) {
         label += &format!(", {} across racks", units::byte_rate(rate));
     }
+
+    // A client without a status has room to say what kind of client it is.
     if status.is_none() {
         wordings = introduction(model, client, kind, wordings);
     }
     let parts = pill(area, name, &wordings, status.map_or(Tone::Dim, |(_, tone)| tone), has_ended(client));
     let mut item = Item::new(&client.id).with_all(parts).named(&client.id, Tone::Ink).selectable().label(label);
+
+    // The group badge is drawn only if it stays clear of the text.
     let badge_at = area.at(0.0, 0.5).offset(BADGE + 6.0, 0.0);
     let has_room = item.parts[1..].iter().all(|text| text.bounds().x > badge_at.x + BADGE + 6.0);
     if let Some(index) = groups(model).position(|name| has_room && Some(name) == client.group()) {
         item = item.with_all(group_badge(badge_at, index));
     }
+
+    // The menu offers the commands for this kind of client.
     let offers = Offers::of(model.input, |state| match client.state {
         ClientState::Producer(_) => actions::producer(state, client.name, None),
         ClientState::Consumer(_) => actions::consumer(state, client.name),

@@ -54,6 +54,7 @@ pub fn controller(model: &Model<'_>) -> Option<u32> {
 }
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, space: &Space) {
+    // Find the broker that hosts each role.
     let state = model.run.snapshot;
     let mut hosts = BTreeMap::from([((Kind::Controller, "", None), controller(model))]);
     hosts.extend(state.group_offsets.iter().map(|of| ((Kind::Group, &*of.group, None), of.coordinator)));
@@ -63,6 +64,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, space: &S
     // Each partition of a share group has its own coordinator.
     hosts.extend(state.share_partitions.iter().map(|of| ((Kind::Share, &*of.group, of.coordinator), of.coordinator)));
     hosts.retain(|(kind, ..), _| *kind == Kind::Group || model.shows("coordinators"));
+
+    // Each broker gets one tab for each kind of role that it hosts.
     for (broker, card) in model.brokers.iter().zip(&layout.cards) {
         let mut roles: BTreeMap<Kind, Vec<&str>> = BTreeMap::new();
         for ((kind, name, _), _) in hosts.iter().filter(|(_, host)| **host == Some(broker.state.id)) {
@@ -85,12 +88,15 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, space: &S
 /// The shapes of tabs in a row, with the longest titles that fit. They keep clear of wires if they can, because
 /// records would seem to pass through the coordinator.
 fn places(tabs: &[Tab<'_>], row: Area, space: &Space) -> Vec<[Part; 2]> {
+    // A form is an index into a kind's titles, so a higher form is shorter.
     let title = |(kind, names): &Tab<'_>, form: usize| match names.len() {
         count @ 2.. if form < 3 => format!("{} ×{count}", kind.titles()[form]),
         _ => kind.titles()[form].to_owned(),
     };
     let width = |tab: &Tab<'_>, form| Font::SMALL.width(&title(tab, form)) + 8.0 + GAP;
     let total = |form| tabs.iter().map(|tab| width(tab, form)).sum::<f32>();
+
+    // Try the two longest forms at several positions between the wires, and otherwise center the row.
     let clear_of_wires = |form| {
         let slack = row.width - total(form);
         let areas =
@@ -100,6 +106,8 @@ fn places(tabs: &[Tab<'_>], row: Area, space: &Space) -> Vec<[Part; 2]> {
     };
     let centered = || ((0..3).find(|form| total(*form) <= row.width).unwrap_or(3), row.center().x);
     let (form, center) = (0..2).find_map(clear_of_wires).unwrap_or_else(centered);
+
+    // The tabs shrink if even the shortest titles are too wide.
     let scale = (row.width / total(form)).min(1.0);
     let mut x = center - (total(form) * scale - GAP) / 2.0;
     let place = |tab: &Tab<'_>| {

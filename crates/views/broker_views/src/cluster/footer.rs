@@ -70,6 +70,8 @@ fn describe(topic: &TopicSnapshot) -> Vec<String> {
 fn topics(picture: &mut Picture, model: &Model<'_>, row: Area) -> f32 {
     let topics: Vec<_> =
         model.topics.iter().enumerate().filter_map(|(index, topic)| Some((index, topic.now?))).collect();
+
+    // Without a topic, the row offers to create one.
     if topics.is_empty() {
         let offer = logs::no_topic(model.input).controls.pop().filter(|offer| offer.area.width <= row.width);
         picture.controls.extend(offer.map(|offer| {
@@ -78,6 +80,8 @@ fn topics(picture: &mut Picture, model: &Model<'_>, row: Area) -> f32 {
         }));
         return row.width;
     }
+
+    // Each topic gets the longest description that fits its share of the row.
     let share = (row.width - 250.0) / topics.len() as f32;
     let mut room = row;
     for (nth, (index, topic)) in topics.iter().enumerate() {
@@ -90,7 +94,10 @@ fn topics(picture: &mut Picture, model: &Model<'_>, row: Area) -> f32 {
         let detail = Font::SMALL.choose(&details, share - name.width() - 2.0 * GAP);
         let line = name.then(detail).dim();
         let width = line.bounds().right() - room.x;
-        if width + if nth + 1 < topics.len() { MORE_TOPICS + GAP } else { 0.0 } > room.width {
+
+        // Leave room to count the remaining topics, and stop at the first topic that does not fit.
+        let reserved = if nth + 1 < topics.len() { MORE_TOPICS + GAP } else { 0.0 };
+        if width + reserved > room.width {
             let more = format!("+{}", units::count(topics.len() - nth, "topic"));
             let mut item = Item::new("topics").with(Font::SMALL.text(at, &more).dim().fit(room.width)).label(more);
             item.names =
@@ -109,6 +116,7 @@ fn topics(picture: &mut Picture, model: &Model<'_>, row: Area) -> f32 {
 
 /// Returns a right-aligned legend of the arrows, roles and badges. Entries that do not fit are omitted.
 fn legend(picture: &Picture, model: &Model<'_>, traffic: &Traffic, room: Area) -> Item {
+    // Collect entries only for what the picture contains.
     let swatch = Area { width: SWATCH, ..room.inset(0.0, 2.0) };
     let mut entries = Vec::new();
     let arrow = |tone: Tone| vec![Part::arrow([swatch.at(0.0, 0.5), swatch.at(1.0, 0.5)], tone, 1.5)];
@@ -127,6 +135,8 @@ fn legend(picture: &Picture, model: &Model<'_>, traffic: &Traffic, room: Area) -
     for (index, group) in clients::groups(model).enumerate() {
         entries.push((clients::group_badge(swatch.center(), index).to_vec(), format!("Group {group}")));
     }
+
+    // Line up the entries from the left until the room runs out.
     let mut parts = Vec::new();
     let mut width = 0.0;
     for (sign, word) in entries {

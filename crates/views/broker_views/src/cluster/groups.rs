@@ -12,16 +12,25 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     if !model.has_group_boxes {
         return;
     }
+
+    // A seat belongs to a group only if all of its clients do.
     let group_of = |place: &Seat| {
         let mut groups = place.clients.iter().map(|index| model.clients[*index].group());
         let first = groups.next()?;
-        first.filter(|_| groups.all(|other| other == first))
+        if groups.all(|other| other == first) { first } else { None }
     };
+
+    // Adjacent seats of one group share a box if they are in the same rack and row.
     let key = |place: &Seat| (group_of(place), place.rack, place.area.y);
     for (nth, places) in layout.seats.chunk_by(|one, next| key(one) == key(next)).enumerate() {
         let clients = places.iter().flat_map(|place| &place.clients).map(|index| &model.clients[*index]);
         let names: Vec<&str> = clients.filter(|it| it.exists).map(|it| model.input.subject.label(it.name)).collect();
-        let Some(group) = group_of(&places[0]).filter(|_| !names.is_empty()) else { continue };
+        let Some(group) = group_of(&places[0]) else { continue };
+        if names.is_empty() {
+            continue;
+        }
+
+        // The box extends below the seats to hold the group's name.
         let around = places[0].area.union(places[places.len() - 1].area).inset(-3.0, -3.0);
         let area = Area { height: around.height + GROUP_CAPTION - 3.0, ..around };
         let is_share = model.run.last.groups.iter().any(|it| &*it.group == group && it.group_type == GroupType::Share);

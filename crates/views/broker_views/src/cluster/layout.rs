@@ -86,15 +86,20 @@ impl Plan {
     }
 
     fn new(model: &Model<'_>, room: Area, (setting, detail): (Setting, Detail)) -> Option<Plan> {
+        // Producers move above the brokers only if there are wires.
         let has_wires = setting == Setting::Wired;
         let has_buttons = model.input.subject.may_adjust("commands");
         let shown = (0..model.clients.len()).filter(|index| model.shows_client(&model.clients[*index]));
         let (above, below): (Vec<_>, Vec<_>) = shown.partition(|it| has_wires && model.clients[*it].is_producer());
+
+        // Buttons need wider cards and taller headings.
         let (card_min, heading_min) = match detail {
             Detail::Ids => (26.0, 18.0),
             Detail::Rows | Detail::Words | Detail::Names if has_buttons => (96.0, 25.0),
             _ => (if has_buttons { 72.0 } else { 58.0 }, 20.0),
         };
+
+        // The ISR column is shown only if it is of interest and leaves enough width for the cards.
         let is_compared = !model.input.subject.titles.is_empty() && !has_wires;
         let has_health = detail == Detail::Rows
             && (has_buttons || is_compared || model.has_changes())
@@ -107,6 +112,8 @@ impl Plan {
         let width = room.width - health_width;
         let card_max = if detail <= Detail::Words { 300.0 } else { 600.0 };
         let grid = Grid::new(&racks, has_frames, width, (card_min, card_max));
+
+        // Wires need clients to connect, and one line each for the producers, the racks and the consumers.
         let is_crowded = [&above, &below].iter().any(|row| row.len() > seats::across(model, row, width));
         if has_wires && (is_crowded || grid.lines > 1 || above.len() + below.len() == 0) {
             return None;
@@ -183,6 +190,8 @@ impl Layout {
     pub fn new(model: &Model<'_>) -> Layout {
         let mut plan = Plan::fitting(model);
         let room = room(model.input.size);
+
+        // Spare height goes to the tiles first. Then all bands grow by the same share of their range.
         let stretch = (room.height - plan.extent().preferred) / (plan.tiling.rows * plan.grid.rows()) as f32;
         plan.tiling.height.preferred += stretch.clamp(0.0, STRETCH_MAX).floor();
         let growth = plan.extent().growth_in(room.height);
@@ -190,12 +199,17 @@ impl Layout {
         let [above, upper, brokers, lower, below, footer] = rows_of(rest, plan.bands().map(|band| band.at(growth)));
         let [title, heading, tab, tile_gap] =
             [plan.title, plan.heading, TAB.only_if(plan.has_tabs), plan.tiling.gap].map(|it| it.at(growth));
+
+        // The brokers are centered, and each card leaves room below it for the coordinator tabs.
         let brokers = Area::around(brokers.center(), plan.grid.width, brokers.height);
         let (mut frames, mut cards) = plan.grid.place(brokers, title);
         cards.iter_mut().for_each(|card| card.height -= tab);
         frames.retain(|_| plan.has_frames);
+
+        // If the consumers can be placed in their racks, the rack frames extend down around them.
         let mut seats = seats::line_up(model, plan.above.clone(), above, 1);
-        if let Some(in_racks) = seats::in_racks(model, &plan.below, &frames, below).filter(|_| plan.has_wires) {
+        let in_racks = if plan.has_wires { seats::in_racks(model, &plan.below, &frames, below) } else { None };
+        if let Some(in_racks) = in_racks {
             frames.iter_mut().for_each(|frame| frame.height = below.bottom() - frame.y);
             seats.extend(in_racks);
         } else {

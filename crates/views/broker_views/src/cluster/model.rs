@@ -98,6 +98,8 @@ impl<'a> Model<'a> {
         let run = input.run();
         let focus = focused_topic(run.last, input.subject);
         let is_shown = |topic: &&TopicSnapshot| focus.map_or(!topic.is_internal, |name| *name == *topic.name);
+
+        // Reserve a slot for every replica that exists now or at the end of the look-ahead.
         let mut topics = Vec::new();
         let mut topic_indexes = BTreeMap::new();
         let mut slots: BTreeMap<u32, Vec<PartitionKey>> = BTreeMap::new();
@@ -109,6 +111,8 @@ impl<'a> Model<'a> {
             });
             topic.partitions.iter().for_each(|state| reserve((index, state.partition), &state.replicas));
         }
+
+        // A reassignment can involve brokers that appear in neither snapshot's replica list.
         for event in run.events() {
             if let EventKind::ReassignmentStarted { partition, adding, removing, .. } = &event.kind
                 && let Some(index) = topic_indexes.get(&*partition.topic)
@@ -117,6 +121,8 @@ impl<'a> Model<'a> {
                 reserve((*index, partition.partition), removing);
             }
         }
+
+        // Sorting the brokers by rack makes each rack a contiguous range.
         let broker = |state: &'a BrokerSnapshot| {
             let mut slots = slots.remove(&state.id).unwrap_or_default();
             slots.order();
@@ -128,6 +134,8 @@ impl<'a> Model<'a> {
         brokers.order_by_key(|broker| (broker.rack.is_none(), broker.rack, broker.state.id));
         let racks =
             brokers.chunk_by(|one, next| one.rack == next.rack).map(|rack| (rack[0].rack, rack.len())).collect();
+
+        // The members of a group must be adjacent to share a box.
         let mut clients = clients(run);
         let has_group_boxes = input.subject.shows_extra("groups")
             && input.size.height >= GROUP_BOXES_FROM
@@ -137,6 +145,8 @@ impl<'a> Model<'a> {
             clients.order_by_key(|client| groups.iter().position(|group| *group == client.group()));
         }
         let keys = Vec::from_iter(engine::sorting::set(brokers.iter().flat_map(|broker| broker.slots.iter().copied())));
+
+        // Marked partitions keep their tiles even when the cards show only counts.
         let key_of_item = |id: &String| {
             let name = id.strip_prefix("partition:").or_else(|| id.strip_prefix("replica:")?.split('@').next())?;
             TopicPartition::split(name).and_then(|(topic, number)| Some((*topic_indexes.get(topic)?, number)))
@@ -239,12 +249,16 @@ impl<'a> Model<'a> {
         let id = broker.state.id;
         let replica = |key: &PartitionKey| {
             let partition = self.partition(*key).filter(|partition| partition.replicas.contains(&id))?;
-            let role = match () {
-                () if broker.state.state == BrokerState::Stopped => Role::Offline,
-                () if partition.leader == Some(id) => Role::Leader,
-                () if partition.isr.contains(&id) => Role::Follower,
-                () if partition.adding.contains(&id) => Role::Adding,
-                () => Role::OutOfSync,
+            let role = if broker.state.state == BrokerState::Stopped {
+                Role::Offline
+            } else if partition.leader == Some(id) {
+                Role::Leader
+            } else if partition.isr.contains(&id) {
+                Role::Follower
+            } else if partition.adding.contains(&id) {
+                Role::Adding
+            } else {
+                Role::OutOfSync
             };
             let is_stale = health::is_stale_leader(partition, broker.state);
             Some(Replica { key: *key, partition, broker: id, role, is_stale })

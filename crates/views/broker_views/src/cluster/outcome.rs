@@ -16,6 +16,8 @@ pub fn of<'a>(model: &Model<'a>, traffic: &Traffic) -> Finding<'a> {
     let Availability { partition_count: total, unreadable, unwritable, .. } = Availability::of(model.run.snapshot);
     let those = |test: &dyn Fn(&PartitionSnapshot) -> bool| model.partitions().filter(|state| test(state)).count();
     let short = those(&is_under_replicated);
+
+    // The most severe problem becomes the headline.
     let claim = if total == 0 {
         Claim::NoTopic
     } else if !unreadable.is_empty() {
@@ -30,12 +32,17 @@ pub fn of<'a>(model: &Model<'a>, traffic: &Traffic) -> Finding<'a> {
         let consumers = model.clients.iter().zip(&traffic.flows).filter(|(client, _)| !client.is_producer());
         let crosses_racks = common(consumers.flat_map(|(_, flows)| flows).map(|flow| flow.crosses_racks));
         let reads_locally = crosses_racks.flatten() == Some(false);
-        let notable = locality(model, traffic).or_else(|| only_leader(model, total).filter(|_| short == 0));
+        let sole_leader = || if short == 0 { only_leader(model, total) } else { None };
+        let notable = locality(model, traffic).or_else(sole_leader);
         notable.unwrap_or(Claim::Available { total, under_replicated: short, reads_locally })
     };
+
+    // Every claim also reports the faulty brokers and the ISR size of the under-replicated partitions.
     let sizes = model.partitions().filter(|it| is_under_replicated(it)).map(|it| (it.isr.len(), it.replicas.len()));
     let worst = model.brokers.iter().filter_map(|it| Some((it.state.id, faults(model, it.state).first()?.state)));
     let (faulty, states): (Vec<u32>, Vec<_>) = worst.unzip();
+
+    // The reason for refused writes comes from the shared explanations.
     let explanations = model.input.explanations();
     let refusal = explanations.iter().find(|explanation| explanation.kind == Kind::BelowMinIsr);
     Finding {

@@ -14,6 +14,8 @@ pub fn of(model: &Model<'_>, layout: &Layout, traffic: &Traffic, (client, seat):
     if !layout.plan.has_wires {
         return flows.iter().map(|flow| vec![layout.cards[flow.broker].at(0.5, 1.0), seat.at(0.5, 0.0)]).collect();
     }
+
+    // Clients of one kind that use the same replicas and have no racks share one horizontal line.
     let peers = Vec::from_iter((0..model.clients.len()).filter(|it| model.clients[*it].is_producer() == is_producer));
     let ends = |index: usize| traffic.flows[index].iter().map(|flow| (flow.key, flow.broker));
     let has_racks = peers.iter().any(|peer| model.clients[*peer].rack.is_some());
@@ -21,6 +23,8 @@ pub fn of(model: &Model<'_>, layout: &Layout, traffic: &Traffic, (client, seat):
     let brokers = engine::sorting::set(flows.iter().map(|flow| flow.broker));
     let (edge, end) =
         if is_producer { (layout.brokers.y, seat.bottom()) } else { (layout.brokers.bottom(), seat.y - 2.0) };
+
+    // Each line leaves the cluster at its port, and then crosses the channel to the client's card.
     let route = |flow: &Flow| {
         let mut route = exit(model, layout, flow, is_producer, &|| track(model, traffic, &peers, flow));
         let port = point(route[route.len() - 1].x, edge);
@@ -58,14 +62,21 @@ pub fn of(model: &Model<'_>, layout: &Layout, traffic: &Traffic, (client, seat):
 fn exit(model: &Model<'_>, layout: &Layout, flow: &Flow, is_producer: bool, track: &dyn Fn() -> f32) -> Vec<Point> {
     let Tiling { columns, rows, margin, .. } = layout.plan.tiling;
     let card = layout.cards[flow.broker];
+
+    // If another card is in the way, the line passes it in the gutter beside the card.
     let side = if is_producer { -1.0 } else { 1.0 };
     let grid = &layout.plan.grid;
     let gutter = card.center().x + side * (card.width + grid.gap) / 2.0;
     let is_blocked = layout.cards.iter().any(|other| other.x == card.x && (other.y - card.y) * side > 0.0);
+
+    // In a single column of tiles, the line leaves from the side of its tile, unless it can go straight down.
     let tile = layout.tile(model, flow.broker, flow.key);
     let is_last = model.brokers[flow.broker].slots.last() == Some(&flow.key);
     let is_open_below = is_last && !is_producer && !is_blocked && !layout.plan.has_tabs;
-    if let Some(tile) = tile.filter(|_| columns == 1 && !is_open_below) {
+    if columns == 1
+        && !is_open_below
+        && let Some(tile) = tile
+    {
         let start = tile.at(0.5 + side / 2.0, 0.5 + side / 4.0).offset(side, 0.0);
         if margin <= 10.0 || is_blocked {
             return vec![start, point(gutter, start.y)];
@@ -73,10 +84,13 @@ fn exit(model: &Model<'_>, layout: &Layout, flow: &Flow, is_producer: bool, trac
         let share = if is_producer { track() } else { 1.0 - track() };
         return vec![start, start.offset(side * (8.0 + (margin.min(30.0) - 10.0) * share), 0.0)];
     }
+
+    // Otherwise a producer's line ends at the card's heading, and a consumer's line starts at the bottom.
     if is_producer {
         return [card.x + 6.0, gutter].map(|x| point(x, card.y + layout.heading - 3.0)).to_vec();
     }
-    let start = tile.filter(|_| rows == 1 || columns == 1).unwrap_or(card).at(0.5, 1.0);
+    let source = if rows == 1 || columns == 1 { tile.unwrap_or(card) } else { card };
+    let start = source.at(0.5, 1.0);
     let bypass = [start.x, gutter].map(|x| point(x, card.bottom() + layout.tab + grid.gap / 2.0));
     if is_blocked { vec![start, bypass[0], bypass[1]] } else { vec![start] }
 }

@@ -14,7 +14,10 @@ const LINE: f32 = 15.0;
 pub const ARROW: &str = "replication:";
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
-    for &key in model.keys.iter().filter(|_| layout.plan.tiling.detail == Detail::Rows) {
+    if layout.plan.tiling.detail != Detail::Rows {
+        return;
+    }
+    for &key in &model.keys {
         let Some(state) = model.partition(key) else { continue };
         let tile = |id: &u32| Some((*id, layout.tile(model, model.broker_index(*id)?, key)?));
         let mut tiles: Vec<(u32, Area)> = state.replicas.iter().filter_map(tile).collect();
@@ -72,14 +75,23 @@ fn route(from: Area, to: Area, tiles: &[(u32, Area)], detour: f32) -> Vec<Point>
 fn health(model: &Model<'_>, (key, state): Partition<'_>, area: Area) -> Item {
     let in_sync = state.isr.len();
     let leader = state.leader.and_then(|id| model.broker(id)).map(|broker| broker.state);
-    let verdict = match () {
-        () if state.leader.is_none() => Some(("Offline", Tone::Bad)),
-        () if leader == Some(BrokerState::Stopped) => Some(("Leader is down", Tone::Bad)),
-        () if is_under_min_isr(state) => Some(("Under min ISR", Tone::Bad)),
-        () if !state.adding.is_empty() => Some(("Reassigning", Tone::Ink)),
-        () if in_sync < state.replicas.len() => Some(("Under-replicated", Tone::Warn)),
-        () => None,
+
+    // Only the most severe problem is named.
+    let verdict = if state.leader.is_none() {
+        Some(("Offline", Tone::Bad))
+    } else if leader == Some(BrokerState::Stopped) {
+        Some(("Leader is down", Tone::Bad))
+    } else if is_under_min_isr(state) {
+        Some(("Under min ISR", Tone::Bad))
+    } else if !state.adding.is_empty() {
+        Some(("Reassigning", Tone::Ink))
+    } else if in_sync < state.replicas.len() {
+        Some(("Under-replicated", Tone::Warn))
+    } else {
+        None
     };
+
+    // The problem replaces the list of replicas unless there is room for three lines.
     let listed = |title: &str, ids: &[u32]| {
         let ids = Vec::from_iter(ids.iter().map(u32::to_string)).join(",");
         Font::SMALL.text(area.center(), format!("{title} {}", if ids.is_empty() { "empty" } else { &ids })).dim()
@@ -87,6 +99,8 @@ fn health(model: &Model<'_>, (key, state): Partition<'_>, area: Area) -> Item {
     let mut lines = Vec::from_iter(verdict.map(|(word, tone)| Font::SMALL_BOLD.text(area.center(), word).tone(tone)));
     lines.extend((verdict.is_none() || area.height >= 3.0 * LINE).then(|| listed("Replicas", &state.replicas)));
     lines.push(listed("ISR", &state.isr));
+
+    // Center the lines that fit on the partition's row.
     lines.retain(|line| line.width() <= area.width);
     let top = area.center().y - (lines.len() as f32 - 1.0) * LINE / 2.0;
     lines.iter_mut().enumerate().for_each(|(row, line)| line.at = point(area.x, top + row as f32 * LINE));

@@ -15,6 +15,8 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>, traffic: &Traffic) {
     let leaderless = model.partitions().filter(|state| state.leader.is_none()).count();
     let under_replicated = model.partitions().filter(|state| crate::health::is_under_replicated(state)).count();
     let down = model.brokers.iter().filter(|broker| broker.state.state == BrokerState::Stopped).count();
+
+    // Report the facts that lessons can check.
     picture.fact("brokers", brokers);
     picture.fact("brokers.down", down);
     picture.fact("racks", racks);
@@ -34,9 +36,13 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>, traffic: &Traffic) {
     for (name, latency) in ["latency.leader", "latency.follower"].into_iter().zip(traffic.latencies(model)) {
         picture.fact(name, latency.as_deref().unwrap_or("none"));
     }
+
+    // The summary starts with the size of the cluster.
     let place = if racks > 0 { format!(" in {}", count(racks, "rack")) } else { String::new() };
     let verb = agree(brokers, "holds", "hold");
     picture.summary = format!("{}{place} {verb} {}.", count(brokers, "broker"), count(partitions, "partition"));
+
+    // A second sentence lists the problems and the cross-rack traffic, if there are any.
     let problems = [
         (down, "broker", "down"),
         (leaderless, "partition", "without a leader"),

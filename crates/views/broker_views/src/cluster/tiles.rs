@@ -111,17 +111,25 @@ fn tile(model: &Model<'_>, replica: Replica<'_>, area: Area, form: &Form) -> (It
     let name = model.name(replica.key);
     let status = status(replica);
     let (body, ink) = body(area, role, tone);
+
+    // The title and the details below it are centered on the tile together.
     let end = partition.logs.iter().find(|log| log.broker == broker).map_or(0, |log| log.log_end_offset);
     let mut lines = details(model, replica, end, form, area.width - 2.0);
     lines.truncate(form.lines);
     let row = Area::around(area.center().offset(0.0, -LINE / 2.0 * lines.len() as f32), area.width - 2.0, LINE);
-    let sign = model.sign(topic).filter(|_| !form.has_title);
+
+    // The topic's symbol and the crown take their room from the title.
+    let sign = if form.has_title { None } else { model.sign(topic) };
     let (sign_place, room) = row.split_right(if sign.is_some() { SIGN + 2.0 } else { 0.0 }, 0.0);
     let sign = sign.map(|sign| Part::icon(sign, sign_place.center(), SIGN, ink));
     let room = room.split_left(if form.has_crown { CROWN } else { 0.0 }, 0.0).1;
     let titles = [model.title(replica.key), names::short_partition(number), number.to_string()];
-    let title = form.font.whole(row.center(), &titles[usize::from(!form.has_title)..], room.width);
-    let title = title.filter(|_| area.height >= LINE).map(|title| {
+    let title = if area.height >= LINE {
+        form.font.whole(row.center(), &titles[usize::from(!form.has_title)..], room.width)
+    } else {
+        None
+    };
+    let title = title.map(|title| {
         // On a single-line tile, the first detail is shown beside the name.
         let beside = (form.lines == 0).then(|| details(model, replica, end, form, room.width - title.width() - 8.0));
         let detail = beside.iter().flatten().next().map_or(String::new(), |detail| format!("  {detail}"));
@@ -129,12 +137,16 @@ fn tile(model: &Model<'_>, replica: Replica<'_>, area: Area, form: &Form) -> (It
         title.at.x = title.at.x.max(room.x + title.width() / 2.0).min(room.right() - title.width() / 2.0);
         title
     });
+
+    // The crown is left of the title, or in the center of an otherwise empty tile.
     let crown = match &title {
         Some(title) => form.has_crown.then(|| point((title.bounds().x - 10.0).max(row.x + 8.0), row.center().y)),
         None => sign.is_none().then_some(row.center()),
     };
     let below = |nth: usize| row.center().offset(0.0, (nth + 1) as f32 * LINE + 1.0);
     let lines = lines.iter().enumerate().map(|(nth, line)| Font::SMALL.text(below(nth), line).middle().tone(ink));
+
+    // The accessible label has the role, the status and the log end offset even if the tile does not.
     let kind = match role {
         Role::Leader => "leader",
         Role::Follower => "in-sync follower",
@@ -160,9 +172,15 @@ fn details(model: &Model<'_>, replica: Replica<'_>, end: u64, form: &Form, room:
     }
     let wordings = ["end offset ", "end ", ""].into_iter().skip(usize::from(room < 104.0));
     let offset = wordings.map(|words| format!("{words}{}", units::grouped(end))).find(fits);
-    let offset = offset.filter(|_| replica.role != Role::Offline && replica.partition.log_end_offset > 0);
-    let mut records = replica.partition.records.iter().filter(|_| replica.role == Role::Leader);
-    let newest = records.rfind(|held| held.origin.as_ref().is_none_or(|origin| origin.marker.is_none()));
+    let has_offset = replica.role != Role::Offline && replica.partition.log_end_offset > 0;
+    let offset = if has_offset { offset } else { None };
+
+    // Only the leader shows the newest key. Transaction markers are skipped.
+    let newest = if replica.role == Role::Leader {
+        replica.partition.records.iter().rfind(|held| held.origin.as_ref().is_none_or(|origin| origin.marker.is_none()))
+    } else {
+        None
+    };
     let key = newest.and_then(|held| logs::key_of(&held.record)).map(|key| format!("“{key}”")).filter(fits);
     [status, topic, offset, key].into_iter().flatten().collect()
 }
@@ -173,7 +191,8 @@ fn leadership(model: &Model<'_>, replica: Replica<'_>, area: Area, place: Option
     let name = model.name(replica.key);
     let tone = model.tone(replica.key);
     let (shape, ink) = body(area, replica.role, tone);
-    let (fill, outline) = (shape.fill, Part { fill: None, stroke: None, ..shape });
+    let fill = shape.fill;
+    let outline = Part { fill: None, stroke: None, ..shape };
     let id = ItemId::partition(&name).to_string();
     let item = Item::new(&id).named(id, tone).selectable().floating().inside(ItemId::Broker(replica.broker));
     let Some(leader) = partition.leader else {
@@ -188,9 +207,13 @@ fn leadership(model: &Model<'_>, replica: Replica<'_>, area: Area, place: Option
         Some(at) => vec![outline, Part { fill, ..Part::circle(at, 6.0) }, crown(at, 11.0, ink)],
         None => vec![outline.stroke(tone.shade(Shade::Text), 1.0)],
     };
+
+    // Where trails are left, a ring marks a leader that has taken over.
     if model.input.subject.options.leaves_trails && model.has_taken_over(replica) {
         parts.push(Part::rect(area.inset(-3.0, -3.0), 13.0).stroke(tone.shade(Shade::Vivid), 2.0));
     }
+
+    // The menu offers a preferred leader election if the preferred replica is not the leader.
     let replicas = units::count(partition.replicas.len(), "replica");
     let is_offered = partition.replicas.first() != Some(&leader) && !model.input.subject.options.opens_cards;
     let actions =

@@ -56,12 +56,19 @@ impl Traffic {
     pub fn new(model: &Model<'_>) -> Traffic {
         let now = model.input.now.0;
         let past = model.run.past;
-        let span = match past.first().filter(|_| past.len() >= LONG_PAST) {
-            Some(first) => now.saturating_sub(first.moment.time.0).clamp(TOGETHER, WINDOW.0),
-            None => now.clamp(Duration::from_secs(1).0, WINDOW.0),
+
+        // Rates are averaged over the window, or over less if the known past is shorter.
+        let span = if past.len() >= LONG_PAST
+            && let Some(first) = past.first()
+        {
+            now.saturating_sub(first.moment.time.0).clamp(TOGETHER, WINDOW.0)
+        } else {
+            now.clamp(Duration::from_secs(1).0, WINDOW.0)
         };
         let start = past.partition_point(|event| event.moment.time.0 + span <= now);
         let rate = |bytes: u64| (bytes as f64 * Duration::from_secs(1).0 as f64 / span as f64).round() as u64;
+
+        // Each client gets a flow for each partition that it uses. A route without a broker goes to the leader.
         let mut flows = Vec::new();
         let mut crossing = [0, 0];
         let (transfers, replication) = scan(model, start);
@@ -91,9 +98,13 @@ impl Traffic {
             };
             let mut own: Vec<Flow> = routes.into_iter().filter_map(flow).collect();
             crossing[usize::from(client.is_producer())] += total(&own, Some(true));
-            for it in own.iter_mut().filter(|_| client.is_producer()) {
-                if let Some(stale) = stale_target(model, client, it.key).and_then(|id| flow((it.key, Some(id)))) {
-                    *it = stale;
+
+            // A producer whose last write went to a stale leader is still connected to that broker.
+            if client.is_producer() {
+                for it in &mut own {
+                    if let Some(stale) = stale_target(model, client, it.key).and_then(|id| flow((it.key, Some(id)))) {
+                        *it = stale;
+                    }
                 }
             }
             flows.push(own);
@@ -148,6 +159,8 @@ fn scan(model: &Model<'_>, start: usize) -> (Vec<Transfers>, Replication) {
     let is_in_beat = |event: &Event| model.input.cue.is_some() && model.input.now.0 < event.moment.time.0 + TOGETHER;
     let size =
         |record: &Rc<Record>| u64::from(record.value_size) + record.key.as_ref().map_or(0, |key| key.len() as u64);
+
+    // The whole past says which partitions a producer uses, but only the window counts toward the rates.
     let mut transfers = vec![Transfers::new(); model.clients.len()];
     for (place, event) in model.run.past.iter().enumerate() {
         if has_racks {

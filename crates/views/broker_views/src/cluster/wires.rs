@@ -26,6 +26,7 @@ struct Wire<'a> {
 
 /// Draws the lines between clients and replicas. Returns the space that these lines leave free.
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, traffic: &Traffic) -> Space {
+    // Flows with the same route share one wire. The moving records are drawn on top of all wires.
     let mut wires = Vec::<Wire<'_>>::new();
     let mut dots = Vec::new();
     for (client, seat) in layout.seats.iter().flat_map(|seat| seat.clients.iter().map(|client| (*client, seat.area))) {
@@ -33,7 +34,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, traffic: 
             if model.clients[client].is_producer() {
                 route.reverse();
             }
-            if let Some(event) = flow.moved.filter(|_| dots.len() < DOTS_MAX) {
+            if dots.len() < DOTS_MAX
+                && let Some(event) = flow.moved
+            {
                 dots.push(dot(format!("records:{event}:{}", model.name(flow.key)), &route, model.tone(flow.key)));
             }
             if layout.plan.has_wires && wires.iter().all(|other| other.route != route) {
@@ -44,15 +47,20 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, traffic: 
     }
     dots.into_iter().for_each(|item| picture.add(item));
     let pieces = |wire: &Wire<'_>| Vec::from_iter(wire.route.windows(2).map(|ends| segment(ends[0], ends[1])));
+
+    // With several racks, each client gets a label that says whether its traffic crosses racks.
     let mut labels = Vec::new();
-    for own in wires.chunk_by(|one, next| one.client == next.client).filter(|_| model.rack_count() > 1) {
-        let client = own[0].client;
-        let channel = layout.channels[usize::from(!model.clients[client].is_producer())];
-        // Keep the label away from other clients' lines, because a label that covers two lines seems to join them.
-        let others = wires.iter().filter(|other| other.client != client);
-        let others = others.filter_map(|other| pieces(other).into_iter().reduce(Area::union));
-        let space = Space::new(channel).avoiding(others).avoiding(labels.iter().map(Item::bounds));
-        labels.extend(label(model, &traffic.flows[client], own, channel, space));
+    if model.rack_count() > 1 {
+        for own in wires.chunk_by(|one, next| one.client == next.client) {
+            let client = own[0].client;
+            let channel = layout.channels[usize::from(!model.clients[client].is_producer())];
+
+            // Keep the label away from other clients' lines, because a label that covers two lines seems to join them.
+            let others = wires.iter().filter(|other| other.client != client);
+            let others = others.filter_map(|other| pieces(other).into_iter().reduce(Area::union));
+            let space = Space::new(channel).avoiding(others).avoiding(labels.iter().map(Item::bounds));
+            labels.extend(label(model, &traffic.flows[client], own, channel, space));
+        }
     }
     labels.into_iter().for_each(|item| picture.add(item));
     Space::unbounded().avoiding(wires.iter().flat_map(pieces))
@@ -84,6 +92,7 @@ fn dot(id: String, route: &[Point], tone: Tone) -> Item {
 
 /// Returns the label for a client's cross-rack traffic, or for its other traffic if nothing crosses racks.
 fn label(model: &Model<'_>, flows: &[Flow], wires: &[Wire<'_>], channel: Area, mut space: Space) -> Option<Item> {
+    // The label goes on the widest wire to a broker that is not stopped, and cross-rack wires come first.
     let ends = |wire: &Wire<'_>| (wire.route[0].x, wire.route[wire.route.len() - 1].x);
     let working = wires.iter().filter(|wire| model.brokers[wire.flow.broker].state.state != BrokerState::Stopped);
     let longest = working.max_by_key(|wire| (wire.flow.crosses_racks, (ends(wire).0 - ends(wire).1).abs() as u32))?;
@@ -100,6 +109,8 @@ fn label(model: &Model<'_>, flows: &[Flow], wires: &[Wire<'_>], channel: Area, m
     };
     let rate = units::byte_rate(traffic::total(flows, crosses_racks));
     let wordings = if has_rate { vec![format!("{title} · {rate}"), rate] } else { vec![title] };
+
+    // Use the longest wording that has a free place on the wire or beside it.
     let levels = channel.inset(0.0, LABEL_HEIGHT / 2.0 + 2.0);
     let (from, to) = ends(longest);
     let corner = longest.route.iter().find(|at| channel.inset(0.0, 3.0).contains(**at) && crosses_racks.is_some());
@@ -108,9 +119,17 @@ fn label(model: &Model<'_>, flows: &[Flow], wires: &[Wire<'_>], channel: Area, m
         let width = marks::pill_width(wording, 12.0);
         let on_wire = [0.5, 0.3, 0.7, 0.15, 0.85].map(|share| from + (to - from) * share);
         let beside = [from.max(to) + width / 2.0 + 6.0, from.min(to) - width / 2.0 - 6.0];
-        let places = on_wire.into_iter().chain(beside).filter(|_| width < channel.width / 2.0);
+
+        // A label that takes half the channel gets no place, so that a shorter wording is tried.
+        let is_short_enough = width < channel.width / 2.0;
+        if !is_short_enough {
+            return None;
+        }
+        let places = on_wire.into_iter().chain(beside);
         Some((wording, space.place(places.map(|x| Area::around(point(x, y), width, LABEL_HEIGHT)))?))
     })?;
+
+    // A cross-rack label has the color of its wire.
     let body = Part::rect(area, LABEL_HEIGHT / 2.0);
     let words = Font::SMALL.text(area.center(), wording).middle();
     let item = Item::new(format!("rate:{}", client.id)).inside(&client.id).label(&wordings[0]);

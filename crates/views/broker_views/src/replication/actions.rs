@@ -27,11 +27,10 @@ const THROTTLES: [u64; 4] = [10, 20, 50, 100];
 /// A follower pauses its fetches. A leader has none, so its process freezes.
 pub fn pause_choices(replica: &Replica<'_>) -> &'static [Choice] {
     const UNFREEZE: Choice = (Verb::Unfreeze, "Resume", Icon::Chevron);
-    match replica.is_leader {
-        true => &[UNFREEZE, (Verb::Freeze, "Pause", Icon::Pause)],
-        false => {
-            &[UNFREEZE, (Verb::ResumeFetching, "Resume", Icon::Chevron), (Verb::PauseFetching, "Pause", Icon::Pause)]
-        }
+    if replica.is_leader {
+        &[UNFREEZE, (Verb::Freeze, "Pause", Icon::Pause)]
+    } else {
+        &[UNFREEZE, (Verb::ResumeFetching, "Resume", Icon::Chevron), (Verb::PauseFetching, "Pause", Icon::Pause)]
     }
 }
 
@@ -54,10 +53,15 @@ pub fn switches(model: &Model<'_>) -> Vec<Control> {
         switches::choice(input, "producer.acks", "acks", &values, if used.len() > 1 { "" } else { &current })
     });
     let values = &["1", "2", "3", "4"].map(|it| (it, it))[..model.survey.brokers.len().min(4)];
-    let minimum = variation::current(run.scenario, MINIMUM)
-        .filter(|_| may_switch_minimum(model) && values.len() > 1)
-        .and_then(|current| switches::choice(input, MINIMUM, "min.insync.replicas", values, &current));
-    let throttle = (model.survey.has_reassignment && model.has_buttons()).then(|| throttle(model)).flatten();
+    let minimum = if may_switch_minimum(model) && values.len() > 1 {
+        variation::current(run.scenario, MINIMUM)
+            .and_then(|current| switches::choice(input, MINIMUM, "min.insync.replicas", values, &current))
+    } else {
+        None
+    };
+    let throttle = if model.survey.has_reassignment && model.has_buttons() { throttle(model) } else { None };
+
+    // Beside the switch for the minimum, the `acks` switch may have to become a menu.
     let acks = acks.map(|acks| if minimum.is_some() { buttons::compact(input, acks, "acks=") } else { acks });
     [throttle, acks, minimum].into_iter().flatten().collect()
 }
@@ -68,23 +72,27 @@ fn throttle(model: &Model<'_>) -> Option<Control> {
         Some(model.input.subject.options.throttles.as_deref().unwrap_or(&THROTTLES)).filter(|it| !it.is_empty())?;
     let current = model.replicas.iter().filter_map(|replica| model.throttle(replica)).min();
     let is_narrow = model.input.size.is_narrow();
+
+    // Each rate gets an entry. In a narrow picture the entries carry the unit, because the label does not.
     let segment = |megabytes: u64| {
         let rate = megabytes.checked_mul(1_000_000)?;
         let action = Offers::of(model.input, |state| vec![actions::throttle(state, rate)]).action(Verb::Throttle)?;
         let value = megabytes.to_string();
-        let entry = match is_narrow {
-            true => Segment::new(format!("{value} MB/s"), action).named(Press::THROTTLE_WITH_UNIT.with(&value, &value)),
-            false => Segment::new(&value, action).named(Press::THROTTLE.with(&value, &value)),
+        let entry = if is_narrow {
+            Segment::new(format!("{value} MB/s"), action).named(Press::THROTTLE_WITH_UNIT.with(&value, &value))
+        } else {
+            Segment::new(&value, action).named(Press::THROTTLE.with(&value, &value))
         };
         Some(entry.chosen(current == Some(rate)))
     };
     let rates = megabytes.iter().copied().filter_map(segment).collect();
-    Some(match is_narrow {
-        true => Control::new("throttle", "Throttle", ControlKind::Menu(rates, picture::ButtonStyle::default()))
-            .named(Press::THROTTLE_MENU),
-        false => {
-            Control::new("throttle", "Throttle in MB/s", ControlKind::Segments(rates)).named(Press::THROTTLE_CHOICES)
-        }
+
+    // A narrow header has no room for the rates side by side.
+    Some(if is_narrow {
+        Control::new("throttle", "Throttle", ControlKind::Menu(rates, picture::ButtonStyle::default()))
+            .named(Press::THROTTLE_MENU)
+    } else {
+        Control::new("throttle", "Throttle in MB/s", ControlKind::Segments(rates)).named(Press::THROTTLE_CHOICES)
     })
 }
 
@@ -107,8 +115,9 @@ pub fn of_minimum(model: &Model<'_>) -> Menu {
         let action = click::run(&[Command::AlterConfigs { topic, broker: None, set, delete: Vec::new() }]);
         Segment::new(format!("Set {CONFIG}={value}"), action).named(Press::SET_MIN_ISR.with(&value, &value))
     };
-    let state = model.state.filter(|_| model.has_buttons() && !may_switch_minimum(model));
-    (1..=state.map_or(0, |state| state.replicas.len())).filter(|value| *value != model.min_isr()).map(entry).collect()
+    let is_offered = model.has_buttons() && !may_switch_minimum(model);
+    let highest = if is_offered { model.state.map_or(0, |state| state.replicas.len()) } else { 0 };
+    (1..=highest).filter(|value| *value != model.min_isr()).map(entry).collect()
 }
 
 /// A running producer cannot change its `acks`, so it is restarted.
@@ -116,13 +125,18 @@ pub fn other_acks(model: &Model<'_>, producer: &ProducerSnapshot) -> Menu {
     let mut menu = Menu::new();
     let run = model.input.run();
     // In a run that is built by hand, a producer may have been added or changed since the start.
-    let latest =
-        run.starts.producer(&producer.name, run.snapshot.moment).filter(|_| model.input.subject.declares_added);
+    let latest = if model.input.subject.declares_added {
+        run.starts.producer(&producer.name, run.snapshot.moment)
+    } else {
+        None
+    };
     let spec = latest.as_ref().or(run.scenario.producers.iter().find(|spec| *spec.name == *producer.name));
     // Transactions, and idempotence that was asked for, need `acks=all`.
     let is_bound = producer.transactional_id.is_some() || producer.configs.contains_key("enable.idempotence");
     for acks in ["0", "1", "all"].into_iter().filter(|acks| !is_bound && *acks != acks_of(producer)) {
-        if let Some(mut spec) = spec.filter(|_| model.has_buttons()).cloned() {
+        if model.has_buttons()
+            && let Some(mut spec) = spec.cloned()
+        {
             spec.configs.remove("request.required.acks");
             spec.configs.insert("acks".to_owned(), acks.to_owned());
             let commands = [Command::Crash { client: spec.name.clone() }, Command::Producer(spec)];

@@ -31,6 +31,8 @@ impl Axis {
         let end = model.replicas.iter().map(|replica| replica.end()).max().unwrap_or(0);
         let last = model.survey.final_end.max(end);
         let start = model.start().min(end);
+
+        // The highest offset decides how narrow a record can be, and how much room the log end label needs.
         let digits = |size: f32| Font::bold(size).width(&units::grouped(last));
         let (label, pitch_min, pitch_max) = match (model.shows("offsets"), form) {
             (true, Form::Narrow) => (digits(14.0) + 14.0, digits(12.0).max(14.0) + 10.0, 48.0),
@@ -49,17 +51,22 @@ impl Axis {
         let whole = room / (last - start).max(1) as f32;
         let narrowest = digits(12.0).max(14.0) + 10.0;
         let is_crowded = !model.has_buttons() && whole < pitch_min;
-        let pitch_min = match model.shows("offsets") {
-            true if is_crowded || (narrowest..pitch_min).contains(&whole) => narrowest,
-            false if is_crowded => whole.floor().max(KEYED_MIN),
-            _ => pitch_min,
+        let shows_offsets = model.shows("offsets");
+        let pitch_min = if shows_offsets && (is_crowded || (narrowest..pitch_min).contains(&whole)) {
+            narrowest
+        } else if !shows_offsets && is_crowded {
+            whole.floor().max(KEYED_MIN)
+        } else {
+            pitch_min
         };
         let pitch_min = pitch_min.max(pitch_for_names(model, room).min(whole).floor());
         let fitting = ((room / pitch_min) as u64).max(1);
         let count = if model.shows("offsets") { (last - start).clamp(1, fitting) } else { fitting };
         let pitch = |room: f32| (room / count as f32).min(pitch_max.max(pitch_min));
+
+        // Show the end of the log, but skip offsets to keep a lost or divergent record in view.
         let first = start.max(end.saturating_sub(count));
-        let lost = model.loss.as_ref().and_then(|loss| loss.offset).filter(|_| !model.shows("clients"));
+        let lost = if model.shows("clients") { None } else { model.loss.as_ref().and_then(|loss| loss.offset) };
         let divergent = model.replicas.iter().filter_map(|replica| replica.diverges).min();
         match lost.or(divergent).filter(|pinned| (start..first).contains(pinned) && count >= 2) {
             Some(pinned) => {

@@ -22,7 +22,10 @@ impl Bandwidth {
     /// Returns the leader's bandwidth, or `None` if it is unlimited or the simulation has no reassignment.
     pub fn of(model: &Model<'_>) -> Option<Bandwidth> {
         let Brokers::List(brokers) = &model.input.run().scenario.cluster.brokers else { return None };
-        let leader = model.leader().filter(|_| model.survey.has_reassignment)?;
+        if !model.survey.has_reassignment {
+            return None;
+        }
+        let leader = model.leader()?;
         let state = model.state?;
         let total = brokers.iter().find(|broker| broker.id == leader.id)?.bandwidth?.0.max(1);
         let new = model.replicas.iter().filter(|it| state.adding.contains(&it.id) && !it.is_down() && !it.is_held());
@@ -31,6 +34,7 @@ impl Bandwidth {
     }
 
     pub fn draw(&self, picture: &mut Picture, model: &Model<'_>, area: Area) {
+        // The facts are reported even if there is no room for the bar.
         let free = self.total - self.moving;
         picture.fact("bandwidth.free", free);
         picture.fact("bandwidth.clients", byte_rate(free));
@@ -42,6 +46,8 @@ impl Bandwidth {
         if area.height == 0.0 {
             return;
         }
+
+        // The bar is the leader's whole bandwidth, with the share of the reassignment on the left.
         let (line, bar) = area.inset(6.0, 2.0).split_top(17.0, 1.0);
         let [total, moving, free] = [self.total, self.moving, free].map(byte_rate);
         let taken = [format!("The move can use {moving} of the leader's {total}"), format!("Move: {moving}")];

@@ -89,6 +89,8 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
     let Some(survey) = Survey::new(trace.events.iter(), trace.last, trace.subject) else { return Vec::new() };
     let time_of = |event: Option<&&Event>| event.map_or(0, |event| event.moment.time.0);
     let stride = ((time_of(survey.events.last()) - time_of(survey.events.first())) / SAMPLES).max(1_000_000);
+
+    // Events of one kind that are close in time form one motion, and the growth of bars is only sampled.
     let mut beats = Vec::new();
     let mut errors = BTreeMap::new();
     let mut current: Option<(u64, Motion)> = None;
@@ -113,6 +115,7 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
 
 /// `errors` has the errors of each producer since its last acknowledgment, so that a repeated one takes no time.
 fn motion<'a>(event: &'a Event, survey: &Survey<'_>, errors: &mut BTreeMap<&'a str, Vec<&'a str>>) -> Option<Motion> {
+    // In a log that is drawn as bars, every step of a record is the same motion.
     let flow = |motion: Motion| Some(if survey.is_bulk { Motion::Grow } else { motion });
     match &event.kind {
         EventKind::RecordPartitioned { .. } | EventKind::Group(_) => flow(Motion::Call),

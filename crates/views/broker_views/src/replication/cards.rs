@@ -31,9 +31,10 @@ pub fn draw(picture: &mut Picture, layout: &Layout, cards: &[Card]) {
 
 /// Puts a producer's button on the top right corner of its card. Returns the width taken.
 pub fn draw_button(picture: &mut Picture, card: &Card, area: Area, width: f32) -> f32 {
-    let place = match width > ICON_WIDTH {
-        true => Area::new(area.right() - width - 8.0, area.y + 6.0, width, 26.0),
-        false => Area::new(area.right() - width, area.y - 3.0, width, 21.0),
+    let place = if width > ICON_WIDTH {
+        Area::new(area.right() - width - 8.0, area.y + 6.0, width, 26.0)
+    } else {
+        Area::new(area.right() - width, area.y - 3.0, width, 21.0)
     };
     let name = card.producer().unwrap_or_else(|| card.id.clone());
     let Some(button) = buttons::first_of(&card.offers, (&card.id, &name), &SEND, place) else { return 0.0 };

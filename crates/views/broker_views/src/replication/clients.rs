@@ -135,11 +135,14 @@ fn assignment(model: &Model<'_>) -> Card {
 }
 
 fn consumer(model: &Model<'_>, name: &str, count: usize) -> Card {
+    // The title has the consumer's rack, and counts the other consumers of the partition.
     let now = model.snapshot.consumers.iter().rfind(|consumer| &*consumer.name == name);
     let rack = now.and_then(|consumer| consumer.rack.as_ref());
     let tag = rack.map(|rack| format!("client.rack={rack}")).unwrap_or_default();
     let card =
         Card::new(ItemId::consumer(name).to_string(), titles(model, ("Consumer", name), &tag, count.saturating_sub(1)));
+
+    // A consumer that does not fetch shows only the reason.
     let is_resting = now.is_some_and(|consumer| model.input.run().is_resting(consumer));
     match now.map(|consumer| (consumer.process, consumer.is_paused)) {
         Some((ClientProcess::Crashed, _)) => return card.says(Tone::Bad, &["Crashed"], &[]),
@@ -158,17 +161,22 @@ fn consumer(model: &Model<'_>, name: &str, count: usize) -> Card {
     if is_resting {
         return card.says(Tone::Accent, &[&format!("At offset {at}"), read[2]], &[]);
     }
+
+    // A consumer with a rack shows whether it fetches from a replica in that rack.
     let source = model.replicas.iter().find(|replica| read_from == Some(replica.id)).or(model.leader());
-    if let Some((source, theirs)) =
-        source.and_then(|it| Some((it.id, it.broker.rack.as_ref()?))).filter(|_| rack.is_some())
+    if rack.is_some()
+        && let Some((source, theirs)) = source.and_then(|it| Some((it.id, it.broker.rack.as_ref()?)))
     {
         let details = [&*format!("From broker {source} in rack {theirs}"), &format!("From rack {theirs}")];
         let card = Card { link: Link::FetchesFrom(source), ..card };
-        return match rack == Some(theirs) {
-            true => card.says(Tone::Accent, &["Fetches in its own rack", "In its own rack", "Local"], &details),
-            false => card.says(PENDING, &["Fetches across racks", "Across racks", "Remote"], &details),
+        return if rack == Some(theirs) {
+            card.says(Tone::Accent, &["Fetches in its own rack", "In its own rack", "Local"], &details)
+        } else {
+            card.says(PENDING, &["Fetches across racks", "Across racks", "Remote"], &details)
         };
     }
+
+    // Any other consumer shows its position relative to the high watermark and the log end.
     let hidden = model.end.saturating_sub(position);
     let card = Card { link: Link::Reads(position), ..card };
     if position < model.high_watermark {
@@ -265,6 +273,7 @@ fn acknowledgment(producer: &ProducerSnapshot) -> &'static str {
 }
 
 fn progress(model: &Model<'_>, producer: &ProducerSnapshot, card: Card) -> Card {
+    // The totals are the details of every state that has nothing more specific to say.
     let acknowledged = grouped(producer.acknowledged_count);
     let (done, short) = if acks_of(producer) == "0" { ("sent", "sent") } else { ("acknowledged", "acked") };
     let totals = [
@@ -272,12 +281,16 @@ fn progress(model: &Model<'_>, producer: &ProducerSnapshot, card: Card) -> Card 
         &format!("{acknowledged} {done}"),
         &format!("{acknowledged} {short}"),
     ];
+
+    // A producer that is not running shows only the reason.
     match (producer.process, producer.state) {
         (ClientProcess::Crashed, _) => return card.says(Tone::Bad, &["Crashed"], &totals),
         (ClientProcess::Frozen, _) => return card.says(PENDING, &["Frozen"], &totals),
         (_, ProducerState::Closed) => return card.says(Tone::Dim, &["Stopped"], &totals),
         _ => {}
     }
+
+    // Count the records for this partition that have not been acknowledged yet.
     let partition = &model.survey.partition;
     let writes = writes(model, &producer.name);
     let batches =
@@ -285,6 +298,8 @@ fn progress(model: &Model<'_>, producer: &ProducerSnapshot, card: Card) -> Card 
     let pending: u64 = batches.map(|batch| u64::from(batch.record_count)).sum();
     let waiting =
         [&*format!("No ack yet for {}", records(pending)), &format!("{} without ack", grouped(pending)), "No ack yet"];
+
+    // A failed send is an error, and so is a retry because too few replicas are in sync.
     if let Some(error) = writes.failed.or(writes.retried.filter(|error| error.error.starts_with(TOO_FEW))) {
         let card = Card { link: Link::Failed(events::exception(error).to_owned()), ..card };
         let failed = producer.failed_count;
@@ -295,6 +310,8 @@ fn progress(model: &Model<'_>, producer: &ProducerSnapshot, card: Card) -> Card 
         let details = [&*format!("Retrying {}", records(pending)), "Retrying"];
         return card.says(Tone::Bad, &["Write refused", "Refused"], &details);
     }
+
+    // Without a running leader no write can succeed, and without enough in-sync replicas no `acks=all` write can.
     if pending > 0 && !model.is_served() {
         return card.says(PENDING, &["Waiting for a leader", "No leader"], &waiting);
     }
@@ -303,7 +320,9 @@ fn progress(model: &Model<'_>, producer: &ProducerSnapshot, card: Card) -> Card 
     {
         return card.says(Tone::Bad, &["Cannot write", "Blocked"], &totals);
     }
-    let waited = writes.since.filter(|_| pending > 0).map(|since| model.input.now.since(since).0);
+
+    // Otherwise the card follows the latest write from the send to its acknowledgment.
+    let waited = if pending > 0 { writes.since.map(|since| model.input.now.since(since).0) } else { None };
     let waited = waited.filter(|waited| !model.survey.is_bulk || *waited >= WAIT_MIN);
     if pending > 0 && waited.is_none() && !model.survey.is_bulk {
         return card.says(Tone::Ink, &["Sending"], &[&records(pending)]);

@@ -65,6 +65,8 @@ fn draw_isr(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let whole = layout.frame;
     let rows: Vec<_> = model.replicas.iter().zip(&layout.rows).collect();
     let runs = rows.chunk_by(|one, next| one.0.is_in_sync == next.0.is_in_sync).filter(|run| run[0].0.is_in_sync);
+
+    // The frame of a run that starts at the first row also encloses the title.
     for (nth, run) in runs.enumerate() {
         let top = if run[0].0.id == rows[0].0.id { whole.y } else { run[0].1.lane.y - layout.spacing * 0.6 };
         let frame = Area { y: top, height: run[run.len() - 1].1.lane.bottom() + layout.spacing * 0.6 - top, ..whole };
@@ -73,12 +75,15 @@ fn draw_isr(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
             Item::new(if nth == 0 { "isr".to_owned() } else { format!("isr:{nth}") }).with(body).named("isr", tone),
         );
     }
+
+    // A title outside the frames has to name the members of the ISR.
     let isr = model.ids(|replica| replica.is_in_sync);
     let members = wording::ids(&isr);
     let listed = if isr.is_empty() { members.clone() } else { wording::brokers(&isr) };
-    let titles = match rows[0].0.is_in_sync {
-        true => ["In-sync replicas (ISR)", "In sync (ISR)", "ISR"].map(str::to_owned),
-        false => [format!("In sync (ISR): {listed}"), format!("ISR: {listed}"), format!("ISR: {members}")],
+    let titles = if rows[0].0.is_in_sync {
+        ["In-sync replicas (ISR)", "In sync (ISR)", "ISR"].map(str::to_owned)
+    } else {
+        [format!("In sync (ISR): {listed}"), format!("ISR: {listed}"), format!("ISR: {members}")]
     };
     let title = Font::BODY_BOLD.left(layout.title, &titles).tone(tone);
     let title =
@@ -100,10 +105,14 @@ fn draw_name(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
         Control::new("partition", "Shown partition", kind).named(Press::REPLICATION_PARTITION)
     };
     let stepper = names.iter().map(stepper).find(|stepper| stepper.natural_width() <= area.width);
+
+    // If some replicas have no row, their count takes the place of the name.
     let hidden = model.replicas.len() - layout.rows.len();
     if hidden > 0 {
         picture.add(shapes::omitted("partition", area.inset(4.0, 0.0), &[(hidden, "replica")]));
-    } else if let Some(stepper) = stepper.filter(|_| less.is_some() || more.is_some()) {
+    } else if (less.is_some() || more.is_some())
+        && let Some(stepper) = stepper
+    {
         picture.controls.push(Control { area: Area { width: stepper.natural_width(), ..area }, ..stepper });
     } else {
         picture.add(Item::new("partition").with(Font::BODY_BOLD.left(area.inset(4.0, 0.0), &names)));

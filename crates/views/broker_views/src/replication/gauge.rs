@@ -12,6 +12,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let count = model.in_sync_count();
     let needed = model.min_isr();
     let tone = model.isr_tone();
+
+    // The card and its title take the color of the ISR when too few replicas are in sync.
     let body = if model.has_enough() { marks::card(area) } else { marks::tinted_card(area, tone) };
     let inner = area.inset(10.0, 0.0);
     let config = format!("min.insync.replicas={needed}");
@@ -20,6 +22,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let title = text(inner.at(0.0, if is_line { 0.5 } else { 0.21 }), format!("{count} in sync")).bold();
     let title = title.tone(if model.has_enough() { Tone::Ink } else { tone });
     let mut card = Item::new("min-isr").with(body);
+
+    // A low gauge has its slots beside the text, and a tall one has them between two lines of text.
     let slots = if is_line {
         let (slots, words) = inner.split_right(76.0, gap::MEDIUM);
         let at = point(title.bounds().right() + 4.0, title.at.y);
@@ -32,6 +36,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
         card = card.with_all(model.state.map(|_| config));
         Area::around(inner.at(0.5, 0.51), inner.width, if area.height > 80.0 { 22.0 } else { 15.0 })
     };
+
+    // The card's menu offers other values of `min.insync.replicas`.
     let card = card.named("min-isr", tone).label(format!("{count} in sync, and min.insync.replicas is {needed}"));
     picture.add(actions::of_minimum(model).into_iter().fold(card, Item::offers));
     draw_slots(picture, model, slots, tone);
@@ -44,9 +50,10 @@ fn draw_slots(picture: &mut Picture, model: &Model<'_>, area: Area, tone: Tone) 
     let with = |is_in_sync: bool| model.replicas.iter().filter(move |replica| replica.is_in_sync == is_in_sync);
     for (index, replica) in with(true).chain(with(false)).enumerate() {
         let slot = area.column(index, total, gap);
-        let body = match replica.is_in_sync {
-            true => Part::rect(slot, 5.0).fill(tone.shade(Shade::Strong)),
-            false => Part::rect(slot, 5.0).stroke(Tone::Faint, 1.0).dash(Dash::Dashed),
+        let body = if replica.is_in_sync {
+            Part::rect(slot, 5.0).fill(tone.shade(Shade::Strong))
+        } else {
+            Part::rect(slot, 5.0).stroke(Tone::Faint, 1.0).dash(Dash::Dashed)
         };
         let id = replica.id.to_string();
         let id = Font::SMALL_BOLD.centered(slot, &[&*id, ""]);

@@ -40,9 +40,15 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, room: Area) {
         left >= 0.0
     };
     let earlier = steps.len() - steps.iter().rev().take(STEPS_MAX).take_while(fits).count();
-    if let Some((_, entry)) = steps.get_mut(earlier).filter(|_| earlier > 0) {
+
+    // The count replaces the oldest entry that fits, so it includes that entry.
+    if earlier > 0
+        && let Some((_, entry)) = steps.get_mut(earlier)
+    {
         *entry = (Vec::new(), format!("{} earlier events", earlier + 1), Tone::Dim);
     }
+
+    // Each entry has its time and a dot to the left of its first line.
     let mut at = point(room.x + INDENT, room.y + LINE);
     for (index, (time, entry @ (brokers, _, tone))) in steps.iter().enumerate().skip(earlier) {
         let lines = lines(model, entry);
@@ -101,9 +107,11 @@ fn recovery(model: &Model<'_>, events: &[&Event], index: usize) -> Option<(u32, 
     let mut earlier = events[..index].iter().rev();
     match &event.kind {
         EventKind::BrokerStarted { broker } if event.moment.time > Time::ZERO => {
-            Some(match engine::disk::is_ephemeral(&model.input.run().scenario.cluster, *broker) {
-                true => (*broker, "started with an empty disk", Tone::Warn),
-                false => (*broker, "started", Tone::Good),
+            let is_ephemeral = engine::disk::is_ephemeral(&model.input.run().scenario.cluster, *broker);
+            Some(if is_ephemeral {
+                (*broker, "started with an empty disk", Tone::Warn)
+            } else {
+                (*broker, "started", Tone::Good)
             })
         }
         EventKind::BrokerResumed { broker } => Some((*broker, "unfroze", Tone::Good)),
@@ -132,6 +140,8 @@ fn controller_link(event: &Event) -> Option<(u32, bool)> {
 
 fn change(model: &Model<'_>, events: &[&Event], index: usize) -> Option<HistoryEntry> {
     let event = events[index];
+
+    // If the next event of the same moment elects a leader, the election stands for the shrinking of the ISR.
     let known = &events[..events.partition_point(|it| it.moment <= event.moment)];
     let elects = known.get(index + 1).and_then(leader_after).flatten().is_some();
     let (broker, words, tone) = match &event.kind {
@@ -167,6 +177,8 @@ fn change(model: &Model<'_>, events: &[&Event], index: usize) -> Option<HistoryE
         }
         _ => fault(event).or_else(|| recovery(model, events, index))?,
     };
+
+    // Only brokers that have a replica of this partition belong in its history.
     model.survey.brokers.contains(&broker).then(|| (vec![broker], words.to_owned(), tone))
 }
 

@@ -149,6 +149,8 @@ impl Layout {
             _ => Form::Wide,
         };
         let (margin, pad) = if form == Form::Narrow { (5.0, 4.0) } else { (12.0, 8.0) };
+
+        // Drop the optional sections that do not fit, and let the other parts grow into the remaining height.
         let needs = Needs::new(model).folded(size.height);
         let spare = size.height - needs.height();
         let strips = needs.positions + needs.bandwidth + needs.history;
@@ -157,6 +159,8 @@ impl Layout {
         let spacing = SPACING.at(growth);
         let card_height =
             CARD.at(growth) + spare.clamp(0.0, if form == Form::Wide && model.shows("clients") { 20.0 } else { 4.0 });
+
+        // Divide the height from top to bottom. The replicas get as many rows as fit.
         let whole = size.area().inset(margin, 0.0).split_top(MARGIN.at(growth), 0.0).1;
         let (top, body) = whole.split_top(needs.gauge_line + card_height, CHANNEL.at(growth));
         let room = body.height - header - FOOTER - 4.0 - needs.others - strips;
@@ -165,11 +169,17 @@ impl Layout {
         let (frame, below) = body.split_top(header + pitch * count as f32, 2.0);
         let [footer, positions, others, history, bandwidth] =
             rows_of(below, [FOOTER, needs.positions, needs.others, needs.history, needs.bandwidth]);
-        let (gauge, clients) = match () {
-            () if needs.gauge_line > 0.0 => top.split_top(23.0, 3.0),
-            () if model.shows("min-isr") => top.split_left(if form == Form::Wide { 192.0 } else { 172.0 }, pad),
-            () => (Area::default(), top),
+
+        // The ISR gauge has its own line above the clients, or else a place to their left.
+        let (gauge, clients) = if needs.gauge_line > 0.0 {
+            top.split_top(23.0, 3.0)
+        } else if model.shows("min-isr") {
+            top.split_left(if form == Form::Wide { 192.0 } else { 172.0 }, pad)
+        } else {
+            (Area::default(), top)
         };
+
+        // All rows have the same columns, so the title, the footer and the axis are aligned with the first row.
         let first = Area { y: body.y + header, height: pitch - spacing, ..body.inset(pad, 0.0) };
         let has_status = status::may_be_shown(model) && !records_need_status_room(model, first, form);
         let row = |index: usize| {

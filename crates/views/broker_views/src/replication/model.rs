@@ -84,6 +84,8 @@ impl<'a> Model<'a> {
         let state = snapshot.partition(&survey.partition.topic, survey.partition.partition);
         let logs = state.map_or(&[][..], |state| &state.logs);
         let leader = logs.iter().find(|log| state.is_some_and(|state| state.leader == Some(log.broker)));
+
+        // List every broker that has a replica at some time of the run, so that the rows keep their places.
         let replica = |broker: &'a BrokerSnapshot| {
             let log = logs.iter().find(|log| log.broker == broker.id);
             let is_leader = state.is_some_and(|state| state.leader == Some(broker.id));
@@ -97,6 +99,8 @@ impl<'a> Model<'a> {
         let is_listed = |id: u32| survey.brokers.contains(&id) || state.is_some_and(|it| it.replicas.contains(&id));
         let mut replicas: Vec<_> = snapshot.brokers.iter().filter(|broker| is_listed(broker.id)).map(replica).collect();
         replicas.order_by_key(|replica| replica.id);
+
+        // The offsets are the leader's or, without a leader, the highest of any replica.
         let highest = |of: fn(&ReplicaSnapshot) -> u64| leader.map(of).or(logs.iter().map(of).max()).unwrap_or(0);
         let deletes = |event: &&Event| matches!(&event.kind, EventKind::TopicDeleted { topic } if *topic == survey.partition.topic);
         let reached = |event: &&Event| match event.kind {
@@ -181,9 +185,12 @@ impl<'a> Model<'a> {
 
     /// The stalled followers that hold back the high watermark.
     pub fn awaited(&self) -> Vec<u32> {
+        if self.end <= self.high_watermark {
+            return Vec::new();
+        }
         let stalled = self.replicas.iter().filter(|it| it.is_in_sync && !it.is_leader && self.is_stalled(it));
         let awaited = stalled.filter(|it| self.behind(it) > 0 || self.is_unconfirmed(it));
-        awaited.filter(|_| self.end > self.high_watermark).map(|it| it.id).collect()
+        awaited.map(|it| it.id).collect()
     }
 
     /// Whether a broker of this partition has a replication throttle, in use or not.
@@ -241,8 +248,11 @@ impl<'a> Model<'a> {
     /// With the layer `durability`, how many records below the high watermark only the leader has.
     pub fn exposed(&self) -> u64 {
         let is_judged = self.input.subject.names_layer(DURABILITY) && self.leader().is_some();
+        if !is_judged {
+            return 0;
+        }
         let copied = self.replicas.iter().filter(|replica| !replica.is_leader).map(|it| it.shared_end()).max();
-        copied.filter(|_| is_judged).map_or(0, |end| self.high_watermark.saturating_sub(end))
+        copied.map_or(0, |end| self.high_watermark.saturating_sub(end))
     }
 
     /// How many of the leader's records a replica lacks.
@@ -276,9 +286,12 @@ impl<'a> Model<'a> {
 
     /// The lowest throttle, in bytes a second, that applies to a replica while it is out of sync.
     pub fn throttle(&self, replica: &Replica<'_>) -> Option<u64> {
-        let rates =
-            [self.throttle_as("follower", replica), self.leader().and_then(|it| self.throttle_as("leader", it))];
-        rates.into_iter().flatten().min().filter(|_| !replica.is_in_sync && replica.log.is_some())
+        if replica.is_in_sync || replica.log.is_none() {
+            return None;
+        }
+        let as_follower = self.throttle_as("follower", replica);
+        let as_leader = self.leader().and_then(|it| self.throttle_as("leader", it));
+        [as_follower, as_leader].into_iter().flatten().min()
     }
 
     /// The rate that is configured for a replica as `leader` or as `follower`.
@@ -288,7 +301,8 @@ impl<'a> Model<'a> {
         let listed = topic.configs.get(&*format!("{side}.replication.throttled.replicas"))?;
         let rate = format!("{side}.replication.throttled.rate");
         let rate = replica.broker.configs.get(&*rate).or(self.snapshot.broker_defaults.get(&*rate))?;
-        rate.parse::<u64>().ok().filter(|_| listed.split(',').any(|entry| [&*own, "*"].contains(&entry.trim())))
+        let is_listed = listed.split(',').any(|entry| [&*own, "*"].contains(&entry.trim()));
+        if is_listed { rate.parse::<u64>().ok() } else { None }
     }
 
     /// Whether a fetch that was asked for by a command is on its way to the leader.

@@ -87,6 +87,8 @@ impl Reader<'_> {
         let at = |offset: Option<u64>| point(axis.x(offset.unwrap_or(0)), area.y + 9.0);
         let rail = Part::line([at(None), at(Some(axis.last))], Tone::Wire, 1.0);
         picture.add(Item::new(self.id("rail")).with(rail.dash(Dash::Dotted)));
+
+        // Only a group has a committed offset. Each of the two labels may take half the width.
         let mut marks = Vec::new();
         let room = (area.width - LABEL_GAP) / 2.0;
         if self.is_group {
@@ -101,6 +103,8 @@ impl Reader<'_> {
             let words = Font::SMALL.choose(&[format!("Position {offset}"), format!("At {offset}"), offset], room);
             marks.push((words, position, "position", Tone::Accent, Part::circle(at(position), 4.0).fill(Tone::Accent)));
         }
+
+        // Order the labels by offset, and move them apart where they overlap.
         if position < committed {
             marks.reverse();
         }
@@ -108,6 +112,8 @@ impl Reader<'_> {
         let mut spans =
             Vec::from_iter(marks.iter().map(|(words, offset, ..)| centered(Font::SMALL.width(words), *offset)));
         spread(&mut spans, LABEL_GAP, area.width);
+
+        // An offset that is not on the axis keeps its label, but has no ring or dot.
         for ((words, offset, kind, tone, sign), span) in marks.into_iter().zip(spans) {
             let is_on_axis = offset.is_some_and(|offset| (axis.first..=axis.last).contains(&offset));
             let line = Font::SMALL.text(point(area.x + span.start, area.y + 25.0), &words).tone(tone);

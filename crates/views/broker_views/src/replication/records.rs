@@ -55,10 +55,12 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[
             draw_bars(picture, model, layout, replica, row);
             continue;
         }
+
+        // The snapshot lists only the newest records, so an offset without one may be old or compacted.
         let has_gaps = model
             .state
             .is_none_or(|it| it.leader.is_none() || it.log_start_offset + it.record_count < it.log_end_offset);
-        let unlisted = replica.records.first().filter(|_| replica.records.len() >= RECORDS_LISTED_MIN);
+        let unlisted = if replica.records.len() >= RECORDS_LISTED_MIN { replica.records.first() } else { None };
         for offset in layout.axis.offsets().filter(|offset| (local..replica.end()).contains(offset)) {
             let record = replica.records.iter().find(|entry| entry.offset == offset).map(|entry| &*entry.record);
             // Records that are preloaded without keys are never listed.
@@ -73,9 +75,14 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[
                 _ => Durability::Replicated,
             };
             let item = cell(model, replica, layout.axis.cell(row.track, offset), offset, record, durability);
-            let origin = record.and_then(|record| match replica.is_leader {
-                true => origin(model, layout, cards, offset, record),
-                false => Some(layout.axis.cell(layout.leader.track, offset).center()),
+
+            // A record flies from its producer to the leader, and from the leader to each follower.
+            let origin = record.and_then(|record| {
+                if replica.is_leader {
+                    origin(model, layout, cards, offset, record)
+                } else {
+                    Some(layout.axis.cell(layout.leader.track, offset).center())
+                }
             });
             picture.add(origin.into_iter().fold(item, Item::enters_from));
         }
@@ -140,9 +147,11 @@ fn cell(
         Some(key) if model.shows_epochs() => (key, Some(&*digits)),
         key => (&*digits, key),
     };
+
+    // If there is a second line, the word for a lost record takes precedence on it.
     let has_two_lines = area.height >= 32.0;
     let verdict = Some(harm::word(Harm::Lost)).filter(|word| is_lost && has_two_lines && fits(word));
-    let below = verdict.or(below).filter(|_| has_two_lines);
+    let below = if has_two_lines { verdict.or(below) } else { None };
     let (large, width_min) = if model.shows("offsets") { (18.0, 32.0) } else { (14.0, 80.0) };
     let is_large = area.height >= 42.0 && area.width >= width_min && Font::bold(large).width(title) + 8.0 <= area.width;
     let at = area.center().offset(0.0, if below.is_some() { -8.0 } else { 0.0 });
@@ -151,10 +160,14 @@ fn cell(
         Item::new(format!("record:{}:{offset}{identity}", replica.id)).with_all(parts).with(title.fit(area.width));
     let at = at.offset(0.0, if is_large { 19.0 } else { 15.0 });
     item = item.with_all(below.map(|words| Font::SMALL.text(at, words).middle().tone(tone)));
+
+    // A large cell in the leader's log also has a badge for harm that the audit found at its offset.
     if replica.is_leader && area.width >= 60.0 && area.height >= 48.0 {
         let harm = audit.harm_at(&partition.topic, partition.partition, offset);
         item = item.with_all(harm.into_iter().flat_map(|harm| harm::badge(harm, area.at(1.0, 0.0).offset(0.0, -2.0))));
     }
+
+    // Lessons refer to records by their key, or as lost or divergent.
     item.names.extend(key.map(|key| (ItemId::key(key).to_string(), tone)));
     item.names.extend(is_lost.then(|| ("lost".to_owned(), tone)));
     if durability == Durability::Divergent { item.named("divergent", Tone::Bad) } else { item }
@@ -186,6 +199,8 @@ fn draw_scrap(picture: &mut Picture, model: &Model<'_>, layout: &Layout, replica
 /// All three bars are always there, so that they grow from nothing.
 fn draw_bars(picture: &mut Picture, model: &Model<'_>, layout: &Layout, replica: &Replica<'_>, row: &Row) {
     let Some(log) = replica.log else { return };
+
+    // The high watermark and the point of divergence split the log into three ranges.
     let start = model.local_start(log).min(replica.shared_end());
     let safe = model.high_watermark.clamp(start, replica.shared_end());
     let bars = [
@@ -196,10 +211,13 @@ fn draw_bars(picture: &mut Picture, model: &Model<'_>, layout: &Layout, replica:
     for (name, durability, from, to) in bars {
         let area = layout.axis.span(row.track, from, to);
         let (parts, tone) = paint(area, durability, replica.is_down());
+
+        // A bar that covers nearly all of a large log shows its size instead of its record count.
         let is_sized = log.size_bytes >= 1_000_000 && (to - from) * 100 >= (replica.end() - start) * 99;
-        let wordings = match is_sized {
-            true => [bytes(log.size_bytes), String::new(), String::new()],
-            false => [records(to - from), grouped(to - from), String::new()],
+        let wordings = if is_sized {
+            [bytes(log.size_bytes), String::new(), String::new()]
+        } else {
+            [records(to - from), grouped(to - from), String::new()]
         };
         let size = if area.height >= 36.0 { font_size::LARGE } else { font_size::SMALL };
         let words = Font::bold(size).fit(area.center(), &wordings, (area.width - 12.0).max(0.0));

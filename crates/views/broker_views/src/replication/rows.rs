@@ -25,9 +25,14 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
             picture.add(wire(replica, row, status, layout));
         }
     }
+
+    // The cards, and the signs for what blocks a follower's fetches, are drawn on top of the wires.
     for (replica, row, status) in &rows {
         draw_card(picture, model, replica, row, status, layout.form);
-        if let Some(icon) = status.obstacle.filter(|_| has_wires && !replica.is_leader) {
+        if has_wires
+            && !replica.is_leader
+            && let Some(icon) = status.obstacle
+        {
             let radius = if layout.form == Form::Narrow { 7.0 } else { 10.0 };
             let at = row.lane.at(1.0, 0.55).offset(radius - 3.0, 0.0);
             let disc = Part::circle(at, radius).fill(status.tone);
@@ -79,19 +84,28 @@ fn draw_buttons(picture: &mut Picture, offers: &Offers, replica: &Replica<'_>, a
 fn draw_card(picture: &mut Picture, model: &Model<'_>, replica: &Replica<'_>, row: &Row, status: &Status, form: Form) {
     let role = status::role(model, replica);
     let id = ItemId::Broker(replica.id).to_string();
-    let (icon, tone) = match replica.is_leader {
-        _ if replica.is_down() => (Icon::Bolt, Tone::Bad),
-        true => (Icon::Crown, Tone::Warn),
-        false if model.is_stalled(replica) => (status.obstacle.unwrap_or(Icon::Pause), status.tone),
-        false => (Icon::Server, Tone::Dim),
+
+    // The icon and the frame show the broker's state, and a stopped broker overrides everything else.
+    let (icon, tone) = if replica.is_down() {
+        (Icon::Bolt, Tone::Bad)
+    } else if replica.is_leader {
+        (Icon::Crown, Tone::Warn)
+    } else if model.is_stalled(replica) {
+        (status.obstacle.unwrap_or(Icon::Pause), status.tone)
+    } else {
+        (Icon::Server, Tone::Dim)
     };
     let body = match replica.log {
         _ if replica.is_down() => marks::tinted_card(row.card, Tone::Bad),
         None if !replica.is_in_sync => marks::card(row.card).dash(Dash::Dashed),
         _ => marks::card(row.card),
     };
+
+    // The buttons are placed first, and the text gets the remaining area.
     let offers = Offers::of(model.input, |state| actions::broker(state, replica.id));
     let area = draw_buttons(picture, &offers, replica, row.card, form);
+
+    // Keep the lines that fit under the name, and center them vertically together with it.
     let size = if form == Form::Wide { font_size::LARGE } else { 12.5 };
     let mut lines =
         card_lines(model, replica, (role, tone), status, (form, row.deadline.is_some() && model.has_buttons()));
@@ -107,6 +121,8 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, replica: &Replica<'_>, ro
     for (index, (wordings, tone)) in lines.iter().enumerate() {
         card = card.with(Font::SMALL.fit(at(index + 1), wordings, area.width + 4.0).tone(*tone));
     }
+
+    // A narrow row has no status column, so its card also takes the name of the status.
     let name_tone = if replica.is_leader || replica.is_down() { tone } else { status.tone };
     card = card
         .named(&id, name_tone)
@@ -126,12 +142,15 @@ fn card_lines(
     (form, has_countdown): (Form, bool),
 ) -> Vec<(Vec<String>, Tone)> {
     let mut lines = vec![(vec![role.to_owned(), role.split(',').next().unwrap_or(role).to_owned()], tone)];
-    let rack = replica.broker.rack.as_ref().filter(|_| model.shows("clients"));
+    let rack = if model.shows("clients") { replica.broker.rack.as_ref() } else { None };
     lines.extend(rack.map(|rack| (vec![format!("Rack {rack}"), rack.to_string()], Tone::Dim)));
     let line = (vec![status.short.clone()], status.tone);
     if !status.is_calm() && !replica.is_down() && (form == Form::Narrow || has_countdown) {
         lines.insert(0, line);
-    } else if let Some(election) = model.election.filter(|_| form == Form::Narrow && replica.is_leader) {
+    } else if form == Form::Narrow
+        && replica.is_leader
+        && let Some(election) = model.election
+    {
         lines.push((vec![election.short().to_owned(), election.id().replace('-', " ")], Tone::Dim));
     } else if form == Form::Narrow && model.shows("fetches") && !replica.is_down() {
         lines.push(line);
@@ -154,7 +173,8 @@ fn draw_status(
     let body = Part::rect(area, 10.0);
     let inner = area.inset(if form == Form::Wide { 10.0 } else { 4.0 }, 0.0);
     // Without a button to skip it, a countdown leaves room for the status that explains it.
-    if let Some(wait) = row.deadline.as_ref().filter(|_| model.has_buttons() || form == Form::Narrow) {
+    let prefers_countdown = model.has_buttons() || form == Form::Narrow;
+    if prefers_countdown && let Some(wait) = &row.deadline {
         picture.add(item.with(if model.shows("fetches") { body.fill(Tone::Warn.shade(Shade::Wash)) } else { body }));
         wait.draw(picture, model.input, inner);
     } else if status::is_shown(model, replica, status) {

@@ -70,6 +70,8 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, card: &Card, area: Area, 
             && (model.is_flowing() || card.tone != PENDING));
     let (state, tone) = if is_calm { (&vec!["Producer".to_owned()], Tone::Dim) } else { (&card.headlines, card.tone) };
     let body = if card.tone == Tone::Bad { marks::tinted_card(area, card.tone) } else { marks::card(area) };
+
+    // A wide card has its button beside the text, and a narrower card has it below.
     let (size, top, pitch, taken) = if form == Form::Wide {
         let taken = cards::draw_button(picture, card, Area { y: area.center().y - 19.0, ..area }, 72.0);
         (14.0, area.center().y - 10.0, 21.0, taken)
@@ -118,12 +120,15 @@ fn sent<'a>(model: &Model<'a>) -> Vec<Sent<'a>> {
 /// A record whose column is taken, as by a lost record with the same offset, moves to the right.
 fn draw_chips(picture: &mut Picture, model: &Model<'_>, layout: &Layout, row: Area) {
     let axis = &layout.axis;
+
+    // A record is placed above its offset. One that ended without an offset follows the previous record.
     let mut free = 0;
     let mut end = None;
     let mut hidden = 0_usize;
     let mut placed = Vec::new();
     for sent in sent(model) {
-        let own = sent.offset.or(end.filter(|_| sent.fate != Fate::Waiting)).unwrap_or(model.end);
+        let after_previous = if sent.fate == Fate::Waiting { None } else { end };
+        let own = sent.offset.or(after_previous).unwrap_or(model.end);
         end = sent.offset.map(|offset| offset + 1).or(end);
         let column = if sent.fate == Fate::Waiting && sent.offset.is_none() { own.max(axis.first) } else { own };
         if column >= axis.first && !axis.skipped.contains(&column.max(free)) {
@@ -145,6 +150,8 @@ fn draw_chips(picture: &mut Picture, model: &Model<'_>, layout: &Layout, row: Ar
     if hidden == 0 {
         widen(&mut placed, row);
     }
+
+    // Only the first lost record gets an explanation.
     if let Some((sent, area)) = placed.iter().find(|(sent, _)| sent.fate == Fate::Lost) {
         picture.add(loss_note(model, layout, sent, *area));
     }
@@ -168,6 +175,7 @@ fn widen(placed: &mut [(Sent<'_>, Area)], row: Area) {
 }
 
 fn chip(sent: &Sent<'_>, area: Area) -> Item {
+    // The icon and the outline show the result that the producer got.
     let (icon, color, word) = match sent.fate {
         Fate::Waiting => (Icon::Clock, PENDING, "waiting for an acknowledgment"),
         Fate::Unconfirmed => (Icon::Arrow, Tone::Dim, "sent without an acknowledgment"),
@@ -184,10 +192,13 @@ fn chip(sent: &Sent<'_>, area: Area) -> Item {
         Fate::Waiting | Fate::Failed => (body.fill(Tone::Panel).stroke(color, 1.0).dash(Dash::Dashed), color),
         _ => (body.fill(Tone::Panel).stroke(Tone::Wire, 1.0), Tone::Ink),
     };
+
+    // A wide chip has its icon beside the name, and a narrow chip has it above.
     let at = if is_wide { area.at(0.0, 0.5).offset(18.0, 0.0) } else { area.at(0.5, 0.28) };
-    let words = match is_wide {
-        true => text(at.offset(12.0, 0.0), name).fit(area.width - 34.0),
-        false => Font::SMALL.fit(area.at(0.5, 0.7), &[name], area.width - 2.0).middle(),
+    let words = if is_wide {
+        text(at.offset(12.0, 0.0), name).fit(area.width - 34.0)
+    } else {
+        Font::SMALL.fit(area.at(0.5, 0.7), &[name], area.width - 2.0).middle()
     };
     let item =
         Item::new(format!("sent:{}.{}", id.producer, id.number)).with(body).with(Part::icon(icon, at, 12.0, color));
@@ -201,18 +212,25 @@ fn loss_note(model: &Model<'_>, layout: &Layout, sent: &Sent<'_>, chip: Area) ->
     let band = layout.band;
     let is_below = model.replicas[0].records.iter().any(|entry| entry.record.id == sent.record.id);
     let start = point(tip.x, if is_below { layout.rows[0].track.y } else { band.center().y });
-    let why = match model.loss.as_ref().is_some_and(|loss| loss.was_replicated) {
-        _ if sent.offset.is_none() => "Lost before it reached a broker",
-        true => "Acknowledged before the new leader had it",
-        false => "Acknowledged before any follower had it",
+
+    // The reason depends on how far the record got.
+    let why = if sent.offset.is_none() {
+        "Lost before it reached a broker"
+    } else if model.loss.as_ref().is_some_and(|loss| loss.was_replicated) {
+        "Acknowledged before the new leader had it"
+    } else {
+        "Acknowledged before any follower had it"
     };
+
+    // The text goes to the right of the arrow, unless that side is both short and the narrower one.
     let before = tip.x - band.x - 10.0;
     let after = band.right() - tip.x - 10.0;
     let at = |side: f32| point(tip.x + side, band.y + 3.0);
     let wordings = [why, "Acknowledged, but lost", "Acked, but lost", "Lost"];
-    let words = match after >= before.min(300.0) {
-        true => Font::BODY.fit(at(10.0), &wordings, after),
-        false => Font::BODY.fit(at(-10.0), &wordings, before).end(),
+    let words = if after >= before.min(300.0) {
+        Font::BODY.fit(at(10.0), &wordings, after)
+    } else {
+        Font::BODY.fit(at(-10.0), &wordings, before).end()
     };
     Item::new("loss").with(Part::arrow([start, tip], Tone::Bad, 1.5)).with(words.tone(Tone::Bad))
 }

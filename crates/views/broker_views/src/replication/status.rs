@@ -41,17 +41,36 @@ impl Status {
 /// One or two words under a broker's name.
 pub fn role(model: &Model<'_>, replica: &Replica<'_>) -> &'static str {
     let Some(state) = model.state.filter(|state| state.replicas.contains(&replica.id)) else { return "No replica" };
-    match replica.is_leader {
-        true if replica.is_down() => "Dead leader",
-        true if model.former_leader().is_some() => "New leader",
-        true => "Leader",
-        false if replica.is_down() && model.shows("fetches") && state.elr.contains(&replica.id) => "Down, in ELR",
-        false if replica.is_down() && model.former_leader() == Some(replica.id) => "Down, was leader",
-        false if replica.is_down() => "Down",
-        false if replica.is_stale_leader => "Stale leader",
-        false if state.adding.contains(&replica.id) => "New replica",
-        false if state.leader.is_none() => "Replica",
-        false => "Follower",
+    if replica.is_leader {
+        return if replica.is_down() {
+            "Dead leader"
+        } else if model.former_leader().is_some() {
+            "New leader"
+        } else {
+            "Leader"
+        };
+    }
+
+    // A stopped follower also says whether it is an eligible leader replica, or was the leader before.
+    if replica.is_down() {
+        return if model.shows("fetches") && state.elr.contains(&replica.id) {
+            "Down, in ELR"
+        } else if model.former_leader() == Some(replica.id) {
+            "Down, was leader"
+        } else {
+            "Down"
+        };
+    }
+
+    // A running replica is a follower unless a more specific role applies.
+    if replica.is_stale_leader {
+        "Stale leader"
+    } else if state.adding.contains(&replica.id) {
+        "New replica"
+    } else if state.leader.is_none() {
+        "Replica"
+    } else {
+        "Follower"
     }
 }
 
@@ -117,6 +136,8 @@ fn fault(model: &Model<'_>, replica: &Replica<'_>) -> Option<Status> {
 fn leading(model: &Model<'_>, replica: &Replica<'_>) -> Status {
     let Some(state) = model.state else { return Status::new("", "", "", Tone::Dim) };
     let awaited = model.awaited();
+
+    // The first state that applies is shown, and a shortage of in-sync replicas matters most.
     if !model.has_enough() {
         Status::new("Too few followers", "Too few", "Below the minimum", Tone::Bad)
     } else if model.shows_epochs() {
@@ -131,6 +152,7 @@ fn leading(model: &Model<'_>, replica: &Replica<'_>) -> Status {
     } else if let Some(election) = model.election {
         Status::new("Elected as the leader", "Elected", election.short(), Tone::Ink)
     } else {
+        // With nothing else to report, the detail says whether any follower is fetching.
         let mut followers = model.replicas.iter().filter(|it| !it.is_leader && state.replicas.contains(&it.id));
         let is_silent = |it: &Replica<'_>| {
             let is_held = it.is_held() && !model.survey.has_single_fetches;
@@ -148,6 +170,8 @@ fn leading(model: &Model<'_>, replica: &Replica<'_>) -> Status {
 fn following(model: &Model<'_>, replica: &Replica<'_>) -> Status {
     let behind = model.behind(replica);
     let fetching = format!("Next offset {}", grouped(replica.end()));
+
+    // Problems with the leadership or with the log come first.
     if model.leader().is_none() {
         let place = if model.shows("fetches") { "Not in ISR or ELR" } else { "Out of the ISR" };
         return Status::new("Cannot lead", "Cannot lead", place, Tone::Bad);
@@ -163,6 +187,8 @@ fn following(model: &Model<'_>, replica: &Replica<'_>) -> Status {
         let title = format!("Truncated to offset {}", grouped(after));
         return Status::new(&title, "Truncated", format!("{} removed", records(before - after)), Tone::Bad);
     }
+
+    // A follower that fetches only on request shows what its last fetch achieved.
     if replica.is_held() {
         let own = grouped(replica.log.map_or(0, |log| log.high_watermark));
         let waited = seconds(model.input.now.since(model.last_sign(replica)).0);
@@ -176,11 +202,15 @@ fn following(model: &Model<'_>, replica: &Replica<'_>) -> Status {
         return if model.is_fetching(replica) { status } else { status.behind(Icon::Pause) };
     }
     let is_leaving = model.state.is_some_and(|state| state.removing.contains(&replica.id));
+
+    // Where trails are left, a truncation is still mentioned after the follower has rejoined the ISR.
     let is_settled = model.input.subject.options.leaves_trails && model.is_served() && replica.is_in_sync;
-    if let Some((before, after)) = model.last_cut(replica).filter(|_| is_settled) {
+    if is_settled && let Some((before, after)) = model.last_cut(replica) {
         let title = format!("Truncated at {}", grouped(after));
         return Status::new(&title, "Truncated", format!("{} removed", records(before - after)), Tone::Warn);
     }
+
+    // Otherwise the status describes how replication is going.
     match model.throttle(replica) {
         Some(rate) => {
             let rate = units::byte_rate(rate);

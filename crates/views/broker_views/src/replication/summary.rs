@@ -11,6 +11,8 @@ use super::wording::{self, ids, records};
 
 pub fn describe(picture: &mut Picture, model: &Model<'_>, cards: &[Card]) {
     add_legend(picture, model);
+
+    // The facts about each row and each producer are reported even after the topic is deleted.
     let partition = &model.survey.partition;
     picture.fact("partition", partition);
     for replica in &model.replicas {
@@ -30,6 +32,8 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>, cards: &[Card]) {
         picture.summary = format!("{} and all of its replicas were deleted.", partition.topic);
         return;
     };
+
+    // The other facts describe the partition as a whole.
     let down = model.ids(Replica::is_down);
     let isr = model.ids(|replica| replica.is_in_sync);
     let unreplicated = model.end.saturating_sub(model.high_watermark);
@@ -49,6 +53,8 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>, cards: &[Card]) {
     picture.fact("throttle", throttle.map_or("none".to_owned(), units::byte_rate));
     picture.fact("throttled", if model.has_throttle() { "yes" } else { "no" });
     picture.fact("copied", model.copied_percent().map_or("none".to_owned(), |percent| format!("{percent}%")));
+
+    // The summary names the leader and the ISR, and says what consumers can see.
     let Some(leader) = state.leader else {
         picture.summary = format!("{partition} has no leader, so clients cannot write to it or read from it.");
         return;

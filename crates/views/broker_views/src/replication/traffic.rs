@@ -26,6 +26,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[
         let wire =
             |route: Vec<Point>| Item::new(format!("wire:{}", card.id)).with(Part::arrow(route, wire_tone(card), 1.5));
         let aside = (layout.axis.pitch * 0.16).clamp(4.0, 10.0);
+
+        // What is drawn depends on how the client is connected to the log.
         match &card.link {
             Link::Reads(position) if *position > layout.axis.first => {
                 let start = layout.above(position - 1).offset(-aside, 0.0);
@@ -70,6 +72,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[
             Link::Reads(_) | Link::None => {}
         }
     }
+
+    // Requests and responses get the band first. The arrows are labeled only if all of it is still free.
     draw_fetches(picture, model, layout, &mut band);
     draw_divergence(picture, model, layout, &mut band);
     if band == layout.band {
@@ -104,7 +108,11 @@ fn detour(layout: &Layout, end: Point, x: f32) -> (Point, Vec<Point>) {
 /// The room for pills. An error keeps to one side of another producer's arrow.
 fn free_band(model: &Model<'_>, layout: &Layout, cards: &[Card]) -> Area {
     let mut band = layout.band;
-    for card in cards.iter().filter(|_| cards.iter().any(|card| matches!(card.link, Link::Failed(_)))) {
+    let has_error = cards.iter().any(|card| matches!(card.link, Link::Failed(_)));
+    if !has_error {
+        return band;
+    }
+    for card in cards {
         if let Link::Wrote { offset, .. } = card.link
             && is_in_leader_log(model, card, offset)
         {
@@ -118,7 +126,10 @@ fn free_band(model: &Model<'_>, layout: &Layout, cards: &[Card]) -> Area {
 
 /// The leader's response that made a follower truncate its log.
 fn draw_divergence(picture: &mut Picture, model: &Model<'_>, layout: &Layout, band: &mut Area) {
-    for replica in model.replicas.iter().filter(|_| model.shows_epochs()) {
+    if !model.shows_epochs() {
+        return;
+    }
+    for replica in &model.replicas {
         let Some(((_, end), (epoch, _))) = model.fresh_cut(replica).zip(replica.log.and_then(|log| log.epochs.last()))
         else {
             continue;

@@ -25,11 +25,15 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let axis = &layout.axis;
     let offset = model.high_watermark;
     let track = layout.leader.track;
+
+    // Invisible areas let lessons point at the leader's log on either side of the high watermark.
     for (name, from, to, tone) in
         [("replicated", 0, offset, Tone::Accent), ("unreplicated", offset, model.end, PENDING)]
     {
         picture.add(Item::new(name).with(Part::rect(axis.span(track, from, to.max(from)), 0.0)).named(name, tone));
     }
+
+    // A follower that fetches on request learns the high watermark late, so a pin marks its own value.
     let rows = model.replicas.iter().zip(&layout.rows);
     for (replica, row) in rows.filter(|(replica, _)| replica.is_held() && model.survey.has_single_fetches) {
         let own = replica.log.map_or(0, |log| log.high_watermark);
@@ -39,6 +43,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
         let label = format!("The high watermark on broker {} is {own}", replica.id);
         picture.add(Item::new(&id).with(pin).named(id, Tone::Accent).label(label).floating());
     }
+
+    // The line spans the in-sync replicas, and is dashed while no leader is running.
     let x = axis.x(offset);
     let in_sync = model.replicas.iter().zip(&layout.rows).filter(|(replica, _)| replica.is_in_sync);
     if let Some(span) = in_sync.map(|(_, row)| row.track).reduce(Area::union) {
@@ -51,6 +57,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
 
 fn draw_labels(picture: &mut Picture, model: &Model<'_>, layout: &Layout, x: f32) {
     let footer = layout.footer;
+
+    // The pill is centered under the line, as far as the footer allows.
     let offset = grouped(model.high_watermark);
     let label = Font::BODY_BOLD.choose(&[format!("High watermark {offset}"), offset], footer.width - 16.0);
     let width = marks::pill_width(&label, 13.0).min(footer.width);
@@ -59,6 +67,8 @@ fn draw_labels(picture: &mut Picture, model: &Model<'_>, layout: &Layout, x: f32
     let pill_item = Item::new("high-watermark").with_all(marks::pill(pill, &label, 13.0, Tone::Accent, true));
     picture
         .add(pill_item.named("high-watermark", Tone::Accent).label(format!("High watermark {}", model.high_watermark)));
+
+    // The note on the left describes the records below the high watermark.
     let visible = ["Replicated to the ISR and visible to consumers", "Visible to consumers", "Visible", ""];
     // Beside a group's committed offset, the word would have two meanings.
     let says_committed = model.input.run().last.group_offsets.is_empty();
@@ -70,12 +80,15 @@ fn draw_labels(picture: &mut Picture, model: &Model<'_>, layout: &Layout, x: f32
         "",
     ];
     let visible = if says_committed { &committed[..] } else { &visible };
-    let name = picture.item("partition").filter(|_| model.shows("isr"));
-    let room = (pill.x - name.map_or(footer.x, |name| name.bounds().right() + 6.0) - 10.0).max(0.0);
+    let name = if model.shows("isr") { picture.item("partition") } else { None };
+    let note_left = name.map_or(footer.x, |name| name.bounds().right() + 6.0);
+    let room = (pill.x - note_left - 10.0).max(0.0);
     let visible = Font::SMALL.fit(pill.at(0.0, 0.5).offset(-10.0, 0.0), visible, room);
     if model.is_served() && model.high_watermark > layout.axis.first {
         picture.add(Item::new("visible-note").with(visible.end().tone(Tone::Accent)));
     }
+
+    // The note on the right describes the records that consumers cannot see yet.
     let count = model.end.saturating_sub(model.high_watermark);
     let hidden =
         [format!("{} stored, but not visible yet", records(count)), "Not visible yet".to_owned(), String::new()];

@@ -113,16 +113,21 @@ fn draw_side(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, (side,
     let blocks = total / rate.bytes;
     let each = byte_rate(rate.bytes);
     let is_bottleneck = model.bottleneck().id == id;
+
+    // The arithmetic multiplies the available partitions by the rate of each.
     let need =
         if input.subject.shows("need") { format!(", needs {}", grouped(model.need(side))) } else { String::new() };
     let most = if side.id != "produce" { "up to " } else { "" };
     let sums =
         [format!("{most}{}", count(blocks, side.unit)), grouped(blocks)].map(|it| format!("{it} × {each}{need}"));
+
+    // The bar shows the capacity of this side.
     let filled = Part::rect(row.span(0, total), 4.0).fill(tone.shade(Shade::Solid));
     let bar = Item::new(id).with(marks::lane(row.track)).with(filled).named(id, tone);
     let (bar, role) = if is_bottleneck { (bar.named("bottleneck", tone), ", the bottleneck") } else { (bar, "") };
     picture.add(bar.label(format!("{}{role}: {} ({})", side.title, byte_rate(total), sums[0])).cause());
 
+    // Lines divide the track into one block per partition, unless the blocks would be too narrow.
     let edge = |rate: u64, beyond: f32| {
         let x = row.span(0, rate).right();
         [point(x, row.track.y - beyond), point(x, row.track.bottom() + beyond)]
@@ -132,11 +137,15 @@ fn draw_side(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, (side,
             (1..row.scale.div_ceil(rate.bytes)).map(|nth| Part::line(edge(nth * rate.bytes, 0.0), Tone::Panel, 1.0));
         picture.add(Item::new(format!("blocks:{id}")).with_all(lines).cause());
     }
+
+    // An arrow shows that the capacity goes beyond the scale.
     if total > row.scale {
         let end = row.track.at(1.0, 0.5);
         let arrow = Part::arrow([end.offset(-20.0, 0.0), end.offset(-4.0, 0.0)], Tone::Panel, 2.0);
         picture.add(Item::new(format!("beyond:{id}")).with(arrow));
     }
+
+    // The demand that is not met is hatched, up to the line that marks the demand.
     if total < demand {
         let gap = row.span(total, demand);
         let parts = [Part::rect(gap, 0.0).fill(Tone::Bad.shade(Shade::Wash)), Part::hatch(gap, 0.0, Tone::Bad)];
@@ -153,6 +162,8 @@ fn draw_words(picture: &mut Picture, input: &Input<'_>, words: &Words<'_>, row: 
     let mut line = row.heading;
     let mut item = Item::new(format!("words:{}", words.id));
     let is_wide = line.width >= 760.0;
+
+    // The stepper for the rate takes the right end of the heading, if the rate may be changed.
     let label = format!("{}: rate {}", words.title, words.per);
     if let Some(stepper) = controls::rate(input, words.id, &label, words.rate.bytes) {
         let area;
@@ -164,6 +175,8 @@ fn draw_words(picture: &mut Picture, input: &Input<'_>, words: &Words<'_>, row: 
             item = item.with(caption);
         }
     }
+
+    // A wide heading has the title and the arithmetic on one line, and a narrow heading on two.
     let (size, small, y) =
         if is_wide { (font_size::TITLE, font_size::BODY, 0.5) } else { (font_size::SMALL, font_size::SMALL, 0.25) };
     let marks: &[&str] = if words.is_bottleneck { &[" · bottleneck", " · limit"] } else { &[""] };
@@ -177,6 +190,8 @@ fn draw_words(picture: &mut Picture, input: &Input<'_>, words: &Words<'_>, row: 
     let least = if words.rate.is_assumed { "assumed rate" } else { short.rsplit(", ").next().unwrap_or(short) };
     let sums = [format!("{long}{note}"), format!("{short}{note}"), least.to_owned()];
     let sum = Font::sans(small).fit(at, &sums, line.right() - at.x).dim();
+
+    // The total is to the right of the track.
     let size = if input.size.is_narrow() || row.track.height < 20.0 { font_size::SMALL } else { font_size::TITLE };
     let total = Font::bold(size).text(point(row.heading.right(), row.track.center().y), byte_rate(words.total)).end();
     let total = total.tone(words.tone).fit(row.heading.right() - row.track.right());

@@ -59,6 +59,8 @@ pub fn draw_topic(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, m
     let controls = partitions(input, model);
     let size = if input.size.is_narrow() { font_size::SMALL } else { font_size::HEADING };
     let recreates = controls.iter().any(|control| control.recreates_topic);
+
+    // The controls are placed from right to left, and the text gets the remaining width.
     for control in controls.into_iter().rev() {
         let is_stepper = matches!(control.kind, ControlKind::Stepper { .. });
         let area;
@@ -66,6 +68,8 @@ pub fn draw_topic(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, m
             line.split_right(control.natural_width().max(if is_stepper { COUNT_WIDTH } else { 0.0 }), gap::SMALL);
         picture.controls.insert(0, control.at(area));
     }
+
+    // The longest wording also mentions hidden groups, and that a new count recreates the topic.
     let mut wordings = vec![format!("{name} has {count}"), count, "Partitions".to_owned()];
     if model.hidden_groups > 0 {
         let hidden = units::count(model.hidden_groups, "faster group");
@@ -87,11 +91,15 @@ fn partitions(input: &Input<'_>, model: &Model<'_>) -> Vec<Control> {
     let scenario = model.run.scenario;
     let is_first = scenario.topics.first().is_some_and(|topic| topic.name == name);
     let setting = if is_first { "partitions".to_owned() } else { format!("partitions.{name}") };
+
+    // Small counts change by one partition, and larger counts move to the next round number.
     let less = if count <= SINGLE_STEPS_MAX { (count > 1).then(|| count - 1) } else { below(count) };
     let more = if count < SINGLE_STEPS_MAX { Some(count + 1) } else { above(count, PARTITIONS_MAX.into()) };
     let stepper = |less, more| {
         Control::new("partitions", "Partitions", ControlKind::Stepper { value: units::grouped(count), less, more })
     };
+
+    // While the topic has the scenario's count, the controls change the scenario.
     if variation::current(scenario, &setting) == Some(count.to_string()) {
         if !input.subject.may_adjust(&setting) {
             return Vec::new();
@@ -100,6 +108,8 @@ fn partitions(input: &Input<'_>, model: &Model<'_>) -> Vec<Control> {
         let stepper = stepper(less.map(set), more.map(set)).recreating();
         return vec![Control::new("count", "Count", ControlKind::Field { setting, prefix: String::new() }), stepper];
     }
+
+    // Otherwise they add partitions to the running topic, because Kafka cannot remove any.
     let grow = |count: u64| {
         let topic = name.to_owned();
         let partitions = count as i32;

@@ -73,6 +73,8 @@ pub fn draw(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, heights
     if heights.brokers == 0.0 {
         return;
     }
+
+    // The countdown to the next session expiry takes the right end of the line.
     let (mut line, cards) = rest.split_top(heights.brokers, 0.0);
     let brokers = &model.run.snapshot.brokers;
     if let Some((_, timer)) = timers::next_session(model.run) {
@@ -82,6 +84,8 @@ pub fn draw(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, heights
         let what = ["Leader elections", "Elections"].map(str::to_owned).into();
         viewkit::Wait { what, ..viewkit::Wait::on_owner(timer, "session".to_owned()) }.draw(picture, input, area);
     }
+
+    // The line counts the replicas, or the leader elections once there have been any.
     let most = brokers.iter().map(|broker| model.leaders(broker.id)).max().unwrap_or(0);
     let replicas = count(replicas(model), "replica");
     let most = format!("up to {} per broker", count(most, "leader"));
@@ -93,8 +97,10 @@ pub fn draw(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, heights
         item = brokers.iter().fold(item, |item, broker| item.named(ItemId::Broker(broker.id), Tone::Ink));
     }
     picture.add(item);
-    for (index, broker) in brokers.iter().enumerate().filter(|_| heights.cards > 0.0) {
-        draw_broker(picture, input, model, broker, cards.column(index, brokers.len(), gap::SMALL).inset(0.0, 1.0));
+    if heights.cards > 0.0 {
+        for (index, broker) in brokers.iter().enumerate() {
+            draw_broker(picture, input, model, broker, cards.column(index, brokers.len(), gap::SMALL).inset(0.0, 1.0));
+        }
     }
 }
 
@@ -115,16 +121,21 @@ fn draw_broker(picture: &mut Picture, input: &Input<'_>, model: &Model<'_>, brok
     let leaders = model.leaders(broker.id);
     let is_up = broker.state == BrokerState::Running;
     let offers = Offers::of(input, |state| actions::broker(state, broker.id));
+
+    // A tall card has its button below the text, and a low card has it on the right.
     let mut inner = area.inset(3.0, 2.0);
-    let (place, rest) = match area.height > 50.0 {
-        true => inner.split_bottom(26.0, 0.0),
-        false => inner.split_right(if area.width >= 150.0 { 52.0 } else { buttons::ICON_WIDTH }, gap::TIGHT),
+    let (place, rest) = if area.height > 50.0 {
+        inner.split_bottom(26.0, 0.0)
+    } else {
+        inner.split_right(if area.width >= 150.0 { 52.0 } else { buttons::ICON_WIDTH }, gap::TIGHT)
     };
     let place = Area::around(place.center(), if place.width >= 52.0 { 52.0 } else { buttons::ICON_WIDTH }, 26.0);
     if let Some(button) = buttons::first_of(&offers, (&id, &title), &buttons::KILL, place) {
         picture.controls.push(button);
         inner = rest;
     }
+
+    // The two lines are the broker's name and the number of partitions that it leads.
     let load = if is_up { [count(leaders, "leader"), grouped(leaders)] } else { ["down", "off"].map(str::to_owned) };
     let line = |y: f32, wordings: &[String]| {
         Font::SMALL.text(inner.at(0.5, y), Font::SMALL_BOLD.choose(wordings, inner.width)).middle()

@@ -60,6 +60,8 @@ impl<'a> Model<'a> {
     /// `None` without a topic.
     pub fn new(run: &'a Run<'a>, subject: &Subject) -> Option<Model<'a>> {
         let topic = topic(run.snapshot, subject)?;
+
+        // A restarted producer can be listed more than once, but its workload counts only once.
         let names = run.snapshot.producers.iter().map(|producer| &*producer.name);
         let mut writers: Vec<(&str, Workload)> = Vec::new();
         for name in names {
@@ -67,10 +69,14 @@ impl<'a> Model<'a> {
             let workload = run.starts.last_workload(name, run.snapshot.moment);
             writers.extend(workload.filter(|it| is_new && it.topic == *topic.name).map(|it| (name, it)));
         }
+
+        // A rate comes from its setting, or else from the run, or else from the sizing lab's example.
         let rate = |id: &str, found: Option<u64>, example: sizelab::Milli| {
             let known = setting(run, id).filter(|rate| *rate > 0).or(found);
             Rate { bytes: known.unwrap_or(example.0 * 1_000).clamp(1, RATE_MAX), is_assumed: known.is_none() }
         };
+
+        // A consumer's rate follows from the record size and its processing time per record.
         let example = Sizing::default();
         let groups = groups(run, &topic.name);
         let size = writers.iter().map(|(_, workload)| record_bytes(workload)).min();
@@ -85,6 +91,8 @@ impl<'a> Model<'a> {
             ),
             members: group.map(|group| group.members),
         };
+
+        // There is always a side for the writes and for one group. A second group is optional.
         let produce = rate("produce", None, example.produce);
         let mut sides = vec![
             Side { id: "produce", title: "Writes".to_owned(), unit: "partition", rate: produce, members: None },
@@ -93,6 +101,8 @@ impl<'a> Model<'a> {
         if setting(run, "second").map_or(groups.len() > 1, |rate| rate > 0) {
             sides.push(consumers("second", "Group 2", groups.get(1)));
         }
+
+        // The peak defaults to the combined rate of all workloads.
         let traffic = writers.iter().map(|(_, workload)| byte_rate(workload)).reduce(u64::saturating_add);
         let peak = rate("peak", traffic, example.peak);
         let growth = setting(run, "growth").unwrap_or(1);
@@ -181,13 +191,17 @@ fn groups(run: &Run<'_>, topic: &str) -> Vec<Group> {
         let Some(spec) = run.starts.consumer(&consumer.name, run.last.moment) else { continue };
         let reads = spec.subscribe.iter().any(|name| name == topic)
             || consumer.positions.iter().any(|position| *position.topic == *topic);
-        let Some(name) = spec.configs.get("group.id").filter(|_| reads) else { continue };
+        if !reads {
+            continue;
+        }
+        let Some(name) = spec.configs.get("group.id") else { continue };
         let processing = run.starts.processing(&consumer.name, run.snapshot.moment).1.0;
         let now = run.snapshot.consumers.iter().rfind(|other| other.name == consumer.name);
         let members = u64::from(now.is_some_and(|it| it.process == ClientProcess::Running && !actions::has_ended(it)));
         match groups.iter_mut().find(|group| group.name == *name) {
             Some(group) => {
-                (group.processing, group.members) = (group.processing.max(processing), group.members + members)
+                group.processing = group.processing.max(processing);
+                group.members += members;
             }
             None => groups.push(Group { name: name.clone(), processing, members }),
         }

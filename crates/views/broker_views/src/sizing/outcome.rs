@@ -90,11 +90,15 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>, outcome: &Outcome) {
     picture.summary = format!("Topic {}: {}", model.topic.name, outcome.sentence());
     picture.fact("bottleneck", bottleneck.id);
     picture.fact("batch", units::bytes(costs::batch(model).bytes));
+
+    // Each side reports its own rate, capacity and required partition count.
     for side in &model.sides {
         picture.fact(format!("{}.rate", side.id), byte_rate(side.rate.bytes));
         picture.fact(format!("{}.capacity", side.id), byte_rate(model.capacity(side)));
         picture.fact(format!("{}.need", side.id), model.need(side));
     }
+
+    // Rates are reported with their unit.
     for (name, rate) in [
         ("peak", model.peak.bytes),
         ("demand", model.demand()),
@@ -103,6 +107,8 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>, outcome: &Outcome) {
     ] {
         picture.fact(name, byte_rate(rate));
     }
+
+    // Counts are reported as plain numbers.
     let leaders = model.run.snapshot.brokers.iter().map(|broker| model.leaders(broker.id) as u64);
     for (name, number) in [
         ("growth", model.growth),

@@ -69,6 +69,8 @@ pub fn menu(model: &Model<'_>) -> Menu {
 fn all(model: &Model<'_>) -> Menu {
     let log = &model.log;
     let offers = Offers::of(model.input, |state| actions::partition(state, &log.topic, log.partition));
+
+    // A command that would have no effect is refused with the reason.
     let unless = |verb: Verb, is_futile: bool, reason: &str| {
         offers.action(verb).map(|action| if is_futile { Action::Refuse(reason.to_owned()) } else { action })
     };
@@ -79,12 +81,18 @@ fn all(model: &Model<'_>) -> Menu {
         log.dirty_bytes.0 == 0,
         "There is no closed segment to compact. Send a record and roll the active segment first.",
     );
+
+    // The compaction picture offers to enable compaction on a topic that does not use it.
     let enable = (roll.is_some() && model.query == Query::Compaction && !model.has_policy("compact")).then(|| {
         let name = "cleanup.policy".to_owned();
         let value = Some("compact".to_owned());
         click::run(&[Command::AlterTopicConfig { topic: log.topic.to_string(), name, value }])
     });
+
+    // Reusing an existing key gives the cleaner an old value to remove.
     let write = send(model, live_keys(model).first().unwrap_or(&"alice"), Some("new"));
+
+    // Only the entries that have an action are listed.
     let entry = |press: Press, label: &str, action: Option<Action>| {
         Some(Segment::new(label, action?).named(press.on(&model.id())))
     };

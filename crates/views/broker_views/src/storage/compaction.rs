@@ -75,6 +75,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) {
         lines.limit(((body.height - heights.status - heights.table.min - heights.pins - NOTE) / pitch) as usize);
         heights = Heights::new(model, &lines, heights.table);
     }
+
+    // Spare height goes to the optional parts in order of importance. Each gets all that it asks for, or nothing.
     let mut spare = body.height - heights.total().min;
     let mut afford = |height: f32| {
         let granted = if height <= spare + 0.1 { height } else { 0.0 };
@@ -86,6 +88,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) {
     let zones = afford(heights.zones);
     let log = heights.log.min + afford(heights.log.preferred - heights.log.min);
     let note = heights.note.min + afford(heights.note.preferred - heights.note.min);
+
+    // Draw the sections from top to bottom.
     let (area, rest) = body.split_top(log + spare.clamp(0.0, STRETCH_MAX) + zones + pins, 0.0);
     lines.draw(picture, model, area, zones, pins);
     let (note, rest) = rest.split_top(note, 0.0);
@@ -104,6 +108,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) {
 /// Draws the status line. If the last write was rejected, it shows the error. Otherwise it shows a countdown and a
 /// limit such as `delete.retention.ms`.
 fn draw_status(picture: &mut Picture, model: &Model<'_>, slots: &[Slot], mut area: Area) {
+    // An error replaces the whole line until the next successful write.
     let is_write = |kind: &&EventKind| matches!(kind, EventKind::SendFailed { .. } | EventKind::BatchAppended { .. });
     if let Some(EventKind::SendFailed { error, .. }) = model.run.past.iter().rev().map(|it| &it.kind).find(is_write)
         && error.message.contains(&model.name)
@@ -116,23 +121,30 @@ fn draw_status(picture: &mut Picture, model: &Model<'_>, slots: &[Slot], mut are
         return picture.add(item.named("rejected", Tone::Bad).label(&wordings[0]).inside(model.id()));
     }
     logs::keep_name(picture, "rejected", area, Tone::Bad);
+
+    // A compacted topic counts down to the next cleaning, or else to a tombstone's expiry or the next roll.
     let horizon = slots.iter().find_map(Slot::delete_horizon);
     let roll = || waits::roll(model);
     let deadline = waits::cleaning(model).or_else(|| horizon.map_or_else(roll, |at| waits::tombstone(model, at)));
-    if let Some(deadline) = deadline.filter(|_| model.has_policy("compact")) {
+    if model.has_policy("compact")
+        && let Some(deadline) = deadline
+    {
         if model.input.size.is_narrow() {
             return deadline.draw(picture, model, area);
         }
         deadline.draw(picture, model, area.column(1, 2, 12.0));
         area = area.column(0, 2, 12.0);
     }
-    if let Some((horizon, period_ms)) =
-        horizon.filter(|_| model.is_about("delete.retention.ms")).zip(model.number("delete.retention.ms"))
+
+    // The remaining space shows one limit: the tombstone's retention, the dirty ratio, or the topic's retention.
+    if model.is_about("delete.retention.ms")
+        && let Some((horizon, period_ms)) = horizon.zip(model.number("delete.retention.ms"))
     {
         let kept = model.now_ms().saturating_sub(horizon.saturating_sub(period_ms));
-        let value = match kept > period_ms {
-            true => ["Tombstone waits for the next cleaning", "Awaits cleaning"].map(str::to_owned),
-            false => [format!("Tombstone kept for {}", elapsed(kept)), elapsed(kept)],
+        let value = if kept > period_ms {
+            ["Tombstone waits for the next cleaning", "Awaits cleaning"].map(str::to_owned)
+        } else {
+            [format!("Tombstone kept for {}", elapsed(kept)), elapsed(kept)]
         };
         let gauge = Gauge {
             id: "countdown",
@@ -144,7 +156,9 @@ fn draw_status(picture: &mut Picture, model: &Model<'_>, slots: &[Slot], mut are
         picture.add(gauge.item(area.split_left(area.width.min(480.0), 0.0).0).inside(model.id()));
     } else if let Some(gauge) = dirty_ratio(model) {
         picture.add(gauge.item(area).inside(model.id()));
-    } else if let Some(words) = retention_words(model).filter(|_| model.has_policy("delete")) {
+    } else if model.has_policy("delete")
+        && let Some(words) = retention_words(model)
+    {
         picture.add(Item::new("limit").with(note(area.at(0.0, 0.5), &words, area.width)).named("limit", Tone::Dim));
     }
 }
@@ -153,7 +167,8 @@ fn draw_status(picture: &mut Picture, model: &Model<'_>, slots: &[Slot], mut are
 fn retention_words(model: &Model<'_>) -> Option<[String; 2]> {
     let is_compacted = model.has_policy("compact");
     let limit = |config: &str| model.number(config).filter(|it| *it >= 0 && (is_compacted || model.sets(config)));
-    let limit = match limit("retention.bytes").filter(|_| !model.sets("retention.ms")) {
+    let size_limit = if model.sets("retention.ms") { None } else { limit("retention.bytes") };
+    let limit = match size_limit {
         Some(size) => format!("retention.bytes: {}", units::bytes(size as u64)),
         None => format!("retention.ms: {}", period(limit("retention.ms")?)),
     };
@@ -163,7 +178,10 @@ fn retention_words(model: &Model<'_>) -> Option<[String; 2]> {
 /// Returns the dirty ratio gauge, if the scenario sets `min.cleanable.dirty.ratio` and the `zones` layer is shown.
 fn dirty_ratio(model: &Model<'_>) -> Option<Gauge<'static>> {
     const CONFIG: &str = "min.cleanable.dirty.ratio";
-    let threshold = model.config(CONFIG).filter(|_| model.sets(CONFIG) && model.input.subject.shows("zones"))?;
+    if !model.sets(CONFIG) || !model.input.subject.shows("zones") {
+        return None;
+    }
+    let threshold = model.config(CONFIG)?;
     let (dirty, total) = model.log.dirty_bytes;
     let percent = dirty * 100 / total.max(1);
     Some(Gauge {

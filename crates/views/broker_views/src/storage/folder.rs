@@ -49,7 +49,15 @@ impl<'a> Listing<'a> {
             let is_new = Some(&base) > coming.last().or(all.last().map(|active| &active.base_offset));
             coming.extend((is_new && all.len() + coming.len() < SEGMENTS_MAX).then_some(base));
         }
-        let gauges = all.last().filter(|_| model.is_chosen).map_or(Vec::new(), |active| gauges(model, active));
+
+        // Only the chosen replica has gauges and a countdown.
+        let gauges = if model.is_chosen
+            && let Some(active) = all.last()
+        {
+            gauges(model, active)
+        } else {
+            Vec::new()
+        };
         let lines = if model.input.size.is_narrow() { gauges.len() } else { gauges.len().min(1) };
         let waits = model.has_obsolete_segment() || (model.is_chosen && model.is_about("segment.ms"));
         let gauges_height = lines as f32 * (Gauge::HEIGHT + gap::SMALL);
@@ -86,6 +94,8 @@ impl<'a> Listing<'a> {
     fn draw_rows(&self, picture: &mut Picture, mut room: Area) -> Area {
         let model = self.model;
         let stored = self.bars.segments.len();
+
+        // Drop the oldest segments until the rows fit, and then add as many future segments as possible.
         let fits = |first: usize, end: usize| self.rows(first, end).min <= room.height + 0.1;
         let first = (0..stored).find(|first| fits(*first, stored)).unwrap_or(stored);
         let end = (stored..=stored + self.coming.len()).rfind(|end| fits(first, *end)).unwrap_or(stored);
@@ -93,6 +103,8 @@ impl<'a> Listing<'a> {
         let older = self.older(first);
         let stretch = ((room.height - rows.preferred) / (end - first).max(1) as f32).clamp(0.0, STRETCH_MAX);
         let growth = rows.growth_in(room.height);
+
+        // A note counts the older segments and takes over their names.
         if older > 0 {
             let note = shapes::omitted("more-segments", Area { height: NOTE, ..room }, &[(older, "segment")]);
             let names = model.log.segments[..older]
@@ -103,6 +115,8 @@ impl<'a> Listing<'a> {
             picture.add(names.fold(note.named("closed", Tone::Dim), |note, name| note.named(name, Tone::Ink)));
             room = room.split_top(NOTE, 0.0).1;
         }
+
+        // A future segment gets only an outline. A stored segment has a title, a bar and its offset labels.
         for place in first..end {
             let padding = PADDING.at(growth);
             let area = Area { height: self.row(place).at(growth) + stretch, ..room };
@@ -149,7 +163,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) {
         };
         picture.add(gauge.item(Area { height: Gauge::HEIGHT, ..area }).inside(model.id()));
     }
-    if let Some(deadline) = waits::deletion(model, None).filter(|_| countdown > 0.0) {
+    if countdown > 0.0
+        && let Some(deadline) = waits::deletion(model, None)
+    {
         deadline.draw(picture, model, Area { height: countdown, ..below });
     }
 }

@@ -42,12 +42,11 @@ fn rows(body: Area) -> [Row; 3] {
     let total = body.height - 2.0 * gap;
     let (first, rest) = body.split_top(total * if total >= 240.0 { 0.29 } else { 0.33 }, gap);
     let (second, third) = rest.split_top(total * 0.335, gap);
-    [first, second, third].map(|row| match is_beside {
-        true => {
+    [first, second, third].map(|row| {
+        if is_beside {
             let (heading, content) = row.split_left(HEADING_WIDTH, gap::LARGE);
             Row { heading, content, wire_y: row.y - gap / 2.0 }
-        }
-        false => {
+        } else {
             let (heading, content) = row.split_top(19.0, if total >= 240.0 { 7.0 } else { 1.0 });
             Row { heading, content, wire_y: heading.bottom().midpoint(content.y) }
         }
@@ -57,24 +56,32 @@ fn rows(body: Area) -> [Row; 3] {
 pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area, target: Target, steps: u8) {
     let rows = rows(body);
     let search = Search::new(model, target);
+
+    // The first step picks the segment. If there is none, an explanation replaces the other steps.
     let chosen = draw_segments(picture, model, rows[0].content, search.as_ref());
     let (Some(search), Some(chosen)) = (search, chosen) else {
         picture.add(heading(model, rows[0], (1, target), None, true));
         return draw_miss(picture, &miss(model, target), rows[1].content.union(rows[2].content));
     };
+
+    // Steps that are not shown yet keep their heading and their space.
     for (step, row) in (1..=STEPS).zip(rows) {
         picture.add(heading(model, row, (step, target), Some(&search), step <= steps));
         if step > steps {
             picture.add(logs::reserved(&format!("later:{step}"), row.content, SEARCH, true));
         }
     }
+
+    // The wire leaves the chosen segment where it avoids the title of the second step.
     let clear = body.x + TITLE_WIDTH;
     let start = point(chosen.center().x.max(clear.min(chosen.right() - 12.0)), chosen.bottom());
     let turn = if start.x < clear { rows[1].heading.y.midpoint(start.y) } else { rows[1].wire_y };
     let mut way = vec![start];
+
+    // The second step searches the index. A lookup by timestamp also shows the offset index, if it fits.
     if steps >= 2 {
         let row = rows[1].content;
-        let second = search.position_entry().filter(|_| row.width >= BOTH_INDEXES_MIN);
+        let second = if row.width >= BOTH_INDEXES_MIN { search.position_entry() } else { None };
         let (right, left) = row.split_right(row.width / 4.0, gap::LARGE);
         let (area, remarks) = if second.is_some() { (left, Vec::new()) } else { (row, search.second_lookup()) };
         let mut entry = files::draw_index(picture, &search, area, remarks);
@@ -87,12 +94,16 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area, target: Target
             let link = Part::arrow([from, point(from.x, y), point(to.x, y), to], SEARCH, 2.0);
             picture.add(Item::new("wire:position").with(link).cause());
         }
+
+        // The third step scans the log from the position that the index gave.
         if steps == STEPS {
             let scan = files::draw_log(picture, &search, rows[2].content);
             way = wire(picture, 3, entry.at(0.5, 1.0), rows[2].wire_y, scan.first().copied().unwrap_or(start));
             way.extend(scan);
         }
     }
+
+    // The dot travels along the last step that is shown.
     let dot = Part::circle(way.pop().unwrap_or(start).offset(0.0, -1.0), 4.5).fill(SEARCH).stroke(Tone::Panel, 1.5);
     let dot = Item::new(format!("dot:{}", target.short())).with(dot);
     picture.add(dot.enters_from(start).via(way).floating());
@@ -116,6 +127,8 @@ fn draw_segments(picture: &mut Picture, model: &Model<'_>, area: Area, search: O
     let hidden = segments.len() - cards;
     let first = search.map_or(hidden, |search| search.place.saturating_sub(cards / 2).min(hidden));
     let slot = |place: usize| area.column(place, slots, if area.width >= 500.0 { 10.0 } else { gap::SMALL });
+
+    // The count comes first if older segments are hidden, and otherwise last.
     if hidden > 0 {
         let area = slot(if first > 0 { 0 } else { cards });
         let wordings = [count(hidden, "more segment"), format!("{hidden} more")];
@@ -157,6 +170,8 @@ fn heading(
         2 => ("Search its index", format!("Binary search: the last entry at or before {wanted}")),
         _ => ("Scan forward", format!("From there, skip {} to reach {wanted}", count(skipped, "batch"))),
     };
+
+    // The number and the title are larger beside the row than above it.
     let area = row.heading;
     let tone = if is_on { SEARCH } else { Tone::Faint };
     let is_beside = area.height > 40.0;
@@ -167,6 +182,8 @@ fn heading(
         .with(Part::circle(at, radius).fill(tone.shade(Shade::Text)))
         .with(Font::SMALL_BOLD.text(at, step.to_string()).middle().tone(Tone::Panel))
         .with(Font::bold(size).text(left, title).tone(if is_on { Tone::Ink } else { Tone::Faint }));
+
+    // Only a heading beside its row has room for the explanation. Otherwise the first step names the target.
     if is_on && is_beside {
         let fitting = ((area.height - 32.0) / 17.0) as usize;
         let lines = font::wrap(&detail, font_size::SMALL, Face::Sans, area.right() - left.x, fitting);
@@ -191,9 +208,10 @@ fn miss(model: &Model<'_>, target: Target) -> String {
         Target::Offset(_) => format!("Offset {} is not in this log.", target.short()),
         Target::Timestamp(_) => format!("There is no record at or after {}.", target.short()),
     };
-    match log.log_end_offset > log.local_log_start_offset {
-        true => format!("{missing} The disk contains {}.", offsets(log.local_log_start_offset, log.log_end_offset - 1)),
-        false => format!("{missing} There are no records on disk."),
+    if log.log_end_offset > log.local_log_start_offset {
+        format!("{missing} The disk contains {}.", offsets(log.local_log_start_offset, log.log_end_offset - 1))
+    } else {
+        format!("{missing} There are no records on disk.")
     }
 }
 

@@ -40,7 +40,8 @@ pub struct Model<'a> {
 }
 
 impl<'a> Replica<'a> {
-    /// The replica in focus, or the leader of the partition in focus, or else of the first partition that will hold records.
+    /// The replica in focus, or the leader of the partition in focus, or else of the first partition that will hold
+    /// records.
     pub fn pick(now: &'a Snapshot, last: &'a Snapshot, subject: &Subject) -> Option<Replica<'a>> {
         let focus = subject.focus.as_deref().unwrap_or_default();
         let (focus, wanted) = focus.split_once('@').map_or((focus, None), |(name, broker)| (name, broker.parse().ok()));
@@ -109,16 +110,22 @@ impl<'a> Model<'a> {
     /// The leaders of the other partitions that belong in the picture: those in focus that the run writes to.
     pub fn others(&self) -> Vec<Replica<'a>> {
         let subject = self.input.subject;
+        if !subject.options.shows_everything {
+            return Vec::new();
+        }
         let mut others = Vec::new();
         let focus = subject.focus.as_deref().filter(|focus| !focus.ends_with("@all"));
         let focus = focus.filter(|focus| focus.starts_with(&*self.log.topic));
-        let topics = self.run.snapshot.user_topics().filter(|_| subject.options.shows_everything);
+        let topics = self.run.snapshot.user_topics();
         let later = if self.input.shows_future { self.run.last } else { self.run.snapshot };
         for topic in topics.filter(|topic| focus.is_none_or(|focus| focus == &*topic.name)) {
             for partition in topic.partitions.iter().filter(|it| !std::ptr::eq(*it, self.replica.partition)) {
                 let end = later.partition(&topic.name, partition.partition).unwrap_or(partition).log_end_offset;
-                let broker = partition.leader.or(partition.replicas.first().copied()).filter(|_| end > 0);
-                others.extend(broker.map(|broker| Replica { topic, partition, broker }));
+                if end > 0
+                    && let Some(broker) = partition.leader.or(partition.replicas.first().copied())
+                {
+                    others.push(Replica { topic, partition, broker });
+                }
             }
         }
         others
@@ -204,8 +211,12 @@ impl<'a> Model<'a> {
 
     /// The timestamp of a segment's first batch, from which `segment.ms` counts.
     pub fn first_timestamp(&self, segment: &SegmentView) -> Option<i64> {
-        let indexed = segment.time_index.first().filter(|_| segment.batch_count > BATCHES_READ_MAX);
-        indexed.map(|entry| entry.0).or_else(|| Some(self.batches(segment.base_offset).first()?.max_timestamp))
+        if segment.batch_count > BATCHES_READ_MAX
+            && let Some(entry) = segment.time_index.first()
+        {
+            return Some(entry.0);
+        }
+        Some(self.batches(segment.base_offset).first()?.max_timestamp)
     }
 
     /// The smallest timestamp in a segment. Producers choose timestamps, so it need not be the first.
@@ -215,7 +226,7 @@ impl<'a> Model<'a> {
         }
         let oldest = |batch: &BatchInSegment| {
             let created = batch.records.iter().map(|(_, record)| record.create_time).min();
-            created.filter(|_| !batch.is_log_append_time).unwrap_or(batch.max_timestamp)
+            if batch.is_log_append_time { batch.max_timestamp } else { created.unwrap_or(batch.max_timestamp) }
         };
         self.batches(segment.base_offset).iter().map(oldest).min()
     }

@@ -29,6 +29,8 @@ pub struct Pin {
 pub fn within(model: &Model<'_>, offsets: Range<u64>) -> Vec<Pin> {
     let log = &model.log;
     let mut pins = Vec::new();
+
+    // The log start offset, the local log start offset and the cleaner point get a label once they have moved.
     let start = log.log_start_offset;
     let local = log.local_log_start_offset;
     let clean = log.clean_until;
@@ -42,6 +44,8 @@ pub fn within(model: &Model<'_>, offsets: Range<u64>) -> Vec<Pin> {
         let words = format!("{name} {}", grouped(offset));
         pins.extend(applies.then(|| Pin { id: id.to_owned(), label: words.clone(), words, offset, tone: Tone::Dim }));
     }
+
+    // Consumers are inserted in order of their positions. One that is below the log start offset is red.
     for (name, offset) in model.consumers().take(CONSUMERS_MAX) {
         let tone = if offset < start { Tone::Bad } else { Tone::Ink };
         let id = ItemId::consumer(name).to_string();

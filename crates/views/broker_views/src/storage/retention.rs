@@ -45,16 +45,20 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) {
     let has_pins = pins::are_expected(model);
     // In a static figure, give each segment a column. On a proportional axis, deleted segments would be out of view.
     let columns = subject.options.leaves_trails.then(|| Columns::new(model, &axis, body.width)).flatten();
+
+    // The countdown and the figures are drawn only if they leave enough height for the tiers.
     let tiers = if axis.is_tiered { 2 } else { 1 };
     let least = lanes_extent(model).min;
     let body = body.inset(0.0, (body.height - TIER_MAX * tiers as f32 - RULER - FIGURES - 20.0).max(0.0) / 2.0);
     let has_footer = body.height >= least.min(LANES_MIN) + waits::HEIGHT;
     let (footer, body) = body.split_bottom(if has_footer { waits::HEIGHT } else { 0.0 }, 0.0);
-    if let Some(deadline) = waits::deletion(model, due_ms(model, &axis)).filter(|_| has_footer) {
+    if has_footer && let Some(deadline) = waits::deletion(model, due_ms(model, &axis)) {
         deadline.draw(picture, model, footer);
     }
     let has_figures = subject.shows("figures") && body.height >= least + FIGURES + gap::LARGE;
     let (figures, rest) = if has_figures { body.split_bottom(FIGURES, gap::LARGE) } else { (body, body) };
+
+    // The disk is above remote storage, and both share the ruler below them.
     let (ruler, lanes) = rest.split_bottom(RULER, 0.0);
     let tier = |id, place| Tier::new(id, &axis, columns.as_ref(), lanes.row(place, tiers, gap::LARGE), has_pins);
     let disk = tier("disk", 0);
@@ -87,6 +91,8 @@ fn draw_tiers(picture: &mut Picture, model: &Model<'_>, axis: &Axis, disk: &Tier
         if axis.is_size { axis.size_words(log.segments.iter().map(|it| it.size_bytes).sum()) } else { String::new() };
     let name = format!("Broker {}'s disk", log.broker);
     disk.draw_lane(picture, [&name, &size, "Disk"], log.segments.len(), &model.id());
+
+    // Everything below the first offset of either tier has been deleted.
     let local = log.segments.first().map_or(0, |segment| segment.base_offset);
     let first = log.remote_segments.first().map_or(local, |(base_offset, _)| local.min(*base_offset));
     let deleted = first.checked_sub(1).map(|last| ("Deleted", 0, last));
@@ -104,6 +110,8 @@ fn draw_tiers(picture: &mut Picture, model: &Model<'_>, axis: &Axis, disk: &Tier
         None => disk.draw_gone(picture, deleted, Tone::Bad),
     }
     disk.draw_segments(picture, |_| None);
+
+    // An offset label points at the disk if the offset is still there, and otherwise at remote storage.
     let boundary = if remote.is_some() { local } else { 0 };
     for (tier, offsets) in [(Some(disk), boundary..u64::MAX), (remote, 0..boundary)] {
         if let Some((tier, row)) = tier.and_then(|tier| Some((tier, tier.pin_row?))) {
@@ -116,12 +124,22 @@ fn draw_tiers(picture: &mut Picture, model: &Model<'_>, axis: &Axis, disk: &Tier
 fn due_ms(model: &Model<'_>, axis: &Axis) -> Option<i64> {
     let limit = axis.local_limit?;
     let oldest = model.log.segments.first()?;
-    let aged = |limit: i64| oldest.largest_timestamp.filter(|_| limit >= 0).map(|newest| newest.saturating_add(limit));
-    match axis.is_size {
-        true if axis.local.first()?.newest >= limit.value as f64 => Some(model.now_ms()),
-        true => aged(model.number("retention.ms").filter(|_| model.is_about("retention.ms"))?),
+    let aged = |limit: i64| {
+        if limit >= 0 { oldest.largest_timestamp.map(|newest| newest.saturating_add(limit)) } else { None }
+    };
+    if !axis.is_size {
         // Skip the active segment with tiered storage, because a local segment is deleted only after it is uploaded.
-        false => aged(limit.value).filter(|_| !(axis.is_tiered && oldest.is_active)),
+        let awaits_upload = axis.is_tiered && oldest.is_active;
+        return if awaits_upload { None } else { aged(limit.value) };
+    }
+
+    // A segment that is within the size limit can still expire by time.
+    if axis.local.first()?.newest >= limit.value as f64 {
+        Some(model.now_ms())
+    } else if model.is_about("retention.ms") {
+        aged(model.number("retention.ms")?)
+    } else {
+        None
     }
 }
 
@@ -171,20 +189,26 @@ fn draw_figures(picture: &mut Picture, model: &Model<'_>, axis: &Axis, area: Are
         ("size", ["On the disk"; 2], axis.size_words(log.segments.iter().map(|segment| segment.size_bytes).sum()));
     let age = |millis: Option<i64>| millis.map_or("none".to_owned(), elapsed);
     let first = ("start", ["Log start offset", "Log start"], grouped(log.log_start_offset));
+
+    // Retention checks the newest record of the oldest segment, whose timestamp may be in the future.
     let newest = axis.local.first().filter(|span| span.last_offset.is_some()).map(|span| span.newest);
     let newest = newest.filter(|age| *age < 0.0).map_or(age(newest.map(|it| it as i64)), |it| axis.distance_words(it));
     let in_segment = if area.width >= 480.0 { "Newest in its segment" } else { "Newest in it" };
-    let figures = match () {
-        () if axis.is_size => [size, ("count", ["Segments"; 2], log.segments.len().to_string()), first],
-        () if axis.is_tiered => {
-            [size, ("local", ["First offset on the disk", "Disk start"], grouped(log.local_log_start_offset)), first]
-        }
-        () => [
+
+    // The figures depend on whether retention goes by size, by tier or by time.
+    let figures = if axis.is_size {
+        [size, ("count", ["Segments"; 2], log.segments.len().to_string()), first]
+    } else if axis.is_tiered {
+        [size, ("local", ["First offset on the disk", "Disk start"], grouped(log.local_log_start_offset)), first]
+    } else {
+        [
             ("oldest", ["Age of the oldest record", "Oldest record"], age(axis.oldest_ms())),
             ("newest", ["Age of the newest record in its segment", in_segment], newest),
             first,
-        ],
+        ]
     };
+
+    // Each figure has a column, with its value above its name.
     for (place, (id, names, value)) in figures.into_iter().enumerate() {
         let cell = area.column(place, 3, gap::MEDIUM);
         let size = if cell.width >= 150.0 { 22.0 } else { font_size::HEADING };
@@ -201,13 +225,17 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>) -> Claim {
     let oldest_ms = axis.oldest_ms();
     picture.fact("limit", axis.local_limit.map_or(-1, |limit| limit.value));
     picture.fact("oldest_ms", oldest_ms.unwrap_or(0));
-    if let Some(limit) = axis.local_limit.filter(|_| !axis.is_size) {
+    if !axis.is_size
+        && let Some(limit) = axis.local_limit
+    {
         // A segment's first record is kept until its last record has expired.
         let spans = axis.local.iter().filter(|span| span.last_offset.is_some());
         let longest = spans.map(|span| (span.oldest - span.newest) as i64).max().unwrap_or(0);
         picture.fact("lifetime", elapsed(limit.value.saturating_add(longest)));
     }
     picture.fact("remote_segments", log.remote_segments.len());
+
+    // The summary describes the segments, the limit and the start of the log.
     let remote =
         if axis.is_tiered { format!(" and {} in remote storage", log.remote_segments.len()) } else { String::new() };
     let limit = axis.local_limit.map_or("no retention limit".to_owned(), |limit| axis.limit_words(limit));

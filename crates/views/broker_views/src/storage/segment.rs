@@ -31,9 +31,11 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, segment: &SegmentView, are
     let inner = area.inset(if area.width >= 200.0 { 12.0 } else { 6.0 }, ((area.height - 35.0) / 2.0).clamp(0.0, 4.0));
     let (name, rest) = inner.split_top((inner.height * 0.3).clamp(16.0, 26.0), 0.0);
     let (bar, status) = rest.split_top(rest.height - if has_status { 25.0 } else { 1.0 }, 3.0);
-    let card = card(model, segment, area, role)
-        .with(file_name(name.at(0.0, 0.5), segment.base_offset, ".log", name.width))
-        .with_all(badge(segment, status, &[state_of(segment).0]).into_iter().filter(|_| has_status));
+    let mut card =
+        card(model, segment, area, role).with(file_name(name.at(0.0, 0.5), segment.base_offset, ".log", name.width));
+    if has_status {
+        card = card.with_all(badge(segment, status, &[state_of(segment).0]));
+    }
     picture.add(if is_chosen { card.named("chosen", SEARCH) } else { card });
     let fill = if is_chosen { SEARCH.shade(Shade::Soft) } else { Tone::Dim.shade(Shade::Tint) };
     let filled = Part::rect(bar, 6.0).fill(fill).opacity(segment.size_bytes.min(1) as f32);
@@ -108,6 +110,8 @@ pub fn name_files(picture: &mut Picture, segment: &SegmentView, mut room: Area, 
     }
     let names_all = role == Role::Plain || endings_width(segment) - gap::TIGHT <= room.width;
     let has_entries = room.width >= ENTRIES_MIN;
+
+    // The labels are placed from right to left, and those that do not fit are skipped.
     for (ending, entries) in indexes(segment).rev() {
         let entries = count(entries, "entry");
         let size = if has_entries { format!(" {entries}") } else { String::new() };

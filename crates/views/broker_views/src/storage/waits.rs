@@ -64,7 +64,10 @@ fn records_before(model: &Model<'_>, until: Time, topic: Option<&str>) -> u64 {
 
 /// The first append after `segment.ms` rolls the active segment.
 pub fn roll(model: &Model<'_>) -> Option<Deadline> {
-    let first = model.first_timestamp(model.log.segments.last().filter(|_| model.is_about("segment.ms"))?)?;
+    if !model.is_about("segment.ms") {
+        return None;
+    }
+    let first = model.first_timestamp(model.log.segments.last()?)?;
     let due = time(first.saturating_add(model.number("segment.ms")?).saturating_add(1));
     let rolled =
         model.run.future.iter().find(|event| model.replica.rolled(event).is_some()).map(|event| event.moment.time);
@@ -110,9 +113,11 @@ pub fn cleaning(model: &Model<'_>) -> Option<Deadline> {
         return None;
     }
     let schedule = Schedule::new(model.run, model.log.broker, model.input.now);
+    if schedule.config("log.cleaner.enable") == Some("false") {
+        return None;
+    }
     let wait = schedule.around(model.input.now, Duration::ZERO, schedule.duration("log.cleaner.backoff.ms"));
     Deadline::new(model, "cleaner", ("The cleaner runs", "Cleaned"), wait)
-        .filter(|_| schedule.config("log.cleaner.enable") != Some("false"))
 }
 
 /// The first cleaning after its delete horizon removes a tombstone.

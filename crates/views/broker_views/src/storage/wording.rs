@@ -8,9 +8,10 @@ const DAY_MS: i64 = 86_400_000;
 
 /// "offset 7", "offsets 0 to 20,479".
 pub fn offsets(first: u64, last: u64) -> String {
-    match first == last {
-        true => format!("offset {}", grouped(first)),
-        false => format!("offsets {} to {}", grouped(first), grouped(last)),
+    if first == last {
+        format!("offset {}", grouped(first))
+    } else {
+        format!("offsets {} to {}", grouped(first), grouped(last))
     }
 }
 

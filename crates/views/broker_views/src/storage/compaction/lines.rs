@@ -63,7 +63,8 @@ impl Lines {
                 self.widths.pop();
             } else {
                 self.widths.remove(0);
-                (self.start, self.next) = (self.start + 1, self.next - 1);
+                self.start += 1;
+                self.next -= 1;
             }
             self.breaks = breaks(&self.widths, self.room);
         }

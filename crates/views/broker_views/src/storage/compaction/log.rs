@@ -103,7 +103,10 @@ pub fn draw_slots(picture: &mut Picture, model: &Model<'_>, grid: Grid<'_>, slot
         picture.add(item.named(format!("offset:{offset}"), Tone::Ink).inside(model.id()));
         let newer = slots[place + 1..].iter().find(|other| other.key().is_some() && other.key() == slot.key());
         let is_replaced = slot.is_gap() && is_key_stored && offset >= model.log.log_start_offset;
-        if let Some(newer) = newer.filter(|_| grid.has_arcs && is_replaced) {
+        if grid.has_arcs
+            && is_replaced
+            && let Some(newer) = newer
+        {
             picture.add(arc(model, grid, slot, newer));
         }
     }
@@ -123,6 +126,8 @@ pub fn record(model: &Model<'_>, slot: &Slot, area: Area, size: f32, is_key_stor
     let marked = if value.parse::<i64>().is_ok() { format!("={value}") } else { value.to_owned() };
     let upper = Font::bold(size).fit(area.at(0.5, 0.27), &[key], area.width - 2.0).middle();
     let lower = Font::sans(size).fit(area.at(0.5, 0.73), &[&*marked, value], area.width - 2.0).middle();
+
+    // A gap stays in place. Anything that is stored drops in from above, and falls out when it is removed.
     let item = Item::new(format!("record:{offset}")).named(format!("record:{offset}"), tone);
     let item = match &slot.content {
         Content::Gap(known) => {

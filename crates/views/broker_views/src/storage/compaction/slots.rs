@@ -61,7 +61,7 @@ impl Slot {
     /// For a tombstone that the cleaner has seen, from when on it may be removed.
     pub fn delete_horizon(&self) -> Option<i64> {
         let Content::Record { delete_horizon, .. } = self.content else { return None };
-        delete_horizon.filter(|_| self.is_tombstone())
+        if self.is_tombstone() { delete_horizon } else { None }
     }
 
     pub fn is_tombstone(&self) -> bool {
@@ -80,21 +80,27 @@ pub fn newest(model: &Model<'_>) -> Vec<Slot> {
 
 /// One slot for each offset of `range`, which ends at the log end offset.
 pub fn read(model: &Model<'_>, range: Range<u64>) -> Vec<Slot> {
+    // Every offset starts as a gap. Each of the following steps overwrites what it knows more about.
     let mut slots: Vec<Slot> = range.clone().map(|offset| Slot { offset, content: Content::Gap(None) }).collect();
     let mut put = |offset: u64, content: Content| {
         if range.contains(&offset) {
             slots[(offset - range.start) as usize].content = content;
         }
     };
+
+    // The scenario has the keys and values of preloaded records, even if they were removed since.
     let topic = model.run.scenario.topics.iter().filter(|topic| topic.name == *model.log.topic);
     for preload in topic.flat_map(|topic| &topic.preloads).filter(|it| it.partition == model.log.partition) {
         let keys = range.clone().filter_map(|offset| Some((offset, preload.keys.get(usize::try_from(offset).ok()?)?)));
         for (offset, key) in keys {
             let value = preload.values.get(offset as usize % preload.values.len().max(1));
-            let value = value.filter(|_| !preload.tombstones.contains(&offset)).map_or("null", String::as_str);
+            let is_tombstone = preload.tombstones.contains(&offset);
+            let value = if is_tombstone { "null" } else { value.map_or("null", String::as_str) };
             put(offset, Content::Gap(Some((key.clone(), value.to_owned()))));
         }
     }
+
+    // Recent append events have the keys and values of the other removed records.
     let past = model.run.past;
     for event in &past[past.len().saturating_sub(EVENTS_SEARCHED_MAX)..] {
         if let EventKind::BatchAppended { batch, base_offset, .. } = &event.kind
@@ -107,6 +113,8 @@ pub fn read(model: &Model<'_>, range: Range<u64>) -> Vec<Slot> {
             }
         }
     }
+
+    // The batches that are still on the disk replace their gaps.
     let segments = model.log.segments.iter().filter(|it| it.last_offset.is_some_and(|last| last >= range.start));
     let batches = segments.flat_map(|segment| model.batches(segment.base_offset));
     for batch in batches.filter(|batch| batch.last_offset >= range.start && batch.count > 0) {

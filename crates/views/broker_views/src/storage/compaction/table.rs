@@ -31,7 +31,9 @@ impl<'a> Table<'a> {
     /// Returns the table that the consumer has built if the optional `table` layer was requested. Otherwise, returns a
     /// table of the latest values in the log.
     pub fn shown(model: &Model<'a>, slots: &'a [Slot]) -> Table<'a> {
-        if let Some((name, _)) = model.consumer().filter(|_| model.input.subject.names_layer("table")) {
+        if model.input.subject.names_layer("table")
+            && let Some((name, _)) = model.consumer()
+        {
             return Table { owner: Some(name), ..Table::received(model, slots) };
         }
         let mut table = Table::default();
@@ -103,6 +105,8 @@ impl<'a> Table<'a> {
         if self.rows_height(model).is_some_and(|height| height <= area.height + 0.1) {
             return self.draw_rows(picture, model, first);
         }
+
+        // Without a row for each key, the table is a title followed by pills. A consumer's table also has a button.
         let mut id = "latest";
         let mut label = LATEST.to_owned();
         let mut title = Font::SMALL_BOLD.left(first, &[latest_title(model)]);
@@ -121,10 +125,14 @@ impl<'a> Table<'a> {
             );
             first.width = if is_below { first.width } else { rest.width };
         }
+
+        // The pills start after the title, or on the next line if the title has a line of its own.
         let mut last = Area { width: if is_below { first.width } else { title.width() }, ..first };
         picture.add(
             Item::new(id).with(Part::rect(area, 8.0)).with(title).named(id, Tone::Ink).label(label).inside(model.id()),
         );
+
+        // The keys that do not fit are counted after the last pill.
         for (nth, (place, (key, (value, _)))) in
             self.places(first, last.width).into_iter().zip(&self.values).enumerate()
         {

@@ -16,6 +16,8 @@ type Zone = (&'static str, u64, Tone, [&'static str; 3]);
 fn zones(model: &Model<'_>) -> Vec<Zone> {
     let log = &model.log;
     let end = model.log.log_end_offset + 1;
+
+    // Any log can have a deleted zone, but only a compacted log has the other zones.
     let deleted = match model.deletions().last() {
         Some((_, DeleteReason::Time | DeleteReason::Size)) => "Deleted by retention",
         _ => "Below the log start offset",
@@ -24,8 +26,12 @@ fn zones(model: &Model<'_>) -> Vec<Zone> {
     if !model.has_policy("compact") {
         return vec![deleted, ("untouched", end, Tone::Dim, ["Not compacted", "", ""])];
     }
+
+    // The cleaner stops at the active segment, or at the first open transaction.
     let active = log.segments.last().map_or(0, |segment| segment.base_offset);
     let stable = log.producers.iter().filter_map(|producer| producer.transaction_start).fold(active, u64::min);
+
+    // It also stops at the first dirty segment that is newer than `min.compaction.lag.ms`.
     let lag = model.number("min.compaction.lag.ms").unwrap_or(0);
     let mut dirty = log.segments.iter().filter(|it| lag > 0 && it.base_offset >= log.clean_until);
     let young = dirty.find(|it| it.largest_timestamp > Some(model.now_ms().saturating_sub(lag)));

@@ -46,16 +46,22 @@ impl<'a> Bars<'a> {
             records = segment.record_count.max(records);
             batches.push(own);
         }
+
+        // All bars share one scale, which includes `segment.bytes` unless the segments are far smaller.
         let limit = model.number("segment.bytes").map(i64::unsigned_abs).filter(|limit| *limit <= largest * 4);
         let scale = match limit {
             Some(limit) => (width - NEXT) / limit.max(largest) as f32,
             None => (width - NEXT).min(records as f32 * RECORD_WIDTH_MAX) / largest as f32,
         };
+
+        // A segment shows its batches only if each is wide enough for its offset.
         for own in &mut batches {
             if own.iter().any(|batch| batch.size_bytes as f32 * scale < number_width(batch)) {
                 own.clear();
             }
         }
+
+        // The bars grow taller for the titles of batches and for a second line of text.
         let all = || batches.iter().flatten();
         let has_frames = all().any(|batch| batch.count > 1 || batch.codec != Codec::None);
         let has_words = model.log.log_start_offset > 0 || all().any(|batch| !batch.records.is_empty());
@@ -81,9 +87,13 @@ impl<'a> Bars<'a> {
         let segment = &self.segments[place];
         let (filled, rest) = bar.split_left(segment.size_bytes as f32 * self.scale, 2.0);
         let (next, rest) = rest.split_left(if segment.is_active { NEXT - 2.0 } else { 0.0 }, 0.0);
+
+        // The background shows `segment.bytes`, if that fits in the picture.
         let capacity = Area { width: self.capacity.unwrap_or(0.0), ..bar };
         let mut item = Item::new(format!("bytes:{}", segment.base_offset))
             .with(Part::rect(capacity, 4.0).fill(Tone::Ink.shade(Shade::Wash)));
+
+        // If the batches are too narrow to draw, one bar stands for the whole segment.
         if self.batches[place].is_empty() {
             let (deleted, live) = filled.split_left(self.x(place, model.log.log_start_offset, 0.0), 0.0);
             let room = if caption(model, segment, bar).width() + 8.0 <= filled.width || filled.width > rest.width {
@@ -97,11 +107,15 @@ impl<'a> Bars<'a> {
                 .with(caption(model, segment, room));
         }
         picture.add(item);
+
+        // Otherwise each batch is drawn at its byte position.
         for batch in &self.batches[place] {
             let x = bar.x + batch.position as f32 * self.scale;
             let width = batch.size_bytes as f32 * self.scale;
             self.draw_batch(picture, model, batch, Area { x, width, ..bar });
         }
+
+        // A dashed box marks where the next batch will be appended.
         if segment.is_active {
             let word = Font::SMALL_BOLD.text(next.center(), "Next").middle().tone(ACTIVE);
             picture
@@ -113,6 +127,8 @@ impl<'a> Bars<'a> {
         let first = batch.base_offset;
         let last = batch.last_offset;
         let mut item = Item::new(format!("batch:{first}")).with(Part::rect(area, 4.0));
+
+        // A frame with a title takes its room from the records inside it.
         if self.has_frames && area.height >= 2.0 * TITLE {
             let frame = Part::rect(area.inset(1.5, 0.0), 6.0);
             let title = area.split_top(TITLE, 0.0).0;
@@ -129,6 +145,8 @@ impl<'a> Bars<'a> {
             area = area.inset(3.5, 3.0).split_top(TITLE - 3.0, 0.0).1;
         }
         picture.add(item.on_click(Query::offset(first).action()));
+
+        // Records get their own cells only if the batch has no gaps and every offset fits.
         let cells = (last + 1 - first) as usize;
         if cells != batch.count as usize || area.width < cells as f32 * number_width(batch) {
             return picture.add(records(model, batch, (first, last), area));
@@ -164,7 +182,8 @@ fn records(model: &Model<'_>, batch: &BatchInSegment, (first, last): (u64, u64),
         Some(_) => (Tone::Bad.shade(Shade::Soft), "abort"),
         None => (DATA.shade(Shade::Soft), key.unwrap_or_default()),
     };
-    let pair = record.and_then(|it| it.value.as_deref()).filter(|_| key == Some(word)).map(|it| format!("{word}={it}"));
+    let value = if key == Some(word) { record.and_then(|it| it.value.as_deref()) } else { None };
+    let pair = value.map(|it| format!("{word}={it}"));
     let wordings = [pair.as_deref().unwrap_or(word), word];
     let room = if area.height >= 30.0 { area.width - 2.0 } else { 0.0 };
     let lower = line(area.center().offset(0.0, 7.5), &wordings, Font::SMALL, room);

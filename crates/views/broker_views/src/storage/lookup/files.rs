@@ -74,6 +74,8 @@ pub fn draw_index(picture: &mut Picture, search: &Search<'_>, area: Area, remark
     };
     let wordings = [remarks, vec![whole, ratio, size]].concat();
     let mut funnel = Item::new("search").named("search", SEARCH).label(&wordings[0]).inside("step:2");
+
+    // A large index shows the rounds of its binary search beside the entries, if there is room.
     if cells.width >= 540.0 && entries > ENTRIES_FEW {
         let room;
         (room, cells) = cells.split_left(cells.width * 0.36, 34.0);
@@ -89,6 +91,8 @@ pub fn draw_index(picture: &mut Picture, search: &Search<'_>, area: Area, remark
     let remark = title.map(|title| draw_name(picture, search, &ending, title, column(chosen).center().x));
     funnel = funnel.with_all(remark.map(|row| note(row.at(1.0, 0.5), &wordings, row.width).end()));
     picture.add(if funnel.parts.is_empty() { funnel.with(Part::rect(cells, 8.0)) } else { funnel });
+
+    // The chosen entry is drawn between its neighbors. Without an entry, the scan starts at byte 0.
     for place in 0..slots {
         let entry =
             (search.entry.map_or(0, |entry| entry + 1) + place).checked_sub(chosen + 1).filter(|it| *it < entries);
@@ -150,6 +154,8 @@ pub fn draw_log(picture: &mut Picture, search: &Search<'_>, area: Area) -> Vec<P
     let (cells, title) = open(picture, ".log", area, HOP - 4.0);
     let widest = Font::SMALL.width(&format!("byte {}", grouped(search.segment.size_bytes))) + 14.0;
     let slots = ((cells.width / widest) as usize).clamp(4, CELLS_MAX);
+
+    // Each batch gets a cell that shows whether the scan skipped it, found the target in it, or never read it.
     let mut tops = Vec::new();
     for (column, place) in shown_batches(search, slots).into_iter().enumerate() {
         let area = cells.column(column, slots, gap::SMALL);
@@ -161,9 +167,10 @@ pub fn draw_log(picture: &mut Picture, search: &Search<'_>, area: Area) -> Vec<P
         let item = match place.map(|place| &search.batches[place]) {
             Some(batch) => {
                 let [first, last, byte] = [batch.base_offset, batch.last_offset, batch.position].map(grouped);
-                let range = match first == last {
-                    true => [format!("Offset {first}"), first.clone()],
-                    false => [format!("{first}–{last}"), format!("{first}…")],
+                let range = if first == last {
+                    [format!("Offset {first}"), first.clone()]
+                } else {
+                    [format!("{first}–{last}"), format!("{first}…")]
                 };
                 let compared = match search.target {
                     Target::Offset(_) => format!("byte {byte}"),
@@ -181,6 +188,8 @@ pub fn draw_log(picture: &mut Picture, search: &Search<'_>, area: Area) -> Vec<P
         tops.extend(name.map(|_| area.at(0.5, 0.0).offset(0.0, -1.0)));
         picture.add(name.into_iter().fold(item.inside("step:3"), |item, (_, name)| item.named(name, SEARCH)));
     }
+
+    // The scan hops from one batch that it reads to the next.
     let rise = (cells.y - title.map_or(area.y, Area::bottom) - 2.0).min(HOP) * 1.3;
     let hop = |pair: &[Point]| {
         let from = pair[0].offset(10.0, 0.0);
@@ -188,10 +197,13 @@ pub fn draw_log(picture: &mut Picture, search: &Search<'_>, area: Area) -> Vec<P
         curve([from, from.toward(to, 0.25).offset(0.0, -rise), from.toward(to, 0.75).offset(0.0, -rise), to])
     };
     let hops: Vec<Vec<Point>> = tops.windows(2).map(hop).collect();
+
+    // The title has the file's name and the result. The hops get arrows only if there is room above the cells.
     let remark = title.zip(tops.first()).map(|(title, top)| draw_name(picture, search, ".log", title, top.x));
     let result = [format!("Found offset {}", grouped(search.offset)), format!("Offset {}", grouped(search.offset))];
     let result = remark.map(|row| line(row.at(1.0, 0.5), &result, Font::BODY_BOLD, row.width).end().tone(SEARCH));
-    let arrows = hops.iter().filter(|_| rise >= 10.0).map(|hop| Part::arrow(hop.clone(), SEARCH, 1.75));
+    let drawn_hops = if rise >= 10.0 { &hops[..] } else { &[] };
+    let arrows = drawn_hops.iter().map(|hop| Part::arrow(hop.clone(), SEARCH, 1.75));
     picture.add(Item::new("hops").with_all(arrows).with_all(result));
     tops.first().copied().into_iter().chain(hops.concat()).chain(tops.last().copied()).collect()
 }

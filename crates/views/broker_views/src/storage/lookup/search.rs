@@ -145,6 +145,8 @@ impl<'a> Search<'a> {
         let offset = self.offset;
         let start = self.batches[self.first].position;
         let byte = self.batches[self.found].position;
+
+        // The facts cover the whole lookup, however many steps are shown.
         picture.fact("target", self.target.short());
         picture.fact("offset", grouped(self.offset));
         picture.fact("segment", grouped(self.segment.base_offset));
@@ -155,6 +157,8 @@ impl<'a> Search<'a> {
         picture.fact("skipped", self.found - self.first);
         picture.fact("longest_scan", units::bytes(self.longest_scan()));
         picture.fact("byte", grouped(byte));
+
+        // The summary has one sentence for each step that is shown, and the claim is that of the last one.
         let noun = if let Target::Offset(_) = self.target { "offset" } else { "the first record at or after" };
         let skipped = count(self.found - self.first, "batch");
         let sentences = [

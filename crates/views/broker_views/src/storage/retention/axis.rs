@@ -58,7 +58,9 @@ impl Axis {
             Some(Limit { config, value })
         };
         let is_tiered = model.is_tiered();
-        let by_size = limit("retention.bytes").filter(|_| !is_tiered);
+
+        // The axis counts bytes if the topic has a size limit and is not tiered.
+        let by_size = if is_tiered { None } else { limit("retention.bytes") };
         let by_time = limit("retention.ms");
         // -2, the default, stands for `retention.ms`.
         let has_own = is_tiered && model.number("local.retention.ms") != Some(-2);
@@ -69,10 +71,12 @@ impl Axis {
             local: local_spans(model, by_size.is_some()),
             remote: remote_spans(model),
             local_limit: by_size.or(if has_own { limit("local.retention.ms") } else { by_time }),
-            remote_limit: by_time.filter(|_| is_tiered),
+            remote_limit: if is_tiered { by_time } else { None },
             far: 1.0,
             near: 0.0,
         };
+
+        // The axis must span every segment, and leave room beyond the limit.
         let spans = axis.local.iter().chain(&axis.remote);
         let (oldest, newest) = spans.fold((1.0, 0.0), |(far, near), it| (it.oldest.max(far), it.newest.min(near)));
         (axis.far, axis.near) = match by_size {
@@ -92,8 +96,11 @@ impl Axis {
 
     /// The age of the oldest record, on an axis of time.
     pub fn oldest_ms(&self) -> Option<i64> {
+        if self.is_size {
+            return None;
+        }
         let oldest = self.remote.iter().chain(&self.local).find(|span| span.last_offset.is_some());
-        oldest.filter(|_| !self.is_size).map(|span| span.oldest as i64)
+        oldest.map(|span| span.oldest as i64)
     }
 
     /// The place of a distance, from 0 at the left end to 1 at the right.
@@ -115,10 +122,12 @@ impl Axis {
 
     /// "8.0 d ago", "500 MB from the end".
     pub fn distance_words(&self, distance: f64) -> String {
-        match () {
-            () if self.is_size => format!("{} from the end", self.size_words(distance as u64)),
-            () if distance < 0.0 => format!("{} ahead", elapsed(-distance as i64)),
-            () => format!("{} ago", elapsed(distance as i64)),
+        if self.is_size {
+            format!("{} from the end", self.size_words(distance as u64))
+        } else if distance < 0.0 {
+            format!("{} ahead", elapsed(-distance as i64))
+        } else {
+            format!("{} ago", elapsed(distance as i64))
         }
     }
 }
@@ -134,7 +143,7 @@ fn reach(model: &Model<'_>, limit: Option<Limit>, ahead: f64) -> f64 {
     let is_changed = model.run.events().any(|event| {
         matches!(&event.kind, EventKind::ConfigChanged { name, .. } if &**name == "segment.ms" && event.moment.time.0 > 0)
     });
-    let open = model.number("segment.ms").filter(|_| !is_changed).map_or(run, |millis| millis as f64);
+    let open = if is_changed { run } else { model.number("segment.ms").map_or(run, |millis| millis as f64) };
     (limit * 1.6).max((limit + open).min(run)).max(limit + ahead) * 1.01
 }
 
@@ -153,9 +162,10 @@ fn local_spans(model: &Model<'_>, is_size: bool) -> Vec<Span> {
     let age = |timestamp: Option<i64>| timestamp.map_or(0.0, |timestamp| model.now_ms() as f64 - timestamp as f64);
     let mut behind = 0.0;
     let span = |segment: &SegmentView| {
-        let (oldest, newest) = match is_size {
-            true => (behind + segment.size_bytes as f64, behind),
-            false => (age(model.oldest_timestamp(segment)), age(segment.largest_timestamp)),
+        let (oldest, newest) = if is_size {
+            (behind + segment.size_bytes as f64, behind)
+        } else {
+            (age(model.oldest_timestamp(segment)), age(segment.largest_timestamp))
         };
         behind += segment.size_bytes as f64;
         let SegmentView { base_offset, last_offset, is_active, .. } = *segment;

@@ -85,6 +85,7 @@ impl Columns {
 
     /// Draws the value that retention checks for each segment: its size, or the age of its newest record.
     pub fn ruler(&self, axis: &Axis, row: Area) -> Item {
+        // Long ages share one unit, so that the columns are easy to compare.
         let scale = self.spans[0].oldest.min(axis.local_limit.map_or(f64::MAX, |limit| limit.value as f64)) * 1_000.0;
         let unit = [(units::DAY, "d"), (units::HOUR, "h")].into_iter().find(|(unit, _)| scale as u64 >= 2 * unit);
         let measure = |area: Area, distance: f64| {
@@ -93,21 +94,27 @@ impl Columns {
                 (age, Some((unit, name))) => format!("{} {name}", units::decimal(age, unit, 1)),
                 (age, None) => units::short_duration(age),
             };
-            let wordings = match () {
-                () if axis.is_size => vec![axis.size_words(distance as u64)],
-                () if area.width >= 130.0 => vec![format!("Newest: {age} old"), age],
-                () => vec![format!("Newest: {age}"), age],
+            let wordings = if axis.is_size {
+                vec![axis.size_words(distance as u64)]
+            } else if area.width >= 130.0 {
+                vec![format!("Newest: {age} old"), age]
+            } else {
+                vec![format!("Newest: {age}"), age]
             };
             note(area.at(0.5, 0.6), &wordings, area.width + gap::SMALL).middle()
         };
         let distance = |span: &Span| if axis.is_size { span.oldest - span.newest } else { span.newest };
         let kept = self.spans.iter().filter(|span| span.last_offset.is_some());
-        let deleted = self.deleted(row).filter(|_| !axis.is_size);
+
+        // Only the age of a deleted segment is known, not its size.
+        let deleted = self
+            .deleted(row)
+            .filter_map(|(gone, area)| if axis.is_size { None } else { Some(measure(area, gone.age_ms? as f64)) });
         // Overlap the segments by a pixel, so that no annotations are inserted between them and the ruler.
         Item::new("ruler")
             .with(Part::rect(Area { y: row.y - 1.0, height: row.height + 1.0, ..row }, 0.0))
             .with_all(kept.map(|span| measure(self.area(span, row), distance(span))))
-            .with_all(deleted.filter_map(|(gone, area)| Some(measure(area, gone.age_ms? as f64))))
+            .with_all(deleted)
     }
 }
 

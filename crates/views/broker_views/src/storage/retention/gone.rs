@@ -17,13 +17,13 @@ pub fn below(model: &Model<'_>, mut end: u64, most: usize) -> Vec<DeletedSegment
     let mut gone = Vec::new();
     let mut bases = model.deletions().into_iter().map(|(base_offset, _)| base_offset);
     while let Some(last) = end.checked_sub(1) {
-        let first = bases.rfind(|base| *base < end).filter(|_| gone.len() + 1 < most).unwrap_or(0);
+        // The last entry that is allowed covers all remaining offsets.
+        let is_last_entry = gone.len() + 1 >= most;
+        let first = if is_last_entry { 0 } else { bases.rfind(|base| *base < end).unwrap_or(0) };
         // The age is unknown in a compacted topic, because the cleaner may have removed the segment's last record.
-        let written = timestamp(model, last).filter(|_| !model.has_policy("compact"));
-        gone.insert(
-            0,
-            DeletedSegment { first, last, age_ms: written.map(|written| model.now_ms().saturating_sub(written)) },
-        );
+        let written = if model.has_policy("compact") { None } else { timestamp(model, last) };
+        let age_ms = written.map(|written| model.now_ms().saturating_sub(written));
+        gone.insert(0, DeletedSegment { first, last, age_ms });
         end = first;
     }
     gone

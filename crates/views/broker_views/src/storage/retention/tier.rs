@@ -95,6 +95,7 @@ impl<'a> Tier<'a> {
 
     /// The lane, the zone past the limit, and the limit's line.
     pub fn draw_lane(&self, picture: &mut Picture, [name, remark, short]: [&str; 3], total: usize, parent: &str) {
+        // If some segments do not fit, the title says so instead of giving the remark.
         let title = &match self.boxes.len() {
             shown if shown < total => {
                 vec![format!("{name} (newest {shown} of {total})"), format!("{shown} of {total}")]
@@ -102,6 +103,8 @@ impl<'a> Tier<'a> {
             _ if remark.is_empty() => vec![name.to_owned(), short.to_owned()],
             _ => vec![format!("{name} ({remark})"), name.to_owned(), short.to_owned()],
         };
+
+        // The limit's label is above its line, and the title goes on a side of it that has room.
         let area = self.area;
         let x = self.limit_x();
         let is_in_view = self.limit_in_view().is_some();
@@ -110,16 +113,21 @@ impl<'a> Tier<'a> {
         let pill = Pill::near(if is_in_view { x } else { heading.right() }, heading.inset(0.0, 3.0), &[&words]).area;
         let before = pill.x - heading.x;
         let after = heading.right() - pill.right();
-        let name = match before >= after || before >= 170.0 {
-            true => line(heading.at(0.0, 0.55), title, Font::BODY_BOLD, before - 4.0),
-            false => line(heading.at(1.0, 0.55), title, Font::BODY_BOLD, after - 4.0).end(),
+        let name = if before >= after || before >= 170.0 {
+            line(heading.at(0.0, 0.55), title, Font::BODY_BOLD, before - 4.0)
+        } else {
+            line(heading.at(1.0, 0.55), title, Font::BODY_BOLD, after - 4.0).end()
         };
+
+        // The part of the lane that is past the limit is tinted.
         let past = area.split_left(if is_in_view { x - area.x } else { 0.0 }, 0.0).0;
         let lane = Item::new(self.id)
             .omitting((total - self.boxes.len()) as u64, "segment")
             .with(marks::lane(area))
             .with(Part::rect(past, 10.0).fill(self.past_tone().shade(Shade::Wash)));
         picture.add(lane.with(name).named(self.id, Tone::Ink).label(&title[0]).inside(parent));
+
+        // A limit that is out of view keeps its label, but has no line.
         let tone = if is_in_view { self.past_tone() } else { Tone::Dim };
         let mut limit =
             Item::new(format!("limit:{}", self.id)).with_all(marks::pill(pill, &words, 12.0, tone, is_in_view));
@@ -136,12 +144,16 @@ impl<'a> Tier<'a> {
         let first = self.boxes.first().map_or(self.track.right(), |(_, area)| area.x);
         let end = if self.columns.is_some() { first - 2.0 } else { first.min(self.limit_x()) };
         let area = self.track.split_left((end - self.track.x - 6.0).max(0.0), 0.0).0;
-        let Some((word, first, last)) = gone.filter(|_| area.width >= 16.0) else {
+        let gone = if area.width >= 16.0 { gone } else { None };
+        let Some((word, first, last)) = gone else {
             return logs::keep_name(picture, "deleted", area, tone);
         };
         let id = if self.id == "disk" { "deleted" } else { "deleted:remote" };
         let is_last_tier = self.id == "remote" || !self.axis.is_tiered;
-        let Some(columns) = self.columns.filter(|_| is_last_tier) else {
+
+        // Only the tier from which records leave the log has a column for each deleted segment.
+        let columns = if is_last_tier { self.columns } else { None };
+        let Some(columns) = columns else {
             return picture.add(self.outline(id, (word, first, last), area, tone));
         };
         for (gone, area) in columns.deleted(self.track) {
@@ -190,6 +202,8 @@ impl<'a> Tier<'a> {
     /// A box with a bar from its oldest to its newest record, red where that is past the limit.
     fn segment(&self, span: &Span, area: Area) -> Item {
         let (tone, width) = if span.is_active { (ACTIVE, 1.75) } else { (Tone::Faint, 1.0) };
+
+        // On a proportional axis, the bar starts at the oldest record even if the box is wider.
         let row = bar(area);
         let start = match span.last_offset {
             None => row.right(),
@@ -197,13 +211,19 @@ impl<'a> Tier<'a> {
             Some(_) => self.x(span.oldest).min(row.right() - 8.0),
         };
         let records = row.split_right(row.right() - start.max(row.x), 0.0).0;
+
+        // The hatched part is past the limit or below the log start offset.
         let is_past = |distance: f64| self.limit.is_some_and(|limit| distance > limit.value as f64);
-        let past = match () {
-            () if is_past(span.newest) => records.width,
-            () if is_past(span.oldest) => (self.limit_x() - records.x).clamp(0.0, records.width),
-            () => 0.0,
+        let past = if is_past(span.newest) {
+            records.width
+        } else if is_past(span.oldest) {
+            (self.limit_x() - records.x).clamp(0.0, records.width)
+        } else {
+            0.0
         };
         let past = records.split_left(past.max(records.width * span.share_below(self.axis.log_start_offset)), 0.0).0;
+
+        // The name and the offset range each have several wordings, longest first.
         let base = grouped(span.base_offset);
         let contents = span.last_offset.map_or("empty".to_owned(), |last| offsets(span.base_offset, last));
         let range = contents.trim_start_matches("offsets ");
@@ -215,6 +235,8 @@ impl<'a> Tier<'a> {
             if self.columns.is_some() && area.height >= 56.0 { "Segment".to_owned() } else { base.clone() },
             base,
         ];
+
+        // The name is above the bar, and a tall box also has the offset range below it.
         let inset = (area.width * 0.08).min(10.0);
         let at = |share: f32| point(area.x + inset, area.y + area.height * share);
         let room = area.width - inset - 1.0;
