@@ -92,11 +92,16 @@ impl Countdown<'_> {
         let fits = |skip: &Control| (is_stacked || rest.width >= 230.0) && skip.natural_width() <= rest.width;
         let skip = self.skip(input, tr!("Skip ahead")).filter(fits).or_else(|| self.skip(input, tr!("Skip")));
         let width = skip.as_ref().map_or(0.0, Control::natural_width);
-        let (button, line) = match is_stacked && skip.is_some() {
-            true => Area::around(rest.center(), rest.width, 42.0).split_bottom(24.0, 0.0),
-            false => Area::around(rest.center(), rest.width, rest.height.min(26.0)).split_right(width, gap::TIGHT),
+        let (button, line) = if is_stacked && skip.is_some() {
+            Area::around(rest.center(), rest.width, 42.0).split_bottom(24.0, 0.0)
+        } else {
+            Area::around(rest.center(), rest.width, rest.height.min(26.0)).split_right(width, gap::TIGHT)
         };
-        picture.controls.extend(skip.filter(|_| width <= rest.width).map(|skip| skip.at(Area { width, ..button })));
+        if width <= rest.width
+            && let Some(skip) = skip
+        {
+            picture.controls.push(skip.at(Area { width, ..button }));
+        }
         picture.add(self.item(input.now, ring, line));
     }
 

@@ -43,12 +43,14 @@ struct Rows {
 impl Rows {
     fn new(subject: &Subject, size: Size, has_switches: bool, keeps_detail: bool) -> Rows {
         let has_own_row = size.is_narrow() && size.height >= SWITCH_ROW_FROM && has_switches;
-        let (padding, lines) = match () {
-            () if size.height < TWO_LINES_FROM && !keeps_detail => (0.0, 28.0),
-            () if size.is_narrow() || size.height < SWITCH_ROW_FROM => (0.0, 44.0),
-            () => (8.0, 44.0),
+        let (padding, lines) = if size.height < TWO_LINES_FROM && !keeps_detail {
+            (0.0, 28.0)
+        } else if size.is_narrow() || size.height < SWITCH_ROW_FROM {
+            (0.0, 44.0)
+        } else {
+            (8.0, 44.0)
         };
-        let blank = blank_height(subject).filter(|_| subject.options.hides_outcome);
+        let blank = if subject.options.hides_outcome { blank_height(subject) } else { None };
         let height = blank.unwrap_or(padding + lines + if has_own_row { SWITCH_HEIGHT + 6.0 } else { 0.0 });
         Rows { padding, lines, has_own_row, blank, height }
     }
@@ -73,26 +75,34 @@ pub fn above(
     layers: &[&str],
     body: &dyn Fn(&Input<'_>) -> (Picture, Outcome),
 ) -> Picture {
+    // The header's height depends on whether it has switches. A blank header shows none.
     switches.extend(details(input, layers));
     let size = input.size;
     let Rows { padding, lines, has_own_row, blank, height } =
         Rows::new(input.subject, size, !switches.is_empty(), input.subject.options.keeps_detail);
-    switches.retain(|_| blank.is_none());
+    if blank.is_some() {
+        switches.clear();
+    }
+
+    // Draw the view in the remaining space, and move it below the header.
     let (mut picture, outcome) = body(&Input { size: Size::new(size.width, size.height - height), ..*input });
     picture.size = size;
     picture.items =
         picture.items.into_iter().map(|item| Rc::new(Rc::unwrap_or_clone(item).moved(0.0, height))).collect();
     let below = std::mem::take(&mut picture.controls);
 
+    // The switches get their own row, or share the text's lines and leave a width of `keep` for the text.
     let whole = Area::new(0.0, padding, size.width, lines).inset(if size.is_narrow() { 10.0 } else { 20.0 }, 0.0);
     let (mut line, mut detail) = whole.split_top(28.0, 0.0);
-    let (row, keep) = match () {
-        () if has_own_row => (Area { y: whole.bottom() + 4.0, height: SWITCH_HEIGHT, ..whole }, 0.0),
-        () if size.is_narrow() || detail.height == 0.0 => {
-            (Area { y: line.y + 2.0, height: 26.0, ..line }, whole.width * 0.6)
-        }
-        () => (whole.inset(0.0, (lines - SWITCH_HEIGHT) / 2.0), (whole.width * 0.42).max(280.0)),
+    let (row, keep) = if has_own_row {
+        (Area { y: whole.bottom() + 4.0, height: SWITCH_HEIGHT, ..whole }, 0.0)
+    } else if size.is_narrow() || detail.height == 0.0 {
+        (Area { y: line.y + 2.0, height: 26.0, ..line }, whole.width * 0.6)
+    } else {
+        (whole.inset(0.0, (lines - SWITCH_HEIGHT) / 2.0), (whole.width * 0.42).max(280.0))
     };
+
+    // Place the switches, and shorten the lines of text that are beside them.
     let reset =
         Control::new("reset", tr!("Reset"), ControlKind::Button(Action::Reset, ButtonStyle::icon(Icon::Restart)))
             .named(Press::RESET);
@@ -102,10 +112,12 @@ pub fn above(
     }
     picture.controls.extend(below.into_iter().map(|control| control.moved(0.0, height)));
 
+    // The headline and its buttons go first in the picture's lists, because they are read first.
     let outcome = shown_outcome(input, outcome);
     let (headline, buttons) = why::headline(input, &outcome, line, (detail.height > 0.0).then_some(detail));
     picture.items.insert(0, Rc::new(headline));
     picture.controls.splice(0..0, buttons);
+
     // The overview has its legend beside the headline, so the detail line is tried first.
     let deadline = deadline::item(&picture, input, &outcome, [detail, line]);
     picture.items.splice(1..1, deadline.map(Rc::new));

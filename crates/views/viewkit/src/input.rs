@@ -76,7 +76,8 @@ pub struct Run<'a> {
     pub starts: &'a Starts,
     /// Kafka's error, for a while after it has refused the user's latest action.
     pub refusal: Option<&'a KafkaError>,
-    /// What the user's actions up to now were about, latest first. A lesson's steps act for the user; a script does not.
+    /// What the user's actions up to now were about, latest first. A lesson's steps act for the user; a script does
+    /// not.
     pub touched: &'a [ItemId],
     /// How the partitions of keyed records were chosen.
     pub routes: &'a Routes,

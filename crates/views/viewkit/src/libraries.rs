@@ -33,9 +33,10 @@ pub fn producer_entries(state: State<'_>, producer: &str) -> Vec<Segment> {
             && own.state == ProducerState::Ready
             && engine::pipeline::consumer_of(own).is_none()
     });
-    let Some(spec) = state.starts.producer(producer, state.snapshot.moment).filter(|_| can_switch) else {
+    if !can_switch {
         return Vec::new();
-    };
+    }
+    let Some(spec) = state.starts.producer(producer, state.snapshot.moment) else { return Vec::new() };
     let current = partitioner::client(&spec.client).map_or(spec.client.as_str(), |client| client.id);
     let entry = |(id, label): (&str, &str)| {
         let action = click::run(&switch_producer(&spec, id));

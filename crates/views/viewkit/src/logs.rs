@@ -84,7 +84,9 @@ impl<'a> Topic<'a> {
             log.record_count = state.record_count;
             log.records = &state.records;
             let longest = state.logs.iter().max_by_key(|replica| replica.log_end_offset);
-            if let Some(replica) = longest.filter(|_| state.leader.is_none()) {
+            if state.leader.is_none()
+                && let Some(replica) = longest
+            {
                 log.start = replica.log_start_offset;
                 log.end = replica.log_end_offset;
                 log.high_watermark = replica.high_watermark;

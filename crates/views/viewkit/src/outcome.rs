@@ -178,7 +178,9 @@ impl Outcome {
         }
         self.mention_refusal(run);
         for harm in Harm::ALL {
-            if let Some(mut found) = harm::outcome(run.audit, harm).filter(|_| !self.harms.contains(&harm)) {
+            if !self.harms.contains(&harm)
+                && let Some(mut found) = harm::outcome(run.audit, harm)
+            {
                 if is_old(harm) && found.severity > self.severity {
                     self.severity = found.severity;
                     // Translators: The value is a whole headline, such as "2 records were processed again".
@@ -252,7 +254,8 @@ impl Outcome {
         };
         let icon = self.severity.icon(at, self.harms.is_empty() && !self.is_lasting);
         let headline = Font::bold(size).choose(&self.headline, line.width - Severity::INDENT);
-        let detail = detail.filter(|_| !self.detail.is_empty()).map(|area| {
+        let detail_area = if self.detail.is_empty() { None } else { detail };
+        let detail = detail_area.map(|area| {
             let indent = if area.width >= 400.0 { Severity::INDENT } else { 0.0 };
             Font::sans(detail_size).fit(area.at(0.0, 0.5).offset(indent, 0.0), &self.detail, area.width - indent).dim()
         });

@@ -79,15 +79,21 @@ impl Level {
     pub fn new(snapshot: &Snapshot, producer: &ProducerSnapshot, before: Option<&Level>) -> Level {
         let buffer = &producer.buffer;
         let call = producer.calls.first();
+
+        // The buffer is limited in bytes, and in librdkafka also in messages. The limit that is closer counts.
         let share = |part: u64, whole: u64| (part as f32 / whole.max(1) as f32).min(1.0);
         let by_bytes = share(buffer.total_bytes.saturating_sub(buffer.available_bytes), buffer.total_bytes);
         let used = by_bytes.max(buffer.messages.map_or(0.0, |(most, queued)| share(queued, most)));
+
+        // The used memory is divided between stuck and healthy partitions in proportion to what they hold.
         let partitions = partitions::of(snapshot, producer);
         let [stuck, healthy] = [true, false].map(|is_stuck| partitions::held(&partitions, is_stuck));
+
         // Metrics count in thousandths of their unit.
         let waited = producer.metrics.get("bufferpool-wait-time-ns-total").map_or(0, |total| *total as u64 / 1_000_000);
         let is_waiting = call.is_some_and(|call| call.reason == WaitReason::Buffer);
         let batches = producer.batches.iter().map(|batch| (batch.record_count, batch.size_bytes));
+
         Level {
             name: Rc::clone(&producer.name),
             used,

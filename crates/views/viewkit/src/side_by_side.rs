@@ -29,6 +29,7 @@ pub fn draw(input: &Input<'_>, view: &dyn Fn(&Input<'_>) -> Picture, measure: Me
     if count == 1 {
         return draw_one(input, view, measure);
     }
+
     // One "Why?" menu serves all runs, so their headlines have no buttons.
     let mut why = why::menu_of_runs(input);
     let mut subject = input.subject.clone();
@@ -43,6 +44,8 @@ pub fn draw(input: &Input<'_>, view: &dyn Fn(&Input<'_>) -> Picture, measure: Me
     let name_runs = || why::run_titles(input);
     let titles = name_runs();
     let mut picture = Picture::new(input.size);
+
+    // If there is enough space, show all runs in rows or columns. The first heading gets the menu.
     let rows = rows(input, measure, height_min);
     if let Some(places) = rows.clone().or_else(|| columns(input, measure, height_min)) {
         for (side, (title, place)) in titles.iter().zip(places).enumerate() {
@@ -59,9 +62,13 @@ pub fn draw(input: &Input<'_>, view: &dyn Fn(&Input<'_>) -> Picture, measure: Me
         }
         return picture;
     }
+
+    // If there is no space even for the switch, only the first run can be shown.
     if whole.height - SWITCH < height_min {
         return first_of(count, one(0, whole));
     }
+
+    // Otherwise show the selected run, below a row with the switch and the menu.
     let shown = input.subject.options.shown_run.min(count - 1);
     let (row, body) = whole.split_top(SWITCH, 0.0);
     insert(&mut picture, one(shown, body), body, 0, &titles[shown]);
@@ -187,7 +194,8 @@ fn insert(whole: &mut Picture, part: Picture, area: Area, side: usize, title: &s
     let heading = whole.item(&format!("run:{side}")).map(|heading| heading.id.clone());
     for item in part.items {
         let item = Rc::unwrap_or_clone(item).moved(area.x, area.y);
-        let parent = item.parent.map(own).or_else(|| heading.clone().filter(|_| item.label.is_some()));
+        let default_parent = || if item.label.is_some() { heading.clone() } else { None };
+        let parent = item.parent.map(own).or_else(default_parent);
         let click = item.click.filter(|action| side == 0 || matches!(action, Action::Select(_) | Action::Focus(_)));
         let menu = if side == 0 { item.menu } else { Vec::new() };
         whole.add(Item { id: own(item.id), parent, click, menu, ..item });

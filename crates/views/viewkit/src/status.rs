@@ -47,6 +47,8 @@ pub fn trouble(input: &Input<'_>, name: &str) -> Option<Status> {
     let state = run.inspection().consumer(name)?.state;
     let refusal = run.audit.refusal_of(name);
     let error = run.snapshot.consumer(name).and_then(|consumer| consumer.error.as_ref());
+
+    // The order matters: a refusal to join is shown only if the consumer has started and is not crashed or frozen.
     Some(match state {
         ConsumerState::NotStarted => {
             Status::of(Tone::Dim, None, &[tr!("Not started yet"), tr!("Not started"), tr!("Later")])

@@ -61,19 +61,25 @@ pub fn recreating(mut control: Control, noun: &str) -> Control {
 
 /// The new value of a variation, if the user has just switched it.
 pub fn just_switched(input: &Input<'_>, name: &str) -> Option<String> {
-    let before = input.baseline.filter(|_| input.subject.may_adjust("commands"))?;
+    if !input.subject.may_adjust("commands") {
+        return None;
+    }
+    let before = input.baseline?;
     let time = before.snapshot.moment.time;
     let value = variation::current(input.run().scenario, name);
     let is_new = (time..time + EXPLAINED).contains(&input.now) && value != variation::current(&before.scenario, name);
-    value.filter(|_| is_new)
+    if is_new { value } else { None }
 }
 
 /// Lines switches up at the right end of `row`, and leaves `keep` of its width free. Those that do not fit share a
 /// menu, and `last` follows it. Returns the width taken.
 pub fn place(picture: &mut Picture, switches: &[Control], last: Option<Control>, row: Area, keep: f32) -> f32 {
+    // Each width includes one gap.
     let width = |control: &Control| control.natural_width().max(row.height) + GAP;
     let caption_width = |control: &Control| caption(control).map_or(0.0, |it| Font::BODY.width(it) + GAP);
     let total = |controls: &[Control]| controls.iter().map(|it| width(it) + caption_width(it)).sum::<f32>();
+
+    // Move switches into the menu, starting with the last one, until the row fits.
     let arrange = |shown: usize| -> Vec<Control> {
         let (shown, hidden) = switches.split_at(shown);
         let kind = ControlKind::Menu(hidden.iter().flat_map(entries).collect(), ButtonStyle::icon(Icon::More));
@@ -84,6 +90,8 @@ pub fn place(picture: &mut Picture, switches: &[Control], last: Option<Control>,
     let mut arrangements = (1..=switches.len()).rev().map(arrange);
     let controls =
         arrangements.find(|controls| total(controls) - GAP <= row.width - keep).unwrap_or_else(|| arrange(0));
+
+    // Place the controls from left to right, each after its caption, so that the last one ends at the right edge.
     let used = total(&controls);
     let mut x = row.right() - used + GAP;
     for control in controls {

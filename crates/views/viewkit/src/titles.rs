@@ -37,9 +37,8 @@ fn derived(runs: &[Run<'_>], group: &str) -> Vec<Title> {
         differ.then_some(titles)
     };
     let scenarios: Vec<&Scenario> = runs.iter().map(|run| run.scenario).collect();
-    by(&version)
-        .or_else(|| by(&|run| library(run, group)))
-        .filter(|_| runs.len() > 1)
+    let by_software = if runs.len() > 1 { by(&version).or_else(|| by(&|run| library(run, group))) } else { None };
+    by_software
         .or_else(|| by(&|run| protocol(run, group)))
         .or_else(|| by(&|run| membership(run, group)))
         .or_else(|| by(&|run| by_assignor(run, group)))

@@ -54,8 +54,8 @@ impl List<'_> {
             C::CommitTransaction { producer, .. } | C::AbortTransaction { producer, .. } => {
                 self.add(ItemId::producer(producer));
                 // Until the coordinator receives the request, only the producer knows the transaction's partitions.
-                let client = self.snapshot.producer(producer);
-                if let Some(client) = client.filter(|_| action.is_pending && action.partitions.is_empty()) {
+                let awaits_coordinator = action.is_pending && action.partitions.is_empty();
+                if awaits_coordinator && let Some(client) = self.snapshot.producer(producer) {
                     self.partitions(&client.transaction_partitions);
                 }
             }

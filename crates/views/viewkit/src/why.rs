@@ -61,6 +61,7 @@ fn buttons(input: &Input<'_>, outcome: &Outcome) -> Vec<Control> {
         return Vec::from_iter(menu_of_runs(input));
     }
 
+    // The menu lists the explanations other than the one that "Why?" opens, and leaves out routine activity.
     let id = explained(input, outcome).map(|explanation| explanation.id());
     let mut entries = Vec::new();
     for other in input.explanations().iter() {
@@ -68,6 +69,8 @@ fn buttons(input: &Input<'_>, outcome: &Outcome) -> Vec<Control> {
             entries.push(Segment::new(&other.headline[0], Action::Show(EXPLANATION.to_owned(), other.id())));
         }
     }
+
+    // Each button appears only if it has something to show.
     let mut buttons = Vec::new();
     if let Some(id) = &id {
         buttons.push(Control::new(WHY, tr!("Why?"), ControlKind::button(Question { side: 0, id }.action())));
@@ -100,7 +103,8 @@ fn behind_claim<'a>(all: &'a [Explanation], claim: &Outcome) -> Option<&'a Expla
     problems.find(|it| !claim.passes_over.contains(&it.kind) && Outcome::from(*it).severity == claim.severity)
 }
 
-/// Each compared run has its own story, so "Why?" lists the leading explanation of each run in which something is going on.
+/// Each compared run has its own story, so "Why?" lists the leading explanation of each run in which something is
+/// going on.
 pub(crate) fn menu_of_runs(input: &Input<'_>) -> Option<Control> {
     if !is_offered(input) {
         return None;

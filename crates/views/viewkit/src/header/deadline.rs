@@ -12,6 +12,7 @@ const RING: f32 = 16.0;
 
 /// Draws it at the right end of the first of `lines` that has room. The headline never gives up words for it.
 pub fn item(picture: &Picture, input: &Input<'_>, outcome: &Outcome, lines: [Area; 2]) -> Option<Item> {
+    // Only the problem in the headline of a single run gets a countdown, and only if the view draws none itself.
     let kind = outcome.kind?;
     if !input.shows_future || input.subject.options.hides_outcome || input.runs.len() > 1 {
         return None;
@@ -23,9 +24,11 @@ pub fn item(picture: &Picture, input: &Input<'_>, outcome: &Outcome, lines: [Are
         return None;
     }
 
+    // Prefer the explanation's wording of the event, and fall back to the timer's shortest wording.
     let what = [next.event.as_str(), explain::countdown::on_owner(next.timer.kind).pop()?];
     let countdown =
         Countdown { id: "headline", what: &what, alias: "", since: next.timer.since, until: next.timer.until };
+
     // The first time is the longest, so a place that fits it lasts for the whole wait.
     let wordings = countdown.wordings(countdown.since);
     let mut places = Vec::new();

@@ -107,16 +107,21 @@ impl Stack {
 
     /// Lays out the stack in `room`. All rows shrink to their minimum before any row is hidden.
     pub fn fit(&self, room: f32) -> Fitted {
+        // Choose the visible rows, and let them grow into the space that is left.
         let selection = self.select(room);
         let extent = self.extent_of(&selection);
         let growth = extent.growth_in(room);
         let gap = self.gap.at(growth);
+
+        // Each call of `next` takes the next span along the stack.
         let mut start = 0.0;
         let mut next = |length: f32, gap: f32| {
             let span = Span { start, length };
             start += length + gap;
             span
         };
+
+        // A section consists of its heading, its visible rows, a note if only some rows are hidden, and its foot.
         let mut sections = Vec::new();
         for (index, (section, shown)) in self.sections.iter().zip(&selection).enumerate() {
             let Some(shown) = shown else { continue };
@@ -127,6 +132,8 @@ impl Stack {
             let whole = Span { length: end - heading.start, ..heading };
             sections.push(FittedSection { index, whole, heading, rows, note });
         }
+
+        // A final note counts the sections that are hidden completely.
         let note = selection.contains(&None).then(|| next(self.note, 0.0));
         Fitted { sections, note, length: extent.at(growth), growth }
     }
@@ -144,18 +151,23 @@ impl Stack {
     }
 
     fn select(&self, room: f32) -> Selection {
+        // Every row that is not folded is a candidate.
         let mut rows = Vec::new();
         for (index, section) in self.sections.iter().enumerate() {
             rows.extend(section.rows.iter().enumerate().map(|(place, row)| (row.priority, index, Some(place))));
         }
         rows.retain(|(priority, ..)| *priority != Priority::Folded);
+
+        // If all candidates fit, their priorities do not matter.
         let mut everything: Selection = vec![Some(Vec::new()); self.sections.len()];
         rows.iter().for_each(|(_, section, row)| everything[*section].get_or_insert_default().extend(row));
         if rows.len() <= self.rows_max && self.extent_of(&everything).min <= room + 0.01 {
             return everything;
         }
 
-        let (mut selection, mut count): (Selection, usize) = (vec![None; self.sections.len()], 0);
+        // Add headings and rows in order of importance, and undo each addition that does not fit.
+        let mut selection: Selection = vec![None; self.sections.len()];
+        let mut count: usize = 0;
         for (_, section, row) in self.by_importance(rows, room) {
             let before = selection[section].clone();
             selection[section].get_or_insert_default().extend(row);
@@ -166,6 +178,8 @@ impl Stack {
                 selection[section] = before;
             }
         }
+
+        // The selected rows are drawn in their original order.
         selection.iter_mut().flatten().for_each(|shown| shown.order_by_key(|row| *row as u32));
         selection
     }

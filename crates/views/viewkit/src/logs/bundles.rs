@@ -26,7 +26,9 @@ pub struct Bundle<'a> {
 /// Every bundle that is not empty. Records sent after the cue's event, in the same burst, are left out.
 pub fn bundles<'a>(input: &Input<'a>) -> Vec<Bundle<'a>> {
     let run = input.run();
-    // A producer holds a batch until it is acknowledged, so some of these records are in the log already.
+
+    // Count the records in each producer's batches. A producer holds a batch until it is acknowledged, so some of
+    // these records are in the log already.
     let mut held: BTreeMap<(u32, &str, &str), (Bundle<'a>, u64)> = BTreeMap::new();
     let mut unseen = 0;
     for producer in &run.snapshot.producers {
@@ -41,6 +43,8 @@ pub fn bundles<'a>(input: &Input<'a>) -> Vec<Bundle<'a>> {
             unseen += u64::from(batch.record_count);
         }
     }
+
+    // Search the events backwards for those records, and subtract the ones that are appended or sent after the cue.
     let mut appended = BTreeSet::new();
     for event in run.past.iter().rev().take(EVENTS_MAX) {
         match &event.kind {
@@ -49,8 +53,8 @@ pub fn bundles<'a>(input: &Input<'a>) -> Vec<Bundle<'a>> {
             EventKind::RecordPartitioned { record, producer, partition, opened_batch, .. } => {
                 let found = held.get_mut(&(partition.partition, &*partition.topic, &**producer));
                 let Some((bundle, left)) = found.filter(|(_, left)| *left > 0) else { continue };
-                *left = *left - 1;
-                unseen = unseen - 1;
+                *left -= 1;
+                unseen -= 1;
                 if appended.contains(&record.id) || input.cue.is_some_and(|cue| event.index > cue.event) {
                     bundle.count -= 1;
                 } else if bundle.records.len() < LISTED_MAX {

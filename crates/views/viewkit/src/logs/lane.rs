@@ -118,6 +118,8 @@ impl Cells {
     fn in_style(style: (f32, f32), row: Area, key_width: f32, needed: u64, lanes: usize, has_offsets: bool) -> Cells {
         let (font_size, gap) = style;
         let is_large = style == STYLES[0];
+
+        // A tall row has its offsets above the chips. In a lower row, each chip needs room for its offset.
         let offset = Font::mono(font_size::SMALL).width(&needed.to_string());
         let lead = if !has_offsets {
             UNNUMBERED
@@ -126,19 +128,27 @@ impl Cells {
         } else {
             offset + 7.0
         };
+
         // A long key is cut only if the log would otherwise scroll.
         let scale = font_size / 12.0;
         let spare = (row.width + gap) / needed as f32 - gap - lead - 5.0;
-        let key = (key_width * scale).min(spare.max(scale * if row.width < 380.0 { 56.0 } else { 84.0 }));
+        let cut_key_min = scale * if row.width < 380.0 { 56.0 } else { 84.0 };
+        let key = (key_width * scale).min(spare.max(cut_key_min));
+
+        // If all slots fit, they share the row, up to a limit. Otherwise they are roomy only if at least six fit.
         let tight = (lead + key + 4.5).max(offset + 4.0) + gap;
         let full = tight + 22.0;
         let width = row.width + gap;
         let whole = width / needed as f32;
-        let pitch = match () {
-            () if whole >= tight => whole.min(full * if is_large { 1.6 } else { 1.25 }),
-            () if width >= full * 6.0 => full,
-            () => tight + 4.0,
+        let pitch = if whole >= tight {
+            whole.min(full * if is_large { 1.6 } else { 1.25 })
+        } else if width >= full * 6.0 {
+            full
+        } else {
+            tight + 4.0
         };
+
+        // The number of slots is limited by the width, by a maximum per lane, and by a maximum for all lanes.
         let all_slots = if row.width >= 900.0 { 2 * ALL_SLOTS_MAX } else { ALL_SLOTS_MAX };
         let count = ((width / pitch + 0.01) as usize).min(SLOTS_MAX).min(all_slots / lanes.max(1)).max(1);
         let pitch = pitch.min(width);
@@ -148,6 +158,8 @@ impl Cells {
         if count >= needed {
             return cells;
         }
+
+        // The log scrolls, so leave room before the slots for the number of earlier offsets.
         let fold = (Font::mono(font_size::SMALL).width(&format!("+{needed}")) + 6.0).min(row.width / 2.0);
         let count = (((width - fold) / tight) as u64).max(2).min(count);
         Cells { pitch: (width - fold) / count as f32, count, columns: count, fold, ..cells }
@@ -160,7 +172,8 @@ impl Cells {
         Cells { pitch, count: needed, columns: needed, font_size, lead: UNNUMBERED, ..Cells::default() }
     }
 
-    /// Slots at least `least` wide, for a row whose height follows from them. Their offsets stand in a ruler above them.
+    /// Slots at least `least` wide, for a row whose height follows from them. Their offsets stand in a ruler above
+    /// them.
     pub fn fitted(row: Area, least: f32, needed: u64, has_ruler: bool, foot: f32) -> Cells {
         let gap = 3.0;
         let width = row.width + gap;
@@ -269,6 +282,7 @@ impl Lane<'_> {
         let is_listed = log.records.len() as u64 >= log.record_count;
         self.earlier(input.run()).into_iter().for_each(|earlier| picture.add(earlier));
         for offset in self.first()..log.end {
+            // An offset holds a record or a transaction marker, or its record is deleted, compacted or not listed.
             let found = log.records.binary_search_by_key(&offset, |entry| entry.offset);
             let mut badge = None;
             let item = match found.map(|index| &log.records[index]) {
@@ -277,8 +291,8 @@ impl Lane<'_> {
                     Some(kind) => self.marker(offset, kind),
                     None => {
                         let emphasis = self.emphasis(entry, input.now, is_marked(entry));
-                        let mut item =
-                            finish(self.record(ids.claim(&entry.record), entry, input.run(), emphasis), entry);
+                        let chip = self.record(ids.claim(&entry.record), entry, input.run(), emphasis);
+                        let mut item = finish(chip, entry);
                         let harm = input.run().audit.harm_at(log.topic, log.number, offset);
                         badge = harm.and_then(|harm| self.mark_harm(&mut item, offset, harm));
                         item
@@ -287,6 +301,7 @@ impl Lane<'_> {
                 Err(index) if index > 0 || is_listed => self.gap(offset, tr!("compacted" as "records")),
                 Err(_) => self.opaque(offset),
             };
+
             // The oldest chip gives way as soon as the row starts to slide.
             let is_full = log.end + u64::from(self.has_next) >= self.cells.count;
             let is_leaving = offset == self.first() && is_full && log.final_end > log.end;
@@ -417,17 +432,23 @@ impl Lane<'_> {
             MarkerKind::Commit => (tr!("commit" as "marker"), tr!("Offset {offset}: commit marker"), Tone::Good),
             MarkerKind::Abort => (tr!("abort" as "marker"), tr!("Offset {offset}: abort marker"), Tone::Bad),
         };
+
+        // The caption goes beside the diamond, below it, or beside a small diamond. Each layout is a center, a radius
+        // and a caption.
         let word_at = |at| Font::SMALL_BOLD.text(at, word).tone(tone);
         let start = content.at(0.0, 0.5);
         let beside = |radius: f32| (start.offset(radius, 0.0), radius, word_at(start.offset(radius * 2.0 + 2.0, 0.0)));
         let small = radius.min((content.height - 13.0) / 2.0);
         let above =
             (content.at(0.5, 0.0).offset(0.0, small), small, word_at(content.at(0.5, 1.0).offset(0.0, -7.0)).middle());
+
+        // Use the first layout that fits. If none does, the diamond is centered and has no caption.
         let fits =
             |(_, radius, caption): &(_, f32, Text)| *radius >= 5.0 && content.inset(-1.0, 0.0).holds(caption.bounds());
         let captioned = [beside(radius), above, beside(6.0)].into_iter().find(fits);
         let (center, radius, caption) = captioned
             .map_or((content.center(), radius, None), |(center, radius, caption)| (center, radius, Some(caption)));
+
         Item::new(format!("marker:{}@{offset}", self.log.name))
             .with_all(marks::marker(center, radius, is_commit))
             .with_all(caption)
@@ -463,10 +484,11 @@ impl Lane<'_> {
         let line = |y: f32| Part::line([lines.at(0.0, y), lines.at(1.0 - y * 0.4, y)], Tone::Faint, 1.5);
         let number = Font::bold(self.cells.font_size).text(content.center(), offset.to_string()).middle();
         let fits = !is_numbered && content.holds(number.bounds());
+        let data_lines = if is_numbered { vec![line(0.0), line(1.0)] } else { Vec::new() };
         Item::new(format!("stored:{}@{offset}", self.log.name))
             .with_all(body.into_iter().take(1))
             .with_all(fits.then_some(number))
-            .with_all([0.0, 1.0].map(line).into_iter().filter(|_| is_numbered))
+            .with_all(data_lines)
             .with(self.offset(offset))
             .label(tr!("Offset {offset}"))
     }

@@ -24,6 +24,7 @@ impl Overflow {
 
     /// Their number, and a bar for the records of each. A caption can point at it by any of their names.
     pub fn item(&self, topic: &Topic<'_>) -> Item {
+        // Partitions that do not exist yet already have their names, but they are not counted.
         let partition = |number: &u32| topic.now?.partitions.get(*number as usize);
         let counts: Vec<u64> = self.hidden.iter().filter_map(partition).map(|state| state.record_count).collect();
         let mut item = Item::new("more-partitions").with(marks::lane(self.area));
@@ -31,22 +32,31 @@ impl Overflow {
         if counts.is_empty() {
             return item;
         }
+
+        // The caption is on the left, and the bar chart takes the remaining width.
         let partitions = shapes::more(counts.len(), "partition");
         let caption = Font::SMALL.text(self.area.at(0.0, 0.5).offset(10.0, 0.0), &partitions).dim();
         let caption = caption.fit(self.area.width - 20.0);
         let chart = self.area.inset(10.0, 3.0).split_left(caption.width(), 10.0).1;
+
+        // Bars are scaled to the highest one, and are left out if each would have less than one pixel.
         let sums: Vec<u64> = counts.chunks(counts.len().div_ceil(BARS_MAX)).map(|some| some.iter().sum()).collect();
         let highest = sums.iter().copied().fold(1, u64::max);
         let pitch = (chart.width / sums.len() as f32).min(14.0);
-        let bars = sums.iter().enumerate().filter(|_| pitch >= 1.0).map(|(index, sum)| {
+        let bar = |(index, sum): (usize, &u64)| {
             let height = 1.5 + (chart.height - 1.5) * *sum as f32 / highest as f32;
-            let bar = Area::new(chart.x + pitch * index as f32, chart.bottom() - height, pitch * 0.75, height);
-            Part::rect(bar, 1.0).fill(Tone::Dim.shade(Shade::Strong))
-        });
+            let area = Area::new(chart.x + pitch * index as f32, chart.bottom() - height, pitch * 0.75, height);
+            Part::rect(area, 1.0).fill(Tone::Dim.shade(Shade::Strong))
+        };
+        item = item.with(caption);
+        if pitch >= 1.0 {
+            item = item.with_all(sums.iter().enumerate().map(bar));
+        }
+
+        // Screen readers get the total instead of the bars.
         let records: u64 = counts.iter().sum();
         // Translators: {partitions} is a text such as "3 more partitions".
         let label = trn!(records, "{partitions} with {records} record", "{partitions} with {records} records");
-        let item = item.with(caption).with_all(bars).label(label);
-        item.omitting(counts.len() as u64, "partition")
+        item.label(label).omitting(counts.len() as u64, "partition")
     }
 }

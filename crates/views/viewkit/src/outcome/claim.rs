@@ -74,6 +74,7 @@ impl Claim for SharedClaim<'_> {
                     .because(tr!("It is missing some records."))
             }
             SharedClaim::ClientDown { client, is_producer, cause } => {
+                // The long headline names the client. The short one gives only its role, in case the name does not fit.
                 let headline = match cause {
                     Outage::Crashed => tr!("{client} has crashed"),
                     Outage::Frozen => tr!("{client} is frozen"),
@@ -87,12 +88,15 @@ impl Claim for SharedClaim<'_> {
                     (Outage::Failed, true) => tr!("A producer has failed"),
                     (Outage::Failed, false) => tr!("A consumer has failed"),
                 };
-                Outcome::warning(headline).or(brief).because(match (cause, is_producer) {
+
+                // A frozen client can resume, but any other client must be restarted.
+                let consequence = match (cause, is_producer) {
                     (Outage::Frozen, true) => tr!("It sends nothing until it resumes."),
                     (Outage::Frozen, false) => tr!("It reads nothing until it resumes."),
                     (_, true) => tr!("It sends nothing until it restarts."),
                     (_, false) => tr!("It reads nothing until it restarts."),
-                })
+                };
+                Outcome::warning(headline).or(brief).because(consequence)
             }
             SharedClaim::Symptom { text, is_cured: None } => Outcome::neutral(text),
             SharedClaim::Symptom { text, is_cured: Some(true) } => Outcome::good(text),

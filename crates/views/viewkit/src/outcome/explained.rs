@@ -62,7 +62,8 @@ impl Outcome {
     }
 
     /// Declares explanations that the picture already shows, or that are older news than the headline. Unless one of
-    /// them is chosen, it neither leads nor lends its color. A problem among them still keeps the headline from being green.
+    /// them is chosen, it neither leads nor lends its color. A problem among them still keeps the headline from
+    /// being green.
     pub fn despite(mut self, kinds: &[Kind]) -> Outcome {
         self.passes_over.extend(kinds);
         self
@@ -107,9 +108,11 @@ impl Outcome {
             self.passes_over.extend(all.iter().filter(|other| other.source == Source::Fact).map(|other| other.kind));
         }
         let is_told = self.tells.contains(&leading.kind);
-        let shown = match is_told || is_own_chosen || (self.outranks(leading) && !is_chosen) {
-            true => Outcome { kind: is_told.then_some(leading.kind), ..self },
-            false => self.replaced_by(leading, input),
+        let keeps_own = is_told || is_own_chosen || (self.outranks(leading) && !is_chosen);
+        let shown = if keeps_own {
+            Outcome { kind: is_told.then_some(leading.kind), ..self }
+        } else {
+            self.replaced_by(leading, input)
         };
         shown.hiding_nothing(input)
     }

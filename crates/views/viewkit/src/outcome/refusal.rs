@@ -23,6 +23,7 @@ impl Outcome {
 /// Describes the first simulation run in which a consumer cannot join. If the compared runs differ, the text includes
 /// that run's name.
 fn refused_member(input: &Input<'_>) -> Option<Outcome> {
+    // The claim names the first refused consumer, and counts all consumers with the same error.
     let (index, run) = input.runs.iter().enumerate().find(|(_, run)| !run.audit.refusals().is_empty())?;
     let refusals = run.audit.refusals();
     let first = refusals.first()?;
@@ -35,6 +36,7 @@ fn refused_member(input: &Input<'_>) -> Option<Outcome> {
         run: (!is_common).then(|| title(input, index, first)),
     };
 
+    // The sentences come from the run's explanation of the refusal.
     let mut outcome = claim.outcome();
     let explanations = run.explain(input.subject, Scope::of(Aspects::MEMBERS));
     if let Some(explanation) = explanations.iter().find(|explanation| explanation.kind == Kind::JoinRefused) {
@@ -47,6 +49,8 @@ fn refused_member(input: &Input<'_>) -> Option<Outcome> {
     if !is_common {
         outcome = outcome.in_run(&title(input, index, first));
     }
+
+    // If the refusal is also the leading explanation, keep this headline, which may name the run.
     Some(match input.leading().map(|leading| leading.kind) {
         Some(Kind::JoinRefused) => outcome.telling(&[Kind::JoinRefused]),
         _ => outcome,

@@ -60,6 +60,8 @@ pub fn of<'a>(snapshot: &'a Snapshot, producer: &ProducerSnapshot) -> Vec<Partit
     let is_used = |topic: &&TopicSnapshot| {
         !topic.is_internal && (producer.metadata.is_empty() || producer.metadata.contains_key(&topic.name))
     };
+
+    // A partition is reachable if it has a leader that the producer can reach.
     let ids = snapshot.brokers.iter().map(|broker| broker.id);
     let reachable: Vec<u32> = ids.filter(|id| outage(snapshot, &producer.name, *id).is_none()).collect();
     let held = holdings(producer);
@@ -78,6 +80,8 @@ pub fn of<'a>(snapshot: &'a Snapshot, producer: &ProducerSnapshot) -> Vec<Partit
             });
         }
     }
+
+    // An unreachable partition counts as stuck only while some other partition is reachable.
     if partitions.iter().any(|partition| partition.is_reachable) {
         for partition in partitions.iter_mut().filter(|partition| !partition.is_reachable) {
             partition.is_stuck = true;
