@@ -12,9 +12,13 @@ pub fn has_card(id: &str) -> bool {
 }
 
 pub fn selectable(mut picture: Picture, input: &Input<'_>) -> Picture {
-    let items = picture.items.iter_mut().filter(|_| input.subject.options.opens_cards);
-    for item in items.filter(|item| item.click.is_none() && item.label.is_some() && has_card(&item.id)) {
-        Rc::make_mut(item).click = Some(Action::Select(item.id.clone()));
+    if !input.subject.options.opens_cards {
+        return picture;
+    }
+    for item in &mut picture.items {
+        if item.click.is_none() && item.label.is_some() && has_card(&item.id) {
+            Rc::make_mut(item).click = Some(Action::Select(item.id.clone()));
+        }
     }
     picture
 }

@@ -70,12 +70,16 @@ fn reason(runs: &[Run<'_>]) -> Option<String> {
 fn shortage(run: &Run<'_>) -> Option<String> {
     let state = run.snapshot;
     let count = state.brokers.len();
+
+    // Find out which coordinators the clients need.
     let mut calls = state.producers.iter().flat_map(|producer| &producer.calls);
     let has_shares = !state.share_consumers.is_empty();
     let has_groups = has_shares
         || state.consumers.iter().any(|consumer| needs_coordinator(run, consumer))
         || calls.any(|waiting| waiting.call == Call::SendOffsetsToTransaction);
     let has_transactions = state.producers.iter().any(|producer| producer.transactional_id.is_some());
+
+    // Each coordinator needs its internal topic. Report the missing topics for which there are too few brokers.
     let mut parts = Vec::new();
     for (topic, is_used) in
         [(CONSUMER_OFFSETS, has_groups), (TRANSACTION_STATE, has_transactions), (SHARE_GROUP_STATE, has_shares)]

@@ -216,9 +216,10 @@ impl View {
     }
 
     fn measure_with(self, measure: Measure, input: &Input<'_>) -> f32 {
-        match self.is_drawn_per_run(input.subject) {
-            true => side_by_side::measure(input, measure),
-            false => side_by_side::measure_one(input, input.size.width, measure),
+        if self.is_drawn_per_run(input.subject) {
+            side_by_side::measure(input, measure)
+        } else {
+            side_by_side::measure_one(input, input.size.width, measure)
         }
     }
 
@@ -247,15 +248,20 @@ impl View {
             // A summary in words could not be played, so a board shrinks as far as it can.
             return draw(input);
         }
+
+        // The view is drawn if it has the minimum size, or less height that is still enough for its content.
         let Size { width, height } = input.size;
         if width >= SIZE_MIN.width && (height >= SIZE_MIN.height || height + 0.5 >= self.measure_with(measure, input)) {
             let one = |input: &Input<'_>| cards::selectable(draw(input), input);
             let height_min = if self == View::Cluster { cluster::HEIGHT_MIN } else { SIZE_MIN.height };
-            return match self.is_drawn_per_run(input.subject) {
-                true => side_by_side::draw(input, &one, measure, height_min),
-                false => side_by_side::draw_one(input, &one, measure),
+            return if self.is_drawn_per_run(input.subject) {
+                side_by_side::draw(input, &one, measure, height_min)
+            } else {
+                side_by_side::draw_one(input, &one, measure)
             };
         }
+
+        // Otherwise show only the summary of a picture of the minimum size, and keep that picture's facts.
         let whole = draw(&Input { size: SIZE_MIN, ..*input });
         let notice = marks::notice(input.size, self.title(), &whole.summary, None);
         Picture { facts: whole.facts, translated_headline: whole.translated_headline, ..notice }
@@ -263,6 +269,7 @@ impl View {
 
     /// The views that have something to show for a scenario and its commands, the most fitting one first.
     pub fn suiting<'a>(scenario: &'a Scenario, commands: impl IntoIterator<Item = &'a Command>) -> Vec<View> {
+        // Collect all clients, including those that the script or the commands start later.
         let mut producers: Vec<_> = scenario.producers.iter().collect();
         let mut consumers: Vec<_> = scenario.consumers.iter().collect();
         let mut has_group = !scenario.share_consumers.is_empty();
@@ -274,12 +281,16 @@ impl View {
                 _ => {}
             }
         }
+
+        // The clients' configs show which Kafka features the scenario uses.
         has_group |= consumers.iter().any(|spec| spec.configs.contains_key("group.id") && spec.assign.is_empty());
         let has_transactions = producers.iter().any(|spec| spec.configs.contains_key("transactional.id"))
             || consumers.iter().any(|spec| spec.configs.contains_key(engine::pipeline::TRANSACTIONAL_ID_PREFIX));
         let has_pipeline = consumers
             .iter()
             .any(|spec| spec.copy_to.is_some() || spec.configs.contains_key(engine::pipeline::OUTPUT_TOPIC));
+
+        // List the views in order of preference, each with the condition under which it has something to show.
         let views = [
             (View::Transaction, has_transactions),
             (View::Group, has_group),
