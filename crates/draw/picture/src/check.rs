@@ -63,20 +63,27 @@ pub fn flaws(picture: &Picture, names: &[&str]) -> Vec<Flaw> {
     let mut report = |rule: Rule, detail: String| found.push(Flaw { rule, detail });
     check_items(picture, &mut report);
     check_controls(picture, &mut report);
+
+    // Moving text may pass over anything, so only resting text is checked.
     let lines = resting_lines(picture);
     for (index, line) in lines.iter().enumerate() {
+        // A line must not overlap another line or a control.
         for other in lines[index + 1..].iter().filter(|other| other.bounds.overlaps(line.bounds)) {
             report(Rule::Overlap, format!("{line} and {other}"));
         }
         for control in picture.controls.iter().filter(|control| control.area.overlaps(line.bounds)) {
             report(Rule::Overlap, format!("{line} and the control {}", control.id));
         }
+
+        // A line that is anchored inside its item's box must fit in that box.
         if let Some(Shape::Rect(body, _)) = line.item.parts.first().map(|part| &part.shape)
             && body.contains(line.text.at)
             && !body.holds(line.bounds)
         {
             report(Rule::Clipped, format!("{line} is larger than its box"));
         }
+
+        // Later items are painted on top, so their opaque parts would hide the line.
         let covers = |part: &Part| is_opaque(part) && part.bounds().overlaps(line.bounds.inset(0.0, 2.0));
         for above in picture.items[line.place + 1..].iter().filter(|above| !above.is_moving && above.opacity > 0.5) {
             if above.parts.iter().any(covers) {
@@ -84,6 +91,8 @@ pub fn flaws(picture: &Picture, names: &[&str]) -> Vec<Flaw> {
             }
         }
     }
+
+    // Everything that a caption names must be visible.
     for name in names {
         let is_seen = |item: &Item| item.opacity > 0.0 && !item.parts.is_empty() && item.tone_as(name).is_some();
         if !picture.items.iter().any(|item| is_seen(item)) {
@@ -124,8 +133,12 @@ fn check_items(picture: &Picture, report: &mut impl FnMut(Rule, String)) {
             report(Rule::TooSmall, format!("{:?} of {} is {} px", span.content, item.id, span.size));
         }
     }
-    let is_at_rest = picture.items.iter().all(|item| !item.is_moving);
-    for item in picture.items.iter().filter(|_| is_at_rest) {
+
+    // During a motion, a parent may enter later or leave earlier than its children.
+    if picture.items.iter().any(|item| item.is_moving) {
+        return;
+    }
+    for item in &picture.items {
         if let Some(parent) = item.parent.as_deref().filter(|parent| !ids.contains(parent)) {
             report(Rule::Identity, format!("{} is inside {parent}, which is not there", item.id));
         }

@@ -193,13 +193,17 @@ impl Control {
     /// A drawing of it, for a file that has no HTML.
     pub fn still(&self) -> Item {
         let item = Item::new(format!("control:{}", self.id));
+
+        // Several kinds of control share these parts: a gray background, a raised box and a centered label.
         let tray = Part::rect(self.area, 9.0).fill(Tone::Ink.shade(Shade::Wash));
         let knob = |area: Area| Part::rect(area, 7.0).fill(Tone::Panel);
         let word = |area: Area, label: &str| text(area.center(), label).middle().fit(area.width - 4.0);
         let inner = self.area.inset(2.0, 2.0);
+
         match &self.kind {
             ControlKind::Button(action, style) => {
-                self.button_still(item, style).opacity(if matches!(action, Action::Refuse(_)) { 0.5 } else { 1.0 })
+                let opacity = if matches!(action, Action::Refuse(_)) { 0.5 } else { 1.0 };
+                self.button_still(item, style).opacity(opacity)
             }
             ControlKind::Menu(_, style) => self.button_still(item, style),
             ControlKind::Field { .. } | ControlKind::Libraries { .. } => {
@@ -212,6 +216,7 @@ impl Control {
                 .with(word(inner.inset(30.0, 0.0), value))
                 .with(word(inner.split_right(30.0, 0.0).0, "+")),
             ControlKind::Segments(segments) => {
+                // The segments share the actual width in proportion to their natural widths.
                 let scale = inner.width / (self.natural_width() - 4.0);
                 let mut rest = inner;
                 segments.iter().fold(item.with(tray), |item, segment| {

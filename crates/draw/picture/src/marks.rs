@@ -61,6 +61,7 @@ pub fn key_chip_width(key: &str, size: f32) -> f32 {
 /// A key in its color. The sign gives way before the key is shortened, and a chip under 30 px shows only the sign.
 /// There are always three parts, so that one chip turns smoothly into another.
 pub fn key_chip(area: Area, key: &str, style: KeyStyle, size: f32, emphasis: Emphasis) -> Vec<Part> {
+    // The emphasis determines the colors of the body and the key.
     let tone = style.tone;
     let body = Part::rect(area, (area.height * 0.3).min(10.0));
     let (body, ink) = match emphasis {
@@ -70,15 +71,21 @@ pub fn key_chip(area: Area, key: &str, style: KeyStyle, size: f32, emphasis: Emp
         Emphasis::Edged => (body.fill(tone.shade(Shade::Tint)).stroke(tone.shade(Shade::Vivid), 1.25), tone),
         Emphasis::Solid => (body.fill(tone.shade(Shade::Text)), Tone::Panel),
     };
+
+    // Decide whether there is room for the key, the sign or both.
     let has_text =
         area.height >= size * 1.2 && (area.width >= 30.0 || font::width(key, size, Face::Bold) + 4.0 <= area.width);
     let has_room = !has_text || key_chip_width(key, size) <= area.width + 4.0;
-    let sign = style.sign.filter(|_| has_room && emphasis != Emphasis::Ghost);
+    let sign = if has_room && emphasis != Emphasis::Ghost { style.sign } else { None };
+
+    // The key moves to the right to leave room for the sign.
     let lead = if sign.is_some() && has_text { 13.0 } else { 0.0 };
     let label =
         text(area.center().offset(lead / 2.0, 0.0), if has_text { key } else { "" }).size(size).middle().tone(ink);
     let label = if matches!(emphasis, Emphasis::Ghost | Emphasis::Quiet) { label } else { label.bold() };
     let label = label.fit(area.width - lead - 4.0);
+
+    // A hidden sign is transparent instead of absent, so that the number of parts stays the same.
     let sign_at = area.center().offset(if has_text { -label.width() / 2.2 } else { 0.0 }, 0.0);
     let sign_color = if emphasis == Emphasis::Solid { Tone::Panel } else { tone };
     let sign_size = area.height.min(area.width).min(9.0);
@@ -127,7 +134,7 @@ pub fn notice(size: Size, heading: &str, detail: &str, offer: Option<Segment>) -
     let mut picture = Picture { summary, ..Picture::new(size) };
     let room = (size.width - 24.0).min(460.0);
     let rows = ((size.height - 16.0) / 22.0) as usize;
-    let offer = offer.filter(|_| rows >= 6);
+    let offer = if rows >= 6 { offer } else { None };
     let headings = font::wrap(heading, 16.0, Face::Bold, room, rows.min(2));
     let rows_left = rows - headings.len() - if offer.is_some() { 2 } else { 0 };
     let details = font::wrap(detail, 13.0, Face::Sans, room, rows_left);

@@ -72,6 +72,8 @@ pub fn transform(item: &Item) -> String {
 /// The element of a part.
 pub fn element(part: &Part) -> Element {
     let numbers = |pairs: &[(&'static str, f32)]| pairs.iter().map(|(name, value)| (*name, number(*value))).collect();
+
+    // The shape determines the tag and the geometry. Text has its own colors and no stroke.
     let (tag, attributes) = match &part.shape {
         Shape::Text(text) => return with_opacity(text_element(text), part.opacity),
         Shape::Rect(Area { x, y, width, height }, radius) => {
@@ -87,6 +89,8 @@ pub fn element(part: &Part) -> Element {
             ("path", vec![("d", icon.path().to_owned()), ("transform", place)])
         }
     };
+
+    // Fill, stroke and opacity work the same way for all other shapes.
     let mut element = Element { tag, attributes, fill: part.fill, ..Element::default() };
     if let Some(stroke) = part.stroke {
         element.stroke = Some(stroke.color);

@@ -62,9 +62,10 @@ impl Paragraph {
     pub fn texts(&self, area: Area) -> impl Iterator<Item = Text> {
         self.lines.iter().enumerate().map(move |(row, line)| {
             let y = area.y + (row as f32 + 0.5) * self.pitch();
-            let line = match self.is_right_to_left {
-                true => text(point(area.right(), y), embedded(line)).end(),
-                false => text(point(area.x, y), line),
+            let line = if self.is_right_to_left {
+                text(point(area.right(), y), embedded(line)).end()
+            } else {
+                text(point(area.x, y), line)
             };
             if self.face.is_bold() { line.size(self.size).bold() } else { line.size(self.size) }
         })

@@ -71,9 +71,12 @@ fn write_item(out: &mut String, item: &Item, theme: Theme) {
 }
 
 fn write_element(out: &mut String, element: &Element, theme: Theme) {
+    // Empty texts are placeholders for animation, which a file does not need.
     if element.tag == "text" && element.content.is_empty() && element.children.is_empty() {
         return;
     }
+
+    // The file has no style sheet, so the monospace class and the theme's colors become attributes.
     let _ = write!(out, "<{}", element.tag);
     for (name, value) in &element.attributes {
         let _ = match *name {
@@ -86,12 +89,10 @@ fn write_element(out: &mut String, element: &Element, theme: Theme) {
             let _ = write!(out, " {name}=\"{}\"", color.hex(theme));
         }
     }
-    let _ = write!(
-        out,
-        "{}>{}",
-        if element.tag == "text" { " xml:space=\"preserve\"" } else { "" },
-        escape(&element.content)
-    );
+
+    // SVG collapses spaces by default, which would change the width of a text.
+    let spacing = if element.tag == "text" { " xml:space=\"preserve\"" } else { "" };
+    let _ = write!(out, "{spacing}>{}", escape(&element.content));
     element.children.iter().for_each(|child| write_element(out, child, theme));
     let _ = write!(out, "</{}>", element.tag);
 }

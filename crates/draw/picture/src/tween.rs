@@ -54,6 +54,7 @@ enum Change {
 impl Tween {
     /// Pairs the items by id.
     pub fn new(from: Rc<Picture>, to: Rc<Picture>) -> Tween {
+        // Find the earlier version of each item in the second picture.
         let places = sorting::map(to.items.iter().enumerate().map(|(place, item)| (&*item.id, place)));
         let mut before: Vec<Option<&Rc<Item>>> = vec![None; to.items.len()];
         // Items that leave keep their place in the painting order: after the item that they followed.
@@ -61,10 +62,17 @@ impl Tween {
         let mut last = 0;
         for item in &from.items {
             match places.get(&*item.id) {
-                Some(&place) => (before[place], last) = (Some(item), if item.floats { last } else { place + 1 }),
+                Some(&place) => {
+                    before[place] = Some(item);
+                    if !item.floats {
+                        last = place + 1;
+                    }
+                }
                 None => leaving[if item.floats { to.items.len() } else { last }].push(item),
             }
         }
+
+        // Merge the leaving items with those of the second picture, in painting order.
         let mut changes = Vec::with_capacity(to.items.len());
         for (place, gone) in leaving.into_iter().enumerate() {
             changes.extend(gone.into_iter().cloned().map(Change::Leaves));
@@ -74,6 +82,8 @@ impl Tween {
                 None => Change::Enters(item),
             }));
         }
+
+        // An item is awaited only if it is new or moves vertically. Scrolling sideways does not count.
         let top = |item: &Item| item.parts.first().map_or(0.0, |body| body.bounds().y);
         let is_arriving = |id: &&String| {
             places
@@ -97,8 +107,11 @@ impl Tween {
         if share <= 0.0 || share >= 1.0 {
             return Picture::clone(if share <= 0.0 { from } else { to });
         }
+
         // Numbers that count up or down have the separators of this language.
         let _language = to.language.enter();
+
+        // An awaited item moves in the first part of the motion, and the items that wait for it move afterwards.
         let own = |item: &Item| match &item.motion.awaits {
             Some(id) if awaited.contains(id) => ((share - LANDING) / (1.0 - LANDING)).max(0.0),
             _ if awaited.contains(&item.id) => (share / LANDING).min(1.0),
@@ -111,6 +124,8 @@ impl Tween {
             Change::Enters(item) => enter(item, own(item)),
             Change::Leaves(item) => leave(item, share),
         }));
+
+        // The summary and the facts change at the moment when effects appear.
         let words = if share < ARRIVAL { from } else { to };
         Picture {
             size: to.size,
@@ -168,6 +183,7 @@ fn leave(item: &Rc<Item>, share: f32) -> Option<Rc<Item>> {
 }
 
 fn travel(old: &Rc<Item>, new: &Rc<Item>, share: f32) -> Rc<Item> {
+    // A cause shows its new content at once. Any other item keeps its old content until it has almost arrived.
     let is_new = new.motion.is_cause || share >= ARRIVAL;
     let shown = if is_new { new } else { old };
     let eased = ease(share);
@@ -176,6 +192,8 @@ fn travel(old: &Rc<Item>, new: &Rc<Item>, share: f32) -> Rc<Item> {
     let mut item = Item::clone(shown);
     item.tilt = mix(old.tilt, new.tilt, eased);
     item.opacity = mix(old.opacity, new.opacity, eased);
+
+    // Shapes and numbers can change gradually only if both versions have matching parts.
     let same_kinds = old.parts.len() == new.parts.len()
         && old.parts.iter().zip(&new.parts).all(|(old, new)| is_same_kind(&old.shape, &new.shape));
     if same_kinds && old.shift == new.shift {
@@ -196,6 +214,8 @@ fn travel(old: &Rc<Item>, new: &Rc<Item>, share: f32) -> Rc<Item> {
             }
         }
     }
+
+    // An item that stays in place counts as moving only until it has its final appearance.
     if start.distance(end) < 0.25 {
         item.is_moving = item.parts != shown.parts || !is_new;
         return Rc::new(item);
@@ -209,9 +229,10 @@ fn count(span: &mut Span, goal: &Span, weight: f32) {
         && (before, after) == (goal.0, goal.2)
     {
         let tenths = mix(from as f32, goal.1 as f32, weight).round() as u32;
-        span.content = match span.content.contains(decimal_separator()) {
-            true => format!("{before}{}{}{}{after}", tenths / 10, decimal_separator(), tenths % 10),
-            false => format!("{before}{}{after}", (tenths + 5) / 10),
+        span.content = if span.content.contains(decimal_separator()) {
+            format!("{before}{}{}{}{after}", tenths / 10, decimal_separator(), tenths % 10)
+        } else {
+            format!("{before}{}{after}", (tenths + 5) / 10)
         };
     }
 }
@@ -221,7 +242,8 @@ fn split_number(content: &str) -> Option<(&str, u32, &str)> {
     let (head, tail) =
         content.split_once(decimal_separator()).or_else(|| Some((content.strip_suffix(" s")?, "0 s")))?;
     let before = head.trim_end_matches(|sign: char| sign.is_ascii_digit());
-    let (whole, tenth): (u32, u32) = (head[before.len()..].parse().ok()?, tail.get(..1)?.parse().ok()?);
+    let whole: u32 = head[before.len()..].parse().ok()?;
+    let tenth: u32 = tail.get(..1)?.parse().ok()?;
     Some((before, whole.checked_mul(10)?.checked_add(tenth)?, &tail[1..]))
 }
 
