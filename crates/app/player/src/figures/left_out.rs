@@ -26,8 +26,11 @@ pub fn warnings(figure: &Figure) -> Vec<Diagnostic> {
         let sketch::Drawing { picture, compromises } = sketch::draw(&written.sketch, COLUMN);
         let mut warnings = Vec::from_iter(compromises.into_iter().map(|it| written.warning(it, COLUMN as u32)));
         warnings.dedup();
-        if let Some(whole) = LetteredSketch::of(figure).filter(|_| figure.height_max().is_some()) {
-            warnings.extend(of_scale(figure, &whole.picture(room::of_picture(figure, whole.height(COLUMN), false))));
+        if figure.height_max().is_some()
+            && let Some(whole) = LetteredSketch::of(figure)
+        {
+            let size = room::of_picture(figure, whole.height(COLUMN), false);
+            warnings.extend(of_scale(figure, &whole.picture(size)));
         }
         return [warnings, of_notes(&figure.words(None), &picture)].concat();
     }
@@ -113,11 +116,14 @@ fn of_sides(words: &Words, picture: &Picture) -> Option<Diagnostic> {
 fn of_run(figure: &Figure, run: &FigureRun) -> Vec<Diagnostic> {
     let player = at_once(run.open());
     let picture = result(figure, run, &player);
+
+    // Only the commands that ran before the picture's time can have added something to it.
     let scenario = player.timeline(0).scenario();
     let past = scenario.script.iter().filter(|scripted| scripted.at < run.compiled.at);
     let commands: Vec<&Command> = past.map(|scripted| &scripted.command).collect();
     let has_stream = scenario.producers.iter().any(|producer| producer.workload.is_some())
         || commands.iter().any(|command| matches!(command, Command::SetWorkload { .. }));
+
     // The focus `TOPIC:whole` is set automatically for long logs, so it does not count as the author's choice.
     let has_focus = run.compiled.focus.as_ref().is_some_and(|focus| !focus.ends_with(":whole"));
     let topics = player.snapshot(0, 0).topics;
@@ -125,6 +131,7 @@ fn of_run(figure: &Figure, run: &FigureRun) -> Vec<Diagnostic> {
         |focus: &str| topics.iter().all(|topic| *topic.name != *focus) && TopicPartition::split(focus).is_some();
     let is_about_one_partition =
         matches!(player.view(), View::Replication) && figure.focus().is_some_and(names_partition);
+
     // Do not warn about generated or preloaded records, or about items that the author's `focus` excludes.
     let named = |Omission { count, noun }| match noun {
         "offset" => listed("key", missing_keys(&picture, &commands)),
@@ -137,12 +144,16 @@ fn of_run(figure: &Figure, run: &FigureRun) -> Vec<Diagnostic> {
     };
     let mut warnings = Vec::from_iter(no_room(figure, omissions(&picture).into_iter().filter_map(named).collect()));
     warnings.extend(of_scale(figure, &picture));
-    for names in passed_over(&picture, player.view(), scenario).into_iter().filter(|_| !has_focus) {
-        let message = format!("The {} view does not draw {names}.", figure.view());
-        warnings.push(warning(
-            message,
-            "This view shows only one of them at a time. Choose which one with focus=, or use the topic view.",
-        ));
+
+    // Some views leave out topics or clients regardless of the available space.
+    if !has_focus {
+        for names in passed_over(&picture, player.view(), scenario) {
+            let message = format!("The {} view does not draw {names}.", figure.view());
+            warnings.push(warning(
+                message,
+                "This view shows only one of them at a time. Choose which one with focus=, or use the topic view.",
+            ));
+        }
     }
     if matches!(player.view(), View::Sequence) && !has_focus {
         warnings.extend(of_senders(run, &picture, scenario));
@@ -150,6 +161,8 @@ fn of_run(figure: &Figure, run: &FigureRun) -> Vec<Diagnostic> {
     if matches!(player.view(), View::Group | View::Timeline) {
         warnings.extend(of_standalone(figure, &picture, scenario, &commands));
     }
+
+    // The author's names for compared runs, and the author's notes, must be visible too.
     warnings.extend(of_sides(&run.words, &picture));
     warnings.extend(of_notes(&run.words, &picture));
     warnings

@@ -53,6 +53,7 @@ impl Lettering {
 
     /// Draws the picture between the heading and the notes. If there is too little space, everything is scaled down.
     pub fn draw(&self, size: Size, ground: BasePicture<'_>) -> Picture {
+        // With less space than its minimum height, the base picture may overflow. `fitted` then scales it down.
         let shift = self.shift(size.width, ground.line);
         let needed = LazyCell::new(ground.measure);
         let within = |room: f32| {
@@ -62,14 +63,25 @@ impl Lettering {
         if self.words.notes.is_empty() {
             return fitted(within(size.height - shift), size);
         }
+
+        // Start with the footer that earlier frames needed at this size, so that the layout does not jump.
         let above = |footer: f32| within(needed.min(size.height - shift - footer));
-        let mut footer = Some(self.footer.get()).filter(|(last, _)| *last == size).map_or(0.0, |(_, footer)| footer);
+        let (last_size, last_footer) = self.footer.get();
+        let mut footer = if last_size == size { last_footer } else { 0.0 };
         let mut bare = above(footer);
         let mut picture = self.with_notes(&bare);
+
+        // While the notes overflow, shrink the base picture, unless that would rearrange compared runs.
         for _ in 1..ROUNDS_MAX {
             let taken = picture.size.height - bare.size.height;
-            let lower = (taken > footer && picture.size.height > size.height + 1.0).then(|| above(taken));
-            let Some(lower) = lower.filter(|lower| is_stacked(lower) == is_stacked(&bare)) else { break };
+            let needs_more_room = taken > footer && picture.size.height > size.height + 1.0;
+            if !needs_more_room {
+                break;
+            }
+            let lower = above(taken);
+            if is_stacked(&lower) != is_stacked(&bare) {
+                break;
+            }
             footer = taken;
             bare = lower;
             picture = self.with_notes(&bare);

@@ -40,6 +40,8 @@ pub fn add(picture: &mut Picture, notes: &[Note]) {
         let Some(target) = target::find(picture, note) else { continue };
         let item =
             Item::new(format!("figure-note:{index}")).label(format!("{}: {}", note.target, note.text)).floating();
+
+        // Choose the position with the lowest cost. A note that fits nowhere becomes a footnote.
         let space = Space::of(picture);
         let in_rows = in_rows(picture, &space, &note.text, target);
         let places = beside(&space, &note.text, target).into_iter().chain(in_rows);
@@ -47,6 +49,8 @@ pub fn add(picture: &mut Picture, notes: &[Note]) {
             footnotes.push((item, note));
             continue;
         };
+
+        // Make room if the note needs a new row or reaches below the picture.
         if let Some((seam, height)) = gap {
             gaps::open(picture, seam, height);
         }
@@ -56,6 +60,8 @@ pub fn add(picture: &mut Picture, notes: &[Note]) {
         }
         picture.add(item.with_all(parts));
     }
+
+    // Footnotes come last, so that their numbers avoid the notes that are already placed.
     for (number, (item, note)) in (1..).zip(footnotes) {
         add_footnote(picture, item, note, number);
     }
@@ -99,11 +105,13 @@ fn beside(space: &Space, content: &str, target: Area) -> Option<Callout> {
 
 /// Returns candidate positions in a new row above or below the target. Each has a straight path to the target.
 fn in_rows(picture: &Picture, space: &Space, content: &str, target: Area) -> Vec<Callout> {
+    // Center the note on its target, as far as the margins allow.
     let words = for_row(picture, content);
     let size = padded(&words);
     let left = (target.center().x - size.width / 2.0).min(picture.size.width - MARGIN - size.width).max(MARGIN);
     let height = size.height + 2.0 * TIP;
     let at_seam = |seam: f32| {
+        // Find a point on the target's nearer edge that a vertical line from the row can reach.
         let area = Area::new(left, seam + TIP, size.width, size.height);
         let is_below = seam > target.y;
         let ends = [0.5, 0.35, 0.65, 0.2, 0.8].map(|share| target.at(share, if is_below { 1.0 } else { 0.0 }));
@@ -112,10 +120,10 @@ fn in_rows(picture: &Picture, space: &Space, content: &str, target: Area) -> Vec
                 && (to.y - seam).abs() <= REACH_FROM_ROW
                 && space.is_clear([point(to.x, seam), *to], target)
         })?;
-        let pointer = match is_below {
-            true => [point(to.x, area.y), to],
-            false => [point(to.x, area.bottom()), to.offset(0.0, height)],
-        };
+
+        // A row above the target pushes the target down by the row's height.
+        let pointer =
+            if is_below { [point(to.x, area.y), to] } else { [point(to.x, area.bottom()), to.offset(0.0, height)] };
         let cost = ROW_COST + (to.y - seam).abs();
         Some(Callout { cost, parts: bubble(&words, area, Some(pointer)), gap: Some((seam, height)) })
     };
@@ -128,10 +136,13 @@ fn padded(words: &Paragraph) -> Size {
 
 fn bubble(words: &Paragraph, area: Area, pointer: Option<[Point; 2]>) -> Vec<Part> {
     let mut parts = vec![Part::rect(area, 8.0).fill(Tone::Ink)];
-    parts.extend(pointer.map(|[from, to]| match from.distance(to) <= TIP * 1.5 {
-        true => Part::diamond(from, TIP - 1.0).fill(Tone::Ink),
-        false => Part::arrow([from, to], Tone::Ink, 1.75),
-    }));
+    if let Some([from, to]) = pointer {
+        if from.distance(to) <= TIP * 1.5 {
+            parts.push(Part::diamond(from, TIP - 1.0).fill(Tone::Ink));
+        } else {
+            parts.push(Part::arrow([from, to], Tone::Ink, 1.75));
+        }
+    }
     parts.extend(words.centered(area).map(|line| line.tone(Tone::Panel).into()));
     parts
 }

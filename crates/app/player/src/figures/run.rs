@@ -225,11 +225,12 @@ impl FigureRun {
         options.from = self.start();
         crate::subjects::for_figure(options);
         options.is_still = !self.compiled.has_actions;
+        let titles = if runs.len() > 1 { runs.iter().map(|run| run.title.clone()).collect() } else { Vec::new() };
         Subject {
             focus: focus.clone(),
             selection: select.clone(),
             labels: labels.clone(),
-            titles: runs.iter().filter(|_| runs.len() > 1).map(|run| run.title.clone()).collect(),
+            titles,
             adjustable: Some(Vec::new()),
             declares_added: self.compiled.is_hand_built,
             layers: layers.clone(),

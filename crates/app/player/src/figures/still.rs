@@ -28,9 +28,12 @@ const MARGIN: f32 = 16.0;
 /// Compiles a figure with every value of each switch (an option with several values), checks the figure's `expect`
 /// lines, and warns about items that are not drawn.
 pub fn check(text: &str) -> Report {
-    let warnings = |figure: Figure| match figure.is_exercise() {
-        true => checked(&figure),
-        false => Ok([checked(&figure)?, left_out::warnings(&figure), lead::warnings(&figure)].concat()),
+    let warnings = |figure: Figure| {
+        if figure.is_exercise() {
+            checked(&figure)
+        } else {
+            Ok([checked(&figure)?, left_out::warnings(&figure), lead::warnings(&figure)].concat())
+        }
     };
     let (Ok(problems) | Err(problems)) = figure::parse_with_configs(text).and_then(warnings);
     Report { problems, ..Report::default() }
@@ -99,6 +102,8 @@ impl Still {
         view: Option<&str>,
     ) -> Result<Still, FigureError> {
         let language = Language::current();
+
+        // Sketches and key maps need no simulation, unless another view is requested.
         let unsimulated = match LetteredSketch::of(&figure) {
             _ if view.is_some_and(|view| view != figure.view()) => None,
             Some(sketch) => Some(Drawn::Sketch(sketch.into())),
@@ -108,16 +113,21 @@ impl Still {
         if let Some(drawn) = unsimulated {
             return Ok(Still { figure, choices, at, drawn, slides: Vec::new(), language });
         }
-        let slides = match figure.is_exercise() {
+
+        // An exercise is drawn from the run of its last slide.
+        let slides = if figure.is_exercise() {
             // In a goal, switch changes are the learner's actions, so the export ignores them.
-            true if figure.points() > 0 => slides::of(&Exercise::new(&figure, &[], facts).await?, at)?,
-            true => slides::of(&Exercise::new(&figure, &choices, facts).await?, at)?,
-            false => Vec::new(),
+            let switch_values: &[usize] = if figure.points() > 0 { &[] } else { &choices };
+            slides::of(&Exercise::new(&figure, switch_values, facts).await?, at)?
+        } else {
+            Vec::new()
         };
         let run = match slides.last() {
             Some(slide) => slide.run.clone(),
             None => FigureRun::new_in_slices(&figure, &choices).await?,
         };
+
+        // The player opens on the result, and moves only if a time is requested.
         let mut player = run.open().await;
         if let Some(at) = at {
             check_length(player.timeline(0).scenario(), at)?;
@@ -184,6 +194,7 @@ impl Still {
 
     /// Animates each step, with the step's text as the caption. The view and the focus are copied from `last`.
     async fn film_of_slides(&self, last: &Player, width: f32, height: Option<f32>) -> Film {
+        // All frames have the same size, so first find the tallest picture and the tallest caption.
         let mut shots = Vec::new();
         let mut needed = 0.0;
         let mut below = 0.0;
@@ -197,12 +208,16 @@ impl Still {
             shots.push((slide, player, caption));
         }
         let size = Size::new(width, self.view_height(height, below, &|| needed));
+
+        // Play each slide from its start. A slide whose picture would reveal the answer shows a cover instead.
         let mut film = Film::default();
         for (slide, mut player, caption) in shots {
             go_back_to(slide.start, &mut player).await;
-            let part = match slide.is_hidden {
-                true => Film::through(&[self.language.within(|| slides::cover(size, &slide.clues))]),
-                false => Film::playing(player, Position::after(slide.run.end().min(last.now())), size).await,
+            let part = if slide.is_hidden {
+                Film::through(&[self.language.within(|| slides::cover(size, &slide.clues))])
+            } else {
+                let end = Position::after(slide.run.end().min(last.now()));
+                Film::playing(player, end, size).await
             };
             let whole = Size::new(width, size.height + below);
             film.append(part.map(|picture| Picture { size: whole, ..with_caption(picture, &caption) }), &slide.caption);
@@ -213,6 +228,8 @@ impl Still {
     async fn states(&self) -> Result<Vec<Still>, FigureError> {
         let mut state = self.clone();
         let mut states = Vec::new();
+
+        // Without a switch, only a key map that compares two mappings has a state before the current one.
         let Some(switch) = self.figure.switches().first() else {
             if let Drawn::Keys(map) = &mut state.drawn
                 && let Some(Baseline::Earlier(mapping) | Baseline::Beside(mapping, _)) = map.baseline.take()
@@ -224,6 +241,8 @@ impl Still {
             states.push(self.clone());
             return Ok(states);
         };
+
+        // Step through the values of the first switch. Each state after the first shows what has changed.
         for value in 0..switch.values.len() {
             let choices = [&[value], self.choices.get(1..).unwrap_or_default()].concat();
             match &mut state.drawn {

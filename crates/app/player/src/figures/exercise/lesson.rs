@@ -10,7 +10,11 @@ const NAME: &str = "figure";
 
 pub fn of(exercise: &Exercise) -> Lesson {
     let mut lesson = Lesson::around(NAME);
+
+    // A question is asked before its step runs, so an opening question needs an earlier step to show the scene.
     let mut steps = Vec::from_iter(has_scene(exercise).then(|| step(SCENE.to_owned(), true)));
+
+    // Each section becomes a step. A question also becomes a prediction with the same id.
     for (index, section) in exercise.sections.iter().enumerate() {
         let id = id_of(index);
         steps.push(match &section.task {
@@ -27,6 +31,8 @@ pub fn of(exercise: &Exercise) -> Lesson {
             }
         });
     }
+
+    // All steps belong to one act, which uses the figure's view.
     let view = Some(exercise.figure.view().to_owned());
     lesson.acts[0] = Act { id: NAME.to_owned(), view, steps, ..lesson.acts[0].clone() };
     lesson.slug = NAME.to_owned();

@@ -56,8 +56,11 @@ impl ExerciseLesson {
     pub fn page(&self, runner: &LessonRunner, player: &Player) -> ExercisePage {
         let exercise = self.exercise();
         let page = runner.page(player);
+
+        // Find the current section. Page numbers start at 1, and an open question belongs to the next step.
         let is_asking = page.question.is_some();
-        let index = lesson::section_of(&exercise, page.number - usize::from(!is_asking)).unwrap_or(0);
+        let step = page.number - usize::from(!is_asking);
+        let index = lesson::section_of(&exercise, step).unwrap_or(0);
         let section = &exercise.sections[index];
         let mut shown = ExercisePage {
             id: lesson::id_of(index),
@@ -69,6 +72,8 @@ impl ExerciseLesson {
             can_switch: exercise.figure.points() == 0,
             ..ExercisePage::default()
         };
+
+        // A question adds its choices and clues, and a goal adds its buttons.
         match (&section.task, &page.goal) {
             (Task::Ask { choices, answer, reason, replies, clues, hides_scene }, _) => {
                 shown.hides_picture = is_asking && *hides_scene;
@@ -81,10 +86,13 @@ impl ExerciseLesson {
                 }
             }
             (Task::Goal { offers, .. }, Some(goal)) => {
-                shown.offer(goal.clone(), offers, &Vec::from_iter(runner.moves().filter_map(Move::from_id)));
+                let made = Vec::from_iter(runner.moves().filter_map(Move::from_id));
+                shown.offer(goal.clone(), offers, &made);
             }
             _ => {}
         }
+
+        // Explain why the learner's changes are gone, until there is a verdict or the learner acts again.
         if page.has_undone && shown.feedback.is_good.is_none() && runner.moves().next().is_none() {
             let note = tr!("This step continues from the author's solution, which differs from yours.");
             shown.feedback.detail = format!("{} {note}", shown.feedback.detail).trim_start().to_owned();
@@ -115,6 +123,8 @@ impl ExercisePage {
         let slug = &runner.lesson().slug;
         let given = progress.answered(slug, &self.id);
         let is_over = !self.is_asking && progress.is_complete(slug, &self.id);
+
+        // The correct choice is revealed only after the simulation has shown the result.
         self.choices.extend(choices.iter().enumerate().map(|(index, &(text, label))| AnswerChoice {
             text: text.clone(),
             label: label.to_owned(),
@@ -122,7 +132,10 @@ impl ExercisePage {
             is_right: is_over.then_some(index == answer),
         }));
         self.is_pending = !self.is_asking && !is_over;
-        let detail = explain(self.choices.iter().position(|choice| choice.is_chosen));
+
+        // The verdict also waits for the result. A learner who gave no answer sees only the explanation.
+        let chosen = self.choices.iter().position(|choice| choice.is_chosen);
+        let detail = explain(chosen);
         self.feedback = match given {
             _ if self.is_asking => neutral(tr!("Choose an answer.")),
             _ if !is_over => neutral(tr!("Watch what happens.")),

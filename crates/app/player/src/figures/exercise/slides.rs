@@ -64,20 +64,29 @@ pub fn cover(size: Size, clues: &[String]) -> Picture {
 pub fn of(exercise: &Exercise, at: Option<Time>) -> Result<Vec<Slide>, InputError> {
     let mut slides: Vec<Slide> = Vec::new();
     for (index, section) in exercise.sections.iter().enumerate() {
+        // An unsolved question or goal shows the run before the section's actions.
         let is_posed = at.is_none() && !matches!(section.task, Task::Step);
         let (words, take) = if is_posed { (None, &section.scene) } else { (Some(index), &section.result) };
         let mut run = run_of(&exercise.figure, words, take)?;
+
+        // An open question lists its choices. Its clues go in the caption, unless they replace the picture.
         let (caption, is_hidden, clues) = match &section.task {
             Task::Ask { hides_scene, clues, .. } if is_posed => {
                 run.words = question_words(&exercise.figure);
                 let mut parts = vec![format!("{} ({})", section.text, section.task.choice_labels().join(" / "))];
-                parts.extend(clues.iter().filter(|_| !hides_scene).cloned());
+                if !hides_scene {
+                    parts.extend(clues.iter().cloned());
+                }
                 (parts.join(" "), *hides_scene, clues.clone())
             }
             _ => (section.text.clone(), false, Vec::new()),
         };
         let caption = exercise.figure.caption().map_or(caption.clone(), |own| format!("{caption} — {own}"));
+
+        // The animation continues from where the previous slide ended.
         let start = slides.last().map_or(run.start(), |before| before.run.end().clamp(run.start(), run.end()));
+
+        // The export ends at the first unsolved section, or at the section that reaches the requested time.
         let is_last = is_posed || at.is_some_and(|at| at <= run.end());
         slides.push(Slide { run, start, caption, is_hidden, clues });
         if is_last {

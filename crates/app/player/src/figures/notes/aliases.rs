@@ -72,10 +72,16 @@ pub fn find<'a>(items: &[&'a Item], target: &str) -> Option<Successor<'a>> {
 /// Returns the aliases whose released phrase has a word in common with `wanted`. A note whose target is not drawn yet
 /// is looked up for every picture, so the other aliases are dropped early.
 fn related_to(wanted: &str) -> Vec<Alias> {
-    let is_shared = |word: &str| match word.contains(char::is_alphabetic) {
-        true => wanted.split(' ').any(|own| own == word),
-        false => wanted.contains(word),
+    // A word must match a whole word of the target, but digits and signs may appear anywhere in it.
+    let is_shared = |word: &str| {
+        if word.contains(char::is_alphabetic) {
+            wanted.split(' ').any(|own| own == word)
+        } else {
+            wanted.contains(word)
+        }
     };
+
+    // Each row of the table has a released phrase and its replacements. Each replacement becomes one alias.
     let mut aliases = Vec::new();
     let rows = TABLE.lines().filter(|line| !line.starts_with("//")).filter_map(|line| line.split_once(" => "));
     for (released, replacements) in rows {
@@ -128,20 +134,26 @@ impl Alias {
 
     /// Returns the line on which the phrase `current` starts, if `wanted` quotes its released wording.
     fn line_with<'a>(&self, current: &str, words: &[Word<'a>], wanted: &str, quote: Quote) -> Option<&'a Part> {
+        // Most items lack the phrase's fixed words, so they are rejected before the slow search.
         let whole = joined(words);
         if !phrase::fixed_parts(current).all(|part| whole.contains(part)) {
             return None;
         }
-        // A single word must fill a clause, so that "Waiting" is not found in "Waiting for a leader".
+
+        // Try every sequence of consecutive words, shortest first.
         let is_single_word = !current.contains(' ');
         for count in 1..=WORDS_MAX {
             for (start, sequence) in words.windows(count).enumerate() {
                 let before = &words[..start];
                 let after = &words[start + count..];
+
+                // A single word must fill a clause, so that "Waiting" is not found in "Waiting for a leader".
                 let is_clause = sequence[0].starts_clause && after.first().is_none_or(|next| next.starts_clause);
                 if is_single_word && !is_clause {
                     continue;
                 }
+
+                // Fill the drawn values into the released phrase, and compare the result with the note's target.
                 let text = joined(sequence);
                 let Some(values) = phrase::values(current, &text) else { continue };
                 if quote.matches(&joined(before), &phrase::filled(&self.released, values), &joined(after), wanted) {

@@ -54,8 +54,11 @@ fn find_current(items: &[&Item], note: &Note) -> Option<Area> {
 /// Lets notes point at English text in a translated picture. It finds the item that shows the note's target text in the
 /// English picture, and adds that text to the item's names in the translated picture.
 pub fn with_names(mut picture: Picture, notes: &[Note], in_english: &dyn Fn() -> Picture) -> Picture {
+    if Language::current().is_english() {
+        return picture;
+    }
     let english = std::cell::LazyCell::new(in_english);
-    for note in notes.iter().filter(|_| !Language::current().is_english()) {
+    for note in notes {
         if find_current(&candidates(&picture, note), note).is_some() {
             continue;
         }
