@@ -57,8 +57,11 @@ impl<'a> Layout<'a> {
         let mut rows = Vec::new();
         for row in written {
             let pieces = self.wrapped(row, width);
-            let first = row.iter().flatten().next().filter(|_| pieces.len() > 1);
-            block.compromises.extend(first.map(|thing| Compromise::RowWraps(*thing)));
+            if pieces.len() > 1
+                && let Some(first) = row.iter().flatten().next()
+            {
+                block.compromises.push(Compromise::RowWraps(*first));
+            }
             rows.extend(pieces);
         }
         let mut first_axis = None;
@@ -108,10 +111,12 @@ impl<'a> Layout<'a> {
             let length = things.len().div_ceil(count);
             let mut lines: Vec<Row> = things.chunks(length).map(<[_]>::to_vec).collect();
             // If arrows connect the shapes of a wrapped row, reverse every second line so that they stay adjacent.
-            for (index, line) in lines.iter_mut().enumerate().filter(|_| is_chain) {
-                line.resize(length, None);
-                if index % 2 == 1 {
-                    line.reverse();
+            if is_chain {
+                for (index, line) in lines.iter_mut().enumerate() {
+                    line.resize(length, None);
+                    if index % 2 == 1 {
+                        line.reverse();
+                    }
                 }
             }
             lines

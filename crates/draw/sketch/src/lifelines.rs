@@ -16,6 +16,8 @@ const LOST_SHORT_BY: f32 = 18.0;
 pub fn draw(sketch: &Sketch, participants: &[usize], room: Area) -> Sheet {
     let mut sheet = Sheet::default();
     let logs = LogColumns::of(sketch);
+
+    // Give each participant an equal column, unless its box needs more, and center the box in it.
     let needs = Vec::from_iter(participants.iter().map(|thing| shapes::width_range(sketch, *thing).padded(PADDING)));
     let pitch = room.width / participants.len() as f32;
     let columns = Vec::from_iter(needs.iter().map(|need| WidthRange::new(need.least, need.least.max(pitch))));
@@ -27,21 +29,26 @@ pub fn draw(sketch: &Sketch, participants: &[usize], room: Area) -> Sheet {
         heads.push(Area::new(x + (column - width) / 2.0, 0.0, width, height));
         x += column;
     }
+
+    // Draw all boxes with the height of the tallest, so that the lifelines start level.
     let top = heads.iter().map(|head| head.height).fold(0.0, f32::max);
     for (thing, head) in participants.iter().zip(&heads) {
         shapes::draw(&mut sheet, sketch, &logs, *thing, Area { height: top, ..*head });
     }
+
+    // Stack the messages in order. An arrow from a participant to itself becomes a note.
     let mut y = top + GAP;
     for (index, arrow) in sketch.arrows.iter().enumerate() {
         let [from, to] = [arrow.from, arrow.to].map(|end: End| sheet.area(end).center().x);
-        let parts = match arrow.from == arrow.to {
-            true => event(arrow, from, pitch, Area { y, ..room }),
-            false => message(arrow, [from, to], Area { y, ..room }),
-        };
+        let below = Area { y, ..room };
+        let parts =
+            if arrow.from == arrow.to { event(arrow, from, pitch, below) } else { message(arrow, [from, to], below) };
         let item = arrows::item(sketch, index).with_all(parts);
         y = item.bounds().bottom() + GAP;
         sheet.items.push(item);
     }
+
+    // The length of the lifelines is known only now. They are inserted first, so that they are behind everything else.
     let line = |head: &Area| Part::line([point(head.center().x, top), point(head.center().x, y)], Tone::Wire, 1.25);
     sheet.items.insert(0, Item::new("sketch-lifelines").with_all(heads.iter().map(line)));
     sheet

@@ -24,9 +24,10 @@ impl Font {
     pub fn wrap(self, content: &str, width: f32) -> Paragraph {
         let room = width + TOLERANCE;
         let could_gain = (room..BALANCED_LINES_MAX * room).contains(&font::width(content, self.size, self.face));
-        match could_gain && Paragraph::width_min(content, self.size, self.face) <= room {
-            true => Paragraph::balanced(content, self.size, self.face, room),
-            false => Paragraph::new(content, self.size, self.face, room),
+        if could_gain && Paragraph::width_min(content, self.size, self.face) <= room {
+            Paragraph::balanced(content, self.size, self.face, room)
+        } else {
+            Paragraph::new(content, self.size, self.face, room)
         }
     }
 

@@ -38,6 +38,7 @@ struct Room<'a> {
 }
 
 pub fn add(sheet: &mut Sheet, sketch: &Sketch, routes: &[Route], width: f32) {
+    // Labels must avoid the texts and shapes. They may cover the border of a frame, at a cost.
     let mut room = Room { taken: sheet.words.clone(), borders: Vec::new(), routes, width };
     for (end, area) in sheet.areas.iter().filter(|(end, _)| end.cell.is_none()) {
         let thing = &sketch.things[end.thing];
@@ -46,10 +47,12 @@ pub fn add(sheet: &mut Sheet, sketch: &Sketch, routes: &[Route], width: f32) {
             _ => room.taken.push(area.inset(0.0, -2.0 * DISTANCE)),
         }
     }
+
     // Label short arrows first, because they have the fewest candidate positions.
     let mut labelled = Vec::from_iter(sketch.arrows.iter().enumerate().filter(|(_, arrow)| !arrow.label.is_empty()));
     labelled.order_by_key(|(index, _)| lines::length(&routes[*index].points) as u32);
     for (index, arrow) in labelled {
+        // If the label fits nowhere, move it to a footnote and place the footnote's number instead.
         let found = room.find(index, &arrow.label).or_else(|| {
             sheet.compromises.push(Compromise::LabelBelow(index));
             let sign = format!("[{}]", sheet.footnotes.len() + 1);
@@ -58,6 +61,8 @@ pub fn add(sheet: &mut Sheet, sketch: &Sketch, routes: &[Route], width: f32) {
             room.find(index, &sign)
         });
         let Some((place, words)) = found else { continue };
+
+        // Draw the label, and reserve its area so that later labels avoid it.
         let ground = place.covers.then(|| Part::rect(place.area, 4.0).fill(Tone::Panel));
         let texts = words.centered(place.area).map(|line| line.tone(arrow.style.tone.unwrap_or(Tone::Ink)));
         sheet.items.push(Item::new(format!("sketch-label:{index}")).with_all(ground).with_all(texts));
@@ -94,6 +99,8 @@ impl Room<'_> {
             self.taken.insert(0, obstacle);
             return None;
         }
+
+        // The label must stay within the sketch, clear of other arrows, and on at most one segment of its own arrow.
         let has_other_arrow_within = |reach: f32| {
             let around = area.inset(-reach, -reach);
             self.routes.iter().enumerate().any(|(index, route)| index != arrow && lines::enters(&route.points, around))
@@ -103,6 +110,8 @@ impl Room<'_> {
         if !is_inside || own_segments.count() > usize::from(place.covers) || has_other_arrow_within(2.0) {
             return None;
         }
+
+        // A position near another arrow or on a frame's border is allowed, but costs more.
         if !place.covers && has_other_arrow_within(12.0) {
             place.cost += AMBIGUITY_COST;
         }

@@ -51,6 +51,7 @@ fn cheapest_first(mut paths: Vec<Path>) -> Vec<Path> {
 }
 
 fn up_or_down(from: Area, to: Area, lane: f32, grazing_cost: f32) -> Vec<Path> {
+    // The line runs between the edges that face each other, so they must be far enough apart.
     let (start, end) = if from.y < to.y { (from.bottom(), to.y) } else { (from.y, to.bottom()) };
     let gap = if from.y < to.y { end - start } else { start - end };
     let line = |from_x: f32, to_x: f32, extra: f32| {
@@ -63,6 +64,8 @@ fn up_or_down(from: Area, to: Area, lane: f32, grazing_cost: f32) -> Vec<Path> {
     if gap < 2.0 * CORNER - 1.0 {
         return paths;
     }
+
+    // If the areas overlap horizontally, a vertical line connects them. Other positions cost more than the best one.
     if high - low >= 3.0 * CORNER {
         let middle = if from.width < to.width { from.center().x } else { to.center().x };
         let is_centered = lane == 0.5 && (low + 2.0 * CORNER..high - 2.0 * CORNER).contains(&middle);
@@ -70,6 +73,7 @@ fn up_or_down(from: Area, to: Area, lane: f32, grazing_cost: f32) -> Vec<Path> {
         let others = (0..=8u8).map(|step| low + CORNER + (high - low - 2.0 * CORNER) * f32::from(step) / 8.0);
         paths.extend([best].into_iter().chain(others).map(|x| line(x, x, (x - best).abs() * 0.2)));
     }
+
     // Shift each end toward the other end, so that several arrows from one shape stay apart and do not cross.
     let leaning = |own: Area, other: Area, shift: f32| {
         let reach = (own.width / 2.0 - CORNER).max(0.0);
@@ -77,6 +81,8 @@ fn up_or_down(from: Area, to: Area, lane: f32, grazing_cost: f32) -> Vec<Path> {
         let lean = distance / (distance.abs() + 2.0 * own.width.max(60.0)) + (lane - 0.5) * 2.0 + shift;
         own.center().x + reach * lean.clamp(-1.0, 1.0)
     };
+
+    // Offer slanted lines too. They cost more the flatter they are, and the further their ends are shifted.
     for from_shift in [0.0_f32, -0.5, 0.5] {
         for to_shift in [0.0_f32, -0.5, 0.5] {
             let from_x = leaning(from, to, from_shift);
@@ -123,10 +129,13 @@ pub fn angled(
     limit: f32,
     is_free: &dyn Fn(&[Point]) -> bool,
 ) -> impl Iterator<Item = Path> + use<> {
+    // If every port of an area is blocked, use them all, so that the arrow still has candidates.
     let free_ports = |area: Area| {
         let (free, blocked): (Vec<Port>, _) = ports(area).into_iter().partition(|it| is_free(&[it.at, it.outside]));
         if free.is_empty() { blocked } else { free }
     };
+
+    // Connect each start port to each end port, and group the paths by cost.
     let mut batches = Vec::new();
     let ends = free_ports(to);
     for start in free_ports(from) {
@@ -134,6 +143,8 @@ pub fn angled(
             let one = start.outside;
             let other = end.outside;
             let off_center = start.cost + end.cost;
+
+            // Skip the pair if even a straight line plus one bend would reach the limit.
             if start.at.distance(end.at) + off_center + BEND_COST >= limit {
                 continue;
             }
@@ -148,12 +159,16 @@ pub fn angled(
                     batches[batch].push((points, cost));
                 }
             };
+
+            // The middle segment runs halfway between the ports, in line with one of them, or along a corridor.
             let xs = [one.x.midpoint(other.x), one.x, other.x];
             let ys = [one.y.midpoint(other.y)];
             xs.iter().chain(&channels.xs).for_each(|&x| add(Point { x, ..one }, Point { x, ..other }));
             ys.iter().chain(&channels.ys).for_each(|&y| add(Point { y, ..one }, Point { y, ..other }));
         }
     }
+
+    // Build and sort a batch only when the caller reaches it.
     let built = |(points, cost): ([Point; 6], f32)| Path { points: corners(&points), cost };
     batches.into_iter().flat_map(move |batch| cheapest_first(batch.into_iter().map(built).collect()))
 }

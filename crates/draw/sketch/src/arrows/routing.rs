@@ -148,6 +148,8 @@ impl<'a> Terrain<'a> {
     fn friction(&self, points: &[Point], limit: f32) -> f32 {
         let price =
             |met: Meetings, crossing: f32| f32::from(met.overlaps) * OVERLAP_COST + f32::from(met.crossings) * crossing;
+
+        // Each segment pays for the frame borders and the other arrows that it meets.
         let mut cost = 0.0;
         for ends in points.windows(2) {
             if cost >= limit {
@@ -155,9 +157,9 @@ impl<'a> Terrain<'a> {
             }
             let own = Segment::new(ends);
             for (area, is_foreign) in &self.frames {
-                if !own
-                    .misses(Point { x: area.x, y: area.y }, Point { x: area.x + area.width, y: area.y + area.height })
-                {
+                let top_left = Point { x: area.x, y: area.y };
+                let bottom_right = Point { x: area.x + area.width, y: area.y + area.height };
+                if !own.misses(top_left, bottom_right) {
                     let per_crossing = if *is_foreign { FOREIGN_FRAME_COST } else { CROSSING_COST };
                     cost += price(own.meetings(&lines::outline(*area)), per_crossing);
                 }
@@ -166,6 +168,8 @@ impl<'a> Terrain<'a> {
                 cost += price(own.meetings(&route.points), CROSSING_COST);
             }
         }
+
+        // Arrows may share a starting point, but an arrowhead that touches the end of another arrow is hard to read.
         let start = points[0];
         let end = points[points.len() - 1];
         for route in self.routes {

@@ -29,10 +29,14 @@ pub fn painted(shape: Part, style: Style) -> Part {
 
 pub fn draw(sheet: &mut Sheet, sketch: &Sketch, index: usize, area: Area) {
     let thing = &sketch.things[index];
+
+    // Wrap the title and the details. Plain text has no outline, so its title carries the color.
     let room = area.width - 2.0 * PADDING;
-    let title_tone = thing.style.tone.filter(|_| thing.kind == Kind::Text).unwrap_or(Tone::Ink);
+    let title_tone = if thing.kind == Kind::Text { thing.style.tone.unwrap_or(Tone::Ink) } else { Tone::Ink };
     let mut paragraphs = vec![(TITLE.wrap(&thing.title, room), title_tone)];
     paragraphs.extend(thing.details.iter().map(|line| (SMALL.wrap(line, room), Tone::Dim)));
+
+    // Grow the area if the text needs more height.
     let words_height: f32 = paragraphs.iter().map(|(words, _)| words.height()).sum();
     let height = match thing.kind {
         Kind::Text => words_height + PADDING,
@@ -40,12 +44,16 @@ pub fn draw(sheet: &mut Sheet, sketch: &Sketch, index: usize, area: Area) {
         _ => (words_height + 4.0 * PADDING).max(HEIGHT_MIN),
     };
     let area = Area { height: height.max(area.height), ..area };
+
+    // Draw the outline. A cylinder's lid pushes the text down.
     let style = |usual| Style { tone: thing.style.tone.or(Some(usual)), ..thing.style };
     let (mut parts, lowered) = match thing.kind {
         Kind::Text => (Vec::new(), 0.0),
         Kind::Store => (cylinder(area, style(Tone::Series(8))), LID - 1.0),
         _ => (vec![painted(Part::rect(area, 10.0), style(Tone::Series(0)))], 0.0),
     };
+
+    // Center the paragraphs in the shape as one block.
     let mut y = area.center().y + lowered - words_height / 2.0;
     for (words, tone) in paragraphs {
         parts.extend(words.centered(Area { y, height: words.height(), ..area }).map(|line| line.tone(tone).into()));

@@ -136,17 +136,23 @@ pub fn draw(sheet: &mut Sheet, sketch: &Sketch, logs: &LogColumns, index: usize,
     let thing = &sketch.things[index];
     let inner = area.inset(PADDING, 0.0);
     let columns = Columns::of(thing, cells, logs.0[index].as_ref(), inner.width);
+
+    // Every cell has the height that the tallest text needs.
     let wrapped = cells.texts.iter().zip(&columns.pitches).map(|(it, pitch)| SMALL_BOLD.wrap(it, pitch - 3.0 * GAP));
     let paragraphs = Vec::from_iter(wrapped);
     let words_height = paragraphs.iter().map(|words| words.height()).fold(0.0, f32::max);
     let offset_height = if cells.first_offset.is_some() { OFFSET_HEIGHT } else { 0.0 };
     let height = (words_height + offset_height + 8.0).max(34.0);
+
+    // The title is beside the first line of cells if it has a column, and otherwise above the cells.
     let is_beside = columns.title > 0.0;
     let title = TITLE.wrap(&thing.title, if is_beside { columns.title - PADDING } else { inner.width });
     let mut y = area.y + PADDING;
     let title_top = if is_beside { y + (height - title.height()) / 2.0 } else { y - GAP };
     let title_area = Area::new(inner.x + GAP, title_top, title.width(), title.height());
     y += if is_beside { 0.0 } else { title.height() };
+
+    // Draw each line of cells, followed by its brackets.
     let first_item = sheet.items.len();
     for line in columns.lines(cells.texts.len(), inner.width) {
         let mut x = inner.x + columns.title + GAP / 2.0;
@@ -167,6 +173,8 @@ pub fn draw(sheet: &mut Sheet, sketch: &Sketch, logs: &LogColumns, index: usize,
         }
         y = add_marks(sheet, index, &thing.marks, line, Area { y: y + height, ..inner }) + PADDING;
     }
+
+    // The card's height is known only now. It is inserted before the cells, so that it is behind them.
     let whole = Area { height: y - area.y, ..area };
     let card = Part::rect(whole, 10.0).fill(Tone::Dim.shade(Shade::Wash)).stroke(Tone::Dim.shade(Shade::Strong), 1.25);
     let item = sheet.start(sketch, End::whole(index), whole).with(card);

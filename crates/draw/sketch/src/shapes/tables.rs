@@ -31,6 +31,8 @@ pub fn draw(sheet: &mut Sheet, sketch: &Sketch, thing: usize, rows: &[Vec<String
     let title = TITLE.wrap(&table.title, inner.width);
     let widths = fill(&columns(rows), inner.width);
     let title_area = Area::new(inner.x, area.y + PADDING, inner.width, title.height());
+
+    // Build one item per row, as tall as its tallest cell. The first row is the header, which is tinted.
     let mut y = title_area.bottom() + if table.title.is_empty() { 0.0 } else { PADDING };
     let tone = table.style.tone.unwrap_or(Tone::Series(6));
     let mut items = Vec::new();
@@ -42,6 +44,8 @@ pub fn draw(sheet: &mut Sheet, sketch: &Sketch, thing: usize, rows: &[Vec<String
         let ground = painted(Part::rect(line, 0.0), table.style_of(row).unwrap_or_default());
         let ground = if row == 0 { ground.fill(tone.shade(Shade::Tint)) } else { ground };
         let mut item = sheet.start(sketch, End::cell(thing, row), line).with(ground);
+
+        // Add the row's texts, with a vertical rule between neighboring cells.
         let mut rest = line;
         for (words, width) in paragraphs.iter().zip(&widths) {
             let cell;
@@ -52,6 +56,8 @@ pub fn draw(sheet: &mut Sheet, sketch: &Sketch, thing: usize, rows: &[Vec<String
         items.push(item.label(texts.join(", ")));
         y += height;
     }
+
+    // The card's height is known only now. It is added before the rows, so that it is behind them.
     let whole = Area { height: y + PADDING - area.y, ..area };
     let card = Part::rect(whole, 6.0).fill(tone.shade(Shade::Wash)).stroke(tone.shade(Shade::Soft), 1.0);
     let item = sheet.start(sketch, End::whole(thing), whole).with(card.dash(table.style.dash()));
