@@ -72,19 +72,27 @@ pub fn measure(input: &Input<'_>, body: &dyn Fn(&Input<'_>) -> f32) -> f32 {
 pub fn beside(input: &Input<'_>, body: &dyn Fn(&Input<'_>) -> (Picture, Outcome)) -> (Picture, Outcome) {
     let listings = listings(input);
     let Some(active) = listings.iter().max_by_key(|listing| listing.cursor.moved) else { return body(input) };
+
+    // The code takes only the space that the view can spare: a column, a single line, or nothing.
     let whole = input.size.area();
     let (margin, width) = margin_and_width(input, &listings);
     let has_panes = whole.width - width >= BODY_MIN.width;
-    let (own, rest) = match () {
-        () if has_panes => whole.split_left(width, 0.0),
-        () if whole.height - strip::HEIGHT >= BODY_MIN.height => whole.split_top(strip::HEIGHT, 0.0),
-        () => whole.split_top(0.0, 0.0),
+    let (own, rest) = if has_panes {
+        whole.split_left(width, 0.0)
+    } else if whole.height - strip::HEIGHT >= BODY_MIN.height {
+        whole.split_top(strip::HEIGHT, 0.0)
+    } else {
+        whole.split_top(0.0, 0.0)
     };
+
+    // Draw the view at its reduced size, and move it into the remaining area.
     let (mut picture, outcome) = body(&Input { size: Size::new(rest.width, rest.height), ..*input });
     picture.size = input.size;
     picture.items =
         picture.items.into_iter().map(|it| Rc::new(Rc::unwrap_or_clone(it).moved(rest.x, rest.y))).collect();
     picture.controls = picture.controls.into_iter().map(|control| control.moved(rest.x, rest.y)).collect();
+
+    // If there is no space for every listing, show the one whose cursor moved last.
     let column = own.split_left(margin, 0.0).1.inset(0.0, PADDING);
     if has_panes && column.height >= listings.len() as f32 * pane::HEIGHT_MIN {
         for (place, listing) in listings.iter().enumerate() {
@@ -95,6 +103,8 @@ pub fn beside(input: &Input<'_>, body: &dyn Fn(&Input<'_>) -> (Picture, Outcome)
     } else if own.height > 0.0 {
         strip::draw(&mut picture, active, own.inset(8.0, 0.0), listings.len() > 1);
     }
+
+    // Lessons can check the values of every listing, including those that are not drawn.
     listings.iter().for_each(|listing| listing.add_facts(&mut picture));
     (picture, outcome)
 }

@@ -91,8 +91,12 @@ fn draw_run(input: &Input<'_>) -> Picture {
     let all = Application::all(input.run());
     let Some(application) = Application::focused(&all, input.subject) else { return application::missing(input) };
     let values = [("off", "Off"), ("on", "On")];
-    let transactions = switches::choice(input, "transactions", "Transactions", &values, application.transactions());
-    let switches = transactions.filter(|_| !application.is_copier).into_iter().chain(chooser(&all, application));
+    let transactions = if application.is_copier {
+        None
+    } else {
+        switches::choice(input, "transactions", "Transactions", &values, application.transactions())
+    };
+    let switches = transactions.into_iter().chain(chooser(&all, application));
     let layers = if application.is_copier { &[] } else { LAYERS };
     let body = |input: &Input<'_>| body(&Model::chain(input, application, &all), &all);
     header::above(input, switches.collect(), layers, &|input| crate::code::beside(input, &body))
@@ -120,9 +124,11 @@ fn body(chain: &[Model<'_>], all: &[Application]) -> (Picture, Outcome) {
         let cards = instances::draw(&mut picture, model, stage);
         cells::draw(&mut picture, model, stage, &cards);
         // Generic ids such as `commit` are the same for every application, so append the application's number.
-        for item in picture.items[start..].iter_mut().filter(|_| number > 0).map(Rc::make_mut) {
-            for id in item.parent.iter_mut().chain([&mut item.id]).filter(|id| !id.contains(':')) {
-                *id = format!("{id}-{number}");
+        if number > 0 {
+            for item in picture.items[start..].iter_mut().map(Rc::make_mut) {
+                for id in item.parent.iter_mut().chain([&mut item.id]).filter(|id| !id.contains(':')) {
+                    *id = format!("{id}-{number}");
+                }
             }
         }
     }

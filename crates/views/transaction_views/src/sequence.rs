@@ -109,12 +109,15 @@ impl<'a> Diagram<'a> {
     fn new(input: &'a Input<'a>, scope: &Scope, card: Option<Card<'a>>) -> Diagram<'a> {
         let run = input.run();
         let options = &input.subject.options;
+
+        // Select the events near the playhead, without the requests that the digest hides.
         let mut events = scope.nearby(input);
         let interests = interests::Interests::new(run.scenario, run.last, input.subject, input.now);
         let digest = Digest::new(&events, run.archive, interests);
         let is_in_time = |it: &Event| (digest.interests.from..=input.window.1).contains(&it.moment.time);
         events.retain(|event| digest.shows(event) && (!options.summarizes_requests || is_in_time(event)));
 
+        // Choose the lifelines that fit the width, and build rows for the events on them.
         let mut frame = Frame::new(input.size, card.is_some());
         let mut participants = Participants::new(&events, digest, scope, run.last, input.subject);
         participants.keep(frame.lanes_max(options.shows_everything));
@@ -132,12 +135,19 @@ impl<'a> Diagram<'a> {
             frame.set_density(density);
             placement::height(&frame, &excerpt)
         });
-        if let Some(height) = height.filter(|_| frame.density == Density::Bare && options.lists_all_requests) {
+
+        // Spread the height that the bare layout leaves free between the rows, if they still fit afterwards.
+        if frame.density == Density::Bare
+            && options.lists_all_requests
+            && let Some(height) = height
+        {
             frame.slack = ((input.size.height - height) / (excerpt.rows.len() + 1) as f32).floor().clamp(0.0, 3.0);
             if placement::height(&frame, &excerpt).is_none() {
                 frame.slack = 0.0;
             }
         }
+
+        // Place the rows, either from the first row or scrolled to the playhead.
         let keeps_start =
             options.lists_all_requests || (height.is_some() && (input.shows_future || frame.density == Density::Roomy));
         let placement = Placement::around_playhead(input, &frame, &excerpt, keeps_start);

@@ -79,8 +79,8 @@ impl<'a> Cursor<'a> {
             }
             // Infer the `send()` call from the Produce request, because events for generated records may be discarded.
             EventKind::MessageSent { message } if message.api == Api::Produce && self.is_own_node(&message.from) => {
-                if let Some(batch) =
-                    message.batches.first().filter(|_| self.at.is_none() || self.is_at(Statement::Begin))
+                if let Some(batch) = message.batches.first()
+                    && (self.at.is_none() || self.is_at(Statement::Begin))
                 {
                     self.send(&batch.partition.topic);
                 }
@@ -125,7 +125,9 @@ impl<'a> Cursor<'a> {
             }
             // The cursor does not move again until a new process starts.
             TransactionEvent::ClientCrashed { client } if self.is_own_node(client) => {
-                (self.crash, self.moved, self.command) = (Some(self.gap()), self.event, None);
+                self.crash = Some(self.gap());
+                self.moved = self.event;
+                self.command = None;
                 self.is_down = true;
             }
             TransactionEvent::ClientFrozen { client } if self.is_own_node(client) => self.moved = self.event,
@@ -183,7 +185,8 @@ impl<'a> Cursor<'a> {
     fn go_to(&mut self, line: usize, progress: Progress<'a>) {
         if !self.is_down {
             self.has_run[line] = progress == Progress::Returned;
-            (self.at, self.moved) = (Some(Position { line, progress }), self.event);
+            self.at = Some(Position { line, progress });
+            self.moved = self.event;
         }
     }
 }

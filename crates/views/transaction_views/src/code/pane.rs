@@ -23,11 +23,15 @@ pub fn width(listing: &Listing<'_>) -> f32 {
 }
 
 pub fn draw(picture: &mut Picture, listing: &Listing<'_>, area: Area) {
+    // Divide the height among the calls, and leave a gap above each one for a marker.
     let count = listing.cursor.lines.len();
-    let (header, body) = area.inset(PADDING, 2.0).split_top(if area.height >= 280.0 { 32.0 } else { 20.0 }, 0.0);
+    let header_height = if area.height >= 280.0 { 32.0 } else { 20.0 };
+    let (header, body) = area.inset(PADDING, 2.0).split_top(header_height, 0.0);
     let pitch = ((body.height - LABEL) / count as f32).min(PITCH_MAX);
     let gap = (pitch - 17.0).min(LABEL.max(pitch * 0.3));
     let row = |line: usize| Area { y: body.y + gap + line as f32 * pitch, height: pitch - gap, ..body };
+
+    // Draw the card and the highlight of the current line first, so that they are behind the calls.
     let title = text(header.at(0.0, 0.55).offset(5.0, 0.0), format!("{}\u{a0}\u{a0}", tr!("Code")))
         .bold()
         .then(listing.title)
@@ -36,15 +40,22 @@ pub fn draw(picture: &mut Picture, listing: &Listing<'_>, area: Area) {
     if let Some((line, tone)) = listing.marked() {
         picture.add(listing.item("mark").with(Part::rect(row(line), 6.0).fill(tone.shade(Shade::Tint))));
     }
+
+    // A wide pane has space for a larger font.
     let size = if area.width >= width(listing) * 1.17 { 14.0 } else { font_size::SMALL };
     (0..count).for_each(|line| picture.add(call(listing, line, row(line), size)));
+
+    // Mark a crash or a freeze in the gap where it happened.
     let above = |line: usize| Area { y: row(line).y - gap, height: gap, ..body };
     let stop = listing.interruption();
     if let Some(stop) = &stop {
         picture.add(interruption(listing, stop, above(stop.gap)));
     }
+
+    // Name the exception below the failed call, unless that gap is too small or already holds the marker.
     let place = listing.cursor.gap();
-    if let Some(exception) = listing.exception().filter(|_| gap >= LABEL && stop.is_none_or(|it| it.gap != place)) {
+    let has_room = gap >= LABEL && stop.is_none_or(|it| it.gap != place);
+    if has_room && let Some(exception) = listing.exception() {
         let wordings = [exception, exception.trim_end_matches("Exception")];
         let words = Font::SMALL.fit(above(place).at(0.0, 0.5).offset(INDENT, 0.0), &wordings, body.width - INDENT);
         picture.add(listing.item("exception").with(words.tone(Tone::Bad)));

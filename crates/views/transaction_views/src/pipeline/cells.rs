@@ -30,11 +30,15 @@ struct Cell<'a> {
 /// `cards` has the center of each instance's card, by the name of its producer.
 pub fn draw(picture: &mut Picture, model: &Model<'_>, stage: &Stage, cards: &[(&str, Point)]) {
     let inputs = stage.input.lanes.iter();
-    for cell in
-        inputs.clone().filter(|_| !stage.is_chained).flat_map(|lane| cells(lane, &model.inputs[lane.index], true))
-    {
-        picture.add(cell.item(model, Some((cell.lane.index, cell.offset))));
+
+    // In a chain, the input is already drawn as the output of the previous application.
+    if !stage.is_chained {
+        for cell in inputs.clone().flat_map(|lane| cells(lane, &model.inputs[lane.index], true)) {
+            picture.add(cell.item(model, Some((cell.lane.index, cell.offset))));
+        }
     }
+
+    // Draw the outputs. A new marker drops in from above, and a new record comes from the instance that wrote it.
     for cell in stage.output.lanes.iter().flat_map(|lane| cells(lane, &model.outputs[lane.index], false)) {
         let source = cell.entry.and_then(|entry| model.source(&entry.record));
         let mut item = cell.item(model, source);
@@ -54,6 +58,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, stage: &Stage, cards: &[(&
         }
         picture.add(item);
     }
+
+    // Explain the styles in the legend.
     picture.explain(Swatch::Filled, REPEATED, "Processed again");
     if model.application.is_transactional {
         picture.explain(Swatch::Outline, PLAIN, "In an open transaction");
@@ -120,7 +126,10 @@ impl<'a> Cell<'a> {
 
     /// A word under an output, if there is room for it.
     fn note(&self, wordings: &[&str], tone: Tone) -> Option<picture::Text> {
-        let at = point(self.lane.cell(self.offset).center().x, self.lane.notes.filter(|_| !self.is_input)?.center().y);
+        if self.is_input {
+            return None;
+        }
+        let at = point(self.lane.cell(self.offset).center().x, self.lane.notes?.center().y);
         Some(Font::SMALL.whole(at, wordings, self.lane.pitch)?.middle().tone(tone))
     }
 
@@ -143,6 +152,8 @@ impl<'a> Cell<'a> {
         let is_waiting = self.is_input && self.offset >= model.progress[self.lane.index].written;
         let is_aborted = fate == Some(Fate::Aborted);
         let key = record.and_then(|record| record.key_text.as_deref());
+
+        // The color marks a repeat, and the outline shows whether the record is aborted, open or waiting.
         let plain = if model.colors_keys && key.is_some() { model.run.keys.of(key).tone } else { PLAIN };
         let tone = if is_repeated && !is_aborted { REPEATED } else { plain };
         let body = Part::rect(area, (area.height * 0.25).min(10.0));
@@ -153,13 +164,18 @@ impl<'a> Cell<'a> {
             _ if is_waiting => (body.fill(Tone::Panel).stroke(tone.shade(Shade::Soft), 1.0), ", waiting"),
             _ => (filled.stroke(tone.shade(if is_repeated { Shade::Vivid } else { Shade::Soft }), 1.0), ""),
         };
+
+        // Label the record with its contents if they tell records apart, and otherwise with its tag.
         let noun = if self.is_input { model.nouns.0 } else { model.nouns.1 };
         let contents = record.and_then(|record| model.contents(record));
         let has_value = contents.is_some();
         let tag = contents.unwrap_or_else(|| model.tag(record, source));
+
         // The badge of a repeated input is on its second output.
         let badge = harm.filter(|harm| *harm != Harm::Reprocessed);
         let badge = badge.map(|harm| Badge { harm, copies: source.map_or(0, |source| model.copies(source)) });
+
+        // Choose the font size. Only a tall cell has a title above its tag.
         let has_noun = area.height >= 43.0;
         let is_small = area.height < 32.0 || has_value;
         let is_large = !is_small && Font::bold(font_size::HEADLINE).width(&tag) <= area.width - 4.0;
@@ -168,12 +184,16 @@ impl<'a> Cell<'a> {
         let words = Font::bold(size).text(area.center().offset(0.0, drop), &tag).middle().tone(tone);
         let title = if key.is_some() || has_value { &self.title(model, area.width) } else { noun };
         let kind = Font::SMALL.text(area.center().offset(0.0, -9.0), title).middle().tone(tone).fit(area.width);
+
+        // An aborted record is struck through. A badge that is wider than the cell shrinks to a dot.
         let strike = Part::line([area.at(0.1, 0.88), area.at(0.9, 0.12)], Tone::Bad, 1.5).opacity(0.6);
         let corner = area.at(1.0, 0.0).offset(3.0, -1.5);
         let badge_parts = badge.map(|badge| badge.parts(corner)).map(|parts| match parts[0].bounds().width {
             width if width <= self.lane.pitch => parts,
             _ => vec![Part::circle(corner.offset(-6.0, 2.0), 5.0).fill(Tone::Bad)],
         });
+
+        // Assemble the item, with the names by which lessons refer to it.
         let harmed = badge.map(|badge| format!(", {}", badge.word())).unwrap_or_default();
         let mut item = (item.with(body).with(words.fit(area.width - 2.0)).with_all(has_noun.then_some(kind)))
             .with_all(is_aborted.then_some(strike))
@@ -188,6 +208,7 @@ impl<'a> Cell<'a> {
         ];
         item.names.extend(names.iter().filter(|it| it.2).map(|(name, tone, _)| ((*name).to_owned(), *tone)));
         item.names.extend(key.map(|key| (ItemId::key(key).to_string(), tone)));
+
         // The first record of a lane fades before its neighbor takes its place. Others change when a marker lands.
         item.motion.is_cause = self.offset == self.lane.offsets.start && self.log.end >= self.lane.offsets.end;
         item

@@ -16,7 +16,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, stage: &Stage) {
     for lane in &stage.input.lanes {
         let reaches_flag = stage.input.lanes.len() == 1 && !lane.wraps();
         let progress = model.progress[lane.index];
-        notes(picture, model, lane, lane.notes.filter(|_| !stage.is_chained));
+        let notes_row = if stage.is_chained { None } else { lane.notes };
+        notes(picture, model, lane, notes_row);
         let lane = lane.line(progress.committed.unwrap_or(0));
         if let Some(x) = progress.committed.and_then(|offset| lane.edge(offset)) {
             let bottom = if reaches_flag { stage.flag.center().y } else { lane.cells.bottom() + 3.0 };
@@ -38,11 +39,14 @@ fn notes(picture: &mut Picture, model: &Model<'_>, lane: &Lane, row: Option<Area
     let progress = model.progress[lane.index];
     let name = &model.inputs[lane.index].name;
     let from = lane.x(progress.pending);
+
     // A label starts at its marker, and is omitted if it would overlap the next marker.
     let note = |x: f32, limit: f32, words: &str| {
         let words = Font::SMALL.text(point(x + 5.0, row?.center().y), words);
         (words.bounds().right() <= limit).then_some(words)
     };
+
+    // A dashed line marks the offset to which the application last went back.
     let resumed = progress.resumed.and_then(|offset| Some((offset, lane.edge(offset)?)));
     if let Some((offset, x)) = resumed {
         let row = lane.line(offset).cells;
@@ -51,6 +55,8 @@ fn notes(picture: &mut Picture, model: &Model<'_>, lane: &Lane, row: Option<Area
         let item = Item::new(format!("resumed:{name}")).with(line.dash(Dash::Dashed)).with_all(words);
         picture.add(item.named("resumed", Tone::Dim).label(format!("Resumed {name} at offset {offset}")));
     }
+
+    // Underline the inputs whose output is written but whose offset is not committed.
     let underline = |line: Lane| {
         let from = line.x(progress.pending);
         let to = line.x(progress.written);
@@ -78,9 +84,10 @@ fn flag(picture: &mut Picture, model: &Model<'_>, row: Area, lanes: &[Lane], ton
     let has_any = !numbers.is_empty();
     let numbers = numbers.join(", ");
     let title = format!("Committed {}", units::plural(model.inputs.len(), "offset"));
-    let wordings = match has_any {
-        true => vec![format!("{title} {numbers}"), format!("Committed {numbers}"), title],
-        false => vec!["No committed offset".to_owned(), "No commit".to_owned()],
+    let wordings = if has_any {
+        vec![format!("{title} {numbers}"), format!("Committed {numbers}"), title]
+    } else {
+        vec!["No committed offset".to_owned(), "No commit".to_owned()]
     };
     let right = if let [lane] = lanes { lane.x(model.progress[lane.index].pending) + 1.25 } else { row.right() - 8.0 };
     let pill = Pill::near(row.x, row.inset(14.0, 0.0), &wordings);

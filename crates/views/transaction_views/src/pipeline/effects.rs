@@ -36,11 +36,13 @@ impl<'a> List<'a> {
         let mut kinds = Vec::from_iter(subject.names_layer(DELIVERED).then_some(Kind::Delivered));
         kinds.extend(subject.names_layer(EFFECTS).then_some(Kind::Effects));
         let mut drawn = Vec::from_iter(applications.iter().flat_map(|it| &it.instances).map(|it| &*it.name));
-        for consumer in model.run.last.consumers.iter().filter(|_| subject.options.follows_records) {
-            let reads_output = consumer.positions.iter().any(|at| *at.topic == *model.application.output);
-            if reads_output && !drawn.contains(&&*consumer.name) {
-                drawn.push(&consumer.name);
-                kinds.push(Kind::Received(consumer));
+        if subject.options.follows_records {
+            for consumer in &model.run.last.consumers {
+                let reads_output = consumer.positions.iter().any(|at| *at.topic == *model.application.output);
+                if reads_output && !drawn.contains(&&*consumer.name) {
+                    drawn.push(&consumer.name);
+                    kinds.push(Kind::Received(consumer));
+                }
             }
         }
         kinds.into_iter().map(|kind| List { model, kind }).collect()
@@ -87,6 +89,8 @@ impl<'a> List<'a> {
         let model = self.model;
         let (id, titles) = self.title();
         let mut item = Item::new(&id).named(&id, Tone::Ink);
+
+        // A tall list is a card with its title on top. A short list is one line with its title on the left.
         let (head, row) = if area.height >= 46.0 {
             let (card, above) = area.split_bottom(area.height.min(58.0), 0.0);
             let arrow = Part::arrow([0.0, 1.0].map(|y| above.at(0.0, y).offset(6.0, -3.0)), Tone::Ink, 2.0);
@@ -96,9 +100,13 @@ impl<'a> List<'a> {
             let width = Font::SMALL_BOLD.left(area.column(0, 2, 0.0), &titles).width() + gap::SMALL;
             Area::around(area.center(), area.width, area.height.min(26.0)).split_left(width.max(TITLE_WIDTH), 0.0)
         };
+
+        // Collect this list's outputs in the order in which they were appended.
         let mut outputs = model.derived.clone();
         outputs.retain(|(_, entry)| self.holds(entry));
         outputs.order_by_key(|(_, entry)| entry.appended);
+
+        // Show the records' contents if they all fit, and otherwise their tags. The oldest badges are hidden first.
         let room = row.width - EARLIER_WIDTH;
         let fits = |words: &String| (Font::SMALL_BOLD.width(words) + 18.0) * outputs.len() as f32 <= room;
         let contents: Option<Vec<_>> = outputs.iter().map(|(_, it)| model.contents(&it.record).filter(fits)).collect();
@@ -107,10 +115,13 @@ impl<'a> List<'a> {
         let pitch = (Font::SMALL_BOLD.widest(&tags) + 11.0).max(26.0).min(room);
         let earlier = tags.len().saturating_sub((room / pitch) as usize);
 
+        // Draw the title and the number of hidden outputs.
         let count = (earlier > 0).then(|| Font::SMALL.text(row.at(0.0, 0.5), format!("+{earlier}")).dim());
         let list = if tags.is_empty() { "nothing".to_owned() } else { tags[earlier..].join(", ") };
         let item = item.with(Font::SMALL_BOLD.left(head, &titles)).with_all(count).omitting(earlier as u64, "offset");
         picture.add(item.label(format!("{} {list}", titles[0])));
+
+        // Draw the badges. An output is a repeat if an earlier one has the same input, even if that one is hidden.
         let left = row.x + if earlier > 0 { EARLIER_WIDTH } else { 0.0 };
         for (place, (source, LogRecord { record, offset, .. })) in outputs.iter().enumerate().skip(earlier) {
             let is_repeat = outputs[..place].iter().any(|(other, _)| other == source);

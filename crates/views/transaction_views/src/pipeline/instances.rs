@@ -28,24 +28,30 @@ pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, stage: &Stage) -> Vec<
     let all = &model.application.instances;
     let mut area = stage.cards;
     let (rows, columns) = stage.grid;
+
+    // If the instances do not fit in the grid, show one page of them.
     let mut shown = &all[..];
     if all.len() > rows * columns {
         let button;
         (button, area) = area.split_right(76.0, gap::TIGHT);
 
+        // Until the user chooses a page, show the page with the focused instance.
         let size = rows * columns;
         let subject = model.input.subject;
         let focused = all.iter().position(|instance| subject.focus.as_ref() == Some(&instance.name)).unwrap_or(0);
         let page = subject.options.instance_page.unwrap_or(focused / size);
         let page = page % all.len().div_ceil(size);
         shown = &all[page * size..all.len().min((page + 1) * size)];
+
+        // The button advances to the next page, and from the last page to the first.
         let style = ButtonStyle::text(format!("{} more", all.len() - shown.len()), ButtonVariant::Link);
         let kind = ControlKind::Button(Action::Show(INSTANCE_PAGE.to_owned(), (page + 1).to_string()), style);
         let id = if stage.is_chained { format!("{INSTANCE_PAGE}:{}", all[0].name) } else { INSTANCE_PAGE.to_owned() };
-        picture
-            .controls
-            .push(Control::new(id, "Show the next instances", kind).named(Press::NEXT_INSTANCES).at(button));
+        let control = Control::new(id, "Show the next instances", kind).named(Press::NEXT_INSTANCES);
+        picture.controls.push(control.at(button));
     }
+
+    // Fill the grid row by row.
     let mut centers = Vec::new();
     for (place, instance) in shown.iter().enumerate() {
         let area = area.row(place / columns, rows, GAP).column(place % columns, columns.min(shown.len()), gap::MEDIUM);
@@ -59,18 +65,25 @@ fn card(picture: &mut Picture, model: &Model<'_>, instance: &Instance, area: Are
     let id = ItemId::consumer(&instance.name).to_string();
     let title = model.input.subject.label(&instance.name);
     let status = status(model, instance);
+
+    // The card of an instance that is in trouble takes the color of its status.
     let (body, tone) = match status.1 {
         tone @ (Tone::Bad | Tone::Warn) => (marks::tinted_card(area, tone).stroke(tone, 1.5).dash(Dash::Dashed), tone),
         _ => (marks::card(area), Tone::Ink),
     };
+
+    // Offer the actions that stop or resume the process. If a copier has lost its producer, they apply to the producer.
     let offers = Offers::of(model.input, |state| {
-        let mut offers = match has_lost_producer(model, instance) {
-            true => actions::producer(state, &instance.producer, None),
-            false => actions::consumer(state, &instance.name),
+        let mut offers = if has_lost_producer(model, instance) {
+            actions::producer(state, &instance.producer, None)
+        } else {
+            actions::consumer(state, &instance.name)
         };
         offers.retain(|offer| matches!(offer.verb, Verb::Crash | Verb::Restart | Verb::Freeze | Verb::Unfreeze));
         offers
     });
+
+    // Draw the card with its heading. The button must leave space for the name.
     let (head, rest) = area.inset(10.0, if area.height >= 116.0 { 10.0 } else { 4.0 }).split_top(28.0, gap::TIGHT);
     let keep = Font::bold(font_size::HEADING).width(title).min(head.width - 60.0);
     let head = offers.place(picture, (&id, title), &[&[Verb::Crash, Verb::Restart]], head, keep);
@@ -80,17 +93,27 @@ fn card(picture: &mut Picture, model: &Model<'_>, instance: &Instance, area: Are
     let crash = latest_crash(model, instance);
     picture.add(offers.attach(if crash.is_some() { item.named("crash", Tone::Bad) } else { item }));
 
+    // Divide the remaining height into rows. Countdowns leave one row for the status, unless there is only one row.
     let count = ((rest.height / ROW_MIN) as usize).clamp(1, 4);
     let rest = Area { height: rest.height.min(count as f32 * 26.0), ..rest };
     let mut waits = waits::of(model, instance);
     waits.truncate(if model.input.shows_future { (count - 1).max(1) } else { 0 });
-    let history = crash.filter(|_| status.0 != Icon::Bolt).map(|time| crash_line(model, instance, time, true));
-    let history = history.or_else(|| thawed(model, instance));
+
+    // Mention an earlier crash unless the status already reports it, and otherwise an earlier freeze.
+    let is_crashed = status.0 == Icon::Bolt;
+    let history = if !is_crashed && let Some(time) = crash {
+        Some(crash_line(model, instance, time, true))
+    } else {
+        thawed(model, instance)
+    };
+
     // A trail keeps the crash, even in place of an ordinary status.
     let is_replaced = count == 1 && status.1 == Tone::Dim && model.input.subject.options.leaves_trails;
     let lines = [Some(status), assignment(model, instance), epoch(model, instance), history];
     let skipped = if is_replaced && lines[3].is_some() { 3 } else { 0 };
     let lines = lines.into_iter().skip(skipped).flatten().take(count - waits.len());
+
+    // Draw the lines, and the countdowns in the rows that remain.
     let mut rows = (0..count).map(|row| (row, rest.row(row, count, 0.0)));
     for (Line(icon, tone, wordings), (row, area)) in lines.zip(&mut rows) {
         let at = area.at(0.0, 0.5);
@@ -119,6 +142,8 @@ fn status(model: &Model<'_>, instance: &Instance) -> Line {
     let line = |icon, tone, wordings: &[&str]| Line(icon, tone, wordings.iter().map(|it| (*it).to_owned()).collect());
     let plain = |icon, wordings: &[&str]| line(icon, Tone::Dim, wordings);
     let Some(consumer) = model.consumer(instance) else { return plain(Icon::Clock, &["Not started"]) };
+
+    // Faults take priority over what the instance is doing.
     let state = model.run.inspection().consumer(&instance.name).map(|consumer| consumer.state);
     if state != Some(ConsumerState::Failed) && has_lost_producer(model, instance) {
         return line(Icon::Cross, Tone::Bad, &["Its producer is down", "No producer"]);
@@ -129,12 +154,16 @@ fn status(model: &Model<'_>, instance: &Instance) -> Line {
     if state == Some(ConsumerState::NotPolling) && model.run.is_resting(consumer) {
         return resting(consumer);
     }
+
+    // Next come the statuses that all views share.
     let shared = status::in_explanation(model.input, &instance.name);
     if let Some(status) = shared.or_else(|| status::trouble(model.input, &instance.name)) {
         // Only the shared status of a waiting consumer has a color that this card does not use.
         let tone = if status.tone == Tone::Ink { Tone::Dim } else { status.tone };
         return Line(status.icon.unwrap_or(Icon::Cross), tone, status.wordings);
     }
+
+    // Otherwise, describe the instance's current activity.
     let member = consumer.membership.as_ref();
     let inputs = units::plural(2_u32, model.nouns.0);
     let is_settled = |state| matches!(state, ClientMemberState::Stable | ClientMemberState::Unsubscribed);
@@ -189,7 +218,10 @@ fn crash_line(model: &Model<'_>, instance: &Instance, crash: Time, has_restarted
 }
 
 fn epoch(model: &Model<'_>, instance: &Instance) -> Option<Line> {
-    let producer = producer(model, instance).filter(|_| model.input.subject.shows("epochs"))?;
+    if !model.input.subject.shows("epochs") {
+        return None;
+    }
+    let producer = producer(model, instance)?;
     let epoch = producer.producer_epoch?;
     let id = producer.transactional_id.as_deref().map(str::to_owned);
     let id = id.or_else(|| Some(format!("Producer id {}", producer.producer_id?)))?;
@@ -198,7 +230,10 @@ fn epoch(model: &Model<'_>, instance: &Instance) -> Option<Line> {
 
 /// Which inputs one of several instances reads.
 fn assignment(model: &Model<'_>, instance: &Instance) -> Option<Line> {
-    let consumer = model.consumer(instance).filter(|_| model.application.instances.len() > 1)?;
+    if model.application.instances.len() <= 1 {
+        return None;
+    }
+    let consumer = model.consumer(instance)?;
     let own = &consumer.positions;
     let names = units::list(own.iter().map(|at| format!("{}-{}", at.topic, at.partition)));
     let wordings = [names, units::count(own.len(), "partition")].map(|what| format!("Reads {what}"));

@@ -34,9 +34,12 @@ fn side(picture: &mut Picture, role: &str, topics: &[String], logs: &[Log<'_>], 
 
 /// Draws the heading of the input or output, with a count of the hidden items.
 fn heading(role: &str, title: &str, logs: &[Log<'_>], Side { heading, lanes, others }: &Side) -> Item {
+    // Count the offsets before and after the visible part of each log.
     let earlier: u64 = lanes.iter().map(|lane| lane.offsets.start - logs[lane.index].start).sum();
     let later: u64 = lanes.iter().map(|lane| logs[lane.index].end.saturating_sub(lane.offsets.end)).sum();
     let mut item = Item::new(role).omitting(earlier + later, "offset");
+
+    // Describe the hidden partitions, offsets and other items, in a long form and a brief form.
     let mut notes = Vec::new();
     let mut briefs = Vec::new();
     if lanes.len() < logs.len() {
@@ -54,11 +57,16 @@ fn heading(role: &str, title: &str, logs: &[Log<'_>], Side { heading, lanes, oth
         briefs.push(format!("+{}", units::count(count, noun)));
     }
     let wordings = [notes.join(", "), briefs.join(", ")];
+
+    // The title leaves space for the brief form, and is followed by its role if that fits.
     let width = heading.width - 26.0;
     let room = (width - Font::SMALL.width(&wordings[1])).max(width * 0.3);
     let name = Font::bold(font_size::LARGE).fit(heading.at(0.0, 0.4).offset(18.0, 0.0), &[title], room);
     let with_role = name.clone().then(format!("  {}", if title == role { "topic" } else { role }));
-    let name = Some(with_role.size(font_size::SMALL).dim()).filter(|it| it.width() <= room).unwrap_or(name);
+    let with_role = with_role.size(font_size::SMALL).dim();
+    let name = if with_role.width() <= room { with_role } else { name };
+
+    // The description of the hidden items takes the remaining width.
     let note = Font::SMALL.fit(heading.at(1.0, 0.4), &wordings, width - name.width()).tone(Tone::Faint).end();
     item.with(name).with(note).label(format!("The {role}: {title}. {}", wordings[0]).trim_end())
 }

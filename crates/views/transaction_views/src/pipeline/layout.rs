@@ -89,9 +89,12 @@ impl<'a> Layout<'a> {
     pub fn new(chain: &'a [Model<'a>], all: &[Application]) -> Layout<'a> {
         let size = chain[0].input.size;
         let subject = chain[0].input.subject;
+
         // Reserve the right margin for the commit arrow.
         let room = size.area().inset(if size.is_narrow() { 10.0 } else { 20.0 }, 2.0).split_right(10.0, 0.0).1;
         let [full, compact] = [true, false].map(|has_steps| Arrangement::new(room.width, size.is_narrow(), has_steps));
+
+        // Show as many applications of the chain as fit at their minimum height, but at least one.
         let topic_min = LINE + lane::HEIGHT_MIN + 2.0 * GAP.min;
         let stage_min = LINE + CARD_MIN + compact.foot() + 2.0 * GAP.min + topic_min;
         let shown = &chain[..(((room.height - topic_min) / stage_min) as usize).clamp(1, chain.len())];
@@ -99,6 +102,7 @@ impl<'a> Layout<'a> {
         grids.extend(shown.iter().map(|model| Grid::new(model, &model.outputs, room.width)));
         let lists = List::all(&shown[shown.len() - 1], all);
 
+        // The sections are the input, then each application followed by its output, and finally the lists.
         let stack = |arrangement: Arrangement| {
             let topic = |grid: &Grid<'_>| Section { heading: LINE, rows: grid.rows(), ..Section::default() };
             let mut sections = vec![topic(&grids[0])];
@@ -107,14 +111,18 @@ impl<'a> Layout<'a> {
             sections.push(Section { rows: lists.iter().map(List::row).collect(), ..Section::default() });
             Stack { sections, gap: GAP, note: 0.0, rows_max: ROWS_MAX }
         };
+
         // Omit the application's steps if there is not enough space, or if the code listing already shows them.
         let has_steps = stack(full).extent().at(0.4) <= room.height && !subject.names_layer(crate::code::LAYER);
         let arrangement = if has_steps { full } else { compact };
+
+        // Fit the sections to the height, and stretch them a little if there is height to spare.
         let fitted = stack(arrangement).fit(room.height.max(topic_min + stage_min));
         let stretch = ((room.height - gap::LARGE) / fitted.length).clamp(1.0, 1.2);
         let area = |span: Span| Span { start: span.start * stretch, length: span.length * stretch }.row_of(room);
         let rows = |section: &FittedSection| Vec::from_iter(section.rows.iter().map(|(row, span)| (*row, area(*span))));
 
+        // Topics are in the even sections, and applications are in the odd sections between them.
         let side = |nth: usize| {
             let section = &fitted.sections[2 * nth];
             Side { heading: area(section.heading), lanes: grids[nth].lanes(&rows(section)), others: Vec::new() }
@@ -122,9 +130,10 @@ impl<'a> Layout<'a> {
         let stage = |nth: usize| {
             let section = &fitted.sections[2 * nth + 1];
             let (flag, body) = area(section.whole).split_top(LINE - 2.0, 2.0 + 3.0 * fitted.growth);
-            let (steps, cards) = match size.is_narrow() {
-                true => body.split_bottom(arrangement.foot() - 2.0, 2.0),
-                false => body.split_right(arrangement.beside, 0.0),
+            let (steps, cards) = if size.is_narrow() {
+                body.split_bottom(arrangement.foot() - 2.0, 2.0)
+            } else {
+                body.split_right(arrangement.beside, 0.0)
             };
             let height = if has_steps { steps.height.min(steps::HEIGHT.preferred) } else { LINE - 2.0 };
             let steps = Area::around(steps.center().offset(7.0, 0.0), steps.width - 14.0, height);
@@ -136,6 +145,8 @@ impl<'a> Layout<'a> {
             Stage { input: side(nth), is_chained: nth > 0, flag, cards, grid: (rows, columns), steps, output }
         };
         let mut stages = Vec::from_iter((0..shown.len()).map(stage));
+
+        // Place the lists that fit. The heading of the last output can count the lists and topics that are not drawn.
         let placed = fitted.sections.get(2 * shown.len() + 1).map(rows).unwrap_or_default();
         let placed = Vec::from_iter(placed.into_iter().map(|(row, area)| (lists[row], area)));
         if subject.options.shows_everything {

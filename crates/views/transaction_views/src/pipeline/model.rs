@@ -72,7 +72,9 @@ impl<'a> Model<'a> {
             let topic = Topic::new(run, name);
             (0..topic.lane_count().max(1) as u32).map(move |number| topic.log(number))
         };
-        let only_input = application.inputs.first().filter(|_| application.inputs.len() == 1);
+
+        // Input records are named after their topic only if there is a single input topic.
+        let only_input = if application.inputs.len() == 1 { application.inputs.first() } else { None };
         let input_noun = only_input.and_then(|topic| noun(topic)).unwrap_or("input");
         let is_fault =
             |it: &Event| matches!(it.kind, EventKind::Transaction(ClientCrashed { .. } | ClientFrozen { .. }));
@@ -87,6 +89,8 @@ impl<'a> Model<'a> {
             colors_keys: !input.subject.may_adjust("commands") && !run.events().any(is_fault),
             nouns: (input_noun, noun(&application.output).unwrap_or("output")),
         };
+
+        // Match the outputs to their inputs first, because the progress is computed from them.
         let entries = model.outputs.iter().flat_map(|log| log.records);
         model.derived = entries.filter_map(|entry| Some((model.source(&entry.record)?, entry))).collect();
         model.progress = model.measure();
@@ -108,6 +112,8 @@ impl<'a> Model<'a> {
                 read[index].get_or_insert((*first_offset, 0)).1 = first_offset + records.len() as u64;
             }
         }
+
+        // Look up the group's committed offsets.
         let groups = self.run.snapshot.group_offsets.iter();
         let own = groups.filter(|offsets| Some(&*offsets.group) == self.application.group.as_deref());
         for (partition, offset) in own.flat_map(|offsets| &offsets.committed) {
@@ -115,6 +121,8 @@ impl<'a> Model<'a> {
                 all[index].committed = Some(*offset);
             }
         }
+
+        // Find the uncommitted inputs. A copier's outputs do not name their inputs, so its reads count instead.
         for (index, progress) in all.iter_mut().enumerate() {
             let (first, end) = read[index].unwrap_or((self.inputs[index].start, 0));
             let own = self.derived.iter().filter(|(it, entry)| it.0 == index && fate(entry) != Some(Fate::Aborted));

@@ -38,20 +38,30 @@ fn id(message: &Message<'_>) -> String {
 /// Draws bars from a request to its response, on the lifelines of the broker and of a waiting client.
 fn waits(picture: &mut Picture, diagram: &Diagram<'_>, response: &Message<'_>) {
     let Diagram { frame, excerpt, placement, .. } = diagram;
-    let held = excerpt.request_of(response).filter(|request| request.ended != Some(response.view.sent));
-    let Some((request, (from, to))) = held.and_then(|it| Some((it, it.row.zip(response.row)?))) else { return };
+
+    // A request that is answered as soon as it arrives has no bars.
+    let Some(request) = excerpt.request_of(response) else { return };
+    if request.ended == Some(response.view.sent) {
+        return;
+    }
+
+    // A bar ends at the edge of the diagram if its row is not visible.
+    let Some((from, to)) = request.row.zip(response.row) else { return };
     let y = |row: usize| match placement.spot(row) {
         Some(spot) => spot.area.center().y,
         None if row < placement.first => frame.rows.y,
         None => frame.rows.bottom(),
     };
-    let is_client = !matches!(response.view.to, NodeId::Broker { .. }) && !response.is_lost;
     let top = y(from);
     let bottom = y(to);
+    if top >= bottom {
+        return;
+    }
+
+    // Each bar is darker above the playhead, to show how much of the wait has passed.
+    let is_client = !matches!(response.view.to, NodeId::Broker { .. }) && !response.is_lost;
     let client = is_client.then_some(("waits", request.lanes.0, Tone::Accent));
-    for (kind, lane, tone) in
-        client.into_iter().chain([("held", request.lanes.1, Tone::Faint)]).filter(|_| top < bottom)
-    {
+    for (kind, lane, tone) in client.into_iter().chain([("held", request.lanes.1, Tone::Faint)]) {
         let x = frame.x(lane) - 3.5;
         let now = placement.playhead().clamp(top, bottom);
         let bar =
@@ -83,12 +93,16 @@ fn arrow(picture: &mut Picture, diagram: &Diagram<'_>, message: &Message<'_>, ro
     let start = route.start;
     let corner = course[course.len() - 2];
     let end = course[course.len() - 1];
+
+    // Work out how far the message has traveled at the playhead.
     let moment = diagram.input.run().snapshot.moment;
     // Check the arrival time too, because a message can arrive at a frozen process, which does not handle it.
     let has_arrived = view.arrives < moment.time || message.ended.is_some_and(|it| it <= moment);
     let is_sent = start.y < now;
     let head = start.toward(route.end, IN_FLIGHT);
     let has_ended = is_sent && has_arrived;
+
+    // Draw the whole course faintly, and the traveled part in the message's color.
     let is_selected = diagram.input.subject.selection.as_ref() == Some(&id);
     let width = if is_selected { 3.0 } else { 1.5 };
     let dash = if message.is_response() { Dash::Dashed } else { Dash::Solid };
@@ -107,8 +121,10 @@ fn arrow(picture: &mut Picture, diagram: &Diagram<'_>, message: &Message<'_>, ro
         .with_all(tip)
         .with(Part::circle(start, 2.5).fill(if is_sent { own } else { faint }))
         .on_click(Action::Select(id.clone()));
-    item = item
-        .named(format!("{}:{}", if message.is_response() { "response" } else { "request" }, view.api), message.tone);
+
+    // Name the arrow for lessons, and mark a loss. Without a caption, the arrow itself needs the accessible label.
+    let kind = if message.is_response() { "response" } else { "request" };
+    item = item.named(format!("{kind}:{}", view.api), message.tone);
     if message.is_lost {
         let tone = if has_ended { Tone::Bad } else { Tone::Faint };
         item = item.with(Part::icon(Icon::Cross, end, 14.0, tone)).named("lost", Tone::Bad);
@@ -117,10 +133,15 @@ fn arrow(picture: &mut Picture, diagram: &Diagram<'_>, message: &Message<'_>, ro
         item = item.label(spoken(diagram, message));
     }
     picture.add(diagram.finish(item, message.sent));
+
+    // A message in flight is a dot on its arrow, or a transaction marker if it carries one.
     if is_sent && !has_ended {
-        let parts = match view.end.filter(|_| !view.markers.is_empty()) {
-            Some(marker) => marks::marker(head, 9.0, marker == MarkerKind::Commit),
-            None => vec![Part::circle(head, 5.5).fill(message.tone).stroke(Tone::Panel, 1.5)],
+        let parts = if !view.markers.is_empty()
+            && let Some(marker) = view.end
+        {
+            marks::marker(head, 9.0, marker == MarkerKind::Commit)
+        } else {
+            vec![Part::circle(head, 5.5).fill(message.tone).stroke(Tone::Panel, 1.5)]
         };
         let dot = Item::new(format!("dot:{id}")).with_all(parts).on_click(Action::Select(id));
         picture.add(dot.enters_from(start).exits_along(&course[1..]));

@@ -16,7 +16,10 @@ fn log<'a>(snapshot: &'a Snapshot, batch: &BatchView) -> &'a [LogRecord] {
 /// The worst harm so far to the records that an event has appended.
 pub fn badge(run: &Run<'_>, event: &Event) -> Option<Badge> {
     let EventKind::BatchAppended { batch, base_offset, .. } = &event.kind else { return None };
-    let records = (*base_offset..).zip(batch.records.iter()).filter(|_| event.moment <= run.snapshot.moment);
+    if event.moment > run.snapshot.moment {
+        return None;
+    }
+    let records = (*base_offset..).zip(batch.records.iter());
     let stored = |offset| run.audit.harm_at(&batch.partition.topic, batch.partition.partition, offset);
     let harms = records
         .filter_map(|(offset, record)| run.audit.is_lost(record).then_some(Harm::Lost).or_else(|| stored(offset)));

@@ -55,7 +55,7 @@ impl<'a> Card<'a> {
         let selection = input.subject.selection.clone().unwrap_or_default();
         let close = Press::CLOSE_CARD.entry("Close", Action::Select(selection));
         let close = button("close", close, |width| head.split_right(width, 0.0).0);
-        let message = sent(self.event).filter(|_| self.causes.is_none());
+        let message = if self.causes.is_none() { sent(self.event) } else { None };
         let kind = |message: &MessageView| if message.is_response { "response" } else { "request" };
         let titles = message.map_or_else(
             || [WHY.to_owned(), "Why?".to_owned()],
@@ -75,13 +75,16 @@ impl<'a> Card<'a> {
     fn draw_causes(&self, picture: &mut Picture, mut rest: Area) {
         let causes = self.causes.as_deref().unwrap_or_default();
         for (nth, event) in [self.event].into_iter().chain(causes).enumerate() {
+            // If this entry would leave no line for a remark, end the list with the number of remaining entries.
             let sentence = event.description();
             let lines = font::wrap(&sentence, font_size::SMALL, Face::Sans, rest.width - 16.0, 4);
             let height = LINE * (lines.len() + 1) as f32;
             if height + LINE > rest.height {
-                return picture
-                    .add(remark(rest, &format!("and {}", count((causes.len() + 1 - nth) as u64, "earlier cause"))));
+                let remaining = (causes.len() + 1 - nth) as u64;
+                return picture.add(remark(rest, &format!("and {}", count(remaining, "earlier cause"))));
             }
+
+            // Draw the entry with a line to the next cause. Clicking it moves the playhead to its event.
             let area;
             (area, rest) = rest.split_top(height, 5.0);
             let at = |line: usize| point(area.x + 16.0, area.y + LINE * (line as f32 + 0.5));
@@ -97,6 +100,8 @@ impl<'a> Card<'a> {
                 .on_click(Action::Seek(event.moment.time.0, event.moment.sequence));
             picture.add(item.label(format!("{when}: {sentence}")).inside("card"));
         }
+
+        // Say that there are no causes, so that the card does not look incomplete.
         if causes.is_empty() && rest.height >= LINE {
             picture.add(remark(rest, "No earlier event caused it."));
         }
@@ -113,6 +118,7 @@ fn draw_fields(picture: &mut Picture, input: &Input<'_>, message: &MessageView, 
     let route =
         [("From", name(input, &message.from)), ("To", name(input, &message.to)), ("Sent at", clock(message.sent.time))];
     for (nth, (field, value)) in route.iter().chain(&details.fields).enumerate() {
+        // A gap and a monospace font set the protocol fields apart from the route.
         let is_field = nth >= route.len();
         if nth == route.len() {
             rest = rest.split_top(8.0, 0.0).1;
@@ -120,16 +126,21 @@ fn draw_fields(picture: &mut Picture, input: &Input<'_>, message: &MessageView, 
         let at = |line: usize| point(rest.x, rest.y + LINE * (line as f32 + 0.5));
         let key = Font::SMALL.text(at(0), field).dim();
         let key = if is_field { key.mono() } else { key }.fit(rest.width);
+
         // A value stands beside its name if it fits there, and below it otherwise.
         let is_beside = key.width() + 10.0 + Font::SMALL.width(value) <= rest.width;
         let lines = font::wrap(value, font_size::SMALL, Face::Sans, rest.width, 3);
         let height = LINE * if is_beside { 1.0 } else { (lines.len() + 1) as f32 } + 2.0;
+
+        // If the space runs out, end the list with the number of remaining fields.
         let left = route.len() + details.fields.len() - nth;
         if height + if left > 1 { LINE } else { 0.0 } > rest.height {
             return picture.add(remark(rest, &format!("and {}", count(left, "more field"))));
         }
-        let tone =
-            if details.error.as_ref().is_some_and(|error| value.contains(error)) { Tone::Bad } else { Tone::Ink };
+
+        // Draw the value right-aligned, and in red if it contains the error.
+        let has_error = details.error.as_ref().is_some_and(|error| value.contains(error));
+        let tone = if has_error { Tone::Bad } else { Tone::Ink };
         let line = |(line, words): (usize, &String)| {
             Font::SMALL.text(at(line + usize::from(!is_beside)).offset(rest.width, 0.0), words).tone(tone).end()
         };

@@ -16,6 +16,8 @@ const KEYS_MAX: usize = 4;
 pub fn of(input: &Input<'_>, digest: &Digest, view: &MessageView) -> Vec<String> {
     let details = input.run().archive.details(view);
     let fields = Fields { run: input.run(), view, details: &details };
+
+    // Choose the fields that matter for this API. An error is already the arrow's name, so it needs few details.
     let id = fields.get("transactional_id").or(fields.get("key"));
     let has_generated_id = id.is_some_and(|id| crate::owner::of_id(input, id).is_some());
     let mut phrases = match view.api {
@@ -29,6 +31,8 @@ pub fn of(input: &Input<'_>, digest: &Digest, view: &MessageView) -> Vec<String>
         Api::FindCoordinator | Api::InitProducerId if has_generated_id => Vec::new(),
         _ => fields.request(),
     };
+
+    // If `send()` calls are shown, say how long a single batch waited in the producer.
     if digest.interests.sends
         && view.api == Api::Produce
         && !view.is_response
@@ -36,6 +40,8 @@ pub fn of(input: &Input<'_>, digest: &Digest, view: &MessageView) -> Vec<String>
     {
         phrases.push(since_send(batch.records.iter().map(|it| it.timestamp), view.sent.time));
     }
+
+    // A request that stands for several identical ones says how often it was sent.
     phrases.push(if view.is_response { None } else { digest.repetition(view, input.now) });
     phrases.into_iter().flatten().collect()
 }
@@ -67,13 +73,14 @@ impl Fields<'_> {
     fn produce(&self, has_sequence: bool) -> Phrases {
         let sets_acks = self.run.scenario.producers.iter().any(|it| it.configs.contains_key("acks"));
         let has_identity = has_sequence || self.get("transactional_id").is_some();
-        let origin = self.view.batches.first().filter(|_| has_sequence).and_then(|it| batches::origin(self.run, it));
+        let batch = if has_sequence { self.view.batches.first() } else { None };
+        let origin = batch.and_then(|it| batches::origin(self.run, it));
         let origin = origin.filter(|it| self.get("producer_epoch") == Some(&it.epoch.to_string()));
         vec![
             self.records(),
-            self.say("acks=", "acks").filter(|_| sets_acks),
-            self.say("PID ", "producer_id").filter(|_| has_identity),
-            self.say("epoch ", "producer_epoch").filter(|_| has_identity),
+            if sets_acks { self.say("acks=", "acks") } else { None },
+            if has_identity { self.say("PID ", "producer_id") } else { None },
+            if has_identity { self.say("epoch ", "producer_epoch") } else { None },
             origin.and_then(|it| it.sequence).map(|number| format!("seq {number}")),
         ]
     }

@@ -107,7 +107,10 @@ fn drop_response(input: &Input<'_>, scope: &Scope) -> Option<Control> {
 fn idempotence(input: &Input<'_>, scope: &Scope) -> Option<Control> {
     let scenario = input.run().scenario;
     scenario.producers.iter().find(|spec| !spec.configs.contains_key("transactional.id"))?;
-    let current = variation::current(scenario, IDEMPOTENCE).filter(|_| matches!(scope, Scope::Records(None)))?;
+    if !matches!(scope, Scope::Records(None)) {
+        return None;
+    }
+    let current = variation::current(scenario, IDEMPOTENCE)?;
     switches::choice(input, IDEMPOTENCE, "Idempotence", &[("false", "Off"), ("true", "On")], &current)
 }
 

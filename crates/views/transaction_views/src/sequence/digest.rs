@@ -92,12 +92,15 @@ impl Digest {
         let mut phase = 0;
         let mut follows_broker_fault = false;
         for event in events {
+            // Other events only update the context in which later requests are judged.
             let EventKind::MessageSent { message } = &event.kind else {
                 if let EventKind::BrokerStopped { broker, is_clean: true } = event.kind {
                     self.clean_stops.push((broker, event.moment.time));
                 }
                 let site = notes::site(event);
                 follows_broker_fault |= matches!(site, Some(Site::Process(NodeId::Broker { .. })));
+
+                // A state change starts a new phase, so that requests before and after it are not merged.
                 let is_change = matches!(
                     event.kind,
                     EventKind::Group(_) | EventKind::Transaction(_) | EventKind::LeaderElected { .. }
@@ -105,6 +108,8 @@ impl Digest {
                 phase += usize::from((is_change && self.shows(event)) || matches!(site, Some(Site::Process(_))));
                 continue;
             };
+
+            // A request opens an exchange, and its response completes it.
             let details = archive.details(message);
             if !message.is_response {
                 self.places.insert(message.id, self.exchanges.len());
@@ -131,6 +136,7 @@ impl Digest {
         let is_working = |it: &Exchange| it.request.from == request.from && !it.is_lookup();
         let is_first_lookup = own.is_lookup() && !earlier.iter().any(is_working);
         let from = self.interests.from;
+
         // A producer refreshes its metadata after a fault even if it has nothing more to send.
         let is_idle_refresh = request.api == Api::Metadata
             && own.follows_broker_fault
@@ -143,6 +149,8 @@ impl Digest {
             self.omits_setup |= request.sent.time >= from;
             return;
         }
+
+        // Compare the request with the sender's previous visible request of the same API, and hide one if they match.
         let is_alike = |it: &&mut Exchange| it.request.from == request.from && it.request.api == request.api;
         let Some(before) =
             earlier.iter_mut().filter(|it| !it.is_hidden && it.request.sent.time >= from).rfind(is_alike)
@@ -227,10 +235,11 @@ impl Digest {
         let is_periodic = self.exchange(request)?.services.1 == Service::Groups
             && (count > 1 || super::scope::is_routine(request.api))
             && (1..).zip(&repeats[..count]).all(|(nth, time)| since(*time).abs_diff(first * nth) < span / 50);
-        Some(match first >= units::SECOND && is_periodic {
-            true => format!("{}× every {}", count + 1, units::duration(first)),
-            false => format!("{}× in {}", count + 1, units::duration(span)),
-        })
+        if first >= units::SECOND && is_periodic {
+            Some(format!("{}× every {}", count + 1, units::duration(first)))
+        } else {
+            Some(format!("{}× in {}", count + 1, units::duration(span)))
+        }
     }
 }
 

@@ -81,6 +81,7 @@ impl<'a> Excerpt<'a> {
     /// Builds the rows and messages around the current time. `most` limits the number of past events and the number of
     /// future events.
     pub fn new(input: &Input<'a>, participants: &Participants, events: &[&'a Event], most: usize) -> Excerpt<'a> {
+        // Take the nearest events on each side of the playhead that have a lifeline.
         let latest = input.run().past.last().map(|event| event.index);
         let (past, future) = events.split_at(events.partition_point(|event| Some(event.index) <= latest));
         let shown = |event: &&'a Event| participants.lane_of(event).map(|_| *event);
@@ -90,10 +91,14 @@ impl<'a> Excerpt<'a> {
         events.extend(future.iter().filter_map(shown).take(most));
         let is_cut = (happened == most, events.len() - happened == most);
         let mut excerpt = Excerpt { is_cut, repeats: participants.digest.repeats().collect(), ..Excerpt::default() };
+
+        // Put causes before their effects, and infer the Fetch requests that emit no events.
         order_moments(&mut events);
         if input.subject.options.summarizes_requests {
             excerpt.long_polls.extend(events.iter().filter_map(|it| LongPoll::answered_by(input.run(), it, &events)));
         }
+
+        // Convert the events into rows, and count the rows that are in the past.
         for (nth, event) in events.iter().copied().enumerate() {
             excerpt.add_long_polls(participants, event);
             match crossed_response(&events[nth..]) {
@@ -109,6 +114,8 @@ impl<'a> Excerpt<'a> {
 
     fn add(&mut self, input: &Input<'a>, participants: &Participants, event: &'a Event) {
         let Some(lane) = participants.lane_of(event) else { return };
+
+        // Events that only add or update an arrow return early. The others produce a note.
         let note = match &event.kind {
             EventKind::MessageSent { message } if participants.ends(message) == Some((lane, lane)) => {
                 Note::to_itself(message.api)
@@ -139,6 +146,8 @@ impl<'a> Excerpt<'a> {
                 note(input, participants, event, lane)
             }
         };
+
+        // A write to the transaction log is noted on the log's own lifeline, if there is one.
         let lane = note.writer.and(participants.place(&TRANSACTION_LOG)).unwrap_or(lane);
         self.rows.push(Row { lane, moment: event.moment, message: None, note: Some((event, note)) });
     }
@@ -208,7 +217,9 @@ impl<'a> Excerpt<'a> {
                 self.places.insert(*request, self.messages.len());
                 self.infer(Inferred::LongPoll, message, answer, event.moment);
             }
-            if let Some(reason) = reason.as_ref().filter(|_| answer.index == event.index) {
+            if answer.index == event.index
+                && let Some(reason) = reason
+            {
                 let note = Some((event, notes::plain(reason.as_str(), Tone::Warn)));
                 self.rows.push(Row { lane: broker, moment: event.moment, message: None, note });
             }
@@ -240,7 +251,10 @@ impl<'a> Excerpt<'a> {
     /// Adds a successful `WriteTxnMarkers` retry. Retries emit no events, so the retry is inferred from the written
     /// marker.
     fn add_retry(&mut self, input: &Input<'a>, participants: &Participants, event: &'a Event, lane: usize) {
-        let Some(view) = retried_request(input, event).filter(|_| self.arrival_at(event).is_none()) else { return };
+        let Some(view) = retried_request(input, event) else { return };
+        if self.arrival_at(event).is_some() {
+            return;
+        }
         let Some(sender) = participants.coordinator(&view.from).filter(|sender| *sender != lane) else { return };
         let message =
             Message::new(view, (sender, lane), vec!["Retry".to_owned()], view.end.map_or(Tone::Ink, marker_tone));
@@ -274,8 +288,8 @@ impl<'a> Excerpt<'a> {
         let details = view.is_response.then(|| input.run().archive.details(view));
         let is_tight = input.size.is_narrow() || participants.lanes.len() > 4;
         let (name, tone) = name(view, details.as_ref().and_then(|it| it.error.as_deref()), is_tight);
-        let short =
-            name.rsplit("Group").next().filter(|_| is_routine(view.api) && !view.is_response).map(str::to_owned);
+        let is_routine_request = is_routine(view.api) && !view.is_response;
+        let short = if is_routine_request { name.rsplit("Group").next().map(str::to_owned) } else { None };
         let wordings = [name].into_iter().chain(short).collect();
         let mut message = Message::new(view, participants.ends(view).unwrap_or_default(), wordings, tone);
         message.request = details.and_then(|details| details.request);
@@ -307,6 +321,8 @@ fn note(input: &Input<'_>, participants: &Participants, event: &Event, lane: usi
     if let Some(own) = note.partition.as_ref().filter(|own| titled != Some(own)) {
         note.wordings.insert(0, format!("{}: {}", run.partition_name(&own.topic, own.partition), note.wordings[0]));
     }
+
+    // Some events have a longer wording with more context, which is tried first.
     let has_sequence = participants.digest.interests.idempotence && input.subject.shows("sequence-numbers");
     let usual = &note.wordings[0];
     let longer = match &event.kind {
@@ -361,7 +377,10 @@ fn crossed_response<'a>(events: &[&'a Event]) -> Option<&'a MessageView> {
 
 fn is_retry(request: &MessageView, earlier: &MessageView) -> bool {
     let record = |it: &MessageView| {
-        Some(it.batches.first().filter(|_| it.api == Api::Produce && !it.is_response)?.records.first()?.id)
+        if it.api != Api::Produce || it.is_response {
+            return None;
+        }
+        Some(it.batches.first()?.records.first()?.id)
     };
     record(request).is_some() && record(request) == record(earlier)
 }
@@ -390,7 +409,8 @@ fn order_moments(events: &mut [&Event]) {
 /// Returns an arrow's name and color. A successful response has a name such as "OK" or "Records".
 fn name(view: &MessageView, error: Option<&str>, is_tight: bool) -> (String, Tone) {
     if !view.is_response {
-        return (view.api.to_string(), view.end.filter(|_| !view.markers.is_empty()).map_or(Tone::Ink, marker_tone));
+        let marker = if view.markers.is_empty() { None } else { view.end };
+        return (view.api.to_string(), marker.map_or(Tone::Ink, marker_tone));
     }
     let (name, tone) = match (error, view.api) {
         // These errors are a normal part of the protocol. They ask the client to wait or to rejoin.

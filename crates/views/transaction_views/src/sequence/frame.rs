@@ -58,7 +58,8 @@ impl Frame {
     pub fn set_density(&mut self, density: Density) {
         self.configs.retain(|_| density != Density::Bare);
         let y = self.header.bottom() + gap::TIGHT + self.configs.len() as f32 * CONFIG_LINE;
-        (self.density, self.rows) = (density, Area { y, height: self.footer.y - y, ..self.rows });
+        self.density = density;
+        self.rows = Area { y, height: self.footer.y - y, ..self.rows };
     }
 
     pub fn is_narrow(&self) -> bool {

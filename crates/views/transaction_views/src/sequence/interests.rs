@@ -43,14 +43,20 @@ impl Interests {
     pub fn new(scenario: &Scenario, last: &Snapshot, subject: &Subject, now: Time) -> Interests {
         let commands = || scenario.script.iter().map(|it| &it.command);
         let sets = |name: &str| scenario.producers.iter().any(|it| it.configs.contains_key(name));
+
+        // A summary shows idempotence only if the scenario configures it or drops a response.
         let lost_response = commands().any(|it| engine::response_dropped_by(it).is_some());
         let is_summary = subject.options.summarizes_requests;
         let idempotence = !is_summary || lost_response || sets("enable.idempotence");
+
+        // Lookups are worth showing only in a simple scenario: default timing, no faults, and a single producer or only
+        // consumers.
         let configs = scenario.producers.iter().map(|it| &it.configs);
         let is_tuned = configs.chain(scenario.consumers.iter().map(|it| &it.configs)).any(|it| !notable(it).is_empty());
         let is_plain =
             commands().all(|it| crate::call::call_of(it).is_some() || matches!(it, Command::SetWorkload { .. }));
         let has_one_party = last.producers.len() + usize::from(!last.consumers.is_empty()) == 1;
+
         let setup = subject.shows_extra("setup");
         let reading = !last.consumers.is_empty() && has_records(last);
         Interests {

@@ -135,8 +135,10 @@ fn describe(diagram: &Diagram<'_>, lane: &Lane) -> (Vec<[String; 2]>, Tone, Vec<
     match &lane.node {
         NodeId::Producer { name } => {
             let detail = if own.to_lowercase().contains("producer") { name.as_ref() } else { "Producer" };
-            let spec =
-                run.starts.producer(name, run.last.moment).filter(|it| !it.configs.contains_key("transactional.id"));
+
+            // The subtitle says "Idempotent" if the diagram shows idempotence, unless transactions already imply it.
+            let spec = run.starts.producer(name, run.last.moment);
+            let spec = spec.filter(|it| !it.configs.contains_key("transactional.id"));
             let is_idempotent = spec.is_some_and(|it| it.is_on(Key::Idempotence));
             let is_at_issue = diagram.participants.digest.interests.idempotence;
             let detail = if is_idempotent && is_at_issue { "Idempotent" } else { detail };
@@ -144,6 +146,7 @@ fn describe(diagram: &Diagram<'_>, lane: &Lane) -> (Vec<[String; 2]>, Tone, Vec<
             (vec![[own, detail.to_owned()]], Tone::Accent, client("producer", name))
         }
         NodeId::Consumer { name } => {
+            // The subtitle adds the isolation level or the kind of client, unless the title already says it.
             let is_committed = run.last.consumers.iter().any(|it| it.name == *name && it.is_read_committed);
             let detail = if own.to_lowercase().contains("consumer") { "" } else { "Consumer" };
             let detail = if is_committed && own != "read_committed" { "read_committed" } else { detail };
@@ -151,10 +154,12 @@ fn describe(diagram: &Diagram<'_>, lane: &Lane) -> (Vec<[String; 2]>, Tone, Vec<
             (vec![[own, detail.to_owned()]], tone, client("consumer", name))
         }
         NodeId::Broker { id } => {
+            // Lessons can refer to a broker by its id, by a partition that it leads, or as the coordinator.
             let mut names = vec![ItemId::Broker(*id).to_string()];
             names.extend(lane.partitions.iter().map(|(it, _)| ItemId::Partition(it.to_string()).to_string()));
-            names
-                .extend((lane.role == Role::Coordinator || lane.has_taken_over(run)).then(|| "coordinator".to_owned()));
+            if lane.role == Role::Coordinator || lane.has_taken_over(run) {
+                names.push("coordinator".to_owned());
+            }
             let tone = lane.only_partition().map_or(Tone::Ink, |(_, key)| run.keys.of(key.as_deref()).tone);
             (broker_titles(diagram, lane, *id), tone, names)
         }
@@ -165,20 +170,28 @@ fn describe(diagram: &Diagram<'_>, lane: &Lane) -> (Vec<[String; 2]>, Tone, Vec<
 fn heading(diagram: &Diagram<'_>, lane: &Lane, x: f32) -> Item {
     let frame = &diagram.frame;
     let (titles, tone, names) = describe(diagram, lane);
+
+    // Size the box for the first title, within the width of the lane.
     let is_tight = frame.is_narrow() || frame.pitch() < 120.0;
     let gap = if is_tight { 3.0 } else { 10.0 };
     let need = |[title, detail]: &[String; 2]| Font::SMALL_BOLD.width(title).max(Font::SMALL.width(detail)) + 2.0;
     let width = (frame.pitch() - gap).min(need(&titles[0]).max(170.0));
     let area = Area::new(x - width / 2.0, frame.header.bottom() - 37.0 - gap / 2.0, width, 35.0 + gap / 2.0);
+
+    // Use the first title that fits, in the largest font that fits.
     let [title, detail] = titles.iter().find(|it| need(it) <= width).unwrap_or(&titles[titles.len() - 1]);
     let mut fonts = [Font::BODY_BOLD, Font::SMALL_BOLD].into_iter().skip(usize::from(is_tight));
     let font = fonts.find(|font| font.width(title) <= width).unwrap_or(Font::SMALL);
+
+    // A participant that is down has a dashed red box.
     let is_down = controls::is_down(diagram.input, &lane.node);
     let body = match tone {
         _ if is_down => marks::tinted_card(area, Tone::Bad).stroke(Tone::Bad, 1.25).dash(Dash::Dashed),
         Tone::Ink => marks::card(area),
         tone => marks::tinted_card(area, tone),
     };
+
+    // Add both lines of text. A title without a subtitle is centered vertically.
     let first = font.fit(area.center().offset(0.0, if detail.is_empty() { 0.0 } else { -7.5 }), &[title], width);
     let said = [title.as_str(), detail, if is_down { "down" } else { "" }];
     let item = Item::new(format!("lane:{}", lane.id()))
@@ -215,6 +228,8 @@ pub fn playhead(picture: &mut Picture, diagram: &Diagram<'_>) {
         picture.add(Item::new("playhead-line").with(line).on_click(drag.clone()));
     }
     picture.add(grip("playhead", point(frame.rows.right() - 13.0, y), Tone::Ink, Handle::Playhead));
+
+    // Each process gets one button to crash or restart it, even if it has several lifelines.
     for (place, lane) in participants.lanes.iter().enumerate() {
         if lane.role == Role::AnyBroker || participants.place(&lane.node) != Some(place) {
             continue;
@@ -240,6 +255,8 @@ pub fn playhead(picture: &mut Picture, diagram: &Diagram<'_>) {
         picture
             .add(item.label(format!("{} {} here", verb.label(), name(input, &lane.node))).on_click(action).floating());
     }
+
+    // Label the playhead with the current time, unless nothing more is to come.
     if diagram.is_finished() {
         return;
     }

@@ -25,6 +25,8 @@ impl<'a> LongPoll<'a> {
     /// fetch wait. To match Kafka, the request is drawn at most `fetch.max.wait.ms` before its response.
     pub fn answered_by(run: &Run<'_>, event: &'a Event, events: &[&Event]) -> Option<LongPoll<'a>> {
         let message = super::scope::sent(event).filter(|it| it.api == Api::Fetch && it.is_response)?;
+
+        // Look up how long the broker may hold the fetch. Consumers and followers have different configs for that.
         let spec = match &message.to {
             NodeId::Consumer { name } => run.scenario.consumers.iter().find(|it| *it.name == **name),
             _ => None,
@@ -37,6 +39,8 @@ impl<'a> LongPoll<'a> {
             (None, _) => Key::FetchWait.default_number(),
         };
         let wait = wait_ms * 1_000;
+
+        // Draw the request above the first message that was sent after it, but no earlier than the wait allows.
         let earliest = event.moment.time.0.saturating_sub(wait + TRIPS_TO_COMMIT * run.scenario.network.delay.0);
         let request = run.archive.details(message).request?;
         let is_later = |it: &Event| matches!(&it.kind, EventKind::MessageSent { message } if message.id > request);
@@ -44,12 +48,19 @@ impl<'a> LongPoll<'a> {
         if is_halted(run, &message.to, above) {
             return None;
         }
+
+        // Say whether `fetch.min.bytes` was reached or the wait ran out.
         let bytes: u64 = message.batches.iter().map(|batch| u64::from(batch.size_bytes)).sum();
         let least = spec.and_then(|spec| spec.number(Key::FetchMinBytes));
-        let reason = least.filter(|least| *least > 1 && bytes > 0).map(|least| match bytes < least {
-            true => format!("Only {} after {}", units::bytes(bytes), units::duration(wait)),
-            false => format!("{} is enough", units::bytes(bytes)),
+        let reason = least.filter(|least| *least > 1 && bytes > 0).map(|least| {
+            if bytes < least {
+                format!("Only {} after {}", units::bytes(bytes), units::duration(wait))
+            } else {
+                format!("{} is enough", units::bytes(bytes))
+            }
         });
+
+        // Infer the fetch offset from the first record of the response.
         let offset = match message.to {
             NodeId::Broker { .. } => first_replicated(run, message).map(|(offset, append)| {
                 let waits = append.moment == event.moment && above < append.index;
@@ -102,7 +113,8 @@ fn first_replicated<'a>(run: &Run<'a>, response: &MessageView) -> Option<(u64, &
         let EventKind::BatchAppended { batch, base_offset, .. } = &event.kind else { return None };
         (batch.records.first()?.id == record).then_some((*base_offset, event))
     });
-    appends.next().filter(|_| appends.next().is_none())
+    let first = appends.next()?;
+    if appends.next().is_none() { Some(first) } else { None }
 }
 
 /// Returns the first offset that the consumer reads from a single-partition response.

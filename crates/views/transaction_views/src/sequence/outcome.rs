@@ -119,6 +119,8 @@ fn transaction(ending: Ending) -> Outcome {
             .because("The transaction is never committed, so read_committed consumers skip its records.")
             .because("The transaction is never committed."),
     };
+
+    // Declare the explanations that this headline already covers.
     let told: &[Kind] = match ending {
         Ending::Nothing => &[],
         Ending::Open => &[Kind::TransactionOpen, Kind::TransactionBlocks],

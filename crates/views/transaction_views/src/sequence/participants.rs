@@ -74,11 +74,15 @@ impl Participants {
         let leaders = BTreeMap::new();
         let mut participants =
             Participants { lanes: Vec::new(), left_out: 0, digest, leaders, is_group, unseen_election: 0 };
+
+        // Add the nodes that take part in the events, and the brokers that matter even without requests.
         events.iter().for_each(|event| participants.note(event, last));
         if followers::are_shown(subject) {
             participants.add_followers(last);
         }
         events.iter().for_each(|event| participants.add_failover(event));
+
+        // With a transactional id in focus, keep only its producers, the brokers and the `read_committed` consumers.
         if let Scope::Records(Some(id)) = scope {
             // Add these consumers now, so that the lanes do not shift when they first receive records.
             for consumer in last.consumers.iter().filter(|it| it.is_read_committed) {
@@ -93,6 +97,7 @@ impl Participants {
                 NodeId::Controller | NodeId::Admin => false,
             });
         }
+
         // Consumers keep the order in which they were started.
         let listed = |lane: &Lane| match &lane.node {
             NodeId::Consumer { name } => last.consumers.iter().position(|it| it.name == *name),
@@ -108,9 +113,9 @@ impl Participants {
 
     /// Adds a lifeline for every follower, even if it never fetches, because `acks=all` waits for it.
     fn add_followers(&mut self, last: &Snapshot) {
-        let replicas =
-            |it: &TopicPartition| last.partition(&it.topic, it.partition).filter(|_| !it.topic.starts_with("__"));
-        let brokers: Vec<u32> = self.leaders.keys().filter_map(replicas).flat_map(|it| &it.replicas).copied().collect();
+        let user_partitions = self.leaders.keys().filter(|it| !it.topic.starts_with("__"));
+        let snapshots = user_partitions.filter_map(|it| last.partition(&it.topic, it.partition));
+        let brokers: Vec<u32> = snapshots.flat_map(|it| &it.replicas).copied().collect();
         for id in brokers {
             let lane = self.enter(&NodeId::Broker { id });
             lane.role = lane.role.min(Role::Follower);
@@ -180,7 +185,10 @@ impl Participants {
         let server = if message.is_response { &message.from } else { &message.to };
         let NodeId::Broker { id } = server else { return };
         let may_be_follower = message.is_response && last.consumers.iter().any(|it| it.rack.is_some());
-        for batch in message.batches.iter().filter(|_| !may_be_follower) {
+        if may_be_follower {
+            return;
+        }
+        for batch in &message.batches {
             if !self.leaders.contains_key(&batch.partition) && !batch.partition.topic.starts_with("__") {
                 self.write(event, *id, &batch.partition, batch.records.first().and_then(|it| it.key_text.clone()));
             }
@@ -242,6 +250,7 @@ impl Participants {
 
     /// Reduces the number of lifelines to `most`. Producers, coordinators and the first leader are removed last.
     pub fn keep(&mut self, most: usize) {
+        // Each role has a rank for its first lane and a step for each further lane, so that no role takes every place.
         let has_coordinator = self.lanes.iter().any(|lane| lane.role == Role::Coordinator);
         let rank = |lane: &Lane| {
             let (first, pitch) = match lane.role {
@@ -256,17 +265,22 @@ impl Participants {
             };
             (first + pitch * lane.nth, lane.role)
         };
+
+        // Keep the lanes with the lowest ranks.
         let mut ranks: Vec<_> = self.lanes.iter().map(rank).collect();
         ranks.order();
         if let Some(limit) = ranks.get(most) {
             self.lanes.retain(|lane| rank(lane) < *limit);
         }
         self.left_out = ranks.len() - self.lanes.len();
+
+        // Order the leaders by their first partition.
         if let Some(leaders) =
             self.lanes.chunk_by_mut(|one, other| one.role == other.role).find(|it| it[0].role == Role::Leader)
         {
             leaders.order_by_key(|lane| lane.partitions.first().map(|(partition, _)| partition.clone()));
         }
+
         // Place the coordinator after the first consumer, so that the arrows stay short.
         let brokers = self.lanes.iter().take_while(|lane| lane.role != Role::Consumer).count();
         if self.is_group && brokers < self.lanes.len() {
@@ -298,7 +312,9 @@ impl Participants {
         let has_long_heading = last.consumers.iter().any(|it| it.is_read_committed);
         let most = (width / if has_long_heading { PITCH_WITH_LOG.1 } else { PITCH_WITH_LOG.0 }) as usize;
         let coordinator = self.lanes.iter().rposition(|lane| lane.service == Service::Transactions);
-        if let Some(coordinator) = coordinator.filter(|_| self.lanes.len() < most) {
+        if self.lanes.len() < most
+            && let Some(coordinator) = coordinator
+        {
             self.enter(&TRANSACTION_LOG);
             self.lanes[coordinator + 1..].rotate_right(1);
         }
@@ -386,6 +402,6 @@ impl Lane {
 
     /// Returns the partition to show in the heading, if this lane's broker leads exactly one partition.
     pub fn only_partition(&self) -> Option<&(TopicPartition, Option<Name>)> {
-        self.partitions.first().filter(|_| self.role == Role::Leader && self.partitions.len() == 1)
+        if self.role == Role::Leader && self.partitions.len() == 1 { self.partitions.first() } else { None }
     }
 }

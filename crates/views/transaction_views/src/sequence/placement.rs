@@ -80,7 +80,8 @@ impl Placement {
         let mut placer = Placer { frame, excerpt, present, space: Space::unbounded(), barrier: top, floor: top };
         for index in first..=excerpt.rows.len() {
             if index == present {
-                placed.playhead = Some(placer.band(PLAYHEAD_HEIGHT)).filter(|_| placer.floor <= limit);
+                let playhead = placer.band(PLAYHEAD_HEIGHT);
+                placed.playhead = (placer.floor <= limit).then_some(playhead);
             }
             let spot = (index < excerpt.rows.len()).then(|| placer.add(index, placed.spots.last()));
             let Some(spot) = spot.filter(|spot| spot.floor <= limit) else { break };
@@ -163,6 +164,8 @@ impl Placer<'_> {
         let frame = self.frame;
         let row = &rows[index];
         let before = &rows[index - usize::from(above.is_some())];
+
+        // Label a long pause, unless merged requests were sent during it. A roomy layout also leaves a gap.
         let pause = row.moment.time.since(before.moment.time).0;
         let is_within_pause = |time: &engine::Time| before.moment.time < *time && *time < row.moment.time;
         let least = if row.kind() == Some(Kind::InitialJoin) { GAP_MIN } else { WAIT_MIN };
@@ -171,11 +174,13 @@ impl Placer<'_> {
         if pause >= GAP_MIN && frame.density == Density::Roomy {
             self.band(5.0);
         }
+
         // Simultaneous rows of the same kind may be drawn side by side.
         let api = |row: &Row<'_>| row.message.map(|place| self.excerpt.messages[place].view.api);
         let is_beside = row.is_folded(frame) || (pause == 0 && api(row) == api(before));
         let y = above.map_or(self.barrier, |it| it.area.center().y + if is_beside { 0.0 } else { self.distances().0 });
 
+        // Move the arrow or the note down until it overlaps nothing. A crash takes the full width.
         let (area, words) = self.chip(row);
         let route = row.message.map(|place| self.route(index, place, y));
         let y = match (&route, &row.note) {
@@ -210,8 +215,10 @@ impl Placer<'_> {
         let from = frame.x(message.lanes.0);
         let to = frame.x(message.lanes.1);
         let is_roomy = frame.density == Density::Roomy;
+
         // To save height, end the arrow at the note that shows the message's effect, if the arrow's label still fits.
-        let next = self.excerpt.rows.get(index + 1).filter(|_| !is_roomy && index + 1 != self.present);
+        let may_share_row = !is_roomy && index + 1 != self.present;
+        let next = if may_share_row { self.excerpt.rows.get(index + 1) } else { None };
         let effect =
             next.filter(|it| it.lane == message.lanes.1 && Some(it.moment) == message.ended && !it.is_folded(frame));
         let edge = |chip: Area| if from < to { chip.x } else { chip.right() };
@@ -221,6 +228,7 @@ impl Placer<'_> {
         let chip = chip.filter(|chip| (edge(*chip) - from) * sign >= least);
         let end = chip.map_or(to, edge) - sign * if message.is_lost { 20.0 } else { 4.0 };
 
+        // Choose the caption for the arrow's length.
         let length = (end - from).abs();
         let caption = Caption::new(message, frame, length + if is_roomy { 4.0 } else { 0.0 });
         let width = caption.width();
@@ -230,6 +238,8 @@ impl Placer<'_> {
         let x = if message.is_response() { end - inset } else { from + inset };
         let rise = if is_roomy || width + STUBS > length { height / 2.0 + 2.0 } else { 0.0 };
         let tag = frame.inside(Area::around(point(x, -rise), width, height));
+
+        // Move the arrow and its label down until they overlap nothing.
         let line = Area::around(point((from + end) / 2.0, 0.0), length - 4.0, if is_roomy { 12.0 } else { 6.0 });
         let y = self.settle(&[tag, line], chip, y);
         Route { start: point(from, y), end: point(end, y), caption, tag: lowered(tag, y) }

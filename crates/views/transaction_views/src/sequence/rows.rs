@@ -1,5 +1,6 @@
 //! What is written on the lifelines, the lines of crashes, long pauses, and the time of each row.
 
+use engine::command::SCRIPT_FROM;
 use engine::{Event, EventKind};
 use picture::{Action, Area, Color, Dash, Handle, Icon, Item, Part, Picture, Shade, Tone, point};
 use viewkit::Font;
@@ -40,10 +41,17 @@ pub fn draw(picture: &mut Picture, diagram: &Diagram<'_>) {
         if let Some((y, micros)) = spot.wait {
             picture.add(wait(diagram, y, micros, row));
         }
-        let Some((event, note)) = row.note.as_ref().filter(|_| !row.is_folded(&diagram.frame)) else { continue };
+
+        // Only visible notes are drawn here. Each has a label for screen readers.
+        let Some((event, note)) = &row.note else { continue };
+        if row.is_folded(&diagram.frame) {
+            continue;
+        }
         let who = name(diagram.input, &diagram.participants.lanes[row.lane].node);
         let state = if is_past { "" } else { ", still to come" };
         let label = format!("{}: {who}, {}{state}", clock(row.moment.time), note.wordings[0]);
+
+        // A crash is a line across the picture. Any other note is a box, with an arrow if another lifeline wrote it.
         if note.kind == Kind::Crash {
             crash(picture, diagram, (event, index), spot, label);
         } else {
@@ -105,11 +113,18 @@ fn chip(event: &Event, note: &Note, spot: &Spot, is_past: bool) -> Item {
 /// A red line across the picture. It keeps its id when the crash is moved, so that it slides there.
 fn crash(picture: &mut Picture, diagram: &Diagram<'_>, (event, index): (&Event, usize), spot: &Spot, label: String) {
     let Diagram { input, frame, excerpt, .. } = diagram;
+
+    // The id counts the participant's earlier crashes, because the event's index changes when the crash is moved.
     let lane = excerpt.rows[index].lane;
     let earlier = excerpt.rows[..index].iter().filter(|row| row.lane == lane && row.kind() == Some(Kind::Crash));
     let id = format!("crash:{}:{}", earlier.count(), diagram.participants.lanes[lane].node.in_commands());
-    let is_command = |other: &&Event| matches!(other.kind, EventKind::CommandApplied { number, .. } if number < engine::command::SCRIPT_FROM);
+
+    // A crash can be dragged only if the latest command from outside the script caused it.
+    let is_command =
+        |other: &&Event| matches!(other.kind, EventKind::CommandApplied { number, .. } if number < SCRIPT_FROM);
     let is_movable = input.run().events().rfind(is_command).is_some_and(|last| last.moment == event.moment);
+
+    // Draw the line, which is dashed while the crash is still to come.
     let area = spot.area;
     let y = spot.area.center().y;
     let is_past = index < excerpt.present;
@@ -118,6 +133,8 @@ fn crash(picture: &mut Picture, diagram: &Diagram<'_>, (event, index): (&Event, 
     let click =
         if is_movable { Action::Drag(Handle::LastCommand) } else { Action::Select(format!("event:{}", event.index)) };
     picture.add(Item::new(format!("line:{id}")).with(line).on_click(click.clone()));
+
+    // Draw the label on the line.
     let (ground, ink) =
         if is_past { (Tone::Bad.shade(Shade::Text), Tone::Panel) } else { (Tone::Panel.into(), Tone::Bad) };
     let item = Item::new(id)
@@ -125,6 +142,8 @@ fn crash(picture: &mut Picture, diagram: &Diagram<'_>, (event, index): (&Event, 
         .with(Part::icon(Icon::Bolt, point(area.x + 13.0, y), 12.0, ink))
         .with(Font::SMALL_BOLD.text(area.center().offset(7.0, 0.0), &spot.words).middle().tone(ink));
     picture.add(item.named("crash", Tone::Bad).label(label).on_click(click));
+
+    // Add a drag handle if the label leaves space for it.
     if is_movable && area.right() < frame.rows.right() - 24.0 {
         picture.add(lanes::grip("crash", point(frame.rows.right() - 13.0, y), Tone::Bad, Handle::LastCommand));
     }

@@ -81,7 +81,9 @@ impl Scope {
             || last.topics.iter().any(|topic| subject.focus.as_ref().is_some_and(|it| it.starts_with(&*topic.name)));
         let members = memberships(last);
         let focused = members.clone().find(|(consumer, group)| is_focus(consumer) || is_focus(group));
-        match focused.or(members.clone().next().filter(|_| !is_about_records || subject.names_layer("heartbeats"))) {
+        let prefers_group = !is_about_records || subject.names_layer("heartbeats");
+        let fallback = if prefers_group { members.clone().next() } else { None };
+        match focused.or(fallback) {
             Some((_, group)) => {
                 let own = members.filter(|(_, other)| *other == group).map(|(consumer, _)| consumer.clone());
                 let sent: u64 = last.producers.iter().map(|it| it.acknowledged_count).sum();
@@ -98,9 +100,12 @@ impl Scope {
             EventKind::MessageSent { message }
             | EventKind::MessageArrived { message }
             | EventKind::MessageLost { message } => {
+                // Metadata and offset lookups say nothing about the transaction in focus.
                 if matches!((self, message.api), (Scope::Records(Some(_)), Api::Metadata | Api::ListOffsets)) {
                     return false;
                 }
+
+                // A consumer's group requests and coordinator lookups are shown only with its own group.
                 let client = if message.is_response { &message.to } else { &message.from };
                 let is_lookup = message.api == Api::FindCoordinator && matches!(client, NodeId::Consumer { .. });
                 let is_own = |name: &Name| matches!(self, Scope::Group(_, members, _) if members.contains(name));

@@ -53,7 +53,8 @@ impl Ending {
         if let Some(marker) = state.filter(|state| state.is_over()).and_then(marker_of) {
             return Some(Ending::Ends(marker, true));
         }
-        let future = run.future.iter().filter(|_| input.shows_future).filter_map(logged);
+        let visible_future: &[Event] = if input.shows_future { run.future } else { &[] };
+        let future = visible_future.iter().filter_map(logged);
         let mut states = future.filter(|(other, _)| *other == id).map(|(_, state)| state);
         // A decision that was written but not replicated can be lost, so the final state counts if it is in sight.
         let last = states.clone().filter(|state| state.is_over()).find_map(marker_of);
@@ -93,6 +94,8 @@ fn earlier_requests(diagram: &Diagram<'_>, scope: &Scope) -> u64 {
 pub fn footer(picture: &mut Picture, diagram: &Diagram<'_>, scope: &Scope) {
     let Diagram { input, excerpt, placement, participants, .. } = diagram;
     let mut rest = diagram.frame.footer.inset(6.0, 1.0);
+
+    // Draw the countdown of the next timeout below its broker's lifeline, or at the right edge.
     if let Some((countdown, broker)) = timeouts::next(input, scope) {
         let lane = broker.and_then(|id| participants.place(&NodeId::Broker { id }));
         let width = (rest.width - 110.0).min(340.0);
@@ -101,11 +104,15 @@ pub fn footer(picture: &mut Picture, diagram: &Diagram<'_>, scope: &Scope) {
         countdown.draw(picture, input, area);
         rest.width = area.x - rest.x - 4.0;
     }
+
+    // Count the requests above the first visible row, or the events if there are no such requests.
     let above = excerpt.rows[..placement.first].iter().filter(|row| !row.is_folded(&diagram.frame));
     let (earlier, noun) = match earlier_requests(diagram, scope) {
         0 => (above.count() as u64, "event"),
         count => (count, "request"),
     };
+
+    // List everything that the diagram leaves out.
     let has_later = placement.first + placement.spots.len() < excerpt.rows.len() || excerpt.is_cut.1;
     let requests = (earlier > 0).then(|| units::count(earlier, &format!("earlier {noun}")));
     let later = has_later.then(|| "later requests".to_owned());
@@ -119,6 +126,8 @@ pub fn footer(picture: &mut Picture, diagram: &Diagram<'_>, scope: &Scope) {
     let setup = participants.digest.omits_setup.then(|| "routine requests".to_owned());
     let missing: Vec<&str> =
         [&requests, &others, &down, &later, &setup].into_iter().flatten().map(String::as_str).collect();
+
+    // Draw as much of that list as fits beside the countdown.
     let said =
         if missing.is_empty() { "Not to scale".to_owned() } else { format!("Not shown: {}", missing.join(", ")) };
     let mut wordings = vec![said.clone()];
@@ -127,6 +136,8 @@ pub fn footer(picture: &mut Picture, diagram: &Diagram<'_>, scope: &Scope) {
     let line = Font::SMALL.whole(rest.at(0.0, 0.5).offset(6.0, 0.0), &wordings, rest.width - 6.0);
     let note = Item::new("left-out").with_all(line.map(|it| it.tone(Tone::Faint))).label(said);
     picture.add(note.omitting(participants.left_out as u64, "participant").omitting(earlier, noun));
+
+    // Explain the styles in the legend.
     picture.explain(Swatch::Arrow(Dash::Solid), Tone::Ink, "Request");
     picture.explain(Swatch::Arrow(Dash::Dashed), Tone::Dim, "Response");
     if !diagram.is_finished() {

@@ -26,6 +26,8 @@ fn countdown(input: &Input<'_>, scope: &Scope, timer: &Timer) -> Option<(Wait, O
         wait.alias = released.to_owned();
         wait
     };
+
+    // A broker's session always gets a countdown. Other timers get one only if their transaction or group is shown.
     match (timer.kind, &timer.owner, scope) {
         (TimerKind::BrokerSession, Owner::Broker(id), _) => {
             Some((worded("failover", "The broker's session expires"), Some(*id)))
