@@ -98,6 +98,8 @@ pub struct Animation {
 impl Animation {
     pub async fn new(extent: Extent, view: View, definition: &Definition, subject: &Subject) -> Animation {
         let Extent { timelines, here, mut start, mut end, stops, is_lesson, mode, wait_shown_max, sampler } = extent;
+
+        // Play a copy of each run ahead of the playhead.
         let mut sides = Vec::new();
         for (side, mut timeline) in timelines.into_iter().enumerate() {
             pause().await;
@@ -107,11 +109,14 @@ impl Animation {
                 let stops: Vec<Time> = stops.iter().map(|stop| stop.time).collect();
                 LookAhead::sampled(timeline, &stops, end.moment(side), is_lesson, sampler).await
             } else {
-                let rehearsed: Vec<_> = stops.iter().filter(|_| is_lesson).map(|stop| stop.moment(side)).collect();
+                let rehearsed: Vec<_> =
+                    if is_lesson { stops.iter().map(|stop| stop.moment(side)).collect() } else { Vec::new() };
                 LookAhead::new(timeline, &rehearsed, end.moment(side), definition.keeps).await
             });
         }
         sides.iter_mut().for_each(|side| side.keys.continue_from(&subject.earlier_keys));
+
+        // The animation covers only the time for which every side has its events.
         let cut = sides.iter().enumerate().filter_map(|(side, ahead)| Some((ahead.cut?, side))).min();
         if let Some((moment, side)) = cut {
             end = Position::after(moment.time);
@@ -131,6 +136,8 @@ impl Animation {
             mode,
             deadline: None,
         };
+
+        // Find the keyframes, and give each its display time.
         pause().await;
         let mut keyframes = animation.unpaced(definition, subject, (start, end), &stops);
         pause().await;
@@ -143,10 +150,13 @@ impl Animation {
             keyframes = pacing::with_waits(keyframes, start.time, wait_shown_max);
         }
         animation.pace(keyframes, start, is_live.then_some(here));
+
+        // The time bar of a live run also shows a timer that expires after its end.
         if subject.options.follows_user && is_live && !animation.is_cut && animation.sides.len() == 1 {
             animation.deadline = animation.deadline_after(end, view, subject);
             pause().await;
         }
+
         // The copies stand at the end of the look-ahead, and the first picture is usually that of the playhead.
         animation.revisit(here).await;
         animation
@@ -195,6 +205,8 @@ impl Animation {
     ) -> Vec<Keyframe> {
         let _language = subject.language.enter();
         let subject = Subject { selection: None, ..subject.clone() };
+
+        // Put the beats and the samples of all sides on one axis.
         let beats = |side: &LookAhead| {
             let trace = side.trace(&subject);
             let beats = views::with_fault_beats(&trace, (view.beats)(&trace)).into_iter();
@@ -204,6 +216,8 @@ impl Animation {
         };
         let mut keyframes = pacing::merge(self.sides.iter().map(beats).collect());
         keyframes.extend(pacing::at_samples(self.sides.iter().map(|side| &side.samples[..]), stops));
+
+        // The look-ahead also has events outside the range.
         let first = self.rank(range.0);
         let last = self.rank(range.1);
         keyframes.retain(|&Keyframe { position, .. }| {
@@ -211,6 +225,8 @@ impl Animation {
             (first.0 < position.time || first < self.rank(position))
                 && (position.time < last.0 || self.rank(position) <= last)
         });
+
+        // Playback can only pause on a keyframe, so each stop and the end need one.
         for stop in stops.iter().chain([&range.1]) {
             let rank = self.rank(*stop);
             let place = keyframes.partition_point(|keyframe| self.rank(keyframe.position) <= rank);

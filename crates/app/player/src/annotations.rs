@@ -42,6 +42,7 @@ pub struct Annotations {
 
 impl Annotations {
     pub fn apply(&self, picture: &mut Picture) {
+        // Remove the commands that the learner may not give.
         if let Some(kept) = &self.buttons {
             keep_buttons(picture, kept);
         }
@@ -49,14 +50,20 @@ impl Annotations {
             keep_buttons(picture, &[]);
             picture.items.retain(|item| !is_of_kind(item, DRAWN_BUTTON));
         }
+
+        // An unmet goal must neither look like a success nor have its solution explained.
         if self.is_goal_unmet {
             views::withhold_approval(picture);
             crate::headline::remove_controls(picture);
         }
+
+        // A setting in the goal's card needs no second control in the picture.
         offered::remove_switches(picture, &self.in_card);
         if picture.size.width <= PHONE_WIDTH_MAX {
             offered::remove_switches(picture, &self.in_phone_card);
         }
+
+        // A click on a client selects it instead of opening its menu.
         if self.examines_clients {
             let is_client =
                 |item: &&mut Rc<Item>| matches!(item.id.parse(), Ok(ItemId::Producer(_) | ItemId::Consumer(_)));
@@ -65,6 +72,8 @@ impl Annotations {
                 client.click = Some(Action::Select(client.id.clone()));
             }
         }
+
+        // The ring and the callout come last, because their places depend on the controls that are left.
         if let Some(area) = self.hinted.as_ref().and_then(|action| offered::place_of(picture, action)) {
             picture.add(ring("hint", area, picture, Tone::Accent));
         }
@@ -117,6 +126,7 @@ fn callout(picture: &Picture, Callout { at, text: words }: &Callout) -> Option<I
 
 /// The best place near a target that covers no text, control or small mark.
 fn free_place(picture: &Picture, target: Area, width: f32) -> Option<Area> {
+    // Collect what the callout must not cover. Lines and large rectangles may lie under it.
     let is_mark = |part: &&Part| match part.shape {
         Shape::Line(..) => false,
         Shape::Rect(area, _) | Shape::Hatch(area, _) => area.width * area.height < 2_500.0,
@@ -126,6 +136,8 @@ fn free_place(picture: &Picture, target: Area, width: f32) -> Option<Area> {
     let marks = picture.items.iter().flat_map(|item| &item.parts).filter(is_mark).map(Part::bounds);
     let taken: Vec<Area> =
         marks.chain(picture.controls.iter().map(|control| control.area)).filter(|area| area.overlaps(near)).collect();
+
+    // Try every grid position within reach, and prefer a small gap to the target.
     let mut best = (f32::MAX, None);
     let columns = within_reach(picture.size.width, width, (target.x, target.right()));
     for (y, down) in within_reach(picture.size.height, CALLOUT_HEIGHT, (target.y, target.bottom())) {

@@ -69,7 +69,9 @@ impl Cursor {
     }
 
     pub fn locate(&mut self, here: Position) {
-        (self.from, self.next, self.elapsed) = ((here, None), self.animation.next_after(here), 0);
+        self.from = (here, None);
+        self.next = self.animation.next_after(here);
+        self.elapsed = 0;
     }
 
     pub fn go_to_keyframe(&mut self, index: usize) {
@@ -88,7 +90,9 @@ impl Cursor {
 
     /// Lets display time pass, up to keyframe `last`.
     pub fn advance(&mut self, mut micros: u64, last: usize) {
-        while let Some(keyframe) = self.animation.keyframes.get(self.next).filter(|_| self.next <= last) {
+        while self.next <= last
+            && let Some(keyframe) = self.animation.keyframes.get(self.next)
+        {
             let needed = keyframe.micros - self.elapsed;
             if micros < needed {
                 self.elapsed += micros;
@@ -169,10 +173,13 @@ impl Cursor {
     pub fn key_moments(&self, scale: &Scale) -> Vec<KeyMoment> {
         let Animation { keyframes, arrivals, .. } = &self.animation;
         let all = keyframes.iter().enumerate().filter_map(|(index, it)| Some((index, it.key_moment.as_ref()?)));
+
         // Problems are counted apart, so that a single timeout is not lost among hundreds of commits.
         let class = |milestone: &Milestone| usize::from(matches!(milestone.tone, Tone::Bad | Tone::Warn));
         let mut counts = [0_usize; 2];
         all.clone().for_each(|(_, milestone)| counts[class(milestone)] += 1);
+
+        // Keep every nth key moment of each class, so that the class stays within the limit.
         let mut seen = [0_usize; 2];
         let mut moments = Vec::new();
         for (index, milestone) in all {
@@ -253,7 +260,7 @@ impl Cursor {
     /// The picture at the playhead. With reduced motion it is always a resting one.
     pub fn picture(&mut self, options: DrawOptions<'_>, is_motion_reduced: bool) -> Rc<Picture> {
         let share = if is_motion_reduced { self.share().round() } else { self.share() };
-        let next = self.animation.keyframes.get(self.next).filter(|_| share > 0.0);
+        let next = if share > 0.0 { self.animation.keyframes.get(self.next) } else { None };
         let Some(next) = next.map(|next| (next.position, next.cue)) else { return self.last_still(options) };
         if share >= 1.0 {
             return self.still(next, options);

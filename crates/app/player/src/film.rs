@@ -66,14 +66,19 @@ impl Film {
 
     /// Plays from the playhead to a position.
     pub(crate) async fn playing(mut player: Player, end: Position, size: Size) -> Film {
+        // A film looks the same whatever the user's speed, terminal, motion preference and hint are.
         player.transport = Transport::default();
         player.terminal = Terminal::default();
         player.set_reduced_motion(false);
         let annotations = Annotations { hinted: None, ..player.viewport().annotations().clone() };
         player.viewport().set_annotations(Annotations { callout: None, ..annotations.clone() });
+
+        // Start playing, without a blend from the previous picture.
         player.play_to(end);
         player.prepare().await;
         player.viewport().cut();
+
+        // Take one picture per frame. At the limit, drop every second picture and continue at twice the speed.
         let mut pictures = Vec::new();
         let mut micros = u64::from(FRAME_MS) * 1_000;
         while player.is_playing() {
@@ -85,10 +90,14 @@ impl Film {
             }
             pause().await;
         }
+
+        // The first picture stays longer, so that the viewer can take it in.
         let mut film = Film::default();
         for (index, picture) in pictures.into_iter().enumerate() {
             film.add(Rc::unwrap_or_clone(picture), if index == 0 { START_MS } else { FRAME_MS });
         }
+
+        // Only the result has the callout.
         player.viewport().set_annotations(annotations);
         film.add(player.sketch(end, size), RESULT_MS);
         film

@@ -9,10 +9,14 @@ use run_stats::RunStats;
 pub fn focus_names(run: &Timeline<RunStats>) -> Vec<String> {
     let snapshot = run.snapshot(0);
     let scenario = run.scenario();
+
+    // Start with what exists at the playhead.
     let mut names: Vec<String> = snapshot.topics.iter().map(|topic| topic.name.to_string()).collect();
     names.extend(snapshot.groups.iter().map(|group| group.group.to_string()));
     names.extend(snapshot.producers.iter().map(|producer| producer.name.to_string()));
     names.extend(snapshot.transactions.iter().map(|transaction| transaction.transactional_id.to_string()));
+
+    // Add what the scenario's clients, its script and the user's commands create at any time.
     let starts = scenario.producers.iter().cloned().map(Command::Producer);
     let starts = starts.chain(scenario.consumers.iter().cloned().map(Command::Consumer));
     let starts = starts.chain(scenario.share_consumers.iter().cloned().map(Command::ShareConsumer));
@@ -28,6 +32,8 @@ pub fn focus_names(run: &Timeline<RunStats>) -> Vec<String> {
             _ => {}
         }
     }
+
+    // Add the declared topics with their partitions, and the partitions that exist now.
     for topic in &scenario.topics {
         names.push(topic.name.clone());
         names.extend((0..topic.partitions.unwrap_or(1)).map(|partition| format!("{}-{partition}", topic.name)));
@@ -35,6 +41,7 @@ pub fn focus_names(run: &Timeline<RunStats>) -> Vec<String> {
     for topic in &snapshot.topics {
         names.extend(topic.partitions.iter().map(|partition| format!("{}-{}", topic.name, partition.partition)));
     }
+
     names.order();
     names.dedup();
     names

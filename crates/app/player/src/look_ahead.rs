@@ -80,7 +80,8 @@ fn refusal(timeline: &Timeline<RunStats>) -> Option<KafkaError> {
     let number = commands.iter().rposition(|timed| timed.moment <= timeline.moment())?;
     // A call that ends because its process was killed has not been refused.
     let error = timeline.outcome(number as u64)?.error.filter(|error| error.error != "CLIENT_CRASHED");
-    error.filter(|_| timeline.now() <= commands[number].moment.time + REFUSAL_SHOWN)
+    let is_recent = timeline.now() <= commands[number].moment.time + REFUSAL_SHOWN;
+    if is_recent { error } else { None }
 }
 
 /// How far to look ahead. An entry's cost grows with the number of partitions, so a large cluster gets fewer.
@@ -133,12 +134,15 @@ impl LookAhead {
         end: Moment,
         keeps: fn(&Event) -> bool,
     ) -> LookAhead {
+        // Collect the recent past. If a limit cuts it short, the events are complete only from the oldest one on.
         let present = timeline.observer().event_count();
         let searched = present.saturating_sub(PAST_SEARCHED_MAX);
         let mut events = timeline.recent_from(searched, PAST_MAX, &keeps);
         let is_whole = searched == 0 && events.len() < PAST_MAX;
         let first =
             if is_whole { Time::ZERO } else { events.first().map_or(timeline.now(), |event| event.moment.time) };
+
+        // Play from stop to stop, and collect the events on the way.
         let mut bookmarks = Bookmarks::default();
         bookmarks.add(&timeline);
         let mut is_cut = false;
@@ -148,6 +152,8 @@ impl LookAhead {
             let entries = if stops.is_empty() { entries_ahead(&timeline) } else { STEP_ENTRIES_MAX };
             is_cut = !play(&mut timeline, *stop, entries).await;
             events.extend(timeline.recent_from(first, usize::MAX, &keeps));
+
+            // A rehearsed step that is too long jumps to its end, and keeps only its last events.
             if is_cut && !stops.is_empty() {
                 let first = timeline.observer().event_count();
                 Position::at(*stop).revisit(0, &mut timeline).await;
@@ -157,6 +163,8 @@ impl LookAhead {
                 is_cut = false;
             }
         }
+
+        // Look up the reasons for warnings now, before the timeline goes back to the playhead.
         pause().await;
         let warnings = events.iter().filter_map(|event| Some((event.index, timeline.warning_reason(event)?))).collect();
         LookAhead { bookmarks, events: Rc::new(events), warnings, first, ..LookAhead::at_end(timeline, is_cut) }
@@ -251,7 +259,9 @@ impl LookAhead {
     /// The run as a view sees it when `snapshot`, the latest result of [`Self::snapshot_at`], is the present.
     pub fn run<'a>(&'a self, snapshot: &'a Snapshot) -> Run<'a> {
         let (past, future) = self.events.split_at(self.count_until(snapshot.moment));
+        // If the subject asks for it, the scenario also declares the topics and clients that commands have added.
         let scenario = self.whole.as_ref().map_or(self.timeline.scenario(), |(_, whole)| whole);
+
         let last = &*self.last;
         let disks = &self.timeline;
         let ownership = &self.ownership;

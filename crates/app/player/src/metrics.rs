@@ -85,7 +85,8 @@ fn read(timeline: &Timeline<RunStats>) -> Vec<Reading> {
 }
 
 impl Recorder {
-    /// The charts of one of the player's runs, without those for which nobody has reported. The player stays where it is.
+    /// The charts of one of the player's runs, without those for which nobody has reported. The player stays where it
+    /// is.
     pub fn charts(&mut self, player: &mut Player, side: usize, source: Source) -> Vec<Chart> {
         let timeline = &mut player.runs.timelines_mut()[side];
         self.catch_up(timeline);
@@ -127,6 +128,7 @@ fn chart(
     samples: &[(f32, &[Reading])],
     label: impl Fn(&str) -> String,
 ) -> Option<Chart> {
+    // Make one series for each client or broker, with a gap wherever it reported nothing.
     let mut places: BTreeMap<&str, usize> = BTreeMap::new();
     let mut series: Vec<(&str, Vec<Option<f64>>)> = Vec::new();
     for (index, (_, readings)) in samples.iter().enumerate() {
@@ -138,12 +140,16 @@ fn chart(
             series[place].1[index] = Some(reading.value);
         }
     }
+
+    // If there are too many series, those with the highest values come first and are kept.
     let highest = |values: &[Option<f64>]| values.iter().flatten().copied().fold(0.0, f64::max);
     let peak = series.iter().map(|(_, values)| highest(values)).reduce(f64::max)?;
     let left_out = series.len().saturating_sub(LINES_MAX);
     if left_out > 0 {
         series.order_by(|one, other| highest(&other.1).total_cmp(&highest(&one.1)));
     }
+
+    // Scale each series to the chart's peak, and split it at its gaps.
     let line = |(owner, values): &(&str, Vec<Option<f64>>)| {
         let point = |(value, (x, _)): (&Option<f64>, &(f32, _))| Some((*x, ((*value)? / peak.max(1e-9)) as f32));
         let points: Vec<_> = values.iter().zip(samples).map(point).collect();

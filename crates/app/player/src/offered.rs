@@ -48,6 +48,8 @@ fn button_words(control: &Control) -> Option<&str> {
 /// Returns the actions that a picture offers, with controls first. Disabled buttons and text fields are excluded.
 pub fn offered(picture: &Picture) -> Vec<Offered> {
     let _language = picture.language.enter();
+
+    // Only an action with a name can be written in a lesson file. A setting is named after its value.
     let mut all = Vec::new();
     let mut add = |name: Option<MoveName>, label: &str, action: &Action, area: Area| {
         let name = match action {
@@ -61,6 +63,8 @@ pub fn offered(picture: &Picture) -> Vec<Offered> {
             all.push(Offered { id, alias, words, label: label.to_owned(), action: action.clone(), area });
         }
     };
+
+    // The controls come first, so that a search by name prefers them.
     for Control { name, label, area, kind, .. } in &picture.controls {
         match kind {
             ControlKind::Button(action, _) => add(name.clone(), label, action, *area),
@@ -78,6 +82,8 @@ pub fn offered(picture: &Picture) -> Vec<Offered> {
             ControlKind::Field { .. } | ControlKind::Libraries { .. } => {}
         }
     }
+
+    // An item offers its drop zones, its menu entries and its click.
     for item in &picture.items {
         for DropZone { entry, .. } in picture.drops.iter().filter(|zone| zone.item == item.id) {
             add(entry.name.clone(), &entry.label, &entry.action, item.bounds());
@@ -230,7 +236,7 @@ pub(crate) fn hidden_switches(picture: &Picture) -> Vec<course::Control> {
         // choices.
         let is_choice =
             entries.iter().any(|it| it.is_on && matches!(&it.action, Action::Set(name, _) if name == setting));
-        if let Some(control) = controls.last_mut().filter(|_| is_choice) {
+        if is_choice && let Some(control) = controls.last_mut() {
             control.choices.push(course::Choice { value: value.clone(), label: Some(words.to_owned()) });
         }
     }

@@ -66,10 +66,13 @@ impl Keyframe {
 
 /// The beats of all sides on one axis. The nth beats of an instant on different sides share a keyframe.
 pub fn merge(sides: Vec<Vec<(Moment, Beat)>>) -> Vec<Keyframe> {
+    // Group the beats by time, and within a time by side.
     let mut instants: BTreeMap<Time, [Vec<(Moment, Beat)>; SIDES_MAX]> = BTreeMap::new();
     for (side, beats) in sides.into_iter().enumerate() {
         join(beats).into_iter().for_each(|beat| instants.entry(beat.0.time).or_default()[side].push(beat));
     }
+
+    // A keyframe lasts as long as its longest beat. A side with fewer beats stays at its last one.
     let mut keyframes = Vec::new();
     for (time, sides) in instants {
         for nth in 0..sides.iter().map(Vec::len).max().unwrap_or(0) {

@@ -31,6 +31,8 @@ impl Scale {
     /// room, and afterward only the key moments do.
     pub fn fitted(keyframes: &[Keyframe], arrivals: &[u64], played: u64, has_deadline: bool) -> Scale {
         let total = arrivals.last().copied().unwrap_or(0);
+
+        // A quiet period is a long gap between two times that must stay at full scale.
         let mut quiet: Vec<Range<u64>> = Vec::new();
         let mut previous = 0;
         let mut keep = |time: u64| {

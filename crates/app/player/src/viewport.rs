@@ -218,7 +218,7 @@ impl Viewport {
 
     /// Lets what is on screen travel to whatever is drawn next, including its headline.
     pub fn blend(&mut self) {
-        self.blend = self.shown.clone().filter(|_| !self.is_motion_reduced).map(|shown| (shown, 0));
+        self.blend = if self.is_motion_reduced { None } else { self.shown.clone().map(|shown| (shown, 0)) };
         self.blend_length = BLEND;
         self.headline.release();
         self.touch();

@@ -93,7 +93,8 @@ impl LessonRunner {
         Ok(())
     }
 
-    /// Whether the next `settle` call would judge a goal or continue "Show me". Both simulate and draw copies of the run.
+    /// Whether the next `settle` call would judge a goal or continue "Show me". Both simulate and draw copies of the
+    /// run.
     pub fn is_goal_due(&self, player: &Player) -> bool {
         self.goal.as_ref().is_some_and(|goal| goal.is_due(&self.stage, player))
     }
@@ -129,6 +130,7 @@ impl LessonRunner {
     /// Restores the state that the next step starts from. After a goal, this is the end of the learner's solution if
     /// possible, and otherwise the end of the lesson's solution.
     pub(super) async fn return_to_lesson(&mut self, player: &mut Player) -> Transition {
+        // If the run on screen is the lesson's own, only the playhead has to move.
         let is_replayed = self.stage.taken.attempt.as_ref().is_none_or(|attempt| attempt.is_solved);
         if is_replayed && !self.stage.detour.is_active(player) {
             if self.step().is_some() || !player.runs.has_reached(self.stage.taken.stop) {
@@ -138,16 +140,19 @@ impl LessonRunner {
             }
             return Transition::Unchanged;
         }
-        let run_of = |player: &Player| {
-            let commands = player.timeline(0).commands().iter().map(|timed| timed.command.clone());
-            (player.timeline(0).scenario().clone(), commands.collect::<Vec<_>>(), player.sides())
-        };
+
         // Later steps depend on the solution's settings, so these override the host page's settings.
         let mut solved = Settings::default();
         for (name, value) in self.step().iter().flat_map(|step| &step.goal).flat_map(|goal| goal.switches()) {
             solved.set(name, value).ok();
         }
         self.stage.detour.yield_to(&solved);
+
+        // Remember the learner's run, and then replace it with the lesson's.
+        let run_of = |player: &Player| {
+            let commands = player.timeline(0).commands().iter().map(|timed| timed.command.clone());
+            (player.timeline(0).scenario().clone(), commands.collect::<Vec<_>>(), player.sides())
+        };
         let before = run_of(player);
         let settings = self.stage.settings.clone();
         let own = self.own_solution(player);
@@ -157,6 +162,8 @@ impl LessonRunner {
         if self.replay_to(player, self.stage.place, self.stage.detour.kept.clone()).await.is_err() {
             return Transition::Unchanged;
         }
+
+        // Continue from the learner's solution if the later steps allow it. Otherwise report what was undone.
         let is_adopted = match &own {
             Some(own) => Box::pin(self.adopt(player, own, &settings)).await,
             None => false,
@@ -211,7 +218,9 @@ impl LessonRunner {
     /// Handles "Show me": plays the solution from the start, or skips to the result if it is already playing.
     pub(super) async fn show_solution(&mut self, player: &mut Player) {
         if self.goal.as_ref().is_some_and(|goal| goal.page().state == GoalState::Showing) {
-            while let Some(end) = self.stage.taken.attempt.as_ref().map(|it| it.end).filter(|_| self.has_open_goal()) {
+            while self.has_open_goal()
+                && let Some(end) = self.stage.taken.attempt.as_ref().map(|it| it.end)
+            {
                 player.pause();
                 player.runs.go_in_slices(end, None).await;
                 self.continue_goal(player).await;

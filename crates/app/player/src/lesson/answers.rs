@@ -37,9 +37,10 @@ impl Answers {
         let is_showing = goal == Some(GoalState::Showing);
         let mut journal = runner.current_journal();
         journal.is_solved |= is_showing;
+        let link = if has_moves && !is_showing { link } else { None };
         (marks.has_result() || (goal.is_some() && has_moves)).then(|| Answers {
             marks: marks.clone(),
-            link: link.filter(|_| has_moves && !is_showing),
+            link,
             act: runner.act().id.clone(),
             step: runner.step().map(|step| step.id.clone()),
             is_asking: runner.questions.is_asking,

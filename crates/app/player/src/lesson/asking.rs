@@ -58,9 +58,10 @@ pub(super) fn is_left_out(stage: &Stage, place: Place, prediction: &str) -> bool
 /// in the question's `follows` field.
 fn contradicted(stage: &Stage, place: Place, prediction: &Prediction) -> Vec<String> {
     let settings = &stage.opening.settings;
-    let Some(follows) = prediction.follows.as_ref().filter(|_| *settings != Settings::default()) else {
+    let Some(follows) = &prediction.follows else { return Vec::new() };
+    if *settings == Settings::default() {
         return Vec::new();
-    };
+    }
     let Ok(script) = stage.opening.script(place.act, settings) else { return Vec::new() };
     let mut changed = binding::changed_settings(script.scenario, &script.written_settings(place.step), settings);
     changed.retain(|name| !follows.contains(name));

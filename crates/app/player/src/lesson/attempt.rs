@@ -43,7 +43,10 @@ pub enum Turn {
 impl Attempt {
     /// Describes the remaining time and the duration of each action. Returns `None` if there is no deadline.
     pub fn clock(&self) -> Option<String> {
-        let left = self.deadline.filter(|_| self.turn.0 > 0)?.0.saturating_sub(self.end.time.0);
+        if self.turn.0 == 0 {
+            return None;
+        }
+        let left = self.deadline?.0.saturating_sub(self.end.time.0);
         let [left, turn] = [left, self.turn.0].map(messages::short_duration);
         Some(tr!("Time left: {left}. Each action takes {turn}."))
     }

@@ -159,18 +159,24 @@ impl Sources<'_> {
     pub fn bind_step(&self, step: &Step) -> BoundText {
         let mut unbound = Vec::new();
         let mut false_claims = self.unmet(&step.requires);
+
+        // The heading and the callout are plain text, while the caption and the watch line are Markdown.
         let mut plain = |text: &str| self.bind(text, false, &mut unbound);
         let heading = plain(step.heading.as_deref().unwrap_or_default());
         let callout =
             step.callout.as_ref().map(|callout| Callout { at: plain(&callout.at), text: plain(&callout.text) });
         let caption = self.prose(&step.caption, &mut unbound);
         let watch = self.prose(&step.watch, &mut unbound);
+
+        // The numbers that the author wrote out must match the run.
         for claim in &step.claims {
             let found = self.read(&claim.source);
             if !found.as_ref().is_some_and(|found| claim.states(found)) {
                 false_claims.push(differs(&claim.source, found, &claim.text));
             }
         }
+
+        // A name without a value also makes the text untrue.
         let mismatches = unbound.iter().map(|name| format!("{{{name}}} has no value")).chain(false_claims.clone());
         BoundText {
             heading,

@@ -14,14 +14,17 @@ use crate::player::Player;
 
 /// Whether an action does what the step's button would do.
 pub(super) fn is_next_step(stage: &Stage, player: &Player, action: &Action) -> bool {
+    // Only a step of the same act that has an action and no goal can be done by hand, and only on the lesson's own run.
     let Some(Place { act, step: Some(index) }) = stage.path().next().filter(|next| next.act == stage.place.act) else {
         return false;
     };
     let step = &stage.lesson().acts[act].steps[index];
-    let Some(next) = step.action.as_ref().filter(|_| step.goal.is_none()) else { return false };
-    if stage.detour.is_active(player) {
+    let Some(next) = &step.action else { return false };
+    if step.goal.is_some() || stage.detour.is_active(player) {
         return false;
     }
+
+    // The action counts if it gives the step's commands or leads to the step's settings.
     let is_same = match action {
         Action::Run(_) | Action::Insert(_) => crate::commands_of(action).is_ok_and(|given| gives(next, player, &given)),
         Action::Set(name, value) if next.settings.is_some() => {
@@ -33,13 +36,16 @@ pub(super) fn is_next_step(stage: &Stage, player: &Player, action: &Action) -> b
         }
         _ => false,
     };
-    is_same
-        || !next.by_hand.is_empty() && {
-            let offers = at_once(stage.script().offers(stage.place.step, player));
-            next.by_hand
-                .iter()
-                .any(|name| offered::find_move(&offers, name).is_some_and(|offer| offer.action == *action))
-        }
+    if is_same {
+        return true;
+    }
+
+    // The step may list other controls that count. Finding them draws the picture, so an empty list is skipped.
+    if next.by_hand.is_empty() {
+        return false;
+    }
+    let offers = at_once(stage.script().offers(stage.place.step, player));
+    next.by_hand.iter().any(|name| offered::find_move(&offers, name).is_some_and(|offer| offer.action == *action))
 }
 
 /// Whether the learner has just run the next step's command line in the terminal.

@@ -153,7 +153,7 @@ impl GoalPage {
         self.is_late = judgment.is_late;
         let needs_reply = self.has_acted && !judgment.is_met();
         self.shortfall = needs_reply.then(|| self.describe_shortfall());
-        self.reply = judgment.reply.clone().filter(|_| needs_reply);
+        self.reply = if needs_reply { judgment.reply.clone() } else { None };
     }
 
     /// Says what is still missing to meet the goal.

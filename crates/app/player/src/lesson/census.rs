@@ -144,6 +144,8 @@ impl Trial {
 
     /// Returns every action that is possible now, as pairs of a control name and a move id.
     fn single_moves(&self, goal: &Goal) -> BTreeSet<(String, String)> {
+        // Collect the commands and settings that the picture offers. Clicks count only on the kinds of item that the
+        // solution clicks.
         let offers = self.distinct_offers();
         let pressed = goal.solution.iter().filter_map(|written| find_move(&offers, written));
         let clicked: Vec<&str> = pressed.filter_map(clicked_kind).collect();
@@ -159,6 +161,8 @@ impl Trial {
                 _ => {}
             }
         }
+
+        // Choosing the value that a setting already has is no action.
         let scenario = self.player.timeline(0).scenario();
         for (name, value) in settings {
             let current = self.runner.stage.settings.get(&name).or_else(|| variation::current(scenario, &name));
@@ -166,8 +170,11 @@ impl Trial {
                 moves.insert((name.clone(), format!("{name}={value}")));
             }
         }
+
+        // The goal's slider replaces every other control for its setting or action.
         moves.retain(|(control, _)| goal.slider.iter().all(|slider| !slider.controls(control)));
         moves.extend(goal.slider.iter().flat_map(Slider::moves).map(|written| ("slider".to_owned(), written)));
+
         // Possible command lines cannot be enumerated, so only the solution's command lines are tried.
         let lines = goal.solution.iter().filter(|written| matches!(Move::read(written), Move::Type(_)));
         moves.extend(lines.map(|line| ("command".to_owned(), line.clone())));

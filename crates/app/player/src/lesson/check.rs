@@ -101,7 +101,10 @@ fn ignored_configs(own: &OwnLesson) -> impl Iterator<Item = InputError> {
 /// A warning for each producer whose delivery is not modelled, unless the file only shows where keys go.
 fn unmodelled_producers(own: &OwnLesson) -> Vec<InputError> {
     let is_about_keys = own.lesson.acts.iter().all(|act| act.view.as_deref() == Some("keys"));
-    let Some(scenario) = own.scenario.as_ref().filter(|_| !is_about_keys) else { return Vec::new() };
+    if is_about_keys {
+        return Vec::new();
+    }
+    let Some(scenario) = &own.scenario else { return Vec::new() };
     let declared = scenario.producers.iter().enumerate().map(|(index, spec)| (format!("producer[{index}]"), spec));
     let started = scenario.script.iter().enumerate().filter_map(|(index, entry)| match &entry.command {
         Command::Producer(spec) => Some((format!("script[{index}].command"), spec)),
@@ -127,17 +130,24 @@ fn play(
     let mut steps = Vec::new();
     let mut findings = text::check_introduction(&runner, &mut player);
     loop {
-        if let Some(step) = runner.step().filter(|_| !runner.questions.is_asking).cloned() {
+        if !runner.questions.is_asking
+            && let Some(step) = runner.step().cloned()
+        {
+            // Check the action at the end of the step.
             player.pause();
             player.runs.go(runner.stage.taken.stop);
             // No real time passes here, so a blend would keep showing the items of an earlier step.
             player.viewport().cut();
             findings.extend(check_action(&step, &runner, &mut player));
+
+            // Prove the goal, and then solve it, because the step's text describes the solved run.
             let flaws = prove_goal(&runner, &player, &mut |_, _, _| {});
             findings.extend(flaws.into_iter().map(|flaw| (Severity::Error, flaw)));
             while runner.has_open_goal() {
                 runner.advance(&mut player);
             }
+
+            // Check the names and the text against the result.
             findings.extend(focus(step.focus.as_deref(), &runner.stage.opening));
             findings.extend(runner.take_events().into_iter().filter_map(unanswerable));
             findings.extend(text::check(&step, &runner, &mut player));
@@ -147,6 +157,8 @@ fn play(
             claims.extend(claim);
             steps.push(std::mem::take(&mut findings));
         }
+
+        // An introduction has a run too, so its coordinators are checked as well.
         add_missing(missing, &runner.act().steps, steps.len(), &player);
         if runner.stage.path().next().is_none() {
             return Ok(steps);
@@ -176,7 +188,10 @@ fn focus(name: Option<&str>, opening: &Opening) -> Option<Finding> {
     // A terminal line may create what the focus names.
     let mut words = actions.flat_map(|action| &action.console).flat_map(|line| line.split([' ', '=']));
     let is_typed = words.any(|word| word.starts_with(char::is_alphabetic) && word.len() > 1 && name.contains(word));
-    opening.check_focus(name).err().filter(|_| !is_typed).map(|error| (Severity::Error, error))
+    if is_typed {
+        return None;
+    }
+    opening.check_focus(name).err().map(|error| (Severity::Error, error))
 }
 
 /// Only a warning, because the view may make the claim while the step is still playing.
@@ -198,6 +213,8 @@ fn check_action(step: &Step, runner: &LessonRunner, player: &mut Player) -> Vec<
         let hint = if refusal.hint.is_empty() { "Check the names and values in the action." } else { &refusal.hint };
         finding(Severity::Error, "action", format!("This step fails: {}", refusal.message), hint)
     });
+
+    // A `done` condition alone decides whether the step worked. If it is unmet, a refusal is the likelier cause.
     match runner.is_done(player) {
         Some(true) => return Vec::new(),
         Some(false) => {
@@ -207,7 +224,10 @@ fn check_action(step: &Step, runner: &LessonRunner, player: &mut Player) -> Vec<
         }
         None => {}
     }
-    let (mut findings, Some(action)) = (Vec::from_iter(refusal), &step.action) else { return Vec::new() };
+
+    // Without a condition, a refusal, a failed terminal line and failed commands count as problems.
+    let Some(action) = &step.action else { return Vec::new() };
+    let mut findings = Vec::from_iter(refusal);
     if let Some(line) = &taken.console_error {
         let hint = "Correct the line. If it is meant to fail, add done = { when = \"printed\", contains = \"...\" }.";
         findings.push(finding(Severity::Error, "action.console", format!("The terminal line fails: {line}"), hint));
@@ -216,6 +236,8 @@ fn check_action(step: &Step, runner: &LessonRunner, player: &mut Player) -> Vec<
         let events = player.runs.timelines_mut()[0].recent_from(taken.first_event, FAILURES_MAX, &has_failed);
         findings.extend(events.iter().filter_map(failure).map(failed_command));
     }
+
+    // `run_to` is a time in the run, but is easily mistaken for a duration.
     if action.run_to.is_some_and(|until| Time(until.0) < taken.start.time) {
         let message = format!("run_to is in the past: this step starts at {}.", taken.start.time);
         let hint = "run_to counts from the start of the run, not from the previous step.";

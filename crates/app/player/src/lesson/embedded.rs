@@ -11,7 +11,10 @@ impl Opening {
     /// The id of the step of a custom lesson that plays up to a time. It does not pass a question, a goal, a restart or
     /// a step whose end is not written down, so nothing has to be loaded or simulated to find it.
     pub fn step_at(&self, time: Time) -> Option<String> {
-        let act = self.find(self.act.as_deref(), None).ok().filter(|_| self.lesson.is_custom())?.act;
+        if !self.lesson.is_custom() {
+            return None;
+        }
+        let act = self.find(self.act.as_deref(), None).ok()?.act;
         let mut now = Time::ZERO;
         let mut found = None;
         for step in &self.lesson.acts[act].steps {

@@ -21,21 +21,28 @@ pub fn read_own(name: &str, bytes: &[u8]) -> Result<OwnLesson, FileError> {
 ///
 /// Fails if the figure is invalid or describes more than one run.
 pub fn figure_scenario(text: &str) -> Result<FigureScenario, Vec<Diagnostic>> {
+    // The lesson has its own steps, so the figure must have none.
     let figure = figure::parse_with_configs(text)?;
     if figure.is_exercise() {
         let message = "A lesson's scenario cannot contain step, ask, goal or hint lines.";
         let hint = "Use this text as a figure, or write these lines as [[step]] tables.";
         return Err(vec![Diagnostic::new(Severity::Error, message.into(), hint.into())]);
     }
+
+    // A scenario is exactly one run.
     let Compiled { mut runs, focus, select, mut layers, headline, lead, labels, mut warnings, .. } =
         figure.compile(&[])?;
     let line_where = |holds: fn(&str) -> bool| text.to_ascii_lowercase().lines().position(holds).map(|index| index + 1);
-    let Some(run) = runs.pop().filter(|_| runs.is_empty() && figure.switches().is_empty()) else {
+    let is_one_run = runs.len() == 1 && figure.switches().is_empty();
+    let only_run = if is_one_run { runs.pop() } else { None };
+    let Some(run) = only_run else {
         let message = "A lesson's scenario cannot contain | or vs.";
         let hint = "Keep one value. Add a [[control]] for a switch, or settings.compare for a comparison.";
         let line = line_where(|line| line.contains('|') || line.contains(" vs "));
         return Err(vec![Diagnostic { line, ..Diagnostic::new(Severity::Error, message.into(), hint.into()) }]);
     };
+
+    // Warn about the lines that have no effect in a lesson.
     if let Some(line) = line_where(|line| line.trim_start().starts_with("expect ")) {
         let message = "A lesson does not check expect lines.";
         let warning =
@@ -49,10 +56,12 @@ pub fn figure_scenario(text: &str) -> Result<FigureScenario, Vec<Diagnostic>> {
         let line = line_where(|line| ["heading", "note"].iter().any(|word| line.trim_start().starts_with(word)));
         warnings.push(Diagnostic { line, ..warning });
     }
+
     // Some layers exist only in figures, and a lesson would refuse them.
     if let (Some(layers), Some(view)) = (&mut layers, View::from_id(figure.view())) {
         layers.retain(|name| view.layers().iter().chain(view.lesson_layers()).any(|known| *known == name.as_str()));
     }
+
     Ok(FigureScenario {
         scenario: run.scenario,
         view: figure.view(),

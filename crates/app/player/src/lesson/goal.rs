@@ -100,6 +100,8 @@ impl OpenGoal {
     pub async fn enter(stage: &Stage, player: &Player) -> Option<OpenGoal> {
         let goal = stage.written_goal()?;
         let attempt = stage.taken.attempt.as_ref()?;
+
+        // The card describes the run at the end of the step's own action.
         let mut observed = stage.observe(player, stage.taken.stop).await;
         let sources = observed.sources(&stage.settings);
         let mut unbound = Vec::new();
@@ -121,6 +123,8 @@ impl OpenGoal {
             command: goal.command.clone(),
             ..GoalPage::default()
         };
+
+        // Add the controls, so that each setting has exactly one in the card or in the picture.
         if let Some(picture) = sources.picture {
             gather_switches(&mut page.settings, stage, goal, picture);
         }
@@ -130,15 +134,20 @@ impl OpenGoal {
             let value = value_in_force(&written, stage);
             SliderPage { written: Rc::new(written), first_value: value.clone(), value }
         });
+
         // An exercise has no Markdown, and no control for a hint to point at.
         let is_exercise = stage.opening.director.is_some();
         let hint = if is_exercise { Prose::plain(&goal.hint) } else { sources.prose(&goal.hint, &mut unbound) };
         page.has_hint = !is_exercise || !goal.hint.is_empty();
-        let judged = Fingerprint { position: stage.taken.stop, ..Fingerprint::of(player) };
+
+        // Add what a narrow picture hides or makes too small to press.
         page.find_hidden_settings(stage, &mut observed.player, player.language()).await;
         if !attempt.is_solved {
             page.buttons.update(stage, &observed.player).await;
         }
+
+        // The goal need not be judged again until the run changes.
+        let judged = Fingerprint { position: stage.taken.stop, ..Fingerprint::of(player) };
         Some(OpenGoal {
             page,
             hinted: None,
@@ -174,7 +183,10 @@ impl OpenGoal {
     /// Restores the learner's actions after a reload. The saved run already contains the actions that changed the
     /// simulation, so only the other actions are repeated.
     pub async fn resume(&mut self, stage: &mut Stage, player: &mut Player, moves: Vec<MadeMove>) {
-        let Some(mut attempt) = stage.taken.attempt.clone().filter(|_| !moves.is_empty()) else { return };
+        if moves.is_empty() {
+            return;
+        }
+        let Some(mut attempt) = stage.taken.attempt.clone() else { return };
         for made in moves.iter().filter(|made| made.kind == MoveKind::Choice && !self.page.is_over()) {
             if let Ok((turn, _)) = stage.script().resolve(stage.place.step, player, Move::read(&made.written)).await {
                 // This can fail if the lesson was updated. The learner then sees a partly restored attempt.
@@ -212,6 +224,7 @@ impl OpenGoal {
 
     /// Applies an action of the learner. This interrupts "Show me".
     pub async fn take_turn(&mut self, stage: &mut Stage, player: &mut Player, turn: &Turn) -> Result<(), InputError> {
+        // Name the action before applying it, because its control may be gone from the picture afterward.
         let is_from_outside = Signature::of(player).count > self.commands && matches!(turn, Turn::Wait);
         let selects = stage.written_goal().is_some_and(|goal| goal.moves().any(is_click));
         let made = match turn {
@@ -220,6 +233,8 @@ impl OpenGoal {
             Turn::Act(Action::Select(_)) if !selects => None,
             _ => Some(stage.script().name_turn(stage.place.step, player, turn)),
         };
+
+        // Apply the action, and record it only if it was accepted.
         self.make_move(stage, player, turn).await?;
         if let (Some(made), Some(attempt)) = (made, &mut stage.taken.attempt) {
             if attempt.moves.len() >= MOVES_MAX {
@@ -229,6 +244,8 @@ impl OpenGoal {
             stage.opening.journal.tries.begin(attempt, turn);
             self.page.follow(stage);
         }
+
+        // Unless the learner is only looking around, the old feedback is out of date and "Show me" ends.
         let only_looks = matches!(turn, Turn::Act(Action::Select(_) | Action::Focus(_) | Action::Show(..)));
         if !only_looks {
             self.page.note_move();
@@ -306,13 +323,17 @@ impl OpenGoal {
     /// Plays the next action of "Show me", or checks whether the learner's actions meet the goal.
     pub async fn advance(&mut self, stage: &mut Stage, player: &mut Player) {
         let Some(written) = stage.written_goal().cloned() else { return };
+
+        // "Show me" plays one action at a time, and ends the goal after the last one.
         if self.page.state == GoalState::Showing {
             return match written.moves().nth(self.page.shown.len()) {
                 Some(next) => self.show_move(stage, player, next).await,
                 None => {
                     let judgment = judge(stage, &written, player).await;
                     // Add the solution's value to the list of slider values that were tried.
-                    if let Some(attempt) = stage.taken.attempt.as_ref().filter(|_| written.slider.is_some()) {
+                    if written.slider.is_some()
+                        && let Some(attempt) = &stage.taken.attempt
+                    {
                         stage.opening.journal.tries.begin(attempt, &Turn::Wait);
                         stage.opening.journal.tries.judge(
                             stage.taken.attempt.as_ref(),
@@ -327,9 +348,13 @@ impl OpenGoal {
                 }
             };
         }
+
+        // A command from outside the picture, such as the terminal, first needs its turn to play.
         if Signature::of(player).count > self.commands {
             return drop(self.take_turn(stage, player, &Turn::Wait).await);
         }
+
+        // Judge the run, and update the card with the result.
         let judgment = judge(stage, &written, player).await;
         let has_selected = written.needs.contains_key("selected") && player.subject().selection.is_some();
         let has_waited = player.now() > stage.taken.stop.time;
@@ -346,6 +371,7 @@ impl OpenGoal {
             self.page.shortfall = None;
         }
         self.page.buttons.update(stage, player).await;
+
         if judgment.is_met() && self.page.state != GoalState::Shown {
             self.end(stage, player, GoalState::Met);
         }

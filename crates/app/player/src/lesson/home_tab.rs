@@ -68,11 +68,12 @@ impl HomeTab {
         runner.plan_setting(player, name, value)?;
         self.go_to_result(player).await;
         player.prepare().await;
-        let earlier = before_stepping.filter(|_| name == PARTITIONS).unwrap_or_else(|| player.before_setting());
+        let is_stepping = name == PARTITIONS;
+        let earlier = if is_stepping && let Some(kept) = before_stepping { kept } else { player.before_setting() };
         runner.set_in_slices(player, name, value).await?;
         player.show_previous_result(&earlier);
         player.play_highlight(self.sandbox.highlight.from, None).await;
-        self.before_stepping.replace((name == PARTITIONS).then_some(earlier));
+        self.before_stepping.replace(is_stepping.then_some(earlier));
         Ok(())
     }
 

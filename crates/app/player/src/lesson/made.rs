@@ -104,7 +104,7 @@ impl MadeMove {
 
     /// Returns the setting name and value, if this action changes a setting.
     pub fn switch(&self) -> Option<(&str, &str)> {
-        Move::read(&self.written).setting().filter(|_| self.kind == MoveKind::Setting)
+        if self.kind == MoveKind::Setting { Move::read(&self.written).setting() } else { None }
     }
 
     pub fn changes_run(&self) -> bool {
@@ -137,7 +137,8 @@ pub fn words_and_target(offer: &Offered, offers: &[Offered], subject: &Subject) 
     let is_on_process = matches!(offer.target(), Some(("consumer" | "producer" | "broker", _)));
     // A countdown needs no target, and the label of a board action already includes its target.
     let needs_target = (has_rival || is_on_process) && !matches!(offer.action, Action::Skip(_) | Action::Board(_));
-    (words.clone(), target_name(offer, subject).filter(|_| needs_target).unwrap_or_default())
+    let target = if needs_target { target_name(offer, subject) } else { None };
+    (words.clone(), target.unwrap_or_default())
 }
 
 /// Formats a time or a size with its unit. Other values are returned unchanged.

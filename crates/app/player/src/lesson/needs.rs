@@ -17,7 +17,8 @@ impl Opening {
         let Ok(place) = self.find(self.act.as_deref(), self.step.as_deref()) else { return Vec::new() };
         let Some(act) = self.lesson.acts.get(place.act) else { return Vec::new() };
         let saved = self.saved.iter().flat_map(|(commands, _)| commands).map(|timed| &*timed.command);
-        let scenario = self.scenarios.get(&act.scenario).filter(|_| self.view.is_none() && act.view.is_none());
+        let names_view = self.view.is_some() || act.view.is_some();
+        let scenario = if names_view { None } else { self.scenarios.get(&act.scenario) };
         let suiting = scenario.map(|scenario| View::suiting(scenario, saved)[0]);
         named_views(act, &act.steps[..place.steps_taken()]).chain(self.view).chain(suiting).collect()
     }

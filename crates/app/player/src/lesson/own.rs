@@ -35,11 +35,15 @@ impl Opening {
                 let path = format!("act[{number}].{}", error.path);
                 own.locate(error.at(path))
             };
+
+            // The act uses the file's own scenario, or else a shipped one with that name.
             let scenario = match own.scenario.as_ref().filter(|inline| inline.name == act.scenario) {
                 Some(inline) => inline.clone(),
                 None => shipped(&act.scenario).map_err(|error| locate(error.at("scenario")))?,
             };
             check_act(act, &scenario).map_err(locate)?;
+
+            // An act that names no view gets one that suits its commands. Its layers must exist in that view.
             if act.view.is_none() && !act.steps.is_empty() {
                 let commands = act.steps.iter().flat_map(|step| &step.action).flat_map(|action| &action.commands);
                 act.view = Some(View::suiting(&scenario, commands)[0].id().to_owned());
@@ -113,10 +117,13 @@ impl Opening {
 fn check_act(act: &Act, scenario: &Scenario) -> Result<(), InputError> {
     check_view(act.view.as_deref()).map_err(|error| error.at("view"))?;
     new_player(scenario, &act.settings, &[]).map_err(|error| error.at("settings"))?;
+
     // After a command or a change of settings, the workloads may be others.
     let mut is_unchanged = act.settings == course::Settings::default();
     for (place, step) in act.steps.iter().enumerate() {
         check_view(step.view.as_deref()).map_err(|error| error.at(format!("step[{place}].view")))?;
+
+        // The longest wait of a goal must be short enough to simulate.
         if let Some(goal) = &step.goal {
             let waits = goal
                 .checks
@@ -128,6 +135,8 @@ fn check_act(act: &Act, scenario: &Scenario) -> Result<(), InputError> {
             let hint = "Limit the goal's duration with \"within\" and \"play\", or set a count for the workload.";
             check_length(scenario, longest).map_err(|error| error.at(format!("step[{place}].goal")).hint(hint))?;
         }
+
+        // The same holds for the time that the step runs to.
         let Some(action) = &step.action else { continue };
         is_unchanged &= action.commands.is_empty() && action.console.is_none() && action.settings.is_none();
         let Some(until) = action.run_to.map(|until| Time(until.0)) else { continue };

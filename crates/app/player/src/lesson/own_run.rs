@@ -63,10 +63,11 @@ impl LessonRunner {
 
     /// Returns the run on screen as a solution, if the learner has met the goal.
     pub(super) fn own_solution(&self, player: &Player) -> Option<OwnSolution> {
-        self.goal
-            .as_ref()
-            .filter(|_| self.stage.opening.director.is_none())
-            .filter(|goal| goal.page().state == GoalState::Met && !self.stage.detour.is_forked(player))?;
+        let has_met_goal = self.goal.as_ref().is_some_and(|goal| goal.page().state == GoalState::Met);
+        let is_exercise = self.stage.opening.director.is_some();
+        if !has_met_goal || is_exercise || self.stage.detour.is_forked(player) {
+            return None;
+        }
         let mut run = player.timeline(0).clone();
         self.stage.taken.stop.place(0, &mut run);
         Some(OwnSolution {
@@ -85,6 +86,8 @@ impl LessonRunner {
         if is_same || !self.may_adopt(player, &own) {
             return false;
         }
+
+        // Replay the learner's solution on copies. The text of this step must be true for it.
         let mut runner = self.clone();
         let mut copy = player.clone();
         runner.stage.opening.journal.solutions.push(own.clone());
@@ -92,6 +95,8 @@ impl LessonRunner {
         if !is_restored || runner.stage.settings != *settings || !runner.mismatches(&copy).is_empty() {
             return false;
         }
+
+        // Each later step must have the same outcome after both solutions.
         let mut written = self.clone();
         let mut written_copy = player.clone();
         for index in self.dependent_steps() {
@@ -100,6 +105,7 @@ impl LessonRunner {
                 return false;
             }
         }
+
         self.stage.opening.journal.solutions.push(own);
         self.replay_to(player, self.stage.place, Settings::default()).await.is_ok()
     }
@@ -145,18 +151,24 @@ impl LessonRunner {
     /// met or impossible.
     async fn try_step(&mut self, player: &mut Player, index: usize) -> Option<StepOutcome> {
         let next = self.stage.path().next().filter(|next| !self.stage.opening.lacks_part(*next))?;
+
+        // After the step's action, its condition must hold and its goal must still be open.
         self.take_step(player, index, self.goal.is_some()).await;
         player.pause();
         player.runs.go_in_slices(self.stage.taken.stop, None).await;
         if self.is_done(player) == Some(false) || is_met(&self.stage, player).await == Some(true) {
             return None;
         }
+
+        // The lesson's solution must meet the goal, and the text must be true afterward.
         if self.goal.is_some() {
             self.replay_to(player, next, Settings::default()).await.ok()?;
         }
         if is_met(&self.stage, player).await == Some(false) || !self.mismatches(player).is_empty() {
             return None;
         }
+
+        // Collect what the text may describe without a binding.
         let observed = self.stage.observe(player, self.stage.taken.stop).await;
         let sources = observed.sources(&self.stage.settings);
         let picture = sources.picture?;
@@ -178,8 +190,11 @@ impl LessonRunner {
                 .then(|| name_command(line, goal.command.as_deref().unwrap_or(line)));
         }
         let lead = if self.dependent_steps().is_empty() { "In the lesson's solution" } else { "From here on" };
-        let written = Some(self.written_moves()).filter(|_| !own.moves.is_empty())?;
-        let in_sentences = difference(&own.moves, written, lead).filter(|_| self.language().is_english());
+        if own.moves.is_empty() {
+            return None;
+        }
+        let written = self.written_moves();
+        let in_sentences = if self.language().is_english() { difference(&own.moves, written, lead) } else { None };
         in_sentences.or_else(|| {
             let labels = Vec::from_iter(in_force(written).into_iter().map(|made| self.stage.label_of(made)));
             Some(tr!(

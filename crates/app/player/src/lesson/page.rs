@@ -68,14 +68,9 @@ pub struct Page {
 }
 
 impl LessonRunner {
-    /// Returns the content to show for the current step.
-    pub fn page(&self, player: &Player) -> Page {
-        let _language = self.language().enter();
-        let places = self.stage.path().places();
-        let steps = places.iter().filter(|place| place.step.is_some());
-        let has_ended = self.has_ended(player);
-        let is_watching = self.is_watching(player);
-        let next = match self.goal.as_ref().map(|goal| goal.page().state) {
+    /// Returns the label of the button that advances the lesson, or `None` on the last step.
+    fn button_label(&self, is_watching: bool) -> Option<String> {
+        match self.goal.as_ref().map(|goal| goal.page().state) {
             Some(GoalState::Open) => Some(tr!("Show me").to_owned()),
             state if is_watching || state == Some(GoalState::Showing) => Some(tr!("Skip to the result").to_owned()),
             _ if self.questions.next(&self.stage).is_some() && !self.questions.is_asking => {
@@ -85,8 +80,28 @@ impl LessonRunner {
                 "" => self.stage.path().default_label(),
                 label => label.to_owned(),
             }),
-        };
+        }
+    }
+
+    /// Returns the content to show for the current step.
+    pub fn page(&self, player: &Player) -> Page {
+        let _language = self.language().enter();
+        let places = self.stage.path().places();
+        let steps = places.iter().filter(|place| place.step.is_some());
+        let has_ended = self.has_ended(player);
+        let is_watching = self.is_watching(player);
+        let next = self.button_label(is_watching);
+        let question = if self.questions.is_asking { self.questions.next(&self.stage) } else { None };
+
+        // The answer to a prediction is revealed only after its step has played.
+        let is_revealed = |id: &str| has_ended && is_settled(&self.stage, id);
+        let verdict = self.step().and_then(|step| step.ask.clone()).filter(|id| is_revealed(id));
         let earlier = self.step().into_iter().flat_map(|step| &step.asked_before);
+
+        // A refused action matters more than a placeholder without a value.
+        let refusal = self.stage.taken.refused.as_ref().map(ToString::to_string);
+        let problem = refusal.or_else(|| self.text.unbound_name(&self.stage));
+
         let mut page = Page {
             number: steps.clone().filter(|place| **place <= self.stage.place).count(),
             count: steps.count(),
@@ -96,30 +111,26 @@ impl LessonRunner {
             watch: is_watching.then(|| self.text.bound.watch.clone()),
             goal: self.goal.as_ref().map(|goal| self.stage.translated(goal.page_at(player))),
             configs: configs(&self.stage, player),
-            earlier_verdicts: earlier.filter(|id| has_ended && is_settled(&self.stage, id)).cloned().collect(),
+            earlier_verdicts: earlier.filter(|id| is_revealed(id)).cloned().collect(),
             is_running: player.transport.is_playing_to(self.stop()) || player.is_replaying(),
-            question: self.questions.next(&self.stage).filter(|_| self.questions.is_asking),
-            verdict: self
-                .step()
-                .and_then(|step| step.ask.clone())
-                .filter(|id| has_ended && is_settled(&self.stage, id)),
+            question,
+            verdict,
             is_finished: next.is_none() && has_ended && self.step().is_some(),
             next,
             can_go_back: self.questions.is_asking || self.stage.path().previous().is_some(),
-            problem: self
-                .stage
-                .taken
-                .refused
-                .as_ref()
-                .map(ToString::to_string)
-                .or_else(|| self.text.unbound_name(&self.stage)),
+            problem,
             ..Page::default()
         };
-        if let (Transition::Undone(named), false) = (&self.stage.detour.transition, self.stage.detour.is_active(player))
+
+        // The note about undone changes stays only until the learner changes the run again.
+        if let Transition::Undone(named) = &self.stage.detour.transition
+            && !self.stage.detour.is_active(player)
         {
             page.has_undone = true;
             page.difference = named.clone();
         }
+
+        // A step shows its bound text, and an introduction shows fixed text under the act's title.
         if page.step.is_some() {
             let Prose { text, template, tones } = self.text.bound.caption.clone();
             page.heading = self.text.bound.heading.clone();

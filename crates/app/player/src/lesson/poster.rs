@@ -57,12 +57,15 @@ impl Button {
 impl Poster {
     /// Draws an open lesson for a box of each of these sizes.
     pub fn of(runner: &LessonRunner, player: &Player, sizes: &[Size]) -> Poster {
+        // An open goal shows its task in place of the step's text.
         let mut page = runner.page(player);
         if let Some(goal) = page.goal.take().filter(|goal| !goal.is_over()) {
             page.heading = goal.task;
             page.text = goal.text.text;
             page.tones = goal.text.tones;
         }
+
+        // Each size is drawn in both themes, by its own copy of the player.
         let still = |&size: &Size| {
             let drawn = Size::new((size.width / size.zoom()).floor(), (size.height / size.zoom()).floor());
             let mut player = player.clone();
@@ -74,6 +77,7 @@ impl Poster {
                 player.exported_picture(drawn).unwrap_or_default().controls.iter().filter_map(Button::of).collect();
             Still { width: size.width, height: size.height, drawn: [drawn.width, drawn.height], light, dark, buttons }
         };
+
         Poster {
             title: runner.lesson().title.clone(),
             question: course::html(&runner.lesson().question),

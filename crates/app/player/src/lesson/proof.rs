@@ -35,10 +35,14 @@ pub(super) fn prove_goal(runner: &LessonRunner, player: &Player, look: Look<'_>)
     if let Some(flaw) = board::flaw(player) {
         return vec![flaw];
     }
+
+    // At the start, every binding needs a value, every slider value must be valid, and waiting must not be enough.
     let unbound = |name| flaw("goal", format!("The binding \"{{{name}}}\" has no value when the goal starts."), "");
     let mut flaws: Vec<InputError> = open.unbound.iter().map(unbound).collect();
     flaws.extend(goal.slider.iter().find_map(|slider| refused_stop(runner, slider, player)));
     flaws.extend(wait_out(runner.clone(), goal, &mut player.clone()));
+
+    // The solution must meet the goal.
     match after_moves(runner, &goal.solution, player, look) {
         Ok((runner, player)) if runner.has_open_goal() => {
             let unmet = at_once(judge(&runner.stage, goal, &player)).unmet.join(", and ");
@@ -52,6 +56,8 @@ pub(super) fn prove_goal(runner: &LessonRunner, player: &Player, look: Look<'_>)
         Ok(_) => {}
         Err(error) => flaws.push(error.at("goal.solution")),
     }
+
+    // Each listed mistake must leave the goal open, and must meet the condition that selects its reply.
     for (number, mistake) in goal.mistakes.iter().enumerate().filter(|(_, mistake)| !mistake.moves.is_empty()) {
         let field = format!("goal.mistake[{number}]");
         match after_moves(runner, &mistake.moves, player, look) {
@@ -95,6 +101,7 @@ fn refused_stop(runner: &LessonRunner, slider: &Slider, player: &Player) -> Opti
 fn wait_out(mut runner: LessonRunner, goal: &Goal, player: &mut Player) -> Option<InputError> {
     let opened = runner.stage.taken.attempt.as_ref()?.opened;
     for round in 0..=2 * TURNS_WAITED + WAITS.len() {
+        // Round 0 judges the start. Later rounds press Wait, then skip countdowns, and finally jump past the timeouts.
         let before = player.now();
         if round > 2 * TURNS_WAITED {
             let wait = WAITS[round - 2 * TURNS_WAITED - 1];
@@ -106,6 +113,8 @@ fn wait_out(mut runner: LessonRunner, goal: &Goal, player: &mut Player) -> Optio
         } else if round > 0 {
             play_out(&mut runner, player, &Turn::Wait).ok()?;
         }
+
+        // If no time has passed, the judgment would be the same as before.
         if round > 0 && player.now() == before {
             continue;
         }
@@ -142,27 +151,36 @@ fn after_moves(
             return Err(flaw("", format!("The goal is met before the action \"{written}\"."), "Remove that action."));
         }
         let (turn, _) = at_once(runner.stage.script().resolve(runner.stage.place.step, &player, Move::read(written)))?;
-        let is_stop =
-            runner.stage.script().slider(runner.stage.place.step).is_some_and(|it| it.stop_of(written).is_some());
-        for format in FORMATS.into_iter().chain([PHONE_WITH_LONG_TEXT]).filter(|_| !is_stop) {
-            let picture = player.picture(format.size).unwrap_or_default();
-            let may_page = format == PHONE_WITH_LONG_TEXT;
-            if !(has_control(&runner, &picture, &turn)
-                || may_page && has_it_on_next_page(&runner, &player, &picture, &turn))
-            {
-                let message = format!("The learner has no control for \"{written}\" at the size {}.", format.name);
-                return Err(flaw(
-                    "",
-                    message,
-                    "Add the action to the buttons field, add a [[control]], or set the goal's command field.",
-                ));
-            }
+
+        // The goal's slider is in its card at every size. Any other action needs a control.
+        let slider = runner.stage.script().slider(runner.stage.place.step);
+        let is_on_slider = slider.is_some_and(|it| it.stop_of(written).is_some());
+        if !is_on_slider {
+            require_control(&runner, &mut player, &turn, written)?;
         }
+
+        // Play the action to its end, and let the runner judge the goal.
         play_out(&mut runner, &mut player, &turn)?;
         runner.settle(&mut player);
         look(written, &runner, &mut player);
     }
     Ok((runner, player))
+}
+
+/// Fails if the learner has no control for an action at some screen size. `written` is the action's name in the file.
+fn require_control(runner: &LessonRunner, player: &mut Player, turn: &Turn, written: &str) -> Result<(), InputError> {
+    for format in FORMATS.into_iter().chain([PHONE_WITH_LONG_TEXT]) {
+        let picture = player.picture(format.size).unwrap_or_default();
+        let may_page = format == PHONE_WITH_LONG_TEXT;
+        let is_reachable =
+            has_control(runner, &picture, turn) || (may_page && has_it_on_next_page(runner, player, &picture, turn));
+        if !is_reachable {
+            let message = format!("The learner has no control for \"{written}\" at the size {}.", format.name);
+            let hint = "Add the action to the buttons field, add a [[control]], or set the goal's command field.";
+            return Err(flaw("", message, hint));
+        }
+    }
+    Ok(())
 }
 
 /// Whether a click on an item such as "1 more producer" brings the control into the picture.

@@ -152,6 +152,8 @@ fn try_goal(
     if !runner.has_open_goal() {
         return moves;
     }
+
+    // Each state of the goal is checked at every size, together with the names that its texts point at.
     let mut look = |name: &str, runner: &LessonRunner, player: &mut Player| {
         let page = runner.page(player);
         let goal = page.goal.clone().unwrap_or_default();
@@ -164,12 +166,16 @@ fn try_goal(
         }
         moves.extend(pictures.pop().map(|picture| (name.to_owned(), page, picture)));
     };
+
+    // The hint is shown on copies, so that the proof starts from the untouched goal.
     let mut hinted = runner.clone();
     let mut copy = player.clone();
     hinted.hint(&mut copy);
     look("Hint", &hinted, &mut copy);
     let unproved = prove_goal(runner, player, &mut look);
     flaws.extend(unproved.iter().map(InputError::to_string));
+
+    // The next step continues from the end of the solution.
     while runner.has_open_goal() {
         runner.advance(player);
     }

@@ -155,7 +155,7 @@ impl LessonRunner {
         Ok(())
     }
 
-    /// Presses the step's button: shows a goal's solution, skips to a result, asks a prediction, or takes the next step.
+    /// Presses the step's button: shows a goal's solution, skips to a result, asks a prediction or takes the next step.
     pub fn advance(&mut self, player: &mut Player) {
         at_once(self.advance_in_slices(player));
     }
@@ -177,6 +177,8 @@ impl LessonRunner {
         } else if self.is_watching(player) {
             return self.skip_to_result(player);
         }
+
+        // The next step starts from the lesson's run, so the learner's changes may have to be undone.
         let Some(next) = self.stage.path().next() else { return };
         let was_asking = self.questions.is_asking;
         let was_goal = self.goal.is_some();
@@ -184,6 +186,8 @@ impl LessonRunner {
             self.text.remember(self.stage.place);
         }
         let transition = self.return_to_lesson(player).await;
+
+        // The first press asks the next step's question, and a second press skips it.
         match self.questions.next(&self.stage) {
             Some(_) if !was_asking => {
                 self.questions.is_asking = true;
@@ -194,6 +198,8 @@ impl LessonRunner {
             Some(id) => self.answer_in_slices(player, &id, None).await,
             None => {}
         }
+
+        // Take the step, unless it has to wait for the console or a view to load.
         if self.stage.opening.lacks_part(next) {
             return self.deferred = Some(Deferred::Advance);
         }
@@ -357,7 +363,10 @@ impl LessonRunner {
 
     /// Notices that the step has reached its end. Call it after the player has moved.
     pub fn sync(&mut self, player: &Player) {
-        let Some(step) = self.step().filter(|_| !self.is_reported && self.has_ended(player)) else { return };
+        let Some(step) = self.step() else { return };
+        if self.is_reported || !self.has_ended(player) {
+            return;
+        }
         let act = self.act().id.clone();
         let ids = [&step.aliases[..], std::slice::from_ref(&step.id)].concat();
         self.is_reported = true;
@@ -482,11 +491,14 @@ impl LessonRunner {
     /// Sets everything that follows from the place.
     async fn update_for_place(&mut self, player: &mut Player, taken: Taken, is_new_bar: bool) {
         let Ok(script) = self.stage.opening.script(self.stage.place.act, &self.stage.detour.own) else { return };
+        // Steps on one time bar share a rehearsal, unless it is incomplete and the console has loaded since.
         if is_new_bar || !player.viewport().has_rehearsal() || (self.is_rehearsal_short && script.has_console) {
             let rehearsal = script.rehearse(self.stage.place.step, &taken, player).await;
             player.viewport().set_rehearsal(rehearsal);
             self.is_rehearsal_short = !script.has_console && script.act.steps.iter().any(script::uses_console);
         }
+
+        // Replace the state of the previous step.
         self.stage.settings =
             taken.attempt.as_ref().map_or_else(|| script.settings(self.stage.place.step), |it| it.settings.clone());
         self.panels = script.panels(self.stage.place.step);
@@ -495,11 +507,16 @@ impl LessonRunner {
         player.dismiss_previous_result();
         self.deferred = None;
         self.questions = Questions::new(&self.stage);
+
+        // Draw the step as it is written. The view that the lesson was opened in cannot replace a board.
         player.set_subject(self.stage.subject(player.subject()));
         player.set_hides_future(self.questions.has_any_ahead(&self.stage));
         let written = self.stage.written_view(player);
-        player.set_view(self.stage.opening.view.filter(|_| written != View::Board).unwrap_or(written));
+        let chosen = if written == View::Board { None } else { self.stage.opening.view };
+        player.set_view(chosen.unwrap_or(written));
         self.frame(player);
+
+        // The goal and the text come last, because they take their values from the picture.
         let step = self.step().map(|step| step.id.clone()).unwrap_or_default();
         self.stage.opening.journal.tries.enter(&step);
         // The next goal looks for the switches that the last one has taken out of the picture.

@@ -168,7 +168,7 @@ impl Point {
                 _ => (here >= self.place).then_some(false),
             };
         }
-        let goal = runner.goal.as_ref().filter(|_| here == self.place);
+        let goal = if here == self.place { runner.goal.as_ref() } else { None };
         goal.and_then(|goal| goal.page().point()).or((here > self.place).then_some(false))
     }
 }

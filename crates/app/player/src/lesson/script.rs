@@ -152,7 +152,10 @@ impl Script<'_> {
             if let Some(over) = step.action.as_ref().and_then(|action| action.settings.as_ref()) {
                 settings = self.act.settings.with(over);
             }
-            for (name, value) in self.solved_switches(index).into_iter().filter(|_| index < goals) {
+            if index >= goals {
+                continue;
+            }
+            for (name, value) in self.solved_switches(index) {
                 // A setting that is refused is reported when the solution is played.
                 settings = settings.switched(&Settings::default(), self.scenario, name, value).unwrap_or(settings);
             }
@@ -171,12 +174,15 @@ impl Script<'_> {
 
     /// Runs a step's commands. The player ends up somewhere between the step's start and its stop.
     pub async fn take(&self, index: usize, player: &mut Player) -> Taken {
+        // In an exercise, the director provides the run.
         if let Some(director) = self.director {
             let played = director.play(index, &[], player).await;
             player.pause();
             let taken = Taken::nothing(player);
             return Taken { stop: played.as_ref().map_or(taken.stop, |it| it.stop), refused: played.err(), ..taken };
         }
+
+        // A step that restarts gets a new run, which is shown against the old one.
         player.pause();
         let step = &self.act.steps[index];
         let settings = self.scene_settings(index);
@@ -191,6 +197,8 @@ impl Script<'_> {
                 Err(error) => return Taken { refused: Some(error), ..Taken::nothing(player) },
             }
         }
+
+        // Give the step's commands, up to the first one that is refused.
         pause().await;
         let mut taken = Taken::nothing(player);
         let Some(action) = &step.action else { return taken };
@@ -199,6 +207,8 @@ impl Script<'_> {
             .iter()
             .try_for_each(|command| player.act(None, &grown(command, &settings)).map(drop));
         taken.refused = given.err();
+
+        // Keep what the terminal line prints, because the step's condition may look at it.
         if let Some(line) = action.console_line(&settings) {
             pause().await;
             let printed = player.run_console(&line);
@@ -206,6 +216,7 @@ impl Script<'_> {
             taken.console_error = (printed.exit != 0).then(|| lines.next().unwrap_or_default().to_owned());
             taken.printed = printed.stdout + &printed.stderr;
         }
+
         pause().await;
         taken.stop = self.find_stop(index, action, &taken, player).await;
         taken
@@ -232,15 +243,19 @@ impl Script<'_> {
     async fn find_stop(&self, index: usize, action: &StepAction, taken: &Taken, player: &mut Player) -> Position {
         let here = player.runs.position();
         let horizon = player.runs.horizon();
+
+        // The step ends at the next event of the kind `step_to`, or, with `run`, when its condition holds.
         let mut events = player.runs.timelines_mut()[0].recent_from(taken.first_event, EVENTS_SEEN_MAX, &|_| true);
         let known = events.len();
         let settings = self.scene_settings(index);
-        let done = self.act.steps[index].done.as_ref().filter(|_| action.run);
+        let done = if action.run { self.act.steps[index].done.as_ref() } else { None };
         let is_over = |player: &Player, events: &[Event]| match (&action.step_to, done) {
             (Some(kind), _) => events[known..].iter().any(|event| kind_of(event) == kind),
             (None, Some(done)) => self.holds(done, (index, &settings), taken, player, events),
             (None, None) => false,
         };
+
+        // Most steps have an end that is known without simulating.
         match (&action.step_to, action.run_to.map(|until| self.shifted(index, Time(until.0)))) {
             (None, Some(until)) if until >= here.time => return Position::after(until),
             (None, None) if action.run && done.is_none() => return Position::after(horizon),
@@ -248,6 +263,8 @@ impl Script<'_> {
             (None, _) => return here,
             (Some(_), _) => {}
         }
+
+        // Otherwise simulate one queue entry at a time until the step is over, and then return to its start.
         let mut stop = Position::after(horizon);
         for _ in 0..ENTRIES_SEARCHED_MAX {
             let timeline = &mut player.runs.timelines_mut()[0];

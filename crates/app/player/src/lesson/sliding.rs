@@ -42,7 +42,10 @@ impl LessonRunner {
     /// Finishes the attempt that is still playing, so that the list of attempts shows its result.
     async fn finish_try(&mut self, player: &mut Player) {
         let is_showing = self.goal.as_ref().is_some_and(|goal| goal.page().state == GoalState::Showing);
-        let Some(end) = self.stage.taken.attempt.as_ref().map(|it| it.end).filter(|_| !is_showing) else { return };
+        if is_showing {
+            return;
+        }
+        let Some(end) = self.stage.taken.attempt.as_ref().map(|it| it.end) else { return };
         player.skip_replay();
         player.pause();
         if !player.runs.has_reached(end) {

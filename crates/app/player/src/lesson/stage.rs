@@ -89,7 +89,7 @@ impl Stage {
 
     /// Calls [`Player::before_setting`], and adds the lesson's labels for the old and new value of a scenario choice.
     pub fn before_setting(&self, player: &mut Player, name: &str, value: &str) -> EarlierRuns {
-        let control = self.lesson().control(name).filter(|_| name.starts_with("choice."));
+        let control = if name.starts_with("choice.") { self.lesson().control(name) } else { None };
         let title = |value: &str| {
             let choice = control?.choices.iter().find(|choice| choice.value == value)?;
             // Quote the choice, because the control's label may be either a noun or the start of a sentence.

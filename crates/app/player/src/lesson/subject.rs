@@ -117,22 +117,24 @@ impl Stage {
     pub fn subject(&self, before: &Subject) -> Subject {
         let mut written = self.script().subject(self.place.step);
         written.options.shows_details = before.options.shows_details;
+
+        // The page can restrict the settings that the step offers. A goal loses only those that the page has locked.
         let is_offered = |name: &String| match self.taken.attempt {
             Some(_) => !self.opening.locked.contains(name),
             None => self.opening.adjustable.as_ref().is_none_or(|offered| offered.contains(name)),
         };
         written.adjustable.iter_mut().for_each(|names| names.retain(is_offered));
+
+        // The page's choices and the learner's attempt override what the lesson has written.
+        let attempt = self.taken.attempt.as_ref();
+        let board = attempt.and_then(|it| Some(BoardState { is_solved: it.is_solved, ..it.board.clone()? }));
         Subject {
             focus: self.opening.focus.clone().or(written.focus),
-            selection: self.taken.attempt.as_ref().map_or(written.selection, |attempt| attempt.selection.clone()),
+            selection: attempt.map_or(written.selection, |attempt| attempt.selection.clone()),
             adjustable: written.adjustable.or_else(|| self.opening.adjustable.clone()),
             declares_added: self.opening.added.is_some(),
             has_reset: self.opening.has_reset,
-            board: self
-                .taken
-                .attempt
-                .as_ref()
-                .and_then(|it| Some(BoardState { is_solved: it.is_solved, ..it.board.clone()? })),
+            board,
             symptom: self.opening.symptom.clone(),
             layers: self.opening.layers.clone().or(written.layers),
             earlier_keys: self.keys_of_earlier_acts(),
@@ -156,7 +158,8 @@ impl Stage {
         let Subject { layers, options, selection, .. } = self.script().subject(self.place.step);
         // A goal about the step's own selection can still be met after the learner has selected something else.
         let goal = self.step().and_then(|step| step.goal.as_ref());
-        let written = selection.filter(|_| goal.is_some_and(|goal| !goal.needs.contains_key("selected")));
+        let keeps_selection = goal.is_some_and(|goal| !goal.needs.contains_key("selected"));
+        let written = if keeps_selection { selection } else { None };
         let selection = written.or_else(|| shown.selection.clone());
         Subject { layers, options, selection, language: Language::ENGLISH, ..shown.clone() }
     }
@@ -216,7 +219,7 @@ impl LessonRunner {
             in_card: self.card().map(|card| names(&card.settings)).unwrap_or_default(),
             in_phone_card: self.card().map(|card| names(&card.hidden_settings)).unwrap_or_default(),
             hinted: self.goal.as_ref().and_then(|goal| goal.hinted().cloned()),
-            callout: self.text.bound.callout.clone().filter(|_| is_true),
+            callout: if is_true { self.text.bound.callout.clone() } else { None },
         }
     }
 
@@ -248,7 +251,7 @@ impl LessonRunner {
     }
 
     fn card(&self) -> Option<&GoalPage> {
-        self.goal.as_ref().map(OpenGoal::page).filter(|_| self.has_card)
+        if self.has_card { self.goal.as_ref().map(OpenGoal::page) } else { None }
     }
 
     /// Whether a goal's card has this setting, at least on a phone.

@@ -83,13 +83,18 @@ impl LessonRunner {
         value: &str,
     ) -> Result<(), InputError> {
         player.skip_replay();
+
+        // In a goal, changing a setting is one of the learner's actions.
         if self.goal.is_some() {
             return self.take_turn(player, &Turn::Act(Action::Set(name.to_owned(), value.to_owned()))).await;
         }
+
         let SettingChange { own, carried } = self.plan_setting(player, name, value)?;
         let has_commands = !carried.timeline(0).commands().is_empty();
         // `grow` changes the commands of the steps, so the steps must be replayed.
         let keeps_run = self.stage.place.step.is_none() || (self.stage.detour.is_forked(player) && name != "grow");
+
+        // Replaying the step resets the player, so remember what is on screen.
         let before = player.as_baseline();
         let view = player.view();
         let subject = player.subject().clone();
@@ -97,6 +102,8 @@ impl LessonRunner {
         let is_playing = player.is_playing();
         pause().await;
         self.replay_to(player, self.stage.place, own).await?;
+
+        // A run that is kept continues at the same time, with its commands under the new setting.
         if keeps_run {
             player.replace_runs(carried);
             if now > Time::ZERO || has_commands {
@@ -106,6 +113,8 @@ impl LessonRunner {
                 player.play();
             }
         }
+
+        // Show the new run against the old one, in the same view as before.
         player.show_against(Some(before));
         player.set_subject(subject);
         self.bind_text(player, view).await;

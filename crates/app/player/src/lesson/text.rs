@@ -102,7 +102,10 @@ impl StepText {
     pub fn unbound_name(&self, stage: &Stage) -> Option<String> {
         stage.step()?;
         let is_as_written = stage.lesson().is_own && stage.detour.own == stage.opening.settings;
-        let name = self.bound.unbound.first().filter(|_| is_as_written)?;
+        if !is_as_written {
+            return None;
+        }
+        let name = self.bound.unbound.first()?;
         Some(format!("The lesson's text uses {{{name}}}, which has no value in this step."))
     }
 }

@@ -168,20 +168,27 @@ impl Player {
     /// Advances by `elapsed_us` of real time.
     pub fn tick(&mut self, elapsed_us: u64) -> Changed {
         let moved = self.viewport().tick(elapsed_us) || self.is_playing();
+
+        // Advance the animation, unless the terminal is using the runs or they have reached the memory limit.
         let stop = self.transport.stop();
         let micros = self.transport.spend(elapsed_us);
         let has_arrived = self.is_playing() && !self.terminal.is_busy() && !self.runs.is_out_of_memory() && {
             let (viewport, runs) = self.prepared_with_runs();
             viewport.advance(runs, stop, micros)
         };
+
+        // A replay ends at its result, or when it has taken too long.
         if self.transport.replay().is_some_and(|replay| has_arrived || replay.is_overdue()) {
             self.skip_replay();
             return Changed { revision: self.runs.revision(), moved, finished: !self.is_playing() };
         }
-        if let Some(stop) = stop.filter(|_| has_arrived) {
+
+        if has_arrived && let Some(stop) = stop {
             // A frame may have gone further, or stopped at a keyframe that looks the same.
             self.runs.go(stop);
         }
+
+        // At the end of the time bar, an open-ended run goes on for as long as the user is active.
         let is_attended = self.transport.count_time(elapsed_us);
         let goes_on =
             has_arrived && stop.is_none() && self.plays_past_end() && is_attended && self.runs.make_room_to_play();
@@ -190,6 +197,8 @@ impl Player {
             viewport.extend();
             viewport.shorten_blend();
         }
+
+        // Any other run pauses there, and every run pauses at the memory limit.
         let finished = (has_arrived && !goes_on) || (self.is_playing() && self.runs.is_out_of_memory());
         if finished {
             self.pause();

@@ -225,6 +225,8 @@ fn partitions_of_kafkas_own_topics_do_not_count() {
 #[test]
 fn playing_and_seeking_stop_at_the_memory_limit_and_say_so() {
     const LIMIT: u64 = 6 << 20;
+
+    // Large bursts without an end reach the limit within a minute.
     let mut busy = scenario("java", 3, "1 h");
     let workload = busy.producers[0].workload.as_mut().expect("it has one");
     workload.burst = Some(500);
@@ -232,6 +234,8 @@ fn playing_and_seeking_stop_at_the_memory_limit_and_say_so() {
     for view in [View::Cluster, View::Topic] {
         let mut player = Player::new(vec![(busy.clone(), Vec::new()); 3]).expect("the scenarios are valid");
         player.runs.set_memory_limit(LIMIT);
+
+        // Seeking stops at the limit, and playing cannot start there.
         match view {
             View::Cluster => player.seek(Time::from_millis(3_600_000)),
             _ => player.runs.go(crate::Position::after(Time::from_millis(3_600_000))),
@@ -246,6 +250,7 @@ fn playing_and_seeking_stop_at_the_memory_limit_and_say_so() {
         assert!(player.runs.timelines().iter().map(Timeline::memory_bytes).sum::<u64>() < 2 * LIMIT);
         assert!(!player.play());
 
+        // Playing from an earlier time stops at the limit too.
         player.seek(Time(stopped.0 / 2));
         player.runs.set_horizon(stopped + Duration::from_secs(2));
         player.set_view(view);

@@ -159,10 +159,13 @@ impl Player {
                 return Err(InputError::new("player.setting", format!("\"{name}\" cannot be changed here.")));
             }
         }
-        if matches!(
+
+        // An action that only changes how the run is drawn must show its effect quickly.
+        let only_redraws = matches!(
             action,
             Action::Select(_) | Action::Focus(_) | Action::Set(..) | Action::Show(..) | Action::Board(_)
-        ) {
+        );
+        if only_redraws {
             self.viewport().shorten_blend();
         }
         Ok(())

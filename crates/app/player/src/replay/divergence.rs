@@ -15,11 +15,14 @@ const LOOK_AHEAD_DIVISOR: usize = 8;
 
 /// Returns the index of the first run whose scenario or commands changed. Added and removed runs are ignored.
 pub fn changed_side(earlier: &[Run], later: &[Run]) -> Option<usize> {
+    if earlier.len() != later.len() {
+        return None;
+    }
     let differs = |(one, other): (&Run, &Run)| {
         let [ours, theirs] = [one, other].map(|run| run.commands().iter().map(|timed| &timed.command));
         one.scenario() != other.scenario() || ours.ne(theirs)
     };
-    earlier.iter().zip(later).position(differs).filter(|_| earlier.len() == later.len())
+    earlier.iter().zip(later).position(differs)
 }
 
 /// Whether the two scenarios create a topic with different partitions or replicas.

@@ -97,11 +97,13 @@ impl AttachedTerminal<'_> {
     }
 
     /// Lets commands work while `has_time` returns true, and running clients print what has happened since the last
-    /// call. Call it in every frame, after [`crate::Player::tick`]. Returns whether a command has moved or changed the runs.
+    /// call. Call it in every frame, after [`crate::Player::tick`]. Returns whether a command has moved or changed
+    /// the runs.
     pub fn advance(&mut self, has_time: &dyn Fn() -> bool) -> bool {
         if self.terminal.is_idle() {
             return false;
         }
+
         if self.runs.is_out_of_memory() {
             // A command that waits, such as `sleep`, would simulate further.
             for index in 0..self.terminal.tabs.len() {
@@ -110,6 +112,8 @@ impl AttachedTerminal<'_> {
                 }
             }
         }
+
+        // Commands work while there is time. Then the other tabs catch up with the runs.
         let was_busy = self.terminal.is_busy();
         let mut has_acted = false;
         if was_busy || self.runs.revision() != self.terminal.follower.revision {
@@ -119,14 +123,18 @@ impl AttachedTerminal<'_> {
             self.step_tabs(false);
             has_acted = self.follow_commands(&before, was_busy);
         }
+
+        // A running client keeps playback going for a while past the end of the time bar.
         let follower = &self.terminal.follower;
         let has_run_out =
             follower.was_playing && !self.transport.is_playing() && self.runs.now() >= self.runs.horizon();
         if has_run_out && self.runs.now() < follower.play_until && self.has_live_client() {
             self.transport.play(self.runs);
         }
-        (self.terminal.follower.revision, self.terminal.follower.was_playing) =
-            (self.runs.revision(), self.transport.is_playing());
+
+        // The next frame compares with this state.
+        self.terminal.follower.revision = self.runs.revision();
+        self.terminal.follower.was_playing = self.transport.is_playing();
         has_acted
     }
 

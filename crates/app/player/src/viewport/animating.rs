@@ -80,6 +80,8 @@ impl Viewport {
     /// animation.
     fn missing_animation(&mut self, runs: &Runs, stop: Option<Position>) -> Option<(Extent, &'static Definition)> {
         let definition = self.options.view.definition()?;
+
+        // An existing cursor is still in the right place unless the playhead has jumped.
         let has_jumped = runs.take_jump();
         if has_jumped {
             self.headline.release();
@@ -87,6 +89,8 @@ impl Viewport {
         if self.cursor.is_some() && !has_jumped {
             return None;
         }
+
+        // The animation has to reach the last stop of a replay or rehearsal, or else the end of the time bar.
         let here = runs.position();
         let rehearsal = self.replay.clone().or_else(|| self.rehearsed(runs, stop));
         let end = match &rehearsal {
@@ -94,6 +98,8 @@ impl Viewport {
             None => Position::after(runs.horizon().max(runs.now())),
         };
         self.touch();
+
+        // Building an animation is expensive, so the old one is kept if it covers the new position.
         if let Some(cursor) = &mut self.cursor
             && cursor.animation.is_lesson == rehearsal.is_some()
             && covers(&cursor.animation, here.time, end.time)
@@ -101,6 +107,7 @@ impl Viewport {
             cursor.locate(here);
             return None;
         }
+
         let mut extent = self.extent(runs, rehearsal.as_deref(), end);
         extent.stops.extend(stop);
         Some((extent, definition))

@@ -17,17 +17,23 @@ pub(super) fn check(step: &Step, runner: &LessonRunner, player: &mut Player) -> 
     let bound = &runner.text.bound;
     let picture = player.picture(FORMATS[0].size);
     let mut findings = Vec::new();
+
+    // Every binding needs a value.
     for name in &bound.unbound {
         let is_in = |text: &str| text.contains(&format!("{{{name}}}"));
         let field = if step.heading.as_deref().is_some_and(is_in) { "heading" } else { "caption" };
         let message = format!("The binding \"{{{name}}}\" has no value at the end of this step.");
         findings.push(finding(Severity::Error, field, message, binding_hint(name, picture.as_deref(), player)));
     }
+
+    // The numbers in the text and the `requires` entries must match the run.
     for claim in &bound.false_claims {
         let field = if step.requires.is_empty() { "caption" } else { "requires" };
         let message = format!("The text is not true at the end of this step: {claim}.");
         findings.push(finding(Severity::Error, field, message, "Correct the value, or change the step's action."));
     }
+
+    // A link needs an allowed scheme, and a `show:` link must name something in the picture.
     for target in markdown::link_targets(&bound.caption.text) {
         if !markdown::is_allowed(&target) {
             let message = format!("The link to \"{target}\" is shown as plain text.");
@@ -46,12 +52,15 @@ pub(super) fn check(step: &Step, runner: &LessonRunner, player: &mut Player) -> 
 
 /// Checks the first step's button, if the runner is on the introduction that shows it.
 pub(super) fn check_introduction(runner: &LessonRunner, player: &mut Player) -> Vec<Finding> {
+    if runner.step().is_some() {
+        return Vec::new();
+    }
     let warn = |name: &String| {
         let message = format!("The binding \"{{{name}}}\" has no value before this step, so it is shown as written.");
         let hint = binding_hint(name, player.picture(FORMATS[0].size).as_deref(), player);
         finding(Severity::Warning, "action.label", message, hint)
     };
-    runner.text.bound.unbound.iter().filter(|_| runner.step().is_none()).map(warn).collect()
+    runner.text.bound.unbound.iter().map(warn).collect()
 }
 
 fn binding_hint(name: &str, picture: Option<&Picture>, player: &Player) -> String {

@@ -19,18 +19,26 @@ const PLACES_MAX: usize = 2 * ROW;
 impl GoalButtons {
     /// Updates the buttons to show the actions that are possible now.
     pub(super) async fn update(&mut self, stage: &Stage, player: &Player) {
-        let Some(goal) = stage.written_goal().filter(|_| stage.opening.director.is_none()) else { return };
+        let Some(goal) = stage.written_goal() else { return };
+        if stage.opening.director.is_some() {
+            return;
+        }
+
+        // A board, or a solution that presses nothing, needs at most the Wait button.
         if self.row.is_empty() && can_wait(stage, goal) {
             self.row.push(GoalButton::new("wait", "Wait", ""));
         }
         if goal.board.is_some() || presses(&goal.solution).next().is_none() {
             return;
         }
+
+        // Draw the picture at two sizes to find out which controls it has.
         let copy = stage.script().as_written(stage.place.step, player).await;
         let draw = |size| copy.sketch(copy.runs.position(), size);
         let laptop = draw(FORMATS[0].size);
         let phone = draw(PHONE_WITH_LONG_TEXT.size);
         let offers = offered(&laptop);
+
         // Seeking needs no button, because the time bar provides it.
         let find = |name| find_move(&offers, name).filter(|offer| !matches!(offer.action, Action::Seek(..)));
         let needed: Vec<&Offered> = presses(&goal.solution).filter_map(find).collect();
@@ -38,6 +46,8 @@ impl GoalButtons {
         self.is_essential |= needed.iter().any(|offer| is_command(offer) && !has_button(&phone, &offer.action));
         self.is_essential_on_laptop |=
             needed.iter().any(|offer| is_command(offer) && is_hidden(&laptop, &offer.action));
+
+        // Every needed action gets a button. Other actions only fill up the row.
         let chosen = choose(&offers, &needed, &tempting);
         let is_needed = |offer: &Offered| needed.iter().any(|it| it.action == offer.action);
         let new = self.renew(&offers, chosen);
@@ -63,9 +73,11 @@ impl GoalButtons {
     }
 
     fn add(&mut self, button: GoalButton) {
-        match self.row.iter().position(|old| !old.is_possible).filter(|_| self.row.len() >= PLACES_MAX) {
-            Some(place) => self.row[place] = button,
-            None => self.row.push(button),
+        let is_full = self.row.len() >= PLACES_MAX;
+        if is_full && let Some(place) = self.row.iter().position(|old| !old.is_possible) {
+            self.row[place] = button;
+        } else {
+            self.row.push(button);
         }
     }
 }

@@ -19,7 +19,9 @@ fn switches(goal: &Goal) -> impl Iterator<Item = (&str, &str)> {
 /// Removes controls from the end of the list until `most` remain. Settings that the goal refers to are never removed.
 pub fn drop_spare_settings(controls: &mut Vec<Control>, most: usize, goal: &Goal) {
     let is_spare = |control: &Control| switches(goal).all(|(name, _)| name != control.setting);
-    while let Some(place) = controls.iter().rposition(is_spare).filter(|_| controls.len() > most) {
+    while controls.len() > most
+        && let Some(place) = controls.iter().rposition(is_spare)
+    {
         controls.remove(place);
     }
 }

@@ -39,6 +39,8 @@ pub fn course_flaws(lesson: &Lesson, course: &Index) -> Vec<String> {
         (lesson.practice.is_some(), "the lesson names no practice item"),
     ];
     let mut flaws: Vec<String> = rules.iter().filter(|(holds, _)| !holds).map(|(_, flaw)| (*flaw).to_owned()).collect();
+
+    // The remaining rules apply to each step, so their flaws start with the step's id.
     for act in &lesson.acts {
         for step in &act.steps {
             let mut found = question_flaws(lesson, step);

@@ -24,6 +24,7 @@ use crate::position::Position;
 
 impl Attempt {
     pub async fn make(&mut self, script: &Script<'_>, player: &mut Player, turn: &Turn) -> Result<(), InputError> {
+        // Apply the action. A setting is handled separately, because it simulates the run again.
         match turn {
             Turn::Act(Action::Set(name, value)) if name != views::QUERY => {
                 return Box::pin(self.switch(script, player, name, value)).await;
@@ -34,6 +35,8 @@ impl Attempt {
         }
         self.selection.clone_from(&player.subject().selection);
         self.board.clone_from(&player.subject().board);
+
+        // A command or a wait plays for one turn. Seeking stays where it lands, and other actions take no time.
         let here = player.runs.position();
         match turn {
             Turn::Act(Action::Insert(_) | Action::Seek(..)) => self.end = here,
@@ -43,6 +46,8 @@ impl Attempt {
             }
             Turn::Act(_) => return Ok(()),
         }
+
+        // The time bar must cover the playhead and the new turn.
         if here.time < self.start.time {
             self.start = here;
         }
@@ -135,20 +140,28 @@ impl Script<'_> {
     /// Applies all actions of a goal's solution immediately. The user's own settings are not changed.
     pub async fn solve(&self, index: usize, taken: &mut Taken, player: &mut Player) {
         let (Some(goal), Some(attempt)) = (&self.act.steps[index].goal, &mut taken.attempt) else { return };
+
+        // The solution finds its controls in the picture, so the picture must be that of this step.
         player.set_subject(self.subject(Some(index)));
         let rehearsal = attempt.rehearsal(self, player, taken.stop);
         player.viewport().set_rehearsal(Some(rehearsal));
+
+        // A solution of the learner replaces the lesson's.
         let own = self.own_solution(index);
         if let Some(own) = own
             && let Err(error) = self.restore_solution(index, own, attempt, player).await
         {
             taken.refused.get_or_insert(error);
         }
+
+        // In an exercise, the director applies the whole solution.
         if let Some(director) = self.director {
             taken.refused = attempt.direct(director, index, &goal.solution, player).await.err();
             player.pause();
             player.runs.go_in_slices(attempt.end, None).await;
         }
+
+        // Otherwise play the lesson's solution action by action, except for the settings that the user has overridden.
         let is_overridden = |made: &Move<'_>| matches!(made, Move::Set(name, _) if self.own.get(name).is_some());
         for written in goal.moves().filter(|made| own.is_none() && self.director.is_none() && !is_overridden(made)) {
             let made = match self.resolve(Some(index), player, written).await {
@@ -162,6 +175,8 @@ impl Script<'_> {
             player.pause();
             player.runs.go_in_slices(attempt.end, None).await;
         }
+
+        // The result of the solution becomes the result of the step.
         attempt.end = player.runs.position();
         attempt.is_solved = true;
         taken.start = attempt.start;
