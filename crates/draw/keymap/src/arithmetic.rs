@@ -70,7 +70,7 @@ impl Calculation {
 /// The workings under the baseline, if there is one, and now.
 fn workings(outcome: &Outcome<'_>, key: &Key) -> (Option<Calculation>, Calculation) {
     let now = outcome.map.mapping;
-    let Some(before) = outcome.map.before().filter(|_| outcome.change != Change::None) else {
+    let Some(before) = outcome.changed_from() else {
         return (None, Calculation::new(key, now, wording::client(&now)));
     };
     let (old, new) = match outcome.change {
@@ -84,16 +84,18 @@ fn workings(outcome: &Outcome<'_>, key: &Key) -> (Option<Calculation>, Calculati
 pub fn add(picture: &mut Picture, outcome: &Outcome<'_>, area: Area, is_staged: bool) {
     let key = outcome.keys[outcome.selected].key;
     let (before, now) = workings(outcome, key);
+
+    // The key's chip comes first, on the left.
     let (size, height, longest) = if is_staged { (15.0, 38.0, 170.0) } else { (13.0, 30.0, area.width * 0.22) };
     let width = (marks::key_chip_width(&key.shown(), size) + 6.0).min(longest).max(40.0);
     let (chip, rest) = area.split_left(width, if is_staged { 0.0 } else { 9.0 });
     let chip =
         marks::key_chip(Area::around(chip.center(), width, height), &key.shown(), key.style, size, Emphasis::Solid);
     picture.add(Item::new("arithmetic:key").with_all(chip).cause());
-    let parts = match is_staged {
-        true => stages(key, before.as_ref(), &now, rest),
-        false => lines(key, before.as_ref(), &now, rest),
-    };
+
+    // The calculation fills the remaining width. A screen reader gets it as text.
+    let parts =
+        if is_staged { stages(key, before.as_ref(), &now, rest) } else { lines(key, before.as_ref(), &now, rest) };
     let sentence = |calculation: &Calculation| {
         format!("{} ({}): {}", calculation.title, calculation.method(), calculation.results()[0])
     };
@@ -105,18 +107,25 @@ pub fn add(picture: &mut Picture, outcome: &Outcome<'_>, area: Area, is_staged: 
 
 fn lines(key: &Key, before: Option<&Calculation>, now: &Calculation, area: Area) -> Vec<Part> {
     let size = if area.width >= 330.0 { 13.0 } else { 12.0 };
+
+    // Each calculation has alternative wordings of one line, longest first.
     let titled = |calculation: &Calculation| {
         let title = &calculation.title;
         let results = calculation.results();
         let hash = wording::hash(&calculation.mapping).map(|hash| format!("{title} ({hash}): {}", results[0]));
         // Of a client with a partitioner in brackets, the partitioner says more.
         let client = wording::client(&calculation.mapping);
-        let variant = client.strip_suffix(')').and_then(|client| client.split_once(" (")).filter(|_| client == *title);
-        let variant = variant.map_or(&**title, |(_, partitioner)| partitioner);
+        let bracketed = client.strip_suffix(')').and_then(|client| client.split_once(" ("));
+        let variant = match bracketed {
+            Some((_, partitioner)) if client == *title => partitioner,
+            _ => title.as_str(),
+        };
         let short = font::fit(variant, size, Face::Bold, area.width * 0.48);
         let wordings = results.iter().take(2).map(|result| format!("{title}: {result}"));
         hash.into_iter().chain(wordings).chain(results.iter().map(|result| format!("{short}: {result}"))).collect()
     };
+
+    // The two lines show why the key is not hashed, or both calculations, or the hash and then the remainder.
     let (first, second): (Vec<String>, Vec<String>) = match (before, &now.hashed) {
         (_, Err(reason)) => {
             let lines = font::wrap(reason, size, Face::Sans, area.width, 2);
@@ -131,6 +140,8 @@ fn lines(key: &Key, before: Option<&Calculation>, now: &Calculation, area: Area)
             (vec![format!("{hash}, {}", descriptions::sign_rule(hashed.sign)), now.method(), hash], now.results())
         }
     };
+
+    // The second line is bold because it holds the current result.
     let line = |wordings: &[String], face: Face, y: f32| {
         text(area.at(0.0, 0.5).offset(0.0, y), font::first_that_fits(wordings, size, face, area.width)).size(size)
     };
@@ -139,18 +150,23 @@ fn lines(key: &Key, before: Option<&Calculation>, now: &Calculation, area: Area)
 
 /// The steps that both workings have in common, as a caption and a value each.
 fn shared_steps(key: &Key, before: Option<&Calculation>, now: &Calculation) -> Vec<(String, String)> {
+    // With different encodings, the calculations differ from the first step on.
     let encoding = now.mapping.encoding;
-    let Some(bytes) = key.bytes(encoding).ok().filter(|_| before.is_none_or(|old| old.mapping.encoding == encoding))
-    else {
+    if before.is_some_and(|old| old.mapping.encoding != encoding) {
         return Vec::new();
-    };
+    }
+
+    // The first step shows the serialized key in hex.
+    let Ok(bytes) = key.bytes(encoding) else { return Vec::new() };
     let digits: Vec<String> = bytes.iter().take(BYTES_MAX).map(|byte| format!("{byte:02x}")).collect();
     let digits = if bytes.is_empty() { tr!("none" as "bytes").to_owned() } else { digits.join(" ") };
     let is_text = encoding == Encoding::Utf8 && bytes == key.text.as_bytes();
     let caption = if is_text { tr!("UTF-8 bytes") } else { tr!("Serialized bytes") };
     let mut steps = vec![(caption.to_owned(), digits + if bytes.len() > BYTES_MAX { " …" } else { "" })];
+
+    // The hash and the sign rule are shared only if both calculations use the same client.
     let has_one_hash = before.is_none_or(|old| old.mapping.client.id == now.mapping.client.id);
-    if let Some(hashed) = now.hashed.as_ref().ok().filter(|_| has_one_hash) {
+    if has_one_hash && let Ok(hashed) = &now.hashed {
         let function = wording::hash(&now.mapping).unwrap_or_default();
         steps.push((tr!("{function} hash"), font::fit(&hashed.raw, 15.0, Face::Mono, 150.0)));
         let sign_step = match hashed.sign {
@@ -170,6 +186,8 @@ fn stages(key: &Key, before: Option<&Calculation>, now: &Calculation, area: Area
     let mut steps = shared_steps(key, before, now);
     let follows_hash = steps.len() > 1;
     let results: Vec<&Calculation> = before.into_iter().chain([now]).collect();
+
+    // The result boxes need a minimum width, so the first step is dropped if the row is too narrow.
     let least = if follows_hash { 190.0 } else { 300.0 } * results.len() as f32;
     let width = |(caption, value): &(String, String)| {
         font::width(caption, 12.0, Face::Sans).max(font::width(value, 15.0, Face::Mono)) + ARROW
@@ -178,6 +196,8 @@ fn stages(key: &Key, before: Option<&Calculation>, now: &Calculation, area: Area
     if !steps.is_empty() && needed(&steps) + least > area.width {
         steps.remove(0);
     }
+
+    // The result boxes go on the right, and the steps are spread over the remaining width.
     let most = if now.hashed.is_ok() { least * 1.2 } else { area.width };
     let (boxes, mut rest) = area.split_right((area.width - needed(&steps)).min(most), 0.0);
     let gap = ARROW + (rest.width - needed(&steps)) / (steps.len() + 1) as f32;
@@ -190,6 +210,8 @@ fn stages(key: &Key, before: Option<&Calculation>, now: &Calculation, area: Area
         rest = rest.split_left(width(step) - ARROW, gap).1;
         parts.push(arrow(rest));
     }
+
+    // Each calculation gets a result box. The current one is last.
     for (index, calculation) in results.iter().enumerate() {
         let area = boxes.column(index, results.len(), 10.0);
         parts.extend(result(calculation, area, key.style.tone, index + 1 == results.len(), follows_hash));
@@ -199,9 +221,12 @@ fn stages(key: &Key, before: Option<&Calculation>, now: &Calculation, area: Area
 
 /// A box with the remainder. If the hash is not among the stages before it, the box names it.
 fn result(calculation: &Calculation, area: Area, tone: Tone, is_now: bool, follows_hash: bool) -> [Part; 3] {
+    // The current result is filled, and the baseline's result is dashed.
     let body = Part::rect(area, 10.0).stroke(tone.shade(Shade::Vivid), 1.0);
     let (body, ink) =
         if is_now { (body.fill(tone.shade(Shade::Tint)), tone) } else { (body.dash(Dash::Dashed), Tone::Dim) };
+
+    // The box does not repeat what the stages before it already show.
     let mut titles = vec![calculation.title.clone()];
     let mut results = calculation.results();
     match &calculation.hashed {
@@ -218,6 +243,8 @@ fn result(calculation: &Calculation, area: Area, tone: Tone, is_now: bool, follo
         }
         Err(_) => {}
     }
+
+    // Both lines use the longest wording that fits.
     let at = area.at(0.0, 0.5).offset(14.0, 0.0);
     let room = area.width - 20.0;
     let size = if calculation.hashed.is_ok() { 15.0 } else { 13.0 };

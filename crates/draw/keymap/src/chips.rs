@@ -23,6 +23,7 @@ pub fn add(
     origin: Point,
     waiting_y: &dyn Fn(usize) -> Option<f32>,
 ) {
+    // A key that changed rows leaves an outline behind. Its arrow appears once the key has arrived.
     let mut dots = Vec::new();
     for column in &grid.columns {
         let cell =
@@ -40,6 +41,8 @@ pub fn add(
             dots.extend(cell.records(origin));
         }
     }
+
+    // The legend lists only what the picture contains.
     if outcome.moved > 0 {
         let label =
             if outcome.change == Change::Comparison { tr!("Compared partition") } else { tr!("Previous partition") };
@@ -51,6 +54,8 @@ pub fn add(
     if grid.overflow.is_some() && outcome.moved > 0 {
         picture.explain(Swatch::Filled, Tone::Accent, tr!("More keys that changed partition"));
     }
+
+    // The dots are added last, so that they lie on top of the chips.
     dots.into_iter().take(DOTS_TOTAL_MAX).for_each(|dot| picture.add(dot));
 }
 
@@ -79,7 +84,8 @@ impl Cell<'_> {
 
     /// In a row of several partitions, says under a chip which of them it is in.
     fn tag(&self, area: Area, from: Option<u32>, partition: Option<u32>) -> Text {
-        let wordings = match (from, partition.filter(|_| self.grid.span > 1)) {
+        let tagged = if self.grid.span > 1 { partition } else { None };
+        let wordings = match (from, tagged) {
             (Some(from), Some(to)) if from != to => {
                 // Translators: A key moved from one partition to another. There is room for about 8 characters.
                 vec![tr!("P{from} to P{to}"), tr!("{from} to {to}" as "partitions"), format!("P{to}")]
@@ -94,18 +100,25 @@ impl Cell<'_> {
 
     fn chip(&self, outcome: &Outcome<'_>) -> Item {
         let Placed { key, now, before } = *self.placed;
-        let emphasis = match self.is_selected {
-            true => Emphasis::Solid,
-            false if outcome.moved > 0 && now == before => Emphasis::Quiet,
-            false => Emphasis::Edged,
+
+        // If some keys moved, the keys that stayed are toned down.
+        let emphasis = if self.is_selected {
+            Emphasis::Solid
+        } else if outcome.moved > 0 && now == before {
+            Emphasis::Quiet
+        } else {
+            Emphasis::Edged
         };
+
+        // A key that moved within its row has no arrow, so its tag also names the previous partition.
         let area = self.area(now);
         let row = self.grid.row_of(now);
+        let before_in_row = if self.grid.row_of(before) == row { before } else { None };
         let ring = Part::rect(area.inset(-2.5, -2.5), (area.height * 0.3).min(10.0) + 2.5).stroke(key.style.tone, 1.25);
         let item = Item::new(key.id())
             .with_all(self.parts(area, emphasis))
             .with(ring.opacity(if self.is_selected { 1.0 } else { 0.0 }))
-            .with(self.tag(area, before.filter(|_| self.grid.row_of(before) == row), now))
+            .with(self.tag(area, before_in_row, now))
             .named(key.id(), key.style.tone)
             .label(wording::key_label(self.placed, outcome.change))
             .inside(lanes::id(outcome, &self.grid.rows[row]))

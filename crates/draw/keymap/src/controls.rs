@@ -19,7 +19,7 @@ impl ControlRow {
     pub fn fitting(map: &KeyMap, room: f32, has_field: bool) -> ControlRow {
         let setting = map.producer.as_ref().map_or("client", |producer| &producer.client_setting);
         let row = |captions: usize, room: f32| {
-            let field = key_field(map, tr!("Try your own key")).filter(|_| has_field);
+            let field = if has_field { key_field(map, tr!("Try your own key")) } else { None };
             let others = [stepper(map).map(|control| (control, captions > 0)), field.map(|control| (control, false))];
             let mut row = ControlRow(others.into_iter().flatten().collect());
             if map.controls.client {

@@ -141,6 +141,8 @@ pub fn calculation(explanation: &Explanation) -> String {
     };
     let bytes = explanation.key.as_deref().unwrap_or_default();
     let count = explanation.partitions;
+
+    // The first half names the key and its hash. A key that is not printable text is written in hex.
     let start = match std::str::from_utf8(bytes) {
         _ if explanation.key.is_none() => tr!("A missing key hashes to {hash}"),
         Ok("") => tr!("The empty key hashes to {hash}"),
@@ -150,6 +152,8 @@ pub fn calculation(explanation: &Explanation) -> String {
             tr!("{key} hashes to {hash}")
         }
     };
+
+    // The second half leads from the hash to the partition, by the client's sign rule.
     let Some((dividend, remainder)) = dividend.zip(*remainder) else {
         return format!("{start}; {}", tr!("the whole number mod {count} is {partition}."));
     };

@@ -83,14 +83,19 @@ fn figure(outcome: &Outcome<'_>, size: Size, overlay: &dyn Overlay, progress: Op
     let is_narrow = size.is_narrow();
     let is_roomy = size.width >= ROOMY;
     let [above, body, footer] = divide(outcome.map, size);
+
+    // The controls are placed before the headline, which gets the room that they leave.
     let is_opening = outcome.change == Change::None && progress.is_some_and(|progress| !progress.is_done());
     let claim = if is_opening { Claim::Sending { keys: outcome.keys.len() } } else { Claim::of(outcome) };
     let headline = overlay.revise(&mut picture, &|| Headline::new(claim, outcome));
-    let lines = match is_narrow {
-        true => header::add_narrow(&mut picture, outcome, above),
-        false => header::add_wide(&mut picture, outcome, above, is_roomy),
+    let lines = if is_narrow {
+        header::add_narrow(&mut picture, outcome, above)
+    } else {
+        header::add_wide(&mut picture, outcome, above, is_roomy)
     };
     header::add_lines(&mut picture, outcome, &headline, &lines, overlay);
+
+    // The grid determines whether a context line is needed. If it is, the grid is laid out again below that line.
     let lay_out = |area: Area| match progress.and_then(|progress| Bands::fitting(outcome, area, is_narrow, progress)) {
         Some((bands, grid)) => (Some(bands), grid),
         None => (None, Grid::new(outcome, area, is_narrow)),
@@ -102,6 +107,8 @@ fn figure(outcome: &Outcome<'_>, size: Size, overlay: &dyn Overlay, progress: Op
         let room = overlay.draw_wait(&mut picture, context);
         header::add_context(&mut picture, outcome, &grid, room);
     }
+
+    // The lanes and the bands lie behind the chips. A lane counts only the keys that have reached it.
     let waiting_y = |key: usize| bands.as_ref()?.waiting_y(&grid, key);
     lanes::add(&mut picture, outcome, &grid, overlay, &|key| waiting_y(key).is_none());
     if let Some(bands) = &bands {
@@ -116,7 +123,8 @@ fn add_footer(picture: &mut Picture, outcome: &Outcome<'_>, footer: Area, is_roo
     let rule = [point(0.0, footer.y), point(picture.size.width, footer.y)];
     picture.add(Item::new("rule").with(Part::line(rule, Tone::Line, 1.0)));
     let mut area = footer.inset(0.0, if is_roomy { (footer.height - 52.0) / 2.0 } else { 4.0 });
-    if let Some(mut field) = key_field(outcome.map, tr!("Add key")).filter(|_| !is_roomy && !picture.size.is_narrow()) {
+    let has_field_in_header = is_roomy || picture.size.is_narrow();
+    if !has_field_in_header && let Some(mut field) = key_field(outcome.map, tr!("Add key")) {
         let (place, rest) = area.split_right(field.natural_width() + 12.0, 8.0);
         field.area = Area::around(place.center(), place.width, 32.0);
         area = rest;

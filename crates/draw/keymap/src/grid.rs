@@ -78,17 +78,22 @@ impl Grid {
     fn without_columns(outcome: &Outcome<'_>, area: Area, is_narrow: bool) -> Grid {
         let (rows, span) = rows(outcome, area);
         let height = rows[0].area.height;
-        let digits =
-            rows.iter().map(|row| row.partitions.end.saturating_sub(1)).max().unwrap_or(1).to_string().len() as f32;
+
+        // On a phone, the width of the titles depends on the digits of the highest partition number.
+        let last_partition = rows.iter().map(|row| row.partitions.end.saturating_sub(1)).max().unwrap_or(1);
+        let digits = last_partition.to_string().len() as f32;
         let title_width = match (is_narrow, span) {
             (true, 1) => 19.0 + digits * 9.0,
             (true, _) => 28.0 + digits * 18.0,
             (false, 1) if height < 38.0 && area.width >= 760.0 => 132.0,
             (false, _) => 108.0,
         };
+
+        // In a row of several partitions, a chip leaves room for the partition number below it.
         let tallest = if is_narrow { 30.0 } else { 38.0 };
         let chip_height =
             if span > 1 { (height - 24.0).clamp(18.0, 30.0) } else { (height * 0.6).clamp(height.min(18.0), tallest) };
+
         Grid {
             rows,
             columns: Vec::new(),
@@ -142,6 +147,8 @@ impl Grid {
                 if has_sign { marks::key_chip_width(&key, size) } else { font::width(&key, size, Face::Bold) + 4.1 };
             text.clamp(shortest, longest) + gap
         };
+
+        // Give every key a named column if possible, in the largest font that fits.
         let styles =
             [(17.0, true), (15.0, true), (14.0, true), (13.0, true), (12.0, true), (13.0, false), (12.0, false)];
         for (size, has_sign) in
@@ -155,6 +162,7 @@ impl Grid {
                 return self.spread(&widths, room, gap);
             }
         }
+
         // The arrow of a key that has moved needs a column to itself.
         if outcome.map.may_wrap && outcome.moved == 0 && self.span == 1 && total <= WRAPPED_MAX {
             let widest = (0..total).map(|key| width(key, 12.0, false)).fold(0.0, f32::max);
@@ -165,6 +173,7 @@ impl Grid {
                 return;
             }
         }
+
         // Not every key can be named. The others keep a slim column if that leaves room for enough names.
         // A comparison draws most keys twice, which is too dense for that.
         let sized = |key: usize| (key, width(key, 12.0, false) + if is_narrow { 3.0 } else { 6.0 });
@@ -176,6 +185,8 @@ impl Grid {
         if let Some(widths) = slim {
             return self.spread(&widths, room, gap);
         }
+
+        // Otherwise only the selected key and the first keys get a column. Bars count the others, except on a phone.
         let (bars, room) = room.split_right(if is_narrow { 0.0 } else { OVERFLOW.min(room.width / 4.0) }, 0.0);
         self.overflow = (!is_narrow).then_some((bars.x + 10.0, bars.width - 10.0));
         let mut widths = vec![sized(outcome.selected)];
@@ -219,10 +230,12 @@ impl Grid {
         let spare = (shared - named().sum::<f32>()) / count;
         let mut x = room.x;
         for (key, width) in widths.iter().copied() {
-            let (pitch, chip) = match width > SLIM {
-                false => (SLIM, SLIM - 3.0),
-                true if widest * count <= shared => (shared / count, (shared / count).min(widest + 18.0) - gap),
-                true => (width + spare, width + spare - gap),
+            let (pitch, chip) = if width <= SLIM {
+                (SLIM, SLIM - 3.0)
+            } else if widest * count <= shared {
+                (shared / count, (shared / count).min(widest + 18.0) - gap)
+            } else {
+                (width + spare, width + spare - gap)
             };
             self.columns.push(Column { key, x: x + pitch / 2.0, drop: 0.0, chip_width: chip, is_named: width > SLIM });
             x += pitch;

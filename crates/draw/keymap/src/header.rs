@@ -19,11 +19,13 @@ pub const TALL: f32 = 400.0;
 
 /// The height of a header of some width, with the gap below it.
 pub fn height(map: &KeyMap, size: Size, width: f32) -> f32 {
-    match size.is_narrow() {
-        true if ControlRow::fitting(map, width, false).width() > 0.0 => 89.0,
-        true => 51.0,
-        false if size.height >= TALL => 56.0,
-        false => 46.0,
+    if size.is_narrow() {
+        let has_controls = ControlRow::fitting(map, width, false).width() > 0.0;
+        if has_controls { 89.0 } else { 51.0 }
+    } else if size.height >= TALL {
+        56.0
+    } else {
+        46.0
     }
 }
 
@@ -52,7 +54,10 @@ pub fn add_wide(picture: &mut Picture, outcome: &Outcome<'_>, area: Area, has_fi
 pub fn add_narrow(picture: &mut Picture, outcome: &Outcome<'_>, area: Area) -> Lines {
     let (mut title, rest) = area.split_top(28.0, 1.0);
     // Translators: The placeholder of a text field on a phone, with room for about 12 characters.
-    if let Some(mut field) = key_field(outcome.map, tr!("Add key")).filter(|_| area.width >= 310.0) {
+    let placeholder = tr!("Add key");
+    if area.width >= 310.0
+        && let Some(mut field) = key_field(outcome.map, placeholder)
+    {
         (field.area, title) = title.split_right(field.natural_width(), 6.0);
         picture.controls.push(field);
     }
@@ -113,18 +118,23 @@ fn omissions(outcome: &Outcome<'_>, grid: &Grid) -> Vec<String> {
     if named >= counted && omitted == 0 {
         return Vec::new();
     }
+
+    // A key with a slim column is shown, but not named.
     let total = omitted.saturating_add(counted as u64);
-    let (share, short) = match grid.columns.len() > named {
-        true => (
+    let (share, short) = if grid.columns.len() > named {
+        (
             // Translators: The other keys are drawn without their names.
             trn!(total, "{named} of {total} key named", "{named} of {total} keys named"),
             tr!("{named} of {total} named" as "keys", total = grouped(total)),
-        ),
-        false => (
+        )
+    } else {
+        (
             trn!(total, "{named} of {total} key shown", "{named} of {total} keys shown"),
             tr!("{named} of {total} shown" as "keys", total = grouped(total)),
-        ),
+        )
     };
+
+    // The longest wording also says how many keys the counts include.
     let long = match omitted {
         // Translators: The share is a label such as "12 of 30 keys shown".
         0 => tr!("{share}; all are counted"),
@@ -137,6 +147,8 @@ fn omissions(outcome: &Outcome<'_>, grid: &Grid) -> Vec<String> {
 /// The producer and the topic on the left, and what is left out on the right.
 pub fn add_context(picture: &mut Picture, outcome: &Outcome<'_>, grid: &Grid, mut area: Area) {
     let map = outcome.map;
+
+    // The note on omitted keys takes its room first. Captions that name a hidden key point at this note.
     let wordings = omissions(outcome, grid);
     if let Some(whole) = wordings.first() {
         let share = if map.topic.is_some() { 0.42 } else { 1.0 };
@@ -150,6 +162,8 @@ pub fn add_context(picture: &mut Picture, outcome: &Outcome<'_>, grid: &Grid, mu
         let note = Item::new("omitted").with(words).label(whole).cause().omitting(unnamed as u64, "key");
         picture.add(hidden.fold(note, |note, key| note.named(key.id(), key.style.tone)));
     }
+
+    // The sentence starts with the producer, whose metadata may still hold an old partition count.
     let (size, is_roomy) = if area.width >= 440.0 { (13.0, true) } else { (12.0, false) };
     let stale = map.producer.as_ref().and_then(|producer| producer.known_partitions);
     let stale = stale.filter(|known| *known != map.mapping.partitions);
@@ -164,6 +178,8 @@ pub fn add_context(picture: &mut Picture, outcome: &Outcome<'_>, grid: &Grid, mu
         let item = Item::new(&id).with(words).named(id, if stale.is_some() { Tone::Warn } else { Tone::Ink });
         picture.add(item.label(tr!("Producer {producer}, using {client}", producer = producer.label)).cause());
     }
+
+    // The topic continues the sentence, followed by a warning if the metadata is stale.
     let Some(topic) = &map.topic else { return };
     let room = area.right() - at.x;
     let lead = match (&map.producer, is_roomy) {

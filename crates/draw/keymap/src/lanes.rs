@@ -42,6 +42,7 @@ pub fn add(
     overlay: &dyn Overlay,
     has_arrived: &dyn Fn(usize) -> bool,
 ) {
+    // Count the keys of each row. The columns are in key order, so one pass finds the keys without a column.
     let mut tallies = vec![Tally::default(); grid.rows.len()];
     let mut columns = grid.columns.iter().map(|column| column.key).peekable();
     for (index, placed) in outcome.keys.iter().enumerate() {
@@ -51,6 +52,8 @@ pub fn add(
         tally.hidden += usize::from(is_hidden);
         tally.hidden_moved += usize::from(is_hidden && placed.has_moved());
     }
+
+    // Each row gets a lane and, if keys are hidden, a bar. All bars share one scale.
     let most = tallies.iter().map(|tally| tally.hidden).max().unwrap_or(0);
     let mut spare = Vec::new();
     for (row, tally) in grid.rows.iter().zip(tallies) {
@@ -61,11 +64,13 @@ pub fn add(
         }
         let keys = overlay.keys_in(row.partitions.clone()).unwrap_or(tally.keys);
         picture.add(lane(outcome, grid, row, kind, keys, overlay.partition_name(row.partitions.start)));
-        if let Some((x, width)) = grid.overflow.filter(|_| !matches!(kind, Kind::Reserved | Kind::Gone)) {
+        let exists = !matches!(kind, Kind::Reserved | Kind::Gone);
+        if exists && let Some((x, width)) = grid.overflow {
             let area = Area::new(x, row.area.y, width, row.area.height);
             picture.add(bar(format!("more:{}", id(outcome, row)), area, tally, most));
         }
     }
+
     // One frame around the unused room says no more than the empty room would.
     if let Some(area) = spare.into_iter().reduce(Area::union) {
         picture.add(Item::new("spare").with(Part::rect(area, 10.0).stroke(Tone::Wire, 1.0).dash(Dash::Dashed)).cause());
@@ -96,6 +101,7 @@ fn titles(outcome: &Outcome<'_>, row: &Row, kind: Kind) -> [String; 2] {
 }
 
 fn lane(outcome: &Outcome<'_>, grid: &Grid, row: &Row, kind: Kind, keys: usize, name: Option<String>) -> Item {
+    // The kind of row determines its background, its color and the note under its title.
     let outline = || Part::rect(row.area, 10.0).stroke(Tone::Wire, 1.0).dash(Dash::Dashed);
     let tinted = |tone: Tone| marks::lane(row.area).fill(tone.shade(Shade::Wash)).stroke(tone.shade(Shade::Soft), 1.0);
     let counted = key_count(keys);
@@ -108,11 +114,17 @@ fn lane(outcome: &Outcome<'_>, grid: &Grid, row: &Row, kind: Kind, keys: usize, 
         Kind::Gone => (outline(), Tone::Faint, vec![tr!("Does not exist").to_owned()]),
         Kind::Reserved => (outline(), Tone::Faint, vec![tr!("Not added yet").to_owned()]),
     };
+
+    // The overlay's name for the partition replaces the long title, but not the screen reader's label.
     let mut titles = titles(outcome, row, kind);
     let label = format!("{}: {}", titles[0], notes[0]);
-    if let Some(name) = name.filter(|_| kind != Kind::Undecided) {
+    if kind != Kind::Undecided
+        && let Some(name) = name
+    {
         titles[0] = if row.partitions.len() == 1 { name } else { titles[1].clone() };
     }
+
+    // Captions can point at the lane by the name of any of its partitions.
     let mut item = Item::new(id(outcome, row)).with(body).with_all(words(grid, row.area, &titles, &notes, tone));
     let is_added = matches!(kind, Kind::New | Kind::Reserved);
     for partition in row.partitions.clone() {
@@ -121,6 +133,7 @@ fn lane(outcome: &Outcome<'_>, grid: &Grid, row: &Row, kind: Kind, keys: usize, 
     if is_added {
         item = item.named("new-partitions", Tone::Accent);
     }
+
     // A partition has to be there before keys can slide into it.
     item.motion.is_cause = kind != Kind::Plain;
     item.label(label)
@@ -136,12 +149,11 @@ fn words(grid: &Grid, area: Area, titles: &[String], notes: &[String], tone: Ton
     let at = point(area.x + indent, area.center().y);
     let title = font::first_that_fits(titles, size, Face::Bold, room);
     let title = text(at.offset(0.0, if is_tall { -9.0 } else { 0.0 }), title).size(size).bold().tone(tone);
-    let (note_at, room) = match is_tall {
-        true => (at.offset(0.0, 9.0), room),
-        false => (
-            at.offset(title.width() + 2.0, 0.0),
-            if grid.title_width > 120.0 { room - title.width() - 2.0 } else { 0.0 },
-        ),
+    let (note_at, room) = if is_tall {
+        (at.offset(0.0, 9.0), room)
+    } else {
+        let room_beside = if grid.title_width > 120.0 { room - title.width() - 2.0 } else { 0.0 };
+        (at.offset(title.width() + 2.0, 0.0), room_beside)
     };
     let note = notes.iter().find(|note| font::width(note, 12.0, Face::Sans) <= room).map_or("", String::as_str);
     [title, text(note_at, note).size(12.0).tone(if tone == Tone::Ink { Tone::Dim } else { tone })]

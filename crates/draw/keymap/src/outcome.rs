@@ -1,6 +1,6 @@
 //! Where every key is and was. Nothing here depends on the size of the picture.
 
-use crate::map::{Baseline, Key, KeyMap};
+use crate::map::{Baseline, Key, KeyMap, Mapping};
 
 /// The partitions of one key; `None` where it has no fixed one.
 #[derive(Clone, Copy, Debug)]
@@ -61,6 +61,11 @@ impl<'a> Outcome<'a> {
         })
     }
 
+    /// The baseline's mapping, or `None` if there is no change or comparison to show.
+    pub fn changed_from(&self) -> Option<Mapping> {
+        if self.change == Change::None { None } else { self.map.before() }
+    }
+
     /// Whether another library has been made to agree with Java.
     pub fn is_repair(&self) -> bool {
         self.change == Change::Client && self.map.mapping.client.id != "java" && self.like_java() == self.keys.len()
@@ -68,7 +73,7 @@ impl<'a> Outcome<'a> {
 
     /// How many keys are in the partition that Java's default partitioner picks.
     pub fn like_java(&self) -> usize {
-        let java = crate::Mapping { client: crate::Mapping::default().client, ..self.map.mapping };
+        let java = Mapping { client: Mapping::default().client, ..self.map.mapping };
         self.keys.iter().filter(|placed| placed.now == java.partition(placed.key)).count()
     }
 }

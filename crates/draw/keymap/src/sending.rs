@@ -104,7 +104,10 @@ impl Bands {
             let name = words(self.producer, key.shown()).size(12.0).dim().fit(column.chip_width);
             picture.add(Item::new(format!("sent:{}", key.text)).with(name).cause());
         }
-        let Some(partition) = placed.now.filter(|_| station == Station::Partition) else { return };
+        if station != Station::Partition {
+            return;
+        }
+        let Some(partition) = placed.now else { return };
         let remainder =
             words(self.hash, if column.is_named { format!("= {partition}") } else { partition.to_string() });
         picture.add(Item::new(format!("remainder:{}", key.text)).with(remainder.bold().tone(tone)).cause());

@@ -88,7 +88,8 @@ impl KeyMap {
             }
             Action::Select(id) => {
                 let key = ItemId::key_in(id);
-                self.selected = key.filter(|_| self.selected.as_deref() != key).map(str::to_owned);
+                let was_selected = self.selected.as_deref() == key;
+                self.selected = if was_selected { None } else { key.map(str::to_owned) };
             }
             Action::Focus(_) | Action::Run(_) | Action::SeekAlong(..) => {}
             Action::Show(..) | Action::Skip(_) | Action::Reset | Action::Refuse(_) => {}

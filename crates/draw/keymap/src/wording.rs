@@ -76,8 +76,12 @@ impl Headline {
 fn subline(outcome: &Outcome<'_>) -> Vec<String> {
     let now = &outcome.map.mapping;
     let client = client(&outcome.map.mapping);
-    let Some(before) = outcome.map.before().filter(|_| outcome.change != Change::None) else {
-        return match hash(now).filter(|_| outcome.undecided < outcome.keys.len()) {
+
+    // If nothing changed, the line says how the client places keys.
+    let Some(before) = outcome.changed_from() else {
+        let has_hashed_keys = outcome.undecided < outcome.keys.len();
+        let function = if has_hashed_keys { hash(now) } else { None };
+        return match function {
             Some(function) => vec![
                 tr!("{client} hashes each key with {function} and takes the remainder."),
                 tr!("{client} hashes each key with {function}."),
@@ -86,6 +90,8 @@ fn subline(outcome: &Outcome<'_>) -> Vec<String> {
             None => vec![tr!("The producer uses {client}."), client],
         };
     };
+
+    // Otherwise it names what differs. The wordings that explain only the outlines are the fallback for little room.
     let old_setup = difference(&before, now);
     let new_setup = difference(now, &before);
     // Translators: A setup is a client library, a count or an encoding: "Java", "3 partitions" or "int32 keys".
@@ -120,9 +126,10 @@ fn subline(outcome: &Outcome<'_>) -> Vec<String> {
 
 fn resized(before: u32, now: u32) -> Vec<String> {
     let change = trn!(now, "From {before} to {now} partition.", "From {before} to {now} partitions.");
-    let (long, short) = match now > before {
-        true => (tr!("Old records stay where they were."), tr!("Old records stay.")),
-        false => (tr!("Kafka cannot remove partitions, so this needs a new topic."), tr!("This needs a new topic.")),
+    let (long, short) = if now > before {
+        (tr!("Old records stay where they were."), tr!("Old records stay."))
+    } else {
+        (tr!("Kafka cannot remove partitions, so this needs a new topic."), tr!("This needs a new topic."))
     };
     vec![format!("{change} {long}"), format!("{change} {short}"), change]
 }
@@ -168,12 +175,15 @@ fn setup_sentence(outcome: &Outcome<'_>) -> String {
 
 /// Says which keys changed their partition, or else where the selected key goes.
 fn result_sentence(outcome: &Outcome<'_>) -> String {
+    // If no key has a fixed partition, there is nothing to compare.
     match Claim::of(outcome) {
         Claim::UnknownPartitions => return tr!("The partitions are unknown.").to_owned(),
         Claim::NotByKey => return tr!("The key does not pick the partition.").to_owned(),
         _ => {}
     }
-    let Some(before) = outcome.map.before().filter(|_| outcome.change != Change::None) else {
+
+    // If nothing changed, the selected key serves as an example.
+    let Some(before) = outcome.changed_from() else {
         let placed = &outcome.keys[outcome.selected];
         let key = placed.key.shown();
         return match placed.now {
@@ -181,6 +191,8 @@ fn result_sentence(outcome: &Outcome<'_>) -> String {
             None => tr!("The key {key} goes to no fixed partition."),
         };
     };
+
+    // Otherwise the sentence counts and names the keys whose partition differs.
     let old_setup = difference(&before, &outcome.map.mapping);
     let names = key_list(outcome, true);
     let keys = outcome.keys.len();
@@ -206,11 +218,15 @@ pub fn add_facts(picture: &mut Picture, outcome: &Outcome<'_>) {
     let _english = Language::ENGLISH.enter();
     let map = outcome.map;
     let total = outcome.keys.len();
+
+    // Describe the current mapping and the baseline. Without a baseline, both are the same.
     for (prefix, mapping) in [("", map.mapping), ("before_", map.before().unwrap_or(map.mapping))] {
         picture.fact(format!("{prefix}client"), client(&mapping));
         picture.fact(format!("{prefix}hash"), hash(&mapping).unwrap_or("none"));
         picture.fact(format!("{prefix}partitions"), mapping.partitions);
     }
+
+    // Describe the change and how many keys it affects.
     let counts = [
         ("keys", total),
         ("moved", outcome.moved),
@@ -228,12 +244,15 @@ pub fn add_facts(picture: &mut Picture, outcome: &Outcome<'_>) {
         Change::Comparison => "comparison",
     };
     picture.fact("change", change);
+
     // A simulation has added the claim that it shows.
     if !picture.facts.contains_key("outcome.claim") {
         let Statement { id, values } = Claim::of(outcome).statement();
         picture.fact("outcome.claim", id);
         values.iter().for_each(|(field, value)| picture.fact(format!("outcome.{field}"), value));
     }
+
+    // Name the keys, the topic and the producer.
     picture.fact("moved_keys", key_list(outcome, true));
     picture.fact("stayed_keys", key_list(outcome, false));
     let number_of = |partition: Option<u32>| partition.map_or("none".to_owned(), |partition| partition.to_string());
@@ -246,6 +265,8 @@ pub fn add_facts(picture: &mut Picture, outcome: &Outcome<'_>) {
         picture.fact("producer", &producer.label);
         picture.fact("known_partitions", producer.known_partitions.unwrap_or(map.mapping.partitions));
     }
+
+    // Give the current and the previous partition of the first keys.
     for placed in outcome.keys.iter().take(FACTS_MAX) {
         for (prefix, partition) in [("at", placed.now), ("was", placed.before)] {
             picture.fact(format!("{prefix}.{}", placed.key.text), number_of(partition));
