@@ -7,8 +7,8 @@
 //!
 //! Layer: `chart`, the memory in use, the blocked calls and the application's backlog over time.
 //!
-//! Names: `thread`, `in`, `pool`, `out`, `chart`, `broker:N` and `partition:T-N`. `stuck` is the partitions whose leader
-//! can't be reached while others can, and `healthy` is those others.
+//! Names: `thread`, `in`, `pool`, `out`, `chart`, `broker:N` and `partition:T-N`. `stuck` is the partitions whose
+//! leader can't be reached while others can, and `healthy` is those others.
 //!
 //! Facts: `state` (`absent`, `stopped`, `idle`, `flowing`, `throttled`, `blocked` or `refusing`), `size`, `capacity`,
 //! `used`, `stuck` and `healthy` (in batches, or messages for librdkafka), `partitions`, `in` and `out` (records in the
@@ -94,9 +94,11 @@ fn compared(input: &Input<'_>, models: &[Model<'_>]) -> Picture {
         let largest =
             models.iter().filter(|other| other.is_queue() == model.is_queue()).map(Model::limit).max().unwrap_or(0);
         layout.tank.width = (layout.tank.width * model.limit().max(1) as f32 / largest.max(1) as f32).max(140.0);
+
+        // The title line holds the run's name and its outcome. The last run's line also holds the details control.
         let mut line = layout.title.unwrap_or_default();
         let is_last = model.side + 1 == shown;
-        if let Some(details) = header::details(input, LAYERS).filter(|_| is_last) {
+        if is_last && let Some(details) = header::details(input, LAYERS) {
             logs::place_right(&mut picture, &mut line, 300.0, details);
         }
         let title = title(model, models, line, if is_last { models.len() - shown } else { 0 });
@@ -107,6 +109,7 @@ fn compared(input: &Input<'_>, models: &[Model<'_>]) -> Picture {
         if model.side == 0 {
             header::add_facts(&mut picture, &outcome);
         }
+
         draw_run(&mut picture, model, &layout);
     }
     picture

@@ -65,6 +65,7 @@ fn beats(trace: &Trace<'_>) -> Vec<Beat> {
     let mut known: BTreeMap<(&str, &str), u32> = BTreeMap::new();
     let mut last_record = None;
     for event in trace.events {
+        // Changes that can move keys get a slow beat and a key moment. Records get a short beat.
         let slide = Beat::at(event, SLIDE_MILLIS);
         match &event.kind {
             EventKind::PartitionsCreated { topic, before, after } => {
@@ -90,6 +91,7 @@ fn beats(trace: &Trace<'_>) -> Vec<Beat> {
                 _ => {}
             },
             EventKind::MetadataRefreshed { client: NodeId::Producer { name }, topics, .. } => {
+                // A refresh gets a beat only if it changes a partition count that the producer already knew.
                 let changed = topics.iter().filter(|(topic, count)| {
                     known.insert((name, topic), *count).is_some_and(|before| before != *count)
                 });
@@ -104,6 +106,7 @@ fn beats(trace: &Trace<'_>) -> Vec<Beat> {
                 }
             }
             EventKind::RecordPartitioned { record, partition, .. } => {
+                // Only the first few records of a key in a partition add a dot, so later records get no beat.
                 let place = (record.key_text.as_deref().unwrap_or_default(), partition.partition);
                 let count = records.get(&place).copied().or((records.len() < PLACES_MAX).then_some(0));
                 if let Some(count) = count.filter(|count| *count < RECORDS_PER_PLACE_MAX) {
@@ -175,10 +178,13 @@ impl Overlay for RunOverlay<'_> {
     }
 
     fn draw_wait(&self, picture: &mut Picture, line: Area) -> Area {
+        if !self.input.shows_future {
+            return line;
+        }
         let run = self.input.run();
         let producer = run.snapshot.producers.iter().rfind(|producer| &*producer.name == self.source.name);
         let wait = producer.and_then(|it| crate::topic::metadata_refresh(run, it, &Topic::new(run, self.source.topic)));
-        let Some(wait) = wait.filter(|_| self.input.shows_future) else { return line };
+        let Some(wait) = wait else { return line };
         let (area, rest) = line.split_right((line.width * 0.36).clamp(130.0, 320.0), gap::LARGE);
         wait.draw(picture, self.input, area.inset(0.0, -3.0));
         rest
@@ -226,16 +232,21 @@ fn key_map(input: &Input<'_>, source: &Source<'_>, sources: &[Source<'_>]) -> Ke
 }
 
 fn draw(input: &Input<'_>) -> Picture {
+    // Without a producer that sends keys, the view shows a notice instead.
     let sources = Source::all(input.run().scenario, input.run().snapshot, input.run().past);
     let Some(source) = source::focused(&sources, input.subject.focus.as_deref()) else { return notice(input, None) };
     let map = key_map(input, source, &sources);
     if map.keys.is_empty() {
         return notice(input, Some(source));
     }
+
+    // The key map draws the picture, and the run adds its findings and its menus.
     let overlay = RunOverlay { input, source, is_comparing: map.baseline.is_some(), shown: OnceCell::new() };
     let mut picture = map.draw_with(input.size, &overlay);
     picture.fact("has_grown", if source.grown.is_some() { "yes" } else { "no" });
     add_menus(&mut picture, input, source, &sources);
+
+    // Point the stepper at this topic's setting. Without such a setting, it can only add a partition by command.
     for control in &mut picture.controls {
         let ControlKind::Stepper { less, more, .. } = &mut control.kind else { continue };
         let Some(setting) = count_setting(input, source) else {
@@ -272,13 +283,19 @@ fn baseline(input: &Input<'_>, source: &Source<'_>, sources: &[Source<'_>]) -> O
     let same = |others: Vec<Source<'_>>| {
         others.iter().find(|other| other.name == source.name && other.topic == source.topic).map(|other| other.mapping)
     };
+
+    // A second run is compared by the same producer and topic.
     if let Some(mapping) = input.runs.get(1).and_then(|run| same(Source::all(run.scenario, run.snapshot, run.past))) {
         return Some(Baseline::Beside(mapping, None));
     }
+
+    // The topic's growth counts unless the producer was replaced after it.
     let is_newer = |grown: &(u64, u32)| source.replaced.is_none_or(|(replaced, _)| replaced < grown.0);
     if let Some((_, partitions)) = source.grown.filter(is_newer) {
         return Some(Baseline::Earlier(Mapping { partitions, ..source.mapping }));
     }
+
+    // Among the other producers of the topic, prefer one whose client places keys by a different rule.
     let peers = sources.iter().filter(|other| other.topic == source.topic && other.has_keys);
     // A setting that gives both the same library ends their disagreement, which is then the news.
     let before = input.baseline.map(|it| Source::all(&it.scenario, &it.snapshot, &[])).unwrap_or_default();
@@ -290,6 +307,8 @@ fn baseline(input: &Input<'_>, source: &Source<'_>, sources: &[Source<'_>]) -> O
         let mapping = Mapping { client: peer.mapping.client, ..source.mapping };
         return Some(Baseline::Beside(mapping, Some(peer.producer(input.subject))));
     }
+
+    // The last candidates are the replaced client and the previous run.
     let earlier = match source.replaced {
         Some((_, client)) => Some(Mapping { client, ..source.mapping }),
         None => same(before),
@@ -302,13 +321,19 @@ fn baseline(input: &Input<'_>, source: &Source<'_>, sources: &[Source<'_>]) -> O
 
 /// The partition count that the run before the last change of a setting started with.
 fn declared(input: &Input<'_>, source: &Source<'_>) -> Option<u32> {
-    source::declared_partitions(&input.baseline.filter(|_| source.replaced.is_none())?.scenario, source.topic)
+    if source.replaced.is_some() {
+        return None;
+    }
+    source::declared_partitions(&input.baseline?.scenario, source.topic)
 }
 
 /// The command that adds one partition.
 fn growth(input: &Input<'_>, source: &Source<'_>) -> Option<Action> {
+    if source.mapping.partitions >= engine::limits::PARTITIONS_MAX {
+        return None;
+    }
     let offers = Offers::of(input, |state| actions::topic(state, source.topic));
-    offers.action(Verb::AddPartition).filter(|_| source.mapping.partitions < engine::limits::PARTITIONS_MAX)
+    offers.action(Verb::AddPartition)
 }
 
 /// Lets the producer's and the topic's name switch the focus, and the topic's name add a partition.
@@ -339,6 +364,7 @@ fn add_menus(picture: &mut Picture, input: &Input<'_>, source: &Source<'_>, sour
 
 /// Says what is missing, and offers a producer with keys.
 fn notice(input: &Input<'_>, source: Option<&Source<'_>>) -> Picture {
+    // The heading names what is missing: keys, a producer or a topic.
     let snapshot = input.run().snapshot;
     let first = snapshot.user_topics().next().map(|topic| &*topic.name);
     let existing = source.map(|source| source.topic).or(first);
@@ -348,13 +374,17 @@ fn notice(input: &Input<'_>, source: Option<&Source<'_>>) -> Picture {
         None if existing.is_some() => tr!("No producer sends keys").to_owned(),
         None => tr!("There is no topic yet").to_owned(),
     };
+
+    // The offer creates the topic if needed. It gives the focused producer a keyed workload, or adds a new producer.
     let create = existing.is_none().then(|| actions::new_topic(snapshot, &topic, 3));
     let keys = (1..=6).map(|number| format!("user-{number}")).collect();
     let every = Some(engine::Duration::from_millis(500));
     let workload = Some(Workload { topic, keys, every, value: Some("login".to_owned()), ..Workload::default() });
-    let send = match source.filter(|_| input.subject.focus.is_some()) {
-        Some(source) => Command::SetWorkload { producer: source.name.to_owned(), workload },
-        None => Command::Producer(ProducerSpec {
+    let send = match source {
+        Some(source) if input.subject.focus.is_some() => {
+            Command::SetWorkload { producer: source.name.to_owned(), workload }
+        }
+        _ => Command::Producer(ProducerSpec {
             name: "keyed-producer".to_owned(),
             client: "java".to_owned(),
             configs: BTreeMap::new(),

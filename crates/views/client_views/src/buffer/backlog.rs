@@ -14,7 +14,10 @@ pub fn at(model: &Model<'_>, time: Time, level: &Level) -> u64 {
         _ => level.sent,
     };
     let can_lag = level.was_full && !matches!(model.state, State::Stopped(_));
-    due_before(model, time).filter(|_| can_lag).map_or(0, |due| due.saturating_sub(handled()))
+    if !can_lag {
+        return 0;
+    }
+    due_before(model, time).map_or(0, |due| due.saturating_sub(handled()))
 }
 
 pub fn now(model: &Model<'_>) -> u64 {
@@ -23,7 +26,10 @@ pub fn now(model: &Model<'_>) -> u64 {
 
 fn due_before(model: &Model<'_>, time: Time) -> Option<u64> {
     let (started, workload) = model.run.starts.first_workload(model.name, model.run.snapshot.moment)?;
-    let every = workload.every.filter(|_| workload.records_per_transaction.is_none())?;
+    if workload.records_per_transaction.is_some() {
+        return None;
+    }
+    let every = workload.every?;
     let first = started + workload.start.unwrap_or_default();
     let bursts = time.0.saturating_sub(first.0).div_ceil(every.0.max(1));
     let one_pass = Some(workload.keys.len() as u64).filter(|keys| *keys > 0);

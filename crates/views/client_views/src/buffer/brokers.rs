@@ -56,6 +56,8 @@ impl Broker<'_> {
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let (Some(area), snapshot) = (layout.brokers, model.run.snapshot) else { return };
+
+    // Collect each broker's state as this producer experiences it.
     let broker = |state: &BrokerSnapshot| Broker {
         id: state.id,
         outage: partitions::outage(snapshot, model.name, state.id),
@@ -64,6 +66,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
         partitions: model.partitions.iter().filter(|partition| partition.broker == Some(state.id)).collect(),
     };
     let mut brokers: Vec<Broker<'_>> = snapshot.brokers.iter().map(broker).collect();
+
+    // If the cards do not all fit, prefer brokers with an outage, then leaders. The last slot counts the others.
     let (length, least) = if layout.is_wide { (area.height, HEIGHT_MIN) } else { (area.width, WIDTH_MIN) };
     let slots = brokers.len().min(((length + GAP) / (least + GAP)) as usize);
     let slot = |index| if layout.is_wide { area.row(index, slots, GAP) } else { area.column(index, slots, gap::SMALL) };
@@ -76,11 +80,14 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
         picture.add(shapes::omitted(&model.id("more-brokers"), last.inset(4.0, 0.0), &[(hidden, "broker")]));
     }
     let area = |index| Area { height: slot(index).height.min(92.0), ..slot(index) };
+
     // The branches share a trunk, which the working ones paint over the broken ones.
-    let mut branches: Vec<_> = brokers.iter().enumerate().filter(|_| layout.is_wide).collect();
-    branches.order_by_key(|(_, broker)| broker.outage.is_none());
-    for (index, broker) in branches {
-        branch(picture, model, broker, area(index), layout.thread.y + PIPE_Y);
+    if layout.is_wide {
+        let mut branches: Vec<_> = brokers.iter().enumerate().collect();
+        branches.order_by_key(|(_, broker)| broker.outage.is_none());
+        for (index, broker) in branches {
+            branch(picture, model, broker, area(index), layout.thread.y + PIPE_Y);
+        }
     }
     brokers.iter().enumerate().for_each(|(index, broker)| card(picture, model, broker, area(index)));
 }
@@ -108,11 +115,15 @@ fn branch(picture: &mut Picture, model: &Model<'_>, broker: &Broker<'_>, card: A
 fn card(picture: &mut Picture, model: &Model<'_>, broker: &Broker<'_>, area: Area) {
     let id = model.id(&ItemId::Broker(broker.id).to_string());
     let is_large = area.height >= HEIGHT_MIN;
+
+    // The card's color shows whether the broker is unreachable, slow or healthy.
     let (body, tone) = match broker.outage {
         Some(_) => (marks::tinted_card(area, Tone::Bad).stroke(Tone::Bad, 1.0).dash(Dash::Dashed), Tone::Bad),
         None if broker.is_slow || broker.is_stalled => (marks::tinted_card(area, Tone::Warn), Tone::Warn),
         None => (marks::card(area), Tone::Ink),
     };
+
+    // The first line holds the title. The screen reader's label also lists the partitions that the broker leads.
     let inner = if is_large { area.inset(10.0, ((area.height - 52.0) / 2.0).max(4.0)) } else { area.inset(4.0, 3.0) };
     let (line, rest) = inner.split_top(if is_large { 20.0 } else { 18.0 }, if is_large { 3.0 } else { 0.0 });
     let titles = broker.titles(model);
@@ -123,6 +134,8 @@ fn card(picture: &mut Picture, model: &Model<'_>, broker: &Broker<'_>, area: Are
     let offers = broker.offers(model);
     let item = Item::new(&id).with(body).with(Font::bold(size).text(line.at(0.0, 0.5), title).tone(tone));
     picture.add(offers.attach(item.named(&id, tone).label(label)));
+
+    // The second line holds the button that stops or restores the broker, and the partitions in the remaining room.
     let verbs: &[Verb] = match broker.outage {
         Some(Outage::Paused | Outage::CutOff) => &[Verb::Unfreeze, Verb::Reconnect],
         _ => &[Verb::Kill, Verb::Start],

@@ -27,9 +27,12 @@ pub fn split(model: &Model<'_>, tank: Area) -> (Option<Area>, Area) {
 }
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, line: Area) {
-    match model.stuck_words().filter(|_| model.level.stuck > 0.0) {
-        Some(whose) => stuck(picture, model, line, &whose),
-        None => batch(model, line).into_iter().for_each(|item| picture.add(item)),
+    if model.level.stuck > 0.0
+        && let Some(whose) = model.stuck_words()
+    {
+        stuck(picture, model, line, &whose);
+    } else if let Some(item) = batch(model, line) {
+        picture.add(item);
     }
 }
 

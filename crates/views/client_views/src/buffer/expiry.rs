@@ -19,8 +19,11 @@ pub fn below(model: &Model<'_>, cells: Area) -> Area {
 
 /// Draws it at the top of the tank, and returns what is left of that.
 pub fn draw(picture: &mut Picture, model: &Model<'_>, tank: Area) -> Area {
+    if tank.height < HEIGHT {
+        return tank;
+    }
     let id = model.id("delivery");
-    let Some(countdown) = countdown(model, &id).filter(|_| tank.height >= HEIGHT) else { return tank };
+    let Some(countdown) = countdown(model, &id) else { return tank };
     let (row, rest) = tank.inset(2.0, 0.0).split_top(HEIGHT, gap::TIGHT);
     let width = if model.input.subject.may_adjust("commands") { 340.0 } else { 280.0 };
     let plate = Area::around(row.center(), row.width.min(width), HEIGHT);
@@ -37,8 +40,8 @@ fn countdown<'a>(model: &Model<'_>, id: &'a str) -> Option<Countdown<'a>> {
     let now = model.input.now;
     let timeout = timeout(model)?;
     let has_expired = |level: &Level| level.error.as_deref().is_some_and(is_expiry);
-    let ahead = model.history.iter().filter(|(time, _)| *time > now && time.0 <= now.0.saturating_add(timeout));
-    let seen = ahead.filter(|_| !has_expired(&model.level)).find(|(_, level)| has_expired(level));
+    let mut ahead = model.history.iter().filter(|(time, _)| *time > now && time.0 <= now.0.saturating_add(timeout));
+    let seen = if has_expired(&model.level) { None } else { ahead.find(|(_, level)| has_expired(level)) };
     let (until, what): (Time, &[&str]) = match seen {
         Some((time, _)) => (*time, &["The oldest records expire", "Records expire", "Expiry"]),
         None => (Time(oldest(model)?.0.saturating_add(timeout)), &["Records may expire", "May expire"]),

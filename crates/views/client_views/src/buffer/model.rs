@@ -59,11 +59,14 @@ fn accepted(sent: u64, failed: u64, error: Option<&KafkaError>) -> u64 {
 impl<'a> Model<'a> {
     /// `None` if the run has no producer.
     pub fn new(input: &'a Input<'a>, side: usize) -> Option<Model<'a>> {
+        // Choose the producer at the end of the look-ahead, because it may not have started yet.
         let run = &input.runs[side];
         let focused =
             run.last.producers.iter().find(|producer| Some(&*producer.name) == input.subject.focus.as_deref());
         let last = focused.or(run.last.producers.first())?;
         let present = run.snapshot.producer(&last.name);
+
+        // The current level builds on the producer's latest sample.
         let history: Vec<_> =
             run.samples.iter().filter_map(|sample| Some((sample.time, sample.level(&last.name)?))).collect();
         let before = history.iter().rev().find(|(time, _)| *time <= input.now).map(|(_, level)| *level);
@@ -81,6 +84,8 @@ impl<'a> Model<'a> {
             is_stalled: false,
             failures: run.audit.failed_sends().into_iter().find(|failed| failed.producer == last.name),
         };
+
+        // A producer that has not started stays absent and has no rates.
         if present.is_some() {
             model.measure();
         }
@@ -91,6 +96,8 @@ impl<'a> Model<'a> {
     fn measure(&mut self) {
         let now = self.input.now;
         let level = &self.level;
+
+        // The rates compare the current level with the newest sample that is at least a second old.
         let blank = Level::default();
         let earlier = self.history.iter().rev().find(|(time, _)| now.0 >= time.0 + RATE_WINDOW);
         let (span, before) = earlier.map_or((now.0.max(1), &blank), |(time, level)| (now.0 - time.0, *level));
@@ -99,6 +106,8 @@ impl<'a> Model<'a> {
         let taken = accepted(sent, failed, level.error.as_deref());
         let acknowledged = level.acknowledged.saturating_sub(before.acknowledged);
         self.rates = (per_second(taken, span), per_second(acknowledged, span));
+
+        // The first state that applies wins, so a stopped or blocked producer never counts as flowing.
         let waited = level.waited.saturating_sub(before.waited);
         let call = self.producer.calls.first();
         let is_waiting = call.is_some_and(|call| call.reason == WaitReason::Buffer);
@@ -111,6 +120,7 @@ impl<'a> Model<'a> {
             _ if sent > 0 => State::Flowing,
             _ => State::Idle,
         };
+
         // A pool that stays full takes in what it lets out. It does so in bursts, which would make the number jitter.
         let stays_full = before.was_full && before.used > 0.9;
         if matches!(self.state, State::Throttled(_)) && stays_full && failed == 0 && level.stuck == 0.0 {
@@ -122,6 +132,8 @@ impl<'a> Model<'a> {
         if self.state == State::Flowing && keeps_up && failed == 0 && level.unreachable == 0 {
             self.rates.1 = self.rates.0;
         }
+
+        // The producer is stalled if it had batches in flight at both times and nothing was acknowledged in between.
         let is_running = self.producer.process == ClientProcess::Running;
         self.is_stalled =
             is_running && level.is_in_flight && before.is_in_flight && level.acknowledged == before.acknowledged;
@@ -211,15 +223,16 @@ impl<'a> Model<'a> {
 
     /// How many of that unit it holds.
     pub fn used(&self) -> u64 {
-        let queued = self.producer.buffer.messages.filter(|_| self.state != State::Absent);
+        let queued = if self.state == State::Absent { None } else { self.producer.buffer.messages };
         queued.map_or_else(|| self.partitions.iter().map(|partition| partition.held).sum(), |(_, queued)| queued)
     }
 
     /// Its limit: "32 MiB", or "100,000 messages".
     pub fn size(&self) -> String {
-        match self.is_queue() {
-            true => units::count(self.capacity(), self.unit()),
-            false => units::memory(self.producer.buffer.total_bytes),
+        if self.is_queue() {
+            units::count(self.capacity(), self.unit())
+        } else {
+            units::memory(self.producer.buffer.total_bytes)
         }
     }
 

@@ -36,13 +36,21 @@ type Cause<'a> = Context<&'a Model<'a>>;
 pub fn of<'a>(model: &'a Model<'a>) -> Claim<'a> {
     let records = model.given_up();
     let cause = Context(model);
-    if let Some(last) = model.failures.as_ref().map(|failed| &failed.last_error).filter(|_| records > 0) {
+
+    // Records that the application has given up on matter more than the producer's current state.
+    if records > 0
+        && let Some(failed) = &model.failures
+    {
+        let last = &failed.last_error;
         // Say "dropped" only for records that the producer refused. An expired record may still be in the log.
-        return match is_refusal(last) {
-            true => Claim::Dropped { records, error: error_name(last), is_queue: model.is_queue() },
-            false => Claim::Failed { records, error: error_name(last), has_expired: is_expiry(last) },
+        return if is_refusal(last) {
+            Claim::Dropped { records, error: error_name(last), is_queue: model.is_queue() }
+        } else {
+            Claim::Failed { records, error: error_name(last), has_expired: is_expiry(last) }
         };
     }
+
+    // Otherwise the first claim that applies wins.
     match (model.state, model.level.error.as_deref()) {
         (State::Stopped(ClientProcess::Crashed), _) => Claim::Crashed,
         (State::Stopped(ClientProcess::Frozen), _) => Claim::Frozen,

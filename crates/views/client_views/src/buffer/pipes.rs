@@ -45,12 +45,15 @@ pub fn with_menu(item: Item, labels: [&str; 2], actions: Option<[Option<Action>;
 
 fn inlet(model: &Model<'_>) -> Pipe {
     // The stepper sets the rate that the run starts with, so it gives way once a card has set another.
-    let latest =
-        model.run.starts.last_workload(model.name, model.run.snapshot.moment).filter(|_| model.open_card().is_some());
-    let rate = model
-        .workload()
-        .filter(|first| latest.is_none_or(|it| (it.rate, it.every) == (first.rate, first.every)))
-        .and_then(|it| it.rate.map(u64::from).or_else(|| Some((1_000_000 / it.every?.0.max(1)).max(1))));
+    let has_card = model.open_card().is_some();
+    let latest = if has_card { model.run.starts.last_workload(model.name, model.run.snapshot.moment) } else { None };
+    let unchanged =
+        model.workload().filter(|first| latest.is_none_or(|it| (it.rate, it.every) == (first.rate, first.every)));
+
+    // A workload has either a rate or an interval, which is converted to sends per second.
+    let rate =
+        unchanged.and_then(|it| it.rate.map(u64::from).or_else(|| Some((1_000_000 / it.every?.0.max(1)).max(1))));
+
     Pipe {
         name: ("in", "In"),
         tone: Tone::Accent,
@@ -69,14 +72,19 @@ fn inlet(model: &Model<'_>) -> Pipe {
 }
 
 fn outlet(model: &Model<'_>) -> Pipe {
-    let is_cut = !model.partitions.is_empty() && model.partitions.iter().all(|partition| !partition.is_reachable);
     let time = model.run.scenario.cluster.batch_time.map_or(0, |time| time.0);
-    let actions = model.scaling("batch_time", if time == 0 { FIRST_BATCH_TIME / 2 } else { time }, BATCH_TIMES, " us");
+    let has_card = model.open_card().is_some();
+
     // As at the inlet, the stepper gives way once a card has set another value.
-    let latest = model.run.starts.batch_time(model.run.snapshot.moment).filter(|_| model.open_card().is_some());
-    let actions = actions.filter(|_| latest.is_none_or(|latest| latest.0 == time));
+    let latest = model.run.starts.batch_time(model.run.snapshot.moment);
+    let is_overridden = latest.is_some_and(|latest| latest.0 != time);
     // A first limit is easier to type as a rate than to reach in steps.
-    let actions = actions.filter(|_| time > 0 || model.open_card().is_none());
+    let prefers_card = has_card && (is_overridden || time == 0);
+    let scaled_time = if time == 0 { FIRST_BATCH_TIME / 2 } else { time };
+    let actions = if prefers_card { None } else { model.scaling("batch_time", scaled_time, BATCH_TIMES, " us") };
+
+    // The valve shows that no leader can be reached, or that the brokers have stopped acknowledging.
+    let is_cut = !model.partitions.is_empty() && model.partitions.iter().all(|partition| !partition.is_reachable);
     let valve = is_cut.then_some((Icon::Cross, Tone::Bad)).or(model.is_stalled.then_some((Icon::Pause, Tone::Warn)));
     Pipe {
         name: ("out", "Out"),
@@ -84,7 +92,7 @@ fn outlet(model: &Model<'_>) -> Pipe {
         rate: model.rates.1,
         total: model.level.acknowledged,
         valve,
-        actions: actions.map(|[less, more]| [less.filter(|_| time > 0), more]),
+        actions: actions.map(|[less, more]| [if time > 0 { less } else { None }, more]),
         labels: ["Make the brokers twice as fast", "Make the brokers half as fast"],
         card_label: "Set a limit",
         setting: ("Broker time per batch", units::short_duration(time), "per batch"),
@@ -97,6 +105,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     for (pipe, area) in [(inlet(model), before), (outlet(model), after)] {
         let id = model.id(pipe.name.0);
         let is_inlet = pipe.name.0 == "in";
+
+        // A pipe runs from left to right in a wide layout, and down the left edge otherwise.
         let (ends, body) = if layout.is_wide {
             let ends = [point(area.x, area.y + PIPE_Y), point(area.right(), area.y + PIPE_Y)];
             (ends, Area::new(area.x, area.y + PIPE_Y - 10.0, area.width, 20.0))
@@ -107,12 +117,18 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
         };
         let label = format!("{}: {} records per second", pipe.name.1, units::grouped(pipe.rate));
         let item = Item::new(&id).with(Part::rect(body, 0.0).fill(pipe.tone.shade(Shade::Tint)));
+
+        // The controls are placed first, and the words get the remaining room.
         let area = stepper(picture, &pipe, &id, area, layout.is_wide);
-        picture.controls.extend(card_button(model, &pipe, area).filter(|_| layout.is_wide));
+        if layout.is_wide {
+            picture.controls.extend(card_button(model, &pipe, area));
+        }
         let acknowledged = (!is_inlet).then(|| units::grouped(pipe.total));
         let words = if layout.is_wide { above(&pipe, area, acknowledged) } else { beside(&pipe, area, acknowledged) };
         let item = item.with_all(words).named(&id, pipe.tone).label(label);
         picture.add(with_menu(item, pipe.labels, pipe.actions.clone()));
+
+        // The dots lie on the pipe, and the valve covers them.
         dots(picture, model, &pipe, ends);
         if let Some((icon, tone)) = pipe.valve {
             let at = ends[0].toward(ends[1], if is_inlet && layout.is_wide { 0.8 } else { 0.5 });
@@ -125,7 +141,10 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
 
 /// Leads to the producer's card, where rates are typed. It takes the place of a missing stepper.
 fn card_button(model: &Model<'_>, pipe: &Pipe, area: Area) -> Option<Control> {
-    let action = model.open_card().filter(|_| pipe.actions.is_none())?;
+    if pipe.actions.is_some() {
+        return None;
+    }
+    let action = model.open_card()?;
     let id = format!("{}/card", model.id(pipe.name.0));
     let thread = model.id("thread");
     let button = Control::new(id, pipe.card_label, ControlKind::button(action));
@@ -138,9 +157,10 @@ fn stepper(picture: &mut Picture, pipe: &Pipe, id: &str, area: Area, is_wide: bo
     let (Some([less, more]), (name, value, unit)) = (pipe.actions.clone(), pipe.setting.clone()) else { return area };
     let control = Control::new(id, name, ControlKind::Stepper { value, less, more });
     let width = control.natural_width().max(122.0);
-    let (place, mut rest) = match is_wide {
-        true => (Area::around(point(area.center().x, area.y + PIPE_Y + 34.0), width, 28.0), area),
-        false => area.inset(0.0, 1.0).split_right(width, gap::SMALL),
+    let (place, mut rest) = if is_wide {
+        (Area::around(point(area.center().x, area.y + PIPE_Y + 34.0), width, 28.0), area)
+    } else {
+        area.inset(0.0, 1.0).split_right(width, gap::SMALL)
     };
     picture.controls.push(control.at(place));
     let unit = if is_wide {
@@ -182,14 +202,21 @@ fn beside(pipe: &Pipe, area: Area, acknowledged: Option<String>) -> Vec<Part> {
 
 /// Each dot stands for a fixed number of records, so the dots move as fast as the records and stop when they do.
 fn dots(picture: &mut Picture, model: &Model<'_>, pipe: &Pipe, [start, end]: [Point; 2]) {
+    if pipe.rate == 0 {
+        return;
+    }
     let steps =
         model.history.windows(2).map(|pair| Model::entered(pair[1].1).saturating_sub(Model::entered(pair[0].1)));
     let progress = pipe.total as f64 / steps.max().unwrap_or(0).max(1) as f64;
     let count = ((start.distance(end) / DOT_PITCH) as u64).max(1);
-    let (start, end) = (start.toward(end, 4.0 / start.distance(end)), end.toward(start, 4.0 / start.distance(end)));
-    for place in (0..count).filter(|_| pipe.rate > 0) {
-        let at = start.toward(end, (place as f32 + progress.fract() as f32) / count as f32);
+
+    // Both ends are moved inward, so that the dots stay inside the pipe.
+    let inset = 4.0 / start.distance(end);
+    let entry = start.toward(end, inset);
+    let exit = end.toward(start, inset);
+    for place in 0..count {
+        let at = entry.toward(exit, (place as f32 + progress.fract() as f32) / count as f32);
         let id = model.id(&format!("{}:dot:{}", pipe.name.0, progress as i64 - place as i64));
-        picture.add(Item::new(id).with(Part::circle(at, 3.5).fill(pipe.tone)).enters_from(start).exits_along([end]));
+        picture.add(Item::new(id).with(Part::circle(at, 3.5).fill(pipe.tone)).enters_from(entry).exits_along([exit]));
     }
 }

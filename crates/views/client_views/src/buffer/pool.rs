@@ -63,29 +63,38 @@ impl Grid {
 }
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
+    // The cells share the tank with the description line and the delivery countdown.
     let tank = layout.tank;
     let inner = if layout.is_wide { tank.inset(8.0, 8.0) } else { tank.inset(5.0, 5.0) };
     let (line, cells) = contents::split(model, inner);
     let grid = Grid { area: expiry::below(model, cells), ..Grid::new(model, cells) };
+
+    // Draw the empty tank. Its menu changes `buffer.memory` where that is allowed.
     let id = model.id("pool");
     let walls = tank.inset(1.0, 1.0);
     let edge = if model.is_full() { Tone::Warn } else { Tone::Dim };
     let label = format!("{}: {} in use", noun(model), usage(model));
     let mut item = Item::new(&id).with(Part::rect(walls, 8.0).stroke(edge, 2.5)).named(id, Tone::Ink).label(label);
-    let sizes = (!model.is_queue() && model.capacity() > 0)
-        .then(|| model.scaling("producer.buffer.memory", model.producer.buffer.total_bytes, MEMORY, ""))
-        .flatten();
+    let has_memory_limit = !model.is_queue() && model.capacity() > 0;
+    let total_bytes = model.producer.buffer.total_bytes;
+    let sizes = if has_memory_limit { model.scaling("producer.buffer.memory", total_bytes, MEMORY, "") } else { None };
     item = pipes::with_menu(item, ["Halve buffer.memory", "Double buffer.memory"], sizes.clone());
     picture.add(item.with_all(grid.fill(1.0, Tone::Ink.shade(Shade::Wash))));
+
+    // The stepper is placed first, and the heading gets the remaining room.
     let mut room = layout.header;
     if let Some([less, more]) = sizes {
         let stepper = ControlKind::Stepper { value: model.size(), less, more };
         logs::place_right(picture, &mut room, 130.0, Control::new("memory", "buffer.memory", stepper));
     }
     header(picture, model, layout, room);
+
+    // The grid lines are drawn over the colored bands, which divides the bands into cells.
     bands(picture, model, &grid);
     picture.add(Item::new(model.id("cells")).with_all(grid.lines()));
     former_size(picture, model, grid.area);
+
+    // The description line is left out if the countdown has taken its place.
     let rest = expiry::draw(picture, model, inner);
     if let Some(line) = line.filter(|line| rest.y <= line.y) {
         contents::draw(picture, model, line);
@@ -93,6 +102,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
         let words = Font::SMALL.centered(rest, &["This client's memory is not simulated", "Not simulated"]);
         picture.add(Item::new(model.id("unlimited")).with(words.dim()));
     }
+
+    // Compared runs can have different scales, so only a single run gets a legend.
     if model.side == 0 && model.capacity() > 0 && model.input.runs.len() == 1 {
         let cell = units::count(grid.scale, model.unit());
         picture.explain(Swatch::Filled, Tone::Series(0), format!("{cell}, colored by partition"));
@@ -117,6 +128,8 @@ fn header(picture: &mut Picture, model: &Model<'_>, layout: &Layout, room: Area)
     let name = text(room.at(0.0, 0.5), if room.width < 96.0 && !model.is_queue() { "Pool" } else { noun(model) })
         .size(if layout.is_wide { font_size::TITLE } else { font_size::LARGE })
         .bold();
+
+    // The usage follows the name. It includes the pool's size unless a stepper already shows that.
     let short = format!("{} of {}", units::grouped(model.used()), units::grouped(model.capacity()));
     let has_size = !model.is_queue() && picture.controls.iter().all(|control| control.id != "memory");
     let sized = if has_size { format!("{}, {}", model.size(), usage(model)) } else { usage(model) };
@@ -133,6 +146,8 @@ fn header(picture: &mut Picture, model: &Model<'_>, layout: &Layout, room: Area)
     let detail =
         Font::SMALL.fit(name.at.offset(name.width() + 4.0, 0.5), &wordings, room.width - name.width() - 4.0).dim();
     picture.add(Item::new(model.id("header")).with(name).with(detail));
+
+    // The badge stops at 99%, because a pool that is full says so in a word.
     let percent = match model.capacity() {
         0 => "n/a".to_owned(),
         _ => format!("{}%", (model.level.used * 100.0).min(99.0).round()),

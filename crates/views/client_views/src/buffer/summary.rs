@@ -52,6 +52,8 @@ fn sentence(model: &Model<'_>, title: &str) -> String {
 pub fn describe(picture: &mut Picture, models: &[Model<'_>]) {
     let sentences: Vec<String> = models.iter().map(|model| sentence(model, &title(model, models))).collect();
     picture.summary = sentences.join(" ");
+
+    // Each run has its own facts, which `Model::id` prefixes with the run's number.
     for model in models {
         let mut fact = |name: &str, value: String| picture.fact(model.id(name), value);
         let counts = [
@@ -69,6 +71,8 @@ pub fn describe(picture: &mut Picture, models: &[Model<'_>]) {
             ("down", model.run.snapshot.brokers.iter().filter(|it| it.state == BrokerState::Stopped).count() as u64),
         ];
         counts.into_iter().for_each(|(name, count)| fact(name, units::grouped(count)));
+
+        // The state and the order are reported as fixed words, and the amounts with their units.
         let (state, deadline) = match model.state {
             State::Absent => ("absent", None),
             State::Stopped(_) => ("stopped", None),
@@ -86,6 +90,8 @@ pub fn describe(picture: &mut Picture, models: &[Model<'_>]) {
         fact("unused", format!("{}%", ((1.0 - peak) * 100.0).round() as u32));
         fact("waited", units::duration(model.level.waited));
         fact("error", model.level.error.as_deref().map_or("none", error_name).to_owned());
+
+        // A time becomes a fact only once it applies.
         let times = [
             ("full_at", model.full_at().map(|time| time.0)),
             ("left", deadline.map(|deadline| deadline.0.saturating_sub(model.input.now.0))),

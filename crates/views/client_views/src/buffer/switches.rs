@@ -17,9 +17,14 @@ pub struct Setting(Control, [String; 2]);
 pub fn settings(model: &Model<'_>) -> Vec<Setting> {
     let input = model.input;
     let run = model.run;
+
+    // A timeout gets a menu if the client has that config and the page allows changing it.
     let timeout = |(config, short, values): (&str, &str, [u64; 4])| {
         let setting = format!("producer.{config}");
-        let current = model.millis(config).filter(|_| input.subject.may_adjust(&setting))?;
+        if !input.subject.may_adjust(&setting) {
+            return None;
+        }
+        let current = model.millis(config)?;
         let entry = |seconds: u64| {
             let set = Action::Set(setting.clone(), (seconds * 1_000).to_string());
             Segment::new(units::short_duration(seconds * 1_000_000), set).chosen(current == seconds * 1_000)
@@ -28,6 +33,8 @@ pub fn settings(model: &Model<'_>) -> Vec<Setting> {
         let value = units::short_duration(current.saturating_mul(1_000));
         Some(Setting(Control::new(setting, config, kind), [config, short].map(|name| format!("{name}: {value}"))))
     };
+
+    // The replication factor can go up to the number of brokers. Changing it recreates the topic.
     let replicas = variation::current(run.scenario, REPLICAS).and_then(|current| {
         let current: u32 = current.parse().ok()?;
         let control = switches::count(input, REPLICAS, "Replicas", current, run.last.brokers.len() as u32)?;

@@ -89,6 +89,8 @@ fn card(picture: &mut Picture, model: &Model<'_>, area: Area) {
     let inner = area.inset(8.0, 8.0);
     let tone = model.tone();
     let (status, detail) = status(model);
+
+    // The upper part shows where the records come from, the call as code, and what the call is doing.
     let line = |y: f32, words: &str| text(point(inner.center().x, area.y + y), words).middle();
     let call = model.call();
     let code =
@@ -111,12 +113,16 @@ fn card(picture: &mut Picture, model: &Model<'_>, area: Area) {
         .with(source.fit(inner.width))
         .with(line(112.0, &status).size(size).bold().tone(tone).fit(inner.width));
     picture.add(item.with_all(details));
+
+    // The middle holds a countdown or a button if there is one, and otherwise an icon for the state.
     let (error, rest) = inner.split_bottom(40.0, gap::TIGHT);
     let (config, rest) = rest.split_bottom(18.0, gap::SMALL);
     let room = rest.split_top(152.0, 0.0).1;
     if !remedy(picture, model, Area::around(room.center(), room.width, 44.0)) {
         sign(picture, model, room.center(), room.height / 2.0);
     }
+
+    // The bottom shows the config that limits a blocked call, and the last error.
     if let Some(limit) = limit(model) {
         let words = Font::SMALL.text(config.center(), limit).mono().dim().middle().fit(config.width);
         picture.add(Item::new(model.id("limit")).with(words));
@@ -130,6 +136,7 @@ fn card(picture: &mut Picture, model: &Model<'_>, area: Area) {
 }
 
 fn strip(picture: &mut Picture, model: &Model<'_>, area: Area) {
+    // The icon goes on the left. The name and the timeouts go on the right if there is room.
     let (round, room) = area.inset(6.0, 3.0).split_left(area.height - 22.0, gap::LARGE);
     sign(picture, model, round.center(), round.width / 2.0);
     let (corner, rest) = room.split_right(CORNER, gap::SMALL);
@@ -138,14 +145,21 @@ fn strip(picture: &mut Picture, model: &Model<'_>, area: Area) {
     if is_named {
         picture.add(name_and_timeouts(model, corner));
     }
+
+    // A countdown or a button takes the place of the middle line.
     let middle = Area { width: room.width.min(300.0), ..Area::around(room.at(0.5, 0.52), room.width, 22.0) };
     let has_remedy = remedy(picture, model, middle);
+
+    // The first line is the status, with the application's backlog if that fits.
     let (status, detail) = status(model);
     let (large, small) = if area.height > 70.0 { (18.0, 13.0) } else { (14.0, 12.0) };
     let waiting = Some(backlog::now(model)).filter(|waiting| *waiting > 0).map(units::grouped);
     let longer = waiting.map(|waiting| format!("{status}, {waiting} waiting"));
     let status = longer.filter(|longer| Font::bold(large).width(longer) <= room.width).unwrap_or(status);
-    let last = match (failure(model), limit(model).filter(|_| !is_named)) {
+
+    // The last line is the error, or else the call's time limit unless the corner already shows it.
+    let unshown_limit = if is_named { None } else { limit(model) };
+    let last = match (failure(model), unshown_limit) {
         (Some((name, count, tone)), _) => {
             let wordings = [format!("{name}: {count}"), name.to_owned()];
             Some(Font::bold(small).fit(room.at(0.0, 0.86), &wordings, room.width).tone(tone))
@@ -154,6 +168,7 @@ fn strip(picture: &mut Picture, model: &Model<'_>, area: Area) {
             limit.map(|limit| Font::sans(small).text(room.at(0.0, 0.86), limit).mono().dim().fit(room.width))
         }
     };
+
     let item = Item::new(model.id("status"))
         .with(Font::bold(large).text(room.at(0.0, 0.17), status).tone(model.tone()).fit(room.width))
         .with_all((!has_remedy).then(|| Font::sans(small).text(room.at(0.0, 0.52), detail).dim().fit(room.width)));
@@ -192,7 +207,8 @@ fn remedy(picture: &mut Picture, model: &Model<'_>, area: Area) -> bool {
             // Each call has its own ring, so that a new countdown does not wind the last one back.
             let id = model.id(&call.since.0.to_string());
             let what = format!("{} times out", model.call());
-            // The config gives this deadline, so a prediction may build on it. Only skipping would give the answer away.
+            // The config gives this deadline, so a prediction may build on it. Only skipping would give the answer
+            // away.
             let known = Input { shows_future: true, ..*model.input };
             let controls = picture.controls.len();
             Countdown { id: &id, what: &[&what, "Timeout"], alias: &what, since: call.since, until }

@@ -47,7 +47,8 @@ impl Found<'_> {
     fn add_send(&mut self, source: &Source<'_>, command: &Command) {
         let Command::Send { producer, topic, key: Some(key), key_encoding, partition, .. } = command else { return };
         let encoding = key_encoding.as_deref().and_then(Encoding::from_id).unwrap_or(Encoding::Utf8);
-        if let Some(bytes) = encoding.encode(key).ok().filter(|_| producer == source.name && topic == source.topic) {
+        let is_own = producer == source.name && topic == source.topic;
+        if is_own && let Ok(bytes) = encoding.encode(key) {
             self.add(key, || partition.map_or(Route::Bytes(bytes), |it| Route::Explicit(u32::try_from(it).ok())));
         }
     }
@@ -55,9 +56,12 @@ impl Found<'_> {
 
 /// The keys with the records that any producer has sent with them, and how many more keys there are.
 pub fn keys(source: &Source<'_>, run: &Run<'_>) -> (Vec<Key>, u64) {
+    // The planned keys come first, so that their order does not depend on what has been sent so far.
     let mut found = Found { keys: Vec::new(), places: BTreeMap::new(), styles: run.keys };
     let omitted = source.workload.map_or(0, |workload| found.add_workload(workload));
     run.scenario.script.iter().for_each(|scripted| found.add_send(source, &scripted.command));
+
+    // The events add the keys that were not planned, and the partition of every record with a known key.
     for event in run.past {
         match &event.kind {
             EventKind::CommandApplied { command, .. } => found.add_send(source, command),

@@ -66,6 +66,7 @@ impl<'a> History<'a> {
 }
 
 fn histories<'a>(scenario: &'a Scenario, past: &'a [Event]) -> BTreeMap<&'a str, History<'a>> {
+    // The scenario declares producers and scripts `send` commands, which count even before they run.
     let mut all: BTreeMap<&str, History<'_>> = BTreeMap::new();
     scenario.producers.iter().for_each(|spec| all.entry(&spec.name).or_default().start(spec, 0));
     for scripted in &scenario.script {
@@ -73,6 +74,8 @@ fn histories<'a>(scenario: &'a Scenario, past: &'a [Event]) -> BTreeMap<&'a str,
             all.entry(producer).or_default().write(topic, None, key.is_some());
         }
     }
+
+    // The events add the records that were sent, and the producers and workloads that commands have changed.
     for event in past {
         match &event.kind {
             EventKind::RecordPartitioned { producer, partition, .. } => {
@@ -100,6 +103,8 @@ impl<'a> Source<'a> {
     /// Every producer with each existing topic that it writes to, in the order of the producers' creation.
     pub fn all(scenario: &'a Scenario, snapshot: &'a Snapshot, past: &'a [Event]) -> Vec<Source<'a>> {
         let mut histories = histories(scenario, past);
+
+        // Index the last growth of each topic and the newest instance of each producer.
         let growth = |event: &'a Event| match &event.kind {
             EventKind::PartitionsCreated { topic, before, .. } => Some((&**topic, (event.index, *before))),
             _ => None,
@@ -107,6 +112,8 @@ impl<'a> Source<'a> {
         let grown: BTreeMap<&str, (u64, u32)> = sorting::map(past.iter().filter_map(growth));
         let newest: BTreeMap<&str, _> =
             sorting::map(snapshot.producers.iter().map(|producer| (&*producer.name, producer)));
+
+        // A declared producer is usually in the snapshot too. Removing its history ensures that it is listed once.
         let declared = scenario.producers.iter().map(|spec| spec.name.as_str());
         let mut sources = Vec::new();
         for name in declared.chain(snapshot.producers.iter().map(|producer| &*producer.name)) {
@@ -117,12 +124,15 @@ impl<'a> Source<'a> {
                 running.map(|it| effective(&it.client, |name| it.configs.get(name).map(|value| &**value)));
             let Some(client) = running_client.or(history.spec.map(client)) else { continue };
             for (topic, workload, has_keys) in history.topics {
+                // At time 0 the topic may not exist yet, so its declared partition count is used instead.
                 let declared_partitions = declared_partitions(scenario, topic);
                 let existing = snapshot.topic(topic);
-                let at_start = declared_partitions.filter(|_| snapshot.moment.time.0 == 0);
+                let at_start = if snapshot.moment.time.0 == 0 { declared_partitions } else { None };
                 let Some(partitions) = existing.map(|topic| topic.partitions.len() as u32).or(at_start) else {
                     continue;
                 };
+
+                // If no event records the growth of a topic, its declared count serves as the count before.
                 let encoding = workload.and_then(|workload| Encoding::from_id(workload.key_encoding.as_deref()?));
                 let long_ago = declared_partitions.map(|declared| (0, declared));
                 sources.push(Source {

@@ -90,6 +90,8 @@ pub fn of(input: &Input<'_>, log: &Log<'_>) -> Vec<Flag> {
         None if name.chars().count() > 3 => name.to_owned(),
         None => with_role,
     };
+
+    // Each consumer of this log gets a label at its position. A committed offset that differs gets its own label.
     let is_here = |topic: &str, number: u32| topic == log.topic && number == log.number;
     for consumer in &snapshot.consumers {
         let Some(at) = consumer.positions.iter().find(|at| is_here(&at.topic, at.partition)) else { continue };
@@ -108,9 +110,10 @@ pub fn of(input: &Input<'_>, log: &Log<'_>) -> Vec<Flag> {
                     flags.retain(|other| other.names != committed.names);
                     flags.push(committed.with_lag(log));
                     flag.detail = tr!("Position {offset}", offset = grouped(at.position));
-                    let (offsets, words) = match *offset < at.position {
-                        true => (*offset..at.position, tr!("Read, not committed")),
-                        false => (at.position..*offset, tr!("Committed, not read")),
+                    let (offsets, words) = if *offset < at.position {
+                        (*offset..at.position, tr!("Read, not committed"))
+                    } else {
+                        (at.position..*offset, tr!("Committed, not read"))
                     };
                     flag.bracket = Some((offsets, words.to_owned(), Tone::Warn));
                 } else if group != name && !input.subject.names_layer("no-lag") {
@@ -120,12 +123,15 @@ pub fn of(input: &Input<'_>, log: &Log<'_>) -> Vec<Flag> {
         }
         flags.push(flag);
     }
+
     // Replication always takes a moment, so show the high watermark only if a record has waited for 100 ms.
     let waiting = log.records.iter().find(|entry| entry.offset >= log.high_watermark);
     let has_watermark = waiting.is_some_and(|entry| entry.appended.time.0 + units::SECOND / 10 <= input.now.0);
     if has_watermark {
         flags.push(Flag::new(log, "watermark", tr!("High watermark"), log.high_watermark, Tone::Ink));
     }
+
+    // A producer counts as writing here if its last record went to this log, or if it has sent nothing yet.
     let writers = snapshot.producers.iter().filter(|it| it.last.iter().all(|it| is_here(&it.topic, it.partition)));
     let writers = Vec::from_iter(writers.map(|it| &*it.name));
     let names = writers.iter().map(|name| ItemId::producer(name).to_string());
@@ -151,6 +157,8 @@ pub fn of(input: &Input<'_>, log: &Log<'_>) -> Vec<Flag> {
     if has_watermark || !writers.is_empty() || flags.iter().any(|flag| flag.bracket.is_some()) {
         flags.push(end);
     }
+
+    // The log start offset is only worth a label once it has advanced.
     flags.extend((log.start > 0).then(|| edge("log-start", tr!("Log start offset"), log.start)));
     flags.order_by_key(|flag| flag.offset);
     flags

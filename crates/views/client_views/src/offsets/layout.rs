@@ -50,8 +50,12 @@ impl<'a> Layout<'a> {
 
     fn of_logs(input: &Input<'a>, logs: &[Log<'a>], hidden: usize, is_roomy: bool) -> Layout<'a> {
         let page = input.size.area().inset(if input.size.is_narrow() { 8.0 } else { 16.0 }, 2.0);
-        let beside = members::width(input, page.width).filter(|_| logs.len() > 1);
+
+        // With several logs, the consumers may get their own column beside the logs.
+        let beside = if logs.len() > 1 { members::width(input, page.width) } else { None };
         let (side, column) = beside.map_or((page, page), |width| page.split_right(width, members::GAP));
+
+        // Stack the logs. Position labels go into the side column if there is one, and the other labels go below.
         let mut layout = Layout::default();
         let mut top = page.y;
         let mut wired = Vec::new();
@@ -72,6 +76,8 @@ impl<'a> Layout<'a> {
             top = layout.place_flags(&strip, &below, lane, 1.5 * gap) + gap;
             layout.strips.push(strip);
         }
+
+        // The note about hidden logs goes below both columns.
         top = top.max(members::place(&wired, side, &mut layout.cards, &mut layout.groups));
         let note = (hidden > 0).then_some((Area { y: top, height: NOTE, ..page }, hidden));
         Layout { note, height: note.map_or(top, |(area, _)| area.bottom()), ..layout }

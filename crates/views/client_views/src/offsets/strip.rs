@@ -30,25 +30,34 @@ pub struct Strip<'a> {
 impl<'a> Strip<'a> {
     /// Lays out a log at the top of `column`, aligning its cells with the other logs in `all`.
     pub fn new(input: &Input<'_>, log: &Log<'a>, all: &[Log<'_>], mut column: Area, has_brackets: bool) -> Strip<'a> {
+        // Each bracket needs a row above the log.
         let mut flags = flags::of(input, log);
         for flag in &mut flags {
             flag.bracket.take_if(|(offsets, ..)| offsets.is_empty() || !has_brackets);
         }
         column.y += BRACKET * flags.iter().flat_map(|flag| &flag.bracket).count() as f32;
+
+        // The name's width is that of the widest name, so that the cells of all logs start at the same x.
         let is_beside = column.width >= NAME_BESIDE_FROM;
         let area = Area { height: if is_beside { HEIGHT } else { HEIGHT + NAME_LINE }, ..column };
         let longest = all.iter().map(|log| log.final_end).max().unwrap_or(0);
         let count_width = Font::SMALL.width(&words::records(longest)) + 3.0;
         let names = all.iter().map(|log| title(input.run(), log, area.center()).width());
-        let (name, cells) = match is_beside {
-            true => area.inset(12.0, 8.0).split_left(names.fold(count_width, f32::max).min(area.width * 0.4), 6.0),
-            false => area.inset(6.0, 8.0).split_top(NAME_LINE - 6.0, 6.0),
+        let (name, cells) = if is_beside {
+            let name_width = names.fold(count_width, f32::max).min(area.width * 0.4);
+            area.inset(12.0, 8.0).split_left(name_width, 6.0)
+        } else {
+            area.inset(6.0, 8.0).split_top(NAME_LINE - 6.0, 6.0)
         };
+
+        // A cell must fit the digits of the highest offset, and should fit the widest key.
         let least = Font::SMALL_BOLD.width(&"0".repeat(longest.to_string().len().max(2))) + 5.0;
         let keys = all.iter().flat_map(|log| log.records).filter_map(|entry| key_of(&entry.record));
         let roomy = keys.map(|key| Font::SMALL.width(key) + 12.0).fold(PITCH, f32::max);
         let shared = cells.width / (longest + 1) as f32;
         let pitch = if shared >= least { shared.min(roomy.max(least)) } else { least + 8.0 };
+
+        // Choose the offsets around the labels and the log's ends. If some are left out, the cells may grow.
         let mut marks: Vec<u64> = flags.iter().map(|flag| flag.offset).collect();
         marks.extend([log.start, log.final_end.saturating_sub(1).max(log.start)]);
         let offsets = around(&marks, (cells.width / pitch + 0.01) as u64);
@@ -73,6 +82,8 @@ impl<'a> Strip<'a> {
     pub fn draw(&self, picture: &mut Picture, run: &Run<'_>) {
         let log = &self.log;
         let flags = &self.flags;
+
+        // The brackets are stacked above the log.
         for (index, (offsets, words, tone)) in flags.iter().rev().flat_map(|flag| &flag.bracket).enumerate() {
             let left = self.cell(offsets.start).x;
             let right = self.cell(offsets.end - 1).right();
@@ -81,17 +92,20 @@ impl<'a> Strip<'a> {
             let pill = Pill::near(left.midpoint(right), row, &[words]).tinted(*tone);
             picture.add(Item::new(format!("bracket:{}:{index}", log.name)).with(line).with_all(pill));
         }
+
+        // The lane shows the log's name and its record count, on two lines if they are beside the cells.
         let records = words::records(log.record_count);
         let at = self.name.at(0.0, 0.5);
-        let lines = match self.area.width >= NAME_BESIDE_FROM {
-            true => {
-                vec![title(run, log, at.offset(0.0, -8.0)), Font::SMALL.text(at.offset(0.0, 9.0), records).dim()]
-            }
-            false => vec![title(run, log, at).then(format!("  {records}")).size(font_size::SMALL).dim()],
+        let lines = if self.area.width >= NAME_BESIDE_FROM {
+            vec![title(run, log, at.offset(0.0, -8.0)), Font::SMALL.text(at.offset(0.0, 9.0), records).dim()]
+        } else {
+            vec![title(run, log, at).then(format!("  {records}")).size(font_size::SMALL).dim()]
         };
         let lines = lines.into_iter().map(|line| line.fit(self.name.width));
         let lane = Item::new(log.id()).with(marks::lane(self.area)).with_all(lines).label(log.label());
         picture.add(lane.named(log.id(), Tone::Ink).named(ItemId::topic(log.topic), Tone::Ink));
+
+        // Skipped offsets become an ellipsis. From the log end on, a cell is drawn only if a label points at it.
         for (index, &offset) in self.offsets.iter().enumerate() {
             let area = self.cell(offset);
             let tone = flags.iter().find(|it| it.offset == offset).map(|it| it.tone);

@@ -30,6 +30,8 @@ impl Batch {
         let now = model.now?;
         let number = model.partition()?;
         let newest = model.record?;
+
+        // Walk back to the record that opened the batch. The newest record carries the batch's current size.
         let mut record_count = 0;
         let mut size = None;
         let first = run.past.iter().rfind(|event| match &event.kind {
@@ -42,10 +44,14 @@ impl Batch {
             }
             _ => false,
         })?;
+
+        // Estimate the capacity from the average record size so far.
         let settings = plan(model)?.settings;
         let each = (size?.saturating_sub(BATCH_HEADER_BYTES) / record_count).max(1);
-        let capacity =
-            (record_count + settings.batch_size.saturating_sub(size?) / each).min(settings.batch_records_max);
+        let fitting = settings.batch_size.saturating_sub(size?) / each;
+        let capacity = (record_count + fitting).min(settings.batch_records_max);
+
+        // The `linger.ms` deadline matters only while a running producer still holds the batch.
         let opened = first.moment.time;
         let due = first.moment.time + settings.linger;
         let is_held =

@@ -18,6 +18,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: 
     if !model.is_keyless() {
         return 0;
     }
+
+    // Divide the panel into the heading, the cells, a note and the meter. In a row, the note shares the heading's line.
     let area = layout.panel();
     let is_row = layout.form == Form::Rows;
     let records = open_batch(model);
@@ -26,19 +28,24 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: 
     let (meter, rest) = rest.split_bottom(if is_row { 4.0 } else { 7.0 }, if is_row { 3.0 } else { gap::TIGHT });
     let (note, grid) = if is_row { (head, rest) } else { rest.split_bottom(17.0, gap::SMALL) };
     let grid = Area::around(grid.center(), grid.width, grid.height.min(26.0));
+
+    // The card names the partition and has a place for every record that fits into the batch.
     let capacity = model.batch.map_or(usize::MAX, |batch| batch.capacity).max(records.len());
     let held = held(model);
     let heading = model.partition().map(|number| model.run.partition_name(model.topic.name, number));
     let heading = heading.map_or(tr!("Batch").to_owned(), |partition| tr!("Batch for {partition}"));
     let size = if is_row { font_size::SMALL } else { font_size::BODY };
-    let count = match held == capacity {
-        true => trn!(records = held, "Full: {records} record", "Full: {records} records" as "batch"),
-        false => trn!(records = held, "{records} record", "{records} records"),
+    let count = if held == capacity {
+        trn!(records = held, "Full: {records} record", "Full: {records} records" as "batch")
+    } else {
+        trn!(records = held, "{records} record", "{records} records")
     };
     let title = Font::bold(size).text(head.at(0.0, 0.5), &heading).fit(head.width);
     let beside = head.width - title.width() - 4.0;
     let mut item = Item::new("batch").with(marks::card(area)).with(title).named("batch", Tone::Dim);
     item = item.with_all(container(grid, held, capacity, model.tone));
+
+    // A sticky partitioner that counts bytes shows its progress. In a row, that replaces the record count.
     let progress = match model.decision() {
         Some(Decision::Keyless { produced_bytes, threshold_bytes, .. }) if *threshold_bytes > 0 => {
             Some((*produced_bytes, *threshold_bytes))
@@ -58,6 +65,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: 
         item = item.with_all(shapes::progress(meter, bytes as f32 / threshold as f32, model.tone));
     }
     picture.add(item.label(label));
+
+    // Each record is a separate item, so that it can move in from the key and leave through the pipe.
     let pipe = layout.pipe(layout.index_of(model.partition().unwrap_or(0)));
     for (index, record) in records.iter().take(CELLS_MAX).enumerate() {
         let style = KeyStyle { tone: model.tone, ..model.run.keys.of(logs::key_of(record)) };
@@ -70,7 +79,10 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: 
 
 fn held(model: &Model<'_>) -> usize {
     let listed = open_batch(model).len();
-    model.batch.filter(|_| listed > 0).map_or(listed, |batch| batch.record_count)
+    if listed == 0 {
+        return 0;
+    }
+    model.batch.map_or(listed, |batch| batch.record_count)
 }
 
 pub fn add_facts(picture: &mut Picture, model: &Model<'_>) {
@@ -82,10 +94,11 @@ pub fn add_facts(picture: &mut Picture, model: &Model<'_>) {
     }
 }
 
-/// The bytes since the last switch, longest first. They span batches, so each wording keeps them apart from a batch's size.
+/// The bytes since the last switch, longest first. They span batches, so each wording keeps them apart from a batch's
+/// size.
 fn sticky_wordings(bytes: u32, threshold: u32) -> [String; 4] {
-    let (long, short) = match bytes < threshold {
-        true => (
+    let (long, short) = if bytes < threshold {
+        (
             // Translators: The sticky partitioner switches to another partition after this many bytes.
             trn!(
                 count = threshold,
@@ -93,8 +106,9 @@ fn sticky_wordings(bytes: u32, threshold: u32) -> [String; 4] {
                 "{bytes} of {threshold} bytes until the next switch"
             ),
             tr!("Sticky: {bytes} of {threshold} B"),
-        ),
-        false => (
+        )
+    } else {
+        (
             // Translators: The sticky partitioner is about to switch to another partition.
             trn!(
                 count = bytes,
@@ -102,7 +116,7 @@ fn sticky_wordings(bytes: u32, threshold: u32) -> [String; 4] {
                 "{bytes} bytes: switching after this batch"
             ),
             trn!(count = bytes, "{bytes} byte sent", "{bytes} bytes sent"),
-        ),
+        )
     };
     [long, short, format!("{bytes} B"), String::new()]
 }
@@ -118,9 +132,10 @@ fn container(grid: Area, held: usize, capacity: usize, tone: Tone) -> Vec<Part> 
 
 /// The place of a record in a batch, to scale.
 fn cell(grid: Area, index: usize, capacity: usize) -> Area {
-    match capacity <= CELLS_MAX {
-        true => grid.column(index, capacity, gap::TIGHT),
-        false => Area { x: grid.x + grid.width * index as f32 / capacity as f32, width: 4.0, ..grid },
+    if capacity <= CELLS_MAX {
+        grid.column(index, capacity, gap::TIGHT)
+    } else {
+        Area { x: grid.x + grid.width * index as f32 / capacity as f32, width: 4.0, ..grid }
     }
 }
 

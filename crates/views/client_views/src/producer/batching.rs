@@ -63,16 +63,23 @@ pub fn height(model: &Model<'_>) -> Option<f32> {
 fn arrange(model: &Model<'_>) -> Option<(Picture, f32)> {
     let size = model.input.size;
     let plan = model.source.shows_batches.then(|| super::accumulator::plan(model))??;
+
+    // Each partition that fits gets a column.
     let line = Area::around(point(size.width / 2.0, 4.0), (size.width - 36.0).min(WIDTH_MAX), 0.0);
     let mut logs = queues::logs(model);
     let hidden = drop_columns(model, &mut logs, line.width);
     let queues: Vec<Queue<'_>> = logs.into_iter().map(|log| Queue::new(model, &plan, log)).collect();
     queues.first()?;
     let is_crowded = queues.iter().any(|queue| queue.held.len().max(queue.stored.len()) * queues.len() > BOXES_MAX);
+
     // When playback is paused, hide the serializer and the partitioner before hiding any batch. During playback, hiding
     // them would make the layout jump.
-    let whole = [(LIMITS[0], true), (LIMITS[0], false)].into_iter().filter(|_| model.input.cue.is_none());
-    whole.chain(LIMITS.map(|limit| (limit, limit > 0))).find_map(|(limit, has_stages)| {
+    let is_paused = model.input.cue.is_none();
+    let whole: &[(usize, bool)] = if is_paused { &[(LIMITS[0], true), (LIMITS[0], false)] } else { &[] };
+    let mut attempts = whole.iter().copied().chain(LIMITS.map(|limit| (limit, limit > 0)));
+
+    // Draw fewer and fewer batches until the picture fits.
+    attempts.find_map(|(limit, has_stages)| {
         let picture = Picture::new(size);
         let ids = RecordIds::default();
         let source = line.at(0.85, 0.0).offset(0.0, 50.0);
@@ -88,8 +95,10 @@ fn arrange(model: &Model<'_>) -> Option<(Picture, f32)> {
 /// Removes the partitions that do not fit, starting with empty ones, and returns how many were removed.
 fn drop_columns(model: &Model<'_>, logs: &mut Vec<Log<'_>>, width: f32) -> usize {
     let has_topics = logs.iter().any(|log| log.topic != model.topic.name);
-    let names = logs.iter().filter(|_| has_topics).map(|log| Font::SMALL_BOLD.width(&log.name) + 4.0 * PAD);
-    let hidden = logs.len().saturating_sub(((width / names.fold(COLUMN_MIN, f32::max)) as usize).max(1));
+    let name_width = |log: &Log<'_>| Font::SMALL_BOLD.width(&log.name) + 4.0 * PAD;
+    let column_width = if has_topics { logs.iter().map(name_width).fold(COLUMN_MIN, f32::max) } else { COLUMN_MIN };
+    let columns = ((width / column_width) as usize).max(1);
+    let hidden = logs.len().saturating_sub(columns);
     for _ in 0..hidden {
         logs.remove(logs.iter().rposition(|log| log.final_end == 0).unwrap_or(logs.len() - 1));
     }
@@ -144,7 +153,7 @@ impl Sheet<'_> {
 
     /// Returns the range of the time axis, if the queues are drawn on a time axis.
     fn span(&self) -> Option<(Time, Time)> {
-        history::span(self.queues).filter(|_| self.boxes.plan.configs.contains_key("linger.ms"))
+        if self.boxes.plan.configs.contains_key("linger.ms") { history::span(self.queues) } else { None }
     }
 
     /// Whether to show the whole path of a few records, instead of focusing on the size or timing of batches.
@@ -161,6 +170,8 @@ impl Sheet<'_> {
 
     fn producer(&mut self) {
         let model = self.model;
+
+        // The heading names the producer. Its right end shows an error or a warning, or else the client library.
         let head = self.take(28.0);
         let name = model.input.subject.label(&model.source.producer.name);
         let lead = viewkit::role::before_producer(model.input.subject, &model.source.producer.name);
@@ -173,6 +184,8 @@ impl Sheet<'_> {
             };
         let status = Font::SMALL.choose(&wordings, head.width - title.width() - PAD);
         let parts = vec![title.into(), Font::SMALL.text(head.at(1.0, 0.5), &status).tone(tone).end().into()];
+
+        // The parts follow from top to bottom, in the order in which a record passes them.
         if self.is_overview() {
             let area = self.take(call::RECORD_HEIGHT);
             let gap = self.take(ARROW);
@@ -184,6 +197,8 @@ impl Sheet<'_> {
         }
         self.accumulator();
         self.sender();
+
+        // The frame is added last, because its height is only known now.
         self.take(7.0);
         let id = ItemId::producer(&model.source.producer.name).to_string();
         let label = format!("{}: {status}", tr!("Producer {name}"));
@@ -194,6 +209,8 @@ impl Sheet<'_> {
         let model = self.model;
         let row = self.take(40.0);
         let gap = self.take(ARROW);
+
+        // Each stage has a title and a detail in two lengths. The first one says so if no record has a key.
         let records = model.now.map_or(0, |now| now.sent_count);
         let sent = trn!(records, "{records} record", "{records} records");
         let keyless = trn!(records, "{records} record without a key", "{records} records without a key");
@@ -204,6 +221,8 @@ impl Sheet<'_> {
             ("serializer", tr!("Serializer"), [tr!("Key and value to bytes"), tr!("To bytes")].map(str::to_owned)),
             ("modulo", tr!("Partitioner"), rule(model, self.boxes.plan)),
         ];
+
+        // Arrows lead from stage to stage, and from the last stage down to the accumulator.
         for (index, (id, title, details)) in stages.into_iter().enumerate() {
             let area = row.column(index, 3, ARROW);
             let detail = Font::SMALL.choose(&details, area.width - 4.0);
@@ -252,6 +271,8 @@ impl Sheet<'_> {
         let queues = self.queues;
         let title = if self.is_java() { tr!("Record accumulator") } else { tr!("Partition queues") };
         let parts = self.heading(title, "", &BATCH_CONFIGS);
+
+        // The batches are drawn first, because the longest queue determines the height of all columns.
         let head = self.take(22.0);
         let mut bottom = self.line.y + if self.boxes.limit > 0 { self.boxes.least_height() + PAD } else { LINE + 2.0 };
         let id = |queue: &Queue<'_>| format!("queue:{}", queue.log.name);
@@ -261,6 +282,8 @@ impl Sheet<'_> {
             bottom = bottom.max(self.boxes.flow(&id(queue), &queue.log, &batches, queue.unlisted, room));
         }
         let body = self.take(bottom - self.line.y);
+
+        // If one long title does not fit, all columns use a shorter title.
         let span = self.span();
         let width = self.column(body, 0).width - 2.0 * PAD;
         let height = self.boxes.least_height().min(body.height);
@@ -268,6 +291,8 @@ impl Sheet<'_> {
         let name = |log: &Log<'_>| run.partition_name(log.topic, log.number);
         let long = |log: &Log<'_>| tr!("Queue for {partition}", partition = name(log));
         let is_narrow = queues.iter().any(|queue| Font::SMALL_BOLD.width(&long(&queue.log)) > width);
+
+        // Each queue gets a panel. An empty queue shows the batches that it has sent.
         for (index, queue) in queues.iter().enumerate() {
             let area = self.column(body, index);
             let log = &queue.log;
@@ -281,6 +306,7 @@ impl Sheet<'_> {
                 .with_all(past.unwrap_or_default());
             self.boxes.picture.add(item.label(&wordings[0]));
         }
+
         self.take(PAD);
         self.frame("accumulator", top, Tone::Accent.shade(Shade::Wash), parts, title.to_owned());
     }
@@ -289,18 +315,18 @@ impl Sheet<'_> {
         let gap = self.take(ARROW);
         let top = self.line;
         let queues = self.queues;
+
+        // The heading counts the batches in flight. It counts the sent ones if they hold all acknowledged records.
         let stored = || queues.iter().flat_map(|queue| &queue.stored);
         let records: usize = stored().map(|batch| batch.records.len()).sum();
         let flying = self.model.now.map_or(0, |now| now.batches.iter().filter(|it| it.is_in_flight).count());
         let is_whole = self.model.now.is_some_and(|now| now.acknowledged_count == records as u64);
-        let progress = match () {
-            () if flying > 0 => {
-                Some(trn!(batches = flying, "{batches} batch in flight", "{batches} batches in flight"))
-            }
-            () if records > 0 && is_whole => {
-                Some(trn!(batches = stored().count(), "{batches} batch sent", "{batches} batches sent"))
-            }
-            () => None,
+        let progress = if flying > 0 {
+            Some(trn!(batches = flying, "{batches} batch in flight", "{batches} batches in flight"))
+        } else if records > 0 && is_whole {
+            Some(trn!(batches = stored().count(), "{batches} batch sent", "{batches} batches sent"))
+        } else {
+            None
         };
         let detail = progress.map(|progress| format!(" · {progress}")).unwrap_or_default();
         let title = if self.is_java() { tr!("Sender thread") } else { tr!("Sender") };
@@ -308,6 +334,8 @@ impl Sheet<'_> {
         if self.is_roomy && self.boxes.plan.configs.contains_key("compression.type") {
             parts.extend(self.compression());
         }
+
+        // The batches in flight stay in their partition's column, below an arrow from the queue.
         let line = self.line;
         for (index, queue) in queues.iter().enumerate() {
             let batches: Vec<_> = queue.held.iter().rev().filter(|batch| self.is_in_sender(batch)).collect();
@@ -315,6 +343,8 @@ impl Sheet<'_> {
             self.line.y = self.line.y.max(self.boxes.flow("sender", &queue.log, &batches, 0, room));
             parts.push(down(room.center().x, gap, Tone::Dim));
         }
+
+        // The overview ends with the possible results of a request.
         if self.is_overview() {
             parts.extend(call::results(self.model, self.take(call::RESULTS_HEIGHT)));
         }
@@ -330,6 +360,8 @@ impl Sheet<'_> {
         if self.queues.iter().any(|queue| queue.stored.iter().any(|batch| batch.codec != codec)) {
             return Vec::new();
         }
+
+        // The bars share one scale and start at the same x.
         let before = tr!("Uncompressed");
         let after = match codec {
             Codec::None => tr!("Sent" as "bytes").to_owned(),
@@ -352,6 +384,8 @@ impl Sheet<'_> {
         let gap = self.take(22.0);
         let queues = self.queues;
         let subject = self.model.input.subject;
+
+        // The leaders' names go beside the partitions' names only if that fits in every column.
         let leader = |log: &Log<'_>| log.state.and_then(|state| state.leader);
         let broker =
             |log: &Log<'_>| leader(log).map_or(tr!("No leader").to_owned(), |id| subject.broker_titles(id)[0].clone());
@@ -359,6 +393,8 @@ impl Sheet<'_> {
         let is_beside =
             queues.iter().all(|it| Font::SMALL_BOLD.width(&(broker(&it.log) + &it.log.name)) + PAD <= width);
         let head = self.take(if is_beside { 24.0 } else { 24.0 + LINE });
+
+        // The stored batches are drawn first, because the longest log determines the height of all columns.
         let line = self.line;
         self.take(if self.is_roomy { self.boxes.least_height() + PAD } else { LINE + 2.0 });
         for (index, Queue { log, stored, .. }) in queues.iter().enumerate() {
@@ -366,13 +402,15 @@ impl Sheet<'_> {
             let room = self.column(line, index).inset(PAD, 0.0);
             self.line.y = self.line.y.max(self.boxes.flow(&log.id(), log, &Vec::from_iter(stored), others, room));
         }
+
+        // Each log gets a card, which is red if its leader is unavailable.
         for (index, queue) in queues.iter().enumerate() {
             let area = self.column(head.union(self.line), index);
             let log = &queue.log;
             let at = point(area.x + PAD + 2.0, area.y + 12.0);
             let tone = if self.is_down(log) { Tone::Bad } else { Tone::Ink };
-            let name = Font::SMALL_BOLD
-                .choose(&[self.model.run.partition_name(log.topic, log.number), format!("P{}", log.number)], width);
+            let names = [self.model.run.partition_name(log.topic, log.number), format!("P{}", log.number)];
+            let name = Font::SMALL_BOLD.choose(&names, width);
             let host = if is_beside {
                 text(at.offset(width - 4.0, 0.0), broker(log)).end()
             } else {
@@ -394,6 +432,8 @@ impl Sheet<'_> {
                 .picture
                 .add(item.named(log.id(), tone).named(ItemId::topic(log.topic), tone).label(log.label()).selectable());
         }
+
+        // A note counts the partitions that have no column.
         if hidden > 0 {
             let note = viewkit::shapes::omitted("overflow", self.take(LINE + 2.0), &[(hidden, "partition")]);
             self.boxes.picture.add(note);
@@ -408,14 +448,23 @@ impl Sheet<'_> {
 
     /// Draws the arrow to a partition's leader, and a return arrow once every stored batch is acknowledged.
     fn link(&self, queue: &Queue<'_>, gap: Area) -> Vec<Part> {
-        let (x, gap, middle) = (gap.center().x, Area { y: gap.y - 7.0, height: gap.height + 7.0, ..gap }, gap.center());
+        let middle = gap.center();
+        let x = middle.x;
+        // The arrows start at the sender's frame, which ends above the gap.
+        let gap = Area { y: gap.y - 7.0, height: gap.height + 7.0, ..gap };
+
+        // An unavailable leader gets a note instead of arrows.
         if self.is_down(&queue.log) {
             return vec![
                 Font::SMALL_BOLD.text(middle, tr!("Unavailable")).tone(Tone::Bad).middle().fit(gap.width + PAD).into(),
             ];
         }
+
+        // The request arrow is faint until a batch has been sent.
         let mut parts =
             vec![down(x, gap, if queue.stored.is_empty() && !queue.awaits_ack { Tone::Wire } else { Tone::Dim })];
+
+        // The response is shown as missing, or as a return arrow. With `acks=0` there is no response.
         let has_acks = self
             .model
             .now

@@ -70,17 +70,22 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
     let mut last_sent = None;
     let mut last_landed = None;
     let mut is_stale = false;
+
+    // A send adds its own beats. Any other event that matters gives one beat, which is added after the match.
     for event in trace.events {
         let time = event.moment.time.0;
         let landing = match &event.kind {
             EventKind::RecordPartitioned { record, producer, partition, decision, .. }
                 if is_own(producer, &partition.topic) =>
             {
+                // The record gets one beat per phase. The first records are shown more slowly.
                 let phases =
                     phases(decision, source.shows_batches || last_sent.is_some_and(|last| time < last + BURST));
                 let pace = if sent < SLOW_RECORDS { 10 } else { 6 };
                 let beat = |(phase, millis): &(SendPhase, u32)| Beat::at(event, millis * pace / 10).phase(*phase as u8);
                 beats.extend(phases.iter().map(beat));
+
+                // The last phase carries the key moment. A pending partition switch takes priority over the placement.
                 let placed = (phases.len() > 1 && sent < KEY_MOMENTS_MAX)
                     .then(|| placement(logs::key_of(record), partition.partition));
                 if let (Some(beat), Some(milestone)) = (beats.last_mut(), switch.take().or(placed)) {
@@ -92,6 +97,7 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
                 continue;
             }
             EventKind::StickyPartitionSwitched { producer, topic, after, records, .. } if is_own(producer, topic) => {
+                // A switch has no beat. It becomes the key moment of the next record.
                 let sentence = tr!("The producer switches to partition {partition}", partition = after);
                 let short = tr!("Partition {partition}", partition = after);
                 switch = (*records > 1).then(|| Milestone::new(sentence, Tone::Accent).short(short));
@@ -126,6 +132,8 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
             }
             _ => continue,
         };
+
+        // Events at the same simulation time are animated together.
         let is_joined = last_landed.replace(time) == Some(time);
         beats.push(if is_joined { Beat { key_moment: None, ..landing.joined(true) } } else { landing });
     }

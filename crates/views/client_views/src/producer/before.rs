@@ -43,7 +43,10 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
 /// The keys in the logs that the baseline's producer sent elsewhere, each with its old partition.
 fn moved<'a>(model: &Model<'a>) -> Vec<(u32, &'a str)> {
     let mut moved = Vec::new();
-    let Some(rule) = old_rule(model).filter(|_| model.explicit().is_none()) else { return moved };
+    if model.explicit().is_some() {
+        return moved;
+    }
+    let Some(rule) = old_rule(model) else { return moved };
     let partitions = model.topic.now.iter().flat_map(|topic| &topic.partitions);
     let mut records: Vec<_> =
         partitions.flat_map(|state| state.records.iter().map(|entry| (state.partition, entry))).collect();

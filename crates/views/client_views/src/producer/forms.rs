@@ -28,21 +28,29 @@ pub fn others(model: &Model<'_>) -> Vec<u32> {
 
 /// Writes the bytes of the newest record with the present key into the free part of each lane.
 pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>) {
+    // The bytes are only worth showing if some lane holds the current key as different bytes.
     let bytes_in = |lane: &Lane<'a>| {
         let newest = lane.log.records.last().map(|entry| &*entry.record);
         newest.filter(|record| logs::key_of(record) == model.key.as_deref())?.key.as_deref()
     };
     let forms: Vec<_> = layout.lanes.iter().filter_map(|lane| Some((lane, bytes_in(lane)?))).collect();
+    let differ = forms.iter().any(|(_, bytes)| Some(*bytes) != model.bytes());
+    let shown = if differ { &forms[..] } else { &[] };
+
+    // The bytes must not cover the outlines of keys that have moved.
     let outlines = picture.items.iter().filter(|item| item.id.starts_with("before:"));
     let space = Space::unbounded().avoiding(outlines.map(|item| item.bounds()));
-    let differ = forms.iter().any(|(_, bytes)| Some(*bytes) != model.bytes());
-    for (lane, bytes) in forms.iter().copied().filter(|_| differ) {
+    for &(lane, bytes) in shown {
         let taken = lane.slot(lane.log.end - u64::from(!lane.has_next)).right();
         let mut hex: Vec<String> = bytes.iter().take(BYTES_MAX).map(|byte| format!("{byte:02x}")).collect();
         hex.extend((bytes.len() > BYTES_MAX).then(|| "…".to_owned()));
+
+        // A record does not say how its key was serialized, so find the encoding that produces these bytes.
         let makes = |encoding: &Encoding| encoding.encode(model.key_label()).is_ok_and(|encoded| encoded == bytes);
         let encoding = Encoding::ALL.into_iter().chain(super::model::avro(bytes)).find(makes);
         let name = encoding.map_or(tr!("bytes" as "key encoding"), descriptions::encoding);
+
+        // The bytes follow the last record, as cells if those fit and otherwise as text.
         let wordings = [format!("{name}: {}", hex.join(" ")), hex.join(" "), name.to_owned(), String::new()];
         let row = lane.line(lane.line_of(lane.log.end.saturating_sub(1)));
         let room = Area { x: taken + gap::LARGE, width: lane.row.right() - taken - gap::LARGE, ..row };

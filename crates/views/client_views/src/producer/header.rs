@@ -31,6 +31,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let client = model.client.map_or("", |client| client.name);
     let id = ItemId::producer(producer).to_string();
     let sending = Sending::new(model);
+
+    // The controls take their room first. On a phone, the buttons share the key's row instead of the header.
     let mut room = layout.header;
     let buttons = sending.buttons(&id, name, layout.form != Form::Roomy);
     let has_client_control =
@@ -45,12 +47,16 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     } else {
         buttons.into_iter().rev().for_each(|button| logs::place_right(picture, &mut room, 60.0, button));
     }
+
+    // The producer's status goes to the left of the controls.
     let status = model.now.and_then(|now| topic::producer_status(&model.input, now));
     let state = status.as_ref().map(|status| {
         let words = Font::SMALL_BOLD.fit(room.at(1.0, 0.5), &status.wordings, room.width * 0.6).tone(status.tone).end();
         room.width -= words.width() + 4.0;
         words
     });
+
+    // The title names the client library only if no control shows it. The call gets the remaining room.
     let size = if layout.form == Form::Rows { font_size::BODY } else { font_size::LARGE };
     let lead = role::before_producer(subject, producer);
     let fits = Font::bold(size).width(&format!("{lead}{name}")) <= room.width;
@@ -59,7 +65,10 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let library = format!(" · {client}");
     let is_told = !has_client_control && title.width() + Font::sans(size).width(&library) <= room.width;
     let title = title.then(if is_told { &library } else { "" }).dim();
-    let call = call(model, room.split_left(title.width(), gap::TIGHT).1).filter(|_| subject.shows("code"));
+    let call_room = room.split_left(title.width(), gap::TIGHT).1;
+    let call = if subject.shows("code") { call(model, call_room) } else { None };
+
+    // The card is added before the call, which lies on top of it.
     let body = match &status {
         Some(status) if status.tone == Tone::Bad => marks::tinted_card(layout.card, Tone::Bad).stroke(Tone::Bad, 1.5),
         _ => marks::card(layout.card),
@@ -69,12 +78,14 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let label = tr!("Producer {name}");
     picture.add(sending.attach(card).cause().label(format!("{label}, {client}{status}")));
     call.into_iter().for_each(|call| picture.add(call.inside(&id)));
+
     picture.controls.extend(key_field(model, field));
     draw_title(picture, model, layout.title);
 }
 
 /// The `send()` call, in the longest form that fits.
 fn call(model: &Model<'_>, room: Area) -> Option<Item> {
+    // Write the arguments as they would appear in code. A long value is replaced by a variable name.
     let is_number = matches!(model.encoding(), Some(Encoding::Int32 | Encoding::Int64));
     let key = match &model.key {
         Some(key) if is_number => key.clone(),
@@ -87,10 +98,14 @@ fn call(model: &Model<'_>, room: Area) -> Option<Item> {
     let value = model.record.and_then(|record| record.value.as_deref());
     let value = value.filter(|it| (1..=VALUE_MAX).contains(&it.len()));
     let value = value.map_or("value".to_owned(), |value| format!("\"{value}\""));
+
+    // Only a Java client gets the full form with `ProducerRecord`. Each form is the text before and after the key.
     let java = (format!("producer.send(new ProducerRecord<>({start}"), format!(", {value}))"));
     let is_java = model.client.is_some_and(|client| client.language == "Java");
     let short = [&*value, "value"].map(|value| (format!("send({start}"), format!(", {value})")));
     let forms = is_java.then_some(java).into_iter().chain(short);
+
+    // Use the first form that fits, with the key highlighted.
     let line = |(before, after): (String, String)| {
         let line = Font::SMALL.text(room.at(0.0, 0.5).offset(10.0, 0.0), before).mono();
         line.then(&key).mono().bold().tone(model.style.tone).then(after).mono()
@@ -118,7 +133,8 @@ fn draw_wait(picture: &mut Picture, model: &Model<'_>, room: &mut Area) {
     let refresh = model.now.and_then(|now| topic::metadata_refresh(model.run, now, &model.topic));
     let event = msg!("linger.ms ends" as "countdown");
     let what = [event.text(), tr!("Sent" as "countdown")];
-    let linger = model.batch.filter(|_| model.phase == SendPhase::Sent).and_then(|batch| {
+    let lingering = if model.phase == SendPhase::Sent { model.batch } else { None };
+    let linger = lingering.and_then(|batch| {
         Some(Countdown { id: "linger", what: &what, alias: event.english(), since: batch.opened, until: batch.due? })
     });
     // Shortened, the topic's name could be taken for that of another.
@@ -137,7 +153,9 @@ fn draw_wait(picture: &mut Picture, model: &Model<'_>, room: &mut Area) {
 }
 
 fn key_field(model: &Model<'_>, area: Area) -> Option<Control> {
-    model.source.workload.filter(|_| model.input.subject.may_adjust("keys"))?;
+    if model.source.workload.is_none() || !model.input.subject.may_adjust("keys") {
+        return None;
+    }
     let field = |label: &str| {
         let kind = ControlKind::Field { setting: "keys".to_owned(), prefix: String::new() };
         Control { area, ..Control::new("keys", label, kind) }
@@ -152,12 +170,16 @@ fn key_field(model: &Model<'_>, area: Area) -> Option<Control> {
 /// The encodings that every key of the workload has bytes in, with the actions that choose them. A key that
 /// was sent by hand is sent again instead.
 pub fn encodings(model: &Model<'_>) -> Vec<(Encoding, Action)> {
-    if let Some(key) = model.key.as_deref().filter(|_| sending::is_by_hand(model)) {
+    if let Some(key) = model.key.as_deref()
+        && sending::is_by_hand(model)
+    {
         let send = |encoding| Some((encoding, sending::offers(model, Some(key), Some(encoding)).action(Verb::Send)?));
         return Encoding::ALL.into_iter().filter(|encoding| encoding.encode(key).is_ok()).filter_map(send).collect();
     }
-    let workload = model.source.workload.filter(|_| model.input.subject.may_adjust("key_encoding"));
-    let (Some(workload), Some(key)) = (workload, &model.key) else { return Vec::new() };
+    if !model.input.subject.may_adjust("key_encoding") {
+        return Vec::new();
+    }
+    let (Some(workload), Some(key)) = (model.source.workload, &model.key) else { return Vec::new() };
     let keys = || workload.keys.iter().take(KEYS_TRIED_MAX).chain([key]);
     let usable = Encoding::ALL.into_iter().filter(|encoding| keys().all(|key| encoding.encode(key).is_ok()));
     usable.map(|encoding| (encoding, Action::Set("key_encoding".to_owned(), encoding.id()))).collect()
@@ -188,22 +210,28 @@ pub fn serializer_control(model: &Model<'_>, area: Area) -> Option<Control> {
 fn draw_title(picture: &mut Picture, model: &Model<'_>, mut room: Area) {
     let topic = &model.topic;
     let count = model.topic.partition_count() as u32;
+
+    // While the topic has its declared partition count, the stepper recreates it. Otherwise it can only add partitions.
     let specs = &model.run.scenario.topics;
     let place = specs.iter().position(|spec| spec.name == topic.name);
     let setting = if place == Some(0) { "partitions".to_owned() } else { format!("partitions.{}", topic.name) };
     let planned = place
         .map(|place| &specs[place])
         .and_then(|spec| spec.partitions.or(spec.assignment.as_ref().map(|all| all.len() as u32)));
-    let partitions = trn!(partitions = count, "{partitions} partition", "{partitions} partitions");
-    let mut detail = partitions.clone();
+
     let recreates = planned == Some(count) && model.input.subject.may_adjust(&setting);
     let (less, more) = if recreates {
         let set = |count: u32| Action::Set(setting.clone(), count.to_string());
         ((count > 1).then(|| set(count - 1)), (count < PARTITIONS_MAX).then(|| set(count + 1)))
     } else {
-        let grow = Offers::of(&model.input, |state| actions::topic(state, topic.name)).action(Verb::AddPartition);
-        (None, grow.filter(|_| is_listed(model.input.subject, Verb::AddPartition)))
+        let may_grow = is_listed(model.input.subject, Verb::AddPartition);
+        let offers = Offers::of(&model.input, |state| actions::topic(state, topic.name));
+        (None, if may_grow { offers.action(Verb::AddPartition) } else { None })
     };
+
+    // If there is a stepper, it shows the count, and the text after the topic's name becomes a note on the stepper.
+    let partitions = trn!(partitions = count, "{partitions} partition", "{partitions} partitions");
+    let mut detail = partitions.clone();
     if less.is_some() || more.is_some() {
         let value = match room.width {
             520.0.. if recreates => trn!(count, "Recreate with {count} partition", "Recreate with {count} partitions"),
@@ -213,22 +241,29 @@ fn draw_title(picture: &mut Picture, model: &Model<'_>, mut room: Area) {
             _ => count.to_string(),
         };
         let stepper = Control::new("partitions", tr!("Partitions"), ControlKind::Stepper { value, less, more });
-        let note = match recreates && room.width < 400.0 {
-            true => tr!("recreate with" as "between a topic's name and a partition count"),
-            false => tr!("on the brokers" as "after a topic's name"),
+        let note = if recreates && room.width < 400.0 {
+            tr!("recreate with" as "between a topic's name and a partition count")
+        } else {
+            tr!("on the brokers" as "after a topic's name")
         };
         detail = note.to_owned();
         let stepper = if recreates { stepper.recreating() } else { stepper };
         logs::place_right(picture, &mut room, 80.0, stepper.named(Press::growing(topic.name)));
     }
+
+    // A producer that writes to several topics gets a switch between them.
     let written: Vec<&str> = model.source.producer.metadata.keys().map(|topic| &**topic).collect();
     if written.len() > 1 {
         let switcher = logs::switcher("topic", &written, topic.name, room.width * 0.5, model.input.subject);
         logs::place_right(picture, &mut room, 80.0, switcher);
     }
+
+    // The font is chosen before the countdown takes its room, so that it does not change when a countdown appears.
     let size = if room.width >= 300.0 { font_size::HEADING } else { font_size::BODY };
     let is_wide = room.width >= 300.0;
     draw_wait(picture, model, &mut room);
+
+    // The name and its detail get the remaining room.
     let lead = format!("{} ", tr!("Topic"));
     let has_room = Font::bold(size).width(&format!("{lead}{}", topic.name)) <= room.width - 2.0;
     let lead = if is_wide && has_room { lead.as_str() } else { "" };

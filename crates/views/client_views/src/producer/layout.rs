@@ -85,6 +85,8 @@ impl<'a> Layout<'a> {
             Form::Rows => 6.0,
         };
         let area = size.area().inset(margin, if form == Form::Roomy { 5.0 } else { 2.0 });
+
+        // The room below the card limits the number of rows. Unused partitions may be folded into one row.
         let count = model.topic.lane_count();
         let gap = if form == Form::Roomy { 5.0 } else { 3.0 };
         let room = area.height - card_height - TITLE - gap * 2.0;
@@ -93,6 +95,8 @@ impl<'a> Layout<'a> {
         let unfolded = unfolded
             .filter(|used| !matches!(model.state, SendState::Placed { partition, .. } if !used.contains(&partition)));
         let rows = unfolded.as_ref().map_or(count.clamp(1, capacity), |used| used.len() + 1);
+
+        // The card is at the top. The logs below it leave room on the right for the pipes.
         let area = Area::around(area.center(), area.width.min(WIDTH_MAX), area.height);
         // The card takes some of the room that the lanes cannot use.
         let slack = size.height - CARD_GROWS_FROM;
@@ -115,9 +119,13 @@ impl<'a> Layout<'a> {
             preferred_height: size.height - room,
             has_buttons: model.input.subject.may_adjust("commands"),
         };
+
+        // The preferred height gives every row and every wrapped line a roomy lane.
         let extra = layout.place_lanes(model, logs, rows);
         let wanted = if layout.is_folded { rows } else { count.clamp(1, LANES_MAX) } + extra;
         layout.preferred_height += (LANE_ROOMY * wanted as f32).max(LANE_MAX);
+
+        // Each partition gets its own outlet only if all lanes are shown and the outlets' numbers fit.
         let outlets = if form == Form::Rows { layout.content(SendPhase::Pick) } else { stations[4].inset(5.0, 0.0) };
         let pitch = (outlets.width / count.max(1) as f32).min(if form == Form::Rows { 30.0 } else { 42.0 });
         let fits = layout.overflow.is_none() && pitch >= if count > 10 { 19.0 } else { 17.0 };
@@ -138,6 +146,8 @@ impl<'a> Layout<'a> {
             numbers.pop();
             numbers.push(partition);
         }
+
+        // All lanes share the width of their names and of their cells, so that their offsets line up.
         let last = model.run.partition_name(topic.name, (topic.lane_count() as u32).saturating_sub(1));
         let head = (Font::BODY_BOLD.width(&last) + 8.0).min(area.width / 5.0);
         let row = |lane: Area| lane.inset(4.0, (lane.height * 0.12 - 1.5).max(0.5)).split_left(head, 0.0).1;
@@ -149,16 +159,24 @@ impl<'a> Layout<'a> {
         let subject = model.input.subject;
         let cells =
             |height| Cells::new(row(Area { height, ..area }), key_width, needed, logs.len(), subject.shows("offsets"));
-        let wrapped =
-            |pitch| cells(LANE_ROOMY).wrapped(row(area), needed, pitch).filter(|_| subject.options.shows_whole_logs);
+
+        // Where whole logs are shown, they wrap into further lines if the height allows it.
+        let wrapped = |pitch| {
+            if subject.options.shows_whole_logs { cells(LANE_ROOMY).wrapped(row(area), needed, pitch) } else { None }
+        };
         let extra = wrapped(0.0).map_or(0, |cells| cells.extra_lines(&logs));
         let wraps = LANE_WRAPPED * (rows + extra) as f32 <= area.height;
         let lines = if wraps { rows + extra } else { rows };
+
+        // The lines share the height equally. If partitions are hidden, the last line stands for them.
         let area = Area { height: area.height.min(LANE_MAX * lines as f32), ..area };
         let gap = if area.height / lines as f32 >= 30.0 { 4.0 } else { 2.0 };
         let last = area.row(lines - 1, lines, gap);
         self.overflow = (shown < rows).then(|| Overflow::new(last, topic, &numbers));
-        let cells = wrapped(last.height + gap).filter(|_| wraps).unwrap_or_else(|| cells(last.height));
+        let wrapped_cells = if wraps { wrapped(last.height + gap) } else { None };
+        let cells = wrapped_cells.unwrap_or_else(|| cells(last.height));
+
+        // Stack the lanes, each as tall as the lines of its log.
         let mut taken = 0;
         let lane = |log: Log<'a>| {
             let has_next = has_next(&log);
@@ -263,9 +281,10 @@ impl<'a> Layout<'a> {
 fn side_by_side(card: Area, form: Form) -> (Area, [Area; 5]) {
     let is_roomy = form == Form::Roomy;
     let (header, rest) = card.inset(if is_roomy { 14.0 } else { 9.0 }, 7.0).split_top(30.0, 5.0);
-    let row = match card.height > UNFRAMED {
-        true => Area::new(rest.x, rest.y + 27.0, rest.width - if is_roomy { 8.0 } else { 0.0 }, rest.height - 40.0),
-        false => Area::new(rest.x, rest.y, rest.width, rest.height - 9.0),
+    let row = if card.height > UNFRAMED {
+        Area::new(rest.x, rest.y + 27.0, rest.width - if is_roomy { 8.0 } else { 0.0 }, rest.height - 40.0)
+    } else {
+        Area::new(rest.x, rest.y, rest.width, rest.height - 9.0)
     };
     let gap = if is_roomy { 28.0 } else { 13.0 };
     let unit = (row.width - 4.0 * gap) / 100.0;

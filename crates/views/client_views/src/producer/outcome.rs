@@ -48,6 +48,7 @@ pub fn of(model: &Model<'_>) -> Outcome {
 }
 
 fn newest<'a>(model: &'a Model<'_>) -> Claim<'a> {
+    // Until the record has a partition, the headline gives the state of the send.
     let (partition, decision) = match model.state {
         SendState::Unsent => return Claim::NothingSent,
         SendState::Blocked => return Claim::Blocked,
@@ -55,6 +56,8 @@ fn newest<'a>(model: &'a Model<'_>) -> Claim<'a> {
         SendState::Placed { .. } if model.partition().is_none() => return Claim::Picking,
         SendState::Placed { partition, decision } => (partition, decision),
     };
+
+    // A problem takes priority over the partitioner's rule. Keyless records in batches have their own headline.
     let has_landed = model.bundles.iter().all(|bundle| bundle.partition != partition);
     let known = model.divisor();
     let count = model.topic.partition_count();
@@ -95,9 +98,10 @@ impl viewkit::Claim for Claim<'_> {
                 reason.explain(route(key, name, has_landed))
             }
             Claim::Batched { records, name: ref partition, has_landed } => {
-                let newest = match has_landed {
-                    true => tr!("The newest batch went to {partition}."),
-                    false => tr!("The newest batch goes to {partition}."),
+                let newest = if has_landed {
+                    tr!("The newest batch went to {partition}.")
+                } else {
+                    tr!("The newest batch goes to {partition}.")
                 };
                 Outcome::neutral(trn!(records, "{records} record per batch", "Up to {records} records per batch"))
                     .because(newest)
@@ -114,10 +118,9 @@ fn route(key: Option<&str>, partition: &str, has_landed: bool) -> Outcome {
         (None, true) => tr!("The record went to {partition}"),
         (None, false) => tr!("The record goes to {partition}"),
     };
-    Outcome::neutral(long).or(match has_landed {
-        true => tr!("It went to {partition}" as "record"),
-        false => tr!("It goes to {partition}" as "record"),
-    })
+    let short =
+        if has_landed { tr!("It went to {partition}" as "record") } else { tr!("It goes to {partition}" as "record") };
+    Outcome::neutral(long).or(short)
 }
 
 impl Reason {

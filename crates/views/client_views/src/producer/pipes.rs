@@ -15,7 +15,12 @@ use crate::idle;
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: &mut RecordIds) {
     let tone = model.tone;
     let chosen = model.partition();
-    let width = layout.outlet_pitch.filter(|_| layout.form != Form::Rows).map_or(10.0, |pitch| (pitch * 0.4).min(13.0));
+
+    // Every existing lane and the overflow row get a pipe. The chosen partition's pipe is drawn again in color.
+    let width = match layout.outlet_pitch {
+        Some(pitch) if layout.form != Form::Rows => (pitch * 0.4).min(13.0),
+        _ => 10.0,
+    };
     let pipe = |index: usize, color: Color| {
         let [start, bend, end] = layout.pipe(index);
         Part::line([start.offset(0.0, width / 2.0 + 1.0), bend, end.offset(-width / 2.0, 0.0)], color, width)
@@ -27,11 +32,15 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: 
         let lit = pipe(layout.index_of(partition), tone.shade(Shade::Soft));
         picture.add(Item::new(format!("pipe:{partition}")).with(lit));
     }
+
+    // The lanes lie on top of the pipes, and behind the records.
     layout.lanes.iter().for_each(|lane| picture.add(background(model, lane)));
     if let Some(overflow) = &layout.overflow {
         picture.add(if layout.is_folded { idle::row(overflow, &model.topic) } else { overflow.item(&model.topic) });
     }
+
     for (index, lane) in existing() {
+        // While a record is on its way to this lane, an arrow points at the next slot.
         let number = lane.log.number;
         let next = lane.slot(lane.log.end);
         let [start, bend, _] = layout.pipe(index);
@@ -43,13 +52,17 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: 
         } else {
             picture.add(logs::reserved(&format!("next:{}", lane.log.name), next, tone, false));
         }
+
+        // This producer's records enter through the pipe. Only a record that was just appended travels all of it.
         let has_key = |entry: &LogRecord| model.key.is_some() && logs::key_of(&entry.record) == model.key.as_deref();
-        let down_the_pipe = |item: Item, entry: &LogRecord| match entry.record.producer == model.source.producer.name {
-            true if entry.appended.time == model.input.now && entry.offset + 1 == lane.log.end => {
+        let down_the_pipe = |item: Item, entry: &LogRecord| {
+            if entry.record.producer != model.source.producer.name {
+                item
+            } else if entry.appended.time == model.input.now && entry.offset + 1 == lane.log.end {
                 item.enters_from(start).via([bend])
+            } else {
+                item.enters_from(bend)
             }
-            true => item.enters_from(bend),
-            false => item,
         };
         lane.draw(picture, &model.input, ids, has_key, |item, entry| {
             down_the_pipe(numbered(model, lane, item, entry), entry)
@@ -58,6 +71,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: 
             super::sent_batches::draw(picture, lane);
         }
     }
+
+    // The legend explains batch outlines only if any were drawn.
     if picture.items.iter().any(|item| item.id.starts_with("sent:")) {
         picture.explain(Swatch::Outline, Tone::Ink, tr!("One batch"));
     }
@@ -84,10 +99,12 @@ fn background(model: &Model<'_>, lane: &Lane<'_>) -> Item {
     if log.state.is_none() {
         return logs::reserved(&log.id(), lane.area, Tone::Ink, model.input.shows_future);
     }
-    let tone = match () {
-        () if log.is_offline() => Tone::Bad,
-        () if model.partition() == Some(log.number) => model.tone,
-        () => Tone::Ink,
+    let tone = if log.is_offline() {
+        Tone::Bad
+    } else if model.partition() == Some(log.number) {
+        model.tone
+    } else {
+        Tone::Ink
     };
     let body = marks::lane(lane.area);
     let body =
@@ -108,6 +125,7 @@ pub fn draw_travellers(
     batched: usize,
     ids: &mut RecordIds,
 ) {
+    // Records that are drawn inside the producer, at a station or in the batch, must not be counted in a pipe too.
     let mut current = None;
     let mut inside = batched;
     if let (Some(record), SendState::Placed { partition, .. }) = (model.record, model.state) {
@@ -119,6 +137,8 @@ pub fn draw_travellers(
             picture.add(Item::new(ids.claim(record)).with_all(chip).floating().cause());
         }
     }
+
+    // Count the waiting records per pipe. All hidden partitions share the pipe of the overflow row.
     let mut pipes: Vec<(usize, u64, Option<&Record>)> = Vec::new();
     for bundle in &model.bundles {
         let skipped = if current == Some(bundle.partition) { inside } else { 0 };
@@ -130,8 +150,11 @@ pub fn draw_travellers(
             None => pipes.push((index, count, bundle.records.get(skipped).map(|(record, _)| *record))),
         }
     }
+
+    // Each pipe gets one chip, which shows the key of a single record or the number of records.
     for (index, count, newest) in pipes {
-        let (label, style) = match newest.filter(|_| count == 1).map(logs::key_of) {
+        let only_record = if count == 1 { newest } else { None };
+        let (label, style) = match only_record.map(logs::key_of) {
             Some(key) => (logs::key_label(key).to_owned(), model.run.keys.of(key)),
             None if layout.form == Form::Rows && count > 99 => ("99+".to_owned(), KeyStyle::KEYLESS),
             None if layout.form == Form::Rows => (count.to_string(), KeyStyle::KEYLESS),

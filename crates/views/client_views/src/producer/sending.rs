@@ -34,7 +34,7 @@ pub fn offers(model: &Model<'_>, key: Option<&str>, encoding: Option<Encoding>) 
 /// Whether commands have decided what the producer sends, so that the scenario's settings may not reach its record.
 /// It is false where the user may not send the record again in another form.
 pub fn is_by_hand(model: &Model<'_>) -> bool {
-    let declared = model.source.workload.filter(|_| model.input.subject.declares_added);
+    let declared = if model.input.subject.declares_added { model.source.workload } else { None };
     let is_own = |command: &Command| match command {
         Command::Send { producer: name, .. } => **name == *model.source.producer.name,
         Command::SetWorkload { producer: name, workload } | Command::Producer(ProducerSpec { name, workload, .. }) => {

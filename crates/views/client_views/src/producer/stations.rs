@@ -133,6 +133,7 @@ pub fn draw_key(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
 }
 
 fn draw_bytes(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
+    // The station's menu offers the other encodings.
     let titles = [tr!("Turn it into bytes"), tr!("Serialize"), tr!("Bytes")].map(str::to_owned);
     let mut item = station(model, layout, SendPhase::Bytes, "serializer", &titles);
     for (encoding, action) in header::encodings(model).into_iter().filter(|(it, _)| Some(*it) != model.encoding()) {
@@ -140,6 +141,8 @@ fn draw_bytes(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         let label = tr!("Serialize as {encoding}", encoding = descriptions::encoding(encoding));
         item = item.offers(Segment::new(label, action).named(name));
     }
+
+    // Except in a row, a footer holds the serializer switch, or else names the encoding.
     let mut content = layout.content(SendPhase::Bytes);
     if layout.form != Form::Rows {
         let (footer, rest) = content.split_bottom(if layout.form == Form::Roomy { 28.0 } else { 26.0 }, gap::TIGHT);
@@ -158,6 +161,8 @@ fn draw_bytes(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
             None => {}
         }
     }
+
+    // The station is an empty outline until the record arrives. A missing or empty key is shown as a word.
     let bytes = model.bytes().filter(|bytes| !bytes.is_empty());
     if model.phase < SendPhase::Bytes {
         let empty = Area::around(content.center(), content.width, content.height.min(28.0) - 4.0);
@@ -168,6 +173,8 @@ fn draw_bytes(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         let word = text(content.center(), word).mono().dim().middle();
         return picture.add(item.label(format!("{}: {}", tr!("Serializer"), word.content())).with(word));
     };
+
+    // Any other key is shown as one cell per byte.
     if has_schema_id(model) {
         picture.explain(Swatch::Outline, Tone::Ink, tr!("Schema id"));
     }
@@ -187,11 +194,15 @@ fn has_schema_id(model: &Model<'_>) -> bool {
 /// The bytes in hex, under their characters if there is room. What does not fit is counted in the last cell.
 fn byte_cells(model: &Model<'_>, bytes: &[u8], area: Area) -> Vec<Part> {
     let tone = model.tone;
+
+    // Spread the bytes evenly over the rows that fit. If some are left out, their count takes the last two cells.
     let columns = ((area.width / 19.0) as usize).max(3);
     let has_letters = bytes.len() <= columns && area.height >= 44.0;
     let rows = bytes.len().div_ceil(columns).min((area.height / 18.0) as usize).max(1);
     let columns = columns.min(bytes.len().div_ceil(rows));
     let shown = if bytes.len() > rows * columns { rows * columns - 2 } else { bytes.len() };
+
+    // The grid is centered, or left-aligned in a low area. Larger cells get a larger font.
     let pitch = (area.width / columns as f32).min(44.0);
     let height =
         (area.height / rows as f32).min(if has_letters { (area.height - 22.0).clamp(27.0, 36.0) } else { 28.0 });
@@ -205,6 +216,8 @@ fn byte_cells(model: &Model<'_>, bytes: &[u8], area: Area) -> Vec<Part> {
         24.0.. if height >= 24.0 => font_size::LARGE,
         _ => font_size::SMALL,
     };
+
+    // The four bytes of a schema id are outlined. The bytes of a number get no characters.
     let mut parts = Vec::new();
     for (index, byte) in bytes[..shown].iter().enumerate() {
         let cell = cell(index);
@@ -223,6 +236,7 @@ fn byte_cells(model: &Model<'_>, bytes: &[u8], area: Area) -> Vec<Part> {
             parts.push(letter.size(font_size::LARGE).mono().bold().tone(tone).middle().into());
         }
     }
+
     if shown < bytes.len() {
         let rest = cell(shown).union(cell(shown + 1));
         let count = Font::SMALL.text(rest.center(), format!("+{}", bytes.len() - shown)).dim().middle();
@@ -248,12 +262,15 @@ fn sign_titles(sign: SignRule, is_digest: bool) -> Vec<&'static str> {
 }
 
 fn draw_arithmetic(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
+    // Before a key has been hashed, the stations show the client's rule.
     let hashed = model.hashed();
     let planned = model.client.and_then(|client| match client.key_rule {
         KeyRule::Hash { function, sign, .. } => Some((function, sign)),
         KeyRule::Ignored(_) | KeyRule::NotReproducible(_) => None,
     });
     let Some((function, sign)) = hashed.map(|hashed| (hashed.function, hashed.sign)).or(planned) else { return };
+
+    // Each station has alternative titles and a value. If there is no dividend, the sign station repeats the hash.
     let name = descriptions::hash_function(function);
     let is_digest = function == HashFunction::Sha1;
     let short = if function.label().len() <= 7 { name } else { tr!("Hash") };
@@ -268,15 +285,18 @@ fn draw_arithmetic(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>
         (SendPhase::Hash, "hash", &hash_titles[..], raw.clone()),
         (SendPhase::Sign, "sign", &sign_titles[..], dividend.or(raw)),
     ];
+
+    // A station shows its value only once the record has reached it.
     let has_sign = sign.reads_signed() && !is_digest;
     for (phase, name, titles, value) in stations {
-        let value = value.filter(|_| model.phase >= phase);
+        let value = if model.phase >= phase { value } else { None };
         let mut item = station(model, layout, phase, name, titles);
         if let Some((_, number)) = &value {
             item = item.label(format!("{}: {number}", titles[0]));
         }
         picture.add(item.with_all(bits(model, layout, phase, value, has_sign)));
     }
+
     picture.explain(Swatch::Filled, model.tone, tr!("Bit is 1"));
     if has_sign {
         picture.explain(Swatch::Filled, SIGN, tr!("Sign bit"));
@@ -293,17 +313,26 @@ fn bits(
 ) -> Vec<Part> {
     let content = layout.content(phase);
     let is_row = layout.form == Form::Rows;
+
+    // In a row, the bits form one line with the first bit set apart. Otherwise they form four lines of eight.
     let (line, grid) =
         if is_row { content.split_right(82.0, gap::SMALL) } else { content.split_bottom(20.0, gap::TIGHT) };
-    let grid = match is_row {
-        true => Area::around(grid.center(), grid.width, 14.0),
-        false => Area::around(grid.center(), grid.width.min(grid.height * 2.25), grid.height),
+    let grid = if is_row {
+        Area::around(grid.center(), grid.width, 14.0)
+    } else {
+        Area::around(grid.center(), grid.width.min(grid.height * 2.25), grid.height)
     };
-    let cell = |bit: usize| match is_row {
-        true if bit == 0 => grid.split_left(11.0, 0.0).0.inset(0.0, -1.0),
-        true => grid.split_left(11.0, gap::TIGHT).1.column(bit - 1, 31, 1.0),
-        false => grid.row(bit / 8, 4, 2.5).column(bit % 8, 8, 2.5),
+    let cell = |bit: usize| {
+        if !is_row {
+            grid.row(bit / 8, 4, 2.5).column(bit % 8, 8, 2.5)
+        } else if bit == 0 {
+            grid.split_left(11.0, 0.0).0.inset(0.0, -1.0)
+        } else {
+            grid.split_left(11.0, gap::TIGHT).1.column(bit - 1, 31, 1.0)
+        }
     };
+
+    // The most significant bit comes first, and the bits that are 1 are colored.
     let is_set = |bit: usize| value.as_ref().is_some_and(|(word, _)| (word >> (31 - bit)) & 1 == 1);
     let paint = |bit: usize| {
         let fill = if is_set(bit) { model.tone.shade(Shade::Strong) } else { Tone::Ink.shade(Shade::Wash) };
@@ -311,6 +340,8 @@ fn bits(
     };
     let mut parts: Vec<Part> = (0..32).map(paint).collect();
     let Some((_, number)) = &value else { return parts };
+
+    // The sign bit is highlighted and shows its digit.
     if has_sign {
         let area = if is_row { cell(0) } else { Area::around(cell(0).center().offset(-1.5, -1.5), 17.0, 17.0) };
         let (fill, ink) = if is_set(0) { (Shade::Text, Tone::Panel) } else { (Shade::Tint, SIGN) };
@@ -319,6 +350,8 @@ fn bits(
             Font::SMALL.text(area.center(), u8::from(is_set(0)).to_string()).mono().bold().middle().tone(ink).into(),
         );
     }
+
+    // The number's minus sign has the same color as the sign bit.
     let size = (line.width / 6.8).clamp(12.0, 16.0).floor();
     let (minus, digits) = number.strip_prefix('-').map_or(("", number.as_str()), |digits| ("-", digits));
     let number =

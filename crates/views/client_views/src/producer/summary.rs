@@ -15,6 +15,7 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>) {
 }
 
 fn add_facts(picture: &mut Picture, model: &Model<'_>) {
+    // Describe the producer, and how the records are spread over the topic's partitions.
     let topic = &model.topic;
     let logs: Vec<Log<'_>> = (0..topic.partition_count() as u32).map(|number| topic.log(number)).collect();
     let used = logs.iter().filter(|log| log.record_count > 0).count();
@@ -30,6 +31,8 @@ fn add_facts(picture: &mut Picture, model: &Model<'_>) {
     }
     super::batch::add_facts(picture, model);
     super::sent_batches::add_facts(picture, model, &logs);
+
+    // Describe the newest record. It has an offset only once it is in the log.
     picture.fact("key", model.key_label());
     model.bytes().into_iter().for_each(|bytes| picture.fact("bytes", bytes.len()));
     if let SendState::Placed { partition, .. } = model.state {
@@ -38,6 +41,8 @@ fn add_facts(picture: &mut Picture, model: &Model<'_>) {
         let landed = records.rev().find(|entry| model.record.is_some_and(|record| record.id == entry.record.id));
         landed.into_iter().for_each(|entry| picture.fact("offset", entry.offset));
     }
+
+    // Describe how its partition was chosen.
     if let Some(hashed) = model.hashed() {
         picture.fact("other_forms", super::forms::others(model).len());
         picture.fact("function", hashed.function.label());

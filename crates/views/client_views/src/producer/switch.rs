@@ -35,12 +35,12 @@ fn wording(model: &Model<'_>) -> (Vec<String>, Option<String>) {
     }
     let is_negated = model.hashed().is_some_and(|hashed| hashed.sign == SignRule::SignedNegate);
     let modulo = format!("mod {}", model.divisor());
-    match is_negated {
-        true => (
-            owned(&[tr!("Remainder without its sign"), tr!("Absolute remainder"), &modulo]),
-            Some(format!("|{modulo}| =")),
-        ),
-        false => (owned(&[tr!("Take the remainder"), tr!("Remainder"), &modulo]), Some(format!("{modulo} ="))),
+    if is_negated {
+        let titles = owned(&[tr!("Remainder without its sign"), tr!("Absolute remainder"), &modulo]);
+        (titles, Some(format!("|{modulo}| =")))
+    } else {
+        let titles = owned(&[tr!("Take the remainder"), tr!("Remainder"), &modulo]);
+        (titles, Some(format!("{modulo} =")))
     }
 }
 
@@ -48,12 +48,16 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let (titles, formula) = wording(model);
     let content = layout.content(SendPhase::Pick);
     let tone = model.tone;
+
+    // The result is a question mark until the partition is known. An explicit partition is known from the start.
     let partition = model.partition();
     let result = partition.map(i64::from).or(model.explicit()).map_or("?".to_owned(), |number| number.to_string());
     let name = result.parse().map_or("?".to_owned(), |number| model.run.partition_name(model.topic.name, number));
     let formula = formula.map_or(name.clone(), |formula| format!("{formula} {result}"));
     let mut item = station(model, layout, SendPhase::Pick, "modulo", &titles);
     item = item.label(format!("{}: {formula}", titles[0]));
+
+    // A row names the partition only if it has no outlets. A box shows the formula, and an arm to the chosen outlet.
     let ink = if partition.is_some() { tone } else { Tone::Faint };
     let chosen = partition.map(|partition| layout.index_of(partition));
     if layout.form == Form::Rows {
@@ -72,6 +76,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         let arm = Item::new("arm").with(Part::circle(pivot, 1.0)).with(Part::line([pivot, tip], tone, 6.0));
         picture.add(arm.with(hub).cause());
     }
+
+    // The outlets are added last, so that they cover the ends of the spokes.
     picture.add(outlets(model, layout, chosen));
 }
 
@@ -92,9 +98,10 @@ fn outlets(model: &Model<'_>, layout: &Layout<'_>, chosen: Option<usize>) -> Ite
         let number = layout.outlet_pitch.map(|_| index.to_string()).unwrap_or_default();
         let number = Font::SMALL.text(at, number).middle();
         let circle = Part::circle(at, radius);
-        match is_chosen {
-            true => [circle.fill(model.tone.shade(Shade::Text)), number.bold().tone(Tone::Panel).into()],
-            false => [circle.fill(Tone::Panel).stroke(Tone::Wire, 1.0), number.dim().into()],
+        if is_chosen {
+            [circle.fill(model.tone.shade(Shade::Text)), number.bold().tone(Tone::Panel).into()]
+        } else {
+            [circle.fill(Tone::Panel).stroke(Tone::Wire, 1.0), number.dim().into()]
         }
     };
     let item = Item::new("outlets").with(Part::rect(layout.station(SendPhase::Pick), 0.0));

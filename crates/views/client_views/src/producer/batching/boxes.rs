@@ -51,6 +51,7 @@ impl Boxes<'_> {
     /// Draws the newest batches, with a label that counts the hidden records. `others` is the number of additional
     /// hidden records, which are not in `batches`. Returns the y coordinate of the bottom edge.
     pub fn flow(&mut self, parent: &str, log: &Log<'_>, batches: &[&Batch<'_>], others: u64, room: Area) -> f32 {
+        // A pile takes all batches. Otherwise the oldest batches beyond the limit are hidden, and a note counts them.
         let is_piled = self.is_crowded && !self.has_chips() && self.limit > 0 && !batches.is_empty();
         let (hidden, shown) = batches.split_at(if is_piled { 0 } else { batches.len().saturating_sub(self.limit) });
         let omitted: u64 = hidden.iter().map(|batch| batch.records.len() as u64).sum();
@@ -66,9 +67,12 @@ impl Boxes<'_> {
             );
             bottom += LINE + 2.0;
         }
+
         if is_piled {
             return self.pile(parent, log, batches, Area { y: bottom, ..room });
         }
+
+        // The boxes run from left to right, and wrap below the tallest box so far.
         let mut at = point(room.x, bottom);
         for batch in shown {
             let width = self.width(batch).min(room.width);
@@ -83,6 +87,7 @@ impl Boxes<'_> {
 
     /// Draws the batches as small boxes under one shared caption. Returns the y coordinate of the bottom edge.
     fn pile(&mut self, parent: &str, log: &Log<'_>, batches: &[&Batch<'_>], room: Area) -> f32 {
+        // The caption counts the batches and their records, in the color of the first batch's stage.
         let tone = match batches[0].stage {
             Stage::Waiting => Tone::Warn,
             Stage::InFlight => Tone::Accent,
@@ -93,13 +98,17 @@ impl Boxes<'_> {
         let wordings = [format!("{count}, {}", record_count(records as u64)), count];
         let mut parts: Vec<Part> =
             vec![Font::SMALL_BOLD.fit(point(room.x, room.y + 7.0), &wordings, room.width).tone(tone).into()];
+
+        // Each batch is a box with one tick per record. An icon stands for the boxes that do not fit into the lines.
         let mut area = Area::new(room.x, room.y + LINE + 2.0, 0.0, LINE);
         let mut lines = (2 * self.limit + 1).min(8);
         let mut omitted = records;
         for batch in batches {
             area.width = (TICK_PITCH * batch.records.len() as f32 + 4.0).min(room.width);
             if area.right() > room.right() + 0.5 {
-                (area.x, area.y, lines) = (room.x, area.bottom() + 3.0, lines - 1);
+                area.x = room.x;
+                area.y = area.bottom() + 3.0;
+                lines -= 1;
             }
             if lines == 0 {
                 parts.push(Part::icon(Icon::More, point(room.x + 8.0, area.center().y), 12.0, tone));
@@ -114,6 +123,7 @@ impl Boxes<'_> {
             area.x = area.right() + 3.0;
             omitted = omitted - batch.records.len();
         }
+
         let item = Item::new(format!("pile:{parent}:{}", log.name)).with_all(parts).omitting(omitted as u64, "offset");
         self.picture.add(item.named("batch", tone).label(&wordings[0]).inside(parent).floating());
         area.bottom() + PAD
@@ -129,6 +139,8 @@ impl Boxes<'_> {
         let now = self.model.input.now;
         let is_running = self.model.now.is_some_and(crate::topic::is_running);
         let lingers = self.plan.configs.contains_key("linger.ms") && self.plan.settings.linger.0 > 0;
+
+        // The state says what the batch is waiting for, or why it was sent.
         let (state, tone) = match batch.stage {
             Stage::InFlight => (tr!("In flight").to_owned(), Tone::Accent),
             _ if batch.is_full => (tr!("Full batch").to_owned(), Tone::Ink),
@@ -141,11 +153,16 @@ impl Boxes<'_> {
             }
             Stage::Stored { .. } => (tr!("Batch").to_owned(), Tone::Ink),
         };
-        let size = match () {
-            () if !self.has_chips() => record_count(batch.records.len() as u64),
-            () if batch.codec != Codec::None => format!("{}, {}", batch.codec.name(), bytes(batch.size_bytes)),
-            () if self.has_gauge() || self.plan.configs.contains_key("compression.type") => bytes(batch.size_bytes),
-            () => String::new(),
+
+        // Records without chips are hard to count, so their number is given. Bytes are given if a config affects them.
+        let size = if !self.has_chips() {
+            record_count(batch.records.len() as u64)
+        } else if batch.codec != Codec::None {
+            format!("{}, {}", batch.codec.name(), bytes(batch.size_bytes))
+        } else if self.has_gauge() || self.plan.configs.contains_key("compression.type") {
+            bytes(batch.size_bytes)
+        } else {
+            String::new()
         };
         (state, size, tone)
     }
@@ -165,6 +182,8 @@ impl Boxes<'_> {
         let (state, size, tone) = self.caption(batch);
         let inner = top.inset(PAD, 0.0);
         let count = batch.records.len();
+
+        // The caption starts with the state. The size goes beside it, or below it if the box is too narrow.
         let line =
             |x: f32, row: usize, words: &str| Font::SMALL.text(point(x, top.y + 11.0 + LINE * row as f32), words);
         let lines = font::wrap(&state, SMALL, Face::Bold, inner.width, 3);
@@ -175,6 +194,8 @@ impl Boxes<'_> {
         let size = Font::SMALL.choose(&[size, without_codec], inner.width);
         let amount = if is_below { line(inner.x, lines.len(), &size) } else { line(inner.right(), 0, &size).end() };
         parts.push(amount.dim().into());
+
+        // Chips wrap into rows, and ticks stay in one row. The gauge goes below them.
         let pitch = self.pitch(batch).min(inner.width / if self.has_chips() { 1.0 } else { count as f32 }).max(3.0);
         let columns = ((inner.width / pitch + 0.01) as usize).max(1);
         let y = top.y + 4.0 + LINE * (lines.len() + usize::from(is_below)) as f32;
@@ -191,6 +212,8 @@ impl Boxes<'_> {
             parts.extend(viewkit::shapes::progress(track, if batch.is_full { 1.0 } else { share }, tone));
             bottom += GAUGE;
         }
+
+        // Ticks are part of the box's item.
         let (chips, ticks) = batch.records.split_at(if self.has_chips() { count } else { 0 });
         for (place, record) in ticks.iter().enumerate().take(columns) {
             parts.push(Part::rect(cell(place), 1.5).fill(self.style(record).tone.shade(Shade::Strong)));
@@ -201,6 +224,8 @@ impl Boxes<'_> {
         let item = Item::new(batch.offset().map_or_else(held, |offset| format!("sent:{}@{offset}", log.name)));
         let words = format!("{state}: {}, {}", record_count(count as u64), bytes(batch.size_bytes));
         self.picture.add(item.with(body).with_all(parts).named("batch", tone).label(words).inside(parent).floating());
+
+        // Each chip is a separate item, so that it can move from box to box.
         for (place, record) in chips.iter().enumerate() {
             let style = self.style(record);
             let words = label(record);

@@ -29,6 +29,8 @@ fn field(area: Area, name: &str, value: Option<&str>, absent: &str) -> [Part; 3]
 /// Draws the fields of the newest record. If the value is too long for its box, its size is shown instead.
 pub fn record(model: &Model<'_>, area: Area) -> Item {
     let (head, row) = area.inset(PAD, PAD).split_top(16.0, 2.0);
+
+    // The partition field is set only if the application chose it. Before the first record, no field says "null".
     let partition = match model.state {
         SendState::Placed { partition, decision: Decision::Explicit } => Some(partition.to_string()),
         _ => None,
@@ -44,6 +46,8 @@ pub fn record(model: &Model<'_>, area: Area) -> Item {
         (tr!("Key (optional)"), model.key.clone(), null),
         (tr!("Value"), value, null),
     ];
+
+    // The fields stand side by side under a title, which says so if there were earlier records.
     let has_earlier = model.now.is_some_and(|now| now.sent_count > 1);
     let which = if has_earlier { format!(" · {}", tr!("the latest" as "record")) } else { String::new() };
     let title = text(head.at(0.0, 0.5).offset(PAD, 0.0), "ProducerRecord").bold().then(which);

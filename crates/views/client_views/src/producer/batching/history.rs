@@ -32,22 +32,29 @@ pub fn span(queues: &[Queue<'_>]) -> Option<(Time, Time)> {
 pub fn draw(batches: &[Batch<'_>], span: Option<(Time, Time)>, area: Area) -> Vec<Part> {
     let count = batches.len();
     let has_room = !batches.is_empty() && area.height >= 2.0 * LINE;
-    if let Some(span) = span.filter(|_| has_room && area.width >= AXIS_MIN) {
+
+    // The time axis is preferred if it fits.
+    if has_room
+        && area.width >= AXIS_MIN
+        && let Some(span) = span
+    {
         return axis(batches, span, area);
     }
+
+    // Without batches or without room for outlines, a single line gives the queue's state.
     let line = |area: Area, y: f32, words: &str| {
         Part::from(Font::SMALL.text(area.at(0.5, y), words).dim().middle().fit(area.width + PAD))
     };
     if !has_room {
-        return vec![line(
-            area,
-            0.4,
-            if count == 0 { tr!("Empty" as "log or queue") } else { tr!("All sent" as "batches") },
-        )];
+        let state = if count == 0 { tr!("Empty" as "log or queue") } else { tr!("All sent" as "batches") };
+        return vec![line(area, 0.4, state)];
     }
+
     // Translators: This is the second line of a small box, below "Batch 1" or "Batches".
     let numbered = |number: usize| tr!("Batch {number}");
     let sent = tr!("sent" as "batch");
+
+    // Each batch gets an outline. If those would be too narrow, one outline stands for all batches.
     let width_min = (Font::SMALL.width(&numbered(1)).max(Font::SMALL.width(sent)) + PAD).max(OUTLINE_WIDTH.0);
     let cells = if area.width < width_min * count as f32 { 1 } else { count };
     let row = Area { width: area.width.min(OUTLINE_WIDTH.1 * cells as f32), ..area };
@@ -66,6 +73,8 @@ fn axis(batches: &[Batch<'_>], (start, end): (Time, Time), area: Area) -> Vec<Pa
     let whole = end.since(start).0;
     let at =
         |time: Time| point(track.x + track.width * time.since(start).0 as f32 / whole.max(1) as f32, area.y + 13.0);
+
+    // Each bar runs from the batch's first `send()` to its append. The dots lie on top of the bars.
     let mut parts = vec![Part::arrow([0.0, 1.0].map(|x| area.at(x, 0.0).offset(0.0, 28.0)), Tone::Faint, 1.0)];
     let mut longest = 0;
     for (place, batch) in batches.iter().enumerate() {
@@ -81,6 +90,8 @@ fn axis(batches: &[Batch<'_>], (start, end): (Time, Time), area: Area) -> Vec<Pa
     }
     let records = batches.iter().flat_map(|batch| &batch.records);
     parts.extend(records.map(|record| Part::circle(at(record.timestamp), 4.0).fill(Tone::Accent)));
+
+    // The line below the axis gives the longest wait and the length of the axis.
     let line = |x: f32, words: String| Font::SMALL.text(area.at(x, 0.0).offset(0.0, 40.0), words);
     let last = line(1.0, short_duration(whole)).dim().end();
     let time = short_duration(longest);

@@ -70,6 +70,8 @@ impl<'a> Queue<'a> {
     pub fn new(model: &Model<'a>, plan: &ProducerPlan, log: Log<'a>) -> Queue<'a> {
         let (held, stored) = Default::default();
         let mut queue = Queue { log, held, stored, unlisted: 0, awaits_ack: false };
+
+        // Replay the events to learn which records were assigned to this partition, and which were stored or failed.
         let mut placed = Vec::<Placed<'a>>::new();
         let mut gone = BTreeSet::new();
         let is_own = |record: &Record| record.producer == model.source.producer.name;
@@ -80,7 +82,8 @@ impl<'a> Queue<'a> {
                     if is_own(record) && *partition.topic == *queue.log.topic =>
                 {
                     let is_sticky = matches!(decision, Decision::Keyless { threshold_bytes: 1.., .. });
-                    if let Some(last) = placed.last_mut().filter(|_| is_sticky || queue.log.is(partition)) {
+                    let follows_last = is_sticky || queue.log.is(partition);
+                    if follows_last && let Some(last) = placed.last_mut() {
                         last.followed.get_or_insert(at);
                     }
                     if queue.log.is(partition) {
@@ -108,6 +111,8 @@ impl<'a> Queue<'a> {
                 _ => {}
             }
         }
+
+        // The remaining records are still in the producer.
         placed.retain(|it| !gone.contains(&it.record.id));
         queue.hold(model, plan, &placed);
         queue
