@@ -63,13 +63,17 @@ fn row(item: Item, model: &Model<'_>, (title, placement): (&str, &Placement), ar
 
 /// Draws the name of each consumer or broker, followed by its partitions. Moved partitions have a dark outline.
 fn map(model: &Model<'_>, placement: &Placement, bins: &[Option<usize>], mut area: Area) -> Vec<Part> {
+    // Measure the names first, because the tiles share the width that remains.
     let size = font_size::SMALL;
-    let name_room = area.width / if model.kind == BoardKind::Revoke { 4.0 } else { 2.0 * bins.len() as f32 };
+    let shares = if model.kind == BoardKind::Revoke { 4.0 } else { 2.0 * bins.len() as f32 };
+    let name_room = area.width / shares;
     let name = |bin| font::fit(&model.titles(bin)[1], size, Face::Bold, name_room);
     let padding = (area.width / 32.0).max(2.0 * GAP);
     let name_width = |bin| Font::bold(size).width(&name(bin)) + padding;
     let names: f32 = bins.iter().map(|bin| name_width(*bin)).sum();
     let pitch = ((area.width - names) / placement.len() as f32).min(TILE_WIDTH_MAX);
+
+    // Fill the row from left to right.
     let mut take = |width: f32| {
         let (taken, rest) = area.split_left(width, 0.0);
         area = rest;

@@ -22,6 +22,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
 fn bin(model: &Model<'_>, cell: &Cell) -> Item {
     let id = model.bin_id(cell.bin);
     let tone = model.bin_tone(cell.bin);
+
+    // Outline the bins that accept the held tile, and emphasize the one under the pointer.
     let click = model.put_held(cell.bin);
     let is_open = matches!(click, Some(Action::Board(_)));
     let body = Part::rect(cell.area, 10.0).fill(tone.shade(Shade::Wash));
@@ -31,15 +33,19 @@ fn bin(model: &Model<'_>, cell: &Cell) -> Item {
         _ if cell.bin.is_none() => body.fill(Tone::Panel).stroke(Tone::Faint, 1.0).dash(Dash::Dashed),
         _ => body.stroke(tone.shade(Shade::Soft), 1.0),
     };
+
+    // Lesson text can refer to the bin by its own name or by its rack.
     let mut item = Item::new(id).with(body).with_all(label(model, cell)).named(id, tone).cause();
-    let mut spoken = vec![words::contents(model, &model.placement, cell.bin)];
     if let Some(rack) = cell.bin.and_then(|bin| model.puzzle.bins[bin].rack.as_ref()) {
         item = item.named(format!("rack:{rack}"), tone);
     }
+
+    // Screen readers announce the contents, the subtitle and what the Enter key does.
+    let mut spoken = vec![words::contents(model, &model.placement, cell.bin)];
     spoken.extend(details(model, cell.bin).first().map(|detail| format!("({detail})")));
-    spoken.extend(
-        model.held.filter(|_| is_open).map(|tile| format!("Enter: {}.", words::placing(model, tile, cell.bin))),
-    );
+    if is_open && let Some(tile) = model.held {
+        spoken.push(format!("Enter: {}.", words::placing(model, tile, cell.bin)));
+    }
     Item { click, ..item.label(spoken.join(" ")) }
 }
 

@@ -32,7 +32,10 @@ impl Claim for BoardClaim<'_> {
             Self::Placed { is_checked, model: Context(model) } => {
                 let [long, short, scores] = words::description(model, &model.placement);
                 let outcome = Outcome::neutral(capitalized(&long)).or(capitalized(&short)).or(scores);
-                let Some(kafka) = model.puzzle.answers.first().filter(|_| *is_checked) else {
+
+                // Kafka's result stays hidden until the learner presses Check.
+                let kafka = if *is_checked { model.puzzle.answers.first() } else { None };
+                let Some(kafka) = kafka else {
                     return outcome.because("Press Check when you are done.");
                 };
                 let [long, short, scores] = words::description(model, &kafka.placement);

@@ -39,12 +39,17 @@ fn claim<'a>(model: &'a Model<'a>) -> BoardClaim<'a> {
         let tile = words::tile(model, &model.puzzle.tiles[held]);
         return BoardClaim::Holding { tile, is_dragged: model.pointer().is_some() };
     }
+    if let Some(failure) = rack_failure(model) {
+        return failure;
+    }
     let unplaced = model.unplaced();
     let is_checked = model.state.is_checked;
-    rack_failure(model).unwrap_or(match is_checked || (unplaced == 0 && model.placement != model.start) {
-        true => BoardClaim::Placed { is_checked, model: Context(model) },
-        false => BoardClaim::Unfinished { unplaced, model: Context(model) },
-    })
+    let is_finished = unplaced == 0 && model.placement != model.start;
+    if is_checked || is_finished {
+        BoardClaim::Placed { is_checked, model: Context(model) }
+    } else {
+        BoardClaim::Unfinished { unplaced, model: Context(model) }
+    }
 }
 
 /// Returns the effect of the rack failure on this placement, assuming that every replica was in sync.

@@ -46,6 +46,7 @@ fn measure(input: &Input<'_>) -> f32 {
 }
 
 fn draw(input: &Input<'_>) -> Picture {
+    // If the board cannot be set up, show the reason and report it as a fact.
     let model = match Model::new(input) {
         Ok(model) => model,
         Err(reason) => {
@@ -55,6 +56,8 @@ fn draw(input: &Input<'_>) -> Picture {
         }
     };
     let facts = boardlab::facts(&model.puzzle, &model.placement);
+
+    // The answers share the body with the bins only if the tiles stay large enough to tap, or if the puzzle is solved.
     let [top, body, above, bottom] = divide(input, &model);
     let shared = Layout::new(&model, above).filter(|layout| model.state.is_solved || layout.suits_fingers());
     let has_answers = bottom.height > 0.0 && (shared.is_some() || model.state.is_solved);
@@ -65,6 +68,8 @@ fn draw(input: &Input<'_>) -> Picture {
             ..marks::notice(input.size, "Not enough space", "This board needs a larger window.", None)
         };
     }
+
+    // On a small screen, a solved puzzle may have room for the answers but not for the bins.
     let mut picture = Picture { facts, ..Picture::new(input.size) };
     header::draw(&mut picture, &model, top);
     if let Some(layout) = &layout {

@@ -103,7 +103,8 @@ impl<'a> Model<'a> {
         match self.kind {
             BoardKind::Replicas => Tone::Series(SERIES[tile.partition as usize % SERIES.len()]),
             _ if self.puzzle.topics.len() > 1 => Tone::Series(SERIES[tile.topic % SERIES.len()]),
-            _ => self.bin_tone(tile.home.filter(|_| self.shows_owners())),
+            _ if self.shows_owners() => self.bin_tone(tile.home),
+            _ => self.bin_tone(None),
         }
     }
 

@@ -16,17 +16,23 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     for cell in &layout.cells {
         for &(index, slot) in &cell.slots {
             if model.placement[index] != cell.bin {
-                cell.bin.iter().for_each(|_| picture.add(vacancy(model, &model.puzzle.tiles[index], slot)));
+                if cell.bin.is_some() {
+                    picture.add(vacancy(model, &model.puzzle.tiles[index], slot));
+                }
                 continue;
             }
             let others = layout.cells.iter().filter(|other| other.bin != cell.bin && !model.state.is_solved);
             picture.drops.extend(others.map(|other| drop_zone(model, index, other)));
-            match dragged_to(model, slot, picture.size).filter(|_| model.held == Some(index)) {
-                Some(area) => held = Some(tile(model, index, area)),
-                None => picture.add(tile(model, index, slot)),
+            let is_held = model.held == Some(index);
+            if is_held && let Some(area) = dragged_to(model, slot, picture.size) {
+                held = Some(tile(model, index, area));
+            } else {
+                picture.add(tile(model, index, slot));
             }
         }
     }
+
+    // Add the dragged tile last, so that it is drawn above the others.
     held.into_iter().for_each(|item| picture.add(item));
 }
 
@@ -57,16 +63,25 @@ fn tile(model: &Model<'_>, index: usize, area: Area) -> Item {
     let is_held = model.held == Some(index);
     let tone = model.tile_tone(tile);
     let topic = &model.puzzle.topics[tile.topic];
+
+    // The outline shows whether the tile is held, is in a failed rack or has moved.
     let body = Part::rect(area, 8.0).fill(tone.shade(Shade::Soft));
-    let body = match () {
-        () if is_held => body.stroke(Tone::Accent, 3.0),
-        () if model.is_down(bin) => body.fill(Tone::Panel).stroke(Tone::Bad, 1.5).dash(Dash::Dashed),
-        () if model.shows_owners() && boardlab::is_moved(&model.puzzle, tile, bin) => body.stroke(Tone::Ink, 2.0),
-        () => body.stroke(tone.shade(Shade::Strong), 1.0),
+    let body = if is_held {
+        body.stroke(Tone::Accent, 3.0)
+    } else if model.is_down(bin) {
+        body.fill(Tone::Panel).stroke(Tone::Bad, 1.5).dash(Dash::Dashed)
+    } else if model.shows_owners() && boardlab::is_moved(&model.puzzle, tile, bin) {
+        body.stroke(Tone::Ink, 2.0)
+    } else {
+        body.stroke(tone.shade(Shade::Strong), 1.0)
     };
+
+    // Screen readers announce the tile, its bin and its note, unless the note only repeats the topic's name.
     let mut spoken = vec![words::tile(model, tile), model.titles(bin)[0].clone()];
     spoken.extend(note(model, index).into_iter().take(1).filter(|note| note != topic));
     spoken.extend(is_held.then(|| "picked up".to_owned()));
+
+    // Lesson text can refer to the tile by its partition or its topic.
     let item = Item::new(tile_id(tile))
         .with(body)
         .with_all(face(model, index, area))
@@ -80,6 +95,7 @@ fn tile(model: &Model<'_>, index: usize, area: Area) -> Item {
     if model.state.is_solved {
         return item;
     }
+
     // Tiles may cover most of a bin, so a tap on a tile is treated as a tap on its bin.
     let put = model.put_held(bin).filter(|action| matches!(action, Action::Board(_)));
     item.named("tile", Tone::Ink).on_click(put.unwrap_or_else(|| Action::Select(tile_id(tile))))

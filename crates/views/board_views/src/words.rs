@@ -22,7 +22,8 @@ pub fn tile(model: &Model<'_>, tile: &Tile) -> String {
 
 /// Returns a tile's short label, such as "P2". With several topics, it uses the topic's initial, as in "o2".
 pub fn abbreviation(model: &Model<'_>, tile: &Tile) -> String {
-    let initial = model.puzzle.topics[tile.topic].chars().next().filter(|_| model.puzzle.topics.len() > 1);
+    let topics = &model.puzzle.topics;
+    let initial = if topics.len() > 1 { topics[tile.topic].chars().next() } else { None };
     format!("{}{}", initial.unwrap_or('P'), tile.partition)
 }
 
@@ -54,10 +55,13 @@ pub fn description(model: &Model<'_>, placement: &Placement) -> [String; 3] {
 fn clauses(model: &Model<'_>, placement: &Placement, score: Score) -> [String; 3] {
     let value = boardlab::score(&model.puzzle, placement, score);
     let noun = noun(model);
+
+    // Most scores are a count and a verb that must agree with the count.
     let counted = |noun: &str, [one, several, listed]: [&'static str; 3]| {
         let verb = units::agree(value, one, several);
         [format!("{} {verb}", units::count(value, noun)), format!("{value} {verb}"), format!("{value} {listed}")]
     };
+
     match score {
         Score::Imbalance => {
             let counts: Vec<_> = boardlab::counts(&model.puzzle, placement).iter().map(usize::to_string).collect();

@@ -12,5 +12,8 @@ pub fn noun(topic: &str) -> String {
 pub fn translated_noun(topic: &str) -> String {
     let word = topic.rsplit(['-', '.', '_']).next().unwrap_or(topic);
     let is_irregular = ["ss", "us", "is", "ies", "sses", "ches", "xes"].iter().any(|ending| word.ends_with(ending));
-    word.strip_suffix('s').filter(|_| !is_irregular).map_or_else(|| tr!("{topic} record"), str::to_owned)
+    if !is_irregular && let Some(singular) = word.strip_suffix('s') {
+        return singular.to_owned();
+    }
+    tr!("{topic} record")
 }

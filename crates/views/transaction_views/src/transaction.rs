@@ -6,9 +6,10 @@
 //! Layers: `calls` (each producer's calls and its request to the coordinator), `coordinator-log` (its entries, and the
 //! wires to their markers), `epochs`, `offsets` (the last stable offset by name, and offsets instead of words under the
 //! records), `brokers` (who leads and who coordinates), `timeout` (the gauge), `pending` (outlines of what is still
-//! to be written or received), `ids` (transactional ids on the cards) and `rates` (bars and facts named `throughput` and
-//! `delay`, for a workload with a `rate`). Without the first two, records flow from left to right.
-//! A lesson can also name `code`, `producer-ids` (under the records) and `state-topic` (the name of the coordinator's log).
+//! to be written or received), `ids` (transactional ids on the cards) and `rates` (bars and facts named `throughput`
+//! and `delay`, for a workload with a `rate`). Without the first two, records flow from left to right.
+//! A lesson can also name `code`, `producer-ids` (under the records) and `state-topic` (the name of the coordinator's
+//! log).
 //!
 //! Names for captions: `producer:NAME` (with dashes for spaces), `epoch:NAME`, `call:NAME` (its latest call),
 //! `coordinator`, `state:PrepareCommit` (and the other states), `partition:fares-2`, `lso:fares-2`, `key:KEY`,
@@ -110,11 +111,15 @@ fn body(input: &Input<'_>) -> (Picture, Outcome) {
     let model = Model::new(input);
     let layout = Columns::new(&model).layout();
     let mut picture = Picture::new(input.size);
+
+    // The timeout gauge and the rate bars use the same row, and the gauge takes precedence.
     match (&model.timeout, &model.rates) {
         (Some(timeout), _) if layout.gauge.height > 0.0 => picture.add(timeout.draw(layout.gauge)),
         (None, Some(rates)) => rates.draw(&mut picture, layout.gauge),
         _ => {}
     }
+
+    // Draw the producers and the coordinator before the logs, because records and markers start from their positions.
     let cards = producers::draw(&mut picture, &model, layout.producers);
     let origin = |producer: &str| {
         let card = model.participants.place(producer).and_then(|place| cards[place]).unwrap_or(layout.producers);
@@ -122,6 +127,8 @@ fn body(input: &Input<'_>) -> (Picture, Outcome) {
     };
     guides::draw_wires(&mut picture, &model, &layout, &cards);
     let outlets = coordinator::draw(&mut picture, &model, &layout);
+
+    // Draw each log. Its writes, markers and offset labels share the free space in its header.
     let tracks = Vec::from_iter(layout.lanes.iter().map(|(place, lane)| Track::new(&model, *place, *lane)));
     for track in &tracks {
         track.draw(&mut picture, origin);
@@ -133,9 +140,13 @@ fn body(input: &Input<'_>) -> (Picture, Outcome) {
     }
     guides::draw_key(&mut picture, &tracks, layout.marker_key);
     layout.overflow.into_iter().for_each(|area| picture.add(overflow::row(&model, &tracks, area)));
+
+    // The consumers need the positions of the logs, because received records are animated from there.
     for (consumers, &area) in model.consumer_sets.iter().zip(&layout.consumers) {
         consumers::Card { model: &model, consumers, tracks: &tracks, area }.draw(&mut picture);
     }
+
+    // Finish with other logs, such as a pipeline's input, and describe the picture in words.
     sources::draw(&mut picture, &model, layout.sources);
     model.describe(&mut picture);
     (picture, Outcome::translated(&|| outcome::outcome(&model)))

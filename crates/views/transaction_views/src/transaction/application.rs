@@ -51,6 +51,7 @@ pub fn first_key(topic: &str) -> String {
 
 /// The topics to which the script makes a producer send, or else the topic of the first lane.
 pub fn outputs(participants: &Participants<'_>, run: &Run<'_>, name: &str) -> Vec<Output> {
+    // Find the scripted records with a key from all producers that have the same transactional ID.
     let id = |name: &str| participants.place(name).map(|place| id_of(participants.producers[place]));
     let sends = run.scenario.script.iter().filter_map(|scripted| match &scripted.command {
         Command::Send { producer, topic, key: Some(key), value, .. } if id(producer) == id(name) => {
@@ -58,6 +59,8 @@ pub fn outputs(participants: &Participants<'_>, run: &Run<'_>, name: &str) -> Ve
         }
         _ => None,
     });
+
+    // Only the first of those producers counts. Its first record in each topic is the record of job 0.
     let author = sends.clone().next().map(|(producer, ..)| producer);
     let mut outputs: Vec<Output> = Vec::new();
     for (_, topic, key, value) in sends.filter(|(producer, ..)| Some(*producer) == author) {
@@ -65,12 +68,17 @@ pub fn outputs(participants: &Participants<'_>, run: &Run<'_>, name: &str) -> Ve
             outputs.push(Output { topic: topic.clone(), key: key.clone(), value: value.clone().unwrap_or_default() });
         }
     }
-    let lane = participants.partitions.iter().find(|at| !at.topic.starts_with("__")).filter(|_| outputs.is_empty());
-    outputs.extend(lane.map(|at| Output {
-        topic: at.topic.to_string(),
-        key: first_key(&at.topic),
-        value: id(name).flatten().unwrap_or(name).to_owned(),
-    }));
+
+    // Without scripted records, write to the first topic that is not internal.
+    if outputs.is_empty()
+        && let Some(at) = participants.partitions.iter().find(|at| !at.topic.starts_with("__"))
+    {
+        outputs.push(Output {
+            topic: at.topic.to_string(),
+            key: first_key(&at.topic),
+            value: id(name).flatten().unwrap_or(name).to_owned(),
+        });
+    }
     outputs
 }
 
@@ -96,7 +104,7 @@ impl Output {
     fn job(&self, key: &str) -> Option<u64> {
         let (stem, first) = split_number(&self.key);
         let (other, number) = split_number(key);
-        number.checked_sub(first).filter(|_| stem == other)
+        if stem == other { number.checked_sub(first) } else { None }
     }
 
     /// The first job's value with another amount.
@@ -133,10 +141,13 @@ impl Output {
 impl Cursor {
     /// A producer takes over from those with its transactional id when it starts, and then knows only its own calls.
     pub fn of(model: &Model<'_>, producer: &ProducerSnapshot, outputs: &[Output]) -> Cursor {
+        // Find the producer's latest start.
         let start = model.history.iter().rfind(
             |event| matches!(&event.kind, EventKind::ProducerStarted { producer: name, .. } if *name == producer.name),
         );
         let mut cursor = Cursor { started: start.map_or(0, |event| event.index), ..Cursor::default() };
+
+        // Replay the history, skipping the events of other producers unless this one took over their work.
         let id = id_of(producer);
         for event in &model.history {
             let is_inherited = |name| event.index < cursor.started && model.producer(name).map(id_of) == Some(id);
@@ -207,18 +218,15 @@ impl Cursor {
 
     /// The words for what it is doing, long and short, and the job that follows them.
     pub fn activity(&self, is_in_transaction: bool) -> ([&'static str; 2], u64) {
-        match () {
-            () if self.end() > self.first => {
-                // Translators: A job's key, such as "trip 3", follows these labels. They may end with a colon.
-                ([tr!("Working on" as "before a key"), tr!("On" as "before a key")], self.end() - 1)
-            }
-            () if is_in_transaction && !self.has_timed_out => {
-                ([tr!("Beginning" as "before a key"), tr!("On" as "before a key")], self.first)
-            }
-            () if self.has_attempted(self.first) => {
-                ([tr!("Will retry" as "before a key"), tr!("Retry" as "before a key")], self.first)
-            }
-            () => ([tr!("Ready for" as "before a key"), tr!("Next:" as "before a key")], self.first),
+        if self.end() > self.first {
+            // Translators: A job's key, such as "trip 3", follows these labels. They may end with a colon.
+            ([tr!("Working on" as "before a key"), tr!("On" as "before a key")], self.end() - 1)
+        } else if is_in_transaction && !self.has_timed_out {
+            ([tr!("Beginning" as "before a key"), tr!("On" as "before a key")], self.first)
+        } else if self.has_attempted(self.first) {
+            ([tr!("Will retry" as "before a key"), tr!("Retry" as "before a key")], self.first)
+        } else {
+            ([tr!("Ready for" as "before a key"), tr!("Next:" as "before a key")], self.first)
         }
     }
 }

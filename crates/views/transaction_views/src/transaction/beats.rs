@@ -58,6 +58,7 @@ pub fn is_for_coordinator(message: &MessageView) -> bool {
 
 /// What takes display time.
 pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
+    // Only the producers and partitions in the picture take display time.
     let participants = Participants::new(trace.last, trace.events.iter(), trace.subject);
     let mut picker = Picker {
         partitions: participants.partitions.iter().collect(),
@@ -69,15 +70,19 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
     let mut beats = Vec::new();
     let mut before: Option<&Event> = None;
     for event in trace.events {
+        // Without the protocol layers, movements are faster and all other steps are brief.
         let Some(mut beat) = picker.beat(event) else { continue };
         if !has_protocol {
             beat.millis = if is_travel(event) { beat.millis * 2 / 3 } else { WORDS_MILLIS };
         }
+
         // Events of one queue entry share a state, and markers that leave together fly together.
         let is_joined = before.is_some_and(|before| {
             before.moment == event.moment
                 || (before.moment.time == event.moment.time && sends_markers(before) && sends_markers(event))
         });
+
+        // The only responses here are rejections. They take two beats: the record hits the fence, then bounces back.
         if matches!(&event.kind, EventKind::MessageSent { message } if message.is_response) {
             beats.push(Beat::at(event, 450).phase(IMPACT));
             beats.push(beat.phase(IMPACT + 1));
@@ -117,10 +122,13 @@ struct Picker<'a> {
 
 impl Picker<'_> {
     fn beat(&mut self, event: &Event) -> Option<Beat> {
+        // A producer's event takes time only if the producer is in the picture.
         if let Some(producer) = calls::producer_of(event) {
             self.participants.place(producer)?;
             return self.producer_beat(event, producer);
         }
+
+        // The same applies to a partition's event.
         let shown = |at: &TopicPartition, millis: u32| self.partitions.contains(at).then(|| Beat::at(event, millis));
         match &event.kind {
             EventKind::CommandFinished { outcome } => self
@@ -163,6 +171,7 @@ impl Picker<'_> {
         let moment = |sentence: String, tone: Tone| Some(Beat::at(event, 600).key_moment(sentence, tone));
         match &event.kind {
             EventKind::CommandApplied { number, command } => {
+                // Remember the command, so that its completion takes display time too.
                 self.commands.insert(*number);
                 let beat = Beat::at(event, 350);
                 Some(match call_of(command)? {
@@ -211,6 +220,7 @@ impl Picker<'_> {
     }
 
     fn coordinator_beat(&self, event: &Event, change: &TransactionEvent) -> Option<Beat> {
+        // Choose the beat, and find the transactional ID that the event is about.
         let (id, beat) = match change {
             TransactionEvent::TransactionStateLogged { transactional_id, .. } => {
                 (transactional_id, Beat::at(event, 450))
@@ -235,6 +245,8 @@ impl Picker<'_> {
             TransactionEvent::CoordinatorLoaded { transactional_ids: 1.., .. } => return Some(Beat::at(event, 400)),
             _ => return None,
         };
+
+        // Skip the transactional IDs that are not in the picture.
         self.participants.ids.contains(&**id).then_some(beat)
     }
 }

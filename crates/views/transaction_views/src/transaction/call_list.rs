@@ -19,6 +19,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, place: usize, area: Area) 
     let lines = calls::listing(name, model.past, &[]);
     let rows = ((area.height / LINE) as usize).max(1);
     let shown = &lines[lines.len().saturating_sub(rows)..];
+
+    // Each call has its own row. Only the newest is highlighted, and lesson text can refer to it.
     for (row, line) in shown.iter().enumerate() {
         let is_last = row + 1 == shown.len();
         let cell = area.row(row, rows, 0.0);
@@ -41,12 +43,13 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, place: usize, area: Area) 
 /// The producer id, if the author has chosen it and named the layer `ids`.
 fn shown_id(model: &Model<'_>, name: &str) -> Option<u64> {
     model.input.run().scenario.cluster.first_producer_id?;
-    model.producer(name)?.producer_id.filter(|_| model.input.subject.names_layer("ids"))
+    if model.input.subject.names_layer("ids") { model.producer(name)?.producer_id } else { None }
 }
 
 fn line_parts(model: &Model<'_>, name: &str, line: &Line<'_>, area: Area, tone: Tone, is_last: bool) -> Vec<Part> {
     let shows_epochs = model.shows_epochs();
-    let id = shown_id(model, name);
+
+    // Write the call as code. The bare verb replaces it where there is little room.
     let method = line.call.method();
     let verb = method.trim_end_matches("Transactions").trim_end_matches("Transaction").trim_end_matches("To");
     let code = match (line.count, line.key) {
@@ -54,6 +57,8 @@ fn line_parts(model: &Model<'_>, name: &str, line: &Line<'_>, area: Area, tone: 
         (1, None) => format!("{method}();"),
         (count, _) => format!("{method}() × {count}"),
     };
+
+    // The code is on the left and its result is on the right. Older calls are dimmed.
     let size = if area.width >= 240.0 && area.height >= 21.0 { font_size::BODY } else { font_size::SMALL };
     let styled = |code: &str| {
         let code = Font::sans(size).text(area.at(0.0, 0.5), code).mono();
@@ -61,6 +66,8 @@ fn line_parts(model: &Model<'_>, name: &str, line: &Line<'_>, area: Area, tone: 
     };
     let ink = if is_last || shows_epochs { tone } else { Tone::Dim };
     let note = |word: &str| Font::SMALL.text(area.at(1.0, 0.5), word).end().tone(ink);
+
+    // A failed call shows its exception. If both do not fit, the exception takes precedence over the code.
     if let Some(exception) = line.exception() {
         // "KafkaException" would say nothing without its suffix.
         let short = exception.strip_suffix("Exception").filter(|stem| stem.len() > 8).unwrap_or(exception);
@@ -71,9 +78,12 @@ fn line_parts(model: &Model<'_>, name: &str, line: &Line<'_>, area: Area, tone: 
         let (code, error) = fitting.unwrap_or_else(|| (styled(""), errors[1].clone().fit(area.width)));
         return vec![code.into(), error.into()];
     }
-    let id = id.filter(|_| line.call == Call::InitTransactions);
+
+    // Any other call shows its progress, or the epoch, offset or producer ID that it obtained.
+    let id = if line.call == Call::InitTransactions { shown_id(model, name) } else { None };
+    let epoch = if shows_epochs { line.epoch } else { None };
     let mut fuller = None;
-    let word = match (line.progress, line.epoch.filter(|_| shows_epochs), line.offset, id) {
+    let word = match (line.progress, epoch, line.offset, id) {
         _ if line.sequel.is_some() => line.sequel.unwrap_or_default().to_owned(),
         (Progress::Waiting, ..) => if line.call == Call::Send { tr!("sending") } else { tr!("waiting") }.to_owned(),
         (_, Some(epoch), ..) => {
@@ -84,6 +94,8 @@ fn line_parts(model: &Model<'_>, name: &str, line: &Line<'_>, area: Area, tone: 
         (.., Some(id)) => tr!("id {id}"),
         _ => if is_last && line.call != Call::Send { tr!("returned" as "a method call") } else { "" }.to_owned(),
     };
+
+    // Fit the code first. The result and its icon use the width that remains.
     let short = if line.call == Call::Send { code.clone() } else { verb.to_owned() };
     let code =
         first_fitting([styled(&code)], area.width - 16.0).unwrap_or_else(|| styled(&short).fit(area.width - 16.0));

@@ -48,6 +48,7 @@ pub fn lines<'a>(participants: &Participants<'_>, past: &'a [Event]) -> Vec<Vec<
 
 /// The calls of one producer with its crashes, folded so that several transactions fit a card.
 pub fn listing<'a>(producer: &str, past: &'a [Event], future: &'a [Event]) -> Vec<Line<'a>> {
+    // Replay the producer's events. A crash is noted on the last call before it.
     let mut card = Card { lines: Vec::new(), capacity: 4 * LINES_MAX };
     for event in past.iter().chain(future) {
         match &event.kind {
@@ -59,6 +60,8 @@ pub fn listing<'a>(producer: &str, past: &'a [Event], future: &'a [Event]) -> Ve
             _ => card.hear(event),
         }
     }
+
+    // Shorten a long listing by merging consecutive successful sends.
     let mut lines = card.lines;
     if lines.len() > UNFOLDED_MAX {
         lines.dedup_by(|next, line| {

@@ -21,9 +21,12 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, place: usize, area: Area, 
     let label = model.title(name);
     let tone = model.participants.tone(name);
     let is_alone = model.participants.producers.len() == 1;
+
     // A link in a caption cannot contain a space.
     let item = Item::new(&id).named(id.replace(' ', "-"), if is_alone || model.is_fleet() { Tone::Ink } else { tone });
     let item = item.named("producers", Tone::Ink);
+
+    // A producer that has not started is only an outline, and is hidden if the picture must not reveal the future.
     let Some(producer) = model.producer(name) else {
         if model.input.shows_future {
             let words = text(area.center(), label).middle().dim();
@@ -42,15 +45,20 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, place: usize, area: Area, 
         return;
     };
 
+    // The buttons depend on which job the application is working on.
     let outputs = application::outputs(&model.participants, model.input.run(), name);
     let cursor = Cursor::of(model, producer, &outputs);
     let buttons = Buttons::new(model, producer, &outputs, &cursor);
     let item = described(item, model, place, producer).named(format!("epoch:{name}"), tone).cause();
     let mut item = Item { menu: buttons.menu.clone(), ..item };
+
+    // Without a list of calls, lesson text that refers to the latest call highlights the whole card.
     let has_calls = model.layers.calls && !model.is_fleet() && !model.calls[place].is_empty();
     if !has_calls {
         item = item.named(format!("call:{name}"), tone);
     }
+
+    // Draw a tile if there are many producers, or else a full card.
     let card = Card { model, place, producer, outputs, cursor };
     if model.is_fleet() {
         return picture.add(fleet::tile(item, model, (place, producer), card.pending_call(), area));
@@ -80,17 +88,24 @@ impl Rows {
         buttons: &Buttons,
         area: Area,
     ) -> Rows {
+        // A larger card has more padding, unless it needs the space for the list of calls.
         let has_list = model.layers.calls;
         let is_tall = area.height >= 120.0 && area.width >= 240.0 && !model.layers.calls;
-        let inner = match () {
-            () if is_tall && area.height >= 170.0 => area.inset(14.0, 13.0),
-            () if !has_list && area.height >= 170.0 => area.inset(10.0, 10.0),
-            () if !has_list && area.height >= 76.0 => area.inset(6.0, 6.0),
-            () => area.inset(4.0, 2.5),
+        let inner = if is_tall && area.height >= 170.0 {
+            area.inset(14.0, 13.0)
+        } else if !has_list && area.height >= 170.0 {
+            area.inset(10.0, 10.0)
+        } else if !has_list && area.height >= 76.0 {
+            area.inset(6.0, 6.0)
+        } else {
+            area.inset(4.0, 2.5)
         };
-        let (mut header, mut body) = inner.split_top(if !has_list && area.height >= 76.0 { 28.0 } else { 24.0 }, 0.0);
-        let name =
-            font::width(model.title(&producer.name), if is_tall { 15.0 } else { 13.0 }, Face::Bold).min(130.0) + 20.0;
+        let header_height = if !has_list && area.height >= 76.0 { 28.0 } else { 24.0 };
+        let (mut header, mut body) = inner.split_top(header_height, 0.0);
+
+        // Size the call buttons. If the body is too low for them, they go beside the name.
+        let name_size = if is_tall { 15.0 } else { 13.0 };
+        let name = font::width(model.title(&producer.name), name_size, Face::Bold).min(130.0) + 20.0;
         let width = buttons.calls_width().filter(|width| *width <= inner.width);
         let height = match body.height {
             45.0.. if has_list => (body.height - 20.0).min(26.0),
@@ -101,11 +116,15 @@ impl Rows {
             _ => 0.0,
         };
         let inline = width.filter(|width| height == 0.0 && body.height >= 16.0 && width + name <= inner.width);
+
+        // The Crash button and the menu must leave room for the name, and for the call buttons or the epoch beside it.
         let has_epoch = model.layers.epochs && producer.transactional_id.is_some();
         let epoch = if has_epoch { marks::pill_width(&epoch_words(producer), font_size::SMALL) - 6.0 } else { 0.0 };
         // A name that has its row to itself needs no gap for what would follow it.
         let spare = if has_list || inline.is_some() || epoch > 0.0 { 0.0 } else { 14.0 };
         header = buttons.place_process(picture, header, name + inline.unwrap_or(epoch) - spare);
+
+        // Take the space for the call buttons from the header or from the bottom of the body.
         let calls;
         (calls, header, body) = match (inline, width) {
             (Some(width), _) => {
@@ -119,6 +138,8 @@ impl Rows {
             _ => (None, header, body),
         };
         calls.into_iter().for_each(|calls| buttons.place_calls(picture, calls));
+
+        // The epoch goes in the header, unless the call buttons are there.
         let row = if inline.is_some() { &mut body } else { &mut header };
         let pill;
         (pill, *row) = row.split_right(epoch, gap::TIGHT);
@@ -144,6 +165,8 @@ impl Card<'_> {
     fn parts(&self, area: Area, rows: &Rows, shows_id: bool) -> Vec<Part> {
         let model = self.model;
         let producer = self.producer;
+
+        // The background is tinted if something is wrong with the producer.
         let mut parts = vec![match condition(producer) {
             Some((_, tone, _)) => marks::tinted_card(area, tone).stroke(tone, 1.5),
             None => marks::card(area),
@@ -152,6 +175,8 @@ impl Card<'_> {
             let tone = if model.shows_epochs() { model.participants.tone(&producer.name) } else { Tone::Dim };
             parts.extend(marks::pill(pill, &epoch_words(producer), font_size::SMALL, tone, model.shows_epochs()));
         }
+
+        // A card with a list of calls needs only its title, and a placeholder while the list is empty.
         let size = if rows.is_tall { font_size::HEADING } else { font_size::BODY };
         if model.layers.calls {
             parts.extend(title(model, producer, rows.title, size, shows_id));
@@ -161,6 +186,8 @@ impl Card<'_> {
             parts.extend(model.calls[self.place].is_empty().then(|| words.into()));
             return parts;
         }
+
+        // Otherwise, the card shows the name and a status line. In a low card, they share a row.
         let is_inline = rows.body.height < 16.0;
         let name = Font::bold(size)
             .text(rows.title.at(0.0, 0.5), model.title(&producer.name))
@@ -171,13 +198,23 @@ impl Card<'_> {
         let name = first_fitting(with_role, room).unwrap_or_else(|| name.fit(room));
         let line =
             if is_inline { rows.title.split_left(name.width(), gap::SMALL).1 } else { rows.body.inset(3.0, 0.0) };
-        let number = producer.producer_id.filter(|_| model.input.subject.names_layer(PRODUCER_IDS));
-        let id = id_of(producer).filter(|_| model.layers.ids).map(|id| tr!("ID: {id}"));
-        let id = id.or(number.map(|number| format!("PID {number}")));
+
+        // The transactional ID or the producer ID takes the right end of the status line.
+        let id = if model.layers.ids
+            && let Some(id) = id_of(producer)
+        {
+            Some(tr!("ID: {id}"))
+        } else if model.input.subject.names_layer(PRODUCER_IDS) {
+            producer.producer_id.map(|number| format!("PID {number}"))
+        } else {
+            None
+        };
         let id = id.map(|id| Font::SMALL.text(line.at(1.0, 0.5), id).end());
         let id = first_fitting(id, line.width - 50.0);
         let line = Area { width: line.width - id.as_ref().map_or(0.0, |id| id.width() + 2.0), ..line };
         parts.extend(id.map(Part::from));
+
+        // Use the longest form of the status that fits the rest of the line.
         let ([lead, brief], words, tone) = self.status();
         let size = if rows.is_tall { 13.0 } else { 12.0 };
         let status = |lead: &str| {
@@ -213,11 +250,15 @@ impl Card<'_> {
         let is_open = producer.client_state == Some(ClientState::InTransaction);
         let is_automatic = engine::pipeline::consumer_of(producer).is_some()
             || run.starts.last_workload(&producer.name, run.snapshot.moment).is_some();
+
+        // The status names a job only if the job has been attempted or the script will send it.
         let (lead, job) = self.cursor.activity(is_open);
         let output = self
             .outputs
             .first()
             .filter(|it| self.cursor.has_attempted(job) || it.is_scripted(run, &producer.name, job));
+
+        // A problem takes precedence over a pending call, which takes precedence over the job.
         let (words, tone) = match (condition(producer), self.pending_call(), output) {
             (Some(([_, word], tone, _)), ..) => (word.to_owned(), tone),
             (_, Some(call), _) => (call, Tone::Accent),
@@ -247,9 +288,10 @@ fn described(item: Item, model: &Model<'_>, place: usize, producer: &ProducerSna
     let label = model.input.subject.label(&producer.name);
     let epoch = producer.producer_epoch.map(|epoch| format!(", {}", tr!("epoch {epoch}"))).unwrap_or_default();
     let called = if label == name { String::new() } else { format!(" ({label})") };
-    let state = match model.is_fleet() {
-        true => fleet::status(model, place, producer).0.into_iter().next(),
-        false => condition(producer).map(|([word, _], ..)| word.to_owned()),
+    let state = if model.is_fleet() {
+        fleet::status(model, place, producer).0.into_iter().next()
+    } else {
+        condition(producer).map(|([word, _], ..)| word.to_owned())
     };
     let state = state.map(|state| format!(", {state}")).unwrap_or_default();
     item.label(format!("{}{called}{epoch}{state}", tr!("Producer {name}"))).selectable()
@@ -281,6 +323,8 @@ fn title(model: &Model<'_>, producer: &ProducerSnapshot, room: Area, size: f32, 
     let start = |word: &str, size: f32| Font::bold(size).text(room.at(0.0, 0.5), word).tone(ink);
     let after =
         |title: &str, word: &str| start(title, size).then(format!("\u{a0}\u{a0}{word}")).size(font_size::BODY).dim();
+
+    // Choose what follows the name. A problem takes precedence over the role and the transactional ID.
     let condition = condition(producer);
     let whole = match (condition, id_of(producer)) {
         (Some(([word, _], tone, _)), _) => Some(after(label, word).bold().tone(tone)),
@@ -291,12 +335,17 @@ fn title(model: &Model<'_>, producer: &ProducerSnapshot, room: Area, size: f32, 
         (_, Some(id)) => shows_id.then(|| after(label, &tr!("ID: {id}"))),
         (_, None) => (!model.participants.ids.is_empty()).then(|| after(label, tr!("no transactions"))),
     };
-    let shared = id_of(producer).filter(|_| shows_id && model.participants.has_shared_id && condition.is_some());
+
+    // If producers share a transactional ID, try to show it after the problem too.
+    let adds_id = shows_id && model.participants.has_shared_id && condition.is_some();
+    let shared = if adds_id { id_of(producer) } else { None };
     let fuller =
         whole.clone().zip(shared).map(|(whole, id)| whole.then(format!("\u{a0}\u{a0}{}", tr!("ID: {id}"))).dim());
     if let Some(whole) = first_fitting(fuller.into_iter().chain(whole), room.width) {
         return vec![whole.into()];
     }
+
+    // If no such title fits, show only the name, with an icon for the problem.
     let width = room.width - if condition.is_some() { 14.0 } else { 0.0 };
     let name =
         first_fitting([start(label, size), start(label, 13.0)], width).unwrap_or_else(|| start(label, 12.0).fit(width));

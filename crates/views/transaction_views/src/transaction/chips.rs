@@ -88,14 +88,18 @@ pub fn chip(model: &Model<'_>, area: Area, record: &Record, fate: Option<Fate>) 
     let tone = if is_aborted { Tone::Faint } else { tone_of(model, record) };
     let radius = (area.height.min(area.width) * 0.25).min(11.0);
     let fill = if is_open || is_aborted { Tone::Panel.into() } else { tone.shade(Shade::Tint) };
+
+    // Make the key as large as the chip allows, leaving room for the value below it.
     let [key, value] = &lines(record, area);
     let has_text = !key.is_empty();
     let has_value = !value.is_empty();
     let key_width = Font::bold(1.0).width(key).max(0.1);
-    let size = ((area.width - 36.0) / key_width)
-        .min(area.height * if has_value { 0.31 } else { 0.5 })
-        .clamp(12.0, if area.height >= 34.0 { 17.0 } else { 13.0 })
-        .floor();
+    let size_by_width = (area.width - 36.0) / key_width;
+    let size_by_height = area.height * if has_value { 0.31 } else { 0.5 };
+    let size_max = if area.height >= 34.0 { 17.0 } else { 13.0 };
+    let size = size_by_width.min(size_by_height).clamp(12.0, size_max).floor();
+
+    // If the key's icon fits, center the icon and the key together.
     let has_sign = style.sign.is_some() && (!has_text || key_width * size + 22.0 <= area.width);
     let lead = if has_sign && has_text { size } else { 0.0 };
     let key_at = area.at(0.5, if has_value { 0.31 } else { 0.5 }).offset(lead / 2.0, 0.0);
@@ -103,6 +107,7 @@ pub fn chip(model: &Model<'_>, area: Area, record: &Record, fate: Option<Fate>) 
     let half = key.width() / 2.2;
     let sign_at = key_at.offset(if has_text { -half - size * 0.6 } else { 0.0 }, 0.0);
     let value = Font::SMALL.fit(area.at(0.5, 0.72), &[value], area.width - 4.0).middle();
+
     // A line along a key of one letter would hide it.
     let strike = [area.at(0.06, 0.92), area.at(0.94, 0.08)];
     let stripes = tone.shade(if has_text { Shade::Tint } else { Shade::Soft });

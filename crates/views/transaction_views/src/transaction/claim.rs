@@ -164,19 +164,22 @@ fn written_twice(key: &str, topic: &str, copies: u64, is_committed: bool) -> Out
         _ => Outcome::bad(tr!("The {record} of {key} was written {copies} times"))
             .or(tr!("{key} written {copies} times", key = subject(key))),
     };
-    match is_committed {
-        true => outcome
+    if is_committed {
+        outcome
             .because(tr!("Both attempts were committed. Kafka cannot detect that they are duplicates."))
-            .because(tr!("Both attempts were committed.")),
-        false => outcome
+            .because(tr!("Both attempts were committed."))
+    } else {
+        outcome
             .because(tr!("The new process repeated the work, and the first attempt stays in the log."))
-            .because(tr!("The first attempt stays in the log.")),
+            .because(tr!("The first attempt stays in the log."))
     }
 }
 
 fn half_written(key: &str, present: &str, missing: &str, cause: Gap) -> Outcome {
     let present = translated_noun(present);
     let missing = translated_noun(missing);
+
+    // The headline needs the right article, and says "yet" if the second record may still be sent.
     let is_early = matches!(cause, Gap::NotSentYet);
     let long = match (present.starts_with(['a', 'e', 'i', 'o']), is_early) {
         // Translators: {present} and {missing} are words from topic names, such as "fare" and "payout".
@@ -186,6 +189,8 @@ fn half_written(key: &str, present: &str, missing: &str, cause: Gap) -> Outcome 
         (true, true) => tr!("{key} has an {present} but no {missing} yet"),
     };
     let short = if is_early { tr!("{key} has no {missing} yet") } else { tr!("{key} has no {missing}") };
+
+    // The gap is only a warning until the application abandons the second record.
     let severity =
         if matches!(cause, Gap::NotSentYet | Gap::CommittedEarly) { Severity::Warning } else { Severity::Bad };
     let outcome = Outcome::new(severity, long).or(short);
@@ -204,9 +209,10 @@ fn half_written(key: &str, present: &str, missing: &str, cause: Gap) -> Outcome 
 }
 
 fn without_transactions(has_records: bool) -> Outcome {
-    let outcome = match has_records {
-        true => Outcome::neutral(tr!("Each record is written separately")).or(tr!("Writes are independent")),
-        false => Outcome::neutral(tr!("Nothing is written yet")),
+    let outcome = if has_records {
+        Outcome::neutral(tr!("Each record is written separately")).or(tr!("Writes are independent"))
+    } else {
+        Outcome::neutral(tr!("Nothing is written yet"))
     };
     outcome
         .because(tr!("Without a transaction, consumers receive each record immediately."))
@@ -219,31 +225,33 @@ fn open(key: Option<&str>, has_records: bool, holds_back: bool, awaits_user: boo
         tr!("{key} is written but not committed")
     });
     let outcome = Outcome::warning(if has_records { &written } else { &short }).or(short);
-    match () {
-        () if holds_back => outcome
+    if holds_back {
+        outcome
             .because(tr!("Until it ends, read_committed consumers cannot read later records either."))
-            .because(tr!("It also blocks the records that follow it.")),
-        () if awaits_user => outcome
+            .because(tr!("It also blocks the records that follow it."))
+    } else if awaits_user {
+        outcome
             .because(tr!("Commit, abort or crash, and watch what each consumer receives."))
-            .because(tr!("Commit, abort or crash, and watch the result.")),
-        () => outcome.because(tr!("read_committed consumers wait for it to end.")),
+            .because(tr!("Commit, abort or crash, and watch the result."))
+    } else {
+        outcome.because(tr!("read_committed consumers wait for it to end."))
     }
 }
 
 fn stuck(key: Option<&str>) -> Outcome {
     let unnamed = tr!("The transaction is stuck");
-    Outcome::warning(about(key, unnamed, |key| tr!("{key} is stuck in an open transaction"))).or(about(
-        key,
-        unnamed,
-        |key| tr!("{key} is stuck"),
-    ))
+    let long = about(key, unnamed, |key| tr!("{key} is stuck in an open transaction"));
+    let short = about(key, unnamed, |key| tr!("{key} is stuck"));
+    Outcome::warning(long).or(short)
 }
 
 fn decided(key: Option<&str>, commits: bool) -> Outcome {
-    let (headline, marker) = match commits {
-        true => (about(key, tr!("The transaction is committing"), |key| tr!("{key} is committing")), "COMMIT"),
-        false => (about(key, tr!("The transaction is aborting"), |key| tr!("{key} is aborting")), "ABORT"),
+    let headline = if commits {
+        about(key, tr!("The transaction is committing"), |key| tr!("{key} is committing"))
+    } else {
+        about(key, tr!("The transaction is aborting"), |key| tr!("{key} is aborting"))
     };
+    let marker = if commits { "COMMIT" } else { "ABORT" };
     Outcome::warning(headline)
         .because(tr!("The coordinator is writing {marker} markers to the transaction's partitions."))
         .because(tr!("A marker is written to each partition."))
@@ -258,11 +266,12 @@ fn timed_out(key: Option<&str>) -> Outcome {
 fn aborted(key: Option<&str>, is_taken_over: bool) -> Outcome {
     let headline = about(key, tr!("The transaction was aborted"), |key| tr!("{key} was aborted"));
     let outcome = Outcome::neutral(headline).or(tr!("Aborted" as "transaction"));
-    let outcome = match is_taken_over {
-        true => outcome
+    let outcome = if is_taken_over {
+        outcome
             .because(tr!("A new producer took over, so the coordinator aborted the open transaction."))
-            .because(tr!("A new process took over and can try again.")),
-        false => outcome.because(tr!("Its records stay in the log. Only read_committed consumers skip them.")),
+            .because(tr!("A new process took over and can try again."))
+    } else {
+        outcome.because(tr!("Its records stay in the log. Only read_committed consumers skip them."))
     };
     outcome.because(tr!("Only read_committed consumers skip it."))
 }

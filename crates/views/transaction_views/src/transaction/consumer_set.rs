@@ -50,6 +50,7 @@ pub enum Delivery {
 
 /// The `read_committed` consumer set, then the `read_uncommitted` one; each only if it has a consumer.
 pub fn consumer_sets<'a>(partitions: &[Partition<'a>], run: &Run<'a>) -> Vec<ConsumerSet<'a>> {
+    // A consumer is included if it reads one of the partitions in the picture.
     let shown: BTreeSet<_> =
         sorting::set(partitions.iter().map(|partition| (&*partition.at.topic, partition.at.partition)));
     // A member of a group has its card before it is assigned a partition.
@@ -62,6 +63,8 @@ pub fn consumer_sets<'a>(partitions: &[Partition<'a>], run: &Run<'a>) -> Vec<Con
             || consumer.recent.iter().any(|at| shown.contains(&(&*at.topic, at.partition)))
             || (consumer.positions.is_empty() && is_subscribed(&consumer.name))
     };
+
+    // Collect the newest data records of the run, in the order in which they were appended.
     let mut records: Vec<(usize, &LogRecord)> = Vec::new();
     for (lane, partition) in partitions.iter().enumerate() {
         let is_data = |record: &&LogRecord| {
@@ -76,6 +79,8 @@ pub fn consumer_sets<'a>(partitions: &[Partition<'a>], run: &Run<'a>) -> Vec<Con
         |partition: &Partition<'_>| partition.log().first().is_none_or(|first| first.offset <= partition.first_offset);
     let is_complete = records.len() < RECENT_MAX && partitions.iter().all(is_whole);
     records.drain(..records.len().saturating_sub(RECENT_MAX));
+
+    // Group the consumers by isolation level. If older records are missing, use the consumers' own counts.
     let consumer_set = |is_read_committed: bool| {
         let all = run.last.consumers.iter().chain(&run.snapshot.consumers);
         let names: BTreeSet<&str> = sorting::set(

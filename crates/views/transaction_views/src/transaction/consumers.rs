@@ -79,9 +79,12 @@ fn label_width(model: &Model<'_>, width: f32) -> f32 {
 
 /// Returns a card's height. At full detail, the card has space for the records of the whole simulation run.
 pub fn height(model: &Model<'_>, width: f32, detail: Detail) -> f32 {
+    // Each topic has its own section, and all cards are as tall as the card with the most topics.
     let all = topics(model, None);
     let label = label_width(model, width - 12.0);
     let sections = model.consumer_sets.iter().map(|set| topics(model, Some(set)).len()).fold(1, usize::max) as f32;
+
+    // A section needs rows for the longest topic's records, and for the reasons why records have not been received.
     let count = |topic: &&str| {
         let lanes = model.partitions.iter().filter(|one| *one.at.topic == **topic);
         lanes.map(|one| one.length().saturating_sub(one.markers.len() as u64)).sum::<u64>()
@@ -90,6 +93,8 @@ pub fn height(model: &Model<'_>, width: f32, detail: Detail) -> f32 {
     let records = all.iter().map(count).fold(1, u64::max) as f32 / (room / (key_width(model) + 30.0)).floor().max(1.0);
     let reasons = if model.layers.pending { (REASON_WIDTH / room).min(1.0) } else { 0.0 };
     let rows = if model.has_buttons { 1.0 } else { (records + reasons).ceil().min(3.0) };
+
+    // A topic's name goes above its records if it does not fit beside them.
     let heading = if all.len() > 1 && label == 0.0 { 16.0 } else { 0.0 };
     match detail {
         Detail::Least => 26.0,
@@ -122,11 +127,14 @@ impl Card<'_> {
         } else {
             trn!(consumers = consumers.names.len(), "{consumers} consumer", "{consumers} consumers")
         };
+
+        // A large card has more padding and a larger title.
         let (inner, size, title_height) = match area.height {
             150.0.. if self.model.has_buttons && area.width >= 240.0 => (area.inset(14.0, 11.0), 15.0, 30.0),
             _ => (area.inset(6.0, 3.0), 12.0, 20.0),
         };
         let (header, list) = inner.split_top(title_height, 0.0);
+
         // If the lesson labels the consumer, use that label as the title and show the isolation level after it.
         let (name, note) = match consumers.names[..] {
             [name] if self.model.input.subject.label(name) != name => {
@@ -143,6 +151,8 @@ impl Card<'_> {
         );
         let note = if !self.model.has_buttons && name == consumers.level() { &named } else { note };
         let title = Font::bold(size).text(header.at(0.0, 0.45), name).tone(tone).fit(header.width);
+
+        // The number of received records goes at the right end of the header.
         let number = consumers.received + self.initial(None);
         let counts = [
             trn!(records = number, "{records} received", "{records} received"),
@@ -150,17 +160,20 @@ impl Card<'_> {
             number.to_string(),
         ];
         let counts = counts.map(|count| Font::SMALL_BOLD.text(header.at(1.0, 0.45), count).end().tone(tone));
-        let count = first_fitting(counts, header.width - title.width() - 2.0)
-            .filter(|_| self.model.layers.pending || !consumers.is_complete || list.height < CHIP_MIN);
+        let shows_count = self.model.layers.pending || !consumers.is_complete || list.height < CHIP_MIN;
+        let count = if shows_count { first_fitting(counts, header.width - title.width() - 2.0) } else { None };
         let room = header.width - count.as_ref().map_or(0.0, |count| count.width() + 4.0);
+
         // A narrow card shows its note at the bottom, if there is space.
         let footnote = Font::SMALL.whole(list.at(0.0, 1.0).offset(0.0, -8.0), &[note], list.width);
         let has_foot = !self.model.has_buttons && area.height >= height(self.model, area.width, Detail::Full) + 16.0;
         let whole =
             first_fitting([title.clone().then(format!("\u{a0}\u{a0}{note}")).size(font_size::SMALL).dim()], room);
-        let footnote = footnote.filter(|_| has_foot && whole.is_none()).map(picture::Text::dim);
+        let footnote = if has_foot && whole.is_none() { footnote.map(picture::Text::dim) } else { None };
         let title = whole.unwrap_or(title);
         let list = list.split_bottom(if footnote.is_some() { 16.0 } else { 0.0 }, 0.0).1;
+
+        // Lesson text can refer to the card by its isolation level or by the name of a consumer.
         let card = Item::new(self.id())
             .with(marks::card(area))
             .with(title)
@@ -170,6 +183,7 @@ impl Card<'_> {
             consumers.names.iter().take(NAMED_MAX).fold(card, |card, name| card.named(ItemId::consumer(name), tone));
         picture.add(card.label(describe(consumers)));
 
+        // Give each topic its own section if they all fit. Otherwise, the topics share one section.
         let needs_heading = topics(self.model, None).len() > 1;
         let topics = topics(self.model, Some(consumers));
         if topics.len() as f32 * (CHIP_MIN + 2.0) - 2.0 <= list.height {
@@ -189,7 +203,9 @@ impl Card<'_> {
             self.consumers.reads[lane] && topic.is_none_or(|topic| *model.partitions[lane].at.topic == *topic)
         };
         let receipts = || self.consumers.receipts.iter().filter(|receipt| is_own(receipt.lane));
-        if let Some(topic) = topic.filter(|_| needs_heading) {
+
+        // The topic's name goes above the records or to their left.
+        if needs_heading && let Some(topic) = topic {
             let label = label_width(model, area.width);
             let line = area.height.min(26.0);
             let is_above = area.height >= CHIP_MIN + 16.0 && (label == 0.0 || model.has_buttons);
@@ -198,6 +214,7 @@ impl Card<'_> {
             let name = Font::SMALL.left(Area { height: heading.height.min(line), ..heading }, &[topic, ""]);
             picture.add(Item::new(format!("heading:{id}")).with(name.dim()));
         }
+
         // Reduce the width and then the height of the records before hiding any of them.
         let lanes = (0..model.partitions.len()).filter(|lane| is_own(*lane));
         let expected: usize = lanes.map(|lane| model.partitions[lane].records.len()).sum();
@@ -208,14 +225,17 @@ impl Card<'_> {
         let fitting = paddings.map(|padding| key + padding).find(|width| expected <= columns(*width));
         let mut width = fitting.unwrap_or(key + 8.0).min(area.width);
         let rows = expected.div_ceil(columns(width)) + usize::from(model.layers.pending);
-        let height =
-            area.row(0, rows.min(((area.height + gap) / (CHIP_MIN + gap)) as usize).max(1), gap).height.min(ROW - 4.0);
+        let rows_max = ((area.height + gap) / (CHIP_MIN + gap)) as usize;
+        let height = area.row(0, rows.min(rows_max).max(1), gap).height.min(ROW - 4.0);
         area.height = area.height.min(ROWS_MAX as f32 * (height + gap));
         let mut cells = Cells { area, row: Area { height, ..area }, gap };
 
+        // The first cell counts the preloaded records, or says that nothing has been received.
         let received: Vec<_> = receipts().filter(|receipt| receipt.delivery == Delivery::Received).collect();
         let initial = self.initial(topic);
-        if let Some(cell) = (initial > 0).then(|| cells.take(124.0)).flatten() {
+        if initial > 0
+            && let Some(cell) = cells.take(124.0)
+        {
             let words = Font::SMALL
                 .text(cell.center(), trn!(records = initial, "{records} initial record", "{records} initial records"))
                 .dim();
@@ -227,6 +247,8 @@ impl Card<'_> {
             let words = Font::SMALL.text(cells.row.at(0.0, 0.5), tr!("Nothing yet")).dim().fit(area.width);
             picture.add(Item::new(format!("empty:{id}")).with(words));
         }
+
+        // If the records do not all fit, a count replaces the oldest ones.
         let mut hidden = 0;
         if received.len() > cells.capacity(width) {
             width = width.min(area.width - FOLD - gap);
@@ -237,6 +259,8 @@ impl Card<'_> {
             let item = item.omitting(if self.consumers.is_complete { hidden as u64 } else { 0 }, "received record");
             picture.add(item.with(Font::SMALL.text(fold.center(), word).dim().middle()));
         }
+
+        // Draw the remaining records, followed by the reasons why others have not been received.
         for (index, receipt) in received.iter().enumerate().skip(hidden) {
             let Some(cell) = cells.take(width) else { break };
             picture.add(self.chip(receipt, cell, hidden > 0 && index + 1 < received.len()));
@@ -264,10 +288,13 @@ impl Card<'_> {
             let wordings = wordings.map(Message::text);
             let own = receipts.iter().filter(|receipt| receipt.delivery == delivery);
             let keys: Vec<_> = own.map(|receipt| chips::key_of(&receipt.record.record)).collect();
+            if keys.is_empty() {
+                continue;
+            }
             let listed = format!("{}: {}", wordings[0], keys.join(", "));
-            let all = (keys.len() <= 4).then_some(&*listed).into_iter().chain(wordings);
+            let mut all = (keys.len() <= 4).then_some(&*listed).into_iter().chain(wordings);
             let mut place = |word| Some((word, cells.take(Font::SMALL.width(word) + 8.0)?));
-            let Some((word, cell)) = all.filter(|_| !keys.is_empty()).find_map(&mut place) else { continue };
+            let Some((word, cell)) = all.find_map(&mut place) else { continue };
             let outline = Part::rect(cell, cell.height * 0.25).stroke(Tone::Faint, 1.0).dash(Dash::Dashed).opacity(0.7);
             let item = Item::new(format!("{id}:{delivery:?}")).with(outline).inside(self.id());
             picture.add(item.with(Font::SMALL.text(cell.center(), word).dim().middle()).label(wordings[0]));
@@ -293,25 +320,29 @@ impl Card<'_> {
         let record = receipt.record;
         let partition = &self.model.partitions[receipt.lane];
         let described = chips::describe(&record.record, None);
-        let (parts, label) = match self.consumers.repeats_aborted(receipt) {
-            true => (self.repeat(receipt, cell), tr!("Received {record}, again", record = described)),
-            false => {
-                (chips::chip(self.model, cell, &record.record, None), tr!("Received {record}", record = described))
-            }
+        let (parts, label) = if self.consumers.repeats_aborted(receipt) {
+            (self.repeat(receipt, cell), tr!("Received {record}, again", record = described))
+        } else {
+            (chips::chip(self.model, cell, &record.record, None), tr!("Received {record}", record = described))
         };
+
+        // A `read_committed` consumer receives the record only after the marker's animation has ended.
+        let marker = if self.consumers.is_read_committed { partition.latest_marker() } else { None };
         let item = Item::new(partition.item_id(&format!("{}:Received", self.consumers.level()), record.offset))
             .with_all(parts)
             .label(label)
             .inside(self.id())
-            .awaiting(partition.latest_marker().filter(|_| self.consumers.is_read_committed))
+            .awaiting(marker)
             .floating();
         let Some(track) = self.tracks.iter().find(|it| it.partition.at == partition.at && !is_scrolling) else {
             return item;
         };
+
         // Animate the record in from the side nearest the logs, so that it never crosses the other consumer card.
-        let gate = match self.area.x >= track.lane.band.right() {
-            true => point(self.area.x - cell.width / 2.0, cell.center().y),
-            false => point(cell.center().x, self.area.y - cell.height / 2.0),
+        let gate = if self.area.x >= track.lane.band.right() {
+            point(self.area.x - cell.width / 2.0, cell.center().y)
+        } else {
+            point(cell.center().x, self.area.y - cell.height / 2.0)
         };
         item.enters_from(track.slots.get(record.offset).unwrap_or(track.lane.cells).center()).via([gate])
     }

@@ -51,6 +51,8 @@ pub fn draw<'a>(picture: &mut Picture, model: &'a Model<'a>, layout: &Layout) ->
     if layout.seat == Seat::BesideProducers && model.layers.calls {
         request(picture, model, layout);
     }
+
+    // The countdown goes in the body if the body has a free line, or else at the right end of the header.
     let (header, body) = area.inset(PADDING, 3.0).split_top(TITLE - 6.0, 0.0);
     let has_sentence = !has_log && body.height >= 24.0;
     let (clock, header) = match &countdown {
@@ -61,6 +63,8 @@ pub fn draw<'a>(picture: &mut Picture, model: &'a Model<'a>, layout: &Layout) ->
     };
     let (heading, mut places) = if has_log { entries::places(model, body) } else { (None, Vec::new()) };
     places.retain(|place| place.entry.status != EntryStatus::Future || model.shows_future());
+
+    // Build the card, with the coordinator's location or activity in its label for screen readers.
     let (word, _, sentence) = activity(model);
     let state = if has_log { format!(", {}", location(model)[0]) } else { format!(":  {word}. {sentence}") };
     let mut card = Item::new(ID)
@@ -69,17 +73,25 @@ pub fn draw<'a>(picture: &mut Picture, model: &'a Model<'a>, layout: &Layout) ->
         .with_all((has_sentence && countdown.is_none()).then(|| Font::BODY.left(clock, &[sentence]).dim()))
         .named(ID, Tone::Ink)
         .label(tr!("Transaction coordinator").to_owned() + &state);
+
     // If lesson text refers to a state that is not drawn, highlight the whole card instead.
     for entry in model.log.entries.iter().filter(|it| has_log && places.iter().all(|own| own.entry.state != it.state)) {
         card = card.named(format!("state:{}", entry.state.name()), entries::tone_of(entry));
     }
-    let broker = model.log.latest().and_then(|it| it.coordinator).filter(|_| model.input.subject.options.opens_cards);
-    card.click = broker.map(|id| Action::Select(ItemId::Broker(id).to_string()));
+
+    // Clicking the card selects the broker that is the coordinator.
+    if model.input.subject.options.opens_cards {
+        let broker = model.log.latest().and_then(|it| it.coordinator);
+        card.click = broker.map(|id| Action::Select(ItemId::Broker(id).to_string()));
+    }
+
     // Animate the card before its countdown appears, or after the countdown disappears.
     card.motion.is_cause = countdown.is_some();
     [card].into_iter().chain(heading).for_each(|item| picture.add(item));
     places.iter().enumerate().for_each(|(turn, place)| entries::draw(picture, model, turn, place));
     countdown.into_iter().for_each(|countdown| countdown.draw(picture, model.input, clock));
+
+    // Markers start only from decisions that are already in the log.
     places.retain(|place| is_decision(place.entry.state) && place.entry.is_written());
     places
 }
@@ -111,7 +123,7 @@ fn activity(model: &Model<'_>) -> (&'static str, Tone, &'static str) {
 fn without_transactions(picture: &mut Picture, model: &Model<'_>, area: Area) {
     let has_own_story = LESSON_LAYERS.iter().any(|layer| model.input.subject.names_layer(layer));
     let has_switch = model.is_flow() && offers::switch(model.input).is_some();
-    let offer = offers::add_producer(model.input).filter(|_| !has_own_story && !has_switch);
+    let offer = if has_own_story || has_switch { None } else { offers::add_producer(model.input) };
     let offer = offer.map(|entry| entry.into_button("offer"));
     let offer = offer.filter(|button| button.natural_width() <= area.width);
     let height = if offer.is_some() { (area.height - 4.0).min(54.0) } else { 18.0 };
@@ -172,6 +184,7 @@ fn failover(model: &Model<'_>) -> Option<String> {
 
 /// Describes the coordinator's latest event in a long and a short form, if it was a timeout or a rejected request.
 fn latest_error(model: &Model<'_>) -> Option<[String; 2]> {
+    // Search backward. An error stays visible while the markers are written, until the coordinator logs another state.
     let is_participant = |id: &str| model.participants.ids.contains(id);
     for event in model.past.iter().rev() {
         let EventKind::Transaction(change) = &event.kind else { continue };
@@ -201,6 +214,8 @@ fn latest_error(model: &Model<'_>) -> Option<[String; 2]> {
 /// error or the coordinator's broker instead of the state.
 fn title(model: &Model<'_>, area: Area, names_log: bool) -> Vec<Part> {
     let (crown, area) = area.inset(2.0, 2.0).split_left(20.0, gap::TIGHT);
+
+    // Choose the note at the right end of the title.
     let (word, tone, _) = activity(model);
     let (notes, font, ink) = match latest_error(model) {
         _ if !model.has_wires() => (vec![word.to_owned()], Font::SMALL_BOLD, tone),
@@ -208,14 +223,21 @@ fn title(model: &Model<'_>, area: Area, names_log: bool) -> Vec<Part> {
         None if model.layers.brokers => (location(model)[usize::from(names_log)..].into(), Font::SMALL, Tone::Dim),
         None => (Vec::new(), Font::SMALL, Tone::Dim),
     };
+
+    // Use the longest name that leaves room for the shortest note.
     let has_several = model.log.transactions.windows(2).any(|pair| pair[0].coordinator != pair[1].coordinator);
-    let wordings: &[&str] = match model.input.subject.names_layer(STATE_TOPIC) {
-        true => &[tr!("Coordinator's log: __transaction_state"), LOG_TOPIC],
-        false if has_several => &[tr!("Transaction coordinators"), tr!("Coordinators")],
-        false => &[tr!("Transaction coordinator")],
+    let wordings: &[&str] = if model.input.subject.names_layer(STATE_TOPIC) {
+        &[tr!("Coordinator's log: __transaction_state"), LOG_TOPIC]
+    } else if has_several {
+        &[tr!("Transaction coordinators"), tr!("Coordinators")]
+    } else {
+        &[tr!("Transaction coordinator")]
     };
-    let name = Font::BODY_BOLD.whole(area.at(0.0, 0.5), wordings, area.width - font.widest(notes.last()) - 20.0);
+    let name_room = area.width - font.widest(notes.last()) - 20.0;
+    let name = Font::BODY_BOLD.whole(area.at(0.0, 0.5), wordings, name_room);
     let name = name.unwrap_or_else(|| Font::BODY_BOLD.left(area, &[tr!("Coordinator")]));
+
+    // The note uses the remaining width. A transaction state is drawn as a pill.
     let rest = area.split_left(name.width(), gap::SMALL).1;
     let mut parts = vec![Part::icon(Icon::Crown, crown.center(), 15.0, Tone::Warn), name.into()];
     match font.whole(rest.at(1.0, 0.5), &notes, rest.width - 8.0) {
@@ -229,6 +251,8 @@ fn title(model: &Model<'_>, area: Area, names_log: bool) -> Vec<Part> {
 fn request(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let left = layout.producers.right();
     let gap = Area { x: left, width: layout.coordinator.x - left, ..layout.producers }.inset(5.0, 0.0);
+
+    // Find the producer's latest request. It has an arrow only if it went to the coordinator.
     let is_participant =
         |node: &NodeId| matches!(node, NodeId::Producer { name } if model.participants.place(name).is_some());
     let latest = model.past.iter().rev().find_map(|event| match &event.kind {
@@ -242,6 +266,8 @@ fn request(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let Some(message) = latest.flatten().filter(|message| is_for_coordinator(message)) else {
         return;
     };
+
+    // The API's name goes above the arrow if it fits. Long names take two lines.
     let name: &[&str] = match message.api {
         Api::InitProducerId => &["Init", "ProducerId"],
         Api::AddPartitionsToTxn => &["Add", "Partitions"],
@@ -252,9 +278,10 @@ fn request(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let lines = name.iter().rev().zip(0_u8..).map(|(word, row)| {
         Font::SMALL.text(gap.at(0.5, 0.58).offset(0.0, -13.0 - 15.0 * f32::from(row)), word).dim().middle()
     });
-    let item = Item::new(format!("request:{}", message.id))
-        .with(arrow)
-        .with_all(lines.filter(|_| gap.width >= 72.0 && gap.height >= 70.0));
+    let mut item = Item::new(format!("request:{}", message.id)).with(arrow);
+    if gap.width >= 72.0 && gap.height >= 70.0 {
+        item = item.with_all(lines);
+    }
     picture.add(
         item.enters_from(gap.at(0.1, 0.58))
             .label(tr!("{api} request to the coordinator", api = format!("{:?}", message.api))),

@@ -36,12 +36,15 @@ pub fn lines(model: &Model<'_>, width: f32) -> usize {
 
 /// Returns the heading, if it fits, and the area of each entry. If not all entries fit, the latest are shown.
 pub fn places<'a>(model: &'a Model<'a>, area: Area) -> (Option<Item>, Vec<Outlet<'a>>) {
+    // Measure the entries as a row of boxes. A scale below 1 means that the row is too wide.
     let entries = &model.log.entries;
     let present = entries.iter().take_while(|entry| entry.status != EntryStatus::Future).count();
     let least =
         if model.participants.ids.len() > 1 { Font::SMALL.widest(&model.participants.ids).min(140.0) } else { 66.0 };
     let pitch = |entry: &Entry<'_>| Font::SMALL_BOLD.width(entry.state.name()).max(least) + 8.0 + gap::SMALL;
     let scale = area.width / entries.iter().map(pitch).sum::<f32>();
+
+    // Use a list if the whole log fits, or if the card is too narrow for the boxes and has room for three lines.
     let rows = ((area.height + 0.1) / LINE) as usize;
     let is_whole = rows >= lines(model, area.width) && !model.has_buttons;
     if is_whole || (scale < 1.0 && rows >= 3 && area.width < 440.0) {
@@ -57,11 +60,15 @@ pub fn places<'a>(model: &'a Model<'a>, area: Area) -> (Option<Item>, Vec<Outlet
         let shown = entries[present.saturating_sub(rows * columns)..].iter().zip((0..rows * columns).map(cell));
         return (is_whole.then(|| heading(model, area)), shown.map(|(entry, area)| Outlet { entry, area }).collect());
     }
+
+    // Otherwise, count how many of the latest entries fit in the row.
     let mut room = area.width;
     let fitting = entries[..present].iter().rev().take_while(|entry| {
         room -= pitch(entry);
         room >= -0.1
     });
+
+    // Place the boxes from left to right, and widen them if there is spare room.
     let mut row = Area::around(area.center(), area.width, area.height.min(56.0));
     let slot = |entry: &'a Entry<'a>| {
         let width = Some(pitch(entry) * scale.clamp(1.0, 1.5) - gap::SMALL).filter(|width| *width <= row.width)?;
@@ -100,11 +107,14 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, turn: usize, &Outlet { ent
     let id = entry.transactional_id;
     let state = name;
     let epoch = entry.epoch;
-    let (item, label) = match entry.is_written() {
-        true => (Item::new(format!("state:{id}@{}", entry.offset)), tr!("{state} for {id}, epoch {epoch}")),
-        false => (Item::new(format!("state-slot:{turn}")), tr!("{state} for {id}, epoch {epoch}, not written yet")),
+    let (item, label) = if entry.is_written() {
+        (Item::new(format!("state:{id}@{}", entry.offset)), tr!("{state} for {id}, epoch {epoch}"))
+    } else {
+        (Item::new(format!("state-slot:{turn}")), tr!("{state} for {id}, epoch {epoch}, not written yet"))
     };
     let item = item.named(format!("state:{name}"), tone).cause();
+
+    // An unwritten entry is dashed. A decision is tinted once it is appended, and filled once it is replicated.
     let is_line = area.height <= LINE;
     let body = Part::rect(area, (area.height * 0.25).min(9.0));
     let (body, ink, second_ink) = match (entry.status, is_decision(entry.state)) {
@@ -114,6 +124,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, turn: usize, &Outlet { ent
         (EntryStatus::Appended, true) => (body.fill(tone.shade(Shade::Tint)).stroke(tone, 1.0), tone, tone),
         _ => (if is_line { body } else { body.stroke(Tone::Wire, 1.0) }, tone, Tone::Dim),
     };
+
+    // A line shows the description beside the state, and a box shows it below.
     let inner = area.inset(3.0, 0.0);
     let details = details(model, entry);
     let (title, detail) = if is_line {
@@ -122,7 +134,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, turn: usize, &Outlet { ent
         let detail = Font::SMALL.whole(inner.at(1.0, 0.5), &details, inner.width - title.width() - gap::SMALL);
         (title, detail.map(Text::end))
     } else {
-        let detail = Font::SMALL.whole(area.at(0.5, 0.72), &details, inner.width).filter(|_| area.height >= 35.0);
+        let has_two_lines = area.height >= 35.0;
+        let detail = if has_two_lines { Font::SMALL.whole(area.at(0.5, 0.72), &details, inner.width) } else { None };
         // If entries differ only in their epoch and only one line fits, show the epoch.
         let is_takeover =
             detail.is_none() && entry.state == TransactionState::Empty && model.is_fleet() && model.shows_epochs();
@@ -140,10 +153,14 @@ fn details(model: &Model<'_>, entry: &Entry<'_>) -> Vec<String> {
     let id = entry.transactional_id;
     let epoch = entry.epoch;
     let has_epochs = model.layers.epochs;
+
+    // Compare the entry with the previous entry of its transactional ID, to find the partitions that it adds.
     let before = model.log.written().rfind(|it| it.transactional_id == id && it.offset < entry.offset);
     let known = before.filter(|it| it.state == TransactionState::Ongoing).map_or(&[][..], |it| it.partitions);
     let added = entry.partitions.iter().filter(|at| !known.contains(at));
     let added = messages::list(added.map(|at| model.input.run().partition_name(&at.topic, at.partition)));
+
+    // Describe the entry by its state, unless the picture is about epochs.
     let wordings: &[&str] = match entry.state {
         _ if model.shows_epochs() => &[&tr!("Epoch {epoch}")],
         TransactionState::Empty => &[&tr!("Producer id {id}, epoch {epoch}", id = entry.producer_id)],
@@ -160,6 +177,8 @@ fn details(model: &Model<'_>, entry: &Entry<'_>) -> Vec<String> {
         }
         _ => &[tr!("The decision is final"), tr!("Decided")],
     };
+
+    // With several transactional IDs, each description starts with the owner of the entry.
     if model.participants.ids.len() == 1 {
         return wordings.iter().map(ToString::to_string).collect();
     }

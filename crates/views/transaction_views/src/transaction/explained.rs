@@ -18,6 +18,7 @@ const PAST: &[Kind] = &[Kind::TransactionTimedOut, Kind::Fenced, Kind::SendsFail
 
 /// Returns the outcome of a claim. `known` is the transaction that the claim is about.
 pub fn explained(model: &Model<'_>, claim: &Claim<'_>, known: Option<&TransactionSnapshot>) -> Outcome {
+    // A stuck or timed-out transaction takes its detail from the explanation about that transaction.
     let all = model.input.explanations();
     let mut outcome = claim.outcome().telling(told(claim));
     let is_about = |explanation: &&Explanation| known.is_some_and(|known| is_about(model, explanation, known));
@@ -26,6 +27,7 @@ pub fn explained(model: &Model<'_>, claim: &Claim<'_>, known: Option<&Transactio
         outcome.detail.clone_from(&own.detail);
     }
 
+    // List the explanations that must not replace this headline, because they are visible in the picture or outdated.
     let mut passed_over = IN_PICTURE.to_vec();
     for explanation in all.iter() {
         let is_plain_action = explanation.kind == Kind::Action && explanation.color == Color::Neutral;

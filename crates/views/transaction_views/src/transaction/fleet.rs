@@ -32,19 +32,22 @@ pub fn superseded(producers: &[Option<&ProducerSnapshot>]) -> Vec<bool> {
 
 /// How a producer is doing, in wordings from long to short.
 pub fn status(model: &Model<'_>, place: usize, producer: &ProducerSnapshot) -> (Vec<String>, Tone, Icon) {
+    // Problems come first. A producer with an old epoch counts as fenced even before it notices.
     let condition = condition(producer).or(model.is_superseded[place].then_some((
         [tr!("fenced"), tr!("Fenced")],
         Tone::Bad,
         Icon::Lock,
     )));
     if let Some(([_, word], tone, icon)) = condition {
-        let exception = model.calls[place].last().and_then(Line::exception).filter(|_| tone == Tone::Bad);
+        let exception = if tone == Tone::Bad { model.calls[place].last().and_then(Line::exception) } else { None };
         let names = exception.into_iter().flat_map(|name| [name, name.trim_end_matches("Exception")]);
         return (names.map(str::to_owned).chain([word.to_owned()]).collect(), tone, icon);
     }
     if has_duplicate(model, producer) {
         return (vec![tr!("Wrote a duplicate").to_owned(), tr!("Duplicate").to_owned()], Tone::Bad, Icon::Cross);
     }
+
+    // A healthy producer shows how many of its records were acknowledged.
     match producer.acknowledged_count {
         0 if id_of(producer).is_some() && producer.producer_epoch.is_none() => {
             (vec![tr!("Not initialized").to_owned(), tr!("Idle").to_owned()], Tone::Dim, Icon::Clock)
@@ -72,6 +75,7 @@ pub fn tile(
     pending_call: Option<String>,
     area: Area,
 ) -> Item {
+    // If nothing is wrong with the producer, a pending call replaces its status.
     let (mut wordings, tone, mut icon) = status(model, place, producer);
     if condition(producer).is_none() {
         if let Some(call) = pending_call {
@@ -81,6 +85,8 @@ pub fn tile(
             icon = Icon::Clock;
         }
     }
+
+    // A tile has two or three rows. The first holds the name and the epoch.
     let is_large = area.height >= 56.0 && area.width >= 130.0;
     let inner = if is_large { area.inset(9.0, (area.height - 44.0) / 4.0) } else { area.inset(4.0, 1.0) };
     let rows = if inner.height >= 49.0 { 3 } else { 2 };
@@ -90,9 +96,12 @@ pub fn tile(
         .size(if is_large { font_size::LARGE } else { font_size::SMALL })
         .bold()
         .fit(inner.width);
-    let epoch = producer.producer_epoch.filter(|_| id_of(producer).is_some() && model.layers.epochs);
+    let shows_epoch = id_of(producer).is_some() && model.layers.epochs;
+    let epoch = if shows_epoch { producer.producer_epoch } else { None };
     let epoch = epoch.map(|epoch| Font::SMALL.text(row(0).at(1.0, 0.5), tr!("Epoch {epoch}")).end().tone(tone));
     let epoch = first_fitting(epoch, inner.width - name.width() - 4.0);
+
+    // The transactional ID takes the middle row, if there is one.
     let id = id_of(producer).unwrap_or(tr!("no transactions"));
     // Without the protocol, the ids are what the tiles are compared by.
     let is_about_ids = model.layers.ids && !model.layers.has_protocol();
@@ -103,6 +112,8 @@ pub fn tile(
     let sizes = [17.0, 14.0, font_size::SMALL].into_iter().filter(|size| is_about_ids && size * 1.15 <= row(1).height);
     let large = first_fitting(sizes.map(|size| id.clone().size(size).bold()), inner.width);
     let id = (rows == 3).then(|| large.unwrap_or_else(|| id.dim().fit(inner.width)));
+
+    // The last row holds the icon and the status.
     let at = point(inner.x + 16.0, row(rows - 1).center().y);
     let lines = wordings.iter().map(|wording| Font::SMALL_BOLD.text(at, wording).tone(tone));
     let shade = if tone == Tone::Dim { Shade::Trace } else { Shade::Wash };

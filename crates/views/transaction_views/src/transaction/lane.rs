@@ -74,6 +74,8 @@ impl<'a> Track<'a> {
     pub fn draw(&self, picture: &mut Picture, origin: impl Fn(&str) -> Point) {
         let partition = self.partition;
         let band = self.lane.band;
+
+        // Draw the background and the title, and shade the log up to the last stable offset.
         let edge = self.slots.edge(partition.stable_offset());
         let label = tr!(
             "Partition {partition}, last stable offset {stable}, log end offset {end}",
@@ -89,20 +91,27 @@ impl<'a> Track<'a> {
         if let Some(area) = self.slots.fold {
             picture.add(self.fold(area));
         }
+
+        // The labels under the records must avoid those of the last stable offset and the high watermark.
         let flags = stable::flags(self).into_iter().flatten().map(|flag| flag.area);
         let mut footer = Space::new(self.lane.footer.inset(-4.0, 0.0)).avoiding(flags).with_gap(2.0);
         for (offset, slot) in self.slots.iter() {
-            let record = partition.record(offset);
-            match record.filter(|_| offset >= partition.first_offset) {
+            // Records from before the run are drawn as placeholders.
+            let record = if offset >= partition.first_offset { partition.record(offset) } else { None };
+            match record {
                 Some(record) if marker_in(record).is_some() => {}
                 Some(record) => picture.add(self.record(record, slot).enters_from(origin(&record.record.producer))),
                 None => self.placeholder(picture, offset, slot),
             }
+
+            // Number the offsets that are already written, if the lane has a ruler.
             if self.lane.ruler.height >= 1.0 && offset < partition.end_offset() {
                 let number = number(offset, point(slot.center().x, self.lane.ruler.y + 7.0));
                 picture
                     .add(Item::new(partition.item_id("ruler", offset)).with_all(first_fitting([number], slot.width)));
             }
+
+            // Label the written slots, and the slot of a marker that is due.
             let is_due = offset == partition.next_marker_offset() && self.model.marker_due(partition).is_some();
             if (offset < partition.end_offset() || is_due)
                 && let Some(line) = footer.place_text(self.labels(offset, slot))
@@ -126,12 +135,15 @@ impl<'a> Track<'a> {
         {
             return None;
         }
+
+        // The slot follows the end of the log, and is drawn only if its text fits.
         let cells = self.lane.cells;
         let x = self.slots.edge(partition.end_offset()) + 8.0;
         let slot = Area::new(x, cells.y, (cells.right() - x).min(140.0), cells.height);
-        let words = Font::SMALL_BOLD
-            .whole(slot.center(), &[tr!("Nothing written"), tr!("Empty")], slot.width - 4.0)
-            .filter(|_| slot.height >= 16.0)?;
+        if slot.height < 16.0 {
+            return None;
+        }
+        let words = Font::SMALL_BOLD.whole(slot.center(), &[tr!("Nothing written"), tr!("Empty")], slot.width - 4.0)?;
         let outline = Part::rect(slot, (slot.height * 0.22).min(10.0)).stroke(Tone::Bad, 1.25).dash(Dash::Dashed);
         Some(Item::new(format!("nothing:{}", partition.name)).with(outline).with(words.middle().tone(Tone::Bad)))
     }
@@ -160,6 +172,8 @@ impl<'a> Track<'a> {
     fn record(&self, record: &LogRecord, slot: Area) -> Item {
         let id = self.partition.item_id("record", record.offset);
         let tone = chips::tone_of(self.model, &record.record);
+
+        // A record of an incomplete or duplicate write has a colored outline, and may have a badge.
         let harm = self.model.uneven.badge(self.model.input.run(), self.partition, record);
         let (area, badge) = harm.map_or((slot, Vec::new()), |harm| self.badge(harm, slot));
         let mut parts = chips::chip(self.model, area, &record.record, fate(record));
@@ -168,6 +182,8 @@ impl<'a> Track<'a> {
             parts[0] = outline.stroke(harm.map_or(Tone::Bad, |it| harm::severity(it.harm).tone()), 2.0);
         }
         parts.extend(badge);
+
+        // Lesson text can refer to the record by its key or its offset.
         Item::new(&id)
             .with_all(parts)
             .named(ItemId::key(chips::key_of(&record.record)), tone)
@@ -199,10 +215,13 @@ impl<'a> Track<'a> {
         let partition = self.partition;
         let body = Part::rect(slot, (slot.height.min(slot.width) * 0.22).min(10.0));
         let item = Item::new(partition.item_id("slot", offset));
-        let due = self.model.marker_due(partition).filter(|_| offset == partition.next_marker_offset());
+        let due = if offset == partition.next_marker_offset() { self.model.marker_due(partition) } else { None };
         let diamond = |tone: Tone| {
             Part::diamond(slot.center(), self.marker_radius(slot) - 1.0).stroke(tone, 1.0).dash(Dash::Dashed)
         };
+
+        // Existing offsets and a marker that is due are always drawn. Later offsets are outlined only if the picture
+        // shows the future.
         if partition.is_cleaned(offset) {
             let word =
                 first_fitting([Font::SMALL.text(slot.center(), tr!("removed")).dim().middle()], slot.width - 4.0);
@@ -230,6 +249,8 @@ impl<'a> Track<'a> {
         let partition = self.partition;
         let count = self.slots.folded(partition);
         let is_open = partition.open_from().is_some_and(|start| start < self.slots.first);
+
+        // A tall box has room for a word below the count.
         let line =
             |y: f32, word: &str| Font::SMALL.text(area.center().offset(0.0, y), word).middle().fit(area.width - 4.0);
         let lines = if area.height >= 34.0 {
@@ -241,23 +262,25 @@ impl<'a> Track<'a> {
         } else {
             vec![line(0.0, &format!("+{count}"))]
         };
+        let label = if is_open {
+            trn!(
+                offsets = count,
+                "{offsets} earlier offset, where an open transaction begins",
+                "{offsets} earlier offsets, where an open transaction begins"
+            )
+        } else {
+            trn!(offsets = count, "{offsets} earlier offset", "{offsets} earlier offsets")
+        };
+
+        // The hatching is always there, but is transparent unless a transaction is open.
+        let fill = if is_open { Tone::Panel.into() } else { Tone::Series(11).shade(Shade::Tint) };
+        let hatch = Part::hatch(area, 8.0, Tone::Dim.shade(Shade::Tint)).opacity(if is_open { 1.0 } else { 0.0 });
         Item::new(format!("earlier:{}", partition.name))
             .omitting(count, "offset")
-            .with(Part::rect(area, 8.0).fill(if is_open {
-                Tone::Panel.into()
-            } else {
-                Tone::Series(11).shade(Shade::Tint)
-            }))
-            .with(Part::hatch(area, 8.0, Tone::Dim.shade(Shade::Tint)).opacity(if is_open { 1.0 } else { 0.0 }))
+            .with(Part::rect(area, 8.0).fill(fill))
+            .with(hatch)
             .with_all(lines)
-            .label(match is_open {
-                true => trn!(
-                    offsets = count,
-                    "{offsets} earlier offset, where an open transaction begins",
-                    "{offsets} earlier offsets, where an open transaction begins"
-                ),
-                false => trn!(offsets = count, "{offsets} earlier offset", "{offsets} earlier offsets"),
-            })
+            .label(label)
             .inside(self.id())
     }
 
@@ -271,6 +294,8 @@ impl<'a> Track<'a> {
             let fate = record.and_then(|record| self.fate_label(record, slot));
             return Vec::from_iter(fate.map(|(word, tone)| font.text(at, word).middle().tone(tone)));
         }
+
+        // A transactional record shows its epoch if the picture is about epochs.
         let mut lines = Vec::new();
         if let Some(LogRecord { origin: Some(origin), record, .. }) = record
             && origin.is_transactional
@@ -289,6 +314,7 @@ impl<'a> Track<'a> {
                 return lines;
             }
         }
+
         // The second place is clear of the flag of the last stable offset.
         lines.extend([number(offset, at), number(offset, point(slot.right(), at.y)).end()]);
         lines
@@ -321,23 +347,32 @@ fn title(model: &Model<'_>, partition: &Partition<'_>, reserved: f32, (at, size)
     let topic = &partition.at.topic;
     let then =
         |title: &Text, words: &str| title.clone().then(format!("\u{a0}\u{a0}{words}")).size(font_size::SMALL).dim();
+
+    // The name always includes the topic.
     let name = run.partition_name(topic, partition.at.partition);
     let name = if name == partition.name { name } else { format!("{topic} {name}") };
     let title = Font::bold(size).fit(at, &[name], width - reserved - 8.0);
+
+    // A missing leader is shown even without the `brokers` layer.
     let leader = match partition.state.map(|state| state.leader) {
         Some(Some(broker)) if model.layers.brokers => Some(then(&title, &tr!("on broker {broker}"))),
         Some(None) => Some(then(&title, tr!("no leader")).tone(Tone::Bad)),
         _ => None,
     };
     let title = first_fitting(leader, width - 190.0).unwrap_or(title);
+
+    // If some of the topic's partitions are left out, the topic's first lane says so.
     let total = run.snapshot.topic(topic).map_or(0, |one| one.partitions.len());
     let lanes = Vec::from_iter(model.partitions.iter().filter(|other| other.at.topic == *topic));
     let shown = lanes.len();
+    let is_excerpt = shown < total && lanes[0].at == partition.at;
+    if !is_excerpt {
+        return title;
+    }
     let shares = [
         trn!(total, "({shown} of {total} partition shown)", "({shown} of {total} partitions shown)"),
         tr!("({shown} of {total} shown)"),
     ]
     .map(|words| then(&title, &words));
-    let is_excerpt = lanes.len() < total && lanes[0].at == partition.at;
-    first_fitting(shares, width - 240.0).filter(|_| is_excerpt).unwrap_or(title)
+    first_fitting(shares, width - 240.0).unwrap_or(title)
 }

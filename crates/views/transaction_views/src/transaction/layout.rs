@@ -77,17 +77,23 @@ impl<'a> Columns<'a> {
         let area = size.area().inset((size.width * 0.019).clamp(8.0, 20.0), PADDING);
         let whole = Area::around(area.center(), area.width.min(WIDTH_MAX), area.height);
         let width = whole.width;
+
+        // Choose the coordinator's position, which determines the other columns.
         let longest = model.partitions.iter().map(Partition::length).fold(0, u64::max);
         let has_several = model.foreground.len() > 1;
         let needs_whole_width = model.input.subject.options.shows_whole_logs && longest > 6;
         let is_stacked_pair = model.is_flow() && model.has_buttons && model.foreground.len() == 2;
-        let seat = match () {
-            () if model.is_flow() && width >= THREE_COLUMNS && !needs_whole_width => Seat::LeftOfLanes,
-            () if model.has_wires() && (has_several || model.has_rejections()) => Seat::BelowLanes,
-            () if width >= TWO_COLUMNS && !has_several => Seat::BesideProducers,
-            () if width >= PAIR_BESIDE && is_stacked_pair => Seat::BesideProducers,
-            () => Seat::AboveLanes,
+        let seat = if model.is_flow() && width >= THREE_COLUMNS && !needs_whole_width {
+            Seat::LeftOfLanes
+        } else if model.has_wires() && (has_several || model.has_rejections()) {
+            Seat::BelowLanes
+        } else if (width >= TWO_COLUMNS && !has_several) || (width >= PAIR_BESIDE && is_stacked_pair) {
+            Seat::BesideProducers
+        } else {
+            Seat::AboveLanes
         };
+
+        // Divide the width among the producers, the coordinator and the logs.
         let gap = if seat == Seat::LeftOfLanes { (width * 0.1 - 72.0).clamp(28.0, 56.0) } else { gap::LARGE };
         let mut producers = whole;
         let mut coordinator = whole;
@@ -104,8 +110,11 @@ impl<'a> Columns<'a> {
             Seat::BesideProducers => (coordinator, producers) = whole.split_right((width * 0.37).max(222.0), 20.0),
             _ => {}
         }
+
+        // The consumers have a column to the right of the logs if the logs can spare the width.
         let is_short_pair = !model.is_flow() && model.partitions.len() > 1 && longest <= 4 && !model.has_rejections();
-        let has_column = width >= if is_short_pair { TWO_COLUMNS } else { THREE_COLUMNS };
+        let width_min = if is_short_pair { TWO_COLUMNS } else { THREE_COLUMNS };
+        let has_column = width >= width_min;
         let consumers = (has_column && !needs_whole_width && !model.consumer_sets.is_empty()).then(|| {
             let column;
             (column, lanes) = lanes.split_right((width * 0.222).clamp(170.0, 300.0), gap);
@@ -127,6 +136,8 @@ impl<'a> Columns<'a> {
             (None, Some(_)) => rates::height(detail),
             _ => 0.0,
         };
+
+        // The coordinator's position determines which rows hold the producers, the coordinator and the logs.
         let producers = producers::height(model, self.producers.width, detail);
         let coordinator = coordinator::height(model, self.coordinator.width, detail);
         let bus = self.bus();
@@ -137,6 +148,8 @@ impl<'a> Columns<'a> {
             Seat::BelowLanes => [producers + gap::SMALL, 0.0, lanes, bus + coordinator],
             Seat::LeftOfLanes => [0.0, 0.0, lanes.max(producers + 82.0), 0.0],
         };
+
+        // The consumers are stacked beside the logs, or share a row at the bottom.
         let count = model.consumer_sets.len();
         let card = |area: Area| consumers::height(model, area.width, detail) + gap::SMALL;
         let (middle, bottom) = match self.consumers {
@@ -144,6 +157,8 @@ impl<'a> Columns<'a> {
             None if count > 0 => (middle, card(self.whole.column(0, count, gap::MEDIUM))),
             None => (middle, 0.0),
         };
+
+        // The input logs and the key to the markers appear only at higher levels of detail.
         let sources = if detail >= Detail::Plain { sources::height(model) } else { 0.0 };
         let key = if detail >= Detail::Full { guides::key_height(model) } else { 0.0 };
         [gauge, sources, top, above, middle, below, bottom, key]
@@ -206,12 +221,16 @@ impl<'a> Columns<'a> {
 
     pub fn layout(&self) -> Layout {
         let model = self.model;
+
+        // Stack the rows from top to bottom.
         let mut y = self.whole.y;
         let [gauge, sources, top, above, middle, below, bottom, marker_key] = self.fit().map(|height| {
             y += height;
             Area { y: y - height, height, ..self.whole }
         });
         let cell = |column: Area, row: Area| Area { y: row.y, height: row.height, ..column };
+
+        // Place the producers, the coordinator and the strip along which markers leave the coordinator.
         let mut producers = cell(self.producers, top.split_bottom(gap::SMALL, 0.0).1);
         let (bus, coordinator) = match self.seat {
             Seat::BesideProducers => (above, cell(self.coordinator, producers)),
@@ -226,16 +245,23 @@ impl<'a> Columns<'a> {
                 (above, card)
             }
         };
+
+        // Place the consumers in their column or in the bottom row.
         let count = model.consumer_sets.len();
         let card = |place: usize| match self.consumers {
             Some(column) => cell(column, middle).row(place, count, gap::SMALL),
             None => bottom.split_top(gap::SMALL, 0.0).1.column(place, count, gap::MEDIUM),
         };
+        let consumers = (0..count).map(card).collect();
+
+        // Leave room beside the logs for the markers' arrows on the right and the records' arrows on the left.
         let is_straight = self.seat == Seat::BelowLanes && model.partitions.len() == 1;
         let wires = if model.has_wires() && !is_straight { (self.whole.width * 0.055).clamp(32.0, 64.0) } else { 0.0 };
         let (gutter, logs) = cell(self.lanes, middle).split_right(wires, 0.0);
         let has_inlets = model.input.subject.options.leaves_trails && self.seat == Seat::BesideProducers;
         let logs = logs.split_left(if has_inlets { guides::INLET } else { 0.0 }, 0.0).1;
+
+        // Fit as many logs as possible. One row summarizes the others.
         let is_full = logs.height <= self.lanes_height(Detail::Full) + 1.0;
         let fitted = self.stack(if is_full { Detail::Full } else { Detail::Roomy }).fit(logs.height);
         let rows = fitted.sections.iter().flat_map(|section| &section.rows);
@@ -244,7 +270,6 @@ impl<'a> Columns<'a> {
         let lanes = lanes.collect();
         let overflow = note.map(|span| span.row_of(logs).inset(0.0, 1.0));
         let seat = self.seat;
-        let consumers = (0..count).map(card).collect();
         Layout { gauge, sources, producers, coordinator, seat, bus, gutter, lanes, overflow, marker_key, consumers }
     }
 }

@@ -144,12 +144,16 @@ impl Route {
         let center = slot.center();
         let card = layout.coordinator;
         let y = layout.bus.center().y;
+
+        // Without the coordinator's log, a marker flies to the lane's header and from there to its slot.
         if !track.model.has_wires() {
             let room = track.aside;
             let reach = track.aside.height / 2.0;
             let rest = point(center.x.max(room.x + reach).min(room.right() - reach), room.center().y);
             return Route { outbound: vec![card.at(0.8, 0.5), rest], inbound: vec![rest, center], radius: reach / 1.2 };
         }
+
+        // Otherwise, it reaches its slot from the strip beside the logs, or from below if there is no such strip.
         let (inbound, radius) = if layout.gutter.width == 0.0 {
             (vec![point(center.x, y), point(center.x, lane.band.bottom())], 7.0)
         } else {
@@ -158,6 +162,7 @@ impl Route {
             let radius = (layout.gutter.width / 2.5).min((lane.band.bottom() - lane.header.y) / 2.5);
             (vec![point(x, (lane.header.y + radius * 1.2).min(center.y)), point(x, center.y), tip], radius)
         };
+
         // Start the arrow at the point of the log entry that is closest to its destination.
         let rest = inbound[0];
         let entry = from.map_or(card, |outlet| outlet.area);

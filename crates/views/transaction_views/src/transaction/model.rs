@@ -52,11 +52,13 @@ const PRODUCER: Message = msg!("Producer");
 impl<'a> Model<'a> {
     /// Reads the first run.
     pub fn new(input: &'a Input<'a>) -> Model<'a> {
+        // Limit the work to the events near the playhead, and to the producers and partitions that take part.
         let run = &excerpt::near(input.run());
         let participants = Participants::new(run.last, excerpt::events(input.run()), input.subject);
         let partitions = partition::partitions(&participants, run, excerpt::ends(input.run()));
-
         let layers = Layers::of(input.subject);
+
+        // In the basic form, a non-transactional workload beside transactional producers is background traffic.
         let is_foreground = |place: &usize| {
             let producer = participants.producers[*place];
             layers.has_protocol()
@@ -65,14 +67,20 @@ impl<'a> Model<'a> {
                 || id_of(producer).is_some()
                 || run.starts.last_workload(&producer.name, run.last.moment).is_none()
         };
+
+        // Look up the current state of each producer, so that their epochs can be compared.
         let mut running = vec![None; participants.producers.len()];
         for producer in &run.snapshot.producers {
             participants.place(&producer.name).into_iter().for_each(|place| running[place] = Some(producer));
         }
+
+        // Count the future calls too, so that the cards do not grow with each call.
         let listed = participants.producers.iter().take(if layers.calls { fleet::CARDS_MAX } else { 0 });
+        let calls_max = listed.map(|one| calls::listing(&one.name, run.past, run.future).len()).fold(1, usize::max);
+
         Model {
             has_buttons: input.subject.may_adjust("commands"),
-            calls_max: listed.map(|one| calls::listing(&one.name, run.past, run.future).len()).fold(1, usize::max),
+            calls_max,
             input,
             past: run.past,
             history: excerpt::history(input.run()),
@@ -111,9 +119,12 @@ impl<'a> Model<'a> {
 
     /// The place of the producer that the user acted on last, if the picture follows the user.
     pub fn followed_producer(&self) -> Option<usize> {
+        if !self.input.subject.options.follows_user {
+            return None;
+        }
         let place =
             |item: &ItemId| if let ItemId::Producer(name) = item { self.participants.place(name) } else { None };
-        self.input.run().touched.iter().find_map(place).filter(|_| self.input.subject.options.follows_user)
+        self.input.run().touched.iter().find_map(place)
     }
 
     /// Whether there are so many producers that each is drawn as a tile.
@@ -200,6 +211,7 @@ impl<'a> Model<'a> {
 
     /// Sets the summary, the facts and the legend.
     pub fn describe(&self, picture: &mut Picture) {
+        // The summary gives the state, followed by any fencing, a rejected write or what the consumers have received.
         let received = self.consumer_sets.iter().map(|consumer_set| {
             tr!("{level} has {records}", level = consumer_set.level(), records = consumer_set.received)
         });
@@ -220,6 +232,8 @@ impl<'a> Model<'a> {
         picture.summary = self.state_sentence();
         picture.summary.extend(news.map(|sentence| format!(" {sentence}")));
         self.add_facts(picture);
+
+        // The legend explains the ABORT marker only after a transaction has been aborted.
         if self.participants.ids.is_empty() {
             return picture.explain(Swatch::Filled, Tone::Dim, tr!("Written"));
         }
@@ -241,6 +255,7 @@ impl<'a> Model<'a> {
     }
 
     fn state_sentence(&self) -> String {
+        // If the coordinator has no state, say why.
         let Some(known) = self.log.latest() else {
             let sentence = if self.participants.ids.is_empty() {
                 tr!("No producer has a transactional.id, so each record is written separately.")
@@ -249,6 +264,8 @@ impl<'a> Model<'a> {
             };
             return sentence.to_owned();
         };
+
+        // Otherwise, describe the transactional ID that changed last.
         let id = &known.transactional_id;
         let epoch = known.epoch.unwrap_or(0);
         match known.state {
@@ -283,6 +300,7 @@ impl<'a> Model<'a> {
     }
 
     fn add_facts(&self, picture: &mut Picture) {
+        // Count the producers, the markers and the rejected writes.
         picture.fact("producers", self.started());
         picture.fact("fenced", self.fenced());
         picture.fact("markers_due", self.markers_due());
@@ -291,6 +309,8 @@ impl<'a> Model<'a> {
         let written = self.partitions.iter().map(|partition| partition.markers.range(..partition.end_offset()).count());
         picture.fact("markers_written", written.sum::<usize>());
         picture.fact("rejected", self.partitions.iter().filter(|partition| partition.rejection.is_some()).count());
+
+        // Report the coordinator's latest state and its latest decision.
         if let Some(known) = self.log.latest() {
             picture.fact("state", known.state.name());
             picture.fact("epoch", known.epoch.unwrap_or(0));
@@ -300,6 +320,9 @@ impl<'a> Model<'a> {
             picture.fact("decision", entry.state.name());
             picture.fact("marker", marker_word(kind));
         }
+
+        // Count the commits among all past events, because the coordinator's log in the model holds only the latest
+        // entries.
         let is_commit = |event: &&Event| {
             matches!(&event.kind,
             EventKind::Transaction(TransactionEvent::TransactionStateLogged { transactional_id, state, .. })
@@ -308,6 +331,8 @@ impl<'a> Model<'a> {
         picture.fact("commits", self.input.run().past.iter().filter(is_commit).count());
         let commit = self.log.written().rfind(|entry| entry.state == TransactionState::PrepareCommit);
         picture.fact("committed_partitions", commit.map_or(0, |entry| entry.partitions.len()));
+
+        // Report what the consumers have received, and how far they can read.
         picture.fact("held", self.consumer_sets.iter().map(ConsumerSet::held).sum::<usize>());
         self.rates.iter().for_each(|rates| rates.add_facts(picture));
         for consumer_set in &self.consumer_sets {
@@ -316,6 +341,8 @@ impl<'a> Model<'a> {
         for partition in &self.partitions {
             picture.fact(format!("lso.{}", partition.name), partition.stable_offset());
         }
+
+        // Report each producer's latest exception and its aborted records.
         let logs = self.partitions.iter().flat_map(Partition::log);
         let aborted: Vec<_> = logs.filter(|entry| partition::fate(entry) == Some(Fate::Aborted)).collect();
         for (producer, lines) in self.participants.producers.iter().zip(&self.calls) {

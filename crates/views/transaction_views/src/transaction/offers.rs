@@ -46,11 +46,15 @@ pub fn add_producer(input: &Input<'_>) -> Option<Segment> {
     if !input.subject.may_adjust("commands") {
         return None;
     }
+
+    // Pick an unused name, and create a topic if the cluster has none.
     let names = std::iter::once("writer".to_owned()).chain((2..).map(|number: u32| format!("writer-{number}")));
     let name = input.run().state().unused_name(names);
     let existing = input.run().snapshot.user_topics().next();
     let topic = existing.map_or("orders", |topic| &topic.name);
     let mut commands = Vec::from_iter(existing.is_none().then(|| actions::new_topic(input.run().snapshot, topic, 2)));
+
+    // The producer's name is also its transactional ID.
     commands.extend(actions::restart_producer(ProducerSpec {
         name: name.clone(),
         client: "java".to_owned(),
@@ -60,6 +64,8 @@ pub fn add_producer(input: &Input<'_>) -> Option<Segment> {
         random_start: None,
         only: Vec::new(),
     }));
+
+    // Run one transaction, unless the user has all the moves to do so.
     if !input.subject.options.offers_all_moves {
         commands.push(Command::BeginTransaction { producer: name.clone() });
         commands.push(actions::record(&name, topic, Some(&first_key(topic)), Some(&name), Some(0)));
@@ -107,10 +113,14 @@ impl Buttons {
     pub fn new(model: &Model<'_>, producer: &ProducerSnapshot, outputs: &[Output], cursor: &Cursor) -> Buttons {
         let item = ItemId::producer(&producer.name).to_string();
         let title = model.title(&producer.name);
+
+        // Each topic has its own offers, because the record of its next job differs.
         let sending = |index: usize| {
             let send = outputs.get(index).map(|output| output.send(model, &producer.name, cursor.next(index)));
             offers(model, producer, cursor, send)
         };
+
+        // Every control carries the producer's name in its ID, its label and its move name.
         let english = model.english_title(&producer.name);
         let control = |id: &str, name: MoveName, text: &str, kind| {
             Control::new(format!("{item}/{id}"), format!("{text}: {title}"), kind).named(name.on(&item).titled(english))
@@ -119,6 +129,8 @@ impl Buttons {
             let kind = ControlKind::Button(action, ButtonStyle::text(verb.label(), variant));
             control(id, Press::of(verb).into(), verb.label(), kind)
         };
+
+        // There is one Send button per topic, and a general one for the topic that is furthest behind.
         let sends = outputs.iter().enumerate().filter_map(|(index, Output { topic, .. })| {
             let action = sending(index).action(Verb::Send)?;
             let text = send_label(topic);
@@ -128,16 +140,21 @@ impl Buttons {
         let all = sending(cursor.next_output(outputs)).in_english(english.to_owned());
         let offered = |verb: Verb| all.button(&item, title, &[verb]);
         let send = offered(Verb::Send);
+
         // The buttons stay in place while transactions are switched off.
         let keeps_endings = send.is_some() && model.is_flow() && switch(model.input).is_some();
         let endings = [("commit", Verb::Commit), ("abort", Verb::Abort)].into_iter().filter_map(|(id, verb)| {
             let refusal = || button(id, verb, Action::Refuse(NO_TRANSACTION.to_string()), ButtonVariant::Plain);
             offered(verb).or_else(|| keeps_endings.then(refusal))
         });
+
+        // One button crashes the producer or brings it back.
         let process = [Verb::Unfreeze, Verb::Restart, Verb::Crash].into_iter().find_map(|verb| {
             let variant = if verb == Verb::Crash { ButtonVariant::Plain } else { ButtonVariant::Primary };
             Some(button("crash", verb, all.action(verb)?, variant))
         });
+
+        // The menu has the actions whose buttons may not fit, and those that have no button.
         let mut menu = all.menu();
         // Each line of the code can be run, even where its button does not fit.
         if model.layers.code && outputs.len() > 1 {
@@ -181,6 +198,8 @@ impl Buttons {
         if room < icon_width {
             return row;
         }
+
+        // The Crash or Restart button drops its text if there is little room.
         let (more_area, mut rest) = row.split_right(more.natural_width(), GAP);
         let is_crash = matches!(&process.kind, ControlKind::Button(_, style) if style.variant == ButtonVariant::Plain);
         let has_text = room >= icon_width + 78.0;
@@ -188,6 +207,8 @@ impl Buttons {
             style.icon = if is_crash { Some(Icon::Bolt) } else { (!has_text).then_some(Icon::Restart) };
             style.text = style.text.take().map(|text| if has_text { text } else { String::new() });
         }
+
+        // If only one button fits, the menu is left out.
         if room < 2.0 * icon_width {
             picture.controls.push(process.at(more_area));
         } else {

@@ -27,6 +27,8 @@ pub fn outcome(model: &Model<'_>) -> Outcome {
     }
     let steady = model.rates.as_ref().filter(|rates| rates.is_steady);
     let outcome = steady.map_or_else(|| of_the_data(model), |rates| explained(model, &rates.claim(), None));
+
+    // Right after the user switches transactions on or off, explain that the actions were replayed.
     let detail = match switches::just_switched(model.input, "transactions").as_deref() {
         Some("off") => [
             tr!("The same actions were replayed without transactions, so nothing can be aborted."),
@@ -55,6 +57,7 @@ fn received_twice<'a>(model: &'a Model<'_>) -> Option<Claim<'a>> {
 }
 
 fn of_the_data(model: &Model<'_>) -> Outcome {
+    // Describe the transaction that the user is working with, or else the oldest open one, or else the latest.
     let is_open = |known: &&TransactionSnapshot| known.state == TransactionState::Ongoing;
     let oldest = model.log.transactions.iter().copied().filter(is_open).min_by_key(|known| known.started);
     let known = followed(model).or(oldest).or(model.log.latest());
@@ -63,16 +66,22 @@ fn of_the_data(model: &Model<'_>) -> Outcome {
         Some(known) => fenced(model, known).unwrap_or_else(|| latest_transaction(model, known)),
         None => idle(model),
     };
-    let unfinished = model.uneven.unfinished().filter(|_| claim.words().severity.is_fine());
-    let claim = unfinished.map_or(claim, |write| uneven(model, write));
+
+    // An unfinished write replaces a headline that reports no problem.
+    let claim = match model.uneven.unfinished() {
+        Some(write) if claim.words().severity.is_fine() => uneven(model, write),
+        _ => claim,
+    };
     let mut present = explained(model, &claim, known);
+
     // An explanation could reveal the answer while the learner is making a prediction.
     if !model.input.shows_future {
         present.detail.clear();
     }
+
+    // Keep an incomplete or duplicate write in the headline, and describe the latest transaction below it.
     let Some(write) = model.uneven.latest_harm() else { return present };
     let mut harm = explained(model, &uneven(model, write), None);
-    // Keep the incomplete or duplicate write in the headline, and describe the latest transaction below it.
     let has_news = !model.participants.ids.is_empty() || model.uneven.unfinished().is_some();
     if has_news && claim.key() != Some(&write.key) {
         harm.mentions.extend(present.claim);
@@ -149,7 +158,8 @@ fn idle<'a>(model: &Model<'a>) -> Claim<'a> {
 /// transaction begins. It is shown again after each call by the old producer.
 fn fenced<'a>(model: &'a Model<'_>, known: &TransactionSnapshot) -> Option<Claim<'a>> {
     let all = model.participants.producers.iter().zip(&model.is_superseded);
-    let zombies = all.filter_map(|(one, is_superseded)| model.producer(&one.name).filter(|_| *is_superseded));
+    let superseded = all.filter(|(_, is_superseded)| **is_superseded);
+    let zombies = superseded.filter_map(|(one, _)| model.producer(&one.name));
     let zombies: Vec<_> = zombies.filter(|one| one.process != ClientProcess::Crashed).collect();
     let latest = model.log.written().next_back()?.moment;
     let since = model.past.iter().find(|event| event.moment > latest).map_or(u64::MAX, |event| event.index);
@@ -161,12 +171,14 @@ fn fenced<'a>(model: &'a Model<'_>, known: &TransactionSnapshot) -> Option<Claim
     if zombies.len() > 1 && (is_news || model.is_fleet()) {
         return Some(Claim::ManyFenced { fenced: zombies.len(), producers: model.started() });
     }
-    let zombie = zombies.iter().find(has_tried).or(zombies.last().filter(|_| is_news))?;
+    let just_fenced = if is_news { zombies.last() } else { None };
+    let zombie = zombies.iter().find(has_tried).or(just_fenced)?;
     Some(Claim::Fenced { producer: model.title(&zombie.name) })
 }
 
 /// Returns the headline for the latest transaction of one transactional ID.
 fn latest_transaction<'a>(model: &'a Model<'a>, known: &'a TransactionSnapshot) -> Claim<'a> {
+    // Find the topic and key of each record that the transaction wrote.
     let started = known.log.iter().rev().find_map(|entry| entry.started).unwrap_or_default();
     let keys = |partition: &'a Partition<'a>| {
         let records = partition.log().iter().filter(move |record| {
@@ -176,9 +188,13 @@ fn latest_transaction<'a>(model: &'a Model<'a>, known: &'a TransactionSnapshot) 
         records.map(|record| (&partition.at.topic, record.record.key_text.as_deref()))
     };
     let mut keys = model.partitions.iter().flat_map(keys);
+
+    // A key names the transaction if it is short and its record is the only one in the first topic.
     let first = keys.next();
     let only = first.filter(|first| keys.all(|other| other.0 != first.0)).and_then(|(_, key)| key);
     let key = only.filter(|key| (1..=KEY_MAX).contains(&key.len()));
+
+    // The events since the start show whether an abort came from a timeout, a new producer or the producer itself.
     let explain_abort = |event: &&Event| match &event.kind {
         _ if event.moment.time <= started => None,
         EventKind::Transaction(TransactionEvent::TransactionTimedOut { transactional_id, limit, .. }) => {
@@ -190,6 +206,8 @@ fn latest_transaction<'a>(model: &'a Model<'a>, known: &'a TransactionSnapshot) 
         }
         _ => None,
     };
+
+    // Unless the transaction is still open, the latest decision in the log determines the headline.
     match known.log.iter().rev().find_map(|entry| marker_of(entry.state?)) {
         _ if known.state == TransactionState::Ongoing => open(model, &known.transactional_id, key, first.is_some()),
         Some(kind) if is_decision(known.state) => Claim::Decided { key, commits: kind == MarkerKind::Commit },

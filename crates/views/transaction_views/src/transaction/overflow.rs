@@ -11,16 +11,21 @@ use super::partition::{Partition, marker_in};
 
 /// A sign for each partition, as far as they fit, and their number.
 pub fn row(model: &Model<'_>, tracks: &[Track<'_>], area: Area) -> Item {
+    // Count the hidden partitions, and those among them that are in an open transaction.
     let is_hidden = |one: &&Partition<'_>| tracks.iter().all(|track| track.partition.at != one.at);
     let partitions = Vec::from_iter(model.partitions.iter().filter(is_hidden));
     let with_records = partitions.iter().filter(|one| one.final_offset > 0 || !one.is_idle()).count();
     let open = partitions.iter().filter(|partition| partition.open_from().is_some()).count();
+
+    // The counts go on the left.
     let more = viewkit::shapes::more(partitions.len(), "partition");
     let long = trn!(partitions = open, "{partitions} in an open transaction", "{partitions} in an open transaction");
     let short = trn!(partitions = open, "{partitions} open", "{partitions} open");
     let sentence = format!("{more}, {long}");
     let wordings = [&sentence, &format!("{more}, {short}"), &more];
     let line = Font::SMALL.fit(area.at(0.0, 0.5).offset(8.0, 0.0), &wordings, area.width * 0.62).dim();
+
+    // The signs go on the right. A diamond is a marker, and an outline is a marker that is due or an open transaction.
     let signs = area.inset(8.0, 0.0).split_right(area.width * 0.38 - 20.0, 0.0).0;
     let sign = |(place, partition): (usize, &Partition<'_>)| {
         let at = point(signs.x + 7.0 + 15.0 * place as f32, signs.center().y);
@@ -32,10 +37,13 @@ pub fn row(model: &Model<'_>, tracks: &[Track<'_>], area: Area) -> Item {
             _ => square.fill(Tone::Series(11).shade(Shade::Tint)),
         }
     };
+
+    // Clicking the row focuses the first hidden partition.
     let item = Item::new("more-partitions")
         .omitting(if with_records > 0 { partitions.len() as u64 } else { 0 }, "partition")
         .with(marks::lane(area))
         .with(line);
-    let item = item.with_all(partitions.iter().copied().enumerate().take((signs.width / 15.0) as usize).map(sign));
+    let signs_max = (signs.width / 15.0) as usize;
+    let item = item.with_all(partitions.iter().copied().enumerate().take(signs_max).map(sign));
     Item { click: partitions.first().map(|next| Action::Focus(next.name.clone())), ..item.label(sentence) }
 }

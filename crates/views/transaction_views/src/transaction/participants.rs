@@ -39,6 +39,8 @@ impl<'a> Participants<'a> {
     pub fn new(last: &'a Snapshot, events: impl Iterator<Item = &'a Event>, subject: &Subject) -> Participants<'a> {
         let focus = subject.focus.as_deref();
         let layers = Layers::of(subject);
+
+        // Choose the main producers: those in focus, or else the transactional ones, or else all of them.
         let mut producers = latest_instances(last);
         let is_focus =
             |one: &ProducerSnapshot| focus.is_some_and(|focus| [Some(&*one.name), id_of(one)].contains(&Some(focus)));
@@ -51,6 +53,8 @@ impl<'a> Participants<'a> {
         };
         let ids: BTreeSet<&str> =
             sorting::set(producers.iter().filter(|one| is_main(one)).filter_map(|one| id_of(one)));
+
+        // Collect the partitions that the main producers and their transactions use.
         let written = written_by(events);
         let own = |one: &ProducerSnapshot| {
             [Some(&one.name), one.transactional_id.as_ref()]
@@ -67,11 +71,15 @@ impl<'a> Participants<'a> {
         touched.extend(known.clone().flat_map(|known| &known.partitions));
         let remembered = remembering(last, &known.map(|known| known.producer_id).collect());
         touched.extend(&remembered);
+
+        // Add the partitions that consumers read along with those, and the partition in focus.
         let read = read_beside(last, &touched);
         touched.extend(&read);
         let focused = focus.and_then(TopicPartition::split);
         let focused = focused.map(|(topic, partition)| TopicPartition { topic: topic.into(), partition });
         touched.extend(focused.iter().filter(|at| last.partition(&at.topic, at.partition).is_some()));
+
+        // Show small topics with all of their partitions, unless that would crowd the picture.
         let siblings = if subject.options.follows_user || !layers.has_protocol() {
             small_topics(last, &touched)
         } else {
@@ -80,6 +88,7 @@ impl<'a> Participants<'a> {
         if subject.options.follows_user || siblings.len() <= WHOLE_TOPICS_MAX {
             touched.extend(&siblings);
         }
+
         // A producer without transactions matters where its records queue up behind an open one.
         producers
             .retain(|one| is_main(one) || (id_of(one).is_none() && own(one).iter().any(|at| touched.contains(at))));

@@ -99,10 +99,13 @@ pub fn partitions<'a>(
         epochs: BTreeMap::new(),
     };
     start.iter().for_each(|event| tracker.hear(event));
+
     // What became of these writes may lie in the events that are left out.
     for one in &mut tracker.partitions {
         (one.arriving, one.rejection, one.is_skipped, one.has_ignored_duplicate) = Default::default();
     }
+
+    // Replay up to the present, and save the state of the writes before the look-ahead changes it.
     run.past.iter().for_each(|event| tracker.hear(event));
     let present: Vec<_> = tracker
         .partitions
@@ -110,10 +113,14 @@ pub fn partitions<'a>(
         .map(|one| (one.arriving.clone(), one.rejection, one.is_skipped, one.has_ignored_duplicate))
         .collect();
     run.future.iter().chain(end).for_each(|event| tracker.hear(event));
+
+    // The markers in flight come from the snapshot.
     let markers = run.snapshot.in_flight.iter().filter(|message| !message.is_response);
     for (at, end) in markers.flat_map(|message| message.markers.iter().map(|at| (at, message.end))) {
         tracker.change(at, |partition| partition.marker_in_flight = partition.marker_in_flight.or(end));
     }
+
+    // Restore the present state of the writes, which the look-ahead has changed.
     for (partition, now) in tracker.partitions.iter_mut().zip(present) {
         (partition.arriving, partition.rejection, partition.is_skipped, partition.has_ignored_duplicate) = now;
         partition.skip_group_states();
@@ -125,18 +132,24 @@ impl<'a> Partition<'a> {
     fn new(at: &TopicPartition, run: &Run<'a>) -> Partition<'a> {
         let state = run.snapshot.partition(&at.topic, at.partition);
         let end = state.map_or(0, |state| state.log_end_offset);
+
+        // Find the offsets that are written during the run. Preloaded records come before them.
         let is_from_run = |record: &&LogRecord| {
             record.origin.is_some_and(|origin| origin.is_transactional)
                 || run.snapshot.producers.iter().any(|one| one.name == record.record.producer)
         };
+        let first_record = state.and_then(|state| state.records.iter().find(is_from_run));
+        let first_offset = first_record.map_or(end, |first| first.offset);
+        let last_state = run.last.partition(&at.topic, at.partition);
+        let final_offset = last_state.map_or(0, |last| last.log_end_offset).max(end);
+
+        // The `Tracker` fills in the other fields from the events.
         Partition {
             at: at.clone(),
             name: at.to_string(),
             state,
-            first_offset: state
-                .and_then(|state| state.records.iter().find(is_from_run))
-                .map_or(end, |first| first.offset),
-            final_offset: run.last.partition(&at.topic, at.partition).map_or(0, |last| last.log_end_offset).max(end),
+            first_offset,
+            final_offset,
             records: BTreeMap::new(),
             markers: BTreeMap::new(),
             arriving: Vec::new(),
@@ -248,6 +261,7 @@ impl<'a> Tracker<'a, '_> {
     fn hear(&mut self, event: &'a Event) {
         match &event.kind {
             EventKind::MessageSent { message } if message.is_response => self.reject(event, message),
+            // A new attempt replaces an earlier attempt of the same batch, and clears the latest write's result.
             EventKind::MessageSent { message } => {
                 for (batch, record) in message.batches.iter().filter_map(|batch| Some((batch, batch.records.first()?)))
                 {
@@ -259,6 +273,7 @@ impl<'a> Tracker<'a, '_> {
                     });
                 }
             }
+            // Each of the next five events means that a batch is no longer on its way.
             EventKind::MessageLost { message } => {
                 message
                     .batches

@@ -21,11 +21,14 @@ const LINK: f32 = 200.0;
 
 /// Returns a card's minimum size and its preferred width.
 fn card_sizes(model: &Model<'_>) -> (Size, f32) {
-    match () {
-        () if model.is_fleet() => (Size::new(76.0, 34.0), 150.0),
-        () if !buttons::has_any(model.input.subject) => (Size::new(150.0, 45.0), 196.0),
-        () if model.layers.calls => (Size::new(220.0, 48.0), 300.0),
-        () => (Size::new(220.0, 62.0), 400.0),
+    if model.is_fleet() {
+        (Size::new(76.0, 34.0), 150.0)
+    } else if !buttons::has_any(model.input.subject) {
+        (Size::new(150.0, 45.0), 196.0)
+    } else if model.layers.calls {
+        (Size::new(220.0, 48.0), 300.0)
+    } else {
+        (Size::new(220.0, 62.0), 400.0)
     }
 }
 
@@ -34,6 +37,7 @@ fn fitting(room: f32, length: f32) -> usize {
 }
 
 pub fn height(model: &Model<'_>, width: f32, detail: Detail) -> f32 {
+    // At lower levels of detail, the cards are narrower and have fewer rows.
     let (least, comfortable) = card_sizes(model);
     let count = model.foreground.len().clamp(1, CARDS_MAX);
     let is_squeezed = detail < Detail::Full && (count > 2 || detail == Detail::Least);
@@ -50,6 +54,8 @@ pub fn height(model: &Model<'_>, width: f32, detail: Detail) -> f32 {
         }
         _ => count,
     });
+
+    // A card's height depends on whether it lists calls and whether it has buttons.
     let card = match (model.layers.calls, model.has_buttons) {
         _ if detail == Detail::Least => least.height,
         _ if model.is_fleet() => {
@@ -66,6 +72,8 @@ pub fn height(model: &Model<'_>, width: f32, detail: Detail) -> f32 {
         (false, true) => 88.0,
         (false, false) => 50.0,
     };
+
+    // Add a row for the producers that have no card.
     let is_whole = count.min(rows * columns) >= model.participants.producers.len();
     rows as f32 * (card + GAP) - GAP + if is_whole { 0.0 } else { MORE }
 }
@@ -83,6 +91,7 @@ fn grid(model: &Model<'_>, area: Area) -> Vec<Area> {
 
 /// Draws the producers. Returns the area of each producer's card, or `None` for a producer that is hidden.
 pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) -> Vec<Option<Area>> {
+    // Divide the area into cards. If some producers do not fit, leave a row for their count.
     let producers = &model.participants.producers;
     let is_linked = model.participants.has_shared_id && producers.len() == 2 && area.width >= 900.0;
     let (more, above) = area.split_bottom(MORE, 0.0);
@@ -92,20 +101,27 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) -> Vec<Option<
         cells => cells,
     };
     let shown = cells.len();
+
+    // Foreground producers come first. If not all fit, start with the producer that the user has chosen.
     let mut order = model.foreground.clone();
     order.extend((0..producers.len()).filter(|place| model.foreground.binary_search(place).is_err()));
     let subject = model.input.subject;
-    let chosen =
-        subject.options.first_producer.as_deref().or(subject.focus.as_deref()).filter(|_| shown < producers.len());
+    let requested = subject.options.first_producer.as_deref().or(subject.focus.as_deref());
+    let chosen = if shown < producers.len() { requested } else { None };
+
     // Show the newest producers of a transactional ID, because the older producers are fenced.
     let usual = if model.is_flow() && model.participants.has_shared_id { model.foreground.len() - shown } else { 0 };
     let first = order.iter().position(|place| Some(&*producers[*place].name) == chosen).unwrap_or(usual);
     order.rotate_left(first);
+
     // Show the most recently used producer on the last card, unless the user has chosen that card's producer.
-    let followed = model.followed_producer().filter(|_| shown > usize::from(chosen.is_some()));
+    let has_free_card = shown > usize::from(chosen.is_some());
+    let followed = if has_free_card { model.followed_producer() } else { None };
     if let Some(index) = order.iter().position(|place| Some(*place) == followed).filter(|index| *index >= shown) {
         order[shown - 1..=index].rotate_right(1);
     }
+
+    // Draw the cards, and a row that counts the other producers. Clicking the row shows the next page.
     let mut cards = vec![None; producers.len()];
     for (&place, cell) in order.iter().zip(&cells).take(shown) {
         card::draw(picture, model, place, *cell, !is_linked);
@@ -117,6 +133,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) -> Vec<Option<
         note.parts.insert(0, marks::lane(more.inset(0.0, 1.0)));
         picture.add(note.on_click(Action::Show(FIRST_PRODUCER.to_owned(), producers[next].name.to_string())));
     }
+
+    // Connect two producers that share a transactional ID, unless that would reveal one that has not started.
     if is_linked && (model.input.shows_future || producers.iter().all(|one| model.producer(&one.name).is_some())) {
         picture.add(link(model, Area::around(area.center(), LINK, 54.0_f32.min(area.height))));
     }

@@ -52,8 +52,10 @@ impl Rates {
         let [producer] = participants.producers[..] else { return None };
         let id = producer.transactional_id.as_ref()?;
         let workload = run.starts.last_workload(&producer.name, run.last.moment)?;
-        let demand =
-            u64::from(workload.records_per_transaction.and(workload.rate)?) * u64::from(workload.burst.unwrap_or(1));
+        let rate = workload.records_per_transaction.and(workload.rate)?;
+        let demand = u64::from(rate) * u64::from(workload.burst.unwrap_or(1));
+
+        // Replay the past, counting the records of the open transaction and those that are committed.
         let now = run.snapshot.moment.time;
         let until = run.last.moment.time;
         let mut rates = Rates { demand, throughput: 0, delay: 0, is_steady: false, spans: Vec::new(), until };
@@ -70,15 +72,22 @@ impl Rates {
                     transactional_id, state, ..
                 }) if transactional_id == id => {
                     let since = |start: Option<Time>| start.map_or(0, |start| moment.time.0 - start.0);
+
+                    // A span starts when a transaction opens, and its sending phase ends at the decision.
                     if *state == TransactionState::Ongoing && opened.is_none() {
                         rates.spans.last_mut().into_iter().for_each(|span| span.replaced = moment.time);
                         rates.spans.push(Span { opened: moment.time, decided: now, replaced: now });
-                    } else if let Some(span) = rates.spans.last_mut().filter(|_| *state != TransactionState::Ongoing) {
+                    } else if *state != TransactionState::Ongoing
+                        && let Some(span) = rates.spans.last_mut()
+                    {
                         span.decided = span.decided.min(moment.time);
                     }
+
+                    // A commit updates the rates. Any other ending discards the records of the transaction.
                     match state {
                         TransactionState::Ongoing => {
-                            (first, opened) = (first.or(Some(moment.time)), opened.or(Some(moment.time)))
+                            first = first.or(Some(moment.time));
+                            opened = opened.or(Some(moment.time));
                         }
                         TransactionState::CompleteCommit if opened.is_some() => {
                             committed += std::mem::take(&mut open);
@@ -86,13 +95,19 @@ impl Rates {
                             rates.delay = since(opened.take());
                             rates.is_steady = true;
                         }
-                        state if state.is_over() => (open, opened, rates.is_steady) = (0, None, false),
+                        state if state.is_over() => {
+                            open = 0;
+                            opened = None;
+                            rates.is_steady = false;
+                        }
                         _ => {}
                     }
                 }
                 _ => {}
             }
         }
+
+        // The rates no longer apply once the producer has crashed or frozen.
         let present = run.snapshot.producers.iter().rfind(|it| it.name == producer.name);
         rates.is_steady &= present.is_some_and(|it| it.process == ClientProcess::Running);
         Some(rates)
@@ -102,10 +117,12 @@ impl Rates {
     pub fn claim(&self) -> Claim<'static> {
         let throughput = self.throughput;
         let delay_micros = self.delay;
-        match () {
-            () if throughput * 100 < self.demand * KEEPING_UP => Claim::FallingBehind { throughput },
-            () if delay_micros >= Duration::from_secs(1).0 => Claim::Delayed { delay_micros },
-            () => Claim::KeepingUp { throughput, delay_micros },
+        if throughput * 100 < self.demand * KEEPING_UP {
+            Claim::FallingBehind { throughput }
+        } else if delay_micros >= Duration::from_secs(1).0 {
+            Claim::Delayed { delay_micros }
+        } else {
+            Claim::KeepingUp { throughput, delay_micros }
         }
     }
 
@@ -117,16 +134,22 @@ impl Rates {
     /// Each transaction as a block on a time axis. The log shows too few records to tell large sizes apart.
     fn strip(&self, area: Area) -> Item {
         let (line, track) = area.split_top(18.0, 0.0);
+
+        // The axis runs from the oldest transaction shown to the end of the look-ahead.
         let spans = &self.spans[self.spans.len().saturating_sub(SPANS_MAX)..];
         let start = spans.first().map_or(Time::ZERO, |span| span.opened);
         let x =
             |time: Time| track.width * (time.since(start).0 as f32 / self.until.since(start).0.max(1) as f32).min(1.0);
+
+        // Each transaction has one block for sending and one for committing.
         let block = |from: Time, to: Time, color: Color| {
             Part::rect(Area { x: track.x + x(from), width: x(to) - x(from), ..track }, 0.0).fill(color)
         };
         let sending = Tone::Accent.shade(Shade::Soft);
         let waiting = Tone::Ink.shade(Shade::Text);
         let blocks = |it: &Span| [block(it.opened, it.decided, sending), block(it.decided, it.replaced, waiting)];
+
+        // The title explains the colors if there is room.
         let count = trn!(transactions = spans.len(), "{transactions} transaction", "{transactions} transactions");
         let wordings = [
             trn!(
@@ -149,6 +172,8 @@ impl Rates {
             (strip, area) = area.split_bottom(STRIP_HEIGHT - 4.0, 4.0);
             picture.add(self.strip(strip));
         }
+
+        // The throughput is shown as a share of the demand, and the delay on a fixed scale.
         let throughput = self.throughput;
         let demand = self.demand;
         let delay = messages::short_duration(self.delay);
@@ -158,6 +183,8 @@ impl Rates {
             ("throughput", rate, self.throughput as f32 / self.demand.max(1) as f32, Tone::Accent),
             ("delay", delay, self.delay as f32 / DELAY_FULL.0 as f32, Tone::Warn),
         ];
+
+        // Each bar takes half of the width, with its title above it.
         for (place, (name, wordings, share, tone)) in bars.into_iter().enumerate() {
             let (line, track) = area.column(place, 2, 16.0).split_top(area.height * 0.58, 0.0);
             let size = if area.height >= 40.0 && area.width >= 600.0 { font_size::HEADING } else { font_size::SMALL };

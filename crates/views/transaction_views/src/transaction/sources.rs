@@ -77,12 +77,16 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
     }
     let area = area.split_bottom(ARROW, 0.0).1;
     for (place, at) in partitions.iter().enumerate() {
+        // Leave out the markers, and the oldest records if the row is too short.
         let (header, band) = area.row(place, partitions.len(), 0.0).split_top(TITLE, 0.0);
         let log = model.input.run().snapshot.partition(&at.topic, at.partition).map_or(&[][..], |log| &log.records);
         let records: Vec<_> = log.iter().filter(|it| marker_in(it).is_none()).collect();
-        let pitch =
-            (Font::SMALL_BOLD.widest(records.iter().map(|it| chips::key_of(&it.record))) + 16.0).clamp(SLOT, 270.0);
-        let hidden = records.len().saturating_sub(((band.width - gap::MEDIUM) / pitch) as usize);
+        let widest_key = Font::SMALL_BOLD.widest(records.iter().map(|it| chips::key_of(&it.record)));
+        let pitch = (widest_key + 16.0).clamp(SLOT, 270.0);
+        let capacity = ((band.width - gap::MEDIUM) / pitch) as usize;
+        let hidden = records.len().saturating_sub(capacity);
+
+        // The title gives the partition's role, its producers and the number of hidden records.
         let name = at.to_string();
         let role = if is_input(model, at) { tr!("input") } else { tr!("no transactions") };
         let from = String::from_iter(
@@ -102,6 +106,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
             lane.named(ItemId::partition(&name), Tone::Ink)
                 .label(tr!("Partition {partition}, {role}", partition = name)),
         );
+
+        // Draw each record with its offset below it.
         for (nth, entry) in records[hidden..].iter().enumerate() {
             let cell = Area::new(band.x + gap::MEDIUM + nth as f32 * pitch, band.y + 5.0, pitch - gap::MEDIUM, 24.0);
             let offset = Font::SMALL.text(cell.at(0.5, 1.0).offset(0.0, 10.0), entry.offset.to_string());
@@ -116,6 +122,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
             picture.add(item.inside(ItemId::partition(&name)));
         }
     }
+
+    // The arrow to the producer is drawn only if all of these partitions are its input.
     let tail = area.at(0.0, 1.0).offset(SLOT / 2.0 + gap::MEDIUM / 2.0, 1.0);
     if partitions.iter().all(|at| is_input(model, at)) {
         picture.add(Item::new("input-arrow").with(Part::arrow([tail, tail.offset(0.0, ARROW - 3.0)], Tone::Dim, 1.5)));

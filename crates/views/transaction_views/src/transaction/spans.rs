@@ -22,7 +22,10 @@ pub fn height(model: &Model<'_>) -> f32 {
 
 pub fn draw(picture: &mut Picture, track: &Track<'_>) {
     let area = track.lane.spans;
-    for (row, id) in track.model.participants.ids.iter().enumerate().filter(|_| area.height > 0.0) {
+    if area.height <= 0.0 {
+        return;
+    }
+    for (row, id) in track.model.participants.ids.iter().enumerate() {
         let Some(known) = track.model.log.transactions.iter().find(|it| *it.transactional_id == **id) else { continue };
         let is_own = |record: &&LogRecord| record.origin.is_some_and(|it| it.producer_id == known.producer_id);
         let own = |(offset, slot)| Some((track.partition.record(offset).filter(is_own)?, slot));
@@ -37,11 +40,15 @@ fn bracket(track: &Track<'_>, members: &[(&LogRecord, Area)], y: f32) -> Option<
     let (first, start) = members.first().filter(|(record, _)| marker_in(record).is_none())?;
     let model = track.model;
     let (last, end) = members.last()?;
+
+    // The marker gives the transaction's state. An open transaction's label may extend to the end of the lane.
     let (state, tone, limit) = match marker_in(last) {
         Some(MarkerKind::Commit) => (tr!("committed" as "transaction"), Tone::Good, end.right()),
         Some(MarkerKind::Abort) => (tr!("aborted" as "transaction"), Tone::Bad, end.right()),
         None => (tr!("open" as "transaction"), Tone::Warn, track.lane.cells.right()),
     };
+
+    // Name the transaction by its producer if there are several, or else by its number.
     let producer = &first.record.producer;
     let (labels, ink) = match number(model, first) {
         _ if model.participants.producers.len() > 1 && first.record.internal.is_none() => {
@@ -58,10 +65,13 @@ fn bracket(track: &Track<'_>, members: &[(&LogRecord, Area)], y: f32) -> Option<
     };
     let wordings =
         [&*labels[0], &*labels[1], state].map(|words| Font::SMALL_BOLD.text(point(start.x, y - 11.0), words).tone(ink));
+
     // The transaction may begin among the offsets that have scrolled out.
     let id = |record: &LogRecord| record.origin.map(|origin| origin.producer_id);
     let before = track.partition.log().iter().rfind(|it| it.offset < first.offset && id(it) == id(first));
     let left = if before.is_some_and(|it| marker_in(it).is_none()) { track.lane.cells.x } else { start.x };
+
+    // The line is dashed while the transaction is open. Records are dots on it, and the marker is a diamond.
     let line = |right: f32| Part::line([point(left, y), point(right, y)], ink, 1.5);
     let line = if marker_in(last).is_some() { line(end.center().x) } else { line(end.right()).dash(Dash::Dashed) };
     let dots = members.iter().map(|(record, slot)| match marker_in(record) {

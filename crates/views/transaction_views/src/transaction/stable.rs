@@ -20,24 +20,33 @@ fn offsets(track: &Track<'_>) -> [u64; 2] {
 pub fn flags(track: &Track<'_>) -> [Option<Pill>; 2] {
     let lane = &track.lane;
     let [stable, watermark] = offsets(track);
+
+    // Choose the row for the labels.
     let is_named = track.model.layers.offsets;
     let row = if lane.flags.height >= 1.0 || !is_named { lane.flags } else { lane.footer };
     if row.height < 1.0 || !track.model.has_transactions() {
         return [None, None];
     }
+
+    // Use the full terms if both fit. Equal offsets share one label.
     let long = vec![
         tr!("Last stable offset (LSO) {offset}", offset = stable),
         tr!("High watermark {offset}", offset = watermark),
     ];
     let fits =
         row.width >= 350.0 && long.iter().map(|words| Font::SMALL_BOLD.width(words) + 13.0).sum::<f32>() <= row.width;
-    let words = match () {
-        () if !is_named => vec![PLAIN_WORDS.to_string()],
-        () if row == lane.footer => vec![format!("LSO {stable}")],
-        () if stable == watermark => vec![tr!("LSO {offset} = high watermark", offset = stable)],
-        () if fits => long,
-        () => vec![format!("LSO {stable}"), format!("HW {watermark}")],
+    let words = if !is_named {
+        vec![PLAIN_WORDS.to_string()]
+    } else if row == lane.footer {
+        vec![format!("LSO {stable}")]
+    } else if stable == watermark {
+        vec![tr!("LSO {offset} = high watermark", offset = stable)]
+    } else if fits {
+        long
+    } else {
+        vec![format!("LSO {stable}"), format!("HW {watermark}")]
     };
+
     // Keep the label away from the last marker, because an arrow may reach that marker from below.
     let points_left = row == lane.flags && (stable < watermark || !is_named);
     let span = |(words, offset): (&String, u64)| {
@@ -45,6 +54,8 @@ pub fn flags(track: &Track<'_>) -> [Option<Pill>; 2] {
         let x = track.slots.edge(offset) - row.x;
         Span { start: if offset == stable && points_left { x + 1.0 - length } else { x - 1.0 }, length }
     };
+
+    // Move the labels apart so that they stay inside the row and do not overlap.
     let mut spans = Vec::from_iter(words.iter().zip([stable, watermark]).map(span));
     spans[0].start = spans[0].start.max(0.0);
     spread(&mut spans, 3.0, row.width);
@@ -63,6 +74,8 @@ pub fn draw(picture: &mut Picture, track: &Track<'_>, header: &mut Space) {
     let [stable, watermark] = offsets(track);
     let [low, high] = flags(track);
     let end = partition.end_offset();
+
+    // The last stable offset always has a line. The high watermark has one only if it has its own label.
     let line = |offset: u64, bottom: f32, tone: Tone| {
         Part::line([lane.spans.bottom() + 2.0, bottom].map(|y| point(track.slots.edge(offset), y)), tone, 2.0)
     };
@@ -82,6 +95,8 @@ pub fn draw(picture: &mut Picture, track: &Track<'_>, header: &mut Space) {
     if high.is_some() {
         mark("hw", msg!("High watermark"), watermark, Tone::Dim, &high);
     }
+
+    // Mark the log end offset if it is ahead of the high watermark.
     if model.layers.offsets && lane.flags.height >= 1.0 && watermark < end {
         let note = track.note(
             header,
@@ -92,6 +107,7 @@ pub fn draw(picture: &mut Picture, track: &Track<'_>, header: &mut Space) {
         let line = line(end, lane.band.bottom(), Tone::Dim).dash(Dash::Dashed);
         picture.add(Item::new(format!("log-end:{}", partition.name)).with(line).with_all(note));
     }
+
     // If no label fits below the log, show the last stable offset in the header. Otherwise, explain it there.
     let is_example =
         model.partitions[0].at == partition.at && model.partitions.iter().all(|it| it.open_from().is_none());

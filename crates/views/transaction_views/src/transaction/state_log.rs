@@ -64,11 +64,15 @@ impl<'a> StateLog<'a> {
     /// Written entries come from the snapshot, which leaves out what a crash has truncated.
     pub fn new(participants: &Participants<'_>, run: &Run<'a>) -> StateLog<'a> {
         let is_participant = |entry: &Entry<'_>| participants.ids.contains(entry.transactional_id);
+
+        // The snapshot does not say when an entry was written, so take that from the events.
         let recent = run.past.iter().rev().filter_map(logged).filter(is_participant).take(2 * ENTRIES_MAX);
         let mut moments = BTreeMap::new();
         for entry in recent {
             moments.entry((entry.transactional_id, entry.offset)).or_insert(entry.moment);
         }
+
+        // Merge the logs of all transactional IDs in the order of writing, and keep the latest entries.
         let transactions: Vec<_> = run
             .snapshot
             .transactions
@@ -81,13 +85,13 @@ impl<'a> StateLog<'a> {
         }
         entries.order_by_key(|entry| entry.moment);
         entries.drain(..entries.len().saturating_sub(ENTRIES_MAX));
+
+        // Append the future entries. A decision is always followed by its completion, which must not be listed twice.
         let mut future: Vec<_> =
             run.future.iter().filter_map(logged).filter(is_participant).take(ENTRIES_MAX).collect();
         if let Some(due) = entries.last().and_then(Entry::completion) {
-            if future
-                .first()
-                .is_some_and(|next| (next.transactional_id, next.state) == (due.transactional_id, due.state))
-            {
+            let is_same = |next: &Entry<'_>| next.transactional_id == due.transactional_id && next.state == due.state;
+            if future.first().is_some_and(is_same) {
                 future.remove(0);
             }
             entries.push(due);

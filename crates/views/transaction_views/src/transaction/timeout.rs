@@ -88,6 +88,8 @@ impl Timeout {
         let run = input.run();
         let (id, aborted_after, limit) =
             excerpt::events(run).filter_map(timed_out).find(|(id, ..)| participants.ids.contains(id))?;
+
+        // An expired transaction stays on the gauge until the coordinator logs a state that is not part of its abort.
         let moves_on = |event: &Event| {
             matches!(&event.kind,
                 EventKind::Transaction(TransactionEvent::TransactionStateLogged { transactional_id, state, .. })
@@ -98,6 +100,8 @@ impl Timeout {
         let known = run.snapshot.transactions.iter().find(|known| *known.transactional_id == *id);
         let started = known.filter(|known| known.state == TransactionState::Ongoing).and_then(|known| known.started);
         let open_for = expired.or(started.map(|started| input.now.0.saturating_sub(started.0)));
+
+        // Mark the coordinator's checks, unless there are too many.
         let checks = known.and_then(|known| {
             // The abort comes at a check, so it fixes the times of the others.
             let abort = expired.or_else(|| abort_timer(input, known).map(|timer| timer.until.since(timer.since).0))?;
@@ -107,14 +111,19 @@ impl Timeout {
         Some(Timeout { limit, aborted_after, open_for, has_expired: expired.is_some(), checks })
     }
 
-    /// A bar that grows toward the limit and turns red beyond it. Its one scale has room for all the time until the abort.
+    /// A bar that grows toward the limit and turns red beyond it. Its one scale has room for all the time until the
+    /// abort.
     pub fn draw(&self, area: Area) -> Item {
         let (line, rest) = area.split_top(17.0, 0.0);
         let (track, axis) = rest.split_top(12.0, 0.0);
+
+        // Choose the scale, and find the part of the track that lies beyond the limit.
         let open_for = self.open_for.unwrap_or(0);
         let whole = (self.limit.max(1) as f32 / LIMIT_AT).max(self.aborted_after.max(open_for) as f32 * 1.03);
         let late = track.split_left(track.width * self.limit as f32 / whole, 0.0).1;
         let tone = if self.has_expired || open_for > self.limit { Tone::Bad } else { Tone::Warn };
+
+        // The line above the bar says how long the transaction has been open, and how often the coordinator checks.
         let (time, ink) = match self.open_for {
             Some(_) => (tr!("Open for {duration}", duration = messages::duration(open_for)), tone),
             None => (tr!("No open transaction").to_owned(), Tone::Dim),
@@ -125,6 +134,8 @@ impl Timeout {
         let checked =
             self.checks.map(|(_, every)| tr!("Checked every {duration}", duration = messages::short_duration(every)));
         let checked = Font::SMALL.whole(line.at(1.0, 0.5), checked.as_slice(), line.width - title.width() - 12.0);
+
+        // The limit is named below the bar, and each of the coordinator's checks is a tick on it.
         let name = Pill::near(late.x, axis, &[format!("transaction.timeout.ms: {limit}")]);
         let checks =
             self.checks.iter().flat_map(|(first, every)| (0..2 * CHECKS_MAX).map(move |nth| first + nth * every));

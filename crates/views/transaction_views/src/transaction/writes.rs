@@ -22,8 +22,11 @@ pub fn draw(picture: &mut Picture, track: &Track<'_>, origin: impl Fn(&str) -> P
     let partition = track.partition;
     let room = track.aside;
     let mut header = Space::new(room).with_gap(2.0);
+
     // If the coordinator's arrows are hidden, an in-flight marker occupies the header, so records cannot use it.
     let is_free = partition.marker_in_flight.is_none() || track.model.has_wires();
+
+    // A write that will not be appended approaches the fence, if the lane has one. Other writes wait in the header.
     for write in partition.arriving.iter().take(if track.lane.side.is_some() { 1 } else { ARRIVING_MAX }) {
         let record = write.record;
         let offset = partition.offset_for(write.record);
@@ -35,15 +38,23 @@ pub fn draw(picture: &mut Picture, track: &Track<'_>, origin: impl Fn(&str) -> P
             let goal = offset.and_then(|offset| track.slots.get(offset)).map_or(f32::MAX, |slot| slot.center().x);
             let x = (goal - width / 2.0).min(room.right() - width).max(room.x);
             let places = [x, x + width + 4.0].map(|x| Area::new(x, room.y + 1.0, width, (room.height - 3.0).min(26.0)));
-            let Some(area) = header.place(places).filter(|_| is_free) else { break };
+            let Some(area) = header.place(places) else { break };
+            if !is_free {
+                break;
+            }
             travelling(track, record, offset, area)
         };
         let label = tr!("{key} is being sent to {partition}", key = chips::key_of(record), partition = partition.name);
         picture.add(item.enters_from(origin(&record.producer)).label(label));
     }
-    if let Some(side) = track.lane.side.filter(|_| track.model.input.shows_future || partition.rejection.is_some()) {
+
+    // The fence must not reveal a rejection while the future is hidden. A new write replaces the rejected one.
+    let shows_fence = track.model.input.shows_future || partition.rejection.is_some();
+    if shows_fence && let Some(side) = track.lane.side {
         picture.add(fence(track, side, is_free.then_some(&mut header)));
-        if let Some(rejection) = partition.rejection.filter(|_| partition.arriving.is_empty()) {
+        if partition.arriving.is_empty()
+            && let Some(rejection) = partition.rejection
+        {
             rejected(picture, track, side, rejection, origin(&rejection.record.producer));
         }
     }
@@ -104,6 +115,8 @@ fn rejected(picture: &mut Picture, track: &Track<'_>, side: Area, rejection: Rej
     let lane = &track.lane;
     let record = rejection.record;
     let has_bounced = model.input.cue != Some(Cue { event: rejection.event, phase: IMPACT });
+
+    // Fencing errors are explained in words. Any other error is shown as its code.
     let reasons = match (rejection.epoch, &*rejection.error.error) {
         (_, "INVALID_PRODUCER_EPOCH" | "PRODUCER_FENCED") if !model.layers.epochs => vec![tr!("Fenced").to_owned()],
         (Some(epoch), "INVALID_PRODUCER_EPOCH" | "PRODUCER_FENCED") => {
@@ -111,12 +124,17 @@ fn rejected(picture: &mut Picture, track: &Track<'_>, side: Area, rejection: Rej
         }
         (_, error) => vec![error.to_owned()],
     };
-    let (area, tilt) = if has_bounced { (beside(track, side, 0.6), -3.0) } else { (beside(track, side, 0.0), 0.0) };
+
+    // The record first touches the fence, and then bounces back at an angle.
+    let area = beside(track, side, if has_bounced { 0.6 } else { 0.0 });
+    let tilt = if has_bounced { -3.0 } else { 0.0 };
     let item = travelling(track, record, None, area).enters_from(origin).tilted(tilt).named("rejected", Tone::Bad);
     picture.add(item.label(tr!("{key} was rejected: {reason}", key = chips::key_of(record), reason = reasons[0])));
     if !has_bounced {
         return;
     }
+
+    // After the bounce, "Rejected" goes above the record and the reason goes below it.
     let room = side.split_left(FENCE, 2.0).1;
     let word = Font::bold(15.0)
         .text(point(room.center().x, area.y - 12.0), tr!("Rejected"))
@@ -124,11 +142,14 @@ fn rejected(picture: &mut Picture, track: &Track<'_>, side: Area, rejection: Rej
         .tone(Tone::Bad)
         .fit(room.width);
     let reason = Font::SMALL.whole(point(word.at.x, area.bottom() + 11.0), &reasons, room.width);
-    let reason = reason.filter(|_| lane.footer.height >= 1.0).map(|reason| reason.middle().dim());
+    let reason = if lane.footer.height >= 1.0 { reason.map(|reason| reason.middle().dim()) } else { None };
+
+    // Sparks mark where the record hit the fence.
     let y = area.center().y;
     let reach = (area.x - room.x - 3.0).min(14.0);
     let spark =
         |way: f32| Part::line([point(room.x, y + way * 6.0), point(room.x + reach, y + way * reach)], Tone::Bad, 2.0);
+
     // Draw a line from the producer, unless another card or log is in the way.
     let x = side.right() - 1.0;
     let top = side.y - 1.0;
