@@ -150,9 +150,11 @@ fn draw(input: &Input<'_>) -> Picture {
 }
 
 fn summary(model: &Model<'_>) -> String {
-    let owners: Vec<_> = model.members.iter().filter(|member| !member.held.is_empty()).collect();
     let mut sentences =
         vec![tr!("Group {group} is {state}.", group = model.roster.group, state = model.state().name())];
+
+    // List each consumer's partitions, or only count them in a large group.
+    let owners: Vec<_> = model.members.iter().filter(|member| !member.held.is_empty()).collect();
     if owners.len() > 4 {
         let consumers = owners.len();
         sentences.push(trn!(
@@ -170,6 +172,8 @@ fn summary(model: &Model<'_>) -> String {
         };
         sentences.push(as_sentence(&owners.iter().map(owns).collect::<Vec<_>>().join("; ")));
     }
+
+    // Distinguish the partitions that the coordinator keeps for a stopped member from those that nobody has.
     let (reserved, unowned): (Vec<usize>, Vec<usize>) =
         model.unowned().into_iter().partition(|&row| model.partitions[row].keeper.is_some());
     if !reserved.is_empty() {
@@ -180,6 +184,8 @@ fn summary(model: &Model<'_>) -> String {
         let partitions = model.ledger.list(&unowned);
         sentences.push(trn!(count = unowned.len(), "{partitions} has no owner.", "{partitions} have no owner."));
     }
+
+    // End with the group's problem, if it has one.
     sentences.extend(model.shown_problem().map(|problem| as_sentence(&problem.headline[0])));
     sentences.join(" ")
 }
@@ -205,6 +211,8 @@ fn add_facts(picture: &mut Picture, model: &Model<'_>) {
     let list = |rows: &[usize]| if rows.is_empty() { "nothing".to_owned() } else { model.ledger.list(rows) };
     let unowned = model.unowned();
     let now = model.input.now;
+
+    // Report the group's state and its current assignment.
     picture.fact("group", model.roster.group);
     picture.fact("state", model.state().name());
     picture.fact("epoch", model.group.map_or(0, |group| group.epoch));
@@ -221,6 +229,8 @@ fn add_facts(picture: &mut Picture, model: &Model<'_>) {
     picture.fact("backlog", model.backlogs.iter().map(Backlog::unread).sum::<u64>());
     let awaited = model.awaited();
     picture.fact("waits_for", if awaited.is_empty() { "nobody".to_owned() } else { model.roster.list(&awaited) });
+
+    // Report each member's current and target assignment.
     for member in &model.members {
         let name = model.roster.names[member.place];
         picture.fact(format!("owns.{name}"), list(&member.held));
@@ -228,18 +238,25 @@ fn add_facts(picture: &mut Picture, model: &Model<'_>) {
         picture.fact(format!("target.{name}"), list(&member.target));
         picture.fact(format!("epoch.{name}"), member.epoch().unwrap_or(0));
     }
+
+    // Report the cost of rebalancing, for the whole time bar and since the latest membership change.
     for (prefix, from) in [("", model.counted_from), ("last.", model.latest_change())] {
         let cost = model.ledger.cost(from, Time::MAX, now);
         picture.fact(format!("{prefix}total"), units::duration(cost.micros));
         picture.fact(format!("{prefix}stopped"), cost.stopped);
         picture.fact(format!("{prefix}moved"), cost.moved);
     }
+
+    // Report the first member that has no partition.
     let idle = model.members.iter().find(|member| member.record.is_some() && member.held.is_empty());
     picture.fact("idle", idle.map_or("none", |member| model.roster.names[member.place]));
+
     add_past_facts(picture, model);
 }
 
 fn add_past_facts(picture: &mut Picture, model: &Model<'_>) {
+    // Count the poll timeouts, the times that the group became empty, and the partitions that the latest change revoked
+    // from running members.
     let since = model.latest_change();
     let mut taken = 0;
     let mut poll_timeouts = 0;
@@ -261,6 +278,7 @@ fn add_past_facts(picture: &mut Picture, model: &Model<'_>) {
             _ => {}
         }
     }
+
     for (name, count) in [("last.taken", taken), ("poll_timeouts", poll_timeouts), ("emptied", emptied)] {
         picture.fact(name, count);
     }

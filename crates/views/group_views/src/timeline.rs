@@ -92,12 +92,18 @@ fn draw_runs(input: &Input<'_>, models: &[Model<'_>]) -> (Picture, Outcome) {
     let roster = models[0].roster;
     let layout = Layout::new(input, models);
     let mut picture = Picture::new(input.size);
+
+    // All runs share one time axis.
     let axis = Axis::new(input, roster.group);
     let axis = if input.subject.shows(FUTURE) { axis } else { axis.until(input.now, u64::MAX) };
     let sides = Side::all(input, models, axis);
     let axis = with_whole_stops(axis, &sides).over(layout.ruler);
+
+    // Draw the member list and the ruler.
     layout.members.into_iter().for_each(|line| group::draw_strip(&mut picture, &models[0], line));
     ruler::draw(&mut picture, input, roster, &sides, axis, layout.ruler);
+
+    // Draw each run, and collect the causes of its pauses for the legend.
     let mut causes = Vec::new();
     for (side, &(line, area)) in sides.iter().zip(&layout.runs) {
         let model = side.model;
@@ -118,12 +124,16 @@ fn draw_runs(input: &Input<'_>, models: &[Model<'_>]) -> (Picture, Outcome) {
         let is_dense = bars.is_dense();
         causes.extend(bars.causes().into_iter().filter(|cause| !is_dense || cause.holder().is_some()));
     }
+
+    // Without the panel of totals, countdowns use the footer and take priority over the legend.
     layout.panel.into_iter().for_each(|panel| totals::panel(&mut picture, &sides, panel));
     if let Some(line) = layout.footer
         && (layout.panel.is_some() || models.iter().all(|it| waits::draw(&mut picture, it, line, &[], "").is_empty()))
     {
         draw_legend(&mut picture, roster, &causes, line);
     }
+
+    // Explain the colors and the topic abbreviations, and report the values that lessons can check.
     let until = if input.shows_future { axis.to } else { input.now };
     let ledgers: Vec<_> = models.iter().map(|model| &model.ledger).collect();
     ownership::explain(&mut picture, roster, &side::owners(&sides, axis, until), &ledgers, until);
@@ -170,7 +180,10 @@ fn with_whole_stops(mut axis: Axis, sides: &[Side<'_>]) -> Axis {
 
 /// Draws the arriving records at the end of each partition's row.
 fn draw_records(picture: &mut Picture, model: &Model<'_>, bars: &Bars<'_>, width: f32) {
-    for (row, (place, &backlog)) in model.partitions.iter().zip(&model.backlogs).enumerate().filter(|_| width > 0.0) {
+    if width <= 0.0 {
+        return;
+    }
+    for (row, (place, &backlog)) in model.partitions.iter().zip(&model.backlogs).enumerate() {
         let holder = place.owners.first().copied().or(place.keeper);
         let inflow = Inflow {
             id: format!("{}:records:{}", bars.id, model.ledger.rows[row].partition),
@@ -211,8 +224,12 @@ fn draw_bars(picture: &mut Picture, input: &Input<'_>, side: &Side<'_>, bars: &B
     let rows = bars.area;
     let id = bars.id;
     let upright = |x: f32| [point(x, rows.y), point(x, rows.bottom())];
+
+    // A click on the rows seeks to that time.
     let seek = Action::SeekAlong(axis.from.0, axis.to.0);
     picture.add(Item::new(format!("{id}:axis")).with(Part::rect(rows, 0.0)).on_click(seek));
+
+    // Draw the bars. Lesson text can refer to each as a bar or as a partition.
     let first = picture.items.len();
     bars.draw(picture, &format!("run:{}", side.number));
     for item in picture.items[first..].iter_mut().map(Rc::make_mut) {
@@ -220,6 +237,8 @@ fn draw_bars(picture: &mut Picture, input: &Input<'_>, side: &Side<'_>, bars: &B
             item.names.iter().find_map(|(name, _)| Some(format!("partition:{}", name.strip_prefix("bar:")?)));
         item.names.extend(partition.map(|name| (name, Tone::Ink)));
     }
+
+    // Draw a guide below each past event, with gaps where it would cross a label.
     let parts = picture.items[first..].iter().flat_map(|item| &item.parts);
     let mut labels: Vec<Area> = parts.filter(|part| matches!(part.shape, Shape::Text(_))).map(Part::bounds).collect();
     labels.order_by(|one, other| one.y.total_cmp(&other.y));
@@ -227,6 +246,8 @@ fn draw_bars(picture: &mut Picture, input: &Input<'_>, side: &Side<'_>, bars: &B
     for (index, pin) in past.enumerate() {
         picture.add(Item::new(format!("{id}:guide:{index}")).with_all(guide(axis.x(pin.time), rows, &labels)));
     }
+
+    // The playhead is hidden when it reaches the end of an axis that includes the future.
     let playhead = Item::new(format!("{id}:playhead")).with(Part::line(upright(axis.x(input.now)), Tone::Ink, 2.0));
     picture.add(playhead.opacity(if input.now < axis.to || !input.subject.shows(FUTURE) { 1.0 } else { 0.0 }));
     callout::draw(picture, bars, labels);
@@ -244,6 +265,8 @@ fn describe(picture: &mut Picture, input: &Input<'_>, group: &str, sides: &[Side
     let partitions = sides[0].model.ledger.count();
     picture.fact("group", group);
     picture.fact("partitions", partitions);
+
+    // Report the cost of the whole run, and of each membership change that all runs have.
     let changes = sides.iter().map(|side| side.periods.len()).min().unwrap_or(0);
     for period in [None].into_iter().chain((0..changes).map(Some)) {
         let prefix = period.map(|index| format!("change{}.", index + 1)).unwrap_or_default();
@@ -259,6 +282,8 @@ fn describe(picture: &mut Picture, input: &Input<'_>, group: &str, sides: &[Side
             picture.fact(format!("{prefix}{name}"), side.map_or("", |side| &side.title.name));
         }
     }
+
+    // Report how long each run's partitions were not read, which includes stalls.
     for side in sides {
         let unread = side.model.ledger.measured(Measure::Unread, side.model.counted_from, Time::MAX, input.now);
         picture.fact(format!("run{}.title", side.number), &side.title.name);
@@ -267,6 +292,8 @@ fn describe(picture: &mut Picture, input: &Input<'_>, group: &str, sides: &[Side
         let latest = side.periods.last().map_or(side.total, |period| period.tally);
         picture.fact(format!("run{}.last.longest", side.number), units::duration(latest.cost.longest));
     }
+
+    // The summary lists the totals, and the problem of each run that is stuck.
     let total = |side: &Side<'_>| format!("{} {}", side.title.name, side.total.unowned.phrases()[0]);
     picture.summary = format!(
         "Time without an owner in group {group} up to {}: {}.",

@@ -79,9 +79,11 @@ pub fn add_tray(
     count: u64,
 ) -> Vec<Area> {
     let inner = area.inset(3.0, if area.height >= 80.0 { 8.0 } else { 2.0 });
-    let (top, room) = match area.height >= HEADING_ABOVE_FROM {
-        true => inner.split_top(16.0, gap::TIGHT),
-        false => inner.split_left(Font::SMALL_BOLD.left(inner, wordings).width() + 0.1, 0.0),
+    let (top, room) = if area.height >= HEADING_ABOVE_FROM {
+        inner.split_top(16.0, gap::TIGHT)
+    } else {
+        let heading_width = Font::SMALL_BOLD.left(inner, wordings).width() + 0.1;
+        inner.split_left(heading_width, 0.0)
     };
     let heading = Font::SMALL_BOLD.centered(top, wordings).tone(if count > 0 { Tone::Ink } else { Tone::Dim });
     picture.add(item.with(marks::lane(area)).with(heading).tallying().inside(ItemId::consumer(member.name)));
@@ -92,6 +94,7 @@ pub fn add_tray(
 
 /// Returns the records to draw in a stage's box. The "Done" box shows the newest records, and others the oldest.
 fn fill(model: &Model<'_>, member: &Member<'_>, stage: Stage, slots: &[Area], lanes: &[Lane<'_>]) -> Vec<Item> {
+    // Pair records with slots. Records beyond the last slot are not drawn.
     let held = member.batch.iter().filter(|held| held.stage == stage);
     let all = held.flat_map(|held| (held.span.0..held.span.1).map(move |offset| (&held.partition, offset)));
     let shown: Vec<_> = match stage {
@@ -101,6 +104,7 @@ fn fill(model: &Model<'_>, member: &Member<'_>, stage: Stage, slots: &[Area], la
     let mut chips = Vec::new();
     let is_fresh = member.batch.iter().all(|held| held.stage != Stage::Done);
     for ((partition, offset), &area) in shown {
+        // The stage decides the style, unless the record is done or was committed before it was processed.
         let fate = model.logs.iter().find(|log| log.partition == *partition).and_then(|log| log.fate_at(offset));
         let fate = match (stage, fate) {
             (Stage::Done, Some(fate)) | (_, Some(fate @ Fate::Unprocessed)) => fate,
@@ -108,14 +112,22 @@ fn fill(model: &Model<'_>, member: &Member<'_>, stage: Stage, slots: &[Area], la
             _ => Fate::Polled,
         };
         let mut chip = records::chip(model, &format!("held:{}", member.name), (partition, offset), fate, area);
-        if let Some((since, until)) = member.progress.period.filter(|_| stage == Stage::Active) {
+
+        // The record that is being processed has a progress bar.
+        if stage == Stage::Active
+            && let Some((since, until)) = member.progress.period
+        {
             let height = if area.height >= 56.0 { 5.0 } else { 2.0 };
             let line = area.inset(8.0, height - 1.0).split_bottom(height, 0.0).0;
             let share = model.input.now.since(since).0 as f32 / until.since(since).0.max(1) as f32;
             chip = chip.with_all(shapes::progress(line, share, Tone::Ink));
         }
+
+        // The records of a new batch fly in from the log.
         let lane = lanes.iter().find(|lane| is_fresh && lane.log.partition == *partition);
         chip.motion.from = lane.map(|lane| lane.center_of(offset));
+
+        // In a large batch, the id names the slot instead of the record, so that nothing moves between the boxes.
         if member.batch_size() > TRAVELLING_MAX {
             chip.id = format!("held:{}:{}:{}", member.name, stage as u8, chips.len());
             chip.motion.tallies = model.key(partition, offset).is_none();
@@ -135,9 +147,10 @@ pub fn bracket(picture: &mut Picture, member: &Member<'_>, lane: &Lane<'_>, card
     let label = format!("poll() returned {}", units::count(member.batch_size(), "record"));
     let (left, right) = Area { y, height: card.y - y, ..card }.split_left(middle - card.x - 10.0, 20.0);
     let wordings = [label.as_str(), "poll()"];
-    let words = match left.width > right.width {
-        true => Font::SMALL.fit(left.at(1.0, 0.5), &wordings, left.width).dim().end(),
-        false => Font::SMALL.left(right, &wordings).dim(),
+    let words = if left.width > right.width {
+        Font::SMALL.fit(left.at(1.0, 0.5), &wordings, left.width).dim().end()
+    } else {
+        Font::SMALL.left(right, &wordings).dim()
     };
     let arrow = Part::arrow([point(middle, y), point(middle, card.y - 3.0)], Tone::Faint, 1.3);
     let item = Item::new("poll").with(Part::line(brace, Tone::Faint, 1.3)).with(arrow).with(words);

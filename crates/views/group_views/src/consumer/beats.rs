@@ -70,8 +70,12 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
     let Some(shown) = group_in_focus(trace.last, trace.subject) else { return Vec::new() };
     let is_member = |name: &Name| trace.last.consumers.iter().any(|it| it.name == *name && group_of(it) == Some(shown));
     let title = |name: &Name| Roster::title_of(trace.subject.label(name));
+
+    // Too many polls would crowd the time bar.
     let polls = trace.events.iter().filter(|event| matches!(event.kind, EventKind::RecordsRead { .. }));
     let labels_polls = polls.count() <= LABELLED_POLLS_MAX;
+
+    // Each event that concerns the group in focus becomes a beat.
     let mut beats = Vec::new();
     let mut committed = BTreeMap::new();
     let mut latest = None;
@@ -79,14 +83,16 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
         let moment = |sentence: String, tone: Tone| Beat::at(event, MOMENT_MILLIS).key_moment(sentence, tone);
         let beat = match &event.kind {
             EventKind::CommandApplied { .. } => Beat::at(event, STEP_MILLIS),
-            EventKind::RecordsRead { consumer, records, .. } if is_member(consumer) => match labels_polls {
-                true => {
-                    moment(format!("{} polled {}", title(consumer), units::count(records.len(), "record")), Tone::Dim)
-                        .short("Poll")
+            EventKind::RecordsRead { consumer, records, .. } if is_member(consumer) => {
+                if labels_polls {
+                    let sentence = format!("{} polled {}", title(consumer), units::count(records.len(), "record"));
+                    moment(sentence, Tone::Dim).short("Poll")
+                } else {
+                    Beat::at(event, STEP_MILLIS)
                 }
-                false => Beat::at(event, STEP_MILLIS),
-            },
+            }
             EventKind::Group(GroupEvent::OffsetsCommitted { group, offsets, .. }) if &**group == shown => {
+                // Skip commits that repeat the offsets that are already stored.
                 let moved = offsets
                     .iter()
                     .filter(|(partition, offset)| committed.insert(partition.clone(), *offset) != Some(*offset));
@@ -102,7 +108,8 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
             EventKind::Group(GroupEvent::MemberRemoved { group, reason: RemovalReason::SessionExpired, .. })
                 if &**group == shown =>
             {
-                moment("A session expired".to_owned(), Tone::Warn).short("Session expired")
+                let sentence = "A session expired".to_owned();
+                moment(sentence, Tone::Warn).short("Session expired")
             }
             other => match incident(other).filter(|(name, ..)| is_member(name)) {
                 Some((name, words, tone)) => {
@@ -113,7 +120,11 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
                 None => continue,
             },
         };
-        beats.push(beat.joined(latest.replace(event.moment) == Some(event.moment)));
+
+        // Events of the same moment are animated together.
+        let is_simultaneous = latest == Some(event.moment);
+        latest = Some(event.moment);
+        beats.push(beat.joined(is_simultaneous));
     }
     beats
 }

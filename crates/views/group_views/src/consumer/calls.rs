@@ -28,10 +28,13 @@ fn requested(command: &Command) -> Option<(&str, &'static str)> {
 }
 
 fn call(event: &Event, name: &str, shows_callbacks: bool) -> Option<(String, Tone)> {
+    // Calls that the application makes, such as `seek()`, are commands.
     let EventKind::Group(event) = &event.kind else {
         let (own, call) = requested(events::command(event)?)?;
         return (own == name).then(|| (call.to_owned(), Tone::Dim));
     };
+
+    // Callbacks, errors and the commits made inside callbacks are group events.
     match event {
         GroupEvent::CallbackStarted { consumer, callback, partitions, is_librdkafka, .. }
             if &**consumer == name && shows_callbacks && !partitions.is_empty() =>

@@ -26,6 +26,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, area:
     if member.client.is_none() && !model.input.shows_future {
         return;
     }
+
+    // Divide the card into its head, the status line, the record boxes and the timers.
     let is_roomy = area.height >= ROOMY_FROM;
     let inner = if is_roomy { area.inset(12.0, 10.0) } else { area.inset(8.0, 3.0) };
     let (head, rest) = inner.split_top(if is_roomy { 32.0 } else { 24.0 }, 0.0);
@@ -33,6 +35,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, area:
     let (foot, trays) =
         if is_roomy { rest.split_bottom(42.0, gap::LARGE) } else { rest.split_bottom(22.0, gap::TIGHT) };
 
+    // The head shows the avatar, the name and the buttons.
     let id = ItemId::consumer(member.name).to_string();
     let initial = Roster::initial_of(model.input.subject.label(member.name));
     let (avatar, head) = match head.split_left(head.height, gap::LARGE) {
@@ -48,6 +51,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, area:
     let buttons = controls::buttons(model.input.subject);
     let beside = offers.place(picture, (&id, &member.title), &buttons, beside, HEART_WIDTH);
 
+    // The status also decides the color of the card's border.
     let (wordings, tone) = status(model, member);
     let words = Font::SMALL_BOLD.left(Area { width: line.width * 0.62, ..line }, &wordings).tone(tone);
     line = line.split_left(words.width(), if wordings[0].is_empty() { 0.0 } else { gap::MEDIUM }).1;
@@ -56,6 +60,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, area:
     let card = Item::new(&id).with(body).with_all(avatar).with(title).with(words);
     let card = offers.attach(card.named(&id, Tone::Ink).label(label.trim_end()).cause());
     picture.add(if card.menu.is_empty() { card } else { card.selectable() });
+
+    // A consumer that does not exist yet has no heartbeats, timers or records.
     if member.client.is_none() {
         return;
     }
@@ -63,6 +69,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, area:
         picture.add(heart(model, member, beside).inside(&id));
     }
     timers::draw(picture, model, member, foot);
+
+    // The middle of the card shows the current batch, the consumer's history or its latest calls.
     let is_about_calls = model.input.subject.names_layer(CALLBACKS);
     let has_work = !member.batch.is_empty() || !(is_about_calls || member.poll.positions.is_empty());
     let calls = Calls::of(model, member);
@@ -93,9 +101,12 @@ fn activity(model: &Model<'_>, member: &Member<'_>) -> (Vec<String>, Tone) {
     if member.is_resting {
         return quiet(&["Ready to poll", "Ready"]);
     }
+
+    // The consumer's own problem comes first, then its part in the leading explanation, then its ordinary state.
     let part = viewkit::status::in_explanation(&model.input, member.name);
     match (viewkit::status::trouble(&model.input, member.name), part) {
         (Some(mut trouble), part) => {
+            // Put longer wordings in front of the shared ones, for cards that have room.
             let longer = match (member.state, &trouble.wordings[..]) {
                 (ConsumerState::Crashed, _) => Some("Crashed: its batch and its position are gone".to_owned()),
                 (ConsumerState::Failed, [name, shorter]) if name != shorter => Some(format!("Failed with {name}")),
@@ -123,7 +134,8 @@ fn status(model: &Model<'_>, member: &Member<'_>) -> (Vec<String>, Tone) {
     let running =
         member.client.filter(|client| member.state != ConsumerState::NotStarted && !actions::has_ended(client));
     let is_hiding = matches!(member.state, ConsumerState::Failed | ConsumerState::TimedOut);
-    let hidden = match running.filter(|_| is_hiding) {
+    let hidden = match running {
+        _ if !is_hiding => "",
         Some(client) if client.process == ClientProcess::Frozen => ", frozen",
         Some(client) if client.is_paused => ", not polling",
         _ => "",
@@ -137,7 +149,8 @@ fn status(model: &Model<'_>, member: &Member<'_>) -> (Vec<String>, Tone) {
 }
 
 fn heart(model: &Model<'_>, member: &Member<'_>, area: Area) -> Item {
-    let due = member.membership().and_then(|it| it.heartbeat_due).filter(|_| member.state.sends_heartbeats());
+    let due = if member.state.sends_heartbeats() { member.membership().and_then(|it| it.heartbeat_due) } else { None };
+
     // Java and librdkafka have a heartbeat thread. Some other libraries send heartbeats from the processing thread.
     let has_thread = member.membership().is_some_and(|it| it.is_librdkafka) || controls::library(member) == "java";
     let tuned = member.spec.as_ref().filter(|spec| spec.configs.contains_key(Key::SessionTimeout.name()));
@@ -150,6 +163,8 @@ fn heart(model: &Model<'_>, member: &Member<'_>, area: Area) -> Item {
         Some(_) => (["Heartbeats", "", ""], Icon::Heart, Tone::Good),
         None => (["No heartbeats", "", ""], Icon::Cross, Tone::Dim),
     };
+
+    // The heart grows shortly before each heartbeat.
     let radius = if due.is_some_and(|due| due.since(model.input.now).0 <= PULSE) { 11.0 } else { 9.0 };
     let (badge, rest) = area.split_left(HEART_WIDTH, gap::SMALL);
     Item::new(format!("heartbeat:{}", member.name))

@@ -101,6 +101,9 @@ fn crash_would(verb: &str, records: u64, keys: Option<&str>) -> Outcome {
 
 /// Adds the number of processed but uncommitted records to the line below the headline, if there are any.
 fn with_uncommitted(outcome: Outcome, records: u64) -> Outcome {
+    if records == 0 {
+        return outcome;
+    }
     let wordings = ConsumerClaim::Uncommitted { records }.words().headline;
-    wordings.into_iter().filter(|_| records > 0).map(|words| words + ".").fold(outcome, Outcome::because)
+    wordings.into_iter().map(|words| words + ".").fold(outcome, Outcome::because)
 }

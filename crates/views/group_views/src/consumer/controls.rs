@@ -23,9 +23,10 @@ const BUTTONS: [&[Verb]; 5] = [
 
 /// Returns the buttons that the lesson allows, or the first two buttons by default.
 pub fn buttons(subject: &Subject) -> Vec<&'static [Verb]> {
-    match are_limited(subject) {
-        true => BUTTONS.into_iter().filter(|verbs| verbs.iter().any(|verb| is_listed(subject, *verb))).collect(),
-        false => BUTTONS[..2].to_vec(),
+    if are_limited(subject) {
+        BUTTONS.into_iter().filter(|verbs| verbs.iter().any(|verb| is_listed(subject, *verb))).collect()
+    } else {
+        BUTTONS[..2].to_vec()
     }
 }
 
@@ -57,15 +58,21 @@ fn batch_size(model: &Model<'_>) -> Option<Control> {
     let input = &model.input;
     let setting = "consumer.max.poll.records";
     let is_wanted = input.subject.options.offers_all_moves || input.subject.names_layer(DEADLINE);
-    let current = variation::current(input.run().scenario, setting).filter(|_| is_wanted)?;
+    if !is_wanted {
+        return None;
+    }
+    let current = variation::current(input.run().scenario, setting)?;
     switches::choice(input, setting, POLL_RECORDS, &["10", "100", "500"].map(|size| (size, size)), &current)
 }
 
 fn add_consumer(model: &Model<'_>) -> Option<Control> {
     let verb = Verb::AddConsumer;
+    if !is_listed(model.input.subject, verb) {
+        return None;
+    }
     let topic = &model.logs.first()?.partition.topic;
     let offers = Offers::of(&model.input, |state| vec![actions::add_consumer(state, model.group, topic)]);
-    let action = offers.action(verb).filter(|_| is_listed(model.input.subject, verb))?;
+    let action = offers.action(verb)?;
     let name = Press::of(verb).on(&ItemId::group(model.group).to_string());
     Some(Control::new(verb.id(), verb.label(), ControlKind::button(action)).named(name))
 }

@@ -30,6 +30,7 @@ fn flags(model: &Model<'_>, lane: &Lane<'_>) -> Vec<Flag> {
         offset,
         tone: Tone::Accent,
     });
+
     // A consumer that has lost the partition keeps its position until it notices the loss.
     let holders = model.members.iter().filter_map(|member| Some((member, member.position(&lane.log.partition)?)));
     let position = holders.min_by_key(|(member, _)| !member.state.sends_heartbeats()).map(|(member, offset)| {
@@ -50,10 +51,12 @@ fn flags(model: &Model<'_>, lane: &Lane<'_>) -> Vec<Flag> {
         let tone = if is_paused { Tone::Warn } else { Tone::Ink };
         Flag { name: format!("position:{}", member.name), words, offset, tone }
     });
+
     // Deleted records stay visible, to show whether they were processed.
     let offset = lane.log.start_offset;
     let start = Flag { name: "start".to_owned(), words: format!("Log start {offset}"), offset, tone: Tone::Dim };
     let start = (is_wide && offset > lane.window.0).then_some(start);
+
     let mut flags = Vec::from_iter([start, committed, position].into_iter().flatten());
     flags.order_by_key(|flag| flag.offset);
     flags
@@ -63,11 +66,15 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, lane: &Lane<'_>) {
     if !lane.log.exists {
         return;
     }
+
+    // Measure the offset labels first, because the title gets only the width that they leave.
     let row = lane.heading;
     let partition = &lane.log.partition;
     let flags = flags(model, lane);
     let width_of = |flag: &Flag| (marks::pill_width(&flag.words, font_size::SMALL) - 6.0).min(row.width * 0.38);
     let mut needed: f32 = flags.iter().map(|flag| width_of(flag) + gap::TIGHT).sum();
+
+    // Draw the title. It always includes the topic, if that fits.
     let name = model.input.run().partition_name(&partition.topic, partition.partition);
     let short = names::short_partition(partition.partition);
     let name = if name == short { format!("{} {name}", partition.topic) } else { name };
@@ -75,7 +82,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, lane: &Lane<'_>) {
     let title = Font::SMALL_BOLD.left(room, &[name, short]);
     let mut taken = vec![title.bounds()];
     picture.add(Item::new(format!("title:{partition}")).with(title));
+
     for (index, flag) in flags.iter().enumerate() {
+        // Place the label at its offset, but after the previous label and with room left for the following ones.
         let x = lane.x(flag.offset);
         let width = width_of(flag);
         let flies_left = index + 1 < flags.len() || (index == 0 && flag.tone == Tone::Accent);
@@ -83,6 +92,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, lane: &Lane<'_>) {
         let area = Area { x: wanted.min(row.right() - needed).max(taken[index].right() + gap::TIGHT), width, ..row };
         needed -= width + gap::TIGHT;
         taken.push(area);
+
+        // A line connects the label to its offset in the log, if that offset is visible.
         let foot = x.clamp(area.x + 1.0, area.right() - 1.0);
         let is_below_words = (area.x + 6.0..area.right() - 6.0).contains(&foot);
         let pole = [
@@ -97,6 +108,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, lane: &Lane<'_>) {
             .with_all(is_in_sight.then(|| Part::line(pole, flag.tone, 2.0)));
         picture.add(item.named(&flag.name, flag.tone).label(format!("{partition}: {}", flag.words)));
     }
+
+    // The caption of the records at risk uses the space that is left.
     picture.items.extend(risk(lane, &taken).map(Into::into));
 }
 

@@ -39,6 +39,7 @@ fn window(steps: &[Step], room: f32) -> Range<usize> {
 
 /// Draws the history, merging consecutive polls if necessary. Returns `None` if it is empty or does not fit.
 pub fn item(model: &Model<'_>, member: &Member<'_>, area: Area) -> Option<Item> {
+    // If not all steps fit, merge the polls. If that is not enough, leave room for an ellipsis at each end.
     let mut steps = steps::of(model, member);
     let mut room = area.width + ARROW;
     if window(&steps, room).len() < steps.len() {
@@ -47,7 +48,13 @@ pub fn item(model: &Model<'_>, member: &Member<'_>, area: Area) -> Option<Item> 
     if window(&steps, room).len() < steps.len() {
         room -= 2.0 * ARROW;
     }
-    let range = Some(window(&steps, room)).filter(|range| !range.is_empty() && area.height >= STEP_HEIGHT.0)?;
+    let range = window(&steps, room);
+    let fits = !range.is_empty() && area.height >= STEP_HEIGHT.0;
+    if !fits {
+        return None;
+    }
+
+    // Share the spare width among the steps, and center the row.
     let shown = &steps[range.clone()];
     let count = range.len() as f32;
     let least: f32 = shown.iter().map(width).sum();
@@ -56,6 +63,8 @@ pub fn item(model: &Model<'_>, member: &Member<'_>, area: Area) -> Option<Item> 
         Area::around(area.center(), least + padding * count - ARROW, area.height.min(STEP_HEIGHT.1 + TIME_HEIGHT));
     let has_times = row.height >= STEP_HEIGHT.0 + TIME_HEIGHT;
     let mut cell = Area { height: row.height - if has_times { TIME_HEIGHT } else { 0.0 }, ..row };
+
+    // Draw each step as a box, with its time below it and an arrow from the previous step.
     let mut item = Item::new(format!("history:{}", member.name));
     let mut words = Vec::new();
     for step @ Step { title, detail, tone, .. } in shown {
@@ -71,6 +80,8 @@ pub fn item(model: &Model<'_>, member: &Member<'_>, area: Area) -> Option<Item> 
         words.push(format!("{title} {detail}").trim_end().to_owned());
         cell.x += cell.width + ARROW;
     }
+
+    // An ellipsis marks each end at which steps are hidden.
     let cuts = [(range.start > 0, row.x - 9.0), (range.end < steps.len(), row.right() + 9.0)];
     let dots = cuts.into_iter().filter(|cut| cut.0).map(|(_, x)| text(point(x, cell.center().y), "···").middle());
     Some(item.with_all(dots).label(words.join(", ")).inside(ItemId::consumer(member.name)))

@@ -67,10 +67,14 @@ impl<'a> Lane<'a> {
         if !self.log.exists {
             return;
         }
+
+        // The track is the background of the records.
         let partition = &self.log.partition;
         let id = ItemId::partition_of(&partition.topic, partition.partition).to_string();
         let track = Item::new(&id).with(marks::lane(self.track)).label(format!("Partition {partition}"));
         picture.add(track.named(&id, Tone::Ink).named(ItemId::topic(&partition.topic), Tone::Ink));
+
+        // A long log is drawn as a scaled bar, and a short log record by record.
         if self.is_scaled {
             return self.draw_to_scale(picture, &id);
         }
@@ -79,6 +83,8 @@ impl<'a> Lane<'a> {
             let area = cell.inset(if cell.width > 70.0 { 5.0 } else { 2.0 }, 0.0);
             picture.add(records::chip(model, "record", (partition, record.first), record.fate, area).inside(&id));
         }
+
+        // Count the hidden records at each end. The count is red if any of them was skipped or repeated.
         let ends = [
             ("earlier", (0, self.window.0), self.cells.x - STUB),
             ("later", (self.window.1, u64::MAX), self.cells.right() + 4.0),

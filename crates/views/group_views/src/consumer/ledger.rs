@@ -18,12 +18,16 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let area = layout.ledger;
     let share = format!("{} of {}", units::grouped(model.processed_count()), units::grouped(model.record_count()));
     let frame = Item::new(ID).named(ID, Tone::Ink).tallying().label(format!("Records processed: {share}"));
+
+    // Without enough height for a table, show only the totals, on one line.
     if area.height < 2.0 * TOTAL_HEIGHT {
         let (left, right) = area.inset(8.0, 0.0).split_left(area.width * 0.42, 0.0);
         let words = Font::SMALL_BOLD.left(left, &[format!("Processed {share}"), share]);
         picture.add(frame.with(marks::lane(area)).with(words));
         return totals(picture, model, [0, 1].map(|index| right.column(index, 2, 14.0)));
     }
+
+    // Draw the table's frame, with its heading and a rule above the totals.
     let (head, rest) = area.inset(12.0, 6.0).split_top(28.0, gap::TIGHT);
     let (foot, list) = rest.split_bottom(2.0 * TOTAL_HEIGHT, gap::LARGE);
     let title = Font::bold(font_size::LARGE).text(head.at(0.0, 0.5), "Processed");
@@ -31,11 +35,14 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     let share = Font::SMALL.fit(head.at(1.0, 0.5), &shares, head.width - title.width()).dim().end();
     let rule = Part::line([0.0, 1.0].map(|x| foot.at(x, 0.0).offset(0.0, -3.0)), Tone::Line, 1.0);
     picture.add(frame.with(marks::card(area)).with(title).with(share).with(rule));
+
+    // An arrow leads from the consumers to the table.
     if let Some(card) = layout.cards.first() {
         let edge = layout.cards.iter().fold(*card, |all, card| all.union(*card)).at(1.0, 0.5);
         let ends = [edge.offset(2.0, 0.0), edge.offset(area.x - edge.x - 3.0, 0.0)];
         picture.add(Item::new("effects").with(Part::arrow(ends, Tone::Faint, 1.3)));
     }
+
     rows(picture, model, list);
     totals(picture, model, [0, 1].map(|index| foot.row(index, 2, 0.0)));
 }
@@ -47,9 +54,11 @@ fn totals(picture: &mut Picture, model: &Model<'_>, areas: [Area; 2]) {
         0 => ["Processed twice", "Twice"],
         _ => ["More than once", "Again"],
     };
-    let missed = match model.count(&[Fate::Skipped]) == 0 && model.count(&[Fate::Passed]) > 0 {
-        true => (["Passed over", "Passed"], &[Fate::Passed][..]),
-        false => (["Never processed", "Never"], &[Fate::Skipped][..]),
+    let is_only_passed = model.count(&[Fate::Skipped]) == 0 && model.count(&[Fate::Passed]) > 0;
+    let missed = if is_only_passed {
+        (["Passed over", "Passed"], &[Fate::Passed][..])
+    } else {
+        (["Never processed", "Never"], &[Fate::Skipped][..])
     };
     let lines = [(repeated, Fate::REPEATED), missed];
     for (index, ((wordings, fates), area)) in lines.into_iter().zip(areas).enumerate() {
@@ -93,11 +102,14 @@ fn repeats_key(model: &Model<'_>, log: &Log, record: Stretch, key: &str) -> bool
 }
 
 fn row(item: Item, model: &Model<'_>, log: &Log, stretch: Stretch, area: Area) -> Item {
+    // In a troubleshooting exercise, a record whose key was processed before is highlighted.
     let key = (stretch.count() == 1).then(|| model.key(&log.partition, stretch.first)).flatten();
     let is_repeat =
         model.input.subject.symptom.is_some() && key.as_ref().is_some_and(|key| repeats_key(model, log, stretch, key));
     let fate = stretch.fate;
     let tone = if is_repeat { Tone::Warn } else { records::tone(stretch.fate) };
+
+    // Name the row by its key, its offsets or its record count, whichever fits first.
     let offsets = match stretch.count() {
         1 => stretch.first.to_string(),
         _ => format!("{}–{}", stretch.first, stretch.end - 1),
@@ -106,6 +118,8 @@ fn row(item: Item, model: &Model<'_>, log: &Log, stretch: Stretch, area: Area) -
     let prefix = if model.logs.len() == 1 { String::new() } else { name + " " };
     let names =
         Vec::from_iter(key.clone().into_iter().chain([prefix + &offsets, units::count(stretch.count(), "record")]));
+
+    // Say how often the records were processed.
     let (icon, wordings) = match fate {
         _ if is_repeat => (Some((Icon::Alert, tone)), ["key again", "again"]),
         Fate::Unread => (None, ["not yet"; 2]),
@@ -119,6 +133,8 @@ fn row(item: Item, model: &Model<'_>, log: &Log, stretch: Stretch, area: Area) -
         Fate::Skipped => (Some((Icon::Cross, tone)), ["never"; 2]),
         Fate::Passed => (None, ["passed over", "passed"]),
     };
+
+    // Draw the name and the state side by side. Only problems have a visible background.
     let (left, right) = area.split_left((area.width * 0.47).max(82.0), 0.0);
     let (mark, right) = right.split_left(12.0, gap::SMALL);
     let item = if stretch.count() > 1 { item.tallying() } else { item };

@@ -22,11 +22,15 @@ const USUAL_INTERVAL: Duration = Duration::from_secs(300);
 
 pub fn of(model: &Model<'_>) -> Outcome {
     let input = &model.input;
+
+    // Choose the most serious claim.
     let claim = harmed(model, Harm::Skipped, &[Fate::Skipped])
         .or_else(|| harmed(model, Harm::Reprocessed, Fate::REPEATED))
         .or_else(|| disturbed(model))
         .unwrap_or_else(|| progress(model));
     let own = claim.outcome();
+
+    // Combine the claim with the explanation of the group's problem, if it has one.
     match (claim, situation::problem(input, model.group)) {
         (ConsumerClaim::Harmed { finding: Context((_, harm)), .. }, _) => {
             let kinds: &[Kind] = if harm == Harm::Skipped { &[Kind::Skipped] } else { &[Kind::Reprocessed] };
@@ -123,10 +127,13 @@ fn poll_timeouts(model: &Model<'_>) -> usize {
 }
 
 pub fn describe(picture: &mut Picture, model: &Model<'_>, outcome: &Outcome) {
+    // The summary describes the picture in words.
     let done = model.processed_count();
     let total = model.record_count();
     let share = format!("{} of {}", units::grouped(done), count(total, "record"));
     picture.summary = format!("Group {} has processed {share}. {}", model.group, outcome.sentence());
+
+    // Report the values of the whole group. A partition is unread if no running member has a position in it.
     let reads = |member: &Member<'_>, log: &Log| {
         member.state == ConsumerState::Running && member.position(&log.partition).is_some()
     };
@@ -141,6 +148,8 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>, outcome: &Outcome) {
     picture.fact("uncommitted", model.count(&[Fate::Uncommitted]));
     picture.fact("duplicates", model.count(Fate::REPEATED));
     picture.fact("skipped", model.count(&[Fate::Skipped]));
+
+    // Report the values of each member.
     for member in &model.members {
         picture.fact(format!("position.{}", member.name), member.poll.positions.iter().map(|it| it.1).sum::<u64>());
         picture.fact(format!("read.{}", member.name), member.client.map_or(0, |client| client.read_count));

@@ -72,21 +72,27 @@ pub fn chip(
     let key = model.key(partition, offset);
     let number = offset.to_string();
     let room = area.width - 2.0;
+
     // If the key does not fit, show the offset instead of a truncated key.
     let written = key.as_ref().filter(|key| Font::SMALL_BOLD.width(key) <= room);
     let name = written.unwrap_or(&number);
     let is_roomy = area.height >= 44.0 && Font::bold(font_size::TITLE).width(name) + 14.0 <= room.min(90.0);
     let size = if is_roomy && room >= 60.0 { font_size::TITLE } else { font_size::SMALL };
+
+    // The second line says how often a harmed record was processed. Otherwise, it shows the offset below the key.
     let below = match fate {
         Fate::Twice => Some("2×"),
         Fate::MoreOften => Some("3+"),
         Fate::Skipped => Some(if room < 30.0 { "0×" } else { "never" }),
         _ => written.map(|_| number.as_str()),
     };
-    let below = below.filter(|_| area.height >= TWO_LINES_FROM).map(|words| {
+    let below = if area.height >= TWO_LINES_FROM { below } else { None };
+    let below = below.map(|words| {
         let line = Font::SMALL.text(area.center().offset(0.0, size / 2.0 + 2.0), words).middle();
         line.tone(if fate.is_harm() { Tone::Bad } else { Tone::Dim }).fit(room)
     });
+
+    // The first line moves up if there is a second one.
     let at = area.center().offset(0.0, if below.is_some() { -8.0 } else { 0.0 });
     let title = Font::bold(size).text(at, name).middle().tone(tone(fate)).fit(room);
     let item = Item::new(format!("{place}:{partition}@{offset}")).with(body(area, fate)).with(title).with_all(below);

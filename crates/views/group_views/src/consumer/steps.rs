@@ -135,13 +135,19 @@ pub fn of(model: &Model<'_>, member: &Member<'_>) -> Vec<Step> {
     let mut own = Vec::<&TopicPartition>::new();
     for event in run.past.iter().filter(viewkit::poll_timeouts::without_repeats()) {
         let time = event.moment.time;
+
+        // Track which partitions this member holds, so that commits can be attributed to it.
         if let Some((holder, held)) = holding(&event.kind).filter(|it| model.members.iter().any(|one| one.name == it.0))
         {
             own.retain(|partition| !held.contains(partition));
-            own.extend(held.iter().filter(|_| holder == name));
+            if holder == name {
+                own.extend(held.iter());
+            }
         }
+
         match &event.kind {
             EventKind::RecordsRead { consumer, partition, first_offset, records } if **consumer == *name => {
+                // A poll has one event per partition. Merge simultaneous events, up to `max.poll.records`.
                 let size = records.len() as u64;
                 let step = Step::poll(Kind::Poll, time, (model.logs.len() == 1).then_some(*first_offset), size);
                 let same = steps.last_mut().filter(|last| last.time == time && !in_poll.contains(&partition));
@@ -154,10 +160,13 @@ pub fn of(model: &Model<'_>, member: &Member<'_>) -> Vec<Step> {
                     busy_until = time.0;
                 }
                 in_poll.push(partition);
+
+                // Estimate when the batch is finished, to recognize a crash in the middle of it.
                 let (_, each) = run.starts.processing(name, event.moment);
                 busy_until = each.0.saturating_mul(size).saturating_add(busy_until);
             }
             EventKind::Group(GroupEvent::OffsetsCommitted { group, offsets, .. }) if **group == *model.group => {
+                // Show a commit only if it changes the offset of one of this member's partitions.
                 let moved = offsets.iter().filter(|it| committed.insert(it.0.clone(), it.1) != Some(it.1));
                 if moved.filter(|it| model.members.len() == 1 || own.contains(&&it.0)).count() > 0 {
                     add_commit(&mut steps, offsets, time);

@@ -20,6 +20,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, mut a
     let input = &model.input;
     let timers = input.run().inspection().timers_of_consumer(member.name);
     let timers = Vec::from_iter(timers.filter(|timer| timer.until > input.now));
+
+    // A session timeout or the initial rebalance delay takes the whole area.
     let session = timers.iter().copied().find(|it| matches!(it.kind, TimerKind::Session | TimerKind::OldSession));
     if let Some(timer) = session.or_else(|| initial_delay(model, member)) {
         return countdown(picture, model, timer, format!("session:{}", member.name), area);
@@ -28,12 +30,15 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, mut a
         return;
     }
 
+    // The poll deadline takes the left part, if it is requested or at risk.
     let is_wanted = member.is_late || member.state == ConsumerState::TimedOut || input.subject.shows(DEADLINE);
     if is_wanted && let Some(limit) = member.poll.interval_max {
         let (left, right) = area.split_left(area.width * if area.width >= 600.0 { 0.6 } else { 0.44 }, 14.0);
         picture.add(deadline(input.now, member, limit, left).inside(ItemId::consumer(member.name)));
         area = right;
     }
+
+    // The remaining part shows what the consumer is waiting for, or else its next commit.
     let line = Area::around(area.center(), area.width, area.height.min(TWO_LINES_FROM));
     if let Some(timer) = timers.iter().find(|it| matches!(it.kind, TimerKind::PollInterval | TimerKind::PollCheck)) {
         countdown(picture, model, timer, format!("poll:{}", member.name), line);
@@ -75,12 +80,15 @@ fn awaited(model: &Model<'_>, member: &Member<'_>) -> Option<Wait> {
 }
 
 fn deadline(now: Time, member: &Member<'_>, limit: Duration, area: Area) -> Item {
+    // The color warns when three quarters of `max.poll.interval.ms` have passed.
     let elapsed = member.poll.polled.map(|polled| now.since(polled).0);
     let tone = match elapsed.unwrap_or(0) {
         time if time >= limit.0 => Tone::Bad,
         time if time >= limit.0 / 4 * 3 => Tone::Warn,
         _ => Tone::Dim,
     };
+
+    // List the wordings from the longest to the shortest.
     let most = units::short_duration(limit.0);
     let wordings = match elapsed.map(units::duration) {
         Some(time) => vec![
@@ -92,6 +100,8 @@ fn deadline(now: Time, member: &Member<'_>, limit: Duration, area: Area) -> Item
         ],
         None => vec![format!("Waiting in poll(). max.poll.interval.ms is {most}"), "Waiting in poll()".to_owned()],
     };
+
+    // Draw the text above a progress bar.
     let rows = if area.height >= TWO_LINES_FROM {
         area.inset(0.0, 5.0).split_top(16.0, 5.0)
     } else {
@@ -110,6 +120,8 @@ fn commit(now: Time, member: &Member<'_>, mut area: Area) -> Item {
     let mut item = Item::new(format!("commit:{}", member.name)).named("commit", Tone::Accent).counting();
     let is_tall = area.height >= TWO_LINES_FROM;
     let poll = &member.poll;
+
+    // Without a commit timer, the label says how the consumer commits.
     let mut wordings = match member.commit_order() {
         _ if member.state == ConsumerState::TimedOut => ["Must rejoin before it can commit", "Must rejoin"],
         Some("before") => ["Commits before processing", "Commits first"],
@@ -118,8 +130,12 @@ fn commit(now: Time, member: &Member<'_>, mut area: Area) -> Item {
         _ => ["Auto-commit is on", "Auto-commit"],
     }
     .map(str::to_owned);
-    let timer = poll.commit_due.zip(poll.commit_interval).filter(|_| member.state != ConsumerState::TimedOut);
-    if let Some((until, interval)) = timer {
+
+    // With a commit timer, a ring and the label count down to the next auto-commit.
+    let timer = poll.commit_due.zip(poll.commit_interval);
+    if member.state != ConsumerState::TimedOut
+        && let Some((until, interval)) = timer
+    {
         let countdown =
             Countdown { id: "", what: &[], alias: "", since: Time(until.0.saturating_sub(interval.0)), until };
         let (ring, rest) = area.split_left(if is_tall && area.width >= 220.0 { 32.0 } else { 18.0 }, gap::MEDIUM);
@@ -130,10 +146,13 @@ fn commit(now: Time, member: &Member<'_>, mut area: Area) -> Item {
             _ => ["Auto-commit pending", "Commit pending"].map(str::to_owned),
         };
         area = rest;
+
+        // A second line says where the client sends its auto-commits from.
         if is_tall {
-            let rule = match poll.commits_in_background {
-                true => ["Sent in the background", "In the background"],
-                false => ["Sent only inside poll()", "Only in poll()"],
+            let rule = if poll.commits_in_background {
+                ["Sent in the background", "In the background"]
+            } else {
+                ["Sent only inside poll()", "Only in poll()"]
             };
             item = item.with(Font::SMALL.left(rest.inset(0.0, 3.0).row(1, 2, 0.0), &rule).dim());
             area = rest.inset(0.0, 3.0).row(0, 2, 0.0);

@@ -148,16 +148,20 @@ impl Demand {
 
     /// Divides a card into the areas for its caption, status, buttons and tiles.
     pub fn frame(&self, style: Style, card: Area) -> Frame {
+        // The tiles start with everything inside the padding. Each style then takes its other parts from that area.
         let padding = (card.width / 40.0).clamp(4.0, 10.0).min(card.width / 10.0);
         let inner = card.inset(padding, padding.max(6.0).min(card.height / 14.0));
         let mut frame = Frame { card, slots: inner, ..Frame::default() };
         match style {
             Style::Full => {
+                // On a tall, narrow card, the status has its own line below the buttons.
                 if self.has_buttons && card.height >= TALL_CARD.height && card.width < 330.0 {
                     let (status, rest) = inner.split_bottom(16.0, gap::TIGHT);
                     frame.status = Some(status);
                     frame.slots = rest;
                 }
+
+                // The caption is below the tiles, and shares its line with the buttons.
                 let height = if frame.status.is_some() { 26.0 } else { (card.height * 0.42).clamp(24.0, 34.0) };
                 (frame.caption, frame.slots) = frame.slots.split_bottom(height, (card.height / 24.0).min(gap::MEDIUM));
                 frame.has_avatar = self.has_buttons || inner.width >= self.name_width.max(120.0) + 40.0;
@@ -169,6 +173,7 @@ impl Demand {
                 }
             }
             Style::Row => {
+                // The caption is on the left, the buttons are on the right, and the tiles are between them.
                 let least = if self.has_buttons { 72.0 } else { self.name_width.min(card.width / 2.0).max(92.0) };
                 let (caption, rest) = inner.split_left((card.width * 0.3).min(200.0).max(least), gap::SMALL);
                 let (buttons, slots) = rest.split_right(if self.has_buttons { BUTTONS.1 } else { 0.0 }, 0.0);
@@ -214,6 +219,7 @@ impl Demand {
             styles.iter().filter_map(|style| self.best(zone, *style, self.capacity)).find(|it| is_legible(it, least))
         };
         let counted = |style: &Style| Some(Arrangement { slots: None, ..self.best(zone, *style, 1)? });
+
         // Shrink the tiles before hiding the buttons.
         let with_buttons = if self.has_buttons { &WORDED[..2] } else { &[] };
         let mut found = (self.in_columns(zone, style, columns, self.capacity))
@@ -223,6 +229,8 @@ impl Demand {
             .or_else(|| WORDED.iter().find_map(counted))
             .or_else(|| tiled(&[Style::Bare], 5.0).or_else(|| counted(&Style::Bare)))
             .unwrap_or_default();
+
+        // Enlarge the slots to make room for records, if the result is legible.
         let room = self.frame(found.style, found.cards.cell.area()).slots;
         let most = Area::new(0.0, 0.0, room.width.min(320.0 * self.capacity as f32), room.height.min(280.0));
         let filled = Grid::new(most, self.capacity, self.capacity, gap::LARGE);
@@ -230,6 +238,8 @@ impl Demand {
             found.slots = Some(filled);
             found.has_records = true;
         }
+
+        // Remove the height that the tiles do not need, down to the card's preferred height.
         let spare = room.height - found.slots.map_or(TILE_MAX, |slots| slots.size()).height;
         found.cards.cell.height -= spare.min(found.cards.cell.height - height).max(0.0);
         found

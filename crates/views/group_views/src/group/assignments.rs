@@ -1,7 +1,7 @@
 //! The picture of the assignment lab: the group view's cards and tiles, with a lane for each assignor and no clock.
 //!
-//! Items have the ids of the group view after `runN/`, where N is the assignor's place in [`Assignor::ALL`] plus one, so
-//! tiles travel from one step of a history to the next. Facts of each lane, after `runN.`: `moved`, and `owns.NAME`.
+//! Items have the ids of the group view after `runN/`, where N is the assignor's place in [`Assignor::ALL`] plus one,
+//! so tiles travel from one step of a history to the next. Facts of each lane, after `runN.`: `moved`, and `owns.NAME`.
 
 use assignlab::{Assignor, Outcome, Settings, Step, TopicPartition};
 use engine::sorting::Order;
@@ -49,6 +49,8 @@ pub fn draw(settings: &Settings, assignors: &[Assignor], size: Size) -> Picture 
     if assignors.is_empty() {
         return marks::notice(size, "No assignor is selected", "Choose one in the comparison below.", None);
     }
+
+    // Collect each assignor's result at the current step.
     let step = settings.history.step();
     let topics: Vec<&str> = step.plan.topics.iter().map(|topic| &*topic.name).collect();
     let prefixes = topics::prefixes(&topics);
@@ -56,6 +58,8 @@ pub fn draw(settings: &Settings, assignors: &[Assignor], size: Size) -> Picture 
     let lanes: Vec<Lane<'_>> = assignors.iter().take(LANES_MAX).map(lane).collect();
     let sentence = |lane: &Lane<'_>| format!("{}: {}.", lane.assignor.title(), lane.results()[0]);
     let summary = lanes.iter().map(sentence).collect::<Vec<_>>().join(" ");
+
+    // Show a notice instead if there are no cards, or no room for them.
     let positions = positions(settings, &lanes);
     let (footer, all) = rows::within_margins(size).split_bottom(21.0, 3.0);
     if positions.is_empty() {
@@ -65,6 +69,7 @@ pub fn draw(settings: &Settings, assignors: &[Assignor], size: Size) -> Picture 
         return marks::notice(size, "Partition assignments", &summary, None);
     }
 
+    // Arrange the cards once for all lanes, so that a consumer has the same place in each.
     let counts = lanes.iter().flat_map(|lane| positions.iter().map(|position| lane.held(position).len()));
     let count = positions.len();
     let capacity = counts.clone().fold(1, usize::max);
@@ -75,6 +80,8 @@ pub fn draw(settings: &Settings, assignors: &[Assignor], size: Size) -> Picture 
     let title = if size.is_narrow() { 24.0 } else { 29.0 };
     let zone = |index: usize| all.row(index, lanes.len(), gap::SMALL).split_top(title, 0.0).1;
     let arranged = demand.arrange(zone(0));
+
+    // Draw each lane separately, and merge it under a prefix that identifies its assignor.
     let mut picture = Picture { summary, ..Picture::new(size) };
     for (index, lane) in lanes.iter().enumerate() {
         let frame = |card: usize| demand.frame(arranged.style, arranged.cards.place(zone(index), card));
@@ -86,6 +93,8 @@ pub fn draw(settings: &Settings, assignors: &[Assignor], size: Size) -> Picture 
         let place = Assignor::ALL.iter().position(|assignor| *assignor == lane.assignor).unwrap_or(index);
         lanes::merge(&mut picture, drawn, place + 1);
     }
+
+    // The footer explains the topic abbreviations and the outline of moved tiles.
     let has_moves = arranged.slots.is_some() && lanes.iter().any(|lane| !lane.outcome.moves.is_empty());
     picture.add(tally::key(footer, &topics::keyed(&topics, &picture), has_moves));
     picture
@@ -107,7 +116,8 @@ fn positions<'a>(settings: &'a Settings, lanes: &[Lane<'_>]) -> Vec<CardPosition
 }
 
 impl Lane<'_> {
-    /// The partitions on a card, in the order of its slots. Those that stayed come first, so they mostly keep their slot.
+    /// The partitions on a card, in the order of its slots. Those that stayed come first, so they mostly keep their
+    /// slot.
     fn held(&self, position: &CardPosition<'_>) -> Vec<TopicPartition> {
         let mut held = match position.member {
             Some(member) => self.outcome.assignment[member].clone(),
@@ -140,19 +150,26 @@ impl Lane<'_> {
         let outcome = self.outcome;
         let moved = self.outcome.moves.len();
         let copartition_owners = outcome.copartition_owners(&self.step.plan);
+
         if outcome.error.is_some() {
             return vec!["The assignor failed".to_owned(), "Failed".to_owned()];
         }
+
+        // If co-partitioning is shown, count the partition numbers that have one owner across the topics.
         if self.settings.has_links && !copartition_owners.is_empty() {
             let share = format!("{} of {}", copartition_owners.iter().flatten().count(), copartition_owners.len());
             return vec![format!("{share} partition numbers stay together"), format!("{share} together"), share];
         }
+
+        // After a change, report what the rebalance has cost.
         if self.step.change.is_some() {
             let revoked = outcome.revoked;
             let short = format!("{moved} moved");
             let long = format!("{} revoked, {short}", units::count(revoked, "partition"));
             return vec![long, format!("{revoked} revoked, {short}"), short];
         }
+
+        // Otherwise, report how evenly the partitions are spread.
         let counts: Vec<String> = outcome.counts().iter().map(usize::to_string).collect();
         match outcome.spread() {
             None => vec!["Nothing is assigned".to_owned(), "Unassigned".to_owned()],
@@ -174,12 +191,15 @@ impl Lane<'_> {
 
     /// What the step did to a consumer, from the longest wording to the shortest.
     fn status(&self, position: &CardPosition<'_>, held: &[TopicPartition]) -> Vec<String> {
+        // Find the partitions that the consumer lost and gained in this step.
         let names = |ids: &[String]| ids.iter().any(|id| id == position.label);
         let lost = self.outcome.moves.iter().filter(|moved| names(&moved.from) && !names(&moved.to));
         let lost: Vec<TopicPartition> = lost.map(|moved| moved.partition).collect();
         let is_new =
             |own: &TopicPartition| self.has_arrived(position, *own) || self.outcome.newly_assigned.contains(own);
         let gained: Vec<TopicPartition> = held.iter().copied().filter(is_new).collect();
+
+        // A consumer that is absent or idle says so. Any other reports its losses and gains.
         let one_way = |verb: &str, list: &[TopicPartition]| {
             vec![format!("{verb} {}", self.list(list)), format!("{verb} {}", list.len())]
         };
@@ -228,6 +248,8 @@ impl Lane<'_> {
                 partition: own.partition,
             };
             let short = format!("{}{}", self.prefixes[topic], own.partition);
+
+            // The tile's style shows whether the partition has just moved.
             let (look, state) = match position.member {
                 None => (Look::Unassigned, "not assigned"),
                 Some(_) if self.has_arrived(position, own) => (Look::Moved(position.tone), "moved here"),
@@ -236,10 +258,13 @@ impl Lane<'_> {
             let inscription =
                 TileLabel { partition: &partition, name: plan.label(own), short, topic, notes: Vec::new() };
             let mut tile = tiles::inscribed(&inscription, area, look);
+
             // In a share group, a partition has a tile on the card of each of its consumers.
             if self.outcome.owners(own).next() != position.member {
                 tile.id = format!("{}@{}", tile.id, position.label);
             }
+
+            // Add the line before the tile, so that the tile covers its end.
             if let Some((_, other)) = previous.filter(|(number, _)| self.settings.has_links && *number == own.partition)
             {
                 let link = Part::line([other.center(), area.center()], Tone::Ink, (area.height / 6.0).min(6.0));

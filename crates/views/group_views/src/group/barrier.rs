@@ -15,6 +15,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, taken: &[
     if model.protocol() != GroupType::Classic || !(model.shows(STATES) || model.is_at_barrier()) {
         return;
     }
+
+    // The barrier is vertical in the narrow layout, and horizontal otherwise.
     let strip = layout.barrier;
     let is_closed = model.is_at_barrier();
     let ends = if layout.is_narrow {
@@ -23,10 +25,14 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, taken: &[
         [strip.at(0.0, 0.5).offset(2.0, 0.0), strip.at(1.0, 0.5).offset(-2.0, 0.0)]
     };
     let item = Item::new("barrier").named("barrier", Tone::Dim).inside("coordinator");
+
+    // An open barrier is only a dotted line.
     if !is_closed {
         let line = Part::line(ends, Tone::Wire, 1.5).dash(Dash::Dotted);
         return picture.add(item.with(line).label(tr!("The barrier is open")).cause());
     }
+
+    // A closed barrier says what it is waiting for.
     let awaited = model.awaited();
     let count = model.group.map_or(0, |group| group.members.len());
     let wordings = match model.state() {
@@ -52,10 +58,14 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, taken: &[
         ],
     };
     let item = item.with(Part::line(ends, Tone::Dim, 4.0)).label(&wordings[0]);
+
+    // The narrow layout has room for only one word.
     if layout.is_narrow {
         let word = Font::SMALL_BOLD.text(layout.transit.at(0.5, 1.0).offset(0.0, -8.0), tr!("Barrier"));
         return picture.add(item.with(word.middle().dim().fit(layout.transit.width)));
     }
+
+    // Put the longest wording that fits on a plate, at the right end of the line or to the left of a countdown.
     let wordings = [wordings[0].as_str(), &wordings[1], tr!("Barrier")];
     let plates = wordings.iter().flat_map(|wording| {
         let width = Font::SMALL_BOLD.width(wording) + 30.0;

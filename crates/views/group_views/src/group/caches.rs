@@ -16,18 +16,22 @@ const WORDS_FROM: f32 = 34.0;
 
 /// Adds the cache that a member has for the partition in a slot, and returns the room that is left for the tile.
 pub fn draw(picture: &mut Picture, model: &Model<'_>, member: usize, row: usize, slot: Area) -> Area {
+    // The layer decides whether a revocation or only a move loses the cache. It is also lost when the process ends.
     let is_lost = match model.input.subject {
         subject if is_named(subject, CLEARED_CACHES) => is_cleared(model, member, row),
         subject if is_named(subject, CACHES) => model.has_moved(row, model.latest_change()),
         _ => return slot,
     };
     let is_lost = is_lost || model.card_of(member).is_some_and(|card| model.members[card].client.has_ended());
+
+    // The chip takes the bottom of the slot.
     let has_words = slot.height >= WORDS_FROM;
     let (area, tile) =
         slot.split_bottom(if has_words { 16.0 } else { slot.height / 5.0 }, (slot.height / 32.0).min(2.0));
-    let (tone, dash, wordings) = match is_lost {
-        true => (Tone::Bad, Dash::Dashed, [tr!("Cache lost"), tr!("Cold" as "cache"), ""]),
-        false => (Tone::Dim, Dash::Solid, [tr!("Cached"), tr!("Warm" as "cache"), ""]),
+    let (tone, dash, wordings) = if is_lost {
+        (Tone::Bad, Dash::Dashed, [tr!("Cache lost"), tr!("Cold" as "cache"), ""])
+    } else {
+        (Tone::Dim, Dash::Solid, [tr!("Cached"), tr!("Warm" as "cache"), ""])
     };
     let words = Font::SMALL_BOLD.choose(&wordings, area.width);
     let words = has_words.then(|| Font::SMALL_BOLD.text(area.center(), words).middle().tone(tone));

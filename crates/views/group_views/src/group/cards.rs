@@ -52,9 +52,13 @@ fn add(
     let is_present = member.has_started && !member.client.has_ended();
     let plain = body(area, is_present.then_some(tone));
     let item = Item::new(&id).named(&id, tone);
+
+    // While the future is hidden, a consumer that has not started is only an outline.
     if !member.has_started && !model.input.shows_future {
         return picture.add(item.with(plain));
     }
+
+    // A problem changes the card's color or its border.
     let status = status::of(model, member, parts);
     let (body, tone) = match status.alarm {
         Some((_, Tone::Bad)) if member.has_departed() => (plain, Tone::Bad),
@@ -67,7 +71,10 @@ fn add(
         None => (plain, if is_present { tone } else { Tone::Faint }),
     };
     let body = if member.is_slow && member.client.is_running() { body.dash(Dash::Dashed) } else { body };
-    let role = role(model, member).filter(|_| frame.has_avatar && area.height >= 76.0);
+
+    // Add the text, and then the menu and the buttons.
+    let has_room_for_role = frame.has_avatar && area.height >= 76.0;
+    let role = if has_room_for_role { role(model, member) } else { None };
     let card = Card { label: model.roster.label(member.place), status: &status, role, frame, tone };
     let kept = model.partitions.iter().filter(|place| place.loader.or(place.keeper) == Some(member.place)).count();
     let item = card.fill(item.with(body), first_slot, member.held.len() + kept);
@@ -78,7 +85,10 @@ fn add(
 
 /// Returns a label such as "Epoch 4", or "Leader" for the member that computes a classic group's assignment.
 fn role(model: &Model<'_>, member: &Member<'_>) -> Option<String> {
-    let record = member.record.filter(|_| model.shows(EPOCHS))?;
+    if !model.shows(EPOCHS) {
+        return None;
+    }
+    let record = member.record?;
     match model.protocol() {
         GroupType::Classic => (model.group?.leader.as_ref() == Some(&record.member)).then(|| tr!("Leader").to_owned()),
         _ => Some(tr!("Epoch {epoch}", epoch = member.epoch()?)),
@@ -118,7 +128,8 @@ impl Card<'_> {
         let area = first_slot.unwrap_or(self.frame.slots);
         let body = Part::rect(area, (area.height / 4.0).min(10.0));
         let font = Font::bold((area.height * 0.35).clamp(12.0, 16.0));
-        let label = |words: &[String]| font.whole(area.center(), words, area.width).filter(|_| area.height >= 15.0);
+        let label =
+            |words: &[String]| if area.height >= 15.0 { font.whole(area.center(), words, area.width) } else { None };
         if first_slot.is_some() && self.status.is_idle {
             let word = label(&[tr!("Idle").to_owned()]).map(|word| word.middle().tone(self.tone));
             item.with(body.stroke(self.tone, 1.0).dash(Dash::Dashed)).with_all(word)
@@ -140,6 +151,8 @@ impl Card<'_> {
         let diameter = if caption.width >= 200.0 { caption.height.min(32.0) } else { 24.0 };
         let (avatar, room) = if has_avatar { caption.split_left(diameter, 5.0) } else { (caption, caption) };
         let mut parts = if has_avatar { self.avatar(avatar, room.width >= 12.0).to_vec() } else { Vec::new() };
+
+        // Choose the font sizes, and divide the room between the name (`first`) and the status (`second`).
         let is_large = room.height >= 34.0 && room.width >= Font::bold(font_size::HEADING).width(self.label).max(140.0);
         let (size, status_size) =
             if is_large { (font_size::HEADING, font_size::BODY) } else { (font_size::BODY, font_size::SMALL) };
@@ -151,16 +164,21 @@ impl Card<'_> {
             }
             None => Area::around(room.center(), room.width, 2.0 * size + 6.0).split_top(size + 3.0, 0.0),
         };
+
+        // Use the longest form of the name that fits.
         let mut names = vec![Roster::title_of(self.label), self.label.to_owned()];
         names.extend((first.width < 64.0).then(|| Roster::initial_of(self.label)));
         let name = Font::bold(if room.height < 20.0 { font_size::SMALL } else { size }).left(first, &names);
         let name = name.tone(if has_avatar && self.tone != Tone::Faint { Tone::Ink } else { self.tone });
+
+        // The role is beside the name, or beside the status if the name leaves no room.
         let mut role =
             self.role.as_ref().map(|role| Font::SMALL.text(first.at(1.0, 0.5).offset(-3.0, 0.0), role).dim().end());
         if let Some(role) = role.as_mut().filter(|role| name.width() + role.width() + 3.0 > first.width) {
             role.at = second.at(1.0, 0.5);
             second.width -= role.width();
         }
+
         // Skip a name that only repeats the initial in the avatar.
         let is_repeat = has_avatar && self.status.alarm.is_none() && name.content() == Roster::initial_of(self.label);
         let name = (first.width >= 12.0 && !is_repeat).then_some(name);
@@ -180,9 +198,9 @@ impl Card<'_> {
         let initial = Roster::initial_of(self.label);
         let radius = area.width / 2.0;
         let font = Font::bold(if initial.chars().count() == 1 { radius } else { font_size::SMALL });
-        let sign = match self.status.alarm.filter(|_| is_named) {
-            Some((icon, _)) => Part::icon(icon, area.center(), radius * 1.1, Tone::Panel),
-            None => font.centered(area, &[initial]).tone(Tone::Panel).into(),
+        let sign = match self.status.alarm {
+            Some((icon, _)) if is_named => Part::icon(icon, area.center(), radius * 1.1, Tone::Panel),
+            _ => font.centered(area, &[initial]).tone(Tone::Panel).into(),
         };
         [Part::circle(area.center(), radius).fill(self.tone.shade(Shade::Solid)), sign]
     }

@@ -17,20 +17,25 @@ const ARROW: f32 = 24.0;
 const WORDS_MIN: f32 = 350.0;
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
-    match () {
-        () if layout.has_badge => picture.add(badge(model, layout)),
-        () if layout.has_title => {}
-        () if model.shows(STATES) => draw_states(picture, model, layout),
-        () if model.shows(EPOCHS) => picture.add(coordinator(model, layout, layout.header)),
-        () => {
-            // In the basic form, the coordinator is only the root of the tree for screen readers.
-            let root = Item::new("coordinator").with(Part::rect(layout.header, 0.0)).named("coordinator", Tone::Ink);
-            picture.add(root.label(tr!("Group {group}", group = model.roster.group)));
-        }
+    if layout.has_badge {
+        return picture.add(badge(model, layout));
+    }
+    if layout.has_title {
+        return;
+    }
+    if model.shows(STATES) {
+        draw_states(picture, model, layout);
+    } else if model.shows(EPOCHS) {
+        picture.add(coordinator(model, layout, layout.header));
+    } else {
+        // In the basic form, the coordinator is only the root of the tree for screen readers.
+        let root = Item::new("coordinator").with(Part::rect(layout.header, 0.0)).named("coordinator", Tone::Ink);
+        picture.add(root.label(tr!("Group {group}", group = model.roster.group)));
     }
 }
 
 fn draw_states(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
+    // Show the protocol's whole cycle of states if it fits, and otherwise only the current state.
     let state = model.state();
     let mut cycle = match model.protocol() {
         _ if matches!(state, GroupState::Empty | GroupState::Dead) => vec![state],
@@ -42,8 +47,12 @@ fn draw_states(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     if width(&cycle) + WORDS_MIN > layout.header.width || !cycle.contains(&state) {
         cycle = vec![state];
     }
+
+    // The coordinator gets the width that the states leave.
     let (states, room) = layout.header.split_right(width(&cycle), gap::LARGE);
     picture.add(coordinator(model, layout, room));
+
+    // Each state has an outline. The current state is a separate item, so that it moves from one outline to the next.
     let mut rest = states.inset(0.0, 1.0);
     let mut others = Item::new("states");
     for (index, &other) in cycle.iter().enumerate() {
@@ -97,6 +106,7 @@ fn pill_width(state: GroupState) -> f32 {
 }
 
 fn coordinator(model: &Model<'_>, layout: &Layout, area: Area) -> Item {
+    // Collect the details: the generation or epoch, the group's name, the round and the assignor.
     let name = model.roster.group;
     let broker = model.group.and_then(|group| group.coordinator);
     let count =
@@ -108,6 +118,8 @@ fn coordinator(model: &Model<'_>, layout: &Layout, area: Area) -> Item {
     let round = round(model);
     let strategy = model.group.map(|group| &*group.assignor).filter(|name| !name.is_empty());
     let assignor = strategy.map(|name| tr!("{assignor} assignor", assignor = name));
+
+    // Combine the details into wordings, from the longest to the shortest.
     let [count, assignor, round] = [&count, &assignor, &round].map(Option::as_deref);
     let join = |parts: &[Option<&str>]| Vec::from_iter(parts.iter().flatten().copied()).join(" · ");
     let mut details = vec![
@@ -123,6 +135,8 @@ fn coordinator(model: &Model<'_>, layout: &Layout, area: Area) -> Item {
     let size = if model.input.size.is_narrow() { font_size::BODY } else { font_size::HEADING };
     let host = broker.map_or(tr!("Group coordinator").to_owned(), |broker| tr!("Group coordinator on broker {broker}"));
     let label = format!("{host}. {}", details[0]);
+
+    // If the cards are too small for names, the title counts the consumers and the details explain the boxes.
     let mut titles = vec![tr!("Group coordinator").to_owned(), tr!("Coordinator").to_owned()];
     if layout.arrangement.style == Style::Bare {
         let consumers = model.members.len();
@@ -134,6 +148,8 @@ fn coordinator(model: &Model<'_>, layout: &Layout, area: Area) -> Item {
             .map(str::to_owned)
             .to_vec();
     }
+
+    // The details get the width that the title leaves.
     let title = Font::bold(size).fit(area.at(0.0, 0.5).offset(24.0, 0.0), &titles, (room - 70.0).max(room.min(112.0)));
     let detail = Font::BODY.fit(title.at.offset(title.width() + 2.0, 0.5), &details, room - title.width() - 2.0).dim();
     let crown = Part::icon(Icon::Crown, area.at(0.0, 0.5).offset(9.0, 0.0), 17.0, Tone::Ink);

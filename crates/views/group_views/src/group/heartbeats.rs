@@ -16,6 +16,7 @@ const RADIUS: f32 = 10.0;
 const WIRES_MAX: usize = 16;
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[Area]) {
+    // Draw a wire for each member that the coordinator knows. It is dotted while no heartbeats are sent.
     let wired = model.members.iter().zip(cards).take(WIRES_MAX);
     let wired = wired.filter(|(member, _)| member.record.or(member.old_record).is_some());
     let mut hearts = Vec::new();
@@ -36,12 +37,18 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, cards: &[
         picture.add(Item::new(id).with(wire).named("heartbeats", Tone::Ink));
         hearts.extend(heart);
     }
-    let first = first.filter(|_| layout.has_badge && !layout.is_narrow && !hearts.is_empty());
-    let caption = first.map(|card| point(card.center().x.min(layout.hub.x) - 14.0, layout.hub.center().y));
-    let caption = caption.map(|at| Font::SMALL.text(at, tr!("Heartbeats")).dim().end());
-    if let Some(caption) = caption.filter(|caption| caption.bounds().x >= 0.0) {
-        picture.add(Item::new("heartbeats").with(caption));
+
+    // The caption is to the left of the first visible wire, if it fits into the picture.
+    let has_caption = layout.has_badge && !layout.is_narrow && !hearts.is_empty();
+    if has_caption && let Some(card) = first {
+        let at = point(card.center().x.min(layout.hub.x) - 14.0, layout.hub.center().y);
+        let caption = Font::SMALL.text(at, tr!("Heartbeats")).dim().end();
+        if caption.bounds().x >= 0.0 {
+            picture.add(Item::new("heartbeats").with(caption));
+        }
     }
+
+    // The hearts come last, so that no wire covers them.
     hearts.into_iter().for_each(|heart| picture.add(heart));
 }
 
@@ -66,8 +73,13 @@ fn route(layout: &Layout, card: Area) -> Vec<Point> {
 
 fn heart(model: &Model<'_>, member: &Member<'_>, route: &[Point]) -> Option<Item> {
     let has_coordinator = model.group?.coordinator.is_some();
-    let due = member.client.heartbeat_due.filter(|_| member.client.is_running() && has_coordinator)?;
+    if !member.client.is_running() || !has_coordinator {
+        return None;
+    }
+    let due = member.client.heartbeat_due?;
     let share = (1.0 - due.since(model.input.now).0 as f32 / FLIGHT).max(0.0);
+
+    // Shorten the route at both ends, so that the heart overlaps neither the card nor the coordinator.
     let last = route.len() - 1;
     let mut path = route.to_vec();
     for (end, next) in [(0, 1), (last, last - 1)] {
@@ -76,12 +88,15 @@ fn heart(model: &Model<'_>, member: &Member<'_>, route: &[Point]) -> Option<Item
     let length = |points: &[Point]| points.windows(2).map(|leg| leg[0].distance(leg[1])).sum::<f32>();
     let passed =
         |share: f32| (1..last).take_while(|&corner| length(&path[..=corner]) < share * length(&path)).count() + 1;
+
+    // The heart is smaller while it waits at the start.
     let at = along(&path, share);
     let tone = model.roster.tone(member.place);
     let radius = if share > 0.0 { RADIUS + 2.0 } else { RADIUS - 2.0 };
     let name = format!("heartbeat:{}", model.roster.names[member.place]);
     let item = Item::new(format!("{name}:{}", due.0)).with(Part::circle(at, radius).fill(tone.shade(Shade::Tint)));
     let item = item.with(Part::icon(Icon::Heart, at, radius + 2.0, tone)).named(name, tone);
+
     // In live play, the picture before this one is a quarter of the flight earlier.
     let is_tick = model.input.cue.is_none() && model.input.now.0.is_multiple_of(FLIGHT as u64 / 4);
     let corners = if is_tick { &path[passed(share - 0.25)..passed(share)] } else { &[] };

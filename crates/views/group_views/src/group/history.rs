@@ -23,28 +23,39 @@ const RECENT: u64 = 60_000_000;
 pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
     let input = model.input;
     let has_future = model.shows(FUTURE);
+
+    // Divide the area into the title, the pins, the rows and the ticks.
     let (title, rest) = area.split_top(TITLE, 0.0);
     let (ticks, rest) = rest.split_bottom(TICKS, 0.0);
     let has_pins = has_future && rest.height - PINS >= (model.ledger.rows.len() as f32 * 14.5).min(87.0);
     let (pins, rest) = rest.split_top(if has_pins { PINS } else { 0.0 }, 0.0);
     let rows = rest.split_left(Bars::gutter(&model.ledger, rest.height), 0.0).1;
     let axis = if has_future { model.axis } else { model.axis.until(input.now, RECENT) }.over(rows);
+
+    // Without the future, the pins share the heading's line.
     let heading = heading(model, title);
-    let pins = match has_future {
-        true => has_pins.then_some(Area { x: rows.x, width: rows.width, ..pins }),
-        false => Some(title.split_left(heading.bounds().width, gap::MEDIUM).1),
+    let pins = if has_future {
+        has_pins.then_some(Area { x: rows.x, width: rows.width, ..pins })
+    } else {
+        Some(title.split_left(heading.bounds().width, gap::MEDIUM).1)
     };
     picture.add(heading);
+
+    // A click on the rows seeks to that time.
     let seek = Item::new("axis").with(Part::rect(rows, 0.0)).on_click(Action::SeekAlong(axis.from.0, axis.to.0));
     // A sandbox has no time bar on which to come back.
     if !input.subject.has_reset || has_future {
         picture.add(seek);
     }
+
+    // Draw the bars, and the pins above them.
     let ledger = &model.ledger;
     let roster = model.roster;
     let shows_future = input.shows_future && has_future;
     Bars { id: "bars", ledger, roster, axis, area: rows, now: input.now, shows_future }.draw(picture, "history");
     pins.into_iter().for_each(|line| add_pins(picture, model, axis, line));
+
+    // Draw the playhead, and the ticks that its label does not cover.
     let x = axis.x(input.now);
     let clock = if has_future { messages::duration(input.now.0) } else { tr!("Now").to_owned() };
     let pill = Pill::near(x, Area { y: ticks.y + 3.0, height: 19.0, ..rows }, &[clock]);
@@ -114,6 +125,8 @@ fn pin_label(model: &Model<'_>, change: &Change) -> String {
 fn add_pins(picture: &mut Picture, model: &Model<'_>, axis: Axis, line: Area) {
     let input = model.input;
     let has_future = model.shows(FUTURE);
+
+    // Collect the changes on the axis. Without the future, the most recent ones have priority.
     let mut changes =
         ownership::changes(&model.activities, |kind| kind.is_pinned() || (has_future && kind != Kind::Other));
     changes
@@ -122,6 +135,8 @@ fn add_pins(picture: &mut Picture, model: &Model<'_>, axis: Axis, line: Area) {
         changes.reverse();
     }
     changes.order_by_key(|change| (!change.kind.is_change(), axis.opens_with(change.time), change.kind == Kind::Gets));
+
+    // The id is in English, so that it is the same in every language.
     let pin = |change: &Change| {
         let tone = match change.kind {
             _ if change.time > input.now => Tone::Faint,
@@ -137,6 +152,7 @@ fn add_pins(picture: &mut Picture, model: &Model<'_>, axis: Axis, line: Area) {
             names: change.departures(model.roster),
         }
     };
+
     let pins = Vec::from_iter(changes.iter().take(PINS_MAX).map(pin));
     pins::place(&pins, axis, Area { height: 16.0, ..line }, line.bottom()).into_iter().for_each(|pin| picture.add(pin));
 }

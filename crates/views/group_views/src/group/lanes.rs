@@ -53,10 +53,13 @@ pub fn groups<'a>(input: &Input<'a>, first: &'a str, is_compared: bool) -> Vec<&
 /// Returns one `Lane` per group and simulation run. `first` is the main group.
 pub fn choose<'a>(input: &Input<'a>, first: &'a str) -> Vec<Lane<'a>> {
     let subject = input.subject;
+
+    // Each simulation run gets an input of its own.
     let runs = if super::compares(subject) { input.runs } else { &input.runs[..1] };
     let groups_of = |own: &Input<'a>| groups(own, first, runs.len() > 1);
     let inputs = runs.chunks(1).map(|runs| Input { runs, ..*input });
     let has_others = inputs.clone().flat_map(|own| groups_of(&own)).any(|group| group != first);
+
     let mut lanes = Vec::new();
     let mut last_number = runs.len();
     let english_sides = Language::ENGLISH.within(|| titles::of(input, first));
@@ -64,6 +67,8 @@ pub fn choose<'a>(input: &Input<'a>, first: &'a str) -> Vec<Lane<'a>> {
         for (place, group) in groups_of(&own).into_iter().enumerate().take(LANES_MAX / runs.len()) {
             let roster = Roster::new(group, runs.iter().map(|run| (run.scenario, run.last)), subject);
             let is_shared = own.run().last.share_consumers.iter().any(|consumer| &*consumer.group == group);
+
+            // With one run, the title names the group. With several, it names the run.
             let title_on = |side: &Title| match runs.len() {
                 // Translators: A share group. The value is a name such as "group-1".
                 1 if tally::is_numbered(group) && is_shared => tr!("Share {group}"),
@@ -76,14 +81,11 @@ pub fn choose<'a>(input: &Input<'a>, first: &'a str) -> Vec<Lane<'a>> {
             };
             let title = title_on(&side);
             let english_title = Language::ENGLISH.within(|| title_on(&english_sides[index]));
+
+            // The first group of a run has that run's number. Other groups are numbered after the last run.
             last_number += usize::from(place > 0);
-            lanes.push(Lane {
-                input: own,
-                roster,
-                title,
-                english_title,
-                number: if place > 0 { last_number } else { index + 1 },
-            });
+            let number = if place > 0 { last_number } else { index + 1 };
+            lanes.push(Lane { input: own, roster, title, english_title, number });
         }
     }
     lanes
@@ -191,12 +193,15 @@ fn draw_lane(picture: &mut Picture, lane: &Lane<'_>, model: &Model<'_>, layout: 
     if model.shows(HEARTBEATS) && layout.header.height > 0.0 {
         heartbeats::draw(picture, model, layout, &areas);
     }
+
     // Draw the countdowns in a separate picture, because they are positioned first but must appear on top.
     let mut countdowns = Picture::new(picture.size);
     let mut taken = Vec::new();
     if !layout.has_title || (layout.has_badge && !model.input.subject.may_adjust("commands")) {
         taken = waits::draw(&mut countdowns, model, layout.waits, &areas, "");
     }
+
+    // Draw the title, the coordinator and the cards.
     if layout.has_title {
         tally::draw(picture, model, layout, &lane.title, lane.number);
     }
@@ -204,12 +209,16 @@ fn draw_lane(picture: &mut Picture, lane: &Lane<'_>, model: &Model<'_>, layout: 
     cards::draw(picture, model, layout);
     menu::add_button(picture, model, layout.add);
     picture.controls.extend(countdowns.controls);
+
+    // The focus decides what the bottom panel shows.
     match Aspect::of(model.input.subject) {
         _ if layout.panel.height == 0.0 => {}
         Aspect::Load => load::draw(picture, model, layout.panel),
         Aspect::Protocols => protocols::draw(picture, model, layout.panel),
         Aspect::Ownership | Aspect::Coordinator => history::draw(picture, model, layout.panel),
     }
+
+    // Draw the tiles on the cards, and then those without an owner.
     let slots = tiles::Slots::new(model, layout);
     tiles::draw(picture, model, layout, &slots);
     if !layout.has_title {

@@ -63,6 +63,8 @@ impl Layout {
     /// Chooses the sections and column widths for the group `model`. `models` contains all groups in the picture.
     pub fn new(model: &Model<'_>, models: &[Model<'_>], room: Area) -> Layout {
         let subject = model.input.subject;
+
+        // Decide which sections the group has.
         let is_alone = models.len() == 1;
         let has_details = model.shows(STATES) || model.shows(EPOCHS);
         let panel = if is_alone { panel_height(model) } else { 0.0 };
@@ -73,6 +75,8 @@ impl Layout {
         let is_narrow = model.input.size.is_narrow() && !has_title;
         let has_badge = model.shows(HEARTBEATS) && !has_details && (is_alone || !has_side_wires);
         let has_transit = !has_title && (has_badge || !subject.options.is_still || !model.unowned().is_empty());
+
+        // Take the side columns from the cards: the transit area and the barrier, or the button that adds a member.
         let demand = Demand { is_column: is_narrow, ..demand(model, models, room, has_title) };
         let mut layout = Layout { has_title, has_badge, is_narrow, demand, zone: room, ..Layout::default() };
         if is_narrow {
@@ -83,15 +87,20 @@ impl Layout {
             let width = if spare >= ADD_WIDTH { (room.width * 0.125).clamp(ADD_WIDTH, spare) } else { 32.0 };
             (layout.add, layout.zone) = room.split_right(width, gap::LARGE);
         }
+
+        // Set the range of heights for each section. `place` chooses within these ranges.
         layout.panel.height = panel;
+        let transit_height = if is_narrow {
+            Extent::ZERO
+        } else if has_transit {
+            Extent::new(34.0, if has_badge { 38.0 } else { 52.0 })
+        } else {
+            Extent::fixed(16.0).only_if(has_badge)
+        };
         layout.rows = [
             Extent::new(22.0, 28.0).only_if(has_title),
             if has_badge { Extent::fixed(33.0) } else { Extent::fixed(29.0).only_if(has_details && is_alone) },
-            match has_transit {
-                _ if is_narrow => Extent::ZERO,
-                true => Extent::new(34.0, if has_badge { 38.0 } else { 52.0 }),
-                false => Extent::fixed(16.0).only_if(has_badge),
-            },
+            transit_height,
             Extent::fixed(if is_narrow { LINE + gap::SMALL } else { LINE }).only_if(has_badge || !has_title),
             Extent::new(40.0, demand.height(layout.zone.width).min(CARDS_HEIGHT_MAX)),
         ];
@@ -106,6 +115,7 @@ impl Layout {
 
     /// Positions the sections in the area `lane`. If they do not fit, the bottom panel shrinks before the cards.
     pub fn place(&mut self, model: &Model<'_>, lane: Area) {
+        // The panel shrinks first. A titled lane that is much too short keeps only its title and its cards.
         let shortage = (self.extent().preferred - lane.height).max(0.0);
         let panel = (self.panel.height - shortage).max(self.panel.height.min(least_panel_height(model)));
         let (panel, body) = lane.split_bottom(panel, 0.0);
@@ -114,6 +124,8 @@ impl Layout {
             self.has_badge = false;
             self.rows[1..4].fill(Extent::ZERO);
         }
+
+        // Share the height among the sections, and arrange the cards in what is left.
         let [title, header, transit, mut line, _] = share(self.rows, body.height);
         let has_barrier =
             self.has_badge && !self.has_title && !self.is_narrow && model.protocol() == GroupType::Classic;
@@ -156,9 +168,10 @@ impl Layout {
             column.y = rest.y;
             column.height = rest.height;
         }
-        self.hub = match self.has_badge {
-            true => Area { x: self.zone.center().x - 125.0, width: 250.0, ..self.header },
-            false => Area { width: 19.0, height: 20.0, ..self.header },
+        self.hub = if self.has_badge {
+            Area { x: self.zone.center().x - 125.0, width: 250.0, ..self.header }
+        } else {
+            Area { width: 19.0, height: 20.0, ..self.header }
         };
     }
 
@@ -187,10 +200,13 @@ impl Layout {
 
     /// Splits a partition's slot into two areas: one for its tile, and one for its records if they fit.
     pub fn split_slot(&self, slot: Area) -> (Area, Option<Area>) {
-        let (tile, lane) = match self.arrangement.has_records {
-            true if slot.height >= 54.0 => slot.split_bottom((slot.height * 0.25).clamp(24.0, 52.0), 0.0),
-            true if slot.width >= 56.0 => slot.split_left((slot.width * 0.32).clamp(28.0, 64.0), 0.0),
-            _ => return (slot, None),
+        let has_records = self.arrangement.has_records;
+        let (tile, lane) = if has_records && slot.height >= 54.0 {
+            slot.split_bottom((slot.height * 0.25).clamp(24.0, 52.0), 0.0)
+        } else if has_records && slot.width >= 56.0 {
+            slot.split_left((slot.width * 0.32).clamp(28.0, 64.0), 0.0)
+        } else {
+            return (slot, None);
         };
         (tile, Some(lane))
     }
@@ -225,11 +241,8 @@ fn demand(model: &Model<'_>, models: &[Model<'_>], room: Area, has_title: bool) 
 fn text_width(model: &Model<'_>, has_title: bool) -> f32 {
     let has_moves = (has_title || model.marks_moves())
         && model.ledger.cost(model.counted_from, model.axis.to, model.axis.to).moved > 0;
-    let origins = model
-        .members
-        .iter()
-        .filter(|_| has_moves)
-        .map(|it| tr!("from {consumer}", consumer = model.roster.label(it.place)));
+    let members = if has_moves { &model.members[..] } else { &[] };
+    let origins = members.iter().map(|it| tr!("from {consumer}", consumer = model.roster.label(it.place)));
     let names = (0..model.ledger.rows.len()).map(|row| model.partition_name(row));
     Font::SMALL_BOLD.widest(names.chain(origins)) + 6.0
 }
@@ -237,11 +250,14 @@ fn text_width(model: &Model<'_>, has_title: bool) -> f32 {
 /// Returns the preferred height of the ownership history, or of the panel that replaces it.
 fn panel_height(model: &Model<'_>) -> f32 {
     let bars = model.ledger.rows.len().clamp(1, 16) as f32;
-    match () {
-        () if Aspect::of(model.input.subject) != Aspect::Ownership => rows::height(model) + gap::LARGE,
-        () if !model.shows(HISTORY) => 0.0,
-        () if model.shows(FUTURE) => 80.0 + bars * 20.0,
-        () => 60.0 + bars * 16.0,
+    if Aspect::of(model.input.subject) != Aspect::Ownership {
+        rows::height(model) + gap::LARGE
+    } else if !model.shows(HISTORY) {
+        0.0
+    } else if model.shows(FUTURE) {
+        80.0 + bars * 20.0
+    } else {
+        60.0 + bars * 16.0
     }
 }
 
@@ -250,9 +266,11 @@ fn least_panel_height(model: &Model<'_>) -> f32 {
     let size = model.input.size;
     let count = model.members.len();
     let is_crowded = count > if size.is_narrow() { 3 } else { 6 } || size.height < 370.0;
-    match model.shows(FUTURE) || Aspect::of(model.input.subject) != Aspect::Ownership {
-        true => size.height * if is_crowded { 0.345 } else { 0.43 },
-        false if size.is_narrow() && count > 6 => 73.0,
-        false => size.height * 0.26,
+    if model.shows(FUTURE) || Aspect::of(model.input.subject) != Aspect::Ownership {
+        size.height * if is_crowded { 0.345 } else { 0.43 }
+    } else if size.is_narrow() && count > 6 {
+        73.0
+    } else {
+        size.height * 0.26
     }
 }

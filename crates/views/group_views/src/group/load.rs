@@ -37,33 +37,45 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
     // The members of a share group divide a partition's records among them.
     let part = |row: usize| shares[row] / model.partitions[row].owners.len().max(1) as f32;
     let load = |member: &Member<'_>| member.held.iter().map(|&row| part(row)).sum::<f32>();
+
+    // Draw the heading and the clock.
     let (title, area) = area.split_top(rows::TITLE, 0.0);
     let title = rows::add_clock(picture, model.input, title);
-    let wordings = match shares.iter().any(|share| *share > 0.0) {
-        true => [tr!("Each member's share of the records"), tr!("Share of the records")],
-        false => [tr!("No records have been written yet"), tr!("No records yet")],
+    let has_records = shares.iter().any(|share| *share > 0.0);
+    let wordings = if has_records {
+        [tr!("Each member's share of the records"), tr!("Share of the records")]
+    } else {
+        [tr!("No records have been written yet"), tr!("No records yet")]
     };
     let heading = text(title.at(0.0, 0.5), Font::bold(font_size::LARGE).choose(&wordings, title.width));
     picture
         .add(Item::new("load").with(heading.size(font_size::LARGE).bold()).named("load", Tone::Ink).label(wordings[0]));
 
+    // If not all members fit, show those with the highest load.
     let mut shown: Vec<&Member<'_>> = model.members.iter().collect();
     let count = rows::room_for(shown.len(), area);
     if count < shown.len() {
         shown.order_by(|one, other| load(other).total_cmp(&load(one)));
         shown.truncate(count);
     }
+
+    // Draw a bar for each member, with a segment for each of its partitions.
     for (member, room) in shown.iter().zip(rows::add(picture, model, &shown, area)) {
         let track = room.split_right(PERCENT_WIDTH, 0.0).1;
         let is_divided = shares.len() <= SEGMENTS_MAX && !model.ledger.is_shared;
         picture.add(bar(model, member, load(member), track, is_divided));
+        if !is_divided {
+            continue;
+        }
         let mut left = track.x;
-        for &row in member.held.iter().filter(|_| is_divided) {
+        for &row in &member.held {
             let area = Area::new(left, track.y, track.width * part(row), track.height);
             picture.add(segment(model, row, model.roster.tone(member.place), area));
             left = area.right();
         }
     }
+
+    // Report the values that lessons can check.
     picture.fact("highest_load", percent(model.members.iter().map(load).fold(0.0, f32::max)));
     for member in &model.members {
         picture.fact(format!("load.{}", model.roster.names[member.place]), percent(load(member)));

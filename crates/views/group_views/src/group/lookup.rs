@@ -4,7 +4,8 @@
 //! and `consumer:NAME` or, for several, `consumers`.
 //!
 //! Facts: `group`, `hash`, `offsets.partitions`, `offsets.partition`, `coordinator` (a broker's id, or "none"),
-//! `neighbors` (other groups in the same partition, or "none"), `committed` (the sum of its offsets) and `brokers.down`.
+//! `neighbors` (other groups in the same partition, or "none"), `committed` (the sum of its offsets) and
+//! `brokers.down`.
 
 mod brokers;
 mod members;
@@ -102,6 +103,9 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
     let roster = Roster::new(group, [(trace.scenario, trace.last)], trace.subject);
     let first = beginning(trace.events.iter(), &roster, trace.scenario).map(|event| event.index);
     let number = partition_for(group, partition_count(trace.last) as u32);
+
+    // The group's first event plays the phases of the lookup. The other beats show elections, brokers that stop or
+    // return, and changes of the group's state.
     let mut beats = Vec::new();
     for event in trace.events {
         let moment = |millis, sentence: String, tone| Beat::at(event, millis).key_moment(sentence, tone);
@@ -225,6 +229,8 @@ fn describe(picture: &mut Picture, lookup: &Lookup<'_>) -> GroupClaim<'static> {
     let group = lookup.group;
     let number = lookup.number;
     let leader = lookup.leader(lookup.number);
+
+    // Report the result of the lookup, and the other groups that hash to the same partition.
     let groups = lookup.input.run().snapshot.groups.iter();
     let neighbors = groups.filter(|other| other.partition as usize == number && &*other.group != group);
     let neighbors: Vec<&str> = neighbors.map(|other| &*other.group).collect();
@@ -234,11 +240,15 @@ fn describe(picture: &mut Picture, lookup: &Lookup<'_>) -> GroupClaim<'static> {
     picture.fact("offsets.partition", number);
     picture.fact("coordinator", leader.map_or("none".to_owned(), |id| id.to_string()));
     picture.fact("neighbors", if neighbors.is_empty() { "none".to_owned() } else { units::list(&neighbors) });
+
+    // Report the committed offsets and the brokers that are down.
     let snapshot = lookup.input.run().snapshot;
     let stored = snapshot.group_offsets.iter().filter(|it| &*it.group == group).flat_map(|it| &it.committed);
     let committed = Vec::from_iter(stored.map(|(_, offset)| *offset));
     picture.fact("committed", committed.iter().sum::<u64>());
     picture.fact("brokers.down", snapshot.brokers.iter().filter(|broker| !lookup.is_up(broker.id)).count());
+
+    // The summary describes the lookup in words.
     let hashes = tr!("Group {group} hashes to partition {number} of {topic}.", topic = OFFSETS);
     picture.summary = match leader {
         _ if lookup.phase == LookupPhase::Id => {
@@ -247,6 +257,8 @@ fn describe(picture: &mut Picture, lookup: &Lookup<'_>) -> GroupClaim<'static> {
         Some(id) => hashes + " " + &tr!("Its leader, broker {broker}, is the coordinator.", broker = id),
         None => hashes + " " + tr!("That partition has no running leader, so the group has no coordinator."),
     };
+
+    // The headline names the coordinator only after the last phase of the lookup.
     match leader {
         _ if lookup.phase < LookupPhase::Leader => GroupClaim::CoordinatorUnknown,
         Some(broker) => GroupClaim::Coordinator { broker, committed },

@@ -100,12 +100,16 @@ impl Member<'_> {
 pub fn all<'a>(model: &Model<'a>) -> Vec<Member<'a>> {
     let run = model.input.run();
     let roster = model.roster;
+
+    // Index the state of the clients and of the coordinator, because a group can have many members.
     let clients = clients(run.snapshot, roster.group);
     let records = || model.group.into_iter().flat_map(|group| &group.members);
     let by_id: BTreeMap<&str, _> = sorting::map(records().map(|record| (&*record.member, record)));
     let by_client: BTreeMap<&str, _> = sorting::map(records().map(|record| (&*record.client, record)));
     let inspection = run.inspection();
     let states: BTreeMap<&str, _> = sorting::map(inspection.consumers.iter().map(|own| (&*own.name, own.state)));
+
+    // Match a client to its membership by member id, or else by client id.
     let member = |(place, name): (usize, &&str)| {
         let client = clients.get(name).copied().unwrap_or_default();
         let record = by_id.get(client.id).or(by_client.get(name)).copied();
@@ -115,6 +119,8 @@ pub fn all<'a>(model: &Model<'a>) -> Vec<Member<'a>> {
         Member { place, client, state, record, has_started, is_slow: current > usual, ..Member::default() }
     };
     let mut members: Vec<Member<'a>> = roster.names.iter().enumerate().map(member).collect();
+
+    // Attach the memberships of earlier processes. Of several, keep the one whose session expires first.
     for replaced in inspection.members.iter().filter(|known| !known.is_current) {
         let record = by_id.get(&*replaced.id).copied().filter(|record| !record.is_joining);
         let (Some(record), Some(place)) = (record, roster.place(&replaced.consumer)) else { continue };
@@ -127,6 +133,8 @@ pub fn all<'a>(model: &Model<'a>) -> Vec<Member<'a>> {
 /// The consumers of a group, by name.
 fn clients<'a>(snapshot: &'a Snapshot, group: &str) -> BTreeMap<&'a str, Client<'a>> {
     let mut clients = BTreeMap::new();
+
+    // Add the members of a classic or consumer group.
     for consumer in &snapshot.consumers {
         let Some(membership) = consumer.membership.as_ref().filter(|own| &*own.group == group) else { continue };
         let client = Client {
@@ -147,6 +155,8 @@ fn clients<'a>(snapshot: &'a Snapshot, group: &str) -> BTreeMap<&'a str, Client<
         };
         clients.insert(&*consumer.name, client);
     }
+
+    // Add the members of a share group, which have no rebalance callbacks.
     for consumer in snapshot.share_consumers.iter().filter(|consumer| &*consumer.group == group) {
         let client = Client {
             id: &consumer.member,

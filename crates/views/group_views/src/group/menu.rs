@@ -33,7 +33,8 @@ fn add_member(model: &Model<'_>) -> Option<Action> {
 pub fn add_button(picture: &mut Picture, model: &Model<'_>, area: Area) {
     let style =
         ButtonStyle::text(if area.width >= 100.0 { tr!("+ Consumer") } else { "+" }, ButtonVariant::Placeholder);
-    let Some(action) = add_member(model).filter(|_| area.width > 0.0) else { return };
+    let action = if area.width > 0.0 { add_member(model) } else { None };
+    let Some(action) = action else { return };
     let mut button = Control::new("add", Verb::AddConsumer.label(), ControlKind::Button(action, style));
     if let (true, ControlKind::Button(_, style)) = (button.natural_width() > area.width, &mut button.kind) {
         style.text = Some("+".to_owned());
@@ -108,6 +109,8 @@ pub fn for_member(
     }
     let title = model.roster.title(member.place);
     let offers = offers(model, member).in_english(Language::ENGLISH.within(|| model.roster.title(member.place)));
+
+    // Every offered action is in the menu. The most common ones also get a button.
     let id = item.id.clone();
     let offered = |verbs: [Verb; 2]| offers.button(&id, &title, &verbs);
     let mut buttons =
@@ -115,6 +118,7 @@ pub fn for_member(
     let item = offers.attach(item);
     let Some(room) = room else { return item };
     let mut room = Area::around(room.center(), room.width, room.height.clamp(24.0, 30.0));
+
     // A lesson that lists this button first gives it the whole room.
     let first_listed = model.input.subject.options.buttons.iter().flatten().next().map(String::as_str);
     if first_listed.is_some_and(|written| Press::of(Verb::StopPolling).begins(written))
@@ -126,10 +130,14 @@ pub fn for_member(
         }
         buttons = vec![pause];
     }
+
+    // If two buttons do not fit, the second becomes an icon.
     let is_tight = buttons.iter().map(|button| button.natural_width() + 4.0).sum::<f32>() > room.width + 4.0;
     if let (true, [_, Control { kind: ControlKind::Button(_, style), .. }]) = (is_tight, &mut buttons[..]) {
         *style = ButtonStyle::icon(Icon::Bolt);
     }
+
+    // Place the buttons from right to left, but keep their order in the list of controls.
     let first = picture.controls.len();
     for mut button in buttons.into_iter().rev() {
         if button.natural_width() <= room.width {

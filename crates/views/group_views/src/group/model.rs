@@ -84,6 +84,7 @@ impl Ownership {
 
 impl<'a> Model<'a> {
     pub fn new(input: &'a Input<'a>, roster: &'a Roster<'a>) -> Model<'a> {
+        // Start with what the events say about the whole run.
         let run = input.run();
         let activities = activities(run.events(), roster, run.scenario);
         let ledger = Ledger::new(run, roster, &activities);
@@ -103,11 +104,16 @@ impl<'a> Model<'a> {
             problem: OnceCell::new(),
             english_problem: OnceCell::new(),
         };
+
+        // Work out where each partition is now, and who is reading it.
         let mut members = member::all(&model);
         model.partitions = model.ledger.rows.iter().map(|row| model.locate(row, &members)).collect();
         model.distribute(&mut members);
         model.hold_back(&mut members);
         model.find_readers(&members);
+
+        // Keep the members that are active on the axis, are still present, or last owned a partition that is now
+        // unowned.
         let mut takes_part = vec![false; members.len()];
         let on_axis = model.activities.iter().filter(|activity| model.axis.holds(activity.time()));
         on_axis.filter_map(|activity| activity.member).for_each(|member| takes_part[member] = true);
@@ -115,6 +121,8 @@ impl<'a> Model<'a> {
         members.retain(|member| {
             takes_part[member.place] || member.record.is_some() || (member.has_started && !member.client.has_ended())
         });
+
+        // Limit the number of cards.
         model.drop_departed(&mut members);
         model.hidden_count = members.len().saturating_sub(CARDS_MAX);
         members.truncate(CARDS_MAX);
@@ -153,11 +161,18 @@ impl<'a> Model<'a> {
         }
         for member in members {
             let client = &member.client;
-            for &row in member.held.iter().filter(|_| client.is_running() && !client.is_paused) {
-                let place = &mut self.partitions[row];
-                place.is_read |= !place.is_offline && !client.paused.contains(&self.ledger.rows[row].partition);
+            if client.is_running() && !client.is_paused {
+                for &row in &member.held {
+                    let place = &mut self.partitions[row];
+                    place.is_read |= !place.is_offline && !client.paused.contains(&self.ledger.rows[row].partition);
+                }
             }
-            let kept = member.record.iter().filter(|_| member.is_expected_back()).flat_map(|record| record.described());
+
+            // The coordinator keeps the partitions of a stopped member until its session expires.
+            if !member.is_expected_back() {
+                continue;
+            }
+            let kept = member.record.iter().flat_map(|record| record.described());
             for row in kept.filter_map(|partition| self.ledger.place(&partition)) {
                 if self.partitions[row].is_in_transit() && !self.had_revoked(member, row) {
                     self.partitions[row].keeper = Some(member.place);
@@ -166,8 +181,8 @@ impl<'a> Model<'a> {
         }
     }
 
-    /// Whether a member gave a partition up before its process ended. Until a classic rebalance is over, the coordinator
-    /// still lists the assignment of the previous generation.
+    /// Whether a member gave a partition up before its process ended. Until a classic rebalance is over, the
+    /// coordinator still lists the assignment of the previous generation.
     fn had_revoked(&self, member: &Member<'_>, row: usize) -> bool {
         let ended = || self.latest(member.place, &[Kind::Crashes, Kind::ShutsDown]);
         self.is_at_barrier() && self.partitions[row].unowned_since < ended()
@@ -176,6 +191,8 @@ impl<'a> Model<'a> {
     /// Spans only know times. Where several meet at this instant, the members' own state says which one is current.
     fn locate(&self, row: &Row, members: &[Member<'_>]) -> Ownership {
         let now = self.input.now;
+
+        // Find the current span.
         let first = row.spans.partition_point(|span| span.to < now);
         let touching = row.within(now, now);
         let is_claimed = |member: usize| members[member].client.consumes(&row.partition);
@@ -187,6 +204,8 @@ impl<'a> Model<'a> {
         };
         let Some(index) = current.map(|offset| first + offset) else { return Ownership::default() };
         let span = &row.spans[index];
+
+        // An owned span counts only until the coordinator removes its owner.
         if let Some(owner) = span.owner {
             let removal = row.owned_until(span);
             if removal < span.to && removal <= now && members[owner].record.is_none() {
@@ -198,6 +217,8 @@ impl<'a> Model<'a> {
             }
             return Ownership { owners: span.owners().collect(), since: span.from, ..Ownership::default() };
         }
+
+        // In a gap, the neighboring spans give the previous and the next owner.
         let before = index.checked_sub(1).map(|before| &row.spans[before]);
         let may_look_ahead = self.input.shows_future && self.protocol() != GroupType::Classic;
         let next = row.spans.get(index + 1).filter(|next| may_look_ahead && next.from <= self.axis.to);
@@ -215,22 +236,31 @@ impl<'a> Model<'a> {
         for (row, place) in self.partitions.iter().enumerate() {
             place.owners.iter().for_each(|&owner| members[owner].held.push(row));
         }
+
+        // A classic group has no target assignment until it is stable.
         let is_classic = self.protocol() == GroupType::Classic;
         let is_decided = !is_classic || self.state() == GroupState::Stable;
         for member in members {
-            if let Some(record) = member.record.filter(|_| is_decided) {
+            if is_decided && let Some(record) = member.record {
                 let target = if is_classic { &record.assigned } else { &record.target };
                 member.target = target.iter().filter_map(|partition| self.ledger.place(partition)).collect();
                 member.target.order();
             }
-            for &row in member.target.iter().filter(|_| !member.client.has_ended()) {
+
+            // Only a member whose process still exists can receive or load a partition.
+            if member.client.has_ended() {
+                continue;
+            }
+            for &row in &member.target {
                 if !self.partitions[row].owners.contains(&member.place) {
                     self.partitions[row].destination = Some(member.place);
                 }
             }
+
+            // A partition is being loaded while `onPartitionsAssigned` is running for it.
             let Some((Callback::Assigned, given)) = member.client.callback else { continue };
             for row in given.iter().filter_map(|partition| self.ledger.place(partition)) {
-                if self.partitions[row].is_in_transit() && !member.client.has_ended() {
+                if self.partitions[row].is_in_transit() {
                     self.partitions[row].loader = Some(member.place);
                     member.loading.push(row);
                 }
@@ -371,9 +401,11 @@ impl<'a> Model<'a> {
     /// The most slots that one card needs anywhere on the axis. A slot stays reserved until its tile lands elsewhere.
     /// Without the future, it is the most that a card needs now.
     pub fn capacity(&self) -> usize {
+        // Count the slots that each card needs now.
         let mut counts = vec![0; self.roster.names.len()];
         for place in &self.partitions {
-            let holder = place.loader.or(place.keeper).or(place.origin.filter(|_| !self.shows(FUTURE)));
+            let origin = if self.shows(FUTURE) { None } else { place.origin };
+            let holder = place.loader.or(place.keeper).or(origin);
             let due = place.destination.filter(|due| !self.shows(FUTURE) && Some(*due) != holder);
             place.owners.iter().copied().chain(holder).chain(due).for_each(|member| counts[member] += 1);
         }
@@ -381,6 +413,8 @@ impl<'a> Model<'a> {
         if !self.shows(FUTURE) {
             return now.max(self.ledger.count().div_ceil(self.members.len().max(1)));
         }
+
+        // List when each member gains and frees a slot. A slot stays reserved during the gap after its span.
         let mut steps: Vec<(usize, Time, i32)> = Vec::new();
         for row in &self.ledger.rows {
             let mut spans = row.within(self.axis.from, self.axis.to).iter().peekable();
@@ -390,6 +424,8 @@ impl<'a> Model<'a> {
                 steps.extend(span.owners().flat_map(|member| [(member, span.from, 1), (member, to, -1)]));
             }
         }
+
+        // The steps of each member add up to zero, so one running sum finds the peak of all cards.
         steps.order();
         let levels = steps.iter().scan(0, |level, step| {
             *level += step.2;

@@ -32,6 +32,8 @@ pub struct State {
 /// group's current state.
 pub fn of(input: &Input<'_>, models: &[Model<'_>], titles: &[&str]) -> Outcome {
     let State { outcome: mut present, mut claimed, .. } = worst(models, titles);
+
+    // Just after the user has switched the protocol, the detail line explains the new one.
     let switched = if models.len() == 1 { switches::just_switched(input, "protocol") } else { None };
     if let Some(protocol) = switched {
         let rule = match protocol.as_str() {
@@ -43,6 +45,8 @@ pub fn of(input: &Input<'_>, models: &[Model<'_>], titles: &[&str]) -> Outcome {
             vec![format!("{} {rule}", tr!("The same actions were replayed with this protocol.")), rule.to_owned()];
         present = present.pinned();
     }
+
+    // A selected cost metric becomes the headline, and the state moves to the line below it.
     let lanes = || titles.iter().copied().zip(models);
     if let Some(measure) = Measure::chosen(input.subject) {
         let costs = Vec::from_iter(lanes().map(|(title, model)| (title, latest_cost(model))));
@@ -56,6 +60,8 @@ pub fn of(input: &Input<'_>, models: &[Model<'_>], titles: &[&str]) -> Outcome {
             claimed = present.severity;
         }
     }
+
+    // A harm that is more severe than the claim replaces it.
     let outcome = harms::added(present, claimed, models, titles);
     if outcome.harms.is_empty() { situation::above_routine(outcome, input) } else { outcome }
 }
@@ -84,6 +90,8 @@ fn latest_cost(model: &Model<'_>) -> Cost {
 pub fn worst(models: &[Model<'_>], names: &[&str]) -> State {
     let claims = Vec::from_iter(models.iter().map(present));
     let mut all = Vec::from_iter(claims.iter().zip(models).map(|(claim, model)| state(claim, model)));
+
+    // If all groups are healthy but read different numbers of partitions, the headline lists these numbers.
     let lanes = Vec::from_iter(names.iter().copied().zip(models.iter().map(|model| model.ledger.count())));
     let is_healthy = |state: &State| state.outcome.severity == Severity::Good;
     let have_same_size = lanes.iter().all(|(_, total)| *total == lanes[0].1);
@@ -107,6 +115,7 @@ pub fn worst(models: &[Model<'_>], names: &[&str]) -> State {
     let claimed = all[claimant].claimed;
     let worst = all.swap_remove(index);
 
+    // Name the group if the others are in a different state. Drop a detail line that is not true of all groups.
     let mut outcome = Outcome { claim, ..worst.outcome };
     let is_like = |other: &GroupClaim<'_>| other.is_like(&claims[index]);
     if !claims.iter().all(is_like) || all.iter().any(|other| other.outcome.kind != outcome.kind) {
@@ -187,7 +196,8 @@ fn present<'a>(model: &Model<'a>) -> GroupClaim<'a> {
         return GroupClaim::MemberOut { consumer: model.roster.label(out.place), error: out.client.error };
     }
     let is_about_assignor = is_named(model.input.subject, TURNS) && model.state() == GroupState::Stable;
-    shortfall(model).or(uneven(model, None).filter(|_| is_about_assignor)).unwrap_or_else(|| reading(model))
+    let imbalance = if is_about_assignor { uneven(model, None) } else { None };
+    shortfall(model).or(imbalance).unwrap_or_else(|| reading(model))
 }
 
 /// Returns a headline if an application reads only some of the partitions. The application with the fewest partitions
@@ -218,27 +228,44 @@ fn reading<'a>(model: &Model<'a>) -> GroupClaim<'a> {
     if let Some(slow) = model.members.iter().find(|member| member.is_slow && unread(member) >= BEHIND) {
         return GroupClaim::FallingBehind { consumer: model.roster.label(slow.place) };
     }
+    if partitions == 0 {
+        return GroupClaim::NoTopic;
+    }
+
+    // A rebalance in progress and idle members are mentioned before anything else.
+    if model.state() != GroupState::Stable {
+        return GroupClaim::AllRead { partitions, remark: Some(Remark::Rebalancing) };
+    }
     let idle = model.joined().filter(|it| it.client.is_running() && it.target.is_empty() && !model.ledger.is_shared);
     let idle = Vec::from_iter(idle.map(|member| member.place));
+    if !idle.is_empty() {
+        let remark = Remark::Idle { count: idle.len(), consumers: model.roster.list(&idle) };
+        return GroupClaim::AllRead { partitions, remark: Some(remark) };
+    }
+
+    // Warn about waiting records, unless that would hide the warning about repeated records.
     let has_pile = model.members.iter().any(|member| unread(member) >= 2 * BEHIND);
+    if has_pile && input.run().audit.count(Harm::Reprocessed) == 0 {
+        let records = model.backlogs.iter().map(Backlog::unread).sum();
+        return GroupClaim::RecordsWaiting { records, partitions };
+    }
+    GroupClaim::AllRead { partitions, remark: last_change(model) }
+}
+
+/// Returns a remark on the cost of the latest membership change, if that change paused any partition.
+///
+/// The remark appears only with the ownership history, or if the user may switch the protocol.
+fn last_change(model: &Model<'_>) -> Option<Remark> {
+    let input = model.input;
+    if !model.shows(HISTORY) && !input.subject.may_adjust("protocol") {
+        return None;
+    }
     let cost_since = |time: Time| model.ledger.measured(Measure::Unread, time, Time::MAX, input.now);
-    let remark = match () {
-        () if partitions == 0 => return GroupClaim::NoTopic,
-        () if model.state() != GroupState::Stable => Some(Remark::Rebalancing),
-        () if !idle.is_empty() => Some(Remark::Idle { count: idle.len(), consumers: model.roster.list(&idle) }),
-        // Skip this warning if it would hide the warning about repeated records.
-        () if has_pile && input.run().audit.count(Harm::Reprocessed) == 0 => {
-            return GroupClaim::RecordsWaiting {
-                records: model.backlogs.iter().map(Backlog::unread).sum(),
-                partitions,
-            };
-        }
-        () if !model.shows(HISTORY) && !input.subject.may_adjust("protocol") => None,
-        () if cost_since(model.latest_change().max(model.counted_from)).stopped == 0 => None,
-        // Measure from the membership change itself, so that protocols can be compared.
-        () => Some(Remark::LastChange(cost_since(model.latest_change()))),
-    };
-    GroupClaim::AllRead { partitions, remark }
+    if cost_since(model.latest_change().max(model.counted_from)).stopped == 0 {
+        return None;
+    }
+    // Measure from the membership change itself, so that protocols can be compared.
+    Some(Remark::LastChange(cost_since(model.latest_change())))
 }
 
 /// If a member prevents some partitions from being read, returns the reason.

@@ -68,6 +68,7 @@ fn supported(model: &Model<'_>, member: &Member<'_>) -> Vec<String> {
 }
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
+    // A classic group is described by its assignor, and any other group by its protocol.
     let used = match model.protocol() {
         GroupType::Consumer => KIP_848,
         GroupType::Share => SHARE,
@@ -75,6 +76,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
             model.group.map(|group| &*group.assignor).filter(|name| !name.is_empty()).unwrap_or(UNDECIDED)
         }
     };
+
+    // Report the values that lessons can check.
     picture.fact("protocol", used);
     let mut cooperative = 0;
     for member in &model.members {
@@ -83,6 +86,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
         picture.fact(format!("supports.{}", model.roster.names[member.place]), units::list(&names));
     }
     picture.fact("cooperative", cooperative);
+
+    // The heading shows what the group uses.
     let (title, area) = area.split_top(rows::TITLE + 2.0, gap::TIGHT);
     let title = rows::add_clock(picture, model.input, title);
     let size = if model.input.size.is_narrow() { font_size::BODY } else { font_size::HEADING };
@@ -96,6 +101,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
     picture
         .add(item.named("protocol", tone(used)).label(tr!("The group uses {protocol}", protocol = translated(used))));
 
+    // Draw a row for each member that fits.
     let shown: Vec<&Member<'_>> = model.members.iter().take(rows::room_for(model.members.len(), area)).collect();
     for (member, room) in shown.iter().zip(rows::add(picture, model, &shown, area)) {
         add_row(picture, model, member, used, room);
@@ -111,7 +117,11 @@ fn add_row(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, used: 
     if !member.has_started {
         return picture.add(row);
     }
-    if let Some(mut ways) = menu::migrations(model, member).filter(|_| room.height >= 24.0) {
+
+    // A stopped member has a menu to restart it with other assignors or another protocol.
+    if room.height >= 24.0
+        && let Some(mut ways) = menu::migrations(model, member)
+    {
         (ways.area, room) = room.split_right(ways.natural_width(), gap::MEDIUM);
         picture.controls.push(ways);
     }
@@ -121,6 +131,8 @@ fn add_row(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, used: 
     let lead = (room.width >= 480.0)
         .then(|| text(room.at(0.0, 0.5).offset(8.0, 0.0), tr!("supports" as "before a list of assignors")).dim());
     room = room.split_left(lead.as_ref().map_or(0.0, |lead| lead.width() + 12.0), 0.0).1;
+
+    // Draw the chips in the member's order of preference, as many as fit.
     let is_stopped = member.client.has_ended() && member.client.error.is_none();
     for name in &names {
         let width = marks::pill_width(translated(name), size);
@@ -134,6 +146,7 @@ fn add_row(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, used: 
         picture.add(chip.opacity(if is_stopped { 0.45 } else { 1.0 }).floating());
         room = rest;
     }
+
     // A member is only cooperative if every assignor on its list is.
     let manner = match names.first().map(String::as_str) {
         _ if is_stopped => [tr!("Not running"), tr!("Down"), ""],

@@ -43,12 +43,18 @@ pub fn room_for(count: usize, area: Area) -> usize {
 
 /// Labels a row for each of `shown`, and returns the room beside each label.
 pub fn add(picture: &mut Picture, model: &Model<'_>, shown: &[&Member<'_>], area: Area) -> Vec<Area> {
+    // If some members are hidden, an extra row counts them.
     let others = model.members.len() + model.hidden_count - shown.len();
     let count = (shown.len() + usize::from(others > 0)).max(1);
     let area = Area { height: area.height.min(ROW.1 * count as f32), ..area };
-    let name = |member: &Member<'_>| match model.input.size.is_narrow() {
-        true => model.roster.label(member.place).to_owned(),
-        false => model.roster.title(member.place),
+
+    // The labels share one column, which takes less than half of the width.
+    let name = |member: &Member<'_>| {
+        if model.input.size.is_narrow() {
+            model.roster.label(member.place).to_owned()
+        } else {
+            model.roster.title(member.place)
+        }
     };
     let widest = shown.iter().map(|member| Font::BODY_BOLD.width(&name(member))).fold(0.0, f32::max);
     let mut labels = Item::new("rows");

@@ -96,30 +96,35 @@ fn activity(model: &Model<'_>, member: &Member<'_>) -> Status {
         .or_else(|| processing(model, member))
         .or_else(|| at_barrier(model, member))
         .or_else(|| reconciling(model, member))
-        .unwrap_or_else(|| match member.held.len() {
-            0 if member.record.is_none() && member.client.state == ClientMemberState::Unsubscribed => {
-                plain([tr!("Not subscribed to any topic"), tr!("Unsubscribed")])
-            }
-            0 if model.group.is_none() => {
-                plain([tr!("Looking for the coordinator"), tr!("No coordinator"), tr!("Joining")])
-            }
-            0 if member.record.is_none() => plain([tr!("Joining the group"), tr!("Joining")]),
-            0 if model.state() != GroupState::Stable || !member.target.is_empty() => {
-                plain([tr!("Waiting for an assignment"), tr!("Waiting")])
-            }
-            0 => Status {
-                is_idle: true,
-                ..remark(model, member, tr!("Idle")).unwrap_or(plain([
-                    tr!("Idle: it has no partition"),
-                    tr!("No partition"),
-                    tr!("Idle"),
-                ]))
-            },
-            count => remark(model, member, tr!("Reading")).unwrap_or(plain([
-                &trn!(partitions = count, "Reads {partitions} partition", "Reads {partitions} partitions"),
-                tr!("Reading"),
-            ])),
-        })
+        .unwrap_or_else(|| ordinary(model, member))
+}
+
+/// Returns the status of a member that has no problem and no step to take in a rebalance.
+fn ordinary(model: &Model<'_>, member: &Member<'_>) -> Status {
+    match member.held.len() {
+        0 if member.record.is_none() && member.client.state == ClientMemberState::Unsubscribed => {
+            plain([tr!("Not subscribed to any topic"), tr!("Unsubscribed")])
+        }
+        0 if model.group.is_none() => {
+            plain([tr!("Looking for the coordinator"), tr!("No coordinator"), tr!("Joining")])
+        }
+        0 if member.record.is_none() => plain([tr!("Joining the group"), tr!("Joining")]),
+        0 if model.state() != GroupState::Stable || !member.target.is_empty() => {
+            plain([tr!("Waiting for an assignment"), tr!("Waiting")])
+        }
+        0 => Status {
+            is_idle: true,
+            ..remark(model, member, tr!("Idle")).unwrap_or(plain([
+                tr!("Idle: it has no partition"),
+                tr!("No partition"),
+                tr!("Idle"),
+            ]))
+        },
+        count => remark(model, member, tr!("Reading")).unwrap_or(plain([
+            &trn!(partitions = count, "Reads {partitions} partition", "Reads {partitions} partitions"),
+            tr!("Reading"),
+        ])),
+    }
 }
 
 /// What sets a member apart: that it leads, its subscription, or its configs. `usual` is for a card without room.
@@ -207,7 +212,10 @@ fn processing(model: &Model<'_>, member: &Member<'_>) -> Option<Status> {
 }
 
 fn at_barrier(model: &Model<'_>, member: &Member<'_>) -> Option<Status> {
-    let has_rejoined = member.record.filter(|_| model.is_at_barrier())?.is_joining;
+    if !model.is_at_barrier() {
+        return None;
+    }
+    let has_rejoined = member.record?.is_joining;
     let is_told = member.client.state != ClientMemberState::Stable;
     Some(match model.state() {
         GroupState::PreparingRebalance if !has_rejoined && is_told => plain([tr!("About to rejoin"), tr!("Rejoining")]),
@@ -222,8 +230,12 @@ fn at_barrier(model: &Model<'_>, member: &Member<'_>) -> Option<Status> {
 }
 
 fn reconciling(model: &Model<'_>, member: &Member<'_>) -> Option<Status> {
-    member.record.filter(|_| model.protocol() == GroupType::Consumer)?;
+    if member.record.is_none() || model.protocol() != GroupType::Consumer {
+        return None;
+    }
     let rows = |is_wanted: &dyn Fn(usize) -> bool| (0..model.partitions.len()).filter(|&row| is_wanted(row)).collect();
+
+    // The member still owns partitions that are due to move to another member.
     let is_due = |row: &usize| model.partitions[*row].destination.is_some();
     let leaving: Vec<usize> = member.held.iter().copied().filter(is_due).collect();
     if !leaving.is_empty() {
@@ -234,6 +246,8 @@ fn reconciling(model: &Model<'_>, member: &Member<'_>) -> Option<Status> {
             tr!("Unaware"),
         ]));
     }
+
+    // The member is due to receive partitions, but only after their previous owners have revoked them.
     let coming: Vec<usize> = rows(&|row| model.partitions[row].destination == Some(member.place));
     if !coming.is_empty() {
         let list = model.ledger.list(&coming);
@@ -243,6 +257,8 @@ fn reconciling(model: &Model<'_>, member: &Member<'_>) -> Option<Status> {
             if is_free { tr!("Gets {partitions} at its next heartbeat", partitions = list) } else { waiting.clone() };
         return Some(plain([&longest, &waiting, if member.held.is_empty() { tr!("Waiting") } else { tr!("Reading") }]));
     }
+
+    // The member has revoked partitions that have no new owner yet.
     let given_up: Vec<usize> = rows(&|row| model.partitions[row].origin == Some(member.place));
     (!given_up.is_empty()).then(|| Status {
         call: call(model, member, Callback::Revoked, &given_up),

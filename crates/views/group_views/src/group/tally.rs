@@ -25,20 +25,27 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, name: &st
     let item = if layout.has_badge { item } else { item.named("coordinator", Tone::Ink) };
     picture.add(menu::for_group(item.label(format!("{name}. {}", result(model)[0])), model));
 
+    // Unowned partitions that have no slot on a card are drawn beside the title, if they fit on one line.
     let mut rows = model.unowned();
     let has_slot = |row: usize| layout.arrangement.slots.is_some() && model.partitions[row].origin.is_some();
     rows.retain(|&row| model.partitions[row].is_in_transit() && !has_slot(row));
     let grid = Grid::fit(room.inset(0.0, 2.0), rows.len(), layout.demand.tile, Size::new(48.0, 26.0));
     let has_tiles = !rows.is_empty() && grid.rows == 1 && grid.cell.width >= 12.0;
-    for (index, &row) in rows.iter().enumerate().filter(|_| has_tiles) {
-        let area = grid.place(room.split_right(grid.size().width, 0.0).0, index);
-        picture.add(tiles::waiting(model, row, area).inside("coordinator"));
+    if has_tiles {
+        for (index, &row) in rows.iter().enumerate() {
+            let area = grid.place(room.split_right(grid.size().width, 0.0).0, index);
+            picture.add(tiles::waiting(model, row, area).inside("coordinator"));
+        }
     }
+
+    // The count of moved partitions is left empty if tiles or a countdown occupy its place.
     let may_wait = rows.is_empty() && !layout.has_badge && !model.input.subject.may_adjust("commands");
     let end = room.split_right(room.width.min(240.0), 0.0).0;
-    let count = match has_tiles || (may_wait && !waits::draw(picture, model, end, &[], "").is_empty()) {
-        true => tally(room, &[], 0),
-        false => tally(room, &wordings(model, name), moved(model)).omitting(rows.len() as u64, "partition"),
+    let has_countdown = may_wait && !waits::draw(picture, model, end, &[], "").is_empty();
+    let count = if has_tiles || has_countdown {
+        tally(room, &[], 0)
+    } else {
+        tally(room, &wordings(model, name), moved(model)).omitting(rows.len() as u64, "partition")
     };
     picture.add(count.named(format!("moved:{number}"), Tone::Ink));
 }
@@ -67,7 +74,7 @@ fn wordings(model: &Model<'_>, title: &str) -> Vec<String> {
     let of_topics = named.into_iter().chain([read, format!("{}: {short}", messages::list(&topics))]);
     // If every section shows the same group, do not repeat its name and topics.
     let may_differ = model.input.subject.options.shows_everything || model.input.subject.focus.is_some();
-    of_topics.filter(|_| may_differ && !topics.is_empty()).chain([long, short]).collect()
+    if may_differ && !topics.is_empty() { of_topics.chain([long, short]).collect() } else { vec![long, short] }
 }
 
 /// Returns the number of partitions that have moved since the latest membership change.
@@ -134,10 +141,12 @@ pub fn key(line: Area, topics: &[String], has_moves: bool) -> Item {
     let moves = tr!("A thick outline marks a move");
     let names = Vec::from_iter(engine::sorting::set(topics.iter().map(String::as_str)));
     let list = if names.is_empty() { tr!("There is no topic").to_owned() } else { topics::list(&names) };
-    let wordings = match has_moves {
-        true if names.len() == 1 => vec![format!("{list}. {moves}"), moves.to_owned()],
-        true => vec![format!("{list}. {moves}"), list, messages::list(&names)],
-        false => vec![list, messages::list(&names)],
+    let wordings = if !has_moves {
+        vec![list, messages::list(&names)]
+    } else if names.len() == 1 {
+        vec![format!("{list}. {moves}"), moves.to_owned()]
+    } else {
+        vec![format!("{list}. {moves}"), list, messages::list(&names)]
     };
     Item::new("footer").with(Font::SMALL.left(line, &wordings).dim())
 }

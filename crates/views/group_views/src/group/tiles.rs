@@ -71,6 +71,7 @@ pub struct Slots(Vec<Vec<(usize, Content)>>);
 impl Slots {
     /// Tiles keep the order in which they arrived, so that those that stay do not move.
     pub fn new(model: &Model<'_>, layout: &Layout) -> Slots {
+        // Give each partition a slot on the cards of its current, previous and next owners.
         let mut cards: Vec<Vec<(Time, usize, Content)>> = vec![Vec::new(); model.members.len()];
         for (row, place) in model.partitions.iter().enumerate() {
             let since = if model.ledger.is_shared { Time::ZERO } else { place.since.max(model.axis.from) };
@@ -83,11 +84,14 @@ impl Slots {
             add(place.loader, Time::MAX, Content::Tile);
             add(place.keeper, since, Content::Tile);
             if place.loader.is_none() {
-                add(place.origin.filter(|_| place.keeper.is_none()), since, Content::Left);
+                if place.keeper.is_none() {
+                    add(place.origin, since, Content::Left);
+                }
                 let due = place.destination.filter(|&member| Some(member) != place.keeper.or(place.origin));
                 add(due, Time::MAX, Content::Due);
             }
         }
+
         let room = layout.arrangement.slots.map_or(0, |grid| grid.columns * grid.rows);
         let arrange = |mut slots: Vec<(Time, usize, Content)>| {
             // Outlines give way when a card is full.
@@ -118,22 +122,28 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, slots: &S
         let name = model.roster.names[member.place];
         let mut outlines = Vec::new();
         for (index, &(row, content)) in slots.iter().enumerate() {
+            // The partition's cache and its records share the slot with the tile.
             let Some(mut slot) = layout.slot(card, index) else { continue };
             if content != Content::Due {
                 slot = caches::draw(picture, model, member.place, row, slot);
             }
             let (area, lane) = layout.split_slot(slot);
-            if let Some(lane) = lane.filter(|_| content != Content::Due) {
+            if content != Content::Due
+                && let Some(lane) = lane
+            {
                 inflow(model, member.place, row, area, lane).draw(picture, model.input.now);
             } else if let Some(lane) = lane {
                 let empty = Part::rect(lane, 7.0).fill(Tone::Panel).opacity(0.75);
                 picture.add(Item::new(format!("lane:{}@{name}", model.ledger.rows[row].partition)).with(empty));
             }
+
             if content == Content::Tile {
                 picture.add(resting(model, layout, member.place, row, area, latest));
                 continue;
             }
             let mut inscription = TileLabel::of(model, row);
+
+            // Without a transit area, an unowned tile stays on the card of its previous owner.
             if content == Content::Left && layout.has_title {
                 let label = tr!("{partition}, no owner", partition = model.ledger.rows[row].partition);
                 let is_revoked = member.record.is_some() && member.old_record.is_none() && member.client.is_running();
@@ -142,13 +152,19 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, slots: &S
                 picture.add(tile.named("unowned", Tone::Bad).cause().label(label).inside("coordinator"));
                 continue;
             }
+
+            // Any other slot shows the outline of a tile that has left or is due.
             let dash = if area.height < 16.0 { Dash::Solid } else { Dash::Dashed };
             let edge = Part::rect(area, radius(&inscription, area)).stroke(tone.shade(Shade::Vivid), 1.0).dash(dash);
-            inscription.notes.retain(|_| content != Content::Due);
+            if content == Content::Due {
+                inscription.notes.clear();
+            }
             let words = labels(&inscription, area, false).map(|label| label.tone(tone));
             let id = format!("slot:{}@{name}", model.ledger.rows[row].partition);
             outlines.push((Item::new(id).with(edge).with_all(words), content));
         }
+
+        // With many partitions, merge the card's outlines to limit the number of items.
         if model.partitions.len() > OUTLINED_MAX {
             let parts = outlines.into_iter().flat_map(|(outline, _)| outline.parts);
             let all = Item::new(format!("slots:{name}")).with_all(parts);
@@ -173,6 +189,10 @@ fn inflow<'a>(model: &Model<'a>, member: usize, row: usize, tile: Area, area: Ar
         backlog.records = &[];
         backlog.end = backlog.next;
     }
+
+    // The lane shows the number of unread records only if the tile has no room for it.
+    let pile = model.pile(row);
+    let needs_count = pile.is_some() && annotated(&TileLabel::of(model, row), tile).is_none();
     Inflow {
         id,
         backlog,
@@ -180,7 +200,7 @@ fn inflow<'a>(model: &Model<'a>, member: usize, row: usize, tile: Area, area: Ar
         is_upright: area.y < tile.y,
         tone: if place.is_in_transit() { Tone::Bad } else { model.roster.tone(member) },
         is_read: place.is_read,
-        count: model.pile(row).filter(|_| annotated(&TileLabel::of(model, row), tile).is_none()),
+        count: if needs_count { pile } else { None },
     }
 }
 
@@ -190,6 +210,8 @@ fn resting(model: &Model<'_>, layout: &Layout, member: usize, row: usize, area: 
     let partition = &model.ledger.rows[row].partition;
     let is_loading = place.loader.is_some();
     let tone = model.roster.tone(member);
+
+    // Choose the tile's style, note and label from how the partition came to this member.
     let moved = since.filter(|since| model.has_moved(row, *since));
     let origin = moved.and_then(|since| model.ledger.rows[row].owner_before(since.max(model.counted_from)));
     let mut recent = model.past().iter().rev().take_while(|it| since.is_some() && !it.kind.is_change());
@@ -212,14 +234,22 @@ fn resting(model: &Model<'_>, layout: &Layout, member: usize, row: usize, area: 
     };
     let note = inscription.notes.first().map(|note| format!(", {note}")).unwrap_or_default();
     inscription.notes.extend(place.keeper.map(|_| tr!("reserved").to_owned()));
+
+    // In a share group, a partition has a tile on several cards, and each needs its own id.
     let mut item = inscribed(&inscription, area, look);
     item.names.extend(place.keeper.map(|_| ("unowned".to_owned(), Tone::Bad)));
     if place.owners.first().is_some_and(|&first| first != member) {
         item.id = format!("{}@{}", item.id, model.roster.names[member]);
     }
-    if let Some(next) = place.destination.filter(|_| !is_loading && !model.ledger.is_shared) {
+
+    // A dashed border in the next owner's color announces a move.
+    if !is_loading
+        && !model.ledger.is_shared
+        && let Some(next) = place.destination
+    {
         item.parts[0] = item.parts[0].clone().stroke(model.roster.tone(next), 2.0).dash(Dash::Dashed);
     }
+
     // It comes down onto its slot, or in from the side on a phone.
     if place.since == model.input.now && !layout.arrangement.has_records && !model.ledger.is_shared {
         item = item.via(layout.exit(area).as_slice());
@@ -282,11 +312,15 @@ pub fn waiting(model: &Model<'_>, row: usize, area: Area) -> Item {
 /// A partition's tile. It has the same parts in every look, so that one turns smoothly into another.
 pub fn inscribed(inscription: &TileLabel<'_>, area: Area, look: Look) -> Item {
     let id = ItemId::Partition(inscription.partition.to_string()).to_string();
+
+    // A plain patch behind the text keeps it legible on stripes.
     let words = labels(inscription, area, true);
     let written = words.iter().filter(|label| label.width() > 0.0).map(Text::bounds).reduce(Area::union);
     let patch = written.map_or(Area::around(area.center(), 0.0, 0.0), |written| written.inset(-1.0, 0.0));
     let [red, stripes] = unowned(area, radius(inscription, area));
     let patch = Part::rect(patch, 5.0).fill(Tone::Bad);
+
+    // Styles without stripes keep the stripes and the patch as invisible parts. The fill varies by topic.
     let plain = |body: Part| [body, stripes.clone().opacity(0.0), patch.clone().opacity(0.0)];
     let (tone, ink, parts) = match (look, inscription.topic % 3) {
         (Look::Unowned, _) => (Tone::Bad, Tone::Panel, [red, stripes, patch]),

@@ -28,6 +28,7 @@ struct Flight {
 }
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, slots: &Slots) {
+    // Find the partitions in transit, and their slots on the cards of their previous and next owners.
     let mut rows = model.unowned();
     rows.retain(|&row| model.partitions[row].is_in_transit());
     let end = |member: Option<usize>, row: usize| {
@@ -39,6 +40,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, slots: &S
         Flight { row, from: end(place.origin, row), to: end(place.destination, row) }
     };
     let mut flights: Vec<Flight> = rows.iter().map(flight).collect();
+
+    // Draw the tiles. They have trails only if there are few of them, and the cards form one line.
     let room = if layout.is_narrow { layout.transit.inset(4.0, 19.0) } else { layout.transit.inset(0.0, 3.0) };
     let mut taken = Vec::new();
     let has_trails =
@@ -49,6 +52,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, slots: &S
         trails.into_iter().for_each(|trail| picture.add(trail));
         picture.add(flying(model, layout, flight, area, flights.len()));
     }
+
+    // If the tiles do not fit, a single tile counts them.
     if taken.len() < rows.len() {
         let pile = pile(model, layout, room, &rows);
         taken.push(pile.bounds());
@@ -60,22 +65,30 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, slots: &S
 /// Positions each tile halfway between its old and new slots. If there are many tiles, arranges them in rows instead.
 /// Returns `None` if the tiles do not fit.
 fn places(model: &Model<'_>, layout: &Layout, room: Area, flights: &mut [Flight]) -> Option<Vec<Area>> {
+    // Choose the tile size. With many tiles, leave room for the note.
     let resting = if layout.arrangement.has_records { Size::new(48.0, 32.0) } else { layout.arrangement.slots?.cell };
     let most = Size::new(resting.width.max(44.0).min(room.height * 1.5), resting.height.max(32.0));
     let is_crowded = flights.len() > TRAILS_MAX && !layout.is_narrow;
     let room = room.split_right(if is_crowded { NOTE_WIDTH } else { 0.0 }, 0.0).1;
     let grid = Grid::fit(room, flights.len(), layout.demand.tile, most);
-    if flights.len() > HOVERING_MAX || if layout.is_narrow { grid.columns > 1 } else { grid.rows > 1 } {
+
+    // Tiles that need more than one line stay in the grid.
+    let has_several_lines = if layout.is_narrow { grid.columns > 1 } else { grid.rows > 1 };
+    if flights.len() > HOVERING_MAX || has_several_lines {
         return (grid.cell.height >= 4.0).then(|| (0..flights.len()).map(|index| grid.place(room, index)).collect());
     }
+
+    // Each tile prefers the point halfway between its slots. At the barrier, it stays by its previous slot.
     let along = |at: Point| layout.turn(at).x;
     let start = along(room.at(0.0, 0.0));
     let length = along(point(grid.cell.width, grid.cell.height));
     let wish = |flight: &Flight| {
         let from = flight.from.or(flight.to).map_or(start, |(slot, _)| along(slot.center()));
-        let to = flight.to.filter(|_| !model.is_at_barrier()).map_or(from, |(slot, _)| along(slot.center()));
+        let to = if model.is_at_barrier() { from } else { flight.to.map_or(from, |(slot, _)| along(slot.center())) };
         (from + to - length) / 2.0 - start
     };
+
+    // Push the tiles apart until they do not overlap.
     flights.order_by(|one, other| wish(one).total_cmp(&wish(other)));
     let mut spans = Vec::from_iter(flights.iter().map(|flight| Span { start: wish(flight), length }));
     let reach = along(point(room.width, room.height));
@@ -93,7 +106,8 @@ fn flying(model: &Model<'_>, layout: &Layout, flight: &Flight, area: Area, count
         _ => [-3.0, 3.0][flight.row % 2],
     };
     // The tile first moves straight out of its card, and then to its waiting position.
-    let exit = flight.from.filter(|_| since == Some(model.input.now)).and_then(|(slot, _)| layout.exit(slot));
+    let has_just_left = since == Some(model.input.now);
+    let exit = if has_just_left { flight.from.and_then(|(slot, _)| layout.exit(slot)) } else { None };
     tiles::waiting(model, flight.row, area).tilted(tilt).via(exit.as_slice()).inside("unowned")
 }
 
@@ -149,6 +163,8 @@ fn note(model: &Model<'_>, layout: &Layout, rows: &[usize], taken: &[Area]) -> I
     let anchor = Part::rect(Area::around(room.center(), 0.0, 0.0), 0.0);
     let item = Item::new("unowned").with(anchor).named("unowned", Tone::Bad).counting();
     let Some(top) = taken.iter().map(|area| area.y).reduce(f32::min) else { return item };
+
+    // The note gives the longest pause.
     let since = rows.iter().filter_map(|&row| model.partitions[row].unowned_since).min();
     let is_uniform = rows.iter().all(|&row| model.partitions[row].unowned_since == since);
     let (tone, heading) = match since.map(|since| messages::duration(now.since(since).0)) {
@@ -156,6 +172,8 @@ fn note(model: &Model<'_>, layout: &Layout, rows: &[usize], taken: &[Area]) -> I
         Some(duration) => (Tone::Bad, tr!("Not read for up to {duration}")),
         None => (Tone::Dim, tr!("Not assigned").to_owned()),
     };
+
+    // The note is above the tiles in the narrow layout, and otherwise beside a tile where there is room.
     let line = if layout.is_narrow {
         let at = point(room.center().x + 3.0, (top - 11.0).max(room.y + 8.0));
         Some(Font::SMALL.text(at, tr!("No owner")).middle().fit(room.width + 8.0))

@@ -74,6 +74,8 @@ fn timeout(model: &Model<'_>, timer: &Timer) -> Option<Entry> {
 fn next_step(model: &Model<'_>, member: &Member<'_>) -> Option<Entry> {
     let client = &member.client;
     let record = member.record?;
+
+    // Only a member that the rebalance is waiting for, and that can respond, has a next step.
     let is_needed = match model.protocol() {
         GroupType::Classic => model.state() == GroupState::PreparingRebalance && !record.is_joining,
         _ => {
@@ -85,13 +87,16 @@ fn next_step(model: &Model<'_>, member: &Member<'_>) -> Option<Entry> {
     if !is_needed || !client.is_running() || client.is_paused || client.callback.is_some() {
         return None;
     }
-    let heartbeat = client.heartbeat_due.filter(|_| client.state == ClientMemberState::Stable);
+
+    // The step is the next heartbeat, or the next poll if a slow member is busy for longer than that.
+    let heartbeat = if client.state == ClientMemberState::Stable { client.heartbeat_due } else { None };
     let polls: Wordings = |consumer| [tr!("{consumer} polls again"), tr!("{consumer} polls")];
     let beats: Wordings = |consumer| [tr!("{consumer}'s next heartbeat"), tr!("{consumer}'s heartbeat")];
     let (what, until) = match client.busy_until.filter(|until| member.is_slow && Some(*until) > heartbeat) {
         Some(until) => (polls, until),
         None => (beats, heartbeat?),
     };
+
     let [long, short] = what(model.roster.label(member.place));
     let [alias, _] = Language::ENGLISH.within(|| what(model.roster.label(member.place)));
     let [_, shortest] = what(&model.roster.initial(member.place));
@@ -163,23 +168,30 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, line: Area, cards: &[Area]
     let mut space = Space::unbounded();
     let mut taken = Vec::new();
     for wait in all(model) {
+        // Measure the countdown, and limit it to the part of the line above its member's card.
         let is_long = wait.until.since(wait.since) > Duration::from_secs(99);
         let width = Font::SMALL_BOLD.width(&wait.what[0]) + CHROME + if is_long { 16.0 } else { -8.0 };
         let width = width - if model.input.subject.may_adjust("commands") { 0.0 } else { SKIP_WIDTH };
         let card = wait.member.and_then(|member| cards.get(model.card_of(member)?));
-        let line = card.filter(|_| !model.input.size.is_narrow()).map_or(line, |card| stretch_above(*card, line));
+        let line =
+            if model.input.size.is_narrow() { line } else { card.map_or(line, |card| stretch_above(*card, line)) };
         let width = width.min(line.width);
+
         // The ring of a session interrupts the wire on which no heartbeats come. Others stand beside it.
-        let indent = match model.shows(HEARTBEATS) {
-            true if wait.id.starts_with("session") => 9.0,
-            true => -16.0,
-            false => width / 2.0,
+        let indent = if !model.shows(HEARTBEATS) {
+            width / 2.0
+        } else if wait.id.starts_with("session") {
+            9.0
+        } else {
+            -16.0
         };
         let x = card.map_or(line.x, |card| card.center().x - indent).min(line.right() - width).max(line.x);
         let area = Area { x, width, ..line };
         if space.place([area]).is_none() {
             continue;
         }
+
+        // Draw the countdown on a plate that hides the wires behind it.
         let id = format!("{prefix}{}", wait.id);
         picture.add(Item::new(format!("plate:{id}")).with(Part::rect(area.inset(-2.0, 2.0), 9.0).fill(Tone::Panel)));
         let since = wait.since.min(Time(wait.until.0.saturating_sub(RING_MIN)));
@@ -189,6 +201,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, line: Area, cards: &[Area]
             model.input,
             area,
         );
+
+        // A wait that is nearly over has no button to skip it.
         if wait.until.since(model.input.now) < SKIP_MIN {
             picture.controls.retain(|control| !area.holds(control.area));
         }

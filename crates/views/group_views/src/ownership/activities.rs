@@ -252,6 +252,8 @@ pub fn activities<'a>(
             ids.entry(member).or_insert_with(|| roster.place(consumer));
         }
     }
+
+    // Track which members have left and which are static, because that decides what closing a consumer means.
     let mut is_gone = vec![false; roster.names.len()];
     let mut is_static = is_gone.clone();
     let planned = scenario.consumers.iter().filter(|spec| spec.configs.contains_key("group.instance.id"));
@@ -267,6 +269,8 @@ pub fn activities<'a>(
             EventKind::Group(GroupEvent::CallbackStarted { partitions: named, .. }) => partitions = named,
             _ => {}
         }
+
+        // Skip the events of other groups, and find the member that the event is about.
         let Some((about, mut kind)) = read(&event.kind) else { continue };
         let member = match about {
             About::Consumer(name) if roster.place(name).is_some() => roster.place(name),
@@ -275,6 +279,8 @@ pub fn activities<'a>(
             About::Everybody => None,
             _ => continue,
         };
+
+        // Refine the kind with what earlier events have shown.
         if let (Some(member), EventKind::Group(GroupEvent::MemberJoined { instance, .. })) = (member, &event.kind) {
             is_static[member] = instance.is_some();
         }
@@ -313,8 +319,10 @@ impl Change {
 
     /// The name `departure:consumer:NAME` for each member that leaves the group.
     pub fn departures(&self, roster: &Roster<'_>) -> Vec<(String, Tone)> {
-        let leaving = self.members.iter().filter(|_| self.kind == Kind::Leaves);
-        leaving.map(|&member| (format!("departure:{}", roster.id(member)), roster.tone(member))).collect()
+        if self.kind != Kind::Leaves {
+            return Vec::new();
+        }
+        self.members.iter().map(|&member| (format!("departure:{}", roster.id(member)), roster.tone(member))).collect()
     }
 
     /// "C joins", "2 give up".

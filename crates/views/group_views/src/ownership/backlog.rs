@@ -42,6 +42,8 @@ pub fn backlogs<'a>(run: &Run<'a>, roster: &Roster<'_>, ledger: &Ledger, now: Ti
     let state = run.snapshot;
     let members = || state.consumers.iter().filter(|consumer| roster.place(&consumer.name).is_some());
     let is_read_committed = members().any(|consumer| consumer.is_read_committed);
+
+    // Find the furthest offset that the group has committed, acquired or polled in each partition.
     let mut next = vec![0; ledger.rows.len()];
     let mut reach = |row: Option<usize>, offset: u64| row.into_iter().for_each(|row| next[row] = offset.max(next[row]));
     for offsets in state.group_offsets.iter().filter(|offsets| &*offsets.group == roster.group) {
@@ -54,11 +56,15 @@ pub fn backlogs<'a>(run: &Run<'a>, roster: &Roster<'_>, ledger: &Ledger, now: Ti
         consumer.recent.iter().for_each(|read| reach(ledger.find(&read.topic, read.partition), read.offset + 1));
         consumer.positions.iter().for_each(|at| reach(ledger.find(&at.topic, at.partition), at.position));
     }
+
+    // Move back over the records that were polled but not processed.
     for consumer in run.inspection().consumers.iter().filter(|consumer| !consumer.unprocessed.is_empty()) {
         if roster.place(&consumer.name).is_some() {
             hold_back(&mut next, ledger, consumer);
         }
     }
+
+    // The backlog ends at the high watermark, or at the last stable offset for `read_committed` consumers.
     let mut found = vec![Backlog::default(); next.len()];
     for (topic, log) in state.topics.iter().flat_map(|topic| topic.partitions.iter().map(move |log| (topic, log))) {
         let Some(row) = ledger.find(&topic.name, log.partition) else { continue };
@@ -67,9 +73,11 @@ pub fn backlogs<'a>(run: &Run<'a>, roster: &Roster<'_>, ledger: &Ledger, now: Ti
         let markers = marker_count(run, &ledger.rows[row].partition, log, next..end);
         found[row] = Backlog { next, end, markers, records: &log.records, harm: None };
     }
+
+    // Mark the partitions in which a record was recently harmed.
     for finding in Harm::ALL.into_iter().flat_map(|harm| run.audit.findings(harm)) {
         let is_shown = now.since(finding.time).0 < HARM_SHOWN && finding.group.is_none_or(|own| &*own == roster.group);
-        if let Some(row) = ledger.place(&finding.partition).filter(|_| is_shown) {
+        if is_shown && let Some(row) = ledger.place(&finding.partition) {
             found[row].harm.get_or_insert(finding.harm);
         }
     }

@@ -85,12 +85,17 @@ impl Bars<'_> {
         if self.is_dense() {
             return chart::draw(self, picture, parent);
         }
+
+        // The background has the empty rows, their labels and, in pale colors, the future.
         let rows = || self.ledger.rows.iter().enumerate();
         let lanes = rows().map(|(index, _)| Part::rect(self.lane(index), 3.0).fill(Tone::Ink.shade(Shade::Trace)));
-        let ahead = rows().filter(|_| self.shows_future).flat_map(|(index, row)| self.parts(index, row, Time::MAX));
+        let rows_ahead = if self.shows_future { &self.ledger.rows[..] } else { &[] };
+        let ahead = rows_ahead.iter().enumerate().flat_map(|(index, row)| self.parts(index, row, Time::MAX));
         let fade = |Color(tone, _)| Color(tone, if tone == Tone::Bad { Shade::Soft } else { Shade::Wash });
         let pale = ahead.map(|part| Part { fill: part.fill.map(fade), ..part });
         picture.add(Item::new(format!("{}:lanes", self.id)).with_all(lanes).with_all(pale).with_all(self.row_labels()));
+
+        // Draw each partition's past on top of it.
         for (index, row) in rows() {
             let item = Item::new(format!("{}:{}", self.id, row.partition))
                 .with(Part::rect(self.area.row(index, self.ledger.rows.len(), 0.0), 3.0));
@@ -98,6 +103,8 @@ impl Bars<'_> {
             let item = item.named(format!("bar:{}", row.partition), Tone::Ink);
             picture.add(if row.exists { item.label(self.describe(row)).inside(parent) } else { item });
         }
+
+        // Durations are placed first, and the owners' names get the space that is left.
         let owners = Item::new(format!("{}:owners", self.id)).with(Part::rect(self.area, 0.0));
         let mut space = Space::unbounded();
         let durations = self.durations(&mut space);
@@ -113,9 +120,8 @@ impl Bars<'_> {
         let pitch = self.pitch();
         let lane = Area::new(self.area.x, self.area.y + pitch * row as f32, self.area.width, pitch);
         let step = band_size(self.ledger, self.area.height);
-        let gap = |edge: usize| match pitch >= PITCH_PLAIN && edge.is_multiple_of(step) {
-            true => (pitch / 13.0).clamp(1.0, 2.0),
-            false => 0.0,
+        let gap = |edge: usize| {
+            if pitch >= PITCH_PLAIN && edge.is_multiple_of(step) { (pitch / 13.0).clamp(1.0, 2.0) } else { 0.0 }
         };
         Area::new(lane.x, lane.y + gap(row), lane.width, pitch - gap(row) - gap(row + 1))
     }
@@ -184,6 +190,7 @@ impl Bars<'_> {
         for (first, band) in self.bands() {
             let rows = Vec::from_iter(self.ledger.rows[first..].iter().take(step).map(|row| self.pauses(row)));
             for pause in rows[0].iter().filter(|pause| pause.from < pause.to.min(self.now)) {
+                // Skip a pause unless every row of the band has one with the same start and length.
                 let is_same = |other: &Pause| other.from == pause.from && length(other) == length(pause);
                 if !rows[1..].iter().all(|row| row.iter().any(is_same)) {
                     continue;
@@ -194,6 +201,8 @@ impl Bars<'_> {
                     Item::new(format!("{}:stop:{first}:{}", self.id, pause.from.0)).with(Part::rect(area, 0.0));
                 let label =
                     Font::SMALL_BOLD.whole(area.center(), &self.wordings(pause, length(pause)), area.width / 1.12);
+
+                // Write the duration on a plain plate, so that it is legible on the stripes.
                 if let Some(label) = space.place_text(label.map(Text::middle)) {
                     let plate = Area::around(area.center(), label.width() + 2.0, (band.height - 2.4).min(20.0));
                     space.reserve(plate);
@@ -284,6 +293,8 @@ impl Bars<'_> {
     /// The last few spans of a row, in words.
     fn describe(&self, row: &Row) -> String {
         let past: Vec<&Span> = self.spans(row).iter().filter(|span| span.from <= self.now).collect();
+
+        // Describe a span by its owners, or by how long the partition had none.
         let phrase = |span: &&Span| {
             let owners = self.roster.list(&Vec::from_iter(span.owners()));
             let end = span.to.min(self.now);
@@ -303,6 +314,8 @@ impl Bars<'_> {
                 (None, None, _) => tr!("no owner for {duration}", duration = since(span.from)),
             }
         };
+
+        // Join the latest five spans into one sentence.
         let phrases = past[past.len().saturating_sub(5)..].iter().map(phrase);
         let description = phrases.reduce(|earlier, later| tr!("{earlier}, then {later}"));
         let description = description.unwrap_or_else(|| tr!("not assigned").to_owned());

@@ -37,14 +37,20 @@ pub fn beats(trace: &Trace<'_>, pace: Pace) -> Vec<Beat> {
             |kind: Kind| matches!(kind, Kind::Gets | Kind::IsRemoved) || (kind.lifts() && kind != Kind::Crashes);
         let hands_over = motion.iter().any(|activity| moves(activity.kind));
         let millis = if hands_over { pace.handover } else { pace.other };
+
+        // Join the activities of one motion, so that they are animated together.
         let first = beats.len();
         let last = beats.len() + motion.len() - 1;
         beats.extend(motion.iter().map(|activity| Beat::at(activity.event, millis).joined(true)));
         beats[first].is_joined = false;
         beats[last].key_moment = key_moment(motion, &roster, pace);
+
+        // If partitions land one at a time, add a beat for each partition after the first.
         let gets = motion.iter().filter(|activity| activity.kind == Kind::Gets);
         let count: usize = gets.map(|activity| activity.partitions.len()).sum();
-        if let Some(millis) = pace.turn.filter(|_| (2..=TURNS_MAX).contains(&count)) {
+        if (2..=TURNS_MAX).contains(&count)
+            && let Some(millis) = pace.turn
+        {
             let event = motion[motion.len() - 1].event;
             let waiting = count as u8 - 1;
             beats[last].cue.phase = waiting;

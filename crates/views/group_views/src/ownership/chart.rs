@@ -17,6 +17,8 @@ pub fn draw(bars: &Bars<'_>, picture: &mut Picture, parent: &str) {
     let area = bars.area;
     let total = bars.ledger.rows.len();
     let is_red = |cause| matches!(cause, Cause::NoOwner | Cause::Loading);
+
+    // The background has the scale and, in a pale color, the future.
     let lane = Item::new(format!("{}:lanes", bars.id)).with(Part::rect(area, 3.0).fill(Tone::Ink.shade(Shade::Trace)));
     let ahead = bars.shows_future.then(|| columns(bars, bars.axis.to, is_red)).into_iter().flatten();
     let scale = [(area.y + 7.5, total), (area.bottom() - 7.5, 0)].into_iter().take((area.height / 15.0) as usize);
@@ -24,9 +26,12 @@ pub fn draw(bars: &Bars<'_>, picture: &mut Picture, parent: &str) {
     picture
         .add(lane.with_all(ahead.map(|column| Part::rect(column, 0.0).fill(Tone::Bad).opacity(0.2))).with_all(scale));
 
+    // Shade the time that has passed.
     let passed = Area { width: bars.axis.x(bars.now) - area.x, ..area };
     let passed = Part::rect(passed, 3.0).fill(Tone::Ink.shade(Shade::Wash));
     picture.add(Item::new(format!("{}:passed", bars.id)).with(passed));
+
+    // Partitions that were assigned but not read are striped in a member's color.
     if let Some(holder) = bars.causes().into_iter().find_map(Cause::holder) {
         // The red columns cover the lower part of these.
         let unread = columns(bars, bars.now, |cause| !cause.precedes_reading());
@@ -36,6 +41,8 @@ pub fn draw(bars: &Bars<'_>, picture: &mut Picture, parent: &str) {
             item.label(tr!("A chart of the number of partitions that were assigned but not being read")).inside(parent),
         );
     }
+
+    // Partitions without an owner are red. A note explains the color, if there is room.
     let red = columns(bars, bars.now, is_red).into_iter().flat_map(|column| unowned(column, 0.0));
     let partitions = bars.ledger.count();
     let wordings = [
@@ -66,6 +73,8 @@ fn columns(bars: &Bars<'_>, until: Time, is_wanted: fn(Cause) -> bool) -> Vec<Ar
     let count = ((area.width / COLUMN) as usize).clamp(1, COLUMNS_MAX);
     let width = area.width / count as f32;
     let column = |time: Time| (((axis.x(time) - area.x) / width) as usize).min(count - 1);
+
+    // Record by how much the count changes at each column. A partition counts at most once per column.
     let mut steps = vec![0i32; count + 1];
     for row in &bars.ledger.rows {
         let mut counted_to = 0;
@@ -79,7 +88,10 @@ fn columns(bars: &Bars<'_>, until: Time, is_wanted: fn(Cause) -> bool) -> Vec<Ar
             steps[counted_to] -= 1;
         }
     }
-    let (mut found, mut level): (Vec<Area>, i32) = (Vec::new(), 0);
+
+    // Add up the changes, and merge neighboring columns of the same height.
+    let mut found: Vec<Area> = Vec::new();
+    let mut level: i32 = 0;
     for (index, &step) in steps[..count].iter().enumerate() {
         level += step;
         let height = (area.height * level as f32 / bars.ledger.rows.len() as f32).max(3.0);

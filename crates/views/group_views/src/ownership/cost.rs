@@ -154,6 +154,8 @@ impl Claim for CostClaim<'_> {
                 Measure::Unread => tr!("No partition has been paused"),
             });
         };
+
+        // Format the amounts with and without the names of the runs.
         let named = runs.iter().map(|(name, cost)| format!("{} ({name})", measure.amount(*cost)));
         let bare = Vec::from_iter(runs.iter().map(|(_, cost)| measure.amount(*cost)))
             .join(tr!(" vs " as "between compared values"));
@@ -162,6 +164,8 @@ impl Claim for CostClaim<'_> {
             [_] => [bare.clone(), bare.clone()],
             _ => [Vec::from_iter(named).join(tr!(" vs " as "between compared values")), bare.clone()],
         };
+
+        // The shorter headlines use one word for the metric, or leave the amounts out.
         let word = [
             tr!("Stopped" as "partitions"),
             tr!("Moved" as "partitions"),

@@ -31,20 +31,27 @@ pub struct Inflow<'a> {
 
 impl Inflow<'_> {
     pub fn draw(&self, picture: &mut Picture, now: Time) {
+        // The lane's direction decides the size of a record and the ends of its path.
         let inner = self.area.inset(GAP, (self.area.height / 8.0).min(GAP));
         let (label, room) = self.label(inner);
-        let chip = match self.is_upright {
-            true => Size::new((inner.width / 5.0 - GAP).clamp(14.0, 34.0), (inner.height / 9.0).clamp(7.0, 16.0)),
-            false => Size::new(if inner.width < 110.0 { 6.0 } else { 9.0 }, inner.height.min(14.0)),
+        let chip = if self.is_upright {
+            Size::new((inner.width / 5.0 - GAP).clamp(14.0, 34.0), (inner.height / 9.0).clamp(7.0, 16.0))
+        } else {
+            Size::new(if inner.width < 110.0 { 6.0 } else { 9.0 }, inner.height.min(14.0))
         };
         let record = |area: Area| {
             Part::rect(area, 2.5).fill(self.tone.shade(Shade::Tint)).stroke(self.tone.shade(Shade::Vivid), 1.2)
         };
         let path = room.inset(chip.width / 2.0, chip.height / 2.0);
-        let ends = |area: Area| match self.is_upright {
-            true => [area.at(0.5, 0.0), area.at(0.5, 1.0)],
-            false => [area.at(1.0, 0.5), area.at(0.0, 0.5)],
+        let ends = |area: Area| {
+            if self.is_upright {
+                [area.at(0.5, 0.0), area.at(0.5, 1.0)]
+            } else {
+                [area.at(1.0, 0.5), area.at(0.0, 0.5)]
+            }
         };
+
+        // Draw the lane with its pile of unread records. Records that are still arriving leave their cells empty.
         let cells = self.cells(room, chip);
         let arriving = self.arriving(now);
         let place = |own: &LogRecord| own.offset.checked_sub(self.backlog.next).map(|place| place as usize);
@@ -55,6 +62,8 @@ impl Inflow<'_> {
         let lane = lane.with(arrow.opacity(if self.is_read { 1.0 } else { 0.0 }));
         let lane = lane.with_all(piled.map(|index| record(cells[index]))).with_all(label);
         picture.add(lane.named(&self.id, self.tone).named("records", Tone::Ink));
+
+        // An arriving record travels to its cell in the pile, or to the end of the lane if it is read at once.
         for own in &arriving {
             let [start, end] = ends(path);
             let cell = place(own).filter(|place| !self.is_read || *place > 0).map(|place| cells.get(place));

@@ -87,7 +87,8 @@ impl Row {
 
     /// Its gaps in ownership, and optionally its stalls.
     pub fn stops(&self, has_stalls: bool) -> impl Iterator<Item = &Span> {
-        self.spans.iter().filter(|span| span.owner.is_none()).chain(self.stalls.iter().filter(move |_| has_stalls))
+        let stalls = if has_stalls { &self.stalls[..] } else { &[] };
+        self.spans.iter().filter(|span| span.owner.is_none()).chain(stalls)
     }
 
     /// The member for which all of a gap has been reserved, up to `now`.
@@ -128,6 +129,8 @@ impl Ledger {
     pub fn new(run: &Run<'_>, roster: &Roster<'_>, activities: &[Activity<'_>]) -> Ledger {
         let is_shared = run.last.share_consumers.iter().any(|consumer| &*consumer.group == roster.group);
         let mut ledger = Ledger { rows: Vec::new(), is_shared, has_short_names: true, topics: Vec::new() };
+
+        // Add a row for each partition that exists at some time in the run.
         let counts = partition_counts(run, roster);
         let prefixes = topics::prefixes(&counts.keys().map(|name| &**name).collect::<Vec<_>>());
         for ((name, &count), prefix) in counts.iter().zip(prefixes) {
@@ -136,24 +139,27 @@ impl Ledger {
             let now = run.snapshot.topics.iter().find(|topic| topic.name == *name);
             for index in 0..count {
                 let partition = TopicPartition { topic: name.clone(), partition: index as u32 };
-                ledger.rows.push(Row::new(
-                    partition,
-                    Vec::new(),
-                    now.is_some_and(|topic| index < topic.partitions.len()),
-                ));
+                let exists = now.is_some_and(|topic| index < topic.partitions.len());
+                ledger.rows.push(Row::new(partition, Vec::new(), exists));
             }
         }
+
+        // Fill the rows with their ownership intervals.
         if is_shared {
             ledger.add_shared(run, roster);
-        }
-        for span in run.ownership.spans(roster.group).filter(|_| !is_shared) {
-            let owner = span.owner.as_deref().map(|name| roster.place(name));
-            if let Some(row) = ledger.place(&span.partition).filter(|_| owner != Some(None)) {
-                let from = span.from;
-                let to = span.to.unwrap_or(Time::MAX);
-                ledger.rows[row].spans.push(Span::new(owner.flatten(), from, to));
+        } else {
+            for span in run.ownership.spans(roster.group) {
+                let owner = span.owner.as_deref().map(|name| roster.place(name));
+                let has_unknown_owner = owner == Some(None);
+                if !has_unknown_owner && let Some(row) = ledger.place(&span.partition) {
+                    let from = span.from;
+                    let to = span.to.unwrap_or(Time::MAX);
+                    ledger.rows[row].spans.push(Span::new(owner.flatten(), from, to));
+                }
             }
         }
+
+        // Add the other intervals in which a partition is not read.
         stalls::add(&mut ledger, activities, roster.names.len());
         startups::add(&mut ledger, activities);
         ledger
@@ -179,6 +185,7 @@ impl Ledger {
 
     /// The engine's intervals have one owner each, so those of a share group come from its members' assignments.
     fn add_shared(&mut self, run: &Run<'_>, roster: &Roster<'_>) {
+        // Collect the changes of assignment. A consumer that closes or crashes is left with no partitions.
         let mut updates: Vec<(Time, &str, &[TopicPartition])> = Vec::new();
         for event in run.events() {
             let (name, owned) = match &event.kind {
@@ -191,12 +198,15 @@ impl Ledger {
             };
             updates.push((event.moment.time, name, owned));
         }
+
         // The start of a long run is missing: a member without a change since then has had what it has now.
         let now = run.snapshot.moment.time;
         let changed: BTreeSet<&str> =
             sorting::set(updates.iter().filter(|update| update.0 <= now).map(|update| update.1));
         let steady = run.snapshot.share_consumers.iter().filter(|consumer| !changed.contains(&*consumer.name));
         let steady = steady.map(|consumer| (Time::ZERO, &*consumer.name, &consumer.assigned[..]));
+
+        // Start a new span whenever a partition gains or loses an owner.
         let mut held = vec![BTreeSet::new(); roster.names.len()];
         for (time, name, owned) in steady.chain(updates) {
             let Some(member) = roster.place(name) else { continue };
@@ -282,8 +292,11 @@ impl Ledger {
     /// The same, with stalls if the measure counts them.
     pub fn measured(&self, measure: Measure, from: Time, to: Time, now: Time) -> Cost {
         let mut cost = Cost::default();
+        if from > now {
+            return cost;
+        }
         let end = to.min(now);
-        for row in self.rows.iter().filter(|_| from <= now) {
+        for row in &self.rows {
             let is_inside = |span: &&Span| span.from < to && (span.to > from || span.from == from);
             let gaps = row.stops(measure != Measure::Unowned).filter(|span| span.from <= end).filter(is_inside);
             let lengths = gaps.map(|span| span.to.min(end).since(span.from.max(from)).0);
@@ -299,6 +312,8 @@ impl Ledger {
 /// The group's topics, each with the most partitions that it has during the run.
 fn partition_counts(run: &Run<'_>, roster: &Roster<'_>) -> BTreeMap<Name, usize> {
     let states = [run.snapshot, run.last];
+
+    // Collect the topics that the members subscribe to in the scenario, now or at the end of the run.
     let planned = run.scenario.consumers.iter().map(|spec| (&spec.name, &spec.subscribe));
     let planned = planned.chain(run.scenario.share_consumers.iter().map(|spec| (&spec.name, &spec.subscribe)));
     let planned = planned.filter(|(name, _)| roster.place(name).is_some());
@@ -310,6 +325,8 @@ fn partition_counts(run: &Run<'_>, roster: &Roster<'_>) -> BTreeMap<Name, usize>
         let lists = own.chain(sharing).filter(|(group, _)| &***group == roster.group);
         subscribed.extend(lists.flat_map(|(_, topics)| topics).map(|topic| &**topic));
     }
+
+    // Take the largest size of each topic. The ownership intervals also cover topics that neither snapshot has.
     let mut counts = BTreeMap::new();
     let mut raise = |name: &Name, count: usize| {
         let known = counts.entry(name.clone()).or_insert(0);

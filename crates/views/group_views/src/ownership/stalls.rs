@@ -89,16 +89,25 @@ pub fn add(ledger: &mut Ledger, activities: &[Activity<'_>], member_count: usize
     for row in &mut ledger.rows {
         for (index, own) in row.spans.iter().enumerate() {
             // In the engine, ownership lasts until the consumer notices its removal. Here it ends at the removal.
-            let mut removals = own.owner.iter().filter(|_| !ledger.is_shared).flat_map(|&owner| &removals[owner]);
-            let removal = removals.find(|&&time| own.from < time && time < own.to).copied();
+            let removal = match own.owner {
+                Some(owner) if !ledger.is_shared => {
+                    removals[owner].iter().copied().find(|&time| own.from < time && time < own.to)
+                }
+                _ => None,
+            };
             let end = removal.unwrap_or(own.to);
+
+            // The partition is not read while its only owner is frozen or is not polling.
             let away = absences.iter().filter(|away| away.owner == own.owner && own.sharers.is_empty());
             let overlaps = away.map(|away| Span::new(own.owner, away.from.max(own.from), away.to.min(end)));
             row.stalls.extend(overlaps.filter(|overlap| overlap.from < overlap.to));
+
             // The engine records no ownership intervals while a group is empty.
             let next = row.spans.get(index + 1);
             let resumes = next.map_or(Time::MAX, |next| next.from);
             row.stalls.extend((row.exists && end < resumes).then(|| Span::new(None, end, resumes)));
+
+            // The following gap is reserved for as long as the stopped owner remains a member.
             if let Some(gap) = next.filter(|next| next.owner.is_none() && removal.is_none()) {
                 let kept = reservations.iter().find(|kept| kept.member == own.owner && kept.ending.contains(&gap.from));
                 row.reserved.extend(kept.map(|kept| Span::new(own.owner, gap.from, gap.to.min(kept.until))));

@@ -37,16 +37,20 @@ fn folded(control: Control) -> Control {
 /// Returns the controls for settings such as the assignor. Settings that differ between the compared simulation runs
 /// are omitted.
 pub fn variations(input: &Input<'_>) -> Vec<Control> {
+    // A setting has a current value only if all runs agree on it.
     let current = |name: &str| {
         let mut values = input.runs.iter().map(|run| variation::current(run.scenario, name));
         let first = values.next()?;
         values.all(|other| other == first).then_some(first)?
     };
+
+    // After a member has migrated, the initial protocol and assignor no longer describe the group.
     let has_migrated = migrated_group(input).is_some();
     let choice = |name: &str, label: &str, values: &[(&str, &str)]| {
         let switch = switches::choice(input, name, label, values, &current(name)?)?;
         Some(if has_migrated && matches!(name, "protocol" | "assignor") { switches::outdated(switch) } else { switch })
     };
+
     let assignors = current("protocol")
         .map(|protocol| if protocol == "consumer" { &SERVER_ASSIGNORS[..] } else { &CLASSIC_ASSIGNORS });
     let count = current("partitions").and_then(|count| count.parse().ok());
@@ -117,7 +121,8 @@ fn migration(input: &Input<'_>, group: &GroupSnapshot) -> [String; 2] {
 
 /// Returns a long and a short caption with the current values of the settings that are hidden in menus.
 fn values(input: &Input<'_>) -> Option<[String; 2]> {
-    let value = |name: &str| variation::current(input.run().scenario, name).filter(|_| input.subject.may_adjust(name));
+    let value =
+        |name: &str| if input.subject.may_adjust(name) { variation::current(input.run().scenario, name) } else { None };
     let assignor = value("assignor")?;
     let membership = value("membership")?;
     let membership =
@@ -133,7 +138,8 @@ pub fn values_height(input: &Input<'_>) -> f32 {
 
 /// Draws a picture, and a caption below it that lists the values of the settings.
 pub fn with_values(input: &Input<'_>, draw: &dyn Fn(&Input<'_>) -> (Picture, Outcome)) -> (Picture, Outcome) {
-    let Some(wordings) = values(input).filter(|_| input.size.height >= CAPTION_FROM) else { return draw(input) };
+    let wordings = if input.size.height >= CAPTION_FROM { values(input) } else { None };
+    let Some(wordings) = wordings else { return draw(input) };
     let Size { width, height } = input.size;
     let (mut picture, outcome) = draw(&Input { size: Size::new(width, height - CAPTION), ..*input });
     let line = Font::SMALL.fit(point(width / 2.0, height - 9.0), &wordings, width - 24.0);

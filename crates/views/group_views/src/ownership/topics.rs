@@ -29,7 +29,8 @@ fn ending(name: &str, kept: usize) -> String {
 
 /// Returns each topic's name, followed by its abbreviation if the picture uses it, as in "orders (o)".
 pub fn keyed(topics: &[&str], picture: &Picture) -> Vec<String> {
-    let parts = picture.items.iter().filter(|_| topics.len() > 1).flat_map(|item| &item.parts);
+    let items = if topics.len() > 1 { &picture.items[..] } else { &[] };
+    let parts = items.iter().flat_map(|item| &item.parts);
     let lines: Vec<String> = parts
         .filter_map(|part| if let Shape::Text(text) = &part.shape { Some(text.content()) } else { None })
         .collect();

@@ -16,6 +16,8 @@ const ARROW: f32 = 16.0;
 pub fn draw(picture: &mut Picture, bars: &Bars<'_>, labels: Vec<Area>) {
     let rows = if bars.is_dense() { &[] } else { &bars.ledger.rows[..] };
     let mut space = Space::new(bars.area).avoiding(labels);
+
+    // Keep callouts off every pause. Group the narrow pauses that have ended and touch no other into columns.
     let mut columns = Vec::<(Vec<Area>, Cost)>::new();
     for (index, stop) in rows.iter().enumerate().flat_map(|(index, row)| row.stops(true).map(move |it| (index, it))) {
         let area = bars.extent(index, (stop.from, stop.to), bars.now);
@@ -29,6 +31,8 @@ pub fn draw(picture: &mut Picture, bars: &Bars<'_>, labels: Vec<Area>) {
             columns[place].1.add_stop(stop.to.since(stop.from).0);
         }
     }
+
+    // Give each column one callout, with the longest wording that fits beside any of its pauses.
     for (index, (stops, cost)) in columns.iter().enumerate().take(CALLOUTS_MAX) {
         let length = cost.each().unwrap_or_else(|| format!("up to {}", units::duration(cost.longest)));
         let is_all = rows.len() > 1 && stops.len() == rows.len() && stops.is_sorted_by(|one, next| one.y < next.y);

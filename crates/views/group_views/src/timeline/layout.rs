@@ -46,17 +46,22 @@ impl Layout {
         let size = input.size;
         let count = models.len();
         let rows = models.iter().map(|model| model.ledger.rows.len()).fold(1, usize::max);
+
+        // Work out the height at which nothing has to be hidden.
         let subject = Extent::fixed(RULER) + (TITLE + ROW * rows.clamp(2, LABELLED_MAX)) * count;
         let brackets = if models.iter().any(brackets::are_needed) { brackets::HEIGHT * count as f32 } else { 0.0 };
         let panel_min = (size.width >= PANEL_FROM).then_some(totals::HEADING + totals::BLOCK * count as f32);
         let preferred = (subject.preferred + brackets + FOOTER).max(panel_min.unwrap_or(0.0));
 
+        // The member list is at the bottom, if there is room. The other parts are centered above it.
         let all = size.area().inset(if size.width < 700.0 { 12.0 } else { 16.0 }, MARGIN);
         let has_room = all.height - MEMBERS >= preferred.min(86.0 + 90.0 * count as f32);
         let has_members = has_room && input.subject.may_adjust("commands") && models[0].members.len() <= MEMBERS_MAX;
         let (members, all) = all.split_bottom(if has_members { MEMBERS } else { 0.0 }, 0.0);
         let tallest = preferred + (rows * count) as f32 * (ROW_MAX - ROW.preferred);
         let all = all.inset(0.0, (all.height - tallest).max(0.0) / 2.0);
+
+        // Decide which optional parts fit. The rows get the height that is left.
         let has_panel = panel_min.is_some_and(|least| all.height >= least);
         let (panel, rest) = if has_panel { all.split_right((size.width * 0.275).min(340.0), 16.0) } else { (all, all) };
         let has_footer = !has_panel || all.height >= subject.min + FOOTER;
@@ -67,6 +72,7 @@ impl Layout {
         let (ruler, rest) = rest.split_top(RULER, 0.0);
         let height = rest.height / count as f32 - title - below;
 
+        // The rows and the ruler lie between the row labels on the left and the arriving records on the right.
         let gutter = models.iter().map(|model| Bars::gutter(&model.ledger, height)).fold(0.0, f32::max);
         let has_records = !models[0].backlogs.is_empty() && height / rows as f32 >= INFLOW_HEIGHT_MIN;
         let inflow_width = if has_records { (rest.width * if count > 1 { 0.09 } else { 0.15 }).max(52.0) } else { 0.0 };

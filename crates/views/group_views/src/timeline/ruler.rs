@@ -107,22 +107,30 @@ fn waiting(roster: &Roster<'_>, sides: &[Side<'_>], change: &Change) -> Option<S
 fn member_pins(input: &Input<'_>, roster: &Roster<'_>, sides: &[Side<'_>], axis: Axis, width: f32) -> Vec<Pin> {
     let is_shown = |change: &&Change| axis.holds(change.time) && (input.shows_future || change.time <= input.now);
     let mut changes = Vec::from_iter(sides.iter().flat_map(|side| side.pins.iter().filter(is_shown).take(PINS_MAX)));
+
+    // A restart has one label, so drop the join that follows it.
     let closings: Vec<&Change> = changes.iter().copied().filter(|change| restarts(sides, change)).collect();
     changes.retain(|change| change.kind != Kind::Joins || !closings.iter().any(|it| is_followed_by(it, change)));
     // A member that keeps waiting has never left, as far as its application can tell.
     let retries = Vec::from_iter(changes.iter().copied().filter(|change| change.kind == Kind::KeepsWaiting));
     changes.retain(|change| change.kind != Kind::Joins || !retries.iter().any(|retry| is_followed_by(retry, change)));
+
     changes.order_by_key(|change| (axis.opens_with(change.time), !change.kind.is_change()));
+
+    // Labels include their time only if there is one run and plenty of room.
     let is_timed = sides.len() == 1 && width > 220.0 * changes.len() as f32;
     let pin = |change: &Change| {
         let alternative = alternative(change, sides);
         let tone = change.tone(roster);
-        let sentence = match restarts(sides, change) {
-            true => format!("{} restarts{alternative}", roster.list(&change.members)),
-            false => waiting(roster, sides, change).unwrap_or_else(|| change.sentence(roster)) + &alternative,
+        let sentence = if restarts(sides, change) {
+            format!("{} restarts{alternative}", roster.list(&change.members))
+        } else {
+            waiting(roster, sides, change).unwrap_or_else(|| change.sentence(roster)) + &alternative
         };
         let timed = is_timed.then(|| format!("{} · {sentence}", units::duration(change.time.0)));
         let wordings = timed.into_iter().chain([sentence.clone(), change.brief(roster) + &alternative]).collect();
+
+        // Lesson text can refer to a label by the number of its change or by its members.
         let number =
             sides[0].periods.iter().position(|it| (it.change.time, it.change.kind) == (change.time, change.kind));
         let mut names = Vec::from_iter(number.map(|index| (format!("change:{}", index + 1), tone)));

@@ -44,11 +44,16 @@ fn sums(sides: &[Side<'_>], side: &Side<'_>, most: usize) -> Vec<Sum> {
             peak: side.total.peak,
         }];
     }
+
+    // A future change is named only if the future is shown and the change has cost nothing yet.
     let sum = |(index, Period { change, tally }): (usize, &Period)| {
         let is_past = change.time <= input.now;
-        let (heading, tone) = match is_past || (input.shows_future && tally.cost.micros == 0) {
-            true => (change.sentence(roster), change.tone(roster)),
-            false => (if index == 0 { "So far" } else { "" }.to_owned(), Tone::Ink),
+        let is_named = is_past || (input.shows_future && tally.cost.micros == 0);
+        let (heading, tone) = if is_named {
+            (change.sentence(roster), change.tone(roster))
+        } else {
+            let placeholder = if index == 0 { "So far" } else { "" };
+            (placeholder.to_owned(), Tone::Ink)
         };
         Sum { heading, tone, cost: (is_past || index == 0).then_some(tally.cost), peak: tally.peak }
     };
@@ -70,6 +75,8 @@ pub fn panel(picture: &mut Picture, sides: &[Side<'_>], area: Area) {
     let model = sides[0].model;
     let inner = area.inset(16.0, 0.0);
     let measure = Measure::of(model.input.subject);
+
+    // The heading names the metric and says how it is counted.
     let explanation = match measure {
         Measure::Stopped => "Each partition counts once",
         Measure::Moved => "Each change of owner counts",
@@ -78,12 +85,16 @@ pub fn panel(picture: &mut Picture, sides: &[Side<'_>], area: Area) {
     let title = Font::bold(font_size::LARGE).text(point(inner.x, area.y + 18.0), measure.title());
     let detail = Font::SMALL.text(title.at.offset(0.0, 18.0), explanation).dim();
     picture.add(Item::new("totals").with(Part::rect(area, 12.0).fill(Color::LANE)).with(title).with(detail));
+
+    // The number of cells that fit decides whether each change has its own total. All meters share one scale.
     let blocks = inner.split_top(HEADING, 0.0).1;
     let widest = Font::BODY_BOLD.widest(sides[0].periods.iter().map(|period| period.change.sentence(model.roster)));
     let columns = ((inner.width + 12.0) / (widest.max(COLUMN_MIN) + 4.0)) as usize;
     let rows = ((blocks.height / sides.len() as f32 / BLOCK) as usize).max(1);
     let sums: Vec<Vec<Sum>> = sides.iter().map(|side| sums(sides, side, columns * rows)).collect();
     let largest = sums.iter().flatten().map(|sum| sum.peak).max().unwrap_or(0);
+
+    // Draw a block of cells for each run.
     for (side, sums) in sides.iter().zip(&sums) {
         let block = blocks.row(side.number - 1, sides.len(), 0.0);
         let columns = sums.len().div_ceil(rows);
@@ -103,10 +114,14 @@ fn cell(model: &Model<'_>, sum: &Sum, largest: u64, area: Area) -> Vec<Part> {
     let cost = sum.cost.unwrap_or_default();
     let value = measure.value(cost);
     let amount = sum.cost.map_or("–".to_owned(), |cost| measure.amount(cost));
+
+    // The amount uses the largest font that fits. The meter below it is relative to the largest total.
     let large = [22.0, 18.0, 15.0].into_iter().map(Font::bold).find(|font| font.width(&amount) <= area.width + 8.0);
     let track = Area::new(area.x, area.y + 47.0, area.width, 10.0);
     let width = if value == 0 { 0.0 } else { (track.width * value as f32 / largest.max(value) as f32).max(6.0) };
     let [fill, stripes] = unowned(Area { width, ..track }, 3.0);
+
+    // The two small lines show how the time adds up, and the partition counts.
     let times = if measure.is_time() { cost.breakdown() } else { [format!("{} unread", cost.total()), cost.total()] };
     let [stopped, moved] = counts(model, cost);
     let counts = match measure {
@@ -155,22 +170,32 @@ pub fn inline(sides: &[Side<'_>], side: &Side<'_>, bars: &Bars<'_>, line: Area, 
     let measure = Measure::of(model.input.subject);
     let scope = scope(model, bars);
     let [stopped, moved] = counts(model, cost);
+
+    // Describe the selected metric, and one other.
     let (total, other) = match measure {
         Measure::Stopped => (stopped, moved),
         Measure::Moved => (moved, stopped),
         Measure::Unowned => (format!("{} unowned in total", cost.total()), moved),
         Measure::Unread => (format!("{} {}", cost.total(), scope.unwrap_or("unread in total")), moved),
     };
+
+    // The `counts` layer adds the number of classic rebalances and the other metric.
     let starts =
         model.past().iter().filter(|it| brackets::starts_rebalance(it, model.counted_from.min(bars.axis.start)));
     let rebalances = (model.protocol() == GroupType::Classic).then(|| units::count(starts.count(), "rebalance"));
     let mut extras = Vec::from_iter([rebalances, (!has_panel).then_some(other)].into_iter().flatten());
-    extras.retain(|_| model.input.subject.shows(COUNTS));
+    if !model.input.subject.shows(COUNTS) {
+        extras.clear();
+    }
+
+    // With a panel, show only what the panel lacks.
     if has_panel {
         extras.extend((scope.is_some() && measure == Measure::Unread).then_some(total));
         let words = text(line.at(1.0, 0.5), extras.join(" · ")).dim().end();
         return Item::new(format!("counts:{}", side.number)).with(words).counting();
     }
+
+    // The longer wordings list the cost of each change.
     let changes =
         Vec::from_iter(sums.iter().filter_map(|it| Some(format!("{} {}", it.heading, measure.amount(it.cost?)))));
     let mut wordings = vec![total.clone(), measure.amount(cost)];
@@ -178,6 +203,8 @@ pub fn inline(sides: &[Side<'_>], side: &Side<'_>, bars: &Bars<'_>, line: Area, 
         let list = changes.join(", ");
         wordings.splice(..0, [format!("{total} ({list})")].into_iter().chain(measure.is_time().then_some(list)));
     }
+
+    // Use the longest wording that fits beside the title, and append the extras that still fit.
     let room = line.width - Font::bold(font_size::TITLE).width(&side.title.name).min(line.width * 0.6) - 6.0;
     let tone = if measure.value(cost) > 0 { Tone::Bad } else { scope.map_or(Tone::Good, |_| Tone::Dim) };
     let mut words = Font::SMALL_BOLD.fit(line.at(1.0, 0.5), &wordings, room).tone(tone).end();

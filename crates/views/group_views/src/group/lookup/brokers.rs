@@ -23,6 +23,8 @@ pub fn tone(broker: u32) -> Tone {
 pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area, slot: Area) {
     let replicas = lookup.partition().map_or(&[][..], |partition| &partition.replicas);
     let host = lookup.partition().and_then(|partition| partition.leader.or(replicas.first().copied()));
+
+    // If not all brokers fit, keep the leader and the other replicas, and count the omitted brokers below them.
     let mut ids: Vec<u32> = lookup.input.run().snapshot.brokers.iter().map(|broker| broker.id).collect();
     let total = ids.len();
     let most = (area.width / CARD_MIN) as usize;
@@ -33,6 +35,8 @@ pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area, slot: Area) 
     if total > most {
         picture.add(shapes::omitted("brokers", note, &[(total - most, "broker")]));
     }
+
+    // Draw a card for each broker. When the lookup is complete, the group appears on the leader's card.
     let is_found = lookup.phase == LookupPhase::Leader;
     for (index, &id) in ids.iter().enumerate() {
         let card = area.column(index, ids.len(), (area.width * 0.02).min(18.0));
@@ -49,6 +53,8 @@ pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area, slot: Area) 
             add_group(picture, lookup, card, slot);
         }
     }
+
+    // Without a coordinator to highlight, lesson text that refers to it highlights all brokers.
     if !is_found || host.is_none() {
         picture.add(Item::new("candidates").with(Part::rect(area, 0.0)).named("coordinator", Tone::Accent));
     }
@@ -60,18 +66,22 @@ fn content_area(card: Area) -> Area {
     card.inset(padding, padding).split_top((card.height * 0.22).max(22.0), 0.0).1
 }
 
-/// A follower's chances in an election, which takes the first in-sync replica of the list. The longest wording is first.
+/// A follower's chances in an election, which takes the first in-sync replica of the list. The longest wording is
+/// first.
 fn follower_role(lookup: &Lookup<'_>, id: u32) -> [String; 3] {
     let may_lead = |other: u32| {
         lookup.is_up(other) && lookup.partition().is_some_and(|it| it.isr.contains(&other) && it.leader != Some(other))
     };
     let next = lookup.partition().and_then(|it| it.replicas.iter().copied().find(|other| may_lead(*other)));
     let partition = viewkit::names::short_partition(lookup.number as u32);
-    let (long, short) = match () {
-        () if next == Some(id) => (tr!("Replica of {partition}, next in line"), tr!("Next in line")),
-        () if may_lead(id) => (tr!("Replica of {partition}, in sync"), tr!("In sync")),
-        () if lookup.is_up(id) => (tr!("Replica of {partition}, out of sync"), tr!("Out of sync")),
-        () => (tr!("Replica of {partition}, offline"), tr!("Offline")),
+    let (long, short) = if next == Some(id) {
+        (tr!("Replica of {partition}, next in line"), tr!("Next in line"))
+    } else if may_lead(id) {
+        (tr!("Replica of {partition}, in sync"), tr!("In sync"))
+    } else if lookup.is_up(id) {
+        (tr!("Replica of {partition}, out of sync"), tr!("Out of sync"))
+    } else {
+        (tr!("Replica of {partition}, offline"), tr!("Offline"))
     };
     [long, short.to_owned(), tr!("Replica").to_owned()]
 }
@@ -103,6 +113,8 @@ fn add_group(picture: &mut Picture, lookup: &Lookup<'_>, card: Area, slot: Area)
     let content_area = content_area(card);
     let is_led = lookup.leader(lookup.number).is_some();
     let tone = if is_led { Tone::Accent } else { Tone::Bad };
+
+    // An arrow leads from the group's partition to the broker. It is dotted if the partition has no running leader.
     let start = slot.at(0.5, 1.0);
     let end = card.at(0.5, 0.0).offset(0.0, -2.0);
     let turn = start.y + (end.y - start.y) * 0.4;
@@ -110,16 +122,21 @@ fn add_group(picture: &mut Picture, lookup: &Lookup<'_>, card: Area, slot: Area)
     let dash = if is_led { Dash::Solid } else { Dash::Dotted };
     picture.add(Item::new("leader").with(Part::rect(slot, 0.0)).with(Part::arrow(route, tone, 2.0).dash(dash)).cause());
 
+    // Only a running coordinator knows the group's state and its members.
     let group = lookup.input.run().snapshot.group(lookup.group);
-    let status = group.filter(|_| is_led).map_or([String::new(), String::new(), String::new()], |group| {
+    let status = if is_led && let Some(group) = group {
         let members = trn!(members = group.members.len(), "{members} member", "{members} members");
         [format!("{} · {members}", group.state.name()), members, String::new()]
-    });
+    } else {
+        [String::new(), String::new(), String::new()]
+    };
     let titles = if is_led {
         [tr!("Group coordinator"), tr!("Coordinator"), tr!("Leader")]
     } else {
         [tr!("No coordinator"), tr!("Down"), tr!("Down")]
     };
+
+    // Fit the text to the box. Only a tall box has room for the icon.
     let room = content_area.width - 6.0;
     let is_tall = content_area.height >= 76.0;
     let size = if room >= 170.0 && content_area.height >= 42.0 { font_size::TITLE } else { font_size::SMALL };
@@ -127,6 +144,8 @@ fn add_group(picture: &mut Picture, lookup: &Lookup<'_>, card: Area, slot: Area)
     let title = Font::bold(size).fit(at, &titles, room);
     let status = Font::SMALL.fit(at.offset(0.0, size + 4.0), &status, room);
     let sign = Part::icon(if is_led { Icon::Crown } else { Icon::Cross }, at.offset(0.0, -24.0), 22.0, Tone::Panel);
+
+    // The box enters from the partition, along the arrow. It is striped if there is no coordinator.
     let [body, stripes] = unowned(content_area, 9.0);
     let item = Item::new("coordinator").with(body.fill(tone)).with(stripes.opacity(if is_led { 0.0 } else { 0.2 }));
     let item = item.with(sign.opacity(if is_tall { 1.0 } else { 0.0 }));

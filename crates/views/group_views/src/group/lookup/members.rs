@@ -12,6 +12,8 @@ use crate::ownership::Roster;
 pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, line: Area) {
     let run = lookup.input.run();
     let roster = Roster::new(lookup.group, [(run.scenario, run.last)], lookup.input.subject);
+
+    // Name a single consumer, or count several. Draw nothing if no title fits.
     let (id, titles) = match roster.names.len() {
         0 => return,
         1 => (roster.id(0), [roster.title(0), roster.label(0).to_owned()]),
@@ -25,12 +27,17 @@ pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, line: Area) {
     };
     let width = |title: &str| marks::pill_width(title, font_size::BODY);
     let Some(title) = titles.iter().find(|title| width(title) <= line.width) else { return };
+
+    // The consumers know their coordinator only after the last phase of the lookup.
     let is_running = run.snapshot.consumers.iter().any(|it| roster.names.contains(&&*it.name) && !has_ended(it));
-    let (long, short) = match lookup.leader(lookup.number).filter(|_| lookup.phase == LookupPhase::Leader) {
+    let coordinator = if lookup.phase == LookupPhase::Leader { lookup.leader(lookup.number) } else { None };
+    let (long, short) = match coordinator {
         _ if !is_running => (tr!("Not running").to_owned(), String::new()),
         Some(broker) => (tr!("Heartbeats and commits go to broker {broker}"), tr!("Uses broker {broker}")),
         None => (tr!("Looking for the coordinator with FindCoordinator").to_owned(), tr!("Searching").to_owned()),
     };
+
+    // Draw the title, and the longest note that fits beside it.
     let (pill, rest) = line.inset(0.0, 2.0).split_left(width(title), gap::MEDIUM);
     let status = Font::BODY.choose(&[long.as_str(), short.as_str(), ""], rest.width);
     let item = Item::new(&id).with_all(marks::pill(pill, title, font_size::BODY, roster.tone(0), is_running));

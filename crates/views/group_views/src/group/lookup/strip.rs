@@ -21,9 +21,11 @@ pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area, source: Area
     let is_found = lookup.phase >= LookupPhase::Partition;
     let has_leaders = cell(0).width >= 10.0 && area.bottom() - bar.bottom() >= 36.0;
 
+    // Draw a cell for each partition, with its number inside and its leader's id below, where these fit.
     let space = Space::unbounded().avoiding(is_found.then_some(slot));
     let mut item = Item::new("offsets").with(Part::rect(bar, 3.0).fill(Tone::Ink.shade(Shade::Trace)));
-    for number in (0..lookup.partitions.len().min(lookup.count)).filter(|_| lookup.count <= CELLS_MAX) {
+    let cell_count = if lookup.count <= CELLS_MAX { lookup.partitions.len().min(lookup.count) } else { 0 };
+    for number in 0..cell_count {
         let color = lookup.leader(number).map_or(Tone::Bad.into(), |id| brokers::tone(id).shade(Shade::Soft));
         let area = cell(number);
         let is_led = lookup.leader(number).is_some();
@@ -32,7 +34,7 @@ pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area, source: Area
         let is_shown = fits && space.is_free(area);
         let label = label(number.to_string()).tone(if is_led { Tone::Ink } else { Tone::Panel });
         item = item.with(Part::rect(area, 2.0).fill(color)).with_all(is_shown.then_some(label));
-        let leader = lookup.leader(number).filter(|_| space.is_free(area) && has_leaders);
+        let leader = if has_leaders && space.is_free(area) { lookup.leader(number) } else { None };
         let below = |id: u32| {
             Font::SMALL.text(area.at(0.5, 1.0).offset(0.0, 9.0), id.to_string()).middle().tone(brokers::tone(id))
         };
@@ -42,6 +44,7 @@ pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area, source: Area
         let key = |side| Font::SMALL.text(bar.at(side, 1.0).offset(0.0, 25.0), tr!("Leader")).dim();
         item = item.with(if is_found && x < bar.center().x { key(1.0).end() } else { key(0.0) });
     }
+
     // The caption keeps to the side that the arrow does not come down on.
     let caption = |at| {
         text(at, OFFSETS).size(if lookup.input.size.is_narrow() { font_size::SMALL } else { font_size::LARGE }).mono()
@@ -57,15 +60,20 @@ pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area, source: Area
     );
     picture.add(item.with(caption).named("offsets", Tone::Ink).label(label));
 
+    // Until the group's partition is known, lesson text that refers to it highlights the whole bar.
     let item = Item::new("slot").floating();
     if !is_found {
         picture.add(Item::new("unknown").with(Part::rect(bar, 0.0)).named("slot", Tone::Accent));
         return slot;
     }
+
+    // An arrow leads from the formula to the group's partition.
     let start = source.at(0.5, 1.0);
     let turn = source.bottom() + (slot.y - 18.0 - source.bottom()).max(0.0) * 0.5;
     let route = [start, point(start.x, turn), point(x, turn), point(x, slot.y - 2.0)];
     picture.add(Item::new("route").with(Part::arrow(route, Tone::Accent, 2.0)).cause());
+
+    // The partition has its leader's color. It is red and striped if it has no running leader.
     let is_lost = lookup.partition().is_some() && lookup.leader(lookup.number).is_none();
     let [body, stripes] = unowned(slot, 8.0);
     let name =
