@@ -178,15 +178,19 @@ fn measure(input: &Input<'_>, layers: Layers, has_switches: bool) -> f32 {
 
 /// Draws the picture below the header. The drawing order is also the tab order: producers, topics, groups, brokers.
 fn body(input: &Input<'_>, layers: Layers) -> (Picture, Outcome) {
+    // Without a topic there are no logs to lay out, so the brokers are drawn alone.
     let Some(model) = &Model::new(input, layers) else {
         let mut picture = brokers::without_topic(input, layers);
         picture.fact("split_keys", 0);
         let claim = if layers.invites_building { claim::Claim::Empty } else { claim::Claim::Stored { records: 0 } };
         return (picture, Outcome::translated(&|| claim.outcome()));
     };
+
     let layout = &Layout::new(model);
     let mut picture = Picture::new(input.size);
     let mut ids = RecordIds::default();
+
+    // Start with the lanes and the marks that lie behind the records.
     lanes::draw_backgrounds(&mut picture, model, layout);
     if model.is_scaled {
         scale::draw(&mut picture, model, layout);
@@ -194,19 +198,27 @@ fn body(input: &Input<'_>, layers: Layers) -> (Picture, Outcome) {
         follow::draw_offset(&mut picture, model, layout);
     }
     spans::draw(&mut picture, model, layout);
+
+    // These parts have controls, so their order determines the tab order.
     producers::draw(&mut picture, model, layout);
     header::draw(&mut picture, model, layout);
     consumers::draw(&mut picture, model, layout);
     layout.brokers.into_iter().for_each(|row| brokers::draw(&mut picture, input, layers, &model.topics, row));
     layout.broker_key.into_iter().for_each(|area| picture.add(brokers::key(area)));
+
+    // Draw the readers' progress and the records. A log that is drawn to scale shows no single records.
     tracks::draw(&mut picture, model, layout);
     if !model.is_scaled {
         lanes::draw_records(&mut picture, model, layout, &mut ids);
         locks::draw(&mut picture, model, layout);
     }
+
+    // Records that move are drawn later, so that they pass in front of the cards and logs.
     follow::draw(&mut picture, model, layout);
     routes::draw_bundles(&mut picture, model, layout, &mut ids);
     copies::draw(&mut picture, model, layout);
+
+    // Labels come last, because they must avoid what is already drawn.
     draw_labels(&mut picture, model, layout);
     summary::describe(&mut picture, model);
     (picture, Outcome::translated(&|| headline::of(model)))

@@ -28,7 +28,10 @@ pub fn unprocessed_in(model: &Model<'_>, consumer: &ConsumerSnapshot, log: &Log<
 
 /// The partitions on which a running consumer has called `pause()`.
 pub fn paused(consumer: &ConsumerSnapshot) -> &[TopicPartition] {
-    consumer.membership.as_ref().filter(|_| consumer.process == ClientProcess::Running).map_or(&[], |it| &it.paused)
+    match &consumer.membership {
+        Some(membership) if consumer.process == ClientProcess::Running => &membership.paused,
+        _ => &[],
+    }
 }
 
 pub fn has_paused(consumer: &ConsumerSnapshot, log: &Log<'_>) -> bool {

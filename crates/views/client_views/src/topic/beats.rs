@@ -41,9 +41,13 @@ type Moment = Option<Milestone>;
 
 pub fn keeps(event: &Event) -> bool {
     use EventKind as Kind;
+
+    // Internal topics, such as `__consumer_offsets`, are never drawn.
     if let Some(partition) = partition_of(event) {
         return !partition.topic.starts_with("__");
     }
+
+    // Other events are kept if they can change a client, a broker, a topic or a group.
     incidents::is_candidate(event)
         || missed_response(event).is_some()
         || matches!(
@@ -168,11 +172,14 @@ pub fn beats(trace: &Trace<'_>, layers: Layers) -> Vec<Beat> {
 impl<'a> Seen<'a> {
     /// The motion of an event that one of the overview's layers draws in its own way, or else the usual one.
     fn motion(&mut self, event: &'a Event, trace: &Trace<'_>, layers: Layers) -> Option<(Motion, Moment)> {
+        // A consumer that owns partitions again has recovered, so its next poll timeout is a new one.
         if let EventKind::Group(GroupEvent::AssignmentChanged { consumer, owned }) = &event.kind
             && !owned.is_empty()
         {
             self.timed_out.remove(&**consumer);
         }
+
+        // Layers add motions for hashes, transaction markers and assignments. Commits are visible only on tracks.
         match &event.kind {
             EventKind::RecordPartitioned { .. }
                 if self.sends.get(&second_of(event)).is_some_and(|count| *count <= READABLE_PER_SECOND) =>

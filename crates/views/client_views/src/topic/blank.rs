@@ -16,6 +16,8 @@ const HEIGHT_MAX: f32 = 340.0;
 pub fn draw(input: &Input<'_>) -> Picture {
     let mut picture = Picture::new(input.size);
     tr!("There is no topic yet.").clone_into(&mut picture.summary);
+
+    // Center the placeholders above the brokers. Arrows connect them only if they fit in one row.
     let room = input.size.area().split_bottom(FOOT, 0.0).1.inset(20.0, 2.0);
     let room = Area::around(room.center(), room.width, room.height.min(HEIGHT_MAX));
     let areas = if room.width < ROW_MIN {
@@ -29,6 +31,8 @@ pub fn draw(input: &Input<'_>) -> Picture {
         picture.add(Item::new("blank:arrows").with_all([producer, topic].map(arrow)));
         [producer, topic, consumer]
     };
+
+    // Each placeholder is a dashed outline with a button and a line that says what the missing part does.
     let places = [
         ("producer", tr!("+ Producer"), tr!("Writes records"), Press::of(Verb::AddProducer)),
         // Translators: What a topic does with records.

@@ -56,12 +56,16 @@ pub fn without_topic(input: &Input<'_>, layers: Layers) -> Picture {
     if !input.run().snapshot.brokers.is_empty() {
         draw(&mut picture, input, layers, &[], input.size.area().inset(8.0, 12.0).split_bottom(40.0, 0.0).0);
     }
+
+    // Clients have no cards without a topic, so they are only counted. Producers count only in the overview.
     let state = input.run().snapshot;
     let producers =
         state.producers.iter().filter(|it| layers.whole_system && !removal::is_removed_producer(state, it)).count();
     let consumers =
         state.consumers.iter().filter(|it| !(layers.whole_system && removal::is_removed_consumer(state, it)));
     let consumers = consumers.count();
+
+    // A note above the brokers reports the clients that are not drawn.
     let clients =
         [(producers, Noun::Producer), (consumers, Noun::Consumer)].into_iter().filter(|(count, _)| *count > 0);
     let item =
@@ -136,10 +140,14 @@ fn line_up<'a>(picture: &mut Picture, input: &Input<'a>, row: Area) -> Vec<(&'a 
 
 fn replicas(input: &Input<'_>, topic: &Topic<'_>, id: u32) -> Vec<Replica> {
     let partitions = topic.now.iter().flat_map(|topic| &topic.partitions);
-    let role = |state: &PartitionSnapshot| match () {
-        () if state.leader == Some(id) => Role::Leader,
-        () if state.isr.contains(&id) => Role::InSync,
-        () => Role::OutOfSync,
+    let role = |state: &PartitionSnapshot| {
+        if state.leader == Some(id) {
+            Role::Leader
+        } else if state.isr.contains(&id) {
+            Role::InSync
+        } else {
+            Role::OutOfSync
+        }
     };
     let replica = |state: &PartitionSnapshot| Replica {
         partition: state.partition,
@@ -147,6 +155,26 @@ fn replicas(input: &Input<'_>, topic: &Topic<'_>, id: u32) -> Vec<Replica> {
         is_selected: is_selected(input, topic.name, state),
     };
     partitions.filter(|state| state.replicas.contains(&id)).map(replica).collect()
+}
+
+/// Returns the color and the shape of a card, which highlight a fault, a blocking broker or a selected leader.
+fn background(
+    input: &Input<'_>,
+    broker: &BrokerSnapshot,
+    replicas: &[Replica],
+    has_trouble: bool,
+    area: Area,
+) -> (Tone, Part) {
+    let is_blocker = card::part(input, &explain::Subject::Broker(broker.id)) == Some(status::Part::Blocks);
+    if has_trouble {
+        (Tone::Bad, marks::tinted_card(area, Tone::Bad))
+    } else if is_blocker {
+        (Tone::Warn, marks::tinted_card(area, Tone::Warn).stroke(Tone::Warn, 1.75))
+    } else if replicas.iter().any(|each| each.is_selected && each.role == Role::Leader) {
+        (Tone::Accent, marks::tinted_card(area, Tone::Accent).stroke(Tone::Accent, 2.0))
+    } else {
+        (Tone::Ink, marks::card(area))
+    }
 }
 
 fn draw_card(
@@ -159,16 +187,10 @@ fn draw_card(
 ) {
     let mut replicas: Vec<_> = topics.iter().flat_map(|topic| replicas(input, topic, broker.id)).collect();
     let trouble = trouble(input, broker);
-    let is_blocker = card::part(input, &explain::Subject::Broker(broker.id)) == Some(status::Part::Blocks);
-    let (tone, body) = match trouble {
-        Some(_) => (Tone::Bad, marks::tinted_card(area, Tone::Bad)),
-        None if is_blocker => (Tone::Warn, marks::tinted_card(area, Tone::Warn).stroke(Tone::Warn, 1.75)),
-        None if replicas.iter().any(|each| each.is_selected && each.role == Role::Leader) => {
-            (Tone::Accent, marks::tinted_card(area, Tone::Accent).stroke(Tone::Accent, 2.0))
-        }
-        None => (Tone::Ink, marks::card(area)),
-    };
+    let (tone, body) = background(input, broker, &replicas, trouble.is_some(), area);
     let id = ItemId::Broker(broker.id).to_string();
+
+    // A tall card in the overview reserves a second line for what the broker coordinates.
     let is_wide = area.width >= 170.0;
     let mut room = area.inset(if is_wide { 12.0 } else { 7.0 }, 0.0);
     let coordinated = if layers.whole_system { coordinators::wordings(input, broker.id) } else { Vec::new() };
@@ -179,6 +201,8 @@ fn draw_card(
         (line, room) = room.inset(0.0, 2.0).split_bottom(area.height / 2.0 - 4.0, 0.0);
         second_line = coordinators::parts(&coordinated, line);
     }
+
+    // Controls take their space from the right end of the first line.
     let title = title(broker.id);
     let offers = Offers::of(input, |state| actions::broker(state, broker.id));
     let row = Area::around(room.center(), area.width - if is_wide { 16.0 } else { 6.0 }, 24.0);
@@ -188,6 +212,8 @@ fn draw_card(
     } else if is_wide {
         menu_card::place_more(picture, input, (&id, &title), &mut room);
     }
+
+    // Fill the line from the left: an icon, the name and the fault, if there is one.
     let mut item = offers.attach(Item::new(&id).with(body).named(&id, tone).selectable());
     if is_wide || trouble.is_some() {
         let icon = trouble.map_or(Icon::Server, |(_, icon)| icon);
@@ -197,14 +223,18 @@ fn draw_card(
     let size = if is_wide { font_size::BODY } else { font_size::SMALL };
     let name = Font::bold(size).left(room, &titles(input, broker)).tone(tone);
     room = room.split_left(name.width(), gap::TIGHT).1;
-    let led = replicas.iter().filter(|each| each.role == Role::Leader).count();
-    let followed = replicas.len() - led;
-    replicas.retain(|each| each.role == Role::Leader || layers.replicas);
-    if let Some((word, _)) = trouble.filter(|_| room.width >= 150.0) {
+    if room.width >= 150.0
+        && let Some((word, _)) = trouble
+    {
         let word = Font::SMALL.text(room.at(0.0, 0.5), word).tone(tone);
         room = room.split_left(word.width(), gap::MEDIUM).1;
         item = item.with(word);
     }
+
+    // The label for screen readers counts all replicas, even if only the leaders are drawn.
+    let led = replicas.iter().filter(|each| each.role == Role::Leader).count();
+    let followed = replicas.len() - led;
+    replicas.retain(|each| each.role == Role::Leader || layers.replicas);
     let roles = trn!(
         led,
         "leader of {led} partition, follower of {followed}",
@@ -214,7 +244,11 @@ fn draw_card(
     let coordinates = coordinated.first().map(|words| format!(". {words}")).unwrap_or_default();
     let label = format!("{title}: {state}{roles}{coordinates}");
     item = item.with(name).with_all(second_line).label(label);
-    if let Some(wait) = waits::of_broker(input, broker).filter(|_| room.width >= 110.0) {
+
+    // The rest of the line shows the countdown of an expiring session, or else the broker's partitions.
+    if room.width >= 110.0
+        && let Some(wait) = waits::of_broker(input, broker)
+    {
         picture.add(item);
         return wait.draw(picture, input, Area::around(room.center(), room.width, room.height.min(24.0)));
     }
@@ -301,11 +335,13 @@ fn leadership(input: &Input<'_>, topics: &[Topic<'_>], broker: u32, room: Area) 
         .flat_map(|topic| topic.logs())
         .filter(|log| log.state.is_some_and(|it| it.leader == Some(broker)));
     let names = Vec::from_iter(led.map(|log| input.run().partition_name(log.topic, log.number)));
-    let listed = match names.is_empty() {
-        true if topics.is_empty() => tr!("No partitions").to_owned(),
-        true => tr!("Leads no partition").to_owned(),
+    let listed = if topics.is_empty() {
+        tr!("No partitions").to_owned()
+    } else if names.is_empty() {
+        tr!("Leads no partition").to_owned()
+    } else {
         // Translators: The names of the partitions that a broker leads.
-        false => tr!("Leads {partitions}", partitions = names.join(", ")),
+        tr!("Leads {partitions}", partitions = names.join(", "))
     };
     let counted = trn!(count = names.len(), "Leads {count} partition", "Leads {count} partitions");
     let wordings = [listed, counted, String::new()];

@@ -121,6 +121,7 @@ impl Card {
 
     /// Draws the card. `details` are for the [body](Card::body).
     pub fn draw(mut self, picture: &mut Picture, input: &Input<'_>, client: &Client<'_>, details: Vec<Part>) {
+        // The background shows the most serious state of the client.
         let body = match (client.status.tone, client.tone) {
             (Tone::Bad, _) => marks::tinted_card(self.area, Tone::Bad).stroke(Tone::Bad, 1.5),
             _ if client.part == Some(status::Part::Blocks) => {
@@ -137,14 +138,21 @@ impl Card {
         };
         let mut item = client.offers.attach(Item::new(&client.id).with(body).named(&client.id, client.tone));
         item.menu.extend_from_slice(&client.menu);
+
+        // Without space for a body, a countdown or a notice replaces the status.
         let has_body = self.body.width >= BODY_MIN;
-        let brief_wait = client.wait.filter(|_| !has_body);
+        let brief_wait = if has_body { None } else { client.wait };
         self.place_buttons(picture, input, client, brief_wait);
         let countdown = brief_wait.map(|wait| waits::status(wait, input.now));
-        let status = countdown.as_ref().or(client.notice.as_ref().filter(|_| !has_body && !client.has_ended));
+        let brief_notice = if has_body || client.has_ended { None } else { client.notice.as_ref() };
+        let replacement = countdown.as_ref().or(brief_notice);
+
         // The response to a press comes first.
-        let status = status.filter(|_| client.status.tone != Tone::Accent);
-        item = item.with_all(self.heading(client, status.unwrap_or(&client.status)));
+        let is_response = client.status.tone == Tone::Accent;
+        let status = if is_response { &client.status } else { replacement.unwrap_or(&client.status) };
+        item = item.with_all(self.heading(client, status));
+
+        // The body shows a notice or the details. A countdown that has no body offers to skip ahead in the menu.
         match (client.wait, &client.notice) {
             (Some(wait), _) if input.subject.may_adjust("commands") && !has_body && input.now < wait.until => {
                 let name = Press::SKIP.with(&wait.id, "");
@@ -156,13 +164,15 @@ impl Card {
             (None, None) => item = item.with_all(details),
             _ => {}
         }
+
+        // Screen readers hear the notice and the short countdown after the card's own label.
         item.names.extend(brief_wait.map(|_| ("countdown".to_owned(), Tone::Warn)));
         let notes = client.notice.iter().chain(&countdown);
-        picture.add(
-            item.label(notes.fold(client.label.clone(), |label, note| format!("{label}, {}", note.wordings[0])))
-                .selectable(),
-        );
-        if let Some(wait) = client.wait.filter(|_| has_body) {
+        let label = notes.fold(client.label.clone(), |label, note| format!("{label}, {}", note.wordings[0]));
+        picture.add(item.label(label).selectable());
+
+        // A full countdown is drawn on top of the card.
+        if has_body && let Some(wait) = client.wait {
             wait.draw(picture, input, self.body);
         }
     }
@@ -170,7 +180,11 @@ impl Card {
     fn place_buttons(&mut self, picture: &mut Picture, input: &Input<'_>, client: &Client<'_>, wait: Option<&Wait>) {
         let row = Area { x: self.buttons.x - 4.0, width: self.buttons.width + 4.0, ..self.buttons };
         let has_own_row = row.y + 0.5 >= self.status.bottom() && self.buttons.width > 0.0;
-        let skip = wait.filter(|_| has_own_row).and_then(|wait| wait.with_countdown(|it| it.skip(input, tr!("Skip"))));
+        let skip = if has_own_row {
+            wait.and_then(|wait| wait.with_countdown(|it| it.skip(input, tr!("Skip"))))
+        } else {
+            None
+        };
         let skip = skip.filter(|skip| skip.natural_width() + 36.0 <= row.width);
         let keep = match &skip {
             Some(skip) => skip.natural_width() + 4.0,
@@ -186,6 +200,7 @@ impl Card {
     }
 
     fn heading(&self, client: &Client<'_>, status: &Status) -> Vec<Part> {
+        // A crashed client has an icon before its name.
         let has_crashed = client.has_ended && client.status.tone == Tone::Bad;
         let mut icon =
             has_crashed.then(|| Part::icon(Icon::Bolt, self.name.at(0.0, 0.5).offset(5.0, 0.0), 13.0, Tone::Bad));
@@ -194,6 +209,8 @@ impl Card {
             if self.area.height >= 66.0 && self.area.width >= 200.0 { font_size::LARGE } else { font_size::BODY };
         let tone = if has_crashed { Tone::Bad } else { client.tone };
         let mut title = Font::bold(size).text(room.at(0.0, 0.5), client.name).tone(tone);
+
+        // The status is at the right end of the name's line, unless it has a line of its own.
         let words = |room: f32| Font::SMALL.choose(&status.wordings, room);
         let state = if self.name == self.status {
             let state = words((room.width - title.width() - 4.0).max(room.width * 0.38));
@@ -211,6 +228,8 @@ impl Card {
             }
             Font::SMALL.text(start, chosen)
         };
+
+        // The suffix is shown only if it fits in full.
         let suffix = client.suffix.map(|suffix| format!(" · {suffix}"));
         if let Some(suffix) = suffix.filter(|it| title.width() + Font::SMALL.width(it) <= room.width) {
             title = title.then(suffix).size(font_size::SMALL).dim();
@@ -237,9 +256,9 @@ pub fn draw_folded<'a>(
         }
         // Each click brings the next of them into sight.
         let next = note.places.iter().find(|place| Some(**place) > focused).or(note.places.first());
-        picture.add(match next.filter(|_| model.layers.whole_system) {
-            Some(place) => unfolding(item, note, client(*place).0),
-            None => item,
+        picture.add(match next {
+            Some(place) if model.layers.whole_system => unfolding(item, note, client(*place).0),
+            _ => item,
         });
     }
 }

@@ -21,7 +21,8 @@ pub fn is_share(consumer: &ConsumerSnapshot) -> bool {
 
 /// Its partitions, as topic and number, with its positions. A member of a share group has none and reports 0.
 pub fn assigned(consumer: &ConsumerSnapshot) -> impl Iterator<Item = (&str, u32, u64)> {
-    let shared = consumer.membership.iter().filter(|_| is_share(consumer)).flat_map(|membership| &membership.owned);
+    let share_membership = if is_share(consumer) { consumer.membership.as_ref() } else { None };
+    let shared = share_membership.into_iter().flat_map(|membership| &membership.owned);
     let positions = consumer.positions.iter().map(|at| (&*at.topic, at.partition, at.position));
     positions.chain(shared.map(|owned| (&*owned.topic, owned.partition, 0)))
 }

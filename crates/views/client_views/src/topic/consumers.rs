@@ -74,18 +74,26 @@ fn status(model: &Model<'_>, layout: &Layout<'_>, consumer: &ConsumerSnapshot, h
     let read = words::read(consumer.read_count);
     let with_lag = |state: &str| format!("{state} · {}", tr!("lag {lag}"));
     let (usual, processing) = model.run.starts.processing(&consumer.name, model.run.snapshot.moment);
+
     // With a single log, the bar below the log already shows the lag.
     let is_plain = model.is_plain();
-    let hindered = |word: &str| match is_plain || model.layers.has_brief_cards() || consumer.positions.is_empty() {
-        true => Status::new(word, Tone::Warn),
-        false => Status::new(with_lag(word), Tone::Warn).or(word),
+    let hindered = |word: &str| {
+        if is_plain || model.layers.has_brief_cards() || consumer.positions.is_empty() {
+            Status::new(word, Tone::Warn)
+        } else {
+            Status::new(with_lag(word), Tone::Warn).or(word)
+        }
     };
+
+    // A concealed consumer reveals nothing, and a stopped one has the same status in every view.
     if model.conceals(ItemId::consumer(&consumer.name)) {
         return Status::new(tr!("Select to examine"), Tone::Dim).or(tr!("Examine")).or("?");
     }
     if let Some(status) = shared_status(model, consumer) {
         return status;
     }
+
+    // The first case that applies wins: a recent call, then anything that slows the consumer, then its progress.
     match (latest_call(model, &consumer.name), reads_elsewhere(model, layout, consumer)) {
         (Some(call), _) if is_plain => Status::new(call, Tone::Accent),
         (Some(call), _) => Status::new(with_lag(&call), Tone::Accent).or(call),
@@ -244,34 +252,47 @@ fn draw_folded_wires(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'
 fn draw_wires(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     // Use a lighter color if there are many wires, so that they stay distinguishable.
     let neutral = if model.layers.whole_system && layout.lanes.len() > 8 { Tone::Wire } else { Tone::Faint };
+
+    // A wire is a solid arrow while its consumer is reading, and a dashed line otherwise.
     let arrow = |id: String, points: Vec<Point>, consumer: &Consumer<'_>, lane: Option<&Lane<'_>>| {
         let is_reading = |now: &ConsumerSnapshot| {
             let is_paused = now.is_paused || lane.is_some_and(|lane| backlog::has_paused(now, &lane.log));
             now.process == ClientProcess::Running && !is_paused && !actions::has_ended(now)
         };
-        let wire = match consumer.now.is_some_and(is_reading) || model.conceals(ItemId::consumer(consumer.name)) {
-            true => Part::arrow(points, if model.colors_consumers { consumer.tone } else { neutral }, 1.5),
-            false => Part::line(points, Tone::Wire, 1.5).dash(Dash::Dashed),
+        let looks_active = consumer.now.is_some_and(is_reading) || model.conceals(ItemId::consumer(consumer.name));
+        let wire = if looks_active {
+            Part::arrow(points, if model.colors_consumers { consumer.tone } else { neutral }, 1.5)
+        } else {
+            Part::line(points, Tone::Wire, 1.5).dash(Dash::Dashed)
         };
-        match model.input.subject.options.opens_cards {
-            true => links::item(model, &NodeId::Consumer { name: consumer.name.into() }, lane, wire),
-            false => Item::new(id).with(wire),
+        if model.input.subject.options.opens_cards {
+            links::item(model, &NodeId::Consumer { name: consumer.name.into() }, lane, wire)
+        } else {
+            Item::new(id).with(wire)
         }
     };
+
+    // A card in a row below the logs has one arrow for all of its partitions.
     if !layout.has_columns() {
         // Omit these arrows in the cluster overview, where they would all seem to come from the last topic.
-        for (place, card) in layout.consumers.shown.iter().filter(|_| !model.layers.whole_system) {
+        if model.layers.whole_system {
+            return;
+        }
+        for (place, card) in &layout.consumers.shown {
             let consumer = &model.consumers[*place];
             let top = card.at(0.5, 0.0);
-            if consumer.now.is_some_and(|now| {
+            let reads_here = |now: &ConsumerSnapshot| {
                 assigned(now).next().is_some() && reads_elsewhere(model, layout, now).is_none() && !model.is_gone(now)
-            }) {
+            };
+            if consumer.now.is_some_and(reads_here) {
                 let points = vec![point(top.x, layout.logs.bottom() + 1.0), top.offset(0.0, -2.0)];
                 picture.add(arrow(format!("wire:{}", consumer.name), points, consumer, None));
             }
         }
         return;
     }
+
+    // Cards in a column have a wire from each partition that they own, up to a limit.
     if layout.is_beside {
         draw_folded_wires(picture, model, layout);
     }
@@ -329,13 +350,28 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, plac
         picture.add(logs::reserved(&id, area, consumer.tone, model.input.shows_future));
         return None;
     };
+
+    // Divide the card, to find out whether it has space for the assigned partitions.
     let is_brief = model.layers.has_brief_cards();
     let name = model.input.subject.label(consumer.name);
     let card = if is_brief { Card::brief(area) } else { Card::new(area, model.may_command()) };
     let room = Some(split(card.body).1).filter(|room| room.width > 0.0);
+
     // If there is only one group, the heading already shows its name.
     let group = consumer.group.filter(|group| *group != name && (model.readers.len() > 1 || !layout.is_beside));
+    let has_suffix = !is_brief && (!layout.is_single || room.is_none());
+
+    // Buttons are listed by importance, because the last ones may not fit.
     let is_concealed = model.conceals(ItemId::consumer(consumer.name));
+    let buttons: &[&[Verb]] = if is_concealed || model.layers.has_menus() {
+        &[]
+    } else if layout.is_single {
+        &[SEEK, CRASH, PACE, PAUSE]
+    } else {
+        &[CRASH, PACE, PAUSE, SEEK]
+    };
+
+    // Collect the texts and actions, which all forms of the card share.
     let who = consumer.group.map_or_else(|| tr!("Consumer {name}"), |group| tr!("Consumer {name} of group {group}"));
     let partitions = words::partitions(assigned(now).count());
     let status = status(model, layout, now, room.is_some());
@@ -345,7 +381,7 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, plac
         part,
         name,
         label: format!("{who}: {partitions}, {}", status.wordings[0]),
-        suffix: group.filter(|_| !is_brief && (!layout.is_single || room.is_none())),
+        suffix: if has_suffix { group } else { None },
         tone: if is_brief && assigned(now).next().is_none() { Tone::Dim } else { consumer.tone },
         status,
         has_ended: actions::has_ended(now) && !is_concealed,
@@ -354,12 +390,10 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, plac
         wait: consumer.wait.as_ref().filter(|wait| !is_brief || wait.kind == TimerKind::Metadata),
         offers: Offers::of(&model.input, |state| actions::consumer(state, &now.name)),
         menu: Vec::new(),
-        buttons: match layout.is_single {
-            _ if is_concealed || model.layers.has_menus() => &[],
-            true => &[SEEK, CRASH, PACE, PAUSE],
-            false => &[CRASH, PACE, PAUSE, SEEK],
-        },
+        buttons,
     };
+
+    // A card with a menu shows its partitions as separate items, so that they can move to another card.
     let mut end = None;
     if model.layers.has_menus() {
         let title = title(model, place, area);
@@ -374,6 +408,8 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, plac
         let details = room.map(|room| assignment(model, layout, consumer, room)).unwrap_or_default();
         card.draw(picture, &model.input, &client, details);
     }
+
+    // If a producer shares this card, lessons can refer to the card by the producer's name too.
     let producer = layout.producers.shown.iter().find(|(_, other)| *other == area);
     if let Some(((place, _), item)) = producer.zip(picture.items.iter_mut().rfind(|item| item.id == id)) {
         Rc::make_mut(item).names.push((ItemId::producer(model.producers[*place].name).to_string(), consumer.tone));
@@ -385,13 +421,15 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, plac
 fn title(model: &Model<'_>, place: usize, card: Area) -> String {
     let own = model.consumers[place].name;
     let name = model.input.subject.label(own);
-    match () {
-        () if model.is_compact() => name.to_owned(),
-        () if model.run.last.producers.iter().any(|it| engine::pipeline::consumer_of(it) == Some(own)) => {
-            tr!("Pipeline {name}")
-        }
-        () if name.len() <= 2 && card.width >= 220.0 => tr!("Consumer {name}"),
-        () => name.to_owned(),
+    let is_pipeline = || model.run.last.producers.iter().any(|it| engine::pipeline::consumer_of(it) == Some(own));
+    if model.is_compact() {
+        name.to_owned()
+    } else if is_pipeline() {
+        tr!("Pipeline {name}")
+    } else if name.len() <= 2 && card.width >= 220.0 {
+        tr!("Consumer {name}")
+    } else {
+        name.to_owned()
     }
 }
 
@@ -402,18 +440,24 @@ fn assignment(model: &Model<'_>, layout: &Layout<'_>, consumer: &Consumer<'_>, a
     if layout.is_single {
         return line(consumer.group.map_or(tr!("Consumer").to_owned(), words::group));
     }
+
+    // A consumer that has left or was removed from its group no longer owns its partitions.
     let Some(now) = consumer.now.filter(|now| !model.is_gone(now)) else {
         return line(tr!("No partitions").to_owned());
     };
     if model.has_lost_partitions(now) && assigned(now).next().is_some() {
         return line(tr!("Partitions lost").to_owned());
     }
+
+    // A tile has space for only a short partition number, so it cannot distinguish topics.
     let shown = assigned(now).filter(|(name, ..)| model.topics.iter().any(|topic| topic.name == *name));
     let owned: Vec<_> = shown.collect();
     let is_mixed = owned.iter().any(|(topic, partition, _)| *topic != owned[0].0 || *partition >= 100);
     if is_mixed || owned.len() as f32 * (TILE + 3.0) > area.width + 3.0 {
         return line(words::partitions(owned.len()));
     }
+
+    // Line up the tiles from the left, in the consumer's color.
     let fill = consumer.tone.shade(if model.colors_consumers { Shade::Strong } else { Shade::Wash });
     let tile = |(index, partition): (usize, u32)| {
         let tile = Area::new(area.x + (TILE + 3.0) * index as f32, area.y, TILE, area.height);

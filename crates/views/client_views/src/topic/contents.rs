@@ -56,6 +56,7 @@ pub fn state_lines(model: &Model<'_>) -> usize {
 
 impl Contents {
     pub fn new(model: &Model<'_>, logs: &[Log<'_>]) -> Contents {
+        // Sample the records of the whole run, so that slots keep their size during playback.
         let sent = model.run.events().filter_map(events::sent).map(|sent| sent.record);
         let stored =
             logs.iter().flat_map(|log| log.records).filter(|entry| entry.origin.is_none()).map(|entry| &*entry.record);
@@ -63,6 +64,8 @@ impl Contents {
         let has_keys = records.iter().any(|record| record.key.is_some());
         let has_values = has_keys && records.iter().any(|record| logs::has_own_value(record));
         let mut contents = Contents { is_filler: records.is_empty(), has_keys, has_values, ..Contents::default() };
+
+        // A slot must be wide enough for the highest offset, and for every label and value.
         let width = |words: &str, face: Face| font::width(words, font_size::SMALL, face) + 6.0;
         let end = logs.iter().map(|log| log.final_end).fold(10, u64::max);
         contents.width = width(&end.to_string(), Face::Mono);
@@ -75,19 +78,24 @@ impl Contents {
             contents.width =
                 width(if has_values { logs::value_of(record) } else { "" }, Face::Sans).max(contents.width);
         }
-        (contents.whole_width, contents.width) = (contents.width, contents.width.min(WIDTH_MAX));
+        contents.whole_width = contents.width;
+        contents.width = contents.width.min(WIDTH_MAX);
+
+        // Reserve space for the badges that mark problems, and for the record states of share groups.
         let harms = [Harm::Duplicated, Harm::Reordered, Harm::Reprocessed, Harm::Skipped];
         contents.has_badges =
             model.run.last.share_consumers.is_empty() && harms.into_iter().any(|harm| model.run.audit.count(harm) > 0);
         let states = state_lines(model);
         contents.tight_width = (contents.width - 1.5).max(if states > 0 { SHORT_STATE_WIDTH } else { 0.0 });
         contents.width = contents.width.max(if states > 0 { STATE_WIDTH } else { 0.0 });
+
+        // A short log has space to label the records that compaction removed.
         let topics = model.run.last.topics.iter().filter(|topic| logs.iter().any(|log| *log.topic == *topic.name));
         let mut last = topics.flat_map(|topic| &topic.partitions);
-        // A short log has space to label the records that compaction removed.
         if end <= 10 && last.any(|it| it.log_start_offset + it.record_count < it.log_end_offset) {
             contents.width = contents.width.max(width(tr!("compacted" as "records"), Face::Sans));
         }
+
         contents.foot = LINE * (states + usize::from(has_values)) as f32;
         contents
     }
@@ -99,11 +107,14 @@ impl Contents {
         let wraps = |width: f32| Cells::fitted(row, width, needed, false, 0.0).wrapped(row, needed, 0.0).is_some();
         let spare = (row.width - 28.0) / (needed - 1).max(1) as f32 - 3.0;
         let columns = ((row.width + 3.0) / (self.width + 3.0)) as u64;
-        match () {
-            () if !wraps(self.width) => self.whole_width.min(spare).max(self.width),
-            () if !wraps(self.tight_width) => self.tight_width,
-            () if columns > 3 && needed % columns == 1 => row.width / columns as f32,
-            () => self.width,
+        if !wraps(self.width) {
+            self.whole_width.min(spare).max(self.width)
+        } else if !wraps(self.tight_width) {
+            self.tight_width
+        } else if columns > 3 && needed % columns == 1 {
+            row.width / columns as f32
+        } else {
+            self.width
         }
     }
 

@@ -50,7 +50,9 @@ fn list_copies(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, no
         let slot = Area::new(area.x + 6.0, y, width, card::COPY_PITCH - 3.0).column(index % columns, columns, 3.0);
         let label = contents.copy_label(model, &read.record);
         let style = model.key_style(logs::key_of(&read.record));
-        if let Some(lane) = layout.lane(&read.topic, read.partition).filter(|_| area.holds(slot)) {
+        if area.holds(slot)
+            && let Some(lane) = layout.lane(&read.topic, read.partition)
+        {
             let chip =
                 marks::key_chip(slot, &label, KeyStyle { sign: None, ..style }, font_size::SMALL, Emphasis::Plain);
             let copy = Item::new(format!("copy:{}:{}", now.name, index + 1)).with_all(chip);
@@ -65,12 +67,15 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     for (place, area) in &layout.consumers.shown {
         let Some(now) = model.consumers[*place].now else { continue };
         list_copies(picture, model, layout, now, *area);
+
         // Only detailed cards have an area (tray) for records. Other cards show a record only during its animation.
         let has_tray = !model.layers.has_brief_cards() && !model.layers.has_menus();
         let is_resting = !has_tray && model.input.cue.is_none();
         if layout.arrivals.is_some() || layout.consumers.copy_columns > 0 || is_resting {
             continue;
         }
+
+        // If the tray is missing or occupied, a record shrinks to a dot on the edge where its wire arrives.
         let body = Card::new(*area, model.may_command()).body;
         let is_free =
             has_tray && body.width > 0.0 && model.consumers[*place].wait.is_none() && notice(model, now).is_none();
@@ -78,6 +83,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         let edge =
             if is_from_left { area.at(0.0, 0.5).offset(-1.0, 0.0) } else { area.at(0.5, 0.0).offset(14.0, -2.0) };
         let tray = if is_free { split(body).0 } else { Area::around(edge, 11.0, 11.0) };
+
+        // Show the newest records that fit. A dot disappears shortly after its record was read.
         let count = ((tray.width / 62.0) as usize).clamp(1, COPIES_MAX);
         let numbered = now.recent.iter().rev().zip((0..=now.read_count).rev());
         let shown = numbered.filter(|(read, _)| model.topics.iter().any(|topic| topic.name == &*read.topic));

@@ -99,7 +99,8 @@ impl<'a> Followed<'a> {
 
     /// Returns a record's number in send order, if the record is followed.
     pub fn number(&self, record: &Record) -> Option<usize> {
-        self.numbers.get(&record.id).copied().filter(|_| self.includes(record))
+        let number = *self.numbers.get(&record.id)?;
+        self.includes(record).then_some(number)
     }
 
     /// Returns the style of the followed records, which show their number instead of the key's symbol.
@@ -121,7 +122,9 @@ impl<'a> Followed<'a> {
             match &event.kind {
                 EventKind::RecordsRead { consumer, partition, first_offset, records } => {
                     for (offset, record) in (*first_offset..).zip(records) {
-                        if let Some(number) = self.number(record).filter(|_| listens(consumer)) {
+                        if let Some(number) = self.number(record)
+                            && listens(consumer)
+                        {
                             arrivals.push(Arrival { event: event.index, consumer, partition, offset, record, number });
                         }
                     }
@@ -241,10 +244,10 @@ fn faults(arrivals: &[Arrival<'_>]) -> Vec<Option<Fault>> {
     let mut highest = 0;
     let mut faults = Vec::new();
     for read in arrivals {
-        faults.push(match seen.insert(read.number) {
-            true => (read.number < highest).then_some(Fault::OutOfOrder),
-            false => Some(Fault::Duplicate),
-        });
+        let is_first_read = seen.insert(read.number);
+        let fault =
+            if is_first_read { (read.number < highest).then_some(Fault::OutOfOrder) } else { Some(Fault::Duplicate) };
+        faults.push(fault);
         highest = highest.max(read.number);
     }
     faults
@@ -287,6 +290,8 @@ fn draw_row<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>, g
     let arrivals = followed.arrivals(model, group, model.run.past.iter());
     let faults = faults(&arrivals);
     let numbers = latest_numbers(&arrivals);
+
+    // The verdict names the most serious fault. A gap in the numbers is only a warning.
     let (head, row) = area.inset(8.0, 4.0).split_top(16.0, gap::TIGHT);
     let (verdict, tone) = match (faults.iter().flatten().max().copied(), arrivals.first().zip(arrivals.last())) {
         (Some(fault), _) => (fault.verdict().text(), Tone::Bad),
@@ -295,6 +300,8 @@ fn draw_row<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>, g
         (None, Some(_)) => (tr!("In order"), Tone::Good),
     };
     let outcome = Font::BODY_BOLD.text(head.at(1.0, 0.5), verdict).tone(tone).end();
+
+    // Lessons refer to the first group's row as `received`. The title gets the width that the verdict leaves.
     let is_first = model.consumers.first().is_none_or(|first| belongs(first, group));
     let id = if is_first { "received".to_owned() } else { format!("received-by:{}", group.unwrap_or_default()) };
     let title = row_title(model, followed, group, &arrivals, head.at(0.0, 0.5));
@@ -302,8 +309,14 @@ fn draw_row<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>, g
     let item = Item::new(&id).with(marks::card(area)).with(title);
     let item = item.with(outcome).named(&id, style.tone);
     picture.add(item.label(tr!("Records of {key} as they were read: {numbers}. {verdict}")));
+
+    // Count the slots for the whole run, so that records keep their size as more of them arrive.
     let expected = followed.arrivals(model, group, model.run.events()).len().max(arrivals.len());
-    let slots = expected.max((row.width / 130.0) as usize).min((row.width / CHIP_MIN) as usize).clamp(1, CHIPS_MAX);
+    let fewest = (row.width / 130.0) as usize;
+    let most = (row.width / CHIP_MIN) as usize;
+    let slots = expected.max(fewest).min(most).clamp(1, CHIPS_MAX);
+
+    // Draw the latest reads. Each record moves in from its slot in the log.
     let shown = arrivals.iter().zip(faults).skip(arrivals.len().saturating_sub(slots));
     for (place, (read, fault)) in shown.enumerate() {
         let slot = row.column(place, slots, 5.0);

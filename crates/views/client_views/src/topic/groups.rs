@@ -24,9 +24,10 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, group
 }
 
 fn plain_heading(model: &Model<'_>, layout: &Layout<'_>, area: Area) -> Item {
-    let kind = match model.layers.has_brief_cards() && layout.has_applications() {
-        true => [tr!("Application"), tr!("Applications")],
-        false => [tr!("Consumer"), tr!("Consumers")],
+    let kind = if model.layers.has_brief_cards() && layout.has_applications() {
+        [tr!("Application"), tr!("Applications")]
+    } else {
+        [tr!("Consumer"), tr!("Consumers")]
     };
     Item::new("consumers").with(header::column_title(model, kind, model.consumers.len(), area))
 }
@@ -35,6 +36,8 @@ fn draw_heading(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, r
     let name = model.readers[reader].name;
     let mut room = header::line_of(group.heading);
     let id = ItemId::group(name).to_string();
+
+    // All states in which the assignment is changing are shown as one.
     let (state, tone) = match model.run.snapshot.group(name).map(|it| it.state) {
         Some(GroupState::Stable) => ("Stable", Tone::Good),
         Some(state @ (GroupState::Empty | GroupState::Dead)) => (state.name(), Tone::Dim),
@@ -45,6 +48,8 @@ fn draw_heading(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, r
         .with(Part::rect(room, 0.0))
         .named(&id, Tone::Ink)
         .label(format!("{}: {state}", words::group(name)));
+
+    // The right end holds the group's controls, or else a badge with its state.
     if model.layers.has_menus() {
         let topic = model.readers[reader].topics().next();
         let offers =
@@ -64,16 +69,21 @@ fn draw_heading(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, r
         room = room.split_right(badge.area.width, gap::SMALL).1;
         item = item.with_all(badge.tinted(tone));
     }
+
+    // Use the longest title that fits in the remaining space, or only the group's name.
     let title = |message: &str| words::heading(room.at(0.0, 0.5), font_size::LARGE, message, name);
-    let messages = match model.is_share_group(reader) {
+    let messages = if model.is_share_group(reader) {
         // Translators: "Share {group}" is short for "Share group {group}".
-        true => vec![tr!("Share group {group}", group = words::NAME), tr!("Share {group}", group = words::NAME)],
-        false => vec![words::group(words::NAME)],
+        vec![tr!("Share group {group}", group = words::NAME), tr!("Share {group}", group = words::NAME)]
+    } else {
+        vec![words::group(words::NAME)]
     };
     let fitting = messages.iter().map(|message| title(message)).find(|it| it.width() <= room.width);
     let title = fitting.unwrap_or_else(|| title("").fit(room.width));
     let beside = room.split_left(title.width(), gap::SMALL).1;
     picture.add(item.with(title));
+
+    // Unowned partitions follow the title, unless they have a row of their own.
     if model.layers.has_menus() {
         let row = group.transit.map_or(beside, |row| row.inset(11.0, 0.0));
         tiles::draw_in_transit(picture, model, layout, reader, row);
@@ -84,12 +94,14 @@ fn frame(model: &Model<'_>, layout: &Layout<'_>, reader: usize, group: &GroupBox
     let name = model.readers[reader].name;
     let id = ItemId::group(model.readers[reader].name).to_string();
     let is_share = model.is_share_group(reader);
-    let (kind, whole, brief) = match is_share {
+    let (kind, whole, brief) = if is_share {
         // Translators: "Share: {group}" is short for "Share group {group}".
-        true => (tr!("Share group"), tr!("Share group {group}", group = name), tr!("Share: {group}", group = name)),
-        false => (tr!("Consumer group"), tr!("Consumer group {group}", group = name), words::group(name)),
+        (tr!("Share group"), tr!("Share group {group}", group = name), tr!("Share: {group}", group = name))
+    } else {
+        (tr!("Consumer group"), tr!("Consumer group {group}", group = name), words::group(name))
     };
     let mut wordings = vec![whole.clone(), brief, name.to_owned()];
+
     // A name like `group-1` is generated for a group that the author has not named.
     if name.starts_with("group-") {
         wordings[1] = if is_share { kind } else { name }.to_owned();
@@ -97,10 +109,12 @@ fn frame(model: &Model<'_>, layout: &Layout<'_>, reader: usize, group: &GroupBox
             wordings = vec![kind.to_owned(), tr!("Group").to_owned()];
         }
     }
+
     // Abbreviate all titles in a column in the same way, based on the longest name.
     let width = |name: &str| Font::SMALL_BOLD.width(name);
-    let column = layout.consumers.groups.iter().filter_map(|other| other.reader).filter(|_| layout.has_columns());
-    let excess = column.map(|other| width(model.readers[other].name) - width(name)).fold(0.0, f32::max);
+    let column = layout.consumers.groups.iter().filter_map(|other| other.reader);
+    let excesses = column.map(|other| width(model.readers[other].name) - width(name));
+    let excess = if layout.has_columns() { excesses.fold(0.0, f32::max) } else { 0.0 };
     let widest = group.heading.width - 4.0;
     let title = Font::SMALL_BOLD.fit(group.heading.center(), &wordings, (widest - excess).max(width(name)).min(widest));
     let item = Item::new(&id).with(Part::rect(group.whole, 14.0).stroke(Tone::Wire, 1.25)).with(title.middle());

@@ -54,18 +54,25 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, space
         let area = Area { width: row.width.min(WIDTH + 110.0), ..row.inset(0.0, (ROW - HEIGHT) / 2.0) };
         let Some(mut latest) = callout(model, None) else { return };
         // All producers share this row, so include the producer's name.
-        if let Some(place) = latest.producer.filter(|_| model.producers.len() > 1) {
+        if model.producers.len() > 1
+            && let Some(place) = latest.producer
+        {
             let titled = format!("{}: {}", model.input.subject.label(model.producers[place].name), latest.lines[0][0]);
             latest.lines[0].insert(0, titled);
         }
         return picture.add(latest.item("hash".to_owned(), area));
     }
+
     let cards = layout.producers.shown.iter().filter(|(_, card)| !layout.is_of_consumer(*card));
     // If the cards are close together, they share one callout so that it does not cover other producers' lines.
-    let callouts = match !layout.is_compact && cards.clone().any(|(_, card)| card.height < HEIGHT + 30.0) {
-        true => Vec::from_iter(callout(model, None)),
-        false => cards.filter_map(|(place, _)| callout(model, Some(*place))).collect(),
+    let is_shared = !layout.is_compact && cards.clone().any(|(_, card)| card.height < HEIGHT + 30.0);
+    let callouts = if is_shared {
+        Vec::from_iter(callout(model, None))
+    } else {
+        cards.filter_map(|(place, _)| callout(model, Some(*place))).collect()
     };
+
+    // Place each callout above its producer's wire, or below the wire if that space is taken.
     for callout in callouts {
         let place = callout.producer.unwrap_or(0);
         let Some(card) = layout.producers.of(place).filter(|card| !layout.is_of_consumer(*card)) else { continue };
@@ -128,7 +135,7 @@ impl Callout {
     fn item(&self, id: String, area: Area) -> Item {
         let fitting = self.briefs.iter().find(|lines| Font::SMALL.widest(*lines) <= area.width);
         // If nothing fits, truncate the key and keep the calculation.
-        let brief = fitting.or(self.briefs.get(1)).filter(|_| area.width < WIDTH);
+        let brief = if area.width < WIDTH { fitting.or(self.briefs.get(1)) } else { None };
         let lines = brief.map_or_else(|| self.lines.clone(), |lines| lines.clone().map(|line| vec![line]));
         let line = |row: usize| Font::SMALL.centered(area.inset(0.0, 2.0).row(row, 2, 0.0), &lines[row]);
         Item::new(id)
@@ -151,15 +158,17 @@ fn arithmetic(key: &str, explanation: &Explanation) -> Option<[Vec<String>; 2]> 
     let function = hash_function(hashed.function);
     let count = explanation.partitions;
     let dividend = hashed.dividend.map_or(hash_word().to_owned(), |number| number.to_string());
-    let titles = match hashed.dividend.is_none() || dividend == hashed.raw {
+    let is_unchanged = hashed.dividend.is_none() || dividend == hashed.raw;
+    let titles = if is_unchanged {
         // Translators: {function} is the name of a hash function, such as murmur2.
-        true => vec![tr!("{function} of {key}"), tr!("Hash of {key}")],
-        false => vec![
+        vec![tr!("{function} of {key}"), tr!("Hash of {key}")]
+    } else {
+        vec![
             tr!("Positive {function} of {key}"),
             tr!("{key}: positive {function}"),
             tr!("{key}: positive hash"),
             tr!("Positive {function}"),
-        ],
+        ]
     };
     let bar = if hashed.sign == SignRule::SignedNegate && hashed.dividend < Some(0) { "|" } else { "" };
     let formula =

@@ -70,11 +70,10 @@ fn stepper(model: &Model<'_>, more: Option<Action>, room: f32) -> Control {
 
 fn scale_entry(model: &Model<'_>) -> Segment {
     let topic = model.topic().name;
-    match model.is_scaled {
-        true => Press::SHOW_NEWEST.entry(tr!("Show the newest records"), Action::Focus(topic.to_owned())),
-        false => {
-            Press::SHOW_WHOLE_LOGS.entry(tr!("Show the whole logs"), Action::Focus(format!("{topic}{}", scale::SUFFIX)))
-        }
+    if model.is_scaled {
+        Press::SHOW_NEWEST.entry(tr!("Show the newest records"), Action::Focus(topic.to_owned()))
+    } else {
+        Press::SHOW_WHOLE_LOGS.entry(tr!("Show the whole logs"), Action::Focus(format!("{topic}{}", scale::SUFFIX)))
     }
 }
 
@@ -135,7 +134,11 @@ fn draw_topic(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, pla
         return picture.add(logs::reserved(&id, room, Tone::Ink, false));
     }
     let offers = model.layers.has_menus().then(|| additions(model, topic));
-    if let Some(offers) = offers.as_ref().filter(|_| placed.has_lanes && topic.now.is_some() && model.may_command()) {
+    let shows_partitions = placed.has_lanes && topic.now.is_some();
+    if let Some(offers) = &offers
+        && shows_partitions
+        && model.may_command()
+    {
         menu_card::place_more(picture, &model.input, (&id, topic.name), &mut room);
         let words = if is_growing(model, topic) { tr!("Adding…") } else { tr!("+ Partition") };
         place_addition(picture, offers.button(&id, topic.name, &[Verb::AddPartition]), words, &mut room);
@@ -154,6 +157,8 @@ fn draw_main(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, prod
     let mut room = line_of(layout.heading());
     let offers = additions(model, topic);
     let target = ItemId::topic(topic.name).to_string();
+
+    // The buttons that add clients appear in different places, depending on the layout.
     let add_producer = |label: &str, press: Press| {
         let kind = ControlKind::button(offers.action(Verb::AddProducer)?);
         Some(Control::new("add-producer", label, kind).named(press.on(&target)))
@@ -163,6 +168,8 @@ fn draw_main(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, prod
             ControlKind::Button(offers.action(Verb::AddConsumer)?, ButtonStyle { variant, ..Default::default() });
         Some(Control::new("add-consumer", tr!("+ Consumer"), kind).named(Press::PLUS_CONSUMER.on(&target)))
     };
+
+    // A stacked layout has no client columns, so those buttons go in this heading, or in a menu if space is short.
     let mut controls = Vec::new();
     if model.has_other_topics() {
         controls.push(logs::switcher("topic", &model.choices, topic.name, room.width * 0.45, model.input.subject));
@@ -178,23 +185,27 @@ fn draw_main(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, prod
         controls.extend(is_listed(model.input.subject, Verb::AddPartition).then(|| stepper(model, more, room.width)));
     }
     controls.extend(key_field(model));
+
+    // Fill the heading from the right. The title gets the remaining space.
     controls.into_iter().for_each(|control| logs::place_right(picture, &mut room, TITLE_MIN, control));
     pipeline::badge(picture, model, topic.name, &mut room, TITLE_MIN / 2.0);
     count_hidden_topics(picture, model, &mut room);
     explain_records(picture, model, layout, &mut room);
     picture.add(offers.attach(title(model, topic, room, 15.0)).offers(scale_entry(model)));
+
+    // In the side-by-side layout, each client column has its own button.
     if let Some(heading) = producers {
-        let add = match heading.width >= 195.0 {
-            true => add_producer(tr!("+ Producer"), Press::PLUS_PRODUCER),
-            false => add_producer(tr!("+ Add"), Press::PLUS_PRODUCER_BRIEF),
+        let add = if heading.width >= 195.0 {
+            add_producer(tr!("+ Producer"), Press::PLUS_PRODUCER)
+        } else {
+            add_producer(tr!("+ Add"), Press::PLUS_PRODUCER_BRIEF)
         };
         let mut line = line_of(*heading);
         add.into_iter().for_each(|add| logs::place_right(picture, &mut line, 80.0, add));
         heading.width = line.width;
     }
-    picture
-        .controls
-        .extend(layout.add_consumer.and_then(|area| Some(add_consumer(ButtonVariant::Placeholder)?.at(area))));
+    let placeholder = layout.add_consumer.and_then(|area| Some(add_consumer(ButtonVariant::Placeholder)?.at(area)));
+    picture.controls.extend(placeholder);
 }
 
 /// Draws a short explanation of the records at the right end of `room`.

@@ -74,7 +74,10 @@ fn hints(model: &Model<'_>) -> Vec<String> {
 pub fn switched_commit(input: &Input<'_>) -> Option<&'static str> {
     let baseline = input.baseline.filter(|it| it.snapshot.moment.time.0.abs_diff(input.now.0) < SWITCH_SHOWN)?;
     let [before, now] = [&baseline.scenario, input.run().scenario].map(|it| variation::current(it, "commit"));
-    match now.as_deref().filter(|_| before.is_some() && now != before)? {
+    if before.is_none() || now == before {
+        return None;
+    }
+    match now.as_deref()? {
         "auto" => Some(tr!("Consumers now commit on a timer.")),
         "before" => Some(tr!("Consumers now commit before processing.")),
         "after" => Some(tr!("Consumers now commit after processing.")),

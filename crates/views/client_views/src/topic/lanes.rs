@@ -19,24 +19,35 @@ pub fn draw_backgrounds(picture: &mut Picture, model: &Model<'_>, layout: &Layou
     let offline = audit::Availability::of(model.run.snapshot).unreadable;
     for lane in &layout.lanes {
         let log = &lane.log;
+
+        // Reserve the space of a partition that does not exist at this moment.
         if log.state.is_none() {
             picture.add(logs::reserved(&log.id(), lane.area, Tone::Ink, model.input.shows_future));
             continue;
         }
+
+        // An offline partition is shown in red even while it is selected.
         let is_selected = log.state.is_some_and(|state| brokers::is_selected(&model.input, log.topic, state));
-        let body = match () {
-            () if offline.iter().any(|partition| log.is(partition)) => marks::tinted_card(lane.area, Tone::Bad),
-            () if is_selected => marks::tinted_card(lane.area, Tone::Accent).stroke(Tone::Accent, 2.0),
-            () => marks::lane(lane.area),
+        let is_offline = offline.iter().any(|partition| log.is(partition));
+        let body = if is_offline {
+            marks::tinted_card(lane.area, Tone::Bad)
+        } else if is_selected {
+            marks::tinted_card(lane.area, Tone::Accent).stroke(Tone::Accent, 2.0)
+        } else {
+            marks::lane(lane.area)
         };
         let tone = if is_selected { Tone::Accent } else { Tone::Ink };
         let item = Item::new(log.id()).with(body).named(log.id(), tone).label(log.label());
+
+        // Keep the name `deleted:T-N` available to lessons while no deleted record is in view.
         if log.start <= lane.first() {
             picture.add(logs::reserved(&format!("deleted:{}", log.name), lane.slot(0), Tone::Dim, false));
         }
         let item = item.inside(ItemId::topic(log.topic)).selectable();
         picture.add(if layout.is_single { item } else { item.with_all(tile(model, layout, lane)) });
     }
+
+    // One row summarizes a topic's hidden partitions. A click on it shows the next of them.
     for placed in &layout.topics {
         let (topic, Some(overflow)) = (&model.topics[placed.place], &placed.overflow) else { continue };
         let shown = layout.lanes.iter().rfind(|lane| lane.log.topic == topic.name).map(|lane| lane.log.number);
@@ -49,6 +60,8 @@ pub fn draw_backgrounds(picture: &mut Picture, model: &Model<'_>, layout: &Layou
         }
         picture.add(item);
     }
+
+    // Say so if there is not enough space for every reader's track.
     if let Some(area) = layout.note {
         let shown = layout.tracks.0;
         let total = model.readers.len();
@@ -61,12 +74,12 @@ pub fn draw_backgrounds(picture: &mut Picture, model: &Model<'_>, layout: &Layou
 
 /// Returns the point below a log where `offset` begins, or the log's left end if the offset is out of view.
 pub fn before_offset(lane: &Lane<'_>, offset: u64) -> Point {
-    let x = match () {
-        () if offset < lane.first() => lane.row.x - 2.0,
-        () if !lane.has_next && (1..=offset).contains(&lane.log.end) => {
-            lane.frame(lane.log.end - 1..lane.log.end).right()
-        }
-        () => lane.frame(offset..offset + 1).x,
+    let x = if offset < lane.first() {
+        lane.row.x - 2.0
+    } else if !lane.has_next && (1..=offset).contains(&lane.log.end) {
+        lane.frame(lane.log.end - 1..lane.log.end).right()
+    } else {
+        lane.frame(offset..offset + 1).x
     };
     point(x, lane.slot(offset).bottom() + 3.0)
 }
@@ -107,7 +120,12 @@ fn description(model: &Model<'_>, layout: &Layout<'_>, lane: &Lane<'_>) -> Optio
         && (!model.layers.contents || layout.brokers.is_some())
         && model.producers.is_empty()
         && model.consumers.is_empty();
-    let state = lane.log.state.filter(|_| is_idle)?;
+    if !is_idle {
+        return None;
+    }
+
+    // The fields are not translated, because they quote the tool's output.
+    let state = lane.log.state?;
     let ids = |brokers: &[u32]| brokers.iter().map(u32::to_string).collect::<Vec<_>>().join(",");
     let leader = state.leader.map_or("none".to_owned(), |broker| broker.to_string());
     let fields = [
@@ -115,6 +133,8 @@ fn description(model: &Model<'_>, layout: &Layout<'_>, lane: &Lane<'_>) -> Optio
         format!("Replicas: {}", ids(&state.replicas)),
         format!("Isr: {}", ids(&state.isr)),
     ];
+
+    // A narrow lane drops the spacing first, and then the last fields.
     let room = lane.row.width - 8.0;
     let size = if lane.row.width >= 520.0 { font_size::HEADING } else { font_size::SMALL };
     let wordings = [fields.join("   "), fields.join(" "), fields[..2].join(" "), fields[0].clone()];
@@ -178,6 +198,8 @@ fn restyle(model: &Model<'_>, layout: &Layout<'_>, lane: &Lane<'_>, mut item: It
     let key = logs::key_of(&entry.record);
     let numbered = model.followed.as_ref().and_then(|followed| Some((followed, followed.number(&entry.record)?)));
     let is_aside = model.followed.is_some() || model.selected_offset().is_some_and(|offset| offset != entry.offset);
+
+    // The selection determines whether the record is numbered, faded, highlighted or left as it is.
     let chip = match numbered {
         Some((followed, number)) => {
             let style = followed.style(model.run);
@@ -195,12 +217,13 @@ fn restyle(model: &Model<'_>, layout: &Layout<'_>, lane: &Lane<'_>, mut item: It
     };
     // Replace only the first parts, to keep the strike-through line of an aborted record.
     item.parts.splice(..chip.len(), chip);
+
+    // A record that shows its contents may need another label, and has its value below it.
     if let Some(contents) = layout.contents {
         let content = lane.content(entry.offset);
         let size = lane.cells.font_size;
-        if let Some(Part { shape: Shape::Text(label), .. }) =
-            item.parts.get_mut(2).filter(|_| numbered.is_some() || !contents.has_keys)
-        {
+        let needs_new_label = numbered.is_some() || !contents.has_keys;
+        if needs_new_label && let Some(Part { shape: Shape::Text(label), .. }) = item.parts.get_mut(2) {
             let tone = numbered.map_or(Tone::Ink, |(followed, _)| followed.style(model.run).tone);
             *label =
                 Font::bold(size).centered(content.inset(1.0, 0.0), &[contents.label(model, &entry.record)]).tone(tone);
@@ -209,6 +232,8 @@ fn restyle(model: &Model<'_>, layout: &Layout<'_>, lane: &Lane<'_>, mut item: It
         item =
             item.with_all(contents.has_values.then(|| value.size(font_size::SMALL).middle().fit(content.width - 2.0)));
     }
+
+    // Other layers add their marks on top.
     if model.layers.transactions && (key.is_none() || key != model.selected_key()) {
         item = transactions::mark(lane, entry, item);
     }
@@ -246,9 +271,13 @@ pub fn draw_records(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_
             !model.layers.contents && !model.layers.claims_split_keys && splits::warned(model).next().is_none();
         let first = picture.items.len();
         lane.draw(picture, &model.input, ids, |entry| is_newest(entry) && has_edge, from_producer);
+
         // Name every offset, so that a figure's notes can point at it.
+        if !model.layers.contents {
+            continue;
+        }
         let slots = picture.items[first..].iter_mut().filter(|item| item.parent.is_some() && item.omissions.is_empty());
-        for (item, offset) in slots.zip(lane.first()..).filter(|_| model.layers.contents) {
+        for (item, offset) in slots.zip(lane.first()..) {
             Rc::make_mut(item).names.push((format!("offset:{offset}"), Tone::Ink));
         }
     }

@@ -37,6 +37,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     for lane in &layout.lanes {
         let shares = model.run.snapshot.share_partitions.iter().filter(|share| lane.log.is(&share.partition));
         let Some(share) = shares.min_by_key(|share| !model.is_focused(&share.group)) else { continue };
+
+        // Only data records below the high watermark can be delivered, so only they have a state.
         let visible = (lane.first()..lane.log.end).filter_map(|offset| record_at(model, share, offset));
         let is_marker = |offset: u64| {
             lane.log.records.iter().any(|it| it.offset == offset && it.origin.is_some_and(|it| it.marker.is_some()))
@@ -51,13 +53,18 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
             picture.add(mark(model, lane, &record, repeat.map(|(_, count)| *count), lines));
         }
     }
+
+    // The legend lists only the states that appear in the picture.
+    if model.run.snapshot.share_partitions.is_empty() {
+        return;
+    }
     for (name, swatch, meaning) in [
         ("available", Swatch::Dot, tr!("Available")),
         ("locked", Swatch::Outline, tr!("Acquired, in its consumer's color")),
         ("acknowledged", Swatch::Dot, tr!("Acknowledged")),
         ("archived", Swatch::Dot, tr!("Archived")),
     ] {
-        if let Some(tone) = picture.tone_of(name).filter(|_| !model.run.snapshot.share_partitions.is_empty()) {
+        if let Some(tone) = picture.tone_of(name) {
             picture.explain(swatch, tone, meaning);
         }
     }
@@ -152,7 +159,8 @@ fn mark(
     delivery: Option<u16>,
     lines: Option<usize>,
 ) -> Item {
-    let holder = member(model, record).filter(|_| record.state == RecordState::Acquired);
+    // An acquired record is outlined in the color of the member that holds its lock.
+    let holder = if record.state == RecordState::Acquired { member(model, record) } else { None };
     let (icon, tone, state, short) = look(record.state, holder.map_or(Tone::Dim, |holder| holder.tone));
     let name = holder.map(|holder| model.input.subject.label(holder.name));
     let slot = lane.slot(record.offset);
@@ -165,6 +173,7 @@ fn mark(
     if record.state == RecordState::Acquired {
         item = item.with(Part::rect(slot, (slot.height * 0.3).min(10.0)).stroke(tone, 3.0)).named("locked", tone);
     }
+
     let is_tall = slot.height >= LABELLED_MIN;
     // The top right corner is reserved for the badge that marks a problem, such as a duplicate.
     let (size, center) = if lines.is_some() {
@@ -184,6 +193,8 @@ fn mark(
     let again = delivery.as_ref().map(|[words, _]| format!(", {words}")).unwrap_or_default();
     item =
         item.label(format!("{}: {words}{again}", tr!("Offset {offset}", offset = record.offset))).inside(lane.log.id());
+
+    // A record that shows its contents has separate lines for the state, the member and the delivery count.
     if let Some(lines) = lines {
         let line = |index: usize, wordings: &[&str], tone: Tone| {
             let at = slot.at(0.5, 1.0).offset(0.0, 3.0 - LINE * (lines - index) as f32);
@@ -196,6 +207,8 @@ fn mark(
             .with_all(member.map(|(consumer, tone)| line(1, &[&tr!("by {consumer}"), consumer], tone)))
             .with_all(delivery.map(|[words, brief]| line(2, &[&words, &brief], Tone::Warn)));
     }
+
+    // Other records have at most one line, on which a redelivery takes priority over the state.
     let at = slot.at(0.5, 1.0).offset(0.0, -10.0);
     let room = slot.width - 6.0;
     let line = match delivery {

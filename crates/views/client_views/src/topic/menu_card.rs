@@ -124,6 +124,8 @@ pub fn place_controls(
     let id = ItemId::producer(&producer.name).to_string();
     let name = model.input.subject.label(&producer.name);
     let button = |verbs: &[Verb]| offers.button(&id, name, verbs);
+
+    // The selector is labeled with the current library.
     let entries = libraries(model, &producer.name);
     let switch = (!entries.is_empty()).then(|| {
         let current = entries.iter().find(|entry| entry.is_on).map_or(tr!("Library"), |entry| &entry.label);
@@ -131,19 +133,25 @@ pub fn place_controls(
         Control::new(format!("{id}/library"), tr!("Library: {name}"), ControlKind::Menu(entries, style))
             .named(Press::ACTIONS_MENU.on(&id))
     });
+
+    // A producer that has stopped offers to restart or unfreeze instead of sending.
     let revive = button(&[Verb::Restart, Verb::Unfreeze]);
     let sending = Vec::from_iter(switch.into_iter().chain(revive.or_else(|| button(&[Verb::Send]))));
     let ending = Vec::from_iter([Verb::Commit, Verb::Abort].into_iter().filter_map(|verb| button(&[verb])));
+
+    // Commit and Abort use the second row. With only one row, one set of controls may have to be left out.
     let first = picture.controls.len();
     if rows[1].width > 0.0 {
         fill_row(picture, sending, rows[0]);
         fill_row(picture, ending, rows[1]);
     } else {
         let all = [&sending[..], &ending[..]].concat();
-        let chosen = match () {
-            () if row_width(&all) <= rows[0].width => all,
-            () if model.input.size.is_narrow() && !ending.is_empty() => ending,
-            () => sending,
+        let chosen = if row_width(&all) <= rows[0].width {
+            all
+        } else if model.input.size.is_narrow() && !ending.is_empty() {
+            ending
+        } else {
+            sending
         };
         fill_row(picture, chosen, rows[0]);
     }

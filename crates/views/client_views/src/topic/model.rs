@@ -162,6 +162,8 @@ impl<'a> Model<'a> {
         if topics.iter().all(|topic| topic.now.is_none() && (topic.lane_count() == 0 || !input.shows_future)) {
             return None;
         }
+
+        // The topic view shows a producer if it writes to a topic in view, or to no existing topic.
         let is_shown = |name: &str| topics.iter().any(|topic| topic.name == name);
         let is_missing = |name: &str| logs::focused_topic(run.last, name).is_none();
         let is_in_view = |used: &[&str]| used.iter().all(|it| is_missing(it)) || used.iter().any(|it| is_shown(it));
@@ -172,6 +174,8 @@ impl<'a> Model<'a> {
             topics: writes(run.scenario, last),
             wait: None,
         };
+
+        // The overview shows every producer that the user has not removed.
         let is_removed = |last: &ProducerSnapshot| {
             !input.subject.options.leaves_trails
                 && is_removed_producer(run.last, last)
@@ -179,6 +183,8 @@ impl<'a> Model<'a> {
         };
         let producers =
             run.last.producers.iter().filter(|last| !(layers.whole_system && is_removed(last))).map(producer);
+
+        // Start with the fields that depend only on the input.
         let is_scaled =
             !layers.whole_system && input.subject.focus.as_ref().is_some_and(|focus| focus.ends_with(scale::SUFFIX));
         let mut model = Model {
@@ -201,6 +207,8 @@ impl<'a> Model<'a> {
             positions: BTreeMap::new(),
             topics,
         };
+
+        // The order matters: the scale depends on the consumers, and the colors depend on the scale.
         model.find_consumers();
         model.is_scaled |= model.is_about_long_stream();
         model.choose_colors();
@@ -219,6 +227,8 @@ impl<'a> Model<'a> {
             let name = &*last.name;
             let tone = tones.of(&last.name);
             let now = running.get(name).copied();
+
+            // Combine what the consumer reads at the end of the run, what it reads now and what the scenario says.
             let mut read = reads(last);
             read.extend(now.into_iter().flat_map(reads));
             let planned = specs.get(name).into_iter().flat_map(|spec| spec.subscribe.iter().chain(&spec.assign));
@@ -227,6 +237,8 @@ impl<'a> Model<'a> {
             if topics.is_empty() && self.layers.follows_user {
                 topics = former_topics(run, last);
             }
+
+            // The overview omits only removed consumers. The topic view omits those that read only other topics.
             let is_in_view = topics.is_empty() || self.topics.iter().any(|topic| topics.contains(&topic.name));
             let is_removed =
                 || is_removed_consumer(run.last, last) && now.is_some_and(|now| is_removed_consumer(run.snapshot, now));
@@ -234,6 +246,8 @@ impl<'a> Model<'a> {
             if !is_drawn {
                 continue;
             }
+
+            // The members of a group share one reader. A consumer without a group is a reader of its own.
             let group = group_of(last).or(now.and_then(group_of));
             let reader = *places.entry((group.is_some(), group.unwrap_or(name))).or_insert(self.readers.len());
             if reader == self.readers.len() {
@@ -244,6 +258,8 @@ impl<'a> Model<'a> {
             self.readers[reader].reads.extend(read);
             self.consumers.push(Consumer { name, now, tone, group, reader, wait: None });
         }
+
+        // Put the members of each group next to each other, and then index their positions by partition.
         self.consumers.order_by_key(|consumer| consumer.reader);
         for (place, consumer) in self.consumers.iter().enumerate() {
             for (topic, partition, position) in consumer.now.into_iter().flat_map(assigned) {
@@ -424,8 +440,11 @@ impl<'a> Model<'a> {
     /// The one of [`Model::owners`] that counts. A frozen or crashed consumer may not know that it was replaced.
     pub fn owner(&self, log: &Log<'a>, reader: usize) -> Option<(usize, u64)> {
         let (place, position) = self.owner_of((log.topic, log.number), reader)?;
-        let group = self.consumers[place].group.filter(|_| position == 0 && self.is_assigning());
-        Some((place, group.and_then(|group| self.committed(group, log)).unwrap_or(position)))
+        let committed = match self.consumers[place].group {
+            Some(group) if position == 0 && self.is_assigning() => self.committed(group, log),
+            _ => None,
+        };
+        Some((place, committed.unwrap_or(position)))
     }
 
     /// The same by a partition's topic and number, with the position as the consumer reports it.

@@ -1,7 +1,7 @@
 //! Chooses the claim of the topic view. Blocked writes or reads usually have priority over other problems.
 //!
-//! Claims are released, so each keeps its conditions and its rank. A reader is a consumer group, or a consumer without a
-//! group.
+//! Claims are released, so each keeps its conditions and its rank. A reader is a consumer group, or a consumer without
+//! a group.
 
 use std::collections::BTreeMap;
 
@@ -93,7 +93,10 @@ fn stalled<'a>(model: &Model<'a>) -> Option<Claim<'a>> {
     model.consumers.iter().find_map(|consumer| {
         let now = consumer.now?;
         let wait = consumer.wait.as_ref()?;
-        let membership = now.membership.as_ref().filter(|_| !is_share(now))?;
+        if is_share(now) {
+            return None;
+        }
+        let membership = now.membership.as_ref()?;
         let mut members = model.run.snapshot.groups.iter().flat_map(|group| &group.members);
         let held = members.find(|member| member.member == membership.member)?.assigned.len();
         let cause = match (wait.kind, now.process) {
@@ -176,7 +179,8 @@ fn deleted_unread<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Option<Claim<'a>> 
     (0..model.readers.len()).find_map(|reader| {
         let missed = |log: &Log<'a>| {
             let (place, position) = model.owner(log, reader)?;
-            log.start.checked_sub(position).filter(|_| model.consumers[place].now.is_some_and(|now| now.is_paused))
+            let is_paused = model.consumers[place].now.is_some_and(|now| now.is_paused);
+            if is_paused { log.start.checked_sub(position) } else { None }
         };
         let number: u64 = logs.iter().filter_map(missed).sum();
         (number > 0).then(|| Claim::DeletedUnread { reader: model.reader_title(reader), records: number })
@@ -262,6 +266,7 @@ fn behind<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Option<Claim<'a>> {
 
 /// Returns a claim with the number of unread records, and the reason why the slowest group is behind.
 fn backlog<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Option<Claim<'a>> {
+    // Sum each reader's lag and find its slowest member. A record that several readers need counts as waiting once.
     let mut lags = vec![(0, 0, None); model.readers.len()];
     let mut waiting = 0;
     for log in logs {
@@ -278,16 +283,20 @@ fn backlog<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Option<Claim<'a>> {
         }
         waiting += longest;
     }
+
+    // The claim is about the reader that is furthest behind.
     let started = model.consumers.iter().filter(|consumer| consumer.now.is_some()).map(|consumer| consumer.reader);
     let reader = started.max_by_key(|reader| lags[*reader].0).filter(|reader| lags[*reader].0 > 0)?;
     let (.., slowest) = lags[reader];
     let title = model.reader_title(reader);
     let name = model.readers[reader].name;
+
+    // The cause lies with the slowest member, unless the group is rebalancing or no member owns the partition.
     let group = model.run.snapshot.group(name);
     let is_open = model.run.snapshot.transactions.iter().any(|transaction| !transaction.partitions.is_empty());
     let is_rebalancing =
         group.is_some_and(|it| !matches!(it.state, GroupState::Stable | GroupState::Empty | GroupState::Dead));
-    let slowest = slowest.filter(|_| !is_rebalancing);
+    let slowest = if is_rebalancing { None } else { slowest };
     let cause = match slowest {
         Some(now) if now.is_paused || now.process != ClientProcess::Running => Delay::NotPolling,
         Some(now) if !backlog::paused(now).is_empty() => Delay::Paused {},
@@ -303,6 +312,8 @@ fn backlog<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Option<Claim<'a>> {
         }
         None => Delay::NoConsumer,
     };
+
+    // Name the member if one is responsible, and otherwise the reader as a whole.
     let reader = slowest.map_or(title, |now| model.input.subject.label(&now.name).to_owned());
     if model.layers.transactions && matches!(cause, Delay::OpenTransaction) {
         return Some(Claim::AwaitingCommit { records: waiting, reader });
@@ -312,12 +323,15 @@ fn backlog<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Option<Claim<'a>> {
 
 /// Returns a claim if adding partitions left a key in two partitions. Used only without the `split-keys` layer.
 fn key_left_behind<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Option<Claim<'a>> {
+    if model.layers.claims_split_keys {
+        return None;
+    }
     let mut homes = BTreeMap::new();
     let topics = &model.run.scenario.topics;
     let is_added = |log: &&Log<'_>| {
         topics.iter().any(|spec| spec.name == log.topic && spec.partitions.is_some_and(|count| log.number >= count))
     };
-    let topic = logs.iter().find(is_added).filter(|_| !model.layers.claims_split_keys)?.topic;
+    let topic = logs.iter().find(is_added)?.topic;
     let (key, first, second) = logs.iter().filter(|log| log.topic == topic).find_map(|log| {
         let mut keys = log.records.iter().filter_map(|entry| entry.record.key_text.as_deref());
         keys.find_map(|key| {
@@ -343,9 +357,12 @@ fn caught_up(model: &Model<'_>, number: u64, is_read: bool) -> Outcome {
     let is_replaced = |reader: usize, now: &ConsumerSnapshot| model.is_gone(now) && model.members(reader).any(is_live);
     let needed = || started().filter(|(reader, now)| !is_replaced(*reader, now)).map(|(_, now)| now);
     let is_polled = is_read && needed().all(|now| is_live(now) && !now.is_paused && backlog::paused(now).is_empty());
-    let claim = read_again(model).unwrap_or_else(|| match is_polled && number > 0 {
-        true => Claim::KeepingUp { records: number, are_all_live: started().all(|(_, now)| is_live(now)) },
-        false => Claim::Stored { records: number },
+    let claim = read_again(model).unwrap_or_else(|| {
+        if is_polled && number > 0 {
+            Claim::KeepingUp { records: number, are_all_live: started().all(|(_, now)| is_live(now)) }
+        } else {
+            Claim::Stored { records: number }
+        }
     });
     claim.outcome().relying_on(model.input.subject, needed().map(|now| &*now.name))
 }

@@ -131,6 +131,8 @@ pub fn status(input: &Input<'_>, producer: &ProducerSnapshot) -> Option<Status> 
     let sent = producer.sent_count;
     let waiting = producer.waiting_count;
     let failed = producer.failed_count;
+
+    // A command that the user has just given is confirmed before any other state is shown.
     let may_confirm = input.subject.may_adjust("commands") && is_running(producer);
     if may_confirm && let Some(confirmation) = confirmation(input, &producer.name) {
         let word = match confirmation {
@@ -143,6 +145,8 @@ pub fn status(input: &Input<'_>, producer: &ProducerSnapshot) -> Option<Status> 
         let tone = if producer.client_state == Some(ClientState::InTransaction) { Tone::Warn } else { Tone::Accent };
         return Some(Status::new(format!("{word} · {}", words::sent(sent)), tone).or(word));
     }
+
+    // The first case that applies wins, so a producer that has stopped does not report its records.
     Some(match (producer.process, producer.state, producer.client_state) {
         (ClientProcess::Crashed, ..) => Status::new(tr!("Crashed"), Tone::Bad),
         (ClientProcess::Frozen, ..) => Status::new(tr!("Frozen"), Tone::Warn),
@@ -185,7 +189,10 @@ fn history(model: &Model<'_>, now: &ProducerSnapshot) -> Option<Status> {
     if now.client_state == Some(ClientState::InTransaction) {
         let own =
             run.snapshot.transactions.iter().find(|it| Some(&it.transactional_id) == now.transactional_id.as_ref())?;
-        let age = model.input.now.since(own.started.filter(|_| !own.partitions.is_empty())?).0;
+        if own.partitions.is_empty() {
+            return None;
+        }
+        let age = model.input.now.since(own.started?).0;
         let words = if age < 1_000_000 {
             tr!("Transaction open").to_owned()
         } else {
@@ -198,6 +205,8 @@ fn history(model: &Model<'_>, now: &ProducerSnapshot) -> Option<Status> {
                 .or(tr!("Open" as "transaction state")),
         );
     }
+
+    // Compare the library with the one that the producer used before its latest start.
     let is_start = |command: &Command| matches!(command, Command::Producer(spec) if *spec.name == *now.name);
     let start = run.past.iter().rfind(|event| events::command(event).is_some_and(is_start))?.moment;
     let before = run.starts.producer(&now.name, Moment { time: Time(start.time.0.checked_sub(1)?), ..start })?;
@@ -227,12 +236,15 @@ fn usual_status(model: &Model<'_>, now: &ProducerSnapshot) -> Status {
         None => (tr!("{library} producer"), library),
     };
     let sent = words::sent(now.sent_count);
+
+    // A small card omits the library if every producer uses the Java client.
+    let are_all_java = || model.producers.iter().filter_map(|it| it.now).all(|it| &*it.client == "java");
+    let omits_library = model.layers.has_brief_cards() && are_all_java() && now.transactional_id.is_none();
+
+    // Each status lists shorter wordings for narrow cards.
     if model.conceals(ItemId::producer(&now.name)) {
         Status::new(tr!("Select to examine"), Tone::Dim).or(sent).or(now.sent_count.to_string())
-    } else if model.layers.has_brief_cards()
-        && model.producers.iter().filter_map(|it| it.now).all(|it| &*it.client == "java")
-        && now.transactional_id.is_none()
-    {
+    } else if omits_library {
         let words = match now.sent_count {
             _ if role::is_in_label(model.input.subject, &now.name, "producer") => sent.clone(),
             0 => tr!("Producer").to_owned(),
@@ -301,11 +313,14 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, prod
         wait: producer.wait.as_ref(),
         offers: offers(&model.input, producer.name, send),
         menu: Vec::new(),
-        buttons: match area.width < 200.0 && !is_running(now) {
-            _ if model.layers.has_menus() => &[],
-            true => &[&[Verb::Restart, Verb::Unfreeze]],
-            false if only_closes => &[&[Verb::Close, Verb::Restart], &[Verb::Send], &[Verb::Commit], PAUSE],
-            false => &[&[Verb::Send], &[Verb::Crash, Verb::Restart], &[Verb::Commit], &[Verb::Unfreeze], PAUSE],
+        buttons: if model.layers.has_menus() {
+            &[]
+        } else if area.width < 200.0 && !is_running(now) {
+            &[&[Verb::Restart, Verb::Unfreeze]]
+        } else if only_closes {
+            &[&[Verb::Close, Verb::Restart], &[Verb::Send], &[Verb::Commit], PAUSE]
+        } else {
+            &[&[Verb::Send], &[Verb::Crash, Verb::Restart], &[Verb::Commit], &[Verb::Unfreeze], PAUSE]
         },
     };
     if model.layers.has_menus() {

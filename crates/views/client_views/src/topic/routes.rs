@@ -42,12 +42,16 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
 
 /// Returns the point at which records leave a producer's card.
 pub fn outlet(layout: &Layout<'_>, card: Area) -> Point {
-    match () {
-        () if layout.has_rails => card.at(0.0, 0.5),
-        () if !layout.is_beside => card.at(0.5, 1.0),
-        () if layout.is_of_consumer(card) => card.at(0.0, 0.85),
-        () if layout.is_compact => card.at(0.5, 1.0),
-        () => card.at(if card.x > layout.logs.x { 0.0 } else { 1.0 }, 0.5),
+    if layout.has_rails {
+        card.at(0.0, 0.5)
+    } else if !layout.is_beside {
+        card.at(0.5, 1.0)
+    } else if layout.is_of_consumer(card) {
+        card.at(0.0, 0.85)
+    } else if layout.is_compact {
+        card.at(0.5, 1.0)
+    } else {
+        card.at(if card.x > layout.logs.x { 0.0 } else { 1.0 }, 0.5)
     }
 }
 
@@ -56,21 +60,32 @@ pub fn route(layout: &Layout<'_>, lane: &Lane<'_>, card: Area, offset: u64) -> V
     if let Some(corners) = trunk(layout, card, lane.slot(offset)) {
         return corners[corners.len() - 3..].to_vec();
     }
-    match () {
-        () if layout.is_beside => vec![waiting_place(layout, card, lane.slot(offset)).center()],
-        () if layout.has_rails => rails::to_lane(layout, card, lane.area)[1..3].to_vec(),
-        () if layout.is_single => elbow(layout, card, lane.slot(offset))[1..3].to_vec(),
-        () => Vec::new(),
+    if layout.is_beside {
+        vec![waiting_place(layout, card, lane.slot(offset)).center()]
+    } else if layout.has_rails {
+        rails::to_lane(layout, card, lane.area)[1..3].to_vec()
+    } else if layout.is_single {
+        elbow(layout, card, lane.slot(offset))[1..3].to_vec()
+    } else {
+        Vec::new()
     }
+}
+
+/// Returns the area that shows how keys are hashed, if it lies between this card and the logs.
+fn hash_area(layout: &Layout<'_>, card: Area) -> Option<Area> {
+    let is_before_logs = !layout.is_beside || card.x < layout.logs.x;
+    if is_before_logs { layout.hashing } else { None }
 }
 
 /// Returns the area in which a record waits on its way from a producer's card to a partition's row.
 pub fn waiting_place(layout: &Layout<'_>, card: Area, row: Area) -> Area {
-    if let Some(room) = layout.hashing.filter(|_| !layout.is_beside || card.x < layout.logs.x) {
-        let center = match () {
-            () if layout.is_compact => card.at(0.5, 1.0).offset(0.0, hashing::DROP),
-            () if layout.is_beside => point(room.x + 4.0 + hashing::width_in(room) / 2.0, card.center().y),
-            () => room.at(0.0, 0.5).offset(CHIP / 2.0, 0.0),
+    if let Some(room) = hash_area(layout, card) {
+        let center = if layout.is_compact {
+            card.at(0.5, 1.0).offset(0.0, hashing::DROP)
+        } else if layout.is_beside {
+            point(room.x + 4.0 + hashing::width_in(room) / 2.0, card.center().y)
+        } else {
+            room.at(0.0, 0.5).offset(CHIP / 2.0, 0.0)
         };
         return Area::around(center, CHIP, card.height.min(26.0));
     }
@@ -118,18 +133,18 @@ fn arrow(layout: &Layout<'_>, card: Area, lane: &Lane<'_>) -> Vec<Point> {
     let goes_back = layout.is_of_consumer(card) && lane.area.center().y < card.y;
     let from = if goes_back { card.at(0.0, 0.15) } else { outlet(layout, card) };
     let next = lane.slot(lane.log.end);
-    let (edge, tip) = match card.x > layout.logs.x {
+    let comes_from_right = card.x > layout.logs.x;
+    let (edge, tip) = if !comes_from_right {
+        let inlet = layout.inlet(card, lane.slot(0));
+        (inlet.offset(-8.0, 0.0), inlet)
+    } else if layout.consumers.shown.is_empty() && lane.row.right() + 8.0 > lane.area.right() {
         // The arrow enters the log only if the right end is empty. A log drawn to scale shows its record count there.
-        true if layout.consumers.shown.is_empty() && lane.row.right() + 8.0 > lane.area.right() => {
-            (layout.inlet(card, next).offset(4.0, 0.0), next.at(1.0, 0.5).offset(3.0, 0.0))
-        }
-        true => {
-            // Aim at a corner of the log, because the arrows to consumers start at the middle of its edge.
-            let corner = lane.area.at(1.0, if goes_back { 0.85 } else { 0.15 });
-            let tip = if layout.is_of_consumer(card) { corner } else { layout.inlet(card, next) };
-            (tip.offset(8.0, 0.0), tip)
-        }
-        false => (layout.inlet(card, lane.slot(0)).offset(-8.0, 0.0), layout.inlet(card, lane.slot(0))),
+        (layout.inlet(card, next).offset(4.0, 0.0), next.at(1.0, 0.5).offset(3.0, 0.0))
+    } else {
+        // Aim at a corner of the log, because the arrows to consumers start at the middle of its edge.
+        let corner = lane.area.at(1.0, if goes_back { 0.85 } else { 0.15 });
+        let tip = if layout.is_of_consumer(card) { corner } else { layout.inlet(card, next) };
+        (tip.offset(8.0, 0.0), tip)
     };
     let bend = (edge.x - from.x) * 0.6;
     let mut points = curve([from, from.offset(bend, 0.0), edge.offset(-bend, 0.0), edge]);
@@ -149,7 +164,7 @@ fn used_routes<'a>(model: &Model<'a>, layout: &Layout<'a>) -> Used<'a> {
 
 /// Returns the corners of a producer's line that runs past the hash calculation, or `None` if no hash is shown.
 fn trunk(layout: &Layout<'_>, card: Area, row: Area) -> Option<Vec<Point>> {
-    let room = layout.hashing.filter(|_| !layout.is_beside || card.x < layout.logs.x)?;
+    let room = hash_area(layout, card)?;
     let from = outlet(layout, card);
     let to = point(layout.logs.x, row.center().y);
     if !layout.is_beside {
@@ -177,21 +192,27 @@ pub fn lit_wire(model: &Model<'_>, layout: &Layout<'_>, id: &str, card: Area, ro
 fn draw_wires(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, used: &Used<'_>, place: usize) {
     let (producer, Some(card)) = (&model.producers[place], layout.producers.of(place)) else { return };
     let node = NodeId::Producer { name: producer.name.into() };
+
+    // A producer writes only to partitions that are in its metadata. A concealed producer must not reveal which.
+    let is_concealed = model.conceals(ItemId::producer(producer.name));
     let is_written = |lane: &&Lane<'_>| {
         let known = producer.now.and_then(|now| now.metadata.get(lane.log.topic));
-        let known = known.filter(|_| !model.conceals(ItemId::producer(producer.name)));
         lane.log.state.is_some()
-            && known.is_none_or(|count| lane.log.number < *count)
+            && (is_concealed || known.is_none_or(|count| lane.log.number < *count))
             && (producer.topics.is_empty() || producer.topics.contains(&lane.log.topic))
     };
     let mut lanes = layout.lanes.iter().filter(is_written);
+
+    // A card in a column has a wire per partition. A card in a row above the logs has at most one arrow.
     let is_new = producer.now.is_some_and(|now| now.sent_count == 0) && !model.layers.whole_system;
     let wires: Vec<(Option<&Lane<'_>>, Part)> = if layout.has_columns() && !model.layers.unused_routes {
         let written = lanes.filter(|lane| is_new || used.contains(&(lane.log.number, lane.log.topic, producer.name)));
-        let tone = match () {
-            () if layout.is_of_consumer(card) => Tone::Accent,
-            () if model.layers.hashing => Tone::Wire,
-            () => Tone::Faint,
+        let tone = if layout.is_of_consumer(card) {
+            Tone::Accent
+        } else if model.layers.hashing {
+            Tone::Wire
+        } else {
+            Tone::Faint
         };
         written.map(|lane| (Some(lane), Part::arrow(arrow(layout, card, lane), tone, 1.5))).collect()
     } else if layout.is_beside {
@@ -201,20 +222,26 @@ fn draw_wires(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, use
         Vec::new()
     } else {
         let down = [card.at(0.5, 1.0), point(card.center().x, layout.logs.y - 2.0)];
-        Vec::from_iter(lanes.next().map(|lane| match layout.is_single {
-            true if lane.line_of(lane.log.end) == 0 => {
+        Vec::from_iter(lanes.next().map(|lane| {
+            if !layout.is_single {
+                (None, Part::arrow(down, Tone::Faint, 1.5))
+            } else if lane.line_of(lane.log.end) == 0 {
                 (Some(lane), Part::arrow(elbow(layout, card, lane.slot(lane.log.end)), Tone::Faint, 1.5))
+            } else {
+                (Some(lane), Part::arrow(detour(layout, card, lane.slot(lane.log.end)), Tone::Faint, 1.5))
             }
-            true => (Some(lane), Part::arrow(detour(layout, card, lane.slot(lane.log.end)), Tone::Faint, 1.5)),
-            false => (None, Part::arrow(down, Tone::Faint, 1.5)),
         }))
     };
+
+    // One wire leads to each row that summarizes hidden partitions.
     let topics = model.topics.iter().filter(|topic| layout.is_beside && producer.topics.contains(&topic.name));
     let folded = topics.filter_map(|topic| layout.folded_row(model, topic.name));
     let folded = Vec::from_iter(folded.map(|row| Part::line(wire(layout, card, row), Tone::Wire, 1.25)));
     if !folded.is_empty() {
         picture.add(Item::new(format!("folded-wires:{}", producer.name)).with_all(folded));
     }
+
+    // Wires that the user can select must be separate items.
     if model.input.subject.options.opens_cards {
         let shared = layout.consumers.shown.iter().find(|(_, other)| *other == card);
         let owner =
@@ -237,8 +264,11 @@ fn is_idle_copier(model: &Model<'_>, producer: &str) -> bool {
 
 /// Highlights the line to the partition that the selected key maps to now, if the producer has sent that key.
 fn route_of_key(model: &Model<'_>, layout: &Layout<'_>, producer: &ProducerSnapshot, card: Area) -> Option<Item> {
-    let followed =
-        model.followed.as_ref().filter(|_| layout.is_beside && model.layers.unused_routes && is_running(producer))?;
+    let followed = model.followed.as_ref()?;
+    let shows_route = layout.is_beside && model.layers.unused_routes && is_running(producer);
+    if !shows_route {
+        return None;
+    }
     let mut own = model.run.past.iter().filter_map(events::sent).filter(|sent| *sent.producer == *producer.name);
     let Sent { record, partition: sent_to, decision, .. } = own.rfind(|sent| followed.includes(sent.record))?;
     let client = partitioner::client(&producer.client)?.with_configs(|name| producer.configs.get(name).map(|it| &**it));
@@ -246,17 +276,22 @@ fn route_of_key(model: &Model<'_>, layout: &Layout<'_>, producer: &ProducerSnaps
         Decision::Hashed { .. } => client.partition(record.key.as_deref(), *producer.metadata.get(&sent_to.topic)?)?,
         _ => sent_to.partition,
     };
-    let lane = layout.lane(&sent_to.topic, partition).filter(|_| !is_idle_copier(model, &producer.name))?;
+    let lane = layout.lane(&sent_to.topic, partition)?;
+    if is_idle_copier(model, &producer.name) {
+        return None;
+    }
     let line = Part::arrow(wire(layout, card, lane.slot(0)), followed.style(model.run).tone, 3.0);
     Some(Item::new(format!("route:{}", producer.name)).with(line))
 }
 
 /// Returns the area for a producer's waiting records: inside a wide card, or on the bottom edge of a narrow card.
 pub fn tray(model: &Model<'_>, card: Area) -> Area {
-    match !model.layers.has_menus() && card.width >= if model.may_command() { 320.0 } else { 230.0 } {
-        true => Area::around(card.at(1.0, 0.5).offset(-CHIP / 2.0 - 6.0, 0.0), CHIP, (card.height - 6.0).min(26.0))
-            .inset(2.0, 0.0),
-        false => Area::around(card.at(0.5, 1.0).offset(-14.0, 4.0), 12.0, 12.0),
+    let wide = if model.may_command() { 320.0 } else { 230.0 };
+    if !model.layers.has_menus() && card.width >= wide {
+        Area::around(card.at(1.0, 0.5).offset(-CHIP / 2.0 - 6.0, 0.0), CHIP, (card.height - 6.0).min(26.0))
+            .inset(2.0, 0.0)
+    } else {
+        Area::around(card.at(0.5, 1.0).offset(-14.0, 4.0), 12.0, 12.0)
     }
 }
 
@@ -264,6 +299,8 @@ pub fn tray(model: &Model<'_>, card: Area) -> Area {
 pub fn draw_bundles(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: &mut RecordIds) {
     let lane_of = |bundle: &Bundle<'_>| layout.lane(bundle.topic, bundle.partition).map(|lane| lane.slot(0));
     let row_of = |bundle: &Bundle<'_>| lane_of(bundle).or_else(|| layout.folded_row(model, bundle.topic));
+
+    // Find where each bundle waits. Bundles that would overlap are merged.
     let mut places: Vec<(Area, Area, Vec<&Bundle<'_>>)> = Vec::new();
     for bundle in &model.bundles {
         let Some(producer) = model.place_of_producer(bundle.producer) else { continue };
@@ -278,6 +315,8 @@ pub fn draw_bundles(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_
             None => places.push((place, card, vec![bundle])),
         }
     }
+
+    // Draw one chip per place. It shows the key of a single record, or else the number of records.
     for (index, (place, card, bundles)) in places.iter().enumerate() {
         let count: u64 = bundles.iter().map(|bundle| bundle.count).sum();
         let sent_at = |bundle: &Bundle<'_>| bundle.records.first().map(|(record, _)| (record.timestamp, record.id));
@@ -289,14 +328,21 @@ pub fn draw_bundles(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_
             continue;
         }
         let id = newest.map_or_else(|| format!("bundle:{index}"), |record| ids.claim(record));
-        let (label, style) = match newest.filter(|_| count == 1).map(logs::key_of) {
-            Some(key) => (logs::key_label(key).to_owned(), model.key_style(key)),
-            None => (format!("× {count}"), KeyStyle::KEYLESS),
+        let (label, style) = match newest {
+            Some(record) if count == 1 => {
+                let key = logs::key_of(record);
+                (logs::key_label(key).to_owned(), model.key_style(key))
+            }
+            _ => (format!("× {count}"), KeyStyle::KEYLESS),
         };
         let row = row_of(latest).unwrap_or(*place);
         lit_wire(model, layout, &id, *card, row, style.tone).into_iter().for_each(|lit| picture.add(lit));
         let mut chip = Item::new(id).with_all(logs::record_chip(*place, &label, style, 12.0, Emphasis::Solid));
-        if let Some(corners) = trunk(layout, *card, row).filter(|_| lane_of(latest).is_none()) {
+
+        // A record for a hidden partition has no slot to move to, so it disappears into the summary row.
+        if lane_of(latest).is_none()
+            && let Some(corners) = trunk(layout, *card, row)
+        {
             chip = chip.exits_along([&corners[corners.len() - 3..], &[row.center()]].concat());
         }
         let label = trn!(records = count, "{records} record on the way", "{records} records on the way");

@@ -35,20 +35,28 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let mut has_keys = false;
     for lane in lanes() {
         let log = &lane.log;
+
+        // The bar spans the offsets from the log start to the log end.
         let bar = lane.frame(log.start.min(log.end)..log.end);
         let body = Part::rect(bar, 4.0).fill(Tone::Dim.shade(Shade::Soft));
         picture.add(
             Item::new(format!("bar:{}", log.name)).with(body).omitting(log.end.saturating_sub(log.start), "offset"),
         );
+
+        // Divide the bar by keys, or by the group's progress.
         let keys = keys(model, lane, bar);
-        let progress = progress(model, lane).filter(|_| layout.is_single && !model.layers.backlog);
+        let progress = if layout.is_single && !model.layers.backlog { progress(model, lane) } else { None };
         let is_divided = keys.is_some();
         has_keys |= is_divided;
         keys.into_iter().flatten().chain(progress.into_iter().flatten()).for_each(|part| picture.add(part));
+
+        // The lag covers the end of the bar. The part before it can name the keys, unless the bar already does.
         let lag = lag(model, lane);
         let read = Area { width: lag.as_ref().map_or(bar.width, |lag| lag.parts[0].bounds().x - bar.x), ..bar };
-        let names = hot_key(model, lane, read).or_else(|| key_list(model, lane, read)).filter(|_| !is_divided);
+        let names = if is_divided { None } else { hot_key(model, lane, read).or_else(|| key_list(model, lane, read)) };
         lag.into_iter().chain(names).for_each(|item| picture.add(item));
+
+        // The log end offset follows the bar. Ticks separate the records if they are wide enough.
         let is_ticked = has_ticks && lane.slot(0).width >= TICKS.0 && !model.spans.iter().any(|span| span.is_in(log));
         let tick = |offset: u64| {
             let slot = lane.slot(offset);
@@ -63,6 +71,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
             );
         }
     }
+
+    // The legend explains only the colors that were used.
     let legend =
         if has_keys { tr!("Records, colored by recent keys") } else { tr!("Records, up to the log end offset") };
     picture.explain(Swatch::Filled, Tone::Dim, legend);
@@ -143,18 +153,24 @@ fn progress<'a>(model: &Model<'a>, lane: &Lane<'a>) -> Option<[Item; 2]> {
     if !reader.is_group || !model.run.last.share_consumers.is_empty() {
         return None;
     }
+
+    // Until a consumer reports a position, the group is at its committed offset.
     let within = |offset: u64| offset.max(log.start).min(log.end);
     let committed = within(model.committed(reader.name, log).unwrap_or(0));
     let owner = model.owner(log, 0);
     let position = owner.map(|(_, position)| position).filter(|position| *position > 0).map_or(committed, within);
     let tone = owner.map_or(reader.tone, |(place, _)| model.consumers[place].tone);
     let is_twice = model.owners(log, 0).filter(|(_, other)| *other >= position).count() > 1;
+
+    // A part has no label if skipped or repeated records are marked on top of it.
     let part = |id: &str, offsets: Range<u64>, fill: Color, [long, short]: [String; 2]| {
         let wordings = [long, short, (offsets.end - offsets.start).to_string()];
         let mut spans = model.spans.iter().filter(|span| span.is_in(log));
         let is_marked = spans.any(|span| span.offsets.start < offsets.end && offsets.start < span.offsets.end);
         stretch(format!("{id}:{}", log.name), lane.frame(offsets), fill, if is_marked { &[] } else { &wordings })
     };
+
+    // After a backward seek, the committed part ends at the position.
     let middle = committed.min(position);
     let records = middle - within(0);
     let done = [
@@ -162,12 +178,10 @@ fn progress<'a>(model: &Model<'a>, lane: &Lane<'a>) -> Option<[Item; 2]> {
         trn!(count = records, "{records} committed", "{records} committed"),
     ];
     let records = position - middle;
-    let read = match is_twice {
-        true => [trn!(count = records, "{records} read twice", "{records} read twice"), words::twice(records)],
-        false => [
-            trn!(count = records, "{records} read, not committed", "{records} read, not committed"),
-            words::read(records),
-        ],
+    let read = if is_twice {
+        [trn!(count = records, "{records} read twice", "{records} read twice"), words::twice(records)]
+    } else {
+        [trn!(count = records, "{records} read, not committed", "{records} read, not committed"), words::read(records)]
     };
     Some([
         part("done", within(0)..middle, Tone::Good.shade(Shade::Soft), done),
@@ -179,10 +193,13 @@ fn progress<'a>(model: &Model<'a>, lane: &Lane<'a>) -> Option<[Item; 2]> {
 fn lag<'a>(model: &Model<'a>, lane: &Lane<'a>) -> Option<Item> {
     let log = &lane.log;
     let mut readers = model.readers_of(&lane.log);
-    let reader = readers.next().filter(|_| readers.next().is_none())?;
+    let reader = readers.next()?;
+    if readers.next().is_some() {
+        return None;
+    }
     let (owner, position) = model.owner(log, reader)?;
     let tone = model.consumers[owner].tone;
-    let committed = model.committed(model.readers[reader].name, log).filter(|_| position == 0);
+    let committed = if position == 0 { model.committed(model.readers[reader].name, log) } else { None };
     let end = log.high_watermark.min(log.end);
     let polled = model.consumers[owner].now.map_or(0, |now| backlog::unprocessed_in(model, now, log));
     let offsets = committed.unwrap_or(position).saturating_sub(polled).max(log.start).min(end)..end;

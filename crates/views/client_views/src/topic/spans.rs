@@ -113,6 +113,8 @@ impl Span<'_> {
 pub fn find<'a>(model: &Model<'a>) -> Vec<Span<'a>> {
     let readers: BTreeMap<&str, usize> = sorting::map(model.consumers.iter().map(|each| (each.name, each.reader)));
     let mut spans = skipped(model, &readers);
+
+    // Add the records that were read again. The engine reports them only for groups.
     let past = model.run.past;
     let recent = &past[past.len().saturating_sub(EVENTS_MAX)..];
     spans.extend(replayed_without_group(model, &readers, recent));
@@ -125,8 +127,12 @@ pub fn find<'a>(model: &Model<'a>) -> Vec<Span<'a>> {
         let offsets = *first_offset..first_offset + count;
         add(&mut spans, Span { kind: Kind::Replayed, reader, partition: key(partition), offsets });
     }
+
+    // Separate the records that the audit found harmed from those that were skipped or reread without harm.
     let mut spans: Vec<Span<'a>> =
         spans.into_iter().flat_map(|span| judged(model, span)).filter(|span| span.count() > 0).collect();
+
+    // Add the audit's own findings. Duplicates are marked only in the output topics of pipelines.
     for finding in [Harm::Skipped, Harm::Duplicated].into_iter().flat_map(|harm| model.run.audit.findings(harm)) {
         let is_own = |topic: &&logs::Topic<'a>| topic.name == &*finding.partition.topic;
         let topic = match finding.harm {
@@ -147,7 +153,8 @@ fn replayed_without_group<'a>(
     readers: &BTreeMap<&str, usize>,
     events: &'a [Event],
 ) -> Vec<Span<'a>> {
-    let (mut read, mut replayed) = (BTreeMap::<_, Vec<Range<u64>>>::new(), Vec::new());
+    let mut read = BTreeMap::<_, Vec<Range<u64>>>::new();
+    let mut replayed = Vec::new();
     for event in events {
         let EventKind::RecordsRead { consumer, partition, first_offset, records } = &event.kind else { continue };
         let reader = readers.get(&**consumer).copied().filter(|reader| !model.readers[*reader].is_group);
@@ -160,6 +167,8 @@ fn replayed_without_group<'a>(
         let stretches = read.entry((reader, partition)).or_default();
         let first = stretches.partition_point(|old| old.end < new.start);
         let end = stretches.partition_point(|old| old.start <= new.end);
+
+        // Merge the new range with those that it touches. Any overlap was read twice.
         let mut merged = new.clone();
         for old in stretches.drain(first..end) {
             merged = merged.start.min(old.start)..merged.end.max(old.end);
@@ -209,6 +218,8 @@ fn key(partition: &TopicPartition) -> (&str, u32) {
 /// No event reports where a reader starts, so this goes by its first read, or by its position until it has read.
 fn skipped<'a>(model: &Model<'a>, readers: &BTreeMap<&str, usize>) -> Vec<Span<'a>> {
     let run = model.run;
+
+    // Find the lowest offset that each reader has read in each partition.
     let mut first_reads = BTreeMap::new();
     let mut is_whole = false;
     let mut has_ended = false;
@@ -228,6 +239,8 @@ fn skipped<'a>(model: &Model<'a>, readers: &BTreeMap<&str, usize>) -> Vec<Span<'
             _ => {}
         }
     }
+
+    // A reader that has not read anything yet starts at its position.
     let mut reads = vec![0; model.readers.len()];
     let running = || model.consumers.iter().filter_map(|each| Some((each.reader, each.now?)));
     running().for_each(|(reader, now)| reads[reader] += now.read_count);
@@ -236,10 +249,13 @@ fn skipped<'a>(model: &Model<'a>, readers: &BTreeMap<&str, usize>) -> Vec<Span<'
             first_reads.entry((reader, (&*at.topic, at.partition))).or_insert(at.position);
         }
     }
+
     // A `read_committed` consumer passes over aborted records without missing anything.
     first_reads.retain(|(own, _), first| {
         is_whole && *first > 0 && !running().any(|(reader, now)| reader == *own && now.skipped_count > 0)
     });
+
+    // The skipped records are those between the log start and the first read.
     let span = |((reader, partition), first): ((usize, (&'a str, u32)), u64)| {
         let log = model.topics.iter().find(|topic| topic.name == partition.0)?.log(partition.1);
         let spec = run.scenario.topics.iter().find(|spec| spec.name == log.topic);
@@ -261,8 +277,8 @@ fn band(area: Area, kind: Kind, wordings: &[String]) -> Vec<Part> {
         Part::rect(area, 6.0).fill(tone.shade(Shade::Wash)).stroke(tone, 1.5),
         Part::hatch(area, 6.0, tone.shade(Shade::Soft)).opacity(if kind == Kind::Replayed { 0.0 } else { 1.0 }),
     ];
-    if let Some(label) =
-        Font::BODY_BOLD.whole(area.center(), wordings, area.width - 10.0).filter(|_| area.height >= 16.0)
+    if area.height >= 16.0
+        && let Some(label) = Font::BODY_BOLD.whole(area.center(), wordings, area.width - 10.0)
     {
         let plate = Area::around(area.center(), label.width() + 4.0, (area.height - 3.0).min(22.0));
         parts.extend([Part::rect(plate, 5.0).fill(tone.shade(Shade::Wash)), label.tone(tone).middle().into()]);
@@ -278,12 +294,15 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         let mut spans: Vec<_> = model.spans.iter().filter(|span| span.is_in(&lane.log)).collect();
         spans.order_by_key(|span| span.offsets.start);
         for span in spans {
+            // Clip the span to the visible records that no earlier span covers.
             let first = lane.first().max(lane.log.start).max(reached);
             let offsets = span.offsets.start.max(first)..span.offsets.end.min(lane.log.end);
             if offsets.is_empty() {
                 continue;
             }
             reached = offsets.end;
+
+            // A band shows its count only in a log that is drawn to scale, and only if it was not clipped.
             let kind = span.kind;
             let wordings = span.kind.wordings(span.count());
             let is_told = model.is_scaled && offsets == span.offsets;
@@ -295,6 +314,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
             let range = tr!("Offsets {first} to {last}", first = span.offsets.start, last = span.offsets.end - 1);
             let label = format!("{range}: {}", wordings[0]);
             picture.add(item.with_all(parts).named(kind.name(), kind.tone()).label(label).inside(lane.log.id()));
+
+            // Each kind appears in the legend once.
             if !drawn.contains(&kind) {
                 let swatch = if kind == Kind::Replayed { Swatch::Outline } else { Swatch::Hatched };
                 picture.explain(swatch, kind.tone(), kind.legend());
@@ -302,6 +323,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
             }
         }
     }
+
+    // Lessons can refer to these names and values even if there is no such span.
     for kind in [Kind::BeforeStart, Kind::Harmed(Harm::Reprocessed)] {
         logs::keep_name(picture, kind.name(), layout.logs, kind.tone());
         picture.fact(kind.name(), count(model, kind.name()));

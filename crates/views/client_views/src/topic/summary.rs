@@ -13,6 +13,7 @@ use super::{pipeline, producers, spans};
 const NAMED_MAX: usize = 3;
 
 pub fn describe(picture: &mut Picture, model: &Model<'_>) {
+    // Report the values of the first topic, which lessons can check.
     let topic = model.topic();
     let logs = Vec::from_iter(topic.logs());
     let records: u64 = logs.iter().map(|log| model.record_count(log)).sum();
@@ -26,6 +27,8 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>) {
     picture.fact("in_flight", in_flight);
     let splits = &model.split_keys;
     picture.fact("split_keys", if splits.is_complete { splits.keys.len().to_string() } else { "unknown".to_owned() });
+
+    // Report whether each producer can send, where it last sent and how many partitions it knows.
     for producer in model.producers.iter().filter_map(|producer| producer.now) {
         picture.fact(format!("running.{}", producer.name), if producers::is_running(producer) { "yes" } else { "no" });
         let last = producer.last.iter().filter(|last| &*last.topic == topic.name);
@@ -33,6 +36,8 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>) {
         let known = producer.metadata.get(topic.name).into_iter();
         known.for_each(|count| picture.fact(format!("knows.{}", producer.name), count));
     }
+
+    // Report each consumer's progress, and describe it in words if the consumer reads this topic.
     let mut readers = Vec::new();
     let mut total_lag = 0;
     for consumer in &model.run.snapshot.consumers {
@@ -59,6 +64,8 @@ pub fn describe(picture: &mut Picture, model: &Model<'_>) {
         total_lag += lag;
     }
     picture.fact("lag", total_lag);
+
+    // The summary for screen readers describes the contents and the consumers, followed by any problems.
     let mut sentences = Vec::from_iter(model.layers.whole_system.then(|| inventory(model)));
     sentences.extend([contents(topic, records, in_flight), reading(&readers, total_lag)]);
     if let records @ 1.. = spans::count(model, "skipped") {

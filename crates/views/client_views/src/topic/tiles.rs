@@ -102,10 +102,13 @@ pub fn draw_owned(picture: &mut Picture, model: &Model<'_>, place: usize, card: 
     let reader = &model.readers[consumer.reader];
     let id = ItemId::consumer(consumer.name).to_string();
     let has_lost = model.has_lost_partitions(now);
+
     let outgoing = handovers::outgoing(model, consumer.name, &owned);
     // An arrow leaves from the end of the row.
     owned.retain(|partition| !outgoing.contains(partition));
     owned.extend(&outgoing);
+
+    // The awaited partitions follow the owned ones. Awaited and lost partitions are drawn as outlines.
     let all = [owned.clone(), handovers::incoming(model, place)].concat();
     let (tiles, rest) = line_up(model, consumer.reader, &all, &handovers::owned_by_blocker(model, consumer.name), row);
     for (index, tile) in tiles.iter().enumerate() {
@@ -123,6 +126,8 @@ pub fn draw_owned(picture: &mut Picture, model: &Model<'_>, place: usize, card: 
             tile.item(if is_of_group { reader.name } else { &id }, outgoing.contains(&tile.partition))
         });
     }
+
+    // If some tiles do not fit, a count ends the row, so there is no tile for an arrow to use.
     if let hidden @ 1.. = owned.len().saturating_sub(tiles.len()) {
         let wordings = [format!("+{}", words::partitions(hidden)), format!("+{hidden}")];
         picture.add(note(format!("more-tiles:{}", consumer.name), &wordings, rest));
@@ -151,13 +156,15 @@ pub fn draw_in_transit<'a>(picture: &mut Picture, model: &Model<'a>, layout: &La
     if model.is_share_group(reader) || matches!(state, None | Some(GroupState::Empty | GroupState::Dead)) {
         return;
     }
+
+    // Each tile moves from its previous owner to its next owner.
     let unowned = unowned(model, reader);
     let (tiles, rest) = line_up(model, reader, &unowned, &[], row);
     let mut next = None;
     for tile in &tiles {
         let holder = |event: &Event| holder_in(model, reader, tile.partition, event);
         let card = |place: usize| layout.consumers.of(place).map(Area::center);
-        next = run.future.iter().take(EVENTS_MAX).find_map(holder).filter(|_| model.input.shows_future);
+        next = if model.input.shows_future { run.future.iter().take(EVENTS_MAX).find_map(holder) } else { None };
         // If the tile is not visible on its owner's card, animate it to or from the center of the card.
         let mut item = tile.item(group.name, true).exits_along(Vec::from_iter(next.and_then(card)));
         item.motion.from = run.past.iter().rev().take(EVENTS_MAX).find_map(holder).and_then(card);
@@ -167,6 +174,8 @@ pub fn draw_in_transit<'a>(picture: &mut Picture, model: &Model<'a>, layout: &La
             group = group.name
         )));
     }
+
+    // A note after the tiles says what is happening, unless the group is stable or a countdown already does.
     let has_countdown = layout.consumers.shown.iter().any(|(place, card)| {
         let consumer = &model.consumers[*place];
         consumer.reader == reader

@@ -119,7 +119,10 @@ fn position<'a>(model: &Model<'a>, log: &Log<'a>, place: usize) -> Option<(&'a s
 }
 
 fn share_of<'a>(model: &Model<'a>, log: &Log<'_>, reader: &Reader<'_>) -> Option<&'a SharePartitionSnapshot> {
-    let mut shares = model.run.snapshot.share_partitions.iter().filter(|_| reader.is_group);
+    if !reader.is_group {
+        return None;
+    }
+    let mut shares = model.run.snapshot.share_partitions.iter();
     shares.find(|share| log.is(&share.partition) && &*share.group == reader.name)
 }
 
@@ -150,6 +153,7 @@ fn read_deleted(model: &Model<'_>, lane: &Lane<'_>, reader: usize) -> Vec<Range<
 
 impl<'a, 'b> Track<'a, 'b> {
     fn new(model: &'b Model<'a>, lane: &'b Lane<'a>, place: usize, line: usize, area: Area) -> Track<'a, 'b> {
+        // Find the reader's offsets in this log. The track has the color of the partition's owner.
         let reader = &model.readers[place];
         let log = &lane.log;
         let share = share_of(model, log, reader);
@@ -157,9 +161,13 @@ impl<'a, 'b> Track<'a, 'b> {
         let owner = model.owner(log, place).map(|(owner, offset)| (&model.consumers[owner], offset));
         let tone = if share.is_some() { Tone::Dim } else { owner.map_or(reader.tone, |(owner, _)| owner.tone) };
         let position = position(model, log, place);
+
+        // Only the latest span gets a label, on the line where it starts.
         let spans = || model.spans.iter().filter(|span| span.reader == Some(place) && span.is_in(log));
         let is_here = |offset: u64| lane.line_of(offset) == line;
         let span = spans().next_back().filter(|span| !model.is_scaled && is_here(span.offsets.start));
+
+        // The backlog starts at the first unprocessed record. It is omitted if the log's own bar already shows it.
         let reached = position.map(|(.., offset)| offset);
         let polled = owner.and_then(|(it, _)| it.now).map_or(0, |now| backlog::unprocessed_in(model, now, log));
         let behind = reached.or(committed).map(|offset| offset.saturating_sub(polled).max(log.start));
@@ -167,10 +175,14 @@ impl<'a, 'b> Track<'a, 'b> {
         let behind =
             behind.filter(|first| model.layers.backlog && share.is_none() && !is_in_bar && *first < log.high_watermark);
         let behind = behind.map(|first| (first, backlog::words(model, log.high_watermark - first)));
+
+        // A wrapped log has one track per line, and each marker belongs to only one of them.
         let position = position.filter(|(.., offset)| is_here(*offset));
         let committed = committed.filter(|offset| is_here(*offset));
         let key = if line == 0 { format!("{}:{place}", log.name) } else { format!("{}:{place}:{line}", log.name) };
         let window = share.and_then(|share| Some(share.start_offset?..share.end_offset?));
+
+        // The bar has gaps under the records that were never read.
         let emptied = model.emptied.iter().filter(|span| span.reader == Some(place) && span.is_in(log));
         let skipped =
             spans().chain(emptied).filter(|span| span.kind.is_unread() && span.offsets.end > lane.first()).collect();
@@ -233,7 +245,11 @@ impl<'a, 'b> Track<'a, 'b> {
         let end = self.x(self.lane.log.end);
         let reached = self.reached.map_or(left, |offset| self.x(offset));
         let width = if self.is_labelled() { 5.0 } else { 3.0 };
+
+        // The dotted line spans the lag, from the position to the log end.
         let lag = Part::line([point(reached, y), point(end, y)], self.tone.shade(Shade::Vivid), 2.0).dash(Dash::Dotted);
+
+        // The solid line leaves gaps under skipped records, and under deleted records that were never read.
         let trail = if self.tone == Tone::Ink { Tone::Wire.into() } else { self.tone.shade(Shade::Soft) };
         let stretch = |from: f32, to: f32| {
             Part::line([point(from.min(to), y), point(to, y)], trail, width).opacity(if from < to { 1.0 } else { 0.0 })
@@ -250,6 +266,8 @@ impl<'a, 'b> Track<'a, 'b> {
             from = from.max(self.resumes_at(span.offsets.end));
         }
         read.push(stretch(from, reached));
+
+        // A hatched band replaces the dotted line if it marks the pending records.
         let opacity = if self.reached.is_some() && self.band().is_none() { 1.0 } else { 0.0 };
         let mut item = Item::new(format!("track:{}", self.key)).with(Part::rect(self.area, 0.0));
         item = item.with(lag.opacity(opacity)).with_all(read);
@@ -257,6 +275,8 @@ impl<'a, 'b> Track<'a, 'b> {
             item = item.with(Part::rect(band, 4.0).fill(tone.shade(Shade::Wash)).stroke(tone, 1.0));
             item = item.with(Part::hatch(band, 4.0, tone.shade(Shade::Strong)));
         }
+
+        // Stand in for the markers that are missing.
         if self.reached.is_none() {
             item = item.named(format!("position:{}", self.reader.name), self.tone);
         }
@@ -276,7 +296,10 @@ impl<'a, 'b> Track<'a, 'b> {
 
     /// Returns the area and color of the band under the pending records on this line.
     fn band(&self) -> Option<(Area, Tone)> {
-        let (offsets, _, tone) = self.pending().filter(|_| self.is_labelled())?;
+        if !self.is_labelled() {
+            return None;
+        }
+        let (offsets, _, tone) = self.pending()?;
         let left = self.in_slot(offsets.start, 0.0);
         let right = self.in_slot(offsets.end - 1, 1.0);
         (left < right).then(|| (Area { x: left, width: right - left, ..self.area.inset(0.0, 5.0) }, tone))
@@ -301,9 +324,10 @@ impl<'a, 'b> Track<'a, 'b> {
 
     fn flag(&self, area: Area) -> Part {
         let body = Part::rect(area, area.height / 2.0);
-        match self.is_quiet {
-            true => body.fill(Tone::Panel).stroke(self.tone.shade(Shade::Soft), 1.0),
-            false => body.fill(self.tone.shade(Shade::Text)),
+        if self.is_quiet {
+            body.fill(Tone::Panel).stroke(self.tone.shade(Shade::Soft), 1.0)
+        } else {
+            body.fill(self.tone.shade(Shade::Text))
         }
     }
 
@@ -336,7 +360,10 @@ impl<'a, 'b> Track<'a, 'b> {
 
     /// Draws the arrow from a position's label up to the next record to read.
     fn stem(&self) -> Option<Item> {
-        let (.., offset) = self.position.filter(|_| self.is_labelled())?;
+        if !self.is_labelled() {
+            return None;
+        }
+        let (.., offset) = self.position?;
         Some(Item::new(format!("stem:{}", self.key)).with(self.arrow_to(offset)))
     }
 
@@ -358,6 +385,8 @@ impl<'a, 'b> Track<'a, 'b> {
         let mut items = Vec::new();
         let mut taken = None;
         let y = self.area.center().y;
+
+        // The position comes first, so that its label has the first choice of space.
         if let Some((name, label, offset)) = self.position {
             let lag = self.lane.log.high_watermark.saturating_sub(offset.max(self.lane.log.start));
             let mut item = Item::new(format!("position:{}", self.key))
@@ -369,16 +398,18 @@ impl<'a, 'b> Track<'a, 'b> {
             }
             items.push(item.label(tr!("{consumer} is at offset {offset}, lag {lag}", consumer = label)));
         }
+
+        // The committed offset is a check mark, or only a tick on a thin track.
         if let Some(offset) = self.committed {
             let group = self.reader.name;
             let at = point(self.x(offset), y);
             let item = Item::new(format!("committed:{}", self.key)).named(format!("committed:{group}"), self.tone);
-            let item = match self.is_labelled() {
-                true => item
-                    .with(Part::circle(at, 7.5).fill(Tone::Panel).stroke(self.tone, 1.5))
+            let item = if self.is_labelled() {
+                item.with(Part::circle(at, 7.5).fill(Tone::Panel).stroke(self.tone, 1.5))
                     .with(Part::icon(Icon::Check, at, 10.0, self.tone))
-                    .with_all(self.commit_label(offset, taken).into_iter().flatten()),
-                false => item.with(commit_tick(at)),
+                    .with_all(self.commit_label(offset, taken).into_iter().flatten())
+            } else {
+                item.with(commit_tick(at))
             };
             items.push(item.enters_from(at).label(tr!("Group {group} has committed offset {offset}")));
         }
@@ -390,6 +421,8 @@ impl<'a, 'b> Track<'a, 'b> {
     fn position_label(&self, label: &str, offset: u64, is_terse: bool) -> Vec<Part> {
         let size = if self.area.height >= 30.0 { font_size::BODY } else { font_size::SMALL };
         let is_committed = self.committed == Some(offset);
+
+        // List the wordings, longest first. The first applies only if the position is committed.
         let place = match (self.is_paused, self.is_busy) {
             (true, _) => tr!("{consumer} paused at {offset}", consumer = label),
             (false, true) => tr!("{consumer} polled to {offset}", consumer = label),
@@ -405,6 +438,8 @@ impl<'a, 'b> Track<'a, 'b> {
             if self.is_paused { tr!("paused").to_owned() } else { tr!("at {offset}") },
             offset.to_string(),
         ];
+
+        // Stay on one side of the commit marker. Switch sides only if not even the bare offset fits.
         let mut room = self.area;
         if let Some(x) = self.committed.map(|committed| self.x(committed)) {
             let left = room.split_left((x - MARKER - room.x).max(0.0), 0.0).0;
@@ -418,21 +453,30 @@ impl<'a, 'b> Track<'a, 'b> {
             let (near, far) = if goes_left { (left, right) } else { (right, left) };
             room = if near.width >= marks::pill_width(&wordings[3], size) { near } else { far };
         }
-        let share = match () {
-            () if self.is_quiet && self.behind.is_none() && self.span.is_none() => 0.9,
-            () if is_committed || self.is_quiet => 0.6,
-            () => 0.45,
+
+        // Choose the longest wording that leaves enough of the bar visible.
+        let share = if self.is_quiet && self.behind.is_none() && self.span.is_none() {
+            0.9
+        } else if is_committed || self.is_quiet {
+            0.6
+        } else {
+            0.45
         };
         let widest = room.width.min(self.area.width * share) - 16.0;
         let named = Font::bold(size).width(&wordings[1]) + 1.0;
         let widest = self.flag_limit(offset).map_or(widest, |limit| widest.min(limit.max(named)));
-        let wording = Font::bold(size)
-            .choose(&wordings[usize::from(!is_committed || self.behind.is_some() || self.is_paused)..], widest);
+        let mentions_commit = is_committed && self.behind.is_none() && !self.is_paused;
+        let candidates = if mentions_commit { &wordings[..] } else { &wordings[1..] };
+        let wording = Font::bold(size).choose(candidates, widest);
+
+        // Center the label on the position. A share group's label ends there instead, to keep its window visible.
         let mut area = self.place(offset, marks::pill_width(&wording, size) - if is_committed { 6.0 } else { 0.0 });
         if self.window.is_some() {
             area.x = self.x(offset) + MARKER - area.width;
         }
         area.x = area.x.min(room.right() - area.width).max(room.x);
+
+        // The text stays in place while the background grows to enclose the commit marker.
         let mut parts = marks::pill(area, &wording, size, self.tone, !self.is_quiet);
         if is_committed {
             area = area.union(Area::around(point(self.x(offset), area.center().y), 2.0 * MARKER + 2.0, area.height));
@@ -448,7 +492,8 @@ impl<'a, 'b> Track<'a, 'b> {
             .filter(|span| self.is_labelled() && span.offsets.end > self.lane.first().max(self.lane.log.start))?;
         let middle = (span.offsets.start.max(self.lane.first()) + span.offsets.end - 1) / 2;
         let mut wordings = span.kind.wordings(span.count());
-        if let Some((_, label, _)) = self.position.filter(|_| model.layers.backlog && model.readers.len() > 1) {
+        let names_reader = model.layers.backlog && model.readers.len() > 1;
+        if names_reader && let Some((_, label, _)) = self.position {
             wordings.insert(0, span.kind.wording_with(span.count(), label));
         }
         let offsets = (self.lane.first()..=middle).rev();

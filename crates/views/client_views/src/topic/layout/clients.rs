@@ -118,9 +118,12 @@ pub fn column_widths(model: &Model<'_>, page: f32) -> [Extent; 2] {
     let part = |share: f32| Extent::fixed((page * share).clamp(160.0, 352.0));
     match model.layers.cards {
         CardForm::Brief => {
+            // Small cards are as wide as their names, but a long name may take only part of the page.
             let [producer, consumer] = name_widths(model);
             let producer = producer.min(page * 0.25);
             let consumer = consumer.min(page * 0.28) + 16.0;
+
+            // If there is space, they grow to fit the group titles, and a little more on a wide page.
             let title = |name: &str| Font::SMALL_BOLD.width(&words::group(name)) + FRAME;
             let titled = model.consumers.iter().filter_map(|it| it.group).map(title).fold(116.0, f32::max).min(150.0);
             let spare = ((page - 608.0) * 0.1).clamp(0.0, 40.0);
@@ -200,11 +203,15 @@ impl<'a, 'b> Band<'a, 'b> {
         beside: Option<f32>,
     ) -> Self {
         let mut band = Band::new(model, flow, true);
+
+        // The width of a card determines how many rows it needs to list the records that were read.
         let count = model.consumers.len().max(1) as f32;
         let card_width =
             if flow == Flow::Row { ((width + FRAME) / count).min(280.0) - 3.0 * FRAME } else { width - 2.0 * FRAME };
         let list = copies::list_size(model, card_width, beside);
         band.copy_columns = list.columns;
+
+        // Each team becomes a section with one row per card. Priorities decide which rows are hidden first.
         let groups = Vec::from_iter((0..model.readers.len()).map(|reader| attention.group(model, reader)));
         for mut team in teams(model, flow) {
             let mut rows = Vec::new();
@@ -218,6 +225,8 @@ impl<'a, 'b> Band<'a, 'b> {
                 };
                 rows.push(band.row(height, attention.consumer(model, consumer, groups[consumer.reader])));
             }
+
+            // In a column, the unowned partitions follow the first member, and the heading is part of the section.
             let priority = team.reader.map_or(Priority::Normal, |reader| groups[reader]);
             if flow == Flow::Column && band.has_transit(&team) {
                 team.entries.insert(1, None);
@@ -233,8 +242,12 @@ impl<'a, 'b> Band<'a, 'b> {
             });
             band.teams.push(team);
         }
+
         // With a single group, align the members with their partitions.
-        if let Some(logs) = beside.filter(|_| model.layers.has_brief_cards() && band.teams.len() == 1) {
+        if model.layers.has_brief_cards()
+            && band.teams.len() == 1
+            && let Some(logs) = beside
+        {
             band.stack.gap = Extent::new(FRAME, (logs / count).min(104.0) - BRIEF - list.height);
         }
         band
@@ -277,10 +290,14 @@ impl<'a, 'b> Band<'a, 'b> {
     /// Returns the space needed above and below a row of cards.
     fn margins(&self) -> (f32, f32) {
         let heading = heading_height(self.model);
-        let below = |team: &Team| match () {
-            () if self.has_frame(team) => heading,
-            () if self.has_transit(team) => TRANSIT + gap::TIGHT,
-            () => 0.0,
+        let below = |team: &Team| {
+            if self.has_frame(team) {
+                heading
+            } else if self.has_transit(team) {
+                TRANSIT + gap::TIGHT
+            } else {
+                0.0
+            }
         };
         let has_headings = self.are_consumers && self.model.layers.has_menus() && !self.teams.is_empty();
         (if has_headings { heading } else { 0.0 }, self.teams.iter().map(below).fold(0.0, f32::max))
@@ -315,9 +332,12 @@ impl<'a, 'b> Band<'a, 'b> {
     }
 
     pub fn place(&self, layout: &Layout<'a>, area: Area) -> Cards {
+        // Decide which cards fit, leaving space for the frames around groups.
         let has_frames = self.teams.iter().any(|team| self.has_frame(team));
         let inner = area.inset(if has_frames { FRAME } else { 0.0 }, 0.0);
         let mut fitted = self.stack.fit(if self.flow == Flow::Row { inner.width } else { inner.height });
+
+        // A row is centered. In a column beside the logs, each section is shifted to the height of its logs.
         let (above, below) = self.margins();
         let left = inner.center().x - fitted.length / 2.0;
         let row = Area::new(left, area.y + above, fitted.length, area.height - above - below);
@@ -331,6 +351,8 @@ impl<'a, 'b> Band<'a, 'b> {
             let shift = shifts.get(index).copied().unwrap_or(0.0);
             self.place_section(&mut cards, section, &|span| area_of(span, shift));
         }
+
+        // One note replaces all sections that did not fit.
         if let Some(note) = fitted.note {
             let is_hidden = |index: &usize| fitted.sections.iter().all(|section| section.index != *index);
             let hidden = (0..self.teams.len()).filter(is_hidden).map(|index| &self.teams[index]);
@@ -338,8 +360,12 @@ impl<'a, 'b> Band<'a, 'b> {
             let group_count = hidden.filter(|team| team.reader.is_some()).count();
             cards.folded.push(Folded { area: area_of(note, 0.0), places, group_count });
         }
+
+        // Record where the cards end, so that the footer can follow them.
         let areas = cards.shown.iter().map(|(_, card)| *card).chain(cards.folded.iter().map(|note| note.area));
         cards.bottom = areas.chain(cards.groups.iter().map(|group| group.whole)).map(Area::bottom).fold(0.0, f32::max);
+
+        // Cards list their records only if every card has its preferred height.
         let has_lists = cards.shown.iter().all(|(_, card)| card.height + 0.5 >= self.card_height.preferred);
         Cards { copy_columns: if has_lists { self.copy_columns } else { 0 }, ..cards }
     }
@@ -349,6 +375,8 @@ impl<'a, 'b> Band<'a, 'b> {
         let height = heading_height(self.model);
         let mut whole = area_of(section.whole);
         let mut heading = area_of(section.heading);
+
+        // Each row is a client's card, or the row of unowned partitions.
         let mut transit = None;
         for (entry, span) in &section.rows {
             match team.entries[*entry] {
@@ -356,6 +384,8 @@ impl<'a, 'b> Band<'a, 'b> {
                 None => transit = Some(area_of(*span)),
             }
         }
+
+        // Adjust the heading and the frame. A collapsed group shows its member count in its heading.
         let mut note = section.note.map(area_of);
         let has_cards = !section.rows.is_empty();
         match self.flow {
@@ -378,6 +408,8 @@ impl<'a, 'b> Band<'a, 'b> {
                 whole = whole.union(transit.unwrap_or(whole));
             }
         }
+
+        // The note stands for the members that have no card.
         let places = team.entries.iter().flatten().copied().filter(|place| !cards.has(*place)).collect();
         cards.folded.extend(note.map(|area| Folded { area, places, group_count: 0 }));
         if heading.height > 0.0 {
@@ -413,9 +445,12 @@ impl<'a, 'b> Band<'a, 'b> {
     /// Returns the bounding box of the logs that a section's clients use, or of all logs if they use none.
     fn used_logs(&self, layout: &Layout<'a>, team: &Team) -> Area {
         let model = self.model;
-        let uses = |place: &usize, topic: &str| match self.are_consumers {
-            true => model.readers[model.consumers[*place].reader].topics().any(|own| own == topic),
-            false => model.producers[*place].topics.contains(&topic),
+        let uses = |place: &usize, topic: &str| {
+            if self.are_consumers {
+                model.readers[model.consumers[*place].reader].topics().any(|own| own == topic)
+            } else {
+                model.producers[*place].topics.contains(&topic)
+            }
         };
         let is_used =
             |topic: &&super::TopicBox| team.entries.iter().flatten().any(|it| uses(it, model.topics[topic.place].name));
@@ -424,7 +459,8 @@ impl<'a, 'b> Band<'a, 'b> {
             return topics.next_back().or(layout.more_topics).unwrap_or(layout.logs);
         }
         let has_own_routes = !self.are_consumers && !model.layers.unused_routes && model.producers.len() > 1;
-        let written = team.entries[0].filter(|_| has_own_routes).and_then(|place| written_lanes(model, layout, place));
+        let written =
+            if has_own_routes { team.entries[0].and_then(|place| written_lanes(model, layout, place)) } else { None };
         written.or_else(|| topics.reduce(Area::union)).unwrap_or(layout.logs)
     }
 }

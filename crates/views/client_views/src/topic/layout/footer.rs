@@ -1,5 +1,6 @@
 //! Lays out the rows at the bottom of the topic view: the read order of the selected key, and the brokers.
 
+use engine::Snapshot;
 use engine::snapshot::BrokerState;
 use picture::{Area, ItemId};
 use viewkit::gap;
@@ -39,16 +40,23 @@ impl Footer {
         let can_spare = |height: f32| {
             room - height >= logs.legible_height() || (room - BROKERS / 2.0 < least && model.readers.is_empty())
         };
+
+        // The broker row grows if the logs can spare the height. Racks need even more.
         let two_lines = brokers::TWO_LINES + gap::LARGE;
         let has_coordinators = !model.run.last.groups.is_empty() || !model.run.last.transactions.is_empty();
         let wants_two_lines = model.layers.whole_system && (has_coordinators || model.may_command());
-        let row = match is_roomy && !model.is_compact() {
-            true if wants_two_lines && !model.input.size.is_narrow() && can_spare(two_lines) => two_lines,
-            true if can_spare(44.0) => 44.0,
-            _ => BROKERS,
+        let may_grow = is_roomy && !model.is_compact();
+        let row = if may_grow && wants_two_lines && !model.input.size.is_narrow() && can_spare(two_lines) {
+            two_lines
+        } else if may_grow && can_spare(44.0) {
+            44.0
+        } else {
+            BROKERS
         };
         let racks = Racks::new(&model.input).map(|racks| racks.height() + gap::LARGE);
         let height = racks.filter(|height| room - height >= least).unwrap_or(row);
+
+        // The overview always shows the brokers. The topic view shows them only if they matter and fit.
         let is_drawn = model.layers.whole_system
             || (room - height >= least.min(LOGS_MIN) && (are_needed(model) || (matter(model) && can_spare(row))));
         let has_key = is_drawn && model.layers.has_brief_cards() && model.layers.replicas && can_spare(height + 22.0);
@@ -90,10 +98,11 @@ fn are_needed(model: &Model<'_>) -> bool {
 /// Whether to show the brokers if there is enough space, for example because a broker is down.
 fn matter(model: &Model<'_>) -> bool {
     let run = model.run;
-    let mut brokers = run.snapshot.brokers.iter().chain(run.last.brokers.iter().filter(|_| model.input.shows_future));
-    let is_of_interest = match model.layers.has_brief_cards() {
-        true => model.layers.replicas,
-        false => run.snapshot.brokers.len() > 1 && !is_about_clients(model),
+    let has_broker_down = |snapshot: &Snapshot| snapshot.brokers.iter().any(|it| it.state != BrokerState::Running);
+    let is_of_interest = if model.layers.has_brief_cards() {
+        model.layers.replicas
+    } else {
+        run.snapshot.brokers.len() > 1 && !is_about_clients(model)
     };
-    is_of_interest || brokers.any(|broker| broker.state != BrokerState::Running)
+    is_of_interest || has_broker_down(run.snapshot) || (model.input.shows_future && has_broker_down(run.last))
 }

@@ -82,6 +82,7 @@ impl Plan {
 
 impl<'a, 'b> Logs<'a, 'b> {
     pub fn new(model: &'b Model<'a>, attention: &Attention<'_>) -> Logs<'a, 'b> {
+        // Priorities decide which topics and partitions are hidden first if the height is limited.
         let mut all = Vec::new();
         let mut priorities = Vec::new();
         let mut topic_priorities = Vec::new();
@@ -94,14 +95,18 @@ impl<'a, 'b> Logs<'a, 'b> {
             topic_priorities.push(priority);
             all.extend(logs);
         }
-        let has_markers = model.layers.transactions && !model.run.last.transactions.is_empty();
+
+        // If a single topic has many partitions that stay empty, they are hidden at any size.
         let has_one_topic = model.topics.len() == 1 && !model.layers.whole_system;
-        let used = idle::unfolded(&model.input, model.topic()).filter(|_| has_one_topic);
+        let used = if has_one_topic { idle::unfolded(&model.input, model.topic()) } else { None };
         let rank = |(log, priority): (&Log<'a>, Priority)| {
             let is_folded = used.as_ref().is_some_and(|used| !used.contains(&log.number));
             let readers = if model.layers.tracks { model.readers_of(log).count() } else { 0 };
             (if is_folded { Priority::Folded } else { priority }, readers)
         };
+
+        // Slots are measured for the whole run, so that they keep their size during playback.
+        let has_markers = model.layers.transactions && !model.run.last.transactions.is_empty();
         Logs {
             model,
             ranks: all.iter().zip(priorities).map(rank).collect(),
@@ -129,9 +134,10 @@ impl<'a, 'b> Logs<'a, 'b> {
     pub fn wanted_width(&self, widest: f32) -> f32 {
         let Some(contents) = self.contents else { return 560.0 };
         let line = |slot: f32| (slot + 3.0) * (self.slot_count - 1) as f32 + 78.0;
-        match self.model.is_scaled || line(contents.tight_width) > widest + 12.0 {
-            true => 330.0,
-            false => line(contents.width).max(270.0),
+        if self.model.is_scaled || line(contents.tight_width) > widest + 12.0 {
+            330.0
+        } else {
+            line(contents.width).max(270.0)
         }
     }
 
@@ -153,10 +159,12 @@ impl<'a, 'b> Logs<'a, 'b> {
         // Omit the consumers' progress bars if the picture already shows the read order or the lag.
         let is_told = !self.is_single && (model.followed.is_some() || (model.is_scaled && model.readers.len() == 1));
         let has_tracks = self.has_offsets() && !model.input.subject.names_layer("flow") && !is_told;
-        let chip = match () {
-            () if contents.has_badges && self.has_ruler(contents) => 50.0,
-            () if self.is_single && contents.foot == 0.0 => 38.0,
-            () => 28.0,
+        let chip = if contents.has_badges && self.has_ruler(contents) {
+            50.0
+        } else if self.is_single && contents.foot == 0.0 {
+            38.0
+        } else {
+            28.0
         };
         let padding = if self.has_ruler(contents) { RULER + 10.0 } else { 14.0 };
         Detail {
@@ -170,11 +178,14 @@ impl<'a, 'b> Logs<'a, 'b> {
 
     /// Returns the level of detail at which records show only their keys. Their height is flexible.
     fn with_keys(&self, has_labels: bool) -> Detail {
-        let (line, track) = match () {
-            () if self.is_single => (112.0, 36.0),
-            () if self.model.is_compact() => (32.0, 24.0),
-            () if self.model.layers.whole_system => ((self.model.input.size.width / 30.0).clamp(38.0, 56.0), 24.0),
-            () => (62.0, 24.0),
+        let (line, track) = if self.is_single {
+            (112.0, 36.0)
+        } else if self.model.is_compact() {
+            (32.0, 24.0)
+        } else if self.model.layers.whole_system {
+            ((self.model.input.size.width / 30.0).clamp(38.0, 56.0), 24.0)
+        } else {
+            (62.0, 24.0)
         };
         let lowest = if self.model.layers.whole_system { 25.0 } else { 21.0 };
         Detail {
@@ -299,7 +310,10 @@ impl<'a, 'b> Logs<'a, 'b> {
                 Cells::fitted(row, contents.slot_width(row, needed), needed, self.has_ruler(contents), contents.foot)
             }
             None => {
-                let labels = model.followed.as_ref().filter(|_| row.width >= 380.0).map_or(0.0, |key| key.label_width);
+                let labels = match &model.followed {
+                    Some(followed) if row.width >= 380.0 => followed.label_width,
+                    _ => 0.0,
+                };
                 Cells::new(row, self.key_width.max(labels), needed, lanes, self.has_offsets())
             }
         };
@@ -308,15 +322,19 @@ impl<'a, 'b> Logs<'a, 'b> {
 
     /// Places the topics from the top of a column, and returns the bottom edge.
     pub fn place(&self, layout: &mut Layout<'a>, plan: &Plan, column: Area) -> f32 {
+        // Decide which lanes fit. All of them use the same slot sizes, so that their offsets line up.
         let detail = &plan.detail;
         let fitted = plan.stack.fit(column.height - plan.notes().min);
         let slots = self.row(detail, column, detail.line.at(fitted.growth));
         let count = fitted.sections.iter().map(|section| section.rows.len()).sum();
         let cells = detail.wrapping.unwrap_or_else(|| self.cells(detail, slots, count));
         let is_cramped = layout.is_beside && !self.model.layers.tracks && column.width < ROOMY_LANE;
+
         for section in &fitted.sections {
             let topic = &self.model.topics[section.index];
             let first: usize = self.model.topics[..section.index].iter().map(logs::Topic::lane_count).sum();
+
+            // Place the visible lanes. A cramped lane shows its next slot only while a record is on its way.
             for (number, span) in &section.rows {
                 let log = self.all[first + number].clone();
                 let row = Area { y: slots.y + span.start, ..slots };
@@ -327,6 +345,8 @@ impl<'a, 'b> Logs<'a, 'b> {
                     || self.model.bundles.iter().any(|it| (it.topic, it.partition) == (log.topic, log.number));
                 layout.lanes.push(Lane { log, area: span.row_of(column), row, cells, has_next });
             }
+
+            // A collapsed topic has no lanes, so the summary of its partitions shares the heading's line.
             let rows = section.rows.iter().map(|(_, span)| *span).chain(section.note).map(|span| span.row_of(column));
             let mut heading = section.heading.row_of(column);
             let mut note = section.note.map(|span| span.row_of(column));
@@ -336,6 +356,8 @@ impl<'a, 'b> Logs<'a, 'b> {
                 heading = left.split_left(gap::SMALL, 0.0).1;
                 note = Some(right.inset(0.0, 2.0));
             }
+
+            // Record which partitions are hidden, and whether more height would reveal any of them.
             let shown = Vec::from_iter(section.rows.iter().map(|(number, _)| *number as u32));
             let overflow = note.map(|area| Overflow::new(area, topic, &shown));
             let mut hidden = overflow.iter().flat_map(|overflow| &overflow.hidden);
@@ -343,6 +365,8 @@ impl<'a, 'b> Logs<'a, 'b> {
             let has_lanes = !shown.is_empty();
             layout.topics.push(TopicBox { place: section.index, heading, body, overflow, hides_only_empty, has_lanes });
         }
+
+        // The row for hidden topics and the notes about the tracks follow the last topic.
         layout.more_topics = fitted.note.map(|span| span.row_of(column));
         let mut bottom = column.y + fitted.length;
         [layout.note, layout.key] = [plan.hides_tracks, plan.has_key].map(|is_drawn| {
@@ -350,6 +374,8 @@ impl<'a, 'b> Logs<'a, 'b> {
             bottom += NOTE;
             Some(line)
         });
+
+        // Store the measurements that the clients' layout and the drawing code need.
         let top = layout.topics.first().map_or(column.y, |topic| topic.body.y);
         layout.logs = Area { y: top, height: bottom - top, ..column };
         layout.tracks = (detail.tracks_max, detail.track.at(fitted.growth));
