@@ -29,7 +29,7 @@ pub fn fitted(mut picture: Picture, size: Size) -> Picture {
             }
             Shape::Circle(at, size) | Shape::Diamond(at, size) | Shape::Icon(_, at, size) => {
                 *at = moved(*at);
-                *size = *size * factor;
+                *size *= factor;
             }
             Shape::Line(points, _) => points.iter_mut().for_each(|at| *at = moved(*at)),
             Shape::Text(text) => {

@@ -116,7 +116,7 @@ impl Room<'_> {
             place.cost += AMBIGUITY_COST;
         }
         if self.borders.iter().any(|border| lines::enters(border, area)) {
-            place.cost = place.cost + ON_BORDER_COST;
+            place.cost += ON_BORDER_COST;
             place.covers = true;
         }
         Some(place)

@@ -91,7 +91,7 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
                 if let (Some(beat), Some(milestone)) = (beats.last_mut(), switch.take().or(placed)) {
                     beat.key_moment = Some(milestone);
                 }
-                sent = sent + 1;
+                sent += 1;
                 last_sent = Some(time);
                 last_landed = None;
                 continue;

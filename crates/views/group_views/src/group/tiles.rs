@@ -270,8 +270,8 @@ fn annotated(inscription: &TileLabel<'_>, area: Area) -> Option<[Text; 2]> {
         name.at.x = area.x + 8.0 + name.width() / 2.0;
         note.at.x = area.right() - 6.0 - note.width() / 2.0;
     } else {
-        name.at.y = name.at.y - 7.5;
-        note.at.y = note.at.y + 9.0;
+        name.at.y -= 7.5;
+        note.at.y += 9.0;
     }
     area.holds(name.bounds().union(note.bounds())).then_some([name, note])
 }

@@ -68,7 +68,7 @@ pub fn listing<'a>(producer: &str, past: &'a [Event], future: &'a [Event]) -> Ve
             let is_sent = |line: &Line<'_>| line.call == Call::Send && line.progress == Progress::Returned;
             let joins = is_sent(line) && is_sent(next) && line.sequel.is_none();
             if joins {
-                line.count = line.count + next.count;
+                line.count += next.count;
                 line.offset = None;
                 line.sequel = next.sequel;
             }

@@ -121,7 +121,7 @@ impl Boxes<'_> {
                 parts.push(Part::rect(tick, 1.5).fill(self.style(record).tone.shade(Shade::Strong)));
             }
             area.x = area.right() + 3.0;
-            omitted = omitted - batch.records.len();
+            omitted -= batch.records.len();
         }
 
         let item = Item::new(format!("pile:{parent}:{}", log.name)).with_all(parts).omitting(omitted as u64, "offset");
