@@ -12,7 +12,7 @@ use engine::{Duration, Scenario, Time};
 use picture::{Picture, Shape, Size, Theme, check};
 use player::figures::Still;
 use player::{FORMATS, LessonRunner, Opening, Player, Preview};
-use views::View;
+use views::{Stage, Subject, View};
 
 type Result<T> = std::result::Result<T, Box<dyn Error>>;
 
@@ -30,9 +30,12 @@ cargo xtask shots [LESSON...] [OPTIONS]    writes target/shots/LESSON.html; with
   --previews        instead, update the lessons' durations and thumbnails in static/lessons/previews.json
   --scenario NAME   a shipped scenario or a file instead of a lesson, with --view ID, --at SECONDS, --focus NAME
                     and --layers NAMES (or none)
-  --figure FILE     figure text, or the logarium fences of a Markdown file, as high as they need to be; with --at";
+  --figure FILE     figure text, or the logarium fences of a Markdown file, as high as they need to be; with --at
+  --stage KIND      with --figure or --scenario: fill each size as a `page` or a `slide` does, or play the run in the
+                    `playground`; a slide of 960 x 700 leaves 630x320, and the playground at 1920 x 1080 has 1894x904";
 const FLAGS: [&str; 6] = ["choices", "names", "moving", "no-text", "png", "previews"];
-const OPTIONS: [&str; 10] = ["figure", "act", "layers", "step", "size", "theme", "scenario", "view", "at", "focus"];
+const OPTIONS: [&str; 11] =
+    ["stage", "figure", "act", "layers", "step", "size", "theme", "scenario", "view", "at", "focus"];
 const GAP: f32 = 12.0;
 const CAPTION_HEIGHT: f32 = 60.0;
 
@@ -191,10 +194,35 @@ impl Arguments {
     fn drawn(&self, frame: Option<&Rc<Picture>>, player: &Player, size: Size, theme: Theme) -> (Size, String) {
         let document = match frame {
             Some(frame) if self.get("no-text").is_some() => picture::svg(&without_text(frame), theme),
-            Some(frame) => picture::svg(frame, theme),
+            Some(frame) => self.magnified(frame, size, theme).1,
             None => player.clone().svg(size, theme),
         };
         (size, document)
+    }
+
+    /// The picture that a page would lay out for a box of this size. `None` without the option `--stage`.
+    fn on_stage(&self, player: &Player, size: Size) -> Option<Picture> {
+        let kind = self.get("stage")?;
+        let mut staged = player.clone();
+        if kind == "playground" {
+            staged = Player::of_timelines(player.runs.timelines().to_vec());
+            staged.set_view(player.view());
+            staged.set_subject(Subject { layers: Some(Vec::new()), ..player::subjects::playground() });
+        }
+        staged.set_stage(Stage { size, is_slide: kind == "slide" });
+        let room = staged.room()?;
+        println!("{} x {}: factor {}, layers {:?}", size.width, size.height, room.factor, room.layers);
+        staged.picture(room.size).map(Rc::unwrap_or_clone)
+    }
+
+    /// The document of a picture. On a stage, it is magnified to the size of the stage.
+    fn magnified(&self, picture: &Picture, stage: Size, theme: Theme) -> (Size, String) {
+        let document = picture::svg(picture, theme);
+        if self.get("stage").is_none() {
+            return (picture.size, document);
+        }
+        let Size { width, height } = stage;
+        (stage, document.replacen("<svg ", &format!("<svg style=\"width:{width}px;height:{height}px\" "), 1))
     }
 
     fn scenario_rows(&self, name: &str) -> Result<Vec<Row>> {
@@ -203,7 +231,7 @@ impl Arguments {
         let (_, mut player) =
             LessonRunner::open(Opening { view, focus: self.get("focus").map(Into::into), ..opening })?;
         let layers = self.get("layers").map(|names| names.split(',').map(str::to_owned).collect());
-        player.set_subject(views::Subject { layers, ..player.subject().clone() });
+        player.set_subject(Subject { layers, ..player.subject().clone() });
         player.seek(
             Time::ZERO
                 + Duration::parse(&format!("{} ms", (self.get("at").unwrap_or("5").parse::<f64>()? * 1e3).round()))?,
@@ -212,7 +240,7 @@ impl Arguments {
         for theme in self.themes()? {
             let mut row = Row { caption: player.summary().unwrap_or_default(), pictures: Vec::new() };
             for size in self.sizes()? {
-                let frame = player.picture(size);
+                let frame = self.on_stage(&player, size).map(Rc::new).or_else(|| player.picture(size));
                 for flaw in frame.iter().filter(|_| rows.is_empty()).flat_map(|frame| check::flaws(frame, &[])) {
                     println!("{} x {}: {flaw}", size.width, size.height);
                 }
@@ -228,15 +256,22 @@ impl Arguments {
         let at = self.get("at").map(str::parse::<f64>).transpose()?.map(|seconds| Time((seconds * 1e6) as u64));
         let mut rows = Vec::new();
         for (number, text) in (1..).zip(if fences.is_empty() { vec![file] } else { fences }) {
-            let still = Still::new(text, at, None).map_err(|error| format!("figure {number}: {}", error.message))?;
+            let mut still =
+                Still::new(text, at, None).map_err(|error| format!("figure {number}: {}", error.message))?;
             player::figures::check(text).problems.iter().for_each(|warning| println!("{number}: {warning}"));
-            let pictures: Vec<Picture> = self.sizes()?.iter().map(|size| still.picture(size.width, None)).collect();
+            let mut draw = |size: Size| match self.get("stage") {
+                None => still.picture(size.width, None),
+                Some("playground") => still.player().and_then(|player| self.on_stage(player, size)).unwrap_or_default(),
+                Some(kind) => still.on_stage(Stage { size, is_slide: kind == "slide" }).0,
+            };
+            let pictures: Vec<Picture> = self.sizes()?.into_iter().map(&mut draw).collect();
             for picture in &pictures {
                 let Size { width, height } = picture.size;
                 check::flaws(picture, &[]).iter().for_each(|flaw| println!("{number} at {width} x {height}: {flaw}"));
             }
             for theme in self.themes()? {
-                let pictures = pictures.iter().map(|picture| (picture.size, picture::svg(picture, theme))).collect();
+                let drawn = |(picture, size): (&Picture, Size)| self.magnified(picture, size, theme);
+                let pictures = pictures.iter().zip(self.sizes()?).map(drawn).collect();
                 rows.push(Row { caption: text.trim().replace('\n', " / "), pictures });
             }
         }

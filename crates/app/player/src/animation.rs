@@ -58,6 +58,10 @@ pub struct Extent {
 /// Draws around a view. It is a trait so that lessons do not download the code that only figures need.
 pub trait Overlay {
     fn draw_view(&self, view: View, input: &Input<'_>) -> Picture;
+    /// The height that the view and the overlay need together. See [`View::measure`].
+    fn measure_view(&self, view: View, input: &Input<'_>) -> Option<f32>;
+    /// How many of its notes point at something that the picture does not draw.
+    fn missing_notes(&self, picture: &Picture) -> u64;
 }
 
 impl std::fmt::Debug for dyn Overlay + '_ {

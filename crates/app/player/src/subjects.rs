@@ -1,6 +1,6 @@
 //! The view options for the playground and for figures. Lessons use the default options.
 
-use views::{Options, Subject};
+use views::{Leeway, Options, Subject};
 
 /// Returns the view configuration for the playground, where the user builds and controls the simulation.
 pub fn playground() -> Subject {
@@ -12,7 +12,8 @@ pub fn playground() -> Subject {
         draws_all_runs: true,
         ..Options::default()
     };
-    Subject { options, declares_added: true, ..Subject::default() }
+    let leeway = Leeway::Layers { unasked: Vec::new() };
+    Subject { options, leeway, declares_added: true, ..Subject::default() }
 }
 
 /// Sets the view options for a figure. A figure must be understandable when it is paused or exported without controls.

@@ -2,6 +2,7 @@
 
 mod animating;
 mod building;
+mod fitting;
 
 use std::rc::Rc;
 
@@ -15,6 +16,7 @@ use crate::headline::{self, HeadlineHold};
 use crate::pacing::PaceMode;
 use crate::position::Position;
 use building::Building;
+use fitting::{Fitting, Validity};
 
 /// How long one picture takes to turn into another after a jump or a changed setting, in microseconds.
 const BLEND: u64 = 700_000;
@@ -38,6 +40,7 @@ struct ViewOptions {
 #[derive(Clone, Debug, Default)]
 pub struct Viewport {
     options: ViewOptions,
+    fitting: Fitting,
     mode: PaceMode,
     pub is_motion_reduced: bool,
     rehearsal: Option<Rc<Rehearsal>>,
@@ -78,7 +81,9 @@ impl Viewport {
     /// A copy in another view, which has drawn nothing yet.
     pub fn in_view(&self, view: View) -> Viewport {
         let options = ViewOptions { view, annotations: Annotations::default(), ..self.options.clone() };
-        Viewport { options, rehearsal: self.rehearsal.clone(), ..Viewport::default() }
+        let mut copy = Viewport { options, rehearsal: self.rehearsal.clone(), ..Viewport::default() };
+        copy.set_subject(self.own_subject());
+        copy
     }
 
     pub fn view(&self) -> View {
@@ -87,12 +92,14 @@ impl Viewport {
 
     pub fn set_view(&mut self, view: View) {
         self.options.view = view;
+        self.forget_room();
         self.discard_animation();
         self.cut();
     }
 
     pub fn set_subject(&mut self, mut subject: Subject) {
         subject.options.offers_why = self.options.subject.options.offers_why;
+        self.adopt_layers(&mut subject);
         // Beats depend on the focus, the labels, the layers, the colors of keys, the faults and the language.
         let Subject { focus, labels, layers, options, earlier_keys, faults, language, .. } = &self.options.subject;
         if (&subject.focus, &subject.labels, &subject.layers, &subject.options) == (focus, labels, layers, options)
@@ -168,6 +175,7 @@ impl Viewport {
 
     pub fn set_overlay(&mut self, overlay: Option<Rc<dyn Overlay>>) {
         self.options.overlay = overlay;
+        self.fitting.doubt(Validity::Doubtful);
         self.redraw();
     }
 
@@ -177,6 +185,7 @@ impl Viewport {
 
     pub fn set_rehearsal(&mut self, rehearsal: Option<Rehearsal>) {
         self.rehearsal = rehearsal.map(Rc::new);
+        self.fitting.doubt(Validity::Doubtful);
         self.invalidate();
     }
 

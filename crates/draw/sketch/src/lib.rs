@@ -10,12 +10,10 @@ mod draw;
 mod layout;
 mod lifelines;
 mod model;
-mod scale;
 mod shapes;
 mod sheet;
 mod words;
 
 pub use draw::{Drawing, draw};
 pub use model::{Arrangement, Arrow, ArrowKind, Cells, End, Kind, Mark, Row, Sketch, Style, Thing};
-pub use scale::fitted;
 pub use sheet::Compromise;

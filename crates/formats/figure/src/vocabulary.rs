@@ -77,7 +77,7 @@ pub static VIEWS: [View; 15] = [
     view("pipeline", "epochs", "", &[]),
     view("sizing", "need batches brokers", "need", SIZING),
     view("consumer", "heartbeats deadline callbacks", "heartbeats deadline callbacks", &[]),
-    view("overview", "offsets replicas", "", &[]),
+    view("overview", "offsets replicas record-offsets values coordinators hashing followers last-read", "", &[]),
 ];
 
 /// The view that sets no defaults.
@@ -131,6 +131,7 @@ pub const FIGURE: Table = &[
     ("seed", Number(0, u32::MAX as u64)),
     ("caption title", Text),
     ("infer", Flag),
+    ("text", Choice(&["normal", "large"])),
     HEIGHT,
     LANGUAGE,
 ];

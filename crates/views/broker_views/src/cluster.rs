@@ -57,6 +57,7 @@ use traffic::Traffic;
 pub const HEIGHT_MIN: f32 = 28.0 + 218.0;
 
 pub const LAYERS: &[&str] = &["offsets", "producers", "coordinators", "rates", "groups"];
+pub const SPARE_LAYERS: &[&str] = &["producers", "groups"];
 
 pub const DEFINITION: Definition =
     Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, scope, draw, measure };

@@ -63,6 +63,7 @@ use model::Model;
 use survey::Survey;
 
 pub const LAYERS: &[&str] = &["isr", "min-isr", "watermark", "offsets", "epochs", "fetches", "clients", "positions"];
+pub const SPARE_LAYERS: &[&str] = &["isr", "watermark", "offsets", "clients", "positions"];
 pub const LESSON_LAYERS: &[&str] = &[model::DURABILITY];
 
 pub const DEFINITION: Definition =

@@ -37,6 +37,7 @@ use crate::{cluster, timers};
 use model::Model;
 
 pub const LAYERS: &[&str] = &["need", "batches", "brokers"];
+pub const SPARE_LAYERS: &[&str] = &["need"];
 pub const LESSON_LAYERS: &[&str] = &[backlog::BACKLOG];
 
 pub const DEFINITION: Definition =

@@ -55,6 +55,7 @@ pub use query::{QUERY, parse_query};
 use toolbar::Toolbar;
 
 pub const LAYERS: &[&str] = &["indexes", "figures", "zones", "table"];
+pub const SPARE_LAYERS: &[&str] = &["indexes", "zones"];
 
 /// The maximum number of partitions drawn. A count is shown for the rest.
 const PARTITIONS_MAX: usize = 6;

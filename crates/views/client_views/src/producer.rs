@@ -49,6 +49,7 @@ use layout::Layout;
 use model::{Model, Source};
 
 pub const LAYERS: &[&str] = &["code", "offsets", "empty-partitions"];
+pub const SPARE_LAYERS: &[&str] = &["offsets", "code"];
 
 /// The height of the note about hidden topics.
 const NOTE: f32 = 18.0;

@@ -98,6 +98,8 @@ use viewkit::{Aspects, Claim as _, Definition, Find, Input, Outcome, Scope, expl
 pub(crate) use waits::metadata_refresh;
 
 pub const LAYERS: &[&str] = &["offsets", "replicas", "states", "empty-partitions"];
+pub const SPARE_LAYERS: &[&str] = &["offsets", "states"];
+pub const OVERVIEW_SPARE_LAYERS: &[&str] = &[];
 pub const LESSON_LAYERS: &[&str] = &["split-keys"];
 pub const OVERVIEW_LAYERS: &[&str] = &["offsets", "replicas"];
 

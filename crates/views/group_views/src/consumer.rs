@@ -48,6 +48,7 @@ use layout::Layout;
 use model::Model;
 
 pub const LAYERS: &[&str] = &[card::HEARTBEATS, timers::DEADLINE, calls::CALLBACKS];
+pub const SPARE_LAYERS: &[&str] = &[card::HEARTBEATS, timers::DEADLINE, calls::CALLBACKS];
 
 pub const DEFINITION: Definition =
     Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, scope, draw, measure };

@@ -76,6 +76,7 @@ const CLEARED_CACHES: &str = "cleared-caches";
 const TURNS: &str = "turns";
 const APPLICATIONS: &str = "applications";
 pub const LAYERS: &[&str] = &[HEARTBEATS, HISTORY, EPOCHS, STATES, FUTURE, CACHES, CLEARED_CACHES, TURNS, APPLICATIONS];
+pub const SPARE_LAYERS: &[&str] = &[HEARTBEATS, HISTORY];
 /// The layers that "Details" turns on. The others are not true of every group.
 const DETAIL_LAYERS: &[&str] = &[HEARTBEATS, HISTORY, EPOCHS, STATES, FUTURE];
 

@@ -45,6 +45,7 @@ const PACE: Pace = Pace { handover: 120, other: 40, turn: None, is_key: Kind::is
 
 const COUNTS: &str = "counts";
 pub const LAYERS: &[&str] = &[FUTURE, COUNTS, HEARTBEATS];
+pub const SPARE_LAYERS: &[&str] = &[COUNTS];
 
 pub const DEFINITION: Definition = Definition {
     keeps: |event| {

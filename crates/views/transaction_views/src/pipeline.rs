@@ -47,6 +47,7 @@ use layout::Layout;
 use model::Model;
 
 pub const LAYERS: &[&str] = &["epochs"];
+pub const SPARE_LAYERS: &[&str] = &[];
 pub const LESSON_LAYERS: &[&str] = &[crate::code::LAYER, effects::DELIVERED, effects::EFFECTS];
 
 pub const DEFINITION: Definition =

@@ -74,6 +74,9 @@ pub(crate) use state_log::marker_of;
 
 pub use layers::{LAYERS, LESSON_LAYERS};
 
+pub const SPARE_LAYERS: &[&str] =
+    &["offsets", "brokers", "timeout", "coordinator-log", "calls", "pending", "ids", "epochs"];
+
 pub const DEFINITION: Definition =
     Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, scope, draw, measure };
 

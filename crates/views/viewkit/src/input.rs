@@ -19,6 +19,7 @@ use crate::board::BoardState;
 use crate::disks::Disks;
 use crate::explainer::Explainer;
 use crate::key_styles::KeyStyles;
+use crate::layout::Leeway;
 use crate::options::Options;
 use crate::sample::Sample;
 use crate::split_keys::{KeyIndex, SplitKeys};
@@ -122,6 +123,8 @@ pub struct Subject {
     pub selection: Option<String>,
     /// The ids that a lesson step points at, such as `broker:2`.
     pub pointed: Vec<String>,
+    /// The item names that a step's text or a figure's notes mention. They are folded last.
+    pub named: Vec<String>,
     /// For a view that follows the playhead: the sequence number of the queue entry that stays at the top, for as long
     /// as the playhead is in sight.
     pub top: Option<u64>,
@@ -140,6 +143,7 @@ pub struct Subject {
     pub has_reset: bool,
     /// The layers that are drawn. `None` draws all of them, and an empty list the view's basic form.
     pub layers: Option<Vec<String>>,
+    pub leeway: Leeway,
     pub options: Options,
     /// Those of the finding that is being played, in time order.
     pub faults: Vec<Fault>,

@@ -1,14 +1,19 @@
-//! One-dimensional layout for rows or columns. If space is short, items first shrink and are then hidden (folded).
+//! The layout kit. [`Stage::fit`] chooses a picture's detail and size, and the rest lays out rows or columns. If space
+//! is short, items first shrink and are then hidden (folded). [`Attention`] says which of them are folded last.
 //!
 //! A length is a height or a width in pixels, depending on the direction of the layout. A view measures itself by
 //! running its layout with [`UNLIMITED`] space, so that everything has its preferred size.
 
+mod attention;
+mod room;
 mod stack;
 
 use std::iter::Sum;
 use std::ops::{Add, Mul};
 
+pub use attention::Attention;
 use picture::Area;
+pub use room::{Leeway, Probe, Room, Stage};
 pub use stack::{Fitted, FittedSection, Priority, Row, Section, Stack};
 
 /// A length larger than any picture needs. It is finite, so that arithmetic on areas stays exact.
@@ -99,6 +104,18 @@ impl Span {
 pub fn share<const N: usize>(extents: [Extent; N], room: f32) -> [f32; N] {
     let growth = extents.into_iter().sum::<Extent>().growth_in(room);
     extents.map(|extent| extent.at(growth))
+}
+
+/// Divides the length `room` like [`share`], and then gives the spare length to the extents in proportion to `weights`.
+/// No extent grows by more than its weight, which is in pixels.
+pub fn fill<const N: usize>(extents: [Extent; N], weights: [f32; N], room: f32) -> [f32; N] {
+    let mut lengths = share(extents, room);
+    let spare = room - lengths.iter().sum::<f32>();
+    let growth = (spare / weights.iter().sum::<f32>().max(1.0)).clamp(0.0, 1.0);
+    for (length, weight) in lengths.iter_mut().zip(weights) {
+        *length += weight * growth;
+    }
+    lengths
 }
 
 /// Splits an area into rows with the given heights, starting at the top.

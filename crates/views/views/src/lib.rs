@@ -16,6 +16,7 @@ pub use faults::with_fault_beats;
 pub use group_views::group::assignments;
 pub use registry::View;
 pub use viewkit::header::DEADLINE;
+pub use viewkit::layout::{Attention, Leeway, Probe, Room, Stage};
 pub use viewkit::libraries;
 pub use viewkit::options::{EXPLANATION, Headline, Options, SHOWN_RUN};
 pub use viewkit::why::{MORE, Question, WHY, run_titles};

@@ -155,6 +155,27 @@ impl View {
         }
     }
 
+    /// The layers that spare room adds, in this order. A slide drops them in the reverse order.
+    pub fn spare_layers(self) -> &'static [&'static str] {
+        match self {
+            View::Keys | View::Board => &[],
+            View::Producer => producer::SPARE_LAYERS,
+            View::Topic => topic::SPARE_LAYERS,
+            View::Transaction => transaction::SPARE_LAYERS,
+            View::Group => group::SPARE_LAYERS,
+            View::Timeline => timeline::SPARE_LAYERS,
+            View::Sequence => sequence::SPARE_LAYERS,
+            View::Replication => replication::SPARE_LAYERS,
+            View::Storage => storage::SPARE_LAYERS,
+            View::Buffer => buffer::SPARE_LAYERS,
+            View::Cluster => cluster::SPARE_LAYERS,
+            View::Pipeline => pipeline::SPARE_LAYERS,
+            View::Sizing => sizing::SPARE_LAYERS,
+            View::Consumer => consumer::SPARE_LAYERS,
+            View::Overview => topic::OVERVIEW_SPARE_LAYERS,
+        }
+    }
+
     /// Layers that are drawn only where a lesson names them. Neither "Details" nor `layers="all"` turns them on.
     pub fn lesson_layers(self) -> &'static [&'static str] {
         match self {

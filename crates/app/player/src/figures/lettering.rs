@@ -43,7 +43,7 @@ fn is_stacked(picture: &Picture) -> bool {
 
 fn fitted(picture: Picture, size: Size) -> Picture {
     let overflows = picture.size.height > size.height && picture.bottom() > size.height + 1.0;
-    if overflows { sketch::fitted(picture, size) } else { Picture { size, ..picture } }
+    if overflows { picture::scaled_to(picture, size) } else { Picture { size, ..picture } }
 }
 
 impl Lettering {

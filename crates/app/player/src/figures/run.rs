@@ -4,7 +4,7 @@ use engine::{Duration, InputError, Time};
 use figure::{Compiled, DrawnFacts, Figure, Words};
 use messages::Language;
 use picture::Action;
-use views::{Subject, View};
+use views::{Leeway, Subject, View};
 
 use super::report::FigureError;
 use super::words::{height_with, set_words};
@@ -131,7 +131,9 @@ impl FigureRun {
         slices::at_once(self.rewind(&mut start));
         player.set_view(self.view);
         let Subject { options, language, .. } = player.subject().clone();
-        player.set_subject(self.subject(Subject { options, language, ..Subject::default() }));
+        // An exercise's text may mention any layer, and more detail could give an answer away.
+        let subject = self.subject(Subject { options, language, ..Subject::default() });
+        player.set_subject(Subject { leeway: Leeway::Factor, ..subject });
         set_words(player, &self.words);
         let timelines = player.runs.timelines().to_vec();
         let start = start.runs.position();
@@ -216,7 +218,7 @@ impl FigureRun {
     }
 
     fn subject(&self, mut subject: Subject) -> Subject {
-        let Compiled { runs, layers, focus, select, headline, lead, labels, .. } = &self.compiled;
+        let Compiled { runs, layers, unasked_layers, focus, select, headline, lead, labels, .. } = &self.compiled;
         let options = &mut subject.options;
         options.headline = headline.as_deref().and_then(views::Headline::from_id).or(options.headline);
         options.is_headline_implied = self.compiled.is_headline_implied;
@@ -234,6 +236,7 @@ impl FigureRun {
             adjustable: Some(Vec::new()),
             declares_added: self.compiled.is_hand_built,
             layers: layers.clone(),
+            leeway: unasked_layers.clone().map_or(Leeway::Factor, |unasked| Leeway::Layers { unasked }),
             ..subject
         }
     }

@@ -55,7 +55,7 @@ impl LetteredSketch {
         let whole = self.whole(size.width);
         let is_slide = size.width > COLUMN && size.height > whole.size.height * SPARE_MIN;
         let narrower = is_slide.then(|| self.whole(COLUMN)).filter(|it| it.size.height < size.height);
-        sketch::fitted(narrower.unwrap_or(whole), size)
+        picture::scaled_to(narrower.unwrap_or(whole), size)
     }
 
     fn whole(&self, width: f32) -> Picture {

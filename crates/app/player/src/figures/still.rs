@@ -9,6 +9,7 @@ use keymap::{Baseline, KeyMap};
 use messages::Language;
 use picture::{Area, Face, Item, Paragraph, Picture, Size};
 use slices::at_once;
+use views::Stage;
 
 use super::exercise::slides::{self, Slide};
 use super::keys::{key_map, key_map_height, key_map_picture};
@@ -167,6 +168,20 @@ impl Still {
     pub fn picture(&self, width: f32, height: Option<f32>) -> Picture {
         let (size, caption) = self.layout(width, height);
         without_controls(with_caption(self.draw(size), &caption))
+    }
+
+    /// Draws the picture as a page does on this stage, and returns it with the factor by which the page magnifies it.
+    pub fn on_stage(&self, stage: Stage) -> (Picture, f32) {
+        let mut staged = self.clone();
+        let room = match &mut staged.drawn {
+            Drawn::Run(both) => {
+                both.1.set_stage(stage);
+                both.1.room()
+            }
+            Drawn::Keys(_) | Drawn::Sketch(_) => None,
+        };
+        let room = room.unwrap_or_else(|| stage.fixed(None));
+        (without_controls(staged.draw(room.size)), room.factor)
     }
 
     /// Animates the figure up to its end or the requested time. If the figure has no actions, the animation instead

@@ -49,6 +49,7 @@ impl Lettering {
     fn subject(&self, view: View, subject: &Subject) -> Subject {
         let mut subject = subject.clone();
         subject.options.hides_outcome = self.words.heading.is_some();
+        subject.named.extend(self.words.notes.iter().map(|note| note.target.clone()));
         let language = view.language(subject.language);
         if !language.is_english() {
             for (side, title) in subject.titles.iter_mut().enumerate() {
@@ -85,5 +86,18 @@ impl Overlay for Lettering {
             draw: &|size| target::with_names(draw(&sized(size)), &self.words.notes, &|| in_english(size)),
         };
         self.draw(input.size, ground)
+    }
+
+    fn measure_view(&self, view: View, input: &Input<'_>) -> Option<f32> {
+        let subject = self.subject(view, input.subject);
+        let width = input.size.width;
+        let needed = self.measure(view, &Input { subject: &subject, ..*input })?;
+        let bare = Lettering::new(Words { notes: Vec::new(), ..self.words.clone() });
+        let draw = |height| bare.draw_view(view, &Input { size: Size::new(width, height), ..*input });
+        Some(self.with_room_for_notes(needed + self.shift(width, free_line(view, &subject)), &draw))
+    }
+
+    fn missing_notes(&self, picture: &Picture) -> u64 {
+        self.words.notes.iter().filter(|note| target::find(picture, note).is_none()).count() as u64
     }
 }

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 
 use picture::{Area, Control, ControlKind, Shade, Size, Theme};
 use serde::Serialize;
+use views::Stage;
 
 use super::runner::LessonRunner;
 use crate::Player;
@@ -67,8 +68,9 @@ impl Poster {
 
         // Each size is drawn in both themes, by its own copy of the player.
         let still = |&size: &Size| {
-            let drawn = Size::new((size.width / size.zoom()).floor(), (size.height / size.zoom()).floor());
             let mut player = player.clone();
+            player.set_stage(Stage { size, is_slide: false });
+            let drawn = player.room().map_or(size, |room| room.size);
             // The headline must have the wording of the live picture, which leaves room for "Why?".
             player.set_offers_why(true);
             let light = player.svg(drawn, Theme::Light);

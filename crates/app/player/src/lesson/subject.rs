@@ -3,8 +3,9 @@
 use course::{Act, Choice, Control, Move, Slider, Step};
 use messages::Language;
 use picture::{Action, ControlKind, Picture};
-use views::{BoardState, Headline, KeyStyles, Options, Subject, View};
+use views::{BoardState, Headline, KeyStyles, Leeway, Options, Subject, View};
 
+use super::binding::shown_names;
 use super::board;
 use super::card::GoalPage;
 use super::formats::FORMATS;
@@ -102,6 +103,7 @@ impl<'a> Script<'a> {
             focus: step.and_then(|step| step.focus.clone()).or_else(|| act.focus.clone()),
             selection: step.and_then(|step| step.select.clone()),
             pointed: step.map(|step| step.point_at.clone()).unwrap_or_default(),
+            named: step.map(named_items).unwrap_or_default(),
             labels: act.labels.clone(),
             board: step.and_then(|step| step.goal.as_ref()?.board.clone()).map(BoardState::new),
             adjustable: (!act.steps.is_empty()).then_some(adjustable),
@@ -110,6 +112,14 @@ impl<'a> Script<'a> {
             ..Subject::default()
         }
     }
+}
+
+/// The item names that any text of a step points at.
+fn named_items(step: &Step) -> Vec<String> {
+    let mut texts = vec![&step.caption, &step.watch];
+    texts.extend(step.goal.iter().flat_map(|goal| [&goal.text, &goal.hint]));
+    let linked = texts.into_iter().flat_map(|text| shown_names(text));
+    step.callout.iter().map(|callout| callout.at.as_str()).chain(linked).map(str::to_owned).collect()
 }
 
 impl Stage {
@@ -137,9 +147,22 @@ impl Stage {
             board,
             symptom: self.opening.symptom.clone(),
             layers: self.opening.layers.clone().or(written.layers),
+            leeway: self.leeway(),
             earlier_keys: self.keys_of_earlier_acts(),
             language: before.language,
             ..written
+        }
+    }
+
+    /// A text is written for the layers of its step. A run without steps may have as much detail as there is room for.
+    fn leeway(&self) -> Leeway {
+        let act = self.script().act;
+        if !act.steps.is_empty() {
+            Leeway::Fixed
+        } else if self.opening.sandbox.is_some() && self.opening.layers.is_none() {
+            Leeway::Layers { unasked: act.layers.clone().unwrap_or_default() }
+        } else {
+            Leeway::Factor
         }
     }
 

@@ -33,6 +33,11 @@ impl Player {
         })?
     }
 
+    /// What the picture on screen folds last. `None` until the view is loaded.
+    pub fn attention(&self) -> Option<views::Attention> {
+        self.prepared().read_input(views::Attention::new)
+    }
+
     /// Lets the most important explanation lead again, so that the headline reports the effect of a new action.
     pub fn forget_chosen_explanation(&mut self) {
         let mut subject = self.subject.clone();

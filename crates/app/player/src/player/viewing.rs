@@ -7,7 +7,7 @@ use engine::{InputError, Moment, Time};
 use messages::Language;
 use picture::{Action, Picture, Size};
 use slices::{pause, pause_before_long_piece};
-use views::{Subject, View};
+use views::{Room, Stage, Subject, View};
 
 use super::Player;
 use crate::animation::Overlay;
@@ -77,6 +77,16 @@ impl Player {
     /// The present frame; `None` until the view is loaded. It is the same `Rc` for as long as nothing changes.
     pub fn picture(&mut self, size: Size) -> Option<Rc<Picture>> {
         self.prepared().picture(size, self.is_playing())
+    }
+
+    /// Says where the picture is shown. Its detail and its size then follow [`Stage::fit`].
+    pub fn set_stage(&self, stage: Stage) {
+        self.viewport().set_stage(stage);
+    }
+
+    /// How the picture uses its stage; `None` until there is a stage and the view is loaded.
+    pub fn room(&self) -> Option<Room> {
+        self.prepared().room().cloned()
     }
 
     /// The present frame for a file. It has its own headline, even if the screen still shows an earlier one.
@@ -229,6 +239,7 @@ impl Player {
         if self.runs.take_edit() {
             viewport.invalidate();
             viewport.shorten_blend();
+            viewport.doubt_room();
         }
         viewport
     }

@@ -30,8 +30,14 @@ impl Viewport {
         // If the playhead has jumped during the work, a second round moves the cursor or builds another animation.
         while !self.is_held {
             if !self.building.is_under_way() {
-                let Some((extent, definition)) = self.missing_animation(runs, stop) else { break };
-                self.begin_animation(extent, definition);
+                if let Some((extent, definition)) = self.missing_animation(runs, stop) {
+                    self.begin_animation(extent, definition);
+                } else if self.fit() {
+                    // The room is measured on an animation, and other layers then need an animation of their own.
+                    continue;
+                } else {
+                    break;
+                }
             }
             self.cursor = self.building.work(has_time);
             if self.cursor.is_none() {

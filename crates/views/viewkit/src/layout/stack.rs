@@ -21,7 +21,8 @@ pub enum Priority {
     Preferred {
         rank: u8,
     },
-    /// The user has interacted with this row. It has priority even over the headings of other sections.
+    /// The row is the focus, or has the picture's [`super::Attention`]. It has priority even over the headings of other
+    /// sections.
     Touched {
         rank: u8,
     },

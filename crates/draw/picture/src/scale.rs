@@ -1,12 +1,13 @@
-//! Scales a finished sketch (a diagram that is not simulated) to a given size. A sketch never hides content, even if
-//! space is limited.
+//! Scales a finished picture to another size.
 
 use std::rc::Rc;
 
-use picture::{Area, Picture, Point, Shape, Size, point};
+use crate::geometry::{Area, Point, Size, point};
+use crate::part::Shape;
+use crate::picture::Picture;
 
 /// Scales the picture to fit `size`, centered horizontally and aligned to the top.
-pub fn fitted(mut picture: Picture, size: Size) -> Picture {
+pub fn scaled_to(mut picture: Picture, size: Size) -> Picture {
     // One factor applies to both axes, so that the shapes keep their proportions.
     let factor = (size.width / picture.size.width).min(size.height / picture.size.height);
     let left = (size.width - picture.size.width * factor) / 2.0;

@@ -1,0 +1,181 @@
+//! Fits a viewport's picture to its stage, and keeps the result for as long as the stage and the run stay the same.
+
+use std::rc::Rc;
+
+use picture::Picture;
+use views::{Input, Probe, Room, Stage, Subject, View};
+
+use super::Viewport;
+use crate::animation::Overlay;
+
+/// The things whose omission is a loss. Old records always scroll out of a log, so they are not among them.
+const THINGS: [&str; 11] =
+    ["broker", "client", "consumer", "group", "key", "participant", "partition", "producer", "rack", "run", "topic"];
+
+/// How sure it is that the room is still the right one, from most to least.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Validity {
+    Valid,
+    /// The run or the focus has changed. The picture keeps its room if that still fits, so that it holds still.
+    Doubtful,
+    #[default]
+    Outdated,
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct Fitting {
+    /// `None` while nothing shows the picture on screen.
+    stage: Option<Stage>,
+    /// The subject's own layers, before the room has changed them.
+    own_layers: Option<Vec<String>>,
+    room: Option<Room>,
+    /// The numbers of runs, brokers, partitions and clients that the room was chosen for.
+    counts: [usize; 4],
+    validity: Validity,
+}
+
+impl Fitting {
+    pub fn doubt(&mut self, validity: Validity) {
+        self.validity = self.validity.max(validity);
+    }
+}
+
+impl Viewport {
+    pub fn set_stage(&mut self, stage: Stage) {
+        if self.fitting.stage.replace(stage) != Some(stage) {
+            self.fitting.room = None;
+            self.fitting.doubt(Validity::Outdated);
+        }
+    }
+
+    /// How the picture uses its stage. `None` until there is a stage and an animation.
+    pub fn room(&self) -> Option<&Room> {
+        self.fitting.room.as_ref()
+    }
+
+    /// The user has changed the run.
+    pub fn doubt_room(&mut self) {
+        self.fitting.doubt(Validity::Doubtful);
+    }
+
+    /// Gives a new subject the layers of the present room, unless the subject asks for other layers.
+    pub(super) fn adopt_layers(&mut self, subject: &mut Subject) {
+        let shown = &self.options.subject;
+        let is_same_choice = subject.layers == self.fitting.own_layers
+            && subject.leeway == shown.leeway
+            && subject.options.shows_details == shown.options.shows_details;
+        if is_same_choice {
+            subject.layers.clone_from(&shown.layers);
+            self.fitting.doubt(Validity::Doubtful);
+        } else {
+            self.fitting.own_layers.clone_from(&subject.layers);
+            self.fitting.doubt(Validity::Outdated);
+        }
+    }
+
+    /// Returns to the subject's own layers, because those of the room belong to another view.
+    pub(super) fn forget_room(&mut self) {
+        self.options.subject.layers.clone_from(&self.fitting.own_layers);
+        self.fitting.room = None;
+        self.fitting.doubt(Validity::Outdated);
+    }
+
+    /// The subject without the changes of the room.
+    pub(super) fn own_subject(&self) -> Subject {
+        Subject { layers: self.fitting.own_layers.clone(), ..self.options.subject.clone() }
+    }
+
+    /// Chooses the room if that is due. Returns whether the layers have changed, which needs another animation.
+    pub(super) fn fit(&mut self) -> bool {
+        let Some(room) = self.choose_room() else { return false };
+
+        // On the same stage, the picture glides to its new scale.
+        let has_new_size = self.fitting.room.as_ref().is_some_and(|before| before.size != room.size);
+        if has_new_size && let Some(shown) = self.shown.take() {
+            self.shown = Some(Rc::new(picture::scaled_to(Rc::unwrap_or_clone(shown), room.size)));
+            self.options.size = Some(room.size);
+            self.blend();
+        }
+
+        // Beats depend on the layers.
+        let has_new_layers = room.layers != self.options.subject.layers;
+        if has_new_layers {
+            self.options.subject.layers.clone_from(&room.layers);
+            self.invalidate();
+        }
+        self.fitting.room = Some(room);
+        has_new_layers
+    }
+
+    /// Returns `None` if the present room is to stay.
+    fn choose_room(&mut self) -> Option<Room> {
+        let stage = self.fitting.stage?;
+        if self.cursor.is_none() || self.fitting.validity == Validity::Valid {
+            return None;
+        }
+        let validity = std::mem::replace(&mut self.fitting.validity, Validity::Valid);
+        let subject = self.own_subject();
+        if subject.leeway == views::Leeway::Fixed {
+            return Some(stage.fixed(subject.layers));
+        }
+
+        let view = self.options.view;
+        let overlay = self.options.overlay.clone();
+        let present = self.fitting.room.clone();
+        let earlier_counts = self.fitting.counts;
+        let (room, counts) = self.read_input(|input| {
+            let probe = ViewProbe { view, input, overlay: overlay.as_deref() };
+            let counts = counts(input);
+            let may_stay = validity == Validity::Doubtful && counts == earlier_counts;
+            // The smallest room cannot become any smaller, whether it fits or not.
+            let stays = |room: &Room| (room.factor == 1.0 && room.layers == subject.layers) || room.fits(&probe);
+            if may_stay && present.as_ref().is_some_and(stays) {
+                return (None, counts);
+            }
+            (Some(stage.fit(&subject, view.spare_layers(), &probe)), counts)
+        })?;
+        self.fitting.counts = counts;
+        room
+    }
+}
+
+fn counts(input: &Input<'_>) -> [usize; 4] {
+    let last = input.run().last;
+    let partitions = last.topics.iter().filter(|topic| !topic.is_internal).map(|topic| topic.partitions.len()).sum();
+    [input.runs.len(), last.brokers.len(), partitions, last.producers.len() + last.consumers.len()]
+}
+
+struct ViewProbe<'a> {
+    view: View,
+    input: &'a Input<'a>,
+    overlay: Option<&'a dyn Overlay>,
+}
+
+impl ViewProbe<'_> {
+    fn subject(&self, room: &Room) -> Subject {
+        Subject { layers: room.layers.clone(), ..self.input.subject.clone() }
+    }
+}
+
+impl Probe for ViewProbe<'_> {
+    fn height(&self, room: &Room) -> f32 {
+        let input = Input { size: room.size, subject: &self.subject(room), ..*self.input };
+        let height = match self.overlay {
+            Some(overlay) => overlay.measure_view(self.view, &input),
+            None => self.view.measure(&input),
+        };
+        height.unwrap_or(f32::INFINITY)
+    }
+
+    fn losses(&self, room: &Room) -> u64 {
+        let input = Input { size: room.size, subject: &self.subject(room), ..*self.input };
+        let Some(overlay) = self.overlay else { return omitted_things(&self.view.draw(&input).unwrap_or_default()) };
+        let picture = overlay.draw_view(self.view, &input);
+        omitted_things(&picture) + overlay.missing_notes(&picture)
+    }
+}
+
+fn omitted_things(picture: &Picture) -> u64 {
+    let omissions = picture.items.iter().flat_map(|item| &item.omissions);
+    omissions.filter(|omission| THINGS.contains(&omission.noun)).map(|omission| omission.count).sum()
+}

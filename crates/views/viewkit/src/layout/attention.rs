@@ -1,0 +1,96 @@
+//! The things that every view folds last, because the headline, the text or the user is concerned with them.
+
+use explain::{Source, Subject};
+use picture::ItemId;
+
+use super::Priority;
+use crate::Input;
+
+/// The ids and names of those things, the most important first.
+#[derive(Clone, Debug, Default)]
+pub struct Attention(Vec<Entry>);
+
+#[derive(Clone, Debug)]
+enum Entry {
+    Item(ItemId),
+    /// A name of unknown kind: the target of a note, or the `orders-0` in `marker:orders-0`.
+    Name(String),
+}
+
+impl Entry {
+    fn of(name: &str) -> Entry {
+        match name.parse() {
+            Ok(ItemId::BrokerPart(broker, _)) => Entry::Item(ItemId::Broker(broker)),
+            Ok(item) => Entry::Item(item),
+            Err(_) => {
+                let own = name.split_once(':').map_or(name, |(_, own)| own);
+                let broker = own.strip_prefix("broker-").and_then(|id| id.parse().ok());
+                broker.map_or_else(|| Entry::Name(own.to_owned()), |id| Entry::Item(ItemId::Broker(id)))
+            }
+        }
+    }
+
+    fn is(&self, item: &ItemId) -> bool {
+        use ItemId::{Consumer, Group, Key, Partition, Producer, Rack, Topic};
+        match (self, item) {
+            (Entry::Item(own), _) => own == item,
+            (
+                Entry::Name(own),
+                Rack(name) | Topic(name) | Partition(name) | Producer(name) | Consumer(name) | Group(name) | Key(name),
+            ) => own == name,
+            (Entry::Name(_), _) => false,
+        }
+    }
+}
+
+impl Attention {
+    pub fn new(input: &Input<'_>) -> Attention {
+        let subject = input.subject;
+        let named = subject.selection.iter().chain(&subject.pointed).chain(&subject.named);
+        let mut entries = Vec::from_iter(named.map(|name| Entry::of(name)));
+
+        // The target of the latest action must stay under the pointer. What the action has caused matters more than
+        // the other things that the user has touched.
+        let touched = input.run().touched;
+        let (latest, earlier) = touched.split_at(touched.len().min(1));
+        let headline = headline_subjects(input);
+        entries.extend(latest.iter().chain(&headline).chain(earlier).cloned().map(Entry::Item));
+        Attention(entries)
+    }
+
+    /// Returns an item's place in the list, from 1. Rank 0 is left for a view's focus.
+    pub fn rank(&self, item: &ItemId) -> Option<u8> {
+        let place = self.0.iter().position(|entry| entry.is(item))?;
+        Some(u8::try_from(place + 1).unwrap_or(u8::MAX))
+    }
+
+    /// Returns the priority of an item's row, which is `otherwise` if nothing draws attention to the item.
+    pub fn priority(&self, item: &ItemId, otherwise: Priority) -> Priority {
+        self.rank(item).map_or(otherwise, |rank| Priority::Touched { rank })
+    }
+}
+
+/// What the leading explanation is about. Those that hold something up come first.
+fn headline_subjects(input: &Input<'_>) -> Vec<ItemId> {
+    // During a question or an incident, the choice of rows would give the cause away.
+    let subject = input.subject;
+    if !input.shows_future || subject.symptom.is_some() || subject.options.hides_outcome {
+        return Vec::new();
+    }
+
+    // Routine news changes all the time, and the rows would never hold still.
+    let Some(leading) = input.leading().filter(|leading| leading.source < Source::Routine) else { return Vec::new() };
+    leading.blockers.iter().chain(&leading.subjects).map(item_of).collect()
+}
+
+fn item_of(subject: &Subject) -> ItemId {
+    match subject {
+        Subject::Producer(name) => ItemId::producer(name),
+        Subject::Consumer(name) => ItemId::consumer(name),
+        Subject::Group(name) => ItemId::group(name),
+        Subject::Topic(name) => ItemId::topic(name),
+        Subject::Partition(partition) => ItemId::partition_of(&partition.topic, partition.partition),
+        Subject::Key(name) => ItemId::key(name),
+        Subject::Broker(id) => ItemId::Broker(*id),
+    }
+}
