@@ -18,6 +18,7 @@ mod ownership;
 mod play;
 mod polling;
 mod repeats;
+mod room;
 mod screen;
 mod split_keys;
 mod state;

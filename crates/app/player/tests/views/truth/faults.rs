@@ -6,7 +6,9 @@ use std::panic::catch_unwind;
 use super::names::Names;
 use super::play::{self, Stop};
 use super::screen::{Breach, Screen};
-use super::{blocking, cut_text, durations, marks, outcome, ownership, polling, repeats, split_keys, subject, written};
+use super::{
+    blocking, cut_text, durations, marks, outcome, ownership, polling, repeats, room, split_keys, subject, written,
+};
 
 type Check = fn(&Screen<'_>) -> Vec<Breach>;
 
@@ -32,12 +34,18 @@ pub fn of(case: &str) -> Option<Faults> {
     let stops = stops?;
     let (names, mut faults) = (Names::of(case, &stops), Faults::from_iter(written::check(case, &stops[0])));
     for stop in &stops {
+        for (rule, example) in &stop.misfits {
+            faults.entry(rule).or_insert_with(|| example.clone());
+        }
         for picture in &stop.pictures {
             let screens = Screen::all(stop, picture);
             let breaches =
                 screens.iter().flat_map(|it| CHECKS.map(|check| check(it)).into_iter().chain([names.check(it)]));
             let cut = screens.iter().filter(|_| stop.is_result).flat_map(cut_text::check);
-            for (rule, example) in breaches.flatten().chain(cut).chain(changed_fact(stop, &picture.facts)) {
+            let of_room = [room::check_folding(stop, picture), room::check_buttons(stop, picture)].concat();
+            for (rule, example) in
+                breaches.flatten().chain(cut).chain(of_room).chain(changed_fact(stop, &picture.facts))
+            {
                 faults.entry(rule).or_insert_with(|| format!("at {}, {:?}: {example}", stop.time, picture.size));
             }
         }

@@ -9,17 +9,16 @@ use engine::{Duration, Time};
 use picture::{Action, Picture, Size};
 use player::figures::FigureRun;
 use player::{FORMATS, Offered, Player, offered};
-use views::Subject;
+use views::{Attention, Stage, Subject};
 
+use super::room::{self, PAGES, SLIDES};
+use super::screen::Breach;
 use super::state::State;
 
 const PRESS: &str = "# press ";
 const TIME_PER_PRESS: Duration = Duration::from_secs(4);
 /// The picture sizes for a laptop, an article column and a phone.
 const SIZES: [Size; 3] = [FORMATS[0].size, FORMATS[1].size, FORMATS[2].size];
-
-/// The space available for the picture on a slide.
-const SLIDE: Size = Size::new(958.0, 400.0);
 
 /// The simulation state at one moment, and the pictures drawn from it.
 pub struct Stop {
@@ -33,6 +32,10 @@ pub struct Stop {
     pub states: Vec<State>,
     /// The picture at each size.
     pub pictures: Vec<Rc<Picture>>,
+    /// What the pictures must fold last.
+    pub attention: Attention,
+    /// The rules that were broken when the pictures were fitted to their stages.
+    pub misfits: Vec<Breach>,
 }
 
 /// Captures the figure when it opens, at time 0, at each key moment and at its end. Captures more moments after each
@@ -41,8 +44,8 @@ pub fn stops(case: &str) -> Option<Vec<Stop>> {
     let (run, mut player) = open(case)?;
     let sizes = SIZES.map(|size| Size::new(size.width, run.height(&player, size.width)));
     let mut opening = Stop { is_result: player.now() >= run.end(), ..stop(&mut player, sizes) };
-    opening.pictures.push(at_rest(&mut player, SLIDE));
-    let mut stops = vec![opening];
+    SLIDES.into_iter().for_each(|size| add_staged(&mut opening, &player, Stage { size, is_slide: true }));
+    let mut stops = vec![opening, in_playground(&run, &player)];
     if run.compiled.has_actions {
         player.to_start();
         stops.push(stop(&mut player, sizes));
@@ -92,6 +95,30 @@ fn with_buttons(run: &FigureRun, figure: &Player) -> Player {
     player
 }
 
+/// Captures the end of the figure's first run in the playground, on stages from a phone's to a large screen's.
+fn in_playground(run: &FigureRun, figure: &Player) -> Stop {
+    let mut player = with_buttons(run, figure);
+    player.set_subject(Subject { layers: Some(Vec::new()), ..player::subjects::playground() });
+    let mut stop = stop_without_pictures(&player);
+    PAGES.into_iter().for_each(|size| add_staged(&mut stop, &player, Stage { size, is_slide: false }));
+    stop
+}
+
+fn add_staged(stop: &mut Stop, player: &Player, stage: Stage) {
+    let mut player = player.clone();
+    player.set_stage(stage);
+    let room = player.room().expect("every view is linked");
+    let picture = at_rest(&mut player, room.size);
+    stop.misfits.extend(room::check_stage(&player, stage, &room, &picture));
+
+    // Playing must change neither the detail nor the size.
+    player.to_start();
+    if player.room().as_ref() != Some(&room) {
+        stop.misfits.push(("the room changes during play", format!("{room:?}")));
+    }
+    stop.pictures.push(picture);
+}
+
 fn buttons(player: &mut Player) -> Vec<Offered> {
     let mut buttons = offered(&at_rest(player, SIZES[0]));
     buttons.retain(|button| matches!(button.action, Action::Run(_) | Action::Insert(_)));
@@ -110,6 +137,10 @@ fn stops_until(end: Time, player: &mut Player, sizes: [Size; 3]) -> Vec<Stop> {
 
 fn stop(player: &mut Player, sizes: [Size; 3]) -> Stop {
     let pictures = sizes.map(|size| at_rest(player, size)).into();
+    Stop { pictures, ..stop_without_pictures(player) }
+}
+
+fn stop_without_pictures(player: &Player) -> Stop {
     let states = (0..player.sides()).map(|side| State::of(player.timeline(side), player.view())).collect();
     Stop {
         view: player.view().id(),
@@ -117,7 +148,9 @@ fn stop(player: &mut Player, sizes: [Size; 3]) -> Stop {
         is_result: false,
         subject: player.subject().clone(),
         states,
-        pictures,
+        pictures: Vec::new(),
+        attention: player.attention().expect("every view is linked"),
+        misfits: Vec::new(),
     }
 }
 
