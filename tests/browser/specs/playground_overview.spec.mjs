@@ -91,7 +91,7 @@ test("Add accepts its defaults with Enter, and Share copies a link", WORKBENCH, 
   expect(await copyLink(page)).toContain("#/s/");
 });
 
-test("the terminal docks beside the picture, and a larger window magnifies nothing", WORKBENCH, async ({ page }) => {
+test("the terminal docks beside the picture", WORKBENCH, async ({ page }) => {
   await openPlayground(page);
   await rest(page);
   const before = await box(page, ".play-stage");
@@ -101,9 +101,24 @@ test("the terminal docks beside the picture, and a larger window magnifies nothi
   expect(await box(page, ".drawer")).toMatchObject({ x: expect.closeTo(stage.x + stage.width), y: before.y, height: before.height });
   await page.getByRole("button", { name: "Close the drawer" }).click();
   await expect(tool(page, "Terminal")).toBeFocused();
+});
+
+test("a large window magnifies the picture and the time bar, and a card still opens beside its item", WORKBENCH, async ({ page }) => {
   await page.setViewportSize({ width: 1920, height: 1080 });
-  await tool(page, "Brokers").click();
-  await expect.poll(() => page.locator("[data-view=cluster] .picture-svg").evaluate((svg) => svg.viewBox.baseVal.width)).toBeGreaterThan(1_880);
+  await openPlayground(page);
+  await rest(page);
+  const [stage, picture] = [await box(page, ".play-stage"), await box(page, ".picture-svg")];
+  const factor = picture.width / (await page.locator(".picture-svg").evaluate((svg) => svg.viewBox.baseVal.width));
+  expect(factor).toBeGreaterThan(1.24);
+  expect(Math.max(stage.width - picture.width, stage.height - picture.height)).toBeLessThan(2);
+  expect(await box(page, ".time")).toMatchObject({ width: expect.closeTo(stage.width, 0), height: 62.5 });
+
+  const item = await box(page, '.picture-svg [data-id="broker:3"]');
+  await page.mouse.click(item.x + item.width / 2, item.y + 4);
+  await expect(page.getByRole("dialog", { name: "Broker 3" })).toBeVisible();
+  const card = await box(page, ".action-card");
+  const gap = (start, length) => Math.max(item[start] - card[start] - card[length], card[start] - item[start] - item[length]);
+  expect(Math.abs(Math.max(gap("x", "width"), gap("y", "height")) - 6)).toBeLessThan(3);
 });
 
 test("a phone has one row of tools, and reaches the rest through its menus", WORKBENCH, async ({ page, axe }) => {

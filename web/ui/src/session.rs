@@ -15,7 +15,7 @@ use messages::Language;
 use picture::{Picture, Size};
 use player::Player;
 use small_maps::SmallMap;
-use views::KeyStyles;
+use views::{KeyStyles, Stage};
 use web_sys::Element;
 
 pub use self::hooks::{use_selector, use_session};
@@ -69,9 +69,11 @@ struct Inner {
     /// By run, with the revision that each was taken at.
     snapshots: RefCell<SmallMap<usize, (u64, Rc<Snapshot>)>>,
     key_styles: RefCell<Option<Rc<KeyStyles>>>,
-    /// The size of the figure that shows this session.
-    size: Cell<Option<Size>>,
+    /// The box of the figure that shows this session.
+    stage: Cell<Option<Stage>>,
     picture: RefCell<Option<Rc<Picture>>>,
+    /// How much the picture is magnified.
+    factor: Cell<f32>,
     reduces_motion: Cell<bool>,
     /// The figure that shows this session can open the "Why?" panel.
     offers_why: Cell<bool>,
@@ -134,8 +136,9 @@ impl Session {
             last_frame_ms: Cell::new(None),
             snapshots: RefCell::default(),
             key_styles: RefCell::default(),
-            size: Cell::new(None),
+            stage: Cell::new(None),
             picture: RefCell::default(),
+            factor: Cell::new(1.0),
             reduces_motion: Cell::new(reduces_motion),
             offers_why: Cell::new(false),
             motion_watch: RefCell::default(),
@@ -216,12 +219,22 @@ impl Session {
         self.0.picture.borrow().clone()
     }
 
-    /// Lays the picture out for a size and paints it at once. An empty size is that of a hidden figure.
-    pub fn resize(&self, size: Size) {
-        if size.width > 0.0 && size.height > 0.0 && self.0.size.replace(Some(size)) != Some(size) {
-            self.paint(self.0.draw());
-            frame_loop::wake();
+    /// How much the frame on screen is magnified. HTML beside the figure multiplies the picture's coordinates by it.
+    pub fn factor(&self) -> f32 {
+        self.0.factor.get()
+    }
+
+    /// Fits the picture to a stage, and paints it at once unless other layers need a long look-ahead. An empty stage is
+    /// that of a hidden figure.
+    pub fn set_stage(&self, stage: Stage) {
+        let is_empty = stage.size.width <= 0.0 || stage.size.height <= 0.0;
+        if is_empty || self.0.stage.replace(Some(stage)) == Some(stage) {
+            return;
         }
+        if self.0.look_ahead(&frame_loop::time_slice(frame_loop::SLICE_MS)) {
+            self.paint(self.0.draw());
+        }
+        frame_loop::wake();
     }
 
     /// Gives the picture its "Why?" button, from the next frame on.
@@ -301,8 +314,10 @@ impl Session {
 
     /// The frame to export, at a usual size if none has been painted. `None` while the view is loading.
     pub fn still(&self) -> Option<Rc<Picture>> {
-        let size = self.0.size.get().unwrap_or(UNPAINTED);
-        self.apply(|player| player.exported_picture(size))
+        self.apply(|player| {
+            let size = self.0.room(player).map_or(UNPAINTED, |room| room.size);
+            player.exported_picture(size)
+        })
     }
 
     /// Plays, from the start if the end was reached; or pauses.

@@ -29,15 +29,15 @@ const [DRAWER, SETTINGS] = ["M2.5 2.5h11v11h-11zM2.5 9.5h11", "M2 5h12M2 11h12M6
 export const TAB_SIZES = [[357, 492], [718, 570], [1284, 450], [1284, 570], [1510, 720]];
 
 /** The room for an incident's picture in windows of 375 x 700, 1366 x 680 and 1920 x 950. */
-export const INCIDENT_SIZES = [[375, 284], [932, 425], [1486, 695]];
+export const INCIDENT_SIZES = [[375, 284], [932, 425], [1486, 683]];
 
 /**
  * The room for a lesson's picture in windows of 375 x 700, 768 x 1024, 1366 x 680 and 1920 x 950.
  * @param {Page} page
  */
 export function pageSizes({ hasOpenDrawer, command }) {
-  if (hasOpenDrawer) return [[375, 282], [768, 420], [1012, 281], [1486, 390]];
-  const sizes = [[375, 392], [768, 716], [1012, 480], [1486, 750]];
+  if (hasOpenDrawer) return [[375, 282], [768, 420], [1012, 281], [1486, 378]];
+  const sizes = [[375, 392], [768, 716], [1012, 480], [1486, 738]];
   // On a phone, a long text takes room from the picture, 40 px at a time.
   if (!command) return [[375, 312], [375, 352], ...sizes];
   // On one column, the step gives up 40 px for a command.

@@ -11,7 +11,7 @@ use playground::cards::{self, Card, Place};
 use ui::figure::observe::use_resize;
 use ui::figure::place_beside;
 use ui::icons::Icon;
-use ui::session::{Rate, use_selector};
+use ui::session::{Rate, Session, use_selector};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::{
@@ -136,7 +136,10 @@ fn use_place(props: &ActionCardProps, node: &NodeRef) {
     let own_size = use_state_eq(Size::default);
     let on_own_size = use_callback(own_size.setter(), |next, size| size.set(next));
     use_resize(node, &on_own_size);
-    let (props, node) = (props.clone(), node.clone());
+    // An added client may change the picture's scale.
+    use_selector(&props.outer.playground.session(), Rate::Table, Session::factor);
+    let props = props.clone();
+    let node = node.clone();
     use_effect(move || {
         if let (Some(card), Some((anchor, room))) = (node.cast(), anchor_and_room(&props, *size)) {
             place_beside(&card, anchor, room);
@@ -146,14 +149,20 @@ fn use_place(props: &ActionCardProps, node: &NodeRef) {
 
 /// Where the item is within the figure's box, and the part of that box below the headline.
 fn anchor_and_room(props: &ActionCardProps, size: Size) -> Option<(Area, Area)> {
-    let picture = props.outer.playground.session().picture()?;
+    let session = props.outer.playground.session();
+    let picture = session.picture()?;
+
     // A comparison or a previous result may take a row above the picture.
     let figure = props.outer.figure_box.cast::<Element>()?;
     let picture_box = figure.query_selector(".picture-box").ok()??;
     let top = (picture_box.get_bounding_client_rect().top() - figure.get_bounding_client_rect().top()) as f32;
+
+    // The picture is magnified, but the card is not.
+    let factor = session.factor();
     let item = cards::item_of(&picture, &props.id)?.bounds();
-    let headline_end = top + picture.item("outcome").map_or(0.0, |outcome| outcome.bounds().bottom());
-    Some((Area { y: item.y + top, ..item }, Area::new(0.0, headline_end, size.width, size.height - headline_end)))
+    let anchor = Area::new(item.x * factor, top + item.y * factor, item.width * factor, item.height * factor);
+    let headline_end = top + factor * picture.item("outcome").map_or(0.0, |outcome| outcome.bounds().bottom());
+    Some((anchor, Area::new(0.0, headline_end, size.width, size.height - headline_end)))
 }
 
 /// Moves the focus to the card's first button, and back when the card closes with the focus still in it.

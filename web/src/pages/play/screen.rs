@@ -229,7 +229,7 @@ fn Stage(StageProps { playground, watched, onsheet, oninspect }: &StageProps) ->
     html! {
         <div class="play-main">
             <div class="play-stage" ref={figure_box.clone()}>
-                <Figure session={session.clone()} {on_action} {config_editor} magnifies=false label="The simulation" />
+                <Figure session={session.clone()} {on_action} {config_editor} label="The simulation" />
                 if watched.is_some() {
                     <ProgressDialog playground={playground.clone()} />
                 } else {

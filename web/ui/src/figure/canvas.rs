@@ -146,6 +146,6 @@ pub fn has_own_font(svg: &Element) -> bool {
     families.is_ok_and(|families| fonts::is_ours(&families))
 }
 
-fn computed(element: &Element) -> Result<CssStyleDeclaration, JsValue> {
+pub(super) fn computed(element: &Element) -> Result<CssStyleDeclaration, JsValue> {
     Ok(web_sys::window().ok_or("no window")?.get_computed_style(element)?.ok_or("no style")?)
 }

@@ -1,13 +1,15 @@
 //! The box of a picture: the SVG that a surface paints, and the HTML that lies over it.
 
 use picture::{Area, Control, Point, Size, point};
-use web_sys::{Element, HtmlElement};
+use views::Stage;
+use web_sys::Element;
 use yew::{
     AttrValue, Callback, Html, KeyboardEvent, MouseEvent, NodeRef, PointerEvent, Properties, component, html,
     use_callback, use_effect_with, use_force_update, use_node_ref,
 };
 
 use super::OnAction;
+use super::canvas::computed;
 use super::controls::ControlBox;
 use super::drag::Dragging;
 use super::menu::{Menu, ProblemPopup};
@@ -20,8 +22,8 @@ use crate::statistics;
 pub struct PictureBoxProps {
     /// What is painted here.
     pub surface: Surface,
-    /// Receives the size that the picture must have.
-    pub on_size: Callback<Size>,
+    /// Receives the box's size, and whether the page shows it as a slide.
+    pub on_stage: Callback<Stage>,
     /// Carries out clicks and the actions of controls.
     pub on_action: OnAction,
     /// Carries out drags, if the picture can have handles.
@@ -29,9 +31,6 @@ pub struct PictureBoxProps {
     pub dragging: Option<Dragging>,
     /// The name of the items to draw a ring around.
     pub highlight: Option<AttrValue>,
-    /// Whether a large box magnifies the picture. Otherwise the picture gets all the room.
-    #[prop_or(true)]
-    pub magnifies: bool,
     /// Whether the "Why?" panel is open.
     #[prop_or_default]
     pub is_explaining: bool,
@@ -56,15 +55,9 @@ pub fn PictureBox(props: &PictureBoxProps) -> Html {
         move || surface.detach()
     });
     use_effect_with((surface.clone(), props.highlight.clone()), |(surface, name)| surface.set_highlight(name.clone()));
-    let on_size = use_callback(
-        (frame.clone(), props.on_size.clone(), props.magnifies),
-        |size: Size, (frame, on_size, magnifies)| {
-            let zoom = if *magnifies { size.zoom() } else { 1.0 };
-            // Only a computed style is read-only.
-            let _ = frame.cast::<HtmlElement>().map(|frame| frame.style().set_property("--zoom", &zoom.to_string()));
-            on_size.emit(Size::new((size.width / zoom).floor(), (size.height / zoom).floor()));
-        },
-    );
+    let on_size = use_callback((frame.clone(), props.on_stage.clone()), |size: Size, (frame, on_stage)| {
+        on_stage.emit(Stage { size, is_slide: is_slide(frame) });
+    });
     use_resize(&frame, &on_size);
 
     let control = |control: &Control| {
@@ -103,6 +96,13 @@ pub fn PictureBox(props: &PictureBoxProps) -> Html {
             </div>
         </div>
     }
+}
+
+/// Whether a stylesheet has marked the box as part of a slide, of Present or of a widget with large text.
+fn is_slide(frame: &NodeRef) -> bool {
+    let Some(element) = frame.cast::<Element>() else { return false };
+    let mark = computed(&element).and_then(|style| style.get_property_value("--large-text"));
+    mark.is_ok_and(|mark| !mark.is_empty())
 }
 
 /// Where the pointer is in the picture. A host page may have scaled it, as slides do.

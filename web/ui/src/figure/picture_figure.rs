@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use messages::Language;
 use picture::{Picture, Size, Tween};
+use views::Stage;
 use yew::{
     AttrValue, Callback, Html, Properties, component, html, use_callback, use_effect_with, use_memo, use_state_eq,
 };
@@ -79,10 +80,10 @@ pub fn PictureFigure(props: &PictureFigureProps) -> Html {
     let surface = motion.surface.clone();
     let clicked = Rc::clone(&motion);
     let onclick = props.lead_in.is_some().then(|| Callback::from(move |_| clicked.end_lead_in()));
-    let on_size = use_callback((), move |size, ()| motion.resize(size));
+    let on_stage = use_callback((), move |stage, ()| motion.set_stage(stage));
     html! {
         <div class="figure" {onclick}>
-            <PictureBox {surface} {on_size} on_action={props.on_action.clone()} highlight={props.highlight.clone()} label={props.label.clone()} />
+            <PictureBox {surface} {on_stage} on_action={props.on_action.clone()} highlight={props.highlight.clone()} label={props.label.clone()} />
             <p class="hidden-visually" aria-live="polite">{ (*news).clone() }</p>
         </div>
     }
@@ -141,8 +142,10 @@ impl Motion {
         }
     }
 
-    fn resize(&self, size: Size) {
-        if self.size.replace(size) != size {
+    fn set_stage(&self, stage: Stage) {
+        let room = stage.fixed(None);
+        self.surface.set_factor(room.factor);
+        if self.size.replace(room.size) != room.size {
             self.drawn().iter().for_each(|picture| self.jump(picture));
         }
     }

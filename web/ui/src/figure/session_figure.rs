@@ -34,9 +34,6 @@ pub struct FigureProps {
     /// Whether the cluster view has the hash strip below it, which older lesson files refer to.
     #[prop_or_default]
     pub strip: bool,
-    /// Whether a large box magnifies the picture. The overview always uses the room to show more.
-    #[prop_or(true)]
-    pub magnifies: bool,
     /// Whether the headline may have its "Why?" button.
     #[prop_or(true)]
     pub offers_why: bool,
@@ -98,8 +95,7 @@ pub fn Figure(props: &FigureProps) -> Html {
             onclose,
         })
     });
-    let figure = FigureProps { magnifies: props.magnifies && view != View::Overview, ..props.clone() };
-    let props = SessionPictureProps { figure, on_action, is_explaining };
+    let props = SessionPictureProps { figure: props.clone(), on_action, is_explaining };
     let picture = lazy(Part::View(view), move || html! { <SessionPicture ..props.clone() /> });
     html! {
         <div class={classes!("figure", is_explaining.then_some("explaining"))} data-view={view.id()} aria-busy={is_busy.then_some("true")} ref={node}>
@@ -149,16 +145,17 @@ fn SessionPicture(SessionPictureProps { figure: props, on_action, is_explaining 
             let Some(picture) = session.picture() else { return };
             let (is_animating, selection) =
                 session.read(|player| (player.is_animating(), player.subject().selection.clone()));
+            surface.set_factor(session.factor());
             surface.show(&picture, is_animating);
             surface.set_selected(selection.as_deref());
         });
         move || drop(subscription)
     });
     let dragging = use_memo(session.clone(), |session| Dragging::new(session.clone()));
-    let on_size = use_callback(session.clone(), |size, session| session.resize(size));
+    let on_stage = use_callback(session.clone(), |stage, session| session.set_stage(stage));
     html! {
         <>
-            <PictureBox {surface} {on_size} {on_action} is_explaining={*is_explaining} dragging={Dragging::clone(&dragging)} magnifies={props.magnifies}
+            <PictureBox {surface} {on_stage} {on_action} is_explaining={*is_explaining} dragging={Dragging::clone(&dragging)}
                 highlight={props.highlight.clone()} label={props.label.clone()} />
             <Live session={session.clone()} />
         </>

@@ -6,6 +6,8 @@ use std::rc::Rc;
 use messages::Language;
 use picture::{Action, Area, Control, ControlKind, Item, Picture, Point, Segment, Size, Tone};
 use presentation::figure::outline::{self, Row};
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
 use yew::{AttrValue, Callback};
 
 use super::display::Display;
@@ -64,6 +66,9 @@ pub struct Surface(Rc<RefCell<State>>);
 #[derive(Default)]
 struct State {
     display: Option<Display>,
+    /// The parent of the `<svg>` and of the HTML over it, which magnifies both.
+    magnifier: Option<HtmlElement>,
+    factor: Option<f32>,
     picture: Rc<Picture>,
     is_animating: bool,
     has_cards: bool,
@@ -92,6 +97,8 @@ impl Surface {
     pub fn attach(&self, svg: web_sys::Element, on_overlay: Callback<()>) {
         let mut state = self.0.borrow_mut();
         state.overlay.has_own_font = super::canvas::has_own_font(&svg);
+        state.magnifier = svg.parent_element().map(JsCast::unchecked_into);
+        state.magnify();
         state.display = Display::new(svg);
         state.on_overlay = on_overlay;
         state.paint();
@@ -100,7 +107,17 @@ impl Surface {
     /// Stops painting.
     pub fn detach(&self) {
         let mut state = self.0.borrow_mut();
-        (state.display, state.on_overlay) = (None, Callback::noop());
+        state.display = None;
+        state.magnifier = None;
+        state.on_overlay = Callback::noop();
+    }
+
+    /// Sets how much the next frames are magnified.
+    pub fn set_factor(&self, factor: f32) {
+        let mut state = self.0.borrow_mut();
+        if state.factor.replace(factor) != Some(factor) {
+            state.magnify();
+        }
     }
 
     /// Shows a frame. `is_animating` says that more frames follow.
@@ -282,6 +299,13 @@ impl OpenMenu {
 }
 
 impl State {
+    fn magnify(&self) {
+        if let (Some(magnifier), Some(factor)) = (&self.magnifier, self.factor) {
+            // Only a computed style is read-only.
+            let _ = magnifier.style().set_property("--zoom", &factor.to_string());
+        }
+    }
+
     fn paint(&mut self) {
         let Some(display) = &mut self.display else { return };
         if self.highlight.is_none() && self.focus.is_none() {

@@ -10,6 +10,7 @@ use picture::{Picture, Size, Theme};
 use player::figures::{FigureError, Still};
 use player::{Film, Player};
 use slices::Slices;
+use views::Stage;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::HtmlElement;
@@ -170,7 +171,11 @@ async fn film(source: Source, format: Format) -> Result<Film, FigureError> {
     let Size { width, .. } = Film::SIZE;
     match source {
         Source::Picture(picture) => Ok(Film::through(&[Picture::clone(&picture)])),
-        Source::Run(player) => Ok(Film::leading_to(*player, width, None).await),
+        Source::Run(player) => {
+            // The detail of a large screen would not fit.
+            player.set_stage(Stage { size: Film::SIZE, is_slide: false });
+            Ok(Film::leading_to(*player, width, None).await)
+        }
         Source::Figure(text, choices, ..) if format == Format::Gif => {
             Still::chosen(&text, &choices, None).await?.film(width, None).await
         }

@@ -3,6 +3,8 @@
 use std::rc::Rc;
 
 use picture::Picture;
+use player::Player;
+use views::{Room, Stage};
 
 use super::{Inner, Session};
 use crate::frame_loop::{self, Animated};
@@ -60,11 +62,11 @@ impl Inner {
 
     /// Works on the look-ahead that the next picture needs. If that takes the whole frame, it returns false, and the
     /// last picture stays on screen for another frame.
-    fn look_ahead(&self, has_time: &dyn Fn() -> bool) -> bool {
-        let player = self.player.borrow();
+    pub(super) fn look_ahead(&self, has_time: &dyn Fn() -> bool) -> bool {
+        let mut player = self.player.borrow_mut();
         // Without a figure nothing is drawn. A running command changes the run in every frame, and its output must not
         // wait.
-        let is_needed = self.size.get().is_some() && !player.terminal.is_busy();
+        let is_needed = self.describe_figure(&mut player).is_some() && !player.terminal.is_busy();
         let is_ready = !is_needed || player.look_ahead_while(has_time);
         self.is_looking_ahead.set(!is_ready);
         if !is_ready {
@@ -75,12 +77,27 @@ impl Inner {
         is_ready
     }
 
+    /// Tells the player about its figure, and returns the stage if there is one. This is repeated for each frame,
+    /// because a job may have replaced the player or changed the number of its runs.
+    fn describe_figure(&self, player: &mut Player) -> Option<Stage> {
+        let stage = self.stage.get()?;
+        player.set_offers_why(self.offers_why.get());
+        player.set_stage(stage);
+        Some(stage)
+    }
+
+    /// How the picture uses its figure; `None` without a figure.
+    pub(super) fn room(&self, player: &mut Player) -> Option<Room> {
+        let stage = self.describe_figure(player)?;
+        // A player cannot choose a room while a copy of it is being changed.
+        Some(player.room().unwrap_or_else(|| stage.fixed(None)))
+    }
+
     /// Makes the frame that painters show.
     pub(super) fn draw(&self) -> Option<Rc<Picture>> {
-        let size = self.size.get()?;
         let mut player = self.player.borrow_mut();
-        // A job may have replaced the player, or changed the number of its runs.
-        player.set_offers_why(self.offers_why.get());
+        let Room { size, factor, .. } = self.room(&mut player)?;
+        self.factor.set(factor);
         let mut picture = player.picture(size);
         // Off screen there are no further frames, and a printout must not show the start of a blend.
         if player.is_animating() && !player.is_playing() && !self.places.is_seen() {

@@ -148,8 +148,7 @@ fn keep_below_headline(session: &Session, figure: &NodeRef) -> Option<()> {
     let picture_box = figure.query_selector(".picture-box").ok()??.dyn_into::<HtmlElement>().ok()?;
     let buttons = picture.controls.iter().filter(|control| [views::WHY, views::MORE].contains(&control.id.as_str()));
     let bottom = buttons.map(|button| button.area.bottom()).fold(picture.item("outcome")?.bounds().bottom(), f32::max);
-    let zoom = picture_box.client_width() as f32 / picture.size.width;
-    let top = picture_box.offset_top() + (bottom * zoom).ceil() as i32;
+    let top = picture_box.offset_top() + (bottom * session.factor()).ceil() as i32;
     figure.style().set_property("--headline-end", &format!("{top}px")).ok()
 }
 
