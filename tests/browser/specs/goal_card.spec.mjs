@@ -13,16 +13,29 @@ test("a reload keeps a solved goal and its tries", { tag: ["@player", "@steps"] 
   await expect(page.locator(".step-history .goal-tries li")).toHaveText([/all\s+Solved/]);
 });
 
-test('on a phone, "Show me" is not where Continue is', { tag: "@steps" }, async ({ page }) => {
+test('on a phone, "Show me" is neither where Back nor where Continue is', { tag: "@steps" }, async ({ page }) => {
   await page.setViewportSize(PHONE);
   await openLesson(page, "leader-epochs?step=harmless");
   await speedUp(page);
   await expect(nextButton(page)).toContainText("Show me");
   const showMe = await nextButton(page).boundingBox();
+  const back = await page.locator(".step-back").boundingBox();
   await pressNext(page);
   await settled(page);
   await expect(step(page)).toContainText("Solution shown");
   expect((await nextButton(page).boundingBox()).x).toBeGreaterThan(showMe.x + showMe.width);
+  expect((await page.locator(".step-back").boundingBox()).x).toBe(back.x);
+});
+
+test.describe("on a touch screen", () => {
+  test.use({ viewport: PHONE, hasTouch: true, ownProfile: true });
+
+  test("the whole error of a goal's command is above the card", { tag: "@steps" }, async ({ page }) => {
+    await openLesson(page, "first-offset?step=rewind");
+    await page.getByRole("button", { name: "Run", exact: true }).tap();
+    await expect(step(page)).toContainText("running member");
+    await expect(page.getByText("the current state is Stable")).toBeInViewport({ ratio: 0.99 });
+  });
 });
 
 test("Wait is offered although the solution does not wait", { tag: "@steps" }, async ({ page }) => {

@@ -47,9 +47,14 @@ pub fn StepCommand(StepCommandProps { lesson, is_covered }: &StepCommandProps) -
         }
         (None, None) => return Html::default(),
     };
-    let printed = entry.iter().flat_map(|entry| entry.output.iter()).filter(|(_, text)| !text.is_empty());
-    let output: Vec<Html> =
-        printed.map(|(is_error, text)| html! { <Printed is_error={*is_error} text={text.clone()} /> }).collect();
+    let mut output: Vec<Html> = Vec::new();
+    for (is_error, text) in entry.iter().flat_map(|entry| entry.output.iter()) {
+        // Kafka's tools often start with an empty line, for which a goal has no room.
+        let text = if goal.is_some() && output.is_empty() { text.trim_start_matches('\n') } else { text };
+        if !text.is_empty() {
+            output.push(html! { <Printed is_error={*is_error} text={text.to_owned()} /> });
+        }
+    }
     html! {
         <div {key} class="terminal step-command" lang="en">
             { command }
