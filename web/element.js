@@ -12,6 +12,7 @@ import { hasFigure, loadLessonFile, watchInlineLesson } from "./widget/element_l
 import { Memory } from "./widget/element_memory.js";
 import { Poster } from "./widget/element_poster.js";
 import { Readiness, contentKey, isKeysOnly } from "./widget/element_ready.js";
+import { watchScale } from "./widget/element_scale.js";
 import { followScheme } from "./widget/element_scheme.js";
 import { watchSlide } from "./widget/element_slide.js";
 import { adoptStyles, restoreStyles } from "./element_styles.js";
@@ -23,7 +24,7 @@ import { defineNotice, isTooOld } from "./support.js";
 // The site loads this file on demand. A direct import would become a shared chunk, which every visit preloads.
 export { presentLesson } from "./widget/present.js";
 
-const TEXTS = ["figure", "lesson", "lesson-act", "lesson-text", "scenario", "src", "practice", "client", "compare", "controls", "lock", "panels", "theme", "view", "keys", "topic", "steps", "layers", "language", "messages"];
+const TEXTS = ["figure", "lesson", "lesson-act", "lesson-text", "scenario", "src", "practice", "client", "compare", "controls", "lock", "panels", "text", "theme", "view", "keys", "topic", "steps", "layers", "language", "messages"];
 const NUMBERS = ["partitions", "seed", "t", "speed", "until"];
 const FLAGS = ["autoplay", "loop"];
 // These are also the names of methods.
@@ -75,7 +76,7 @@ class LogariumWidget extends Base {
     this.#build();
     this.#checkAttributes();
     if (!this.#link) this.#parts.poster.show();
-    this.#stopWatching = [this.#memory.watch(), watchSlide(this), watchNear(this, () => this.#mount(this.#link)), onCrash(() => this.#crashed()), () => this.#stopFollowingScheme()];
+    this.#stopWatching = [this.#memory.watch(), watchScale(this, this.#parts), watchSlide(this), watchNear(this, () => this.#mount(this.#link)), onCrash(() => this.#crashed()), () => this.#stopFollowingScheme()];
     this.#followScheme();
     this.#stopWatching.push(watchInlineLesson(this, (before, after) => this.attributeChangedCallback("script", before, after)));
   }
@@ -212,7 +213,9 @@ class LogariumWidget extends Base {
   #build() {
     if (this.#parts) return;
     const shadow = this.shadowRoot ?? this.attachShadow({ mode: "open" });
-    const box = shadow.appendChild(document.createElement("div"));
+    const frame = shadow.appendChild(document.createElement("div"));
+    frame.className = "widget-frame";
+    const box = frame.appendChild(document.createElement("div"));
     box.className = "widget-box";
     const messages = box.appendChild(document.createElement("div"));
     messages.className = "widget-messages";
@@ -226,7 +229,7 @@ class LogariumWidget extends Base {
     containInput(root, files.url("index.html").href);
     root.addEventListener("click", ({ target }) => target.closest("[data-present]") && this.present());
     const fallback = box.appendChild(document.createElement("slot"));
-    this.#parts = { shadow, box, messages, progress, root, fallback, poster: new Poster(this, fallback) };
+    this.#parts = { shadow, frame, box, messages, progress, root, fallback, poster: new Poster(this, fallback) };
   }
 
   async #mount(link = null) {

@@ -712,6 +712,8 @@ export interface LogariumWidget extends HTMLElement {
   lock: string | null;
   /** Names of panels: `strip`, `code`, `describe`, `log`, and those of lessons. */
   panels: string | null;
+  /** `large` magnifies the widget 1.5 times. `normal` keeps a widget on a slide from being magnified. */
+  text: "normal" | "large" | null;
   /** `auto` follows the color scheme of the page. */
   theme: "auto" | "light" | "dark" | null;
   /** By default the view that the lesson or the link names, or else the one that suits the scenario. */

@@ -11,7 +11,7 @@ import { ScoreBar, earlierResult, translate } from "./score_bar.js";
 /** @typedef {HTMLElementTagNameMap["logarium-widget"]} Widget */
 
 /** Changing these keeps a widget's stored results. */
-const APPEARANCE = ["class", "height", "id", "language", "messages", "style", "theme"];
+const APPEARANCE = ["class", "height", "id", "language", "messages", "style", "text", "theme"];
 const RETRY_MS = 30_000;
 
 const widgets = [...document.querySelectorAll("logarium-widget")];

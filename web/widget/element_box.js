@@ -11,11 +11,25 @@ const HEIGHT_MIN = 200;
 const HEIGHT_MAX = 4000;
 
 // With `fill`, a container that has no height of its own gets the default one.
+// A transform takes no room, so a scaled box has an empty row and column beside it, into which it grows.
+// Containment keeps a picture that has not been redrawn yet from counting as the overflow of a slide.
 const RULES = `
   :host { display: block; }
   :host([data-fence]) { margin-block: min(1em, 20px); }
   :host([hidden]) { display: none; }
   :host([height="fill"]) { block-size: 100%; }
+  .widget-frame { display: contents; }
+  :host(:not([data-presenting])) [data-scaled] {
+    --box-scale: var(--scale);
+    --large-text: 1;
+    display: grid;
+    contain: layout;
+    grid-template: minmax(0, 1fr) var(--scale-growth) / minmax(0, 1fr) var(--scale-growth);
+    > .widget-box { scale: var(--scale); transform-origin: 0 0; container: logarium-widget stacked / inline-size; }
+    &:dir(rtl) > .widget-box { transform-origin: 100% 0; }
+  }
+  :host([height="fill"]) .widget-frame { block-size: 100%; }
+  .widget-box[data-slide] { --room-height: calc(var(--slide-room) / var(--scale)); }
   .widget-box { position: relative; display: flex; flex-direction: column; min-block-size: var(--widget-height); }
   .widget-box > slot:not([hidden]) { display: block; }
   :host([height]:not([height="fill"])) .widget-box:has(> slot[hidden]) { block-size: var(--widget-height); }
@@ -42,13 +56,13 @@ export function reserve(element, box) {
   if (element.shadowRoot) adoptRules(element.shadowRoot, RULES);
   const height = readHeight(element);
   const isPixels = typeof height === "number" && height >= HEIGHT_MIN && height <= HEIGHT_MAX;
-  box.style.setProperty("--widget-height", `${isPixels ? height : defaultHeight(element)}px`);
+  box.style.setProperty("--widget-height", isPixels ? `calc(${height}px / var(--box-scale, 1))` : `var(--room-height, ${defaultHeight(element)}px)`);
   if (isPixels || height === "fill" || !element.getAttribute("height")) return null;
   return `height="${element.getAttribute("height")}" is neither "fill" nor a number of pixels from ${HEIGHT_MIN} to ${HEIGHT_MAX}.`;
 }
 
 /** @param {HTMLElement} element */
-function defaultHeight(element) {
+export function defaultHeight(element) {
   /** @param {string} name */
   const text = (name) => element.getAttribute(name)?.trim();
   const listsSteps = text("panels")?.split(/[\s,]+/).includes("steps") ?? true;

@@ -5,7 +5,7 @@ import { PAGE_ENTRIES } from "./element_language.js";
 import { contentKey } from "./element_ready.js";
 
 /** Changing these attributes keeps the answers. */
-const APPEARANCE = ["height", "theme", "language", "messages", ...PAGE_ENTRIES];
+const APPEARANCE = ["height", "text", "theme", "language", "messages", ...PAGE_ENTRIES];
 
 /** The widgets of this page, in the order in which they were added. @type {Set<Element>} */
 const connected = new Set();

@@ -67,7 +67,7 @@ export class Poster {
       const isFirstFrame = !changes.some((name) => text(name) && !(name === "lesson-act" && namesFirstAct));
       // The poster counts the steps of the whole main path.
       if (namesFirstAct) data.steps = 0;
-      this.#node = draw(data, element.clientWidth, isFirstFrame, !sandbox && text("steps") !== "none");
+      this.#node = draw(data, (this.#fallback.parentElement ?? element).clientWidth, isFirstFrame, !sandbox && text("steps") !== "none");
       this.#node.lang = "en";
       this.#fallback.before(this.#node);
       this.#fallback.hidden = true;

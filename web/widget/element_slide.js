@@ -3,6 +3,37 @@
 
 /** A figure keeps this height even if its slide overflows. */
 const HEIGHT_MIN = 240;
+/** On a slide of this height, a label of 12 px takes 2.5% of the height. */
+export const READABLE_HEIGHT = 480;
+/** A deck's margin shrinks its slides. Text makes up for that, but not for the empty space around a slide of another shape. */
+const MARGIN_SCALE_MAX = 1.1;
+
+/** @param {HTMLElement} widget */
+export function slideOf(widget) {
+  const slide = widget.closest(".reveal .slides section");
+  return slide instanceof HTMLElement ? slide : null;
+}
+
+/**
+ * How much a widget on this slide must be magnified to be readable.
+ * @param {HTMLElement} slide
+ */
+export function slideScale(slide) {
+  const height = heightOf(slide);
+  const deckScale = parseFloat(getComputedStyle(slide).getPropertyValue("--slide-scale")) || 1;
+  const deckHeight = (slide.closest(".reveal")?.clientHeight ?? 0) / deckScale;
+  return Math.min(Math.max(height, deckHeight), height * MARGIN_SCALE_MAX) / READABLE_HEIGHT;
+}
+
+/**
+ * The height that a slide may fill, before the deck scales it.
+ * @param {HTMLElement} slide
+ */
+function heightOf(slide) {
+  // It may also be a percentage of the window.
+  const configured = getComputedStyle(slide).getPropertyValue("--slide-height");
+  return configured.endsWith("px") ? parseFloat(configured) : (slide.closest(".slides")?.clientHeight ?? 0);
+}
 
 /**
  * Fits a widget's slide whenever it is shown, or its content changes size.
@@ -10,11 +41,11 @@ const HEIGHT_MIN = 240;
  * @returns {() => void} Stops watching.
  */
 export function watchSlide(widget) {
-  const slide = widget.closest(".reveal .slides section");
-  if (!(slide instanceof HTMLElement)) return () => {};
+  const slide = slideOf(widget);
+  if (!slide) return () => {};
   // Resizing within the observer's callback would be reported as an error.
   const observer = new ResizeObserver(() => requestAnimationFrame(() => fit(slide)));
-  for (const element of [slide, widget, ...slide.children]) observer.observe(element);
+  for (const element of [slide.closest(".slides") ?? slide, slide, widget, ...slide.children]) observer.observe(element);
   return () => observer.disconnect();
 }
 
@@ -23,7 +54,7 @@ export function watchSlide(widget) {
  * @param {HTMLElement} slide
  */
 function fit(slide) {
-  const height = parseFloat(getComputedStyle(slide).getPropertyValue("--slide-height")) || slide.closest(".slides")?.clientHeight;
+  const height = heightOf(slide);
   if (!height || slide.offsetHeight === 0) return;
   /** @param {number} room */
   const fitsWith = (room) => {

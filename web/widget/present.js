@@ -1,8 +1,9 @@
 // Shows a widget or the lesson page on the whole screen, enlarged. present.css has the layout.
 // @ts-check
+import { READABLE_HEIGHT } from "./element_slide.js";
 
-// The least room that the content is laid out in. At 1920 x 1080, a label of 12 px becomes 20.6 px.
-const [WIDTH, HEIGHT] = [1120, 630];
+// The least room that the content is laid out in. At 1280 x 720, a label of 12 px becomes 18 px.
+const [WIDTH, HEIGHT] = [640, READABLE_HEIGHT];
 
 /** @type {AbortController | null} */
 let current = null;
@@ -54,6 +55,7 @@ function present(screen, content, turn) {
 
   fit();
   screen.toggleAttribute("data-presenting", true);
+  content.toggleAttribute("data-presented", true);
   content.append(exit);
   content.tabIndex = -1;
   content.focus({ preventScroll: true });
@@ -76,6 +78,7 @@ function present(screen, content, turn) {
     removal.disconnect();
     exit.remove();
     content.removeAttribute("tabindex");
+    content.removeAttribute("data-presented");
     screen.popover = null;
     screen.removeAttribute("data-presenting");
     // Until then, the rest of the page cannot take the focus.

@@ -31,6 +31,15 @@ export async function run(t) {
     }
   });
 
+  await t.test("text=large scales every frame and the still picture, within the size that was asked for", () => {
+    const figure = "topic text=large\ntopic orders partitions=2\np send orders alice,bob\ncaption Two records.";
+    const smallest = (svg) => Math.min(...[...svg.matchAll(/font-size="([\d.]+)"/g)].map(([, size]) => Math.round(size)));
+    const still = renderLesson(figure, { width: 800, height: 600 });
+    assert.match(still, /viewBox="0 0 800 600"/);
+    assert.equal(film(figure, { height: 600 }).frames.at(-1), still);
+    assert.deepEqual([still, renderLesson(figure), renderLesson("sketch text=large\nbox app \"App\""), renderLesson(figure, { width: 400 })].map(smallest), [18, 18, 18, 15]);
+  });
+
   await t.test("a figure without actions goes through its switch", () => {
     const { frames } = film("group\ntopic orders partitions=3\ngroup members=1 | 2");
     assert.deepEqual([frames[0], frames.at(-1)].map((svg) => svg.includes("consumer-2")), [false, true]);

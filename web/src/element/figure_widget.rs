@@ -143,6 +143,12 @@ async fn load(mount: &Mount) -> Result<FigureWidgetProps, FigureError> {
         }
         parsed => parsed,
     }?;
+    if let Some(size) = figure.text_size()
+        && (mount.is_wanted)()
+    {
+        // `element_scale.js` reads it. The name is a valid constant.
+        let _ = mount.root.set_attribute("data-text", size.name());
+    }
     let is_exercise = figure.is_exercise();
     let view = Part::View(View::from_id(figure.view()).unwrap_or_default());
     let player = if is_exercise { Part::Exercise } else { Part::FigurePlayer };

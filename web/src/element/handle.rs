@@ -155,6 +155,8 @@ impl WidgetHandle {
     /// Opens what the options name, in place of what was shown.
     fn open(&self, (options, problems): (Options, Vec<InputError>), answers: Option<String>) {
         self.state.replace(State::Gone);
+        // The text size of the previous figure. The name is a valid constant.
+        let _ = self.root.remove_attribute("data-text");
         let is_empty = !options.names_content() && !options.is_keys_only();
         problems.iter().for_each(|problem| self.host.problem(problem, is_empty));
         if is_empty {

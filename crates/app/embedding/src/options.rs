@@ -8,6 +8,7 @@ use std::rc::Rc;
 
 use course::{Panel, Settings};
 use engine::{InputError, Time};
+use figure::TextSize;
 use player::Sandbox;
 use views::View;
 
@@ -135,6 +136,8 @@ pub struct Options {
     pub panels: Option<BTreeSet<String>>,
     /// `light`, `dark`, or the system's choice.
     pub theme: Option<String>,
+    /// Overrides the `text` option of a figure.
+    pub text_size: Option<TextSize>,
     pub language: LanguageOptions,
 }
 
@@ -177,6 +180,7 @@ impl Options {
                 .unwrap_or_default(),
             panels,
             theme: reader.theme(),
+            text_size: reader.text_size(),
             language: LanguageOptions::read(&reader),
         };
         if options.is_keys_only() {

@@ -17,7 +17,7 @@ use crate::syntax::{self, Statement};
 use crate::variants::{Picked, Variants};
 use crate::vocabulary::VIEWS;
 use crate::words::{self, Words};
-use crate::{compile, keys, lines, read, verbs};
+use crate::{TextSize, compile, keys, lines, read, verbs};
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Figure {
@@ -28,6 +28,7 @@ pub struct Figure {
     view: &'static str,
     caption: Option<String>,
     height_max: Option<u32>,
+    text_size: Option<TextSize>,
     language: Option<String>,
     focus: Option<String>,
     is_key_map: bool,
@@ -85,11 +86,20 @@ fn parse_and(text: &str, scope: Scope, check: fn(&Story, &mut Reporter)) -> Resu
     }
     if sketching::is_sketch(&statements) {
         let first = sketching::first_line(&statements[0], &mut report);
-        let (height_max, language) = (first.of_figure().height, first.of_figure().language.map(str::to_owned));
+        let options = first.of_figure();
         let sketch = Some(sketching::read(&statements, &prose, &mut report));
         words::check(&prose, 1, &mut report);
-        let (view, caption, warnings) = (sketching::VIEW, sketching::caption(&statements), report.finish()?);
-        return Ok(Figure { prose, view, caption, height_max, language, sketch, warnings, ..Figure::default() });
+        return Ok(Figure {
+            prose,
+            view: sketching::VIEW,
+            caption: sketching::caption(&statements),
+            height_max: options.height,
+            text_size: options.text_size,
+            language: options.language.map(str::to_owned),
+            sketch,
+            warnings: report.finish()?,
+            ..Figure::default()
+        });
     }
     let variants = Variants { names: words::sides(&prose).to_vec(), ..Variants::find(&mut statements, &mut report) };
     words::check(&prose, variants.sides(), &mut report);
@@ -101,6 +111,7 @@ fn parse_and(text: &str, scope: Scope, check: fn(&Story, &mut Reporter)) -> Resu
         figure.caption =
             figure.caption.or(sides[0].options.of_figure().caption.filter(|it| !it.is_empty()).map(str::to_owned));
         figure.height_max = sides[0].options.of_figure().height;
+        figure.text_size = sides[0].options.of_figure().text_size;
         figure.language = sides[0].options.of_figure().language.map(str::to_owned);
         figure.focus = sides[0].options.of_figure().focus.map(|value| value.text.clone());
         figure.marks_offsets |= sides[0].consumers.iter().any(|it| it.options.of_consumer().rests());
@@ -135,6 +146,11 @@ impl Figure {
     /// Returns the maximum height of the whole figure in pixels, if the author has set one.
     pub fn height_max(&self) -> Option<u32> {
         self.height_max
+    }
+
+    /// Returns the size of the text, if the author has set one.
+    pub fn text_size(&self) -> Option<TextSize> {
+        self.text_size
     }
 
     /// Returns the language tag on the first line, if the author has set one.

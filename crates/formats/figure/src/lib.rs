@@ -24,6 +24,7 @@ pub mod script;
 mod sketching;
 mod story;
 mod syntax;
+mod text_size;
 mod variants;
 pub mod verbs;
 pub mod vocabulary;
@@ -34,6 +35,7 @@ pub use figure::{Figure, is_figure, parse, parse_with_configs};
 pub use highlight::highlight;
 pub use output::{Compiled, Run, Switch};
 pub use sketching::WrittenSketch;
+pub use text_size::TextSize;
 pub use variants::Titles;
 pub use words::{Note, Words};
 

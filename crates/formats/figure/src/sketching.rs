@@ -15,7 +15,7 @@ use crate::problem::{Place, Reporter};
 use crate::syntax::prose::Prose;
 use crate::syntax::{Statement, Term};
 use crate::variants::Picked;
-use crate::vocabulary::{HEIGHT, LANGUAGE};
+use crate::vocabulary::FIGURE;
 use line::Line;
 
 pub use line::is_arrow;
@@ -42,18 +42,18 @@ pub fn caption(statements: &[Statement]) -> Option<String> {
     Some(last.terms[0].values[0].text.clone()).filter(|text| !text.is_empty())
 }
 
-/// Parses `height` and `language`, which are the only options that the first line of a sketch accepts.
+/// Parses `height`, `language` and `text`, which are the only options that the first line of a sketch accepts.
 pub fn first_line(first: &Statement, report: &mut Reporter) -> Options {
     let mut given = Options::default();
     for term in &first.terms[1..] {
-        if !is_one_of(&term.name, HEIGHT.0) && !is_one_of(&term.name, LANGUAGE.0) {
+        if !is_one_of(&term.name, "height language text") {
             report.error(term.place.problem(
-                "A sketch has no options except height and language.",
+                "A sketch has no options except height, language and text.",
                 "Move the rest of this line to later lines, or remove it.",
             ));
             break;
         }
-        let option = options::read(&term.name, Picked::new(term, &[], 0), &[&[HEIGHT, LANGUAGE]], "a sketch");
+        let option = options::read(&term.name, Picked::new(term, &[], 0), &[FIGURE], "a sketch");
         given.push(report.take(option));
     }
     given

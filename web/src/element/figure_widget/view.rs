@@ -87,8 +87,14 @@ fn menu(FigureWidgetProps { state, stage }: FigureWidgetProps, hides_text: bool)
     let has_playground = has_site() && !hides_text && state.figure.sketch().is_none();
     let onclick = move |_| wasm_bindgen_futures::spawn_local(open_in_playground(Rc::clone(&opened)));
     let source = Callback::from(move |()| {
-        let text = state.options.borrow().figure.clone().unwrap_or_default();
-        ui::saving::Source::Figure(text, state.choices.borrow().clone(), stage.now(), state.language.get())
+        let options = state.options.borrow();
+        ui::saving::Source::Figure {
+            text: options.figure.clone().unwrap_or_default(),
+            choices: state.choices.borrow().clone(),
+            at: stage.now(),
+            text_size: options.text_size,
+            language: state.language.get(),
+        }
     });
     html! {
         <ExportMenu {name} {source}>

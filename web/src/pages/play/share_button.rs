@@ -128,9 +128,15 @@ fn RunDialog(RunDialogProps { playground, onclose }: &RunDialogProps) -> Html {
     let (name, image) = match is_as_written {
         true => (
             "figure".to_owned(),
-            figure
-                .clone()
-                .map(|text| Callback::from(move |_| Source::Figure(text.clone(), Vec::new(), None, Language::ENGLISH))),
+            figure.clone().map(|text| {
+                Callback::from(move |_| Source::Figure {
+                    text: text.clone(),
+                    choices: Vec::new(),
+                    at: None,
+                    text_size: None,
+                    language: Language::ENGLISH,
+                })
+            }),
         ),
         false => (super::files::stem(playground), Some(picture_of(playground.session()))),
     };

@@ -58,7 +58,9 @@ pub fn picker(tag: &str, loaded: &Loaded, onselect: Callback<AttrValue>) -> Html
 /// Returns the same pictures in another language. What is on screen does not change.
 pub fn translated(source: Callback<Format, Source>, language: Language) -> Callback<Format, Source> {
     Callback::from(move |format| match source.emit(format) {
-        Source::Figure(text, choices, at, _) => Source::Figure(text, choices, at, language),
+        Source::Figure { text, choices, at, text_size, .. } => {
+            Source::Figure { text, choices, at, text_size, language }
+        }
         Source::Run(mut player) => {
             player.set_language(language);
             Source::Run(player)

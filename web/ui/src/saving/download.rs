@@ -4,6 +4,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use engine::Time;
+use figure::TextSize;
 use js_sys::{Array, Date, Promise, Uint8Array};
 use messages::{Language, tr};
 use picture::{Picture, Size, Theme};
@@ -27,8 +28,16 @@ const SLICE_MS: f64 = 12.0;
 
 /// What is saved.
 pub enum Source {
-    /// Figure text, the positions of its switches, the time of a still picture, and the language.
-    Figure(String, Vec<usize>, Option<Time>, Language),
+    Figure {
+        text: String,
+        /// The positions of its switches.
+        choices: Vec<usize>,
+        /// The time of a still picture.
+        at: Option<Time>,
+        /// Overrides the figure's own `text` option.
+        text_size: Option<TextSize>,
+        language: Language,
+    },
     /// What has led up to a player's picture.
     Run(Box<Player>),
     /// A picture as it is on screen.
@@ -124,7 +133,7 @@ impl Job {
         self.give_way().await?;
         let source = source.emit(());
         let language = match &source {
-            Source::Figure(.., language) => *language,
+            Source::Figure { language, .. } => *language,
             Source::Run(player) => player.language(),
             Source::Picture(picture) => picture.language,
         };
@@ -176,11 +185,13 @@ async fn film(source: Source, format: Format) -> Result<Film, FigureError> {
             player.set_stage(Stage { size: Film::SIZE, is_slide: false });
             Ok(Film::leading_to(*player, width, None).await)
         }
-        Source::Figure(text, choices, ..) if format == Format::Gif => {
-            Still::chosen(&text, &choices, None).await?.film(width, None).await
-        }
-        Source::Figure(text, choices, at, _) => {
-            Ok(Film::through(&[Still::chosen(&text, &choices, at).await?.picture(width, None)]))
+        Source::Figure { text, choices, at, text_size, .. } => {
+            let is_film = format == Format::Gif;
+            let mut still = Still::chosen(&text, &choices, if is_film { None } else { at }).await?;
+            if let Some(text_size) = text_size {
+                still.set_text_size(text_size);
+            }
+            if is_film { still.film(width, None).await } else { Ok(Film::through(&[still.picture(width, None)])) }
         }
     }
 }

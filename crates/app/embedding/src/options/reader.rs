@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use course::Settings;
 use engine::{InputError, Time, limits};
+use figure::TextSize;
 use player::Sandbox;
 use views::View;
 
@@ -213,6 +214,16 @@ impl Reader<'_> {
         let hint = course::suggest::hint(&text, ["auto", "light", "dark"]);
         self.refuse("theme", format!("There is no theme \"{text}\"."), hint);
         None
+    }
+
+    pub fn text_size(&mut self) -> Option<TextSize> {
+        let name = self.text("text")?;
+        let size = TextSize::from_name(&name);
+        if size.is_none() {
+            let hint = course::suggest::hint(&name, TextSize::ALL.map(TextSize::name));
+            self.refuse("text", format!("There is no text size \"{name}\"."), hint);
+        }
+        size
     }
 
     /// A list of names separated by spaces or commas; an absent attribute is no list, an empty one an empty list.

@@ -23,13 +23,14 @@ const NAMES_MAX: usize = 4;
 /// Returns the warnings for the figure's initial picture.
 pub fn warnings(figure: &Figure) -> Vec<Diagnostic> {
     if let Some(written) = figure.sketch() {
-        let sketch::Drawing { picture, compromises } = sketch::draw(&written.sketch, COLUMN);
+        let width = room::width(figure);
+        let sketch::Drawing { picture, compromises } = sketch::draw(&written.sketch, width);
         let mut warnings = Vec::from_iter(compromises.into_iter().map(|it| written.warning(it, COLUMN as u32)));
         warnings.dedup();
         if figure.height_max().is_some()
             && let Some(whole) = LetteredSketch::of(figure)
         {
-            let size = room::of_picture(figure, whole.height(COLUMN), false);
+            let size = room::of_picture(figure, whole.height(width), false);
             warnings.extend(of_scale(figure, &whole.picture(size)));
         }
         return [warnings, of_notes(&figure.words(None), &picture)].concat();
@@ -59,13 +60,14 @@ pub fn of_exercise(Exercise { figure, sections, .. }: &Exercise) -> Vec<Diagnost
 }
 
 fn result(figure: &Figure, run: &FigureRun, player: &Player) -> Picture {
-    player
-        .sketch(player.runs.position(), room::of_picture(figure, run.height(player, COLUMN), run.compiled.has_actions))
+    let needed = run.height(player, room::width(figure));
+    player.sketch(player.runs.position(), room::of_picture(figure, needed, run.compiled.has_actions))
 }
 
 fn of_key_map(figure: &Figure) -> Vec<Diagnostic> {
     let (Ok(map), words) = (key_map(figure, &[], None), figure.words(None)) else { return Vec::new() };
-    let picture = key_map_picture(&map, &words, room::of_picture(figure, key_map_height(&map, &words, COLUMN), false));
+    let needed = key_map_height(&map, &words, room::width(figure));
+    let picture = key_map_picture(&map, &words, room::of_picture(figure, needed, false));
     let omitted = omissions(&picture).into_iter().map(|Omission { count, noun }| units::count(count, noun));
     let warnings = [no_room(figure, omitted.collect()), of_scale(figure, &picture), of_sides(&words, &picture)];
     warnings.into_iter().flatten().chain(of_notes(&words, &picture)).collect()
@@ -89,8 +91,9 @@ fn of_scale(figure: &Figure, picture: &Picture) -> Option<Diagnostic> {
     let is_small =
         |shape: &Shape| matches!(shape, Shape::Text(text) if text.spans.iter().any(|span| span.size < font::SIZE_MIN));
     let is_illegible = picture.items.iter().flat_map(|item| &item.parts).any(|part| is_small(&part.shape));
+    let least = font::SIZE_MIN * room::factor(figure);
     let message =
-        format!("With height={height}, the picture is scaled down, and some of its text is smaller than 12 px.");
+        format!("With height={height}, the picture is scaled down, and some of its text is smaller than {least} px.");
     is_illegible.then(|| warning(message, "Increase the height, or remove something from the figure."))
 }
 

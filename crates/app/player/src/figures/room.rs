@@ -16,15 +16,26 @@ const CAPTION_LINE: f32 = 22.5;
 const CAPTION_PADDING: f32 = 17.0;
 const PICTURE_MIN: f32 = 100.0;
 
+/// Returns the width that the picture is laid out for. With large text, that is less than the column's.
+pub fn width(figure: &Figure) -> f32 {
+    (COLUMN / factor(figure)).floor()
+}
+
+/// Returns how much the figure is magnified in the column.
+pub fn factor(figure: &Figure) -> f32 {
+    figure.text_size().unwrap_or_default().factor(COLUMN)
+}
+
 /// Returns the picture's size. The height is `needed`, unless the figure's `height` option leaves less space.
 pub fn of_picture(figure: &Figure, needed: f32, has_time_bar: bool) -> Size {
-    let Some(height_max) = figure.height_max() else { return Size::new(COLUMN, needed) };
+    let width = width(figure);
+    let Some(height_max) = figure.height_max() else { return Size::new(width, needed) };
     let caption = figure.caption().map_or(0.0, |words| {
-        Paragraph::new(words, 15.0, Face::Sans, COLUMN - 32.0).lines.len() as f32 * CAPTION_LINE + CAPTION_PADDING
+        Paragraph::new(words, 15.0, Face::Sans, width - 32.0).lines.len() as f32 * CAPTION_LINE + CAPTION_PADDING
     });
     let switches = figure.switches().len().div_ceil(2) as f32 * SWITCH_ROW;
     let time_bar = if has_time_bar { TIME_BAR } else { 0.0 };
     let card = if figure.is_exercise() { CARD } else { 0.0 };
-    let left = height_max as f32 - FRAME - caption - switches - time_bar - card;
-    Size::new(COLUMN, needed.min(left.max(PICTURE_MIN)))
+    let left = height_max as f32 / factor(figure) - FRAME - caption - switches - time_bar - card;
+    Size::new(width, needed.min(left.max(PICTURE_MIN)))
 }

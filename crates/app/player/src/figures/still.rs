@@ -1,16 +1,19 @@
 //! Non-interactive uses of a figure: checking its `expect` lines and exporting its picture.
 //! A key map is a picture that shows the partition of each key.
 
+mod enlarged;
+
 use course::{Diagnostic, Report};
 use engine::Time;
-use figure::Figure;
 use figure::exercise::Exercise;
+use figure::{Figure, TextSize};
 use keymap::{Baseline, KeyMap};
 use messages::Language;
 use picture::{Area, Face, Item, Paragraph, Picture, Size};
 use slices::at_once;
 use views::Stage;
 
+use self::enlarged::Enlarged;
 use super::exercise::slides::{self, Slide};
 use super::keys::{key_map, key_map_height, key_map_picture};
 use super::report::FigureError;
@@ -70,6 +73,8 @@ pub struct Still {
     /// The slides, if the figure is an exercise. A still picture shows the last slide.
     slides: Vec<Slide>,
     language: Language,
+    text_size: TextSize,
+    height_max: Option<f32>,
 }
 
 #[derive(Clone, Debug)]
@@ -103,6 +108,8 @@ impl Still {
         view: Option<&str>,
     ) -> Result<Still, FigureError> {
         let language = Language::current();
+        let text_size = figure.text_size().unwrap_or_default();
+        let height_max = figure.height_max().map(|height| height as f32);
 
         // Sketches and key maps need no simulation, unless another view is requested.
         let unsimulated = match LetteredSketch::of(&figure) {
@@ -112,7 +119,7 @@ impl Still {
             None => None,
         };
         if let Some(drawn) = unsimulated {
-            return Ok(Still { figure, choices, at, drawn, slides: Vec::new(), language });
+            return Ok(Still { figure, choices, at, drawn, slides: Vec::new(), language, text_size, height_max });
         }
 
         // An exercise is drawn from the run of its last slide.
@@ -134,7 +141,8 @@ impl Still {
             check_length(player.timeline(0).scenario(), at)?;
             player.seek(at);
         }
-        let mut still = Still { figure, choices, at, slides, language, drawn: Drawn::Run((run, player).into()) };
+        let drawn = Drawn::Run((run, player).into());
+        let mut still = Still { figure, choices, at, drawn, slides, language, text_size, height_max };
         still.set_language(language);
         Ok(still)
     }
@@ -155,6 +163,11 @@ impl Still {
         }
     }
 
+    /// Overrides the figure's own `text` option.
+    pub fn set_text_size(&mut self, text_size: TextSize) {
+        self.text_size = text_size;
+    }
+
     /// Returns the player, so that the caller can change the view or focus. Key maps and sketches have no player.
     pub fn player(&mut self) -> Option<&mut Player> {
         match &mut self.drawn {
@@ -166,6 +179,13 @@ impl Still {
     /// Draws the picture with its caption and without controls. The default height fits the content, up to the figure's
     /// limit.
     pub fn picture(&self, width: f32, height: Option<f32>) -> Picture {
+        match Enlarged::of(self, width, height) {
+            Some(enlarged) => enlarged.picture(),
+            None => self.unscaled_picture(width, height),
+        }
+    }
+
+    fn unscaled_picture(&self, width: f32, height: Option<f32>) -> Picture {
         let (size, caption) = self.layout(width, height);
         without_controls(with_caption(self.draw(size), &caption))
     }
@@ -187,6 +207,13 @@ impl Still {
     /// Animates the figure up to its end or the requested time. If the figure has no actions, the animation instead
     /// shows each value of the first switch, or the two key mappings that the figure compares.
     pub async fn film(&self, width: f32, height: Option<f32>) -> Result<Film, FigureError> {
+        match Enlarged::of(self, width, height) {
+            Some(enlarged) => enlarged.film().await,
+            None => self.unscaled_film(width, height).await,
+        }
+    }
+
+    async fn unscaled_film(&self, width: f32, height: Option<f32>) -> Result<Film, FigureError> {
         if let (Drawn::Run(both), false) = (&self.drawn, self.slides.is_empty()) {
             return Ok(self.film_of_slides(&both.1, width, height).await);
         }
@@ -215,7 +242,7 @@ impl Still {
         let mut below = 0.0;
         for slide in &self.slides {
             let mut player = slide.run.open().await;
-            let caption = caption(&slide.caption, width, height.or(self.height_max()));
+            let caption = caption(&slide.caption, width, height.or(self.height_max));
             player.set_view(last.view());
             player.set_subject(last.subject().clone());
             needed = slide.run.height(&player, width).max(needed);
@@ -279,7 +306,7 @@ impl Still {
     fn layout(&self, width: f32, height: Option<f32>) -> (Size, Paragraph) {
         let _language = self.language.enter();
         let words = self.slides.last().map(|slide| slide.caption.as_str()).or(self.figure.caption());
-        let lines = caption(words.unwrap_or_default(), width, height.or(self.height_max()));
+        let lines = caption(words.unwrap_or_default(), width, height.or(self.height_max));
         let needed = || match &self.drawn {
             Drawn::Keys(map) => key_map_height(map, &self.figure.words(None), width),
             Drawn::Sketch(sketch) => sketch.height(width),
@@ -292,12 +319,8 @@ impl Still {
     fn view_height(&self, asked: Option<f32>, caption: f32, needed: &dyn Fn() -> f32) -> f32 {
         match asked {
             Some(height) => height - caption,
-            None => needed().min(self.height_max().unwrap_or(f32::INFINITY) - caption),
+            None => needed().min(self.height_max.unwrap_or(f32::INFINITY) - caption),
         }
-    }
-
-    fn height_max(&self) -> Option<f32> {
-        self.figure.height_max().map(|height| height as f32)
     }
 
     fn draw(&self, size: Size) -> Picture {

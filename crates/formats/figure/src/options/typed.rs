@@ -4,6 +4,7 @@ use moves::variation::KafkaVersion;
 
 use super::{Given, Options, Rate};
 use crate::syntax::Value;
+use crate::text_size::TextSize;
 
 /// The options of a figure's first line, including the options of its view.
 #[derive(Default)]
@@ -17,6 +18,7 @@ pub struct FigureOptions<'a> {
     pub select: Option<&'a str>,
     pub seed: Option<u64>,
     pub height: Option<u32>,
+    pub text_size: Option<TextSize>,
     pub language: Option<&'a str>,
     pub caption: Option<&'a str>,
     pub headline: Option<&'a str>,
@@ -179,6 +181,7 @@ impl Options {
                 "select" => figure.select = Some(setting.text()),
                 "seed" => figure.seed = Some(setting.number()),
                 "height" => figure.height = Some(setting.small_number()),
+                "text" => figure.text_size = TextSize::from_name(setting.text()),
                 "language" => figure.language = Some(setting.text()),
                 "caption" => figure.caption = Some(setting.text()),
                 "headline" => figure.headline = Some(setting.text()),

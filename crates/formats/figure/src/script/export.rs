@@ -19,7 +19,7 @@ use crate::{limits, parse_with_configs};
 /// How long a figure continues after its last action, unless the current playback time is later.
 pub const AFTERMATH: u64 = 10 * SECOND;
 /// The first-line options that every view accepts.
-const OF_ANY_VIEW: [&str; 7] = ["height", "language", "seed", "from", "at", "until", "caption"];
+const OF_ANY_VIEW: [&str; 8] = ["height", "text", "language", "seed", "from", "at", "until", "caption"];
 /// How many of the newest records of each log are compared.
 const RECORDS_COMPARED: usize = 100;
 
