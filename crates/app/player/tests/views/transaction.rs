@@ -223,9 +223,10 @@ fn a_focus_leaves_out_other_transactional_ids() {
 }
 
 #[test]
-fn without_transactions_the_offer_adds_a_producer_that_commits() {
+fn on_a_page_with_few_controls_the_offer_adds_a_producer_that_commits() {
     for scenario in [written(""), scenario("two-sends-one-crash")] {
         let mut player = player_at(&scenario, View::Transaction, 3_000);
+        player.set_subject(Subject { adjustable: Some(vec!["commands".to_owned()]), ..Subject::default() });
         let offer =
             picture(&mut player, LAPTOP).controls.iter().find(|it| it.id == "offer").expect("an offer").kind.clone();
         let ControlKind::Button(action, _) = offer else { panic!("the offer is a button") };
@@ -429,4 +430,56 @@ fn a_transaction_over_two_topics_fits_a_slide() {
     let slide = player::figures::Still::new(text, None, None).expect("a figure").picture(900.0, Some(400.0));
     assert_eq!(check::flaws(&slide, &["marker:t-0", "marker:u-0", "consumer:C", "consumer:D"]), []);
     assert!(slide.items.iter().all(|item| item.omissions.is_empty()));
+}
+
+fn on_slide(text: &str, size: Size) -> Picture {
+    let still = player::figures::Still::new(text, None, None).expect("a figure");
+    still.on_stage(views::Stage { size, is_slide: true }).0
+}
+
+#[test]
+fn on_a_slide_records_flow_from_left_to_right_without_the_coordinator() {
+    let text = "transaction\nconsumer C isolation=read_committed\nconsumer D\np begin; send t a; send u a; abort";
+    for size in [Size::new(630.0, 320.0), Size::new(818.0, 330.0)] {
+        let slide = on_slide(text, size);
+        assert_eq!(check::flaws(&slide, &["marker:t-0", "marker:u-0", "consumer:C", "consumer:D"]), []);
+        let [producer, log, consumer] =
+            ["producer:p", "partition:t-0", "consumers:read_committed"].map(|id| item(&slide, id).bounds());
+        assert!(producer.right() < log.x && log.right() < consumer.x, "at {size:?}");
+        assert!(slide.item("coordinator").is_none());
+        assert!(on_slide(&format!("{text}\nnote coordinator \"Decides\""), size).item("coordinator").is_some());
+    }
+}
+
+#[test]
+fn cards_without_buttons_keep_their_ids_and_leave_a_phone_to_the_log() {
+    let phone = picture(&mut at_step("zombie-fencing", "lock-out").1, Size::new(375.0, 350.0));
+    let [zombie, successor] = ["producer:A", "producer:B"].map(|id| item(&phone, id));
+    for card in [zombie, successor] {
+        let mut shapes = card.parts.iter().map(|part| &part.shape);
+        assert!(shapes.any(|shape| matches!(shape, Shape::Text(text) if text.content().starts_with("ID: rides"))));
+    }
+    assert!(item(&phone, "partition:fares-0").bounds().height > 1.5 * zombie.bounds().union(successor.bounds()).height);
+}
+
+#[test]
+fn spare_height_is_spread_over_the_rows() {
+    let mut player = player_at(&scenario("try-transactions"), View::Transaction, 4_000);
+    player.set_subject(Subject { layers: Some(Vec::new()), ..Subject::default() });
+    for height in [450.0, 560.0, 680.0] {
+        assert!(picture(&mut player, Size::new(1_284.0, height)).bottom() > 0.85 * height, "at {height} px");
+    }
+}
+
+#[test]
+fn the_partition_and_the_producer_that_a_text_names_are_folded_last() {
+    let mut player = player_at(&one_transaction(40, 400), View::Transaction, 9_000);
+    player.set_subject(Subject { named: vec!["partition:orders-31".to_owned()], ..Subject::default() });
+    item(&picture(&mut player, SIZE_MIN), "partition:orders-31");
+
+    let mut player = player_at(&scenario("abort-and-readers"), View::Transaction, 8_000);
+    for name in ["producer:T1", "producer:T2"] {
+        player.set_subject(Subject { named: vec![name.to_owned()], ..Subject::default() });
+        item(&picture(&mut player, SIZE_MIN), name);
+    }
 }

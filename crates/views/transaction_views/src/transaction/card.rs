@@ -61,7 +61,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, place: usize, area: Area, 
     // Draw a tile if there are many producers, or else a full card.
     let card = Card { model, place, producer, outputs, cursor };
     if model.is_fleet() {
-        return picture.add(fleet::tile(item, model, (place, producer), card.pending_call(), area));
+        let content = buttons.place_on_tile(picture, area);
+        return picture.add(fleet::tile(item, model, (place, producer), card.pending_call(), [area, content]));
     }
     let rows = Rows::new(picture, model, producer, &buttons, area);
     picture.add(item.with_all(card.parts(area, &rows, shows_id)));

@@ -101,7 +101,7 @@ pub fn height(model: &Model<'_>, width: f32, detail: Detail) -> f32 {
         Detail::Compact if model.has_buttons && model.foreground.len() == 1 => 26.0 + 20.0 * sections.min(2.0),
         Detail::Compact => 46.0,
         Detail::Plain | Detail::Annotated => 26.0 + sections * (22.0 + heading),
-        Detail::Full | Detail::Roomy => 30.0 + sections * (rows * ROW + heading),
+        Detail::Full | Detail::Complete | Detail::Roomy => 30.0 + sections * (rows * ROW + heading),
     }
 }
 
@@ -279,7 +279,7 @@ impl Card<'_> {
         let kept: u64 = lanes.filter_map(|one| one.first_offset.checked_sub(one.state?.log_start_offset)).sum();
         let members = model.input.run().snapshot.consumers.iter().filter(|it| consumers.names.contains(&&*it.name));
         let read = members.map(|it| it.read_count).fold(0, u64::max).saturating_sub(consumers.received);
-        if model.input.subject.options.shows_whole_logs { kept.min(read) } else { 0 }
+        kept.min(read)
     }
 
     /// Draws the reasons why records have not been received.

@@ -32,10 +32,13 @@ const PADDING: f32 = 5.0;
 
 pub fn height(model: &Model<'_>, width: f32, detail: Detail) -> f32 {
     match detail {
+        _ if !model.has_coordinator() => 0.0,
         _ if !model.has_wires() => TITLE,
         Detail::Least | Detail::Compact => TITLE + 21.0,
         Detail::Plain | Detail::Annotated => TITLE + 40.0,
-        Detail::Full | Detail::Roomy => TITLE + LINE * entries::lines(model, width - 2.0 * PADDING) as f32,
+        Detail::Full | Detail::Complete | Detail::Roomy => {
+            TITLE + LINE * entries::lines(model, width - 2.0 * PADDING) as f32
+        }
     }
 }
 
@@ -44,6 +47,9 @@ pub fn draw<'a>(picture: &mut Picture, model: &'a Model<'a>, layout: &Layout) ->
     let area = layout.coordinator;
     let has_log = model.has_wires();
     let countdown = timeout::countdown(model);
+    if !model.has_coordinator() {
+        return Vec::new();
+    }
     if !model.has_transactions() {
         without_transactions(picture, model, area);
         return Vec::new();
@@ -70,7 +76,7 @@ pub fn draw<'a>(picture: &mut Picture, model: &'a Model<'a>, layout: &Layout) ->
     let mut card = Item::new(ID)
         .with(marks::card(area))
         .with_all(title(model, header, heading.is_some()))
-        .with_all((has_sentence && countdown.is_none()).then(|| Font::BODY.left(clock, &[sentence]).dim()))
+        .with_all((has_sentence && countdown.is_none()).then(|| Font::BODY.left(clock, &[sentence, word]).dim()))
         .named(ID, Tone::Ink)
         .label(tr!("Transaction coordinator").to_owned() + &state);
 

@@ -8,24 +8,33 @@ pub enum Detail {
     Compact,
     /// Records also show their values and offsets.
     Plain,
-    /// Logs also show transaction brackets and offset labels.
+    /// Logs also show the labels of their offsets.
     Annotated,
-    /// Every call and state is listed. The view's preferred height is based on this level.
+    /// Every call and state is listed.
     Full,
-    /// Like `Full`, with larger records.
+    /// Logs also show transaction brackets, which have a key. Other logs with records have a row.
+    Complete,
+    /// Like `Complete`, with larger records.
     Roomy,
 }
 
 impl Detail {
-    pub const ALL: [Detail; 6] =
-        [Detail::Least, Detail::Compact, Detail::Plain, Detail::Annotated, Detail::Full, Detail::Roomy];
+    pub const ALL: [Detail; 7] = [
+        Detail::Least,
+        Detail::Compact,
+        Detail::Plain,
+        Detail::Annotated,
+        Detail::Full,
+        Detail::Complete,
+        Detail::Roomy,
+    ];
 
     /// Returns how many lines of a list are shown on a card at this level of detail.
     pub fn lines(self, total: usize) -> usize {
         match self {
             Detail::Least | Detail::Compact => 1,
             Detail::Plain | Detail::Annotated => total.min(3),
-            Detail::Full | Detail::Roomy => total,
+            Detail::Full | Detail::Complete | Detail::Roomy => total,
         }
     }
 }

@@ -68,18 +68,20 @@ fn has_duplicate(model: &Model<'_>, producer: &ProducerSnapshot) -> bool {
 }
 
 /// The name and the epoch, the transactional id where there is room, and the status.
+///
+/// `content` is the part of the tile's `area` that its button leaves free.
 pub fn tile(
     item: Item,
     model: &Model<'_>,
     (place, producer): (usize, &ProducerSnapshot),
     pending_call: Option<String>,
-    area: Area,
+    [area, content]: [Area; 2],
 ) -> Item {
     // If nothing is wrong with the producer, a pending call replaces its status.
     let (mut wordings, tone, mut icon) = status(model, place, producer);
     if condition(producer).is_none() {
         if let Some(call) = pending_call {
-            wordings = vec![font::fit(&call, font_size::SMALL, Face::Bold, area.width - 34.0)];
+            wordings = vec![font::fit(&call, font_size::SMALL, Face::Bold, content.width - 34.0)];
         }
         if producer.client_state == Some(ClientState::InTransaction) {
             icon = Icon::Clock;
@@ -87,8 +89,8 @@ pub fn tile(
     }
 
     // A tile has two or three rows. The first holds the name and the epoch.
-    let is_large = area.height >= 56.0 && area.width >= 130.0;
-    let inner = if is_large { area.inset(9.0, (area.height - 44.0) / 4.0) } else { area.inset(4.0, 1.0) };
+    let is_large = area.height >= 56.0 && content.width >= 130.0;
+    let inner = if is_large { content.inset(9.0, (area.height - 44.0) / 4.0) } else { content.inset(4.0, 1.0) };
     let rows = if inner.height >= 49.0 { 3 } else { 2 };
     let row = |index: usize| inner.row(index, rows, 0.0);
     let label = model.input.subject.label(&producer.name);
@@ -104,7 +106,7 @@ pub fn tile(
     // The transactional ID takes the middle row, if there is one.
     let id = id_of(producer).unwrap_or(tr!("no transactions"));
     // Without the protocol, the ids are what the tiles are compared by.
-    let is_about_ids = model.layers.ids && !model.layers.has_protocol();
+    let is_about_ids = model.layers.is_about_ids();
     if is_about_ids && rows < 3 {
         wordings = vec![font::fit(id, font_size::SMALL, Face::Bold, inner.width - 16.0)];
     }

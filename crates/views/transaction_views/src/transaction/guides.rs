@@ -73,7 +73,7 @@ pub fn draw_wires(picture: &mut Picture, model: &Model<'_>, layout: &Layout, car
     let link = Part::line([layout.producers.at(0.5, 1.0), layout.coordinator.at(0.5, 0.0)], Tone::Wire, 1.5);
     let link = if model.participants.ids.is_empty() { link.dash(Dash::Dotted) } else { link };
     let wires = [junction(&producers, &ends(0.0)), junction(&ends(1.0), &consumers)];
-    picture.add(Item::new("wires").with(link).with_all(wires.concat()));
+    picture.add(Item::new("wires").with_all(model.has_coordinator().then_some(link)).with_all(wires.concat()));
 }
 
 /// Connects all sources to all targets through one point, so that no source seems to belong to a particular target.

@@ -1,18 +1,20 @@
-//! Lays out one partition's log (a lane). If the height is limited, the labels are hidden first, then the brackets, and
+//! Lays out one partition's log (a lane). If the height is limited, the brackets are hidden first, then the labels, and
 //! then the offsets.
 
 use picture::Area;
-use viewkit::{Find, gap};
+use viewkit::{Find, Font, gap};
 
 use super::detail::Detail;
 use super::model::Model;
 use super::partition::Partition;
-use super::spans;
+use super::{chips, spans};
 
 /// The heights of a partition's log. `FLAT` fits a title and record keys. `PLAIN` also fits values and offsets.
 pub const FLAT: f32 = 41.0;
 const PLAIN: f32 = 76.0;
 const FLAGS: f32 = 22.0;
+/// The maximum height of a record. A taller lane has more padding.
+const CELL_MAX: f32 = 74.0;
 
 /// The areas within one lane. A hidden row is less than a pixel high.
 #[derive(Clone, Copy)]
@@ -42,15 +44,27 @@ fn flags_height(model: &Model<'_>, partition: &Partition<'_>) -> f32 {
 }
 
 pub fn height(model: &Model<'_>, partition: &Partition<'_>, detail: Detail) -> f32 {
-    let annotated = PLAIN + gap::TIGHT + spans::height(model) + flags_height(model, partition);
+    let annotated = PLAIN + gap::TIGHT + flags_height(model, partition);
+    let complete = annotated + gap::SMALL + spans::height(model);
     match detail {
         _ if partition.is_idle() && model.partitions.len() > 2 => FLAT,
         Detail::Least | Detail::Compact => FLAT,
         Detail::Plain => PLAIN + gap::TIGHT,
         Detail::Annotated => annotated,
         Detail::Full => annotated + gap::SMALL,
-        Detail::Roomy => annotated + if model.is_flow() { 84.0 } else { 44.0 },
+        Detail::Complete => complete,
+        Detail::Roomy => complete + if model.is_flow() { 80.0 } else { 40.0 },
     }
+}
+
+/// Returns the least width at which a lane shows the key of every record of the run.
+pub fn width(model: &Model<'_>, partition: &Partition<'_>) -> f32 {
+    let key = Font::SMALL_BOLD.widest(partition.records.values().map(|record| chips::key_of(record)));
+    let markers = partition.markers.len() as u64;
+    let records = partition.final_offset.saturating_sub(markers);
+    let marker = if model.shows_epochs() { 70.0 } else { 50.0 };
+    let side = if partition.ever_rejects { 120.0 } else { 0.0 };
+    (records as f32 * (key + 20.0).max(44.0) + markers as f32 * marker + 12.0).max(220.0) + side
 }
 
 impl Lane {
@@ -58,7 +72,7 @@ impl Lane {
         let side_width = if partition.ever_rejects { (area.width * 0.28).clamp(96.0, 240.0) } else { 0.0 };
         let (side, area) = area.split_bottom(gap::TIGHT, 0.0).1.split_right(side_width, 0.0);
         let mut plain = area.height;
-        let [spans, flags] = [spans::height(model), flags_height(model, partition)].map(|wanted| {
+        let [flags, spans] = [flags_height(model, partition), spans::height(model)].map(|wanted| {
             let granted = if plain - wanted >= PLAIN - 1.0 { wanted } else { 0.0 };
             plain -= granted;
             granted
@@ -75,7 +89,10 @@ impl Lane {
         };
         let has_ruler = model.labels_fates() && log.height >= 72.0;
         let log = log.split_top(padding, 0.0).1.inset(padding.max(4.0), 0.0);
-        let (ruler, cells) = log.split_top(if has_ruler { 18.0 } else { 0.0 }, 0.0);
+        let ruler_height = if has_ruler { 18.0 } else { 0.0 };
+        let excess = (log.height - ruler_height - CELL_MAX).max(0.0) / 2.0;
+        let (ruler, cells) = log.inset(0.0, excess).split_top(ruler_height, 0.0);
+        let footer = Area { y: footer.y - excess, ..footer };
         Lane { header, band, spans, ruler, cells, footer, flags, side: partition.ever_rejects.then_some(side) }
     }
 }

@@ -4,8 +4,9 @@ use engine::snapshot::{Fate, ProducerSnapshot};
 use engine::transaction::{MarkerKind, TransactionEvent, TransactionState};
 use engine::{Event, EventKind};
 use messages::{Message, msg, tr, trn};
-use picture::{ItemId, Picture, Swatch, Tone};
-use viewkit::Input;
+use picture::{Picture, Swatch, Tone};
+use viewkit::layout::Attention;
+use viewkit::{Input, buttons};
 
 use super::calls::{self, Line};
 use super::chips::{marker_tone, marker_word};
@@ -29,6 +30,9 @@ pub struct Model<'a> {
     pub layers: Layers,
     /// Whether the user can give commands. The look-ahead then changes with each one, so no height may depend on it.
     pub has_buttons: bool,
+    /// Whether the cards need room for buttons. A lesson step may allow none.
+    pub shows_buttons: bool,
+    pub attention: Attention,
     /// The most calls that one producer lists during the run.
     pub calls_max: usize,
     pub uneven: Uneven,
@@ -58,11 +62,12 @@ impl<'a> Model<'a> {
         let partitions = partition::partitions(&participants, run, excerpt::ends(input.run()));
         let layers = Layers::of(input.subject);
 
-        // In the basic form, a non-transactional workload beside transactional producers is background traffic.
+        // Cards with buttons are large. In the basic form, a workload without transactions therefore gets none.
+        let has_buttons = input.subject.may_adjust("commands");
         let is_foreground = |place: &usize| {
             let producer = participants.producers[*place];
             layers.has_protocol()
-                || input.subject.options.shows_everything
+                || !has_buttons
                 || participants.ids.is_empty()
                 || id_of(producer).is_some()
                 || run.starts.last_workload(&producer.name, run.last.moment).is_none()
@@ -79,7 +84,9 @@ impl<'a> Model<'a> {
         let calls_max = listed.map(|one| calls::listing(&one.name, run.past, run.future).len()).fold(1, usize::max);
 
         Model {
-            has_buttons: input.subject.may_adjust("commands"),
+            has_buttons,
+            shows_buttons: buttons::has_any(input.subject),
+            attention: Attention::new(input),
             calls_max,
             input,
             past: run.past,
@@ -107,9 +114,9 @@ impl<'a> Model<'a> {
         self.layers.coordinator_log && self.has_transactions()
     }
 
-    /// Whether each transaction leaves a bracket over its records.
+    /// Whether each transaction leaves a bracket over its records, in the lanes that have room for it.
     pub fn has_brackets(&self) -> bool {
-        self.input.subject.options.leaves_trails && !self.labels_fates() && !self.is_fleet()
+        !self.labels_fates() && !self.is_fleet()
     }
 
     /// A producer as it is now; `None` before it starts.
@@ -117,20 +124,16 @@ impl<'a> Model<'a> {
         self.input.run().snapshot.producers.iter().rfind(|producer| &*producer.name == name)
     }
 
-    /// The place of the producer that the user acted on last, if the picture follows the user.
-    pub fn followed_producer(&self) -> Option<usize> {
-        if !self.input.subject.options.follows_user {
-            return None;
-        }
-        let place =
-            |item: &ItemId| if let ItemId::Producer(name) = item { self.participants.place(name) } else { None };
-        self.input.run().touched.iter().find_map(place)
+    /// Whether the coordinator has a card. A slide drops the card along with the log, unless it has a timeout to show.
+    pub fn has_coordinator(&self) -> bool {
+        let stays_open = self.input.run().last.transactions.iter().any(|it| it.state == TransactionState::Ongoing);
+        !self.layers.has_dropped_log || self.timeout.is_some() || stays_open
     }
 
     /// Whether there are so many producers that each is drawn as a tile.
     pub fn is_fleet(&self) -> bool {
         // Ids are there to be compared, and the basic form has room for only two cards on a phone.
-        let most = if self.layers.ids && !self.layers.has_protocol() { 2 } else { fleet::CARDS_MAX };
+        let most = if self.layers.is_about_ids() { 2 } else { fleet::CARDS_MAX };
         self.foreground.len() > most
     }
 
@@ -141,7 +144,7 @@ impl<'a> Model<'a> {
 
     /// Whether records have the colors of their producers, and not of their keys.
     pub fn colors_producers(&self) -> bool {
-        (self.participants.ids.len() > 1 || (self.layers.ids && self.is_flow())) && !self.is_fleet()
+        (self.participants.ids.len() > 1 || self.layers.is_about_ids()) && !self.is_fleet()
     }
 
     /// Whether words such as "open" and "COMMIT" take the place of the offsets under the log.

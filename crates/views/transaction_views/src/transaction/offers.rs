@@ -41,7 +41,7 @@ pub fn size_switch(input: &Input<'_>) -> Option<Control> {
     )
 }
 
-/// Adds a transactional producer, and a topic if there is none. Unless the user has all moves, it commits a record.
+/// Adds a transactional producer, and a topic if there is none. If the page limits the controls, it commits a record.
 pub fn add_producer(input: &Input<'_>) -> Option<Segment> {
     if !input.subject.may_adjust("commands") {
         return None;
@@ -66,7 +66,7 @@ pub fn add_producer(input: &Input<'_>) -> Option<Segment> {
     }));
 
     // Run one transaction, unless the user has all the moves to do so.
-    if !input.subject.options.offers_all_moves {
+    if input.subject.adjustable.is_some() {
         commands.push(Command::BeginTransaction { producer: name.clone() });
         commands.push(actions::record(&name, topic, Some(&first_key(topic)), Some(&name), Some(0)));
         commands.push(Command::CommitTransaction { producer: name, timeout_ms: None });
@@ -139,7 +139,7 @@ impl Buttons {
         });
         let all = sending(cursor.next_output(outputs)).in_english(english.to_owned());
         let offered = |verb: Verb| all.button(&item, title, &[verb]);
-        let send = offered(Verb::Send);
+        let send = if model.shows_buttons { offered(Verb::Send) } else { None };
 
         // The buttons stay in place while transactions are switched off.
         let keeps_endings = send.is_some() && model.is_flow() && switch(model.input).is_some();
@@ -165,7 +165,7 @@ impl Buttons {
         }
         let kind = ControlKind::Menu(menu.clone(), ButtonStyle::icon(Icon::More));
         let more = control("more", Press::ACTIONS_MENU.into(), tr!("More actions"), kind);
-        let more = (!menu.is_empty()).then_some(more);
+        let more = (model.shows_buttons && !menu.is_empty()).then_some(more);
         Buttons { sends: sends.collect(), send, endings: endings.collect(), process, more, menu }
     }
 
@@ -188,6 +188,14 @@ impl Buttons {
         } else {
             fill(picture, &first, area.split_bottom(area.height.min(46.0), 0.0).0);
         }
+    }
+
+    /// Puts one button, which crashes the producer or brings it back, at the right end of a tile. Returns what is left.
+    pub fn place_on_tile(&self, picture: &mut Picture, tile: Area) -> Area {
+        let row = Area::around(tile.center(), tile.width - 8.0, 24.0);
+        let icon_width = self.more.as_ref().map_or(0.0, Control::natural_width);
+        let rest = self.place_process(picture, row, row.width - icon_width - 1.5 * GAP);
+        Area { width: rest.width + 8.0, ..tile }
     }
 
     /// Puts Crash and the menu at the right end of a row, as far as they leave `keep` free. Returns what is left.

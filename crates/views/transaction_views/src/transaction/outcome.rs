@@ -9,6 +9,7 @@ use engine::snapshot::{ClientProcess, ProducerSnapshot, TransactionSnapshot};
 use engine::transaction::{ClientState, MarkerKind, TransactionEvent, TransactionState};
 use engine::{Event, EventKind, NodeId};
 use messages::tr;
+use picture::ItemId;
 use viewkit::{Claim as _, Outcome, as_sentence, switches};
 
 use super::claim::{Claim, Gap, Halt};
@@ -92,7 +93,12 @@ fn of_the_data(model: &Model<'_>) -> Outcome {
 
 /// Returns the transaction of the most recently used producer, unless an open transaction is blocking records.
 fn followed<'a>(model: &Model<'a>) -> Option<&'a TransactionSnapshot> {
-    let id = id_of(model.participants.producers[model.followed_producer()?])?;
+    // Where the page limits the controls, the author has chosen the actions, and they are all part of one story.
+    if model.input.subject.adjustable.is_some() {
+        return None;
+    }
+    let place = |item: &ItemId| if let ItemId::Producer(name) = item { model.participants.place(name) } else { None };
+    let id = id_of(model.participants.producers[model.input.run().touched.iter().find_map(place)?])?;
     let known = model.log.transactions.iter().copied().find(|known| &*known.transactional_id == id)?;
     let is_blocked = model.consumer_sets.iter().any(|consumers| consumers.held() > 0);
     (known.state != TransactionState::Empty && !is_blocked).then_some(known)
@@ -168,12 +174,17 @@ fn fenced<'a>(model: &'a Model<'_>, known: &TransactionSnapshot) -> Option<Claim
         lines.any(|line| line.event >= since && line.exception().is_some())
     };
     let is_news = known.state == TransactionState::Empty;
-    if zombies.len() > 1 && (is_news || model.is_fleet()) {
+    if zombies.len() > 1 && (is_news || is_crowded(model)) {
         return Some(Claim::ManyFenced { fenced: zombies.len(), producers: model.started() });
     }
     let just_fenced = if is_news { zombies.last() } else { None };
     let zombie = zombies.iter().find(has_tried).or(just_fenced)?;
     Some(Claim::Fenced { producer: model.title(&zombie.name) })
+}
+
+/// Whether there are too many producers to speak of each. Unlike their tiles, this does not depend on the stage.
+fn is_crowded(model: &Model<'_>) -> bool {
+    model.participants.producers.len() > super::fleet::CARDS_MAX || model.is_fleet()
 }
 
 /// Returns the headline for the latest transaction of one transactional ID.
@@ -228,6 +239,6 @@ fn open<'a>(model: &Model<'_>, id: &str, key: Option<&'a str>, has_records: bool
     });
     let holds_back = model.consumer_sets.iter().any(|consumers| consumers.held() > 0);
     let is_manual = owner.is_some_and(|owner| engine::pipeline::consumer_of(owner).is_none());
-    let awaits_user = is_manual && model.is_flow() && model.has_buttons;
+    let awaits_user = is_manual && model.layers.starts_basic && model.has_buttons && !is_crowded(model);
     halt.map_or(Claim::Open { key, has_records, holds_back, awaits_user }, |cause| Claim::Stuck { key, cause })
 }

@@ -14,7 +14,7 @@ use super::layers::Layers;
 
 /// Partitions that are shown although nothing is written to them, at most.
 const IDLE_PARTITIONS: usize = 2;
-/// In the basic form, and where the picture follows the user, a topic with up to this many partitions is shown whole.
+/// In the basic form, a topic with up to this many partitions is shown whole.
 const WHOLE_TOPIC_MAX: usize = 6;
 /// In the basic form, more partitions than this in all would crowd out those that were written to.
 const WHOLE_TOPICS_MAX: usize = 8;
@@ -79,13 +79,10 @@ impl<'a> Participants<'a> {
         let focused = focused.map(|(topic, partition)| TopicPartition { topic: topic.into(), partition });
         touched.extend(focused.iter().filter(|at| last.partition(&at.topic, at.partition).is_some()));
 
-        // Show small topics with all of their partitions, unless that would crowd the picture.
-        let siblings = if subject.options.follows_user || !layers.has_protocol() {
-            small_topics(last, &touched)
-        } else {
-            Vec::new()
-        };
-        if subject.options.follows_user || siblings.len() <= WHOLE_TOPICS_MAX {
+        // Show small topics with all of their partitions, unless that would crowd the picture. With all controls, the
+        // user can write to any of them.
+        let siblings = if layers.starts_basic { small_topics(last, &touched) } else { Vec::new() };
+        if siblings.len() <= WHOLE_TOPICS_MAX || subject.adjustable.is_none() {
             touched.extend(&siblings);
         }
 

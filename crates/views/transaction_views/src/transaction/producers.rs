@@ -1,9 +1,10 @@
 //! Lays out the producers' boxes (cards) in the transaction view.
 
+use engine::sorting::Order;
 use messages::tr;
-use picture::{Action, Area, Item, Part, Picture, Size, Tone, marks};
+use picture::{Action, Area, Item, ItemId, Part, Picture, Size, Tone, marks};
 use viewkit::options::FIRST_PRODUCER;
-use viewkit::{Font, buttons, font_size, gap, shapes};
+use viewkit::{Font, font_size, gap, shapes};
 
 use super::call_list::LINE;
 use super::card;
@@ -16,15 +17,18 @@ const MORE: f32 = 24.0;
 const CARDS_MAX: usize = 24;
 const CALLS_MAX: usize = 14;
 const GAP: f32 = gap::SMALL;
+/// The width that a tile's button takes.
+const TILE_BUTTON: f32 = 34.0;
 /// The gap between the cards of two producers that share a transactional ID.
 const LINK: f32 = 200.0;
 
 /// Returns a card's minimum size and its preferred width.
 fn card_sizes(model: &Model<'_>) -> (Size, f32) {
     if model.is_fleet() {
-        (Size::new(76.0, 34.0), 150.0)
-    } else if !buttons::has_any(model.input.subject) {
-        (Size::new(150.0, 45.0), 196.0)
+        let button = if model.shows_buttons { TILE_BUTTON } else { 0.0 };
+        (Size::new(76.0 + button, 34.0), 150.0 + button)
+    } else if !model.shows_buttons {
+        (Size::new(150.0, 45.0), if model.layers.calls { 196.0 } else { 172.0 })
     } else if model.layers.calls {
         (Size::new(220.0, 48.0), 300.0)
     } else {
@@ -56,7 +60,7 @@ pub fn height(model: &Model<'_>, width: f32, detail: Detail) -> f32 {
     });
 
     // A card's height depends on whether it lists calls and whether it has buttons.
-    let card = match (model.layers.calls, model.has_buttons) {
+    let card = match (model.layers.calls, model.shows_buttons) {
         _ if detail == Detail::Least => least.height,
         _ if model.is_fleet() => {
             if detail == Detail::Compact {
@@ -114,12 +118,15 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) -> Vec<Option<
     let first = order.iter().position(|place| Some(&*producers[*place].name) == chosen).unwrap_or(usual);
     order.rotate_left(first);
 
-    // Show the most recently used producer on the last card, unless the user has chosen that card's producer.
-    let has_free_card = shown > usize::from(chosen.is_some());
-    let followed = if has_free_card { model.followed_producer() } else { None };
-    if let Some(index) = order.iter().position(|place| Some(*place) == followed).filter(|index| *index >= shown) {
-        order[shown - 1..=index].rotate_right(1);
-    }
+    // The cards go to the chosen producer and to those that have attention, but they keep their order.
+    let mut kept = order.clone();
+    kept.order_by_key(|place| {
+        let name = &*producers[*place].name;
+        let rank = if chosen == Some(name) { Some(0) } else { model.attention.rank(&ItemId::producer(name)) };
+        rank.map_or(u32::MAX, u32::from)
+    });
+    kept.truncate(shown);
+    order.order_by_key(|place| u32::from(!kept.contains(place)));
 
     // Draw the cards, and a row that counts the other producers. Clicking the row shows the next page.
     let mut cards = vec![None; producers.len()];

@@ -13,12 +13,13 @@ use super::chips::{key_of, value_of};
 use super::lane_layout::Lane;
 use super::layers::PRODUCER_IDS;
 use super::model::Model;
+use super::participants::id_of;
 use super::partition::{Partition, marker_in};
 
 /// The maximum number of records to show that were already in the log when the simulation started.
 const OLD_MAX: u64 = 3;
 /// The maximum number of slots in a log.
-const SLOTS_MAX: u64 = 32;
+pub const SLOTS_MAX: u64 = 32;
 /// The width of the block for earlier offsets.
 const FOLD: f32 = 60.0;
 /// The width reserved after the last slot for the label of the last stable offset.
@@ -48,7 +49,6 @@ impl Slots {
     pub fn new(model: &Model<'_>, partition: &Partition<'_>, lane: &Lane) -> Slots {
         let row = lane.cells;
         let start = partition.first_offset;
-        let shows_all = model.input.subject.options.shows_whole_logs;
         let due = model.marker_due(partition).map_or(0, |_| partition.next_marker_offset() + 1);
         // Reserve a slot for the marker even if the transaction stays open.
         let is_unfinished =
@@ -85,20 +85,27 @@ impl Slots {
         let old = Extent::new(DENSE, row.height.min(52.0));
         let room = row.width - others.min;
         let fitting = |record: f32| ((room - record * records as f32) / (old + gap).min) as u64;
-        let shows_start = shows_all && kept <= fitting(key) && kept + end - start <= SLOTS_MAX;
+        let shows_start = kept <= fitting(key) && kept + end - start <= SLOTS_MAX;
         let olds = if shows_start { kept } else { kept.min(OLD_MAX).min(fitting(text + TAIL) / 2) };
         let share = (room - (old + gap).min * olds as f32) / records.max(1) as f32;
-        if end - start > SLOTS_MAX || share < if shows_all { DENSE } else { key } {
-            let is_dense =
-                model.has_transactions() && long_transaction(partition) as f32 * key > row.width - FOLD - DENSE;
+
+        // A log that the user can extend will scroll anyway, so it does so before its records become narrow.
+        let narrowest = if model.has_buttons { key.max(row.width / 18.0) } else { DENSE };
+        if end - start > SLOTS_MAX || share < narrowest {
+            // Records are narrow if that shows a whole transaction. Other producers' records would be mistaken for one.
+            let is_transactional = model.participants.producers.iter().all(|one| id_of(one).is_some());
+            let is_dense = is_transactional && long_transaction(partition) as f32 * key > row.width - FOLD - DENSE;
             return scrolled(
-                if is_dense { DENSE } else { text.min(row.width / 3.0).max(key) },
+                if is_dense { DENSE } else { text.min(row.width / 3.0).max(key).max(narrowest) },
                 marker.at(0.2),
                 gap.min,
             );
         }
+
+        // Otherwise all slots grow together. The last stable offset's label needs room unless it has its own row.
+        let tail = if lane.flags.height >= 1.0 { 0.0 } else { TAIL };
         let record = Extent::new(text.min(share), (text + row.height).max(104.0));
-        let growth = (others + record * records + (old + gap) * olds as usize).growth_in(row.width - TAIL);
+        let growth = (others + record * records + (old + gap) * olds as usize).growth_in(row.width - tail);
         let extent = |offset: u64| match offset {
             _ if offset < start => old,
             _ if is_marker(offset) => marker,

@@ -8,6 +8,7 @@ use picture::{Area, Item, ItemId, Part, Picture, Tone, marks, text};
 use viewkit::{Find, Font, corner, font_size, gap};
 
 use super::chips;
+use super::detail::Detail;
 use super::model::Model;
 use super::partition::{fate, marker_in};
 
@@ -24,9 +25,7 @@ fn partitions(model: &Model<'_>) -> Vec<TopicPartition> {
     let subject = model.input.subject;
     let mut found = Vec::new();
     for topic in model.input.run().last.user_topics() {
-        let written = topic.partitions.iter().filter(|log| {
-            (subject.options.follows_records && log.log_end_offset > 0) || !writers(model, &log.records).is_empty()
-        });
+        let written = topic.partitions.iter().filter(|log| log.log_end_offset > 0);
         found.extend(written.map(|log| TopicPartition { topic: topic.name.clone(), partition: log.partition }));
     }
     found.retain(|at| !model.participants.partitions.contains(at) && (subject.focus.is_none() || is_input(model, at)));
@@ -64,9 +63,12 @@ fn is_input(model: &Model<'_>, at: &TopicPartition) -> bool {
     specs.flat_map(|spec| spec.subscribe).any(|topic| *topic == *at.topic)
 }
 
-pub fn height(model: &Model<'_>) -> f32 {
-    let count = if model.input.subject.options.follows_records { partitions(model).len() } else { 0 };
-    if (1..=ROWS_MAX).contains(&count) { count as f32 * ROW + ARROW } else { 0.0 }
+/// Returns the height of the rows. An application's input appears at a lower level of detail than other logs.
+pub fn height(model: &Model<'_>, detail: Detail) -> f32 {
+    let partitions = partitions(model);
+    let least = if partitions.iter().any(|at| is_input(model, at)) { Detail::Plain } else { Detail::Complete };
+    let is_drawn = detail >= least && (1..=ROWS_MAX).contains(&partitions.len());
+    if is_drawn { partitions.len() as f32 * ROW + ARROW } else { 0.0 }
 }
 
 /// Draws each partition's newest records and an arrow to the producer, or only a count if there is no space.

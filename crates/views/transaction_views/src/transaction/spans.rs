@@ -79,7 +79,10 @@ fn bracket(track: &Track<'_>, members: &[(&LogRecord, Area)], y: f32) -> Option<
         None => Part::circle(point(slot.center().x, y), 3.0).fill(ink),
     });
     let item = Item::new(track.partition.item_id("span", first.offset)).with(line).inside(track.id());
-    let item = item.with_all(first_fitting(wordings, limit + 2.0 - start.x)).with_all(dots);
+    let mut item = item.with_all(first_fitting(wordings, limit + 2.0 - start.x)).with_all(dots);
+
+    // If a lane shrinks, the bracket of a finished transaction leaves before the other rows take its place.
+    item.motion.is_cause = marker_in(last).is_some();
     Some(item.label(&labels[0]))
 }
 

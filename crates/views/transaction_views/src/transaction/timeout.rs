@@ -25,10 +25,10 @@ const CHECKS_MAX: u64 = 12;
 
 /// Counts down to the next abort: the coordinator's first check after an open transaction's timeout.
 pub fn countdown(model: &Model<'_>) -> Option<Wait> {
-    // In a picture that is read without motion, a timeout that nobody has set or will reach only distracts.
+    // Unless the user can let it expire, a timeout that nobody has set or will reach only distracts.
     let is_set =
         model.input.run().scenario.producers.iter().any(|it| it.configs.contains_key("transaction.timeout.ms"));
-    let is_incidental = model.input.subject.options.hides_default_limits && model.timeout.is_none() && !is_set;
+    let is_incidental = !model.has_buttons && model.timeout.is_none() && !is_set;
     if is_incidental && !viewkit::status::is_awaited(model.input, TimerKind::Transaction) {
         return None;
     }
