@@ -12,7 +12,8 @@
 //!
 //! Layers: `times` (row timestamps), `waits` (bars from a request to its response), `sequence-numbers`, `code` and
 //! `heartbeats` (shows a group's requests instead of records). `followers` adds follower fetches, the high watermark
-//! and the ISR, and is drawn only on request or with "Details".
+//! and the ISR, and is drawn only on request or with "Details". `summary` hides routine requests and merges repeated
+//! ones, and `roles` gives each role of a broker its own lifeline. Figures always have both.
 //!
 //! Item names: `producer:NAME` and `consumer:NAME` (with dashes for spaces), `broker:1`, `coordinator`,
 //! `partition:fares-2`, `request:EndTxn` and `response:EndTxn` (and the other APIs), `lost`, `record:fares-2@40`,
@@ -49,22 +50,25 @@ mod scope;
 mod summary;
 mod timeouts;
 
-use engine::Event;
+use engine::Time;
 use picture::{Picture, Size};
+use viewkit::layout::Attention;
 use viewkit::{Definition, Input, header, logs};
 
 use card::Card;
 use digest::Digest;
 use excerpt::Excerpt;
 use frame::{Density, Frame};
-
+use notes::Kind;
 use participants::Participants;
 use placement::Placement;
 use scope::Scope;
 
 pub const LAYERS: &[&str] = &["times", "waits", "sequence-numbers", "followers", "setup"];
 pub const SPARE_LAYERS: &[&str] = &["times", "waits"];
-pub const LESSON_LAYERS: &[&str] = &[crate::code::LAYER, "heartbeats"];
+pub const LESSON_LAYERS: &[&str] = &[crate::code::LAYER, "heartbeats", SUMMARY, ROLES];
+const SUMMARY: &str = "summary";
+const ROLES: &str = "roles";
 
 pub const DEFINITION: Definition =
     Definition { keeps: scope::keeps, beats: beats::of, has_clock: false, scope: outcome::scope, draw, measure };
@@ -72,6 +76,13 @@ pub const DEFINITION: Definition =
 /// The maximum height of a diagram. A taller diagram scrolls and uses `SCROLLING_HEIGHT`.
 const HEIGHT_MAX: f32 = 1_880.0;
 const SCROLLING_HEIGHT: f32 = 460.0;
+/// The minimum height with the header, which also leaves room for the notice of a run without requests.
+const HEIGHT_MIN: f32 = 240.0;
+/// With less height for the rows, even a diagram that scrolls drops the labels of ordinary responses.
+const LABELS_FROM: f32 = 300.0;
+/// The most that spare height adds between two rows, and the height that stays free for the playhead to pass.
+const SLACK_MAX: f32 = 12.0;
+const SLACK_RESERVE: f32 = 8.0;
 
 /// The data and layout needed to draw the diagram.
 struct Diagram<'a> {
@@ -95,63 +106,86 @@ fn draw(input: &Input<'_>) -> Picture {
 }
 
 fn measure(input: &Input<'_>) -> f32 {
-    header::measure(input, crate::code::measure(input, &body_height), true).max(viewkit::SIZE_MIN.height)
+    header::measure(input, crate::code::measure(input, &body_height), true).max(HEIGHT_MIN)
 }
 
 fn body_height(input: &Input<'_>) -> f32 {
     let scope = Scope::new(input.run().scenario, input.run().last, input.subject);
     let whole_run =
         Input { size: Size::new(input.size.width, HEIGHT_MAX), now: input.window.1, shows_future: true, ..*input };
-    let body = input.subject.options.lists_all_requests.then(|| Diagram::new(&whole_run, &scope, None).height);
+    let body = is_run_fixed(input).then(|| Diagram::new(&whole_run, &scope, None).height);
     body.flatten().unwrap_or(SCROLLING_HEIGHT)
+}
+
+/// Whether the user cannot add requests, so that the layout can be made for exactly the rows of the run.
+fn is_run_fixed(input: &Input<'_>) -> bool {
+    !input.subject.may_adjust("commands")
+}
+
+/// Chooses the roomiest density at which all rows fit, and returns their height. Otherwise the diagram scrolls.
+fn choose_density(input: &Input<'_>, frame: &mut Frame, excerpt: &Excerpt<'_>) -> Option<f32> {
+    let is_low = frame.rows.height < LABELS_FROM;
+    let configs = frame.configs.clone();
+    let bare = (is_low || is_run_fixed(input)).then_some(Density::Bare);
+    let height = [Density::Roomy, Density::Tight].into_iter().chain(bare).find_map(|density| {
+        frame.set_density(density);
+        placement::height(frame, excerpt)
+    });
+
+    // A diagram that scrolls anyway keeps its labels, unless it has very little height.
+    if height.is_none() && !is_low {
+        frame.configs = configs;
+        frame.set_density(Density::Tight);
+    }
+    height
+}
+
+/// Spreads the rows as far as they still fit in `room`. Without slack, they need `height`.
+fn spread_rows(frame: &mut Frame, excerpt: &Excerpt<'_>, height: f32, room: f32) {
+    // Some rows are side by side, so start above an equal share.
+    frame.slack = (1.5 * (room - height) / (excerpt.rows.len() + 1) as f32).floor().clamp(0.0, SLACK_MAX);
+    while frame.slack > 0.0 && placement::height(frame, excerpt).is_none_or(|height| height > room) {
+        frame.slack -= 1.0;
+    }
 }
 
 impl<'a> Diagram<'a> {
     fn new(input: &'a Input<'a>, scope: &Scope, card: Option<Card<'a>>) -> Diagram<'a> {
         let run = input.run();
-        let options = &input.subject.options;
 
         // Select the events near the playhead, without the requests that the digest hides.
         let mut events = scope.nearby(input);
         let interests = interests::Interests::new(run.scenario, run.last, input.subject, input.now);
         let digest = Digest::new(&events, run.archive, interests);
-        let is_in_time = |it: &Event| (digest.interests.from..=input.window.1).contains(&it.moment.time);
-        events.retain(|event| digest.shows(event) && (!options.summarizes_requests || is_in_time(event)));
+        let until = if is_run_fixed(input) { input.window.1 } else { Time(u64::MAX) };
+        events.retain(|event| digest.shows(event) && (digest.interests.from..=until).contains(&event.moment.time));
 
         // Choose the lifelines that fit the width, and build rows for the events on them.
         let mut frame = Frame::new(input.size, card.is_some());
         let mut participants = Participants::new(&events, digest, scope, run.last, input.subject);
-        participants.keep(frame.lanes_max(options.shows_everything));
+        participants.keep(frame.lanes_max(), &Attention::new(input));
         participants.follow_pipeline(run.last);
         participants.add_transaction_log(frame.rows.width - frame.gutter, run.last);
         frame.lanes = participants.lanes.len();
-        frame.configs = if options.summarizes_requests { participants.configs(run) } else { Vec::new() };
-        let events_max = frame.rows.height / if options.lists_all_requests { 2.0 } else { 4.0 };
+        frame.configs = if input.subject.shows_extra(SUMMARY) { participants.configs(run) } else { Vec::new() };
+        let events_max = frame.rows.height / if is_run_fixed(input) { 2.0 } else { 4.0 };
         let excerpt = Excerpt::new(input, &participants, &events, events_max as usize);
 
-        // A diagram that may scroll keeps its labels, unless it has very little height.
-        let may_be_bare = options.lists_all_requests || frame.rows.height < 300.0;
-        let mut densities = [Density::Roomy, Density::Tight].into_iter().chain(may_be_bare.then_some(Density::Bare));
-        let height = densities.find_map(|density| {
-            frame.set_density(density);
-            placement::height(&frame, &excerpt)
-        });
-
-        // Spread the height that the bare layout leaves free between the rows, if they still fit afterwards.
-        if frame.density == Density::Bare
-            && options.lists_all_requests
-            && let Some(height) = height
+        // Rows that will not change can use all of the height.
+        let height = choose_density(input, &mut frame, &excerpt);
+        if let Some(height) = height
+            && is_run_fixed(input)
+            && input.shows_future
         {
-            frame.slack = ((input.size.height - height) / (excerpt.rows.len() + 1) as f32).floor().clamp(0.0, 3.0);
-            if placement::height(&frame, &excerpt).is_none() {
-                frame.slack = 0.0;
-            }
+            spread_rows(&mut frame, &excerpt, height, input.size.height - SLACK_RESERVE);
         }
 
         // Place the rows, either from the first row or scrolled to the playhead.
-        let keeps_start =
-            options.lists_all_requests || (height.is_some() && (input.shows_future || frame.density == Density::Roomy));
-        let placement = Placement::around_playhead(input, &frame, &excerpt, keeps_start);
+        let keeps_start = height.is_some() && (input.shows_future || frame.density == Density::Roomy);
+        let is_down = |lane: usize| controls::is_down(input, &participants.lanes[lane].node);
+        let crash =
+            excerpt.rows[..excerpt.present].iter().rposition(|it| it.kind() == Some(Kind::Crash) && is_down(it.lane));
+        let placement = Placement::around_playhead(input, &frame, &excerpt, keeps_start, crash);
         Diagram { input, frame, participants, excerpt, placement, height, card }
     }
 }

@@ -216,3 +216,38 @@ fn a_low_diagram_folds_its_detail_before_it_counts_requests() {
     assert_eq!([whole, tight], [(9, 0); 2]);
     assert!(low.1 > 0 && low.0 + low.1 == 9, "{low:?}");
 }
+
+#[test]
+fn a_crash_stays_in_sight_when_the_rows_after_it_scroll() {
+    let mut player = at_step("crash-anywhere", "too-early").1;
+    for height in [280.0, 320.0, 350.0, 392.0] {
+        let picture = frames(&mut player, Size::new(375.0, height)).pop().unwrap();
+        assert!(labelled(&picture, ", Crash").position().y < labelled(&picture, "CompleteAbort").position().y);
+        assert_eq!(check::flaws(&picture, &[]), []);
+    }
+}
+
+#[test]
+fn a_marker_in_flight_is_clear_of_every_label() {
+    let mut player = player_at(&scenario("crash-anywhere-trip"), View::Sequence, 2_070);
+    for format in FORMATS {
+        let picture = player.picture(format.size).unwrap();
+        let is_marker = |item: &&Rc<Item>| item.id.starts_with("dot:") && item.id.ends_with("WriteTxnMarkers");
+        let markers = Vec::from_iter(picture.items.iter().filter(is_marker));
+        assert_eq!(markers.len(), 2);
+        for label in picture.items.iter().filter(|item| item.id.starts_with("message:")) {
+            assert!(markers.iter().all(|marker| !marker.bounds().overlaps(label.bounds())), "{}", label.id);
+        }
+    }
+}
+
+#[test]
+fn a_short_run_spreads_its_rows_over_the_height() {
+    let still = Still::new("sequence\np send orders a", None, None).unwrap();
+    let [low, high] = [260.0, 400.0].map(|height| {
+        let stage = views::Stage { size: Size::new(630.0, height), is_slide: true };
+        let picture = still.on_stage(stage).0;
+        labelled(&picture, "Produce response").position().y - labelled(&picture, "Produce request").position().y
+    });
+    assert!(high > low, "{high} px is not more than {low} px");
+}

@@ -12,6 +12,8 @@ use crate::verbs::Role;
 
 /// `layers=all` leaves this layer out.
 const SPLIT_KEYS: &str = "split-keys";
+/// Every `sequence` figure has these layers, so that a whole run fits in one picture.
+const SEQUENCE_FORM: [&str; 2] = ["summary", "roles"];
 pub const BATCHES: &str = "batches";
 /// With more partitions than this, the `batches` layer is too large to show by default.
 const QUEUES_MAX: u32 = 6;
@@ -30,6 +32,9 @@ pub fn of(sides: &[Story]) -> Option<Vec<String>> {
         _ => listed(named, view.layers),
     };
     layers.extend(listed(items(options.show), view.layers));
+    if sides[0].view_id() == "sequence" {
+        layers.extend(SEQUENCE_FORM.map(str::to_owned));
+    }
     if listed(named, "all").is_empty() {
         return Some(layers);
     }

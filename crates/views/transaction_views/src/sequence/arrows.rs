@@ -9,12 +9,9 @@ use super::Diagram;
 use super::caption::LINE;
 use super::excerpt::{Inferred, Message};
 use super::notes::Kind;
-use super::placement::Route;
+use super::placement::{MARKER_RADIUS, Route};
 use super::scope::clock;
 use super::summary::name;
-
-/// The position of an in-flight message along its arrow, from 0 to 1.
-const IN_FLIGHT: f32 = 0.1;
 
 pub fn draw(picture: &mut Picture, diagram: &Diagram<'_>) {
     let Diagram { excerpt, placement, .. } = diagram;
@@ -99,7 +96,7 @@ fn arrow(picture: &mut Picture, diagram: &Diagram<'_>, message: &Message<'_>, ro
     // Check the arrival time too, because a message can arrive at a frozen process, which does not handle it.
     let has_arrived = view.arrives < moment.time || message.ended.is_some_and(|it| it <= moment);
     let is_sent = start.y < now;
-    let head = start.toward(route.end, IN_FLIGHT);
+    let head = route.head;
     let has_ended = is_sent && has_arrived;
 
     // Draw the whole course faintly, and the traveled part in the message's color.
@@ -139,7 +136,7 @@ fn arrow(picture: &mut Picture, diagram: &Diagram<'_>, message: &Message<'_>, ro
         let parts = if !view.markers.is_empty()
             && let Some(marker) = view.end
         {
-            marks::marker(head, 9.0, marker == MarkerKind::Commit)
+            marks::marker(head, MARKER_RADIUS, marker == MarkerKind::Commit)
         } else {
             vec![Part::circle(head, 5.5).fill(message.tone).stroke(Tone::Panel, 1.5)]
         };

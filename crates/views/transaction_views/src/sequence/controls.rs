@@ -70,14 +70,19 @@ fn participants(input: &Input<'_>) -> Control {
         .named(Press::PARTICIPANT_MENU)
 }
 
+/// Returns the id that the other views give a participant.
+pub fn item_of(node: &NodeId) -> Option<ItemId> {
+    match node {
+        NodeId::Broker { id } => Some(ItemId::Broker(*id)),
+        NodeId::Producer { name } => Some(ItemId::producer(name)),
+        NodeId::Consumer { name } => Some(ItemId::consumer(name)),
+        NodeId::Controller | NodeId::Admin => None,
+    }
+}
+
 /// The ids are those of the other views, where a broker is killed and started.
 fn move_name(verb: Verb, node: &NodeId, title: &str) -> Option<MoveName> {
-    let target = match node {
-        NodeId::Broker { id } => ItemId::Broker(*id),
-        NodeId::Producer { name } => ItemId::producer(name),
-        NodeId::Consumer { name } => ItemId::consumer(name),
-        NodeId::Controller | NodeId::Admin => return None,
-    };
+    let target = item_of(node)?;
     let press = match (&target, verb) {
         (ItemId::Broker(_), Verb::Crash) => Press::CRASH_BROKER,
         (ItemId::Broker(_), _) => Press::RESTART_BROKER,

@@ -94,9 +94,7 @@ impl<'a> Excerpt<'a> {
 
         // Put causes before their effects, and infer the Fetch requests that emit no events.
         order_moments(&mut events);
-        if input.subject.options.summarizes_requests {
-            excerpt.long_polls.extend(events.iter().filter_map(|it| LongPoll::answered_by(input.run(), it, &events)));
-        }
+        excerpt.long_polls.extend(events.iter().filter_map(|it| LongPoll::answered_by(input.run(), it, &events)));
 
         // Convert the events into rows, and count the rows that are in the past.
         for (nth, event) in events.iter().copied().enumerate() {
@@ -333,7 +331,7 @@ fn note(input: &Input<'_>, participants: &Participants, event: &Event, lane: usi
         // Draw a state write as an arrow to the transaction log, or as a text prefix if that log has no lifeline.
         EventKind::Transaction(TransactionEvent::TransactionStateLogged { .. }) => {
             note.writer = participants.place(&TRANSACTION_LOG).map(|_| lane);
-            (note.writer.is_none() && input.subject.options.separates_roles).then(|| format!("Txn log: {usual}"))
+            (note.writer.is_none() && participants.digest.interests.roles).then(|| format!("Txn log: {usual}"))
         }
         EventKind::SendFailed { records, error, .. } if error.exception.ends_with("TimeoutException") => {
             contents::since_send(records.iter().map(|it| it.timestamp), event.moment.time)

@@ -6,6 +6,8 @@ use picture::{Area, Size};
 use viewkit::gap;
 
 const GUTTER: f32 = 62.0;
+/// The minimum distance between lifelines.
+const PITCH_MIN: f32 = 82.0;
 /// The height of a line of configs below the headings.
 pub const CONFIG_LINE: f32 = 18.0;
 
@@ -38,7 +40,7 @@ pub struct Frame {
     /// The configs below the headings, each with the first and last lifeline that it applies to.
     pub configs: Vec<(String, usize, usize)>,
     pub density: Density,
-    /// Extra spacing between rows, which fills the height freed by hiding details.
+    /// Extra spacing between rows, which fills spare height.
     pub slack: f32,
 }
 
@@ -66,8 +68,8 @@ impl Frame {
         self.gutter == 0.0
     }
 
-    pub fn lanes_max(&self, may_crowd: bool) -> usize {
-        ((self.rows.width - self.gutter) / if self.is_narrow() || may_crowd { 82.0 } else { 128.0 }) as usize
+    pub fn lanes_max(&self) -> usize {
+        ((self.rows.width - self.gutter) / PITCH_MIN) as usize
     }
 
     pub fn pitch(&self) -> f32 {

@@ -46,7 +46,7 @@ impl Interests {
 
         // A summary shows idempotence only if the scenario configures it or drops a response.
         let lost_response = commands().any(|it| engine::response_dropped_by(it).is_some());
-        let is_summary = subject.options.summarizes_requests;
+        let is_summary = subject.names_layer(super::SUMMARY);
         let idempotence = !is_summary || lost_response || sets("enable.idempotence");
 
         // Lookups are worth showing only in a simple scenario: default timing, no faults, and a single producer or only
@@ -61,14 +61,14 @@ impl Interests {
         let reading = !last.consumers.is_empty() && has_records(last);
         Interests {
             from: if subject.options.from <= now { subject.options.from } else { Time::ZERO },
-            roles: subject.options.separates_roles,
+            roles: subject.shows_extra(super::ROLES),
             everything: !is_summary || (setup && !subject.names_layer("setup")),
             setup,
             lookups: is_plain && has_one_party && !(is_tuned || idempotence || followers::are_shown(subject)),
             coordinators: !last.groups.is_empty() || !last.transactions.is_empty(),
             idempotence,
             lost_response,
-            sends: is_summary
+            sends: subject.shows_extra(super::SUMMARY)
                 && (sets("linger.ms") || sets("delivery.timeout.ms"))
                 && commands().filter(|it| matches!(it, Command::Send { .. })).count() as u64 <= FEW_RECORDS,
             reading,

@@ -222,12 +222,17 @@ pub fn playhead(picture: &mut Picture, diagram: &Diagram<'_>) {
     let y = diagram.placement.playhead();
     let count = participants.lanes.len();
     let drag = Action::Drag(Handle::Playhead);
-    let line = Part::line([point(1.0, y), point(frame.rows.right() - 1.0, y)], Tone::Ink, 1.5);
-    // The line is drawn behind the messages that cross it.
-    if !diagram.is_finished() {
-        picture.add(Item::new("playhead-line").with(line).on_click(drag.clone()));
+    let handle = grip("playhead", point(frame.rows.right() - 13.0, y), Tone::Ink, Handle::Playhead);
+
+    // A finished run has only the handle, with which the user can go back.
+    if diagram.is_finished() {
+        return picture.add(handle);
     }
-    picture.add(grip("playhead", point(frame.rows.right() - 13.0, y), Tone::Ink, Handle::Playhead));
+
+    // The line is drawn behind the messages that cross it.
+    let line = Part::line([point(1.0, y), point(frame.rows.right() - 1.0, y)], Tone::Ink, 1.5);
+    picture.add(Item::new("playhead-line").with(line).on_click(drag.clone()));
+    picture.add(handle);
 
     // Each process gets one button to crash or restart it, even if it has several lifelines.
     for (place, lane) in participants.lanes.iter().enumerate() {
@@ -256,10 +261,7 @@ pub fn playhead(picture: &mut Picture, diagram: &Diagram<'_>) {
             .add(item.label(format!("{} {} here", verb.label(), name(input, &lane.node))).on_click(action).floating());
     }
 
-    // Label the playhead with the current time, unless nothing more is to come.
-    if diagram.is_finished() {
-        return;
-    }
+    // Label the playhead with the current time.
     let time = clock(input.now);
     let x = if frame.is_narrow() { frame.pitch() * (count.max(2) - 1) as f32 } else { frame.gutter / 2.0 };
     let pill = Pill::near(x, Area::around(point(x, y), 60.0, 22.0), &[&time]);

@@ -7,6 +7,7 @@ use engine::event::{Api, MessageView, Name, TopicPartition};
 use engine::sorting::Order;
 use engine::transaction::TransactionEvent;
 use engine::{Event, EventKind, NodeId, Snapshot};
+use viewkit::layout::Attention;
 use viewkit::{Find, Subject};
 
 use super::digest::{Digest, Service};
@@ -248,8 +249,16 @@ impl Participants {
         }
     }
 
-    /// Reduces the number of lifelines to `most`. Producers, coordinators and the first leader are removed last.
-    pub fn keep(&mut self, most: usize) {
+    /// Reduces the number of lifelines to `most`. Producers, coordinators, the first leader and the participants that
+    /// have attention are removed last.
+    pub fn keep(&mut self, most: usize, attention: &Attention) {
+        // Within each role, the participants that have attention come first.
+        let attention_rank = |lane: &Lane| attention.rank(&super::controls::item_of(&lane.node)?);
+        let keys = Vec::from_iter(self.lanes.iter().map(|it| (it.role, attention_rank(it).unwrap_or(u8::MAX), it.nth)));
+        for (lane, key) in self.lanes.iter_mut().zip(&keys) {
+            lane.nth = keys.iter().filter(|other| other.0 == key.0 && *other < key).count();
+        }
+
         // Each role has a rank for its first lane and a step for each further lane, so that no role takes every place.
         let has_coordinator = self.lanes.iter().any(|lane| lane.role == Role::Coordinator);
         let rank = |lane: &Lane| {
@@ -263,7 +272,8 @@ impl Participants {
                 Role::Consumer | Role::Admin => (2, 3),
                 Role::AnyBroker | Role::Broker | Role::Controller => (9, 2),
             };
-            (first + pitch * lane.nth, lane.role)
+            let place = if attention_rank(lane).is_some() { first.min(2) + lane.nth } else { first + pitch * lane.nth };
+            (place, lane.role)
         };
 
         // Keep the lanes with the lowest ranks.

@@ -21,6 +21,11 @@ const PLAYHEAD_SHARE: f32 = 0.4;
 /// The fraction of the height that stays empty while the learner predicts what happens next.
 const HIDDEN_FUTURE_SHARE: f32 = 0.25;
 const PAST_HEIGHT_MIN: f32 = 96.0;
+/// The position of an in-flight message along its arrow, from 0 to 1.
+const IN_FLIGHT: f32 = 0.1;
+/// The radius of a transaction marker in flight, and the length at the start of its arrow that it needs.
+pub const MARKER_RADIUS: f32 = 8.0;
+const MARKER_LEAD: f32 = 2.0 * MARKER_RADIUS + 6.0;
 
 #[derive(Debug, Default)]
 pub struct Spot {
@@ -38,6 +43,8 @@ pub struct Spot {
 pub struct Route {
     pub start: Point,
     pub end: Point,
+    /// Where the message is drawn while it is in flight.
+    pub head: Point,
     pub caption: Caption,
     /// The bounds of the arrow's label.
     pub tag: Area,
@@ -48,6 +55,8 @@ pub struct Placement {
     /// The index of the first visible row.
     pub first: usize,
     pub spots: Vec<Spot>,
+    /// The index and the place of an earlier row that stays above the first visible row.
+    pub pinned: Option<(usize, Spot)>,
     playhead: Option<f32>,
 }
 
@@ -68,22 +77,33 @@ pub fn height(frame: &Frame, excerpt: &Excerpt<'_>) -> Option<f32> {
     if excerpt.is_cut != (false, false) {
         return None;
     }
-    let playhead = Placement::new(frame, excerpt, 0, excerpt.rows.len(), frame.rows.bottom()).playhead?;
+    let playhead = Placement::new(frame, excerpt, None, 0, excerpt.rows.len(), frame.rows.bottom()).playhead?;
     Some(playhead + PLAYHEAD_HEIGHT / 2.0 + frame.footer.height + 1.0)
 }
 
 impl Placement {
     /// Places rows starting at `first` until `limit` is reached. The playhead is placed above the row `present`.
-    fn new(frame: &Frame, excerpt: &Excerpt<'_>, first: usize, present: usize, limit: f32) -> Placement {
+    /// The row `kept` is pinned at the top if it comes before `first`.
+    fn new(
+        frame: &Frame,
+        excerpt: &Excerpt<'_>,
+        kept: Option<usize>,
+        first: usize,
+        present: usize,
+        limit: f32,
+    ) -> Placement {
         let mut placed = Placement { first, ..Placement::default() };
         let top = frame.rows.y;
         let mut placer = Placer { frame, excerpt, present, space: Space::unbounded(), barrier: top, floor: top };
+        placed.pinned = kept.filter(|row| *row < first).map(|row| (row, placer.add(row, None)));
         for index in first..=excerpt.rows.len() {
             if index == present {
                 let playhead = placer.band(PLAYHEAD_HEIGHT);
                 placed.playhead = (placer.floor <= limit).then_some(playhead);
             }
-            let spot = (index < excerpt.rows.len()).then(|| placer.add(index, placed.spots.last()));
+            let pinned = placed.pinned.as_ref().map(|(row, spot)| (*row, spot));
+            let above = placed.spots.last().map(|spot| (index - 1, spot)).or(pinned);
+            let spot = (index < excerpt.rows.len()).then(|| placer.add(index, above));
             let Some(spot) = spot.filter(|spot| spot.floor <= limit) else { break };
             placed.spots.push(spot);
         }
@@ -91,18 +111,25 @@ impl Placement {
     }
 
     /// Places the rows that fit, scrolling if necessary to keep the current time (the playhead) visible. It first tries
-    /// to start at the row in `Subject::top`, or at the first row if `keeps_start` is set.
-    pub fn around_playhead(input: &Input<'_>, frame: &Frame, excerpt: &Excerpt<'_>, keeps_start: bool) -> Placement {
+    /// to start at the row in `Subject::top`, or at the first row if `keeps_start` is set. The row `crash` explains the
+    /// rows after it, so it never scrolls out.
+    pub fn around_playhead(
+        input: &Input<'_>,
+        frame: &Frame,
+        excerpt: &Excerpt<'_>,
+        keeps_start: bool,
+        crash: Option<usize>,
+    ) -> Placement {
         let Excerpt { rows, present, .. } = excerpt;
         let from = |first: usize| {
-            Some(Placement::new(frame, excerpt, first, *present, frame.rows.bottom()))
+            Some(Placement::new(frame, excerpt, crash, first, *present, frame.rows.bottom()))
                 .filter(|it| it.playhead.is_some())
         };
         let pinned = input.subject.top.and_then(|top| rows.iter().position(|row| row.moment.sequence == top));
         if let Some(placement) = pinned.or(keeps_start.then_some(0)).and_then(from) {
             return placement;
         }
-        let survey = Placement::new(frame, excerpt, 0, usize::MAX, f32::MAX).spots;
+        let survey = Placement::new(frame, excerpt, None, 0, usize::MAX, f32::MAX).spots;
         let first_within = |count: usize, room: f32| {
             let floor = survey[..count].last().map_or(0.0, |spot| spot.floor);
             survey[..count].iter().position(|spot| floor - spot.area.y <= room).unwrap_or(0)
@@ -159,11 +186,12 @@ impl Placer<'_> {
         y
     }
 
-    fn add(&mut self, index: usize, above: Option<&Spot>) -> Spot {
+    /// Places a row. `above` is the index and the place of the row that was placed last.
+    fn add(&mut self, index: usize, above: Option<(usize, &Spot)>) -> Spot {
         let rows = &self.excerpt.rows;
         let frame = self.frame;
         let row = &rows[index];
-        let before = &rows[index - usize::from(above.is_some())];
+        let before = &rows[above.map_or(index, |(row, _)| row)];
 
         // Label a long pause, unless merged requests were sent during it. A roomy layout also leaves a gap.
         let pause = row.moment.time.since(before.moment.time).0;
@@ -178,7 +206,8 @@ impl Placer<'_> {
         // Simultaneous rows of the same kind may be drawn side by side.
         let api = |row: &Row<'_>| row.message.map(|place| self.excerpt.messages[place].view.api);
         let is_beside = row.is_folded(frame) || (pause == 0 && api(row) == api(before));
-        let y = above.map_or(self.barrier, |it| it.area.center().y + if is_beside { 0.0 } else { self.distances().0 });
+        let y =
+            above.map_or(self.barrier, |(_, it)| it.area.center().y + if is_beside { 0.0 } else { self.distances().0 });
 
         // Move the arrow or the note down until it overlaps nothing. A crash takes the full width.
         let (area, words) = self.chip(row);
@@ -233,16 +262,28 @@ impl Placer<'_> {
         let caption = Caption::new(message, frame, length + if is_roomy { 4.0 } else { 0.0 });
         let width = caption.width();
         let height = LINE * caption.lines.len() as f32;
+
         // Keep the label near the client, and avoid the lifelines that the arrow crosses if possible.
-        let inset = frame.pitch().max(width + STUBS).min(length) / 2.0 * sign;
-        let x = if message.is_response() { end - inset } else { from + inset };
-        let rise = if is_roomy || width + STUBS > length { height / 2.0 + 2.0 } else { 0.0 };
-        let tag = frame.inside(Area::around(point(x, -rise), width, height));
+        let has_marker = !message.view.markers.is_empty() && !message.is_response();
+        let lead = if has_marker { MARKER_LEAD } else { 0.0 };
+        let inset = frame.pitch().max(width + STUBS).min(length) / 2.0;
+        let inset = if has_marker { inset.max(lead + width / 2.0) } else { inset };
+        let x = if message.is_response() { end - inset * sign } else { from + inset * sign };
+        let rise = if is_roomy || width + STUBS.max(lead + STUBS / 2.0) > length { height / 2.0 + 2.0 } else { 0.0 };
+        let mut tag = frame.inside(Area::around(point(x, -rise), width, height));
+
+        // A marker in flight has its own room before the label, or below a label that the diagram's edge pushes back.
+        let head = from + sign * if has_marker { MARKER_RADIUS + 4.0 } else { length * IN_FLIGHT };
+        let marker = Area::around(point(head, 0.0), 2.0 * MARKER_RADIUS, 2.0 * MARKER_RADIUS);
+        if has_marker && tag.overlaps(marker) {
+            tag.y = marker.y - height;
+        }
 
         // Move the arrow and its label down until they overlap nothing.
         let line = Area::around(point((from + end) / 2.0, 0.0), length - 4.0, if is_roomy { 12.0 } else { 6.0 });
-        let y = self.settle(&[tag, line], chip, y);
-        Route { start: point(from, y), end: point(end, y), caption, tag: lowered(tag, y) }
+        let marks = [tag, line, marker];
+        let y = self.settle(if has_marker { &marks } else { &marks[..2] }, chip, y);
+        Route { start: point(from, y), end: point(end, y), head: point(head, y), caption, tag: lowered(tag, y) }
     }
 }
 

@@ -19,7 +19,9 @@ const UNRELATED: f32 = 0.3;
 impl Diagram<'_> {
     /// Whether the rows are the trail of a run with nothing more to come, which needs no playhead.
     pub fn is_finished(&self) -> bool {
-        self.input.subject.options.lists_all_requests && self.excerpt.present == self.excerpt.rows.len()
+        let is_named = self.input.subject.named.iter().any(|name| name == "playhead");
+        let may_go_on = !super::is_run_fixed(self.input) || !self.input.shows_future;
+        self.excerpt.present == self.excerpt.rows.len() && !may_go_on && !is_named
     }
 
     /// Fades an item that has no part in the selected event, and lets an old one go as soon as the rows move.
@@ -35,7 +37,9 @@ impl Diagram<'_> {
 pub fn draw(picture: &mut Picture, diagram: &Diagram<'_>) {
     let Diagram { excerpt, placement, .. } = diagram;
     times(picture, diagram);
-    for (index, spot) in (placement.first..).zip(&placement.spots) {
+    for (index, spot) in
+        placement.pinned.iter().map(|(row, spot)| (*row, spot)).chain((placement.first..).zip(&placement.spots))
+    {
         let row = &excerpt.rows[index];
         let is_past = index < excerpt.present;
         if let Some((y, micros)) = spot.wait {

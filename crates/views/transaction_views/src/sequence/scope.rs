@@ -69,8 +69,7 @@ pub fn memberships(snapshot: &Snapshot) -> impl Iterator<Item = (&Name, &Name)> 
 
 impl Scope {
     pub fn new(scenario: &Scenario, last: &Snapshot, subject: &Subject) -> Scope {
-        let may_mix =
-            subject.options.shows_everything && subject.focus.is_none() && super::interests::has_records(last);
+        let may_mix = subject.focus.is_none() && super::interests::has_records(last);
         let mut configs = scenario.consumers.iter().flat_map(|it| it.configs.keys());
         let tunes_fetches = configs.any(|it| it.contains("fetch.") || it == "client.rack");
         let is_focus = |name: &str| subject.focus.as_deref() == Some(name);
