@@ -5,7 +5,7 @@
 //!
 //! Records move from the input logs through an application to its output topic. An application consists of the
 //! consumers in a group that set `app.output.topic` or `copy_to`. The focus selects a group, an instance, a topic or a
-//! partition. The option `follows_records` adds downstream applications and consumers.
+//! partition. Downstream applications and consumers follow, as far as they fit.
 //!
 //! The `epochs` layer shows each instance's transactional ID and producer epoch. A lesson can also request the layers
 //! `code`, `delivered` and `effects`, which add items with the same names.
@@ -39,7 +39,6 @@ mod waits;
 use std::rc::Rc;
 
 use picture::{Action, ButtonStyle, Control, ControlKind, Picture, Segment};
-use viewkit::explain::Subject;
 use viewkit::{Aspects, Definition, Input, Outcome, Press, SIZE_MIN, Scope, header, side_by_side, switches};
 
 use application::Application;
@@ -47,24 +46,15 @@ use layout::Layout;
 use model::Model;
 
 pub const LAYERS: &[&str] = &["epochs"];
-pub const SPARE_LAYERS: &[&str] = &[];
+pub const SPARE_LAYERS: &[&str] = LAYERS;
 pub const LESSON_LAYERS: &[&str] = &[crate::code::LAYER, effects::DELIVERED, effects::EFFECTS];
 
 pub const DEFINITION: Definition =
     Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, scope, draw, measure };
 
-/// The application in focus with its topics, or every application if the picture follows the records.
-fn scope(input: &Input<'_>) -> Scope {
-    let scope = Scope::of(Aspects::MEMBERS.and(Aspects::TRANSACTIONS).and(Aspects::PRODUCERS));
-    if input.subject.options.follows_records {
-        return scope;
-    }
-    let all = Application::all(input.run());
-    let Some(application) = Application::focused(&all, input.subject) else { return scope };
-    let topics = application.inputs.iter().chain([&application.output]);
-    let producers = application.instances.iter().map(|instance| Subject::Producer(instance.producer.as_str().into()));
-    let group = application.group.as_deref().map(|group| Subject::Group(group.into()));
-    scope.with(topics.map(|topic| Subject::Topic(topic.as_str().into()))).with(producers).with(group)
+/// The picture follows the records downstream, so any application may lead the headline.
+fn scope(_: &Input<'_>) -> Scope {
+    Scope::of(Aspects::MEMBERS.and(Aspects::TRANSACTIONS).and(Aspects::PRODUCERS))
 }
 
 fn draw(input: &Input<'_>) -> Picture {

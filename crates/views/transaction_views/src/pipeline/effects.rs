@@ -36,7 +36,9 @@ impl<'a> List<'a> {
         let mut kinds = Vec::from_iter(subject.names_layer(DELIVERED).then_some(Kind::Delivered));
         kinds.extend(subject.names_layer(EFFECTS).then_some(Kind::Effects));
         let mut drawn = Vec::from_iter(applications.iter().flat_map(|it| &it.instances).map(|it| &*it.name));
-        if subject.options.follows_records {
+
+        // The `delivered` list stands for the consumers.
+        if !subject.names_layer(DELIVERED) {
             for consumer in &model.run.last.consumers {
                 let reads_output = consumer.positions.iter().any(|at| *at.topic == *model.application.output);
                 if reads_output && !drawn.contains(&&*consumer.name) {

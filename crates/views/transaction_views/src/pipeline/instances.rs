@@ -9,11 +9,12 @@ use moves::actions;
 use moves::actions::Verb;
 use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Dash, Icon, Item, ItemId, Part};
 use picture::{Picture, Point, Tone, marks};
+use viewkit::layout::Attention;
 use viewkit::options::INSTANCE_PAGE;
 use viewkit::{Font, Offers, Press, font_size, gap, status};
 
 use super::application::Instance;
-use super::layout::Stage;
+use super::layout::{CARD_MIN, Stage};
 use super::model::Model;
 use super::waits;
 
@@ -35,10 +36,15 @@ pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, stage: &Stage) -> Vec<
         let button;
         (button, area) = area.split_right(76.0, gap::TIGHT);
 
-        // Until the user chooses a page, show the page with the focused instance.
+        // Until the user chooses a page, show the page with the focused instance, or with the one that has attention.
         let size = rows * columns;
         let subject = model.input.subject;
-        let focused = all.iter().position(|instance| subject.focus.as_ref() == Some(&instance.name)).unwrap_or(0);
+        let attention = Attention::new(model.input);
+        let rank = |instance: &Instance| {
+            let is_focus = subject.focus.as_ref() == Some(&instance.name);
+            if is_focus { 0 } else { attention.rank(&ItemId::consumer(&instance.name)).unwrap_or(u8::MAX) }
+        };
+        let focused = (0..all.len()).min_by_key(|place| rank(&all[*place])).unwrap_or(0);
         let page = subject.options.instance_page.unwrap_or(focused / size);
         let page = page % all.len().div_ceil(size);
         shown = &all[page * size..all.len().min((page + 1) * size)];
@@ -84,10 +90,14 @@ fn card(picture: &mut Picture, model: &Model<'_>, instance: &Instance, area: Are
     });
 
     // Draw the card with its heading. The button must leave space for the name.
-    let (head, rest) = area.inset(10.0, if area.height >= 116.0 { 10.0 } else { 4.0 }).split_top(28.0, gap::TIGHT);
+    let is_flat = area.height < CARD_MIN - 4.0;
+    let padding = if area.height >= 116.0 { 10.0 } else { 4.0 };
+    let (head, below) =
+        area.inset(10.0, if is_flat { (area.height - 28.0) / 2.0 } else { padding }).split_top(28.0, gap::TIGHT);
     let keep = Font::bold(font_size::HEADING).width(title).min(head.width - 60.0);
     let head = offers.place(picture, (&id, title), &[&[Verb::Crash, Verb::Restart]], head, keep);
     let name = Font::bold(font_size::HEADING).text(head.at(0.0, 0.5), title).tone(tone).fit(head.width);
+    let rest = if is_flat { head.split_left(name.width(), gap::SMALL).1 } else { below };
     let item = Item::new(&id).with(body).with(name).label(format!("{title}: {}", status.2[0])).cause();
     let item = item.named(id.replace(' ', "-"), tone).named("app", tone);
     let crash = latest_crash(model, instance);
@@ -107,8 +117,8 @@ fn card(picture: &mut Picture, model: &Model<'_>, instance: &Instance, area: Are
         thawed(model, instance)
     };
 
-    // A trail keeps the crash, even in place of an ordinary status.
-    let is_replaced = count == 1 && status.1 == Tone::Dim && model.input.subject.options.leaves_trails;
+    // The crash explains the outputs, so it takes the place of an ordinary status.
+    let is_replaced = count == 1 && status.1 == Tone::Dim;
     let lines = [Some(status), assignment(model, instance), epoch(model, instance), history];
     let skipped = if is_replaced && lines[3].is_some() { 3 } else { 0 };
     let lines = lines.into_iter().skip(skipped).flatten().take(count - waits.len());

@@ -4,8 +4,8 @@ use std::ops::Range;
 
 use audit::Harm;
 use engine::sorting::Order;
-use picture::Area;
-use viewkit::layout::{Extent, Priority, Row};
+use picture::{Area, ItemId};
+use viewkit::layout::{Attention, Extent, Priority, Row};
 use viewkit::logs::Log;
 use viewkit::{Find, Font};
 
@@ -16,6 +16,8 @@ pub const HEIGHT_MIN: f32 = 30.0;
 const LINE_GAP: f32 = 8.0;
 /// The maximum length of a log that wraps. Longer logs scroll.
 const WRAPPED_MAX: u64 = 32;
+/// The maximum number of records in a line. In a wider picture, the records grow.
+const COLUMNS_MAX: f32 = 18.0;
 
 /// The columns shared by an application's input logs, or by its output logs.
 pub struct Grid<'a> {
@@ -63,7 +65,7 @@ fn pitch(model: &Model<'_>, room: f32) -> f32 {
     let records = logs.flat_map(|log| &log.records).take(64).map(|entry| &*entry.record);
     let tags = records.filter_map(|it| model.contents(it).or_else(|| it.key_text.as_deref().map(str::to_owned)));
     let title = Font::SMALL.widest([model.nouns.0, model.nouns.1, if room >= 390.0 { "offset 0" } else { "" }]);
-    (Font::SMALL_BOLD.widest(tags) + 12.0).max(title + 8.0).min(room).max(43.0)
+    (Font::SMALL_BOLD.widest(tags) + 12.0).max(title + 8.0).min(room).max(43.0).max(room / COLUMNS_MAX)
 }
 
 impl<'a> Grid<'a> {
@@ -71,19 +73,32 @@ impl<'a> Grid<'a> {
         let gutter = Font::SMALL.widest(logs.iter().map(|log| name(logs, log))).min(width * 0.4) + 3.0;
         let room = width - gutter - 10.0;
         let columns = ((room / pitch(model, room)) as u64).max(1);
-        // Show the focused partition first, then partitions with duplicates, then other non-empty partitions.
+
+        // Show the focused partition first, then those that have attention, duplicates, or any records.
+        let attention = Attention::new(model.input);
+        let attention_rank = |log: &Log<'_>| attention.rank(&ItemId::partition(&log.name));
         let subject = model.input.subject;
         let duplicates = model.run.audit.findings(Harm::Duplicated);
         let mut ranked = Vec::from_iter(logs.iter().enumerate());
         ranked.order_by_key(|(_, log)| {
             let is_harmed = duplicates.iter().any(|finding| log.is(&finding.partition));
-            (subject.focus.as_ref() != Some(&log.name), !is_harmed, log.final_end == 0)
+            (
+                subject.focus.as_ref() != Some(&log.name),
+                attention_rank(log).unwrap_or(u8::MAX),
+                !is_harmed,
+                log.final_end == 0,
+            )
         });
+
+        // A short log wraps, unless the user can make it longer, which would move everything below it.
+        let may_wrap = !subject.may_adjust("commands");
         let mut lines = Vec::new();
         for (rank, (index, log)) in ranked.into_iter().enumerate() {
-            lines.push((index, if rank > 0 && log.final_end == 0 { Priority::Idle } else { priority(rank) }));
+            let usual = if log.final_end == 0 { Priority::Idle } else { priority(rank) };
+            let item = ItemId::partition(&log.name);
+            lines.push((index, if rank == 0 { priority(0) } else { attention.priority(&item, usual) }));
             let length = log.final_end.saturating_sub(log.start);
-            if subject.options.shows_whole_logs && length <= WRAPPED_MAX {
+            if may_wrap && length <= WRAPPED_MAX {
                 lines.extend((1..length.div_ceil(columns)).map(|_| (index, Priority::Normal)));
             }
         }

@@ -12,9 +12,13 @@ use super::steps;
 
 /// The height of the topic name above the logs, and of the committed offset below them.
 const LINE: f32 = 22.0;
-const CARD_MIN: f32 = 58.0;
+/// The height of a card with its status below the name, and of one with its status beside the name.
+pub const CARD_MIN: f32 = 58.0;
+const CARD_FLAT: f32 = 32.0;
 const GAP: Extent = Extent::new(gap::TIGHT, gap::LARGE);
 const ROWS_MAX: usize = 48;
+/// The most that spare height stretches the rows.
+const STRETCH_MAX: f32 = 1.4;
 
 pub struct Layout<'a> {
     /// The layout of each application in the chain. Applications that do not fit are omitted.
@@ -55,13 +59,15 @@ struct Arrangement {
     /// The width of the steps if they are beside the cards, and otherwise 0.
     beside: f32,
     columns: usize,
+    card_min: f32,
 }
 
 impl Arrangement {
     fn new(width: f32, is_narrow: bool, has_steps: bool) -> Arrangement {
         let (beside, card) = if has_steps { ((width * 0.58).min(400.0), 220.0) } else { (280.0, 136.0) };
         let beside = if is_narrow { 0.0 } else { beside };
-        Arrangement { has_steps, beside, columns: (((width - beside) / card) as usize).max(1) }
+        let card_min = if has_steps { steps::HEIGHT.min } else { CARD_MIN };
+        Arrangement { has_steps, beside, columns: (((width - beside) / card) as usize).max(1), card_min }
     }
 
     /// Returns the height needed for the steps below the cards.
@@ -79,7 +85,7 @@ impl Arrangement {
         let count = model.application.instances.len();
         let extra_lines = [count > 1, model.input.subject.shows("epochs"), !model.colors_keys];
         let preferred = if extra_lines.into_iter().filter(|it| *it).count() > 1 { 106.0 } else { 90.0 };
-        let size = Extent::new(if self.has_steps { steps::HEIGHT.min } else { CARD_MIN }, preferred);
+        let size = Extent::new(self.card_min, preferred);
         let rows = (0..count.div_ceil(self.columns)).map(|row| Row { size, priority: lane::priority(row) });
         Section { heading: LINE, priority: Priority::Normal, rows: rows.collect(), foot: Extent::fixed(self.foot()) }
     }
@@ -114,11 +120,18 @@ impl<'a> Layout<'a> {
 
         // Omit the application's steps if there is not enough space, or if the code listing already shows them.
         let has_steps = stack(full).extent().at(0.4) <= room.height && !subject.names_layer(crate::code::LAYER);
-        let arrangement = if has_steps { full } else { compact };
+        let mut arrangement = if has_steps { full } else { compact };
+
+        // If even one application is too tall, its cards become flat, because the logs cannot shrink any further.
+        let mut height_min = topic_min + stage_min;
+        if room.height < height_min {
+            arrangement.card_min = CARD_FLAT;
+            height_min -= CARD_MIN - CARD_FLAT;
+        }
 
         // Fit the sections to the height, and stretch them a little if there is height to spare.
-        let fitted = stack(arrangement).fit(room.height.max(topic_min + stage_min));
-        let stretch = ((room.height - gap::LARGE) / fitted.length).clamp(1.0, 1.2);
+        let fitted = stack(arrangement).fit(room.height.max(height_min));
+        let stretch = ((room.height - gap::LARGE) / fitted.length).clamp(1.0, STRETCH_MAX);
         let area = |span: Span| Span { start: span.start * stretch, length: span.length * stretch }.row_of(room);
         let rows = |section: &FittedSection| Vec::from_iter(section.rows.iter().map(|(row, span)| (*row, area(*span))));
 
@@ -149,10 +162,8 @@ impl<'a> Layout<'a> {
         // Place the lists that fit. The heading of the last output can count the lists and topics that are not drawn.
         let placed = fitted.sections.get(2 * shown.len() + 1).map(rows).unwrap_or_default();
         let placed = Vec::from_iter(placed.into_iter().map(|(row, area)| (lists[row], area)));
-        if subject.options.shows_everything {
-            let others = [(lists.len() - placed.len(), "consumer"), (other_topics(shown), "topic")];
-            stages[shown.len() - 1].output.others.extend(others);
-        }
+        let others = [(lists.len() - placed.len(), "consumer"), (other_topics(shown), "topic")];
+        stages[shown.len() - 1].output.others.extend(others);
         Layout { stages, lists: placed, height: fitted.length + gap::SMALL + gap::MEDIUM }
     }
 }

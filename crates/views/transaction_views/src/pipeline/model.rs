@@ -55,8 +55,7 @@ impl<'a> Model<'a> {
     pub fn chain(input: &'a Input<'a>, first: &'a Application, all: &'a [Application]) -> Vec<Model<'a>> {
         let mut chain = vec![Model::new(input, first)];
         let mut output = &first.output;
-        while input.subject.options.follows_records
-            && chain.len() < CHAIN_MAX
+        while chain.len() < CHAIN_MAX
             && chain.iter().all(|model| !model.application.inputs.contains(output))
             && let Some(next) = all.iter().find(|it| it.inputs == [&**output])
         {
