@@ -3,6 +3,7 @@
 
 mod buttons;
 pub mod cluster;
+mod folding;
 mod health;
 mod receipt;
 pub mod replication;

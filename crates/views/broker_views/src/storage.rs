@@ -4,7 +4,7 @@
 //! picture. Lessons use item names to refer to parts of the picture, and can check the reported values.
 //!
 //! The focus selects a topic, a partition, or a replica such as `orders-0@2` (on broker 2). If the focus is a topic or
-//! `orders-0@all`, the option `shows_everything` adds the other partitions that were written to.
+//! `orders-0@all`, the other partitions that were written to are added below, as far as they fit.
 //!
 //! The selection chooses the picture: `files`, `retention`, `compaction`, or a lookup such as `offset:52000` or
 //! `timestamp:1767224601000`. The suffix `/1` or `/2` stops a lookup after its first or second step. The default is
@@ -43,11 +43,12 @@ mod wording;
 use std::rc::Rc;
 
 use engine::event::TopicPartition;
-use picture::{Area, Item, Picture};
+use picture::{Area, Item, ItemId, Picture};
 use viewkit::explain::Subject;
-use viewkit::layout::{Extent, Priority, Row, Section, Stack};
+use viewkit::layout::{Attention, Extent, Priority, Row, Section, Stack};
 use viewkit::{Aspects, Claim as _, Definition, Input, Scope, gap, header, logs, shapes};
 
+use crate::folding;
 use claim::Claim;
 use model::{Model, Replica};
 use query::Query;
@@ -76,7 +77,10 @@ fn measure(input: &Input<'_>) -> f32 {
     let model = own.in_shared_picture();
     let has_switches = !commands::switches(&own).is_empty() || header::details(input, &[model.query.layer()]).is_some();
     let room = Toolbar::new(&model, input.size).below;
-    let logs = stack(&model, &model.others(), room).extent().preferred;
+
+    // A user with buttons works on one partition, so the others only fill the room that it leaves.
+    let others = if model.has_buttons() { Vec::new() } else { model.others() };
+    let logs = stack(&model, &others, room).extent().preferred;
     header::measure(input, input.size.height - room.height + logs, has_switches)
 }
 
@@ -107,22 +111,39 @@ fn stack(model: &Model<'_>, others: &[Replica<'_>], room: Area) -> Stack {
         Query::Retention => retention::extent(model),
         Query::Compaction => compaction::extent(model, room.width),
     };
+
+    // The selected partition shrinks in favor of the others only if the user has no buttons to work on it with.
     let own = extent(model);
-    let size = Extent { min: own.min.min(room.height - widgets::NOTE - gap::LARGE), ..own };
-    let other = |(place, replica): (usize, &Replica<'_>)| {
-        if place >= PARTITIONS_MAX || matches!(model.query, Query::Lookup(..)) {
-            return Row { size: Extent::ZERO, priority: Priority::Folded };
-        }
-        Row { size: extent(&model.beside(*replica)) + Extent::fixed(toolbar::ROW), priority: Priority::Normal }
-    };
-    let rows = [Row { size, priority: Priority::Touched { rank: 0 } }].into_iter().chain((1..).zip(others).map(other));
-    let sections = vec![Section { rows: rows.collect(), ..Section::default() }];
+    let least = if model.has_buttons() { own.preferred } else { own.min };
+    let size = Extent { min: least.min(room.height - widgets::NOTE - gap::LARGE), ..own };
+    let mut rows = vec![Row { size, priority: Priority::Touched { rank: 0 } }];
+
+    // Reading a log is costly, so only the partitions that could be drawn are measured.
+    let attention = Attention::new(model.input);
+    let ids = Vec::from_iter(others.iter().map(|it| ItemId::partition_of(&it.topic.name, it.partition.partition)));
+    let candidates = if matches!(model.query, Query::Lookup(..)) { 0 } else { PARTITIONS_MAX - 1 };
+    rows.resize(others.len() + 1, Row { size: Extent::ZERO, priority: Priority::Folded });
+    for index in folding::kept(&attention, &ids, candidates) {
+        let size = extent(&model.beside(others[index])) + Extent::fixed(toolbar::ROW);
+        rows[index + 1] = Row { size, priority: attention.priority(&ids[index], Priority::Normal) };
+    }
+    let sections = vec![Section { rows, ..Section::default() }];
     Stack { sections, gap: Extent::fixed(gap::SMALL), note: widgets::NOTE, rows_max: PARTITIONS_MAX }
 }
 
 fn draw_logs(picture: &mut Picture, model: &Model<'_>, others: &[Replica<'_>], room: Area) {
     let fitted = (!others.is_empty()).then(|| stack(model, others, room).fit(room.height).sections.pop());
-    let Some(section) = fitted.flatten() else { return draw_log(picture, model, room) };
+    let Some(mut section) = fitted.flatten() else { return draw_log(picture, model, room) };
+
+    // The partitions share the spare height equally.
+    let stretch = ((room.height - section.whole.end()) / section.rows.len() as f32).max(0.0).floor();
+    for (nth, (_, span)) in section.rows.iter_mut().enumerate() {
+        span.start += stretch * nth as f32;
+        span.length += stretch;
+    }
+    section.note.iter_mut().for_each(|note| note.start += stretch * section.rows.len() as f32);
+
+    // The other partitions get a title, and ids of their own.
     draw_log(picture, model, section.rows[0].1.row_of(room));
     for (place, span) in &section.rows[1..] {
         let other = model.beside(others[place - 1]);

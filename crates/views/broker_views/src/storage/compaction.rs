@@ -26,7 +26,7 @@ use table::Table;
 const ONLY_LINE: Extent = Extent::new(80.0, 124.0);
 const WRAPPED_LINE: Extent = Extent::new(80.0, 90.0);
 /// The maximum extra height of the log when there is spare space.
-const STRETCH_MAX: f32 = 160.0;
+const STRETCH_MAX: f32 = 240.0;
 
 /// The heights of the picture's sections. `zones` (the clean/dirty bands) and `pins` (the offset labels) are totals
 /// over all lines of the log.
@@ -43,7 +43,7 @@ impl Heights {
     fn new(model: &Model<'_>, lines: &Lines, table: Extent) -> Heights {
         let subject = model.input.subject;
         let count = lines.count();
-        let legend = Extent::new(0.0, NOTE).only_if(model.is_chosen && subject.options.leaves_trails);
+        let legend = Extent::new(0.0, NOTE).only_if(model.is_chosen);
         Heights {
             log: if count == 1 { ONLY_LINE } else { WRAPPED_LINE * count },
             zones: if subject.shows("zones") { (zones::HEIGHT + gap::SMALL) * count as f32 } else { 0.0 },
@@ -111,7 +111,7 @@ fn draw_status(picture: &mut Picture, model: &Model<'_>, slots: &[Slot], mut are
     // An error replaces the whole line until the next successful write.
     let is_write = |kind: &&EventKind| matches!(kind, EventKind::SendFailed { .. } | EventKind::BatchAppended { .. });
     if let Some(EventKind::SendFailed { error, .. }) = model.run.past.iter().rev().map(|it| &it.kind).find(is_write)
-        && error.message.contains(&model.name)
+        && mentions(&error.message, &model.name)
     {
         let name = error.exception.rsplit('.').next().unwrap_or_default();
         let wordings = [format!("{name}: {}", error.message), format!("Refused: {name}"), name.to_owned()];
@@ -137,7 +137,7 @@ fn draw_status(picture: &mut Picture, model: &Model<'_>, slots: &[Slot], mut are
     }
 
     // The remaining space shows one limit: the tombstone's retention, the dirty ratio, or the topic's retention.
-    if model.is_about("delete.retention.ms")
+    if model.is_about("delete.retention.ms", "countdown")
         && let Some((horizon, period_ms)) = horizon.zip(model.number("delete.retention.ms"))
     {
         let kept = model.now_ms().saturating_sub(horizon.saturating_sub(period_ms));
@@ -161,6 +161,12 @@ fn draw_status(picture: &mut Picture, model: &Model<'_>, slots: &[Slot], mut are
     {
         picture.add(Item::new("limit").with(note(area.at(0.0, 0.5), &words, area.width)).named("limit", Tone::Dim));
     }
+}
+
+/// Whether a message names this partition, and not only one whose name contains it. An error has no partition field.
+fn mentions(message: &str, partition: &str) -> bool {
+    let is_separator = |letter: char| !letter.is_ascii_alphanumeric() && !matches!(letter, '.' | '_' | '-');
+    message.split(is_separator).any(|word| word.trim_end_matches('.') == partition)
 }
 
 /// Describes the retention limit in a long and a short form. A default limit is shown only for compacted topics.

@@ -14,7 +14,7 @@ use super::model::Model;
 use super::pins::{self, Pin};
 use super::segment::{self, Role};
 use super::waits;
-use super::widgets::{ACTIVE, Gauge, NOTE, file_name, line};
+use super::widgets::{ACTIVE, Gauge, NOTE, file_name, line, note};
 use super::wording::{elapsed, period, roll_cause};
 use batches::Bars;
 
@@ -23,7 +23,9 @@ const HEADING: Extent = Extent::new(18.0, 24.0);
 /// The padding above and below a row's content, and between rows.
 const PADDING: Extent = Extent::new(3.0, 6.0);
 /// The maximum extra height of a bar when there is spare space.
-const STRETCH_MAX: f32 = 24.0;
+const STRETCH_MAX: f32 = 48.0;
+/// From this height on, the room that the segments leave is outlined.
+const VACANCY_MIN: f32 = 90.0;
 /// The countdown is hidden if it would leave less than this height for the rows.
 const ROWS_MIN: f32 = 160.0;
 
@@ -59,7 +61,7 @@ impl<'a> Listing<'a> {
             Vec::new()
         };
         let lines = if model.input.size.is_narrow() { gauges.len() } else { gauges.len().min(1) };
-        let waits = model.has_obsolete_segment() || (model.is_chosen && model.is_about("segment.ms"));
+        let waits = model.has_obsolete_segment() || (model.is_chosen && model.is_about("segment.ms", "age"));
         let gauges_height = lines as f32 * (Gauge::HEIGHT + gap::SMALL);
         Listing {
             model,
@@ -153,6 +155,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) {
     let spare = body.height - listing.gauges_height - listing.rows(0, listing.bars.segments.len()).min.min(ROWS_MIN);
     let countdown = if spare >= listing.countdown_height { listing.countdown_height } else { 0.0 };
     let rest = listing.draw_rows(picture, body.split_bottom(listing.gauges_height + countdown, 0.0).1);
+
+    // The gauges and the countdown are directly below the active segment.
     let (gauges, below) = rest.split_top(listing.gauges_height, 0.0);
     let count = listing.gauges.len();
     for (place, gauge) in listing.gauges.iter().enumerate() {
@@ -167,6 +171,13 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) {
         && let Some(deadline) = waits::deletion(model, None)
     {
         deadline.draw(picture, model, Area { height: countdown, ..below });
+    }
+
+    // A directory with few segments shows what the remaining room is for, unless that could answer a prediction.
+    if model.is_chosen && model.input.shows_future && rest.height >= VACANCY_MIN {
+        let area = body.split_bottom(rest.height, 0.0).0.inset(0.0, gap::MEDIUM);
+        let words = note(area.center(), &["Room for later segments"], area.width).middle();
+        picture.add(logs::reserved("vacancy", area, Tone::Dim, true).with(words));
     }
 }
 
@@ -230,5 +241,5 @@ fn gauges(model: &Model<'_>, active: &SegmentView) -> Vec<Gauge<'static>> {
         tone: ACTIVE,
     };
     let gauges = [("segment.bytes", by_size), ("segment.ms", by_age)];
-    gauges.into_iter().filter_map(|(config, gauge)| model.is_about(config).then_some(gauge)).collect()
+    gauges.into_iter().filter_map(|(config, gauge)| model.is_about(config, gauge.id).then_some(gauge)).collect()
 }

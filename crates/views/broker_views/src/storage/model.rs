@@ -6,7 +6,7 @@ use engine::config_view::ConfigEntry;
 use engine::event::{DeleteReason, RollReason, TopicPartition};
 use engine::log_view::{BatchInSegment, LogView, SegmentView};
 use engine::snapshot::{BrokerState, PartitionSnapshot, TopicSnapshot};
-use engine::{Event, EventKind, Snapshot};
+use engine::{Duration, Event, EventKind, Snapshot};
 use picture::ItemId;
 use viewkit::{Find, Input, Run, Subject, logs};
 
@@ -16,6 +16,7 @@ use super::query::Query;
 const RETENTION_CONFIGS: [&str; 3] = ["retention.ms", "retention.bytes", "remote.storage.enable"];
 /// Of a segment with more batches, the first timestamp is taken from its time index, which is far cheaper.
 const BATCHES_READ_MAX: u64 = 500;
+const SHORT_RUN: Duration = Duration(units::HOUR);
 
 /// One replica of one partition.
 #[derive(Clone, Copy)]
@@ -110,9 +111,6 @@ impl<'a> Model<'a> {
     /// The leaders of the other partitions that belong in the picture: those in focus that the run writes to.
     pub fn others(&self) -> Vec<Replica<'a>> {
         let subject = self.input.subject;
-        if !subject.options.shows_everything {
-            return Vec::new();
-        }
         let mut others = Vec::new();
         let focus = subject.focus.as_deref().filter(|focus| !focus.ends_with("@all"));
         let focus = focus.filter(|focus| focus.starts_with(&*self.log.topic));
@@ -148,9 +146,23 @@ impl<'a> Model<'a> {
             || self.run.scenario.cluster.configs.keys().any(|name| name.contains(of_broker))
     }
 
-    /// Whether to draw the limit that a config sets.
-    pub fn is_about(&self, config: &str) -> bool {
-        !self.input.subject.options.hides_default_limits || self.sets(config)
+    pub fn has_buttons(&self) -> bool {
+        self.input.subject.may_adjust("commands")
+    }
+
+    /// Whether enough time can pass for segments to age, because the run is long or the user can skip ahead.
+    pub fn can_age(&self) -> bool {
+        self.has_buttons() || self.run.scenario.duration.is_none_or(|duration| duration > SHORT_RUN)
+    }
+
+    /// Whether to draw the limit that a config sets, as the item with this name. A default limit is out of a short
+    /// run's reach, so there it matters only if the user can change it, or if a text names it.
+    pub fn is_about(&self, config: &str, item: &str) -> bool {
+        let subject = self.input.subject;
+        self.sets(config)
+            || self.can_age()
+            || subject.may_adjust(&format!("topic.{config}"))
+            || subject.named.iter().chain(&subject.pointed).any(|name| name == item)
     }
 
     /// The base offset of each deleted segment and why it went, oldest first.

@@ -26,7 +26,7 @@ const FIGURES: f32 = 46.0;
 const LEGEND_MIN: f32 = 590.0;
 /// The countdown is hidden if it would leave less than this height for the local and remote rows.
 const LANES_MIN: f32 = 210.0;
-const TIER_MAX: f32 = 230.0;
+const TIER_MAX: f32 = 320.0;
 
 /// Returns the height of the local and remote rows, including the ruler.
 fn lanes_extent(model: &Model<'_>) -> Extent {
@@ -43,8 +43,10 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) {
     let axis = Axis::new(model);
     let subject = model.input.subject;
     let has_pins = pins::are_expected(model);
-    // In a static figure, give each segment a column. On a proportional axis, deleted segments would be out of view.
-    let columns = subject.options.leaves_trails.then(|| Columns::new(model, &axis, body.width)).flatten();
+
+    // Segments that age travel along a proportional axis. Otherwise each gets a column, even after it is deleted.
+    let is_moving = model.can_age() && !subject.options.is_still;
+    let columns = if is_moving { None } else { Columns::new(model, &axis, body.width) };
 
     // The countdown and the figures are drawn only if they leave enough height for the tiers.
     let tiers = if axis.is_tiered { 2 } else { 1 };
@@ -136,7 +138,7 @@ fn due_ms(model: &Model<'_>, axis: &Axis) -> Option<i64> {
     // A segment that is within the size limit can still expire by time.
     if axis.local.first()?.newest >= limit.value as f64 {
         Some(model.now_ms())
-    } else if model.is_about("retention.ms") {
+    } else if model.is_about("retention.ms", "countdown:retention") {
         aged(model.number("retention.ms")?)
     } else {
         None

@@ -39,11 +39,16 @@ impl Toolbar {
     /// Draws the controls and the title, and returns the area below them.
     pub fn draw(mut self, picture: &mut Picture, model: &Model<'_>) -> Area {
         logs::place_right(picture, &mut self.first, 40.0, pictures(model));
-        // The leftmost control needs no gap before it.
+
+        // The leftmost control needs no gap before it. If the name is too long for the first row, the tools give way.
         let mut row = self.second.unwrap_or(self.first).split_left(-9.0, 0.0).1;
-        self.tools.into_iter().for_each(|tool| logs::place_right(picture, &mut row, 1.0, tool));
+        let is_cramped = self.first.width < TITLE.width(&model.title());
+        let keep = if is_cramped { self.name_width } else { 1.0 };
+        self.tools.into_iter().for_each(|tool| logs::place_right(picture, &mut row, keep, tool));
+
         // Put the title in the lower row, directly above its files, if it fits there.
-        let is_lower = self.second.is_none() || row.width >= (self.name_width + HOST_WIDTH).min(self.first.width + 9.0);
+        let fits_below = row.width >= (self.name_width + HOST_WIDTH).min(self.first.width + 9.0);
+        let is_lower = self.second.is_none() || is_cramped || fits_below;
         let mut item = title(model, if is_lower { row.split_left(9.0, 0.0).1 } else { self.first });
         // The menu repeats the controls, because a narrow picture cannot show all of them.
         item.menu = commands::menu(model);

@@ -34,7 +34,7 @@ impl Deadline {
     pub fn draw(&self, picture: &mut Picture, model: &Model<'_>, row: Area) {
         let controls = picture.controls.len();
         let until = self.wait.until;
-        let extra = if model.input.subject.may_adjust("commands") { 176.0 } else { 96.0 };
+        let extra = if model.has_buttons() { 176.0 } else { 96.0 };
         let area = row.split_right(row.width.min(Font::SMALL_BOLD.width(&self.what.0) + extra), 0.0).0;
         self.wait.countdown(self.id, &[&self.what.0, self.what.1]).draw(picture, model.input, area);
         if until > model.input.window.1 && records_before(model, until, None) > SKIPPED_RECORDS_MAX {
@@ -64,7 +64,7 @@ fn records_before(model: &Model<'_>, until: Time, topic: Option<&str>) -> u64 {
 
 /// The first append after `segment.ms` rolls the active segment.
 pub fn roll(model: &Model<'_>) -> Option<Deadline> {
-    if !model.is_about("segment.ms") {
+    if !model.is_about("segment.ms", "age") {
         return None;
     }
     let first = model.first_timestamp(model.log.segments.last()?)?;

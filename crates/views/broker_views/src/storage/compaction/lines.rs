@@ -32,7 +32,7 @@ impl Lines {
     pub fn new(model: &Model<'_>, room: f32) -> Lines {
         let end = model.log.log_end_offset;
         let subject = model.input.subject;
-        let has_deleted = subject.options.leaves_trails && end <= OFFSETS_MAX;
+        let has_deleted = end <= OFFSETS_MAX;
         let start = if has_deleted { 0 } else { model.log.local_log_start_offset.max(end.saturating_sub(OFFSETS_MAX)) };
         let slots = slots::read(model, start..end);
         let final_end = logs::Topic::new(model.run, &model.log.topic).log(model.log.partition).final_end;

@@ -60,7 +60,7 @@ impl Grid<'_> {
     pub fn chip(&self, offset: u64) -> Area {
         let column = self.span(offset, offset + 1);
         let room = column.split_top(TITLE, 0.0).1.split_bottom(NUMBERS, 0.0).1;
-        let height = (room.height * if self.has_arcs { 0.62 } else { 1.0 }).clamp(32.0, 72.0);
+        let height = (room.height * if self.has_arcs { 0.62 } else { 1.0 }).clamp(32.0, 88.0);
         room.split_bottom(height, 0.0).0.inset((MARGIN + self.spare() * 0.2).min(9.0), 0.0)
     }
 }
@@ -97,7 +97,7 @@ pub fn draw_slots(picture: &mut Picture, model: &Model<'_>, grid: Grid<'_>, slot
         let area = grid.chip(slot.offset);
         let number = Font::SMALL.text(area.at(0.5, 1.0).offset(0.0, NUMBERS / 2.0), grouped(offset));
         picture.add(Item::new(format!("number:{offset}")).with(number.dim().middle()));
-        // A gap normally shows the removed record's key, but only while a later record still has that key.
+        // A gap keeps the color of its key only while a later record still has that key.
         let is_key_stored = slots[place..].iter().any(|other| !other.is_gap() && other.key() == slot.key());
         let item = record(model, slot, area, size, is_key_stored);
         picture.add(item.named(format!("offset:{offset}"), Tone::Ink).inside(model.id()));
@@ -132,11 +132,13 @@ pub fn record(model: &Model<'_>, slot: &Slot, area: Area, size: f32, is_key_stor
     let item = match &slot.content {
         Content::Gap(known) => {
             let outline = body.stroke(if is_key_stored { tone } else { Tone::Dim }.shade(Shade::Soft), 1.25);
-            let has_trail = model.input.subject.options.leaves_trails;
+
+            // A user who has erased a key must find no trace of it.
+            let is_erased = !is_key_stored && model.has_buttons();
+            let words = [upper, lower].map(|words| words.tone(Tone::Faint));
             return Item { id: format!("gap:{offset}"), ..item }
                 .with(outline.dash(Dash::Dashed))
-                .with_all((known.is_some() && (has_trail || is_key_stored)).then(|| upper.tone(Tone::Faint)))
-                .with_all(has_trail.then(|| lower.tone(Tone::Faint)))
+                .with_all(if known.is_some() && !is_erased { words.into() } else { Vec::new() })
                 .named("gap", Tone::Dim)
                 .label(format!("Offset {offset}: removed"));
         }

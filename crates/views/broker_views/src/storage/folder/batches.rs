@@ -6,7 +6,7 @@ use engine::transaction::MarkerKind;
 use picture::{Area, Dash, Item, ItemId, Part, Picture, Shade, Tone};
 use units::{bytes, count};
 use viewkit::layout::Extent;
-use viewkit::{Font, logs};
+use viewkit::{Font, font_size, logs};
 
 use crate::storage::model::Model;
 use crate::storage::query::Query;
@@ -186,12 +186,17 @@ fn records(model: &Model<'_>, batch: &BatchInSegment, (first, last): (u64, u64),
     let pair = value.map(|it| format!("{word}={it}"));
     let wordings = [pair.as_deref().unwrap_or(word), word];
     let room = if area.height >= 30.0 { area.width - 2.0 } else { 0.0 };
-    let lower = line(area.center().offset(0.0, 7.5), &wordings, Font::SMALL, room);
-    let at = area.center().offset(0.0, if lower.width() > 0.0 { -7.5 } else { 0.0 });
+
+    // The offset is above the key, and is larger in a cell that has grown.
+    let is_large = area.height >= 60.0 && area.width >= 60.0;
+    let (font, spread) = if is_large { (Font::bold(font_size::TITLE), 11.0) } else { (Font::SMALL_BOLD, 7.5) };
+    let lower = line(area.center().offset(0.0, spread), &wordings, Font::SMALL, room);
+    let at = area.center().offset(0.0, if lower.width() > 0.0 { -spread } else { 0.0 });
     let number = [if first == last { first.to_string() } else { format!("{first}–{last}") }];
+    let font = if font.width(&number[0]) <= area.width - 2.0 { font } else { Font::SMALL_BOLD };
     let item = Item::new(format!("offset:{first}"))
         .with(Part::rect(area.inset(1.0, 0.0), 4.0).fill(fill))
-        .with(line(at, &number, Font::SMALL_BOLD, area.width - 2.0).middle())
+        .with(line(at, &number, font, area.width - 2.0).middle())
         .with_all((room > 0.0).then(|| lower.middle()))
         .enters_from(area.center().offset(NEXT, 0.0))
         .on_click(Query::offset(first).action());

@@ -229,17 +229,18 @@ impl<'a> Tier<'a> {
         let range = contents.trim_start_matches("offsets ");
         let from = if self.columns.is_some() { format!("from {base}") } else { String::new() };
         let ranges = [&*contents, range, &range.replace(" to ", "–"), &from];
+        let inset = (area.width * 0.08).min(10.0);
+        let room = area.width - inset - 1.0;
+        let has_base_below = !from.is_empty() && area.height >= 56.0 && Font::SMALL.width(&from) <= room;
         let names = [
             format!("Segment {base}{}", if span.is_active { " (active)" } else { "" }),
             if span.is_active && self.columns.is_some() { "Active".to_owned() } else { format!("Segment {base}") },
-            if self.columns.is_some() && area.height >= 56.0 { "Segment".to_owned() } else { base.clone() },
+            if has_base_below { "Segment".to_owned() } else { base.clone() },
             base,
         ];
 
         // The name is above the bar, and a tall box also has the offset range below it.
-        let inset = (area.width * 0.08).min(10.0);
         let at = |share: f32| point(area.x + inset, area.y + area.height * share);
-        let room = area.width - inset - 1.0;
         let hatching = Part::hatch(past, 4.0, self.past_tone().shade(Shade::Vivid));
         let name_at = at(if area.height >= 56.0 { 0.18 } else { 0.24 });
         let id = format!("{}:{}", if self.id == "disk" { "segment" } else { "remote" }, span.base_offset);
