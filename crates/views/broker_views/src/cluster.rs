@@ -6,7 +6,8 @@
 //! names, and finally counts replace them.
 //!
 //! The focus may name a topic or one of its partitions, which hides the other topics. The selected item and those in
-//! [`viewkit::Subject::pointed`] get rings with the ids `selected:ID` and `pointed:ID`, and are aggregated last.
+//! [`viewkit::Subject::pointed`] get rings with the ids `selected:ID` and `pointed:ID`. The clients and partitions that
+//! have the picture's [`viewkit::layout::Attention`] are aggregated last.
 //!
 //! Layers: `offsets` (log end offsets, keys and record counts), `producers` (always shown in a run without consumers),
 //! `coordinators` (the controller, transaction and share coordinators, and group badges), and `rates` (of local
@@ -57,7 +58,7 @@ use traffic::Traffic;
 pub const HEIGHT_MIN: f32 = 28.0 + 218.0;
 
 pub const LAYERS: &[&str] = &["offsets", "producers", "coordinators", "rates", "groups"];
-pub const SPARE_LAYERS: &[&str] = &["producers", "groups"];
+pub const SPARE_LAYERS: &[&str] = &["producers", "groups", "coordinators"];
 
 pub const DEFINITION: Definition =
     Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, scope, draw, measure };

@@ -99,6 +99,16 @@ fn layers(input: &Input<'_>) -> &'static [&'static str] {
 
 fn body(model: &Model<'_>, size: Size) -> (Picture, Outcome) {
     let cards = clients::cards(model);
+
+    // Only the drawing depends on which replicas have a row.
+    let count = Layout::row_count(model, size);
+    let folded = (count < model.replicas.len()).then(|| Model::new(model.input, model.survey).with_rows_first(count));
+    let mut picture = draw_replicas(folded.as_ref().unwrap_or(model), size, &cards);
+    summary::describe(&mut picture, model, &cards);
+    (picture, crate::receipt::confirmed(model.input, claim::Finding(outcome::of(model, &cards), model).outcome()))
+}
+
+fn draw_replicas(model: &Model<'_>, size: Size, cards: &[clients::Card]) -> Picture {
     let layout = Layout::new(model, size, cards.len());
     let mut picture = Picture::new(size);
 
@@ -114,14 +124,14 @@ fn body(model: &Model<'_>, size: Size) -> (Picture, Outcome) {
         gauge::draw(&mut picture, model, &layout);
     }
     if model.shows("clients") {
-        cards::draw(&mut picture, &layout, &cards);
-        traffic::draw(&mut picture, model, &layout, &cards);
+        cards::draw(&mut picture, &layout, cards);
+        traffic::draw(&mut picture, model, &layout, cards);
     } else {
-        sends::draw(&mut picture, model, &layout, &cards);
+        sends::draw(&mut picture, model, &layout, cards);
     }
 
     // The records come after the logs and the clients, so that they are drawn on top of both.
-    records::draw(&mut picture, model, &layout, &cards);
+    records::draw(&mut picture, model, &layout, cards);
 
     // The optional sections are below the replicas.
     positions::draw(&mut picture, model, &layout);
@@ -132,6 +142,5 @@ fn body(model: &Model<'_>, size: Size) -> (Picture, Outcome) {
 
     // The count of earlier offsets is drawn last, because it looks for a place that is still free.
     frame::draw_earlier(&mut picture, model, &layout);
-    summary::describe(&mut picture, model, &cards);
-    (picture, crate::receipt::confirmed(model.input, claim::Finding(outcome::of(model, &cards), model).outcome()))
+    picture
 }

@@ -37,7 +37,7 @@ use crate::{cluster, timers};
 use model::Model;
 
 pub const LAYERS: &[&str] = &["need", "batches", "brokers"];
-pub const SPARE_LAYERS: &[&str] = &["need"];
+pub const SPARE_LAYERS: &[&str] = LAYERS;
 pub const LESSON_LAYERS: &[&str] = &[backlog::BACKLOG];
 
 pub const DEFINITION: Definition =

@@ -91,7 +91,9 @@ fn a_crown_travels_to_the_new_leader_while_the_brokers_hold_still() {
     let frames = frames(&mut player, LAPTOP);
     let (first, last) = (&frames[0], &frames[frames.len() - 1]);
     let (from, to) = (area(first, "replica:orders-1@4"), area(first, "replica:orders-1@5"));
-    assert_eq!((area(first, "partition:orders-1").x, area(last, "partition:orders-1").x), (from.x, to.x));
+    // A ring widens the new leader's outline.
+    assert_eq!(area(first, "partition:orders-1").x, from.x);
+    assert!((area(last, "partition:orders-1").center().x - to.center().x).abs() < 0.01);
     assert!(frames.iter().any(|frame| (from.right()..to.x - 10.0).contains(&area(frame, "partition:orders-1").x)));
     assert!(frames.iter().all(|frame| area(frame, "broker:5") == area(first, "broker:5")));
     assert_eq!(words(last, "replica:orders-1@4"), "P1 | replica offline");

@@ -141,7 +141,7 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout, index: u
 
     // The button is placed first, because the name and the fault label get the remaining space.
     let id = ItemId::Broker(number).to_string();
-    let has_offers = model.brokers.len() <= MENUS_MAX || model.is_marked(&id);
+    let has_offers = model.brokers.len() <= MENUS_MAX || model.attention.rank(&ItemId::Broker(number)).is_some();
     let offers = Offers::of(model.input, |state| if has_offers { actions::broker(state, number) } else { Vec::new() });
     let top = place_button(picture, &offers, (&id, &format!("Broker {number}")), (&KILL, 52.0), row);
     let has_room_for_tag = top == row && row.height > 35.0;

@@ -4,7 +4,7 @@
 //! represents one replica on a broker's card. A coordinator tab is a label on a broker that acts as a coordinator.
 
 use picture::{Area, Size};
-use viewkit::layout::{Extent, rows_of};
+use viewkit::layout::{self, Extent, rows_of};
 
 use super::grid::Grid;
 use super::model::{Model, PartitionKey};
@@ -14,7 +14,7 @@ use super::tiling::{Detail, Tiling};
 pub const FOOTER_LINE: f32 = 19.0;
 /// The height of the group names under a row of clients.
 pub const GROUP_CAPTION: f32 = 20.0;
-/// The size of a highlighted partition's tile, on a card that otherwise shows only counts.
+/// The size of a single partition's tile, on a card that otherwise shows only counts.
 pub const MARKED_TILE: Size = Size::new(72.0, 22.0);
 const MARGIN: f32 = 3.0;
 const CLIENT: Extent = Extent::new(32.0, 42.0);
@@ -22,8 +22,10 @@ const TAB: Extent = Extent::new(16.0, 21.0);
 const HEALTH_WIDTH: f32 = 122.0;
 /// The maximum number of clients for which the layout adds extra rows.
 const CLIENTS_MAX: usize = 36;
-/// The maximum extra height of a tile when there is spare space.
-const STRETCH_MAX: f32 = 20.0;
+/// The most that spare height adds to a tile, to the gap below a partition's row, and to the room for wires.
+const TILE_STRETCH: f32 = 44.0;
+const GAP_STRETCH: f32 = 14.0;
+const CHANNEL_STRETCH: f32 = 40.0;
 
 /// What is drawn around the brokers, from most to least detailed.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -161,6 +163,16 @@ impl Plan {
         self.bands().into_iter().sum()
     }
 
+    /// Gives spare height to the tiles, and to the gaps between the rows of partitions.
+    fn stretch(&mut self, room: f32) {
+        let rows = (self.tiling.rows * self.grid.rows()) as f32;
+        let spare = ((room - self.extent().preferred) / rows).max(0.0);
+        let gap_stretch = if self.tiling.detail == Detail::Rows { GAP_STRETCH } else { 0.0 };
+        let [tile, gap] = layout::fill([Extent::ZERO; 2], [TILE_STRETCH, gap_stretch], spare);
+        self.tiling.height.preferred += tile.floor();
+        self.tiling.gap.preferred += gap.floor();
+    }
+
     /// Returns the height that the picture needs if nothing shrinks.
     pub fn height(&self) -> f32 {
         self.extent().preferred + 2.0 * MARGIN
@@ -184,6 +196,8 @@ pub struct Layout {
     pub channels: [Area; 2],
     pub seats: Vec<Seat>,
     pub footer: Area,
+    /// The partitions that have a tile although the cards show only counts.
+    attended_keys: Vec<PartitionKey>,
 }
 
 impl Layout {
@@ -191,12 +205,18 @@ impl Layout {
         let mut plan = Plan::fitting(model);
         let room = room(model.input.size);
 
-        // Spare height goes to the tiles first. Then all bands grow by the same share of their range.
-        let stretch = (room.height - plan.extent().preferred) / (plan.tiling.rows * plan.grid.rows()) as f32;
-        plan.tiling.height.preferred += stretch.clamp(0.0, STRETCH_MAX).floor();
+        // Spare height goes to the tiles first, and then to the wires. A lack of height is shared by all bands.
+        plan.stretch(room.height);
         let growth = plan.extent().growth_in(room.height);
-        let rest = room.split_right(plan.health_width, 0.0).1;
-        let [above, upper, brokers, lower, below, footer] = rows_of(rest, plan.bands().map(|band| band.at(growth)));
+        let wires = |clients: &[usize]| if plan.has_wires && !clients.is_empty() { CHANNEL_STRETCH } else { 0.0 };
+        let stretches = [0.0, wires(&plan.above), 0.0, wires(&plan.below), 0.0, 0.0];
+        let heights = layout::fill(plan.bands(), stretches, room.height);
+
+        // What is still left becomes a margin around the diagram. The footer stays at the bottom.
+        let margin = ((room.height - heights.iter().sum::<f32>()) / 2.0).max(0.0).floor();
+        let rest = room.split_right(plan.health_width, 0.0).1.split_top(margin, 0.0).1;
+        let [above, upper, brokers, lower, below, mut footer] = rows_of(rest, heights);
+        footer.y += margin;
         let [title, heading, tab, tile_gap] =
             [plan.title, plan.heading, TAB.only_if(plan.has_tabs), plan.tiling.gap].map(|it| it.at(growth));
 
@@ -216,8 +236,11 @@ impl Layout {
             seats.extend(seats::line_up(model, plan.below.clone(), below, plan.rows_below.max(1)));
         }
         seats.iter_mut().for_each(|seat| seat.area.height = CLIENT.at(growth));
+
         let footer = Area { width: room.width, ..footer.split_top(MARGIN, 0.0).1 };
-        Layout { plan, brokers, frames, cards, title, heading, tab, tile_gap, channels: [upper, lower], seats, footer }
+        let channels = [upper, lower];
+        let attended_keys = if plan.tiling.detail >= Detail::Counts { model.attended_keys() } else { Vec::new() };
+        Layout { plan, brokers, frames, cards, title, heading, tab, tile_gap, channels, seats, footer, attended_keys }
     }
 
     /// Returns the area for the ISR label in a tile's row, if the layout has an ISR column.
@@ -235,7 +258,7 @@ impl Layout {
     }
 
     /// Returns the area of a partition's tile on a broker's card. If the cards show only replica counts, returns `None`
-    /// unless the partition is highlighted.
+    /// unless the partition has the picture's attention.
     pub fn tile(&self, model: &Model<'_>, broker: usize, key: PartitionKey) -> Option<Area> {
         let slots = &model.brokers[broker].slots;
         let detail = self.plan.tiling.detail;
@@ -243,7 +266,7 @@ impl Layout {
             let order = if detail == Detail::Rows { &model.keys } else { slots };
             return Some(self.slot(broker, order.binary_search(&key).ok()?));
         }
-        let nth = model.marked_keys.iter().filter(|key| slots.binary_search(key).is_ok()).position(|it| *it == key)?;
+        let nth = self.attended_keys.iter().filter(|key| slots.binary_search(key).is_ok()).position(|it| *it == key)?;
         let room = self.slot(broker, 0);
         let Size { width, height } = MARKED_TILE;
         let tile = Area::new(room.x + nth as f32 * (width + 6.0), room.bottom() - height, width, height);

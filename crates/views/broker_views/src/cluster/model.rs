@@ -9,7 +9,8 @@ use engine::snapshot::{
 };
 use engine::sorting::Order;
 use engine::{EventKind, Snapshot};
-use picture::{Icon, Tone};
+use picture::{Icon, ItemId, Tone};
+use viewkit::layout::Attention;
 use viewkit::{Font, Input, Run, Subject, logs};
 
 use crate::health;
@@ -20,6 +21,9 @@ const SERIES: [u8; 7] = [0, 3, 2, 7, 6, 8, 5];
 
 /// The least height that has room for the boxes of groups.
 const GROUP_BOXES_FROM: f32 = 240.0;
+
+/// The most partitions that keep a tile on cards that show only counts.
+const ATTENDED_MAX: usize = 24;
 
 /// An index into [`Model::topics`] and a partition number.
 pub type PartitionKey = (usize, u32);
@@ -39,8 +43,7 @@ pub struct Model<'a> {
     pub has_group_boxes: bool,
     /// Every partition that has a slot, in order.
     pub keys: Vec<PartitionKey>,
-    /// The partitions that are pointed at or selected.
-    pub marked_keys: Vec<PartitionKey>,
+    pub attention: Attention,
     topic_indexes: BTreeMap<&'a str, usize>,
 }
 
@@ -145,26 +148,41 @@ impl<'a> Model<'a> {
             clients.order_by_key(|client| groups.iter().position(|group| *group == client.group()));
         }
         let keys = Vec::from_iter(engine::sorting::set(brokers.iter().flat_map(|broker| broker.slots.iter().copied())));
+        let attention = Attention::new(input);
+        Model { input, run, topics, brokers, racks, clients, has_group_boxes, keys, attention, topic_indexes }
+    }
 
-        // Marked partitions keep their tiles even when the cards show only counts.
-        let key_of_item = |id: &String| {
-            let name = id.strip_prefix("partition:").or_else(|| id.strip_prefix("replica:")?.split('@').next())?;
-            TopicPartition::split(name).and_then(|(topic, number)| Some((*topic_indexes.get(topic)?, number)))
+    /// The partitions that keep their tiles when the cards show only counts, the most important first.
+    pub fn attended_keys(&self) -> Vec<PartitionKey> {
+        // A replica's name is not an item id, so the attention does not know of its partition.
+        let subject = self.input.subject;
+        let key_of_replica = |id: &String| {
+            let (topic, number) = TopicPartition::split(id.strip_prefix("replica:")?.split('@').next()?)?;
+            self.key(topic, number)
         };
-        let marked_keys =
-            input.subject.pointed.iter().chain(&input.subject.selection).filter_map(key_of_item).collect();
-        Model { input, run, topics, brokers, racks, clients, has_group_boxes, keys, marked_keys, topic_indexes }
+        let names = subject.selection.iter().chain(&subject.pointed).chain(&subject.named);
+        let of_replicas = Vec::from_iter(names.filter_map(key_of_replica));
+
+        let rank = |key: &PartitionKey| {
+            if of_replicas.contains(key) { Some(0) } else { self.attention.rank(&ItemId::Partition(self.name(*key))) }
+        };
+        let mut ranked = Vec::from_iter(self.keys.iter().filter_map(|key| Some((rank(key)?, *key))));
+        ranked.order();
+        ranked.into_iter().take(ATTENDED_MAX).map(|(_, key)| key).collect()
     }
 
     pub fn shows(&self, layer: &str) -> bool {
         self.input.subject.shows(layer)
     }
 
+    /// A producer without its layer is drawn only if it gets a ring. If it came and went with the headline, the
+    /// brokers would move during play.
     pub fn shows_client(&self, client: &Client<'_>) -> bool {
+        let subject = self.input.subject;
         !client.is_producer()
             || self.shows("producers")
             || self.run.last.consumers.is_empty()
-            || self.is_marked(&client.id)
+            || subject.pointed.iter().chain(&subject.selection).any(|id| *id == client.id)
     }
 
     pub fn session(&self, broker: u32) -> Option<&'a Timer> {
@@ -297,11 +315,6 @@ impl<'a> Model<'a> {
     pub fn sign(&self, topic: usize) -> Option<Icon> {
         (self.topics.len() > 1).then_some(Icon::Key(topic as u8))
     }
-
-    /// Whether an item is pointed at or selected.
-    pub fn is_marked(&self, id: &str) -> bool {
-        self.input.subject.pointed.iter().chain(&self.input.subject.selection).any(|marked| marked == id)
-    }
 }
 
 impl Replica<'_> {
@@ -317,6 +330,10 @@ impl<'a> Client<'a> {
             ClientState::Consumer(state) => state.membership.as_ref().map(|member| &*member.group),
             ClientState::Producer(_) => None,
         }
+    }
+
+    pub fn item(&self) -> ItemId {
+        if self.is_producer() { ItemId::producer(self.name) } else { ItemId::consumer(self.name) }
     }
 
     pub fn is_producer(&self) -> bool {

@@ -36,10 +36,11 @@ pub fn line_up(model: &Model<'_>, mut clients: Vec<usize>, room: Area, rows: usi
     let badge = if model.shows("coordinators") { 60.0 } else { 0.0 };
     let pitch = WIDTH.2.max(name_width(model, &clients) * 1.2) + badge + GAP;
     if clients.len() > capacity {
-        // Alternate between producers and consumers, so that both kinds stay visible.
+        // After those with attention, producers and consumers alternate, so that both kinds stay visible.
         let producers = model.clients.iter().filter(|client| client.is_producer()).count();
         let turn = |index: usize| index.checked_sub(producers).unwrap_or(index);
-        clients.order_by_key(|index| (!model.is_marked(&model.clients[*index].id), turn(*index)));
+        let rank = |index: usize| model.attention.rank(&model.clients[index].item());
+        clients.order_by_key(|index| (rank(*index).unwrap_or(u8::MAX), turn(*index)));
         hidden = Some(clients.split_off(capacity - 1));
         clients.order();
     }

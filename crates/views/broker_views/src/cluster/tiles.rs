@@ -208,8 +208,8 @@ fn leadership(model: &Model<'_>, replica: Replica<'_>, area: Area, place: Option
         None => vec![outline.stroke(tone.shade(Shade::Text), 1.0)],
     };
 
-    // Where trails are left, a ring marks a leader that has taken over.
-    if model.input.subject.options.leaves_trails && model.has_taken_over(replica) {
+    // A ring marks a leader that has taken over.
+    if model.has_taken_over(replica) {
         parts.push(Part::rect(area.inset(-3.0, -3.0), 13.0).stroke(tone.shade(Shade::Vivid), 2.0));
     }
 

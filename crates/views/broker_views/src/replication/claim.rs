@@ -201,7 +201,7 @@ fn state_of_isr(model: &Model<'_>, election: Option<String>) -> Vec<String> {
     let mut wordings = election.map_or(Vec::new(), |why| vec![format!("{why} {state}"), why]);
     if let Some((leader, former)) = model.leader().zip(model.former_leader()) {
         wordings.push(format!("Broker {} took over from broker {former}. {state}", leader.id));
-    } else if model.input.subject.options.offers_all_moves {
+    } else if model.input.subject.adjustable.is_none() {
         wordings.push(
             "To lose a record, set acks to 1, pause the followers, send a record and kill the leader.".to_owned(),
         );

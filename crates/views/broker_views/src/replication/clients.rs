@@ -5,12 +5,14 @@ use engine::{EventKind, KafkaError, Snapshot, Time};
 use moves::variation::acks_of;
 use picture::{ItemId, Tone};
 use units::grouped;
+use viewkit::layout::Attention;
 use viewkit::{Menu, Offers, events};
 
 use super::actions;
 use super::model::Model;
 use super::status::PENDING;
 use super::wording::{self, records, seconds};
+use crate::folding;
 
 /// How the error codes begin that mean too few in-sync replicas.
 pub const TOO_FEW: &str = "NOT_ENOUGH_REPLICAS";
@@ -70,11 +72,19 @@ pub fn cards(model: &Model<'_>) -> Vec<Card> {
     let last = model.input.run().last;
     let consumers: Vec<_> = [model.snapshot, last].into_iter().flat_map(|at| readers(model, at)).collect();
     let mut cards = Vec::from_iter(model.survey.has_reassignment.then(|| assignment(model)));
-    cards.extend(consumers.first().map(|first| consumer(model, &first.name, readers(model, model.snapshot).count())));
+
+    // One card stands for all consumers.
+    let attention = Attention::new(model.input);
+    let shown = consumers.iter().min_by_key(|it| attention.rank(&ItemId::consumer(&it.name)).unwrap_or(u8::MAX));
+    cards.extend(shown.map(|shown| consumer(model, &shown.name, readers(model, model.snapshot).count())));
+
+    // The producers get the other cards, of which the last counts those that are left out.
     let names = producer_names(model);
-    let shown = names.len().min(CARDS_MAX - cards.len());
-    for (index, name) in names[..shown].iter().enumerate() {
-        cards.push(producer(model, name, if index + 1 == shown { names.len() - shown } else { 0 }));
+    let ids = Vec::from_iter(names.iter().map(|name| ItemId::producer(name)));
+    let kept = folding::kept(&attention, &ids, CARDS_MAX - cards.len());
+    for index in &kept {
+        let more = if Some(index) == kept.last() { names.len() - kept.len() } else { 0 };
+        cards.push(producer(model, names[*index], more));
     }
     cards.extend(cards.is_empty().then(|| assignment(model)));
     cards
@@ -193,7 +203,7 @@ fn consumer(model: &Model<'_>, name: &str, count: usize) -> Card {
     }
 }
 
-/// Where trails are left, a consumer's positions before and after an error last moved it.
+/// A consumer's positions before and after an error last moved it.
 fn last_reset(model: &Model<'_>, name: &str) -> Option<(u64, u64)> {
     model.past.iter().rev().find_map(|event| match &event.kind {
         EventKind::PositionReset { consumer, before, position, .. } if &**consumer == name && before != position => {

@@ -12,6 +12,8 @@ use super::model::Model;
 use super::wording::{ids, jump, record_name};
 
 const LINE: f32 = 18.0;
+/// The least height in which a part of a longer history is worth reading.
+pub const EXCERPT: f32 = 3.75 * LINE;
 const STEPS_MAX: usize = 12;
 const INDENT: f32 = 70.0;
 
@@ -67,7 +69,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, room: Area) {
 /// simultaneous events on several brokers are merged.
 fn steps(model: &Model<'_>, events: &[&Event]) -> Vec<(Time, HistoryEntry)> {
     let is_change = |it: &&Event| matches!(&it.kind, EventKind::IsrChanged { before, .. } if !before.is_empty());
-    let is_wanted = model.input.subject.options.leaves_trails && model.shows("isr");
+    // With buttons the history has no known length, and the rows would shrink with every press.
+    let is_wanted = model.shows("isr") && !model.has_buttons();
     if !is_wanted || (model.loss.is_none() && !events.iter().any(is_change)) {
         return Vec::new();
     }

@@ -11,7 +11,11 @@ use super::waits;
 use super::{history, positions, status};
 
 /// The minimum and maximum height of a replica's row, including the gap below it.
-const PITCH: (f32, f32) = (29.0, 112.0);
+const PITCH: (f32, f32) = (29.0, 144.0);
+/// A taller row gives its records more margin instead of more height.
+const TRACK_MAX: f32 = 92.0;
+/// The most that spare height adds to the room between the clients and the replicas.
+const CHANNEL_STRETCH: f32 = 56.0;
 const MARGIN: Extent = Extent::new(4.0, 8.0);
 const CARD: Extent = Extent::new(52.0, 62.0);
 const CHANNEL: Extent = Extent::new(8.0, 20.0);
@@ -91,7 +95,8 @@ impl Row {
             (status, room) = room.split_bottom(24.0, 0.0);
         }
         let has_epochs = model.shows_epochs() && room.height >= 46.0;
-        let track = room.inset(gap.min(6.0), (room.height * 0.13).min(if has_epochs { 5.0 } else { 11.0 }));
+        let margin = (room.height * 0.13).min(if has_epochs { 5.0 } else { 11.0 });
+        let track = room.inset(gap.min(6.0), margin.max((room.height - TRACK_MAX) / 2.0));
         let track = Area { height: track.height - if has_epochs { EPOCH_STRIP - 3.0 } else { 0.0 }, ..track };
         Row { card, lane, track, trunk: lane.right() + wire_width * 0.62, status, deadline, has_epochs }
     }
@@ -136,12 +141,29 @@ impl Needs {
         let spare = room - self.core.min + self.rows.min * 0.35;
         self.bandwidth = if spare >= self.bandwidth + self.positions { self.bandwidth } else { 0.0 };
         self.positions = self.positions.min((spare / positions::ROW_HEIGHT).floor().max(1.0) * positions::ROW_HEIGHT);
-        self.history = (room - self.core.min - self.positions - self.bandwidth).clamp(0.0, self.history);
+        let left = room - self.core.at(0.5) - self.positions - self.bandwidth;
+        self.history = if left >= self.history.min(history::EXCERPT) { left.min(self.history) } else { 0.0 };
         self
+    }
+
+    fn strips(&self) -> f32 {
+        self.positions + self.bandwidth + self.history
+    }
+
+    /// Returns the height that the other parts leave for the rows, which grow along with them.
+    fn room_for_rows(&self, height: f32) -> f32 {
+        let growth = self.core.growth_in(height - self.strips());
+        height - self.strips() - self.core.at(growth) + self.rows.at(growth)
     }
 }
 
 impl Layout {
+    /// Returns how many replicas get a row.
+    pub fn row_count(model: &Model<'_>, size: Size) -> usize {
+        let room = Needs::new(model).folded(size.height).room_for_rows(size.height);
+        model.replicas.len().min((room / PITCH.0) as usize).max(1)
+    }
+
     pub fn new(model: &Model<'_>, size: Size, card_count: usize) -> Layout {
         let form = match size.width {
             _ if size.is_narrow() => Form::Narrow,
@@ -153,19 +175,23 @@ impl Layout {
         // Drop the optional sections that do not fit, and let the other parts grow into the remaining height.
         let needs = Needs::new(model).folded(size.height);
         let spare = size.height - needs.height();
-        let strips = needs.positions + needs.bandwidth + needs.history;
-        let growth = needs.core.growth_in(size.height - strips);
+        let growth = needs.core.growth_in(size.height - needs.strips());
         let header = TITLE.at(growth);
         let spacing = SPACING.at(growth);
-        let card_height =
-            CARD.at(growth) + spare.clamp(0.0, if form == Form::Wide && model.shows("clients") { 20.0 } else { 4.0 });
+        let card_stretch = spare.clamp(0.0, if form == Form::Wide && model.shows("clients") { 20.0 } else { 4.0 });
+        let card_height = CARD.at(growth) + card_stretch;
 
-        // Divide the height from top to bottom. The replicas get as many rows as fit.
-        let whole = size.area().inset(margin, 0.0).split_top(MARGIN.at(growth), 0.0).1;
-        let (top, body) = whole.split_top(needs.gauge_line + card_height, CHANNEL.at(growth));
-        let room = body.height - header - FOOTER - 4.0 - needs.others - strips;
-        let count = model.replicas.len().min((room / PITCH.0) as usize).max(1);
+        // The rows grow first. What they cannot use lengthens the clients' arrows, and then becomes a margin.
+        let count = Layout::row_count(model, size);
+        let room = needs.room_for_rows(size.height) - card_stretch;
         let pitch = (room / count as f32).min(PITCH.1);
+        let unused = (room - pitch * count as f32).max(0.0);
+        let channel_stretch = (unused / 2.0).min(CHANNEL_STRETCH);
+        let top_margin = MARGIN.at(growth) + (unused - channel_stretch) / 3.0;
+
+        // Divide the height from top to bottom.
+        let whole = size.area().inset(margin, 0.0).split_top(top_margin, 0.0).1;
+        let (top, body) = whole.split_top(needs.gauge_line + card_height, CHANNEL.at(growth) + channel_stretch);
         let (frame, below) = body.split_top(header + pitch * count as f32, 2.0);
         let [footer, positions, others, history, bandwidth] =
             rows_of(below, [FOOTER, needs.positions, needs.others, needs.history, needs.bandwidth]);

@@ -5,12 +5,14 @@ use engine::inspection::Timer;
 use engine::snapshot::{BrokerSnapshot, BrokerState, LogRecord, PartitionSnapshot, ReplicaSnapshot};
 use engine::sorting::Order;
 use engine::{Command, Event, EventKind, NodeId, Snapshot, Time};
-use picture::Tone;
+use picture::{ItemId, Tone};
+use viewkit::layout::Attention;
 use viewkit::{Find, Input, events};
 
 use super::election::{Election, leader_after};
 use super::loss::Loss;
 use super::survey::Survey;
+use crate::folding;
 use crate::health;
 use crate::timers;
 
@@ -27,7 +29,7 @@ pub struct Model<'a> {
     /// `None` before the topic is created and after it is deleted.
     pub state: Option<&'a PartitionSnapshot>,
     pub is_deleted: bool,
-    /// In the order of their ids.
+    /// In the order of their ids, unless [`Model::with_rows_first`] has changed it.
     pub replicas: Vec<Replica<'a>>,
     /// The leader's offsets. Without a leader, the highest that a replica has.
     pub high_watermark: u64,
@@ -128,6 +130,16 @@ impl<'a> Model<'a> {
         }
     }
 
+    /// Moves the replicas that get one of `count` rows to the front. They keep their order.
+    pub fn with_rows_first(mut self, count: usize) -> Model<'a> {
+        let ids = Vec::from_iter(self.replicas.iter().map(|replica| ItemId::Broker(replica.id)));
+        let kept = folding::kept(&Attention::new(self.input), &ids, count);
+        for (row, index) in kept.into_iter().enumerate() {
+            self.replicas[row..=index].rotate_right(1);
+        }
+        self
+    }
+
     pub fn shows(&self, layer: &str) -> bool {
         self.input.subject.shows(layer)
     }
@@ -143,9 +155,9 @@ impl<'a> Model<'a> {
         [if name == partition.to_string() { name.clone() } else { format!("{} {name}", partition.topic) }, name]
     }
 
-    /// How many other partitions get records, where all should be shown.
+    /// How many other partitions get records. Among buttons, the stepper for the partition says enough.
     pub fn other_partitions(&self) -> usize {
-        if !self.input.subject.options.shows_everything {
+        if self.has_buttons() {
             return 0;
         }
         let partitions = self.input.run().last.user_topics().flat_map(|topic| &topic.partitions);
@@ -155,7 +167,9 @@ impl<'a> Model<'a> {
 
     /// The ids of the replicas that pass a test.
     pub fn ids(&self, test: impl Fn(&Replica<'a>) -> bool) -> Vec<u32> {
-        self.replicas.iter().filter(|it| test(it)).map(|it| it.id).collect()
+        let mut ids = Vec::from_iter(self.replicas.iter().filter(|it| test(it)).map(|it| it.id));
+        ids.order();
+        ids
     }
 
     /// The first offset to draw. It includes what a follower has yet to delete.

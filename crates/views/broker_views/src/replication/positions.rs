@@ -4,15 +4,16 @@ use std::collections::BTreeSet;
 
 use engine::Snapshot;
 use engine::snapshot::{ClientProcess, ConsumerSnapshot};
-use picture::{Area, Dash, Item, Part, Picture, Tone, point};
+use picture::{Area, Dash, Item, ItemId, Part, Picture, Tone, point};
 use units::grouped;
 use viewkit::Font;
-use viewkit::layout::{Span, spread};
+use viewkit::layout::{Attention, Span, spread};
 
 use super::axis::Axis;
 use super::clients::position;
 use super::layout::Layout;
 use super::model::Model;
+use crate::folding;
 
 pub const ROW_HEIGHT: f32 = 34.0;
 const LABEL_GAP: f32 = 8.0;
@@ -49,9 +50,12 @@ pub fn readers<'a>(model: &Model<'a>) -> BTreeSet<Reader<'a>> {
 }
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
-    let readers = readers(model);
+    let readers = Vec::from_iter(readers(model));
     let count = (layout.positions.height / ROW_HEIGHT).round() as usize;
-    for (index, own) in readers.iter().take(count).enumerate() {
+    let item = |it: &Reader<'_>| if it.is_group { ItemId::group(it.name) } else { ItemId::consumer(it.name) };
+    let kept = folding::kept(&Attention::new(model.input), &Vec::from_iter(readers.iter().map(item)), count);
+    for (index, place) in kept.into_iter().enumerate() {
+        let own = &readers[place];
         let alive =
             model.snapshot.consumers.iter().filter(|it| reader(it) == *own && it.process != ClientProcess::Crashed);
         let placed = alive.filter_map(|it| Some((it, position(model, it)?.position)));

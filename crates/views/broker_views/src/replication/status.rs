@@ -203,8 +203,8 @@ fn following(model: &Model<'_>, replica: &Replica<'_>) -> Status {
     }
     let is_leaving = model.state.is_some_and(|state| state.removing.contains(&replica.id));
 
-    // Where trails are left, a truncation is still mentioned after the follower has rejoined the ISR.
-    let is_settled = model.input.subject.options.leaves_trails && model.is_served() && replica.is_in_sync;
+    // A truncation is still mentioned after the follower has rejoined the ISR.
+    let is_settled = model.is_served() && replica.is_in_sync;
     if is_settled && let Some((before, after)) = model.last_cut(replica) {
         let title = format!("Truncated at {}", grouped(after));
         return Status::new(&title, "Truncated", format!("{} removed", records(before - after)), Tone::Warn);

@@ -69,7 +69,7 @@ impl<'a> Survey<'a> {
             EventKind::Group(GroupEvent::OffsetsCommitted { offsets, .. }) => {
                 shows_commits && offsets.iter().any(|(other, _)| *other == partition)
             }
-            EventKind::PositionReset { partition: other, .. } => subject.options.leaves_trails && *other == partition,
+            EventKind::PositionReset { partition: other, .. } => *other == partition,
             _ => events::partition(event).is_none_or(|other| *other == partition),
         };
         let events: Vec<&Event> = events.filter(is_relevant).collect();

@@ -24,7 +24,7 @@ fn removal<'a>(model: &Model<'a>, replica: &Replica<'_>) -> Option<&'a Timer> {
     // The timer belongs to the broker, which may lag only in another partition.
     let lags = replica.is_in_sync && !replica.is_leader && (model.behind(replica) > 0 || model.is_unconfirmed(replica));
     // While a lesson steps through single fetches, its followers are not in trouble.
-    let is_stepped = model.survey.has_single_fetches && !model.input.subject.options.offers_all_moves;
+    let is_stepped = model.survey.has_single_fetches && model.input.subject.adjustable.is_some();
     if !lags || is_stepped || model.leader().is_none_or(|leader| model.is_stalled(leader)) {
         return None;
     }

@@ -11,7 +11,7 @@ use super::model::{Model, Rate, Side};
 const HEADING: f32 = 30.0;
 pub const FORMULA: f32 = 40.0;
 pub const ROW: Extent = Extent::new(HEADING + 16.0, 80.0);
-const ROW_MAX: f32 = 120.0;
+const ROW_MAX: f32 = 150.0;
 /// Narrower blocks are drawn as one bar.
 const BLOCK_MIN: f32 = 4.0;
 /// Holds the widest round rate, so that the buttons stay under the pointer.
