@@ -13,8 +13,9 @@ use crate::sending::{Bands, Progress};
 use crate::wording::Headline;
 use crate::{arithmetic, chips, header, lanes, wording};
 
-/// Below this size the picture is its summary in words.
+/// Below this size the picture is its summary in words. A wide picture has a lower header, and fits a low slide.
 const SIZE_MIN: Size = Size::new(300.0, 280.0);
+const WIDE_HEIGHT_MIN: f32 = 240.0;
 /// From this width on, the key field is in the header and the arithmetic is a row of stages.
 const ROOMY: f32 = 900.0;
 /// The line that names the producer and the topic, and the gap below it.
@@ -51,7 +52,8 @@ impl KeyMap {
             return marks::notice(size, tr!("There are no keys"), detail, self.controls.keys.then_some(offer));
         };
         let summary = wording::summary(&outcome);
-        let mut picture = if size.width < SIZE_MIN.width || size.height < SIZE_MIN.height {
+        let height_min = if size.is_narrow() { SIZE_MIN.height } else { WIDE_HEIGHT_MIN };
+        let mut picture = if size.width < SIZE_MIN.width || size.height < height_min {
             marks::notice(size, &Claim::of(&outcome).words()[0], &summary, None)
         } else {
             figure(&outcome, size, overlay, progress)

@@ -14,7 +14,7 @@ const PITCH_MIN: f32 = 18.0;
 const USUAL_PITCH: f32 = 46.0;
 const USUAL_HEIGHT: f32 = 368.0;
 const ROW_GAP_MAX: f32 = 8.0;
-const PITCH_MAX: f32 = 120.0;
+const PITCH_MAX: f32 = 160.0;
 /// The same for a row of several partitions, in which each chip has its partition number under it.
 const RANGE_PITCH_MIN: f32 = 50.0;
 /// Bounds on the number of items, whatever the size.
@@ -186,12 +186,12 @@ impl Grid {
             return self.spread(&widths, room, gap);
         }
 
-        // Otherwise only the selected key and the first keys get a column. Bars count the others, except on a phone.
+        // Otherwise only the most important keys get a column. Bars count the others, except on a phone.
         let (bars, room) = room.split_right(if is_narrow { 0.0 } else { OVERFLOW.min(room.width / 4.0) }, 0.0);
         self.overflow = (!is_narrow).then_some((bars.x + 10.0, bars.width - 10.0));
         let mut widths = vec![sized(outcome.selected)];
         let mut left = room.width - widths[0].1;
-        for next in (0..total).filter(|key| *key != outcome.selected).take(COLUMNS_MAX - 1).map(sized) {
+        for next in by_importance(outcome).into_iter().take(COLUMNS_MAX).skip(1).map(sized) {
             left -= next.1;
             if left < 0.0 {
                 break;
@@ -243,14 +243,24 @@ impl Grid {
     }
 }
 
-/// A column for every key, of which the selected one and as many as possible of the first ones are named.
+/// The indexes of the selected key, the keys that have attention, and then the others.
+fn by_importance(outcome: &Outcome<'_>) -> Vec<usize> {
+    let index_of = |text: &String| outcome.keys.iter().position(|placed| placed.key.text == *text);
+    let mut keys = vec![outcome.selected];
+    keys.extend(outcome.map.attended.iter().filter_map(index_of).filter(|key| *key != outcome.selected));
+    let first = keys.clone();
+    keys.extend((0..outcome.keys.len()).filter(|key| !first.contains(key)));
+    keys
+}
+
+/// A column for every key, of which as many as possible of the most important ones are named.
 fn with_slim(outcome: &Outcome<'_>, room: f32, sized: &dyn Fn(usize) -> (usize, f32)) -> Option<Vec<(usize, f32)>> {
     const NAMED_MIN: usize = 5;
     let total = outcome.keys.len();
     let mut widths: Vec<(usize, f32)> = (0..total).map(|key| (key, SLIM)).collect();
     let mut left = room - SLIM * total as f32;
     let mut named = 0;
-    for key in std::iter::once(outcome.selected).chain((0..total).filter(|key| *key != outcome.selected)) {
+    for key in by_importance(outcome) {
         left -= sized(key).1 - SLIM;
         if left < 0.0 {
             break;

@@ -25,6 +25,8 @@ pub struct KeyMap {
     pub baseline: Option<Baseline>,
     /// The key whose arithmetic is shown. Without one it is the first key that moved.
     pub selected: Option<String>,
+    /// The keys that get a named column next after the selected key if there is no room for all, in that order.
+    pub attended: Vec<String>,
     /// The controls that are offered.
     pub controls: Controls,
     /// The producer that sends the keys, in a simulation.
@@ -115,6 +117,7 @@ impl Default for KeyMap {
             mapping: Mapping::default(),
             baseline: None,
             selected: None,
+            attended: Vec::new(),
             controls: Controls { client: true, partitions: true, keys: true },
             producer: None,
             reserved_partitions: 0,

@@ -18,6 +18,7 @@ use moves::actions;
 use moves::actions::Verb;
 use picture::{Action, Area, ControlKind, Item, ItemId, Picture, Segment, Text, Tone, marks};
 use viewkit::buttons::is_listed;
+use viewkit::layout::Attention;
 use viewkit::logs::Topic;
 use viewkit::{
     Aspects, Beat, Definition, Find, Input, Milestone, Offers, Outcome, Press, Scope, Trace, click, explain, gap,
@@ -211,23 +212,31 @@ fn key_map(input: &Input<'_>, source: &Source<'_>, sources: &[Source<'_>]) -> Ke
     // A switch also reaches a producer that the user has restarted.
     let is_declared = source.is_declared
         || (input.subject.declares_added && run.scenario.producers.iter().any(|spec| spec.name == source.name));
+    let controls = Controls {
+        client: is_declared && input.subject.may_adjust(&producer.client_setting),
+        partitions: count_setting(input, source).is_some()
+            || (input.subject.may_adjust("commands") && is_listed(input.subject, Verb::AddPartition)),
+        keys: is_declared && source.workload.is_some() && input.subject.may_adjust("keys"),
+    };
+    let attention = Attention::new(input);
+    let ranked =
+        keys.iter().enumerate().filter_map(|(place, key)| Some((attention.rank(&ItemId::key(&key.text))?, place)));
+    let mut attended = Vec::from_iter(ranked);
+    attended.order();
     KeyMap {
         selected: selection(input, source, &keys),
+        attended: attended.into_iter().map(|(_, place)| keys[place].text.clone()).collect(),
         keys,
         omitted,
         topic: Some(source.topic.to_owned()),
         mapping: source.mapping,
         baseline: baseline(input, source, sources),
-        controls: Controls {
-            client: is_declared && input.subject.may_adjust(&producer.client_setting),
-            partitions: count_setting(input, source).is_some()
-                || (input.subject.may_adjust("commands") && is_listed(input.subject, Verb::AddPartition)),
-            keys: is_declared && source.workload.is_some() && input.subject.may_adjust("keys"),
-        },
+        controls,
         producer: Some(producer),
         reserved_partitions: Topic::new(run, source.topic).lane_count() as u32,
         shows_reserved: input.shows_future,
-        may_wrap: input.subject.options.shows_everything,
+        // Keys that a control can move need their columns before they move.
+        may_wrap: !controls.client && !controls.partitions,
     }
 }
 

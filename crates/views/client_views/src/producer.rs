@@ -78,9 +78,9 @@ fn measure(input: &Input<'_>) -> f32 {
     viewkit::header::measure(input, body + NOTE * other_topics(input, source).min(1) as f32, has_switches)
 }
 
-/// Returns the number of other non-empty topics that were requested but cannot be shown.
+/// Returns the number of other non-empty topics, unless the focus has chosen what to show.
 fn other_topics(input: &Input<'_>, source: Source<'_>) -> usize {
-    let wants_all = input.subject.options.shows_everything && input.subject.focus.is_none();
+    let wants_all = input.subject.focus.is_none();
     let others = input.run().last.user_topics().filter(|topic| wants_all && !source.covers(&topic.name));
     others.filter(|topic| topic.partitions.iter().any(|partition| partition.log_end_offset > 0)).count()
 }

@@ -1,8 +1,9 @@
 //! Tests figures about brokers: elections, followers, consumer offsets, ids, labels and groups.
 
-use picture::{Picture, Shape, check};
+use picture::{Picture, Shape, Size, check};
 use player::figures::{self, FigureRun, Still};
 use slices::at_once;
+use views::Stage;
 
 use crate::support::{LAPTOP, claim};
 
@@ -247,4 +248,51 @@ fn a_consumer_behind_retention_points_at_its_own_deleted_segment() {
     let segment = picture.items.iter().find(is_first).expect("the deleted segment").bounds();
     let pin = picture.item("consumer:A").expect("a pin").bounds();
     assert!((segment.x..segment.center().x).contains(&pin.center().x));
+}
+
+fn on_slide(text: &str, height: f32) -> Picture {
+    let still = Still::new(&text.replace(" / ", "\n"), None, None).expect("a valid figure");
+    still.on_stage(Stage { size: Size::new(630.0, height), is_slide: true }).0
+}
+
+#[test]
+fn a_rejected_write_is_shown_only_on_its_own_partition() {
+    let is_rejected_on = |partition: &str| {
+        let lines = "topic orders partitions=11 compact / p send orders-1 a / 1s p send orders-10 count=1";
+        in_column(&format!("storage focus={partition} / {lines}")).item("rejected").is_some()
+    };
+    assert_eq!(["orders-10", "orders-1"].map(is_rejected_on), [true, false]);
+}
+
+#[test]
+fn a_default_limit_is_drawn_only_if_it_is_set_or_named() {
+    let has_age = |line: &str| in_column(&format!("storage / p send t a / {line}")).item("age").is_some();
+    assert_eq!(["topic t", "topic t segment.ms=1h", "note age \"It rolls\""].map(has_age), [false, true, true]);
+}
+
+#[test]
+fn what_a_note_names_is_folded_last() {
+    for (text, name, id) in [
+        ("cluster / cluster brokers=3 / topic t partitions=300", "t-299", "partition:t-299"),
+        ("replication / cluster brokers=9 / topic t replicas=9 / p send t a", "broker-9", "broker:9"),
+        ("replication / a send t x / b send t x / c send t x / d send t x", "d", "producer:d"),
+        ("storage / topic t partitions=8 records=1", "t-7", "partition:t-7"),
+        ("producer / topic t partitions=8 records=1 / p send t-0 b", "t-7", "partition:t-7"),
+        ("buffer until=2s / cluster brokers=12 / p send t rate=5/s", "broker-12", "broker:12"),
+    ] {
+        assert!(on_slide(text, 320.0).item(id).is_none(), "{text}");
+        assert!(on_slide(&format!("{text} / note {name} \"This one\""), 320.0).item(id).is_some(), "{text}");
+    }
+}
+
+#[test]
+fn batches_keep_their_boxes_on_a_slide() {
+    for (lines, words) in [
+        ("producer p batch.size=500 / p send t count=20 size=100", "Full batch"),
+        ("producer p compression.type=zstd / p send t-0 count=10 size=1000", "Uncompressed"),
+    ] {
+        let picture = on_slide(&format!("producer show=batches / {lines}"), 320.0);
+        assert!(has_words(&picture, words), "{lines}");
+        assert_eq!(check::flaws(&picture, &[]), [], "{lines}");
+    }
 }

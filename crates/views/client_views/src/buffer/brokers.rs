@@ -6,6 +6,7 @@ use engine::{Command, NodeId};
 use moves::actions;
 use moves::actions::{Offer, Verb};
 use picture::{Area, Dash, Icon, Item, ItemId, Part, Picture, Shade, Tone, marks, point};
+use viewkit::layout::Attention;
 use viewkit::sample::partitions::{self, Outage, Partition};
 use viewkit::{Font, Offers, font_size, gap, names, shapes};
 
@@ -67,14 +68,19 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
     };
     let mut brokers: Vec<Broker<'_>> = snapshot.brokers.iter().map(broker).collect();
 
-    // If the cards do not all fit, prefer brokers with an outage, then leaders. The last slot counts the others.
+    // If the cards do not all fit, prefer brokers with attention, then those with an outage, then leaders.
     let (length, least) = if layout.is_wide { (area.height, HEIGHT_MIN) } else { (area.width, WIDTH_MIN) };
     let slots = brokers.len().min(((length + GAP) / (least + GAP)) as usize);
     let slot = |index| if layout.is_wide { area.row(index, slots, GAP) } else { area.column(index, slots, gap::SMALL) };
     if brokers.len() > slots {
         let hidden = brokers.len() + 1 - slots;
         let last = slot(slots - 1);
-        brokers.order_by_key(|broker| (broker.outage.is_none(), broker.partitions.is_empty()));
+        let attention = Attention::new(model.input);
+        let rank = |broker: &Broker<'_>| {
+            let led = broker.partitions.iter().map(|it| ItemId::partition_of(it.topic, it.number));
+            led.chain([ItemId::Broker(broker.id)]).filter_map(|item| attention.rank(&item)).min().unwrap_or(u8::MAX)
+        };
+        brokers.order_by_key(|broker| (rank(broker), broker.outage.is_none(), broker.partitions.is_empty()));
         brokers.truncate(slots - 1);
         brokers.order_by_key(|broker| broker.id);
         picture.add(shapes::omitted(&model.id("more-brokers"), last.inset(4.0, 0.0), &[(hidden, "broker")]));

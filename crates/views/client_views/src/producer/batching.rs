@@ -15,9 +15,11 @@ use engine::Time;
 use engine::event::{Codec, Decision};
 use engine::scenario::ProducerPlan;
 use engine::snapshot::BrokerState;
+use engine::sorting::Order;
 use messages::{bytes, tr, trn};
 use picture::{Area, Color, Item, ItemId, Part, Picture, Shade, Tone, marks, point, text};
 use viewkit::font_size::{LARGE, SMALL};
+use viewkit::layout::Attention;
 use viewkit::logs::{Log, RecordIds};
 use viewkit::{Font, events};
 
@@ -28,17 +30,54 @@ use queues::{Batch, Queue, Stage};
 const WIDTH_MAX: f32 = 900.0;
 const COLUMN_MIN: f32 = 88.0;
 const ARROW: f32 = 14.0;
-/// Below this height, the serializer, the partitioner and the configs are omitted.
+/// Below this height, the picture always has a tight form.
 const ROOMY: f32 = 300.0;
 /// The minimum width and height at which the record's fields and the possible results are shown.
 const OVERVIEW_MIN: (f32, f32) = (540.0, 440.0);
-/// Limits on the number of batches drawn per queue or log. They are tried in order until the picture fits.
-const LIMITS: [usize; 9] = [24, 16, 10, 6, 4, 3, 2, 1, 0];
+/// The forms of the picture, which are tried in order until one fits.
+const FORMS: [Form; 16] = [
+    Form::roomy(24),
+    Form::roomy(16),
+    Form::roomy(10),
+    Form::roomy(6),
+    Form::roomy(4),
+    Form::roomy(3),
+    Form::roomy(2),
+    Form::roomy(1),
+    Form::tight(24, 24),
+    Form::tight(4, 4),
+    Form::tight(2, 2),
+    Form::tight(3, 1),
+    Form::tight(1, 1),
+    Form::tight(3, 0),
+    Form::tight(1, 0),
+    Form::tight(0, 0),
+];
 /// The number of batches that can be drawn side by side, each with its own caption.
 const BOXES_MAX: usize = 8;
 /// Prefixes of the configs that are shown on the accumulator and on the sender.
 const BATCH_CONFIGS: [&str; 5] = ["batch.", "linger.", "compression.", "buffer.", "queue."];
 const SENDER_CONFIGS: [&str; 6] = ["acks", "retr", "max.in.flight", "max.request", "delivery.", "enable.idem"];
+
+/// How much of the producer is drawn.
+#[derive(Clone, Copy)]
+struct Form {
+    /// Whether the serializer and the partitioner are drawn, and the headings have their full height.
+    is_roomy: bool,
+    /// The most batches that are drawn per queue and per log.
+    held_max: usize,
+    stored_max: usize,
+}
+
+impl Form {
+    const fn roomy(limit: usize) -> Form {
+        Form { is_roomy: true, held_max: limit, stored_max: limit }
+    }
+
+    const fn tight(held_max: usize, stored_max: usize) -> Form {
+        Form { is_roomy: false, held_max, stored_max }
+    }
+}
 
 /// The state that is needed to draw the picture from top to bottom.
 struct Sheet<'a> {
@@ -75,33 +114,40 @@ fn arrange(model: &Model<'_>) -> Option<(Picture, f32)> {
     // When playback is paused, hide the serializer and the partitioner before hiding any batch. During playback, hiding
     // them would make the layout jump.
     let is_paused = model.input.cue.is_none();
-    let whole: &[(usize, bool)] = if is_paused { &[(LIMITS[0], true), (LIMITS[0], false)] } else { &[] };
-    let mut attempts = whole.iter().copied().chain(LIMITS.map(|limit| (limit, limit > 0)));
+    let whole: &[Form] = if is_paused { &[FORMS[0], Form::tight(24, 24)] } else { &[] };
+    let mut forms = whole.iter().chain(&FORMS).filter(|form| !form.is_roomy || size.height >= ROOMY);
 
     // Draw fewer and fewer batches until the picture fits.
-    attempts.find_map(|(limit, has_stages)| {
+    forms.find_map(|form| {
         let picture = Picture::new(size);
         let ids = RecordIds::default();
         let source = line.at(0.85, 0.0).offset(0.0, 50.0);
-        let boxes = Boxes { model, plan: &plan, picture, ids, source, limit, is_crowded };
-        let mut sheet = Sheet { boxes, model, queues: &queues, line, is_roomy: size.height >= ROOMY && has_stages };
+        let boxes = Boxes { model, plan: &plan, picture, ids, source, limit: form.held_max, is_crowded };
+        let mut sheet = Sheet { boxes, model, queues: &queues, line, is_roomy: form.is_roomy };
         sheet.producer();
+        sheet.boxes.limit = form.stored_max;
         sheet.logs(hidden);
         let height = (sheet.line.y + PAD).max(if sheet.is_overview() { OVERVIEW_MIN.1 } else { ROOMY });
-        (sheet.line.y < size.height || limit == 0).then_some((sheet.boxes.picture, height))
+        (sheet.line.y < size.height || form.held_max == 0).then_some((sheet.boxes.picture, height))
     })
 }
 
-/// Removes the partitions that do not fit, starting with empty ones, and returns how many were removed.
+/// Removes the partitions that do not fit, and returns how many were removed.
 fn drop_columns(model: &Model<'_>, logs: &mut Vec<Log<'_>>, width: f32) -> usize {
     let has_topics = logs.iter().any(|log| log.topic != model.topic.name);
     let name_width = |log: &Log<'_>| Font::SMALL_BOLD.width(&log.name) + 4.0 * PAD;
     let column_width = if has_topics { logs.iter().map(name_width).fold(COLUMN_MIN, f32::max) } else { COLUMN_MIN };
     let columns = ((width / column_width) as usize).max(1);
     let hidden = logs.len().saturating_sub(columns);
-    for _ in 0..hidden {
-        logs.remove(logs.iter().rposition(|log| log.final_end == 0).unwrap_or(logs.len() - 1));
-    }
+
+    // The partitions that have the picture's attention go last, and empty ones first.
+    let attention = Attention::new(&model.input);
+    let rank = |log: &Log<'_>| attention.rank(&ItemId::partition(&log.name)).unwrap_or(u8::MAX);
+    let mut places = Vec::from_iter(logs.iter().zip(0..).map(|(log, place)| (rank(log), log.final_end == 0, place)));
+    places.order();
+    places.truncate(columns);
+    let mut numbers = 0_usize..;
+    logs.retain(|_| numbers.next().is_some_and(|own| places.iter().any(|(.., place)| *place == own)));
     hidden
 }
 
@@ -134,6 +180,11 @@ impl Sheet<'_> {
         let area = Area { height, ..self.line };
         self.line.y += height;
         area
+    }
+
+    /// Takes the first height in a roomy form, and the second in a tight one.
+    fn take_either(&mut self, roomy: f32, tight: f32) -> Area {
+        self.take(if self.is_roomy { roomy } else { tight })
     }
 
     fn column(&self, area: Area, index: usize) -> Area {
@@ -172,18 +223,20 @@ impl Sheet<'_> {
         let model = self.model;
 
         // The heading names the producer. Its right end shows an error or a warning, or else the client library.
-        let head = self.take(28.0);
         let name = model.input.subject.label(&model.source.producer.name);
         let lead = viewkit::role::before_producer(model.input.subject, &model.source.producer.name);
-        let title = Font::sans(LARGE).text(head.at(0.0, 0.5), lead).dim().then(name).bold().fit(head.width * 0.6);
         let (wordings, tone) =
             match (model.state, model.now.and_then(|now| crate::topic::producer_status(&model.input, now))) {
                 (SendState::Failed(error), _) => (vec![events::exception(error).to_owned()], Tone::Bad),
                 (_, Some(status)) if matches!(status.tone, Tone::Bad | Tone::Warn) => (status.wordings, status.tone),
                 _ => (vec![self.boxes.plan.rules.name.to_owned(), String::new()], Tone::Dim),
             };
+        let has_heading = self.is_roomy || tone != Tone::Dim;
+        let head = if has_heading { self.take_either(28.0, 22.0) } else { self.take(PAD) };
+        let title = Font::sans(LARGE).text(head.at(0.0, 0.5), lead).dim().then(name).bold().fit(head.width * 0.6);
         let status = Font::SMALL.choose(&wordings, head.width - title.width() - PAD);
-        let parts = vec![title.into(), Font::SMALL.text(head.at(1.0, 0.5), &status).tone(tone).end().into()];
+        let state = Font::SMALL.text(head.at(1.0, 0.5), &status).tone(tone).end();
+        let parts = if has_heading { vec![title.into(), state.into()] } else { Vec::new() };
 
         // The parts follow from top to bottom, in the order in which a record passes them.
         if self.is_overview() {
@@ -195,11 +248,13 @@ impl Sheet<'_> {
         if self.is_roomy {
             self.stages();
         }
-        self.accumulator();
+
+        // Without a heading, the accumulator's title names the producer.
+        self.accumulator(&if has_heading { String::new() } else { format!(" · {name}") });
         self.sender();
 
         // The frame is added last, because its height is only known now.
-        self.take(7.0);
+        self.take_either(7.0, PAD);
         let id = ItemId::producer(&model.source.producer.name).to_string();
         let label = format!("{}: {status}", tr!("Producer {name}"));
         self.frame(&id, head.inset(-8.0, 0.0), Tone::Panel.into(), parts, label);
@@ -238,19 +293,21 @@ impl Sheet<'_> {
 
     /// Draws the title of the accumulator or the sender. Its explicitly set configs are listed on the right.
     fn heading(&mut self, title: &str, detail: &str, configs: &[&str]) -> Vec<Part> {
-        let mut line = self.take(26.0).inset(2.0 * PAD, 0.0);
-        let is_roomy = self.is_roomy;
+        let mut line = self.take_either(26.0, 21.0).inset(2.0 * PAD, 0.0);
         let title = text(line.at(0.0, 0.5), title).bold().then(detail).fit(line.width);
         line = line.split_left(title.width(), PAD).1;
         let mut parts = vec![title.into()];
         let plan = self.boxes.plan;
-        for (name, value) in
-            plan.configs.iter().filter(|(name, _)| is_roomy && configs.iter().any(|it| name.starts_with(it)))
-        {
+        for (name, value) in plan.configs.iter().filter(|(name, _)| configs.iter().any(|it| name.starts_with(it))) {
             let words = |line: Area| {
                 Font::SMALL_BOLD.text(line.at(1.0, 0.5), format!("{name} = {value}")).tone(Tone::Accent).end()
             };
+
+            // A tight form has no second line for configs.
             if words(line).width() > line.width {
+                if !self.is_roomy {
+                    continue;
+                }
                 line = self.take(LINE).inset(2.0 * PAD, 0.0);
                 line.y -= 4.0;
             }
@@ -266,15 +323,17 @@ impl Sheet<'_> {
         batch.stage == Stage::InFlight && self.model.input.cue.is_none()
     }
 
-    fn accumulator(&mut self) {
+    fn accumulator(&mut self, detail: &str) {
         let top = self.line;
         let queues = self.queues;
         let title = if self.is_java() { tr!("Record accumulator") } else { tr!("Partition queues") };
-        let parts = self.heading(title, "", &BATCH_CONFIGS);
+        let parts = self.heading(title, detail, &BATCH_CONFIGS);
 
         // The batches are drawn first, because the longest queue determines the height of all columns.
-        let head = self.take(22.0);
-        let mut bottom = self.line.y + if self.boxes.limit > 0 { self.boxes.least_height() + PAD } else { LINE + 2.0 };
+        let head = self.take_either(22.0, 19.0);
+        let span = self.span();
+        let has_history = self.is_roomy || (span.is_some() && self.boxes.limit > 0);
+        let mut bottom = self.line.y + if has_history { self.boxes.least_height() + PAD } else { LINE + 2.0 };
         let id = |queue: &Queue<'_>| format!("queue:{}", queue.log.name);
         for (index, queue) in queues.iter().enumerate() {
             let batches: Vec<_> = queue.held.iter().rev().filter(|batch| !self.is_in_sender(batch)).collect();
@@ -284,7 +343,6 @@ impl Sheet<'_> {
         let body = self.take(bottom - self.line.y);
 
         // If one long title does not fit, all columns use a shorter title.
-        let span = self.span();
         let width = self.column(body, 0).width - 2.0 * PAD;
         let height = self.boxes.least_height().min(body.height);
         let run = self.model.run;
@@ -312,7 +370,7 @@ impl Sheet<'_> {
     }
 
     fn sender(&mut self) {
-        let gap = self.take(ARROW);
+        let gap = self.take_either(ARROW, 11.0);
         let top = self.line;
         let queues = self.queues;
 
@@ -331,7 +389,7 @@ impl Sheet<'_> {
         let detail = progress.map(|progress| format!(" · {progress}")).unwrap_or_default();
         let title = if self.is_java() { tr!("Sender thread") } else { tr!("Sender") };
         let mut parts = self.heading(title, &detail, &SENDER_CONFIGS);
-        if self.is_roomy && self.boxes.plan.configs.contains_key("compression.type") {
+        if self.boxes.limit > 0 && self.boxes.plan.configs.contains_key("compression.type") {
             parts.extend(self.compression());
         }
 
@@ -381,7 +439,7 @@ impl Sheet<'_> {
     }
 
     fn logs(&mut self, hidden: usize) {
-        let gap = self.take(22.0);
+        let gap = self.take_either(22.0, 17.0);
         let queues = self.queues;
         let subject = self.model.input.subject;
 
@@ -392,7 +450,8 @@ impl Sheet<'_> {
         let width = self.column(gap, 0).width - 2.0 * PAD;
         let is_beside =
             queues.iter().all(|it| Font::SMALL_BOLD.width(&(broker(&it.log) + &it.log.name)) + PAD <= width);
-        let head = self.take(if is_beside { 24.0 } else { 24.0 + LINE });
+        let below = if is_beside { 0.0 } else { LINE };
+        let head = self.take_either(24.0 + below, 22.0 + below);
 
         // The stored batches are drawn first, because the longest log determines the height of all columns.
         let line = self.line;

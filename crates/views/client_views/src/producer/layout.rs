@@ -1,7 +1,9 @@
 //! Where the producer view puts things: stations side by side, or one below the other on a phone, above the logs.
 
+use engine::sorting::Order;
 use messages::tr;
-use picture::{Area, Point, point};
+use picture::{Area, ItemId, Point, point};
+use viewkit::layout::Attention;
 use viewkit::logs::{self, Cells, Lane, Log, Overflow};
 use viewkit::{Font, gap};
 
@@ -17,7 +19,9 @@ const UNFRAMED: f32 = 178.0;
 const CARD_GROWS_FROM: f32 = 510.0;
 const TITLE: f32 = 26.0;
 const LANE_MIN: f32 = 18.0;
-const LANE_MAX: f32 = 52.0;
+/// Lanes take spare height up to this height before the card does, and then up to the next.
+const LANE_TALL: f32 = 52.0;
+const LANE_STRETCHED: f32 = 80.0;
 /// The preferred height of a lane.
 const LANE_ROOMY: f32 = 32.0;
 /// The least height of a line of a log that wraps.
@@ -92,15 +96,15 @@ impl<'a> Layout<'a> {
         let room = area.height - card_height - TITLE - gap * 2.0;
         let capacity = (((room + 2.0) / LANE_MIN) as usize).clamp(2, LANES_MAX);
         let unfolded = idle::unfolded(&model.input, &model.topic).filter(|used| used.len() < capacity);
-        let unfolded = unfolded
-            .filter(|used| !matches!(model.state, SendState::Placed { partition, .. } if !used.contains(&partition)));
+        let attended = attended_partitions(model);
+        let unfolded = unfolded.filter(|used| attended.iter().all(|number| used.contains(number)));
         let rows = unfolded.as_ref().map_or(count.clamp(1, capacity), |used| used.len() + 1);
 
         // The card is at the top. The logs below it leave room on the right for the pipes.
         let area = Area::around(area.center(), area.width.min(WIDTH_MAX), area.height);
         // The card takes some of the room that the lanes cannot use.
         let slack = size.height - CARD_GROWS_FROM;
-        let spare = if form == Form::Roomy { slack.min(room - LANE_MAX * rows as f32) } else { 0.0 };
+        let spare = if form == Form::Roomy { slack.min(room - LANE_TALL * rows as f32) } else { 0.0 };
         let (card, below) = area.split_top(card_height + spare.clamp(0.0, 40.0), gap);
         let (header, stations) = if form == Form::Rows { in_rows(card) } else { side_by_side(card, form) };
         let right = if form == Form::Rows { card.right() - DOT - 4.0 } else { stations[4].x - 8.0 };
@@ -121,9 +125,9 @@ impl<'a> Layout<'a> {
         };
 
         // The preferred height gives every row and every wrapped line a roomy lane.
-        let extra = layout.place_lanes(model, logs, rows);
+        let extra = layout.place_lanes(model, logs, rows, attended);
         let wanted = if layout.is_folded { rows } else { count.clamp(1, LANES_MAX) } + extra;
-        layout.preferred_height += (LANE_ROOMY * wanted as f32).max(LANE_MAX);
+        layout.preferred_height += (LANE_ROOMY * wanted as f32).max(LANE_TALL);
 
         // Each partition gets its own outlet only if all lanes are shown and the outlets' numbers fit.
         let outlets = if form == Form::Rows { layout.content(SendPhase::Pick) } else { stations[4].inset(5.0, 0.0) };
@@ -134,18 +138,10 @@ impl<'a> Layout<'a> {
     }
 
     /// Places the lanes, and returns the number of further lines that their logs need in order to wrap.
-    fn place_lanes(&mut self, model: &Model<'a>, area: Area, rows: usize) -> usize {
+    fn place_lanes(&mut self, model: &Model<'a>, area: Area, rows: usize, attended: Vec<u32>) -> usize {
         let topic = &model.topic;
         let shown = if topic.lane_count() > rows { rows - 1 } else { rows };
-        let mut numbers = topic.pick(shown, []);
-        // The last lane is lent to the record's partition if that has none.
-        if let (SendState::Placed { partition, .. }, false) = (model.state, numbers.is_empty())
-            && !numbers.contains(&partition)
-            && (partition as usize) < topic.lane_count()
-        {
-            numbers.pop();
-            numbers.push(partition);
-        }
+        let numbers = topic.pick(shown, attended);
 
         // All lanes share the width of their names and of their cells, so that their offsets line up.
         let last = model.run.partition_name(topic.name, (topic.lane_count() as u32).saturating_sub(1));
@@ -160,16 +156,15 @@ impl<'a> Layout<'a> {
         let cells =
             |height| Cells::new(row(Area { height, ..area }), key_width, needed, logs.len(), subject.shows("offsets"));
 
-        // Where whole logs are shown, they wrap into further lines if the height allows it.
-        let wrapped = |pitch| {
-            if subject.options.shows_whole_logs { cells(LANE_ROOMY).wrapped(row(area), needed, pitch) } else { None }
-        };
+        // Logs wrap if the height allows it. With buttons they scroll, because each new line would resize all lanes.
+        let may_wrap = !self.has_buttons;
+        let wrapped = |pitch| if may_wrap { cells(LANE_ROOMY).wrapped(row(area), needed, pitch) } else { None };
         let extra = wrapped(0.0).map_or(0, |cells| cells.extra_lines(&logs));
         let wraps = LANE_WRAPPED * (rows + extra) as f32 <= area.height;
         let lines = if wraps { rows + extra } else { rows };
 
         // The lines share the height equally. If partitions are hidden, the last line stands for them.
-        let area = Area { height: area.height.min(LANE_MAX * lines as f32), ..area };
+        let area = Area { height: area.height.min(LANE_STRETCHED * lines as f32), ..area };
         let gap = if area.height / lines as f32 >= 30.0 { 4.0 } else { 2.0 };
         let last = area.row(lines - 1, lines, gap);
         self.overflow = (shown < rows).then(|| Overflow::new(last, topic, &numbers));
@@ -275,6 +270,20 @@ impl<'a> Layout<'a> {
             Form::Roomy => Area::around(station.center(), station.width, 42.0),
         }
     }
+}
+
+/// The partitions that are folded last: those that have the picture's attention, and then that of the newest record.
+fn attended_partitions(model: &Model<'_>) -> Vec<u32> {
+    let attention = Attention::new(&model.input);
+    let newest = if let SendState::Placed { partition, .. } = model.state { Some(partition) } else { None };
+    let rank = |number: u32| {
+        let rank = attention.rank(&ItemId::partition_of(model.topic.name, number));
+        rank.or((Some(number) == newest).then_some(u8::MAX))
+    };
+    let numbers = 0..model.topic.lane_count() as u32;
+    let mut ranked = Vec::from_iter(numbers.filter_map(|number| Some((rank(number)?, number))));
+    ranked.order();
+    ranked.into_iter().map(|(_, number)| number).collect()
 }
 
 /// The header and the stations of a wide card.

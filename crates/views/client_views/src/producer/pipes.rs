@@ -67,9 +67,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: 
         lane.draw(picture, &model.input, ids, has_key, |item, entry| {
             down_the_pipe(numbered(model, lane, item, entry), entry)
         });
-        if model.is_keyless() || model.input.subject.options.leaves_trails {
-            super::sent_batches::draw(picture, lane);
-        }
+        super::sent_batches::draw(picture, lane);
     }
 
     // The legend explains batch outlines only if any were drawn.
