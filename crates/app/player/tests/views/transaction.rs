@@ -483,3 +483,10 @@ fn the_partition_and_the_producer_that_a_text_names_are_folded_last() {
         item(&picture(&mut player, SIZE_MIN), name);
     }
 }
+
+#[test]
+fn a_log_outside_the_transaction_counts_its_preloaded_records() {
+    let text = "transaction\ntopic t partitions=1\ntopic u partitions=1 records=3\np begin; send t a\nq send u b";
+    let picture = player::figures::Still::new(text, None, None).expect("a figure").picture(640.0, None);
+    assert!(says(&picture, "from q · 3 earlier"));
+}

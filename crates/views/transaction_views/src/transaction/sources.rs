@@ -81,29 +81,33 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
     for (place, at) in partitions.iter().enumerate() {
         // Leave out the markers, and the oldest records if the row is too short.
         let (header, band) = area.row(place, partitions.len(), 0.0).split_top(TITLE, 0.0);
-        let log = model.input.run().snapshot.partition(&at.topic, at.partition).map_or(&[][..], |log| &log.records);
+        let state = model.input.run().snapshot.partition(&at.topic, at.partition);
+        let log = state.map_or(&[][..], |state| &state.records);
         let records: Vec<_> = log.iter().filter(|it| marker_in(it).is_none()).collect();
         let widest_key = Font::SMALL_BOLD.widest(records.iter().map(|it| chips::key_of(&it.record)));
         let pitch = (widest_key + 16.0).clamp(SLOT, 270.0);
         let capacity = ((band.width - gap::MEDIUM) / pitch) as usize;
         let hidden = records.len().saturating_sub(capacity);
 
-        // The title gives the partition's role, its producers and the number of hidden records.
+        // The title gives the partition's role, its producers and the number of hidden records. That number includes
+        // the records that the snapshot does not list, such as preloaded ones.
+        let unlisted = state.map_or(0, |state| state.record_count).saturating_sub(log.len() as u64);
+        let count = hidden as u64 + unlisted;
         let name = at.to_string();
         let role = if is_input(model, at) { tr!("input") } else { tr!("no transactions") };
         let from = String::from_iter(
             writers(model, log).iter().map(|it| format!(" · {}", tr!("from {producer}", producer = model.title(it)))),
         );
-        let earlier = if hidden > 0 {
-            format!(" · {}", trn!(count = hidden, "{count} earlier", "{count} earlier"))
+        let earlier = if count > 0 {
+            format!(" · {}", trn!(count, "{count} earlier", "{count} earlier"))
         } else {
             String::new()
         };
         let title = text(header.at(0.0, 0.5), model.input.run().partition_name(&at.topic, at.partition)).bold();
         let title = title.then(format!("\u{a0}\u{a0}{role}{from}{earlier}"));
         let title = title.size(font_size::SMALL).dim().fit(header.width - 4.0);
-        let lane =
-            Item::new(ItemId::partition(&name)).with(marks::lane(band)).with(title).omitting(hidden as u64, "record");
+        let lane = Item::new(ItemId::partition(&name)).with(marks::lane(band)).with(title);
+        let lane = lane.omitting(count, if hidden > 0 { "record" } else { "offset" });
         picture.add(
             lane.named(ItemId::partition(&name), Tone::Ink)
                 .label(tr!("Partition {partition}, {role}", partition = name)),
