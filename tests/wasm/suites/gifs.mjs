@@ -32,7 +32,7 @@ export async function run(t) {
   });
 
   await t.test("text=large scales every frame and the still picture, within the size that was asked for", () => {
-    const figure = "topic text=large\ntopic orders partitions=2\np send orders alice,bob\ncaption Two records.";
+    const figure = "topic text=large\ntopic orders partitions=2\np send orders alice\n2s p send orders bob\n4s p send orders carol\ncaption Three records.";
     const smallest = (svg) => Math.min(...[...svg.matchAll(/font-size="([\d.]+)"/g)].map(([, size]) => Math.round(size)));
     const still = renderLesson(figure, { width: 800, height: 600 });
     assert.match(still, /viewBox="0 0 800 600"/);
