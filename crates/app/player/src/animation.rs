@@ -147,7 +147,7 @@ impl Animation {
         pause().await;
         // Samples are evenly spaced already.
         let is_live = sampler.is_none()
-            && (mode == PaceMode::Live || (mode == PaceMode::Elastic && subject.options.follows_user && !is_lesson));
+            && (mode == PaceMode::Live || (mode == PaceMode::Elastic && subject.options.is_live && !is_lesson));
         if is_live {
             keyframes = pacing::with_ticks(keyframes, start.time, definition.has_clock);
         } else if definition.has_clock {
@@ -156,7 +156,7 @@ impl Animation {
         animation.pace(keyframes, start, is_live.then_some(here));
 
         // The time bar of a live run also shows a timer that expires after its end.
-        if subject.options.follows_user && is_live && !animation.is_cut && animation.sides.len() == 1 {
+        if subject.options.is_live && is_live && !animation.is_cut && animation.sides.len() == 1 {
             animation.deadline = animation.deadline_after(end, view, subject);
             pause().await;
         }

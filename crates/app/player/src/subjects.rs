@@ -4,14 +4,8 @@ use views::{Leeway, Options, Subject};
 
 /// Returns the view configuration for the playground, where the user builds and controls the simulation.
 pub fn playground() -> Subject {
-    let options = Options {
-        opens_cards: true,
-        follows_user: true,
-        offers_all_moves: true,
-        marks_split_keys: true,
-        draws_all_runs: true,
-        ..Options::default()
-    };
+    let options =
+        Options { opens_cards: true, follows_user: true, offers_all_moves: true, is_live: true, ..Options::default() };
     let leeway = Leeway::Layers { unasked: Vec::new() };
     Subject { options, leeway, declares_added: true, ..Subject::default() }
 }
@@ -20,7 +14,6 @@ pub fn playground() -> Subject {
 pub(crate) fn for_figure(options: &mut Options) {
     options.shows_whole_logs = true;
     options.follows_records = true;
-    options.has_brief_cards = true;
     options.lists_all_requests = true;
     options.shows_everything = true;
     options.leaves_trails = true;

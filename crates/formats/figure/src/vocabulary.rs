@@ -51,7 +51,12 @@ pub static VIEWS: [View; 15] = [
     view("cluster brokers", "offsets producers coordinators rates groups", "producers groups", CLUSTER),
     view("keys key", "", "", &[("keys", Text), ("topic", Text), PARTITIONS, CLIENT, ENCODING]),
     view("producer", "code offsets empty-partitions batches", "code offsets empty-partitions", &[]),
-    view("topic topics", "offsets replicas states empty-partitions split-keys", "offsets states empty-partitions", &[]),
+    view(
+        "topic topics",
+        "offsets replicas states empty-partitions split-keys values backlog",
+        "offsets states empty-partitions",
+        &[],
+    ),
     view(
         "transaction transactions",
         "calls coordinator-log epochs offsets brokers timeout pending ids rates",
@@ -77,7 +82,7 @@ pub static VIEWS: [View; 15] = [
     view("pipeline", "epochs", "", &[]),
     view("sizing", "need batches brokers", "need", SIZING),
     view("consumer", "heartbeats deadline callbacks", "heartbeats deadline callbacks", &[]),
-    view("overview", "offsets replicas record-offsets values coordinators hashing followers last-read", "", &[]),
+    view("overview", "offsets replicas record-offsets values hashing followers last-read", "", &[]),
 ];
 
 /// The view that sets no defaults.

@@ -41,6 +41,7 @@ mod beats;
 mod blank;
 mod brokers;
 mod card;
+mod card_lines;
 mod claim;
 mod client_topics;
 mod consumers;
@@ -48,6 +49,7 @@ mod contents;
 mod coordinators;
 mod copies;
 mod follow;
+mod followers;
 mod groups;
 mod handovers;
 mod hashing;
@@ -83,7 +85,7 @@ pub(crate) mod words;
 
 use std::rc::Rc;
 
-use layers::Layers;
+use layers::{BACKLOG, FOLLOWERS, HASH_STEPS, LAST_READ, Layers, RECORD_OFFSETS, VALUES};
 use layout::Layout;
 use messages::tr;
 use model::Model;
@@ -99,9 +101,9 @@ pub(crate) use waits::metadata_refresh;
 
 pub const LAYERS: &[&str] = &["offsets", "replicas", "states", "empty-partitions"];
 pub const SPARE_LAYERS: &[&str] = &["offsets", "states"];
-pub const OVERVIEW_SPARE_LAYERS: &[&str] = &[];
-pub const LESSON_LAYERS: &[&str] = &["split-keys"];
-pub const OVERVIEW_LAYERS: &[&str] = &["offsets", "replicas"];
+pub const OVERVIEW_SPARE_LAYERS: &[&str] = &[RECORD_OFFSETS, VALUES, HASH_STEPS, FOLLOWERS, LAST_READ];
+pub const LESSON_LAYERS: &[&str] = &["split-keys", VALUES, BACKLOG];
+pub const OVERVIEW_LAYERS: &[&str] = &["offsets", "replicas", RECORD_OFFSETS, VALUES, HASH_STEPS, FOLLOWERS, LAST_READ];
 
 pub const DEFINITION: Definition = Definition {
     keeps: beats::keeps,
@@ -184,7 +186,8 @@ fn body(input: &Input<'_>, layers: Layers) -> (Picture, Outcome) {
     let Some(model) = &Model::new(input, layers) else {
         let mut picture = brokers::without_topic(input, layers);
         picture.fact("split_keys", 0);
-        let claim = if layers.invites_building { claim::Claim::Empty } else { claim::Claim::Stored { records: 0 } };
+        let claim =
+            if input.subject.options.opens_cards { claim::Claim::Empty } else { claim::Claim::Stored { records: 0 } };
         return (picture, Outcome::translated(&|| claim.outcome()));
     };
 

@@ -57,6 +57,11 @@ impl Offers {
         self.offers.iter().find(|offer| offer.verb == verb).map(action)
     }
 
+    /// Whether a verb is offered and would not be refused.
+    pub fn is_possible(&self, verb: Verb) -> bool {
+        self.offers.iter().any(|offer| offer.verb == verb && offer.commands.is_ok())
+    }
+
     /// A button for the first of these verbs that is offered, such as Crash or else Restart. Its id is `ITEM/VERB`
     /// with the first verb, so it keeps the keyboard focus when it turns into another. `title` names the thing.
     pub fn button(&self, item: &str, title: &str, verbs: &[Verb]) -> Option<Control> {

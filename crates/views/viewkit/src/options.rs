@@ -56,8 +56,6 @@ pub struct Options {
     pub shows_whole_logs: bool,
     /// Also shows the downstream applications and consumers that read a pipeline's output.
     pub follows_records: bool,
-    /// Uses small consumer cards, and shows record values and the backlog in the logs instead.
-    pub has_brief_cards: bool,
     /// Lists all requests from the start of the simulation, instead of only the requests near the current time.
     pub lists_all_requests: bool,
     /// Hides routine requests and merges repeated requests. Also shows the relevant configs and long-poll fetches.
@@ -68,15 +66,15 @@ pub struct Options {
     pub hides_default_limits: bool,
     /// Selecting an item opens a card with its actions. Every item with actions is selectable, including network links.
     pub opens_cards: bool,
-    /// Keeps the items that the user last interacted with visible, and lets new events replace an old warning in the
+    /// Whether the user builds the run while it plays. It then has no fixed end, and news replaces an old warning in the
     /// headline.
+    pub is_live: bool,
+    /// Whether a lesson step's text describes the picture. That text is about the first run and its result, so neither
+    /// another run nor harmless news takes their place.
+    pub is_narrated: bool,
     pub follows_user: bool,
     /// Shows all controls, including those that the scenario does not need.
     pub offers_all_moves: bool,
-    /// Always marks keys that are stored in more than one partition, even if no enabled layer marks them.
-    pub marks_split_keys: bool,
-    /// Draws every compared simulation run, even in a view that has no comparison layout of its own.
-    pub draws_all_runs: bool,
 }
 
 /// A metric for the cost of rebalancing.

@@ -252,7 +252,7 @@ impl View {
 
     fn is_drawn_per_run(self, subject: &Subject) -> bool {
         self == View::Cluster
-            || ((subject.options.draws_all_runs || !subject.titles.is_empty()) && !self.compares(subject))
+            || ((!subject.options.is_narrated || !subject.titles.is_empty()) && !self.compares(subject))
     }
 
     /// Whether it lays out compared runs itself.

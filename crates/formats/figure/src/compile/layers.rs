@@ -14,6 +14,8 @@ use crate::verbs::Role;
 const SPLIT_KEYS: &str = "split-keys";
 /// Every `sequence` figure has these layers, so that a whole run fits in one picture.
 const SEQUENCE_FORM: [&str; 2] = ["summary", "roles"];
+/// A `topic` figure has these whatever it lists, because released figures test claims that depend on them.
+const OF_EVERY_TOPIC: [&str; 2] = ["values", "backlog"];
 pub const BATCHES: &str = "batches";
 /// With more partitions than this, the `batches` layer is too large to show by default.
 const QUEUES_MAX: u32 = 6;
@@ -34,6 +36,9 @@ pub fn of(sides: &[Story]) -> Option<Vec<String>> {
     layers.extend(listed(items(options.show), view.layers));
     if sides[0].view_id() == "sequence" {
         layers.extend(SEQUENCE_FORM.map(str::to_owned));
+    }
+    if sides[0].view_id() == "topic" {
+        layers.extend(OF_EVERY_TOPIC.map(str::to_owned));
     }
     if listed(named, "all").is_empty() {
         return Some(layers);

@@ -5,15 +5,14 @@
 
 use moves::actions;
 use picture::ItemId;
-use viewkit::layout::Priority;
+use viewkit::layout::{self, Priority};
 use viewkit::logs::{self, Log, Topic};
 
 use super::model::{Consumer, Model, Producer};
 use super::{producers, scale};
 
 pub struct Attention<'a> {
-    /// The selected item, followed by the items that the user has interacted with, most recent first.
-    recent: Vec<ItemId>,
+    shared: layout::Attention,
     /// The name of the focused topic, and the number of the first partition to show.
     focus: Option<(&'a str, Option<u32>)>,
 }
@@ -21,17 +20,14 @@ pub struct Attention<'a> {
 impl<'a> Attention<'a> {
     pub fn new(model: &Model<'a>) -> Attention<'a> {
         let subject = model.input.subject;
-        let mut recent = Vec::from_iter(subject.selection.as_ref().and_then(|id| id.parse().ok()));
-        if model.layers.follows_user {
-            recent.extend_from_slice(model.run.touched);
-        }
+        let shared = layout::Attention::new(&model.input);
         let focus = subject.focus.as_deref().map(|focus| focus.trim_end_matches(scale::SUFFIX));
-        Attention { recent, focus: focus.and_then(|focus| logs::focused_topic(model.run.last, focus)) }
+        Attention { shared, focus: focus.and_then(|focus| logs::focused_topic(model.run.last, focus)) }
     }
 
-    /// Returns an item's position in `recent`, starting at 1. Rank 0 is reserved for the focused item.
-    fn rank(&self, id: &ItemId) -> Option<u8> {
-        self.recent.iter().zip(1..=u8::MAX).find(|(other, _)| *other == id).map(|(_, rank)| rank)
+    /// See [`layout::Attention::rank`].
+    pub fn rank(&self, id: &ItemId) -> Option<u8> {
+        self.shared.rank(id)
     }
 
     pub fn topic(&self, topic: &Topic<'_>, logs: &[Log<'_>]) -> Priority {
@@ -58,7 +54,9 @@ impl<'a> Attention<'a> {
         if !lanes.iter().any(|lane| lane.is_touched())
             && let Some(first) = lanes.iter_mut().find(|lane| matches!(lane, Priority::Preferred { .. }))
         {
-            *first = topic;
+            // Any partition that has attention itself is more important than a topic's stand-in.
+            let is_focused = topic == Priority::Touched { rank: 0 };
+            *first = if is_focused { topic } else { Priority::Touched { rank: u8::MAX } };
         }
         lanes
     }
@@ -67,7 +65,7 @@ impl<'a> Attention<'a> {
         match self.rank(&ItemId::producer(producer.name)) {
             _ if model.is_focused(producer.name) => Priority::Touched { rank: 0 },
             Some(rank) => Priority::Touched { rank },
-            None => idle_if(model.layers.follows_user && producer.now.is_some_and(producers::has_ended)),
+            None => idle_if(producer.now.is_some_and(producers::has_ended)),
         }
     }
 
@@ -80,7 +78,7 @@ impl<'a> Attention<'a> {
                 Priority::Preferred { rank: 0 }
             }
             Some(rank) => Priority::Preferred { rank },
-            None => idle_if(model.layers.follows_user && model.members(reader).all(|member| model.is_gone(member))),
+            None => idle_if(model.members(reader).all(|member| model.is_gone(member))),
         }
     }
 
@@ -90,7 +88,7 @@ impl<'a> Attention<'a> {
             Some(rank) => Priority::Touched { rank },
             // A crashed member stays relevant, because it blocks its partitions until its session expires.
             None if consumer.wait.is_some() => group,
-            None if model.layers.follows_user && consumer.now.is_some_and(actions::has_ended) => Priority::Idle,
+            None if consumer.now.is_some_and(actions::has_ended) => Priority::Idle,
             None => group,
         }
     }

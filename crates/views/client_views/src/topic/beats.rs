@@ -194,7 +194,7 @@ impl<'a> Seen<'a> {
                 };
                 Some((Motion::Marker, Some(Milestone::new(word, tone))))
             }
-            EventKind::Group(GroupEvent::AssignmentChanged { consumer, owned }) if layers.has_menus() => {
+            EventKind::Group(GroupEvent::AssignmentChanged { consumer, owned }) if layers.whole_system => {
                 let before = self.owned.insert(consumer, owned);
                 let sentence = trn!(
                     partitions = owned.len(),
@@ -314,7 +314,7 @@ fn is_visible(command: &Command) -> bool {
 /// Whether a card confirms a command, whose effect may come much later.
 fn is_confirmed(command: &Command, layers: Layers) -> bool {
     use Command::{SeekToBeginning, SeekToEnd, SetWorkload};
-    (layers.has_menus() && matches!(command, SeekToBeginning { .. } | SeekToEnd { .. } | SetWorkload { .. }))
+    (layers.whole_system && matches!(command, SeekToBeginning { .. } | SeekToEnd { .. } | SetWorkload { .. }))
         || matches!(command, Command::Close { .. } | Command::FetchOnce { .. })
         || engine::response_dropped_by(command).is_some()
 }

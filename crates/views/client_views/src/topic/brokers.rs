@@ -8,13 +8,14 @@ use messages::{Language, list, tr, trn};
 use moves::actions;
 use moves::actions::{Verb, removal};
 use picture::{Area, Dash, Icon, Item, ItemId, Part, Picture, Point, Shade, Swatch, Text, Tone, marks};
+use viewkit::layout::Attention;
 use viewkit::logs::{self, Topic};
 use viewkit::{Font, Input, Offers, events, explain, font_size, gap, shapes, status};
 
 use super::layers::Layers;
 use super::racks::Racks;
 use super::words::Noun;
-use super::{blank, card, coordinators, menu_card, waits};
+use super::{blank, card, coordinators, followers, menu_card, waits};
 
 const CARD_MIN: f32 = 84.0;
 const CARD_MAX: f32 = 640.0;
@@ -52,7 +53,7 @@ pub fn is_selected(input: &Input<'_>, topic: &str, state: &PartitionSnapshot) ->
 
 /// The brokers of a cluster without a topic, under the offer to create one.
 pub fn without_topic(input: &Input<'_>, layers: Layers) -> Picture {
-    let mut picture = if layers.invites_building { blank::draw(input) } else { logs::no_topic(input) };
+    let mut picture = if input.subject.options.opens_cards { blank::draw(input) } else { logs::no_topic(input) };
     if !input.run().snapshot.brokers.is_empty() {
         draw(&mut picture, input, layers, &[], input.size.area().inset(8.0, 12.0).split_bottom(40.0, 0.0).0);
     }
@@ -126,9 +127,9 @@ fn line_up<'a>(picture: &mut Picture, input: &Input<'a>, row: Area) -> Vec<(&'a 
     let row = Area::around(row.center(), row.width.min(CARD_MAX * slots as f32), row.height);
     let mut shown = all;
     if slots < shown.len() {
-        let touched =
-            |id: u32| input.run().touched.iter().position(|it| *it == ItemId::Broker(id)).unwrap_or(usize::MAX);
-        shown.order_by_key(|broker| (touched(broker.id), broker.state == BrokerState::Running));
+        let attention = Attention::new(input);
+        let rank = |id: u32| attention.rank(&ItemId::Broker(id)).map_or(usize::MAX, usize::from);
+        shown.order_by_key(|broker| (rank(broker.id), broker.state == BrokerState::Running));
         let hidden = shown.split_off(slots - 1);
         shown.order_by_key(|broker| broker.id);
         let ids: Vec<String> = hidden.iter().map(|broker| broker.id.to_string()).collect();
@@ -190,13 +191,18 @@ fn draw_card(
     let (tone, body) = background(input, broker, &replicas, trouble.is_some(), area);
     let id = ItemId::Broker(broker.id).to_string();
 
-    // A tall card in the overview reserves a second line for what the broker coordinates.
+    // A tall card in the overview reserves its lower part for the replicas, or for what the broker coordinates.
     let is_wide = area.width >= 170.0;
     let mut room = area.inset(if is_wide { 12.0 } else { 7.0 }, 0.0);
     let coordinated = if layers.whole_system { coordinators::wordings(input, broker.id) } else { Vec::new() };
-    let has_two_lines = layers.whole_system && area.height >= TWO_LINES;
+    let has_lists = layers.followers && area.height >= followers::CARD_HEIGHT;
+    let has_two_lines = layers.whole_system && area.height >= TWO_LINES && !has_lists;
     let mut second_line = Vec::new();
-    if has_two_lines {
+    if has_lists {
+        let lists;
+        (lists, room) = room.inset(0.0, 3.0).split_bottom(followers::HEIGHT, 0.0);
+        second_line = followers::parts(input, topics, broker.id, lists);
+    } else if has_two_lines {
         let line;
         (line, room) = room.inset(0.0, 2.0).split_bottom(area.height / 2.0 - 4.0, 0.0);
         second_line = coordinators::parts(&coordinated, line);
@@ -207,7 +213,7 @@ fn draw_card(
     let offers = Offers::of(input, |state| actions::broker(state, broker.id));
     let row = Area::around(room.center(), area.width - if is_wide { 16.0 } else { 6.0 }, 24.0);
     let buttons = if area.width >= 400.0 { BUTTONS } else { &BUTTONS[..1] };
-    if !layers.has_menus() {
+    if !layers.whole_system {
         room.width = room.width.min(place_buttons(picture, &offers, broker.id, buttons, row).right() - room.x);
     } else if is_wide {
         menu_card::place_more(picture, input, (&id, &title), &mut room);
@@ -251,6 +257,9 @@ fn draw_card(
     {
         picture.add(item);
         return wait.draw(picture, input, Area::around(room.center(), room.width, room.height.min(24.0)));
+    }
+    if has_lists {
+        return picture.add(item.with_all(coordinators::parts(&coordinated, room.split_left(gap::SMALL, 0.0).1)));
     }
     if names_partitions(layers) {
         let leads = leadership(input, topics, broker.id, room);

@@ -8,23 +8,23 @@ use viewkit::labels::Space;
 use viewkit::status::{self, Status};
 use viewkit::{Font, Input, Offers, Press, Wait, explain, font_size, shapes};
 
+use super::card_lines::{self, Lines};
 use super::layout::Folded;
-use super::menu_card::{self, Lines};
+use super::menu_card;
 use super::model::Model;
 use super::waits;
 use super::words::Noun;
 
-/// From this width on, a line holds two things.
-const WIDE: f32 = 150.0;
-/// From this height on, the buttons of a wide card have their own row.
-pub const WITH_BUTTONS: f32 = 84.0;
 const BUTTON: f32 = 24.0;
 /// The narrowest line that holds a countdown or a notice.
-const BODY_MIN: f32 = WIDE - 12.0;
+const BODY_MIN: f32 = 136.0;
 /// The room for the icon before a status.
 const ICON: f32 = 17.0;
-/// The height of a card with only a name and a state, and the pitch of the rows of records that may follow.
-pub const BRIEF: f32 = 42.0;
+/// The height of a small card, and the pitch of the rows of records that may follow.
+pub const SMALL: f32 = 42.0;
+/// Below this height, a small card has its name and its state in one line.
+pub const TWO_LINES: f32 = 36.0;
+pub const ONE_LINE: f32 = 26.0;
 pub const COPY_PITCH: f32 = 23.0;
 
 /// The part that a client or a broker has in the leading explanation, if that is a problem.
@@ -71,43 +71,41 @@ pub struct Card {
 }
 
 impl Card {
-    pub fn new(area: Area, has_buttons: bool) -> Card {
-        let is_wide = area.width >= WIDE;
-        let inner = area.inset(if area.width >= 200.0 { 10.0 } else { 6.0 }, 0.0);
-        let line = |y: f32, height: f32| Area::around(inner.at(0.5, y), inner.width, height);
-        let none = Area::default();
-        let (name, status, body, buttons) = match area.height {
-            WITH_BUTTONS.. if is_wide && has_buttons => {
-                (line(0.18, 16.0), line(0.18, 16.0), line(0.47, 22.0), line(0.8, BUTTON))
-            }
-            60.0.. if has_buttons => (line(0.18, 16.0), line(0.44, 16.0), none, line(0.77, BUTTON)),
-            52.0.. if is_wide && !has_buttons => (line(0.27, 16.0), line(0.27, 16.0), line(0.69, 22.0), none),
-            60.0.. => (line(0.19, 16.0), line(0.45, 16.0), line(0.77, 20.0), none),
-            46.0.. if has_buttons && !is_wide => (line(0.23, 16.0), line(0.68, 16.0), none, line(0.68, BUTTON)),
-            36.0.. => (line(0.29, 16.0), line(0.72, 16.0), none, line(0.5, BUTTON)),
-            _ => (line(0.5, 16.0), line(0.5, 16.0), none, line(0.5, BUTTON.min(area.height - 2.0))),
-        };
-        Card { area, name, status, body, buttons }
+    /// A small card has its name and its state at the top. A list of records may follow them.
+    pub fn small(area: Area) -> Card {
+        let margin = if area.width >= 200.0 { 10.0 } else { 6.0 };
+        let top = Area::new(area.x + 2.0, area.y, area.width - 2.0, area.height.min(SMALL)).inset(margin, 0.0);
+        let line = |y: f32| Area::around(top.at(0.5, y), top.width, 16.0);
+        let [name, status] = if area.height >= TWO_LINES { [0.29, 0.72] } else { [0.5, 0.5] };
+        Card { area, name: line(name), status: line(status), ..Card::default() }
     }
 
-    /// A card with its name and state at the top, and no body.
-    pub fn brief(area: Area) -> Card {
-        Card { area, ..Card::new(Area { x: area.x + 2.0, y: area.y, width: area.width - 2.0, height: BRIEF }, false) }
+    /// A large card in `topic`. Its state stands beside its name unless it has a line of its own.
+    pub fn large(area: Area, lines: Lines) -> Card {
+        let status = if lines.status.width > 0.0 { lines.status } else { lines.name };
+        let [body, buttons] = lines.rows;
+        let buttons = Area::around(buttons.center(), buttons.width, buttons.height.min(BUTTON));
+        Card { area, name: lines.name, status, body, buttons }
     }
 
-    /// A card with the button for its menu beside the name. A countdown takes the line of the status, which moves
-    /// beside the name, so that the card keeps its size.
+    /// A large card in the overview, with the button for its menu beside the name. A countdown takes the line of the
+    /// status, which moves beside the name, so that the card keeps its size.
     pub fn with_menu(picture: &mut Picture, input: &Input<'_>, client: &Client<'_>, area: Area, lines: Lines) -> Card {
         let mut name = Area { width: lines.name.width + 4.0, ..lines.name };
         menu_card::place_more(picture, input, (&client.id, client.name), &mut name);
         let card = Card { area, name, status: name, ..Card::default() };
         match lines.status {
             line if line.width == 0.0 => card,
-            line if client.wait.is_some() && line.width >= BODY_MIN && line.height >= menu_card::COUNTDOWN => {
+            line if client.wait.is_some() && line.width >= BODY_MIN && line.height >= card_lines::COUNTDOWN => {
                 Card { body: line, ..card }
             }
             line => Card { status: line, ..card },
         }
+    }
+
+    /// Whether a countdown or a notice takes the place of the client's details.
+    pub fn is_body_taken(&self, client: &Client<'_>) -> bool {
+        self.body.width >= BODY_MIN && (client.wait.is_some() || client.notice.is_some())
     }
 
     /// Keeps the right end of the lines free that would reach into `taken`.
@@ -120,7 +118,7 @@ impl Card {
     }
 
     /// Draws the card. `details` are for the [body](Card::body).
-    pub fn draw(mut self, picture: &mut Picture, input: &Input<'_>, client: &Client<'_>, details: Vec<Part>) {
+    pub fn draw(self, picture: &mut Picture, input: &Input<'_>, client: &Client<'_>, details: Vec<Part>) {
         // The background shows the most serious state of the client.
         let body = match (client.status.tone, client.tone) {
             (Tone::Bad, _) => marks::tinted_card(self.area, Tone::Bad).stroke(Tone::Bad, 1.5),
@@ -177,26 +175,21 @@ impl Card {
         }
     }
 
-    fn place_buttons(&mut self, picture: &mut Picture, input: &Input<'_>, client: &Client<'_>, wait: Option<&Wait>) {
+    fn place_buttons(&self, picture: &mut Picture, input: &Input<'_>, client: &Client<'_>, wait: Option<&Wait>) {
+        if self.buttons.width == 0.0 {
+            return;
+        }
+
+        // A countdown that has no line of its own has its Skip button at the left end of the row.
         let row = Area { x: self.buttons.x - 4.0, width: self.buttons.width + 4.0, ..self.buttons };
-        let has_own_row = row.y + 0.5 >= self.status.bottom() && self.buttons.width > 0.0;
-        let skip = if has_own_row {
-            wait.and_then(|wait| wait.with_countdown(|it| it.skip(input, tr!("Skip"))))
-        } else {
-            None
-        };
-        let skip = skip.filter(|skip| skip.natural_width() + 36.0 <= row.width);
-        let keep = match &skip {
-            Some(skip) => skip.natural_width() + 4.0,
-            None if has_own_row => 0.0,
-            None if self.name == self.status => (row.width * 0.72).max(60.0),
-            None => row.width * 0.45,
-        };
+        let skip = wait.and_then(|wait| wait.with_countdown(|it| it.skip(input, tr!("Skip"))));
+        let skip = skip.filter(|skip| skip.natural_width() + 60.0 <= row.width);
+        let keep = skip.as_ref().map_or(0.0, |skip| skip.natural_width() + 4.0);
         picture.controls.extend(skip.map(|skip| skip.at(Area { width: keep - 4.0, ..self.buttons })));
+
         let mut buttons = client.buttons.to_vec();
         buttons.retain(|verbs| verbs.iter().any(|verb| is_listed(input.subject, *verb)));
-        let rest = client.offers.place(picture, (&client.id, client.name), &buttons, row, keep);
-        self.reserve(row.split_left(rest.width, 0.0).1);
+        client.offers.place(picture, (&client.id, client.name), &buttons, row, keep);
     }
 
     fn heading(&self, client: &Client<'_>, status: &Status) -> Vec<Part> {
@@ -206,7 +199,7 @@ impl Card {
             has_crashed.then(|| Part::icon(Icon::Bolt, self.name.at(0.0, 0.5).offset(5.0, 0.0), 13.0, Tone::Bad));
         let mut room = self.name.split_left(if has_crashed { 14.0 } else { 0.0 }, 0.0).1;
         let size =
-            if self.area.height >= 66.0 && self.area.width >= 200.0 { font_size::LARGE } else { font_size::BODY };
+            if self.area.height >= 60.0 && self.area.width >= 200.0 { font_size::LARGE } else { font_size::BODY };
         let tone = if has_crashed { Tone::Bad } else { client.tone };
         let mut title = Font::bold(size).text(room.at(0.0, 0.5), client.name).tone(tone);
 
@@ -239,12 +232,14 @@ impl Card {
 }
 
 /// Draws the notes on folded clients. `client` describes the one at a place in the model, as [`rest`] needs it.
+/// `state` gives the wordings of what the clients at some places are doing.
 pub fn draw_folded<'a>(
     picture: &mut Picture,
     model: &Model<'_>,
     noun: Noun,
     notes: &[Folded],
     client: &dyn Fn(usize) -> (&'a str, Tone, bool),
+    state: &dyn Fn(&[usize]) -> Vec<String>,
 ) {
     let last = notes.iter().flat_map(|note| &note.places).max();
     let focused = last.and_then(|last| (0..*last).find(|place| model.is_focused(client(*place).0)));
@@ -257,20 +252,22 @@ pub fn draw_folded<'a>(
         // Each click brings the next of them into sight.
         let next = note.places.iter().find(|place| Some(**place) > focused).or(note.places.first());
         picture.add(match next {
-            Some(place) if model.layers.whole_system => unfolding(item, note, client(*place).0),
+            Some(place) if model.layers.whole_system => unfolding(item, note, client(*place).0, &state(&note.places)),
             _ => item,
         });
     }
 }
 
-/// Makes a note bring a client into sight. A short one says so, because "+2" would look like a button that adds two.
-fn unfolding(mut item: Item, note: &Folded, client: &str) -> Item {
+/// Makes a note bring a client into sight. It says what the clients are doing if there is room. A short one says that
+/// it shows more, because "+2" would look like a button that adds two.
+fn unfolding(mut item: Item, note: &Folded, client: &str, states: &[String]) -> Item {
     let (Some(omission), [_, caption]) = (item.omissions.first(), &mut item.parts[..]) else { return item };
-    let link = Font::SMALL
-        .text(note.area.center(), trn!(count = omission.count, "Show {count} more", "Show {count} more"))
-        .middle();
-    if note.group_count == 0 && link.width() <= note.area.width {
-        *caption = link.tone(Tone::Accent).into();
+    let link = trn!(count = omission.count, "Show {count} more", "Show {count} more");
+    let wordings = [states, &[link]].concat();
+    if note.group_count == 0
+        && let Some(words) = Font::SMALL.whole(note.area.center(), &wordings, note.area.width - 4.0)
+    {
+        *caption = words.middle().tone(Tone::Accent).into();
     }
     item.on_click(Action::Focus(client.to_owned()))
 }

@@ -10,7 +10,7 @@ use messages::{msg, tr, trn};
 use moves::actions;
 use moves::actions::Verb;
 
-use picture::{Area, Dash, Item, ItemId, Part, Picture, Point, Shade, Tone, curve, point};
+use picture::{Area, Dash, Item, ItemId, Part, Picture, Point, Tone, curve, point};
 use viewkit::logs::{self, Lane};
 use viewkit::names::short_partition;
 use viewkit::sample::error_name;
@@ -18,21 +18,19 @@ use viewkit::status::{self, Status};
 use viewkit::{Find, Font, Offers, explain, gap, role};
 
 use super::card::{self, Card, Client};
+use super::card_lines::{CRASH, PACE, PAUSE, SEEK};
 use super::client_topics::{assigned, is_share};
 use super::handovers::End;
 use super::layout::Layout;
 use super::model::{Consumer, Model, recent_commands};
 use super::words::{self, Noun};
-use super::{backlog, groups, handovers, links, menu_card, rails, tiles};
+use super::{backlog, card_lines, groups, handovers, links, rails, tiles};
 
 /// The maximum total number of wires to consumer cards.
 const WIRES_MAX: usize = 48;
-const TILE: f32 = 32.0;
 
-const CRASH: &[Verb] = &[Verb::Crash, Verb::Restart];
-const PAUSE: &[Verb] = &[Verb::StopPolling, Verb::ResumePolling, Verb::Unfreeze];
-const PACE: &[Verb] = &[Verb::SlowDown, Verb::SpeedUp];
-const SEEK: &[Verb] = &[Verb::Rewind];
+/// A note on more folded consumers than this only counts them.
+const DESCRIBED_MAX: usize = 12;
 
 /// Splits the body of a card between the recently read records and the assigned partitions.
 pub fn split(body: Area) -> (Area, Area) {
@@ -78,7 +76,7 @@ fn status(model: &Model<'_>, layout: &Layout<'_>, consumer: &ConsumerSnapshot, h
     // With a single log, the bar below the log already shows the lag.
     let is_plain = model.is_plain();
     let hindered = |word: &str| {
-        if is_plain || model.layers.has_brief_cards() || consumer.positions.is_empty() {
+        if is_plain || model.has_small_cards() || consumer.positions.is_empty() {
             Status::new(word, Tone::Warn)
         } else {
             Status::new(with_lag(word), Tone::Warn).or(word)
@@ -110,12 +108,12 @@ fn status(model: &Model<'_>, layout: &Layout<'_>, consumer: &ConsumerSnapshot, h
         _ if processing > usual => hindered(tr!("Slow")),
         _ if is_share(consumer) => Status::new(read, Tone::Dim),
         _ if consumer.positions.is_empty() => Status::new(tr!("No partitions"), Tone::Dim).or(tr!("Idle")),
-        _ if model.layers.has_menus() => pace(model, consumer, lag),
+        _ if model.layers.whole_system => pace(model, consumer, lag),
         (_, Some(topic)) => {
             Status::new(tr!("Reads {topic}"), Tone::Dim).or(tr!("On {topic}")).or(tr!("Other topic")).or(tr!("Busy"))
         }
         // A narrow picture may have no arrow per partition. In that case, the card lists the partitions.
-        _ if model.layers.has_brief_cards()
+        _ if model.has_small_cards()
             && (layout.has_rails
                 || !model.input.size.is_narrow()
                 || model.topic().lane_count() == 1
@@ -230,7 +228,28 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         let consumer = &model.consumers[place];
         (consumer.name, consumer.tone, consumer.now.is_some())
     };
-    card::draw_folded(picture, model, Noun::Consumer, &layout.consumers.folded, &client);
+    card::draw_folded(picture, model, Noun::Consumer, &layout.consumers.folded, &client, &|places| {
+        folded_state(model, layout, places)
+    });
+}
+
+/// Says how many consumers are folded and how they are doing, longest wording first.
+fn folded_state(model: &Model<'_>, layout: &Layout<'_>, places: &[usize]) -> Vec<String> {
+    let folded = Vec::from_iter(places.iter().filter_map(|place| model.consumers[*place].now));
+    if folded.len() > DESCRIBED_MAX || model.input.subject.symptom.is_some() {
+        return Vec::new();
+    }
+
+    // A consumer in trouble speaks for all of them. Otherwise their lag does.
+    let count = Noun::Consumer.count(folded.len());
+    let statuses = folded.iter().map(|now| (now, status(model, layout, now, false)));
+    let mut troubled = statuses.filter(|(_, status)| matches!(status.tone, Tone::Bad | Tone::Warn));
+    if let Some((now, status)) = troubled.next() {
+        let name = model.input.subject.label(&now.name);
+        return status.wordings.iter().map(|words| format!("{count} · {name}: {words}")).collect();
+    }
+    let lag: u64 = folded.iter().map(|now| Model::lag(now, &model.topics)).sum();
+    vec![format!("{count} · {}", tr!("lag {lag}"))]
 }
 
 /// Draws a single wire from a topic to a group if either of them is collapsed to its heading.
@@ -301,7 +320,7 @@ fn draw_wires(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         for reader in model.readers_of(&lane.log) {
             let owners = model.owners(&lane.log, reader).filter(|(place, _)| {
                 let is_owner =
-                    |now| !model.is_gone(now) && (!model.layers.has_menus() || !model.has_lost_partitions(now));
+                    |now| !model.is_gone(now) && (!model.layers.whole_system || !model.has_lost_partitions(now));
                 layout.consumers.has(*place) && model.consumers[*place].now.is_some_and(is_owner)
             });
             for (index, (place, _)) in owners.enumerate().take(WIRES_MAX.saturating_sub(count)) {
@@ -352,18 +371,19 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, plac
     };
 
     // Divide the card, to find out whether it has space for the assigned partitions.
-    let is_brief = model.layers.has_brief_cards();
+    let is_small = model.has_small_cards();
     let name = model.input.subject.label(consumer.name);
-    let card = if is_brief { Card::brief(area) } else { Card::new(area, model.may_command()) };
+    let lines = card_lines::of_consumer(model, area.width).lines(area);
+    let card = if is_small { Card::small(area) } else { Card::large(area, lines) };
     let room = Some(split(card.body).1).filter(|room| room.width > 0.0);
 
-    // If there is only one group, the heading already shows its name.
-    let group = consumer.group.filter(|group| *group != name && (model.readers.len() > 1 || !layout.is_beside));
-    let has_suffix = !is_brief && (!layout.is_single || room.is_none());
+    // In a column, a heading or a frame already shows the group's name.
+    let group = consumer.group.filter(|group| *group != name);
+    let has_suffix = !is_small && !layout.is_beside && (!layout.is_single || room.is_none());
 
     // Buttons are listed by importance, because the last ones may not fit.
     let is_concealed = model.conceals(ItemId::consumer(consumer.name));
-    let buttons: &[&[Verb]] = if is_concealed || model.layers.has_menus() {
+    let buttons: &[&[Verb]] = if is_concealed || model.layers.whole_system {
         &[]
     } else if layout.is_single {
         &[SEEK, CRASH, PACE, PAUSE]
@@ -376,28 +396,28 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, plac
     let partitions = words::partitions(assigned(now).count());
     let status = status(model, layout, now, room.is_some());
     let part = card::part(&model.input, &explain::Subject::Consumer(now.name.clone()));
+    // A small card has only one line, which shows the state unless the text is about the countdown.
+    let has_countdown = !is_small || model.input.subject.named.iter().any(|name| name == "countdown");
     let client = Client {
         id: id.clone(),
         part,
         name,
         label: format!("{who}: {partitions}, {}", status.wordings[0]),
         suffix: if has_suffix { group } else { None },
-        tone: if is_brief && assigned(now).next().is_none() { Tone::Dim } else { consumer.tone },
+        tone: if is_small && assigned(now).next().is_none() { Tone::Dim } else { consumer.tone },
         status,
         has_ended: actions::has_ended(now) && !is_concealed,
-        notice: notice(model, now).filter(|notice| !is_brief || notice.tone != Tone::Ink),
-        // A small card has only one line, so show the state instead of the countdown.
-        wait: consumer.wait.as_ref().filter(|wait| !is_brief || wait.kind == TimerKind::Metadata),
+        notice: notice(model, now).filter(|notice| !is_small || notice.tone != Tone::Ink),
+        wait: consumer.wait.as_ref().filter(|wait| has_countdown || wait.kind == TimerKind::Metadata),
         offers: Offers::of(&model.input, |state| actions::consumer(state, &now.name)),
         menu: Vec::new(),
         buttons,
     };
 
-    // A card with a menu shows its partitions as separate items, so that they can move to another card.
-    let mut end = None;
-    if model.layers.has_menus() {
+    // The partitions are separate items, so that they can move to another card.
+    let end;
+    if model.layers.whole_system {
         let title = title(model, place, area);
-        let lines = menu_card::of_consumer(model).lines(area);
         let apart = handovers::countdown_row(model, layout, place, area).zip(client.wait);
         let wait = if apart.is_some() { None } else { client.wait };
         let client = Client { name: &title, suffix: now.is_read_committed.then_some("read_committed"), wait, ..client };
@@ -405,8 +425,12 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, plac
         end = tiles::draw_owned(picture, model, place, area, lines.rows[0]);
         apart.into_iter().for_each(|(row, wait)| wait.draw(picture, &model.input, row));
     } else {
-        let details = room.map(|room| assignment(model, layout, consumer, room)).unwrap_or_default();
-        card.draw(picture, &model.input, &client, details);
+        let room = if card.is_body_taken(&client) { None } else { room };
+        let note = assignment_note(model, layout, consumer).zip(room);
+        let words = note.map(|(note, room)| Font::SMALL.left(room, &[note]).dim().into());
+        let tile_row = if words.is_some() { None } else { room };
+        card.draw(picture, &model.input, &client, Vec::from_iter(words));
+        end = tile_row.and_then(|row| tiles::draw_owned(picture, model, place, area, row));
     }
 
     // If a producer shares this card, lessons can refer to the card by the producer's name too.
@@ -433,36 +457,10 @@ fn title(model: &Model<'_>, place: usize, card: Area) -> String {
     }
 }
 
-/// Draws a tile for each assigned partition, or a count if the tiles do not fit. If the picture contains only one log,
-/// draws the group's name instead.
-fn assignment(model: &Model<'_>, layout: &Layout<'_>, consumer: &Consumer<'_>, area: Area) -> Vec<Part> {
-    let line = |words: String| vec![Font::SMALL.text(area.at(0.0, 0.5), words).dim().fit(area.width).into()];
+/// Returns what a card in `topic` says in place of its partition tiles, if tiles would say nothing.
+fn assignment_note(model: &Model<'_>, layout: &Layout<'_>, consumer: &Consumer<'_>) -> Option<String> {
     if layout.is_single {
-        return line(consumer.group.map_or(tr!("Consumer").to_owned(), words::group));
+        return Some(consumer.group.map_or(tr!("Consumer").to_owned(), words::group));
     }
-
-    // A consumer that has left or was removed from its group no longer owns its partitions.
-    let Some(now) = consumer.now.filter(|now| !model.is_gone(now)) else {
-        return line(tr!("No partitions").to_owned());
-    };
-    if model.has_lost_partitions(now) && assigned(now).next().is_some() {
-        return line(tr!("Partitions lost").to_owned());
-    }
-
-    // A tile has space for only a short partition number, so it cannot distinguish topics.
-    let shown = assigned(now).filter(|(name, ..)| model.topics.iter().any(|topic| topic.name == *name));
-    let owned: Vec<_> = shown.collect();
-    let is_mixed = owned.iter().any(|(topic, partition, _)| *topic != owned[0].0 || *partition >= 100);
-    if is_mixed || owned.len() as f32 * (TILE + 3.0) > area.width + 3.0 {
-        return line(words::partitions(owned.len()));
-    }
-
-    // Line up the tiles from the left, in the consumer's color.
-    let fill = consumer.tone.shade(if model.colors_consumers { Shade::Strong } else { Shade::Wash });
-    let tile = |(index, partition): (usize, u32)| {
-        let tile = Area::new(area.x + (TILE + 3.0) * index as f32, area.y, TILE, area.height);
-        let number = Font::SMALL_BOLD.text(tile.center(), short_partition(partition)).middle();
-        [Part::rect(tile, 6.0).fill(fill), number.into()]
-    };
-    owned.iter().map(|(_, partition, _)| *partition).enumerate().flat_map(tile).collect()
+    consumer.now.is_some_and(|now| model.is_gone(now)).then(|| tr!("No partitions").to_owned())
 }

@@ -1,18 +1,20 @@
 //! Draws the records that each consumer has read, as copies in the consumer's box (card).
 
 use engine::snapshot::ConsumerSnapshot;
+use messages::tr;
 use picture::marks::{self, Emphasis, KeyStyle};
-use picture::{Area, Item, Picture};
-use viewkit::{font_size, gap, logs};
+use picture::{Area, Item, ItemId, Picture};
+use viewkit::{Font, font_size, gap, logs};
 
-use super::card::{self, Card};
 use super::consumers::{notice, split};
 use super::contents::Contents;
 use super::layout::Layout;
 use super::model::{Model, RECENT};
+use super::{card, card_lines};
 
-/// The maximum number of records on a detailed card.
+/// The maximum number of records on a large card, and the width that each needs.
 const COPIES_MAX: usize = 4;
+const COPY_WIDTH: f32 = 58.0;
 const LIST_ROWS_MAX: f32 = 2.0;
 
 /// The size of the list of all records that a consumer has read.
@@ -28,7 +30,7 @@ pub fn list_size(model: &Model<'_>, width: f32, beside: Option<f32>) -> ListSize
     let consumers = &model.run.last.consumers;
     let is_about_counts = model.is_scaled || (model.is_about_pace() && model.topics.len() == 1);
     let are_known = consumers.iter().all(|it| it.recent.len() as u64 == it.read_count);
-    if !model.layers.has_brief_cards() || !are_known || is_about_counts || model.followed.is_some() {
+    if !model.has_small_cards() || !model.layers.contents || !are_known || is_about_counts || model.followed.is_some() {
         return ListSize::default();
     }
     let chip = Contents::new(model, &model.logs()).copy_width.max(20.0) + 3.0;
@@ -36,7 +38,7 @@ pub fn list_size(model: &Model<'_>, width: f32, beside: Option<f32>) -> ListSize
     let columns = ((width - 9.0) / chip).floor().min(most).max(1.0);
     let rows = (most / columns).ceil();
     let height = rows * card::COPY_PITCH + 2.0;
-    let is_overhanging = beside.is_some_and(|logs| (card::BRIEF + height) * model.consumers.len() as f32 > logs * 2.2);
+    let is_overhanging = beside.is_some_and(|logs| (card::SMALL + height) * model.consumers.len() as f32 > logs * 2.2);
     let fits = rows <= LIST_ROWS_MAX && chip <= width - 9.0 && !is_overhanging;
     if fits { ListSize { columns: columns as usize, height } } else { ListSize::default() }
 }
@@ -46,7 +48,7 @@ fn list_copies(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, no
     let (Some(contents), columns @ 1..) = (layout.contents, layout.consumers.copy_columns) else { return };
     let width = (area.width - 12.0).min((contents.copy_width + 30.0) * columns as f32);
     for (index, read) in now.recent.iter().enumerate() {
-        let y = area.y + card::BRIEF + card::COPY_PITCH * (index / columns) as f32;
+        let y = area.y + card::SMALL + card::COPY_PITCH * (index / columns) as f32;
         let slot = Area::new(area.x + 6.0, y, width, card::COPY_PITCH - 3.0).column(index % columns, columns, 3.0);
         let label = contents.copy_label(model, &read.record);
         let style = model.key_style(logs::key_of(&read.record));
@@ -61,6 +63,28 @@ fn list_copies(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, no
     }
 }
 
+/// Returns the area of a large card that shows the records that its consumer has read last. Also draws its label.
+fn tray_of(picture: &mut Picture, model: &Model<'_>, place: usize, card: Area) -> Option<Area> {
+    let consumer = &model.consumers[place];
+    let now = consumer.now?;
+    let [first, second] = card_lines::of_consumer(model, card.width).lines(card).rows;
+
+    // In `topic`, the records share a row with the partitions, and a countdown or a notice takes the place of both.
+    if !model.layers.whole_system {
+        let is_free = !model.has_small_cards() && consumer.wait.is_none() && notice(model, now).is_none();
+        let tray = split(first).0;
+        return (is_free && tray.width > 0.0).then_some(tray);
+    }
+    if second.width == 0.0 || model.conceals(ItemId::consumer(consumer.name)) {
+        return None;
+    }
+    let words = if now.recent.is_empty() { tr!("Nothing read yet") } else { tr!("Last read") };
+    let label = Font::SMALL.text(second.at(0.0, 0.5), words).dim().fit(second.width);
+    let tray = second.split_left(label.width(), gap::MEDIUM).1;
+    picture.add(Item::new(format!("last-read:{}", consumer.name)).with(label));
+    Some(tray)
+}
+
 /// Draws the records that each consumer read last. A copy of each record moves to the card, while the original stays in
 /// the log.
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
@@ -68,30 +92,30 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         let Some(now) = model.consumers[*place].now else { continue };
         list_copies(picture, model, layout, now, *area);
 
-        // Only detailed cards have an area (tray) for records. Other cards show a record only during its animation.
-        let has_tray = !model.layers.has_brief_cards() && !model.layers.has_menus();
-        let is_resting = !has_tray && model.input.cue.is_none();
+        // A card without an area (tray) for records shows a record only during its animation.
+        let tray = tray_of(picture, model, *place, *area);
+        let is_resting = tray.is_none() && model.input.cue.is_none();
         if layout.arrivals.is_some() || layout.consumers.copy_columns > 0 || is_resting {
             continue;
         }
 
-        // If the tray is missing or occupied, a record shrinks to a dot on the edge where its wire arrives.
-        let body = Card::new(*area, model.may_command()).body;
-        let is_free =
-            has_tray && body.width > 0.0 && model.consumers[*place].wait.is_none() && notice(model, now).is_none();
-        let is_from_left = layout.is_beside || model.layers.has_menus();
+        // Without a tray, a record shrinks to a dot on the edge where its wire arrives.
+        let is_free = tray.is_some();
+        let is_from_left = layout.is_beside || model.layers.whole_system;
         let edge =
             if is_from_left { area.at(0.0, 0.5).offset(-1.0, 0.0) } else { area.at(0.5, 0.0).offset(14.0, -2.0) };
-        let tray = if is_free { split(body).0 } else { Area::around(edge, 11.0, 11.0) };
+        let tray = tray.unwrap_or(Area::around(edge, 11.0, 11.0));
 
         // Show the newest records that fit. A dot disappears shortly after its record was read.
-        let count = ((tray.width / 62.0) as usize).clamp(1, COPIES_MAX);
+        let count = ((tray.width / COPY_WIDTH) as usize).clamp(1, COPIES_MAX);
+        // In the overview, the records follow their label.
+        let filled = if model.layers.whole_system { count.min(now.recent.len()) } else { count };
         let numbered = now.recent.iter().rev().zip((0..=now.read_count).rev());
         let shown = numbered.filter(|(read, _)| model.topics.iter().any(|topic| topic.name == &*read.topic));
         let shown = shown.filter(|(read, _)| is_free || model.input.now.0 < read.read.time.0 + RECENT);
         for (age, (read, number)) in shown.take(count).enumerate() {
             let key = logs::key_of(&read.record);
-            let slot = tray.column(count - 1 - age, count, gap::SMALL);
+            let slot = tray.column(filled - 1 - age, count, gap::SMALL);
             let slot = Area::around(slot.center(), slot.width.min(84.0), slot.height);
             let chip = marks::key_chip(slot, logs::key_label(key), model.key_style(key), 12.0, Emphasis::Edged);
             let source = layout.lane(&read.topic, read.partition).map(|lane| lane.slot(read.offset));

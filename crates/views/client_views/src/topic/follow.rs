@@ -22,10 +22,9 @@ const CHIPS_MAX: usize = 12;
 /// The maximum label width. A record with a longer label shows only its number.
 const LABEL_MAX: f32 = 84.0;
 
-/// The height of one row that shows the read order, including the gap below it.
-const ROW_PITCH: f32 = 60.0 + gap::SMALL;
-/// The height of the row that lists the records in read order, in a picture with little vertical space.
-pub const LOW_ROW: f32 = 46.0;
+/// The height of one row that shows the read order, and its height in a low picture.
+const ROW: f32 = 60.0;
+const LOW_ROW: f32 = 46.0;
 
 /// The records that the user follows. They share a key, have no key, or come from one producer.
 pub struct Followed<'a> {
@@ -187,12 +186,9 @@ fn groups<'a>(model: &Model<'a>) -> Vec<Option<&'a str>> {
 
 /// Returns the groups whose read order is shown.
 ///
-/// The first group is always included. With small cards, every group that reads a followed record is included too.
+/// These are the first group, and every other group that reads a followed record.
 fn listed_groups<'a>(model: &Model<'a>) -> Vec<Option<&'a str>> {
     let Some(followed) = &model.followed else { return Vec::new() };
-    if !model.layers.has_brief_cards() {
-        return Vec::from_iter(model.consumers.first().map(|first| first.group));
-    }
     let mut groups = groups(model);
     let first = groups.first().copied();
     groups.retain(|group| Some(*group) == first || !followed.arrivals(model, *group, model.run.events()).is_empty());
@@ -200,9 +196,10 @@ fn listed_groups<'a>(model: &Model<'a>) -> Vec<Option<&'a str>> {
 }
 
 /// Returns the total height of the rows that list the records in read order, or `None` if there are no such rows.
-pub fn rows_height(model: &Model<'_>) -> Option<f32> {
+pub fn rows_height(model: &Model<'_>, is_roomy: bool) -> Option<f32> {
     let count = listed_groups(model).len();
-    (count > 0).then_some(ROW_PITCH * count as f32 - gap::SMALL)
+    let pitch = if is_roomy { ROW } else { LOW_ROW } + gap::SMALL;
+    (count > 0).then_some(pitch * count as f32 - gap::SMALL)
 }
 
 /// Returns the name for a group's row, unless all consumers belong to that group.
@@ -344,10 +341,9 @@ fn row_title<'a>(
     arrivals: &[Arrival<'_>],
     at: Point,
 ) -> Text {
-    let is_brief = model.layers.has_brief_cards();
     let records = match (followed.sender, shared_key(arrivals)) {
         (Some(_), Some(key)) => tr!("Key {key}"),
-        (Some(_), None) if is_brief => tr!("What {producer} sent", producer = followed.title(model)),
+        (Some(_), None) => tr!("What {producer} sent", producer = followed.title(model)),
         (None, _) if followed.key.is_none() => tr!("Keyless data").to_owned(),
         _ => followed.title(model).to_owned(),
     };
@@ -355,7 +351,7 @@ fn row_title<'a>(
         // Translators: The value is a label such as "Group billing", or the names of one or more consumers.
         Some(reader) => (reader, tr!("{reader} read in this order", reader = words::NAME)),
         // Translators: The short form of "{records} was read in this order".
-        None if is_brief && model.input.size.is_narrow() => (records, tr!("{records}, as read", records = words::NAME)),
+        None if model.input.size.is_narrow() => (records, tr!("{records}, as read", records = words::NAME)),
         // Translators: The value is a key, or a label such as "Key a", "Keyless data" or "What app sent".
         None => (records, tr!("{records} was read in this order", records = words::NAME)),
     };

@@ -18,13 +18,13 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, group
             let id = ItemId::group(model.readers[reader].name).to_string();
             picture.add(logs::reserved(&id, group.whole, Tone::Ink, false));
         }
-        Some(reader) if model.layers.has_brief_cards() => picture.add(frame(model, layout, reader, group)),
+        Some(reader) if model.has_small_cards() => picture.add(frame(model, layout, reader, group)),
         Some(reader) => draw_heading(picture, model, layout, reader, group),
     }
 }
 
 fn plain_heading(model: &Model<'_>, layout: &Layout<'_>, area: Area) -> Item {
-    let kind = if model.layers.has_brief_cards() && layout.has_applications() {
+    let kind = if !model.layers.whole_system && layout.has_applications() {
         [tr!("Application"), tr!("Applications")]
     } else {
         [tr!("Consumer"), tr!("Consumers")]
@@ -50,7 +50,7 @@ fn draw_heading(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, r
         .label(format!("{}: {state}", words::group(name)));
 
     // The right end holds the group's controls, or else a badge with its state.
-    if model.layers.has_menus() {
+    if model.layers.whole_system {
         let topic = model.readers[reader].topics().next();
         let offers =
             Offers::of(&model.input, |state| Vec::from_iter(topic.map(|it| actions::add_consumer(state, name, it))));
@@ -84,7 +84,7 @@ fn draw_heading(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, r
     picture.add(item.with(title));
 
     // Unowned partitions follow the title, unless they have a row of their own.
-    if model.layers.has_menus() {
+    if model.layers.whole_system {
         let row = group.transit.map_or(beside, |row| row.inset(11.0, 0.0));
         tiles::draw_in_transit(picture, model, layout, reader, row);
     }

@@ -28,6 +28,7 @@ const TRUNKS: f32 = 24.0;
 /// The highest record rate at which a user can still read the callout for each record.
 pub const READABLE_PER_SECOND: usize = 6;
 const HEIGHT: f32 = 36.0;
+const BYTES_LINE: f32 = 16.0;
 const WIDTH: f32 = 164.0;
 /// The maximum number of past events to search for a producer's records.
 const EVENTS_MAX: usize = 4_000;
@@ -35,6 +36,8 @@ const EVENTS_MAX: usize = 4_000;
 /// A callout with two lines. Each line has alternative texts, longest first.
 struct Callout {
     lines: [Vec<String>; 2],
+    /// The wordings of a line above them, with the bytes that are hashed. Empty unless its layer is on.
+    bytes: Vec<String>,
     /// Fallback texts for a callout that is too narrow for the hash value, longest first.
     briefs: Vec<[String; 2]>,
     tone: Tone,
@@ -82,12 +85,17 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, space
         }
         let chip = routes::waiting_place(layout, card, card);
         let width = if layout.is_compact { card.width } else { width_in(room) };
-        let above = Area::around(point(chip.center().x, chip.y - 2.0 - HEIGHT / 2.0), width, HEIGHT);
-        let below = Area { y: chip.bottom() + 2.0, ..above };
-        let Some(area) = space.place((!layout.is_compact).then_some(above).into_iter().chain([below])) else {
-            continue;
-        };
-        let edge = area.at(0.5, if area == above { 1.0 } else { 0.0 });
+        let above = |height: f32| Area::around(point(chip.center().x, chip.y - 2.0 - height / 2.0), width, height);
+        let below = Area { y: chip.bottom() + 2.0, ..above(HEIGHT) };
+        let mut places = Vec::new();
+        if !layout.is_compact {
+            let has_bytes = !callout.bytes.is_empty() && !is_shared;
+            places.extend(has_bytes.then(|| above(HEIGHT + BYTES_LINE)));
+            places.push(above(HEIGHT));
+        }
+        places.push(below);
+        let Some(area) = space.place(places) else { continue };
+        let edge = area.at(0.5, if area == below { 0.0 } else { 1.0 });
         let wire = if layout.is_compact { routes::outlet(layout, card) } else { chip.center() };
         let stem = Part::line([edge, wire], callout.tone.shade(Shade::Vivid), 1.0);
         picture.add(callout.item(format!("hash:{}", model.producers[place].name), area).with(stem));
@@ -109,7 +117,7 @@ fn callout(model: &Model<'_>, only: Option<usize>) -> Option<Callout> {
         let hint = tr!("Select a record\nto see its hash");
         let (first, second) = hint.split_once('\n').unwrap_or((hint, ""));
         let lines = [first, second].map(|line| vec![line.to_owned()]);
-        return Some(Callout { lines, briefs: Vec::new(), tone: Tone::Dim, producer: only });
+        return Some(Callout { lines, bytes: Vec::new(), briefs: Vec::new(), tone: Tone::Dim, producer: only });
     };
     sends.find(|send| logs::key_of(send.record) == Some(key)).map(|send| Callout::of(model, &send))
 }
@@ -129,7 +137,13 @@ impl Callout {
             unhashed(key.map_or(tr!("No key to hash").to_owned(), |_| tr!("{key} is not hashed", key = label)))
         });
         let producer = model.place_of_producer(send.producer);
-        Callout { lines, briefs: brief_arithmetic(&label, send.decision), tone: model.key_style(key).tone, producer }
+        let is_hashed = matches!(send.decision, Decision::Hashed { .. });
+        let bytes = match &send.record.key {
+            Some(bytes) if is_hashed && model.layers.key_bytes => key_bytes(bytes),
+            _ => Vec::new(),
+        };
+        let briefs = brief_arithmetic(&label, send.decision);
+        Callout { lines, bytes, briefs, tone: model.key_style(key).tone, producer }
     }
 
     fn item(&self, id: String, area: Area) -> Item {
@@ -137,14 +151,28 @@ impl Callout {
         // If nothing fits, truncate the key and keep the calculation.
         let brief = if area.width < WIDTH { fitting.or(self.briefs.get(1)) } else { None };
         let lines = brief.map_or_else(|| self.lines.clone(), |lines| lines.clone().map(|line| vec![line]));
-        let line = |row: usize| Font::SMALL.centered(area.inset(0.0, 2.0).row(row, 2, 0.0), &lines[row]);
+        let (top, calculation) = area.inset(0.0, 2.0).split_top(area.height - HEIGHT, 0.0);
+        let line = |row: usize| Font::SMALL.centered(calculation.row(row, 2, 0.0), &lines[row]);
+        let bytes = (top.height > 0.0).then(|| Font::SMALL.centered(top.inset(3.0, 0.0), &self.bytes).dim());
         Item::new(id)
             .with(Part::rect(area, 8.0).fill(Tone::Panel).stroke(self.tone.shade(Shade::Vivid), 1.0))
             .with_all([line(0).tone(self.tone), line(1)])
+            .with_all(bytes)
             .named("hash", self.tone)
             .label(format!("{}: {}", self.lines[0][0], self.lines[1][0]))
             .cause()
     }
+}
+
+/// Returns the wordings of a key's bytes in hexadecimal, from at most six bytes down to two.
+fn key_bytes(key: &[u8]) -> Vec<String> {
+    let wording = |count: usize| {
+        let mut bytes = Vec::from_iter(key.iter().take(count).map(|byte| format!("{byte:02x}")));
+        bytes.extend((count < key.len()).then(|| "…".to_owned()));
+        // Translators: The value is the bytes of a key, such as "69 76 61 6e".
+        tr!("Bytes {bytes}", bytes = bytes.join(" "))
+    };
+    (2..=6).rev().map(wording).collect()
 }
 
 fn hash_word() -> &'static str {

@@ -84,9 +84,9 @@ pub fn line_of(heading: Area) -> Area {
 
 /// Returns the title above the producers, or above consumers without a group.
 pub fn column_title(model: &Model<'_>, [one, several]: [&str; 2], count: usize, heading: Area) -> Text {
-    let words = if count == 1 && model.layers.has_brief_cards() { one } else { several };
+    let words = if count == 1 && !model.has_controls() { one } else { several };
     let title = Font::sans(font_size::LARGE).text(line_of(heading).at(0.0, 0.5), words);
-    if model.layers.has_menus() { title.dim() } else { title.bold() }.fit(heading.width)
+    if model.layers.whole_system { title.dim() } else { title.bold() }.fit(heading.width)
 }
 
 /// Places an "add" link at the right end of a heading, before the heading's menu button.
@@ -102,10 +102,10 @@ pub fn place_addition(picture: &mut Picture, button: Option<Control>, words: &st
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let mut producers = layout.producers_heading;
     for topic in &layout.topics {
-        if topic.place == 0 && !model.layers.has_menus() {
+        if topic.place == 0 && !model.layers.whole_system {
             draw_main(picture, model, layout, &mut producers);
         } else {
-            draw_topic(picture, model, layout, topic);
+            draw_topic(picture, model, topic);
         }
     }
     if let Some(area) = producers {
@@ -126,14 +126,14 @@ fn folded_topics(model: &Model<'_>, layout: &Layout<'_>, area: Area) -> Item {
     Item { id: "folded-topics".to_owned(), click, ..card::rest(Noun::Topic, area, hidden.collect(), 0) }
 }
 
-fn draw_topic(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, placed: &TopicBox) {
+fn draw_topic(picture: &mut Picture, model: &Model<'_>, placed: &TopicBox) {
     let topic = &model.topics[placed.place];
     let mut room = line_of(placed.heading);
     let id = ItemId::topic(topic.name).to_string();
     if topic.now.is_none() && !model.input.shows_future {
         return picture.add(logs::reserved(&id, room, Tone::Ink, false));
     }
-    let offers = model.layers.has_menus().then(|| additions(model, topic));
+    let offers = model.layers.whole_system.then(|| additions(model, topic));
     let shows_partitions = placed.has_lanes && topic.now.is_some();
     if let Some(offers) = &offers
         && shows_partitions
@@ -144,7 +144,7 @@ fn draw_topic(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, pla
         place_addition(picture, offers.button(&id, topic.name, &[Verb::AddPartition]), words, &mut room);
     }
     pipeline::badge(picture, model, topic.name, &mut room, TITLE_MIN / 2.0);
-    let item = title(model, topic, room, if layout.contents.is_some() { font_size::HEADING } else { font_size::LARGE });
+    let item = title(model, topic, room, if model.has_small_cards() { font_size::HEADING } else { font_size::LARGE });
     picture.add(match offers {
         Some(offers) => offers.attach(item).selectable(),
         None => item.on_click(Action::Focus(topic.name.to_owned())),

@@ -32,7 +32,7 @@ pub fn of(model: &Model<'_>) -> Outcome {
 /// Whether this is a lesson's picture. A step ends soon after its action, and its text is about the result, so harmless
 /// news such as a finished rebalance does not lead there.
 fn is_about_claim(model: &Model<'_>) -> bool {
-    !model.layers.follows_user && !model.layers.has_brief_cards()
+    model.input.subject.options.is_narrated && !model.layers.whole_system
 }
 
 /// Whether a claim's own words compete with the leading explanation.
@@ -56,12 +56,12 @@ fn has_own_words(model: &Model<'_>, outcome: &Outcome) -> bool {
 /// Returns what to try while nothing is going on, longest wording first.
 fn hints(model: &Model<'_>) -> Vec<String> {
     let is_read = model.consumers.iter().filter_map(|it| it.now).any(|now| assigned(now).next().is_some());
-    let hints = if model.layers.has_menus() && model.may_command() && !model.producers.is_empty() {
+    let hints = if model.layers.whole_system && model.may_command() && !model.producers.is_empty() {
         [
             tr!("Try another library for a producer, or add a partition or a consumer."),
             tr!("Try another library for a producer."),
         ]
-    } else if model.input.subject.options.offers_all_moves && is_read {
+    } else if model.input.subject.adjustable.is_none() && is_read {
         [tr!("Try crashing a consumer, killing a broker or adding a partition."), tr!("Try crashing a consumer.")]
     } else {
         return Vec::new();

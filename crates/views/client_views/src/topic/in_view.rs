@@ -10,9 +10,7 @@ use super::layers::Layers;
 use super::scale;
 
 /// Topics are drawn together up to this many, with this many partitions between them.
-const TOGETHER_MAX: (usize, usize) = (3, 12);
-/// The same with the option to show everything.
-const EVERYTHING_MAX: (usize, usize) = (8, 24);
+const TOGETHER_MAX: (usize, usize) = (8, 24);
 
 /// The topics that the view shows if it has the room, the most important one first.
 pub fn topics_in_view<'a>(
@@ -33,7 +31,7 @@ pub fn topics_in_view<'a>(
     let planned = scenario.topics.iter().map(|spec| spec.name.as_str()).find(|name| *name == named);
     if let Some(topic) = logs::focused_topic(snapshot, named).map(|(topic, _)| topic).or(planned)
         // That focus then sets the scale for all topics.
-        && !(subject.options.shows_everything && focus.ends_with(scale::SUFFIX))
+        && !focus.ends_with(scale::SUFFIX)
     {
         return vec![topic];
     }
@@ -44,9 +42,8 @@ pub fn topics_in_view<'a>(
     used.extend(consumers.flat_map(reads).map(|(topic, _)| topic));
     used.extend(logs::focused_topic(snapshot, named).map(|(topic, _)| topic));
     names.order_by_key(|name| !used.contains(name));
-    let most = if subject.options.shows_everything { EVERYTHING_MAX } else { TOGETHER_MAX };
-    if names.len() > most.0 || partitions > most.1 {
-        if layers.follows_user && used.is_empty() {
+    if names.len() > TOGETHER_MAX.0 || partitions > TOGETHER_MAX.1 {
+        if subject.options.is_live && used.is_empty() {
             names.order_by_key(|name| touched.iter().position(|id| *id == ItemId::topic(name)).unwrap_or(usize::MAX));
         }
         names.truncate(1);

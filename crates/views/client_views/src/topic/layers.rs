@@ -1,48 +1,39 @@
-//! The options that control what a topic picture shows. The `topic` view and the overview differ only in these options.
-//!
-//! A card is the box that represents a client. A layer is an optional part of the picture.
+//! The optional parts (layers) of a topic picture. The `topic` view and the overview differ only in these.
 
 use viewkit::Subject;
 
-/// What a client's card shows besides its name and its state.
-#[derive(Clone, Copy, Default, PartialEq, Eq)]
-pub enum CardForm {
-    /// Shows the records that a consumer has read, if there are only a few. The cards of a group share a frame.
-    Brief,
-    /// Shows the client's partitions, its most recently read records, and what it is waiting for.
-    #[default]
-    Detailed,
-    /// Like `Detailed`, with buttons for API calls and faults.
-    WithButtons,
-    /// Shows a producer's library and API calls, or a consumer's partitions. A menu lets the user inject faults.
-    WithMenu,
-}
+pub const VALUES: &str = "values";
+pub const BACKLOG: &str = "backlog";
+pub const RECORD_OFFSETS: &str = "record-offsets";
+pub const HASH_STEPS: &str = "hashing";
+pub const FOLLOWERS: &str = "followers";
+pub const LAST_READ: &str = "last-read";
 
 #[derive(Clone, Copy, Default)]
 pub struct Layers {
-    pub cards: CardForm,
-    /// Shows every topic, client and broker, even if the view is asked to focus on one of them.
+    /// Shows every topic, client and broker, even if the view is asked to focus on one of them. There are too many
+    /// actions for buttons then, so each card has a menu.
     pub whole_system: bool,
-    /// Avoids hiding items that the user has recently interacted with.
-    pub follows_user: bool,
-    /// Shows buttons that open the Add menu while there is no topic.
-    pub invites_building: bool,
     /// Shows offset labels on records and consumer positions. A single log always shows them.
     pub offsets: bool,
     /// Shows a progress bar (track) under a log for each group or consumer. Otherwise, positions are drawn as dots.
     pub tracks: bool,
     /// Shows the follower replicas on each broker.
     pub replicas: bool,
+    /// Lists by name the partitions that each broker leads and follows.
+    pub followers: bool,
     /// Shows a group's state and its rebalance callbacks.
     pub states: bool,
     /// Shows values and delivery states under the keys, and shows keys inside logs that are drawn to scale.
     pub contents: bool,
     /// Marks the unprocessed records, including those that were already polled.
     pub backlog: bool,
-    /// Draws lines to all partitions in a producer's metadata, including partitions that it has not written to.
-    pub unused_routes: bool,
+    /// Shows the records that each consumer has read last, in a row of their own.
+    pub last_read: bool,
     /// Shows the hash calculation that picks a record's partition.
     pub hashing: bool,
+    /// Starts that calculation with the bytes of the key.
+    pub key_bytes: bool,
     /// Shows open transactions and the last stable offset.
     pub transactions: bool,
     /// Marks the keys that are stored in more than one partition.
@@ -51,26 +42,22 @@ pub struct Layers {
     pub claims_split_keys: bool,
 }
 
+/// Whether a layer is drawn that neither the Details switch nor a missing list of layers turns on.
+fn is_named(subject: &Subject, layer: &str) -> bool {
+    let wants_all = subject.layers.is_none() && subject.options.shows_details;
+    wants_all || subject.names_layer(layer)
+}
+
 impl Layers {
     pub fn of_topic(subject: &Subject) -> Layers {
-        let cards = match (viewkit::buttons::has_any(subject), subject.options.has_brief_cards) {
-            (true, _) => CardForm::WithButtons,
-            (false, true) => CardForm::Brief,
-            (false, false) => CardForm::Detailed,
-        };
-        // Small cards have no space for details, so the logs show record values and the backlog.
-        let has_brief_cards = cards == CardForm::Brief;
-        let claims_split_keys = subject.options.marks_split_keys || subject.names_layer("split-keys");
+        let claims_split_keys = subject.names_layer("split-keys");
         Layers {
-            cards,
-            follows_user: subject.options.follows_user,
             offsets: subject.shows("offsets"),
             tracks: true,
             replicas: subject.shows("replicas"),
             states: subject.shows("states"),
-            contents: has_brief_cards,
-            backlog: has_brief_cards,
-            unused_routes: !has_brief_cards,
+            contents: is_named(subject, VALUES),
+            backlog: is_named(subject, BACKLOG),
             // In an incident, the marks would give the cause away.
             split_keys: claims_split_keys || subject.symptom.is_none(),
             claims_split_keys,
@@ -78,36 +65,22 @@ impl Layers {
         }
     }
 
-    /// Returns the options for the cluster overview. Optional layers, such as `offsets`, are off unless requested.
     pub fn of_overview(subject: &Subject) -> Layers {
-        let wants_all = subject.layers.is_none() && subject.options.shows_details;
-        let shows = |layer| wants_all || subject.names_layer(layer);
+        let shows = |layer| is_named(subject, layer);
         Layers {
-            cards: CardForm::WithMenu,
             whole_system: true,
-            follows_user: true,
-            invites_building: subject.options.opens_cards,
-            offsets: shows("offsets"),
+            offsets: shows("offsets") || shows(RECORD_OFFSETS),
             tracks: shows("offsets"),
             replicas: shows("replicas"),
+            followers: shows(FOLLOWERS),
+            contents: shows(VALUES),
+            last_read: shows(LAST_READ),
             hashing: true,
+            key_bytes: shows(HASH_STEPS),
             transactions: true,
             split_keys: true,
             claims_split_keys: true,
             ..Layers::default()
         }
-    }
-
-    pub fn has_brief_cards(self) -> bool {
-        self.cards == CardForm::Brief
-    }
-
-    pub fn has_menus(self) -> bool {
-        self.cards == CardForm::WithMenu
-    }
-
-    /// Whether cards can contain controls. Controls must not move when a client or partition is added.
-    pub fn has_controls(self) -> bool {
-        matches!(self.cards, CardForm::WithButtons | CardForm::WithMenu)
     }
 }

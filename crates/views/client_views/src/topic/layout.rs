@@ -18,11 +18,12 @@ use viewkit::logs::{Lane, Overflow};
 
 use super::attention::Attention;
 use super::contents::Contents;
-use super::layers::CardForm;
-use super::model::{Model, WIDE_OVERVIEW};
+use super::model::{Model, WIDE_OVERVIEW, WIDE_TOPIC};
 
 /// The top and bottom margin.
 const MARGIN: f32 = 4.0;
+/// Less spare height than this is only a margin, and is not spread.
+const SPARE_MIN: f32 = 24.0;
 /// Below this picture height, clients are placed beside the logs even if there is only one log.
 ///
 /// If the picture is too narrow for that, the hash calculation is omitted.
@@ -72,8 +73,6 @@ pub struct Layout<'a> {
     pub arrivals: Option<Area>,
     /// The bottom edge of the content.
     bottom: f32,
-    /// The spare height that was used to lengthen the arrows.
-    slack: f32,
 }
 
 /// The layout of a visible topic.
@@ -91,17 +90,14 @@ pub struct TopicBox {
 
 /// Returns the height of a heading, which is taller if it can contain controls.
 fn heading_height(model: &Model<'_>) -> f32 {
-    match model.layers.cards {
-        CardForm::Brief | CardForm::WithMenu => 26.0,
-        CardForm::Detailed if !model.has_other_topics() => 24.0,
-        CardForm::Detailed | CardForm::WithButtons => 32.0,
-    }
+    let has_buttons = model.may_command() || model.has_other_topics();
+    if has_buttons && !model.layers.whole_system { 32.0 } else { 26.0 }
 }
 
 impl<'a> Layout<'a> {
     pub fn new(model: &Model<'a>) -> Layout<'a> {
         let size = model.input.size;
-        let side = if model.layers.has_brief_cards() || model.is_compact() { 16.0 } else { 20.0 };
+        let side = if model.has_small_cards() || model.is_compact() { 16.0 } else { 20.0 };
         let page = size.area().inset(if size.is_narrow() { 8.0 } else { side }, MARGIN);
         let attention = Attention::new(model);
         let logs = Logs::new(model, &attention);
@@ -115,9 +111,12 @@ impl<'a> Layout<'a> {
             }
             layout
         };
+
+        // What the rows have not taken is shared above and below, unless controls would move with it.
         let layout = arrange(page);
         let spare = page.bottom() - layout.bottom;
-        let is_centered = model.layers.cards == CardForm::Detailed && !model.has_other_topics() && spare > 1.0;
+        let is_centered =
+            !model.has_controls() && !model.has_other_topics() && !model.is_measured() && spare > SPARE_MIN;
         if is_centered { arrange(Area { y: page.y + spare / 2.0, ..page }) } else { layout }
     }
 
@@ -125,8 +124,15 @@ impl<'a> Layout<'a> {
     pub fn needed_height(&self, model: &Model<'_>) -> f32 {
         let hides_lanes = self.topics.iter().any(|topic| topic.overflow.is_some() && !topic.hides_only_empty);
         let hides_cards = !self.producers.folded.is_empty() || !self.consumers.folded.is_empty();
-        let height = self.bottom - self.slack + MARGIN + gap::LARGE;
-        if hides_lanes || hides_cards || height > HEIGHT_MAX || model.is_condensed() {
+        let layers = model.layers;
+        let has_details = layers.offsets || layers.contents || layers.followers || layers.last_read;
+
+        // The overview's details are worth more than the air above its brokers.
+        let air = if layers.whole_system && has_details { 0.0 } else { gap::LARGE };
+        let height = self.bottom + MARGIN + air;
+
+        // A condensed overview folds rather than grows, unless it has been asked for details.
+        if hides_lanes || hides_cards || height > HEIGHT_MAX || (model.is_condensed() && !has_details) {
             height.min(USUAL_HEIGHT)
         } else {
             height
@@ -183,9 +189,11 @@ impl<'a> Layout<'a> {
 /// Whether to place the clients beside the logs. A single log needs the full width, so its clients are stacked.
 fn is_side_by_side(model: &Model<'_>, logs: &Logs<'_, '_>, page: Area) -> bool {
     let size = model.input.size;
-    match model.layers.cards {
-        CardForm::Brief => !(size.is_narrow() || logs.is_single && clients::fit_in_rows(model, page.width)),
-        CardForm::Detailed | CardForm::WithButtons => size.width >= 820.0 && (!logs.is_single || size.height < LOW),
-        CardForm::WithMenu => size.width >= WIDE_OVERVIEW || model.is_compact(),
+    if model.layers.whole_system {
+        size.width >= WIDE_OVERVIEW || model.is_compact()
+    } else if model.has_small_cards() {
+        !(size.is_narrow() || logs.is_single && clients::fit_in_rows(model, page.width))
+    } else {
+        size.width >= WIDE_TOPIC && (!logs.is_single || size.height < LOW)
     }
 }

@@ -44,7 +44,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
             lane.log.records.iter().any(|it| it.offset == offset && it.origin.is_some_and(|it| it.marker.is_some()))
         };
         let readable = visible.filter(|record| record.offset < lane.log.high_watermark && !is_marker(record.offset));
-        let repeats = if model.input.subject.options.leaves_trails { redeliveries(model, share) } else { Vec::new() };
+        let repeats = redeliveries(model, share);
         for record in readable {
             if lines.is_some() {
                 tint(picture, model, lane, &record);

@@ -1,6 +1,4 @@
-//! Lays out the client cards that have a menu for injecting faults. Also places the controls on producer cards.
-//!
-//! A card is the box that represents a client.
+//! The controls on the overview's cards: the button that opens a menu, and a producer's library and API calls.
 
 use engine::snapshot::ProducerSnapshot;
 use messages::tr;
@@ -8,82 +6,12 @@ use moves::actions::Verb;
 use picture::{
     Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon, Item, ItemId, Part, Picture, Segment, Tone,
 };
-use viewkit::layout::{Extent, Priority, Row, Section, Stack};
 use viewkit::{Input, Offers, Press, gap};
 
-use super::model::{Model, Producer};
+use super::model::Model;
 
-/// The height of a card when the cards are arranged in a row. Such a card shows the client's name and one more line.
-pub const IN_ROW: Extent = Extent::new(54.0, 61.0);
-/// The height of a status line that can hold a countdown.
-pub const COUNTDOWN: f32 = 20.0;
-const PADDING: Extent = Extent::new(1.0, 5.0);
-
-/// The preferred heights of the lines under a card's name. Unused lines have zero height.
-pub struct Wanted {
-    /// The line spacing, from 0 (minimum) to 1 (preferred).
-    growth: f32,
-    status: Extent,
-    rows: [Extent; 2],
-}
-
-/// The areas of a card's lines. Lines that do not fit have zero width.
-#[derive(Clone, Copy)]
-pub struct Lines {
-    pub name: Area,
-    pub status: Area,
-    /// The rows for controls or partitions.
-    pub rows: [Area; 2],
-}
-
-pub fn of_producer(model: &Model<'_>, producer: &Producer<'_>) -> Wanted {
-    let is_transactional =
-        model.run.last.producers.iter().any(|it| *it.name == *producer.name && it.transactional_id.is_some());
-    let controls = Extent::new(25.0, 33.0).only_if(model.may_command());
-    Wanted { growth: growth(model), status: status_line(model), rows: [controls, controls.only_if(is_transactional)] }
-}
-
-pub fn of_consumer(model: &Model<'_>) -> Wanted {
-    Wanted { growth: growth(model), status: status_line(model), rows: [Extent::new(23.0, 27.0), Extent::ZERO] }
-}
-
-fn status_line(model: &Model<'_>) -> Extent {
-    if model.is_compact() { Extent::new(16.0, 20.0) } else { Extent::fixed(COUNTDOWN) }
-}
-
-fn growth(model: &Model<'_>) -> f32 {
-    if model.is_compact() { 0.35 } else { 1.0 }
-}
-
-impl Wanted {
-    const NAME: Extent = Extent::new(20.0, 28.0);
-
-    pub fn height(&self) -> Extent {
-        let all = Wanted::NAME + self.status + self.rows[0] + self.rows[1] + PADDING;
-        Extent::new((Wanted::NAME + PADDING).min + self.rows[0].min.max(self.status.min), all.at(self.growth))
-    }
-
-    pub fn lines(&self, card: Area) -> Lines {
-        let needed = Priority::Touched { rank: 0 };
-        let rows = [
-            (Wanted::NAME, needed),
-            (self.status, Priority::Idle),
-            (self.rows[0], needed),
-            (self.rows[1], Priority::Normal),
-        ];
-        let rows = rows.map(|(size, priority)| Row { size, priority }).into();
-        let sections = vec![Section { rows, foot: PADDING, ..Section::default() }];
-        let fitted = Stack { sections, gap: Extent::ZERO, note: 0.0, rows_max: usize::MAX }.fit(card.height + 0.01);
-        let inner = card.inset(if card.width >= 190.0 { 11.0 } else { 7.0 }, 0.0);
-        let mut lines = [Area::default(); 4];
-        for (line, span) in fitted.sections.iter().flat_map(|it| &it.rows).filter(|(_, span)| span.length > 0.0) {
-            lines[*line] = span.row_of(inner);
-        }
-        let [name, status, first, second] = lines;
-        let padded = |row: Area| row.inset(0.0, 0.5 + 2.0 * fitted.growth);
-        Lines { name, status, rows: [first, second].map(padded) }
-    }
-}
+/// What a producer's main button does. It is the first of these that is possible.
+const MAIN_VERBS: [Verb; 5] = [Verb::Restart, Verb::Unfreeze, Verb::Send, Verb::Abort, Verb::Crash];
 
 /// Places a button at the right end of `line`. The button opens an item's menu or its card of actions.
 pub fn place_more(picture: &mut Picture, input: &Input<'_>, (item, title): (&str, &str), line: &mut Area) {
@@ -134,10 +62,18 @@ pub fn place_controls(
             .named(Press::ACTIONS_MENU.on(&id))
     });
 
-    // A producer that has stopped offers to restart or unfreeze instead of sending.
-    let revive = button(&[Verb::Restart, Verb::Unfreeze]);
-    let sending = Vec::from_iter(switch.into_iter().chain(revive.or_else(|| button(&[Verb::Send]))));
-    let ending = Vec::from_iter([Verb::Commit, Verb::Abort].into_iter().filter_map(|verb| button(&[verb])));
+    // A producer that cannot send offers the way out instead.
+    let usable = MAIN_VERBS.into_iter().find(|verb| offers.is_possible(*verb));
+    let main = match usable {
+        Some(Verb::Restart | Verb::Unfreeze) => button(&[Verb::Restart, Verb::Unfreeze]),
+        Some(Verb::Abort) | None => button(&[Verb::Send]),
+        Some(verb) => button(&[verb]),
+    };
+    let mut sending = Vec::from_iter(switch.into_iter().chain(main));
+    if row_width(&sending) > rows[0].width && sending.len() > 1 {
+        sending.remove(0);
+    }
+    let mut ending = Vec::from_iter([Verb::Commit, Verb::Abort].into_iter().filter_map(|verb| button(&[verb])));
 
     // Commit and Abort use the second row. With only one row, one set of controls may have to be left out.
     let first = picture.controls.len();
@@ -145,10 +81,13 @@ pub fn place_controls(
         fill_row(picture, sending, rows[0]);
         fill_row(picture, ending, rows[1]);
     } else {
+        let can_end = offers.is_possible(Verb::Abort);
         let all = [&sending[..], &ending[..]].concat();
         let chosen = if row_width(&all) <= rows[0].width {
             all
-        } else if model.input.size.is_narrow() && !ending.is_empty() {
+        } else if can_end && (model.input.size.is_narrow() || usable == Some(Verb::Abort)) {
+            // The last button may not fit, so one that is disabled gives way.
+            ending.retain(|control| matches!(control.kind, ControlKind::Button(Action::Run(_), _)));
             ending
         } else {
             sending

@@ -13,6 +13,7 @@ use moves::actions::removal::{is_removed_consumer, is_removed_producer};
 use picture::marks::KeyStyle;
 use picture::{ItemId, Tone};
 use small_maps::SmallMap;
+use viewkit::layout::UNLIMITED;
 use viewkit::logs::{self, Bundle, Log, Topic};
 use viewkit::split_keys::SplitKeys;
 use viewkit::{Find, Input, Run, Wait, events, explain};
@@ -34,6 +35,8 @@ const STREAMED_MAX: u64 = 24;
 
 /// From this width on, the overview has room for a column of hashes and for cards with controls beside its logs.
 pub const WIDE_OVERVIEW: f32 = 860.0;
+/// From this width on, the `topic` view has room for large cards beside its logs.
+pub const WIDE_TOPIC: f32 = 820.0;
 /// More producers than this, each above its hash, would make a compact overview too high.
 const COMPACT_PRODUCERS_MAX: usize = 3;
 
@@ -177,7 +180,7 @@ impl<'a> Model<'a> {
 
         // The overview shows every producer that the user has not removed.
         let is_removed = |last: &ProducerSnapshot| {
-            !input.subject.options.leaves_trails
+            input.subject.may_adjust("commands")
                 && is_removed_producer(run.last, last)
                 && producer_now(last).is_some_and(|now| is_removed_producer(run.snapshot, now))
         };
@@ -234,7 +237,7 @@ impl<'a> Model<'a> {
             let planned = specs.get(name).into_iter().flat_map(|spec| spec.subscribe.iter().chain(&spec.assign));
             read.extend(planned.filter_map(|source| logs::focused_topic(run.last, source)));
             let mut topics = Vec::from_iter(read.iter().map(|(topic, _)| *topic));
-            if topics.is_empty() && self.layers.follows_user {
+            if topics.is_empty() {
                 topics = former_topics(run, last);
             }
 
@@ -289,13 +292,11 @@ impl<'a> Model<'a> {
     fn choose_colors(&mut self) {
         // Without groups, the plainest form is about the records, and each position has its consumer's name on it.
         let is_about_records = self.is_plain() && self.readers.iter().all(|reader| !reader.is_group);
-        let mut deciding = self.topics.iter().take(if self.layers.has_brief_cards() { usize::MAX } else { 1 });
-        let are_compared = (deciding.any(|topic| self.readers_of(&topic.log(0)).count() > 1) && !is_about_records)
-            || (self.layers.has_brief_cards()
-                && self.producers.is_empty()
-                && !self.consumers.is_empty()
-                && self.topic().log(0).records.is_empty())
-            || !self.run.last.share_consumers.is_empty();
+        let share_a_log = self.topics.iter().any(|topic| self.readers_of(&topic.log(0)).count() > 1);
+        let has_no_keys =
+            self.producers.is_empty() && !self.consumers.is_empty() && self.topic().log(0).records.is_empty();
+        let has_share_group = !self.run.last.share_consumers.is_empty();
+        let are_compared = (share_a_log && !is_about_records) || has_no_keys || has_share_group;
         self.colors_consumers = (are_compared || (self.is_scaled && !self.readers.is_empty()))
             && self.followed.is_none()
             && !self.layers.hashing;
@@ -400,13 +401,14 @@ impl<'a> Model<'a> {
 
     /// The place of the consumer that may share its card with a producer: in a pipeline, or if both have one label.
     pub fn application(&self, producer: usize) -> Option<usize> {
-        if !self.layers.has_brief_cards() && !self.layers.has_menus() {
+        // The producer's buttons need a card of their own, unless they are in a menu.
+        if self.may_command() && !self.layers.whole_system {
             return None;
         }
         let last = self.run.last.producer(self.producers[producer].name)?;
         let subject = self.input.subject;
         let own = engine::pipeline::consumer_of(last);
-        let may_be_namesake = self.layers.has_brief_cards() && self.topics.len() > 1;
+        let may_be_namesake = !self.layers.whole_system && self.topics.len() > 1;
         let is_namesake = |name: &str| may_be_namesake && subject.label(name) == subject.label(&last.name);
         self.consumers.iter().position(|it| Some(it.name) == own || is_namesake(it.name))
     }
@@ -502,10 +504,32 @@ impl<'a> Model<'a> {
         viewkit::buttons::has_any(self.input.subject)
     }
 
+    /// Whether the cards have only a name and a state. A large card also has rows for details and buttons.
+    ///
+    /// Cards are small if the picture is narrow, or if the logs show the details instead.
+    pub fn has_small_cards(&self) -> bool {
+        !self.has_controls() && (self.input.size.width < WIDE_TOPIC || self.layers.contents)
+    }
+
+    /// Whether cards can contain controls. Controls must not move when a client or partition is added.
+    pub fn has_controls(&self) -> bool {
+        self.layers.whole_system || self.may_command()
+    }
+
+    /// Whether there is room for lines to all partitions in a producer's metadata, even those it has not written to.
+    pub fn has_unused_routes(&self) -> bool {
+        !self.layers.whole_system && !self.has_small_cards()
+    }
+
+    /// Whether the view is being measured, so that it must not spread over the height that it is given.
+    pub fn is_measured(&self) -> bool {
+        self.input.size.height > UNLIMITED / 2.0
+    }
+
     /// Whether this is an overview without controls, too narrow for a column of hashes but wider than a phone.
     pub fn is_condensed(&self) -> bool {
         let size = self.input.size;
-        self.layers.has_menus() && !self.may_command() && !size.is_narrow() && size.width < WIDE_OVERVIEW
+        self.layers.whole_system && !self.may_command() && !size.is_narrow() && size.width < WIDE_OVERVIEW
     }
 
     /// Whether such an overview keeps its three columns, with narrow cards and each hash below its producer.

@@ -19,7 +19,7 @@ use super::layout::Layout;
 use super::model::{Model, Producer, recent_commands};
 use super::routes::{self, tray};
 use super::words::{self, Noun};
-use super::{menu_card, pipeline};
+use super::{card_lines, menu_card, pipeline};
 
 const PAUSE: &[Verb] = &[Verb::StopSending, Verb::ResumeSending];
 
@@ -29,7 +29,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         draw_card(picture, model, layout, &model.producers[*place], *area);
     }
     let client = |place: usize| (model.producers[place].name, Tone::Ink, model.producers[place].now.is_some());
-    card::draw_folded(picture, model, Noun::Producer, &layout.producers.folded, &client);
+    card::draw_folded(picture, model, Noun::Producer, &layout.producers.folded, &client, &|_| Vec::new());
 }
 
 pub fn has_ended(producer: &ProducerSnapshot) -> bool {
@@ -239,7 +239,7 @@ fn usual_status(model: &Model<'_>, now: &ProducerSnapshot) -> Status {
 
     // A small card omits the library if every producer uses the Java client.
     let are_all_java = || model.producers.iter().filter_map(|it| it.now).all(|it| &*it.client == "java");
-    let omits_library = model.layers.has_brief_cards() && are_all_java() && now.transactional_id.is_none();
+    let omits_library = model.has_small_cards() && are_all_java() && now.transactional_id.is_none();
 
     // Each status lists shorter wordings for narrow cards.
     if model.conceals(ItemId::producer(&now.name)) {
@@ -256,7 +256,7 @@ fn usual_status(model: &Model<'_>, now: &ProducerSnapshot) -> Status {
     } else {
         Status::new(format!("{kind} · {sent}"), Tone::Dim)
             .or(format!("{brief} · {sent}"))
-            .or(if model.layers.has_brief_cards() || model.is_compact() { brief } else { &sent })
+            .or(if model.has_small_cards() || model.is_compact() { brief } else { &sent })
             .or(sent)
             .or(now.sent_count.to_string())
     }
@@ -266,6 +266,23 @@ fn is_sending_in_transaction(now: &ProducerSnapshot) -> bool {
     is_running(now) && now.waiting_count == 0 && now.client_state == Some(ClientState::InTransaction)
 }
 
+/// Returns the buttons of a card in `topic`, the most important first.
+fn buttons(model: &Model<'_>, offers: &Offers) -> Vec<&'static [Verb]> {
+    let is_allowed = |verb: Verb| is_listed(model.input.subject, verb);
+    let mut buttons: Vec<&[Verb]> = if is_allowed(Verb::Close) && !is_allowed(Verb::Crash) {
+        vec![&[Verb::Close, Verb::Restart], &[Verb::Send], &[Verb::Commit], PAUSE]
+    } else {
+        vec![&[Verb::Send], &[Verb::Unfreeze], &[Verb::Crash, Verb::Restart], &[Verb::Commit], PAUSE]
+    };
+
+    // Perhaps only one button fits, so the first must be one that does something.
+    let is_usable = |verbs: &&[Verb]| verbs.iter().any(|verb| is_allowed(*verb) && offers.is_possible(*verb));
+    if let Some(first) = buttons.iter().position(is_usable) {
+        buttons[..=first].rotate_right(1);
+    }
+    buttons
+}
+
 fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, producer: &Producer<'_>, area: Area) {
     let id = ItemId::producer(producer.name).to_string();
     let now = match producer.now {
@@ -273,7 +290,8 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, prod
         Some(_) if layout.is_of_consumer(area) => return,
         Some(now) => now,
     };
-    let mut card = Card::new(area, model.may_command());
+    let lines = card_lines::of_producer(model, producer, area.width).lines(area);
+    let mut card = if model.has_small_cards() { Card::small(area) } else { Card::large(area, lines) };
     let name = model.input.subject.label(producer.name);
     if !layout.is_beside && area.holds(tray(model, area)) {
         card.reserve(tray(model, area).inset(-4.0, 0.0));
@@ -283,23 +301,24 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, prod
         .elsewhere(model, &writes(model.run.scenario, now))
         .map(|topic| Status::new(tr!("Writes to {topic}"), Tone::Dim).or(tr!("Other topic")));
     let state = match status(&model.input, now) {
-        state if !model.layers.has_menus() => state.or(elsewhere).or_else(|| knowledge(model, now)),
+        state if !model.layers.whole_system => state.or(elsewhere).or_else(|| knowledge(model, now)),
         // An open transaction is normal here, so show its age instead of a warning.
         Some(state) if state.tone != Tone::Warn || !is_sending_in_transaction(now) => Some(state),
         state => history(model, now).or(state),
     };
     let label = format!("{}: {}", tr!("Producer {name}"), state.as_ref().unwrap_or(&usual).wordings[0]);
-    let details = (card.body.width > 0.0 && !model.layers.has_menus())
+    let details = (card.body.width > 0.0 && !model.layers.whole_system)
         .then(|| Part::from(Font::SMALL.left(card.body, &usual.wordings).dim()));
     // If the card has only one status line, use that line to confirm the record that the user has just sent.
     let is_send = |command: &Command| matches!(command, Command::Send { producer: name, .. } if name == producer.name);
     let has_sent = details.is_none()
-        && !model.layers.has_brief_cards()
+        && model.may_command()
         && is_running(now)
         && recent_commands(&model.input).next().is_some_and(is_send);
     let state = has_sent.then(|| Status::new(words::sent(now.sent_count), Tone::Accent)).or(state);
     let send = model.followed.as_ref().and_then(|followed| followed.next_record(model, now));
-    let only_closes = is_listed(model.input.subject, Verb::Close) && !is_listed(model.input.subject, Verb::Crash);
+    let offers = offers(&model.input, producer.name, send);
+    let buttons = if model.layers.whole_system { Vec::new() } else { buttons(model, &offers) };
     let mut client = Client {
         id,
         name,
@@ -311,20 +330,11 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, prod
         part: card::part(&model.input, &explain::Subject::Producer(now.name.clone())),
         notice: now.client_error.as_ref().map(|error| Status::new(error_name(error), Tone::Bad)),
         wait: producer.wait.as_ref(),
-        offers: offers(&model.input, producer.name, send),
+        offers,
         menu: Vec::new(),
-        buttons: if model.layers.has_menus() {
-            &[]
-        } else if area.width < 200.0 && !is_running(now) {
-            &[&[Verb::Restart, Verb::Unfreeze]]
-        } else if only_closes {
-            &[&[Verb::Close, Verb::Restart], &[Verb::Send], &[Verb::Commit], PAUSE]
-        } else {
-            &[&[Verb::Send], &[Verb::Crash, Verb::Restart], &[Verb::Commit], &[Verb::Unfreeze], PAUSE]
-        },
+        buttons: &buttons,
     };
-    if model.layers.has_menus() {
-        let lines = menu_card::of_producer(model, producer).lines(area);
+    if model.layers.whole_system {
         let has_switch = menu_card::place_controls(picture, model, now, &client.offers, lines.rows);
         // If the card opens an editor, that editor already contains the library selector.
         if !has_switch && !model.input.subject.options.opens_cards {

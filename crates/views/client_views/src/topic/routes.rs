@@ -30,7 +30,7 @@ const EVENTS_MAX: usize = 1_000;
 type Used<'a> = BTreeSet<(u32, &'a str, &'a str)>;
 
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
-    let used = if model.layers.unused_routes { Used::new() } else { used_routes(model, layout) };
+    let used = if model.has_unused_routes() { Used::new() } else { used_routes(model, layout) };
     for (place, card) in &layout.producers.shown {
         let Some(now) = model.producers[*place].now else { continue };
         if layout.elsewhere(model, &writes(model.run.scenario, now)).is_none() && !has_ended(now) {
@@ -184,7 +184,7 @@ fn trunk(layout: &Layout<'_>, card: Area, row: Area) -> Option<Vec<Point>> {
 
 /// Highlights the line from a producer to a partition in the color of the record that is moving along it.
 pub fn lit_wire(model: &Model<'_>, layout: &Layout<'_>, id: &str, card: Area, row: Area, tone: Tone) -> Option<Item> {
-    let line = ((layout.is_beside && model.layers.unused_routes) || trunk(layout, card, row).is_some())
+    let line = ((layout.is_beside && model.has_unused_routes()) || trunk(layout, card, row).is_some())
         .then(|| Part::line(wire(layout, card, row), tone.shade(Shade::Vivid), 2.0))?;
     Some(Item::new(format!("lit:{id}")).with(line).cause())
 }
@@ -205,7 +205,7 @@ fn draw_wires(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, use
 
     // A card in a column has a wire per partition. A card in a row above the logs has at most one arrow.
     let is_new = producer.now.is_some_and(|now| now.sent_count == 0) && !model.layers.whole_system;
-    let wires: Vec<(Option<&Lane<'_>>, Part)> = if layout.has_columns() && !model.layers.unused_routes {
+    let wires: Vec<(Option<&Lane<'_>>, Part)> = if layout.has_columns() && !model.has_unused_routes() {
         let written = lanes.filter(|lane| is_new || used.contains(&(lane.log.number, lane.log.topic, producer.name)));
         let tone = if layout.is_of_consumer(card) {
             Tone::Accent
@@ -265,7 +265,7 @@ fn is_idle_copier(model: &Model<'_>, producer: &str) -> bool {
 /// Highlights the line to the partition that the selected key maps to now, if the producer has sent that key.
 fn route_of_key(model: &Model<'_>, layout: &Layout<'_>, producer: &ProducerSnapshot, card: Area) -> Option<Item> {
     let followed = model.followed.as_ref()?;
-    let shows_route = layout.is_beside && model.layers.unused_routes && is_running(producer);
+    let shows_route = layout.is_beside && model.has_unused_routes() && is_running(producer);
     if !shows_route {
         return None;
     }
@@ -287,7 +287,7 @@ fn route_of_key(model: &Model<'_>, layout: &Layout<'_>, producer: &ProducerSnaps
 /// Returns the area for a producer's waiting records: inside a wide card, or on the bottom edge of a narrow card.
 pub fn tray(model: &Model<'_>, card: Area) -> Area {
     let wide = if model.may_command() { 320.0 } else { 230.0 };
-    if !model.layers.has_menus() && card.width >= wide {
+    if !model.layers.whole_system && card.width >= wide {
         Area::around(card.at(1.0, 0.5).offset(-CHIP / 2.0 - 6.0, 0.0), CHIP, (card.height - 6.0).min(26.0))
             .inset(2.0, 0.0)
     } else {
@@ -324,7 +324,7 @@ pub fn draw_bundles(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_
         let newest = latest.records.first().map(|(record, _)| *record);
         // If playback is paused, hide a record that was sent at this exact moment, as often happens with a fixed rate.
         let is_just_sent = count == 1 && newest.is_some_and(|it| it.timestamp == model.input.now);
-        if is_just_sent && model.layers.has_brief_cards() && model.input.cue.is_none() {
+        if is_just_sent && !model.has_controls() && model.input.cue.is_none() {
             continue;
         }
         let id = newest.map_or_else(|| format!("bundle:{index}"), |record| ids.claim(record));

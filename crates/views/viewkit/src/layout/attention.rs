@@ -1,10 +1,15 @@
 //! The things that every view folds last, because the headline, the text or the user is concerned with them.
 
+use std::mem::discriminant;
+
 use explain::{Source, Subject};
 use picture::ItemId;
 
 use super::Priority;
 use crate::Input;
+
+/// How many of the headline's partitions, or of its subjects of any other kind, get attention.
+const ALIKE_MAX: usize = 24;
 
 /// The ids and names of those things, the most important first.
 #[derive(Clone, Debug, Default)]
@@ -80,7 +85,17 @@ fn headline_subjects(input: &Input<'_>) -> Vec<ItemId> {
 
     // Routine news changes all the time, and the rows would never hold still.
     let Some(leading) = input.leading().filter(|leading| leading.source < Source::Routine) else { return Vec::new() };
-    leading.blockers.iter().chain(&leading.subjects).map(item_of).collect()
+
+    // No picture that folds has room for more, and each item of the picture searches this list.
+    let mut items: Vec<ItemId> = Vec::new();
+    for alike in [&leading.blockers, &leading.subjects].into_iter().flat_map(|all| all.chunk_by(is_same_kind)) {
+        items.extend(alike.iter().take(ALIKE_MAX).map(item_of));
+    }
+    items
+}
+
+fn is_same_kind(one: &Subject, other: &Subject) -> bool {
+    discriminant(one) == discriminant(other)
 }
 
 fn item_of(subject: &Subject) -> ItemId {

@@ -14,8 +14,8 @@ const SCREEN_WIDTH: f32 = 1_920.0;
 const FACTOR_STEP: f32 = 0.125;
 /// On a page, a smaller factor is not worth the detail that it costs.
 const PAGE_FACTOR_MIN: f32 = 1.25;
-/// A magnified picture keeps this much width if it has buttons, and otherwise that of an article's column.
-const WIDTH_WITH_BUTTONS: f32 = 1_100.0;
+/// A magnified picture keeps a laptop's width if it has buttons, and otherwise that of an article's column.
+const WIDTH_WITH_BUTTONS: f32 = 1_340.0;
 const COLUMN: Size = Size::new(636.0, 400.0);
 
 /// The box in which a picture is shown.
@@ -204,7 +204,8 @@ mod tests {
         assert_eq!(on_page(1_900.0, 320.0), (String::new(), 1.0));
         assert_eq!(on_page(1_900.0, 520.0), ("offsets ids values".to_owned(), 1.0));
         assert_eq!(on_page(1_900.0, 760.0), (SPARE.join(" "), 1.25));
-        assert_eq!(on_page(1_900.0, 2_000.0), (SPARE.join(" "), 1.5));
+        assert_eq!(on_page(1_900.0, 2_000.0), (SPARE.join(" "), 1.375));
+        assert_eq!(on_page(2_100.0, 2_000.0), (SPARE.join(" "), 1.5));
         assert_eq!(on_page(1_340.0, 2_000.0), (SPARE.join(" "), 1.0));
     }
 

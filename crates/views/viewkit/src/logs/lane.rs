@@ -188,6 +188,18 @@ impl Cells {
         Cells { pitch, gap, tight, font_size, lead, fold, foot, ..Cells::to_scale(row, count) }
     }
 
+    /// Like [`Cells::fitted`], but the slots keep their size however long the `lanes` logs become.
+    pub fn steady(row: Area, width: f32, needed: u64, lanes: usize, has_ruler: bool, foot: f32) -> Cells {
+        let gap = 6.0;
+        let fold = Font::mono(font_size::SMALL).width(&format!("+{}", needed.max(99))) + 6.0;
+        let room = row.width + gap - fold;
+        let most = SLOTS_MAX.min(2 * ALL_SLOTS_MAX / lanes.max(1));
+        let count = ((room / (width + gap)) as usize).min(most).max(2);
+        let pitch = (room / count as f32).min(2.0 * width);
+        let lead = if has_ruler { 0.0 } else { UNNUMBERED };
+        Cells { pitch, gap, tight: width + gap, lead, fold, foot, ..Cells::to_scale(row, count as u64) }
+    }
+
     /// Slots that continue on further lines; `None` if `needed` of them fit in one uncut, or are too many.
     pub fn wrapped(self, row: Area, needed: u64, line_pitch: f32) -> Option<Cells> {
         if (needed <= self.count && self.cut <= 0.0) || !(2..=WRAPPED_SLOTS_MAX).contains(&needed) {
@@ -425,7 +437,8 @@ impl Lane<'_> {
     }
 
     fn marker(&self, offset: u64, kind: MarkerKind) -> Item {
-        let content = self.content(offset);
+        // A marker has no value, so it also takes the lines under the key.
+        let content = Area { height: self.slot(offset).height, ..self.content(offset) };
         let is_commit = kind == MarkerKind::Commit;
         let radius = (content.height.min(content.width) / 2.0).min(20.0);
         let (word, label, tone) = match kind {
@@ -445,7 +458,8 @@ impl Lane<'_> {
         // Use the first layout that fits. If none does, the diamond is centered and has no caption.
         let fits =
             |(_, radius, caption): &(_, f32, Text)| *radius >= 5.0 && content.inset(-1.0, 0.0).holds(caption.bounds());
-        let captioned = [beside(radius), above, beside(6.0)].into_iter().find(fits);
+        let is_tall = content.height >= 32.0 && self.cells.foot > 0.0;
+        let captioned = [beside(radius), above, beside(6.0)].into_iter().skip(usize::from(is_tall)).find(fits);
         let (center, radius, caption) = captioned
             .map_or((content.center(), radius, None), |(center, radius, caption)| (center, radius, Some(caption)));
 

@@ -8,7 +8,7 @@ use serde::Serialize;
 
 use crate::{Claim, Input, Outcome, Severity};
 
-/// How long a warning stays in the headline if the `follows_user` option is set.
+/// How long a warning stays in the headline if the `is_live` option is set.
 const HEADLINE_TIME: Duration = Duration::from_secs(10);
 
 /// Returns a problem's severity. Reprocessing is only a warning, because at-least-once delivery allows it.
@@ -18,7 +18,7 @@ pub fn severity(harm: Harm) -> Severity {
 
 /// Whether a problem is old enough for newer events to replace it in the headline. This applies only to warnings.
 pub fn is_old(input: &Input<'_>, harm: Harm) -> bool {
-    input.subject.options.follows_user
+    input.subject.options.is_live
         && severity(harm) == Severity::Warning
         && input.run().audit.findings(harm).last().is_some_and(|latest| latest.time + HEADLINE_TIME < input.now)
 }

@@ -26,6 +26,7 @@ pub struct Screen<'a> {
     pub items: Vec<&'a Item>,
     pub states: &'a [State],
     pub subject: &'a Subject,
+    is_figure: bool,
 }
 
 impl<'a> Screen<'a> {
@@ -34,9 +35,10 @@ impl<'a> Screen<'a> {
         let side_of = |item: &Item| item.id.strip_prefix("run-")?.split_once('/')?.0.parse::<usize>().ok();
         let visible = || picture.items.iter().map(|item| &**item).filter(|item| item.opacity > 0.0);
         let is_split = visible().any(|item| side_of(item).is_some() && item.id.ends_with("/outcome"));
+        let is_figure = !stop.subject.may_adjust("commands");
         let screen = |(side, states)| {
             let items = visible().filter(|item| !is_split || side_of(item).unwrap_or(0) == side).collect();
-            Screen { view: stop.view, picture, items, states, subject: &stop.subject }
+            Screen { view: stop.view, picture, items, states, subject: &stop.subject, is_figure }
         };
         stop.states.chunks(if is_split { 1 } else { stop.states.len() }).enumerate().map(screen).collect()
     }
@@ -48,8 +50,7 @@ impl<'a> Screen<'a> {
     /// Returns whether a control selects the named item. Always false for a figure, which is exported without controls.
     pub fn has_switch_to(&self, name: &str) -> bool {
         let mut actions = self.picture.controls.iter().flat_map(Control::actions);
-        !self.subject.options.shows_everything
-            && actions.any(|action| matches!(action, Action::Focus(own) if own == name))
+        !self.is_figure && actions.any(|action| matches!(action, Action::Focus(own) if own == name))
     }
 
     pub fn item(&self, id: &str) -> Option<&'a Item> {

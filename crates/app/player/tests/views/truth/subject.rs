@@ -64,7 +64,7 @@ impl Kind {
             Kind::Partition => partitions(screen, state).into_iter().map(|(name, _)| name).collect(),
             Kind::Producer => {
                 // A user removes a producer from the overview by closing it.
-                let may_remove = screen.view == "overview" && !screen.subject.options.leaves_trails;
+                let may_remove = screen.view == "overview" && screen.subject.may_adjust("commands");
                 let producers = state
                     .snapshot
                     .producers

@@ -8,10 +8,9 @@ use viewkit::layout::{Extent, share};
 
 use super::clients::{self, Band, Flow};
 use super::footer::Footer;
-use super::logs::Logs;
-use super::{Layout, heading_height};
+use super::logs::{Logs, Plan};
+use super::{Layout, SPARE_MIN, heading_height};
 use crate::topic::attention::Attention;
-use crate::topic::layers::CardForm;
 use crate::topic::model::Model;
 use crate::topic::{card, hashing};
 
@@ -34,8 +33,17 @@ impl<'a> Layout<'a> {
         let mut columns = columns(model, logs, above_footer);
         let button_height = self.place_add_consumer(model, &mut columns.consumers);
 
+        // With height to spare, the columns keep their distance from the headline.
+        let mut plan = logs.plan(columns.logs, heading_height(model));
+        if !model.is_measured() && columns.logs.height - plan.extent().preferred > SPARE_MIN + gap::LARGE {
+            for column in [&mut columns.producers, &mut columns.logs, &mut columns.consumers] {
+                *column = column.split_top(gap::LARGE, 0.0).1;
+            }
+        }
+        logs.spread(&mut plan, columns.logs.height);
+
         // The producers come last, because they align with the logs and may share a consumer's card.
-        let logs_end = self.place_logs_and_consumers(model, attention, logs, &columns);
+        let logs_end = self.place_logs_and_consumers(model, attention, logs, &plan, &columns);
         self.place_producers(model, attention, &columns);
         self.hashing = model.layers.hashing.then(|| hash_column(&columns));
 
@@ -49,7 +57,7 @@ impl<'a> Layout<'a> {
 
     /// Takes the space for the button that adds a consumer from the bottom of `column`. Returns the height taken.
     fn place_add_consumer(&mut self, model: &Model<'_>, column: &mut Area) -> f32 {
-        let has_button = model.layers.cards == CardForm::WithButtons && column.width > 0.0;
+        let has_button = has_add_buttons(model) && column.width > 0.0;
         let (button, cards) = column.split_bottom(if has_button { ADD_CONSUMER } else { 0.0 }, 0.0);
         self.add_consumer = has_button.then(|| button.split_top(gap::LARGE, 0.0).1);
         *column = cards;
@@ -62,21 +70,21 @@ impl<'a> Layout<'a> {
         model: &Model<'a>,
         attention: &Attention<'_>,
         logs: &Logs<'a, '_>,
+        plan: &Plan,
         columns: &Columns,
     ) -> f32 {
         let heading = heading_height(model);
-        let plan = logs.plan(columns.logs, heading);
         let logs_height = plan.extent().preferred.min(columns.logs.height);
         let lanes_height = logs_height - heading;
         let consumers = Band::of_consumers(model, attention, Flow::Column, columns.consumers.width, Some(lanes_height));
 
         // If the consumer column is much taller than the logs, center the logs vertically beside it.
         let overhang = consumers.height().preferred.min(columns.consumers.height) - logs_height;
-        let is_centered = overhang > 2.0 * card::BRIEF && !model.layers.has_controls();
+        let is_centered = overhang > 2.0 * card::SMALL && !model.has_controls();
         let top_margin = if is_centered { overhang / 2.0 } else { 0.0 };
 
         // The cards align with their logs, so the logs are placed first.
-        let logs_end = logs.place(self, &plan, columns.logs.split_top(top_margin, 0.0).1);
+        let logs_end = logs.place(self, plan, columns.logs.split_top(top_margin, 0.0).1);
         self.consumers = consumers.place(self, columns.consumers);
         logs_end
     }
@@ -86,15 +94,16 @@ impl<'a> Layout<'a> {
         let column = columns.producers;
         let heading = heading_height(model);
         let (title, cards) = column.split_top(heading, 0.0);
-        self.producers = Band::of_producers(model, attention, Flow::Column, &self.consumers).place(self, cards);
+        self.producers =
+            Band::of_producers(model, attention, Flow::Column, column.width, &self.consumers).place(self, cards);
 
         // The heading may be wider than small cards, because the space above the arrows is free.
         let width_to_logs = columns.logs.x - column.x - 4.0;
-        let width = if model.layers.has_brief_cards() { column.width.max(width_to_logs) } else { column.width };
+        let width = if model.has_small_cards() { column.width.max(width_to_logs) } else { column.width };
 
         // A heading with controls stays at the top. Any other heading sits directly above the first card.
         let above_first_card = self.producers.shown.iter().map(|(_, card)| card.y - heading).reduce(f32::min);
-        let y = if model.layers.has_controls() { title.y } else { above_first_card.unwrap_or(title.y) };
+        let y = if model.has_controls() { title.y } else { above_first_card.unwrap_or(title.y) };
         self.producers_heading = (column.width > 0.0).then_some(Area { y, width, ..title });
 
         // Shared cards are in the consumer column, so add them only after the heading has its position.
@@ -105,7 +114,7 @@ impl<'a> Layout<'a> {
 /// Returns the columns for the producers, logs and consumers. Cards and gaps shrink to give the logs enough width.
 fn columns(model: &Model<'_>, logs: &Logs<'_, '_>, page: Area) -> Columns {
     // A column is needed if it has cards, or if the user can add some.
-    let may_add = model.layers.cards == CardForm::WithButtons;
+    let may_add = has_add_buttons(model);
     let has_producers = may_add || (0..model.producers.len()).any(|place| model.application(place).is_none());
     let has_consumers = !model.consumers.is_empty() || (may_add && is_listed(model.input.subject, Verb::AddConsumer));
 
@@ -122,7 +131,7 @@ fn columns(model: &Model<'_>, logs: &Logs<'_, '_>, page: Area) -> Columns {
     let [producers, inward, outward, consumers] = share(sides, page.width - logs.wanted_width(widest));
 
     // Without consumers, small producer cards go on the right, at the end of the logs.
-    let (producer_column, rest) = if model.layers.has_brief_cards() && !has_consumers {
+    let (producer_column, rest) = if model.has_small_cards() && !has_consumers {
         page.split_right(producers, inward)
     } else {
         page.split_left(producers, inward)
@@ -134,13 +143,22 @@ fn columns(model: &Model<'_>, logs: &Logs<'_, '_>, page: Area) -> Columns {
 /// Returns the widths of the gaps for the arrows into the logs and out of the logs.
 fn arrow_widths(model: &Model<'_>, page_width: f32, has_consumers: bool) -> [Extent; 2] {
     let has_crossings = model.readers.len() > 1 || model.topics.len() > 1;
-    match model.layers.cards {
-        CardForm::Brief if !has_consumers => [Extent::new(46.0, 56.0), Extent::ZERO],
-        CardForm::Brief => [Extent::new(26.0, 40.0), Extent::new(26.0, if has_crossings { 72.0 } else { 48.0 })],
-        CardForm::Detailed | CardForm::WithButtons => [Extent::fixed(84.0), Extent::fixed(56.0)],
-        CardForm::WithMenu if model.is_compact() => [Extent::fixed(28.0), Extent::fixed(22.0)],
-        CardForm::WithMenu => [hashing::COLUMN, Extent::new(26.0, page_width * 0.035)],
+    if model.is_compact() {
+        [Extent::fixed(28.0), Extent::fixed(22.0)]
+    } else if model.layers.hashing {
+        [hashing::COLUMN, Extent::new(26.0, page_width * 0.035)]
+    } else if !model.has_small_cards() {
+        [Extent::fixed(84.0), Extent::fixed(56.0)]
+    } else if has_consumers {
+        [Extent::new(26.0, 40.0), Extent::new(26.0, if has_crossings { 72.0 } else { 48.0 })]
+    } else {
+        [Extent::new(46.0, 56.0), Extent::ZERO]
     }
+}
+
+/// Whether each column has a button that adds a client. The overview has such buttons in its headings instead.
+fn has_add_buttons(model: &Model<'_>) -> bool {
+    model.may_command() && !model.layers.whole_system
 }
 
 /// Returns the gap between the producers and the logs, which shows how keys are hashed.

@@ -9,19 +9,19 @@ use viewkit::{Find, Font, events, gap};
 
 use super::{Layout, heading_height};
 use crate::topic::attention::Attention;
-use crate::topic::card::{self, BRIEF};
+use crate::topic::card::{self, SMALL};
 use crate::topic::client_topics::assigned;
-use crate::topic::layers::CardForm;
 use crate::topic::model::Model;
-use crate::topic::{copies, hashing, menu_card, words};
+use crate::topic::{card_lines, copies, hashing, words};
 
 const CARDS_MAX: usize = 16;
+const CARD_WIDTH_MIN: f32 = 64.0;
 /// The padding between a card and its group's frame.
 const FRAME: f32 = 6.0;
 /// The height of the row that shows a group's unowned partitions.
 const TRANSIT: f32 = 24.0;
 /// The width of the member count in the heading of a collapsed group.
-const COUNT_WIDTH: f32 = 100.0;
+const COUNT_WIDTH: f32 = 190.0;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Flow {
@@ -75,6 +75,7 @@ pub struct Band<'a, 'b> {
     teams: Vec<Team>,
     /// The height of the cards in a row.
     card_height: Extent,
+    card_width: f32,
     height_max: f32,
     copy_columns: usize,
 }
@@ -115,78 +116,84 @@ pub fn fit_in_rows(model: &Model<'_>, width: f32) -> bool {
 
 /// Returns the widths of the producer column and the consumer column, given the width of the page.
 pub fn column_widths(model: &Model<'_>, page: f32) -> [Extent; 2] {
-    let part = |share: f32| Extent::fixed((page * share).clamp(160.0, 352.0));
-    match model.layers.cards {
-        CardForm::Brief => {
-            // Small cards are as wide as their names, but a long name may take only part of the page.
-            let [producer, consumer] = name_widths(model);
-            let producer = producer.min(page * 0.25);
-            let consumer = consumer.min(page * 0.28) + 16.0;
-
-            // If there is space, they grow to fit the group titles, and a little more on a wide page.
-            let title = |name: &str| Font::SMALL_BOLD.width(&words::group(name)) + FRAME;
-            let titled = model.consumers.iter().filter_map(|it| it.group).map(title).fold(116.0, f32::max).min(150.0);
-            let spare = ((page - 608.0) * 0.1).clamp(0.0, 40.0);
-            [
-                Extent::new(producer, producer.max(80.0) + spare),
-                Extent::new(consumer.max(90.0), consumer.max(titled) + spare),
-            ]
-        }
-        CardForm::Detailed => [part(0.17), part(0.22)],
-        CardForm::WithButtons => [part(0.17), part(0.285)],
-        CardForm::WithMenu if model.is_compact() => {
-            name_widths(model).map(|name| Extent::fixed(name.min(page * 0.24).max(page * 0.18).max(104.0)))
-        }
-        CardForm::WithMenu => {
-            [Extent::new(176.0, page.max(1_300.0) * 0.15), Extent::new(186.0, page.max(1_300.0) * 0.19)]
-        }
+    if model.is_compact() {
+        return name_widths(model).map(|name| Extent::fixed(name.min(page * 0.24).max(page * 0.18).max(104.0)));
     }
+    if model.layers.whole_system {
+        return [Extent::new(176.0, page.max(1_300.0) * 0.15), Extent::new(186.0, page.max(1_300.0) * 0.19)];
+    }
+    if !model.has_small_cards() {
+        let part = |share: f32| Extent::fixed((page * share).clamp(160.0, 352.0));
+        return [part(0.17), part(if model.may_command() { 0.285 } else { 0.22 })];
+    }
+
+    // Small cards are as wide as their names, but a long name may take only part of the page.
+    let [producer, consumer] = name_widths(model);
+    let producer = producer.min(page * 0.25);
+    let consumer = consumer.min(page * 0.28) + 16.0;
+
+    // If there is space, they grow to fit the group titles, and a little more on a wide page.
+    let title = |name: &str| Font::SMALL_BOLD.width(&words::group(name)) + FRAME;
+    let titled = model.consumers.iter().filter_map(|it| it.group).map(title).fold(116.0, f32::max).min(150.0);
+    let spare = ((page - 608.0) * 0.1).clamp(0.0, 40.0);
+    [Extent::new(producer, producer.max(80.0) + spare), Extent::new(consumer.max(90.0), consumer.max(titled) + spare)]
 }
 
-/// Whether a group has a heading or frame. A group that is named after its only consumer has neither.
+/// Whether a group has a heading or a frame.
 fn has_title(model: &Model<'_>, reader: usize, flow: Flow) -> bool {
+    // A group that is named after its only consumer needs neither.
     let is_named =
         model.consumers.iter().any(|it| it.reader == reader && it.group.is_some_and(|group| group != it.name));
-    match model.layers.cards {
-        CardForm::Brief => is_named,
-        CardForm::WithMenu => model.readers[reader].is_group,
-        // If there are several groups, each of these cards shows its own group name.
-        CardForm::Detailed | CardForm::WithButtons => {
-            flow == Flow::Column && model.readers.len() == 1 && model.readers[reader].is_group
-        }
+    if model.layers.whole_system {
+        model.readers[reader].is_group
+    } else {
+        // In a row, each large card names its own group.
+        is_named && (model.has_small_cards() || flow == Flow::Column)
     }
 }
 
 impl<'a, 'b> Band<'a, 'b> {
-    fn new(model: &'b Model<'a>, flow: Flow, are_consumers: bool) -> Self {
-        let gap = match (model.layers.cards, flow) {
-            (CardForm::Brief, Flow::Row) => Extent::fixed(3.0 * FRAME),
-            (CardForm::WithMenu, Flow::Column) if model.is_compact() => Extent::new(3.0, gap::SMALL),
-            (CardForm::WithMenu, Flow::Column) => Extent::new(3.0, gap::LARGE),
+    fn new(model: &'b Model<'a>, flow: Flow, are_consumers: bool, width: f32) -> Self {
+        let gap = match flow {
+            Flow::Row if model.has_small_cards() => Extent::fixed(3.0 * FRAME),
+            Flow::Column if model.is_compact() => Extent::new(3.0, gap::SMALL),
+            Flow::Column if model.layers.whole_system => Extent::new(3.0, gap::LARGE),
             _ => Extent::new(5.0, 10.0),
         };
         let note = if flow == Flow::Row { 56.0 } else { 22.0 };
         let stack = Stack { sections: Vec::new(), gap, note, rows_max: CARDS_MAX };
-        let teams = Vec::new();
-        let card_height = Extent::ZERO;
-        Band { model, flow, are_consumers, stack, teams, card_height, height_max: f32::INFINITY, copy_columns: 0 }
+
+        // The cards of a row share its width.
+        let count = if are_consumers { model.consumers.len() } else { model.producers.len() };
+        let shared = (width + gap.min) / count.max(1) as f32 - gap.min;
+        Band {
+            model,
+            flow,
+            are_consumers,
+            stack,
+            teams: Vec::new(),
+            card_width: if flow == Flow::Row { shared } else { width },
+            card_height: Extent::ZERO,
+            height_max: f32::INFINITY,
+            copy_columns: 0,
+        }
     }
 
     /// Measures the producer cards. Producers that share a card with one of the `consumers` are skipped.
-    pub fn of_producers(model: &'b Model<'a>, attention: &Attention<'_>, flow: Flow, consumers: &Cards) -> Self {
-        let mut band = Band::new(model, flow, false);
+    pub fn of_producers(
+        model: &'b Model<'a>,
+        attention: &Attention<'_>,
+        flow: Flow,
+        width: f32,
+        consumers: &Cards,
+    ) -> Self {
+        let mut band = Band::new(model, flow, false, width);
         for (place, producer) in model.producers.iter().enumerate() {
             if model.application(place).and_then(|consumer| consumers.of(consumer)).is_some() {
                 continue;
             }
-            let height = match (model.layers.cards, flow) {
-                (CardForm::Brief, _) => Extent::fixed(BRIEF),
-                (CardForm::WithMenu, Flow::Column) => menu_card::of_producer(model, producer).height(),
-                (CardForm::WithMenu, Flow::Row) => menu_card::IN_ROW,
-                (CardForm::WithButtons, _) => band.usual_height([28.0, 46.0, 48.0]),
-                (CardForm::Detailed, _) => band.usual_height([28.0, 36.0, 48.0]),
-            };
-            let rows = vec![band.row(height, attention.producer(model, producer))];
+            let large = card_lines::of_producer(model, producer, band.card_width).height();
+            let rows = vec![band.row(large, 0.0, attention.producer(model, producer))];
             let foot = Extent::fixed(hashing::FOOT).only_if(model.is_compact());
             band.stack.sections.push(Section { rows, foot, ..Section::default() });
             band.teams.push(Team { reader: None, entries: vec![Some(place)] });
@@ -202,7 +209,7 @@ impl<'a, 'b> Band<'a, 'b> {
         width: f32,
         beside: Option<f32>,
     ) -> Self {
-        let mut band = Band::new(model, flow, true);
+        let mut band = Band::new(model, flow, true, width);
 
         // The width of a card determines how many rows it needs to list the records that were read.
         let count = model.consumers.len().max(1) as f32;
@@ -210,20 +217,14 @@ impl<'a, 'b> Band<'a, 'b> {
             if flow == Flow::Row { ((width + FRAME) / count).min(280.0) - 3.0 * FRAME } else { width - 2.0 * FRAME };
         let list = copies::list_size(model, card_width, beside);
         band.copy_columns = list.columns;
+        let large = card_lines::of_consumer(model, band.card_width).height();
 
         // Each team becomes a section with one row per card. Priorities decide which rows are hidden first.
         let groups = Vec::from_iter((0..model.readers.len()).map(|reader| attention.group(model, reader)));
         for mut team in teams(model, flow) {
             let mut rows = Vec::new();
             for consumer in team.entries.iter().flatten().map(|place| &model.consumers[*place]) {
-                let height = match (model.layers.cards, flow) {
-                    (CardForm::Brief, _) => Extent::new(BRIEF, BRIEF + list.height),
-                    (CardForm::WithMenu, Flow::Column) => menu_card::of_consumer(model).height(),
-                    (CardForm::WithMenu, Flow::Row) => menu_card::IN_ROW,
-                    (CardForm::WithButtons, _) => band.usual_height([40.0, 64.0, card::WITH_BUTTONS]),
-                    (CardForm::Detailed, _) => band.usual_height([40.0, 60.0, 68.0]),
-                };
-                rows.push(band.row(height, attention.consumer(model, consumer, groups[consumer.reader])));
+                rows.push(band.row(large, list.height, attention.consumer(model, consumer, groups[consumer.reader])));
             }
 
             // In a column, the unowned partitions follow the first member, and the heading is part of the section.
@@ -233,7 +234,7 @@ impl<'a, 'b> Band<'a, 'b> {
                 rows.insert(1, Row { size: Extent::fixed(TRANSIT), priority });
             }
             let has_heading =
-                flow == Flow::Column && (team.reader.is_some() || beside.is_some() || model.layers.has_menus());
+                flow == Flow::Column && (team.reader.is_some() || beside.is_some() || model.layers.whole_system);
             band.stack.sections.push(Section {
                 heading: if has_heading { heading_height(model) } else { 0.0 },
                 foot: Extent::fixed(FRAME).only_if(flow == Flow::Column && band.has_frame(&team)),
@@ -244,45 +245,39 @@ impl<'a, 'b> Band<'a, 'b> {
         }
 
         // With a single group, align the members with their partitions.
-        if model.layers.has_brief_cards()
+        if model.has_small_cards()
             && band.teams.len() == 1
             && let Some(logs) = beside
         {
-            band.stack.gap = Extent::new(FRAME, (logs / count).min(104.0) - BRIEF - list.height);
+            band.stack.gap = Extent::new(FRAME, (logs / count).min(104.0) - SMALL - list.height);
         }
         band
     }
 
-    /// Returns a detailed card's height. `in_row` lists the heights of a row of cards in a low, medium and tall
-    /// picture.
-    fn usual_height(&self, in_row: [f32; 3]) -> Extent {
-        match (self.flow, self.model.input.size.height) {
-            (Flow::Column, _) if self.model.layers.has_controls() => Extent::new(26.0, card::WITH_BUTTONS + 12.0),
-            (Flow::Column, _) => Extent::new(26.0, 68.0),
-            (Flow::Row, height) => {
-                let room =
-                    height - if self.model.followed.is_some() && !self.model.consumers.is_empty() { 60.0 } else { 8.0 };
-                Extent::fixed(in_row[usize::from(room >= 310.0) + usize::from(room >= 410.0)])
-            }
-        }
-    }
-
-    fn row(&mut self, height: Extent, priority: Priority) -> Row {
-        self.card_height = height;
-        let width = match self.model.layers.cards {
-            CardForm::Brief => Extent::new(64.0, if self.are_consumers { 262.0 } else { 220.0 }),
-            CardForm::Detailed | CardForm::WithButtons => Extent::new(64.0, 340.0),
-            CardForm::WithMenu => Extent::new(if self.are_consumers { 180.0 } else { 144.0 }, 420.0),
+    /// Returns the row of a card. `large` is the height that the card wants, unless it is small.
+    fn row(&mut self, large: Extent, list_height: f32, priority: Priority) -> Row {
+        let (height, width) = if self.model.has_small_cards() {
+            let widest = if self.are_consumers { 262.0 } else { 220.0 };
+            let least = if self.card_width >= card_lines::WIDE { card::ONE_LINE } else { card::TWO_LINES };
+            (Extent::new(least, SMALL + list_height), Extent::new(CARD_WIDTH_MIN, widest))
+        } else if self.model.layers.whole_system {
+            let height = if self.flow == Flow::Row { card_lines::IN_ROW } else { large };
+            (height, Extent::new(if self.are_consumers { 160.0 } else { 144.0 }, 420.0))
+        } else {
+            // A producer's main button must fit.
+            let has_button = self.model.may_command() && !self.are_consumers;
+            (large, Extent::new(if has_button { 96.0 } else { CARD_WIDTH_MIN }, 340.0))
         };
+        self.card_height = height;
         Row { size: if self.flow == Flow::Row { width } else { height }, priority }
     }
 
     fn has_frame(&self, team: &Team) -> bool {
-        self.model.layers.has_brief_cards() && team.reader.is_some()
+        self.model.has_small_cards() && team.reader.is_some()
     }
 
     fn has_transit(&self, team: &Team) -> bool {
-        self.model.layers.has_menus()
+        self.model.layers.whole_system
             && team.entries.len() > 1
             && team.reader.is_some_and(|it| !self.model.is_share_group(it))
     }
@@ -299,7 +294,7 @@ impl<'a, 'b> Band<'a, 'b> {
                 0.0
             }
         };
-        let has_headings = self.are_consumers && self.model.layers.has_menus() && !self.teams.is_empty();
+        let has_headings = self.are_consumers && self.model.layers.whole_system && !self.teams.is_empty();
         (if has_headings { heading } else { 0.0 }, self.teams.iter().map(below).fold(0.0, f32::max))
     }
 
@@ -390,7 +385,7 @@ impl<'a, 'b> Band<'a, 'b> {
         let has_cards = !section.rows.is_empty();
         match self.flow {
             Flow::Column if !has_cards => {
-                let (right, left) = heading.split_right(COUNT_WIDTH.min(heading.width * 0.42), gap::SMALL);
+                let (right, left) = heading.split_right(COUNT_WIDTH.min(heading.width * 0.5), gap::SMALL);
                 heading = left;
                 note = Some(right.inset(0.0, 2.0));
             }
@@ -420,7 +415,7 @@ impl<'a, 'b> Band<'a, 'b> {
     /// Sorts the sections in the order of their logs, so that fewer lines cross. Returns the vertical shift that aligns
     /// each section with its logs.
     fn level_with_logs(&self, layout: &Layout<'a>, fitted: &mut layout::Fitted, column: Area) -> Vec<f32> {
-        let starts_at_top = self.model.layers.has_controls();
+        let starts_at_top = self.model.has_controls();
         let anchor = |section: &FittedSection| {
             let used = self.used_logs(layout, &self.teams[section.index]);
             used.at(0.0, if starts_at_top { 0.0 } else { 0.5 }).y - column.y
@@ -455,10 +450,10 @@ impl<'a, 'b> Band<'a, 'b> {
         let is_used =
             |topic: &&super::TopicBox| team.entries.iter().flatten().any(|it| uses(it, model.topics[topic.place].name));
         let mut topics = layout.topics.iter().filter(is_used).map(|topic| topic.body);
-        if model.layers.has_menus() {
+        if model.layers.whole_system {
             return topics.next_back().or(layout.more_topics).unwrap_or(layout.logs);
         }
-        let has_own_routes = !self.are_consumers && !model.layers.unused_routes && model.producers.len() > 1;
+        let has_own_routes = !self.are_consumers && !model.has_unused_routes() && model.producers.len() > 1;
         let written =
             if has_own_routes { team.entries[0].and_then(|place| written_lanes(model, layout, place)) } else { None };
         written.or_else(|| topics.reduce(Area::union)).unwrap_or(layout.logs)
@@ -477,7 +472,7 @@ fn teams(model: &Model<'_>, flow: Flow) -> Vec<Team> {
     for reader in 0..model.readers.len() {
         let mut members = Vec::from_iter((0..model.consumers.len()).filter(|it| model.consumers[*it].reader == reader));
         // Arrows do not cross if the members are in the order of their partitions.
-        if model.layers.has_brief_cards() && flow == Flow::Column {
+        if model.has_small_cards() && flow == Flow::Column {
             members.order_by_key(|place| {
                 let last = model.run.last.consumer(model.consumers[*place].name);
                 last.into_iter().flat_map(assigned).map(|(_, number, _)| number).fold(u32::MAX, u32::min)

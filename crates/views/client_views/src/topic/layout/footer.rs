@@ -9,7 +9,7 @@ use super::Layout;
 use super::logs::Logs;
 use crate::topic::model::Model;
 use crate::topic::racks::Racks;
-use crate::topic::{brokers, follow};
+use crate::topic::{brokers, follow, followers};
 
 /// The minimum height of the broker row, including its gap.
 pub const BROKERS: f32 = 36.0;
@@ -17,6 +17,14 @@ pub const BROKERS: f32 = 36.0;
 const LOGS_MIN: f32 = 70.0;
 /// The read order of the selected key is shown only if at least this height remains for the logs.
 const FOLLOWED_LOGS_MIN: f32 = 120.0;
+
+/// Below this picture height, the rows have their lowest form.
+const ROOMY: f32 = 400.0;
+
+/// The height of the rows that list the selected key's records, with the gap above them.
+pub fn arrivals_height(model: &Model<'_>) -> f32 {
+    follow::rows_height(model, model.input.size.height >= ROOMY).map_or(0.0, |rows| rows + gap::LARGE)
+}
 
 /// The height of each row with the gap above it, or 0 for a row that is left out.
 pub struct Footer {
@@ -29,10 +37,10 @@ impl Footer {
     /// Chooses which footer rows to show. The rows and the logs must fit in the height `room`.
     pub fn new(model: &Model<'_>, logs: &Logs<'_, '_>, room: f32) -> Footer {
         let least = logs.least_height();
-        let is_roomy = model.input.size.height >= 400.0 || model.layers.has_brief_cards();
+        let is_roomy = model.input.size.height >= ROOMY;
         let kept = if model.topics.len() > 1 { least } else { least.min(FOLLOWED_LOGS_MIN) };
-        let rows = follow::rows_height(model).map(|all| if is_roomy { all } else { follow::LOW_ROW } + gap::LARGE);
-        let arrivals = rows.filter(|height| room - height >= kept).unwrap_or(0.0);
+        let wanted = arrivals_height(model);
+        let arrivals = if room - wanted >= kept { wanted } else { 0.0 };
 
         let room = room - arrivals;
         // If the logs barely fit or already overflow, hide one more log to make space for the brokers. Do this only if
@@ -46,7 +54,11 @@ impl Footer {
         let has_coordinators = !model.run.last.groups.is_empty() || !model.run.last.transactions.is_empty();
         let wants_two_lines = model.layers.whole_system && (has_coordinators || model.may_command());
         let may_grow = is_roomy && !model.is_compact();
-        let row = if may_grow && wants_two_lines && !model.input.size.is_narrow() && can_spare(two_lines) {
+        let with_lists = followers::CARD_HEIGHT + gap::LARGE;
+        let is_wide = model.input.size.width >= followers::CARD_WIDTH_MIN * model.run.last.brokers.len() as f32;
+        let row = if model.layers.followers && is_wide && can_spare(with_lists) {
+            with_lists
+        } else if may_grow && wants_two_lines && !model.input.size.is_narrow() && can_spare(two_lines) {
             two_lines
         } else if may_grow && can_spare(44.0) {
             44.0
@@ -59,7 +71,7 @@ impl Footer {
         // The overview always shows the brokers. The topic view shows them only if they matter and fit.
         let is_drawn = model.layers.whole_system
             || (room - height >= least.min(LOGS_MIN) && (are_needed(model) || (matter(model) && can_spare(row))));
-        let has_key = is_drawn && model.layers.has_brief_cards() && model.layers.replicas && can_spare(height + 22.0);
+        let has_key = is_drawn && model.has_small_cards() && model.layers.replicas && can_spare(height + 22.0);
         Footer { arrivals, brokers: if is_drawn { height } else { 0.0 }, broker_key: if has_key { 22.0 } else { 0.0 } }
     }
 
@@ -69,7 +81,7 @@ impl Footer {
 
     /// Places the rows below `top`. If the user can add clients, the rows are fixed to the bottom of the page instead.
     pub fn place(&self, layout: &mut Layout<'_>, model: &Model<'_>, page: Area, top: f32) {
-        let mut bottom = if model.layers.has_controls() { page.bottom() - self.height() } else { top };
+        let mut bottom = if model.has_controls() { page.bottom() - self.height() } else { top };
         [layout.arrivals, layout.brokers, layout.broker_key] =
             [self.arrivals, self.brokers, self.broker_key].map(|height| {
                 let row = Area { y: bottom + gap::LARGE, height: height - gap::LARGE, ..page };
@@ -88,19 +100,21 @@ fn is_about_clients(model: &Model<'_>) -> bool {
         || model.followed.is_some()
 }
 
-/// Whether to show the brokers even if that hides some logs, for example because the user has selected a broker.
+/// Whether to show the brokers even if that hides some logs, for example because one is selected or named in the text.
 fn are_needed(model: &Model<'_>) -> bool {
-    let selected = model.input.subject.selection.as_deref().and_then(|id| id.parse().ok());
-    matches!(selected, Some(ItemId::Broker(_) | ItemId::BrokerPart(..)))
-        || (model.layers.follows_user && model.topics.len() == 1 && !is_about_clients(model))
+    let subject = model.input.subject;
+    let is_broker = |name: &String| matches!(name.parse(), Ok(ItemId::Broker(_) | ItemId::BrokerPart(..)));
+    let has_all_controls = subject.adjustable.is_none() && model.may_command();
+    subject.selection.iter().chain(&subject.named).any(is_broker)
+        || (has_all_controls && model.topics.len() == 1 && !is_about_clients(model))
 }
 
 /// Whether to show the brokers if there is enough space, for example because a broker is down.
 fn matter(model: &Model<'_>) -> bool {
     let run = model.run;
     let has_broker_down = |snapshot: &Snapshot| snapshot.brokers.iter().any(|it| it.state != BrokerState::Running);
-    let is_of_interest = if model.layers.has_brief_cards() {
-        model.layers.replicas
+    let is_of_interest = if model.has_small_cards() {
+        model.layers.replicas && (model.layers.contents || !is_about_clients(model))
     } else {
         run.snapshot.brokers.len() > 1 && !is_about_clients(model)
     };

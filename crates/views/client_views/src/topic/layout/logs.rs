@@ -2,7 +2,7 @@
 //!
 //! A lane is one partition's row, and a track is a consumer's progress bar below a lane.
 
-use picture::Area;
+use picture::{Area, ItemId};
 use viewkit::layout::{Extent, Priority, Row, Section, Stack};
 use viewkit::logs::{self, Cells, Lane, Log, Overflow};
 use viewkit::{Font, font_size, gap};
@@ -26,7 +26,12 @@ const NOTE: f32 = 20.0;
 /// The height of the offset labels above records that show their contents.
 const RULER: f32 = 17.0;
 /// The height reserved for labels under a topic.
-const LABELS: Extent = Extent::new(0.0, 24.0);
+const LABELS: Extent = Extent::new(0.0, 21.0);
+/// In the overview, the height of a record's key, and the margin above and below a line of records.
+const OVERVIEW_KEY: f32 = 19.0;
+const OVERVIEW_MARGIN: f32 = 2.0;
+/// The most that spare height adds to a line of records, to a gap and to the space after a topic.
+const SPREAD: [f32; 3] = [22.0, 6.0, 36.0];
 /// The width of a transaction marker with its label.
 const MARKER_WIDTH: f32 = 43.0;
 /// The minimum height of a lane without tracks, including its gap.
@@ -68,6 +73,9 @@ pub struct Plan {
     stack: Stack,
     hides_tracks: bool,
     has_key: bool,
+    /// The arguments of [`Logs::plan`].
+    column: Area,
+    first_heading: f32,
 }
 
 impl Plan {
@@ -100,7 +108,8 @@ impl<'a, 'b> Logs<'a, 'b> {
         let has_one_topic = model.topics.len() == 1 && !model.layers.whole_system;
         let used = if has_one_topic { idle::unfolded(&model.input, model.topic()) } else { None };
         let rank = |(log, priority): (&Log<'a>, Priority)| {
-            let is_folded = used.as_ref().is_some_and(|used| !used.contains(&log.number));
+            let is_unused = used.as_ref().is_some_and(|used| !used.contains(&log.number));
+            let is_folded = is_unused && attention.rank(&ItemId::partition(&log.name)).is_none();
             let readers = if model.layers.tracks { model.readers_of(log).count() } else { 0 };
             (if is_folded { Priority::Folded } else { priority }, readers)
         };
@@ -132,7 +141,7 @@ impl<'a, 'b> Logs<'a, 'b> {
     /// Returns the preferred width of the logs. Records that show details stay on one line if they fit in the width
     /// `widest`.
     pub fn wanted_width(&self, widest: f32) -> f32 {
-        let Some(contents) = self.contents else { return 560.0 };
+        let (Some(contents), false) = (self.contents, self.model.layers.whole_system) else { return 560.0 };
         let line = |slot: f32| (slot + 3.0) * (self.slot_count - 1) as f32 + 78.0;
         if self.model.is_scaled || line(contents.tight_width) > widest + 12.0 {
             330.0
@@ -146,7 +155,7 @@ impl<'a, 'b> Logs<'a, 'b> {
     }
 
     fn has_ruler(&self, contents: Contents) -> bool {
-        self.has_offsets() && !contents.is_filler && !self.model.is_scaled
+        self.has_offsets() && (!contents.is_filler || self.model.layers.whole_system) && !self.model.is_scaled
     }
 
     fn most_readers(&self) -> usize {
@@ -156,6 +165,13 @@ impl<'a, 'b> Logs<'a, 'b> {
     /// Returns the level of detail at which records show their contents. Their height is fixed.
     fn with_contents(&self, contents: Contents) -> Detail {
         let model = self.model;
+        if model.layers.whole_system {
+            // The overview has many lanes, so its records are as low as their lines allow.
+            let ruler = if self.has_ruler(contents) { RULER } else { 3.0 };
+            let line = Extent::fixed(ruler + OVERVIEW_KEY + contents.foot + 2.0 * OVERVIEW_MARGIN);
+            return Detail { contents: Some(contents), line, ..self.with_keys(self.has_offsets()) };
+        }
+
         // Omit the consumers' progress bars if the picture already shows the read order or the lag.
         let is_told = !self.is_single && (model.followed.is_some() || (model.is_scaled && model.readers.len() == 1));
         let has_tracks = self.has_offsets() && !model.input.subject.names_layer("flow") && !is_told;
@@ -197,14 +213,14 @@ impl<'a, 'b> Logs<'a, 'b> {
         }
     }
 
-    /// Whether logs may wrap instead of scrolling. Wrapping keeps all records visible in a static figure. It also shows
-    /// when one log is much longer than the others.
+    /// Whether logs may wrap instead of scrolling, which keeps all records visible. If the user can add records, a new
+    /// line would move the controls, so the logs wrap only to show that one is much longer than the others.
     fn may_wrap(&self) -> bool {
         let model = self.model;
         let total = self.all.iter().map(|log| log.final_end).sum::<u64>();
         let lanes = self.ranks.iter().filter(|(priority, _)| *priority != Priority::Folded).count();
-        let is_skewed = lanes >= 3 && self.slot_count - 1 > total / 2 && !model.layers.follows_user;
-        !model.is_scaled && !model.is_condensed() && (model.input.subject.options.shows_whole_logs || is_skewed)
+        let is_skewed = lanes >= 3 && self.slot_count - 1 > total / 2 && !model.layers.whole_system;
+        !model.is_scaled && !model.is_condensed() && (!model.may_command() || is_skewed)
     }
 
     /// Returns the highest level of detail at which every lane fits, or the lowest level if none fits.
@@ -224,6 +240,8 @@ impl<'a, 'b> Logs<'a, 'b> {
             stack: self.stack(&detail, first_heading, column),
             hides_tracks: (1..self.most_readers()).contains(&detail.tracks_max),
             has_key: false,
+            column,
+            first_heading,
             detail,
         };
         let full = self.contents.map(|contents| self.with_contents(contents));
@@ -240,8 +258,32 @@ impl<'a, 'b> Logs<'a, 'b> {
         });
         let has_thin_tracks = chosen.detail.tracks_max > 0 && chosen.detail.track.min < TRACK_LABELLED;
         chosen.has_key =
-            has_thin_tracks && self.model.layers.follows_user && chosen.extent().min + NOTE <= column.height;
+            has_thin_tracks && self.model.input.subject.options.is_live && chosen.extent().min + NOTE <= column.height;
         chosen
+    }
+
+    /// Gives the height that is left of `room` to the lines of records, and to the gaps between lanes and topics.
+    pub fn spread(&self, plan: &mut Plan, room: f32) {
+        let spare = room - plan.extent().preferred;
+        if self.model.is_measured() || spare <= super::SPARE_MIN {
+            return;
+        }
+
+        // Lines that wrap have their slots already, and the largest records need no more height.
+        let [line_max, gap_max, foot_max] = SPREAD;
+        let may_grow = plan.detail.wrapping.is_none() && (plan.detail.contents.is_some() || !self.is_single);
+        let line_max = if may_grow { line_max } else { 0.0 };
+        let lanes = self.ranks.iter().filter(|(priority, _)| *priority != Priority::Folded).count().min(LANES_MAX);
+        let topics = self.model.topics.len();
+        let most = (line_max + gap_max) * lanes as f32 + foot_max * (topics - 1) as f32;
+        let growth = (spare / most).min(1.0);
+
+        plan.detail.line = plan.detail.line + Extent::new(0.0, line_max * growth);
+        plan.stack = self.stack(&plan.detail, plan.first_heading, plan.column);
+        plan.stack.gap = plan.stack.gap + Extent::new(0.0, gap_max * growth);
+        for section in &mut plan.stack.sections[..topics - 1] {
+            section.foot = section.foot + Extent::new(0.0, foot_max * growth);
+        }
     }
 
     /// Returns the height of one line of records, including the consumers' progress bars below it.
@@ -258,7 +300,7 @@ impl<'a, 'b> Logs<'a, 'b> {
             size: self.pitch(detail, index) * wrapped.map_or(1, |cells| cells.lines(log)),
             priority: self.ranks[index].0,
         });
-        let heading = if layers.has_menus() { super::heading_height(self.model) } else { HEADING };
+        let heading = if layers.whole_system { super::heading_height(self.model) } else { HEADING };
         let section = |(place, topic): (usize, &logs::Topic<'_>)| Section {
             heading: if place == 0 { first_heading } else { heading },
             priority: self.topic_priorities[place],
@@ -266,7 +308,12 @@ impl<'a, 'b> Logs<'a, 'b> {
             foot: LABELS.only_if(layers.transactions),
         };
         let sections = self.model.topics.iter().enumerate().map(section).collect();
-        let gap = Extent::new(3.0, if detail.contents.is_some() { 10.0 } else { gap::MEDIUM });
+        let preferred_gap = match detail.contents {
+            Some(_) if layers.whole_system => gap::SMALL,
+            Some(_) => 10.0,
+            None => gap::MEDIUM,
+        };
+        let gap = Extent::new(3.0, preferred_gap);
         Stack { sections, gap, note: NOTE, rows_max: LANES_MAX }
     }
 
@@ -291,6 +338,11 @@ impl<'a, 'b> Logs<'a, 'b> {
             _ => 54.0,
         };
         let (top, bottom) = match detail.contents {
+            Some(contents) if self.model.layers.whole_system => {
+                let extra = (line - self.with_contents(contents).line.min) * 0.2;
+                let top = if self.has_ruler(contents) { 0.0 } else { 3.0 };
+                (top + extra, 2.0 * OVERVIEW_MARGIN + extra)
+            }
             Some(contents) => (if self.has_ruler(contents) { 3.0 } else { 7.0 }, 7.0),
             None => ((line * 0.11).min(10.0), (line * 0.11).min(10.0)),
         };
@@ -306,6 +358,10 @@ impl<'a, 'b> Logs<'a, 'b> {
         let cells = match detail.contents {
             Some(_) if model.is_scaled => Cells::to_scale(row, scale::range(&self.all)),
             None if model.is_scaled => Cells::to_scale(row, needed),
+            Some(contents) if model.layers.whole_system => {
+                let width = contents.width.max(self.key_width + 20.0).min(140.0);
+                Cells::steady(row, width, needed, lanes, self.has_ruler(contents), contents.foot)
+            }
             Some(contents) => {
                 Cells::fitted(row, contents.slot_width(row, needed), needed, self.has_ruler(contents), contents.foot)
             }

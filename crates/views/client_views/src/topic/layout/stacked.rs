@@ -2,19 +2,18 @@
 
 use picture::Area;
 use viewkit::gap;
-use viewkit::layout::{Extent, share};
+use viewkit::layout::{Extent, UNLIMITED, fill};
 
 use super::clients::{Band, Cards, Flow, fit_in_rows};
 use super::footer::{self, Footer};
 use super::logs::{Logs, Plan};
 use super::{LOW, Layout, heading_height};
 use crate::topic::attention::Attention;
-use crate::topic::layers::CardForm;
 use crate::topic::model::Model;
 use crate::topic::{hashing, rails};
 
 /// The maximum spare height that is added to the arrows on one side of the logs.
-const STRETCH_MAX: f32 = 30.0;
+const STRETCH_MAX: f32 = 16.0;
 
 /// The measured cards of the producers and consumers.
 struct Clients<'a, 'b> {
@@ -41,8 +40,6 @@ struct Heights {
     logs: f32,
     below: f32,
     consumers: f32,
-    /// The unused height that may lengthen the arrows.
-    spare: f32,
 }
 
 impl<'a> Layout<'a> {
@@ -54,7 +51,7 @@ impl<'a> Layout<'a> {
         self.has_rails = clients.has_rails;
         let gaps = Gaps::new(model, clients.has_rails);
         let below_producers = page.height - heading - (clients.producers.height() + gaps.above + gaps.below).min;
-        if model.layers.has_menus() {
+        if model.layers.whole_system {
             clients.fit_consumers(model, attention, logs, page.width, below_producers);
         }
 
@@ -64,18 +61,19 @@ impl<'a> Layout<'a> {
         let logs_room = remaining - footer.height();
 
         // Put the topic's heading above the producers if their vertical arrows would otherwise cross it.
-        let on_top = if self.has_rails || model.layers.has_menus() { 0.0 } else { heading };
+        let on_top = if self.has_rails || model.layers.whole_system { 0.0 } else { heading };
         let above_footer = Area { height: page.height - footer.height(), ..clients.column };
         let (title, body) = above_footer.split_top(on_top, 0.0);
 
         // Choose the level of detail for the logs, and then divide the height among all sections.
         let lanes = gaps.indent(Area { height: logs_room + heading - on_top, ..clients.column });
-        let plan = logs.plan(lanes, heading - on_top);
+        let mut plan = logs.plan(lanes, heading - on_top);
+        let others = clients.producers.height() + gaps.above + gaps.below + clients.consumers.height();
+        logs.spread(&mut plan, body.height - others.preferred);
         let heights = Heights::new(model, &clients, &gaps, &plan, body.height);
-        self.slack = heights.slack();
 
         // Place the logs below the space for the producers and their arrows.
-        let (producers_area, rest) = body.split_top(heights.producers, heights.stretched(heights.above));
+        let (producers_area, rest) = body.split_top(heights.producers, heights.above);
         self.hashing = gaps.has_hash_row.then(|| Area { y: producers_area.bottom(), height: heights.above, ..lanes });
         let logs_end = logs.place(self, &plan, Area { y: rest.y, height: heights.logs.min(lanes.height), ..lanes });
         if on_top > 0.0
@@ -85,7 +83,7 @@ impl<'a> Layout<'a> {
         }
 
         // The consumers and the footer follow the actual end of the logs, which may not use all of their height.
-        let consumers_y = logs_end + heights.stretched(heights.below);
+        let consumers_y = logs_end + heights.below;
         let consumers_area = Area { y: consumers_y, height: heights.consumers, ..clients.column };
         self.producers = clients.producers.place(self, producers_area);
         self.consumers = clients.consumers.place(self, consumers_area);
@@ -97,11 +95,14 @@ impl<'a, 'b> Clients<'a, 'b> {
     /// Lists small cards one below the other if there is enough height. Otherwise, arranges the cards in rows.
     fn new(model: &'b Model<'a>, attention: &Attention<'_>, logs: &Logs<'_, '_>, page: Area) -> Self {
         // With a single log, rows are enough as long as all cards fit in them.
-        let prefers_lists = model.layers.has_brief_cards() && !(logs.is_single && fit_in_rows(model, page.width));
+        let prefers_lists = model.has_small_cards() && !(logs.is_single && fit_in_rows(model, page.width));
         if prefers_lists {
             let listed = Clients::measure(model, attention, Flow::Column, between_rails(model, page));
+            // The lists are taller than rows, and must not take any height from the logs.
             let cards_height = (listed.producers.height() + listed.consumers.height()).min;
-            let needed = cards_height + heading_height(model) + logs.least_height() + 2.0 * gap::LARGE;
+            let unlimited = Area { height: UNLIMITED, ..listed.column };
+            let logs_height = logs.plan(unlimited, heading_height(model)).extent().preferred;
+            let needed = cards_height + logs_height + footer::arrivals_height(model) + 2.0 * gap::LARGE;
             if needed <= page.height {
                 return listed;
             }
@@ -111,7 +112,7 @@ impl<'a, 'b> Clients<'a, 'b> {
 
     fn measure(model: &'b Model<'a>, attention: &Attention<'_>, flow: Flow, column: Area) -> Self {
         Clients {
-            producers: Band::of_producers(model, attention, flow, &Cards::default()),
+            producers: Band::of_producers(model, attention, flow, column.width, &Cards::default()),
             consumers: Band::of_consumers(model, attention, flow, column.width, None),
             column,
             has_rails: flow == Flow::Column,
@@ -143,16 +144,17 @@ fn between_rails(model: &Model<'_>, page: Area) -> Area {
 
 impl Gaps {
     fn new(model: &Model<'_>, has_rails: bool) -> Gaps {
-        let arrow = match model.layers.cards {
-            _ if has_rails => gap::LARGE,
-            CardForm::WithMenu => gap::SMALL,
-            CardForm::Brief => 26.0,
-            CardForm::Detailed | CardForm::WithButtons => 12.0,
+        let arrow = if has_rails {
+            Extent::fixed(gap::LARGE)
+        } else if model.layers.whole_system {
+            Extent::fixed(gap::SMALL)
+        } else {
+            Extent::new(12.0, 26.0)
         };
         let has_producers = !model.producers.is_empty();
         let has_hash_row = model.layers.hashing && model.input.size.height >= LOW && has_producers;
-        let above = Extent::fixed(if has_hash_row { hashing::ROW } else { arrow }).only_if(has_producers);
-        let below = Extent::fixed(arrow).only_if(!model.consumers.is_empty());
+        let above = if has_hash_row { Extent::fixed(hashing::ROW) } else { arrow }.only_if(has_producers);
+        let below = arrow.only_if(!model.consumers.is_empty());
         Gaps { above, below, has_hash_row }
     }
 
@@ -166,20 +168,12 @@ impl Heights {
     /// Divides the height `room` among the sections.
     fn new(model: &Model<'_>, clients: &Clients<'_, '_>, gaps: &Gaps, plan: &Plan, room: f32) -> Heights {
         let extents = [clients.producers.height(), gaps.above, plan.extent(), gaps.below, clients.consumers.height()];
-        let heights = share(extents, room);
-        let may_stretch = !model.layers.has_brief_cards() && !model.layers.has_menus();
-        let spare = if may_stretch { room - heights.iter().sum::<f32>() } else { 0.0 };
-        let [producers, above, logs, below, consumers] = heights;
-        Heights { producers, above, logs, below, consumers, spare }
-    }
 
-    /// Returns the height of a gap with its share of the spare height. A gap without arrows stays closed.
-    fn stretched(&self, arrow: f32) -> f32 {
-        if arrow > 0.0 { arrow + (self.spare / 2.0).clamp(0.0, STRETCH_MAX) } else { 0.0 }
-    }
-
-    /// Returns the spare height that was added to the two gaps.
-    fn slack(&self) -> f32 {
-        self.stretched(self.above) - self.above + self.stretched(self.below) - self.below
+        // Spare height lengthens the arrows. A gap without arrows stays closed.
+        let has_arrows = !model.layers.whole_system && !clients.has_rails && !model.is_measured();
+        let stretch = |gap: Extent| if has_arrows && gap.min > 0.0 { STRETCH_MAX } else { 0.0 };
+        let weights = [0.0, stretch(gaps.above), 0.0, stretch(gaps.below), 0.0];
+        let [producers, above, logs, below, consumers] = fill(extents, weights, room);
+        Heights { producers, above, logs, below, consumers }
     }
 }
