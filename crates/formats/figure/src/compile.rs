@@ -28,6 +28,7 @@ use crate::syntax::items;
 use crate::variants::Variants;
 use crate::verbs::Role;
 use crate::vocabulary::PANELS;
+pub use layers::OF_EVERY_TOPIC;
 use layers::listed;
 
 pub use cluster::usual_assignment;

@@ -30,6 +30,7 @@ pub mod verbs;
 pub mod vocabulary;
 mod words;
 
+pub use compile::OF_EVERY_TOPIC;
 pub use expect::{DrawnFacts, Facts};
 pub use figure::{Figure, is_figure, parse, parse_with_configs};
 pub use highlight::highlight;

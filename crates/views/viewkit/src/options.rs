@@ -43,6 +43,8 @@ pub struct Options {
     pub from: Time,
     /// Whether the picture is static. A static picture needs no clock and no space for moving partitions.
     pub is_still: bool,
+    /// Draws the view even below [`crate::SIZE_MIN`], where it may not be legible. The caller must check the picture.
+    pub tries_low_height: bool,
     /// Whether the author has replaced or hidden the headline.
     pub hides_outcome: bool,
     /// Shows the line under the headline even in a short picture, because the body has enough space.

@@ -14,6 +14,8 @@ use viewkit::{Definition, Input, SIZE_MIN, Subject};
 
 use crate::{cards, faults, no_coordinator};
 
+/// The least height at which a view is tried, if its caller checks the result.
+const LOW_HEIGHT_MIN: f32 = 180.0;
 const COUNT: usize = View::Board as usize + 1;
 static INSTALLED: [OnceLock<&Definition>; COUNT] = [const { OnceLock::new() }; COUNT];
 
@@ -272,9 +274,11 @@ impl View {
 
         // The view is drawn if it has the minimum size, or less height that is still enough for its content.
         let Size { width, height } = input.size;
-        if width >= SIZE_MIN.width && (height >= SIZE_MIN.height || height + 0.5 >= self.measure_with(measure, input)) {
+        let is_tried = input.subject.options.tries_low_height && height < side_by_side::height_for(1, SIZE_MIN);
+        let least = if is_tried { LOW_HEIGHT_MIN } else { SIZE_MIN.height };
+        if width >= SIZE_MIN.width && (height >= least || height + 0.5 >= self.measure_with(measure, input)) {
             let one = |input: &Input<'_>| cards::selectable(draw(input), input);
-            let height_min = if self == View::Cluster { cluster::HEIGHT_MIN } else { SIZE_MIN.height };
+            let height_min = if self == View::Cluster { cluster::HEIGHT_MIN.min(least) } else { least };
             return if self.is_drawn_per_run(input.subject) {
                 side_by_side::draw(input, &one, measure, height_min)
             } else {

@@ -33,6 +33,8 @@ pub struct Lettering {
     /// The most recent picture size, and the tallest footer needed at that size. Reserving this height keeps the layout
     /// stable during playback.
     footer: Cell<(Size, f32)>,
+    /// The latest size at which the base picture could not be folded legibly.
+    illegible_at: Cell<Size>,
 }
 
 /// Whether compared runs are drawn one below the other.
@@ -58,7 +60,8 @@ impl Lettering {
         let needed = LazyCell::new(ground.measure);
         let within = |room: f32| {
             let height = if room >= ground.height_min { room } else { needed.min(ground.height_min).max(room) };
-            self.headed((ground.draw)(Size::new(size.width, height)), shift)
+            let folded = if height > room { self.folded(ground, Size::new(size.width, room)) } else { None };
+            self.headed(folded.unwrap_or_else(|| (ground.draw)(Size::new(size.width, height))), shift)
         };
         if self.words.notes.is_empty() {
             return fitted(within(size.height - shift), size);
@@ -88,6 +91,21 @@ impl Lettering {
         }
         self.footer.set((size, footer));
         fitted(picture, size)
+    }
+
+    /// Draws the base picture below its minimum height, so that its text keeps its size. Returns `None` if the result is
+    /// not legible, and from then on for every frame of that size, so that the scale does not change back and forth.
+    fn folded(&self, ground: BasePicture<'_>, size: Size) -> Option<Picture> {
+        if self.illegible_at.get() == size {
+            return None;
+        }
+        let picture = (ground.draw)(size);
+        let is_stand_in = |item: &Rc<Item>| matches!(notes::target::in_run(&item.id).1, "notice" | "run-note");
+        if picture.items.iter().any(is_stand_in) || !picture::check::flaws(&picture, &[]).is_empty() {
+            self.illegible_at.set(size);
+            return None;
+        }
+        Some(picture)
     }
 
     /// Adds the heading and notes to a finished picture, and enlarges the picture to fit them.

@@ -49,6 +49,7 @@ impl Lettering {
     fn subject(&self, view: View, subject: &Subject) -> Subject {
         let mut subject = subject.clone();
         subject.options.hides_outcome = self.words.heading.is_some();
+        subject.options.tries_low_height = true;
         subject.named.extend(self.words.notes.iter().map(|note| note.target.clone()));
         let language = view.language(subject.language);
         if !language.is_english() {

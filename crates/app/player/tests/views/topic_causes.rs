@@ -78,7 +78,7 @@ fn a_new_partition_waits_for_the_metadata_of_the_producer_and_then_of_the_group(
         assert_eq!(claim(&grown, &["first", "partitions"]), "partitions-unused P3 1");
         let written = skip(&mut player, &grown, "skip:unused");
         assert_eq!(written.facts["knows.web"], "4");
-        assert_eq!(written.facts["outcome.claim"], "keys-split");
+        assert_eq!(written.facts["outcome.kind"], "keys-split");
         assert!(label(&skip(&mut player, &written, "skip:metadata:A"), "consumer:A").contains("4 partitions"));
     }
 }

@@ -211,7 +211,8 @@ fn many_empty_partitions_share_a_row_until_details_are_on() {
     let label = |picture: &Picture| picture.item("more-partitions").and_then(|item| item.label.clone());
     assert_eq!(label(&picture_at("key-bytes", "int32")).as_deref(), Some("8 empty partitions"));
     let (_, mut player) = at_step("first-offset", "unnoticed");
-    assert_eq!(label(&player.picture(LAPTOP).expect("a picture")).as_deref(), Some("7 empty partitions"));
+    // The step's text names one of the seven empty partitions, so that one keeps its lane.
+    assert_eq!(label(&player.picture(LAPTOP).expect("a picture")).as_deref(), Some("6 empty partitions"));
     player.perform(&Action::Show("details".to_owned(), "on".to_owned())).expect("an option is never refused");
     assert_eq!(label(&frames(&mut player, LAPTOP).pop().expect("a picture")), None);
 }
@@ -227,7 +228,7 @@ fn a_log_to_scale_is_divided_by_key_or_at_the_committed_offset() {
 
 #[test]
 fn a_locked_record_names_its_holder() {
-    for (step, holder) in [("frozen", "A"), ("lock", "B")] {
+    for (step, holder) in [("frozen", "A"), ("lock", "B, delivery 2")] {
         let picture = picture_at("share-the-work", step);
         let locked = picture.items.iter().filter(|item| item.tone_as("locked").is_some());
         let labels = Vec::from_iter(locked.filter_map(|item| item.label.clone()));

@@ -15,7 +15,7 @@ const SPLIT_KEYS: &str = "split-keys";
 /// Every `sequence` figure has these layers, so that a whole run fits in one picture.
 const SEQUENCE_FORM: [&str; 2] = ["summary", "roles"];
 /// A `topic` figure has these whatever it lists, because released figures test claims that depend on them.
-const OF_EVERY_TOPIC: [&str; 2] = ["values", "backlog"];
+pub const OF_EVERY_TOPIC: [&str; 2] = ["values", "backlog"];
 pub const BATCHES: &str = "batches";
 /// With more partitions than this, the `batches` layer is too large to show by default.
 const QUEUES_MAX: u32 = 6;

@@ -3,6 +3,8 @@
 //! Priorities do not change as records arrive. A log counts as idle only if it is still empty at the latest simulated
 //! time.
 
+use engine::EventKind;
+use engine::group::GroupEvent;
 use moves::actions;
 use picture::ItemId;
 use viewkit::layout::{self, Priority};
@@ -10,6 +12,10 @@ use viewkit::logs::{self, Log, Topic};
 
 use super::model::{Consumer, Model, Producer};
 use super::{producers, scale};
+
+/// The most consumers whose assignments are compared, and the most events that are searched for them.
+const COMPARED_MAX: usize = 16;
+const EVENTS_MAX: usize = 500;
 
 pub struct Attention<'a> {
     shared: layout::Attention,
@@ -86,12 +92,32 @@ impl<'a> Attention<'a> {
         match self.rank(&ItemId::consumer(consumer.name)) {
             _ if model.is_focused(consumer.name) => Priority::Touched { rank: 0 },
             Some(rank) => Priority::Touched { rank },
+            // The member that has given up a partition is the other half of a rebalance.
+            None if matches!(group, Priority::Preferred { .. }) && has_given_up(model, consumer.name) => {
+                Priority::Touched { rank: u8::MAX }
+            }
             // A crashed member stays relevant, because it blocks its partitions until its session expires.
             None if consumer.wait.is_some() => group,
             None if consumer.now.is_some_and(actions::has_ended) => Priority::Idle,
             None => group,
         }
     }
+}
+
+/// Whether a consumer's latest assignment lacks a partition of the one before. An eager rebalance revokes everything in
+/// between, so empty assignments do not count.
+fn has_given_up(model: &Model<'_>, name: &str) -> bool {
+    // In a large group, nearly all cards are folded anyway.
+    if model.consumers.len() > COMPARED_MAX {
+        return false;
+    }
+    let mut assignments = model.run.past.iter().rev().take(EVENTS_MAX).filter_map(|event| match &event.kind {
+        EventKind::Group(GroupEvent::AssignmentChanged { consumer, owned }) if **consumer == *name => Some(owned),
+        _ => None,
+    });
+    let Some(latest) = assignments.next() else { return false };
+    let before = assignments.find(|owned| !owned.is_empty());
+    before.is_some_and(|before| before.iter().any(|partition| !latest.contains(partition)))
 }
 
 fn idle_if(is_idle: bool) -> Priority {

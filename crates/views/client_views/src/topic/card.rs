@@ -16,8 +16,9 @@ use super::waits;
 use super::words::Noun;
 
 const BUTTON: f32 = 24.0;
-/// The narrowest line that holds a countdown or a notice.
+/// The narrowest line that holds a countdown or a notice, and the narrowest that also holds "Skip".
 const BODY_MIN: f32 = 136.0;
+const BODY_WITH_SKIP: f32 = 190.0;
 /// The room for the icon before a status.
 const ICON: f32 = 17.0;
 /// The height of a small card, and the pitch of the rows of records that may follow.
@@ -105,7 +106,12 @@ impl Card {
 
     /// Whether a countdown or a notice takes the place of the client's details.
     pub fn is_body_taken(&self, client: &Client<'_>) -> bool {
-        self.body.width >= BODY_MIN && (client.wait.is_some() || client.notice.is_some())
+        self.has_body() && (client.wait.is_some() || client.notice.is_some())
+    }
+
+    /// Whether the body can hold a countdown. On a card with buttons, that includes its Skip button.
+    fn has_body(&self) -> bool {
+        self.body.width >= if self.buttons.width > 0.0 { BODY_WITH_SKIP } else { BODY_MIN }
     }
 
     /// Keeps the right end of the lines free that would reach into `taken`.
@@ -138,7 +144,7 @@ impl Card {
         item.menu.extend_from_slice(&client.menu);
 
         // Without space for a body, a countdown or a notice replaces the status.
-        let has_body = self.body.width >= BODY_MIN;
+        let has_body = self.has_body();
         let brief_wait = if has_body { None } else { client.wait };
         self.place_buttons(picture, input, client, brief_wait);
         let countdown = brief_wait.map(|wait| waits::status(wait, input.now));
@@ -283,6 +289,9 @@ pub fn rest(noun: Noun, area: Area, hidden: Vec<(&str, Tone, bool)>, group_count
     };
     let wordings = [longest, brief, trn!(more = count, "{more} more", "{more} more"), format!("+{count}")];
     let mut item = Item::new(format!("more-{}s", noun.id())).omitting(count as u64, noun.id());
+    if count > 0 && group_count > 0 {
+        item = item.omitting(group_count as u64, "group");
+    }
     item.names = hidden.iter().map(|(name, tone, _)| (format!("{}:{name}", noun.id()), *tone)).collect();
     match count {
         0 => item.with(Part::rect(area, 10.0)),

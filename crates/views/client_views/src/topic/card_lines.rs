@@ -25,6 +25,8 @@ const PADDING: Extent = Extent::new(1.0, 5.0);
 const NEEDED: Priority = Priority::Touched { rank: 0 };
 /// From this width on, a card in `topic` has its state beside its name.
 pub const WIDE: f32 = 150.0;
+/// Up to this many consumers keep their buttons however low the picture is.
+const WITH_BUTTONS_MAX: usize = 4;
 const HEIGHT_MIN: f32 = 24.0;
 
 /// The buttons of a consumer in `topic`. Each shows the first of its verbs that is offered.
@@ -69,7 +71,9 @@ pub fn of_consumer(model: &Model<'_>, width: f32) -> Wanted {
     } else {
         let mut verbs = [CRASH, PAUSE, PACE, SEEK].into_iter().flatten();
         let buttons = BUTTONS.only_if(model.may_command() && verbs.any(|verb| is_listed(model.input.subject, *verb)));
-        [Row { size: DETAILS, priority: Priority::Idle }, Row { size: buttons, priority: Priority::Normal }]
+        // Many cards fit only without their buttons. Their menus have the same actions.
+        let priority = if model.consumers.len() <= WITH_BUTTONS_MAX { NEEDED } else { Priority::Normal };
+        [Row { size: DETAILS, priority: Priority::Idle }, Row { size: buttons, priority }]
     };
     Wanted::new(model, width, rows)
 }

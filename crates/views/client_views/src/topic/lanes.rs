@@ -228,7 +228,9 @@ fn restyle(model: &Model<'_>, layout: &Layout<'_>, lane: &Lane<'_>, mut item: It
             *label =
                 Font::bold(size).centered(content.inset(1.0, 0.0), &[contents.label(model, &entry.record)]).tone(tone);
         }
-        let value = text(content.at(0.5, 1.0).offset(0.0, 3.0), logs::value_of(&entry.record));
+        // In a low record, the value moves down to keep clear of the key.
+        let drop = 3.0 + (24.0 - content.height).max(0.0) / 2.0;
+        let value = text(content.at(0.5, 1.0).offset(0.0, drop), logs::value_of(&entry.record));
         item =
             item.with_all(contents.has_values.then(|| value.size(font_size::SMALL).middle().fit(content.width - 2.0)));
     }

@@ -35,7 +35,10 @@ impl<'a> Layout<'a> {
 
         // With height to spare, the columns keep their distance from the headline.
         let mut plan = logs.plan(columns.logs, heading_height(model));
-        if !model.is_measured() && columns.logs.height - plan.extent().preferred > SPARE_MIN + gap::LARGE {
+        if model.has_controls()
+            && !model.is_measured()
+            && columns.logs.height - plan.extent().preferred > SPARE_MIN + gap::LARGE
+        {
             for column in [&mut columns.producers, &mut columns.logs, &mut columns.consumers] {
                 *column = column.split_top(gap::LARGE, 0.0).1;
             }
@@ -77,6 +80,7 @@ impl<'a> Layout<'a> {
         let logs_height = plan.extent().preferred.min(columns.logs.height);
         let lanes_height = logs_height - heading;
         let consumers = Band::of_consumers(model, attention, Flow::Column, columns.consumers.width, Some(lanes_height));
+        let consumers = consumers.with_lists_within(columns.consumers.height);
 
         // If the consumer column is much taller than the logs, center the logs vertically beside it.
         let overhang = consumers.height().preferred.min(columns.consumers.height) - logs_height;

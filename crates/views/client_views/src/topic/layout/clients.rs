@@ -305,6 +305,17 @@ impl<'a, 'b> Band<'a, 'b> {
         Extent::new(whole.min.min(self.height_max), whole.preferred.min(self.height_max))
     }
 
+    /// Gives up the lists of records on small cards if the band would be taller than `room` with them.
+    #[must_use]
+    pub fn with_lists_within(mut self, room: f32) -> Self {
+        if self.copy_columns > 0 && self.height().preferred > room + 0.5 {
+            self.copy_columns = 0;
+            let rows = self.stack.sections.iter_mut().flat_map(|section| &mut section.rows);
+            rows.for_each(|row| row.size = Extent::new(row.size.min, SMALL));
+        }
+        self
+    }
+
     pub fn fits_in_row(&self, width: f32) -> bool {
         self.stack.extent().min <= width
     }
@@ -316,6 +327,19 @@ impl<'a, 'b> Band<'a, 'b> {
         if self.height().preferred <= spare {
             return self;
         }
+
+        // Unowned partitions move into the headings, and the cards that stay are as low as they can be.
+        for (team, section) in self.teams.iter_mut().zip(&mut self.stack.sections) {
+            if let Some(transit) = team.entries.iter().position(Option::is_none) {
+                team.entries.remove(transit);
+                section.rows.remove(transit);
+            }
+            section.rows.iter_mut().for_each(|row| row.size = Extent::fixed(row.size.min));
+        }
+        if self.height().preferred <= spare {
+            return self;
+        }
+
         let mut share = 0.3;
         for row in self.stack.sections.iter_mut().flat_map(|section| &mut section.rows) {
             match row.priority {

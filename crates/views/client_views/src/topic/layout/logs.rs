@@ -168,7 +168,9 @@ impl<'a, 'b> Logs<'a, 'b> {
         if model.layers.whole_system {
             // The overview has many lanes, so its records are as low as their lines allow.
             let ruler = if self.has_ruler(contents) { RULER } else { 3.0 };
-            let line = Extent::fixed(ruler + OVERVIEW_KEY + contents.foot + 2.0 * OVERVIEW_MARGIN);
+            let has_states = !model.run.last.share_consumers.is_empty();
+            let key = if has_states { 28.0 } else { OVERVIEW_KEY };
+            let line = Extent::fixed(ruler + key + contents.foot + 2.0 * OVERVIEW_MARGIN);
             return Detail { contents: Some(contents), line, ..self.with_keys(self.has_offsets()) };
         }
 
