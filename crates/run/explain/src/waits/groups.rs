@@ -141,6 +141,10 @@ fn stuck(
         ),
     };
     explanation.because_both(&waiting, &holdup.release(run));
+    if waiting.is_empty() {
+        // A narrow picture needs a shorter wording than that sentence.
+        explanation.because(&run.cause(holdup.fault).map(|cause| cause.sentence()).unwrap_or_default());
+    }
     waiters.iter().for_each(|name| _ = explanation.holding_up(Subject::consumer(name)));
     if !is_classic {
         let asked =
