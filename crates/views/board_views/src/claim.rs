@@ -2,11 +2,11 @@
 //!
 //! A board is a puzzle in which the learner places tiles (partitions or replicas) in bins (consumers or brokers).
 
-use moves::board::BoardKind;
+use moves::board::{BoardKind, Score};
 use serde::Serialize;
 use units::count;
 use viewkit::names::capitalized;
-use viewkit::{Claim, Context, Outcome};
+use viewkit::{Claim, Context, Outcome, as_sentence};
 
 use crate::model::Model;
 use crate::words;
@@ -29,19 +29,7 @@ impl Claim for BoardClaim<'_> {
             Self::Holding { tile, is_dragged } => Outcome::neutral(format!("Where does {tile} go?"))
                 .because(if *is_dragged { "Drop it on a marked box." } else { "Choose a marked box." }),
             Self::Unfinished { unplaced, model } => instruction(model.0, *unplaced),
-            Self::Placed { is_checked, model: Context(model) } => {
-                let [long, short, scores] = words::description(model, &model.placement);
-                let outcome = Outcome::neutral(capitalized(&long)).or(capitalized(&short)).or(scores);
-
-                // Kafka's result stays hidden until the learner presses Check.
-                let kafka = if *is_checked { model.puzzle.answers.first() } else { None };
-                let Some(kafka) = kafka else {
-                    return outcome.because("Press Check when you are done.");
-                };
-                let [long, short, scores] = words::description(model, &kafka.placement);
-                let details = [(kafka.title, long), (kafka.title, short), ("Kafka", scores)];
-                details.map(|(title, words)| format!("{title}: {words}.")).into_iter().fold(outcome, Outcome::because)
-            }
+            Self::Placed { is_checked, model } => placed(model.0, *is_checked),
             Self::SurvivesRack { rack, replicas } => {
                 Outcome::good(format!("Without rack {rack}, every partition is writable"))
                     .or("Every partition is writable")
@@ -59,6 +47,38 @@ impl Claim for BoardClaim<'_> {
             }
         }
     }
+}
+
+/// Describes the learner's placement. If not all scores fit in the headline, it gives only the leading one.
+fn placed(model: &Model<'_>, is_checked: bool) -> Outcome {
+    // The boxes already show how many tiles each of them has, so any other score leads.
+    let shown = model.puzzle.board.shown_scores();
+    let lead = shown.iter().copied().find(|score| *score != Score::Imbalance).unwrap_or(Score::Imbalance);
+    let [long, short, _] = words::description(model, &model.placement);
+    let [long_lead, short_lead, entry] = words::clauses(model, &model.placement, lead);
+    let shorter = [short, long_lead, short_lead, entry].map(|words| capitalized(&words));
+    let mut outcome = shorter.into_iter().fold(Outcome::neutral(capitalized(&long)), Outcome::or);
+
+    // A phone shows the next score below the headline, unless that line is the only place for Kafka's result.
+    let next = shown.iter().find(|score| **score != lead);
+    if let Some(next) = next
+        && model.is_narrow
+        && (!is_checked || model.state.is_solved)
+    {
+        let [long, short, _] = words::clauses(model, &model.placement, *next).map(|it| as_sentence(&capitalized(&it)));
+        outcome = outcome.because(long).because(short);
+    }
+
+    // Kafka's result stays hidden until the learner presses Check.
+    let kafka = if is_checked { model.puzzle.answers.first() } else { None };
+    let Some(kafka) = kafka else {
+        return outcome.because("Press Check when you are done.");
+    };
+    let [long, short, _] = words::description(model, &kafka.placement);
+    let [_, short_lead, entry] = words::clauses(model, &kafka.placement, lead);
+    let details =
+        [(kafka.title, &long), (kafka.title, &short), ("Kafka", &short), ("Kafka", &short_lead), ("Kafka", &entry)];
+    details.map(|(title, words)| format!("{title}: {words}.")).into_iter().fold(outcome, Outcome::because)
 }
 
 fn instruction(model: &Model<'_>, unplaced: usize) -> Outcome {

@@ -52,14 +52,14 @@ pub fn description(model: &Model<'_>, placement: &Placement) -> [String; 3] {
 }
 
 /// Describes one score in three forms: a clause, a short clause and a list entry.
-fn clauses(model: &Model<'_>, placement: &Placement, score: Score) -> [String; 3] {
+pub fn clauses(model: &Model<'_>, placement: &Placement, score: Score) -> [String; 3] {
     let value = boardlab::score(&model.puzzle, placement, score);
     let noun = noun(model);
 
     // Most scores are a count and a verb that must agree with the count.
     let counted = |noun: &str, [one, several, listed]: [&'static str; 3]| {
-        let verb = units::agree(value, one, several);
-        [format!("{} {verb}", units::count(value, noun)), format!("{value} {verb}"), format!("{value} {listed}")]
+        let clause = format!("{} {}", units::count(value, noun), units::agree(value, one, several));
+        [clause.clone(), clause, format!("{value} {listed}")]
     };
 
     match score {
@@ -68,7 +68,11 @@ fn clauses(model: &Model<'_>, placement: &Placement, score: Score) -> [String; 3
             let holders = if model.kind == BoardKind::Replicas { "brokers" } else { "consumers" };
             let list = units::list(&counts);
             let sum = counts.join("+");
-            [format!("the {holders} end up with {list} {noun}s"), format!("the split is {sum}"), format!("split {sum}")]
+            [
+                format!("the {holders} end up with {list} {noun}s"),
+                format!("{holders} get {list} {noun}s"),
+                format!("split {sum}"),
+            ]
         }
         Score::Moved if model.kind == BoardKind::Replicas => counted(noun, ["is copied", "are copied", "copied"]),
         Score::Moved => counted(noun, ["moves", "move", "moved"]),
