@@ -48,7 +48,8 @@ use layout::Layout;
 use model::Model;
 
 pub const LAYERS: &[&str] = &[card::HEARTBEATS, timers::DEADLINE, calls::CALLBACKS];
-pub const SPARE_LAYERS: &[&str] = &[card::HEARTBEATS, timers::DEADLINE, calls::CALLBACKS];
+/// The other layers also say what the picture is about, which changes the headline.
+pub const SPARE_LAYERS: &[&str] = &[card::HEARTBEATS];
 
 pub const DEFINITION: Definition =
     Definition { keeps: beats::keeps, beats: beats::beats, has_clock: true, scope, draw, measure };
@@ -81,19 +82,19 @@ fn draw(input: &Input<'_>) -> Picture {
 fn body(input: &Input<'_>, model: &Model<'_>) -> (Picture, Outcome) {
     let mut picture = Picture::new(input.size);
     let layout = Layout::new(input.size, model);
-    let lanes =
-        Vec::from_iter(layout.lanes.iter().map(|(log, area)| lanes::Lane::new(model, &model.logs[*log], *area)));
+    let (logs, members) = model.kept(layout.lanes.len(), layout.cards.len());
+    let lanes = Vec::from_iter(logs.iter().zip(&layout.lanes).map(|(log, area)| lanes::Lane::new(model, log, *area)));
     for lane in &lanes {
         lane.draw(&mut picture, model);
         flags::draw(&mut picture, model, lane);
     }
-    for (member, area) in model.members.iter().zip(&layout.cards) {
+    for (member, area) in members.iter().zip(&layout.cards) {
         card::draw(&mut picture, model, member, *area, &lanes);
     }
-    if layout.has_bracket && model.members[0].poll.batch.is_empty() {
+    if layout.has_bracket && members[0].poll.batch.is_empty() {
         lanes[0].add_captions(&mut picture);
     } else if layout.has_bracket {
-        batch::bracket(&mut picture, &model.members[0], &lanes[0], layout.cards[0]);
+        batch::bracket(&mut picture, members[0], &lanes[0], layout.cards[0]);
     }
     ledger::draw(&mut picture, model, &layout);
     footnote(&mut picture, model, &layout);

@@ -2,6 +2,7 @@
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 pub mod consumer;
+mod folding;
 pub mod group;
 mod ownership;
 mod situation;

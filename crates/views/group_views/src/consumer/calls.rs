@@ -3,6 +3,7 @@
 use engine::group::{Callback, CommitKind, GroupEvent};
 use engine::{Command, Event, EventKind};
 use picture::{Area, Item, ItemId, Part, Tone, marks};
+use viewkit::layout::Leeway;
 use viewkit::sample::error_name;
 use viewkit::{Font, events, font_size, gap};
 
@@ -70,13 +71,22 @@ impl Calls {
         let (mut calls, events): (Vec<_>, Vec<_>) =
             own.filter_map(|event| Some((call(event, member.name, shows_callbacks)?, event))).take(CALLS_MAX).unzip();
         calls.reverse();
+
+        // Calls stay if the author has asked for them, or if one may be the only effect of the user's press.
+        let subject = model.input.subject;
+        let has_command = events.iter().any(|event| events::command(event).is_some());
+        let is_default =
+            matches!(&subject.leeway, Leeway::Layers { unasked } if unasked.iter().any(|it| it == CALLBACKS));
+        let is_needed = (subject.names_layer(CALLBACKS) && !is_default)
+            || subject.named.iter().any(|name| name == CALLBACKS)
+            || (has_command && (subject.may_adjust("commands") || !member.batch.is_empty()));
+
         // Omit finished routine calls of a stopped consumer or a group's only member, because its history shows them.
         let run = model.input.run();
         let mut current = run.past.iter().rev().take_while(|event| event.moment == run.snapshot.moment);
-        let is_routine = model.input.subject.options.leaves_trails
+        let is_routine = !is_needed
             && (model.members.len() == 1 || !member.state.is_alive())
             && calls.iter().all(|(_, tone)| *tone == Tone::Dim)
-            && (member.batch.is_empty() || events.iter().all(|event| events::command(event).is_none()))
             && current.all(|event| call(event, member.name, shows_callbacks).is_none());
         (!calls.is_empty() && !is_routine).then_some(Calls(calls))
     }

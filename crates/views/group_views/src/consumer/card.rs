@@ -77,8 +77,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, area:
     // If the status line is empty, move the record boxes up into it.
     let lift = if calls.is_none() && wordings[0].is_empty() { line.height / 2.0 } else { 0.0 };
     let trays = Area { y: trays.y - lift, ..trays };
-    let has_history = model.input.subject.options.leaves_trails && member.batch.is_empty();
-    let history = has_history.then(|| history::item(model, member, trays)).flatten();
+    let history = if member.batch.is_empty() { history::item(model, member, trays) } else { None };
     if let Some(calls) = calls {
         // Instead of empty record boxes, show how the consumer lost its partitions.
         if !has_work && history.is_none() && member.state != ConsumerState::Crashed {

@@ -81,7 +81,9 @@ impl Claim for ConsumerClaim<'_> {
             Self::AllCommitted { records } => {
                 let all = count(records, "record");
                 let verb = agree(records, "was", "were");
-                Outcome::good(format!("{all} {verb} processed once and committed")).or(format!("{all} processed once"))
+                Outcome::good(format!("{all} {verb} processed once and committed"))
+                    .or(format!("{all} processed once"))
+                    .or("All processed once")
             }
             Self::Progress { processed: 0, .. } => {
                 Outcome::neutral("No record has been processed").or("Nothing is processed yet")

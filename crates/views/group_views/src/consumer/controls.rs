@@ -40,7 +40,7 @@ pub fn switches(model: &Model<'_>) -> Vec<Control> {
     let setting = format!("client.{}", model.group);
     let mut all = Vec::new();
 
-    if input.subject.options.offers_all_moves || variation::current(input.run().scenario, &setting).is_some() {
+    if input.subject.adjustable.is_none() || variation::current(input.run().scenario, &setting).is_some() {
         let libraries = [("java", "Java"), ("librdkafka", "librdkafka")];
         all.extend(switches::choice(input, &setting, "Client", &libraries, library(first)));
         let orders = [("auto", "Auto"), ("before", "Commit first"), ("after", "Process first")];
@@ -53,11 +53,11 @@ pub fn switches(model: &Model<'_>) -> Vec<Control> {
     all
 }
 
-/// Returns the control for `max.poll.records`. It is shown with the `deadline` layer, or if all actions are enabled.
+/// Returns the control for `max.poll.records`. It is shown with the `deadline` layer, or if all controls are offered.
 fn batch_size(model: &Model<'_>) -> Option<Control> {
     let input = &model.input;
     let setting = "consumer.max.poll.records";
-    let is_wanted = input.subject.options.offers_all_moves || input.subject.names_layer(DEADLINE);
+    let is_wanted = input.subject.adjustable.is_none() || input.subject.names_layer(DEADLINE);
     if !is_wanted {
         return None;
     }

@@ -1,4 +1,4 @@
-//! Draws a consumer's history as a chain of timestamped steps, for static figures.
+//! Draws a consumer's history as a chain of timestamped steps, in place of its empty record boxes.
 
 use std::ops::Range;
 
@@ -14,6 +14,8 @@ const PADDING_MAX: f32 = 44.0;
 const ARROW: f32 = 12.0;
 const STEP_HEIGHT: (f32, f32) = (34.0, 42.0);
 const TIME_HEIGHT: f32 = 15.0;
+/// A failure or warning stays in view until the latest step is this many microseconds later.
+const RECENT: u64 = 60_000_000;
 
 fn time(step: &Step) -> String {
     format!("{}{}", if step.kind == Kind::Polls { "from " } else { "" }, units::clock(step.time.0, 1))
@@ -26,9 +28,10 @@ fn width(step: &Step) -> f32 {
     (title.max(small(&step.detail).min(DETAIL_MAX)) + 3.0 + ARROW).max(small(&time(step)) + 2.0)
 }
 
-/// Returns the range of steps that fit. It is centered on the latest failure or warning, if there is one.
+/// Returns the range of steps that fit. It is centered on the latest failure or warning, if that is recent.
 fn window(steps: &[Step], room: f32) -> Range<usize> {
-    let latest = |tone: Tone| steps.iter().rposition(|step| step.tone == tone);
+    let end = steps.last().map_or(0, |last| last.time.0);
+    let latest = |tone: Tone| steps.iter().rposition(|step| step.tone == tone && step.time.0 + RECENT >= end);
     let pivot = latest(Tone::Bad).or(latest(Tone::Warn)).unwrap_or(steps.len());
     let around = (1..=steps.len()).map(|count| {
         let first = pivot.saturating_sub(count / 2).min(steps.len() - count);
@@ -65,7 +68,7 @@ pub fn item(model: &Model<'_>, member: &Member<'_>, area: Area) -> Option<Item> 
     let mut cell = Area { height: row.height - if has_times { TIME_HEIGHT } else { 0.0 }, ..row };
 
     // Draw each step as a box, with its time below it and an arrow from the previous step.
-    let mut item = Item::new(format!("history:{}", member.name));
+    let mut item = Item::new(format!("history:{}", member.name)).named("batch", Tone::Ink);
     let mut words = Vec::new();
     for step @ Step { title, detail, tone, .. } in shown {
         cell.width = width(step) + padding - ARROW;

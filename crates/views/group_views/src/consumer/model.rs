@@ -5,10 +5,13 @@ use engine::event::TopicPartition;
 use engine::group::GroupType;
 use engine::snapshot::{ConsumerSnapshot, GroupSnapshot};
 use engine::sorting::Order;
+use picture::ItemId;
+use viewkit::layout::Attention;
 use viewkit::{Find, Input, Run, Subject};
 
 use super::log::{Fate, Log, Stretch};
 use super::member::Member;
+use crate::folding::{self, UNRANKED, victims};
 
 /// The maximum number of records that are listed by key. If there are more records, only their count is shown.
 const NAMED_MAX: u64 = 3;
@@ -55,17 +58,13 @@ fn partitions(run: &Run<'_>, group: &str, members: &[Member<'_>]) -> Vec<TopicPa
     all
 }
 
-fn victims<'a>(subject: &'a Subject, prefix: &'a str) -> impl Iterator<Item = &'a str> {
-    subject.faults.iter().flat_map(|fault| &fault.victims).filter_map(move |victim| victim.strip_prefix(prefix))
-}
-
 impl<'a> Model<'a> {
     pub fn new(input: Input<'a>, group: &'a str) -> Model<'a> {
         let run = input.run();
         let focus = input.subject.focus.as_deref().unwrap_or_default();
         let clients = run.last.consumers.iter().filter(|client| group_of(client) == Some(group));
         let mut members: Vec<_> = clients.map(|client| Member::new(&input, group, &client.name)).collect();
-        members.order_by_key(|it| (it.name != focus, victims(input.subject, "consumer:").all(|name| name != it.name)));
+        members.order_by_key(|it| (it.name != focus, victims(&input, "consumer:").all(|name| name != it.name)));
         let mut partitions = partitions(run, group, &members);
         let focused = members.iter().find(|member| member.name == focus);
         let is_owned = |partition: &TopicPartition| focused.is_some_and(|it| it.position(partition).is_some());
@@ -80,6 +79,31 @@ impl<'a> Model<'a> {
         self.input.run().snapshot.group(self.group)
     }
 
+    /// Returns the logs and the members that are drawn if there is room for this many of each.
+    pub fn kept(&self, lanes: usize, cards: usize) -> (Vec<&Log>, Vec<&Member<'a>>) {
+        if lanes == self.logs.len() && cards == self.members.len() {
+            return (self.logs.iter().collect(), self.members.iter().collect());
+        }
+        let attention = Attention::new(&self.input);
+        let focus = self.input.subject.focus.as_deref();
+
+        // The partition in focus is hidden last. Empty logs are hidden first, unless the focus has put them on top.
+        let rank = |(index, log): (usize, &Log)| {
+            let item = ItemId::partition_of(&log.partition.topic, log.partition.partition);
+            let is_first = index == 0 && focus.is_some();
+            match folding::rank(&attention, &item) {
+                _ if is_first && focus == Some(&log.partition.to_string()) => 0,
+                UNRANKED if log.extent.1 == 0 && !is_first => UNRANKED + 1,
+                rank => rank,
+            }
+        };
+        let logs = folding::lowest(&Vec::from_iter(self.logs.iter().enumerate().map(rank)), lanes);
+
+        let names = Vec::from_iter(self.members.iter().map(|member| member.name));
+        let members = folding::members(&self.input, &attention, &names, cards);
+        (logs.iter().map(|log| &self.logs[*log]).collect(), members.iter().map(|card| &self.members[*card]).collect())
+    }
+
     /// Counts the items that are not drawn, given the numbers of visible consumers and logs. Share consumers and
     /// consumers without a group are always hidden.
     pub fn hidden(&self, cards: usize, lanes: usize) -> [(usize, &'static str); 3] {
@@ -87,7 +111,7 @@ impl<'a> Model<'a> {
         let outsiders = last.consumers.iter().filter(|client| group_of(client).is_none()).count();
         let written = last.user_topics().flat_map(|topic| &topic.partitions).filter(|log| log.high_watermark > 0);
         let unread = written.count().saturating_sub(self.logs.iter().filter(|log| log.extent.1 > 0).count());
-        let partitions = self.logs.len() - lanes + if self.input.subject.options.shows_everything { unread } else { 0 };
+        let partitions = self.logs.len() - lanes + unread;
         [
             (self.members.len() - cards + outsiders, "consumer"),
             (partitions, "partition"),
@@ -96,7 +120,7 @@ impl<'a> Model<'a> {
     }
 
     pub fn faulty_producer(&self) -> Option<&'a str> {
-        victims(self.input.subject, "producer:").next()
+        victims(&self.input, "producer:").next()
     }
 
     pub fn stretches(&self) -> impl Iterator<Item = (&Log, Stretch)> {

@@ -14,6 +14,8 @@ use crate::ownership;
 
 /// If a commit arrives within this many microseconds after a poll, it may have been sent before that poll.
 const IN_FLIGHT: u64 = 50_000;
+/// The history is read from this many of the latest events, so that a long run does not slow down its frames.
+const EVENTS_MAX: usize = 2_000;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Kind {
@@ -133,11 +135,14 @@ pub fn of(model: &Model<'_>, member: &Member<'_>) -> Vec<Step> {
     // The partitions in the latest poll, and the partitions that this member most recently owned or read.
     let mut in_poll = Vec::new();
     let mut own = Vec::<&TopicPartition>::new();
-    for event in run.past.iter().filter(viewkit::poll_timeouts::without_repeats()) {
+    let recent = &run.past[run.past.len().saturating_sub(EVENTS_MAX)..];
+    for event in recent.iter().filter(viewkit::poll_timeouts::without_repeats()) {
         let time = event.moment.time;
 
         // Track which partitions this member holds, so that commits can be attributed to it.
-        if let Some((holder, held)) = holding(&event.kind).filter(|it| model.members.iter().any(|one| one.name == it.0))
+        if let Some((holder, held)) = holding(&event.kind)
+            && (holder == name || own.iter().any(|partition| held.contains(partition)))
+            && (holder == name || model.members.iter().any(|member| member.name == holder))
         {
             own.retain(|partition| !held.contains(partition));
             if holder == name {

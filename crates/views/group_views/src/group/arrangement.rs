@@ -13,6 +13,8 @@ const ITEMS_MAX: usize = 260;
 pub const TILE: Size = Size::new(59.0, 38.0);
 /// The maximum tile size, unless a tile's text needs more.
 const TILE_MAX: Size = Size::new(104.0, 68.0);
+/// The maximum tile size if the cards have at least twice the height that they need.
+const LARGE_TILE: Size = Size::new(168.0, 110.0);
 /// The smallest card that has a line for its buttons and another for its status.
 pub const TALL_CARD: Size = Size::new(132.0, 92.0);
 
@@ -230,8 +232,15 @@ impl Demand {
             .or_else(|| tiled(&[Style::Bare], 5.0).or_else(|| counted(&Style::Bare)))
             .unwrap_or_default();
 
-        // Enlarge the slots to make room for records, if the result is legible.
+        // Tiles grow into spare height, but only to a size that leaves room for the tiles that are still to come.
         let room = self.frame(found.style, found.cards.cell.area()).slots;
+        if found.slots.is_some() && found.cards.cell.height >= 2.0 * height {
+            let most = Grid::fit(room, self.reserved, self.tile, LARGE_TILE).cell;
+            let most = Size::new(most.width.max(TILE_MAX.width), most.height.max(TILE_MAX.height));
+            found.slots = Some(Grid::fit(room, self.capacity, self.tile, most));
+        }
+
+        // Enlarge the slots to make room for records, if the result is legible.
         let most = Area::new(0.0, 0.0, room.width.min(320.0 * self.capacity as f32), room.height.min(280.0));
         let filled = Grid::new(most, self.capacity, self.capacity, gap::LARGE);
         if self.has_records && found.slots.is_some() && filled.score() >= 16.0 {

@@ -15,6 +15,11 @@ use crate::ownership::{self, Axis, Bars, Change, FUTURE, Kind, TOGETHER, topics}
 const TITLE: f32 = 20.0;
 const PINS: f32 = 19.0;
 const TICKS: f32 = 22.0;
+/// The height of a row that has a label, and the number of labels that take priority over the ticks.
+const ROW: f32 = 14.5;
+const LABELS_MIN: usize = 3;
+/// The height of the title and those rows.
+pub const HEIGHT_MIN: f32 = TITLE + ROW * LABELS_MIN as f32;
 /// Candidates for pins; only those whose labels fit are drawn.
 const PINS_MAX: usize = 60;
 /// Without the future, the bars show this many microseconds up to now.
@@ -26,8 +31,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
 
     // Divide the area into the title, the pins, the rows and the ticks.
     let (title, rest) = area.split_top(TITLE, 0.0);
-    let (ticks, rest) = rest.split_bottom(TICKS, 0.0);
-    let has_pins = has_future && rest.height - PINS >= (model.ledger.rows.len() as f32 * 14.5).min(87.0);
+    let has_ticks = rest.height - TICKS >= ROW * model.ledger.rows.len().min(LABELS_MIN) as f32;
+    let (ticks, rest) = rest.split_bottom(if has_ticks { TICKS } else { 0.0 }, 0.0);
+    let has_pins = has_future && rest.height - PINS >= (model.ledger.rows.len() as f32 * ROW).min(87.0);
     let (pins, rest) = rest.split_top(if has_pins { PINS } else { 0.0 }, 0.0);
     let rows = rest.split_left(Bars::gutter(&model.ledger, rest.height), 0.0).1;
     let axis = if has_future { model.axis } else { model.axis.until(input.now, RECENT) }.over(rows);
@@ -57,6 +63,12 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
 
     // Draw the playhead, and the ticks that its label does not cover.
     let x = axis.x(input.now);
+    let playhead = |bottom: f32| {
+        Item::new("playhead").with(Part::line([point(x, rows.y - 1.0), point(x, bottom)], Tone::Ink, 2.0))
+    };
+    if !has_ticks {
+        return picture.add(playhead(rows.bottom()).counting());
+    }
     let clock = if has_future { messages::duration(input.now.0) } else { tr!("Now").to_owned() };
     let pill = Pill::near(x, Area { y: ticks.y + 3.0, height: 19.0, ..rows }, &[clock]);
     let space = Space::unbounded().avoiding([pill.area]);
@@ -64,8 +76,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
     {
         picture.add(Item::new(format!("tick:{}", time.0)).with(label));
     }
-    let line = Part::line([point(x, rows.y - 1.0), point(x, pill.area.y + 2.0)], Tone::Ink, 2.0);
-    picture.add(Item::new("playhead").with(line).with_all(pill.solid(Tone::Ink)).counting());
+    picture.add(playhead(pill.area.y + 2.0).with_all(pill.solid(Tone::Ink)).counting());
 }
 
 /// The time without an owner in several wordings: since the latest change, if that is only a part of it, and in all.

@@ -6,8 +6,8 @@
 use std::rc::Rc;
 
 use messages::{Language, tr};
-use picture::{Action, Area, Control, Item, Picture, Swatch, Tone};
-use viewkit::layout::{Extent, Priority, Row, Section, Stack};
+use picture::{Action, Area, Control, Item, ItemId, Picture, Swatch, Tone};
+use viewkit::layout::{Attention, Extent, Priority, Row, Section, Stack};
 use viewkit::titles::Title;
 use viewkit::{Input, Outcome, gap, shapes, titles};
 
@@ -20,7 +20,7 @@ use super::{
 use crate::ownership::{self, Aspect, Roster, topics};
 
 const LANES_MAX: usize = 8;
-/// The maximum number of groups shown together for the focused topic. If there are more, only one is shown at a time.
+/// The maximum number of groups with buttons shown together for the focused topic. More are shown one at a time.
 const READERS_MAX: usize = 3;
 const FOOTER: f32 = 27.0;
 
@@ -38,13 +38,15 @@ pub struct Lane<'a> {
 /// Returns the groups to draw of the input's first run. `first` is the main group.
 pub fn groups<'a>(input: &Input<'a>, first: &'a str, is_compared: bool) -> Vec<&'a str> {
     let subject = input.subject;
+
+    // The members' buttons and the ownership history need the whole picture. A switch then leads to the other groups.
+    let has_buttons = subject.may_adjust("commands");
     let groups = match subject.focus.as_deref() {
         Some(topic) if !is_compared => {
             let readers = ownership::groups_reading(input.run().scenario, input.run().last, topic);
-            if readers.len() > READERS_MAX && !subject.options.shows_everything { Vec::new() } else { readers }
+            if readers.len() > READERS_MAX && has_buttons { Vec::new() } else { readers }
         }
-        // The ownership history needs the whole picture, so show all groups only if the history is off.
-        None if subject.options.shows_everything && !subject.shows(HISTORY) => ownership::groups_in(input),
+        None if !has_buttons && !subject.shows(HISTORY) => ownership::groups_in(input),
         _ => Vec::new(),
     };
     if groups.is_empty() { vec![first] } else { groups }
@@ -112,25 +114,39 @@ impl<'a> Lanes<'a> {
         Lanes { input, lanes, models, layouts, room, footer: has_footer.then(|| footer.split_top(3.0, 0.0).1) }
     }
 
-    /// Stacks the groups, which may each grow by `spare` pixels. The first group of each run is hidden last.
-    fn stack(&self, spare: f32) -> Stack {
+    /// Stacks the groups, which may each grow by `spare` pixels.
+    ///
+    /// A group is hidden last if it or one of its members has attention. The first group of each run comes next.
+    fn stack(&self, spare: f32, attention: &Attention) -> Stack {
+        let priority = |lane: &Lane<'_>| {
+            let items =
+                lane.roster.names.iter().copied().map(ItemId::consumer).chain([ItemId::group(lane.roster.group)]);
+            let rank = if self.lanes.len() > 1 { items.filter_map(|item| attention.rank(&item)).min() } else { None };
+            rank.map_or(Priority::Preferred { rank: lane.number as u8 }, |rank| Priority::Touched { rank })
+        };
         let row = |(lane, layout): (&Lane<'_>, &Layout)| Row {
             size: layout.extent() + Extent::new(0.0, spare),
-            priority: Priority::Preferred { rank: lane.number as u8 },
+            priority: priority(lane),
         };
         let section = Section { rows: self.lanes.iter().zip(&self.layouts).map(row).collect(), ..Section::default() };
         Stack { sections: vec![section], gap: Extent::fixed(gap::SMALL), note: 16.0, rows_max: LANES_MAX }
     }
 
-    /// Returns the height needed to draw every group at its preferred size.
+    /// Returns the height needed to draw every group comfortably.
     pub fn height(&self) -> f32 {
-        self.input.size.height - self.room.height + self.stack(0.0).extent().preferred
+        self.preferred_height() - self.layouts[0].slack(&self.models[0])
+    }
+
+    fn preferred_height(&self) -> f32 {
+        self.input.size.height - self.room.height + self.stack(0.0, &Attention::default()).extent().preferred
     }
 
     pub fn draw(mut self) -> (Picture, Outcome) {
         let input = self.input;
         let count = self.lanes.len();
-        let fitted = self.stack((input.size.height - self.height()) / count as f32).fit(self.room.height);
+        let attention = if count > 1 { Attention::new(input) } else { Attention::default() };
+        let fitted =
+            self.stack((input.size.height - self.preferred_height()) / count as f32, &attention).fit(self.room.height);
         let section = fitted.sections.into_iter().next().unwrap_or_default();
         let mut picture = Picture::new(input.size);
         for (index, (lane, model)) in self.lanes.iter().zip(&self.models).enumerate() {

@@ -7,12 +7,12 @@ use engine::group::GroupType;
 use messages::tr;
 use picture::{Area, Point, Size, point};
 use viewkit::layout::{Extent, share};
-use viewkit::{Font, gap};
+use viewkit::{Font, Subject, gap};
 
 use super::arrangement::{Arrangement, Demand, Frame, TALL_CARD, TILE};
 use super::menu::ADD_WIDTH;
 use super::model::Model;
-use super::{EPOCHS, HEARTBEATS, HISTORY, STATES, rows};
+use super::{EPOCHS, HEARTBEATS, HISTORY, STATES, TURNS, history, is_named, rows};
 use crate::ownership::{Aspect, FUTURE};
 
 /// The width of the column for unowned partitions in the phone layout.
@@ -25,6 +25,14 @@ const LINE: f32 = 26.0;
 const WAITS_APART_FROM: f32 = 323.0;
 /// The maximum total height of the cards. In a larger group they shrink, even if more space is available.
 const CARDS_HEIGHT_MAX: f32 = 900.0;
+/// In a larger group, tiles reserve no width for a note such as "from A".
+const ORIGINS_MAX: usize = 24;
+/// The height of a history with four labels.
+const SHORT_HISTORY: f32 = 124.0;
+/// With room to spare, each row of the bottom panel grows by up to this height.
+const ROW_GROWTH_MAX: f32 = 14.0;
+/// With room to spare, the coordinator moves away from the headline by up to this height.
+const MARGIN_MAX: f32 = 16.0;
 
 /// The sections of a group's picture. [`Layout::place`] sets their positions. Absent sections have zero height.
 #[derive(Default)]
@@ -70,8 +78,7 @@ impl Layout {
         let panel = if is_alone { panel_height(model) } else { 0.0 };
         // In a narrow picture, the heartbeat lines run through the area for unowned partitions.
         let has_side_wires = model.shows(HEARTBEATS) && model.input.size.is_narrow();
-        let needs_transit = has_details || has_side_wires || panel > 0.0;
-        let has_title = !is_alone || (subject.options.shows_everything && !needs_transit);
+        let has_title = !is_alone || !(has_details || has_side_wires || panel > 0.0 || needs_transit(subject));
         let is_narrow = model.input.size.is_narrow() && !has_title;
         let has_badge = model.shows(HEARTBEATS) && !has_details && (is_alone || !has_side_wires);
         let has_transit = !has_title && (has_badge || !subject.options.is_still || !model.unowned().is_empty());
@@ -113,12 +120,26 @@ impl Layout {
         Extent::new((title + cards).min, self.rows.into_iter().sum::<Extent>().preferred + self.panel.height)
     }
 
+    /// Returns how much of its preferred height the history can do without, by giving rows a common label.
+    ///
+    /// This applies beside the members' buttons, where a short history is better than none.
+    pub fn slack(&self, model: &Model<'_>) -> f32 {
+        let is_recent_history = Aspect::of(model.input.subject) == Aspect::Ownership && !model.shows(FUTURE);
+        if is_recent_history && self.demand.has_buttons { (self.panel.height - SHORT_HISTORY).max(0.0) } else { 0.0 }
+    }
+
     /// Positions the sections in the area `lane`. If they do not fit, the bottom panel shrinks before the cards.
     pub fn place(&mut self, model: &Model<'_>, lane: Area) {
+        // Spare height is shared by the margin above the coordinator, the panel's rows and the cards.
+        let spare = (lane.height - self.extent().preferred).max(0.0);
+        let margin = if self.has_badge && !self.is_narrow { (spare / 8.0).min(MARGIN_MAX) } else { 0.0 };
+        let growth_max = if self.panel.height > 0.0 { ROW_GROWTH_MAX * model.ledger.rows.len() as f32 } else { 0.0 };
+        let growth = (spare / 3.0).min(growth_max);
+
         // The panel shrinks first. A titled lane that is much too short keeps only its title and its cards.
         let shortage = (self.extent().preferred - lane.height).max(0.0);
         let panel = (self.panel.height - shortage).max(self.panel.height.min(least_panel_height(model)));
-        let (panel, body) = lane.split_bottom(panel, 0.0);
+        let (panel, body) = lane.split_top(margin, 0.0).1.split_bottom(panel + growth, 0.0);
         self.panel = panel.split_top(if self.is_narrow { 3.0 } else { gap::LARGE }, 0.0).1;
         if self.has_title && shortage > LINE && lane.height < 190.0 {
             self.has_badge = false;
@@ -212,6 +233,12 @@ impl Layout {
     }
 }
 
+/// Whether the user's actions, a layer or the text need the transit area and the line below it.
+fn needs_transit(subject: &Subject) -> bool {
+    let is_mentioned = subject.named.iter().any(|name| name == "barrier" || name == "unowned");
+    subject.may_adjust("commands") || is_named(subject, TURNS) || is_mentioned
+}
+
 fn demand(model: &Model<'_>, models: &[Model<'_>], room: Area, has_title: bool) -> Demand {
     let subject = model.input.subject;
     let count = model.members.len().max(1);
@@ -222,14 +249,19 @@ fn demand(model: &Model<'_>, models: &[Model<'_>], room: Area, has_title: bool) 
     let capacity = alike().map(Model::capacity).fold(1, usize::max);
     let tile_count = if model.ledger.is_shared { count * capacity } else { model.ledger.rows.len() };
     let is_roomy = room.width >= 160.0 * count as f32 && room.height >= (TALL_CARD.height + 32.0) * lanes as f32;
-    // Show records when several groups read the focused topic. Other comparisons are only about the assignment.
-    let is_about_records = !has_title || (subject.focus.is_some() && peers().count() == 1);
+
+    // Below a title, records are shown if they keep arriving or the text names them, and when several groups read the
+    // focused topic. Other pictures with titles are only about the assignment.
+    let has_workload = model.input.run().scenario.producers.iter().any(|producer| producer.workload.is_some());
+    let is_mentioned = subject.named.iter().any(|name| name.starts_with("records"));
+    let has_traffic = lanes == 1 && (is_mentioned || (has_workload && !subject.options.is_still));
+    let is_about_records = !has_title || has_traffic || (subject.focus.is_some() && peers().count() == 1);
     Demand {
         count,
         capacity,
         reserved: if model.shows(FUTURE) { capacity } else { alike().map(Model::final_capacity).fold(1, usize::max) },
         item_count: (tile_count + count) * lanes,
-        tile: Size::new(peers().map(|it| text_width(it, has_title)).fold(TILE.width, f32::max), TILE.height),
+        tile: Size::new(peers().map(|it| text_width(it)).fold(TILE.width, f32::max), TILE.height),
         name_width: Font::BODY_BOLD.widest(model.members.iter().map(|it| model.roster.label(it.place))),
         is_column: false,
         has_buttons: subject.may_adjust("commands") && (lanes == 1 || is_roomy),
@@ -238,8 +270,8 @@ fn demand(model: &Model<'_>, models: &[Model<'_>], room: Area, has_title: bool) 
 }
 
 /// Returns the tile width needed for a partition name, or for a note such as "from A".
-fn text_width(model: &Model<'_>, has_title: bool) -> f32 {
-    let has_moves = (has_title || model.marks_moves())
+fn text_width(model: &Model<'_>) -> f32 {
+    let has_moves = model.members.len() <= ORIGINS_MAX
         && model.ledger.cost(model.counted_from, model.axis.to, model.axis.to).moved > 0;
     let members = if has_moves { &model.members[..] } else { &[] };
     let origins = members.iter().map(|it| tr!("from {consumer}", consumer = model.roster.label(it.place)));
@@ -268,9 +300,9 @@ fn least_panel_height(model: &Model<'_>) -> f32 {
     let is_crowded = count > if size.is_narrow() { 3 } else { 6 } || size.height < 370.0;
     if model.shows(FUTURE) || Aspect::of(model.input.subject) != Aspect::Ownership {
         size.height * if is_crowded { 0.345 } else { 0.43 }
-    } else if size.is_narrow() && count > 6 {
+    } else if size.is_narrow() && count > 12 {
         73.0
     } else {
-        size.height * 0.26
+        (size.height * 0.26).max(history::HEIGHT_MIN + if size.is_narrow() { 3.0 } else { gap::LARGE })
     }
 }

@@ -5,11 +5,13 @@
 use engine::sorting::Order;
 use messages::tr;
 use picture::{Area, Dash, Item, ItemId, Part, Picture, Shade, Tone, point, text};
+use viewkit::layout::Attention;
 use viewkit::{Font, font_size};
 
 use super::member::Member;
 use super::model::Model;
 use super::rows;
+use crate::folding;
 
 /// With more partitions than this, a member's bar is not divided.
 const SEGMENTS_MAX: usize = 48;
@@ -51,12 +53,17 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
     picture
         .add(Item::new("load").with(heading.size(font_size::LARGE).bold()).named("load", Tone::Ink).label(wordings[0]));
 
-    // If not all members fit, show those with the highest load.
+    // If not all members fit, show those that have attention, and then those with the highest load.
     let mut shown: Vec<&Member<'_>> = model.members.iter().collect();
     let count = rows::room_for(shown.len(), area);
     if count < shown.len() {
+        let attention = Attention::new(model.input);
+        let rank =
+            |member: &&Member<'_>| folding::rank(&attention, &ItemId::consumer(model.roster.names[member.place]));
         shown.order_by(|one, other| load(other).total_cmp(&load(one)));
-        shown.truncate(count);
+        let kept = folding::lowest(&Vec::from_iter(shown.iter().map(rank)), count);
+        shown = kept.into_iter().map(|index| shown[index]).collect();
+        shown.order_by(|one, other| one.place.cmp(&other.place));
     }
 
     // Draw a bar for each member, with a segment for each of its partitions.

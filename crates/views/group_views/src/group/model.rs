@@ -8,13 +8,14 @@ use engine::group::{Callback, GroupState, GroupType};
 use engine::snapshot::GroupSnapshot;
 use engine::sorting::Order;
 use messages::Language;
+use viewkit::layout::Attention;
 use viewkit::{Explanation, Find, Input};
 
 use super::member::{self, Member};
 use crate::ownership::{
-    Activity, Aspect, Axis, Backlog, FUTURE, Kind, Ledger, Measure, Roster, Row, Span, TOGETHER, activities, backlogs,
+    Activity, Axis, Backlog, FUTURE, Kind, Ledger, Roster, Row, Span, TOGETHER, activities, backlogs,
 };
-use crate::situation;
+use crate::{folding, situation};
 
 /// Members beyond this many get no card.
 const CARDS_MAX: usize = 240;
@@ -125,9 +126,22 @@ impl<'a> Model<'a> {
         // Limit the number of cards.
         model.drop_departed(&mut members);
         model.hidden_count = members.len().saturating_sub(CARDS_MAX);
-        members.truncate(CARDS_MAX);
         model.members = members;
+        if model.hidden_count > 0 {
+            let kept = Vec::from_iter(model.kept_members(CARDS_MAX).iter().map(|member| member.place));
+            model.members.retain(|member| kept.binary_search(&member.place).is_ok());
+        }
         model
+    }
+
+    /// The members that are drawn if there is room for only `count`, in the order of their cards.
+    pub fn kept_members(&self, count: usize) -> Vec<&Member<'a>> {
+        if count >= self.members.len() {
+            return self.members.iter().collect();
+        }
+        let names = Vec::from_iter(self.members.iter().map(|member| self.roster.names[member.place]));
+        let kept = folding::members(self.input, &Attention::new(self.input), &names, count);
+        kept.into_iter().map(|card| &self.members[card]).collect()
     }
 
     /// While tiles land one at a time, the last of those just assigned are still in transit.
@@ -357,14 +371,6 @@ impl<'a> Model<'a> {
         let before = self.ledger.rows[row].owner_before(since.max(self.counted_from));
         let owners = &self.partitions[row].owners;
         since >= FORMED && before.is_some_and(|before| !owners.is_empty() && !owners.contains(&before))
-    }
-
-    /// Whether the tiles that have moved or were added stay marked, even without a tally that counts them.
-    pub fn marks_moves(&self) -> bool {
-        let subject = self.input.subject;
-        subject.options.leaves_trails
-            || Measure::chosen(subject) == Some(Measure::Moved)
-            || Aspect::of(subject) == Aspect::Load
     }
 
     /// What every view calls the partition in a row.

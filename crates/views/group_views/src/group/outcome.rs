@@ -5,7 +5,8 @@ use engine::Time;
 use engine::group::{GroupState, GroupType};
 use engine::inspection::ConsumerState;
 use messages::tr;
-use viewkit::explain::Color;
+use viewkit::explain::{Color, Source};
+use viewkit::layout::Leeway;
 use viewkit::{Claim, Explanation, Input, Kind, Outcome, Severity, as_sentence, switches};
 
 use super::claim::{Cause, GroupClaim, Remark};
@@ -156,6 +157,12 @@ fn state(claim: &GroupClaim<'_>, model: &Model<'_>) -> State {
         (GroupClaim::NotRead { .. }, Some(problem)) if situation::is_lead(model.input, &own) => {
             above(own, problem, model.input)
         }
+        // A red problem stays the leading explanation while lesser ones come and go, such as a rebalance.
+        (_, Some(problem)) if problem.color == Color::Red => {
+            let explanations = model.input.explanations();
+            let lesser = explanations.iter().filter(|it| it.source != Source::Harm && it.color != Color::Red);
+            own.retold(problem, model.input).despite(&Vec::from_iter(lesser.map(|other| other.kind)))
+        }
         (_, Some(problem)) => own.retold(problem, model.input),
     };
     let is_stuck = model.problem().is_some_and(|it| situation::is_stuck(it) && outcome.kind == Some(it.kind));
@@ -257,7 +264,9 @@ fn reading<'a>(model: &Model<'a>) -> GroupClaim<'a> {
 /// The remark appears only with the ownership history, or if the user may switch the protocol.
 fn last_change(model: &Model<'_>) -> Option<Remark> {
     let input = model.input;
-    if !model.shows(HISTORY) && !input.subject.may_adjust("protocol") {
+    // A history that spare room may have added must not change the claim.
+    let has_history = model.shows(HISTORY) && !matches!(input.subject.leeway, Leeway::Layers { .. });
+    if !has_history && !input.subject.may_adjust("protocol") {
         return None;
     }
     let cost_since = |time: Time| model.ledger.measured(Measure::Unread, time, Time::MAX, input.now);

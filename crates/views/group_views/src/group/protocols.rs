@@ -102,7 +102,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
         .add(item.named("protocol", tone(used)).label(tr!("The group uses {protocol}", protocol = translated(used))));
 
     // Draw a row for each member that fits.
-    let shown: Vec<&Member<'_>> = model.members.iter().take(rows::room_for(model.members.len(), area)).collect();
+    let shown = model.kept_members(rows::room_for(model.members.len(), area));
     for (member, room) in shown.iter().zip(rows::add(picture, model, &shown, area)) {
         add_row(picture, model, member, used, room);
     }

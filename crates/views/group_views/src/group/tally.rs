@@ -69,12 +69,18 @@ fn wordings(model: &Model<'_>, title: &str) -> Vec<String> {
     let group = model.roster.group;
     let topics = model.ledger.topic_names();
     let [long, short] = result(model);
+    if topics.is_empty() {
+        return vec![long, short];
+    }
     let read = format!("{}: {long}", topics::list(&topics));
-    let named = (!is_numbered(group) && !title.ends_with(group)).then(|| format!("{} · {read}", tr!("Group {group}")));
-    let of_topics = named.into_iter().chain([read, format!("{}: {short}", messages::list(&topics))]);
-    // If every section shows the same group, do not repeat its name and topics.
-    let may_differ = model.input.subject.options.shows_everything || model.input.subject.focus.is_some();
-    if may_differ && !topics.is_empty() { of_topics.chain([long, short]).collect() } else { vec![long, short] }
+    let brief = format!("{}: {short}", messages::list(&topics));
+
+    // Titles that name runs all stand for the same topics, so the result matters more than the topics' names.
+    if title.ends_with(group) {
+        return vec![read, brief, long, short];
+    }
+    let named = (!is_numbered(group)).then(|| format!("{} · {read}", tr!("Group {group}")));
+    named.into_iter().chain([read, long, brief, short]).collect()
 }
 
 /// Returns the number of partitions that have moved since the latest membership change.

@@ -14,6 +14,10 @@ use crate::ownership::{Inflow, reserved, unowned};
 
 /// With more partitions than this, the outlines of a card are one item.
 const OUTLINED_MAX: usize = 48;
+/// On a tile of this width, a name with a topic has a larger font.
+const WIDE: f32 = 120.0;
+/// On a tile of this height, a note is always below the name.
+const TALL: f32 = 80.0;
 
 /// How a tile looks.
 #[derive(Clone, Copy, PartialEq)]
@@ -116,7 +120,7 @@ impl Slots {
 
 /// Adds the tiles and outlines on the cards.
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout, slots: &Slots) {
-    let latest = (layout.has_title || model.marks_moves()).then(|| model.latest_change());
+    let latest = model.latest_change();
     for (card, (member, slots)) in model.members.iter().zip(&slots.0).enumerate() {
         let tone = model.roster.tone(member.place);
         let name = model.roster.names[member.place];
@@ -205,16 +209,16 @@ fn inflow<'a>(model: &Model<'a>, member: usize, row: usize, tile: Area, area: Ar
 }
 
 /// A tile on a card. It is marked if it has moved or was added `since` a change of membership.
-fn resting(model: &Model<'_>, layout: &Layout, member: usize, row: usize, area: Area, since: Option<Time>) -> Item {
+fn resting(model: &Model<'_>, layout: &Layout, member: usize, row: usize, area: Area, since: Time) -> Item {
     let place = &model.partitions[row];
     let partition = &model.ledger.rows[row].partition;
     let is_loading = place.loader.is_some();
     let tone = model.roster.tone(member);
 
     // Choose the tile's style, note and label from how the partition came to this member.
-    let moved = since.filter(|since| model.has_moved(row, *since));
-    let origin = moved.and_then(|since| model.ledger.rows[row].owner_before(since.max(model.counted_from)));
-    let mut recent = model.past().iter().rev().take_while(|it| since.is_some() && !it.kind.is_change());
+    let before = model.ledger.rows[row].owner_before(since.max(model.counted_from));
+    let origin = if model.has_moved(row, since) { before } else { None };
+    let mut recent = model.past().iter().rev().take_while(|it| !it.kind.is_change());
     let mut inscription = TileLabel::of(model, row);
     let consumer = model.roster.title(member);
     let owned = || tr!("{partition}, owned by {consumer}");
@@ -223,11 +227,11 @@ fn resting(model: &Model<'_>, layout: &Layout, member: usize, row: usize, area: 
         _ if place.keeper.is_some() => (Look::Reserved(tone), tr!("{partition}, reserved for {consumer}")),
         Some(origin) => {
             let names = [model.roster.label(origin), &model.roster.initial(origin)];
-            inscription.notes = names.map(|consumer| tr!("from {consumer}")).to_vec();
+            inscription.notes.extend(names.map(|consumer| tr!("from {consumer}")));
             (Look::Moved(tone), tr!("{partition}, moved to {consumer}"))
         }
         None if recent.any(|it| it.creates(partition)) => {
-            inscription.notes = vec![tr!("new" as "partition").to_owned()];
+            inscription.notes.push(tr!("new" as "partition").to_owned());
             (Look::Moved(tone), owned())
         }
         None => (Look::Owned(tone), owned()),
@@ -264,14 +268,20 @@ fn radius(inscription: &TileLabel<'_>, area: Area) -> f32 {
 /// The partition and its note, side by side or on two lines, if they fit.
 fn annotated(inscription: &TileLabel<'_>, area: Area) -> Option<[Text; 2]> {
     let mut note = Font::SMALL_BOLD.whole(area.center(), &inscription.notes, area.width)?.middle();
-    let size = if inscription.name == inscription.short { font_size::HEADING } else { font_size::SMALL };
+    let is_tall = area.height >= TALL;
+    let is_wide = area.width >= WIDE + if is_tall { 0.0 } else { note.width() };
+    let is_short = inscription.name == inscription.short;
+    let low_size = if is_short || is_wide { font_size::HEADING } else { font_size::SMALL };
+    let size = if is_tall && is_wide { font_size::TITLE } else { low_size };
     let mut name = Font::bold(size).text(area.center(), &inscription.name).middle();
-    if name.width() + note.width() + 16.0 <= area.width {
+
+    // On a low tile, the name is at the left end and the note at the right end, if both fit on one line.
+    if !is_tall && name.width() + note.width() + 16.0 <= area.width {
         name.at.x = area.x + 8.0 + name.width() / 2.0;
         note.at.x = area.right() - 6.0 - note.width() / 2.0;
     } else {
         name.at.y -= 7.5;
-        note.at.y += 9.0;
+        note.at.y += if is_tall { 13.0 } else { 9.0 };
     }
     area.holds(name.bounds().union(note.bounds())).then_some([name, note])
 }
@@ -282,8 +292,9 @@ fn labels(inscription: &TileLabel<'_>, area: Area, is_bold: bool) -> [Text; 2] {
     let number = names::short_partition(partition.partition);
     let bare = partition.partition.to_string();
     let large = (area.height * 0.38).max((area.height / 2.0).min(15.0)).clamp(12.0, 30.0).round();
+    let long = if area.width >= WIDE { large.min(font_size::TITLE) } else { font_size::SMALL };
     let forms = [
-        ("", name, if name == short { large } else { font_size::SMALL }),
+        ("", name, if name == short { large } else { long }),
         ("", name, font_size::SMALL),
         (&*partition.topic, &number, font_size::HEADING),
         ("", short, font_size::SMALL),

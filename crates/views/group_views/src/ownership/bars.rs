@@ -2,6 +2,8 @@
 //!
 //! Stripes in a member's color mean that it has the partition but does not read it.
 
+use std::ops::Range;
+
 use engine::Time;
 use engine::sorting::Order;
 use messages::tr;
@@ -47,9 +49,16 @@ fn band_size(ledger: &Ledger, height: f32) -> usize {
     ((LINE * ledger.rows.len() as f32 / height.max(1.0)).ceil() as usize).max(1)
 }
 
+/// Divides `count` rows into bands. The last band also takes the rows that are too few for a label of their own.
+fn band_rows(count: usize, size: usize) -> impl Iterator<Item = Range<usize>> {
+    let firsts = (0..count).step_by(size).take((count / size).max(1));
+    firsts.map(move |first| first..if first + 2 * size > count { count } else { first + size })
+}
+
 /// "P0", "P0, P1", "P0–P3"; with several topics "orders-0" and "orders-0–3", unless that is too long.
-fn band_label(ledger: &Ledger, first: usize, size: usize) -> String {
-    let last = (first + size).min(ledger.rows.len()) - 1;
+fn band_label(ledger: &Ledger, rows: Range<usize>) -> String {
+    let first = rows.start;
+    let last = rows.end - 1;
     let start = &ledger.rows[first].partition;
     let end = &ledger.rows[last].partition;
     let is_named = !ledger.has_short_names && start.topic == end.topic && start.topic.len() <= TOPIC_LENGTH_MAX;
@@ -70,7 +79,8 @@ impl Bars<'_> {
     pub fn gutter(ledger: &Ledger, height: f32) -> f32 {
         let count = ledger.rows.len();
         let step = band_size(ledger, height);
-        let labels = (0..count.min(ROWS_MAX)).step_by(step).map(|row| band_label(ledger, row, step));
+        let labels =
+            band_rows(count, step).take_while(|rows| rows.start < ROWS_MAX).map(|rows| band_label(ledger, rows));
         Font::SMALL.widest(labels.chain([count.to_string()])) + 7.0
     }
 
@@ -120,18 +130,20 @@ impl Bars<'_> {
         let pitch = self.pitch();
         let lane = Area::new(self.area.x, self.area.y + pitch * row as f32, self.area.width, pitch);
         let step = band_size(self.ledger, self.area.height);
+        let count = self.ledger.rows.len();
+        let ends_band = |edge: usize| edge == count || (edge.is_multiple_of(step) && edge + step <= count);
         let gap = |edge: usize| {
-            if pitch >= PITCH_PLAIN && edge.is_multiple_of(step) { (pitch / 13.0).clamp(1.0, 2.0) } else { 0.0 }
+            if pitch >= PITCH_PLAIN && ends_band(edge) { (pitch / 13.0).clamp(1.0, 2.0) } else { 0.0 }
         };
         Area::new(lane.x, lane.y + gap(row), lane.width, pitch - gap(row) - gap(row + 1))
     }
 
-    /// The first row and the area of each band that has room for a label.
-    fn bands(&self) -> impl Iterator<Item = (usize, Area)> {
+    /// The rows and the area of each band that has room for a label.
+    fn bands(&self) -> impl Iterator<Item = (Range<usize>, Area)> {
         let count = self.ledger.rows.len();
         let step = band_size(self.ledger, self.area.height);
-        let row = move |index: usize| self.area.row(index.min(count - 1), count, 0.0);
-        let bands = (0..count).step_by(step).map(move |first| (first, row(first).union(row(first + step - 1))));
+        let row = move |index: usize| self.area.row(index, count, 0.0);
+        let bands = band_rows(count, step).map(move |rows| (rows.clone(), row(rows.start).union(row(rows.end - 1))));
         bands.filter(|(_, band)| band.height >= LINE - 0.1)
     }
 
@@ -184,11 +196,11 @@ impl Bars<'_> {
 
     /// An item for each pause that all rows of a band share. It says how long the pause has lasted, if that fits.
     fn durations(&self, space: &mut Space) -> Vec<Item> {
-        let step = band_size(self.ledger, self.area.height);
         let mut items = Vec::new();
         let length = |pause: &Pause| messages::duration(pause.to.min(self.now).since(pause.from).0);
-        for (first, band) in self.bands() {
-            let rows = Vec::from_iter(self.ledger.rows[first..].iter().take(step).map(|row| self.pauses(row)));
+        for (rows, band) in self.bands() {
+            let first = rows.start;
+            let rows = Vec::from_iter(self.ledger.rows[rows].iter().map(|row| self.pauses(row)));
             for pause in rows[0].iter().filter(|pause| pause.from < pause.to.min(self.now)) {
                 // Skip a pause unless every row of the band has one with the same start and length.
                 let is_same = |other: &Pause| other.from == pause.from && length(other) == length(pause);
@@ -237,11 +249,10 @@ impl Bars<'_> {
     }
 
     fn row_labels(&self) -> Vec<Text> {
-        let step = band_size(self.ledger, self.area.height);
-        let label = |(first, band): (usize, Area)| {
-            Font::SMALL.text(band.at(0.0, 0.5).offset(-6.0, 0.0), band_label(self.ledger, first, step)).dim().end()
+        let label = |(rows, band): (Range<usize>, Area)| {
+            Font::SMALL.text(band.at(0.0, 0.5).offset(-6.0, 0.0), band_label(self.ledger, rows)).dim().end()
         };
-        self.bands().filter(|(first, _)| self.ledger.rows[*first].exists).map(label).collect()
+        self.bands().filter(|(rows, _)| self.ledger.rows[rows.start].exists).map(label).collect()
     }
 
     /// The owner's name where a row changes hands. Thin rows with the same owner share one.

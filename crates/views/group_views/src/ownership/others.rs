@@ -1,5 +1,5 @@
-//! Draws a note with the number of hidden groups or topics. The note is used if the picture has no control to select
-//! them.
+//! Draws a note with the number of hidden groups or topics. The note is used unless the page lets the user choose the
+//! focus.
 
 use messages::trn;
 use picture::{Item, Picture, Size, point};
@@ -14,7 +14,10 @@ const MARGIN: f32 = 12.0;
 ///
 /// If no group is hidden, returns the non-empty topics that no group reads, with the noun "topic".
 fn hidden<'a>(input: &Input<'a>, drawn: &[&str]) -> Option<(&'static str, Vec<&'a str>)> {
-    let run = input.subject.options.shows_everything.then(|| input.run())?;
+    if input.subject.may_adjust("focus") {
+        return None;
+    }
+    let run = input.run();
     let groups = groups_in(input).into_iter().filter(|group| !drawn.contains(group));
     let subscribed = || run.last.consumers.iter().flat_map(|it| &it.membership).flat_map(|it| &it.topics);
     let written = run.last.user_topics().filter(|topic| topic.partitions.iter().any(|log| log.log_end_offset > 0));

@@ -13,7 +13,7 @@ const RULER: f32 = 28.0;
 const TITLE: Extent = Extent::new(20.0, 30.0);
 /// The height of a partition's row. Even the minimum height is enough for a label.
 const ROW: Extent = Extent::new(14.4, 20.0);
-const ROW_MAX: f32 = 44.0;
+const ROW_MAX: f32 = 72.0;
 /// The maximum number of labeled rows. Additional rows do not increase the total height.
 const LABELLED_MAX: usize = 24;
 const FOOTER: f32 = 24.0;

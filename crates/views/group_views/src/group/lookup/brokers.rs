@@ -5,9 +5,11 @@ use messages::{Language, tr, trn};
 use moves::actions;
 use moves::actions::Verb;
 use picture::{Area, Dash, Icon, Item, ItemId, Part, Picture, Tone, marks, point};
+use viewkit::layout::Attention;
 use viewkit::{Find, Font, Offers, font_size, shapes};
 
 use super::{Lookup, LookupPhase};
+use crate::folding;
 use crate::ownership::unowned;
 
 /// The narrowest card.
@@ -24,12 +26,16 @@ pub fn draw(picture: &mut Picture, lookup: &Lookup<'_>, area: Area, slot: Area) 
     let replicas = lookup.partition().map_or(&[][..], |partition| &partition.replicas);
     let host = lookup.partition().and_then(|partition| partition.leader.or(replicas.first().copied()));
 
-    // If not all brokers fit, keep the leader and the other replicas, and count the omitted brokers below them.
+    // If not all brokers fit, keep the leader, those that have attention and the other replicas. Count the rest.
     let mut ids: Vec<u32> = lookup.input.run().snapshot.brokers.iter().map(|broker| broker.id).collect();
     let total = ids.len();
     let most = (area.width / CARD_MIN) as usize;
-    ids.order_by_key(|id| (Some(*id) != host, !replicas.contains(id)));
-    ids.truncate(most);
+    if total > most {
+        let attention = Attention::new(lookup.input);
+        let rank = |id: u32| folding::rank(&attention, &ItemId::Broker(id));
+        ids.order_by_key(|id| if Some(*id) == host { 0 } else { 2 * rank(*id) + u32::from(!replicas.contains(id)) });
+        ids.truncate(most);
+    }
     ids.order();
     let (note, area) = area.split_bottom(if total > most { 16.0 } else { 0.0 }, 0.0);
     if total > most {
