@@ -2,7 +2,7 @@
 
 use messages::{tr, trn};
 use moves::actions::Verb;
-use picture::{Action, Area, Dash, Icon, Item, Part, Picture, Segment, Tone, marks};
+use picture::{Action, Area, Dash, Icon, Item, Part, Picture, Segment, Tone, marks, point};
 use viewkit::buttons::is_listed;
 use viewkit::labels::Space;
 use viewkit::status::{self, Status};
@@ -179,6 +179,19 @@ impl Card {
         if has_body && let Some(wait) = client.wait {
             wait.draw(picture, input, self.body);
         }
+    }
+
+    /// Places the buttons that go beside the text, and keeps the text clear of them.
+    pub fn place_inline_buttons(
+        &mut self,
+        picture: &mut Picture,
+        item: (&str, &str),
+        offers: &Offers,
+        buttons: &[&[Verb]],
+    ) {
+        let row = Area::around(point(self.name.center().x, self.area.center().y), self.name.width, BUTTON);
+        let rest = offers.place(picture, item, buttons, row, (row.width * 0.55).min(row.width - 56.0));
+        self.reserve(row.split_left(rest.width, 0.0).1);
     }
 
     fn place_buttons(&self, picture: &mut Picture, input: &Input<'_>, client: &Client<'_>, wait: Option<&Wait>) {

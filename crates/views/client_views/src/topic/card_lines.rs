@@ -27,8 +27,21 @@ const NEEDED: Priority = Priority::Touched { rank: 0 };
 pub const WIDE: f32 = 150.0;
 /// Up to this many consumers keep their buttons however low the picture is.
 const WITH_BUTTONS_MAX: usize = 4;
-const HEIGHT_MIN: f32 = 24.0;
+/// From this width on, a producer's buttons need no row of their own.
+pub const INLINE_BUTTONS: f32 = 300.0;
+const HEIGHT_MIN: f32 = 28.0;
 
+/// What the buttons of a producer in `topic` can do.
+const PRODUCER_VERBS: [Verb; 8] = [
+    Verb::Send,
+    Verb::Commit,
+    Verb::Close,
+    Verb::Crash,
+    Verb::Restart,
+    Verb::Unfreeze,
+    Verb::StopSending,
+    Verb::ResumeSending,
+];
 /// The buttons of a consumer in `topic`. Each shows the first of its verbs that is offered.
 pub const CRASH: &[Verb] = &[Verb::Crash, Verb::Restart];
 pub const PAUSE: &[Verb] = &[Verb::StopPolling, Verb::ResumePolling, Verb::Unfreeze];
@@ -52,12 +65,15 @@ pub struct Lines {
 }
 
 pub fn of_producer(model: &Model<'_>, producer: &Producer<'_>, width: f32) -> Wanted {
-    let buttons = BUTTONS.only_if(model.may_command());
     if !model.layers.whole_system {
-        // Without the first row, the state says how many records were sent.
-        let details = Row { size: DETAILS.only_if(width >= WIDE && !model.may_command()), priority: Priority::Idle };
-        return Wanted::new(model, width, [details, Row { size: buttons, priority: NEEDED }]);
+        // A very wide card has its buttons beside its name. Without the first row, the state counts the records.
+        let has_buttons =
+            model.may_command() && PRODUCER_VERBS.iter().any(|verb| is_listed(model.input.subject, *verb));
+        let has_button_row = has_buttons && width < INLINE_BUTTONS;
+        let details = Row { size: DETAILS.only_if(width >= WIDE && !has_button_row), priority: Priority::Idle };
+        return Wanted::new(model, width, [details, Row { size: BUTTONS.only_if(has_button_row), priority: NEEDED }]);
     }
+    let buttons = BUTTONS.only_if(model.may_command());
     let last = model.run.last.producers.iter().find(|last| *last.name == *producer.name);
     let is_transactional = last.is_some_and(|last| last.transactional_id.is_some());
     let ending = Row { size: buttons.only_if(is_transactional), priority: Priority::Normal };

@@ -117,7 +117,7 @@ fn status(model: &Model<'_>, layout: &Layout<'_>, consumer: &ConsumerSnapshot, h
             && (layout.has_rails
                 || !model.input.size.is_narrow()
                 || model.topic().lane_count() == 1
-                || model.is_about_pace()) =>
+                || (model.is_about_pace() && model.layers.backlog)) =>
         {
             progress(model, consumer, lag + backlog::unprocessed(model, consumer))
         }

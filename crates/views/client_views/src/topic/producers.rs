@@ -275,6 +275,8 @@ fn buttons(model: &Model<'_>, offers: &Offers) -> Vec<&'static [Verb]> {
         vec![&[Verb::Send], &[Verb::Unfreeze], &[Verb::Crash, Verb::Restart], &[Verb::Commit], PAUSE]
     };
 
+    buttons.retain(|verbs| model.may_command() && verbs.iter().any(|verb| is_allowed(*verb)));
+
     // Perhaps only one button fits, so the first must be one that does something.
     let is_usable = |verbs: &&[Verb]| verbs.iter().any(|verb| is_allowed(*verb) && offers.is_possible(*verb));
     if let Some(first) = buttons.iter().position(is_usable) {
@@ -296,6 +298,15 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, prod
     if !layout.is_beside && area.holds(tray(model, area)) {
         card.reserve(tray(model, area).inset(-4.0, 0.0));
     }
+
+    // Buttons beside the text come first, because they decide how wide the lines are.
+    let send = model.followed.as_ref().and_then(|followed| followed.next_record(model, now));
+    let offers = offers(&model.input, producer.name, send);
+    let buttons = if model.layers.whole_system { Vec::new() } else { buttons(model, &offers) };
+    if area.width >= card_lines::INLINE_BUTTONS && !buttons.is_empty() {
+        card.place_inline_buttons(picture, (&id, name), &offers, &buttons);
+    }
+
     let usual = usual_status(model, now);
     let elsewhere = layout
         .elsewhere(model, &writes(model.run.scenario, now))
@@ -316,9 +327,6 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, prod
         && is_running(now)
         && recent_commands(&model.input).next().is_some_and(is_send);
     let state = has_sent.then(|| Status::new(words::sent(now.sent_count), Tone::Accent)).or(state);
-    let send = model.followed.as_ref().and_then(|followed| followed.next_record(model, now));
-    let offers = offers(&model.input, producer.name, send);
-    let buttons = if model.layers.whole_system { Vec::new() } else { buttons(model, &offers) };
     let mut client = Client {
         id,
         name,

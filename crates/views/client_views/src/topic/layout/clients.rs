@@ -155,7 +155,10 @@ fn has_title(model: &Model<'_>, reader: usize, flow: Flow) -> bool {
 impl<'a, 'b> Band<'a, 'b> {
     fn new(model: &'b Model<'a>, flow: Flow, are_consumers: bool, width: f32) -> Self {
         let gap = match flow {
-            Flow::Row if model.has_small_cards() => Extent::fixed(3.0 * FRAME),
+            // Neighboring groups need room for their frames.
+            Flow::Row if model.has_small_cards() && are_consumers && model.readers.len() > 1 => {
+                Extent::fixed(3.0 * FRAME)
+            }
             Flow::Column if model.is_compact() => Extent::new(3.0, gap::SMALL),
             Flow::Column if model.layers.whole_system => Extent::new(3.0, gap::LARGE),
             _ => Extent::new(5.0, 10.0),
@@ -172,7 +175,7 @@ impl<'a, 'b> Band<'a, 'b> {
             are_consumers,
             stack,
             teams: Vec::new(),
-            card_width: if flow == Flow::Row { shared } else { width },
+            card_width: if flow == Flow::Row { shared.min(340.0) } else { width },
             card_height: Extent::ZERO,
             height_max: f32::INFINITY,
             copy_columns: 0,

@@ -215,14 +215,15 @@ impl<'a, 'b> Logs<'a, 'b> {
         }
     }
 
-    /// Whether logs may wrap instead of scrolling, which keeps all records visible. If the user can add records, a new
-    /// line would move the controls, so the logs wrap only to show that one is much longer than the others.
+    /// Whether logs may wrap instead of scrolling. That keeps all records visible if their values matter, and shows when
+    /// one log is much longer than the others. If the user can add records, a new line would move the controls.
     fn may_wrap(&self) -> bool {
         let model = self.model;
         let total = self.all.iter().map(|log| log.final_end).sum::<u64>();
         let lanes = self.ranks.iter().filter(|(priority, _)| *priority != Priority::Folded).count();
         let is_skewed = lanes >= 3 && self.slot_count - 1 > total / 2 && !model.layers.whole_system;
-        !model.is_scaled && !model.is_condensed() && (!model.may_command() || is_skewed)
+        let shows_every_record = !model.may_command() && (model.layers.contents || model.layers.whole_system);
+        !model.is_scaled && !model.is_condensed() && (shows_every_record || is_skewed)
     }
 
     /// Returns the highest level of detail at which every lane fits, or the lowest level if none fits.
@@ -266,14 +267,17 @@ impl<'a, 'b> Logs<'a, 'b> {
 
     /// Gives the height that is left of `room` to the lines of records, and to the gaps between lanes and topics.
     pub fn spread(&self, plan: &mut Plan, room: f32) {
-        let spare = room - plan.extent().preferred;
+        // The overview has reserved the height for the label on a split key already.
+        let labels = LABELS.only_if(!self.model.layers.transactions && self.model.layers.split_keys);
+        let spare = room - (plan.extent() + labels).preferred;
         if self.model.is_measured() || spare <= super::SPARE_MIN {
             return;
         }
 
-        // Lines that wrap have their slots already, and the largest records need no more height.
+        // Lines that wrap have their slots already, and records with only a key in `topic` are large enough.
         let [line_max, gap_max, foot_max] = SPREAD;
-        let may_grow = plan.detail.wrapping.is_none() && (plan.detail.contents.is_some() || !self.is_single);
+        let may_grow =
+            plan.detail.wrapping.is_none() && (plan.detail.contents.is_some() || self.model.layers.whole_system);
         let line_max = if may_grow { line_max } else { 0.0 };
         let lanes = self.ranks.iter().filter(|(priority, _)| *priority != Priority::Folded).count().min(LANES_MAX);
         let topics = self.model.topics.len();
