@@ -76,3 +76,12 @@ fn a_board_on_a_phone_gives_its_scores_in_sentences() {
     let picture = frames(&mut player, Size::new(375.0, 392.0)).pop().expect("the view is loaded");
     assert_eq!(texts(&picture, "outcome"), ["2 partitions stop", "Consumers get 1, 3 and 2 partitions."]);
 }
+
+#[test]
+fn two_coordinator_lookups_fit_a_low_slide_without_being_scaled() {
+    let text = "group focus=coordinator:billing\ngroup A,B name=billing coordinator=1\nnever vs 10s broker-1 crash";
+    let stage = Stage { size: Size::new(630.0, 270.0), is_slide: true };
+    let (picture, _) = Still::new(text, None, None).unwrap().on_stage(stage);
+    assert_eq!(check::flaws(&picture, &[]), []);
+    assert!(picture.item("coordinator").is_some() && picture.item("run-1/coordinator").is_some());
+}

@@ -25,6 +25,8 @@ use super::rows;
 use crate::ownership::{self, Aspect, OFFSETS, Roster};
 
 const GROUP_ID: &str = "consumer.group.id";
+/// In less height, the line with the consumers and the clock gives way to the lookup itself.
+const HEADER_FROM: f32 = 224.0;
 
 /// How far the lookup has got. These are the phases of the beat at which the group's first member starts.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -154,13 +156,21 @@ pub fn draw(input: &Input<'_>, group: &str) -> (Picture, Outcome) {
     let number = partition_for(group, count as u32) as usize;
     let lookup =
         Lookup { input, group, phase: phase(input, group), count, partitions: partitions(run.snapshot), number };
-    let mut picture = Picture::new(size);
+
+    // Divide the height among the header, the formula, the topic and the brokers.
     let all = rows::within_margins(size);
     let all = all.inset(0.0, (all.height - 560.0).max(0.0) / 2.0);
-    let (header, rest) = all.split_top(28.0, gap::SMALL);
+    let has_header = all.height >= HEADER_FROM;
+    let (header, below) = all.split_top(28.0, gap::SMALL);
+    let rest = if has_header { below } else { all };
     let (formula, rest) = rest.split_top((rest.height * 0.2).max(52.0), 0.0);
     let (topic, cluster) = rest.split_top((rest.height * 0.48).max(84.0), 0.0);
-    add_header(&mut picture, &lookup, header);
+
+    // Each part points to the next one.
+    let mut picture = Picture::new(size);
+    if has_header {
+        add_header(&mut picture, &lookup, header);
+    }
     let result = add_formula(&mut picture, &lookup, formula);
     let slot = strip::draw(&mut picture, &lookup, topic, result);
     brokers::draw(&mut picture, &lookup, cluster, slot);
