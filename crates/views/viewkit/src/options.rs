@@ -49,24 +49,8 @@ pub struct Options {
     pub hides_outcome: bool,
     /// Shows the line under the headline even in a short picture, because the body has enough space.
     pub keeps_detail: bool,
-    /// Draws all groups, topics or partitions together. Otherwise, the user selects one at a time.
-    pub shows_everything: bool,
-    /// Keeps past events visible, for example as arrows, so that the picture can be understood without animation.
-    pub leaves_trails: bool,
-    /// Shows all records of a short log instead of only the newest. To make them fit, the log wraps or the records
-    /// become narrower.
-    pub shows_whole_logs: bool,
-    /// Also shows the downstream applications and consumers that read a pipeline's output.
-    pub follows_records: bool,
-    /// Lists all requests from the start of the simulation, instead of only the requests near the current time.
-    pub lists_all_requests: bool,
-    /// Hides routine requests and merges repeated requests. Also shows the relevant configs and long-poll fetches.
-    pub summarizes_requests: bool,
-    /// Draws a separate lifeline for each role of a broker, such as group coordinator.
-    pub separates_roles: bool,
-    /// Draws a limit, such as `segment.ms`, only if the scenario sets it.
-    pub hides_default_limits: bool,
-    /// Selecting an item opens a card with its actions. Every item with actions is selectable, including network links.
+    /// Whether the page has the playground's cards and its Add menu. Selecting an item then opens a card with its
+    /// actions, and every item with actions is selectable, including network links.
     pub opens_cards: bool,
     /// Whether the user builds the run while it plays. It then has no fixed end, and news replaces an old warning in the
     /// headline.
@@ -74,9 +58,6 @@ pub struct Options {
     /// Whether a lesson step's text describes the picture. That text is about the first run and its result, so neither
     /// another run nor harmless news takes their place.
     pub is_narrated: bool,
-    pub follows_user: bool,
-    /// Shows all controls, including those that the scenario does not need.
-    pub offers_all_moves: bool,
 }
 
 /// A metric for the cost of rebalancing.

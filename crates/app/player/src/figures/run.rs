@@ -225,7 +225,6 @@ impl FigureRun {
         options.explanation = lead.clone().or(options.explanation.take());
         options.shows_details |= layers.is_none();
         options.from = self.start();
-        crate::subjects::for_figure(options);
         options.is_still = !self.compiled.has_actions;
         let titles = if runs.len() > 1 { runs.iter().map(|run| run.title.clone()).collect() } else { Vec::new() };
         Subject {

@@ -53,6 +53,7 @@ mod released;
 mod released_notes;
 mod replay;
 mod replication;
+mod room;
 mod runner;
 mod same_names;
 mod sampling;

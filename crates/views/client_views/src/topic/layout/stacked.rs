@@ -167,7 +167,12 @@ impl Gaps {
 impl Heights {
     /// Divides the height `room` among the sections.
     fn new(model: &Model<'_>, clients: &Clients<'_, '_>, gaps: &Gaps, plan: &Plan, room: f32) -> Heights {
-        let extents = [clients.producers.height(), gaps.above, plan.extent(), gaps.below, clients.consumers.height()];
+        // The cards and the arrows shrink before the logs do.
+        let producers = clients.producers.height();
+        let consumers = clients.consumers.height();
+        let left = room - (producers + gaps.above + gaps.below + consumers).min;
+        let logs = Extent::fixed(plan.extent().at(plan.extent().growth_in(left)));
+        let extents = [producers, gaps.above, logs, gaps.below, consumers];
 
         // Spare height lengthens the arrows. A gap without arrows stays closed.
         let has_arrows = !model.layers.whole_system && !clients.has_rails && !model.is_measured();

@@ -1,0 +1,185 @@
+//! Tests how the playground, lessons and figures use their stage, from a phone to a lecture hall.
+
+use std::rc::Rc;
+
+use engine::Duration;
+use picture::{Action, ControlKind, Picture, Size, check};
+use player::Player;
+use player::figures::Still;
+use views::{Room, Stage, Subject, View};
+
+use crate::support::{at_step, player_at, scenario};
+
+const PHONE: Size = Size::new(375.0, 500.0);
+const LAPTOP: Size = Size::new(1_340.0, 516.0);
+const MONITOR: Size = Size::new(1_894.0, 892.0);
+
+/// The playground's example, with an open transaction and a second member in the group `shipping`.
+fn playground(view: View, size: Size) -> Player {
+    let mut player = player_at(&scenario("try-overview"), view, 20_200);
+    player.set_subject(Subject { layers: Some(Vec::new()), ..player::subjects::playground() });
+    player.set_stage(Stage { size, is_slide: false });
+    player
+}
+
+fn room(player: &Player) -> Room {
+    player.room().expect("it has a stage")
+}
+
+/// The picture at rest after some time, which must be legible.
+fn after(player: &mut Player, millis: u64) -> Rc<Picture> {
+    player.pause();
+    player.seek(player.now() + Duration::from_millis(millis));
+    let size = room(player).size;
+    player.picture(size);
+    player.tick(2_000_000);
+    let picture = player.picture(size).expect("the view draws");
+    assert_eq!(check::flaws(&picture, &[]), []);
+    picture
+}
+
+fn press(player: &mut Player, id: &str) {
+    let offers = player::offered(&after(player, 0));
+    let offer = offers.iter().find(|offer| offer.id.to_string() == id);
+    let ids = || Vec::from_iter(offers.iter().map(|offer| offer.id.to_string()));
+    player.perform(&offer.unwrap_or_else(|| panic!("no {id} in {:?}", ids())).action).expect("it is possible");
+}
+
+fn says(picture: &Picture, words: &str) -> bool {
+    let mut shapes = picture.items.iter().flat_map(|item| &item.parts).map(|part| &part.shape);
+    shapes.any(|shape| matches!(shape, picture::Shape::Text(text) if text.content().contains(words)))
+}
+
+#[test]
+fn the_overview_adds_detail_and_then_grows() {
+    let mut laptop = playground(View::Overview, LAPTOP);
+    assert_eq!(room(&laptop).factor, 1.0);
+    let picture = after(&mut laptop, 0);
+    assert!(says(&picture, "payment") && !says(&picture, "Follows"));
+
+    let mut monitor = playground(View::Overview, MONITOR);
+    assert!(room(&monitor).factor >= 1.25);
+    let large = after(&mut monitor, 0);
+    for words in ["payment", "Bytes 69 76 61 6e", "Group coordinator of billing", "Follows", "Last read"] {
+        assert!(says(&large, words), "{words}");
+    }
+    assert!(large.bottom() > large.size.height - 12.0);
+    assert_eq!(large.facts, picture.facts);
+}
+
+#[test]
+fn neither_playing_nor_sending_changes_the_room() {
+    for view in [View::Overview, View::Transaction, View::Group, View::Cluster] {
+        let mut player = playground(view, MONITOR);
+        let first = room(&player);
+        player.play();
+        for _ in 0..60 {
+            player.tick(500_000);
+            assert_eq!(room(&player), first, "{view:?} at {}", player.now());
+        }
+    }
+    let mut player = playground(View::Overview, MONITOR);
+    let first = room(&player);
+    press(&mut player, "send@producer:mobile-app");
+    assert_eq!(room(&player), first);
+}
+
+#[test]
+fn a_growing_system_gives_up_size_before_it_folds() {
+    let mut player = playground(View::Overview, MONITOR);
+    let first = room(&player);
+    for _ in 0..6 {
+        press(&mut player, "add-partition@topic:orders");
+        after(&mut player, 500);
+    }
+    assert!(room(&player).factor < first.factor);
+    assert!(after(&mut player, 0).item("partition:orders-8").is_some());
+}
+
+#[test]
+fn the_groups_tab_has_the_coordinator_and_the_history() {
+    for size in [LAPTOP, MONITOR] {
+        let layers = room(&playground(View::Group, size)).layers;
+        assert_eq!(layers.as_deref().map(|layers| layers.join(" ")).as_deref(), Some("heartbeats history"), "{size:?}");
+    }
+}
+
+#[test]
+fn another_view_does_not_inherit_the_layers_of_the_room() {
+    let mut player = playground(View::Topic, MONITOR);
+    room(&player);
+    player.set_view(View::Overview);
+    assert_eq!(room(&player), room(&playground(View::Overview, MONITOR)));
+}
+
+#[test]
+fn a_lesson_grows_but_keeps_its_layers() {
+    let (_, player) = at_step("first-offset", "nothing");
+    player.set_stage(Stage { size: Size::new(1_500.0, 860.0), is_slide: false });
+    let room = room(&player);
+    assert!(room.factor > 1.3);
+    assert_eq!(room.layers, player.subject().layers);
+}
+
+#[test]
+fn a_slide_keeps_the_layers_that_the_author_named() {
+    let layers = |first_line: &str| {
+        let text = format!("{first_line}\nconsumer A read_committed\nshop begin; send fares a; send payouts a; abort");
+        let mut still = Still::new(&text, None, None).expect("a figure");
+        let player = still.player().expect("a run");
+        player.set_stage(Stage { size: Size::new(630.0, 320.0), is_slide: true });
+        room(player).layers.expect("a list")
+    };
+    let has_log = |first_line| layers(first_line).iter().any(|layer| layer == "coordinator-log");
+    assert!(!has_log("transaction"));
+    assert!(has_log("transaction show=coordinator-log"));
+    assert!(has_log("transaction layers=coordinator-log"));
+}
+
+#[test]
+fn on_a_phone_a_producer_can_send_after_its_commit() {
+    let mut player = playground(View::Overview, PHONE);
+    press(&mut player, "commit@producer:checkout");
+    let picture = after(&mut player, 1_000);
+    let send = picture.controls.iter().find(|control| control.id == "producer:checkout/send").expect("a button");
+    assert!(matches!(send.kind, ControlKind::Button(Action::Run(_), _)));
+}
+
+#[test]
+fn on_a_phone_a_rebalance_shows_the_new_member_and_the_one_that_gave_up_a_partition() {
+    let mut player = playground(View::Overview, PHONE);
+    let owned = |player: &Player| {
+        let consumers = player.snapshot(0, 0).consumers;
+        Vec::from_iter(consumers.iter().map(|consumer| (consumer.name.to_string(), consumer.positions.len())))
+    };
+    let before = owned(&player);
+    player.perform(&Action::Focus("shipping".to_owned())).expect("a focus is never refused");
+    press(&mut player, "add-consumer@group:shipping");
+    player.perform(&Action::Focus(String::new())).expect("a focus is never refused");
+    let picture = after(&mut player, 12_000);
+    let changed = Vec::from_iter(owned(&player).into_iter().filter(|now| !before.contains(now)));
+    assert_eq!(changed.len(), 2, "{changed:?}");
+    for (name, _) in changed {
+        assert!(picture.item(&format!("consumer:{name}")).is_some(), "{name}");
+    }
+}
+
+#[test]
+fn on_a_phone_the_partition_that_has_failed_is_not_folded() {
+    let text = "overview until=20s\ntopic orders partitions=12 replicas=3\ntopic logs partitions=3 replicas=1\n\
+                app send orders k1..40\n5s broker-3 crash";
+    let picture = Still::new(text, None, None).expect("a figure").picture(375.0, Some(420.0));
+    let failed = picture.facts["outcome.headline"].split(' ').next().expect("a name").to_owned();
+    assert!(failed.starts_with("logs-"), "{failed}");
+    assert!(picture.item(&format!("partition:{failed}")).is_some());
+    assert!(picture.items.iter().any(|item| !item.omissions.is_empty()));
+}
+
+#[test]
+fn the_manual_lists_the_spare_layers() {
+    let manual = std::fs::read_to_string("../../../docs/reference/views.md").expect("the manual exists");
+    let views = View::ALL.into_iter().filter(|view| !view.spare_layers().is_empty());
+    let rows = views.map(|view| format!("| `{}` | `{}` |\n", view.id(), view.spare_layers().join("`, `")));
+    let table = String::from_iter(rows);
+    assert!(manual.contains(&table), "docs/reference/views.md must have these rows:\n{table}");
+}
