@@ -156,7 +156,8 @@ fn on_a_phone_a_rebalance_shows_the_new_member_and_the_one_that_gave_up_a_partit
     player.perform(&Action::Focus("shipping".to_owned())).expect("a focus is never refused");
     press(&mut player, "add-consumer@group:shipping");
     player.perform(&Action::Focus(String::new())).expect("a focus is never refused");
-    let picture = after(&mut player, 12_000);
+    let mut pictures = std::iter::repeat_with(|| after(&mut player, 500)).take(24);
+    let picture = pictures.find(|picture| picture.facts["outcome.kind"] == "rebalanced").expect("the rebalance ends");
     let changed = Vec::from_iter(owned(&player).into_iter().filter(|now| !before.contains(now)));
     assert_eq!(changed.len(), 2, "{changed:?}");
     for (name, _) in changed {

@@ -238,17 +238,8 @@ fn draw_card(
     }
 
     // The label for screen readers counts all replicas, even if only the leaders are drawn.
-    let led = replicas.iter().filter(|each| each.role == Role::Leader).count();
-    let followed = replicas.len() - led;
+    let label = spoken(broker.id, trouble.map(|(word, _)| word), &replicas, coordinated.first());
     replicas.retain(|each| each.role == Role::Leader || layers.replicas);
-    let roles = trn!(
-        led,
-        "leader of {led} partition, follower of {followed}",
-        "leader of {led} partitions, follower of {followed}"
-    );
-    let state = trouble.map(|(word, _)| format!("{word}, ")).unwrap_or_default();
-    let coordinates = coordinated.first().map(|words| format!(". {words}")).unwrap_or_default();
-    let label = format!("{title}: {state}{roles}{coordinates}");
     item = item.with(name).with_all(second_line).label(label);
 
     // The rest of the line shows the countdown of an expiring session, or else the broker's partitions.
@@ -269,6 +260,20 @@ fn draw_card(
         return picture.add(item.with(leads));
     }
     picture.add(item.with_all(replica_marks(&replicas, topics, room)));
+}
+
+/// What a screen reader says of a broker.
+fn spoken(broker: u32, trouble: Option<&str>, replicas: &[Replica], coordinated: Option<&String>) -> String {
+    let led = replicas.iter().filter(|each| each.role == Role::Leader).count();
+    let followed = replicas.len() - led;
+    let roles = trn!(
+        led,
+        "leader of {led} partition, follower of {followed}",
+        "leader of {led} partitions, follower of {followed}"
+    );
+    let state = trouble.map(|word| format!("{word}, ")).unwrap_or_default();
+    let coordinates = coordinated.map(|words| format!(". {words}")).unwrap_or_default();
+    format!("{}: {state}{roles}{coordinates}", title(broker))
 }
 
 fn title(broker: u32) -> String {

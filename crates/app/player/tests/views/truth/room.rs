@@ -24,7 +24,7 @@ pub fn check_stage(player: &Player, stage: Stage, room: &Room, picture: &Picture
 
     // Only a slide drops detail, and only detail that the author did not ask for.
     let unasked = if let Leeway::Layers { unasked } = &subject.leeway { &unasked[..] } else { &[] };
-    let dropped = own.iter().find(|layer| !shown.contains(layer) && !(stage.is_slide && unasked.contains(layer)));
+    let dropped = own.iter().find(|layer| !(shown.contains(layer) || stage.is_slide && unasked.contains(layer)));
     breaches.extend(dropped.map(|layer| ("a layer was dropped", layer.clone())));
 
     // A view without a subject draws only a notice.
@@ -48,7 +48,7 @@ pub fn check_folding(stop: &Stop, picture: &Picture) -> Vec<Breach> {
     let kind = std::mem::discriminant;
     let is_incidental = |thing: &&ItemId| stop.attention.rank(thing).is_none();
     let breach = |thing: &ItemId| {
-        let other = drawn.iter().filter(is_incidental).find(|other| kind(*other) == kind(thing))?;
+        let other = drawn.iter().filter(is_incidental).find(|other| kind(other) == kind(thing))?;
         Some(("the wrong thing is folded", format!("{thing} is folded, and {other} is drawn")))
     };
     folded.iter().filter_map(breach).take(1).collect()
