@@ -21,7 +21,9 @@ pub fn confirmed(input: &Input<'_>, mut outcome: Outcome) -> Outcome {
         )
     {
         let repeats = recent
-            .filter(|it| matches!(&it.kind, EventKind::CommandApplied { command: other, .. } if other == command))
+            .filter(
+                |it| matches!(&it.kind, EventKind::CommandApplied { command: other, .. } if is_repeat(other, command)),
+            )
             .count();
         let times = if repeats > 0 { format!(" ({}×)", repeats + 1) } else { String::new() };
         // The effect names both ends as the picture does, and holds for a finding's replay too.
@@ -31,6 +33,14 @@ pub fn confirmed(input: &Input<'_>, mut outcome: Outcome) -> Outcome {
         outcome.is_receipt = true;
     }
     outcome
+}
+
+/// Whether two commands have the same receipt. That of a producer's start does not give its configs.
+fn is_repeat(earlier: &Command, later: &Command) -> bool {
+    match (earlier, later) {
+        (Command::Producer(earlier), Command::Producer(later)) => earlier.name == later.name,
+        _ => earlier == later,
+    }
 }
 
 /// Whether a command builds the run's initial state. The user can act at time 0 too, such as after a replay has begun.
