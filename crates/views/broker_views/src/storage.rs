@@ -4,7 +4,8 @@
 //! picture. Lessons use item names to refer to parts of the picture, and can check the reported values.
 //!
 //! The focus selects a topic, a partition, or a replica such as `orders-0@2` (on broker 2). If the focus is a topic or
-//! `orders-0@all`, the other partitions that were written to are added below, as far as they fit.
+//! `orders-0@all`, the other partitions that were written to are added below, as far as they fit. The steps of a lesson
+//! draw only one partition.
 //!
 //! The selection chooses the picture: `files`, `retention`, `compaction`, or a lookup such as `offset:52000` or
 //! `timestamp:1767224601000`. The suffix `/1` or `/2` stops a lookup after its first or second step. The default is

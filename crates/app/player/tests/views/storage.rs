@@ -179,3 +179,10 @@ fn the_wires_of_a_lookup_cross_no_words() {
         }
     }
 }
+
+#[test]
+fn a_lesson_draws_one_partition_and_does_not_name_it_in_the_headline() {
+    let picture = at_step("operations-drill", "task-segment").1.picture(LAPTOP).expect("the view draws");
+    assert_eq!(picture.facts["outcome.headline"], "1 record is stored in 1 segment");
+    assert!(picture.items.iter().all(|item| !item.id.starts_with("payments-1/")));
+}

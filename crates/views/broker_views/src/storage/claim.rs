@@ -94,7 +94,8 @@ impl viewkit::Claim for Claim {
             }
             Claim::Deleted { records, reason } => {
                 let verb = agree(records, "was", "were");
-                reason.explain(Outcome::neutral(format!("{} {verb} deleted", count(records, "record"))))
+                let long = format!("{} {verb} deleted", count(records, "record"));
+                reason.explain(neutral(long, format!("{} deleted", units::grouped(records))))
             }
             Claim::KeptPastLimit { config, reason } => reason.explain(
                 Outcome::warning(format!("Records that exceed {config} are still on the disk"))

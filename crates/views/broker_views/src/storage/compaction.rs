@@ -89,10 +89,11 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) {
     let log = heights.log.min + afford(heights.log.preferred - heights.log.min);
     let note = heights.note.min + afford(heights.note.preferred - heights.note.min);
 
-    // Draw the sections from top to bottom.
-    let (area, rest) = body.split_top(log + spare.clamp(0.0, STRETCH_MAX) + zones + pins, 0.0);
+    // Draw the sections from top to bottom. A wrapped log has no room for arrows or a callout above its records, so
+    // the note's row goes there.
+    let (area, rest) = body.split_top(log + spare.clamp(0.0, STRETCH_MAX) + zones + pins + note, 0.0);
+    let (note, area) = if lines.count() > 1 { area.split_top(note, 0.0) } else { area.split_bottom(note, 0.0) };
     lines.draw(picture, model, area, zones, pins);
-    let (note, rest) = rest.split_top(note, 0.0);
     if note.height > 0.0 {
         picture.add(lines.note(model, note));
     }

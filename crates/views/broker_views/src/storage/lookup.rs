@@ -186,7 +186,9 @@ fn heading(
     // Only a heading beside its row has room for the explanation. Otherwise the first step names the target.
     if is_on && is_beside {
         let fitting = ((area.height - 32.0) / 17.0) as usize;
-        let lines = font::wrap(&detail, font_size::SMALL, Face::Sans, area.right() - left.x, fitting);
+        let wrap = |words: &str, most| font::wrap(words, font_size::SMALL, Face::Sans, area.right() - left.x, most);
+        let is_whole = wrap(&detail, fitting + 1).len() <= fitting;
+        let lines = if is_whole { wrap(&detail, fitting) } else { wrap(&format!("Looking for {wanted}"), fitting) };
         let place = |nth: usize| left.offset(0.0, 22.0 + 17.0 * nth as f32);
         item = item.with_all(lines.iter().enumerate().map(|(nth, line)| Font::SMALL.text(place(nth), line).dim()));
     } else if step == 1 {

@@ -8,6 +8,7 @@ use engine::log_view::{BatchInSegment, LogView, SegmentView};
 use engine::snapshot::{BrokerState, PartitionSnapshot, TopicSnapshot};
 use engine::{Duration, Event, EventKind, Snapshot};
 use picture::ItemId;
+use viewkit::layout::Leeway;
 use viewkit::{Find, Input, Run, Subject, logs};
 
 use super::query::Query;
@@ -112,6 +113,9 @@ impl<'a> Model<'a> {
     pub fn others(&self) -> Vec<Replica<'a>> {
         let subject = self.input.subject;
         let mut others = Vec::new();
+        if self.is_in_lesson() {
+            return others;
+        }
         let focus = subject.focus.as_deref().filter(|focus| !focus.ends_with("@all"));
         let focus = focus.filter(|focus| focus.starts_with(&*self.log.topic));
         let topics = self.run.snapshot.user_topics();
@@ -144,6 +148,11 @@ impl<'a> Model<'a> {
         let of_broker = if config == "segment.ms" { "log.roll." } else { config };
         self.replica.topic.configs.contains_key(config)
             || self.run.scenario.cluster.configs.keys().any(|name| name.contains(of_broker))
+    }
+
+    /// Whether a step's text is written for the picture. Such a text describes one partition, and the retention axis.
+    pub fn is_in_lesson(&self) -> bool {
+        self.input.subject.leeway == Leeway::Fixed
     }
 
     pub fn has_buttons(&self) -> bool {

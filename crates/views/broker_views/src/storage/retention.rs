@@ -45,7 +45,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, body: Area) {
     let has_pins = pins::are_expected(model);
 
     // Segments that age travel along a proportional axis. Otherwise each gets a column, even after it is deleted.
-    let is_moving = model.can_age() && !subject.options.is_still;
+    let is_moving = (model.can_age() || model.is_in_lesson()) && !subject.options.is_still;
     let columns = if is_moving { None } else { Columns::new(model, &axis, body.width) };
 
     // The countdown and the figures are drawn only if they leave enough height for the tiers.

@@ -14,9 +14,13 @@ pub const ROW: f32 = 25.0;
 const GAP: f32 = 3.0;
 /// The width of a label such as "on broker 1".
 const HOST_WIDTH: f32 = 80.0;
+/// The least height at which a compared run has a second row for its controls.
+const TWO_ROWS_FROM: f32 = 280.0;
 const TITLE: Font = Font::bold(font_size::HEADING);
 
 pub struct Toolbar {
+    /// The picture selector. If it has no room, neither have the tools.
+    pictures: Option<Control>,
     tools: Vec<Control>,
     first: Area,
     /// A second row for the controls, if they do not fit beside the title.
@@ -32,13 +36,21 @@ impl Toolbar {
         let tools = tools(model);
         let name_width = (TITLE.width(&model.name) + 24.0).max(100.0);
         let needed: f32 = tools.iter().chain([&pictures(model)]).map(|it| it.natural_width() + gap::LARGE).sum();
-        let (second, below) = (needed + name_width > first.width).then(|| rest.split_top(ROW, GAP)).unzip();
-        Toolbar { tools, first, second, name_width, below: below.unwrap_or(rest) }
+        let is_wrapped = needed + name_width > first.width;
+
+        // A compared run that is too low for a second row leaves out the controls.
+        if is_wrapped && size.height < TWO_ROWS_FROM && !model.input.subject.titles.is_empty() {
+            return Toolbar { pictures: None, tools: Vec::new(), first, second: None, name_width, below: rest };
+        }
+        let (second, below) = is_wrapped.then(|| rest.split_top(ROW, GAP)).unzip();
+        Toolbar { pictures: Some(pictures(model)), tools, first, second, name_width, below: below.unwrap_or(rest) }
     }
 
     /// Draws the controls and the title, and returns the area below them.
     pub fn draw(mut self, picture: &mut Picture, model: &Model<'_>) -> Area {
-        logs::place_right(picture, &mut self.first, 40.0, pictures(model));
+        if let Some(pictures) = self.pictures {
+            logs::place_right(picture, &mut self.first, 40.0, pictures);
+        }
 
         // The leftmost control needs no gap before it. If the name is too long for the first row, the tools give way.
         let mut row = self.second.unwrap_or(self.first).split_left(-9.0, 0.0).1;

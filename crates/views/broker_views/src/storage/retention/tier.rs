@@ -35,7 +35,7 @@ impl<'a> Tier<'a> {
         let (spans, limit) =
             if id == "disk" { (&axis.local, axis.local_limit) } else { (&axis.remote, axis.remote_limit) };
         let inner = area.inset(6.0, 0.0).split_top(TITLE, gap::TIGHT).1;
-        let has_pin = has_pins && inner.height >= 76.0;
+        let has_pin = has_pins && inner.height >= 72.0;
         let (below, inner) = inner.split_bottom(if has_pin { PIN + 12.0 } else { (inner.height * 0.1).min(16.0) }, 0.0);
         let track = inner
             .split_right(if axis.is_size || columns.is_some() { 0.0 } else { (area.width * 0.07).max(26.0) }, 0.0)
@@ -187,7 +187,8 @@ impl<'a> Tier<'a> {
                 let is_shown =
                     area.width >= 24.0 && self.columns.is_none() && !self.axis.is_size && !self.axis.is_tiered;
                 let item = Item::new(format!("newest:{}", span.base_offset)).named("newest", Tone::Ink);
-                let item = item.with(dot.opacity(if is_shown { 1.0 } else { 0.0 }));
+                let edge = Part::line([bar(*area).at(1.0, 0.0), bar(*area).at(1.0, 1.0)], Tone::Ink, 1.5);
+                let item = item.with_all([dot, edge].map(|part| part.opacity(if is_shown { 1.0 } else { 0.0 })));
                 // Under the dot, and clear of the segment's offsets.
                 let range = offsets(span.base_offset, span.last_offset.unwrap_or(0));
                 let room =
