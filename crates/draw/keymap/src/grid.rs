@@ -21,6 +21,8 @@ const RANGE_PITCH_MIN: f32 = 50.0;
 const ROWS_MAX: u32 = 32;
 const COLUMNS_MAX: usize = 48;
 const WRAPPED_MAX: usize = 120;
+/// At most this many keys get a column before the first key that has not moved.
+const STAYED_RANK: usize = 3;
 /// The height of a line of wrapped keys, and the room between them.
 const LINE: f32 = 28.0;
 const WRAPPED_GAP: f32 = 6.0;
@@ -250,6 +252,12 @@ fn by_importance(outcome: &Outcome<'_>) -> Vec<usize> {
     keys.extend(outcome.map.attended.iter().filter_map(index_of).filter(|key| *key != outcome.selected));
     let first = keys.clone();
     keys.extend((0..outcome.keys.len()).filter(|key| !first.contains(key)));
+
+    // A headline names only the keys that moved, but the picture must not suggest that all of them did.
+    let stayed = keys.iter().position(|key| !outcome.keys[*key].has_moved());
+    if let Some(place) = stayed.filter(|place| *place > STAYED_RANK) {
+        keys[STAYED_RANK..=place].rotate_right(1);
+    }
     keys
 }
 

@@ -136,3 +136,11 @@ fn a_key_keeps_its_color_in_an_act_with_another_scenario() {
     };
     assert_eq!(["before", "balance"].map(tone_at), [tone_at("behind"); 2]);
 }
+
+#[test]
+fn a_key_that_agrees_keeps_a_column() {
+    let mut player = at_step("one-key-two-libraries", "thirty-keys").1;
+    for size in [LAPTOP, picture::Size::new(375.0, 392.0)] {
+        assert!(player.picture(size).expect("the view draws").item("key:user-1").is_some(), "{size:?}");
+    }
+}
