@@ -26,6 +26,8 @@ const CLIENTS_MAX: usize = 36;
 const TILE_STRETCH: f32 = 44.0;
 const GAP_STRETCH: f32 = 14.0;
 const CHANNEL_STRETCH: f32 = 40.0;
+/// One or two rows of tiles may share this much instead, so that they do not become a thin band.
+const FEW_ROWS_STRETCH: f32 = 130.0;
 
 /// What is drawn around the brokers, from most to least detailed.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -168,7 +170,8 @@ impl Plan {
         let rows = (self.tiling.rows * self.grid.rows()) as f32;
         let spare = ((room - self.extent().preferred) / rows).max(0.0);
         let gap_stretch = if self.tiling.detail == Detail::Rows { GAP_STRETCH } else { 0.0 };
-        let [tile, gap] = layout::fill([Extent::ZERO; 2], [TILE_STRETCH, gap_stretch], spare);
+        let tile_stretch = TILE_STRETCH.max(FEW_ROWS_STRETCH / rows);
+        let [tile, gap] = layout::fill([Extent::ZERO; 2], [tile_stretch, gap_stretch], spare);
         self.tiling.height.preferred += tile.floor();
         self.tiling.gap.preferred += gap.floor();
     }
