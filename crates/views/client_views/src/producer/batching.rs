@@ -35,7 +35,7 @@ const ROOMY: f32 = 300.0;
 /// The minimum width and height at which the record's fields and the possible results are shown.
 const OVERVIEW_MIN: (f32, f32) = (540.0, 440.0);
 /// The forms of the picture, which are tried in order until one fits.
-const FORMS: [Form; 16] = [
+const FORMS: [Form; 19] = [
     Form::roomy(24),
     Form::roomy(16),
     Form::roomy(10),
@@ -49,8 +49,11 @@ const FORMS: [Form; 16] = [
     Form::tight(2, 2),
     Form::tight(3, 1),
     Form::tight(1, 1),
+    Form::tight(3, 3).captioning(Captions::Held),
+    Form::tight(1, 1).captioning(Captions::Held),
     Form::tight(3, 0),
     Form::tight(1, 0),
+    Form::tight(3, 0).captioning(Captions::None),
     Form::tight(0, 0),
 ];
 /// The number of batches that can be drawn side by side, each with its own caption.
@@ -67,15 +70,28 @@ struct Form {
     /// The most batches that are drawn per queue and per log.
     held_max: usize,
     stored_max: usize,
+    captions: Captions,
+}
+
+/// Which batches have a caption and a gauge. The others are only a box around their records.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Captions {
+    All,
+    Held,
+    None,
 }
 
 impl Form {
     const fn roomy(limit: usize) -> Form {
-        Form { is_roomy: true, held_max: limit, stored_max: limit }
+        Form { is_roomy: true, held_max: limit, stored_max: limit, captions: Captions::All }
     }
 
     const fn tight(held_max: usize, stored_max: usize) -> Form {
-        Form { is_roomy: false, held_max, stored_max }
+        Form { is_roomy: false, held_max, stored_max, captions: Captions::All }
+    }
+
+    const fn captioning(self, captions: Captions) -> Form {
+        Form { captions, ..self }
     }
 }
 
@@ -122,10 +138,12 @@ fn arrange(model: &Model<'_>) -> Option<(Picture, f32)> {
         let picture = Picture::new(size);
         let ids = RecordIds::default();
         let source = line.at(0.85, 0.0).offset(0.0, 50.0);
-        let boxes = Boxes { model, plan: &plan, picture, ids, source, limit: form.held_max, is_crowded };
+        let has_captions = form.captions != Captions::None;
+        let boxes = Boxes { model, plan: &plan, picture, ids, source, limit: form.held_max, is_crowded, has_captions };
         let mut sheet = Sheet { boxes, model, queues: &queues, line, is_roomy: form.is_roomy };
         sheet.producer();
         sheet.boxes.limit = form.stored_max;
+        sheet.boxes.has_captions = form.captions == Captions::All;
         sheet.logs(hidden);
         let height = (sheet.line.y + PAD).max(if sheet.is_overview() { OVERVIEW_MIN.1 } else { ROOMY });
         (sheet.line.y < size.height || form.held_max == 0).then_some((sheet.boxes.picture, height))

@@ -32,11 +32,13 @@ pub struct Boxes<'a> {
     pub limit: usize,
     /// Whether any queue or log has too many batches for individual captions.
     pub is_crowded: bool,
+    /// Whether a box gives its batch's state and size.
+    pub has_captions: bool,
 }
 
 impl Boxes<'_> {
     fn has_gauge(&self) -> bool {
-        self.plan.configs.contains_key("batch.size")
+        self.has_captions && self.plan.configs.contains_key("batch.size")
     }
 
     pub fn has_chips(&self) -> bool {
@@ -174,7 +176,8 @@ impl Boxes<'_> {
 
     fn width(&self, batch: &Batch<'_>) -> f32 {
         let (state, size, _) = self.caption(batch);
-        (self.pitch(batch) * batch.records.len() as f32).max(caption_width(&state, &size)) + 2.0 * PAD + 0.1
+        let least = if self.has_captions { caption_width(&state, &size) } else { 0.0 };
+        (self.pitch(batch) * batch.records.len() as f32).max(least) + 2.0 * PAD + 0.1
     }
 
     /// Draws the box of one batch below `top`, and returns the bottom edge of the box.
@@ -186,14 +189,14 @@ impl Boxes<'_> {
         // The caption starts with the state. The size goes beside it, or below it if the box is too narrow.
         let line =
             |x: f32, row: usize, words: &str| Font::SMALL.text(point(x, top.y + 11.0 + LINE * row as f32), words);
-        let lines = font::wrap(&state, SMALL, Face::Bold, inner.width, 3);
+        let lines = if self.has_captions { font::wrap(&state, SMALL, Face::Bold, inner.width, 3) } else { Vec::new() };
         let mut parts: Vec<Part> =
             lines.iter().enumerate().map(|(row, it)| line(inner.x, row, it).bold().tone(tone).into()).collect();
-        let is_below = !size.is_empty() && caption_width(&state, &size) > inner.width;
+        let is_below = self.has_captions && !size.is_empty() && caption_width(&state, &size) > inner.width;
         let without_codec = if self.has_chips() { bytes(batch.size_bytes) } else { size.clone() };
         let size = Font::SMALL.choose(&[size, without_codec], inner.width);
         let amount = if is_below { line(inner.x, lines.len(), &size) } else { line(inner.right(), 0, &size).end() };
-        parts.push(amount.dim().into());
+        parts.extend(self.has_captions.then(|| amount.dim().into()));
 
         // Chips wrap into rows, and ticks stay in one row. The gauge goes below them.
         let pitch = self.pitch(batch).min(inner.width / if self.has_chips() { 1.0 } else { count as f32 }).max(3.0);
