@@ -73,8 +73,8 @@ pub static VIEWS: [View; 15] = [
     view("sequence", "times waits sequence-numbers followers setup heartbeats", "times waits sequence-numbers", &[]),
     view(
         "replication",
-        "isr min-isr watermark offsets epochs fetches clients positions",
-        "isr watermark offsets clients positions",
+        "isr min-isr watermark offsets epochs fetches clients positions history",
+        "isr watermark offsets clients positions history",
         &[],
     ),
     view("storage", "indexes figures zones table", "indexes zones", &[("find", OFFSET)]),

@@ -9,8 +9,9 @@
 //! Layers: `isr` (a frame around the in-sync replicas), `min-isr` (their count against the minimum), `watermark`,
 //! `offsets` (on each record, and the log ends), `epochs`, `fetches` (the followers' wires and states), and `clients`
 //! (a card with arrows for each client, in place of the row of sent records). `positions` (each consumer's position
-//! and committed offset) is drawn only where it is named, or with "Details". A lesson can also name `durability`, with
-//! which an acknowledged record on a single broker is red, and refusing to accept one is only amber.
+//! and committed offset) is drawn only where it is named, or with "Details". `history` lists faults and changes of the
+//! ISR, if the user can give no commands. A lesson can also name `durability`, with which an acknowledged record on a
+//! single broker is red, and refusing to accept one is only amber.
 //!
 //! Names: `partition:T-N`, `lost`, `isr`, `min-isr`, `high-watermark`, `replicated` and `unreplicated` (the leader's
 //! log on either side of the high watermark), `broker:N`, `log:N`, `log-end:N`, `status:N`, `watermark:N` (what a
@@ -62,8 +63,9 @@ use model::Model;
 
 use survey::Survey;
 
-pub const LAYERS: &[&str] = &["isr", "min-isr", "watermark", "offsets", "epochs", "fetches", "clients", "positions"];
-pub const SPARE_LAYERS: &[&str] = &["isr", "watermark", "offsets", "clients", "positions"];
+pub const LAYERS: &[&str] =
+    &["isr", "min-isr", "watermark", "offsets", "epochs", "fetches", "clients", "positions", "history"];
+pub const SPARE_LAYERS: &[&str] = &["isr", "watermark", "offsets", "clients", "positions", "history"];
 pub const LESSON_LAYERS: &[&str] = &[model::DURABILITY];
 
 pub const DEFINITION: Definition =
@@ -93,8 +95,9 @@ fn measure(input: &Input<'_>) -> f32 {
     header::measure(input, Needs::new(&model).height(), has_switches)
 }
 
+/// The layers that are worth a Details switch. The history is not, because many runs have none.
 fn layers(input: &Input<'_>) -> &'static [&'static str] {
-    if input.run().last.consumers.is_empty() { &LAYERS[..LAYERS.len() - 1] } else { LAYERS }
+    &LAYERS[..LAYERS.len() - if input.run().last.consumers.is_empty() { 2 } else { 1 }]
 }
 
 fn body(model: &Model<'_>, size: Size) -> (Picture, Outcome) {
@@ -118,6 +121,7 @@ fn draw_replicas(model: &Model<'_>, size: Size, cards: &[clients::Card]) -> Pict
     lanes::draw(&mut picture, model, &layout);
     rows::draw(&mut picture, model, &layout);
     watermark::draw(&mut picture, model, &layout);
+    lanes::draw_epoch_strips(&mut picture, model, &layout);
 
     // Above the replicas are the ISR gauge and either the clients or the row of sent records.
     if model.shows("min-isr") {

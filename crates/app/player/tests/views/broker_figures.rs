@@ -296,3 +296,25 @@ fn batches_keep_their_boxes_on_a_slide() {
         assert_eq!(check::flaws(&picture, &[]), [], "{lines}");
     }
 }
+
+#[test]
+fn a_slide_drops_the_history_and_keeps_the_isr() {
+    let text = format!("replication / {LOSS}");
+    assert!(in_column(&text).item("history:0").is_some());
+    let slide = on_slide(&text, 320.0);
+    assert!(slide.item("history:0").is_none() && slide.item("isr").is_some());
+}
+
+#[test]
+fn the_isr_layer_of_a_figure_implies_the_history() {
+    for (layers, has_history) in [("isr", true), ("none show=isr", true), ("history", true), ("watermark", false)] {
+        let picture = in_column(&format!("replication layers={layers} / {LOSS}"));
+        assert_eq!(picture.item("history:0").is_some(), has_history, "{layers}");
+    }
+}
+
+#[test]
+fn a_batch_loses_its_caption_before_its_records() {
+    let text = "producer show=batches / producer app compression.type=zstd / app send clicks-0 count=10 size=1000";
+    assert!(on_slide(text, 270.0).item("sent:clicks-0@0").is_some());
+}

@@ -16,6 +16,9 @@ const SPLIT_KEYS: &str = "split-keys";
 const SEQUENCE_FORM: [&str; 2] = ["summary", "roles"];
 /// A `topic` figure has these whatever it lists, because released figures test claims that depend on them.
 pub const OF_EVERY_TOPIC: [&str; 2] = ["values", "backlog"];
+/// In a `replication` figure, `isr` implies `history`, because released figures list only the first and show both.
+const ISR: &str = "isr";
+const HISTORY: &str = "history";
 pub const BATCHES: &str = "batches";
 /// With more partitions than this, the `batches` layer is too large to show by default.
 const QUEUES_MAX: u32 = 6;
@@ -39,6 +42,10 @@ pub fn of(sides: &[Story]) -> Option<Vec<String>> {
     }
     if sides[0].view_id() == "topic" {
         layers.extend(OF_EVERY_TOPIC.map(str::to_owned));
+    }
+    let has = |name: &str| layers.iter().any(|layer| layer == name);
+    if has(ISR) && !has(HISTORY) {
+        layers.push(HISTORY.to_owned());
     }
     if listed(named, "all").is_empty() {
         return Some(layers);

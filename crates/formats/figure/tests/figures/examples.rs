@@ -75,7 +75,8 @@ fn every_documented_layer_can_be_named() {
     for table in tables.split("| Layer of ") {
         let rows = table.lines().take_while(|row| !row.is_empty());
         let words: Vec<&str> = rows.filter_map(|row| row.split('`').nth(1)).collect();
-        assert_eq!(compile(&format!("{} layers={}", words[0], words[1..].join(",")), &[]).layers.unwrap(), words[1..]);
+        let layers = compile(&format!("{} layers={}", words[0], words[1..].join(",")), &[]).layers.unwrap();
+        assert_eq!(layers[..words.len() - 1], words[1..]);
     }
     assert_eq!(["all", "none"].map(|it| compile(&format!("topic layers={it}"), &[]).layers), [None, Some(Vec::new())]);
 }

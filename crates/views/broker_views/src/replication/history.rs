@@ -70,7 +70,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, room: Area) {
 fn steps(model: &Model<'_>, events: &[&Event]) -> Vec<(Time, HistoryEntry)> {
     let is_change = |it: &&Event| matches!(&it.kind, EventKind::IsrChanged { before, .. } if !before.is_empty());
     // With buttons the history has no known length, and the rows would shrink with every press.
-    let is_wanted = model.shows("isr") && !model.has_buttons();
+    let is_wanted = model.shows("history") && !model.has_buttons();
     if !is_wanted || (model.loss.is_none() && !events.iter().any(is_change)) {
         return Vec::new();
     }

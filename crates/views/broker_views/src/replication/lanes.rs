@@ -22,9 +22,13 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
             let at = point(layout.axis.x(layout.axis.skipped.start) + BREAK / 2.0, row.track.center().y);
             picture.add(Item::new(format!("break:{}", replica.id)).with(Part::icon(Icon::More, at, 12.0, Tone::Dim)));
         }
-        if row.has_epochs {
-            draw_epochs(picture, layout, replica, row);
-        }
+    }
+}
+
+/// Draws the strip of leader epochs under each log that has room for one.
+pub fn draw_epoch_strips(picture: &mut Picture, model: &Model<'_>, layout: &Layout) {
+    for (replica, row) in model.replicas.iter().zip(&layout.rows).filter(|(_, row)| row.has_epochs) {
+        draw_epochs(picture, layout, replica, row);
     }
 }
 

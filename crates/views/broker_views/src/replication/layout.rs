@@ -107,6 +107,8 @@ pub struct Needs {
     /// The height without the optional sections. Below the minimum height, each replica's row shows one line of text.
     core: Extent,
     rows: Extent,
+    /// Zero if nothing is drawn above the replicas.
+    card: Extent,
     gauge_line: f32,
     others: f32,
     positions: f32,
@@ -121,8 +123,11 @@ impl Needs {
         let rows = if is_tall { Extent::new(52.0, 78.0) } else { Extent::new(46.0, 66.0) } * model.replicas.len();
         let gauge_line = if model.shows("min-isr") && (is_narrow || !model.shows("clients")) { 26.0 } else { 0.0 };
         let others = if model.other_partitions() > 0 { 18.0 } else { 0.0 };
+        let has_producers = !model.survey.producers.is_empty() || !model.input.run().last.producers.is_empty();
+        let card = CARD.only_if(has_producers || model.shows("clients") || model.has_buttons());
         Needs {
-            core: MARGIN + CARD + CHANNEL + TITLE + rows + Extent::fixed(gauge_line + FOOTER + 4.0 + others),
+            card,
+            core: MARGIN + card + CHANNEL + TITLE + rows + Extent::fixed(gauge_line + FOOTER + 4.0 + others),
             rows,
             gauge_line,
             others,
@@ -179,14 +184,14 @@ impl Layout {
         let header = TITLE.at(growth);
         let spacing = SPACING.at(growth);
         let card_stretch = spare.clamp(0.0, if form == Form::Wide && model.shows("clients") { 20.0 } else { 4.0 });
-        let card_height = CARD.at(growth) + card_stretch;
+        let card_height = needs.card.at(growth) + card_stretch;
 
         // The rows grow first. What they cannot use lengthens the clients' arrows, and then becomes a margin.
         let count = Layout::row_count(model, size);
         let room = needs.room_for_rows(size.height) - card_stretch;
         let pitch = (room / count as f32).min(PITCH.1);
         let unused = (room - pitch * count as f32).max(0.0);
-        let channel_stretch = (unused / 2.0).min(CHANNEL_STRETCH);
+        let channel_stretch = if needs.card.min > 0.0 { (unused / 2.0).min(CHANNEL_STRETCH) } else { 0.0 };
         let top_margin = MARGIN.at(growth) + (unused - channel_stretch) / 3.0;
 
         // Divide the height from top to bottom.
