@@ -251,3 +251,10 @@ fn a_short_run_spreads_its_rows_over_the_height() {
     });
     assert!(high > low, "{high} px is not more than {low} px");
 }
+
+#[test]
+fn only_a_summary_drops_the_playhead_after_its_last_row() {
+    assert!(resting(&mut at_step("eager-rebalance", "sync-group").1).item("playhead-line").is_some());
+    let summary = Still::new("sequence\np send orders a", None, None).unwrap().picture(640.0, None);
+    assert!(summary.item("playhead-line").is_none());
+}

@@ -17,11 +17,12 @@ use super::{Diagram, lanes};
 const UNRELATED: f32 = 0.3;
 
 impl Diagram<'_> {
-    /// Whether the rows are the trail of a run with nothing more to come, which needs no playhead.
+    /// Whether the rows summarize a run with nothing more to come, which needs no playhead.
     pub fn is_finished(&self) -> bool {
         let is_named = self.input.subject.named.iter().any(|name| name == "playhead");
         let may_go_on = !super::is_run_fixed(self.input) || !self.input.shows_future;
-        self.excerpt.present == self.excerpt.rows.len() && !may_go_on && !is_named
+        let is_summary = self.input.subject.shows_extra(super::SUMMARY);
+        is_summary && self.excerpt.present == self.excerpt.rows.len() && !may_go_on && !is_named
     }
 
     /// Fades an item that has no part in the selected event, and lets an old one go as soon as the rows move.
