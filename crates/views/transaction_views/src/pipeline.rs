@@ -52,13 +52,16 @@ pub const LESSON_LAYERS: &[&str] = &[crate::code::LAYER, effects::DELIVERED, eff
 pub const DEFINITION: Definition =
     Definition { keeps: beats::keeps, beats: beats::beats, has_clock: false, scope, draw, measure };
 
+/// The height of one application with flat cards and one line of records on each side, including the headline.
+const HEIGHT_MIN: f32 = 236.0;
+
 /// The picture follows the records downstream, so any application may lead the headline.
 fn scope(_: &Input<'_>) -> Scope {
     Scope::of(Aspects::MEMBERS.and(Aspects::TRANSACTIONS).and(Aspects::PRODUCERS))
 }
 
 fn draw(input: &Input<'_>) -> Picture {
-    let mut picture = side_by_side::draw(input, &draw_run, measure_run, SIZE_MIN.height);
+    let mut picture = side_by_side::draw(input, &draw_run, measure_run, HEIGHT_MIN);
     // Lesson text can use the values of every simulation run, including runs that are not drawn.
     for (number, runs) in (1..).zip(input.runs.chunks(1)).skip(1) {
         let facts = draw_run(&Input { runs, cue: None, ..*input }).facts;

@@ -154,3 +154,12 @@ fn many_instances_and_long_logs_stay_legible() {
     figure.press("Show the next instances");
     assert_eq!(named(&figure.wait(0), "consumer:A"), 0);
 }
+
+#[test]
+fn compared_runs_keep_their_text_size_on_a_low_slide() {
+    let text = "pipeline\npipeline app from=t to=u transactions=off vs on\nshop send t a,b,c\n3s app crash; restart";
+    let still = player::figures::Still::new(text, None, None).expect("a figure");
+    let slide = still.on_stage(views::Stage { size: Size::new(630.0, 270.0), is_slide: true }).0;
+    assert_eq!(check::flaws(&slide, &[]), []);
+    assert!(slide.item("run:1").is_some());
+}
