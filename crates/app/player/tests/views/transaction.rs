@@ -490,3 +490,38 @@ fn a_log_outside_the_transaction_counts_its_preloaded_records() {
     let picture = player::figures::Still::new(text, None, None).expect("a figure").picture(640.0, None);
     assert!(says(&picture, "from q · 3 earlier"));
 }
+
+#[test]
+fn on_a_slide_read_committed_says_that_it_skips_aborted_records() {
+    let text = "transaction\nconsumer C isolation=read_committed\nconsumer D\np begin; send t a; send u a; abort";
+    for height in [270.0, 320.0] {
+        let slide = on_slide(text, Size::new(630.0, height));
+        assert!(says(&slide, "Skips aborted data") && !says(&slide, "Nothing yet"), "at {height} px");
+    }
+}
+
+#[test]
+fn a_slide_without_the_protocol_keeps_epochs_only_if_they_matter() {
+    let has_epoch = |text: &str| says(&on_slide(text, Size::new(818.0, 270.0)), "Epoch ");
+    let story = "consumer C isolation=read_committed\nconsumer D\np begin; send t a; send u a; abort";
+    assert!(!has_epoch(&format!("transaction\n{story}")));
+    assert!(has_epoch(&format!("transaction show=epochs\n{story}")));
+    assert!(has_epoch("transaction\nproducer old,new transactional.id=app\nold begin; send t a\nnew init"));
+}
+
+#[test]
+fn a_large_playground_is_magnified_with_all_of_its_layers() {
+    let size = Size::new(1_894.0, 892.0);
+    let mut player = player_at(&scenario("try-overview"), View::Transaction, 12_000);
+    player.set_subject(Subject { layers: Some(Vec::new()), ..player::subjects::playground() });
+    player.set_stage(views::Stage { size, is_slide: false });
+    player.picture(size);
+    let room = player.room().expect("the stage is set");
+    assert!(room.factor >= 1.25 && room.layers.iter().flatten().any(|layer| layer == "calls"), "{room:?}");
+}
+
+#[test]
+fn a_focus_leaves_unrelated_logs_uncounted() {
+    let picture = picture(&mut at_step("settlement-capstone", "stall-off").1, LAPTOP);
+    assert!(picture.item("other-partitions").is_none());
+}

@@ -233,6 +233,7 @@ impl Card<'_> {
         // The first cell counts the preloaded records, or says that nothing has been received.
         let received: Vec<_> = receipts().filter(|receipt| receipt.delivery == Delivery::Received).collect();
         let initial = self.initial(topic);
+        let has_skipped = receipts().any(|receipt| receipt.delivery == Delivery::Skipped);
         if initial > 0
             && let Some(cell) = cells.take(124.0)
         {
@@ -241,7 +242,7 @@ impl Card<'_> {
                 .dim();
             picture
                 .add(Item::new(format!("initial:{id}")).with(marks::lane(cell)).with(words.middle().fit(cell.width)));
-        } else if (self.consumers.received == 0 && !model.layers.pending)
+        } else if (self.consumers.received == 0 && !model.layers.pending && !has_skipped)
             || (self.consumers.is_complete && receipts().next().is_none())
         {
             let words = Font::SMALL.text(cells.row.at(0.0, 0.5), tr!("Nothing yet")).dim().fit(area.width);
@@ -265,9 +266,10 @@ impl Card<'_> {
             let Some(cell) = cells.take(width) else { break };
             picture.add(self.chip(receipt, cell, hidden > 0 && index + 1 < received.len()));
         }
-        if model.layers.pending {
-            self.reasons(picture, &id, &Vec::from_iter(receipts()), cells);
-        }
+        // Skipped records will never arrive, so an empty section and a slide mention them even without `pending`.
+        let tells_skips = received.is_empty() || model.layers.has_dropped_log;
+        let is_told = |it: &&Receipt<'_>| model.layers.pending || (tells_skips && it.delivery == Delivery::Skipped);
+        self.reasons(picture, &id, &Vec::from_iter(receipts().filter(is_told)), cells);
     }
 
     /// Returns how many preloaded records these consumers have read.

@@ -63,7 +63,8 @@ pub fn draw<'a>(picture: &mut Picture, model: &'a Model<'a>, layout: &Layout) ->
     let has_sentence = !has_log && body.height >= 24.0;
     let (clock, header) = match &countdown {
         Some(_) if !has_sentence => {
-            header.split_right((header.width - 112.0).min(if has_log { 186.0 } else { 270.0 }), 0.0)
+            let width = (header.width - 112.0).min(if has_log { 186.0 } else { 270.0 });
+            header.split_right(width, if header.width >= 600.0 { gap::LARGE } else { 0.0 })
         }
         _ => (body.inset(gap::SMALL, 0.0), header),
     };
@@ -234,6 +235,9 @@ fn title(model: &Model<'_>, area: Area, names_log: bool) -> Vec<Part> {
     let has_several = model.log.transactions.windows(2).any(|pair| pair[0].coordinator != pair[1].coordinator);
     let wordings: &[&str] = if model.input.subject.names_layer(STATE_TOPIC) {
         &[tr!("Coordinator's log: __transaction_state"), LOG_TOPIC]
+    } else if model.layers.timeout && !model.has_wires() && model.input.size.is_narrow() {
+        // The countdown leaves room for only the short name, which should not change when the countdown appears.
+        &[]
     } else if has_several {
         &[tr!("Transaction coordinators"), tr!("Coordinators")]
     } else {

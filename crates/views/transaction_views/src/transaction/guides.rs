@@ -60,9 +60,13 @@ pub fn draw_wires(picture: &mut Picture, model: &Model<'_>, layout: &Layout, car
     if layout.seat != Seat::LeftOfLanes {
         return;
     }
+
+    // No wire leaves a log through its fence, where it would seem to deliver the rejected record.
     let ends = |side: f32| -> Vec<Point> {
-        layout.lanes.iter().map(|(_, lane)| point(lane.band.at(side, 0.0).x, lane.cells.center().y)).collect()
+        let lanes = layout.lanes.iter().map(|(_, lane)| lane).filter(|lane| side == 0.0 || lane.side.is_none());
+        lanes.map(|lane| point(lane.band.at(side, 0.0).x, lane.cells.center().y)).collect()
     };
+
     // Use a straight line if a log is at the same height as the card.
     let port = |card: &Area, side: f32| {
         let level = ends(0.0).into_iter().find(|end| (end.y - card.center().y).abs() < card.height * 0.4);

@@ -51,6 +51,8 @@ pub fn height(model: &Model<'_>, partition: &Partition<'_>, detail: Detail) -> f
         Detail::Least | Detail::Compact => FLAT,
         Detail::Plain => PLAIN + gap::TIGHT,
         Detail::Annotated => annotated,
+        // Many logs do without padding, which would add up to enough height to keep the picture from being magnified.
+        Detail::Full if model.has_buttons && model.partitions.len() > 2 => annotated,
         Detail::Full => annotated + gap::SMALL,
         Detail::Complete => complete,
         Detail::Roomy => complete + if model.is_flow() { 80.0 } else { 40.0 },

@@ -30,13 +30,18 @@ pub struct Layers {
     pub has_dropped_log: bool,
 }
 
+/// Whether a layer is only there by default.
+fn is_unasked(subject: &Subject, layer: &str) -> bool {
+    matches!(&subject.leeway, Leeway::Layers { unasked } if unasked.iter().any(|own| own == layer))
+}
+
 impl Layers {
     pub fn of(subject: &Subject) -> Layers {
         let [calls, coordinator_log, epochs, offsets, brokers, timeout, pending, ids, rates] =
             std::array::from_fn(|index| subject.shows(LAYERS[index]));
-        let (starts_basic, is_log_unasked) = match &subject.leeway {
-            Leeway::Layers { unasked } => (unasked.is_empty(), unasked.iter().any(|layer| layer == COORDINATOR_LOG)),
-            Leeway::Fixed | Leeway::Factor => (!calls && !coordinator_log, false),
+        let starts_basic = match &subject.leeway {
+            Leeway::Layers { unasked } => unasked.is_empty(),
+            Leeway::Fixed | Leeway::Factor => !calls && !coordinator_log,
         };
         Layers {
             calls,
@@ -50,7 +55,16 @@ impl Layers {
             rates,
             code: subject.names_layer(crate::code::LAYER),
             starts_basic,
-            has_dropped_log: is_log_unasked && !coordinator_log,
+            has_dropped_log: is_unasked(subject, COORDINATOR_LOG) && !coordinator_log,
+        }
+    }
+
+    /// Drops unasked IDs and epochs from a slide that has dropped the protocol, where they would narrow the logs. They
+    /// stay if there are notes, which may point at them.
+    pub fn drop_identities(&mut self, subject: &Subject) {
+        if self.has_dropped_log && !self.calls && subject.named.is_empty() {
+            self.ids &= !is_unasked(subject, "ids");
+            self.epochs &= !is_unasked(subject, "epochs");
         }
     }
 

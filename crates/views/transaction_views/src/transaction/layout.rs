@@ -327,7 +327,8 @@ impl<'a> Columns<'a> {
         let is_straight = self.seat == Seat::BelowLanes && model.partitions.len() == 1;
         let wires = if model.has_wires() && !is_straight { (self.whole.width * 0.055).clamp(32.0, 64.0) } else { 0.0 };
         let (gutter, logs) = cell(self.lanes, middle).split_right(wires, 0.0);
-        let has_inlets = self.seat == Seat::BesideProducers;
+        // Beside the code, the logs have no width to spare for the records' arrows.
+        let has_inlets = self.seat == Seat::BesideProducers && !model.layers.code;
         let logs = logs.split_left(if has_inlets { guides::INLET } else { 0.0 }, 0.0).1;
 
         // Fit as many logs as possible. One row summarizes the others.

@@ -60,7 +60,12 @@ impl<'a> Model<'a> {
         let run = &excerpt::near(input.run());
         let participants = Participants::new(run.last, excerpt::events(input.run()), input.subject);
         let partitions = partition::partitions(&participants, run, excerpt::ends(input.run()));
-        let layers = Layers::of(input.subject);
+
+        // IDs and epochs matter where a producer is fenced.
+        let mut layers = Layers::of(input.subject);
+        if !participants.has_shared_id && partitions.iter().all(|partition| !partition.ever_rejects) {
+            layers.drop_identities(input.subject);
+        }
 
         // Cards with buttons are large. In the basic form, a workload without transactions therefore gets none.
         let has_buttons = input.subject.may_adjust("commands");
