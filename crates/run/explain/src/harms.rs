@@ -50,8 +50,11 @@ fn explain(run: &Run<'_>, harm: Harm) -> Explanation {
         }
     }
     if episode.earlier_count > 0 {
+        // Where even the shortest cause has no room for an introduction, it stands alone.
+        let shortest = explanation.detail.last().cloned();
         // Translators: The value is one or two whole sentences on the cause of the latest harm.
         explanation.detail.iter_mut().for_each(|cause| *cause = tr!("Most recently: {cause}"));
+        explanation.detail.extend(shortest);
     }
     for key in findings.iter().rev().filter_map(|finding| finding.record.as_ref()?.key_text.clone()).take(NAMED_MAX) {
         explanation.about(Subject::Key(key));
