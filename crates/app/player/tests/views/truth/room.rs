@@ -45,13 +45,22 @@ pub fn check_folding(stop: &Stop, picture: &Picture) -> Vec<Breach> {
     let mut folded = Vec::from_iter(stop.pictures.iter().flat_map(|other| things(other)));
     folded.retain(|thing| !drawn.contains(thing) && stop.attention.rank(thing).is_some());
 
+    // A pipeline always keeps one lane of its input and one of its output, so only lanes of one topic compete.
     let kind = std::mem::discriminant;
+    let competes = |one: &ItemId, other: &ItemId| {
+        kind(one) == kind(other) && (stop.view != View::Pipeline.id() || topic_of(one) == topic_of(other))
+    };
     let is_incidental = |thing: &&ItemId| stop.attention.rank(thing).is_none();
     let breach = |thing: &ItemId| {
-        let other = drawn.iter().filter(is_incidental).find(|other| kind(other) == kind(thing))?;
+        let other = drawn.iter().filter(is_incidental).find(|other| competes(other, thing))?;
         Some(("the wrong thing is folded", format!("{thing} is folded, and {other} is drawn")))
     };
     folded.iter().filter_map(breach).take(1).collect()
+}
+
+fn topic_of(thing: &ItemId) -> Option<&str> {
+    let ItemId::Partition(name) = thing else { return None };
+    Some(name.rsplit_once('-')?.0)
 }
 
 /// The brokers, partitions and clients that a picture draws by themselves.
