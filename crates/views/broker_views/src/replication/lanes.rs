@@ -101,7 +101,7 @@ fn draw_epochs(picture: &mut Picture, layout: &Layout, replica: &Replica<'_>, ro
             let name = Font::SMALL_BOLD.fit(span.center(), &wordings, span.width - 2.0).middle().tone(tone);
             let bracket = Part::rect(span, 5.0).fill(tone.shade(if *epoch == 0 { Shade::Wash } else { Shade::Tint }));
             let item = Item::new(format!("epoch:{}:{epoch}", replica.id)).with(bracket).with(name);
-            picture.add(item.named("epochs", Tone::Series(8)));
+            picture.add(item.named("epochs", Tone::Series(8)).floating());
         }
     }
 }
