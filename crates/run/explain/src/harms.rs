@@ -125,7 +125,7 @@ pub fn headlines(audit: &Audit, harm: Harm) -> [String; 3] {
         Harm::Reprocessed => [
             trn!(records, "{records} record was processed again", "{records} records were processed again"),
             trn!(records, "{records} record processed again", "{records} records processed again"),
-            trn!(records, "{records} reprocessed", "{records} reprocessed"),
+            trn!(records, "{records} record repeated", "{records} records repeated"),
         ],
         Harm::Skipped => [
             trn!(records, "{records} record was skipped", "{records} records were skipped"),

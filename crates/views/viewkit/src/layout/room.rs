@@ -106,8 +106,29 @@ impl Stage {
 
         // A view that cannot show everything may ask for less height than it could use. Neither detail nor size is
         // worth a thing that the picture would have shown.
-        let modest = if self.is_slide { detailed } else { plain };
-        if enlarged == modest || probe.losses(&enlarged) <= probe.losses(&modest) { enlarged } else { modest }
+        let mut modest = if self.is_slide { detailed.clone() } else { plain };
+        if enlarged == modest {
+            return enlarged;
+        }
+        let losses = probe.losses(&modest);
+        let is_harmless = |room: &Room| probe.losses(room) <= losses;
+        if is_harmless(&enlarged) {
+            return enlarged;
+        }
+
+        // Drawing is dear, so only now is each step checked by itself.
+        for layer in spare_layers.iter().filter(|layer| detailed.has(layer)) {
+            if modest.has(layer) {
+                continue;
+            }
+            let more = modest.with(layer);
+            if !is_harmless(&more) {
+                break;
+            }
+            modest = more;
+        }
+        let enlarged = self.enlarge(&modest, subject, probe);
+        if enlarged == modest || is_harmless(&enlarged) { enlarged } else { modest }
     }
 
     /// Returns the room with the largest factor at which the picture still fits.
@@ -190,7 +211,7 @@ mod tests {
         }
     }
 
-    fn fit(size: Size, is_slide: bool, layers: &[&str], unasked: &[&str], probe: &Rows) -> (String, f32) {
+    fn fit(size: Size, is_slide: bool, layers: &[&str], unasked: &[&str], probe: &dyn Probe) -> (String, f32) {
         let owned = |names: &[&str]| Vec::from_iter(names.iter().map(|name| (*name).to_owned()));
         let leeway = Leeway::Layers { unasked: owned(unasked) };
         let subject = Subject { layers: Some(owned(layers)), leeway, ..Subject::default() };
@@ -210,8 +231,23 @@ mod tests {
     }
 
     #[test]
+    fn a_layer_that_hides_something_ends_the_detail_but_not_the_growth() {
+        struct Hiding;
+        impl Probe for Hiding {
+            fn height(&self, _: &Room) -> f32 {
+                300.0
+            }
+
+            fn losses(&self, room: &Room) -> u64 {
+                u64::from(room.has("values"))
+            }
+        }
+        assert_eq!(fit(Size::new(1_900.0, 900.0), false, &[], &[], &Hiding), ("offsets ids".to_owned(), 1.375));
+    }
+
+    #[test]
     fn a_slide_drops_only_unasked_detail_that_takes_room() {
-        let on_slide = |unasked: &[&str], probe| fit(Size::new(640.0, 400.0), true, &SPARE, unasked, &probe).0;
+        let on_slide = |unasked: &[&str], probe: Rows| fit(Size::new(640.0, 400.0), true, &SPARE, unasked, &probe).0;
         assert_eq!(on_slide(&SPARE, Rows(None)), "offsets ids");
         assert_eq!(on_slide(&SPARE[..3], Rows(None)), "brokers ids");
         assert_eq!(on_slide(&SPARE, Rows(Some("values"))), "values ids");

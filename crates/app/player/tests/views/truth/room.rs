@@ -46,7 +46,7 @@ pub fn check_folding(stop: &Stop, picture: &Picture) -> Vec<Breach> {
     folded.retain(|thing| !drawn.contains(thing) && stop.attention.rank(thing).is_some());
 
     // A pipeline always keeps one lane of its input and one of its output, so only lanes of one topic compete.
-    let kind = std::mem::discriminant;
+    let kind = |thing: &ItemId| std::mem::discriminant(thing);
     let competes = |one: &ItemId, other: &ItemId| {
         kind(one) == kind(other) && (stop.view != View::Pipeline.id() || topic_of(one) == topic_of(other))
     };
