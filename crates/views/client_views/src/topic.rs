@@ -32,8 +32,9 @@
 //!
 //! Layers: `offsets` (offset labels, always on for a single log), `replicas` (the followers on each broker), `states`
 //! (the group's state and rebalance callbacks), `empty-partitions` (a lane for every empty partition) and `flow` (hides
-//! the tracks). `values` and `backlog` show more of the records. Keys that are in several partitions have the item name `split`, and the value `split_keys` counts them
-//! in all topics. The layer `split-keys` also reports them as the claim `keys-split`.
+//! the tracks). `values` and `backlog` show more of the records. Keys that are in several partitions have the item name
+//! `split`, and the value `split_keys` counts them in all topics. The layer `split-keys` also reports them as the claim
+//! `keys-split`.
 
 mod attention;
 mod backlog;

@@ -19,7 +19,7 @@ use crate::board::BoardState;
 use crate::disks::Disks;
 use crate::explainer::Explainer;
 use crate::key_styles::KeyStyles;
-use crate::layout::Leeway;
+use crate::leeway::Leeway;
 use crate::options::Options;
 use crate::sample::Sample;
 use crate::split_keys::{KeyIndex, SplitKeys};

@@ -13,7 +13,9 @@ use std::ops::{Add, Mul};
 
 pub use attention::Attention;
 use picture::Area;
-pub use room::{Leeway, Probe, Room, Stage};
+pub use room::{Probe, Room, Stage};
+
+pub use crate::leeway::Leeway;
 pub use stack::{Fitted, FittedSection, Priority, Row, Section, Stack};
 
 /// A length larger than any picture needs. It is finite, so that arithmetic on areas stays exact.

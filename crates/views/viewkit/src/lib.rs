@@ -22,6 +22,7 @@ mod input;
 mod key_styles;
 pub mod labels;
 pub mod layout;
+mod leeway;
 pub mod libraries;
 pub mod logs;
 mod milestone;

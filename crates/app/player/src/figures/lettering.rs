@@ -93,8 +93,8 @@ impl Lettering {
         fitted(picture, size)
     }
 
-    /// Draws the base picture below its minimum height, so that its text keeps its size. Returns `None` if the result is
-    /// not legible, and from then on for every frame of that size, so that the scale does not change back and forth.
+    /// Draws the base picture below its minimum height, so that its text keeps its size. Returns `None` if the result
+    /// is not legible, and from then on for every frame of that size, so that the scale does not change back and forth.
     fn folded(&self, ground: BasePicture<'_>, size: Size) -> Option<Picture> {
         if self.illegible_at.get() == size {
             return None;

@@ -69,10 +69,10 @@ impl Poster {
         // Each size is drawn in both themes, by its own copy of the player.
         let still = |&size: &Size| {
             let mut player = player.clone();
-            player.set_stage(Stage { size, is_slide: false });
-            let drawn = player.room().map_or(size, |room| room.size);
             // The headline must have the wording of the live picture, which leaves room for "Why?".
             player.set_offers_why(true);
+            player.set_stage(Stage { size, is_slide: false });
+            let drawn = player.room().map_or(size, |room| room.size);
             let light = player.svg(drawn, Theme::Light);
             let dark = player.svg(drawn, Theme::Dark);
             let buttons =

@@ -292,10 +292,11 @@ fn a_closed_consumer_stays_with_the_topic_that_it_read() {
 #[test]
 fn a_tap_unfolds_a_group_on_a_phone() {
     let mut player = example(20_000);
-    let folded = after(&mut player, 0, PHONE);
+    let size = Size::new(375.0, 500.0);
+    let folded = after(&mut player, 0, size);
     let tapped = folded.hit(area(&folded, "more-consumers").center()).unwrap();
     player.perform(tapped.click.as_ref().unwrap()).unwrap();
-    let unfolded = after(&mut player, 0, PHONE);
+    let unfolded = after(&mut player, 0, size);
     for id in ["consumer:A", "consumer:B", "tile:shipping:orders-2"] {
         assert!(folded.item(id).is_none() && unfolded.item(id).is_some(), "{id}");
     }

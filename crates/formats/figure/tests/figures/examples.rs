@@ -78,5 +78,5 @@ fn every_documented_layer_can_be_named() {
         let layers = compile(&format!("{} layers={}", words[0], words[1..].join(",")), &[]).layers.unwrap();
         assert_eq!(layers[..words.len() - 1], words[1..]);
     }
-    assert_eq!(["all", "none"].map(|it| compile(&format!("topic layers={it}"), &[]).layers), [None, Some(Vec::new())]);
+    assert_eq!(["all", "none"].map(|it| compile(&format!("group layers={it}"), &[]).layers), [None, Some(Vec::new())]);
 }

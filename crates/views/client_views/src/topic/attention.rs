@@ -105,7 +105,7 @@ impl<'a> Attention<'a> {
 }
 
 /// Whether a consumer's latest assignment lacks a partition of the one before. An eager rebalance revokes everything in
-/// between, so empty assignments do not count.
+/// between, and a cooperative one assigns twice, so empty and repeated assignments do not count.
 fn has_given_up(model: &Model<'_>, name: &str) -> bool {
     // In a large group, nearly all cards are folded anyway.
     if model.consumers.len() > COMPARED_MAX {
@@ -116,7 +116,7 @@ fn has_given_up(model: &Model<'_>, name: &str) -> bool {
         _ => None,
     });
     let Some(latest) = assignments.next() else { return false };
-    let before = assignments.find(|owned| !owned.is_empty());
+    let before = assignments.find(|owned| !owned.is_empty() && *owned != latest);
     before.is_some_and(|before| before.iter().any(|partition| !latest.contains(partition)))
 }
 

@@ -4,7 +4,7 @@
 //! |---|---|---|
 //! | A producer in the overview | Library and Send | Commit and Abort |
 //! | A consumer in the overview | Partitions | The records read last |
-//! | A producer in `topic` | Library and records sent, unless it has buttons | Buttons |
+//! | A producer in `topic` | Library and records sent | Buttons |
 //! | A consumer in `topic` | Partitions and the records read last | Buttons |
 
 use moves::actions::Verb;
@@ -66,11 +66,11 @@ pub struct Lines {
 
 pub fn of_producer(model: &Model<'_>, producer: &Producer<'_>, width: f32) -> Wanted {
     if !model.layers.whole_system {
-        // A very wide card has its buttons beside its name. Without the first row, the state counts the records.
+        // A very wide card has its buttons beside its name.
         let has_buttons =
             model.may_command() && PRODUCER_VERBS.iter().any(|verb| is_listed(model.input.subject, *verb));
         let has_button_row = has_buttons && width < INLINE_BUTTONS;
-        let details = Row { size: DETAILS.only_if(width >= WIDE && !has_button_row), priority: Priority::Idle };
+        let details = Row { size: DETAILS.only_if(width >= WIDE), priority: Priority::Idle };
         return Wanted::new(model, width, [details, Row { size: BUTTONS.only_if(has_button_row), priority: NEEDED }]);
     }
     let buttons = BUTTONS.only_if(model.may_command());

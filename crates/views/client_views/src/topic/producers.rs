@@ -10,7 +10,7 @@ use picture::{Area, ItemId, Part, Picture, Tone};
 use viewkit::buttons::is_listed;
 use viewkit::sample::error_name;
 use viewkit::status::Status;
-use viewkit::{Claim as _, Font, Input, Offers, Outcome, events, explain, logs, role};
+use viewkit::{Claim as _, Find, Font, Input, Offers, Outcome, events, explain, logs, role};
 
 use super::card::{self, Card, Client};
 use super::claim::Claim;
@@ -97,15 +97,28 @@ enum Confirmation {
     Stopped,
     /// The `close()` call waits while the application is blocked in another call.
     WillClose,
+    /// So do `commitTransaction()` and `abortTransaction()`.
+    WillCommit,
+    WillAbort,
     WillLoseAck,
 }
 
 fn confirmation(input: &Input<'_>, producer: &str) -> Option<Confirmation> {
+    let is_blocked = || {
+        let now = input.run().snapshot.producer(producer);
+        now.is_some_and(|now| now.waiting_count > 0 && now.client_state == Some(ClientState::InTransaction))
+    };
     recent_commands(input).chain(command_without_traffic(input)).find_map(|command| match command {
         Command::SetWorkload { producer: name, workload } if name == producer => {
             Some(if workload.is_some() { Confirmation::Sending } else { Confirmation::Stopped })
         }
         Command::Close { producer: name, .. } if name == producer => Some(Confirmation::WillClose),
+        Command::CommitTransaction { producer: name, .. } if name == producer => {
+            is_blocked().then_some(Confirmation::WillCommit)
+        }
+        Command::AbortTransaction { producer: name, .. } if name == producer => {
+            is_blocked().then_some(Confirmation::WillAbort)
+        }
         _ if engine::response_dropped_by(command) == Some(producer) => {
             is_drop_pending(input, producer).then_some(Confirmation::WillLoseAck)
         }
@@ -139,6 +152,8 @@ pub fn status(input: &Input<'_>, producer: &ProducerSnapshot) -> Option<Status> 
             Confirmation::Sending => tr!("Sending"),
             Confirmation::Stopped => tr!("Stopped"),
             Confirmation::WillClose => tr!("Will close"),
+            Confirmation::WillCommit => tr!("Will commit"),
+            Confirmation::WillAbort => tr!("Will abort"),
             Confirmation::WillLoseAck => tr!("Will lose an ack"),
         };
         // The confirmation takes the place of "In a transaction", so it keeps that status's color.

@@ -5,6 +5,7 @@
 
 use picture::Size;
 
+use crate::leeway::Leeway;
 use crate::{Subject, buttons};
 
 /// The most that a picture is magnified on a stage of up to [`SCREEN_WIDTH`]. The limit grows with wider stages.
@@ -24,18 +25,6 @@ pub struct Stage {
     pub size: Size,
     /// Whether the picture is read from afar: on a slide, in Present, or with `text=large`.
     pub is_slide: bool,
-}
-
-/// What the size of the stage may change about a picture.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub enum Leeway {
-    /// The factor depends on the stage alone, so that all steps of a lesson share it.
-    #[default]
-    Fixed,
-    /// The author has chosen the layers. The factor depends on how much there is to draw.
-    Factor,
-    /// Spare room may also add layers, and a slide may drop those that the author did not ask for.
-    Layers { unasked: Vec<String> },
 }
 
 /// How a picture uses its stage.

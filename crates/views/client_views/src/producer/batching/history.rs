@@ -50,8 +50,8 @@ pub fn draw(batches: &[Batch<'_>], span: Option<(Time, Time)>, area: Area) -> Ve
         return vec![line(area, 0.4, state)];
     }
 
-    // Translators: This is the second line of a small box, below "Batch 1" or "Batches".
     let numbered = |number: usize| tr!("Batch {number}");
+    // Translators: This is the second line of a small box, below "Batch 1" or "Batches".
     let sent = tr!("sent" as "batch");
 
     // Each batch gets an outline. If those would be too narrow, one outline stands for all batches.

@@ -343,13 +343,21 @@ impl<'a, 'b> Band<'a, 'b> {
             return self;
         }
 
-        let mut share = 0.3;
+        // The column gets more of the room if it has cards that matter, and most if there are two, as in a rebalance.
+        let mut important = 0;
+        let mut touched = 0;
         for row in self.stack.sections.iter_mut().flat_map(|section| &mut section.rows) {
             match row.priority {
-                Priority::Touched { .. } | Priority::Preferred { .. } => share = 0.5,
+                Priority::Touched { .. } => touched += 1,
+                Priority::Preferred { .. } => important += 1,
                 _ => row.priority = Priority::Folded,
             }
         }
+        let share = match (touched, important) {
+            (0, 0) => 0.3,
+            (0 | 1, _) => 0.5,
+            _ => 0.6,
+        };
         Band { height_max: spare.max(room * share), ..self }
     }
 

@@ -215,8 +215,8 @@ impl<'a, 'b> Logs<'a, 'b> {
         }
     }
 
-    /// Whether logs may wrap instead of scrolling. That keeps all records visible if their values matter, and shows when
-    /// one log is much longer than the others. If the user can add records, a new line would move the controls.
+    /// Whether logs may wrap instead of scrolling. That keeps all records visible if their values matter, and shows
+    /// when one log is much longer than the others. If the user can add records, a new line would move the controls.
     fn may_wrap(&self) -> bool {
         let model = self.model;
         let total = self.all.iter().map(|log| log.final_end).sum::<u64>();
