@@ -35,6 +35,7 @@ pub struct FigureRun {
     pub compiled: Compiled,
     pub words: Words,
     view: View,
+    has_switches: bool,
     /// Its runs at time 0.
     unplayed: Player,
 }
@@ -75,6 +76,7 @@ impl FigureRun {
             compiled,
             words: figure.words(None),
             view: View::from_id(figure.view()).unwrap_or_default(),
+            has_switches: !figure.switches().is_empty(),
             unplayed,
         })
     }
@@ -226,6 +228,7 @@ impl FigureRun {
         options.shows_details |= layers.is_none();
         options.from = self.start();
         options.is_still = !self.compiled.has_actions;
+        options.has_switches = self.has_switches;
         let titles = if runs.len() > 1 { runs.iter().map(|run| run.title.clone()).collect() } else { Vec::new() };
         Subject {
             focus: focus.clone(),
