@@ -241,7 +241,7 @@ fn add_facts(picture: &mut Picture, model: &Model<'_>) {
     }
 
     // Report the cost of rebalancing, for the whole time bar and since the latest membership change.
-    for (prefix, from) in [("", model.counted_from), ("last.", model.latest_change())] {
+    for (prefix, from) in [("", model.counted_from), ("last.", model.latest_membership_change())] {
         let cost = model.ledger.cost(from, Time::MAX, now);
         picture.fact(format!("{prefix}total"), units::duration(cost.micros));
         picture.fact(format!("{prefix}stopped"), cost.stopped);
@@ -258,7 +258,7 @@ fn add_facts(picture: &mut Picture, model: &Model<'_>) {
 fn add_past_facts(picture: &mut Picture, model: &Model<'_>) {
     // Count the poll timeouts, the times that the group became empty, and the partitions that the latest change revoked
     // from running members.
-    let since = model.latest_change();
+    let since = model.latest_membership_change();
     let mut taken = 0;
     let mut poll_timeouts = 0;
     let mut emptied = 0;

@@ -23,6 +23,7 @@ mod group;
 mod group_aspects;
 mod group_causes;
 mod group_claims;
+mod group_moved;
 mod group_room;
 mod growth;
 mod headlines;

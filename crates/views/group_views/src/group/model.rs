@@ -361,9 +361,24 @@ impl<'a> Model<'a> {
     }
 
     /// When the set of members last changed.
-    pub fn latest_change(&self) -> Time {
+    pub fn latest_membership_change(&self) -> Time {
         let is_past_change = |activity: &&Activity<'_>| activity.kind.is_change() && activity.time() <= self.input.now;
         self.activities.iter().rfind(is_past_change).map_or(Time::ZERO, Activity::time)
+    }
+
+    /// When the members last changed, or later the topics or subscriptions, if that has moved a partition.
+    pub fn latest_change(&self) -> Time {
+        // New partitions often move none, and the group may learn of them only minutes later.
+        let has_moved_some = |time: &Time| self.ledger.cost(*time, Time::MAX, self.input.now).moved > 0;
+        let recent = self.past().iter().rev().take_while(|activity| !activity.kind.is_change());
+        let mut requests = recent.filter(|activity| activity.asks_for_rebalance(&self.ledger)).map(Activity::time);
+        requests.find(has_moved_some).unwrap_or(Time::ZERO).max(self.latest_membership_change())
+    }
+
+    /// What leads to a rebalance after the group has formed, the look-ahead included.
+    pub fn later_changes(&self) -> impl Iterator<Item = &Activity<'a>> {
+        let later = self.activities.iter().filter(|activity| activity.time() >= FORMED);
+        later.filter(|activity| activity.kind.is_change() || activity.asks_for_rebalance(&self.ledger))
     }
 
     /// Whether a partition has another owner now than it had before `since`. Moves before the time bar do not count.

@@ -81,7 +81,7 @@ pub fn with_state(cost: Outcome, present: &Outcome) -> Outcome {
     Outcome { severity, detail, passes_over: present.passes_over.clone(), ..cost.and(present.clone()) }
 }
 
-/// Measures how long partitions were unread since the latest membership change, including an ongoing outage.
+/// Measures how long partitions were unread since the latest change, including an ongoing outage.
 fn latest_cost(model: &Model<'_>) -> Cost {
     let since = model.ledger.outage_start(model.latest_change()).max(model.counted_from);
     model.ledger.measured(Measure::Unread, since, Time::MAX, model.input.now)
@@ -259,7 +259,7 @@ fn reading<'a>(model: &Model<'a>) -> GroupClaim<'a> {
     GroupClaim::AllRead { partitions, remark: last_change(model) }
 }
 
-/// Returns a remark on the cost of the latest membership change, if that change paused any partition.
+/// Returns a remark on the cost of the latest change, if that change paused any partition.
 ///
 /// The remark appears only with the ownership history, or if the user may switch the protocol.
 fn last_change(model: &Model<'_>) -> Option<Remark> {
@@ -273,7 +273,7 @@ fn last_change(model: &Model<'_>) -> Option<Remark> {
     if cost_since(model.latest_change().max(model.counted_from)).stopped == 0 {
         return None;
     }
-    // Measure from the membership change itself, so that protocols can be compared.
+    // Measure from the change itself, so that protocols can be compared.
     Some(Remark::LastChange(cost_since(model.latest_change())))
 }
 

@@ -1,4 +1,4 @@
-//! Draws a group's title and the number of partitions that moved since the latest membership change.
+//! Draws a group's title and the number of partitions that moved in the latest rebalance.
 //!
 //! Lessons can refer to these parts of the picture: `run:N` and `group:ID` (the title), and `moved:N` (the count).
 
@@ -83,7 +83,7 @@ fn wordings(model: &Model<'_>, title: &str) -> Vec<String> {
     named.into_iter().chain([read, long, brief, short]).collect()
 }
 
-/// Returns the number of partitions that have moved since the latest membership change.
+/// Returns the number of partitions that have moved in the latest rebalance.
 pub fn moved(model: &Model<'_>) -> usize {
     let since = model.latest_change();
     (0..model.partitions.len()).filter(|&row| model.has_moved(row, since)).count()

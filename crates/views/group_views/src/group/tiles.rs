@@ -208,7 +208,7 @@ fn inflow<'a>(model: &Model<'a>, member: usize, row: usize, tile: Area, area: Ar
     }
 }
 
-/// A tile on a card. It is marked if it has moved or was added `since` a change of membership.
+/// A tile on a card. It is marked if it has moved or was added `since` the latest change.
 fn resting(model: &Model<'_>, layout: &Layout, member: usize, row: usize, area: Area, since: Time) -> Item {
     let place = &model.partitions[row];
     let partition = &model.ledger.rows[row].partition;

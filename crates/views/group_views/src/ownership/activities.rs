@@ -10,7 +10,7 @@ use engine::{Command, Event, EventKind, Moment, Scenario, Time};
 use messages::trn;
 use picture::Tone;
 
-use super::Roster;
+use super::{Ledger, Roster};
 
 /// The kinds of thing that happen in a group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -104,6 +104,20 @@ impl Activity<'_> {
         self.event.moment.time
     }
 
+    /// Whether it changes which partitions the group has to assign, or asks for a new assignment. Like a change of
+    /// membership, that leads to a rebalance.
+    pub fn asks_for_rebalance(&self, ledger: &Ledger) -> bool {
+        match &self.event.kind {
+            EventKind::TopicCreated { topic, .. }
+            | EventKind::PartitionsCreated { topic, .. }
+            | EventKind::TopicDeleted { topic } => ledger.find(topic, 0).is_some(),
+            EventKind::CommandApplied { command, .. } => {
+                matches!(**command, Command::Subscribe { .. } | Command::EnforceRebalance { .. })
+            }
+            _ => false,
+        }
+    }
+
     /// Whether a topic grows by this partition.
     pub fn creates(&self, partition: &TopicPartition) -> bool {
         let EventKind::PartitionsCreated { topic, before, after } = &self.event.kind else { return false };
@@ -148,6 +162,9 @@ fn read(event: &EventKind) -> Option<(About<'_>, Kind)> {
             Command::CloseConsumer { consumer, .. } => (About::Consumer(consumer), Kind::Leaves),
             Command::StopPoll { consumer } => (About::Consumer(consumer), Kind::StopsPolling),
             Command::ResumePoll { consumer } => (About::Consumer(consumer), Kind::PollsAgain),
+            Command::Subscribe { consumer, .. } | Command::EnforceRebalance { consumer } => {
+                (About::Consumer(consumer), Kind::Other)
+            }
             _ => return None,
         },
         EventKind::Transaction(_) => return process_change(event).map(|(name, kind)| (About::Consumer(name), kind)),

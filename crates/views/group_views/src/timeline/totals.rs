@@ -28,15 +28,17 @@ struct Sum {
     peak: u64,
 }
 
-/// Returns the cost of each membership change. If the compared runs have different changes, or more than `most`
-/// changes, returns a single total instead.
+/// Returns the cost of each membership change. If the compared runs have different changes, more than `most`
+/// changes or a rebalance with another cause, returns a single total instead.
 fn sums(sides: &[Side<'_>], side: &Side<'_>, most: usize) -> Vec<Sum> {
     let Model { input, roster, .. } = side.model;
     let changes =
         |side: &Side<'_>| Vec::from_iter(side.periods.iter().map(|it| (it.change.kind, it.change.members.clone())));
     let are_alike = sides.iter().all(|other| changes(other) == changes(side));
     let has_restart = side.periods.iter().any(|period| ruler::restarts(sides, &period.change));
-    if !(1..=most).contains(&side.periods.len()) || !are_alike || has_restart {
+    // What a grown topic costs must not be blamed on the member that joined before.
+    let has_other_cause = side.model.later_changes().any(|it| !it.kind.is_change() && side.model.axis.holds(it.time()));
+    if !(1..=most).contains(&side.periods.len()) || !are_alike || has_restart || has_other_cause {
         return vec![Sum {
             heading: "Total".into(),
             tone: Tone::Ink,
