@@ -302,6 +302,7 @@ impl Animation {
             window: (self.window.0.min(position.time), self.window.1.max(position.time)),
             cue: cue.filter(|(side, _)| *side == 0).map(|(_, cue)| cue),
             baseline: options.baseline,
+            first: None,
             size: options.size,
             subject: options.subject,
             shows_future: options.shows_future,

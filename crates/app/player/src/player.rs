@@ -1,5 +1,6 @@
 //! The player: its four parts, and replacing or copying them. It is told how much real time has passed.
 
+mod comparing;
 mod explaining;
 mod playback;
 mod replaying;
@@ -13,7 +14,7 @@ use engine::{Command, InputError, Outcome, Scenario, Snapshot, Time, Timeline};
 use kafka_tools::Printed;
 use messages::Language;
 use run_stats::RunStats;
-use views::{Baseline, Subject, View};
+use views::{Subject, View};
 
 use crate::position::SIDES_MAX;
 use crate::replay::PreviousResult;
@@ -134,20 +135,6 @@ impl Player {
         } else {
             run.scenario().clone()
         }
-    }
-
-    /// The first run as it is now, to show a later one against.
-    pub fn as_baseline(&self) -> Baseline {
-        /// The records of each partition that the overview compares.
-        const COMPARED_MAX: usize = 64;
-        let records = if self.view() == views::View::Overview { COMPARED_MAX } else { 0 };
-        Baseline { scenario: self.setup_of(self.timeline(0)), snapshot: self.snapshot(0, records) }
-    }
-
-    /// Shows the first run against an earlier one, unless their scenarios are the same.
-    pub fn show_against(&mut self, before: Option<Baseline>) {
-        let before = before.filter(|before| before.scenario != self.setup_of(self.timeline(0)));
-        self.viewport().set_baseline(before);
     }
 
     /// [`Player::replace_runs`] for a lesson's replay: the active tab shows what its steps have printed.

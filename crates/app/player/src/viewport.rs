@@ -60,6 +60,8 @@ pub struct Viewport {
     /// The picture that is turning into the current one, and for how long it has.
     blend: Option<(Rc<Picture>, u64)>,
     blend_length: u64,
+    /// The next picture is of another run, in which the same sends may have other ids.
+    matches_sends: bool,
     headline: HeadlineHold,
 }
 
@@ -149,6 +151,7 @@ impl Viewport {
     }
 
     pub fn set_baseline(&mut self, baseline: Option<Baseline>) {
+        self.matches_sends = baseline.is_some();
         self.options.baseline = baseline.map(Rc::new);
         self.redraw();
     }
@@ -300,6 +303,11 @@ impl Viewport {
         if self.is_highlight {
             // A press skips to the result first, so a button must offer what is possible there.
             cursor.adopt_final_actions(&mut Rc::make_mut(&mut picture).controls, options);
+        }
+        if std::mem::take(&mut self.matches_sends)
+            && let Some((from, _)) = &mut self.blend
+        {
+            views::moved::match_sends(Rc::make_mut(from), &picture);
         }
         self.blend.take_if(|(from, _)| from.items == picture.items);
         if let Some((from, elapsed)) = &self.blend {

@@ -253,6 +253,7 @@ pub fn add_facts(picture: &mut Picture, outcome: &Outcome<'_>) {
     }
 
     // Name the keys, the topic and the producer.
+    picture.fact("moved_key_count", picture.facts["moved"].clone());
     picture.fact("moved_keys", key_list(outcome, true));
     picture.fact("stayed_keys", key_list(outcome, false));
     let number_of = |partition: Option<u32>| partition.map_or("none".to_owned(), |partition| partition.to_string());

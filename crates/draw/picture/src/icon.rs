@@ -37,6 +37,8 @@ pub enum Icon {
     More,
     /// A plain description.
     Info,
+    /// Two opposite arrows: another run.
+    Swap,
 }
 
 const KEY_SIGNS: [&str; 6] = [
@@ -65,6 +67,7 @@ impl Icon {
             Icon::Pulse => "M1 8.5h3.5l2-5.5 3 10 2-4.5h3.5",
             Icon::Alert => "M8 2.5v7M8 13v.5",
             Icon::Info => "M8 3.5v.1M8 7.5v5",
+            Icon::Swap => "M2.5 5h11M11 2.5l2.5 2.5-2.5 2.5M13.5 11h-11M5 8.5l-2.5 2.5 2.5 2.5",
             Icon::Heart => "M8 14.5l-5.8-6a3.7 3.7 0 0 1 5.8-4.6a3.7 3.7 0 0 1 5.8 4.6z",
             Icon::Restart => "M2.5 3v3.5h3.5M2.9 6.5a5.5 5.5 0 1 1-.2 3",
             Icon::More => "M2.5 7.5h1v1h-1zM7.5 7.5h1v1h-1zM12.5 7.5h1v1h-1z",

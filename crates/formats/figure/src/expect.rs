@@ -8,6 +8,7 @@ use course::query::{records, state};
 use course::{Diagnostic, Recording};
 use keymap::KeyMap;
 
+use crate::moved;
 use crate::names::{self, is_one_of, suggest};
 use crate::output::Compiled;
 use crate::problem::Reporter;
@@ -26,14 +27,14 @@ pub fn check(
     expected: &[Picked<'_>],
     compiled: &Compiled,
     side: usize,
-    map: Option<&KeyMap>,
+    [map, previous_map]: [Option<&KeyMap>; 2],
     facts: Facts<'_>,
     report: &mut Reporter,
 ) {
     let names = Vec::from_iter(expected.iter().map(|it| it.term.name.as_str()));
     let drawn = async {
         match map {
-            Some(map) => map.draw(picture::Size { width: 800.0, height: 450.0 }).facts.into_iter().collect(),
+            Some(map) => moved::of_key_map(map, side, previous_map),
             None => facts(compiled, side),
         }
     };
@@ -85,6 +86,7 @@ impl Readings {
             // Some views prefix each name with `run1.` even if there is only one run.
             let drawn = drawn.await.into_iter();
             facts.extend(drawn.map(|(name, value)| (name.trim_start_matches("run1.").to_owned(), value)));
+            moved::count(names, compiled, side, &mut facts).await;
         }
         Readings { scenario, recording, facts }
     }

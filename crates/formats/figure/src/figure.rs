@@ -232,14 +232,23 @@ impl Figure {
         let mut report = Reporter::default();
         for choices in self.variants.samples() {
             let compiled = self.compile(&choices).map_err(|errors| errors.into_iter().for_each(|it| report.error(it)));
-            let Ok(compiled) = compiled else { continue };
+            let Ok(mut compiled) = compiled else { continue };
             compiled.warnings.iter().for_each(|warning| report.warn(warning.clone()));
             let map = self.is_key_map.then(|| self.key_map(&choices)).transpose()?;
             let terms = self.statements.iter().filter(|it| it.is_expectation()).flat_map(|it| &it.terms[1..]);
             let terms = terms.filter(|term| choices.is_empty() || term.switch == Some(choices.len() - 1));
+
+            // The counts of moved keys and partitions compare a choice with the one before it.
+            let counts_moves = terms.clone().any(|term| term.name.to_ascii_lowercase().starts_with("moved_"));
+            let previous =
+                choices.split_last().filter(|_| counts_moves).map(|(last, rest)| [rest, &[last - 1]].concat());
+            let previous_map = previous.as_ref().filter(|_| self.is_key_map).and_then(|it| self.key_map(it).ok());
+            let previous_runs = previous.and_then(|previous| self.compile(&previous).ok()).map(|it| it.runs);
+            compiled.previous_choice = previous_runs.and_then(|runs| Some(runs.into_iter().next()?.scenario));
+
             for side in 0..compiled.runs.len() {
                 let expected: Vec<Picked<'_>> = terms.clone().map(|term| Picked::new(term, &choices, side)).collect();
-                expect::check(&expected, &compiled, side, map.as_ref(), facts, &mut report);
+                expect::check(&expected, &compiled, side, [map.as_ref(), previous_map.as_ref()], facts, &mut report);
             }
         }
         let warnings = report.warnings.clone();

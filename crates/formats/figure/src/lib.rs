@@ -14,6 +14,7 @@ mod highlight;
 mod keys;
 mod limits;
 mod lines;
+mod moved;
 mod names;
 mod options;
 mod output;

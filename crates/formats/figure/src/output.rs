@@ -16,6 +16,14 @@ pub struct Switch {
     pub recreates_topic: bool,
 }
 
+impl Switch {
+    /// Whether its values are partition counts, libraries or partitioners.
+    pub fn may_move_keys(&self) -> bool {
+        let is_library = self.values.iter().all(|value| partitioner::client(value).is_some());
+        is_library || self.label.to_ascii_lowercase().contains("partition")
+    }
+}
+
 /// One side of a `vs`, or the only run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Run {
@@ -29,6 +37,8 @@ pub struct Run {
 pub struct Compiled {
     /// One to three.
     pub runs: Vec<Run>,
+    /// The first run of the choice before this one. Only [`crate::Figure::check`] sets it.
+    pub previous_choice: Option<Scenario>,
     /// Where playing starts.
     pub from: Duration,
     /// Where the figure opens, and where `expect` is checked.

@@ -19,6 +19,7 @@ mod run;
 
 mod aspects;
 mod causes;
+pub mod comparison;
 pub mod countdown;
 mod events;
 mod explanation;

@@ -8,7 +8,7 @@ use engine::event::TopicPartition;
 use engine::sorting::Order;
 use run_stats::Route;
 
-use index::{Key, Stored};
+pub(crate) use index::{Key, Stored};
 pub use index::{KeyIndex, RECORDS_MAX};
 
 /// The keys that are stored in more than one partition, including the keys of aborted records. The keys are read from

@@ -27,7 +27,6 @@ mod accumulator;
 mod batch;
 mod batching;
 mod beats;
-mod before;
 mod forms;
 mod header;
 mod layout;
@@ -41,9 +40,9 @@ mod summary;
 mod switch;
 
 use messages::tr;
-use picture::{Picture, Size};
+use picture::{Picture, Size, Tone};
 use viewkit::logs::{self, RecordIds};
-use viewkit::{Aspects, Definition, Find, Input, Outcome, Scope, explain, shapes};
+use viewkit::{Aspects, Definition, Find, Input, Outcome, Scope, explain, moved, shapes};
 
 use layout::Layout;
 use model::{Model, Source};
@@ -105,7 +104,9 @@ fn body<'a>(input: &Input<'a>, source: Source<'a>) -> (Picture, Outcome) {
         picture.add(shapes::omitted("more-topics", note.inset(16.0, 0.0), &[(others, "topic")]));
     }
     summary::describe(&mut picture, &model);
-    (picture, Outcome::translated(&|| outcome::of(&model)))
+    moved::add_key_fact(&mut picture, input);
+    let compared = || moved::lead(input, outcome::of(&model), moved::keys_outcome(input, &model.moved.keys));
+    (picture, Outcome::translated(&compared))
 }
 
 fn newest_record(model: &Model<'_>) -> Picture {
@@ -115,7 +116,10 @@ fn newest_record(model: &Model<'_>) -> Picture {
     header::draw(&mut picture, model, &layout);
     stations::draw(&mut picture, model, &layout);
     pipes::draw(&mut picture, model, &layout, &mut ids);
-    before::draw(&mut picture, model, &layout);
+    moved::draw_lane_margins(&mut picture, &model.input, &model.moved, &layout.lanes);
+    if picture.tone_of("before").is_none() {
+        picture.add(logs::reserved("before", layout.title, Tone::Dim, false));
+    }
     forms::draw(&mut picture, model, &layout);
     switch::draw(&mut picture, model, &layout);
     let batched = batch::draw(&mut picture, model, &layout, &mut ids);

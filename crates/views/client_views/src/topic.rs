@@ -17,8 +17,8 @@
 //! Item names: `topic:T`, `partition:T-N`, `key:K`, `keyless`, `marker:T-N`, `next:T-N` (the slot of the next record),
 //! `deleted:T-N`, `producer:NAME`, `consumer:NAME`, `position:CONSUMER`, `committed:GROUP`, `broker:N`, `rack:NAME`,
 //! and `skipped`, `duplicates` and `locked` for records in those states. The focus or selection can add `lag`,
-//! `received` and `offset:N`. The overview adds `group:G`, `hash`, `open` (records of open transactions), `lso` and
-//! `rerouted` (records whose key went to another partition before a setting changed).
+//! `received` and `offset:N`. The overview adds `group:G`, `hash`, `open` (records of open transactions), and `lso`.
+//! [`viewkit::moved`] adds the names of a comparison with another run.
 //!
 //! Reported values for the first topic: `topic`, `partitions`, `used` (partitions with records), `records`, `log_start`
 //! and `log_end` (summed over partitions), `in_flight`, `skipped`, `duplicates` and `lag` (summed over consumers). Each
@@ -72,7 +72,6 @@ mod pipeline;
 mod producers;
 mod racks;
 mod rails;
-mod rerouted;
 mod routes;
 mod scale;
 mod spans;
@@ -89,7 +88,7 @@ use std::rc::Rc;
 use layers::{BACKLOG, FOLLOWERS, HASH_STEPS, LAST_READ, Layers, RECORD_OFFSETS, VALUES};
 use layout::Layout;
 use messages::tr;
-use model::Model;
+use model::{Model, names_in_view};
 use moves::variation;
 use picture::{Control, Picture};
 pub(crate) use producers::{
@@ -97,7 +96,7 @@ pub(crate) use producers::{
 };
 use viewkit::labels::Space;
 use viewkit::logs::RecordIds;
-use viewkit::{Aspects, Claim as _, Definition, Find, Input, Outcome, Scope, explain, switches};
+use viewkit::{Aspects, Claim as _, Definition, Find, Input, Outcome, Scope, explain, moved, switches};
 pub(crate) use waits::metadata_refresh;
 
 pub const LAYERS: &[&str] = &["offsets", "replicas", "states", "empty-partitions"];
@@ -157,6 +156,9 @@ fn commit_switch(input: &Input<'_>) -> Option<Control> {
 
 fn draw(input: &Input<'_>) -> Picture {
     let body = |input: &Input<'_>| body(input, Layers::of_topic(input.subject));
+    let height = |input: &Input<'_>| body_height(input, Layers::of_topic(input.subject)).unwrap_or_default();
+    let is_drawn = |topic: &str| names_in_view(input, Layers::of_topic(input.subject)).contains(&topic);
+    let body = |input: &Input<'_>| moved::above_strip(input, &is_drawn, height, &body);
     let mut picture = viewkit::header::above(input, Vec::from_iter(commit_switch(input)), LAYERS, &body);
     if let Some(line) = headline::switched_commit(input).and(picture.items.iter_mut().find(|item| item.id == "outcome"))
     {
@@ -167,6 +169,8 @@ fn draw(input: &Input<'_>) -> Picture {
 
 fn draw_overview(input: &Input<'_>) -> Picture {
     let body = |input: &Input<'_>| body(input, Layers::of_overview(input.subject));
+    let height = |input: &Input<'_>| body_height(input, Layers::of_overview(input.subject)).unwrap_or_default();
+    let body = |input: &Input<'_>| moved::above_strip(input, &|_| true, height, &body);
     let mut picture = viewkit::header::above(input, Vec::new(), &[], &body);
     menu_card::draw_selection(&mut picture, input);
     if !input.subject.options.hides_outcome {
@@ -176,9 +180,13 @@ fn draw_overview(input: &Input<'_>) -> Picture {
 }
 
 fn measure(input: &Input<'_>, layers: Layers, has_switches: bool) -> f32 {
-    Model::new(input, layers).map_or(viewkit::SIZE_MIN.height, |model| {
-        viewkit::header::measure(input, Layout::new(&model).needed_height(&model), has_switches)
-    })
+    let with_header = |body| viewkit::header::measure(input, moved::measure_strip(input, body), has_switches);
+    body_height(input, layers).map_or(viewkit::SIZE_MIN.height, with_header)
+}
+
+/// Returns `None` without a topic.
+fn body_height(input: &Input<'_>, layers: Layers) -> Option<f32> {
+    Model::new(input, layers).map(|model| Layout::new(&model).needed_height(&model))
 }
 
 /// Draws the picture below the header. The drawing order is also the tab order: producers, topics, groups, brokers.
@@ -187,6 +195,7 @@ fn body(input: &Input<'_>, layers: Layers) -> (Picture, Outcome) {
     let Some(model) = &Model::new(input, layers) else {
         let mut picture = brokers::without_topic(input, layers);
         picture.fact("split_keys", 0);
+        report_moves(&mut picture, input, layers);
         let claim =
             if input.subject.options.opens_cards { claim::Claim::Empty } else { claim::Claim::Stored { records: 0 } };
         return (picture, Outcome::translated(&|| claim.outcome()));
@@ -217,6 +226,7 @@ fn body(input: &Input<'_>, layers: Layers) -> (Picture, Outcome) {
     if !model.is_scaled {
         lanes::draw_records(&mut picture, model, layout, &mut ids);
         locks::draw(&mut picture, model, layout);
+        moved::draw_lane_margins(&mut picture, input, &model.moved, &layout.lanes);
     }
 
     // Records that move are drawn later, so that they pass in front of the cards and logs.
@@ -227,7 +237,15 @@ fn body(input: &Input<'_>, layers: Layers) -> (Picture, Outcome) {
     // Labels come last, because they must avoid what is already drawn.
     draw_labels(&mut picture, model, layout);
     summary::describe(&mut picture, model);
+    report_moves(&mut picture, input, layers);
     (picture, Outcome::translated(&|| headline::of(model)))
+}
+
+fn report_moves(picture: &mut Picture, input: &Input<'_>, layers: Layers) {
+    moved::add_key_fact(picture, input);
+    if layers.whole_system {
+        moved::add_partition_fact(picture, input);
+    }
 }
 
 /// Draws the layers whose labels are placed in the remaining free space.

@@ -43,6 +43,7 @@ mod lane;
 mod lane_layout;
 mod layers;
 mod layout;
+mod margins;
 mod markers;
 mod model;
 mod offers;
@@ -63,7 +64,7 @@ mod writes;
 
 use messages::tr;
 use picture::{Control, Picture, marks};
-use viewkit::{Aspects, Definition, Input, Outcome, SIZE_MIN, Scope, header};
+use viewkit::{Aspects, Definition, Input, Outcome, SIZE_MIN, Scope, header, moved};
 
 pub(crate) use chips::{marker_tone, marker_word};
 use lane::Track;
@@ -94,7 +95,17 @@ fn draw(input: &Input<'_>) -> Picture {
         let offer = offers::add_producer(input);
         return marks::notice(input.size, tr!("No transactional producer"), detail, offer);
     }
-    header::above(input, switches(input), LAYERS, &|input| crate::code::beside(input, &body))
+    header::above(input, switches(input), LAYERS, &|input| {
+        moved::above_strip(input, &|_| true, body_height, &with_code)
+    })
+}
+
+fn with_code(input: &Input<'_>) -> (Picture, Outcome) {
+    crate::code::beside(input, &body)
+}
+
+fn body_height(input: &Input<'_>) -> f32 {
+    crate::code::measure(input, &|input| Columns::new(&Model::new(input)).height())
 }
 
 fn switches(input: &Input<'_>) -> Vec<Control> {
@@ -106,8 +117,7 @@ fn measure(input: &Input<'_>) -> f32 {
         return SIZE_MIN.height;
     }
     let has_switches = !switches(input).is_empty() || header::details(input, LAYERS).is_some();
-    let body = crate::code::measure(input, &|input| Columns::new(&Model::new(input)).height());
-    header::measure(input, body, has_switches)
+    header::measure(input, moved::measure_strip(input, body_height(input)), has_switches)
 }
 
 fn body(input: &Input<'_>) -> (Picture, Outcome) {
@@ -141,6 +151,7 @@ fn body(input: &Input<'_>) -> (Picture, Outcome) {
         markers::draw(&mut picture, track, &layout, &outlets, &mut header);
         stable::draw(&mut picture, track, &mut header);
     }
+    margins::draw(&mut picture, &model, &tracks);
     guides::draw_key(&mut picture, &tracks, layout.marker_key);
     layout.overflow.into_iter().for_each(|area| picture.add(overflow::row(&model, &tracks, area)));
 
@@ -152,5 +163,7 @@ fn body(input: &Input<'_>) -> (Picture, Outcome) {
     // Finish with other logs, such as a pipeline's input, and describe the picture in words.
     sources::draw(&mut picture, &model, layout.sources);
     model.describe(&mut picture);
-    (picture, Outcome::translated(&|| outcome::outcome(&model)))
+    moved::add_key_fact(&mut picture, input);
+    let compared = || moved::lead(input, outcome::outcome(&model), moved::keys_outcome(input, &model.moved.keys));
+    (picture, Outcome::translated(&compared))
 }

@@ -141,7 +141,16 @@ pub fn shown_outcome(input: &Input<'_>, mut own: Outcome) -> Outcome {
     }
 }
 
-fn in_current_language(input: &Input<'_>, own: Outcome) -> Outcome {
+fn in_current_language(input: &Input<'_>, mut own: Outcome) -> Outcome {
+    let comparison = own.comparison.take();
+    let shown = of_one_run(input, own);
+    match comparison {
+        Some(comparison) => shown.compared(*comparison),
+        None => shown,
+    }
+}
+
+fn of_one_run(input: &Input<'_>, own: Outcome) -> Outcome {
     match &input.subject.symptom {
         None => {
             let is_old = |harm| crate::harm::is_old(input, harm);

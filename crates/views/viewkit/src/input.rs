@@ -20,6 +20,7 @@ use crate::disks::Disks;
 use crate::explainer::Explainer;
 use crate::key_styles::KeyStyles;
 use crate::leeway::Leeway;
+use crate::moved::Placements;
 use crate::options::Options;
 use crate::sample::Sample;
 use crate::split_keys::{KeyIndex, SplitKeys};
@@ -37,6 +38,8 @@ pub struct Input<'a> {
     pub cue: Option<Cue>,
     /// What was on screen before the last change of a setting.
     pub baseline: Option<&'a Baseline>,
+    /// The first of the compared runs, if `runs` holds only a later one. See [`Input::side`].
+    pub first: Option<&'a Run<'a>>,
     /// At least [`crate::SIZE_MIN`].
     pub size: Size,
     /// What the view is about.
@@ -89,12 +92,13 @@ pub struct Run<'a> {
 }
 
 /// An earlier run to show changes against.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug)]
 pub struct Baseline {
     /// With its settings applied.
     pub scenario: Scenario,
-    /// Its state when it was replaced. It has the newest records only for the overview.
+    /// Its state when it was replaced, without records.
     pub snapshot: Snapshot,
+    pub placements: Placements,
 }
 
 /// Facts about a run that are found by replaying it. Ask only for what is on screen.

@@ -26,6 +26,7 @@ mod leeway;
 pub mod libraries;
 pub mod logs;
 mod milestone;
+pub mod moved;
 pub mod names;
 mod offers;
 pub mod options;

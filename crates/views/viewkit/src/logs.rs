@@ -17,6 +17,7 @@ pub use controls::{place_right, switcher};
 pub use lane::{Cells, Lane, RecordIds, key_width, record_chip};
 pub use overflow::Overflow;
 
+use crate::moved::MovedKeys;
 use crate::{Find, Input, Press, Run, click, offer_entry};
 
 /// A topic now and at the end of the look-ahead. It may be missing from either.
@@ -25,6 +26,8 @@ pub struct Topic<'a> {
     pub name: &'a str,
     pub now: Option<&'a TopicSnapshot>,
     last: Option<&'a TopicSnapshot>,
+    /// How many lanes it has at least.
+    lanes_min: usize,
 }
 
 /// The leader's log of a partition, or the longest replica while there is no leader.
@@ -49,7 +52,14 @@ pub struct Log<'a> {
 impl<'a> Topic<'a> {
     /// The topic with this name.
     pub fn new(run: &Run<'a>, name: &'a str) -> Topic<'a> {
-        Topic { name, now: run.snapshot.topic(name), last: run.last.topic(name) }
+        Topic { name, now: run.snapshot.topic(name), last: run.last.topic(name), lanes_min: 0 }
+    }
+
+    /// Keeps a lane for each partition that a moved key had in the other run.
+    #[must_use]
+    pub fn with_lanes_of(self, moved: &MovedKeys) -> Topic<'a> {
+        let former = moved.keys.moved.iter().filter(|entry| *entry.topic == *self.name).map(|entry| entry.before);
+        Topic { lanes_min: former.max().map_or(0, |highest| highest as usize + 1), ..self }
     }
 
     /// How many partitions it has now.
@@ -59,7 +69,7 @@ impl<'a> Topic<'a> {
 
     /// How many partitions to reserve room for.
     pub fn lane_count(&self) -> usize {
-        self.partition_count().max(self.last.map_or(0, |topic| topic.partitions.len()))
+        self.partition_count().max(self.last.map_or(0, |topic| topic.partitions.len())).max(self.lanes_min)
     }
 
     /// The logs of the partitions that exist now.

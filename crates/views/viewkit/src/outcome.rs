@@ -16,7 +16,7 @@ use engine::snapshot::ClientProcess;
 use explain::{Kind, as_sentence};
 use messages::{Language, tr};
 pub use picture::Severity;
-use picture::{Area, Item, Picture, Point, Shape, Statement, Tone};
+use picture::{Area, Icon, Item, Part, Picture, Point, Shape, Statement, Tone};
 
 use crate::{Find, Font, Run, Subject, font_size};
 
@@ -56,6 +56,8 @@ pub struct Outcome {
     pub is_pinned: bool,
     /// See [`Outcome::unworded`].
     pub is_unworded: bool,
+    /// The comparison with another run that is to lead, or that does lead. See [`crate::moved::lead`].
+    pub comparison: Option<Box<Outcome>>,
     /// The same outcome in English, if this one is translated. See [`Outcome::translated`].
     pub english: Option<Box<Outcome>>,
 }
@@ -80,6 +82,7 @@ impl Outcome {
             tells: &[],
             is_pinned: false,
             is_unworded: false,
+            comparison: None,
             english: None,
         }
     }
@@ -252,7 +255,11 @@ impl Outcome {
         } else {
             (font_size::LARGE, font_size::SMALL)
         };
-        let icon = self.severity.icon(at, self.harms.is_empty() && !self.is_lasting);
+        let mut icon = self.severity.icon(at, self.harms.is_empty() && !self.is_lasting);
+        if self.comparison.is_some() {
+            let center = at.offset(10.0, 0.0);
+            icon = [Part::circle(center, 8.5), Part::icon(Icon::Swap, center, 19.0, Tone::Ink)];
+        }
         let headline = Font::bold(size).choose(&self.headline, line.width - Severity::INDENT);
         let detail_area = if self.detail.is_empty() { None } else { detail };
         let detail = detail_area.map(|area| {

@@ -35,10 +35,9 @@ pub fn draw(input: &Input<'_>, view: &dyn Fn(&Input<'_>) -> Picture, measure: Me
     let mut subject = input.subject.clone();
     subject.options.offers_why = false;
     let one = |side: usize, area: Area| {
-        let runs = &input.runs[side..=side];
         let size = Size::new(area.width, area.height);
         let cue = if side == 0 { input.cue } else { None };
-        draw_one(&Input { runs, size, cue, subject: &subject, ..*input }, view, measure)
+        draw_one(&Input { size, cue, subject: &subject, ..input.side(side) }, view, measure)
     };
     let whole = input.size.area();
     let name_runs = || why::run_titles(input);
@@ -114,7 +113,7 @@ pub fn measure_one(input: &Input<'_>, width: f32, measure: Measure) -> f32 {
 }
 
 fn heights(input: &Input<'_>, width: f32, measure: Measure) -> impl Iterator<Item = f32> {
-    input.runs.chunks(1).map(move |runs| measure_one(&Input { runs, ..*input }, width, measure))
+    (0..input.runs.len()).map(move |side| measure_one(&input.side(side), width, measure))
 }
 
 fn prefers_rows(input: &Input<'_>) -> bool {

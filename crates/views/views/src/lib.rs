@@ -23,5 +23,5 @@ pub use viewkit::why::{MORE, Question, WHY, run_titles};
 pub use viewkit::{
     Archive, BOARD_ERROR, Baseline, Beat, BoardState, Countdown, Cue, DETAILS, Definition, Disks, Explainer, Fault,
     Input, KeyStyles, Milestone, Press, Run, SIZE_MIN, Sample, Scope, Subject, Symptom, Trace, as_sentence, click,
-    harm, header, labels, offer_entry, split_keys, touched, withhold_approval,
+    harm, header, labels, moved, offer_entry, split_keys, touched, withhold_approval,
 };

@@ -234,6 +234,11 @@ impl View {
         Some(if self.shows_clients() { no_coordinator::measure(input, own) } else { own })
     }
 
+    /// Whether it draws stored records with their keys, and so marks those that another run stores elsewhere.
+    pub fn draws_keys(self) -> bool {
+        matches!(self, View::Overview | View::Topic | View::Transaction | View::Producer)
+    }
+
     fn shows_clients(self) -> bool {
         !matches!(self, View::Keys | View::Replication | View::Storage | View::Cluster | View::Sizing)
     }

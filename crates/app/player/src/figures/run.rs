@@ -4,7 +4,7 @@ use engine::{Duration, InputError, Time};
 use figure::{Compiled, DrawnFacts, Figure, Words};
 use messages::Language;
 use picture::Action;
-use views::{Leeway, Subject, View};
+use views::{Baseline, Leeway, Subject, View};
 
 use super::report::FigureError;
 use super::words::{height_with, set_words};
@@ -36,6 +36,7 @@ pub struct FigureRun {
     pub words: Words,
     view: View,
     has_switches: bool,
+    switches_keys: bool,
     /// Its runs at time 0.
     unplayed: Player,
 }
@@ -77,6 +78,7 @@ impl FigureRun {
             words: figure.words(None),
             view: View::from_id(figure.view()).unwrap_or_default(),
             has_switches: !figure.switches().is_empty(),
+            switches_keys: figure.switches().iter().any(figure::Switch::may_move_keys),
             unplayed,
         })
     }
@@ -108,7 +110,7 @@ impl FigureRun {
         self.rewind(&mut next).await;
         let start = next.runs.position();
         next.runs.go_in_slices(self.result(), None).await;
-        let before = (is_switch && next.sides() == 1).then(|| player.as_baseline());
+        let before = if is_switch && next.sides() == 1 { Some(whole_baseline(player).await) } else { None };
         let timelines = next.runs.timelines().to_vec();
         let options = if is_switch { player.subject().options.clone() } else { Default::default() };
         player.replace_runs(next);
@@ -173,7 +175,10 @@ impl FigureRun {
         let end = if player.timeline(0).commands().is_empty() { self.end() } else { player.runs.horizon() };
         if !(self.start()..end).contains(&player.now()) {
             slices::at_once(self.rewind(player));
-            player.show_against(None);
+            // The marks of a comparison stay until the next switch.
+            if !player.compares_placements() {
+                player.show_against(None);
+            }
             player.viewport().cut();
         }
         player.play_until(end);
@@ -229,6 +234,7 @@ impl FigureRun {
         options.from = self.start();
         options.is_still = !self.compiled.has_actions;
         options.has_switches = self.has_switches;
+        options.switches_keys = self.switches_keys;
         let titles = if runs.len() > 1 { runs.iter().map(|run| run.title.clone()).collect() } else { Vec::new() };
         Subject {
             focus: focus.clone(),
@@ -242,6 +248,13 @@ impl FigureRun {
             ..subject
         }
     }
+}
+
+/// Returns the player's run as a baseline that also has the records that are stored after the playhead.
+async fn whole_baseline(player: &Player) -> Baseline {
+    let mut whole = player.copy_in_view(player.view());
+    whole.runs.go_in_slices(Position::after(player.runs.horizon().max(player.now())), None).await;
+    Baseline { snapshot: player.snapshot(0, 0), ..whole.as_baseline() }
 }
 
 pub(super) async fn go_back_to(time: Time, player: &mut Player) {

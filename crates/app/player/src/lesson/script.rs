@@ -191,7 +191,7 @@ impl Script<'_> {
                 Ok(fresh) => {
                     let before = player.as_baseline();
                     player.replace_with_replay(fresh);
-                    player.show_against(Some(before));
+                    player.show_after_restart(Some(before));
                 }
                 // Some steps are about a config that the client refuses. The run stays as it was.
                 Err(error) => return Taken { refused: Some(error), ..Taken::nothing(player) },

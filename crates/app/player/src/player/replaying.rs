@@ -30,13 +30,26 @@ impl Player {
     }
 
     /// Shows the earlier result, and replays the runs up to the current position. With reduced motion, nothing is
-    /// replayed.
+    /// replayed. If the runs differ only in where keys or partitions are, the picture compares them instead.
     pub fn replay_against(&mut self, earlier: &EarlierRuns) {
         at_once(self.replay_against_in_slices(earlier));
     }
 
     /// [`Player::replay_against`] with pauses.
     pub async fn replay_against_in_slices(&mut self, earlier: &EarlierRuns) {
+        // The new run has reached its position only now, and the comparison leads from there.
+        let baseline = self.viewport().baseline();
+        if baseline.as_ref().is_some_and(|baseline| baseline.placements.switched.is_some()) {
+            self.show_against(baseline);
+        }
+
+        // Records and partitions glide to their places, and the picture marks where they were.
+        if self.differs_in_placements(&earlier.timelines[0]) {
+            self.previous = None;
+            self.runs.touch();
+            return;
+        }
+
         let (Some(side), Some(view)) = (self.show_previous_result(earlier), self.view().definition()) else { return };
         let old = &earlier.timelines[side];
         let new = &self.runs.timelines()[side];

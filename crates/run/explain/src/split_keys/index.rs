@@ -5,12 +5,13 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use engine::Snapshot;
-use engine::event::{Name, TopicPartition};
+use engine::event::{Name, RecordId, TopicPartition};
 use engine::simulation::evidence::{Evidence, Log};
 use engine::sorting::Order;
 use run_stats::{Route, Routes};
 
 use super::{BusiestKey, SplitKey, SplitKeys};
+use crate::comparison;
 
 /// The maximum number of indexed records. If there are more, this limit is divided equally among the partitions, and
 /// only their newest records are indexed.
@@ -26,6 +27,8 @@ struct Index {
     logs: Vec<IndexedLog>,
     keys: Keys,
     result: Option<Rc<SplitKeys>>,
+    /// The latest comparison, with the results that this index and the other one had then.
+    compared: Option<([Rc<SplitKeys>; 2], Rc<comparison::Keys>)>,
 }
 
 #[derive(Debug, Default)]
@@ -36,7 +39,7 @@ struct Keys {
 }
 
 #[derive(Debug)]
-pub(super) struct Key {
+pub(crate) struct Key {
     pub topic: Name,
     pub bytes: Rc<[u8]>,
     pub text: Name,
@@ -45,12 +48,14 @@ pub(super) struct Key {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Stored {
+pub(crate) struct Stored {
     pub partition: u32,
     pub offset: u64,
     /// The sequence number of the event queue entry that appended the record.
     pub appended: u64,
     pub route: Route,
+    /// Identifies the call of `send()`, which another run of the same workload makes too.
+    pub send: RecordId,
 }
 
 #[derive(Debug)]
@@ -96,6 +101,25 @@ impl KeyIndex {
         let key = &keys.all[*keys.numbers.get(&(bytes.into(), topic.into()))?];
         let first = key.by_partition.iter().map(|records| records[0]).min_by_key(|record| record.appended)?;
         Some((first.partition, first.offset))
+    }
+
+    /// Compares the keys with those of another run, each as of its latest call of [`KeyIndex::split_keys`].
+    pub fn compare(&self, other: &KeyIndex) -> Rc<comparison::Keys> {
+        let results = [self, other].map(|index| index.0.borrow().result.clone());
+        let [Some(own_result), Some(other_result)] = results else { return Rc::default() };
+
+        // Each change of an index replaces its result, so the same results mean the same comparison.
+        if let Some(([own, other], keys)) = &self.0.borrow().compared
+            && Rc::ptr_eq(own, &own_result)
+            && Rc::ptr_eq(other, &other_result)
+        {
+            return Rc::clone(keys);
+        }
+
+        let is_complete = own_result.is_complete && other_result.is_complete;
+        let keys = Rc::new(self.0.borrow().keys.compare(&other.0.borrow().keys, is_complete));
+        self.0.borrow_mut().compared = Some(([own_result, other_result], Rc::clone(&keys)));
+        keys
     }
 
     /// Returns the split keys. All three arguments must describe the same moment of the simulation.
@@ -182,7 +206,7 @@ impl IndexedLog {
             for (offset, record) in batch.entries().filter(|(offset, _)| *offset >= from) {
                 let (Some(bytes), Some(text)) = (&record.key, &record.key_text) else { continue };
                 let (number, route) = (keys.number(topic, bytes, text), routes.of(topic, &record));
-                keys.all[number].push(Stored { partition: *partition, offset, appended, route });
+                keys.all[number].push(Stored { partition: *partition, offset, appended, route, send: record.id });
                 self.keys.push(number);
             }
         }
@@ -198,6 +222,18 @@ impl Keys {
             self.all.push(Key { topic, bytes, text, by_partition: Vec::with_capacity(1) });
             self.all.len() - 1
         })
+    }
+
+    fn compare(&self, other: &Keys, is_complete: bool) -> comparison::Keys {
+        let mut compared = comparison::Keys { is_complete, ..comparison::Keys::default() };
+        for (name, number) in &self.numbers {
+            let own = &self.all[*number];
+            let Some(theirs) = other.numbers.get(name).map(|number| &other.all[*number]) else { continue };
+            if !own.by_partition.is_empty() && !theirs.by_partition.is_empty() {
+                compared.add(own, theirs);
+            }
+        }
+        compared
     }
 
     fn summarize(&self, is_complete: bool) -> SplitKeys {

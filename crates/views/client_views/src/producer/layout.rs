@@ -5,7 +5,7 @@ use messages::tr;
 use picture::{Area, ItemId, Point, point};
 use viewkit::layout::Attention;
 use viewkit::logs::{self, Cells, Lane, Log, Overflow};
-use viewkit::{Font, gap};
+use viewkit::{Font, gap, moved};
 
 use super::model::{Model, SendPhase, SendState};
 use crate::idle;
@@ -24,6 +24,8 @@ const LANE_TALL: f32 = 52.0;
 const LANE_STRETCHED: f32 = 80.0;
 /// The preferred height of a lane.
 const LANE_ROOMY: f32 = 32.0;
+/// The same if records have a tag under their key.
+const LANE_TAGGED: f32 = 42.0;
 /// The least height of a line of a log that wraps.
 const LANE_WRAPPED: f32 = 22.0;
 const LANES_MAX: usize = 16;
@@ -127,7 +129,8 @@ impl<'a> Layout<'a> {
         // The preferred height gives every row and every wrapped line a roomy lane.
         let extra = layout.place_lanes(model, logs, rows, attended);
         let wanted = if layout.is_folded { rows } else { count.clamp(1, LANES_MAX) } + extra;
-        layout.preferred_height += (LANE_ROOMY * wanted as f32).max(LANE_TALL);
+        let lane = if model.moved.has_any() { LANE_TAGGED } else { LANE_ROOMY };
+        layout.preferred_height += (lane * wanted as f32).max(LANE_TALL);
 
         // Each partition gets its own outlet only if all lanes are shown and the outlets' numbers fit.
         let outlets = if form == Form::Rows { layout.content(SendPhase::Pick) } else { stations[4].inset(5.0, 0.0) };
@@ -147,14 +150,19 @@ impl<'a> Layout<'a> {
         let last = model.run.partition_name(topic.name, (topic.lane_count() as u32).saturating_sub(1));
         let head = (Font::BODY_BOLD.width(&last) + 8.0).min(area.width / 5.0);
         let row = |lane: Area| lane.inset(4.0, (lane.height * 0.12 - 1.5).max(0.5)).split_left(head, 0.0).1;
+        let row = |lane: Area| row(lane).split_right(model.moved.margin_width(lane.width), 0.0).1;
         let logs: Vec<_> = numbers.iter().map(|number| topic.log(*number)).collect();
         let has_next = |log: &Log<'_>| model.bundles.iter().any(|bundle| bundle.partition == log.number);
         let needed =
             logs.iter().map(|log| log.final_end.max(log.end + u64::from(has_next(log)))).fold(SLOTS_MIN, u64::max);
-        let key_width = logs::key_width(model.run, &logs);
+        let key_width = logs::key_width(model.run, &logs).max(model.moved.tag_width());
         let subject = model.input.subject;
-        let cells =
-            |height| Cells::new(row(Area { height, ..area }), key_width, needed, logs.len(), subject.shows("offsets"));
+        let cells = |height| {
+            // Offsets above the records give way to tags.
+            let row = row(Area { height, ..area });
+            let is_tight = model.moved.has_any() && (44.0..moved::TAGGED_HEIGHT + 18.0).contains(&row.height);
+            Cells::new(row, key_width, needed, logs.len(), subject.shows("offsets") && !is_tight)
+        };
 
         // Logs wrap if the height allows it. With buttons they scroll, because each new line would resize all lanes.
         let may_wrap = !self.has_buttons;
@@ -274,7 +282,7 @@ impl<'a> Layout<'a> {
 
 /// The partitions that are folded last: those that have the picture's attention, and then that of the newest record.
 fn attended_partitions(model: &Model<'_>) -> Vec<u32> {
-    let attention = Attention::new(&model.input);
+    let attention = Attention::new(&model.input).with_moved(&model.moved);
     let newest = if let SendState::Placed { partition, .. } = model.state { Some(partition) } else { None };
     let rank = |number: u32| {
         let rank = attention.rank(&ItemId::partition_of(model.topic.name, number));

@@ -9,6 +9,7 @@ use partitioner::{Client, Hashed};
 use picture::Tone;
 use picture::marks::KeyStyle;
 use viewkit::logs::{self, Bundle, Topic};
+use viewkit::moved::MovedKeys;
 use viewkit::{Find, Input, Run, Subject};
 
 use super::accumulator::Batch;
@@ -66,6 +67,7 @@ pub struct Model<'a> {
     pub batch: Option<Batch>,
     pub client: Option<&'static Client>,
     pub topic: Topic<'a>,
+    pub moved: MovedKeys,
     /// `None` before `send()` has returned.
     pub record: Option<&'a Record>,
     pub key: Option<String>,
@@ -168,6 +170,7 @@ impl<'a> Model<'a> {
         };
         let style = run.keys.of(key.as_deref());
         let is_own = |bundle: &Bundle<'_>| bundle.producer == &*source.producer.name && bundle.topic == source.topic;
+        let moved = MovedKeys::new(input, &|topic| topic == source.topic);
         let model = Model {
             now,
             batch: None,
@@ -175,7 +178,8 @@ impl<'a> Model<'a> {
             run,
             source,
             client: partitioner::client(&now.unwrap_or(source.producer).client),
-            topic: Topic::new(run, source.topic),
+            topic: Topic::new(run, source.topic).with_lanes_of(&moved),
+            moved,
             record,
             style,
             tone: if key.is_some() { style.tone } else { Tone::Accent },

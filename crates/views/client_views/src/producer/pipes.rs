@@ -65,7 +65,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: 
             }
         };
         lane.draw(picture, &model.input, ids, has_key, |item, entry| {
-            down_the_pipe(numbered(model, lane, item, entry), entry)
+            let item = model.moved.restyle(&model.input, lane, entry, numbered(model, lane, item, entry));
+            down_the_pipe(item, entry)
         });
         super::sent_batches::draw(picture, lane);
     }

@@ -3,14 +3,9 @@
 //! A claim has words only if it says something that no explanation does. Otherwise the leading explanation is the
 //! headline.
 
-use messages::{list, tr, trn};
+use messages::{tr, trn};
 use serde::Serialize;
-use viewkit::{Context, Kind, Outcome, Severity, logs};
-
-use super::rerouted::Rerouted;
-
-/// The maximum number of keys that a headline lists by name.
-const LISTED_KEYS_MAX: usize = 4;
+use viewkit::{Context, Kind, Outcome, Severity};
 
 #[derive(Serialize)]
 #[serde(tag = "claim", rename_all = "kebab-case")]
@@ -23,7 +18,7 @@ pub enum Claim<'a> {
     Stalled { partitions: usize, consumer: &'a str, cause: Stall },
     Locked { records: usize, holder: &'a str },
     KeysSplit(KeysSplit),
-    KeysRerouted { keys: Context<&'a [Rerouted<'a>]>, key: &'a str, before: String, now: String },
+    KeysRerouted { key: &'a str, before: String, now: String },
     KeyLeftBehind { key: &'a str, first: String, second: String },
     // Reordering that the `audit` crate does not detect, because the records have no key, come from several producers,
     // or are read without a group.
@@ -105,7 +100,8 @@ impl viewkit::Claim for Claim<'_> {
             Claim::Empty => {
                 Outcome::neutral(tr!("Your cluster is empty")).because(tr!("Add a topic to begin, or open an example."))
             }
-            Claim::KeysRerouted { keys, key, ref before, ref now } => keys_rerouted(keys.0, key, [before, now]),
+            // The comparison of the two runs has the words.
+            Claim::KeysRerouted { .. } => Outcome::unworded(Severity::Neutral),
             Claim::KeyLeftBehind { key, ref first, ref second } => key_left_behind(key, [first, second]),
             Claim::ReadOutOfOrder => Outcome::bad(tr!("Records were read out of order"))
                 .because(tr!("Kafka guarantees order only within a partition."))
@@ -165,24 +161,6 @@ fn read_again(reader: &str, records: u64) -> Outcome {
     let headline =
         trn!(records, "{reader} has read {records} record again", "{reader} has read {records} records again");
     Outcome::neutral(headline).or(trn!(records, "{records} record read again", "{records} records read again"))
-}
-
-/// Returns the headline for keys that changed partition. The headline omits the key count, because only the newest
-/// records are compared.
-fn keys_rerouted(keys: &[Rerouted<'_>], key: &str, [before, now]: [&str; 2]) -> Outcome {
-    let names = engine::sorting::set(keys.iter().map(|it| logs::key_label(Some(it.key))));
-    let headline = match names.len() {
-        count @ ..=LISTED_KEYS_MAX => {
-            trn!(count, "{keys} now goes to another partition", "{keys} now go to other partitions", keys = list(names))
-        }
-        _ => tr!("Several keys now go to other partitions").to_owned(),
-    };
-    Outcome::neutral(headline)
-        .or(tr!("Keys go to other partitions"))
-        // Translators: {before} and {now} are the names of partitions.
-        .because(tr!("In the previous run, {key} went to {before} instead of {now}."))
-        .because(tr!("Their records are outlined."))
-        .pinned()
 }
 
 /// Also for preloaded records, whose partitions no explanation questions.

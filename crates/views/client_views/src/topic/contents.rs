@@ -78,6 +78,7 @@ impl Contents {
             contents.width =
                 width(if has_values { logs::value_of(record) } else { "" }, Face::Sans).max(contents.width);
         }
+        contents.width = contents.width.max(model.moved.tag_width() + 6.0);
         contents.whole_width = contents.width;
         contents.width = contents.width.min(WIDTH_MAX);
 
@@ -96,7 +97,7 @@ impl Contents {
             contents.width = contents.width.max(width(tr!("compacted" as "records"), Face::Sans));
         }
 
-        contents.foot = LINE * (states + usize::from(has_values)) as f32;
+        contents.foot = LINE * (states + usize::from(has_values || model.moved.has_any())) as f32;
         contents
     }
 

@@ -217,6 +217,8 @@ fn explain_records(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>
     let is_about_appends = model.consumers.is_empty() && layout.lanes.iter().any(|lane| lane.log.end > 1);
     let with_gaps = layout.lanes.iter().map(|lane| &lane.log).find(|log| log.start + log.record_count < log.end);
     let note = match layout.contents {
+        // The caption of the moved keys' outlines stands here.
+        _ if model.moved.has_any() => return,
         Some(_) if model.is_scaled && model.readers.len() == 1 => tr!("Records, with lag in color"),
         Some(_) if model.is_scaled => tr!("Number of records"),
         // The note is drawn beside the first topic's name.

@@ -3,7 +3,7 @@
 use messages::tr;
 use moves::variation;
 use viewkit::explain::Color;
-use viewkit::{Input, Kind, Outcome};
+use viewkit::{Input, Kind, Outcome, moved};
 
 use super::client_topics::assigned;
 use super::model::Model;
@@ -13,6 +13,17 @@ use super::outcome;
 const SWITCH_SHOWN: u64 = 3_000_000;
 
 pub fn of(model: &Model<'_>) -> Outcome {
+    // If both keys and owners differ from the other run, the keys lead.
+    let input = &model.input;
+    let keys = moved::keys_outcome(input, &model.moved.keys);
+    let comparison = match (keys, moved::owners_outcome(input, &model.owners)) {
+        (Some(keys), _) if model.moved.has_any() => Some(keys),
+        (keys, owners) => owners.or(keys),
+    };
+    moved::lead(input, of_one_run(model), comparison)
+}
+
+fn of_one_run(model: &Model<'_>) -> Outcome {
     let mut outcome = outcome::of(model);
     if !is_about_claim(model) {
         outcome.tells = &[];

@@ -12,7 +12,7 @@ use viewkit::{Countdown, Font, font_size, gap};
 
 use super::layout::Layout;
 use super::model::Model;
-use super::{brokers, follow, rerouted, routes, splits, transactions, waits};
+use super::{brokers, follow, routes, splits, transactions, waits};
 use crate::idle;
 
 pub fn draw_backgrounds(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
@@ -156,7 +156,9 @@ fn caption(layout: &Layout<'_>, lane: &Lane<'_>) -> Option<Item> {
 
 /// Draws the slot for the next record. With the hashing layer, the slot is outlined only while a record moves to it.
 fn next_slot(model: &Model<'_>, lane: &Lane<'_>) -> Item {
-    if !model.layers.hashing {
+    // The arrow from a moved key's outline passes through the empty slots after a record.
+    let begins_line = lane.line_of(lane.log.end) > lane.line_of(lane.log.end.saturating_sub(1));
+    if !model.layers.hashing && (!model.moved.has_any() || begins_line) {
         return lane.next_slot(None);
     }
     let bundle = model.bundles.iter().find(|it| (it.topic, it.partition) == (lane.log.topic, lane.log.number));
@@ -235,12 +237,17 @@ fn restyle(model: &Model<'_>, layout: &Layout<'_>, lane: &Lane<'_>, mut item: It
             item.with_all(contents.has_values.then(|| value.size(font_size::SMALL).middle().fit(content.width - 2.0)));
     }
 
-    // Other layers add their marks on top.
+    // Other layers add their marks on top. A click on a moved record selects its key for the comparison.
+    item = item.on_click(Action::Select(follow::name(key)));
+    if model.followed.is_none() {
+        item = model.moved.restyle(&model.input, lane, entry, item);
+    } else if let Some(moved) = model.moved.of(lane.log.topic, lane.log.number, entry) {
+        item = model.moved.describe(&model.input, moved, item);
+    }
     if model.layers.transactions && (key.is_none() || key != model.selected_key()) {
         item = transactions::mark(lane, entry, item);
     }
-    item = rerouted::mark(&model.rerouted, &lane.log, &entry.record, item);
-    splits::mark(model, lane, entry, item).on_click(Action::Select(follow::name(key)))
+    splits::mark(model, lane, entry, item)
 }
 
 pub fn draw_records(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: &mut RecordIds) {

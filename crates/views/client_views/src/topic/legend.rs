@@ -5,7 +5,7 @@ use picture::{Area, Item, Part, Picture, Point, Tone};
 use viewkit::Font;
 use viewkit::labels::Space;
 
-use super::{rerouted, splits, tracks, transactions};
+use super::{splits, tracks, transactions};
 
 const SAMPLE_WIDTH: f32 = 26.0;
 const MARGIN: f32 = 14.0;
@@ -15,11 +15,8 @@ type Entry = (&'static str, Message, fn(Point) -> Vec<Part>);
 
 /// The legend entries from right to left.
 ///
-/// "Rerouted key" is first so that it always fits. Rare entries are last so that they do not shift other entries.
-const ENTRIES: [Entry; 5] = [
-    (rerouted::NAME, msg!("Rerouted key"), |at| {
-        vec![rerouted::outlined(Part::rect(Area::around(at, 16.0, 13.0), 4.0))]
-    }),
+/// Rare entries are last so that they do not shift other entries.
+const ENTRIES: [Entry; 4] = [
     (tracks::POSITION, msg!("Consumer position"), |at| vec![tracks::position_dot(at, Tone::Dim)]),
     (transactions::OPEN, msg!("Open transaction"), |at| transactions::open_chip(Area::around(at, 16.0, 13.0)).into()),
     (transactions::STABLE, msg!("Last stable offset"), |at| {

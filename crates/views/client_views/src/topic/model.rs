@@ -15,6 +15,7 @@ use picture::{ItemId, Tone};
 use small_maps::SmallMap;
 use viewkit::layout::UNLIMITED;
 use viewkit::logs::{self, Bundle, Log, Topic};
+use viewkit::moved::{self, MovedKeys, Owners};
 use viewkit::split_keys::SplitKeys;
 use viewkit::{Find, Input, Run, Wait, events, explain};
 
@@ -23,7 +24,6 @@ use super::follow::Followed;
 use super::in_view::topics_in_view;
 use super::incidents::{self, Incident};
 use super::layers::Layers;
-use super::rerouted::{self, Rerouted};
 use super::spans::{self, Span};
 use super::waits;
 use super::words;
@@ -61,7 +61,9 @@ pub struct Model<'a> {
     pub is_scaled: bool,
     pub layers: Layers,
     pub split_keys: Rc<SplitKeys>,
-    pub rerouted: Vec<Rerouted<'a>>,
+    /// What the run that this one is compared with has elsewhere. Only the overview compares owners.
+    pub moved: MovedKeys,
+    pub owners: Owners,
     /// Either consumers or keys are colored. Consumers are if no keys are drawn, or several read the same records.
     pub colors_consumers: bool,
     pub followed: Option<Followed<'a>>,
@@ -133,19 +135,27 @@ pub fn recent_commands<'a>(input: &Input<'a>) -> impl Iterator<Item = &'a Comman
         .filter_map(events::command)
 }
 
+/// The names of the topics that the picture is about.
+pub fn names_in_view<'a>(input: &Input<'a>, layers: Layers) -> Vec<&'a str> {
+    let run = input.run();
+    let in_view = |snapshot| topics_in_view(run.scenario, snapshot, input.subject, layers, run.touched);
+    let mut names = in_view(run.last);
+    if names.is_empty() || layers.whole_system {
+        // Topics that will be deleted keep their places until then.
+        let now = in_view(run.snapshot);
+        names.retain(|name| !now.contains(name));
+        names = [now, names].concat();
+    }
+    names
+}
+
 impl<'a> Model<'a> {
     /// `None` without a topic to show.
     pub fn new(input: &Input<'a>, layers: Layers) -> Option<Model<'a>> {
-        let run = input.run();
-        let in_view = |snapshot| topics_in_view(run.scenario, snapshot, input.subject, layers, run.touched);
-        let mut names = in_view(run.last);
-        if names.is_empty() || layers.whole_system {
-            // Topics that will be deleted keep their places until then.
-            let now = in_view(run.snapshot);
-            names.retain(|name| !now.contains(name));
-            names = [now, names].concat();
-        }
-        Model::of_topics(input, layers, names.iter().map(|name| Topic::new(run, name)).collect())
+        let names = names_in_view(input, layers);
+        let moved = MovedKeys::new(input, &|topic| names.contains(&topic));
+        let topics = names.iter().map(|name| Topic::new(input.run(), name).with_lanes_of(&moved)).collect();
+        Model::of_topics(input, layers, topics, moved)
     }
 
     /// Whether the user can switch to a topic that is not in view.
@@ -160,7 +170,7 @@ impl<'a> Model<'a> {
         if logs::focused_topic(self.run.last, focus).is_some() { 0 } else { hidden.count() }
     }
 
-    fn of_topics(input: &Input<'a>, layers: Layers, topics: Vec<Topic<'a>>) -> Option<Model<'a>> {
+    fn of_topics(input: &Input<'a>, layers: Layers, topics: Vec<Topic<'a>>, moved: MovedKeys) -> Option<Model<'a>> {
         let run = input.run();
         if topics.iter().all(|topic| topic.now.is_none() && (topic.lane_count() == 0 || !input.shows_future)) {
             return None;
@@ -201,7 +211,8 @@ impl<'a> Model<'a> {
             is_scaled,
             layers,
             split_keys: run.split_keys(),
-            rerouted: if layers.whole_system { rerouted::find(input) } else { Vec::new() },
+            moved,
+            owners: if layers.whole_system { moved::owners(input) } else { Owners::default() },
             colors_consumers: false,
             followed: if is_scaled || layers.whole_system { None } else { Followed::new(input, &topics) },
             spans: Vec::new(),

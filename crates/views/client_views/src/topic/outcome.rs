@@ -60,13 +60,14 @@ fn flow<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Outcome {
         .map_or_else(|| healthy(model, logs), |claim| claim.outcome())
 }
 
-/// Replaces a claim that reports no problem with the keys that changed partition.
+/// After a switch, the overview claims that a key has changed partition, unless it has a problem to report.
 fn with_rerouted(model: &Model<'_>, outcome: Outcome) -> Outcome {
-    let Some(first) = model.rerouted.first() else { return outcome };
-    let [before, now] = [first.before, first.now].map(|number| model.run.partition_name(first.topic, number));
-    let key = key_label(Some(first.key));
-    let keys = Claim::KeysRerouted { keys: Context(&model.rerouted), key, before, now }.outcome();
-    if outcome.severity.is_fine() { Outcome { clients: outcome.clients, ..keys } } else { outcome }
+    let is_claimed = model.layers.whole_system && model.input.first.is_none() && outcome.severity.is_fine();
+    let first = model.moved.keys.moved.iter().min_by_key(|entry| (entry.now, entry.offsets.0));
+    let Some(first) = first.filter(|_| is_claimed) else { return outcome };
+    let [before, now] = [first.before, first.now].map(|number| model.run.partition_name(&first.topic, number));
+    let key = key_label(Some(&first.key));
+    Outcome { clients: outcome.clients, ..Claim::KeysRerouted { key, before, now }.outcome() }
 }
 
 fn unavailable<'a>(model: &Model<'a>) -> Option<Claim<'a>> {

@@ -5,6 +5,7 @@ use engine::group::{GroupEvent, GroupState};
 use engine::{Event, EventKind};
 use messages::{tr, trn};
 use picture::{Area, Dash, Item, ItemId, Part, Picture, Shade, Tone};
+use viewkit::moved::MovedPartition;
 use viewkit::{Find, Font, gap};
 
 use super::client_topics::{assigned, is_share};
@@ -47,6 +48,18 @@ fn line_up<'a>(
     if model.readers[reader].has_one_topic() && !(fit(&names) && fit(&full_names(peers))) {
         names = partitions.iter().map(|(_, number)| viewkit::names::short_partition(*number)).collect();
     }
+
+    // A partition that has another owner in the compared run says who, if that hides no partition.
+    let tag = |(partition, name): (&Partition<'_>, &String)| match former_owner(model, reader, *partition) {
+        // Translators: The partition has this consumer as its owner in another run.
+        Some(consumer) => tr!("{partition} from {consumer}", partition = name),
+        None => name.clone(),
+    };
+    let tagged = Vec::from_iter(partitions.iter().zip(&names).map(tag));
+    if fit(&tagged) {
+        names = tagged;
+    }
+
     let kept = if fit(&names) { 0.0 } else { COUNT_WIDTH + gap::SMALL };
     let mut tiles = Vec::new();
     let mut rest = Area::around(row.center(), row.width, row.height.min(HEIGHT_MAX));
@@ -61,6 +74,14 @@ fn line_up<'a>(
     (tiles, rest)
 }
 
+/// Returns the label of the consumer that owns a partition in the compared run, if that is another one than now.
+fn former_owner<'m>(model: &'m Model<'_>, reader: usize, (topic, number): Partition<'_>) -> Option<&'m str> {
+    let group = model.readers[reader].name;
+    let is_it =
+        |it: &&MovedPartition| it.partition.partition == number && *it.partition.topic == *topic && *it.group == *group;
+    Some(model.input.subject.label(&model.owners.moved.iter().find(is_it)?.before))
+}
+
 impl Tile<'_> {
     /// Draws the tile. `holder` is the group's name, or the consumer's name if the group cannot reassign the partition.
     fn item(&self, holder: &str, is_moving: bool) -> Item {
@@ -70,6 +91,12 @@ impl Tile<'_> {
             .with(Part::rect(self.area, 6.0).fill(fill))
             .with(Font::SMALL.text(self.area.center(), &self.name).middle().tone(ink))
             .floating()
+    }
+
+    /// Marks the tile of a partition that the consumer `former` owns in the compared run.
+    fn moved(&self, mut item: Item, partition: &str, former: &str) -> Item {
+        item.parts[0] = item.parts[0].clone().stroke(Tone::Accent, 1.5);
+        item.named("reassigned", Tone::Accent).label(tr!("In the other run, {former} owns {partition}"))
     }
 
     /// Draws the outline of a partition that is not its consumer's: not yet, or no longer.
@@ -123,7 +150,10 @@ pub fn draw_owned(picture: &mut Picture, model: &Model<'_>, place: usize, card: 
         } else {
             let is_of_group =
                 reader.is_group && !is_share(now) && owner(model, consumer.reader, tile.partition) == Some(place);
-            tile.item(if is_of_group { reader.name } else { &id }, outgoing.contains(&tile.partition))
+            let item = tile.item(if is_of_group { reader.name } else { &id }, outgoing.contains(&tile.partition));
+            former_owner(model, consumer.reader, tile.partition).into_iter().fold(item, |item, former| {
+                tile.moved(item, &model.run.partition_name(tile.partition.0, tile.partition.1), former)
+            })
         });
     }
 

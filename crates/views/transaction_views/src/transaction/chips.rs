@@ -10,6 +10,9 @@ use viewkit::{Font, logs};
 
 use super::model::Model;
 
+/// The least height of a chip with two lines.
+const TWO_LINES_FROM: f32 = 34.0;
+
 /// "COMMIT" or "ABORT".
 pub fn marker_word(kind: MarkerKind) -> &'static str {
     if kind == MarkerKind::Commit { "COMMIT" } else { "ABORT" }
@@ -58,7 +61,7 @@ pub fn first_fitting(lines: impl IntoIterator<Item = Text>, room: f32) -> Option
 fn lines(record: &Record, area: Area) -> [String; 2] {
     let key = key_of(record);
     let room = area.width - 6.0;
-    let has_two = area.height >= 34.0;
+    let has_two = area.height >= TWO_LINES_FROM;
     let brief = match record.internal.as_deref() {
         Some(InternalRecord::Offset(commit)) => tr!("at {offset}", offset = commit.offset),
         Some(InternalRecord::Group(_)) => tr!("state" as "of a group").to_owned(),
@@ -82,6 +85,17 @@ fn lines(record: &Record, area: Area) -> [String; 2] {
 /// A record: hatched while its transaction is open, gray and struck through once it is aborted. There are always the
 /// same parts, so that a small chip in flight grows into its slot.
 pub fn chip(model: &Model<'_>, area: Area, record: &Record, fate: Option<Fate>) -> Vec<Part> {
+    tagged_chip(model, area, record, fate, None)
+}
+
+/// [`chip`] with a tag in place of the value, if the area has room for two lines.
+pub fn tagged_chip(
+    model: &Model<'_>,
+    area: Area,
+    record: &Record,
+    fate: Option<Fate>,
+    tag: Option<String>,
+) -> Vec<Part> {
     let style = model.input.run().keys.of(record.key_text.as_deref());
     let is_open = fate == Some(Fate::Open);
     let is_aborted = fate == Some(Fate::Aborted);
@@ -90,7 +104,10 @@ pub fn chip(model: &Model<'_>, area: Area, record: &Record, fate: Option<Fate>) 
     let fill = if is_open || is_aborted { Tone::Panel.into() } else { tone.shade(Shade::Tint) };
 
     // Make the key as large as the chip allows, leaving room for the value below it.
-    let [key, value] = &lines(record, area);
+    let [key, value] = &match tag {
+        Some(tag) if area.height >= TWO_LINES_FROM => [key_of(record).to_owned(), tag],
+        _ => lines(record, area),
+    };
     let has_text = !key.is_empty();
     let has_value = !value.is_empty();
     let key_width = Font::bold(1.0).width(key).max(0.1);

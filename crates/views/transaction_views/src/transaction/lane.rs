@@ -5,7 +5,7 @@ use engine::transaction::MarkerKind;
 use messages::{tr, trn};
 use picture::{Area, Dash, Item, ItemId, Part, Picture, Point, Shade, Shape, Text, Tone, marks, point};
 use viewkit::labels::Space;
-use viewkit::{Find, Font, font_size, gap, harm};
+use viewkit::{Find, Font, font_size, gap, harm, moved};
 
 use super::chips::{self, first_fitting, marker_tone, marker_word};
 use super::lane_layout::Lane;
@@ -176,7 +176,17 @@ impl<'a> Track<'a> {
         // A record of an incomplete or duplicate write has a colored outline, and may have a badge.
         let harm = self.model.uneven.badge(self.model.input.run(), self.partition, record);
         let (area, badge) = harm.map_or((slot, Vec::new()), |harm| self.badge(harm, slot));
-        let mut parts = chips::chip(self.model, area, &record.record, fate(record));
+        let Model { moved, input, .. } = self.model;
+        let entry = moved.of(&self.partition.at.topic, self.partition.at.partition, record);
+        let tag = entry.and_then(|entry| moved.tag(input, entry, area.width - 4.0));
+        let mut parts = chips::tagged_chip(self.model, area, &record.record, fate(record), tag);
+
+        // Beside records that have moved, the others are pale.
+        if entry.is_some_and(|entry| moved.is_selected(entry)) {
+            parts[0] = parts[0].clone().stroke(tone, 2.5);
+        } else if moved.has_any() && entry.is_none() {
+            parts[0] = parts[0].clone().fill(Tone::Panel).stroke(Tone::Wire, 1.0);
+        }
         if harm.is_some() || self.model.uneven.missing_topic(record).is_some() {
             let outline = Part { shape: Shape::Rect(slot, (slot.height * 0.25).min(11.0)), ..parts[0].clone() };
             parts[0] = outline.stroke(harm.map_or(Tone::Bad, |it| harm::severity(it.harm).tone()), 2.0);
@@ -184,8 +194,9 @@ impl<'a> Track<'a> {
         parts.extend(badge);
 
         // Lesson text can refer to the record by its key or its offset.
-        Item::new(&id)
+        let item = Item::new(&id)
             .with_all(parts)
+            .named(moved::sent_name(&record.record), tone)
             .named(ItemId::key(chips::key_of(&record.record)), tone)
             .named(id, if fate(record) == Some(Fate::Aborted) { Tone::Dim } else { tone })
             .label(tr!(
@@ -194,7 +205,8 @@ impl<'a> Track<'a> {
                 record = chips::describe(&record.record, fate(record))
             ))
             .inside(self.id())
-            .floating()
+            .floating();
+        entry.into_iter().fold(item, |item, entry| moved.describe(input, entry, item))
     }
 
     /// The room that the badge of a harm leaves for a record's text, and the badge: on its corner, or else inside it.

@@ -13,6 +13,8 @@ use super::{chips, spans};
 pub const FLAT: f32 = 41.0;
 const PLAIN: f32 = 76.0;
 const FLAGS: f32 = 22.0;
+/// The height of an empty log that has the outlines of two moved keys.
+const OUTLINED: f32 = 62.0;
 /// The maximum height of a record. A taller lane has more padding.
 const CELL_MAX: f32 = 74.0;
 
@@ -29,6 +31,8 @@ pub struct Lane {
     pub ruler: Area,
     pub cells: Area,
     pub footer: Area,
+    /// The end of the log's background, for the keys that the compared run has in this partition.
+    pub margin: Area,
     /// The row below the log for the label of the last stable offset.
     pub flags: Area,
     /// The area beside the lane for a rejected write and the red bar that shows that its producer is fenced.
@@ -46,7 +50,9 @@ fn flags_height(model: &Model<'_>, partition: &Partition<'_>) -> f32 {
 pub fn height(model: &Model<'_>, partition: &Partition<'_>, detail: Detail) -> f32 {
     let annotated = PLAIN + gap::TIGHT + flags_height(model, partition);
     let complete = annotated + gap::SMALL + spans::height(model);
+    let has_outlines = model.moved.partitions().any(|place| place == (&*partition.at.topic, partition.at.partition));
     match detail {
+        _ if partition.is_idle() && has_outlines && detail > Detail::Compact => OUTLINED,
         _ if partition.is_idle() && model.partitions.len() > 2 => FLAT,
         Detail::Least | Detail::Compact => FLAT,
         Detail::Plain => PLAIN + gap::TIGHT,
@@ -66,7 +72,8 @@ pub fn width(model: &Model<'_>, partition: &Partition<'_>) -> f32 {
     let records = partition.final_offset.saturating_sub(markers);
     let marker = if model.shows_epochs() { 70.0 } else { 50.0 };
     let side = if partition.ever_rejects { 120.0 } else { 0.0 };
-    (records as f32 * (key + 20.0).max(44.0) + markers as f32 * marker + 12.0).max(220.0) + side
+    let record = (key + 20.0).max(44.0).max(model.moved.tag_width() + 6.0);
+    (records as f32 * record + markers as f32 * marker + 12.0).max(220.0) + side + model.moved.margin_width(f32::MAX)
 }
 
 impl Lane {
@@ -81,7 +88,8 @@ impl Lane {
         });
         let (header, rest) = area.split_top((plain * 0.24).clamp(18.0, 36.0), 0.0);
         let (flags, band) = rest.split_bottom(flags, 0.0);
-        let (spans, log) = band.split_top(spans, 0.0);
+        let (margin, slots) = band.split_right(model.moved.margin_width(band.width), 0.0);
+        let (spans, log) = slots.split_top(spans, 0.0);
         let padding = (log.height * 0.14 - 4.0).clamp(2.0, 10.0);
         let (footer, log) = match log.height {
             46.0.. => log.split_bottom((log.height * 0.28).clamp(18.0, 22.0), 0.0),
@@ -95,6 +103,6 @@ impl Lane {
         let excess = (log.height - ruler_height - CELL_MAX).max(0.0) / 2.0;
         let (ruler, cells) = log.inset(0.0, excess).split_top(ruler_height, 0.0);
         let footer = Area { y: footer.y - excess, ..footer };
-        Lane { header, band, spans, ruler, cells, footer, flags, side: partition.ever_rejects.then_some(side) }
+        Lane { header, band, spans, ruler, cells, footer, margin, flags, side: partition.ever_rejects.then_some(side) }
     }
 }

@@ -38,7 +38,9 @@ pub fn draw(picture: &mut Picture, track: &Track<'_>, layout: &Layout, outlets: 
         let route = Route::new(track, layout, age.map(|age| &outlets[outlets.len() - 1 - age]), slot);
         let is_newest = offset + 1 == partition.end_offset();
         let is_latest = age == Some(0) && is_newest && has_ended && track.lane.side.is_none();
-        if is_latest || (is_straight && age.is_some_and(|age| age < 2)) {
+        // The arrow would cross the outlines of moved keys.
+        let has_arrow = is_latest || (is_straight && age.is_some_and(|age| age < 2));
+        if has_arrow && !model.moved.has_any() {
             let wire = Part::arrow(route.whole(), marker_tone(kind), 2.0);
             picture.add(Item::new(partition.item_id("wire", offset)).with(wire));
             news = is_newest.then_some((News::Written(kind), route.inbound[0].x));

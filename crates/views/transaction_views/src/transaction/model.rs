@@ -6,6 +6,7 @@ use engine::{Event, EventKind};
 use messages::{Message, msg, tr, trn};
 use picture::{Picture, Swatch, Tone};
 use viewkit::layout::Attention;
+use viewkit::moved::MovedKeys;
 use viewkit::{Input, buttons};
 
 use super::calls::{self, Line};
@@ -33,6 +34,7 @@ pub struct Model<'a> {
     /// Whether the cards need room for buttons. A lesson step may allow none.
     pub shows_buttons: bool,
     pub attention: Attention,
+    pub moved: MovedKeys,
     /// The most calls that one producer lists during the run.
     pub calls_max: usize,
     pub uneven: Uneven,
@@ -58,7 +60,9 @@ impl<'a> Model<'a> {
     pub fn new(input: &'a Input<'a>) -> Model<'a> {
         // Limit the work to the events near the playhead, and to the producers and partitions that take part.
         let run = &excerpt::near(input.run());
-        let participants = Participants::new(run.last, excerpt::events(input.run()), input.subject);
+        let mut participants = Participants::new(run.last, excerpt::events(input.run()), input.subject);
+        let moved = MovedKeys::new(input, &|topic| participants.partitions.iter().any(|at| *at.topic == *topic));
+        participants.add_former_partitions(run.last, &moved);
         let partitions = partition::partitions(&participants, run, excerpt::ends(input.run()));
 
         // IDs and epochs matter where a producer is fenced.
@@ -91,7 +95,8 @@ impl<'a> Model<'a> {
         Model {
             has_buttons,
             shows_buttons: buttons::has_any(input.subject),
-            attention: Attention::new(input),
+            attention: Attention::new(input).with_moved(&moved),
+            moved,
             calls_max,
             input,
             past: run.past,

@@ -8,6 +8,7 @@ use engine::sorting::{self, Order};
 use engine::transaction::TransactionEvent;
 use engine::{Event, EventKind, Snapshot};
 use picture::{Tone, marks};
+use viewkit::moved::MovedKeys;
 use viewkit::{Find, Subject};
 
 use super::layers::Layers;
@@ -93,6 +94,19 @@ impl<'a> Participants<'a> {
         let is_colored = layers.calls || layers.epochs || layers.ids || ids.len() > 1;
         let places = producers.iter().enumerate().map(|(place, one)| (&*one.name, place)).collect();
         Participants { partitions: in_order(last, &touched, focus), producers, ids, has_shared_id, places, is_colored }
+    }
+
+    /// Adds the partitions that moved keys have in the compared run, each in its place among those of its topic.
+    pub fn add_former_partitions(&mut self, last: &Snapshot, moved: &MovedKeys) {
+        for (topic, number) in moved.partitions().filter(|(topic, number)| last.partition(topic, *number).is_some()) {
+            let is_sibling = |at: &TopicPartition| *at.topic == *topic;
+            let Some(first) = self.partitions.iter().position(is_sibling) else { continue };
+            if !self.partitions.iter().any(|at| is_sibling(at) && at.partition == number) {
+                let lower = self.partitions.iter().rposition(|at| is_sibling(at) && at.partition < number);
+                let place = lower.map_or(first, |lower| lower + 1);
+                self.partitions.insert(place, TopicPartition { topic: topic.into(), partition: number });
+            }
+        }
     }
 
     /// Where this producer is in [`Participants::producers`].

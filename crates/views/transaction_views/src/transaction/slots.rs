@@ -180,7 +180,7 @@ fn text_widths(model: &Model<'_>, partition: &Partition<'_>, height: f32) -> [f3
     let key = (Font::SMALL_BOLD.widest(records.clone().map(key_of)) + padding).max(DENSE);
     let value = Font::SMALL.widest(records.filter(|it| height >= 34.0 || it.internal.is_some()).map(value_of));
     let least = if model.input.subject.names_layer(PRODUCER_IDS) { PRODUCER_ID_LABEL } else { 36.0 };
-    [key, key.max(value + padding).max(least)]
+    [key, key.max(value.max(model.moved.tag_width()) + padding).max(least)]
 }
 
 /// Estimates how many offsets a long transaction covers. It uses the upper quartile instead of the maximum, because

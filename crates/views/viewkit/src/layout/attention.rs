@@ -7,6 +7,7 @@ use picture::ItemId;
 
 use super::Priority;
 use crate::Input;
+use crate::moved::MovedKeys;
 
 /// How many of the headline's partitions, or of its subjects of any other kind, get attention.
 const ALIKE_MAX: usize = 24;
@@ -61,6 +62,18 @@ impl Attention {
         let headline = headline_subjects(input);
         entries.extend(latest.iter().chain(&headline).chain(earlier).cloned().map(Entry::Item));
         Attention(entries)
+    }
+
+    /// Adds the partitions that keys have left or reached, compared with another run.
+    #[must_use]
+    pub fn with_moved(mut self, moved: &MovedKeys) -> Attention {
+        for (topic, number) in moved.partitions().take(2 * ALIKE_MAX) {
+            let partition = ItemId::partition_of(topic, number);
+            if self.rank(&partition).is_none() {
+                self.0.push(Entry::Item(partition));
+            }
+        }
+        self
     }
 
     /// Returns an item's place in the list, from 1. Rank 0 is left for a view's focus.

@@ -332,7 +332,7 @@ impl Lane<'_> {
         let mut item =
             Item::new(format!("earlier:{}", log.name)).omitting(count, "offset").with(number).inside(log.id());
         if let Some(key) = log.records.iter().rfind(|entry| entry.offset < first).and_then(|it| key_of(&it.record)) {
-            item = item.named(ItemId::key(key), self.style(run, Some(key)).tone);
+            item = item.named(ItemId::key(key), self.key_style(run, Some(key)).tone);
         }
         Some(item.label(trn!(count, "{count} earlier offset", "{count} earlier offsets")))
     }
@@ -411,7 +411,8 @@ impl Lane<'_> {
         body.chain(words).chain([self.offset(offset).into()]).collect()
     }
 
-    fn style(&self, run: &Run<'_>, key: Option<&str>) -> KeyStyle {
+    /// The color and sign of a key in this lane.
+    pub fn key_style(&self, run: &Run<'_>, key: Option<&str>) -> KeyStyle {
         let style = run.keys.of(key);
         if self.cells.is_uncolored { KeyStyle { tone: Tone::Dim, ..style } } else { style }
     }
@@ -419,7 +420,7 @@ impl Lane<'_> {
     fn record(&self, id: String, entry: &LogRecord, run: &Run<'_>, emphasis: Emphasis) -> Item {
         let key = key_of(&entry.record);
         let content = self.content(entry.offset);
-        let style = self.style(run, key);
+        let style = self.key_style(run, key);
         let mut item = Item::new(id).with_all(self.chip(entry.offset, key_label(key), style, emphasis));
         let mut label = tr!("Offset {offset}: {content}", offset = entry.offset, content = key_label(key));
         if let Some(value) = described_value(&entry.record).filter(|value| !value.is_empty()) {

@@ -32,6 +32,9 @@ const OVERVIEW_KEY: f32 = 19.0;
 const OVERVIEW_MARGIN: f32 = 2.0;
 /// The most that spare height adds to a line of records, to a gap and to the space after a topic.
 const SPREAD: [f32; 3] = [22.0, 6.0, 36.0];
+/// The height of a line of records with tags, without and with offsets.
+const TAGGED: f32 = 42.0;
+const TAGGED_UNDER_OFFSET: f32 = 66.0;
 /// The width of a transaction marker with its label.
 const MARKER_WIDTH: f32 = 43.0;
 /// The minimum height of a lane without tracks, including its gap.
@@ -116,13 +119,14 @@ impl<'a, 'b> Logs<'a, 'b> {
 
         // Slots are measured for the whole run, so that they keep their size during playback.
         let has_markers = model.layers.transactions && !model.run.last.transactions.is_empty();
+        let marker_width = if has_markers { MARKER_WIDTH } else { 0.0 };
         Logs {
             model,
             ranks: all.iter().zip(priorities).map(rank).collect(),
             topic_priorities,
             contents: model.layers.contents.then(|| Contents::new(model, &all)),
             slot_count: all.iter().map(|log| log.final_end).fold(0, u64::max) + 1,
-            key_width: logs::key_width(model.run, &all).max(if has_markers { MARKER_WIDTH } else { 0.0 }),
+            key_width: logs::key_width(model.run, &all).max(marker_width).max(model.moved.tag_width()),
             is_single: all.len() == 1 && !model.layers.whole_system,
             all,
         }
@@ -205,6 +209,9 @@ impl<'a, 'b> Logs<'a, 'b> {
         } else {
             (62.0, 24.0)
         };
+        // A moved record has a tag under its key. In a line that is high enough for that, offsets stand above it.
+        let tagged = if self.has_offsets() { TAGGED_UNDER_OFFSET } else { TAGGED };
+        let line = if self.model.moved.has_any() { line.max(tagged) } else { line };
         let lowest = if self.model.layers.whole_system { 25.0 } else { 21.0 };
         Detail {
             contents: None,
@@ -223,7 +230,8 @@ impl<'a, 'b> Logs<'a, 'b> {
         let lanes = self.ranks.iter().filter(|(priority, _)| *priority != Priority::Folded).count();
         let is_skewed = lanes >= 3 && self.slot_count - 1 > total / 2 && !model.layers.whole_system;
         let shows_every_record = !model.may_command() && (model.layers.contents || model.layers.whole_system);
-        !model.is_scaled && !model.is_condensed() && (shows_every_record || is_skewed)
+        let is_low = model.is_condensed() && !model.moved.has_any();
+        !model.is_scaled && !is_low && (shows_every_record || is_skewed)
     }
 
     /// Returns the highest level of detail at which every lane fits, or the lowest level if none fits.
@@ -355,7 +363,8 @@ impl<'a, 'b> Logs<'a, 'b> {
         let row =
             Area { y: lane.y + top, height: line - top - bottom, ..lane.inset(if is_narrow { 5.0 } else { 6.0 }, 0.0) };
         let row = row.split_left(self.full_name_width(lane).unwrap_or(tile), 0.0).1;
-        row.split_right(if self.model.is_scaled { scale::COUNT_WIDTH } else { 0.0 }, 0.0).1
+        let end = if self.model.is_scaled { scale::COUNT_WIDTH } else { self.model.moved.margin_width(lane.width) };
+        row.split_right(end, 0.0).1
     }
 
     fn cells(&self, detail: &Detail, row: Area, lanes: usize) -> Cells {

@@ -1,0 +1,78 @@
+//! Shows a run against the one that it has replaced, and decides whether the two differ only in placements.
+
+use audit::Harm;
+use engine::standstill::DowntimeTracker;
+use engine::{Time, Timeline};
+use run_stats::RunStats;
+use views::moved::{Change, Placements};
+use views::{Baseline, View};
+
+use super::Player;
+
+impl Player {
+    /// The first run as it is now, to show a later one against.
+    pub fn as_baseline(&self) -> Baseline {
+        let run = self.timeline(0);
+        let snapshot = self.snapshot(0, 0);
+        let placements = Placements { ownership: run.observer().downtime().clone(), ..Placements::default() };
+        // Indexing reads every record. In the playground, the user may still change to a view that draws keys.
+        if self.view().draws_keys() || self.subject.options.is_live {
+            placements.keys.split_keys(&snapshot, run.evidence(), run.observer().routes());
+        }
+        Baseline { scenario: self.setup_of(run), snapshot, placements }
+    }
+
+    /// Shows the first run against the one before the user's switch, unless their scenarios are the same.
+    pub fn show_against(&mut self, mut before: Option<Baseline>) {
+        if let Some(before) = &mut before {
+            before.placements.switched = Some((self.now(), self.timeline(0).commands().len()));
+        }
+        self.show_after_restart(before);
+    }
+
+    /// The same for a lesson's step, whose text says what has changed.
+    pub(crate) fn show_after_restart(&mut self, before: Option<Baseline>) {
+        let before = before.filter(|before| before.scenario != self.setup_of(self.timeline(0)));
+        self.viewport().set_baseline(before);
+    }
+
+    /// Whether the picture marks where the run before the last switch had its keys or partitions.
+    pub(crate) fn compares_placements(&self) -> bool {
+        let Some(before) = self.viewport().baseline() else { return false };
+        Change::between(&before.scenario, &self.setup_of(self.timeline(0))).is_some()
+    }
+
+    /// Whether the present run tells the same story as an earlier one, so that only keys or partitions are elsewhere.
+    pub(super) fn differs_in_placements(&self, earlier: &Timeline<RunStats>) -> bool {
+        let later = self.timeline(0);
+        let has_same_harms = Harm::ALL.into_iter().all(|harm| {
+            let [one, other] = [earlier, later].map(|run| run.observer().audit().count(harm));
+            one == other
+        });
+        if self.sides() > 1 || !has_same_harms || self.viewport().baseline().is_none() {
+            return false;
+        }
+
+        // Once members come and go, the assignor also decides how many partitions change hands.
+        let from = self.subject.options.from;
+        let is_settled = [earlier, later].iter().all(|run| !has_handover(run.observer().downtime(), from));
+        match (Change::between(&self.setup_of(earlier), &self.setup_of(later)), self.view()) {
+            (Some(Change::Partitions | Change::Assignor), View::Group) => is_settled,
+            (Some(Change::Assignor), View::Overview) => is_settled,
+            (Some(Change::Partitions | Change::Library), view) => view.draws_keys() && self.has_compared_keys(),
+            _ => false,
+        }
+    }
+
+    /// Whether both runs have stored a key. Records without keys have nothing to compare but their story.
+    fn has_compared_keys(&self) -> bool {
+        let Some(before) = self.viewport().baseline() else { return false };
+        self.as_baseline().placements.keys.compare(&before.placements.keys).compared > 0
+    }
+}
+
+/// Whether a consumer has given up a partition after this time.
+fn has_handover(ownership: &DowntimeTracker, from: Time) -> bool {
+    let mut spans = ownership.groups().flat_map(|group| ownership.spans(group));
+    spans.any(|span| span.owner.is_some() && span.to.is_some_and(|to| to > from))
+}

@@ -1,0 +1,138 @@
+//! The headlines that count what has moved, and the names by which they refer to the two runs.
+
+use engine::Duration;
+use messages::{Language, grouped, tr, trn};
+use moves::variation;
+use picture::Statement;
+
+use super::{Change, Keys, Other, Owners};
+use crate::{Input, Kind, Outcome, Severity};
+
+/// For how long the comparison leads in a run that goes on after the switch.
+const NEWS: Duration = Duration::from_secs(5);
+
+impl Input<'_> {
+    /// What sets the other run and this one apart, such as "Java" and "librdkafka". Both read well after "with".
+    pub fn compared_titles(&self) -> Option<[String; 2]> {
+        let titles = variation::titles(&[self.other()?.scenario(), self.run().scenario])?;
+        let mut titles = <[String; 2]>::try_from(titles).ok()?;
+        // A list begins an assignor's name with a capital letter, but an English sentence does not.
+        if self.change() == Some(Change::Assignor) && Language::current().is_english() {
+            titles.iter_mut().for_each(|title| title.make_ascii_lowercase());
+        }
+        Some(titles)
+    }
+
+    /// The wordings of a caption for the outlines of the other run, longest first.
+    pub fn was_here(&self) -> Vec<String> {
+        let named = self.compared_titles().map(|[setting, _]| {
+            // Translators: The setting is a text such as "Java" or "3 partitions".
+            [tr!("Was here with {setting}"), tr!("With {setting}")]
+        });
+        let unnamed = if self.first.is_some() { tr!("In the first run") } else { tr!("In the previous run") };
+        named.into_iter().flatten().chain([unnamed, tr!("Was here")].map(str::to_owned)).collect()
+    }
+}
+
+/// Creates a neutral headline from its wordings, and begins the longer ones with this run's setting.
+fn titled(input: &Input<'_>, id: &str, count: usize, wordings: [String; 2]) -> Outcome {
+    let setting = input.compared_titles().map(|[_, setting]| setting);
+    let with_setting = setting.iter().flat_map(|setting| {
+        // Translators: The setting is a text such as "librdkafka". The result is "4 of 6 keys go to another partition".
+        wordings.iter().map(move |result| tr!("With {setting}, {result}"))
+    });
+    let alone = wordings.iter().map(|wording| crate::names::capitalized(wording));
+    let claim = Statement { id: id.into(), values: vec![("count".into(), count.to_string())] };
+    Outcome { headline: with_setting.chain(alone).collect(), claim: Some(claim), ..Outcome::neutral("") }
+}
+
+/// Returns the headline about keys. There is none if no key has moved and no setting could have moved one.
+pub fn keys_outcome(input: &Input<'_>, keys: &Keys) -> Option<Outcome> {
+    let could_move = matches!(input.change(), Some(Change::Partitions | Change::Library));
+    if keys.compared == 0 || (keys.moved_count == 0 && !could_move) {
+        return None;
+    }
+    let total = grouped(keys.compared);
+    let wordings = match (keys.moved_count, keys.compared) {
+        (0, 1) => [tr!("the key goes to the same partition"), tr!("the key stays")].map(str::to_owned),
+        (_, 1) => [tr!("the key goes to another partition"), tr!("the key goes elsewhere")].map(str::to_owned),
+        (0, _) => [tr!("all {total} keys go to the same partitions"), tr!("no key goes elsewhere").to_owned()],
+        (moved, _) => [
+            trn!(
+                moved,
+                "{moved} of {total} keys goes to another partition",
+                "{moved} of {total} keys go to another partition"
+            ),
+            trn!(moved, "{moved} of {total} keys goes elsewhere", "{moved} of {total} keys go elsewhere"),
+        ],
+    };
+
+    // Every wording of the detail line says that this is another run.
+    let records = keys.records;
+    let new_run = if keys.is_complete {
+        trn!(records, "This is a new run of the same {records} send.", "This is a new run of the same {records} sends.")
+    } else {
+        tr!("This is a new run, compared by its newest records.").to_owned()
+    };
+    let outcome = titled(input, "keys-moved", keys.moved_count, wordings)
+        .because(format!("{new_run} {}", tr!("Stored records never change partition.")))
+        .because(tr!("This is a new run. Stored records never move."))
+        .because(tr!("This is a new run."));
+    Some(outcome)
+}
+
+/// Returns the headline about owners. There is none if no owner differs and no setting could have changed one.
+pub fn owners_outcome(input: &Input<'_>, owners: &Owners) -> Option<Outcome> {
+    let moved = owners.moved.len();
+    if owners.compared == 0 || (moved == 0 && input.change() != Some(Change::Assignor)) {
+        return None;
+    }
+    let total = grouped(owners.compared);
+    let wordings = match (moved, owners.compared) {
+        (0, _) => [tr!("every partition has the same owner"), tr!("the owners are the same")].map(str::to_owned),
+        (_, 1) => [tr!("the partition has another owner"), tr!("the owner differs")].map(str::to_owned),
+        _ => [
+            trn!(
+                moved,
+                "{moved} of {total} partitions has another owner",
+                "{moved} of {total} partitions have another owner"
+            ),
+            trn!(moved, "{moved} of {total} owners differs", "{moved} of {total} owners differ"),
+        ],
+    };
+    let outcome = titled(input, "owners-moved", moved, wordings)
+        .because(tr!("This is a new run with the same members. It is not a rebalance."))
+        .because(tr!("This is a new run, not a rebalance."));
+    Some(outcome)
+}
+
+/// Lets a comparison take the place of a view's headline for as long as the comparison is the latest news.
+pub fn lead(input: &Input<'_>, own: Outcome, comparison: Option<Outcome>) -> Outcome {
+    Outcome { comparison: comparison.filter(|_| is_news(input)).map(Box::new), ..own }
+}
+
+fn is_news(input: &Input<'_>) -> bool {
+    let options = &input.subject.options;
+    match input.other() {
+        None => false,
+        Some(Other::Beside(_)) => !options.is_narrated,
+        Some(Other::Earlier(baseline)) => baseline.placements.switched.is_some_and(|(time, command_count)| {
+            let has_acted = input.run().disks.timeline().commands().len() > command_count;
+            let goes_on = options.is_live || options.is_narrated;
+            !has_acted && time <= input.now && !(goes_on && time + NEWS <= input.now)
+        }),
+    }
+}
+
+impl Outcome {
+    /// Gives the headline the words of a comparison. A problem stays the headline, and the claim stays the view's.
+    pub(crate) fn compared(self, comparison: Outcome) -> Outcome {
+        let is_same = comparison.claim.iter().flat_map(|claim| &claim.values).any(|(_, count)| count == "0");
+        let is_news = self.severity == Severity::Good && self.kind.is_some_and(|kind| kind != Kind::Healthy);
+        if !self.severity.is_fine() || (is_same && is_news) {
+            return self.and(Outcome { detail: Vec::new(), ..comparison });
+        }
+        let mentions = self.mentions.into_iter().chain(comparison.claim.clone()).collect();
+        Outcome { claim: self.claim, mentions, comparison: Some(Box::new(comparison.clone())), ..comparison }
+    }
+}

@@ -1,0 +1,203 @@
+//! The margin at the end of each lane, with an outline for every key that the other run has in that partition.
+
+use engine::sorting::Order;
+use messages::{tr, trn};
+use picture::marks::{self, Emphasis};
+use picture::{Area, Dash, Item, ItemId, Part, Picture, Point, Shade, Tone, point};
+
+use super::MovedKey;
+use super::records::{MovedKeys, select};
+use crate::labels::Space;
+use crate::logs::Lane;
+use crate::{Find, Font, Input, font_size, logs};
+
+/// The name by which lessons refer to all outlines.
+const NAME: &str = "before";
+/// A narrower lane needs all of its width for its records.
+const LANE_WIDTH_MIN: f32 = 220.0;
+/// The room between the records and the outlines, in which the arrow runs.
+const GUTTER: f32 = 16.0;
+const PADDING: f32 = 5.0;
+/// The least height of an outline with its gap, and the greatest without.
+const PITCH_MIN: f32 = 18.0;
+const OUTLINE_MAX: f32 = 24.0;
+const OUTLINES_MAX: usize = 3;
+/// How many keys are measured for the margin's width.
+const MEASURED_MAX: usize = 32;
+
+/// The end of one lane.
+#[derive(Clone, Copy, Debug)]
+pub struct Margin<'a> {
+    pub topic: &'a str,
+    pub partition: u32,
+    /// It includes the gutter.
+    pub area: Area,
+}
+
+impl MovedKeys {
+    /// The width that each lane leaves free at its end.
+    pub fn margin_width(&self, lane_width: f32) -> f32 {
+        if !self.has_any() || lane_width < LANE_WIDTH_MIN {
+            return 0.0;
+        }
+        let widest = Font::SMALL.widest(self.keys.moved.iter().take(MEASURED_MAX).map(counted_key));
+        (GUTTER + widest + 12.0 + PADDING).max(80.0).min(lane_width * 0.27).min(150.0)
+    }
+}
+
+/// "alice × 3".
+fn counted_key(entry: &MovedKey) -> String {
+    let key = logs::key_label(Some(&entry.key));
+    if entry.records > 1 { format!("{key} × {}", entry.records) } else { key.to_owned() }
+}
+
+/// Draws the outlines, their caption and the arrow of the selected key. The records must be in the picture already.
+///
+/// `caption` is the line above the first margin, and `target` is the newest record of the selected key.
+pub fn draw_margins(
+    picture: &mut Picture,
+    input: &Input<'_>,
+    moved: &MovedKeys,
+    margins: &[Margin<'_>],
+    caption: Option<Area>,
+    target: Option<Area>,
+) {
+    let space = Space::between_words(picture);
+    let mut source = None;
+    for margin in margins.iter().filter(|margin| margin.area.width > 0.0) {
+        source = draw_outlines(picture, input, moved, margin).or(source);
+    }
+    if picture.tone_of(NAME).is_none() {
+        return;
+    }
+
+    // The caption ends where the margins end, and is shortened until it touches no other text.
+    let captions = caption.into_iter().flat_map(|line| {
+        let wordings = input.was_here().into_iter();
+        wordings.map(move |words| Font::SMALL.text(line.at(1.0, 0.5).offset(-PADDING, 0.0), words).dim().end())
+    });
+    let fits = |words: &picture::Text| {
+        space.is_free(words.bounds()) && picture.controls.iter().all(|control| !control.area.overlaps(words.bounds()))
+    };
+    if let Some(words) = captions.into_iter().find(fits) {
+        picture.add(Item::new("before-caption").with(words).cause());
+    }
+
+    if let (Some(outline), Some(target), Some(entry)) = (source, target, moved.selected()) {
+        let tone = input.run().keys.of(Some(&entry.key)).tone;
+        let arrow = Part::arrow(route(&space, outline, target), tone, 1.5);
+        picture.add(Item::new(format!("before-arrow:{}", entry.key)).with(arrow));
+    }
+}
+
+/// [`draw_margins`] for lanes whose rows end [`MovedKeys::margin_width`] early.
+pub fn draw_lane_margins(picture: &mut Picture, input: &Input<'_>, moved: &MovedKeys, lanes: &[Lane<'_>]) {
+    let Some(selected) = moved.selected() else { return };
+    let mut margins = Vec::new();
+    for lane in lanes {
+        let log = &lane.log;
+        let (area, rest) = lane.area.split_right(moved.margin_width(lane.area.width), 0.0);
+        margins.push(Margin { topic: log.topic, partition: log.number, area });
+
+        // Say why a lane is there although its partition is not.
+        let is_former = moved.keys.moved.iter().any(|entry| entry.before == log.number && *entry.topic == *log.topic);
+        if is_former && input.run().last.partition(log.topic, log.number).is_none() {
+            let partition = input.run().partition_name(log.topic, log.number);
+            let named = input.compared_titles().map(|[setting, _]| tr!("{partition} exists only with {setting}"));
+            let wordings = named.into_iter().chain([tr!("{partition} does not exist"), partition.clone()]);
+            let words = Font::SMALL.left(rest.inset(10.0, 0.0), &Vec::from_iter(wordings)).dim();
+            let label = words.content();
+            picture.add(Item::new(format!("former:{}", log.name)).with(words).label(label).cause());
+        }
+    }
+
+    let is_home = |lane: &&Lane<'_>| lane.log.number == selected.now && *lane.log.topic == *selected.topic;
+    let newest = selected.offsets.1;
+    let target = lanes.iter().find(is_home).filter(|lane| lane.first() <= newest).map(|lane| lane.slot(newest));
+    let caption = lanes.first().map(|lane| Area { y: lane.area.y - 20.0, height: 18.0, ..lane.area });
+    draw_margins(picture, input, moved, &margins, caption, target);
+}
+
+/// Returns the area of the selected key's outline, if that is in this margin.
+fn draw_outlines(picture: &mut Picture, input: &Input<'_>, moved: &MovedKeys, margin: &Margin<'_>) -> Option<Area> {
+    let is_here = |entry: &&MovedKey| entry.before == margin.partition && *entry.topic == *margin.topic;
+    let mut entries = Vec::from_iter(moved.keys.moved.iter().filter(is_here));
+    let lane = ItemId::partition_of(margin.topic, margin.partition).to_string();
+    let (gutter, room) = margin.area.split_left(GUTTER, 0.0);
+    let divider = Part::line([gutter.at(0.75, 0.0), gutter.at(0.75, 1.0)], Tone::Panel, 2.0);
+    picture.add(Item::new(format!("margin:{lane}")).with(divider).cause());
+
+    // If not all keys fit, the last row counts the others, and the selected key is not among those.
+    let capacity = ((room.height / PITCH_MIN) as usize).clamp(1, OUTLINES_MAX);
+    let rows = entries.len().min(capacity);
+    if entries.len() > capacity {
+        entries.order_by_key(|entry| !moved.is_selected(entry));
+    }
+    let outlined = if entries.len() > capacity { (capacity - 1).max(1) } else { rows };
+    let hidden = entries.len() - outlined;
+    let pitch = (room.height / rows.max(1) as f32).min(OUTLINE_MAX + 3.0);
+    let row = |index: usize| {
+        let y = room.center().y + pitch * (index as f32 - (rows as f32 - 1.0) / 2.0);
+        Area::new(room.x, y - (pitch - 3.0) / 2.0, room.width - PADDING, pitch - 3.0)
+    };
+
+    let mut selected = None;
+    for (index, entry) in entries.into_iter().take(outlined).enumerate() {
+        let is_selected = moved.is_selected(entry);
+        // In a single row, the outline itself counts the other keys.
+        let others = if rows == 1 { hidden } else { 0 };
+        let mut item = outline(input, entry, row(index), others, is_selected).inside(&lane);
+        if picture.item(&item.id).is_some() {
+            item.id += &format!("@{}-{}/{}", entry.topic, entry.before, entry.now);
+        }
+        picture.add(item);
+        selected = selected.or(is_selected.then(|| row(index)));
+    }
+    if hidden > 0 && rows > 1 {
+        let wordings = [trn!(count = hidden, "{count} more key", "{count} more keys"), format!("+{hidden}")];
+        let note = Item::new(format!("more-before:{lane}")).with(Font::SMALL.centered(row(outlined), &wordings).dim());
+        picture.add(note.label(&wordings[0]).omitting(hidden as u64, "outline").inside(&lane).cause());
+    }
+    selected
+}
+
+fn outline(input: &Input<'_>, entry: &MovedKey, area: Area, others: usize, is_selected: bool) -> Item {
+    let style = input.run().keys.of(Some(&entry.key));
+    let key = logs::key_label(Some(&entry.key));
+    let room = area.width - 4.0;
+    let words = if others > 0 {
+        let count = format!(" +{others}");
+        Font::SMALL.choose(&[key], room - Font::SMALL.width(&count)) + &count
+    } else {
+        Font::SMALL.choose(&[&counted_key(entry), key], room)
+    };
+    let mut parts = marks::key_chip(area, &words, style, font_size::SMALL, Emphasis::Ghost);
+    if is_selected {
+        parts[0] = parts[0].clone().stroke(style.tone.shade(Shade::Text), 1.75).dash(Dash::Dashed);
+    }
+    let partition = input.run().partition_name(&entry.topic, entry.before);
+    let item = Item::new(format!("{NAME}:{}", entry.key)).with_all(parts).named(NAME, Tone::Dim).cause();
+    let item = item.label(tr!("In the other run, {key} went to {partition}")).on_click(select(entry));
+    if others > 0 { item.omitting(others as u64, "outline") } else { item }
+}
+
+/// Leads from an outline through the gutter to a record. If other records are in the way, it passes above them.
+fn route(space: &Space, outline: Area, target: Area) -> Vec<Point> {
+    let start = outline.at(0.0, 0.5);
+    let gutter = outline.x - GUTTER / 2.0 - 1.0;
+    let side = target.at(1.0, 0.5).offset(2.0, 0.0);
+    let straight = Area::new(side.x + 2.0, target.y + 2.0, gutter - side.x - 2.0, target.height - 4.0);
+    if straight.width >= 6.0 && space.is_free(straight) {
+        return vec![start, point(gutter, start.y), point(gutter, side.y), side];
+    }
+
+    // Offsets stand above the middle of a record, so the arrow comes down near the right end.
+    let tip = point(target.right() - 7.0, target.y - 1.0);
+    let is_clear = |y: &f32| space.is_free(Area::new(tip.x, y - 0.5, (gutter - tip.x).max(0.0), 1.0));
+    let y = [10.0, 7.0, 5.0, 22.0, 26.0, 30.0]
+        .map(|rise| target.y - rise)
+        .into_iter()
+        .find(is_clear)
+        .unwrap_or(tip.y - 5.0);
+    vec![start, point(gutter, start.y), point(gutter, y), point(tip.x, y), tip]
+}

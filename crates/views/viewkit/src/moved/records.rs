@@ -1,0 +1,169 @@
+//! Marks the records of moved keys with the partition that they had in the other run.
+
+use std::rc::Rc;
+
+use engine::event::Record;
+use engine::snapshot::{Fate, LogRecord};
+use messages::tr;
+use picture::marks::{self, Emphasis};
+use picture::{Action, Area, Item, ItemId, Part, Picture, Shape, Tone};
+
+use super::{Keys, MovedKey};
+use crate::logs::{self, Lane};
+use crate::{Font, Input, font_size};
+
+/// The name by which lessons refer to all marked records.
+pub const NAME: &str = "rerouted";
+/// The least height of a record that has room for a tag under its key.
+pub const TAGGED_HEIGHT: f32 = 30.0;
+/// The parts of a record's body, sign, key and offset. Any text after them is its value.
+const CHIP_PARTS: usize = 4;
+/// Begins a [`sent_name`].
+const SEND: &str = "send:";
+/// Begins the selection of a moved key.
+const SELECTION: &str = "moved:";
+/// The most entries that are looked at for each record, and that get an outline.
+const SHOWN_MAX: usize = 512;
+
+/// The moved keys of one picture.
+#[derive(Clone, Debug, Default)]
+pub struct MovedKeys {
+    pub keys: Rc<Keys>,
+    selected: Option<usize>,
+}
+
+/// The name that a record has in every run of the same workload.
+pub fn sent_name(record: &Record) -> String {
+    format!("{SEND}{}.{}", record.id.producer, record.id.number)
+}
+
+/// Gives each record of one run's picture the id that its [`sent_name`] has in the next run's, so that it glides there.
+pub fn match_sends(from: &mut Picture, to: &Picture) {
+    for item in &mut from.items {
+        let Some((name, _)) = item.names.iter().find(|(name, _)| name.starts_with(SEND)) else { continue };
+        let same = to.items.iter().find(|other| other.tone_as(name).is_some());
+        let id = same.map_or_else(|| name.clone(), |same| same.id.clone());
+        Rc::make_mut(item).id = id;
+    }
+}
+
+impl MovedKeys {
+    /// `is_drawn` says which topics the picture has.
+    pub fn new(input: &Input<'_>, is_drawn: &dyn Fn(&str) -> bool) -> MovedKeys {
+        let keys = super::keys(input);
+        let wanted = input.subject.selection.as_deref().and_then(|selection| selection.strip_prefix(SELECTION));
+        let drawn = || keys.moved.iter().enumerate().filter(|(_, entry)| is_drawn(&entry.topic));
+        let chosen = drawn().find(|(_, entry)| wanted == Some(&*place_name(entry)));
+        // Of equally busy keys, the first one is selected.
+        let busiest = || drawn().rev().max_by_key(|(_, entry)| entry.records);
+        let selected = chosen.or_else(busiest).map(|(place, _)| place);
+        MovedKeys { keys, selected }
+    }
+
+    /// Whether a key in the picture's topics has moved.
+    pub fn has_any(&self) -> bool {
+        self.selected.is_some()
+    }
+
+    /// The key that the arrow and the strip are about.
+    pub fn selected(&self) -> Option<&MovedKey> {
+        self.keys.moved.get(self.selected?)
+    }
+
+    pub fn is_selected(&self, entry: &MovedKey) -> bool {
+        self.selected().is_some_and(|selected| std::ptr::eq(selected, entry))
+    }
+
+    /// The partitions that the keys have left or reached. Those of the selected key come first.
+    pub fn partitions(&self) -> impl Iterator<Item = (&str, u32)> {
+        let entries = self.selected().into_iter().chain(self.keys.moved.iter().take(SHOWN_MAX));
+        entries.flat_map(|entry| [entry.now, entry.before].map(|number| (&*entry.topic, number)))
+    }
+
+    /// Returns the entry of a stored record, if that record has moved.
+    pub fn of(&self, topic: &str, partition: u32, stored: &LogRecord) -> Option<&MovedKey> {
+        self.keys.of_record(topic, logs::key_of(&stored.record)?, partition, stored.offset)
+    }
+
+    /// The width of a record that shows the short form of its tag.
+    pub fn tag_width(&self) -> f32 {
+        let highest = self.keys.moved.iter().map(|entry| entry.before).max().filter(|_| self.has_any());
+        highest.map_or(0.0, |number| Font::SMALL.width(&tag_for(&crate::names::short_partition(number))))
+    }
+
+    /// Returns the longest wording of a record's tag that fits a width.
+    pub fn tag(&self, input: &Input<'_>, entry: &MovedKey, room: f32) -> Option<String> {
+        let number = entry.before;
+        let full = input.run().partition_name(&entry.topic, number);
+        let wordings = [full, crate::names::short_partition(number), number.to_string()].map(|name| tag_for(&name));
+        wordings.into_iter().find(|wording| Font::SMALL.width(wording) <= room)
+    }
+
+    /// Gives a moved record its name, its description and its click.
+    pub fn describe(&self, input: &Input<'_>, entry: &MovedKey, mut item: Item) -> Item {
+        let partition = input.run().partition_name(&entry.topic, entry.before);
+        item.label = item.label.map(|label| tr!("{label}. In the other run, it went to {partition}"));
+        item.named(NAME, Tone::Ink).on_click(select(entry))
+    }
+
+    /// Redraws a record of a lane: a moved one with its tag in place of its value, and any other without its color.
+    pub fn restyle(&self, input: &Input<'_>, lane: &Lane<'_>, stored: &LogRecord, mut item: Item) -> Item {
+        let Some(key) = logs::key_of(&stored.record).filter(|_| self.has_any()) else { return item };
+        let entry = self.of(lane.log.topic, lane.log.number, stored);
+        let fate = stored.origin.and_then(|origin| origin.fate);
+
+        // An aborted record stays gray, and the stripes of an open one would hide white text.
+        let emphasis = match entry {
+            _ if fate == Some(Fate::Aborted) => Emphasis::Quiet,
+            None => Emphasis::Quiet,
+            Some(entry) if self.is_selected(entry) && fate != Some(Fate::Open) => Emphasis::Solid,
+            Some(_) => Emphasis::Edged,
+        };
+        let style = lane.key_style(input.run(), Some(key));
+        let label = logs::key_label(Some(key));
+        let chip = lane.chip(stored.offset, label, style, emphasis);
+        item.parts.splice(..chip.len(), chip);
+        let slot = lane.slot(stored.offset);
+        let room = Area { height: slot.height, ..lane.content(stored.offset) };
+
+        // A record without a second line has its key in the middle.
+        let Some(entry) = entry else {
+            let is_blank = |part: &Part| matches!(&part.shape, Shape::Text(value) if value.width() == 0.0);
+            if item.parts[CHIP_PARTS..].iter().all(is_blank) {
+                item.parts
+                    .splice(1..3, marks::key_chip(room, label, style, lane.cells.font_size, emphasis).split_off(1));
+            }
+            return item;
+        };
+
+        // The key moves up to make room for the tag.
+        let tag = self.tag(input, entry, room.width - 2.0).filter(|_| room.height >= TAGGED_HEIGHT);
+        if let Some(tag) = tag {
+            let line = (room.height / 2.0).min(17.0);
+            let upper = Area::around(room.center().offset(0.0, -line / 2.0), room.width, line);
+            let size = if line >= 16.0 { lane.cells.font_size.min(font_size::BODY) } else { font_size::SMALL };
+            let words = marks::key_chip(upper, label, style, size, emphasis).into_iter().skip(1);
+            let ink = if emphasis == Emphasis::Solid { Tone::Panel } else { Tone::Ink };
+            let tag = Font::SMALL.text(room.center().offset(0.0, line / 2.0 - 0.5), tag).middle().tone(ink);
+            item.parts.splice(1..3, words);
+            let marks =
+                item.parts.split_off(CHIP_PARTS).into_iter().filter(|part| !matches!(part.shape, Shape::Text(_)));
+            item = item.with_all(marks).with(tag);
+        }
+        self.describe(input, entry, item)
+    }
+}
+
+fn tag_for(partition: &str) -> String {
+    // Translators: Stands under a record's key, in about 9 characters. The partition is a text such as "P2".
+    tr!("from {partition}" as "another run")
+}
+
+/// Identifies an entry among those of its run.
+pub(super) fn place_name(entry: &MovedKey) -> String {
+    format!("{}:{}", ItemId::partition_of(&entry.topic, entry.before), entry.key)
+}
+
+pub(super) fn select(entry: &MovedKey) -> Action {
+    Action::Select(format!("{SELECTION}{}", place_name(entry)))
+}
