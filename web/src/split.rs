@@ -55,7 +55,7 @@ async fn install(part: Part) -> Result<(), Failed> {
         Part::Catalogs => keep(&ui::loading::languages::LOADED_CATALOGS, points::catalogs().await?),
         Part::Simulator => keep(&pages::SIMULATOR, points::simulator().await?),
         Part::LessonPage => keep(&pages::LESSON_PAGE, with_simulator(points::lesson_page().await?)),
-        Part::Incident => keep(&pages::INCIDENT, with_simulator(points::incident().await?).1),
+        Part::Incident => keep(&pages::INCIDENT, with_simulator(points::incident().await?)),
         Part::LessonWidget => keep(&element::LESSON_WIDGET, with_simulator(points::lesson_widget().await?)),
         Part::FigurePlayer => {
             keep(&element::FIGURE_PLAYER, with_simulator(points::figure_player().await?));

@@ -12,7 +12,7 @@ pub(crate) mod sidebar;
 use std::cell::Cell;
 use std::rc::Rc;
 
-use course::{Index, IndexEntry};
+use course::IndexEntry;
 use engine::InputError;
 use ui::loading::data;
 use ui::loading::parts::{Part, lazy};
@@ -59,15 +59,14 @@ pub struct LessonProps {
 /// What an entry of the course opens.
 enum Content {
     Lesson(Loaded),
-    /// The id of its practice item.
-    Incident(AttrValue, Rc<Index>),
+    Incident,
 }
 
 async fn content(props: &LessonProps) -> Result<Content, InputError> {
     let (index, names_place) = (data::lesson_index().await?, props.link.is_some() || props.place != Place::default());
     let opens_steps = |entry: &IndexEntry| names_place && entry.has_file();
-    match index.entry(&props.slug).filter(|entry| !opens_steps(entry)).and_then(|entry| entry.incident.clone()) {
-        Some(id) => Ok(Content::Incident(id.into(), Rc::new(index))),
+    match index.entry(&props.slug).filter(|entry| !opens_steps(entry)).and_then(|entry| entry.incident.as_ref()) {
+        Some(_) => Ok(Content::Incident),
         None => load(props).await.map(Content::Lesson),
     }
 }
@@ -93,9 +92,9 @@ pub fn LessonPage(props: &LessonProps) -> Html {
     }
     match &*loaded {
         None => html! { <p class="loading-line" role="status">{ "Loading the lesson …" }</p> },
-        Some(Ok(Content::Incident(id, index))) => {
-            let (id, index) = (id.clone(), Rc::clone(index));
-            lazy(Part::Incident, move || super::tables::incident()(id.clone(), Rc::clone(&index)))
+        Some(Ok(Content::Incident)) => {
+            let slug = props.slug.clone();
+            lazy(Part::Incident, move || super::tables::incident()(slug.clone()))
         }
         Some(Ok(Content::Lesson(loaded))) => html! { <LessonView loaded={loaded.clone()} /> },
         Some(Err(error)) => {

@@ -1,5 +1,6 @@
 //! The practice pages: the list of items, and one item laid out like a lesson.
 
+mod incident;
 mod list;
 mod reload;
 
@@ -10,6 +11,7 @@ use course::Index;
 use engine::InputError;
 use yew::{AttrValue, Callback, Html, Properties, classes, component, html, use_effect_with, use_memo, use_state};
 
+pub use incident::incident;
 pub use list::PracticeList;
 use ui::icons::Icon;
 use ui::lesson::step::Onward;
@@ -26,11 +28,6 @@ pub struct PracticePageProps {
     /// The course, if the item is opened as one of its incidents.
     #[prop_or_default]
     pub course: Option<Rc<Index>>,
-}
-
-/// An item as one of the course's incidents.
-pub fn incident(id: AttrValue, course: Rc<Index>) -> Html {
-    html! { <PracticePage {id} course={Some(course)} /> }
 }
 
 /// Loads an item, then shows it.

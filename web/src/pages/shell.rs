@@ -6,7 +6,7 @@ use ui::router::{AddressBar, Location, Route, VISIT, Watch};
 use ui::share;
 use ui::unsaved::Unsaved;
 use wasm_bindgen::JsCast;
-use yew::{Html, MouseEvent, component, hook, html, use_effect_with, use_memo, use_mut_ref, use_state};
+use yew::{AttrValue, Html, MouseEvent, component, hook, html, use_effect_with, use_memo, use_mut_ref, use_state};
 
 use super::header::{Footer, Header};
 use super::home::HomePage;
@@ -109,6 +109,10 @@ fn page(location: &Location) -> Html {
     match &location.route {
         Route::Home => html! { <HomePage /> },
         Route::Unknown(address) => html! { <NotFoundPage address={address.clone()} /> },
+        Route::Learn(slug) if location.opens_incident() => {
+            let slug = AttrValue::from(slug.clone());
+            lazy(Part::Incident, move || tables::incident()(slug.clone()))
+        }
         Route::Learn(_) | Route::Glossary(_) | Route::Shared(_) => {
             lazy(Part::LessonPage, move || (tables::lesson_page().page)(&location))
         }

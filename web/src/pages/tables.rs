@@ -6,8 +6,6 @@ pub(crate) mod lesson_page;
 pub(crate) mod simulator;
 pub(crate) mod tools;
 
-use std::rc::Rc;
-
 use engine::InputError;
 use ui::loading::parts::{Part, tables};
 use yew::{AttrValue, Callback, Html};
@@ -18,8 +16,8 @@ pub type Shell = fn(web_sys::Element);
 /// Renders the list of lessons, which reports the button that starts or continues the course.
 pub type CourseList = fn(Callback<Html>) -> Html;
 
-/// Renders the practice item with this id as an entry of the course.
-pub type Incident = fn(AttrValue, Rc<::course::Index>) -> Html;
+/// Renders the incident that the course lists under this slug.
+pub type Incident = fn(AttrValue) -> Html;
 
 /// Renders the page at an address.
 pub type Page = fn(&ui::router::Location) -> Html;

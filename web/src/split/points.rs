@@ -52,9 +52,6 @@ static TOOLS: Tools = Tools {
     drafts: &DRAFT_API,
 };
 
-/// It refers to all of the lesson page, so that it divides no other part's code.
-type Incident = (&'static LessonPage, pages::Incident);
-
 /// It refers to all of the code of figures and exercises, so that it divides no other part's code.
 type Download = (element::FigurePlayer, element::OpenStage, DownloadCard);
 
@@ -128,7 +125,7 @@ parts! {
     catalogs: &'static Catalogs = &CATALOGS;
     simulator: &'static Simulator = &SIMULATOR;
     lesson_page: WithSimulator<&'static LessonPage> = (&SIMULATOR, &LESSON_PAGE);
-    incident: WithSimulator<Incident> = (&SIMULATOR, (&LESSON_PAGE, crate::pages::practice::incident));
+    incident: WithSimulator<pages::Incident> = (&SIMULATOR, crate::pages::practice::incident);
     lesson_widget: WithSimulator<LessonWidget> = (&SIMULATOR, LESSON_WIDGET_CODE);
     figure_player: WithSimulator<element::FigurePlayer> = (&SIMULATOR, element::FIGURE_PLAYER_CODE);
     exercise: WithSimulator<element::OpenStage> = (&SIMULATOR, element::EXERCISE_CODE);

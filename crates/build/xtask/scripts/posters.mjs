@@ -110,7 +110,7 @@ for (const { slug, incident: id } of course.groups.flatMap(({ lessons }) => less
   const found = JSON.parse(glue.api_incident(slug, read(INDEX), read("practice/index.toml"), read(`practice/${id}.toml`), Uint32Array.from(INCIDENT_SIZES.flat())));
   const prepared = `practice/prepared/${id}.json`;
   writeFileSync(join(site, prepared), found.prepared);
-  const files = [...filesOfParts(["shell", "lesson_page", "incident", found.view]), INDEX, prepared];
+  const files = [...filesOfParts(["shell", "incident", found.view]), INDEX, prepared];
   // A visit shows only the cause that its seed selects, so each cause has a poster of its own.
   for (const [cause, { poster }] of found.causes.entries()) {
     needs.incident[`${slug}/${cause}`] = files;

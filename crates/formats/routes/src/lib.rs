@@ -4,6 +4,10 @@
 
 use std::fmt;
 
+/// The slugs of the course's incidents. The site knows them before it has loaded the course, so that it can download
+/// less for them. A test compares them with the course.
+pub const INCIDENTS: [&str; 4] = ["keys-incident", "groups-incident", "settlement-capstone", "operations-drill"];
+
 /// A page of the site.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Route {
@@ -110,6 +114,12 @@ impl Location {
     /// The value of an option.
     pub fn option(&self, name: &str) -> Option<&str> {
         self.query.iter().find(|(known, _)| known == name).map(|(_, value)| value.as_str())
+    }
+
+    /// Whether it names an incident, and no place in that incident's guided lesson.
+    pub fn opens_incident(&self) -> bool {
+        let names_place = ["act", "step", "view", "guided"].iter().any(|name| self.option(name).is_some());
+        !names_place && matches!(&self.route, Route::Learn(slug) if INCIDENTS.contains(&slug.as_str()))
     }
 }
 

@@ -180,3 +180,11 @@ fn every_animation_is_generated_shown_and_small() {
         assert!(bytes <= ANIMATION_BYTES_MAX, "{path} has {bytes} bytes");
     }
 }
+
+#[test]
+fn the_routes_know_the_incidents_of_the_course() {
+    let index = course::Index::from_json(&read("static/lessons/index.json")).unwrap();
+    let entries = index.groups.iter().flat_map(|group| &group.lessons);
+    let slugs = Vec::from_iter(entries.filter(|entry| entry.incident.is_some()).map(|entry| entry.slug.as_str()));
+    assert_eq!(slugs, routes::INCIDENTS);
+}

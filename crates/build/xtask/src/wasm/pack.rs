@@ -18,7 +18,7 @@ const OWN_FILE_BYTES: u64 = 10_000;
 /// The same threshold for a module that three parts share, such as the three views of consumer groups.
 const OWN_FILE_OF_THREE_BYTES: u64 = 20_000;
 /// The parts of the largest download, which is an incident in the `topic` view.
-const LARGEST_PAGE: [&str; 5] = ["shell", "simulator", "lesson_page", "incident", "topic"];
+const LARGEST_PAGE: [&str; 4] = ["shell", "simulator", "incident", "topic"];
 /// The tools, and the parts that come on top of them.
 const TOOL_PARTS: [&str; 5] = ["tools", "labs", "failures", "logs", "api"];
 
@@ -100,10 +100,13 @@ fn pack_name(users: &BTreeSet<&str>, bytes: u64) -> String {
     // The home page's tabs load the simulator and one of these views, and no lesson.
     let is_for_a_tab = uses("simulator") || uses("group") || uses("transaction");
     let is_in_every_lesson = uses("simulator") || uses("lesson_page") || uses("lesson_widget");
+    let is_for_a_widget = others.iter().any(|part| !matches!(*part, "shell" | "home" | "lesson_page"));
     let name = match (&figures[..], &others[..]) {
         ([], []) => pack_of_tools(users),
         ([], [owner]) | ([owner, ..], []) => *owner,
         _ if uses("shell") && uses("widget") => "shell-widget",
+        // A widget must not load the site's frame for the little that it shares with it.
+        _ if uses("shell") && (is_for_a_widget || !figures.is_empty()) => "shell-shared",
         _ if uses("shell") => "shell",
         // The site's lessons and tabs must not load the widget for the little that they share with it.
         _ if uses("widget") && others.iter().any(|part| !part.ends_with("widget")) => "widget-shared",
@@ -168,16 +171,19 @@ fn pack_name_with_catalogs(users: &BTreeSet<&str>, bytes: u64) -> String {
     }
 }
 
-/// An incident comes on top of the lesson page. It must not load another part's pack for the little that they share.
+/// An incident must not load another part's pack, not even the lesson page's, for the little that they share.
 fn pack_name_with_incident(users: &BTreeSet<&str>, bytes: u64) -> String {
     let others = users - &BTreeSet::from(["incident"]);
     let name = pack_name(&others, bytes);
     match name.as_str() {
-        _ if others.contains("lesson_page") => name,
+        "lesson" | "lesson-shared" => name,
+        _ if name.starts_with("lesson_page") => "course_page".to_owned(),
         _ if others.is_empty() => "incident".to_owned(),
         _ if TOOL_PARTS.contains(&name.as_str()) => "incident".to_owned(),
         "widget" | "figure" | "home" => format!("{name}-shared"),
-        "simulator" | "shell" | "shell-widget" | "widget-shared" | "figure-shared" | "home-shared" => name,
+        "simulator" | "shell" | "shell-shared" | "shell-widget" | "widget-shared" | "figure-shared" | "home-shared" => {
+            name
+        }
         _ => "incident-shared".to_owned(),
     }
 }
@@ -226,7 +232,7 @@ mod tests {
         assert_eq!(name("simulator topic group tools"), "simulator");
         assert_eq!(name("keys producer topic"), "topic-shared");
         assert_eq!(name("cluster replication storage"), "views-shared");
-        assert_eq!(name("shell simulator tools"), "shell");
+        assert_eq!(["home shell tools", "shell simulator tools"].map(name), ["shell", "shell-shared"]);
         assert_eq!(name("shell widget simulator"), "shell-widget");
         assert_eq!(["widget lesson_widget", "widget simulator"].map(name), ["widget", "widget-shared"]);
     }
@@ -270,6 +276,7 @@ mod tests {
         let name = |users: &'static str| pack_name(&users.split(' ').collect(), 1_000);
         assert_eq!(["incident", "incident tools"].map(name), ["incident"; 2]);
         assert_eq!(name("incident lesson_page lesson_widget tools"), "lesson");
+        assert_eq!(["incident lesson_page", "lesson_page"].map(name), ["course_page", "lesson_page"]);
         assert_eq!(["incident console tools", "incident widget"].map(name), ["incident-shared", "widget-shared"]);
     }
 
