@@ -39,6 +39,7 @@ mod live;
 mod metrics;
 mod migration;
 mod move_ids;
+mod moved;
 mod overview;
 mod overview_marks;
 mod own;

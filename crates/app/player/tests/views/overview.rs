@@ -7,10 +7,10 @@ use std::rc::Rc;
 use engine::{Duration, Scenario, Time};
 use picture::{Action, Area, Item, Picture, Point, Size, check};
 use player::Player;
-use player::figures::{FigureRun, Still};
+use player::figures::Still;
 use views::{Subject, View};
 
-use crate::support::{claim, frames, mentions, player_at, scenario};
+use crate::support::{frames, mentions, player_at, scenario};
 
 const PHONE: Size = Size::new(375.0, 600.0);
 const ARTICLE: Size = Size::new(638.0, 520.0);
@@ -321,18 +321,6 @@ fn a_figure_in_an_article_has_three_columns_and_a_limited_height() {
         assert!(hash.right() < topic.x && topic.right() < consumer.x);
         assert!(picture.size.height <= height_max, "{:?}", picture.size);
     }
-}
-
-#[test]
-fn a_switch_names_and_marks_the_keys_that_it_sends_elsewhere() {
-    let text = "overview\ntopic t partitions=3\np send t dave,kai client=java | librdkafka";
-    let figure = figure::parse_with_configs(text).unwrap();
-    let [java, librdkafka] = [0, 1].map(|choice| FigureRun::new(&figure, &[choice]).unwrap());
-    let mut player = slices::at_once(java.open());
-    slices::at_once(librdkafka.show(&mut player, true));
-    let picture = after(&mut player, 0, ARTICLE);
-    assert_eq!(claim(&picture, &["key"]), "keys-rerouted dave");
-    assert_eq!(with_prefix(&picture, "record:").filter(|it| it.tone_as("rerouted").is_some()).count(), 1);
 }
 
 #[test]

@@ -1,0 +1,298 @@
+//! The comparison of two runs: which keys and partitions a switch or a `vs` marks, counts and moves.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+use engine::Snapshot;
+use picture::{Action, Picture, Shape, Size, check};
+use player::Player;
+use player::figures::{self, FigureRun, Still, Timing};
+
+use crate::support::claim;
+
+const SHOP: &str = "topic orders partitions=3 | 4\nproducer shop client=java | librdkafka | sarama | kafkajs";
+const SENDS: &str = "send orders alice,omar,judy,kai,alice,noah,lena,judy,alice";
+const VIEWS: [&str; 4] = ["overview", "topic", "transaction", "producer"];
+const SEEDS: u64 = 60;
+
+/// A figure in a player, as a widget has it.
+struct Widget {
+    figure: figure::Figure,
+    run: FigureRun,
+    player: Player,
+}
+
+impl Widget {
+    fn new(text: &str) -> Widget {
+        let figure = figure::parse_with_configs(text).unwrap_or_else(|errors| panic!("{text}: {errors:?}"));
+        let run = FigureRun::new(&figure, &[]).unwrap();
+        let player = slices::at_once(run.open());
+        Widget { figure, run, player }
+    }
+
+    fn shop(view: &str) -> Widget {
+        let sends = if view == "transaction" { format!("begin; {SENDS}; commit") } else { SENDS.to_owned() };
+        Widget::new(&format!("{view}\n{SHOP}\nshop {sends}"))
+    }
+
+    fn switch(&mut self, choices: &[usize]) {
+        self.run = FigureRun::new(&self.figure, choices).unwrap();
+        slices::at_once(self.run.replay(&mut self.player, Timing::default()));
+    }
+
+    /// The picture after every motion has ended.
+    fn rested(&mut self, width: f32) -> Rc<Picture> {
+        let size = Size::new(width, self.run.height(&self.player, width));
+        self.player.skip_replay();
+        self.player.picture(size);
+        self.player.tick(2_000_000);
+        self.player.picture(size).unwrap()
+    }
+
+    fn snapshot(&self) -> Snapshot {
+        self.player.snapshot(0, 1_000)
+    }
+}
+
+fn words(picture: &Picture) -> Vec<String> {
+    let parts = picture.items.iter().flat_map(|item| &item.parts);
+    parts.filter_map(|part| if let Shape::Text(text) = &part.shape { Some(text.content()) } else { None }).collect()
+}
+
+fn records(picture: &Picture) -> impl Iterator<Item = &Rc<picture::Item>> {
+    picture.items.iter().filter(|item| item.id.starts_with("record:"))
+}
+
+/// The partitions of each key, read from the logs.
+fn placements(snapshot: &Snapshot) -> BTreeMap<String, BTreeSet<u32>> {
+    let mut placements = BTreeMap::<String, BTreeSet<u32>>::new();
+    for partition in &snapshot.topics.iter().find(|topic| &*topic.name == "orders").unwrap().partitions {
+        for key in partition.records.iter().filter_map(|entry| entry.record.key_text.as_deref()) {
+            placements.entry(key.to_owned()).or_default().insert(partition.partition);
+        }
+    }
+    placements
+}
+
+/// The owner of each partition, read from the consumers.
+fn owners(snapshot: &Snapshot) -> BTreeMap<u32, String> {
+    let owned = |consumer: &engine::snapshot::ConsumerSnapshot| {
+        Vec::from_iter(consumer.positions.iter().map(|position| (position.partition, consumer.name.to_string())))
+    };
+    snapshot.consumers.iter().flat_map(owned).collect()
+}
+
+#[test]
+fn every_view_with_keys_counts_and_marks_those_that_a_switch_sends_elsewhere() {
+    for view in VIEWS {
+        let mut widget = Widget::shop(view);
+        assert_eq!(widget.rested(640.0).facts["moved_key_count"], "0", "{view}");
+        widget.switch(&[0, 1]);
+        assert!(!widget.player.is_replaying() && widget.player.previous_result().is_none(), "{view}");
+        let picture = widget.rested(640.0);
+        assert_eq!(picture.facts["outcome.headline"], "With librdkafka, 4 of 6 keys go to another partition", "{view}");
+        assert_eq!(picture.facts["outcome.color"], "neutral", "{view}");
+        assert!(picture.item("outcome").unwrap().label.as_ref().unwrap().contains("never change partition"), "{view}");
+        assert_eq!(picture.item("before:alice").unwrap().parent.as_deref(), Some("partition:orders-0"), "{view}");
+        assert_eq!(records(&picture).filter(|record| record.tone_as("rerouted").is_some()).count(), 7, "{view}");
+        assert_eq!(words(&picture).iter().filter(|text| *text == "from P0").count(), 3, "{view}");
+        assert!(picture.item("before-arrow:alice").is_some(), "{view}");
+    }
+}
+
+#[test]
+fn records_glide_to_their_new_partitions_and_the_lanes_never_empty() {
+    for view in VIEWS {
+        let mut widget = Widget::shop(view);
+        let size = Size::new(640.0, 720.0);
+        let before = widget.player.picture(size).unwrap();
+        widget.switch(&[1, 0]);
+        let mut heights = Vec::new();
+        for _ in 0..16 {
+            let frame = widget.player.picture(size).unwrap();
+            let visible = records(&frame).filter(|record| record.opacity > 0.99);
+            assert_eq!(visible.count(), records(&before).count(), "{view}");
+            let omar = records(&frame).find(|record| record.tone_as("key:omar").is_some()).unwrap();
+            heights.push(omar.position().y);
+            widget.player.tick(50_000);
+        }
+        heights.dedup();
+        assert!(heights.len() > 8 && heights.is_sorted(), "{view}: {heights:?}");
+    }
+}
+
+#[test]
+fn the_comparison_is_with_the_run_before_the_last_switch() {
+    let mut widget = Widget::shop("topic");
+    widget.switch(&[0, 1]);
+    widget.switch(&[0, 0]);
+    widget.switch(&[0, 3]);
+    let picture = widget.rested(640.0);
+    assert_eq!(picture.facts["outcome.headline"], "With KafkaJS, all 6 keys go to the same partitions");
+    assert_eq!([picture.tone_of("rerouted"), picture.tone_of("before")], [None, None]);
+}
+
+#[test]
+fn a_partition_that_only_the_earlier_run_has_keeps_its_lane() {
+    let mut widget = Widget::shop("topic");
+    widget.switch(&[1, 0]);
+    widget.switch(&[0, 0]);
+    let picture = widget.rested(640.0);
+    assert_eq!(picture.facts["partitions"], "3");
+    assert!(words(&picture).contains(&"P3 exists only with 4 partitions".to_owned()));
+    assert_eq!(picture.item("before:omar").unwrap().parent.as_deref(), Some("partition:orders-3"));
+}
+
+#[test]
+fn a_click_on_an_outline_shows_the_arithmetic_of_its_key() {
+    let mut widget = Widget::shop("topic");
+    widget.switch(&[1, 0]);
+    let click: Action = widget.rested(640.0).item("before:omar").unwrap().click.clone().unwrap();
+    widget.player.perform(&click).unwrap();
+    let picture = widget.rested(640.0);
+    assert!(picture.item("before-arrow:omar").is_some() && picture.item("before-arrow:alice").is_none());
+    let strip = picture.item("moved-strip").unwrap().label.clone().unwrap();
+    assert_eq!(
+        strip,
+        "With 3 partitions: murmur2: 1276124191 mod 3 = 1. With 4 partitions: murmur2: 1276124191 mod 4 = 3."
+    );
+}
+
+#[test]
+fn a_switch_that_changes_what_happens_replays_beside_the_run_before_it() {
+    let text = "overview\ntopic orders partitions=1 replicas=3\nproducer shop acks=0 | 1 | all\nshop send orders alice";
+    let mut widget = Widget::new(text);
+    widget.rested(640.0);
+    widget.switch(&[1]);
+    widget.switch(&[2]);
+    assert!(widget.player.is_replaying());
+    let previous = widget.player.previous_result().unwrap();
+    assert!(previous.before.contains("acks=1") && previous.now.contains("acks=all"), "{previous:?}");
+    assert!(!widget.rested(640.0).facts["outcome.headline"].starts_with("With"));
+}
+
+#[test]
+fn a_harm_stays_the_headline_and_the_count_follows_it() {
+    let text = "topic\ntopic orders partitions=3\nproducer shop client=java | librdkafka\n\
+        shop send orders alice,bob,carol\n5s orders grow 5\n10s shop send orders alice,bob,carol";
+    let mut widget = Widget::new(text);
+    widget.switch(&[1]);
+    let picture = widget.rested(900.0);
+    assert_eq!(picture.facts["outcome.color"], "amber");
+    assert!(picture.item("outcome").unwrap().label.as_ref().unwrap().contains("With librdkafka,"));
+}
+
+#[test]
+fn the_overview_keeps_its_released_claim() {
+    let mut widget = Widget::new("overview\ntopic t partitions=3\np send t dave,kai client=java | librdkafka");
+    widget.switch(&[1]);
+    assert_eq!(claim(&widget.rested(640.0), &["key"]), "keys-rerouted dave");
+}
+
+#[test]
+fn an_export_of_compared_runs_marks_the_later_sides() {
+    for view in VIEWS {
+        let text = format!("{view}\ntopic orders partitions=3 vs 4\nshop {SENDS}\nexpect moved_key_count=0 vs 3");
+        let picture =
+            Still::new(&text, None, None).unwrap_or_else(|error| panic!("{}", error.message)).picture(1_100.0, None);
+        assert!(words(&picture).iter().any(|text| text.starts_with("With 4 partitions, 3 of 6 keys")), "{view}");
+        assert!(picture.item("run-1/before:omar").is_some() && picture.item("before:omar").is_none(), "{view}");
+        assert_eq!(check::flaws(&picture, &[]), [], "{view}");
+    }
+}
+
+#[test]
+fn expect_compares_with_the_first_side_or_the_previous_choice() {
+    let sends = format!("topic orders partitions=3\nshop {SENDS}");
+    let right = [
+        format!("topic\n{sends} client=java | librdkafka | java\nexpect moved_key_count=0 | 4 | 4"),
+        format!("overview\n{sends} client=java vs librdkafka vs kafkajs\nexpect moved_key_count=0 vs 4 vs 0"),
+        format!("keys\n{sends} client=java vs librdkafka\nexpect moved_key_count=0 vs 4"),
+        "keys keys=alice,omar,kai\ntopic orders partitions=3 vs 4\nexpect moved_key_count=0 vs 2".to_owned(),
+        "keys keys=alice,omar,kai\ntopic orders partitions=3 | 4\nexpect moved_key_count=0 | 2".to_owned(),
+        "overview\ntopic t partitions=4\ngroup A,B assignor=range vs roundrobin\nexpect moved_partition_count=0 vs 2"
+            .to_owned(),
+        "group\ntopic t partitions=4\ngroup A,B assignor=range | roundrobin\nexpect moved_partition_count=0 | 2"
+            .to_owned(),
+    ];
+    for text in right {
+        assert!(Still::new(&text, None, None).is_ok(), "{text}: {:?}", figures::check(&text).problems);
+        let wrong = text.replace("count=0", "count=1");
+        assert!(Still::new(&wrong, None, None).is_err(), "{wrong}");
+    }
+}
+
+/// A figure in which two runs differ in their library, their partition count or their assignor.
+fn random_figure(seed: u64, view: &str) -> String {
+    let mut state = seed.wrapping_mul(0x9e37_79b9_7f4a_7c15) | 1;
+    let mut below = |limit: u64| {
+        state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+        (state >> 33) % limit
+    };
+    let count = 1 + below(7);
+    let varied = below(if view == "overview" { 3 } else { 2 });
+    let partitions = if varied == 0 { format!("{count} | {}", 1 + (count + below(9)) % 12) } else { count.to_string() };
+    let client = if varied == 1 {
+        ["java | librdkafka", "sarama | java", "librdkafka | sarama"][below(3) as usize]
+    } else {
+        "java"
+    };
+    let assignor = if varied == 2 { "range | roundrobin" } else { "range" };
+    let members = ["A", "A,B", "A,B,C"][below(3) as usize];
+    let stem = ["k", "user-", "a-rather-long-customer-"][below(3) as usize];
+    let key_count = 1 + below(14);
+    let keys = Vec::from_iter((0..1 + below(24)).map(|_| format!("{stem}{}", below(key_count)))).join(",");
+    let sends = if view == "transaction" {
+        format!("begin; send orders {keys}; commit")
+    } else {
+        format!("send orders {keys}")
+    };
+    format!(
+        "{view}\ntopic orders partitions={partitions}\nproducer shop client={client}\ngroup {members} assignor={assignor}\nshop {sends}"
+    )
+}
+
+#[test]
+fn the_counts_agree_with_both_runs_and_everything_counted_is_marked_or_folded() {
+    for seed in seeds::up_to(SEEDS) {
+        for view in VIEWS {
+            let text = random_figure(seed, view);
+            let mut widget = Widget::new(&text);
+            let earlier = widget.snapshot();
+            widget.switch(&[1]);
+            let later = widget.snapshot();
+            let [old_places, new_places] = [&earlier, &later].map(placements);
+            let keys = Vec::from_iter(new_places.keys().filter(|key| old_places[*key] != new_places[*key]));
+            let [old_owners, new_owners] = [&earlier, &later].map(owners);
+            let has_moved = |number: &&u32| old_owners.get(number).is_some_and(|old| *old != new_owners[number]);
+            let partitions = Vec::from_iter(new_owners.keys().filter(has_moved));
+
+            for width in [375.0, 640.0, 1_366.0] {
+                let picture = widget.rested(width);
+                let case = format!("seed {seed} at {width} px:\n{text}\n");
+                assert_eq!(check::flaws(&picture, &[]), [], "{case}");
+                assert_eq!(picture.facts["moved_key_count"], keys.len().to_string(), "{case}");
+                let folds = |nouns: &[&str]| {
+                    picture.items.iter().flat_map(|item| &item.omissions).any(|omission| nouns.contains(&omission.noun))
+                };
+
+                // A key is marked on a record or by an outline, and no other key is.
+                for key in new_places.keys() {
+                    let name = format!("key:{key}");
+                    let is_tagged = records(&picture).any(|it| it.tone_as("rerouted").and(it.tone_as(&name)).is_some());
+                    let is_marked = is_tagged || picture.item(&format!("before:{key}")).is_some();
+                    let is_folded = folds(&["outline", "offset", "partition"]);
+                    assert!(if keys.contains(&key) { is_marked || is_folded } else { !is_marked }, "{key} in {case}");
+                }
+
+                if view == "overview" {
+                    assert_eq!(picture.facts["moved_partition_count"], partitions.len().to_string(), "{case}");
+                    let marked = picture.items.iter().filter(|item| item.tone_as("reassigned").is_some()).count();
+                    let is_folded =
+                        folds(&["consumer"]) || picture.items.iter().any(|it| it.id.starts_with("more-tiles"));
+                    assert!(marked == partitions.len() || (marked < partitions.len() && is_folded), "{case}");
+                }
+            }
+        }
+    }
+}
