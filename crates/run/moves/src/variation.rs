@@ -24,7 +24,7 @@ mod vocabulary;
 
 pub use added::{Added, additions, with_added};
 pub use apply::{apply, choose, switch};
-pub use assignor::works_with;
+pub use assignor::{of_member as assignor_of, works_with};
 pub use carry::{Carrier, carry, is_written_for};
 pub use configs::{acks_of, commit_order, has_producer_config, of_consumer, of_producer, poll_timeout_ms, set_library};
 pub use consumer_library::set_consumer_library;

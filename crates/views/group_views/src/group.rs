@@ -4,6 +4,9 @@
 //! `protocols:GROUP` replaces the bars, and `coordinator:GROUP` the whole picture. The modules `lanes`, `tally`,
 //! `load`, `protocols` and `lookup` list the names and facts that they add.
 //!
+//! After a switch, and in the later lanes of compared runs, `compared` finds the partitions that have another owner
+//! than in the other run.
+//!
 //! Layers: `heartbeats` (the coordinator and the wires to it), `history` (the bars), `epochs` (with the assignor and
 //! the group leader), `states` (the names of states and callbacks) and `future` (bars for the whole time bar and their
 //! sums, in place of the last minute). The option `headline` is `stopped`, `moved` or `unread`.
@@ -33,6 +36,7 @@ mod barrier;
 mod caches;
 mod cards;
 mod claim;
+mod compared;
 pub(crate) mod harms;
 mod header;
 mod heartbeats;
@@ -46,7 +50,9 @@ mod menu;
 mod model;
 pub(crate) mod outcome;
 mod protocols;
+mod reasons;
 mod rows;
+mod shelves;
 mod status;
 mod tally;
 mod tiles;
@@ -131,7 +137,7 @@ fn measure(input: &Input<'_>) -> f32 {
     let groups = Vec::from_iter(lanes.iter().map(|lane| lane.roster.group));
     let body = match Aspect::of(input.subject) {
         Aspect::Coordinator => lookup::height(input.size),
-        _ => Lanes::new(input, &lanes).height() + others::height(input, &groups) + switches::values_height(input),
+        _ => Lanes::height(input, &lanes) + others::height(input, &groups) + switches::values_height(input),
     };
     viewkit::header::measure(input, body, !controls(input, group).is_empty())
 }
@@ -145,7 +151,7 @@ fn draw(input: &Input<'_>) -> Picture {
         _ => switches::with_values(input, &|input| {
             let lanes = lanes::choose(input, group);
             let groups = Vec::from_iter(lanes.iter().map(|lane| lane.roster.group));
-            others::counted(input, &groups, &|input| Lanes::new(input, &lanes).draw())
+            others::counted(input, &groups, &|input| Lanes::draw(input, &lanes))
         }),
     })
 }

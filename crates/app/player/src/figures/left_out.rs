@@ -140,6 +140,8 @@ fn of_run(figure: &Figure, run: &FigureRun) -> Vec<Diagnostic> {
         "offset" => listed("key", missing_keys(&picture, &commands)),
         "request" | "key" | "received record" if has_stream => None,
         "topic" | "group" if has_focus => None,
+        // An outline only repeats a partition that is drawn, at its place in another run.
+        "outline" => None,
         "partition" if is_about_one_partition => None,
         // If there is no topic, the view never draws individual clients, so they are not missing for lack of space.
         "producer" | "consumer" if topics.iter().all(|topic| topic.is_internal) => None,

@@ -57,7 +57,9 @@ pub fn titles(scenarios: &[&Scenario]) -> Option<Vec<String>> {
     scenarios.iter().flat_map(|scenario| names(scenario)).find_map(|name| {
         let values: Vec<Option<String>> = scenarios.iter().map(|scenario| current(scenario, &name)).collect();
         let differ = values.len() > 1 && (1..values.len()).all(|index| !values[..index].contains(&values[index]));
-        differ.then(|| {
+        // A client that only one scenario has does not have another library in the others.
+        let is_missing_client = name.starts_with("client.") && values.contains(&None);
+        (differ && !is_missing_client).then(|| {
             values.iter().map(|value| title(&name, value.as_deref().unwrap_or(tr!("default" as "value")))).collect()
         })
     })

@@ -17,6 +17,11 @@ const TILE_MAX: Size = Size::new(104.0, 68.0);
 const LARGE_TILE: Size = Size::new(168.0, 110.0);
 /// The smallest card that has a line for its buttons and another for its status.
 pub const TALL_CARD: Size = Size::new(132.0, 92.0);
+/// A shelf has a channel for the arrow at its top, then its lines of outlines, and then a caption.
+pub const CHANNEL: f32 = 18.0;
+pub const OUTLINE_PITCH: f32 = 26.0;
+pub const SHELF_CAPTION: f32 = 15.0;
+pub const SHELF_LINES_MAX: usize = 2;
 
 /// A grid of equally sized cells.
 #[derive(Clone, Copy, Default)]
@@ -24,7 +29,7 @@ pub struct Grid {
     pub columns: usize,
     pub rows: usize,
     pub cell: Size,
-    gap: f32,
+    pub gap: f32,
 }
 
 impl Grid {
@@ -93,6 +98,8 @@ pub struct Frame {
     pub buttons: Option<Area>,
     /// The area for the partition tiles.
     pub slots: Area,
+    /// The area below the tiles for the partitions that the member owns in another run. It may have no height.
+    pub shelf: Area,
 }
 
 /// The input to the arrangement: how many cards and partition tiles there are, and how large they should be.
@@ -113,6 +120,11 @@ pub struct Demand {
     pub has_buttons: bool,
     /// Whether each slot needs space for its partition's records.
     pub has_records: bool,
+    /// The number of outlines from another run for which a card reserves space.
+    pub outlines: usize,
+    pub outline_width: f32,
+    /// The most lines that those outlines may take.
+    pub shelf_lines: usize,
 }
 
 /// A grid of cards, and the grid of tile slots on each card.
@@ -184,7 +196,20 @@ impl Demand {
             Style::Named => (frame.caption, frame.slots) = inner.split_bottom(15.0, 1.0),
             Style::Bare => {}
         }
+
+        // The shelf is taken from the tiles, unless that would leave them too low to read.
+        let lines = self.outlines.div_ceil(self.outlines_across(frame.slots.width)).min(self.shelf_lines);
+        let shelf = CHANNEL + OUTLINE_PITCH * lines as f32 + SHELF_CAPTION;
+        let has_shelf = lines > 0 && self.item_count <= ITEMS_MAX && matches!(style, Style::Full | Style::Row);
+        if has_shelf && frame.slots.height >= shelf + OUTLINE_PITCH && frame.slots.width >= self.outline_width {
+            (frame.shelf, frame.slots) = frame.slots.split_bottom(shelf, 0.0);
+        }
         frame
+    }
+
+    /// Returns how many outlines fit side by side, and at least 1.
+    pub fn outlines_across(&self, width: f32) -> usize {
+        (((width + gap::MEDIUM) / (self.outline_width + gap::MEDIUM)) as usize).max(1)
     }
 
     /// Arranges the cards in `columns` columns. Returns `None` if they would be too small for the style.

@@ -8,14 +8,16 @@ use std::rc::Rc;
 use messages::{Language, tr};
 use picture::{Action, Area, Control, Item, ItemId, Picture, Swatch, Tone};
 use viewkit::layout::{Attention, Extent, Priority, Row, Section, Stack};
+use viewkit::moved::{self, STRIP_HEIGHT};
 use viewkit::titles::Title;
 use viewkit::{Input, Outcome, gap, shapes, titles};
 
-use super::layout::Layout;
+use super::compared::{self, Compared};
+use super::layout::{Layout, Marks};
 use super::model::Model;
 use super::{
-    HEARTBEATS, HISTORY, add_facts, barrier, cards, header, heartbeats, history, load, menu, outcome, protocols, rows,
-    summary, tally, tiles, transit, waits,
+    HEARTBEATS, HISTORY, add_facts, barrier, cards, header, heartbeats, history, load, menu, outcome, protocols,
+    reasons, rows, shelves, summary, tally, tiles, transit, waits,
 };
 use crate::ownership::{self, Aspect, Roster, topics};
 
@@ -59,7 +61,8 @@ pub fn choose<'a>(input: &Input<'a>, first: &'a str) -> Vec<Lane<'a>> {
     // Each simulation run gets an input of its own.
     let runs = if super::compares(subject) { input.runs } else { &input.runs[..1] };
     let groups_of = |own: &Input<'a>| groups(own, first, runs.len() > 1);
-    let inputs = runs.chunks(1).map(|runs| Input { runs, ..*input });
+    let baseline = input.baseline.filter(|_| runs.len() == 1);
+    let inputs = (0..runs.len()).map(|side| Input { baseline, ..input.side(side) });
     let has_others = inputs.clone().flat_map(|own| groups_of(&own)).any(|group| group != first);
 
     let mut lanes = Vec::new();
@@ -101,17 +104,39 @@ pub struct Lanes<'a> {
     layouts: Vec<Layout>,
     room: Area,
     footer: Option<Area>,
+    /// Whether some run has a rebalance of its own, to which the notes on the tiles then refer.
+    has_rebalance: bool,
 }
 
 impl<'a> Lanes<'a> {
-    pub fn new(input: &'a Input<'a>, lanes: &'a [Lane<'a>]) -> Lanes<'a> {
-        let models = Vec::from_iter(lanes.iter().map(|lane| Model::new(&lane.input, &lane.roster)));
+    /// With `is_measured`, the lanes have room for the marks of any switch, and not for those of the latest one.
+    fn new(input: &'a Input<'a>, lanes: &'a [Lane<'a>], is_measured: bool) -> Lanes<'a> {
+        let mut models = Vec::from_iter(lanes.iter().map(|lane| Model::new(&lane.input, &lane.roster)));
+        let has_rebalance = models.iter().any(|model| model.later_changes().next().is_some());
+        for model in models.iter_mut().filter(|model| !is_measured || model.input.first.is_some()) {
+            model.compared = Compared::new(model, has_rebalance);
+        }
+
+        // After a switch, the headline counts the differences, unless it is about a rebalance or a problem.
+        let marks = |model: &Model<'_>| match &model.compared {
+            Some(compared) => {
+                let has_differences = compared.outlines_max > 0 || !compared.moved.is_empty();
+                let is_headline = || !has_rebalance && !compared.other.is_beside() && model.problem().is_none();
+                let has_note = has_differences && (!is_headline() || compared.homeless_count(model) > 0);
+                Marks { outlines: compared.outlines_max, has_note }
+            }
+            None if is_measured && may_switch(input) && !model.ledger.is_shared => {
+                Marks { outlines: model.final_capacity(), has_note: has_rebalance }
+            }
+            None => Marks::default(),
+        };
         let all = rows::within_margins(input.size);
         let has_topics = models.iter().any(|model| !model.ledger.has_one_topic());
         let has_footer = lanes.len() > 1 && (has_topics || !input.subject.options.is_still);
         let (footer, room) = all.split_bottom(if has_footer { FOOTER } else { 0.0 }, 0.0);
-        let layouts = models.iter().map(|model| Layout::new(model, &models, room)).collect();
-        Lanes { input, lanes, models, layouts, room, footer: has_footer.then(|| footer.split_top(3.0, 0.0).1) }
+        let layouts = models.iter().map(|model| Layout::new(model, &models, room, marks(model))).collect();
+        let footer = has_footer.then(|| footer.split_top(3.0, 0.0).1);
+        Lanes { input, lanes, models, layouts, room, footer, has_rebalance }
     }
 
     /// Stacks the groups, which may each grow by `spare` pixels.
@@ -133,15 +158,42 @@ impl<'a> Lanes<'a> {
     }
 
     /// Returns the height needed to draw every group comfortably.
-    pub fn height(&self) -> f32 {
-        self.preferred_height() - self.layouts[0].slack(&self.models[0])
+    pub fn height(input: &'a Input<'a>, lanes: &'a [Lane<'a>]) -> f32 {
+        let lanes = Lanes::new(input, lanes, true);
+        let has_strip = may_switch(input) && !lanes.has_rebalance;
+        let strip = if has_strip { STRIP_HEIGHT } else { 0.0 };
+        lanes.preferred_height() - lanes.layouts[0].slack(&lanes.models[0]) + strip
     }
 
     fn preferred_height(&self) -> f32 {
         self.input.size.height - self.room.height + self.stack(0.0, &Attention::default()).extent().preferred
     }
 
-    pub fn draw(mut self) -> (Picture, Outcome) {
+    pub fn draw(input: &'a Input<'a>, lanes: &'a [Lane<'a>]) -> (Picture, Outcome) {
+        let mut lanes = Lanes::new(input, lanes, false);
+        let strip = lanes.take_strip();
+        let mut picture = lanes.draw_stack();
+        strip.into_iter().for_each(|strip| picture.add(strip));
+        lanes.describe(&mut picture);
+        (picture, Outcome::translated(&|| lanes.outcome()))
+    }
+
+    /// Draws the reasons for the selected partition at the bottom, if the lanes can spare the height.
+    fn take_strip(&mut self) -> Option<Item> {
+        if self.preferred_height() + STRIP_HEIGHT > self.input.size.height + 0.5 {
+            return None;
+        }
+        let selected = |model: &Model<'_>| model.compared.as_ref()?.selected;
+        let mut marked = self.models.iter().filter(|model| selected(model).is_some());
+        let clicked = marked.clone().find(|model| selected(model).is_some_and(|row| compared::is_selected(model, row)));
+        let strip =
+            reasons::strip(clicked.or(marked.next())?, self.input.size.area().split_bottom(STRIP_HEIGHT, 0.0).0)?;
+        self.room.height -= STRIP_HEIGHT;
+        self.footer.iter_mut().for_each(|footer| footer.y -= STRIP_HEIGHT);
+        Some(strip)
+    }
+
+    fn draw_stack(&mut self) -> Picture {
         let input = self.input;
         let count = self.lanes.len();
         let attention = if count > 1 { Attention::new(input) } else { Attention::default() };
@@ -156,20 +208,27 @@ impl<'a> Lanes<'a> {
                 draw_lane(&mut own, lane, model, &self.layouts[index]);
             }
             add_facts(&mut own, model);
+            moved::add_partition_fact(&mut own, &lane.input);
             if count == 1 { picture = own } else { merge(&mut picture, own, lane.number) }
         }
         if let Some(note) = section.note {
             picture.add(shapes::omitted("folded", note.row_of(self.room), &[(count - section.rows.len(), "group")]));
         }
         self.footer.into_iter().for_each(|line| self.add_footer(&mut picture, line));
-        self.describe(&mut picture);
-        (picture, Outcome::translated(&|| self.outcome()))
+        picture
     }
 
     fn outcome(&self) -> Outcome {
         let is_english = Language::current().is_english();
         let titles = self.lanes.iter().map(|lane| if is_english { &*lane.english_title } else { &*lane.title });
-        outcome::of(self.input, &self.models, &Vec::from_iter(titles))
+        let own = outcome::of(self.input, &self.models, &Vec::from_iter(titles));
+
+        // A rebalance is the news of its run, and one headline serves all runs that are drawn together.
+        let is_switched = |model: &Model<'_>| model.compared.as_ref().is_some_and(|it| !it.other.is_beside());
+        if self.has_rebalance || !self.models.iter().any(is_switched) {
+            return own;
+        }
+        moved::lead(self.input, own, moved::owners_outcome(self.input, &moved::owners(self.input)))
     }
 
     /// Adds the legend and the summary.
@@ -202,6 +261,11 @@ impl<'a> Lanes<'a> {
         let keyed = Vec::from_iter(models.iter().flat_map(|model| topics::keyed(&model.ledger.topic_names(), picture)));
         picture.add(tally::key(line, &keyed, models.iter().any(|model| tally::moved(model) > 0)));
     }
+}
+
+/// Whether the reader can switch to another run, with which this one is then compared.
+fn may_switch(input: &Input<'_>) -> bool {
+    input.subject.options.has_switches && input.subject.titles.is_empty()
 }
 
 fn draw_lane(picture: &mut Picture, lane: &Lane<'_>, model: &Model<'_>, layout: &Layout) {
@@ -237,6 +301,7 @@ fn draw_lane(picture: &mut Picture, lane: &Lane<'_>, model: &Model<'_>, layout: 
     // Draw the tiles on the cards, and then those without an owner.
     let slots = tiles::Slots::new(model, layout);
     tiles::draw(picture, model, layout, &slots);
+    shelves::draw(picture, model, layout, &slots);
     if !layout.has_title {
         transit::draw(picture, model, layout, &slots);
         barrier::draw(picture, model, layout, &taken);

@@ -9,7 +9,7 @@ use picture::{Area, Point, Size, point};
 use viewkit::layout::{Extent, share};
 use viewkit::{Font, Subject, gap};
 
-use super::arrangement::{Arrangement, Demand, Frame, TALL_CARD, TILE};
+use super::arrangement::{Arrangement, Demand, Frame, SHELF_LINES_MAX, TALL_CARD, TILE};
 use super::menu::ADD_WIDTH;
 use super::model::Model;
 use super::{EPOCHS, HEARTBEATS, HISTORY, STATES, TURNS, history, is_named, rows};
@@ -33,9 +33,24 @@ const SHORT_HISTORY: f32 = 124.0;
 const ROW_GROWTH_MAX: f32 = 14.0;
 /// With room to spare, the coordinator moves away from the headline by up to this height.
 const MARGIN_MAX: f32 = 16.0;
+/// The height of the line that counts the owners that differ from another run.
+const NOTE: f32 = 20.0;
+/// The cards keep their shelves while they lack at most this height.
+const SHORTAGE_MAX: f32 = 10.0;
+/// The least width of an outline, at which a count such as "+12" fits in its place.
+const OUTLINE_MIN: f32 = 34.0;
+
+/// The room that a lane has for a comparison with another run.
+#[derive(Clone, Copy, Default)]
+pub struct Marks {
+    /// The most outlines on one card.
+    pub outlines: usize,
+    /// Whether a line under the cards counts the differences.
+    pub has_note: bool,
+}
 
 /// The sections of a group's picture. [`Layout::place`] sets their positions. Absent sections have zero height.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Layout {
     /// Whether the group has a title instead of an area for unowned partitions. In that case, an unowned partition
     /// stays on the card of its previous owner.
@@ -63,13 +78,15 @@ pub struct Layout {
     /// The area for the cards.
     zone: Area,
     pub arrangement: Arrangement,
+    /// The line that counts the owners that differ from another run.
+    pub note: Area,
     /// The area of the ownership history, or of the panel that replaces it.
     pub panel: Area,
 }
 
 impl Layout {
     /// Chooses the sections and column widths for the group `model`. `models` contains all groups in the picture.
-    pub fn new(model: &Model<'_>, models: &[Model<'_>], room: Area) -> Layout {
+    pub fn new(model: &Model<'_>, models: &[Model<'_>], room: Area, marks: Marks) -> Layout {
         let subject = model.input.subject;
 
         // Decide which sections the group has.
@@ -81,10 +98,11 @@ impl Layout {
         let has_title = !is_alone || !(has_details || has_side_wires || panel > 0.0 || needs_transit(subject));
         let is_narrow = model.input.size.is_narrow() && !has_title;
         let has_badge = model.shows(HEARTBEATS) && !has_details && (is_alone || !has_side_wires);
-        let has_transit = !has_title && (has_badge || !subject.options.is_still || !model.unowned().is_empty());
+        let has_wires = has_badge || has_side_wires;
+        let has_transit = !has_title && (has_wires || !subject.options.is_still || !model.unowned().is_empty());
 
         // Take the side columns from the cards: the transit area and the barrier, or the button that adds a member.
-        let demand = Demand { is_column: is_narrow, ..demand(model, models, room, has_title) };
+        let demand = Demand { is_column: is_narrow, ..demand(model, models, room, has_title, marks) };
         let mut layout = Layout { has_title, has_badge, is_narrow, demand, zone: room, ..Layout::default() };
         if is_narrow {
             (layout.transit, layout.zone) = room.split_right(if has_transit { TRANSIT_WIDTH } else { 0.0 }, 0.0);
@@ -97,6 +115,7 @@ impl Layout {
 
         // Set the range of heights for each section. `place` chooses within these ranges.
         layout.panel.height = panel;
+        layout.note.height = if marks.has_note { NOTE } else { 0.0 };
         let transit_height = if is_narrow {
             Extent::ZERO
         } else if has_transit {
@@ -109,15 +128,23 @@ impl Layout {
             if has_badge { Extent::fixed(33.0) } else { Extent::fixed(29.0).only_if(has_details && is_alone) },
             transit_height,
             Extent::fixed(if is_narrow { LINE + gap::SMALL } else { LINE }).only_if(has_badge || !has_title),
-            Extent::new(40.0, demand.height(layout.zone.width).min(CARDS_HEIGHT_MAX)),
+            Extent::ZERO,
         ];
+        layout.limit_shelves(SHELF_LINES_MAX);
         layout
+    }
+
+    /// Limits the lines of outlines on a card, and sets the height of the cards to match.
+    fn limit_shelves(&mut self, lines: usize) {
+        self.demand.shelf_lines = lines;
+        self.rows[4] = Extent::new(40.0, self.demand.height(self.zone.width).min(CARDS_HEIGHT_MAX));
     }
 
     /// Returns the minimum and preferred height. At the minimum, only the title and the cards are shown.
     pub fn extent(&self) -> Extent {
         let [title, .., cards] = self.rows;
-        Extent::new((title + cards).min, self.rows.into_iter().sum::<Extent>().preferred + self.panel.height)
+        let preferred = self.rows.into_iter().sum::<Extent>().preferred + self.panel.height;
+        Extent::new((title + cards).min, preferred) + Extent::fixed(self.note.height)
     }
 
     /// Returns how much of its preferred height the history can do without, by giving rows a common label.
@@ -128,8 +155,35 @@ impl Layout {
         if is_recent_history && self.demand.has_buttons { (self.panel.height - SHORT_HISTORY).max(0.0) } else { 0.0 }
     }
 
-    /// Positions the sections in the area `lane`. If they do not fit, the bottom panel shrinks before the cards.
+    /// Positions the sections in the area `lane`. The shelves give way before the tiles, and a note then counts what
+    /// they would have shown.
     pub fn place(&mut self, model: &Model<'_>, lane: Area) {
+        let panel_slack = (self.panel.height - least_panel_height(model)).max(0.0);
+        for (lines, slack) in [(1, 0.0), (0, panel_slack)] {
+            if self.extent().preferred > lane.height + slack + SHORTAGE_MAX {
+                self.limit_shelves(lines);
+            }
+        }
+
+        // Only the arrangement shows whether the cards have kept their shelves.
+        let unplaced = self.clone();
+        self.place_sections(model, lane);
+        let has_differences = model.compared.as_ref().is_some_and(|compared| !compared.moved.is_empty());
+        if has_differences && self.note.height == 0.0 && !self.has_shelves() {
+            *self = unplaced;
+            self.limit_shelves(0);
+            self.note.height = NOTE;
+            self.place_sections(model, lane);
+        }
+    }
+
+    /// Whether the cards have room for outlines.
+    pub fn has_shelves(&self) -> bool {
+        self.arrangement.slots.is_some() && self.frame(0).shelf.height > 0.0
+    }
+
+    /// If the sections do not fit, the bottom panel shrinks before the cards.
+    fn place_sections(&mut self, model: &Model<'_>, lane: Area) {
         // Spare height is shared by the margin above the coordinator, the panel's rows and the cards.
         let spare = (lane.height - self.extent().preferred).max(0.0);
         let margin = if self.has_badge && !self.is_narrow { (spare / 8.0).min(MARGIN_MAX) } else { 0.0 };
@@ -141,6 +195,8 @@ impl Layout {
         let panel = (self.panel.height - shortage).max(self.panel.height.min(least_panel_height(model)));
         let (panel, body) = lane.split_top(margin, 0.0).1.split_bottom(panel + growth, 0.0);
         self.panel = panel.split_top(if self.is_narrow { 3.0 } else { gap::LARGE }, 0.0).1;
+        let (note, body) = body.split_bottom(self.note.height, 0.0);
+        self.note = note;
         if self.has_title && shortage > LINE && lane.height < 190.0 {
             self.has_badge = false;
             self.rows[1..4].fill(Extent::ZERO);
@@ -165,6 +221,7 @@ impl Layout {
         } else {
             (self.transit, rest) = rest.split_top(header, 0.0).1.split_top(transit, 0.0);
             self.place_wide(rest.split_top(line, 0.0));
+            self.note.y = self.zone.bottom();
         }
     }
 
@@ -239,7 +296,7 @@ fn needs_transit(subject: &Subject) -> bool {
     subject.may_adjust("commands") || is_named(subject, TURNS) || is_mentioned
 }
 
-fn demand(model: &Model<'_>, models: &[Model<'_>], room: Area, has_title: bool) -> Demand {
+fn demand(model: &Model<'_>, models: &[Model<'_>], room: Area, has_title: bool, marks: Marks) -> Demand {
     let subject = model.input.subject;
     let count = model.members.len().max(1);
     let lanes = models.len();
@@ -256,23 +313,30 @@ fn demand(model: &Model<'_>, models: &[Model<'_>], room: Area, has_title: bool) 
     let is_mentioned = subject.named.iter().any(|name| name.starts_with("records"));
     let has_traffic = lanes == 1 && (is_mentioned || (has_workload && !subject.options.is_still));
     let is_about_records = !has_title || has_traffic || (subject.focus.is_some() && peers().count() == 1);
+
+    // A tile that comes from another run's owner says so, like one that a rebalance has moved.
+    let tile_width = peers().map(|it| text_width(it, marks.outlines > 0)).fold(TILE.width, f32::max);
+    let names = (0..model.ledger.rows.len()).filter(|_| marks.outlines > 0).map(|row| model.partition_name(row));
     Demand {
         count,
         capacity,
         reserved: if model.shows(FUTURE) { capacity } else { alike().map(Model::final_capacity).fold(1, usize::max) },
         item_count: (tile_count + count) * lanes,
-        tile: Size::new(peers().map(|it| text_width(it)).fold(TILE.width, f32::max), TILE.height),
+        tile: Size::new(tile_width, TILE.height),
         name_width: Font::BODY_BOLD.widest(model.members.iter().map(|it| model.roster.label(it.place))),
         is_column: false,
         has_buttons: subject.may_adjust("commands") && (lanes == 1 || is_roomy),
         has_records: is_about_records && (1..=INFLOWS_MAX / lanes).contains(&model.backlogs.len()),
+        outlines: marks.outlines,
+        outline_width: (Font::SMALL_BOLD.widest(names) + 6.0).max(OUTLINE_MIN),
+        shelf_lines: 0,
     }
 }
 
 /// Returns the tile width needed for a partition name, or for a note such as "from A".
-fn text_width(model: &Model<'_>) -> f32 {
+fn text_width(model: &Model<'_>, is_compared: bool) -> f32 {
     let has_moves = model.members.len() <= ORIGINS_MAX
-        && model.ledger.cost(model.counted_from, model.axis.to, model.axis.to).moved > 0;
+        && (is_compared || model.ledger.cost(model.counted_from, model.axis.to, model.axis.to).moved > 0);
     let members = if has_moves { &model.members[..] } else { &[] };
     let origins = members.iter().map(|it| tr!("from {consumer}", consumer = model.roster.label(it.place)));
     let names = (0..model.ledger.rows.len()).map(|row| model.partition_name(row));

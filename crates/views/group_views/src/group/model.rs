@@ -11,6 +11,7 @@ use messages::Language;
 use viewkit::layout::Attention;
 use viewkit::{Explanation, Find, Input};
 
+use super::compared::Compared;
 use super::member::{self, Member};
 use crate::ownership::{
     Activity, Axis, Backlog, FUTURE, Kind, Ledger, Roster, Row, Span, TOGETHER, activities, backlogs,
@@ -70,6 +71,8 @@ pub struct Model<'a> {
     pub partitions: Vec<Ownership>,
     /// By row too. Empty in a run without records.
     pub backlogs: Vec<Backlog<'a>>,
+    /// How the owners differ from those in another run. Only the group view asks for it.
+    pub compared: Option<Compared<'a>>,
     /// Measuring a picture does not need it.
     problem: OnceCell<Option<Explanation>>,
     /// A translated picture also needs the problem in English, for its facts and aliases.
@@ -102,6 +105,7 @@ impl<'a> Model<'a> {
             members: Vec::new(),
             hidden_count: 0,
             partitions: Vec::new(),
+            compared: None,
             problem: OnceCell::new(),
             english_problem: OnceCell::new(),
         };

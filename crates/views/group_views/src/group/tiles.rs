@@ -7,10 +7,12 @@ use messages::{tr, trn};
 use picture::{Area, Dash, Item, ItemId, Part, Picture, Shade, Text, Tone};
 use viewkit::{Font, font_size, names};
 
+use super::arrangement::Grid;
 use super::caches;
 use super::layout::Layout;
 use super::model::Model;
-use crate::ownership::{Inflow, reserved, unowned};
+use super::shelves::End;
+use crate::ownership::{Inflow, Roster, reserved, unowned};
 
 /// With more partitions than this, the outlines of a card are one item.
 const OUTLINED_MAX: usize = 48;
@@ -25,6 +27,12 @@ pub enum Look {
     Owned(Tone),
     /// Solid and edged: it changed owner or was added in the latest rebalance.
     Moved(Tone),
+    /// White: another run gives it to no other member.
+    Same(Tone),
+    /// Tinted and edged: another run gives it to another member.
+    Different(Tone),
+    /// Solid: the same, and the picture explains this difference.
+    Selected(Tone),
     /// Striped in its member's color: the coordinator keeps it for a member whose process has ended.
     Reserved(Tone),
     /// Red and striped: somebody is waiting for it.
@@ -79,6 +87,9 @@ impl Slots {
         let mut cards: Vec<Vec<(Time, usize, Content)>> = vec![Vec::new(); model.members.len()];
         for (row, place) in model.partitions.iter().enumerate() {
             let since = if model.ledger.is_shared { Time::ZERO } else { place.since.max(model.axis.from) };
+            // A tile that has another owner in another run comes last, where the arrow reaches it best.
+            let compared = model.compared.as_ref().filter(|compared| compared.marks_tiles);
+            let since = if compared.is_some_and(|it| it.former(row).is_some()) { Time::MAX } else { since };
             let mut add = |member: Option<usize>, since: Time, content: Content| {
                 if let Some(card) = member.and_then(|member| model.card_of(member)) {
                     cards[card].push((since, row, content));
@@ -115,6 +126,21 @@ impl Slots {
         let last =
             if layout.is_narrow { (index / columns * columns + columns).min(self.0[card].len()) - 1 } else { index };
         Some(layout.slot(card, index)?.union(layout.slot(card, last)?))
+    }
+
+    /// The slot that a member has for a partition, as the end of an arrow that comes from below.
+    pub fn end(&self, model: &Model<'_>, layout: &Layout, member: usize, row: usize) -> Option<End> {
+        let card = model.card_of(member)?;
+        let index = self.0[card].iter().position(|(other, _)| *other == row)?;
+        let Grid { columns, gap, .. } = layout.arrangement.slots?;
+        Some(End {
+            gap,
+            card,
+            area: layout.slot(card, index)?,
+            is_behind: index + columns < self.0[card].len(),
+            is_first: index % columns == 0,
+            is_last: (index + 1) % columns == 0,
+        })
     }
 }
 
@@ -222,19 +248,32 @@ fn resting(model: &Model<'_>, layout: &Layout, member: usize, row: usize, area: 
     let mut inscription = TileLabel::of(model, row);
     let consumer = model.roster.title(member);
     let owned = || tr!("{partition}, owned by {consumer}");
-    let (look, label) = match origin {
+    let compared = model.compared.as_ref().filter(|compared| compared.marks_tiles);
+    let former = compared.and_then(|compared| compared.former(row));
+    let from = |label: &str| [label, &Roster::initial_of(label)].map(|consumer| tr!("from {consumer}"));
+    let (look, label) = match (former, origin) {
         _ if is_loading => (Look::Unowned, tr!("{partition}, being loaded by {consumer}")),
         _ if place.keeper.is_some() => (Look::Reserved(tone), tr!("{partition}, reserved for {consumer}")),
-        Some(origin) => {
-            let names = [model.roster.label(origin), &model.roster.initial(origin)];
-            inscription.notes.extend(names.map(|consumer| tr!("from {consumer}")));
+        (Some(former), _) => {
+            // The difference is what this picture is about, so it goes before a count of unread records.
+            inscription.notes = from(model.input.subject.label(former)).into();
+            let is_selected = compared.is_some_and(|compared| compared.selected == Some(row));
+            (if is_selected { Look::Selected(tone) } else { Look::Different(tone) }, owned())
+        }
+        _ if compared.is_some_and(|compared| compared.is_new(model, row)) => {
+            inscription.notes.push(tr!("new" as "partition").to_owned());
+            (Look::Same(tone), owned())
+        }
+        _ if compared.is_some() => (Look::Same(tone), owned()),
+        (_, Some(origin)) => {
+            inscription.notes.extend(from(model.roster.label(origin)));
             (Look::Moved(tone), tr!("{partition}, moved to {consumer}"))
         }
-        None if recent.any(|it| it.creates(partition)) => {
+        _ if recent.any(|it| it.creates(partition)) => {
             inscription.notes.push(tr!("new" as "partition").to_owned());
             (Look::Moved(tone), owned())
         }
-        None => (Look::Owned(tone), owned()),
+        _ => (Look::Owned(tone), owned()),
     };
     let note = inscription.notes.first().map(|note| format!(", {note}")).unwrap_or_default();
     inscription.notes.extend(place.keeper.map(|_| tr!("reserved").to_owned()));
@@ -258,7 +297,21 @@ fn resting(model: &Model<'_>, layout: &Layout, member: usize, row: usize, area: 
     if place.since == model.input.now && !layout.arrangement.has_records && !model.ledger.is_shared {
         item = item.via(layout.exit(area).as_slice());
     }
+    if former.is_some() {
+        item = item.selectable();
+    }
     item.label(label + &note).inside(model.roster.id(member))
+}
+
+/// The dashed outline of a partition that a member owns only in another run.
+pub fn outline(model: &Model<'_>, member: usize, row: usize, area: Area, is_selected: bool) -> Item {
+    let tone = model.roster.tone(member);
+    let inscription = TileLabel { notes: Vec::new(), ..TileLabel::of(model, row) };
+    let edge = Part::rect(area, radius(&inscription, area)).fill(Tone::Panel);
+    let edge = edge.stroke(tone.shade(Shade::Vivid), if is_selected { 2.0 } else { 1.0 }).dash(Dash::Dashed);
+    let words = labels(&inscription, area, is_selected).map(|label| label.tone(tone));
+    let item = Item::new(format!("was:{}", inscription.partition)).with(edge).with_all(words);
+    item.named("before", tone).inside(model.roster.id(member)).cause()
 }
 
 fn radius(inscription: &TileLabel<'_>, area: Area) -> f32 {
@@ -346,6 +399,11 @@ pub fn inscribed(inscription: &TileLabel<'_>, area: Area, look: Look) -> Item {
             (tone, Tone::Ink, [body, stripes.opacity(0.6), patch.fill(tone.shade(Shade::Wash))])
         }
         (Look::Moved(tone), _) => (tone, Tone::Panel, plain(red.fill(tone.shade(Shade::Text)).stroke(Tone::Ink, 2.0))),
+        (Look::Same(tone), _) => (tone, Tone::Dim, plain(red.fill(Tone::Panel).stroke(Tone::Wire, 1.0))),
+        (Look::Different(tone), _) => {
+            (tone, Tone::Ink, plain(red.fill(tone.shade(Shade::Tint)).stroke(tone.shade(Shade::Vivid), 1.5)))
+        }
+        (Look::Selected(tone), _) => (tone, Tone::Panel, plain(red.fill(tone.shade(Shade::Text)))),
         (Look::Unassigned, _) => (Tone::Dim, Tone::Ink, plain(red.fill(Tone::Ink.shade(Shade::Tint)))),
     };
     Item::new(&id).with_all(parts).with_all(words.map(|label| label.tone(ink))).named(id, tone).floating()

@@ -57,9 +57,10 @@ pub fn add_key(picture: &mut Picture, topics: &[&str]) {
 
 /// Adds a note in a free corner. Returns `false` if there is no space for it.
 fn add_note(picture: &mut Picture, id: &str, words: String) -> bool {
-    // Avoid the history bars, where the legend would look like a bar's label.
+    // Avoid the history bars and the strip of a comparison, where the legend would look like one of their labels.
     let mut above = picture.clone();
-    above.size.height = picture.item("history").map_or(picture.size.height, |title| title.bounds().y);
+    let below = picture.item("history").or(picture.item("moved-strip"));
+    above.size.height = below.map_or(picture.size.height, |item| item.bounds().y);
     let wordings = [words];
     let mut note = viewkit::corner::note(&above, &wordings, Tone::Dim);
     if note.is_empty() {

@@ -1,6 +1,7 @@
 //! The headlines that count what has moved, and the names by which they refer to the two runs.
 
-use engine::Duration;
+use config_keys::names::GROUP_ID;
+use engine::{Duration, Scenario};
 use messages::{Language, grouped, tr, trn};
 use moves::variation;
 use picture::Statement;
@@ -100,10 +101,23 @@ pub fn owners_outcome(input: &Input<'_>, owners: &Owners) -> Option<Outcome> {
             trn!(moved, "{moved} of {total} owners differs", "{moved} of {total} owners differ"),
         ],
     };
-    let outcome = titled(input, "owners-moved", moved, wordings)
-        .because(tr!("This is a new run with the same members. It is not a rebalance."))
-        .because(tr!("This is a new run, not a rebalance."));
-    Some(outcome)
+    let mut outcome = titled(input, "owners-moved", moved, wordings);
+    let members = member_count(input.run().scenario);
+    if members == member_count(input.other()?.scenario()) {
+        outcome = outcome.because(trn!(
+            members,
+            "This is a new run with the same {members} member. It is not a rebalance.",
+            "This is a new run with the same {members} members. It is not a rebalance."
+        ));
+    }
+    Some(outcome.because(tr!("This is a new run, not a rebalance.")))
+}
+
+/// Counts the consumers that are in a group from the start.
+fn member_count(scenario: &Scenario) -> usize {
+    let members =
+        scenario.consumers.iter().filter(|spec| spec.assign.is_empty() && spec.configs.contains_key(GROUP_ID));
+    members.filter(|spec| spec.start.is_none() && scenario.includes(&spec.only)).count()
 }
 
 /// Lets a comparison take the place of a view's headline for as long as the comparison is the latest news.
