@@ -116,15 +116,17 @@ fn newest_record(model: &Model<'_>) -> Picture {
     header::draw(&mut picture, model, &layout);
     stations::draw(&mut picture, model, &layout);
     pipes::draw(&mut picture, model, &layout, &mut ids);
-    moved::draw_lane_margins(&mut picture, &model.input, &model.moved, &layout.lanes);
-    if picture.tone_of("before").is_none() {
-        picture.add(logs::reserved("before", layout.title, Tone::Dim, false));
-    }
     forms::draw(&mut picture, model, &layout);
     switch::draw(&mut picture, model, &layout);
     let batched = batch::draw(&mut picture, model, &layout, &mut ids);
     pipes::draw_travellers(&mut picture, model, &layout, batched, &mut ids);
     stations::draw_key(&mut picture, model, &layout);
+
+    // The caption of the outlines must avoid all other text.
+    moved::draw_lane_margins(&mut picture, &model.input, &model.moved, &layout.lanes);
+    if picture.tone_of("before").is_none() {
+        picture.add(logs::reserved("before", layout.title, Tone::Dim, false));
+    }
     picture
 }
 

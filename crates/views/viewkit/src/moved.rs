@@ -73,9 +73,9 @@ impl<'a> Input<'a> {
         Input { runs: &self.runs[side..=side], first, ..*self }
     }
 
-    /// The run that this picture is compared with. There is none while a comparison would give an answer away.
+    /// The run that this picture is compared with. An incident has none, because it could give the cause away.
     pub fn other(&self) -> Option<Other<'a>> {
-        if !self.shows_future || self.subject.symptom.is_some() {
+        if self.subject.symptom.is_some() {
             return None;
         }
         if let Some(first) = self.first {

@@ -49,25 +49,21 @@ impl Player {
             let [one, other] = [earlier, later].map(|run| run.observer().audit().count(harm));
             one == other
         });
-        if self.sides() > 1 || !has_same_harms || self.viewport().baseline().is_none() {
-            return false;
-        }
+        let baseline = self.viewport().baseline().filter(|_| self.sides() == 1 && has_same_harms);
+        let Some(Baseline { placements, .. }) = baseline else { return false };
 
         // Once members come and go, the assignor also decides how many partitions change hands.
         let from = self.subject.options.from;
-        let is_settled = [earlier, later].iter().all(|run| !has_handover(run.observer().downtime(), from));
+        let is_settled = !has_handover(&placements.ownership, from) && !has_handover(later.observer().downtime(), from);
+
+        // Records without keys have nothing to compare but their story.
+        let has_keys = || self.as_baseline().placements.keys.compare(&placements.keys).compared > 0;
         match (Change::between(&self.setup_of(earlier), &self.setup_of(later)), self.view()) {
             (Some(Change::Partitions | Change::Assignor), View::Group) => is_settled,
             (Some(Change::Assignor), View::Overview) => is_settled,
-            (Some(Change::Partitions | Change::Library), view) => view.draws_keys() && self.has_compared_keys(),
+            (Some(Change::Partitions | Change::Library), view) => view.draws_keys() && has_keys(),
             _ => false,
         }
-    }
-
-    /// Whether both runs have stored a key. Records without keys have nothing to compare but their story.
-    fn has_compared_keys(&self) -> bool {
-        let Some(before) = self.viewport().baseline() else { return false };
-        self.as_baseline().placements.keys.compare(&before.placements.keys).compared > 0
     }
 }
 

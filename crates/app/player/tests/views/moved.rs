@@ -164,10 +164,14 @@ fn a_switch_that_changes_what_happens_replays_beside_the_run_before_it() {
     let mut widget = Widget::new(text);
     widget.rested(640.0);
     widget.switch(&[1]);
+    let mut unhurried = widget.player.clone();
+    unhurried.skip_replay();
+    let result = unhurried.picture(Size::new(1_012.0, 480.0)).unwrap().facts["outcome.headline"].clone();
     widget.switch(&[2]);
     assert!(widget.player.is_replaying());
     let previous = widget.player.previous_result().unwrap();
     assert!(previous.before.contains("acks=1") && previous.now.contains("acks=all"), "{previous:?}");
+    assert!(result.starts_with(&previous.headline), "{result}");
     assert!(!widget.rested(640.0).facts["outcome.headline"].starts_with("With"));
 }
 

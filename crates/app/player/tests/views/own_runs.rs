@@ -177,13 +177,14 @@ fn checks_that_count_from_the_start_of_the_time_bar_are_the_same_after_a_reload(
 }
 
 #[test]
-fn the_previous_result_keeps_the_headline_that_its_detail_refers_to() {
+fn a_setting_in_a_goal_is_compared_with_the_attempt_before_it() {
     let (runner, player) = at_step("key-to-partition", "separate");
     let mut learner = Learner { opening: opening("key-to-partition"), runner, player };
     learner.make("partitions=10");
-    let headline = learner.headline();
     learner.make("partitions=7");
-    assert_eq!(learner.player.previous_result().unwrap().headline, headline);
+    let picture = learner.player.picture(crate::support::LAPTOP).unwrap();
+    assert!(picture.facts["outcome.headline"].starts_with("With 7 partitions, "), "{:?}", picture.facts);
+    assert_eq!(learner.player.previous_result(), None);
 }
 
 #[test]

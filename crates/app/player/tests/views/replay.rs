@@ -90,13 +90,25 @@ fn reduced_motion_attributes_and_the_key_map_change_at_once() {
 }
 
 #[test]
-fn a_recreated_topic_starts_empty() {
+fn a_lessons_partition_count_starts_another_run_whose_keys_are_compared() {
     let mut open = at_step("key-to-partition", "apart");
     let picture = open.1.picture(LAPTOP).unwrap();
     let stepper = picture.controls.iter().find(|control| control.recreates_topic).expect("the stepper is marked");
     open.0.perform(&mut open.1, stepper.actions()[1]).unwrap();
-    assert!(open.1.snapshot(0, 9).topics[0].partitions.iter().all(|partition| partition.records.is_empty()));
-    assert!(open.1.previous_result().unwrap().now.ends_with("in a recreated topic"));
+    assert_eq!((open.1.is_replaying(), open.1.previous_result()), (false, None));
+    let headline = open.1.picture(LAPTOP).unwrap().facts["outcome.headline"].clone();
+    assert!(headline.starts_with("With 7 partitions, "), "{headline}");
+}
+
+#[test]
+fn a_recreated_topic_without_keys_starts_empty() {
+    let figure = figure::parse("topic\ntopic t partitions=2 | 4\np send t count=3").unwrap();
+    let [before, after] = [0, 1].map(|value| FigureRun::new(&figure, &[value]).unwrap());
+    let mut player = at_once(before.open());
+    at_once(after.replay(&mut player, Timing::default()));
+    let snapshot = player.snapshot(0, 9);
+    assert!(snapshot.topics.iter().flat_map(|topic| &topic.partitions).all(|partition| partition.records.is_empty()));
+    assert!(player.previous_result().unwrap().now.ends_with("in a recreated topic"));
 }
 
 #[test]

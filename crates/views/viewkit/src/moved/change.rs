@@ -8,7 +8,7 @@ use moves::variation;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Change {
     Partitions,
-    /// A producer's library or partitioner.
+    /// A producer's library, partitioner or key serializer.
     Library,
     Assignor,
 }
@@ -22,7 +22,9 @@ impl Change {
         let mut producers = earlier.producers.iter().zip(&later.producers);
         if earlier.topics.iter().any(is_resized) {
             Some(Change::Partitions)
-        } else if producers.any(|(one, other)| one.name == other.name && !has_same_partitioner(one, other)) {
+        } else if producers.any(|(one, other)| one.name == other.name && !has_same_partitioner(one, other))
+            || differs("key_encoding")
+        {
             Some(Change::Library)
         } else if differs("assignor") && !differs("protocol") {
             Some(Change::Assignor)

@@ -18,10 +18,12 @@ const LANE_WIDTH_MIN: f32 = 220.0;
 /// The room between the records and the outlines, in which the arrow runs.
 const GUTTER: f32 = 16.0;
 const PADDING: f32 = 5.0;
-/// The least height of an outline with its gap, and the greatest without.
+/// The least height of an outline with its gap, and the least and greatest without.
 const PITCH_MIN: f32 = 18.0;
+const OUTLINE_MIN: f32 = 14.5;
 const OUTLINE_MAX: f32 = 24.0;
-const OUTLINES_MAX: usize = 3;
+const ROWS_MAX: usize = 3;
+const COLUMNS_MAX: usize = 3;
 /// How many keys are measured for the margin's width.
 const MEASURED_MAX: usize = 32;
 
@@ -35,13 +37,31 @@ pub struct Margin<'a> {
 }
 
 impl MovedKeys {
-    /// The width that each lane leaves free at its end.
+    /// The width that each lane leaves free at its end, if its outlines stand in two rows.
     pub fn margin_width(&self, lane_width: f32) -> f32 {
+        self.margin_width_in_rows(lane_width, 2)
+    }
+
+    /// The same for any number of rows. Further outlines stand side by side, as far as the lane can spare the width.
+    pub fn margin_width_in_rows(&self, lane_width: f32, rows: usize) -> f32 {
         if !self.has_any() || lane_width < LANE_WIDTH_MIN {
             return 0.0;
         }
+        let measured = || self.keys.moved.iter().take(MEASURED_MAX);
+        let neighbors =
+            |one: &MovedKey| measured().filter(|it| it.before == one.before && it.topic == one.topic).count();
+        let wanted = measured().map(neighbors).fold(1, usize::max).div_ceil(rows);
+        let column = self.column_width().min(lane_width * 0.27 - GUTTER);
+        // Lanes that are too low to stack outlines are also too low for tags, so the outlines matter more there.
+        let share = if rows == 1 { 0.62 } else { 0.3 };
+        let affordable = ((lane_width * share - GUTTER) / column) as usize;
+        GUTTER + column * wanted.min(affordable).clamp(1, COLUMNS_MAX) as f32
+    }
+
+    /// The width of an outline with the gap after it.
+    fn column_width(&self) -> f32 {
         let widest = Font::SMALL.widest(self.keys.moved.iter().take(MEASURED_MAX).map(counted_key));
-        (GUTTER + widest + 12.0 + PADDING).max(80.0).min(lane_width * 0.27).min(150.0)
+        (widest + 10.0 + PADDING).clamp(56.0, 134.0)
     }
 }
 
@@ -96,7 +116,8 @@ pub fn draw_lane_margins(picture: &mut Picture, input: &Input<'_>, moved: &Moved
     let mut margins = Vec::new();
     for lane in lanes {
         let log = &lane.log;
-        let (area, rest) = lane.area.split_right(moved.margin_width(lane.area.width), 0.0);
+        let width = lane.area.right() - lane.row.right() - PADDING;
+        let (area, rest) = lane.area.split_right(if width > GUTTER { width } else { 0.0 }, 0.0);
         margins.push(Margin { topic: log.topic, partition: log.number, area });
 
         // Say why a lane is there although its partition is not.
@@ -127,35 +148,39 @@ fn draw_outlines(picture: &mut Picture, input: &Input<'_>, moved: &MovedKeys, ma
     let divider = Part::line([gutter.at(0.75, 0.0), gutter.at(0.75, 1.0)], Tone::Panel, 2.0);
     picture.add(Item::new(format!("margin:{lane}")).with(divider).cause());
 
-    // If not all keys fit, the last row counts the others, and the selected key is not among those.
-    let capacity = ((room.height / PITCH_MIN) as usize).clamp(1, OUTLINES_MAX);
-    let rows = entries.len().min(capacity);
-    if entries.len() > capacity {
+    // If not all keys fit, the last place counts the others. The selected key stands next to the gutter, for its arrow.
+    let columns = (((room.width + 3.0) / moved.column_width()) as usize).clamp(1, COLUMNS_MAX);
+    let capacity = columns * ((room.height / PITCH_MIN) as usize).clamp(1, ROWS_MAX);
+    if entries.len() > capacity || columns > 1 {
         entries.order_by_key(|entry| !moved.is_selected(entry));
     }
-    let outlined = if entries.len() > capacity { (capacity - 1).max(1) } else { rows };
+    let outlined = if entries.len() > capacity { (capacity - 1).max(1) } else { entries.len() };
     let hidden = entries.len() - outlined;
+    let rows = entries.len().min(capacity).div_ceil(columns);
     let pitch = (room.height / rows.max(1) as f32).min(OUTLINE_MAX + 3.0);
-    let row = |index: usize| {
-        let y = room.center().y + pitch * (index as f32 - (rows as f32 - 1.0) / 2.0);
-        Area::new(room.x, y - (pitch - 3.0) / 2.0, room.width - PADDING, pitch - 3.0)
+    let height = (pitch - 3.0).max(OUTLINE_MIN);
+    let place = |index: usize| {
+        let column = room.column(index % columns, columns, 0.0);
+        let y = room.center().y + pitch * ((index / columns) as f32 - (rows as f32 - 1.0) / 2.0);
+        Area::new(column.x, y - height / 2.0, column.width - PADDING, height)
     };
 
     let mut selected = None;
     for (index, entry) in entries.into_iter().take(outlined).enumerate() {
         let is_selected = moved.is_selected(entry);
-        // In a single row, the outline itself counts the other keys.
-        let others = if rows == 1 { hidden } else { 0 };
-        let mut item = outline(input, entry, row(index), others, is_selected).inside(&lane);
+        // A single outline counts the other keys by itself.
+        let others = if capacity == 1 { hidden } else { 0 };
+        let mut item = outline(input, entry, place(index), others, is_selected).inside(&lane);
         if picture.item(&item.id).is_some() {
             item.id += &format!("@{}-{}/{}", entry.topic, entry.before, entry.now);
         }
         picture.add(item);
-        selected = selected.or(is_selected.then(|| row(index)));
+        selected = selected.or(is_selected.then(|| place(index)));
     }
-    if hidden > 0 && rows > 1 {
+    if hidden > 0 && capacity > 1 {
         let wordings = [trn!(count = hidden, "{count} more key", "{count} more keys"), format!("+{hidden}")];
-        let note = Item::new(format!("more-before:{lane}")).with(Font::SMALL.centered(row(outlined), &wordings).dim());
+        let note =
+            Item::new(format!("more-before:{lane}")).with(Font::SMALL.centered(place(outlined), &wordings).dim());
         picture.add(note.label(&wordings[0]).omitting(hidden as u64, "outline").inside(&lane).cause());
     }
     selected
