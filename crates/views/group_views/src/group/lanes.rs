@@ -196,6 +196,11 @@ impl<'a> Lanes<'a> {
     fn draw_stack(&mut self) -> Picture {
         let input = self.input;
         let count = self.lanes.len();
+
+        // The shelves of one lane must not take height from the tiles of another.
+        let shortage = self.preferred_height() - input.size.height;
+        self.layouts.iter_mut().zip(&self.models).for_each(|(layout, model)| layout.shrink_shelves(model, shortage));
+
         let attention = if count > 1 { Attention::new(input) } else { Attention::default() };
         let fitted =
             self.stack((input.size.height - self.preferred_height()) / count as f32, &attention).fit(self.room.height);

@@ -155,16 +155,20 @@ impl Layout {
         if is_recent_history && self.demand.has_buttons { (self.panel.height - SHORT_HISTORY).max(0.0) } else { 0.0 }
     }
 
-    /// Positions the sections in the area `lane`. The shelves give way before the tiles, and a note then counts what
-    /// they would have shown.
-    pub fn place(&mut self, model: &Model<'_>, lane: Area) {
+    /// Makes the shelves lower or removes them, if the picture lacks this much height. They give way before the tiles.
+    pub fn shrink_shelves(&mut self, model: &Model<'_>, shortage: f32) {
         let panel_slack = (self.panel.height - least_panel_height(model)).max(0.0);
+        let preferred = self.extent().preferred;
         for (lines, slack) in [(1, 0.0), (0, panel_slack)] {
-            if self.extent().preferred > lane.height + slack + SHORTAGE_MAX {
+            let saved = preferred - self.extent().preferred;
+            if shortage - saved > slack + SHORTAGE_MAX {
                 self.limit_shelves(lines);
             }
         }
+    }
 
+    /// Positions the sections in the area `lane`. Without shelves, a note counts what they would have shown.
+    pub fn place(&mut self, model: &Model<'_>, lane: Area) {
         // Only the arrangement shows whether the cards have kept their shelves.
         let unplaced = self.clone();
         self.place_sections(model, lane);

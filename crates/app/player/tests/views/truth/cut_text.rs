@@ -20,7 +20,8 @@ fn cut_needlessly(items: &[&Item], controls: &[Area]) -> Vec<String> {
     let mut found = Vec::new();
     for item in items {
         let is_cut = |words: &&picture::Text| {
-            words.content().trim_matches('…').replace(" …", "").replace("… ", "").contains('…')
+            // A legend gives an abbreviation such as "(…u.v1)" after the whole name.
+            words.content().trim_matches('…').replace("(…", "").replace(" …", "").replace("… ", "").contains('…')
         };
         for words in texts(item).filter(is_cut) {
             let area = Part::from(words.clone()).bounds();
