@@ -147,6 +147,6 @@ fn known(id: &str) -> Result<&'static Client, JsValue> {
 }
 
 fn unknown_client(id: &str) -> InputError {
-    let hint = course::suggest::hint(id, partitioner::clients().iter().map(|client| client.id));
+    let hint = course::suggest::client_hint(id, partitioner::clients().iter().map(|client| client.id));
     InputError::new("client.unknown", format!("There is no client \"{id}\".")).at("client").hint(hint)
 }

@@ -9,6 +9,15 @@ pub const TYPING: Costs = Costs { swap: Some(1), ..LEVENSHTEIN };
 /// At most this many names are listed in a hint.
 const LISTED_MAX: usize = 12;
 
+/// The hint for a client id that is not near any of the catalogue's, which are too many to list.
+pub const CLIENT_IDS: &str =
+    "Try java, librdkafka or sarama. The documentation lists every id on the page \"Client libraries\".";
+
+/// A hint for an unknown client id: the nearest of `ids`, or where to find all of them.
+pub fn client_hint<'a>(given: &str, ids: impl IntoIterator<Item = &'a str>) -> String {
+    did_you_mean(given, &Vec::from_iter(ids)).unwrap_or_else(|| CLIENT_IDS.to_owned())
+}
+
 /// A hint such as `Did you mean "client"?`, or the list of names if none is near.
 pub fn hint<'a>(given: &str, allowed: impl IntoIterator<Item = &'a str>) -> String {
     hint_with(given, &Vec::from_iter(allowed), listed)

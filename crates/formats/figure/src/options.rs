@@ -8,7 +8,7 @@ use course::Diagnostic;
 use engine::application;
 use engine::client::configs::Valid;
 use moves::variation::KafkaVersion;
-use suggest::did_you_mean;
+use suggest::{CLIENT_IDS, did_you_mean};
 use units::{DAY, HOUR, SECOND};
 
 use crate::limits;
@@ -270,10 +270,7 @@ fn choose(word: &str, known: &[&str]) -> Result<String, String> {
 
 fn client(word: &str) -> Result<String, String> {
     let ids: Vec<&str> = partitioner::clients().iter().map(|client| client.id).collect();
-    let hint = || {
-        did_you_mean(word, &ids)
-            .unwrap_or("Use a client library, such as java, librdkafka, sarama, kafkajs or kafka-python.".to_owned())
-    };
+    let hint = || did_you_mean(word, &ids).unwrap_or_else(|| CLIENT_IDS.to_owned());
     ids.iter().find(|id| is_one_of(word, id)).map(|id| (*id).to_owned()).ok_or_else(hint)
 }
 

@@ -38,7 +38,7 @@ pub fn unknown_client(id: &str) -> InputError {
     });
     let hint = match close {
         Some(close) if !id.is_empty() => format!("Did you mean \"{close}\"?"),
-        _ => "For example \"java\" or \"librdkafka\".".to_string(),
+        _ => suggest::CLIENT_IDS.to_owned(),
     };
     InputError::new("scenario.unknown_client", format!("There is no client \"{id}\" in the catalogue.")).hint(hint)
 }

@@ -70,6 +70,13 @@ fn blocks() -> Vec<String> {
         "## Versions and sources".to_owned(),
     ];
     blocks.extend(LIBRARIES.iter().map(details));
+    blocks.push("## Library ids".to_owned());
+    blocks.push(
+        "Each id selects a library, and for some libraries a version or a partitioner. You can use any of them as the \
+         `client` of a producer."
+            .to_owned(),
+    );
+    blocks.push(ids());
     blocks.push("## What is simplified".to_owned());
     blocks.push(Vec::from_iter(comments(&read(ROWS)).iter().map(|text| format!("- {text}"))).join("\n"));
     blocks
@@ -150,6 +157,13 @@ fn table(headings: &str, cells: &dyn Fn(&Library) -> [String; 2]) -> String {
     let listed = LIBRARIES.iter().filter(|it| *it == base || !it.is_librdkafka() || cells(it) != cells(base));
     let rows = Vec::from_iter(listed.map(|it| format!("| {} | {} |", it.title(), cells(it).join(" | "))));
     format!("| Library | {headings} |\n|---|---|---|\n{}", rows.join("\n"))
+}
+
+/// Builds a Markdown table of the whole catalogue.
+fn ids() -> String {
+    let row = |client: &partitioner::Client| format!("| `{}` | {} | {} |", client.id, client.name, client.language);
+    let rows = Vec::from_iter(partitioner::clients().iter().map(row));
+    format!("| Id | Library | Language |\n|---|---|---|\n{}", rows.join("\n"))
 }
 
 fn details(library: &Library) -> String {

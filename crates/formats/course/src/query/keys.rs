@@ -108,7 +108,7 @@ impl Placement {
 pub fn find_client(id: &str) -> Result<&'static Client, InputError> {
     partitioner::client(id).ok_or_else(|| {
         let ids = partitioner::clients().iter().map(|client| client.id);
-        InputError::new("stage.client", format!("There is no client \"{id}\".")).hint(suggest::hint(id, ids))
+        InputError::new("stage.client", format!("There is no client \"{id}\".")).hint(suggest::client_hint(id, ids))
     })
 }
 

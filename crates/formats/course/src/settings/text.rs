@@ -335,7 +335,7 @@ pub(super) fn client(name: &str, value: &str) -> Result<String, InputError> {
         return Ok(value.to_string());
     }
     let ids = partitioner::clients().iter().map(|client| client.id);
-    Err(wrong(name, value, "a known client library").hint(suggest::hint(value, ids)))
+    Err(wrong(name, value, "a known client library").hint(suggest::client_hint(value, ids)))
 }
 
 /// Checks the value of a setting that has a fixed list of them.
