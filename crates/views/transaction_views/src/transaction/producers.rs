@@ -110,11 +110,17 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) -> Vec<Option<
     let mut order = model.foreground.clone();
     order.extend((0..producers.len()).filter(|place| model.foreground.binary_search(place).is_err()));
     let subject = model.input.subject;
+    // A run that is built by hand was not made for this view, so its producers without transactions come last.
+    let is_minor = |place: &usize| {
+        subject.declares_added && !model.participants.ids.is_empty() && producers[*place].transactional_id.is_none()
+    };
+    order.order_by_key(|place| u32::from(is_minor(place)));
     let requested = subject.options.first_producer.as_deref().or(subject.focus.as_deref());
     let chosen = if shown < producers.len() { requested } else { None };
 
     // Show the newest producers of a transactional ID, because the older producers are fenced.
-    let usual = if model.is_flow() && model.participants.has_shared_id { model.foreground.len() - shown } else { 0 };
+    let leading = model.foreground.iter().filter(|place| !is_minor(place)).count();
+    let usual = if model.is_flow() && model.participants.has_shared_id { leading.saturating_sub(shown) } else { 0 };
     let first = order.iter().position(|place| Some(&*producers[*place].name) == chosen).unwrap_or(usual);
     order.rotate_left(first);
 
@@ -122,7 +128,8 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) -> Vec<Option<
     let mut kept = order.clone();
     kept.order_by_key(|place| {
         let name = &*producers[*place].name;
-        let rank = if chosen == Some(name) { Some(0) } else { model.attention.rank(&ItemId::producer(name)) };
+        let attention = if is_minor(place) { None } else { model.attention.rank(&ItemId::producer(name)) };
+        let rank = if chosen == Some(name) { Some(0) } else { attention };
         rank.map_or(u32::MAX, u32::from)
     });
     kept.truncate(shown);
