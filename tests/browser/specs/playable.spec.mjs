@@ -43,6 +43,22 @@ test("the playground's views have their switches, and a switch can be undone", {
   await axe();
 });
 
+test("the Keys tab adds partitions now, and offers another run for fewer", { tag: "@workbench" }, async ({ page, axe }) => {
+  await openPlayground(page);
+  await rest(page);
+  await tab(page, "Keys").click();
+  await button(page, "Increase Partitions").click();
+  await expect(page.locator("[data-control=partitions] output")).toHaveText("4");
+  await tool(page, "Undo").click();
+  await expect(page.locator("[data-control=partitions] output")).toHaveText("3");
+  await button(page, "Decrease Partitions").click();
+  const problems = page.locator(".play-problems");
+  await expect(problems).toContainText("Kafka cannot remove partitions");
+  await axe();
+  await problems.getByRole("button", { name: "Compare with another run that has 2 partitions" }).click();
+  await expect(page.getByRole("img", { name: /Compared with 2 partitions/ })).toBeVisible();
+});
+
 test("More finds a library by its language, by keyboard", async ({ page, axe }) => {
   await page.goto("#/");
   const more = button(page, "More client libraries");

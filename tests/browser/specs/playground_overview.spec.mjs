@@ -152,6 +152,15 @@ test("a widget with only the overview runs the same example, and has menus in pl
   await library.click();
   await page.getByRole("menuitem", { name: "librdkafka" }).click();
   await expect(library).toHaveText("librdkafka");
+  await library.press("Enter");
+  await expect(page.getByRole("menuitem", { name: "Java" })).toBeFocused();
+  await page.keyboard.press("End");
+  await page.keyboard.press("Enter");
+  await expect(page.getByRole("dialog", { name: "Client libraries" }).getByRole("textbox")).toBeFocused();
+  await page.keyboard.type("kafkajs");
+  await page.keyboard.press("Enter");
+  await expect(library).toHaveText("KafkaJS");
+  await expect(library).toBeFocused();
   await control(page, "broker:1/more").click();
   await page.getByRole("menuitem", { name: "Kill" }).click();
   await expect(node(page, "broker:1")).toHaveAttribute("aria-label", /Down/);

@@ -174,7 +174,9 @@ pub fn keep_buttons(picture: &mut Picture, kept: &[String]) {
     let is_kept =
         |name: MoveName| kept.iter().any(|written| name.id.matches(written) || name.alias.starts_with(written));
     let stays = |name: Option<MoveName>, action: &Action| {
-        !matches!(action, Action::Run(_) | Action::Insert(_) | Action::Refuse(_)) || name.is_some_and(is_kept)
+        let runs_command =
+            matches!(action, Action::Run(_) | Action::Insert(_) | Action::FindLibrary(_) | Action::Refuse(_));
+        !runs_command || name.is_some_and(is_kept)
     };
     picture.controls.retain_mut(|control| match &mut control.kind {
         // Always keep the Check button. While it is disabled, `stays` would mistake it for a command button.

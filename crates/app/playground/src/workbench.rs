@@ -21,17 +21,20 @@ mod version;
 mod work;
 
 use course::link::Placing;
+use course::settings::is_view_input;
 use course::{LinkScenario, LinkWriter, Settings, Shared, Side};
-use engine::{Command, InputError, Scenario, Time};
+use engine::{Command, InputError, Scenario, Time, Timeline};
 use moves::variation;
-use picture::Action;
-use player::{EarlierRuns, Player, Position};
+use picture::{Action, ItemId};
+use player::{EarlierRuns, Player, Position, RunStats};
 use secrets::Dropped;
 use slices::Slices;
+use views::live;
 
 use crate::Change;
 use crate::configs::{Edit, Owner, deciding};
 use crate::examples::Example;
+use crate::live_settings::{self, Effect};
 use crate::recording::Recording;
 pub use current::current_setup;
 use document::SyncState;
@@ -176,7 +179,7 @@ impl Workbench {
     pub fn replace_scenario(&mut self, player: &mut Player, scenario: Scenario) -> Result<(), InputError> {
         player.skip_replay();
         let version = self.restarted(player, scenario)?;
-        self.begin(player, Task::Seek(version.into()), Purpose::Change);
+        self.begin(player, Task::Seek(version.into()), Purpose::NewRun);
         Ok(())
     }
 
@@ -258,11 +261,27 @@ impl Workbench {
         if let Action::Set(name, value) = action
             && name != views::QUERY
         {
-            return self.set(player, name, value);
+            return match live::split(name) {
+                Some((name, target)) => self.set_now(player, name, &target, value),
+                None => self.set(player, name, value),
+            };
         }
         let result = player.perform(action);
         self.follow(player);
         result
+    }
+
+    /// Changes a setting of a running topic, client or group. What has happened so far stays as it is.
+    fn set_now(&mut self, player: &mut Player, name: &str, target: &ItemId, value: &str) -> Result<(), InputError> {
+        player.skip_replay();
+        match live_settings::effect(player, name, target, value)? {
+            Effect::Commands(commands, _) if commands.is_empty() => Ok(()),
+            Effect::Commands(commands, summary) => self.give(player, commands, Some(summary)),
+            Effect::Impossible(reason, what_if) => {
+                self.status = Some(Status::Impossible(reason, what_if));
+                Ok(())
+            }
+        }
     }
 
     /// Starts replaying the run, with its commands and up to its playhead, under another value of a setting.
@@ -309,7 +328,7 @@ impl Workbench {
         }
         let first = current::restarted(player.timeline(0), varied)?;
         let version = Version::around(first, Position::after(player.now()), self.varied_setup()?)?;
-        self.begin(player, Task::Seek(version.into()), Purpose::Change);
+        self.begin(player, Task::Seek(version.into()), Purpose::NewRun);
         // At its first instant no consumer has joined, which would look like the effect of the change.
         self.work.iter_mut().for_each(|work| work.plays |= player.now() == Time::ZERO);
         Ok(())
@@ -439,6 +458,7 @@ impl Workbench {
         version.setup.frame(&self.setup, player);
         self.setup = version.setup.clone();
         self.script_view = self.script().view();
+        let is_same_run = differs_only_in_view_inputs(player.timeline(0), &version.timelines[0]);
         let baseline = matches!(work.purpose, Purpose::Switch { .. }).then(|| player.as_baseline());
         version.show(player, work.plays);
         player.show_against(baseline);
@@ -449,8 +469,13 @@ impl Workbench {
             Purpose::Undo => self.history.undo(before, present),
             Purpose::Redo => self.history.redo(before, present),
             Purpose::Change => self.history.record(before, present),
+            Purpose::NewRun => {
+                self.history.record(before, present);
+                self.status = Some(Status::NewRun);
+            }
             Purpose::Switch { earlier, .. } => {
                 self.history.record(before, present);
+                self.status = (!is_same_run).then_some(Status::NewRun);
                 replayed = Some(earlier);
             }
             Purpose::Open { notices } => {
@@ -477,4 +502,14 @@ impl Workbench {
         let head = Shared { script, settings, view, focus, ..Shared::new(scenario) };
         self.link_writer.write(head, timeline, |time| timeline.observer().entries_before(time))
     }
+}
+
+/// Whether a setting has changed only what a view calculates with, such as the growth factor of the sizing view.
+fn differs_only_in_view_inputs(one: &Timeline<RunStats>, other: &Timeline<RunStats>) -> bool {
+    let simulated = |run: &Timeline<RunStats>| {
+        let mut scenario = run.scenario().clone();
+        scenario.choices.retain(|name, _| !is_view_input(name));
+        scenario
+    };
+    simulated(one) == simulated(other) && one.commands() == other.commands()
 }

@@ -74,6 +74,9 @@ fn workings(outcome: &Outcome<'_>, key: &Key) -> (Option<Calculation>, Calculati
         return (None, Calculation::new(key, now, wording::client(&now)));
     };
     let (old, new) = match outcome.change {
+        Change::Partitions if outcome.map.stale_partitions() == Some(before.partitions) => {
+            (tr!("Now").to_owned(), tr!("Later").to_owned())
+        }
         Change::Partitions | Change::Other => (tr!("Before").to_owned(), tr!("Now").to_owned()),
         _ => (wording::difference(&before, &now), wording::difference(&now, &before)),
     };

@@ -12,7 +12,7 @@ use crate::outcome::{Change, Outcome, Placed};
 use crate::{lanes, wording};
 
 /// Records that are drawn for one key in one partition, and in all.
-const DOTS_MAX: usize = 3;
+pub const DOTS_MAX: usize = 3;
 const DOTS_TOTAL_MAX: usize = 96;
 
 /// `origin` is where records come from. `waiting_y` places the keys that have not reached their partition.

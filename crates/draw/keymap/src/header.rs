@@ -2,8 +2,9 @@
 
 use messages::{grouped, tr, trn};
 use picture::font::{self, Face};
-use picture::{Area, Item, ItemId, Picture, Severity, Size, Text, Tone, text};
+use picture::{Area, Item, ItemId, Part, Picture, Severity, Size, Text, Tone, text};
 
+use crate::chips::DOTS_MAX;
 use crate::controls::{ControlRow, key_field};
 use crate::grid::Grid;
 use crate::map::{Baseline, KeyMap};
@@ -13,6 +14,9 @@ use crate::wording::{self, Headline};
 
 /// Keys without a column whose names point at the note that counts them.
 const HIDDEN_NAMES_MAX: usize = 64;
+
+/// The gap before the note on dots, and the room for the sample dot after it.
+const DOT_NOTE_GAP: f32 = 14.0;
 
 /// From this height on, a picture has more air around its header and its arithmetic.
 pub const TALL: f32 = 400.0;
@@ -165,8 +169,7 @@ pub fn add_context(picture: &mut Picture, outcome: &Outcome<'_>, grid: &Grid, mu
 
     // The sentence starts with the producer, whose metadata may still hold an old partition count.
     let (size, is_roomy) = if area.width >= 440.0 { (13.0, true) } else { (12.0, false) };
-    let stale = map.producer.as_ref().and_then(|producer| producer.known_partitions);
-    let stale = stale.filter(|known| *known != map.mapping.partitions);
+    let stale = map.stale_partitions();
     let mut at = area.at(0.0, 0.5);
     if let Some(producer) = &map.producer {
         let role = if is_roomy { format!("{} ", tr!("Producer")) } else { String::new() };
@@ -199,8 +202,28 @@ pub fn add_context(picture: &mut Picture, outcome: &Outcome<'_>, grid: &Grid, mu
         let left = room - words.width();
         words = words.then(font::first_that_fits(&notes, size, Face::Bold, left)).bold().tone(Tone::Warn);
     }
+    let spare = area.split_right((room - words.width() - DOT_NOTE_GAP).max(0.0), 0.0).0;
     let id = ItemId::topic(topic).to_string();
     picture.add(Item::new(&id).with(words).named(id, Tone::Ink).label(label).cause());
+    if map.explains_records && map.keys.iter().any(|key| !key.records.is_empty()) && grid.span == 1 {
+        add_dot_note(picture, spare);
+    }
+}
+
+/// Explains the dots on the keys at the right end of `area`, if any wording fits.
+fn add_dot_note(picture: &mut Picture, area: Area) {
+    let wordings = [
+        tr!("Each dot is a record that was sent to this partition (up to {limit} shown)", limit = DOTS_MAX),
+        tr!("Each dot is a record").to_owned(),
+        // Translators: This precedes a dot, which stands for one record.
+        tr!("One record").to_owned(),
+    ];
+    let fits = |wording: &&String| font::width(wording, 12.0, Face::Sans) + DOT_NOTE_GAP <= area.width;
+    let Some(wording) = wordings.iter().find(fits) else { return };
+    let end = area.at(1.0, 0.5);
+    let words = text(end.offset(-DOT_NOTE_GAP, 0.0), wording).size(12.0).dim().end();
+    let dot = Part::circle(end.offset(-4.0, 0.0), 4.0).fill(Tone::Dim);
+    picture.add(Item::new("dots").with(dot).with(words).label(&wordings[0]).cause());
 }
 
 /// Returns alternative notes on a producer's stale partition count, longest first. They follow the topic's name.

@@ -35,6 +35,8 @@ pub struct KeyMap {
     pub reserved_partitions: u32,
     /// Whether the partitions that room is kept for are drawn as outlines.
     pub shows_reserved: bool,
+    /// Whether the text says what the dots for records mean, for a picture that no lesson or caption explains.
+    pub explains_records: bool,
     /// Whether keys that are too many for a column each may stand side by side in their partitions, on several lines.
     pub may_wrap: bool,
 }
@@ -79,6 +81,8 @@ pub struct Mapping {
 pub enum Baseline {
     /// It was in use before, so keys have moved.
     Earlier(Mapping),
+    /// It was in use in the previous run of a simulation, which a switch has replaced along with its records.
+    OtherRun(Mapping),
     /// It is in use at the same time, in a second run or by another producer, so keys differ.
     Beside(Mapping, Option<Producer>),
 }
@@ -122,6 +126,7 @@ impl Default for KeyMap {
             producer: None,
             reserved_partitions: 0,
             shows_reserved: false,
+            explains_records: false,
             may_wrap: false,
         }
     }
@@ -136,7 +141,14 @@ impl Default for Mapping {
 
 impl KeyMap {
     pub(crate) fn before(&self) -> Option<Mapping> {
-        self.baseline.as_ref().map(|(Baseline::Earlier(mapping) | Baseline::Beside(mapping, _))| *mapping)
+        let (Baseline::Earlier(mapping) | Baseline::OtherRun(mapping) | Baseline::Beside(mapping, _)) =
+            self.baseline.as_ref()?;
+        Some(*mapping)
+    }
+
+    /// Returns the partition count that the producer still uses, if its metadata lags behind the topic.
+    pub fn stale_partitions(&self) -> Option<u32> {
+        self.producer.as_ref()?.known_partitions.filter(|known| *known != self.mapping.partitions)
     }
 
     pub(crate) fn partition_id(&self, partition: u32) -> String {

@@ -82,7 +82,7 @@ fn change(map: &KeyMap) -> Change {
     let (now, before) = match &map.baseline {
         None => return Change::None,
         Some(Baseline::Beside(..)) => return Change::Comparison,
-        Some(Baseline::Earlier(before)) => (&map.mapping, before),
+        Some(Baseline::Earlier(before) | Baseline::OtherRun(before)) => (&map.mapping, before),
     };
     match (now.client.id == before.client.id, now.partitions == before.partitions, now.encoding == before.encoding) {
         (true, true, true) => Change::None,

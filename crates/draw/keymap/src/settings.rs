@@ -91,7 +91,7 @@ impl KeyMap {
                 let was_selected = self.selected.as_deref() == key;
                 self.selected = if was_selected { None } else { key.map(str::to_owned) };
             }
-            Action::Focus(_) | Action::Run(_) | Action::SeekAlong(..) => {}
+            Action::FindLibrary(_) | Action::Focus(_) | Action::Run(_) | Action::SeekAlong(..) => {}
             Action::Show(..) | Action::Skip(_) | Action::Reset | Action::Refuse(_) => {}
             Action::Seek(..) | Action::Insert(_) | Action::Drag(_) | Action::Board(_) => {}
         }
@@ -106,7 +106,7 @@ fn client(id: &str) -> Result<&'static Client, String> {
         let similar = partitioner::clients().iter().filter(|client| shared(client) >= 3);
         match similar.min_by_key(|client| (usize::MAX - shared(client), client.id.len())) {
             Some(client) => format!("\"{id}\" is not a known client. Did you mean \"{}\"?", client.id),
-            None => format!("\"{id}\" is not a known client. Try \"java\", \"librdkafka\" or \"sarama\"."),
+            None => format!("\"{id}\" is not a known client. {}", suggest::CLIENT_IDS),
         }
     })
 }

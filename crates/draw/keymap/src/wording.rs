@@ -110,6 +110,8 @@ fn subline(outcome: &Outcome<'_>) -> Vec<String> {
                 tr!("Outlines: {old_setup}"),
             ]
         }
+        (Some(Baseline::OtherRun(_)), _) => return other_run(&old_setup, &new_setup, outcome.moved > 0),
+        _ if outcome.map.explains_records && outcome.moved > 0 => return from_now_on(&old_setup, &new_setup),
         (_, Change::Partitions) => return resized(before.partitions, now.partitions),
         _ if outcome.moved == 0 => return vec![tr!("{new_setup} picks the same partitions as {old_setup}."), same],
         _ if outcome.is_repair() => {
@@ -122,6 +124,36 @@ fn subline(outcome: &Outcome<'_>) -> Vec<String> {
         ],
     };
     longer.into_iter().chain(outlines).collect()
+}
+
+/// Says that the outlines belong to another run, so that nobody concludes that Kafka has moved stored records.
+fn other_run(old_setup: &str, new_setup: &str, has_outlines: bool) -> Vec<String> {
+    // Translators: A setup is, for example, "Java", "3 partitions" or "int32 keys".
+    let long = tr!("This is a new run with {new_setup}.");
+    let short = tr!("A new run.");
+    let mut wordings = Vec::new();
+    if has_outlines {
+        let outlines = tr!("Dashed outlines: {old_setup}.");
+        wordings.extend([format!("{long} {outlines}"), format!("{short} {outlines}")]);
+    }
+    wordings.extend([long, short.to_owned()]);
+    wordings
+}
+
+/// Says that a change of the running system affects only the records that are sent after it.
+fn from_now_on(old_setup: &str, new_setup: &str) -> Vec<String> {
+    // Translators: A setup is, for example, "Java", "3 partitions" or "int32 keys".
+    let change = tr!("From {old_setup} to {new_setup}.");
+    let rule = tr!("Only new records follow the arrows.");
+    let long = tr!("Old records stay where they were.");
+    let short = tr!("Old records stay.");
+    vec![
+        format!("{change} {rule} {long}"),
+        format!("{rule} {long}"),
+        format!("{rule} {short}"),
+        long.to_owned(),
+        short.to_owned(),
+    ]
 }
 
 fn resized(before: u32, now: u32) -> Vec<String> {

@@ -7,6 +7,9 @@ pub enum Action {
     Select(String),
     /// Change a setting, by name and value, such as `client` to `librdkafka`.
     Set(String, String),
+    /// Open the search of all client libraries, as [`crate::ControlKind::Libraries`] does. Choosing a library sets this
+    /// setting to its id.
+    FindLibrary(String),
     /// Change how the run is drawn, by the name and value of an option, such as `details` to `on`.
     Show(String, String),
     /// Jump to just before this simulated microsecond, and play what happens then.

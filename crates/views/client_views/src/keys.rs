@@ -21,8 +21,8 @@ use viewkit::buttons::is_listed;
 use viewkit::layout::Attention;
 use viewkit::logs::Topic;
 use viewkit::{
-    Aspects, Beat, Definition, Find, Input, Milestone, Offers, Outcome, Press, Scope, Trace, click, explain, gap,
-    header, verb_entry, why,
+    Aspects, Beat, Definition, Find, Input, Milestone, Offers, Outcome, Press, Scope, Trace, click, events, explain,
+    gap, header, live, verb_entry, why,
 };
 
 use self::source::Source;
@@ -134,6 +134,8 @@ struct RunOverlay<'a> {
     source: &'a Source<'a>,
     /// Whether the picture compares two mappings, so that its headline answers which keys differ.
     is_comparing: bool,
+    /// See [`KeyMap::stale_partitions`].
+    stale_partitions: Option<u32>,
     /// The headline that [`Overlay::revise`] has chosen.
     shown: OnceCell<Outcome>,
 }
@@ -148,11 +150,19 @@ impl Overlay for RunOverlay<'_> {
             if self.is_comparing && !is_pending { own.pinned() } else { own }
         });
         let own_headline = own.headline.clone();
-        let outcome = header::shown_outcome(self.input, own);
+        let mut outcome = header::shown_outcome(self.input, own);
         header::add_facts(picture, &outcome);
         let is_own =
             outcome.headline == own_headline && outcome.harms.is_empty() && self.input.subject.symptom.is_none();
         let label = if is_own { own_headline[0].clone() } else { outcome.sentence() };
+        // The controls leave little room, and the general wordings would not say what the arrows mean yet.
+        if let Some(known) = self.stale_partitions
+            && is_pending
+            && self.input.subject.options.is_live
+        {
+            let producer = self.input.subject.label(self.source.name);
+            (outcome.headline, outcome.detail) = stale_wordings(producer, known);
+        }
         self.shown.get_or_init(|| outcome.clone());
         let claims = outcome.claim.into_iter().chain(outcome.mentions).collect();
         Headline { claims, severity: outcome.severity, result: outcome.headline, detail: outcome.detail, label }
@@ -192,6 +202,20 @@ impl Overlay for RunOverlay<'_> {
     }
 }
 
+/// The headlines and the lines below them for a producer that still uses an old partition count, longest first.
+fn stale_wordings(producer: &str, known: u32) -> (Vec<String>, Vec<String>) {
+    let headlines = vec![
+        trn!(known, "{producer} still uses {known} partition", "{producer} still uses {known} partitions"),
+        trn!(known, "Still uses {known} partition", "Still uses {known} partitions"),
+        tr!("Old metadata").to_owned(),
+    ];
+    let details = vec![
+        tr!("New records follow the arrows only after its next metadata refresh.").to_owned(),
+        tr!("Keys move after a refresh.").to_owned(),
+    ];
+    (headlines, details)
+}
+
 fn measure(input: &Input<'_>) -> f32 {
     let sources = Source::all(input.run().scenario, input.run().snapshot, input.run().past);
     let source = source::focused(&sources, input.subject.focus.as_deref());
@@ -207,16 +231,20 @@ fn count_setting(input: &Input<'_>, source: &Source<'_>) -> Option<String> {
 
 fn key_map(input: &Input<'_>, source: &Source<'_>, sources: &[Source<'_>]) -> KeyMap {
     let run = input.run();
-    let producer = source.producer(input.subject);
+    let is_live = input.subject.options.is_live;
+    let keys_setting = live::setting(input, "keys", &ItemId::producer(source.name));
+    let producer = source.producer(input);
     let (keys, omitted) = collect::keys(source, run);
     // A switch also reaches a producer that the user has restarted.
     let is_declared = source.is_declared
         || (input.subject.declares_added && run.scenario.producers.iter().any(|spec| spec.name == source.name));
+    // In the playground, the controls restart the producer, so it must be running.
+    let is_changeable = if is_live { live::current(input, &producer.client_setting).is_some() } else { is_declared };
     let controls = Controls {
-        client: is_declared && input.subject.may_adjust(&producer.client_setting),
+        client: is_changeable && input.subject.may_adjust(&producer.client_setting),
         partitions: count_setting(input, source).is_some()
             || (input.subject.may_adjust("commands") && is_listed(input.subject, Verb::AddPartition)),
-        keys: is_declared && source.workload.is_some() && input.subject.may_adjust("keys"),
+        keys: is_changeable && source.workload.is_some() && input.subject.may_adjust(&keys_setting),
     };
     let attention = Attention::new(input);
     let ranked =
@@ -235,6 +263,7 @@ fn key_map(input: &Input<'_>, source: &Source<'_>, sources: &[Source<'_>]) -> Ke
         producer: Some(producer),
         reserved_partitions: Topic::new(run, source.topic).lane_count() as u32,
         shows_reserved: input.shows_future,
+        explains_records: is_live,
         // Keys that a control can move need their columns before they move.
         may_wrap: !controls.client && !controls.partitions,
     }
@@ -250,16 +279,26 @@ fn draw(input: &Input<'_>) -> Picture {
     }
 
     // The key map draws the picture, and the run adds its findings and its menus.
-    let overlay = RunOverlay { input, source, is_comparing: map.baseline.is_some(), shown: OnceCell::new() };
+    let overlay = RunOverlay {
+        input,
+        source,
+        is_comparing: map.baseline.is_some(),
+        stale_partitions: map.stale_partitions(),
+        shown: OnceCell::new(),
+    };
     let mut picture = map.draw_with(input.size, &overlay);
     picture.fact("has_grown", if source.grown.is_some() { "yes" } else { "no" });
     add_menus(&mut picture, input, source, &sources);
 
-    // Point the stepper at this topic's setting. Without such a setting, it can only add a partition by command.
+    // Point the key field at this producer, and the stepper at this topic's setting. Without such a setting, the
+    // stepper can only add a partition by command.
     for control in &mut picture.controls {
+        if let ControlKind::Field { setting, .. } = &mut control.kind {
+            *setting = live::setting(input, setting, &ItemId::producer(source.name));
+        }
         let ControlKind::Stepper { less, more, .. } = &mut control.kind else { continue };
         let Some(setting) = count_setting(input, source) else {
-            *less = None;
+            *less = live::remove_partition(input, source.topic, source.mapping.partitions);
             *more = growth(input, source);
             control.name = Some(Press::growing(source.topic));
             continue;
@@ -287,15 +326,26 @@ fn selection(input: &Input<'_>, source: &Source<'_>, keys: &[keymap::Key]) -> Op
 }
 
 /// What the keys are compared with: a second run, then the topic before it grew, another producer, this producer
-/// before it was replaced, and last the run before a setting changed.
+/// before it was replaced, and last the run before a setting changed. In a run that is built by hand, the user's
+/// latest change comes first.
 fn baseline(input: &Input<'_>, source: &Source<'_>, sources: &[Source<'_>]) -> Option<Baseline> {
-    let same = |others: Vec<Source<'_>>| {
+    let same = |others: &[Source<'_>]| {
         others.iter().find(|other| other.name == source.name && other.topic == source.topic).map(|other| other.mapping)
     };
 
     // A second run is compared by the same producer and topic.
-    if let Some(mapping) = input.runs.get(1).and_then(|run| same(Source::all(run.scenario, run.snapshot, run.past))) {
+    if let Some(mapping) = input.runs.get(1).and_then(|run| same(&Source::all(run.scenario, run.snapshot, run.past))) {
         return Some(Baseline::Beside(mapping, None));
+    }
+
+    // A switch counts until the topic grows or a producer restarts in the new run.
+    let before = input.baseline.map(|it| Source::all(&it.scenario, &it.snapshot, &[])).unwrap_or_default();
+    let switched = same(&before).filter(|mapping| *mapping != source.mapping);
+    if input.subject.declares_added
+        && is_switch_latest(input)
+        && let Some(mapping) = switched
+    {
+        return Some(Baseline::OtherRun(mapping));
     }
 
     // The topic's growth counts unless the producer was replaced after it.
@@ -304,36 +354,44 @@ fn baseline(input: &Input<'_>, source: &Source<'_>, sources: &[Source<'_>]) -> O
         return Some(Baseline::Earlier(Mapping { partitions, ..source.mapping }));
     }
 
+    // In the playground, the user has restarted the producer, and wants to see where its keys go from now on.
+    let replaced = source.replaced.map(|(_, client)| Mapping { client, ..source.mapping });
+    if input.subject.options.is_live && replaced.is_some() {
+        return replaced.map(Baseline::Earlier);
+    }
+
     // Among the other producers of the topic, prefer one whose client places keys by a different rule.
     let peers = sources.iter().filter(|other| other.topic == source.topic && other.has_keys);
     // A setting that gives both the same library ends their disagreement, which is then the news.
-    let before = input.baseline.map(|it| Source::all(&it.scenario, &it.snapshot, &[])).unwrap_or_default();
     let client_before = |name: &str| before.iter().find(|it| it.name == name).map(|it| it.mapping.client.id);
     let differed =
         |name: &str| client_before(name).zip(client_before(source.name)).is_some_and(|(its, own)| its != own);
     let peers = peers.filter(|other| other.mapping.client.id != source.mapping.client.id || differed(other.name));
     if let Some(peer) = peers.min_by_key(|other| other.mapping.client.key_rule == source.mapping.client.key_rule) {
         let mapping = Mapping { client: peer.mapping.client, ..source.mapping };
-        return Some(Baseline::Beside(mapping, Some(peer.producer(input.subject))));
+        return Some(Baseline::Beside(mapping, Some(peer.producer(input))));
     }
 
     // The last candidates are the replaced client and the previous run.
-    let earlier = match source.replaced {
-        Some((_, client)) => Some(Mapping { client, ..source.mapping }),
-        None => same(before),
-    };
-    // A topic that the earlier run had grown has not shrunk since.
-    let earlier =
-        earlier.map(|mapping| Mapping { partitions: declared(input, source).unwrap_or(mapping.partitions), ..mapping });
-    earlier.filter(|mapping| *mapping != source.mapping).map(Baseline::Earlier)
+    if let Some(mapping) = replaced {
+        return (mapping != source.mapping).then_some(Baseline::Earlier(mapping));
+    }
+    // A topic that the previous run had grown has not shrunk since.
+    let mut previous = same(&before)?;
+    let declared = source::declared_partitions(&input.baseline?.scenario, source.topic);
+    previous.partitions = declared.unwrap_or(previous.partitions);
+    (previous != source.mapping).then_some(Baseline::OtherRun(previous))
 }
 
-/// The partition count that the run before the last change of a setting started with.
-fn declared(input: &Input<'_>, source: &Source<'_>) -> Option<u32> {
-    if source.replaced.is_some() {
-        return None;
-    }
-    source::declared_partitions(&input.baseline?.scenario, source.topic)
+/// Whether the playhead has reached the last change of a setting, and no topic or producer has changed since.
+fn is_switch_latest(input: &Input<'_>) -> bool {
+    let Some(switched) = input.baseline.map(|before| before.snapshot.moment.time) else { return false };
+    let mut since = input.run().past.iter().rev().take_while(|event| event.moment.time >= switched);
+    let moves_keys = |event: &Event| {
+        matches!(event.kind, EventKind::PartitionsCreated { .. })
+            || matches!(events::command(event), Some(Command::Producer(_)))
+    };
+    input.now >= switched && !since.any(moves_keys)
 }
 
 /// The command that adds one partition.

@@ -122,7 +122,7 @@ pub fn compares(subject: &Subject) -> bool {
 fn controls(input: &Input<'_>, group: &str) -> Vec<Control> {
     let mut controls = Vec::from_iter(ownership::group_switch(input, group));
     if Aspect::of(input.subject) != Aspect::Coordinator {
-        controls.extend(switches::variations(input));
+        controls.extend(switches::variations(input, group));
         controls.extend(switches::headline(input, Measure::chosen(input.subject), Some(tr!("Active partitions"))));
         controls.extend(viewkit::header::details(input, DETAIL_LAYERS));
     }
@@ -137,7 +137,7 @@ fn measure(input: &Input<'_>) -> f32 {
     let groups = Vec::from_iter(lanes.iter().map(|lane| lane.roster.group));
     let body = match Aspect::of(input.subject) {
         Aspect::Coordinator => lookup::height(input.size),
-        _ => Lanes::height(input, &lanes) + others::height(input, &groups) + switches::values_height(input),
+        _ => Lanes::height(input, &lanes) + others::height(input, &groups) + switches::values_height(input, group),
     };
     viewkit::header::measure(input, body, !controls(input, group).is_empty())
 }
@@ -148,7 +148,7 @@ fn draw(input: &Input<'_>) -> Picture {
     };
     viewkit::header::above(input, controls(input, group), &[], &|input| match Aspect::of(input.subject) {
         Aspect::Coordinator => lookup::draw(input, group),
-        _ => switches::with_values(input, &|input| {
+        _ => switches::with_values(input, group, &|input| {
             let lanes = lanes::choose(input, group);
             let groups = Vec::from_iter(lanes.iter().map(|lane| lane.roster.group));
             others::counted(input, &groups, &|input| Lanes::draw(input, &lanes))

@@ -66,7 +66,7 @@ fn controls(input: &Input<'_>, group: &str) -> Vec<Control> {
     let measure = Some(Measure::of(input.subject)).filter(|measure| *measure != Measure::Unowned);
     let default = (input.subject.layers.is_none() && input.subject.symptom.is_none()).then(|| Measure::Unowned.title());
     let own = [ownership::group_switch(input, group), switches::headline(input, measure, default)];
-    own.into_iter().flatten().chain(switches::variations(input)).collect()
+    own.into_iter().flatten().chain(switches::variations(input, group)).collect()
 }
 
 /// Builds the group's model for each simulation run, and calls `visit` with these models.
@@ -80,13 +80,13 @@ fn measure(input: &Input<'_>) -> f32 {
     let Some(group) = group_in_focus(input) else { return viewkit::SIZE_MIN.height };
     let runs = with_models(input, group, Layout::new).preferred_height;
     let has_switches = !controls(input, group).is_empty() || header::details(input, LAYERS).is_some();
-    header::measure(input, runs + others::height(input, &[group]) + switches::values_height(input), has_switches)
+    header::measure(input, runs + others::height(input, &[group]) + switches::values_height(input, group), has_switches)
 }
 
 fn draw(input: &Input<'_>) -> Picture {
     let Some(group) = group_in_focus(input) else { return ownership::no_group(input) };
     let body = |input: &Input<'_>| others::counted(input, &[group], &|input| with_models(input, group, draw_runs));
-    header::above(input, controls(input, group), LAYERS, &|input| switches::with_values(input, &body))
+    header::above(input, controls(input, group), LAYERS, &|input| switches::with_values(input, group, &body))
 }
 
 fn draw_runs(input: &Input<'_>, models: &[Model<'_>]) -> (Picture, Outcome) {

@@ -38,8 +38,8 @@ mod waits;
 
 use std::rc::Rc;
 
-use picture::{Action, ButtonStyle, Control, ControlKind, Picture, Segment};
-use viewkit::{Aspects, Definition, Input, Outcome, Press, SIZE_MIN, Scope, header, side_by_side, switches};
+use picture::{Action, ButtonStyle, Control, ControlKind, ItemId, Picture, Segment};
+use viewkit::{Aspects, Definition, Input, Outcome, Press, SIZE_MIN, Scope, header, live, side_by_side, switches};
 
 use application::Application;
 use layout::Layout;
@@ -88,7 +88,9 @@ fn draw_run(input: &Input<'_>) -> Picture {
     let transactions = if application.is_copier {
         None
     } else {
-        switches::choice(input, "transactions", "Transactions", &values, application.transactions())
+        let group = ItemId::group(application.group.as_deref().unwrap_or_default());
+        let setting = live::setting(input, "transactions", &group);
+        switches::choice(input, &setting, "Transactions", &values, application.transactions())
     };
     let switches = transactions.into_iter().chain(chooser(&all, application));
     let layers = if application.is_copier { &[] } else { LAYERS };

@@ -21,9 +21,17 @@ use crate::explainer::Explainer;
 use crate::key_styles::KeyStyles;
 use crate::leeway::Leeway;
 use crate::moved::Placements;
-use crate::options::Options;
+use crate::options::{HEADLINE, Options};
 use crate::sample::Sample;
 use crate::split_keys::{KeyIndex, SplitKeys};
+
+/// What stands between the name and the target of a [live setting](crate::live).
+pub(crate) const TARGET_SEPARATOR: char = '@';
+
+/// Returns a setting's name without its target.
+pub fn plain_setting(setting: &str) -> &str {
+    setting.split_once(TARGET_SEPARATOR).map_or(setting, |(plain, _)| plain)
+}
 
 /// The input of a view.
 #[derive(Clone, Copy, Debug)]
@@ -248,9 +256,13 @@ impl Subject {
         self.layers.iter().flatten().any(|name| name == layer)
     }
 
-    /// Whether the view may offer a control for this setting.
+    /// Whether the view may offer a control for this setting. In the playground, no control may start another run.
     pub fn may_adjust(&self, setting: &str) -> bool {
-        self.adjustable.as_ref().is_none_or(|settings| settings.iter().any(|other| other == setting))
+        let plain = plain_setting(setting);
+        let keeps_run =
+            plain != setting || ["commands", "focus", HEADLINE].contains(&plain) || plain.starts_with("sizing.");
+        let is_listed = self.adjustable.as_ref().is_none_or(|settings| settings.iter().any(|other| other == plain));
+        is_listed && (keeps_run || !self.options.is_live)
     }
 }
 

@@ -24,6 +24,7 @@ pub mod labels;
 pub mod layout;
 mod leeway;
 pub mod libraries;
+pub mod live;
 pub mod logs;
 mod milestone;
 pub mod moved;

@@ -3,11 +3,12 @@
 use engine::Command;
 use engine::scenario::ProducerSpec;
 use engine::snapshot::{ClientProcess, ProducerState};
+use messages::tr;
 use moves::actions::{self, State};
 use moves::variation;
-use picture::Segment;
+use picture::{Action, ItemId, Segment};
 
-use crate::{Press, click};
+use crate::{Press, click, live};
 
 /// The libraries that are always listed. They differ in how they partition keys and commit offsets.
 const USUAL: [(&str, &str); 3] = [("java", "Java"), ("librdkafka", "librdkafka"), ("sarama", "Sarama")];
@@ -23,6 +24,12 @@ pub fn switch_producer(spec: &ProducerSpec, library: &str) -> Vec<Command> {
     let mut spec = spec.clone();
     variation::set_library(&mut spec, library);
     actions::restart_producer(spec)
+}
+
+/// Returns the menu entry that opens the search of all libraries, to restart a producer with one of them.
+pub fn search_entry(producer: &str) -> Segment {
+    let setting = live::name("client", &ItemId::producer(producer));
+    Segment::new(tr!("More client libraries"), Action::FindLibrary(setting))
 }
 
 /// Returns a menu entry for each library in [`choices`]. Returns no entries if the producer is not running or belongs

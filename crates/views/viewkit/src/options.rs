@@ -56,8 +56,8 @@ pub struct Options {
     /// Whether the page has the playground's cards and its Add menu. Selecting an item then opens a card with its
     /// actions, and every item with actions is selectable, including network links.
     pub opens_cards: bool,
-    /// Whether the user builds the run while it plays. It then has no fixed end, and news replaces an old warning in
-    /// the headline.
+    /// Whether the user builds the run while it plays. It then has no fixed end, controls change only
+    /// [live settings](crate::live), and news replaces an old warning in the headline.
     pub is_live: bool,
     /// Whether a lesson step's text describes the picture. That text is about the first run and its result, so neither
     /// another run nor harmless news takes their place.

@@ -1,17 +1,20 @@
 //! The switches of a view. Each replays the run, with the user's commands, under another value of a [`variation`].
+//! In the playground, a switch changes a [live setting](crate::live) instead.
 
 use engine::Duration;
 use messages::{tr, trn};
 use moves::variation;
 use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon, Item, Picture, Segment, text};
 
-use crate::{Font, Input, Press, gap};
+use crate::{Font, Input, Press, gap, live};
 
 const GAP: f32 = gap::LARGE;
 /// For how long after a switch the outcome explains it.
 const EXPLAINED: Duration = Duration::from_secs(5);
 
 /// Two to four values side by side, each with its label. `None` if the subject does not allow the setting.
+///
+/// For a live setting, the value that it has now takes the place of `current`.
 pub fn choice(
     input: &Input<'_>,
     setting: &str,
@@ -19,16 +22,21 @@ pub fn choice(
     values: &[(&str, &str)],
     current: &str,
 ) -> Option<Control> {
+    let id = live::plain(setting);
+    let current = if id == setting { current.to_owned() } else { live::current(input, setting)? };
     let segment = |(value, label): &(&str, &str)| {
         Segment::new(*label, Action::Set(setting.to_owned(), (*value).to_owned())).chosen(*value == current)
     };
     let kind = ControlKind::Segments(values.iter().map(segment).collect());
-    input.subject.may_adjust(setting).then(|| Control::new(setting, label, kind))
+    input.subject.may_adjust(setting).then(|| Control::new(id, label, kind))
 }
 
 /// Marks the selected value of a [`choice`] as the one that the run started with, and has changed since.
+/// A live setting already shows its present value.
 pub fn outdated(mut control: Control) -> Control {
-    if let ControlKind::Segments(values) = &mut control.kind {
+    if !live::is_changed_by(&control)
+        && let ControlKind::Segments(values) = &mut control.kind
+    {
         for value in values.iter_mut().filter(|value| value.is_on) {
             // Translators: The value that a setting had when the simulation started, such as "Eager".
             value.label = tr!("{value} initially", value = value.label);
@@ -43,11 +51,14 @@ pub fn count(input: &Input<'_>, setting: &str, label: &str, current: u32, max: u
     let less = (current > 1).then(|| set(current - 1));
     let more = (current < max).then(|| set(current + 1));
     let kind = ControlKind::Stepper { value: current.to_string(), less, more };
-    input.subject.may_adjust(setting).then(|| Control::new(setting, label, kind))
+    input.subject.may_adjust(setting).then(|| Control::new(live::plain(setting), label, kind))
 }
 
-/// Makes a [`count`] read as "Recreate with 6 partitions".
+/// Makes a [`count`] read as "Recreate with 6 partitions", unless it changes the running topic.
 pub fn recreating(mut control: Control, noun: &str) -> Control {
+    if live::is_changed_by(&control) {
+        return control;
+    }
     if let ControlKind::Stepper { value, .. } = &mut control.kind
         && let Ok(number) = value.parse::<u32>()
     {

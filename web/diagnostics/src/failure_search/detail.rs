@@ -98,6 +98,7 @@ fn Fix(props: &DetailProps) -> Html {
     let Some(remedy) = finding.remedy.clone() else { return Html::default() };
     let (label, applied, refusal) =
         (if on_apply.is_some() { "Apply" } else { "Try it" }, remedy.clone(), error.setter());
+    let starts_new_run = on_apply.is_some();
     let onclick = move |_| match &on_apply {
         Some(on_apply) => on_apply.emit(applied.clone()),
         None => match on_edit.emit(Edit::TryRemedy(Box::new(finding.clone()))) {
@@ -111,6 +112,7 @@ fn Fix(props: &DetailProps) -> Html {
                 <b>{ "Fix: " }{ &remedy.title }</b>
                 <p>{ &remedy.summary }</p>
                 <button type="button" class="button" {onclick}>{ label }</button>
+                if starts_new_run { <p class="hint">{ "Apply starts a new run of your playground with this fix." }</p> }
                 if !remedy.cost.is_empty() { <details><summary>{ "What it costs" }</summary><p>{ &remedy.cost }</p></details> }
                 if let Some(reason) = &*error { <p class="field-error" role="alert">{ reason }</p> }
             </div>

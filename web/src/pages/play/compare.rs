@@ -37,8 +37,8 @@ pub fn ComparePicker(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
     let all = playground.read(|_, player| differences(player.timeline(0).scenario(), player.timeline(0).commands()));
     html! {
         <div class="compare-picker">
-            <p class="hint">{ "The second run starts with one setting changed. Both runs share one clock and receive the same \
-                 commands." }</p>
+            <p class="hint">{ "This starts a second run from the beginning, with one setting changed. Your run stays as it \
+                 is. Both runs share one clock and receive the same commands." }</p>
             { for all.into_iter().map(list) }
             if let Some(problem) = &*problem { <p class="field-error" role="alert">{ problem }</p> }
             if current.is_some() { <button type="button" class="button" onclick={compare.reform(|_| None)}>{ "Stop comparing" }</button> }

@@ -47,7 +47,7 @@ pub fn ScriptPanel(props: &ScriptProps) -> Html {
     let choices: Rc<[Choice]> = [Choice::new(SCRIPT, "Your actions"), Choice::new(BASE, "Base (TOML)")].into();
     let hint = match check {
         Some(_) => "Edit the text, then press Share.",
-        None => "Your actions appear here. Edit any line.",
+        None => "Your actions appear here. Editing an earlier line starts a new run.",
     };
     html! {
         <div class="script">

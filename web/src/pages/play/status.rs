@@ -5,12 +5,13 @@ use std::rc::Rc;
 use picture::Action;
 use player::Player;
 use playground::examples::Example;
-use playground::{Report, Workbench};
+use playground::{Report, WhatIf, Workbench};
 use ui::controls::{Choice, Select};
 use ui::icons::Icon;
 use ui::session::{Rate, use_selector};
 use yew::{AttrValue, Callback, Html, component, html};
 
+use super::focus;
 use super::handle::{Playground, PlaygroundProps};
 
 /// The maximum number of names in the focus picker.
@@ -70,6 +71,17 @@ pub fn FocusPicker(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
     html! { <Select legend="Focus" {choices} selected={focus} {onselect} /> }
 }
 
+/// Offers to compare the run with another one that shows what Kafka has refused to do.
+fn what_if_button(playground: &Playground, WhatIf { label, side }: WhatIf) -> Html {
+    let playground = playground.clone();
+    let onclick = move |_| {
+        playground.report(playground.update(|bench, player| bench.compare(player, Some(side.clone()))));
+        // The button disappears with the report.
+        focus::move_to(focus::MORE_TOOLS);
+    };
+    html! { <button type="button" class="text-link" {onclick}>{ label }</button> }
+}
+
 /// Refusals, and notices about what was opened. They stay until they are dismissed.
 #[component]
 pub fn Problems(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
@@ -84,9 +96,10 @@ pub fn Problems(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
         <div class="play-problems" role="status">
             if problem.is_some() || !notices.is_empty() {
                 <div class="play-problem-list" tabindex="0">
-                    if let Some(Report { line, details, .. }) = problem {
+                    if let Some(Report { line, details, what_if, .. }) = problem {
                         <p class="field-error">{ line }</p>
                         if !details.is_empty() { <ul>{ for details.iter().map(|detail| html! { <li>{ detail }</li> }) }</ul> }
+                        if let Some(what_if) = what_if { { what_if_button(&playground, what_if) } }
                     }
                     { for notices.iter().map(|notice| html! { <p>{ notice }</p> }) }
                 </div>

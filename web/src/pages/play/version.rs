@@ -15,7 +15,7 @@ fn version_of(player: &Player) -> KafkaVersion {
     KafkaVersion::of(&player.timeline(0).scenario().cluster)
 }
 
-/// The Kafka version menu. Choosing a version replays the run with the same commands.
+/// The Kafka version menu. Choosing a version starts a new run with the same commands.
 #[component]
 pub fn VersionPicker(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
     let selected =
@@ -27,7 +27,12 @@ pub fn VersionPicker(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
         let switch = Action::Set("version".to_owned(), version.to_string());
         playground.report(playground.update(|bench, player| bench.perform(player, &switch)));
     });
-    html! { <Select legend="Kafka version" quiet=true {choices} {selected} {onselect} /> }
+    html! {
+        <>
+            <Select legend="Kafka version" quiet=true {choices} {selected} {onselect} />
+            <p class="hint">{ "Another version starts a new run." }</p>
+        </>
+    }
 }
 
 /// Shows the Kafka version in the toolbar, unless it is the default version.

@@ -1,6 +1,6 @@
 //! The box of a picture: the SVG that a surface paints, and the HTML that lies over it.
 
-use picture::{Area, Control, Point, Size, point};
+use picture::{Action, Area, Control, Point, Size, point};
 use views::Stage;
 use web_sys::Element;
 use yew::{
@@ -12,9 +12,10 @@ use super::OnAction;
 use super::canvas::computed;
 use super::controls::ControlBox;
 use super::drag::Dragging;
+use super::libraries::LibrarySearch;
 use super::menu::{Menu, ProblemPopup};
 use super::observe::use_resize;
-use super::surface::Surface;
+use super::surface::{OpenSearch, Surface};
 use super::tree::Tree;
 use crate::statistics;
 
@@ -93,9 +94,23 @@ pub fn PictureBox(props: &PictureBoxProps) -> Html {
                 if let Some(problem) = overlay.problem.clone() {
                     <ProblemPopup {problem} surface={surface.clone()} />
                 }
+                if let Some(search) = overlay.library_search.clone() { { library_search(props, search) } }
             </div>
         </div>
     }
+}
+
+/// The dialog that "More client libraries" in a menu opens.
+fn library_search(props: &PictureBoxProps, search: OpenSearch) -> Html {
+    let surface = props.surface.clone();
+    let on_action = props.on_action.clone();
+    let onpick = Callback::from(move |id: &'static str| {
+        let choice = Action::Set(search.setting.clone(), id.to_owned());
+        surface.perform(&search.source, search.anchor, choice, &on_action);
+    });
+    let surface = props.surface.clone();
+    let onclose = Callback::from(move |()| surface.end_library_search());
+    html! { <LibrarySearch {onpick} {onclose} /> }
 }
 
 /// Whether a stylesheet has marked the box as part of a slide, of Present or of a widget with large text.

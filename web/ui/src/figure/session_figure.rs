@@ -110,6 +110,8 @@ pub fn Figure(props: &FigureProps) -> Html {
 
 /// Seeking and choosing the headline only change what the user looks at, so a lesson must not count them as moves.
 fn perform(session: &Session, on_action: Option<&OnAction>, action: Action) -> Result<(), Refusal> {
+    // Lessons and widgets know a change of a running producer only as its commands.
+    let Some(action) = session.read(|player| player.resolve_library(action)) else { return Ok(()) };
     let chooses_headline = matches!(&action, Action::Show(name, _) if name == views::EXPLANATION);
     match (action, on_action) {
         // The surface has narrowed the axis to the time under the pointer.

@@ -36,6 +36,19 @@ pub struct Overlay {
     pub menu: Option<OpenMenu>,
     /// Why the last action was refused.
     pub problem: Option<Problem>,
+    /// The search of client libraries that a menu has opened.
+    pub library_search: Option<OpenSearch>,
+}
+
+/// What a search of client libraries was opened for.
+#[derive(Clone, Debug, PartialEq)]
+pub struct OpenSearch {
+    /// The setting that gets the id of the chosen library.
+    pub setting: String,
+    /// The id of the control or item whose menu opened it.
+    pub source: String,
+    /// Where that is.
+    pub anchor: Area,
 }
 
 /// The menu of an item or a control.
@@ -205,6 +218,11 @@ impl Surface {
         self.update(|state| (state.overlay.menu, state.overlay.problem) = (None, None));
     }
 
+    /// Forgets the search of client libraries, once its dialog has closed.
+    pub fn end_library_search(&self) {
+        self.update(|state| state.overlay.library_search = None);
+    }
+
     /// Opens or closes the menu of a control.
     pub fn toggle_menu(&self, id: &str) {
         self.update(|state| {
@@ -246,6 +264,11 @@ impl Surface {
         let result = match action {
             // The view has refused already, and wrote its reason as a part of the picture.
             Action::Refuse(message) => Err(Refusal { message, language }),
+            Action::FindLibrary(setting) => {
+                let search = OpenSearch { setting, source: source.to_owned(), anchor };
+                self.update(|state| state.overlay.library_search = Some(search));
+                Ok(())
+            }
             action => language.within(|| on_action.emit(action)),
         };
         let problem = result.err().map(|refusal| Problem { source: source.to_owned(), anchor, refusal });
@@ -279,6 +302,7 @@ impl Overlay {
             && Rc::ptr_eq(&self.rows, &other.rows)
             && (&self.summary, self.language, &self.selected) == (&other.summary, other.language, &other.selected)
             && (&self.menu, &self.problem) == (&other.menu, &other.problem)
+            && self.library_search == other.library_search
     }
 }
 

@@ -5,9 +5,10 @@ use std::rc::Rc;
 
 use engine::{InputError, Moment, Time};
 use messages::Language;
-use picture::{Action, Picture, Size};
+use moves::actions::Starts;
+use picture::{Action, ItemId, Picture, Size};
 use slices::{pause, pause_before_long_piece};
-use views::{Room, Stage, Subject, View};
+use views::{Room, Stage, Subject, View, click, libraries, live};
 
 use super::Player;
 use crate::animation::Overlay;
@@ -110,6 +111,16 @@ impl Player {
         copy
     }
 
+    /// Turns the choice of a library for a running producer into the commands that restart it. Returns `None` if the
+    /// producer has that library already. Other actions are returned as they are.
+    pub fn resolve_library(&self, action: Action) -> Option<Action> {
+        let Action::Set(setting, library) = &action else { return Some(action) };
+        let Some(("client", ItemId::Producer(producer))) = live::split(setting) else { return Some(action) };
+        let run = self.timeline(0);
+        let spec = Starts::new(run.scenario(), run.commands()).producer(&producer, run.moment())?;
+        (spec.client != *library).then(|| click::run(&libraries::switch_producer(&spec, library)))
+    }
+
     /// Does what was asked for in the picture.
     ///
     /// # Errors
@@ -146,8 +157,8 @@ impl Player {
                 self.viewport().blend();
                 self.runs.go(Position::at(Moment { time: Time(*time), sequence: *sequence }));
             }
-            // A click that does not move the handle asks for nothing.
-            Action::Drag(_) => {}
+            // A click that does not move the handle asks for nothing, and only a page has the search of libraries.
+            Action::Drag(_) | Action::FindLibrary(_) => {}
             Action::Board(made) => {
                 let mut subject = Subject { selection: None, ..self.subject.clone() };
                 subject.board.iter_mut().for_each(|board| board.make(made));

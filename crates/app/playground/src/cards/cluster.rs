@@ -36,7 +36,7 @@ pub fn broker(scenario: &Scenario, state: State<'_>, id: u32) -> Option<Card> {
     let mut card = Card::new(Entity::Broker(id), format!("Broker {id}"), detail);
     let about_rack = if Owner::Broker(id).initial(scenario).is_ok() {
         card.fields.push(Property::StaticConfig(RACK).text("Rack", broker.rack.as_deref().unwrap_or_default(), "None"));
-        "If you change the rack, the change applies from the start of the run."
+        "Changing the rack starts a new run, in which the broker has always had that rack."
     } else {
         "In the playground, only the initial brokers can have a rack."
     };

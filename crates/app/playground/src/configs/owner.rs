@@ -66,7 +66,7 @@ impl Owner {
     pub fn effect(&self, when: When) -> &'static str {
         match (when, self) {
             (When::FromStart, _) => {
-                "Replays the run with the new configs. Changes that you made during the run are applied again."
+                "Starts a new run with these configs. Changes that you made during this run are applied again."
             }
             (When::Now, Owner::Producer(_) | Owner::Consumer(_) | Owner::ShareConsumer(_)) => {
                 "Closes the client and starts it again with the new configs."

@@ -10,8 +10,11 @@ use engine::event::EventKind;
 use engine::share::DeliveredRecord;
 use player::Player;
 
+use crate::WhatIf;
+
 /// Partitions and records that are listed; the rest are counted.
 const LINES_MAX: usize = 12;
+const NEW_RUN: &str = "This is a new run, simulated from the start with your change. Undo returns to the previous run.";
 
 /// What the status line shows.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -22,12 +25,18 @@ pub struct Report {
     pub line: String,
     /// A line for each partition or record.
     pub details: Vec<String>,
+    /// Another run that can show what Kafka has refused.
+    pub what_if: Option<WhatIf>,
 }
 
 /// The user's last action.
 pub enum Status {
     /// A sentence, or a problem.
     Said(Result<String, String>),
+    /// A change that Kafka cannot make, and another run that can show it.
+    Impossible(String, Option<WhatIf>),
+    /// The user's change has replaced the run, from its start.
+    NewRun,
     /// Commands by their numbers, since their results may still come, and what to call them together.
     Given(Range<u64>, Option<String>),
 }
@@ -39,8 +48,12 @@ impl Status {
             Status::Said(Ok(line) | Err(line)) => Some(Report {
                 is_problem: matches!(self, Status::Said(Err(_))),
                 line: line.clone(),
-                details: Vec::new(),
+                ..Report::default()
             }),
+            Status::Impossible(line, what_if) => {
+                Some(Report { is_problem: true, line: line.clone(), details: Vec::new(), what_if: what_if.clone() })
+            }
+            Status::NewRun => Some(Report { line: NEW_RUN.to_owned(), ..Report::default() }),
             Status::Given(numbers, headline) => {
                 let mut reports: Vec<Report> =
                     numbers.clone().filter_map(|number| of_command(player, number)).collect();
@@ -88,7 +101,7 @@ fn summarize(sentence: String, outcomes: &[Option<Outcome>]) -> Report {
     };
     let is_pending = outcome.is_none_or(|outcome| outcome.status == CallStatus::Pending);
     let line = if is_pending { format!("{line} Waiting for the result…") } else { line };
-    Report { is_problem: errors(outcome) > 0, line, details: outcome.map_or_else(Vec::new, details) }
+    Report { is_problem: errors(outcome) > 0, line, details: outcome.map_or_else(Vec::new, details), what_if: None }
 }
 
 /// Errors of an outcome, those of its partitions included.

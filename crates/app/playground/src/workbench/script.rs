@@ -3,7 +3,7 @@
 
 use course::Diagnostic;
 use engine::timeline::TimedCommand;
-use engine::{InputError, Scenario, Timeline};
+use engine::{Command, InputError, Scenario, Time, Timeline};
 use figure::script::{Script, Writer};
 use player::{Player, Position, RunStats};
 use slices::Slices;
@@ -11,6 +11,7 @@ use views::View;
 
 use super::Workbench;
 use super::document::SyncState;
+use super::report::Status;
 use super::syncing::{self, Synced};
 use super::version::{Setup, Version};
 use super::work::{Purpose, Task};
@@ -129,12 +130,30 @@ impl Workbench {
         if let Some(version) = version {
             self.setup.compare.clone_from(&version.setup.compare);
             self.status.take_if(|_| version.timelines[0].commands().len() != player.timeline(0).commands().len());
+            if player.now() > Time::ZERO && (is_what_if || has_other_past(&version, player)) {
+                self.status = Some(Status::NewRun);
+            }
             show(version, player, is_what_if);
             self.history.end_typing();
         }
         self.history.amend(Version::of(player, &self.setup));
         self.history.trim(player.runs.memory_limit());
     }
+}
+
+/// Whether an edit of the script has changed, added or removed an action before the playhead.
+fn has_other_past(version: &Version, player: &Player) -> bool {
+    let now = version.position.time;
+    let old = actions_before(player.timeline(0), now);
+    let new = actions_before(&version.timelines[0], now);
+    old.len() != new.len() || old.iter().any(|action| !new.contains(action))
+}
+
+/// Returns a run's actions with their times. An action may be scripted in one run and a command in another.
+fn actions_before(run: &Timeline<RunStats>, end: Time) -> Vec<(Time, &Command)> {
+    let scripted = run.scenario().script.iter().map(|entry| (Time(entry.at.0), &entry.command));
+    let given = run.commands().iter().map(|timed| (timed.moment.time, &*timed.command));
+    scripted.chain(given).filter(|(time, _)| *time < end).collect()
 }
 
 /// Shows the new runs at the current playhead, which may have advanced while they were simulated.

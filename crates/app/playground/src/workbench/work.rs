@@ -41,7 +41,10 @@ pub enum Purpose {
     Open {
         notices: Vec<String>,
     },
+    /// A change that leaves the past of the first run as it is, such as a new name or a comparison.
     Change,
+    /// Another initial state, which is shown without a replay.
+    NewRun,
     /// A setting change, which the picture compares with the previous run.
     Switch {
         /// The new primary run. If another setting changes before this work ends, that change starts from this run.

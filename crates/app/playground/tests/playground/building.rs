@@ -240,8 +240,7 @@ fn the_buffer_fills_at_given_rates() {
     );
     assert!(producer.buffer.available_bytes < producer.buffer.total_bytes / 100);
     page.player.set_view(views::View::Buffer);
-    assert!(page.picture(SIZES[1]).controls.iter().all(|control| control.label != "Broker time per batch"));
-    assert!(page.picture(SIZES[1]).controls.iter().any(|control| control.label == "Set a limit"));
+    assert!(page.picture(SIZES[1]).controls.iter().any(|control| control.label == "Broker time per batch"));
     assert!(page.card("producer:web-shop").fields.iter().any(|field| field.label == "Brokers accept"));
 }
 
@@ -256,13 +255,13 @@ fn retention_empties_a_quiet_topic() {
 }
 
 #[test]
-fn a_switch_says_that_its_config_has_been_altered() {
+fn a_switch_shows_the_value_that_its_config_has_now() {
     let mut page = built(&["Topic", "Producer"]);
     page.player.set_view(views::View::Storage);
     assert_eq!(page.selected("topic.segment.ms"), "7 d");
-    page.bench.make(&mut page.player, "orders set segment.ms=30000").unwrap();
+    page.bench.make(&mut page.player, "orders set segment.ms=10000").unwrap();
     page.wait(2);
-    assert_eq!(page.selected("topic.segment.ms"), "7 d initially");
+    assert_eq!(page.selected("topic.segment.ms"), "10 s");
 }
 
 #[test]

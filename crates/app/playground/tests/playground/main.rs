@@ -1,5 +1,6 @@
 //! The playground as its page uses it.
 
+mod acting_now;
 mod actions;
 mod building;
 mod editor;

@@ -161,13 +161,14 @@ fn the_group_view_follows_a_rolling_upgrade() {
     let mut page = open(SHOP);
     page.player.set_view(View::Group);
     assert_eq!(page.selected("protocol"), "Eager");
-    for (member, expected) in [("A", "Eager: B · Cooperative: A"), ("B", "now: cooperative-sticky · Cooperative: A, B")]
-    {
+    let steps = [("A", "Eager: B · Cooperative: A", None), ("B", "Assignor: cooperative-sticky", Some("Cooperative"))];
+    for (member, expected, selected) in steps {
         make(&mut page, &format!("{member} restart protocol=cooperative"));
         page.wait(8);
         let caption = format!("{:?}", page.picture(crate::SIZES[1]).item("values"));
         assert!(caption.contains(expected), "{caption}");
-        assert_eq!(page.selected("protocol"), "Eager initially");
+        let chosen = page.choices("protocol").into_iter().find(|choice| choice.is_on);
+        assert_eq!(chosen.map(|choice| choice.label).as_deref(), selected);
     }
 }
 

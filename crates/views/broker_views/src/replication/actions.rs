@@ -8,8 +8,8 @@ use moves::actions;
 use moves::actions::Verb;
 use moves::variation;
 use moves::variation::acks_of;
-use picture::{Action, Control, ControlKind, Icon, Segment};
-use viewkit::{Find, Menu, Offers, Press, click, events, switches};
+use picture::{Action, Control, ControlKind, Icon, ItemId, Segment};
+use viewkit::{Find, Menu, Offers, Press, click, events, live, switches};
 
 use super::clients::producer_names;
 use super::model::{Model, Replica};
@@ -34,10 +34,16 @@ pub fn pause_choices(replica: &Replica<'_>) -> &'static [Choice] {
     }
 }
 
+/// Returns the setting that a switch changes. In the playground, it applies to the topic on screen and its producers.
+fn live_setting(model: &Model<'_>, name: &str) -> String {
+    live::setting(model.input, name, &ItemId::topic(&model.survey.partition.topic))
+}
+
 /// Topic settings apply to the scenario's first topic.
 fn may_switch_minimum(model: &Model<'_>) -> bool {
     let first = model.input.run().scenario.topics.first();
-    model.input.subject.may_adjust(MINIMUM) && first.is_some_and(|topic| *topic.name == *model.survey.partition.topic)
+    model.input.subject.may_adjust(&live_setting(model, MINIMUM))
+        && first.is_some_and(|topic| *topic.name == *model.survey.partition.topic)
 }
 
 pub fn switches(model: &Model<'_>) -> Vec<Control> {
@@ -50,12 +56,19 @@ pub fn switches(model: &Model<'_>) -> Vec<Control> {
     // No value is marked if the producers differ.
     let acks = variation::current(run.scenario, "producer.acks").and_then(|current| {
         let values = ["0", "1", "all"].map(|it| (it, it));
-        switches::choice(input, "producer.acks", "acks", &values, if used.len() > 1 { "" } else { &current })
+        switches::choice(
+            input,
+            &live_setting(model, "producer.acks"),
+            "acks",
+            &values,
+            if used.len() > 1 { "" } else { &current },
+        )
     });
     let values = &["1", "2", "3", "4"].map(|it| (it, it))[..model.survey.brokers.len().min(4)];
     let minimum = if may_switch_minimum(model) && values.len() > 1 {
-        variation::current(run.scenario, MINIMUM)
-            .and_then(|current| switches::choice(input, MINIMUM, "min.insync.replicas", values, &current))
+        variation::current(run.scenario, MINIMUM).and_then(|current| {
+            switches::choice(input, &live_setting(model, MINIMUM), "min.insync.replicas", values, &current)
+        })
     } else {
         None
     };

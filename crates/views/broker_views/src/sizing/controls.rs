@@ -4,7 +4,7 @@ use engine::limits::PARTITIONS_MAX;
 use moves::variation;
 use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Item, ItemId, Picture, Tone};
 use sizelab::{GROWTH_MAX, RATE_MAX};
-use viewkit::{Find, Font, Input, Press, buttons, click, font_size, gap, logs, switches};
+use viewkit::{Find, Font, Input, Press, buttons, click, font_size, gap, live, logs, switches};
 
 use super::model::Model;
 
@@ -98,6 +98,14 @@ fn partitions(input: &Input<'_>, model: &Model<'_>) -> Vec<Control> {
     let stepper = |less, more| {
         Control::new("partitions", "Partitions", ControlKind::Stepper { value: units::grouped(count), less, more })
     };
+
+    // In the playground, the controls change the running topic.
+    if input.subject.options.is_live {
+        let setting = live::name("partitions", &ItemId::topic(name));
+        let set = |count: u64| Action::Set(setting.clone(), count.to_string());
+        let stepper = stepper(less.map(set), more.map(set));
+        return vec![Control::new("count", "Count", ControlKind::Field { setting, prefix: String::new() }), stepper];
+    }
 
     // While the topic has the scenario's count, the controls change the scenario.
     if variation::current(scenario, &setting) == Some(count.to_string()) {

@@ -4,8 +4,8 @@ use engine::Command;
 use moves::actions;
 use moves::actions::Verb;
 use moves::variation;
-use picture::{Action, ButtonStyle, Control, ControlKind, Segment};
-use viewkit::{Menu, Offers, Press, click, logs, switches};
+use picture::{Action, ButtonStyle, Control, ControlKind, ItemId, Segment};
+use viewkit::{Menu, Offers, Press, click, live, logs, switches};
 
 use super::model::Model;
 use super::query::Query;
@@ -33,6 +33,7 @@ pub fn switches(model: &Model<'_>) -> Vec<Control> {
     for (config, short, values) in offered {
         let setting = format!("topic.{config}");
         let Some(initial) = variation::current(scenario, &setting) else { continue };
+        let setting = live::setting(model.input, &setting, &ItemId::topic(&model.log.topic));
         let mut switch = switches::choice(model.input, &setting, config, values, &initial);
         if model.config(config).is_some_and(|value| value != initial) {
             switch = switch.map(switches::outdated);

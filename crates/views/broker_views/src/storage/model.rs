@@ -170,6 +170,7 @@ impl<'a> Model<'a> {
         let subject = self.input.subject;
         self.sets(config)
             || self.can_age()
+            || subject.options.is_live
             || subject.may_adjust(&format!("topic.{config}"))
             || subject.named.iter().chain(&subject.pointed).any(|name| name == item)
     }

@@ -10,7 +10,7 @@ use moves::variation;
 use picture::{Action, ItemId, Tone};
 use viewkit::sample::partitions::{self, Partition};
 use viewkit::sample::{Level, is_refusal};
-use viewkit::{Find, Input, Run};
+use viewkit::{Find, Input, Run, live};
 
 /// Rates are measured over at least this many microseconds.
 const RATE_WINDOW: u64 = 1_000_000;
@@ -313,8 +313,14 @@ impl<'a> Model<'a> {
         self.run.scenario.producers.iter().find(|spec| spec.name == self.name)?.workload.as_ref()
     }
 
+    /// Returns the setting that a control changes. In the playground, it applies to this producer.
+    pub fn setting(&self, name: &str) -> String {
+        live::setting(&self.input, name, &ItemId::producer(self.name))
+    }
+
     /// The actions that halve and double a setting within a range, or `None` if it may not be changed.
     pub fn scaling(&self, setting: &str, value: u64, range: (u64, u64), unit: &str) -> Option<[Option<Action>; 2]> {
+        let setting = &self.setting(setting);
         let set = |value: u64| Action::Set(setting.to_owned(), format!("{value}{unit}"));
         let half = (value / 2).min(range.1);
         let double = value.saturating_mul(2);

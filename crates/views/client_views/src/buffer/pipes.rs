@@ -44,15 +44,13 @@ pub fn with_menu(item: Item, labels: [&str; 2], actions: Option<[Option<Action>;
 }
 
 fn inlet(model: &Model<'_>) -> Pipe {
-    // The stepper sets the rate that the run starts with, so it gives way once a card has set another.
-    let has_card = model.open_card().is_some();
-    let latest = if has_card { model.run.starts.last_workload(model.name, model.run.snapshot.moment) } else { None };
-    let unchanged =
-        model.workload().filter(|first| latest.is_none_or(|it| (it.rate, it.every) == (first.rate, first.every)));
+    // In the playground, the stepper changes the present rate. Elsewhere it sets the rate that the run starts with.
+    let is_live = model.input.subject.options.is_live;
+    let latest = if is_live { model.run.starts.last_workload(model.name, model.run.snapshot.moment) } else { None };
+    let workload = latest.as_ref().or(model.workload());
 
     // A workload has either a rate or an interval, which is converted to sends per second.
-    let rate =
-        unchanged.and_then(|it| it.rate.map(u64::from).or_else(|| Some((1_000_000 / it.every?.0.max(1)).max(1))));
+    let rate = workload.and_then(|it| it.rate.map(u64::from).or_else(|| Some((1_000_000 / it.every?.0.max(1)).max(1))));
 
     Pipe {
         name: ("in", "In"),
@@ -72,14 +70,13 @@ fn inlet(model: &Model<'_>) -> Pipe {
 }
 
 fn outlet(model: &Model<'_>) -> Pipe {
-    let time = model.run.scenario.cluster.batch_time.map_or(0, |time| time.0);
-    let has_card = model.open_card().is_some();
+    // As at the inlet, the stepper changes the present value in the playground.
+    let is_live = model.input.subject.options.is_live;
+    let latest = if is_live { model.run.starts.batch_time(model.run.snapshot.moment) } else { None };
+    let time = latest.or(model.run.scenario.cluster.batch_time).map_or(0, |time| time.0);
 
-    // As at the inlet, the stepper gives way once a card has set another value.
-    let latest = model.run.starts.batch_time(model.run.snapshot.moment);
-    let is_overridden = latest.is_some_and(|latest| latest.0 != time);
     // A first limit is easier to type as a rate than to reach in steps.
-    let prefers_card = has_card && (is_overridden || time == 0);
+    let prefers_card = model.open_card().is_some() && time == 0;
     let scaled_time = if time == 0 { FIRST_BATCH_TIME / 2 } else { time };
     let actions = if prefers_card { None } else { model.scaling("batch_time", scaled_time, BATCH_TIMES, " us") };
 

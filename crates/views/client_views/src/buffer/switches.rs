@@ -2,7 +2,7 @@
 
 use moves::variation;
 use picture::{Action, Area, ButtonStyle, Control, ControlKind, Item, Segment, text};
-use viewkit::{Font, font_size, logs, switches};
+use viewkit::{Font, font_size, live, logs, switches};
 
 use super::model::Model;
 
@@ -20,7 +20,7 @@ pub fn settings(model: &Model<'_>) -> Vec<Setting> {
 
     // A timeout gets a menu if the client has that config and the page allows changing it.
     let timeout = |(config, short, values): (&str, &str, [u64; 4])| {
-        let setting = format!("producer.{config}");
+        let setting = model.setting(&format!("producer.{config}"));
         if !input.subject.may_adjust(&setting) {
             return None;
         }
@@ -31,7 +31,10 @@ pub fn settings(model: &Model<'_>) -> Vec<Setting> {
         };
         let kind = ControlKind::Menu(values.map(entry).into(), ButtonStyle::default());
         let value = units::short_duration(current.saturating_mul(1_000));
-        Some(Setting(Control::new(setting, config, kind), [config, short].map(|name| format!("{name}: {value}"))))
+        Some(Setting(
+            Control::new(live::plain(&setting), config, kind),
+            [config, short].map(|name| format!("{name}: {value}")),
+        ))
     };
 
     // The replication factor can go up to the number of brokers. Changing it recreates the topic.

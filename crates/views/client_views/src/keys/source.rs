@@ -8,7 +8,8 @@ use engine::{Command, Event, EventKind, Scenario, Snapshot};
 use keymap::{Mapping, Producer};
 use partitioner::Client;
 use partitioner::encoding::Encoding;
-use viewkit::{Find, Subject};
+use picture::ItemId;
+use viewkit::{Find, Input, live};
 
 use crate::library::{client, effective};
 
@@ -159,12 +160,14 @@ impl<'a> Source<'a> {
     }
 
     /// The producer as the picture names it.
-    pub fn producer(&self, subject: &Subject) -> Producer {
+    pub fn producer(&self, input: &Input<'_>) -> Producer {
+        let plain = if self.is_first_producer { "client".to_owned() } else { format!("client.{}", self.name) };
+        let is_live = input.subject.options.is_live;
         Producer {
             name: self.name.to_owned(),
-            label: subject.label(self.name).to_owned(),
+            label: input.subject.label(self.name).to_owned(),
             known_partitions: self.known_partitions,
-            client_setting: if self.is_first_producer { "client".to_owned() } else { format!("client.{}", self.name) },
+            client_setting: if is_live { live::name("client", &ItemId::producer(self.name)) } else { plain },
         }
     }
 }

@@ -9,7 +9,7 @@ use partitioner::encoding::Encoding;
 use picture::{
     Action, Area, Color, Control, ControlKind, Face, Item, ItemId, Part, Picture, Segment, Tone, font, marks,
 };
-use viewkit::{Countdown, Font, Offers, Press, font_size, gap, logs, role};
+use viewkit::{Countdown, Font, Offers, Press, font_size, gap, live, logs, role};
 
 use super::layout::{Form, Layout};
 use super::model::{Model, SendPhase};
@@ -120,11 +120,16 @@ fn draw_client_controls(picture: &mut Picture, model: &Model<'_>, room: &mut Are
     let name = &*model.source.producer.name;
     let Some(place) = model.run.scenario.producers.iter().position(|spec| spec.name == name) else { return false };
     let mut settings = (place == 0).then(|| "client".to_owned()).into_iter().chain([format!("client.{name}")]);
-    let setting = settings.find(|setting| model.input.subject.may_adjust(setting));
+    let live_setting = live::setting(&model.input, "client", &ItemId::producer(name));
+    let setting = if model.input.subject.options.is_live {
+        live::current(&model.input, &live_setting).map(|_| live_setting)
+    } else {
+        settings.find(|setting| model.input.subject.may_adjust(setting))
+    };
     let (Some(setting), Some(current)) = (setting, model.client) else { return false };
     let [toggle, more] = keymap::client_controls(current, &setting, room.width - keep);
     logs::place_right(picture, room, 0.0, more);
-    logs::place_right(picture, room, 0.0, Control { id: setting, ..toggle });
+    logs::place_right(picture, room, 0.0, Control { id: live::plain(&setting).to_owned(), ..toggle });
     true
 }
 
@@ -153,11 +158,12 @@ fn draw_wait(picture: &mut Picture, model: &Model<'_>, room: &mut Area) {
 }
 
 fn key_field(model: &Model<'_>, area: Area) -> Option<Control> {
-    if model.source.workload.is_none() || !model.input.subject.may_adjust("keys") {
+    let setting = live::setting(&model.input, "keys", &ItemId::producer(&model.source.producer.name));
+    if model.source.workload.is_none() || !model.input.subject.may_adjust(&setting) {
         return None;
     }
     let field = |label: &str| {
-        let kind = ControlKind::Field { setting: "keys".to_owned(), prefix: String::new() };
+        let kind = ControlKind::Field { setting: setting.clone(), prefix: String::new() };
         Control { area, ..Control::new("keys", label, kind) }
     };
     // Translators: These are the placeholders of a text field. The last one has room for about 5 characters.
@@ -176,13 +182,14 @@ pub fn encodings(model: &Model<'_>) -> Vec<(Encoding, Action)> {
         let send = |encoding| Some((encoding, sending::offers(model, Some(key), Some(encoding)).action(Verb::Send)?));
         return Encoding::ALL.into_iter().filter(|encoding| encoding.encode(key).is_ok()).filter_map(send).collect();
     }
-    if !model.input.subject.may_adjust("key_encoding") {
+    let setting = live::setting(&model.input, "key_encoding", &ItemId::producer(&model.source.producer.name));
+    if !model.input.subject.may_adjust(&setting) {
         return Vec::new();
     }
     let (Some(workload), Some(key)) = (model.source.workload, &model.key) else { return Vec::new() };
     let keys = || workload.keys.iter().take(KEYS_TRIED_MAX).chain([key]);
     let usable = Encoding::ALL.into_iter().filter(|encoding| keys().all(|key| encoding.encode(key).is_ok()));
-    usable.map(|encoding| (encoding, Action::Set("key_encoding".to_owned(), encoding.id()))).collect()
+    usable.map(|encoding| (encoding, Action::Set(setting.clone(), encoding.id()))).collect()
 }
 
 /// A switch between the encoding in use and another, if it fits the area. The station's menu has the rest.
@@ -226,7 +233,8 @@ fn draw_title(picture: &mut Picture, model: &Model<'_>, mut room: Area) {
     } else {
         let may_grow = is_listed(model.input.subject, Verb::AddPartition);
         let offers = Offers::of(&model.input, |state| actions::topic(state, topic.name));
-        (None, if may_grow { offers.action(Verb::AddPartition) } else { None })
+        let less = live::remove_partition(&model.input, topic.name, count);
+        (less, if may_grow { offers.action(Verb::AddPartition) } else { None })
     };
 
     // If there is a stepper, it shows the count, and the text after the topic's name becomes a note on the stepper.

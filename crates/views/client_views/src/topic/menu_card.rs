@@ -38,7 +38,14 @@ pub fn draw_selection(picture: &mut Picture, input: &Input<'_>) {
 
 /// Returns the entries of the menu that selects a producer's client library.
 pub fn libraries(model: &Model<'_>, producer: &str) -> Vec<Segment> {
-    if model.may_command() { viewkit::libraries::producer_entries(model.run.state(), producer) } else { Vec::new() }
+    if !model.may_command() {
+        return Vec::new();
+    }
+    let mut entries = viewkit::libraries::producer_entries(model.run.state(), producer);
+    if !entries.is_empty() {
+        entries.push(viewkit::libraries::search_entry(producer));
+    }
+    entries
 }
 
 /// Places a producer's library selector and buttons, if they fit. Returns whether the selector was placed.

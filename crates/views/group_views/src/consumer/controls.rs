@@ -5,7 +5,7 @@ use moves::actions::{self, Verb};
 use moves::variation;
 use picture::{Action, ButtonStyle, Control, ControlKind, ItemId, Segment};
 use viewkit::buttons::{are_limited, is_listed};
-use viewkit::{Offers, Press, Subject, switches};
+use viewkit::{Offers, Press, Subject, live, switches};
 
 use super::member::Member;
 use super::model::Model;
@@ -34,18 +34,23 @@ pub fn library<'a>(member: &'a Member<'_>) -> &'a str {
     member.spec.as_ref().and_then(|spec| spec.client.as_deref()).unwrap_or("java")
 }
 
+/// Returns the setting that a switch changes. In the playground, it applies to the group on screen.
+fn live_setting(model: &Model<'_>, name: &str) -> String {
+    live::setting(&model.input, name, &ItemId::group(model.group))
+}
+
 pub fn switches(model: &Model<'_>) -> Vec<Control> {
     let input = &model.input;
     let first = &model.members[0];
-    let setting = format!("client.{}", model.group);
+    let setting = live_setting(model, &format!("client.{}", model.group));
     let mut all = Vec::new();
 
-    if input.subject.adjustable.is_none() || variation::current(input.run().scenario, &setting).is_some() {
+    if input.subject.adjustable.is_none() || live::current(input, &setting).is_some() {
         let libraries = [("java", "Java"), ("librdkafka", "librdkafka")];
         all.extend(switches::choice(input, &setting, "Client", &libraries, library(first)));
         let orders = [("auto", "Auto"), ("before", "Commit first"), ("after", "Process first")];
         let order = first.commit_order().unwrap_or_default();
-        all.extend(switches::choice(input, "commit", "Offset commits", &orders, order));
+        all.extend(switches::choice(input, &live_setting(model, "commit"), "Offset commits", &orders, order));
     }
     all.extend(batch_size(model));
     all.extend(add_consumer(model));
@@ -62,7 +67,13 @@ fn batch_size(model: &Model<'_>) -> Option<Control> {
         return None;
     }
     let current = variation::current(input.run().scenario, setting)?;
-    switches::choice(input, setting, POLL_RECORDS, &["10", "100", "500"].map(|size| (size, size)), &current)
+    switches::choice(
+        input,
+        &live_setting(model, setting),
+        POLL_RECORDS,
+        &["10", "100", "500"].map(|size| (size, size)),
+        &current,
+    )
 }
 
 fn add_consumer(model: &Model<'_>) -> Option<Control> {

@@ -266,7 +266,8 @@ fn last_change(model: &Model<'_>) -> Option<Remark> {
     let input = model.input;
     // A history that spare room may have added must not change the claim.
     let has_history = model.shows(HISTORY) && !matches!(input.subject.leeway, Leeway::Layers { .. });
-    if !has_history && !input.subject.may_adjust("protocol") {
+    let may_switch = input.subject.options.is_live || input.subject.may_adjust("protocol");
+    if !has_history && !may_switch {
         return None;
     }
     let cost_since = |time: Time| model.ledger.measured(Measure::Unread, time, Time::MAX, input.now);

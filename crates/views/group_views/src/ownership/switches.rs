@@ -1,12 +1,13 @@
 //! The controls in the header of the `group` and `timeline` views.
 
 use config_keys::names::{GROUP_ID, POLL_RECORDS};
+use engine::scenario::ConsumerSpec;
 use engine::snapshot::{ClientProcess, GroupSnapshot};
 use messages::tr;
-use moves::variation::{self, Protocol};
-use picture::{Action, ButtonStyle, ButtonVariant, Control, ControlKind, Item, Picture, Size, point};
+use moves::variation::Protocol;
+use picture::{Action, ButtonStyle, ButtonVariant, Control, ControlKind, Item, ItemId, Picture, Size, point};
 use viewkit::options::HEADLINE;
-use viewkit::{Find, Font, Input, Outcome, Press, switches};
+use viewkit::{Find, Font, Input, Outcome, Press, live, switches};
 
 use super::cost::Measure;
 
@@ -34,21 +35,48 @@ fn folded(control: Control) -> Control {
     Control { kind: ControlKind::Menu(values, ButtonStyle::text(&control.label, ButtonVariant::Plain)), ..control }
 }
 
+fn unselected(mut control: Control) -> Control {
+    if let ControlKind::Segments(values) = &mut control.kind {
+        values.iter_mut().for_each(|value| value.is_on = false);
+    }
+    control
+}
+
+/// Returns the setting that a control changes. In the playground, it applies to the group or to its first topic.
+fn setting_of(input: &Input<'_>, group: &str, name: &str) -> String {
+    let run = input.run();
+    let first_topic = || {
+        let member = run.starts.latest_member(group, run.snapshot.moment)?;
+        run.starts.consumer(member, run.snapshot.moment)?.subscribe.into_iter().next()
+    };
+    let topic = if name == "partitions" { first_topic() } else { None };
+    live::setting(input, name, &topic.map_or_else(|| ItemId::group(group), ItemId::Topic))
+}
+
 /// Returns the controls for settings such as the assignor. Settings that differ between the compared simulation runs
 /// are omitted.
-pub fn variations(input: &Input<'_>) -> Vec<Control> {
+pub fn variations(input: &Input<'_>, group: &str) -> Vec<Control> {
+    let setting = |name: &str| setting_of(input, group, name);
+
     // A setting has a current value only if all runs agree on it.
     let current = |name: &str| {
-        let mut values = input.runs.iter().map(|run| variation::current(run.scenario, name));
+        let mut values = input.runs.chunks(1).map(|runs| live::current(&Input { runs, ..*input }, &setting(name)));
         let first = values.next()?;
         values.all(|other| other == first).then_some(first)?
     };
 
     // After a member has migrated, the initial protocol and assignor no longer describe the group.
     let has_migrated = migrated_group(input).is_some();
+    // The playground's controls show the present values, but no single value describes a group whose members differ.
+    let shown = input.run().snapshot.group(group);
+    let is_migrating = input.subject.options.is_live && has_migrated && shown.is_some_and(|it| is_mixed(input, it));
     let choice = |name: &str, label: &str, values: &[(&str, &str)]| {
-        let switch = switches::choice(input, name, label, values, &current(name)?)?;
-        Some(if has_migrated && matches!(name, "protocol" | "assignor") { switches::outdated(switch) } else { switch })
+        let switch = switches::choice(input, &setting(name), label, values, &current(name)?)?;
+        Some(match name {
+            "protocol" | "assignor" if is_migrating => unselected(switch),
+            "protocol" | "assignor" if has_migrated => switches::outdated(switch),
+            _ => switch,
+        })
     };
 
     let assignors = current("protocol")
@@ -62,7 +90,7 @@ pub fn variations(input: &Input<'_>) -> Vec<Control> {
     let all = [
         current("assignor").and_then(|_| choice("protocol", tr!("Protocol"), &protocols())),
         count
-            .and_then(|count| switches::count(input, "partitions", tr!("Partitions"), count, PARTITIONS_MAX))
+            .and_then(|count| switches::count(input, &setting("partitions"), tr!("Partitions"), count, PARTITIONS_MAX))
             .map(|stepper| switches::recreating(stepper, "partition")),
         assignors.and_then(|assignors| choice("assignor", tr!("Assignor"), assignors)).map(folded),
         choice("membership", tr!("Membership"), &[("dynamic", tr!("Dynamic")), ("static", tr!("Static"))]).map(folded),
@@ -100,12 +128,24 @@ fn migrated_group<'a>(input: &Input<'a>) -> Option<&'a GroupSnapshot> {
     run.snapshot.group(id)
 }
 
-/// Describes the group's current assignor and each member's protocol, in a long and a short form.
-fn migration(input: &Input<'_>, group: &GroupSnapshot) -> [String; 2] {
+/// Returns how each running member of a group was started.
+fn running_members(input: &Input<'_>, group: &GroupSnapshot) -> Vec<ConsumerSpec> {
     let run = input.run();
     let running = run.snapshot.consumers.iter().filter(|consumer| consumer.process == ClientProcess::Running);
     let mut members = Vec::from_iter(running.filter_map(|it| run.starts.consumer(&it.name, run.snapshot.moment)));
     members.retain(|member| member.configs.get(GROUP_ID).is_some_and(|id| **id == *group.group));
+    members
+}
+
+/// Whether a group's members use different rebalance protocols.
+fn is_mixed(input: &Input<'_>, group: &GroupSnapshot) -> bool {
+    let members = running_members(input, group);
+    members.windows(2).any(|pair| Protocol::of_member(&pair[0]) != Protocol::of_member(&pair[1]))
+}
+
+/// Describes the group's current assignor and each member's protocol, in a long and a short form.
+fn migration(input: &Input<'_>, group: &GroupSnapshot) -> [String; 2] {
+    let members = running_members(input, group);
     let assignor = if group.assignor.is_empty() { tr!("none" as "assignor") } else { &group.assignor };
     let short = tr!("Assignor of {group} now: {assignor}", group = group.group);
     let mut long = short.clone();
@@ -120,25 +160,33 @@ fn migration(input: &Input<'_>, group: &GroupSnapshot) -> [String; 2] {
 }
 
 /// Returns a long and a short caption with the current values of the settings that are hidden in menus.
-fn values(input: &Input<'_>) -> Option<[String; 2]> {
-    let value =
-        |name: &str| if input.subject.may_adjust(name) { variation::current(input.run().scenario, name) } else { None };
+fn values(input: &Input<'_>, group: &str) -> Option<[String; 2]> {
+    let value = |name: &str| {
+        let setting = setting_of(input, group, name);
+        if input.subject.may_adjust(&setting) { live::current(input, &setting) } else { None }
+    };
     let assignor = value("assignor")?;
     let membership = value("membership")?;
     let membership =
         if membership == "static" { tr!("static" as "membership") } else { tr!("dynamic" as "membership") };
     let wordings = [tr!("Assignor: {assignor} · Membership: {membership}"), format!("{assignor} · {membership}")];
-    (input.runs.len() == 1).then(|| migrated_group(input).map_or(wordings, |group| migration(input, group)))
+    // In the playground, the controls show the present protocol, so it needs a caption only while members differ.
+    let migrated = migrated_group(input).filter(|migrated| !input.subject.options.is_live || is_mixed(input, migrated));
+    (input.runs.len() == 1).then(|| migrated.map_or(wordings, |group| migration(input, group)))
 }
 
 /// Returns the height of the caption that [`with_values`] adds to the picture.
-pub fn values_height(input: &Input<'_>) -> f32 {
-    values(input).map_or(0.0, |_| CAPTION)
+pub fn values_height(input: &Input<'_>, group: &str) -> f32 {
+    values(input, group).map_or(0.0, |_| CAPTION)
 }
 
 /// Draws a picture, and a caption below it that lists the values of the settings.
-pub fn with_values(input: &Input<'_>, draw: &dyn Fn(&Input<'_>) -> (Picture, Outcome)) -> (Picture, Outcome) {
-    let wordings = if input.size.height >= CAPTION_FROM { values(input) } else { None };
+pub fn with_values(
+    input: &Input<'_>,
+    group: &str,
+    draw: &dyn Fn(&Input<'_>) -> (Picture, Outcome),
+) -> (Picture, Outcome) {
+    let wordings = if input.size.height >= CAPTION_FROM { values(input, group) } else { None };
     let Some(wordings) = wordings else { return draw(input) };
     let Size { width, height } = input.size;
     let (mut picture, outcome) = draw(&Input { size: Size::new(width, height - CAPTION), ..*input });

@@ -6,7 +6,7 @@ use moves::actions;
 use moves::actions::Verb;
 use moves::variation;
 use picture::{Action, ButtonStyle, Control, ControlKind, ItemId, MoveName, Segment};
-use viewkit::{Input, Press, click, switches, verb_entry};
+use viewkit::{Input, Press, click, live, switches, verb_entry};
 
 use super::scope::{Scope, memberships};
 use super::summary::name;
@@ -111,12 +111,13 @@ fn drop_response(input: &Input<'_>, scope: &Scope) -> Option<Control> {
 /// A transactional producer has no choice.
 fn idempotence(input: &Input<'_>, scope: &Scope) -> Option<Control> {
     let scenario = input.run().scenario;
-    scenario.producers.iter().find(|spec| !spec.configs.contains_key("transactional.id"))?;
+    let producer = scenario.producers.iter().find(|spec| !spec.configs.contains_key("transactional.id"))?;
     if !matches!(scope, Scope::Records(None)) {
         return None;
     }
     let current = variation::current(scenario, IDEMPOTENCE)?;
-    switches::choice(input, IDEMPOTENCE, "Idempotence", &[("false", "Off"), ("true", "On")], &current)
+    let setting = live::setting(input, IDEMPOTENCE, &ItemId::producer(&producer.name));
+    switches::choice(input, &setting, "Idempotence", &[("false", "Off"), ("true", "On")], &current)
 }
 
 /// A switch between the group's protocol and the records, if the run has both.

@@ -13,7 +13,7 @@ use moves::variation;
 use picture::{
     Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon, ItemId, MoveName, Picture, Segment,
 };
-use viewkit::{Find, Input, Menu, Offers, Press, click, gap, switches};
+use viewkit::{Find, Input, Menu, Offers, Press, click, gap, live, switches};
 
 use super::application::{Cursor, Output, first_key};
 use super::model::Model;
@@ -22,7 +22,7 @@ use crate::noun::{noun, translated_noun};
 const NO_TRANSACTION: Message = msg!("Without transactions, each record is final as soon as it is written.");
 const GAP: f32 = gap::SMALL;
 
-/// Transactions off or on, where the run can be replayed either way.
+/// Transactions off or on, where the run can be replayed either way. The playground has Compare for that.
 pub fn switch(input: &Input<'_>) -> Option<Control> {
     let current = variation::current(input.run().scenario, "transactions")?;
     switches::choice(input, "transactions", tr!("Transactions"), &[("off", tr!("Off")), ("on", tr!("On"))], &current)
@@ -32,9 +32,11 @@ pub fn switch(input: &Input<'_>) -> Option<Control> {
 pub fn size_switch(input: &Input<'_>) -> Option<Control> {
     const SETTING: &str = "records_per_transaction";
     let current = variation::current(input.run().scenario, SETTING)?;
+    let has_size = |spec: &&ProducerSpec| spec.workload.as_ref().is_some_and(|it| it.records_per_transaction.is_some());
+    let producer = input.run().scenario.producers.iter().find(has_size).map_or("", |spec| &spec.name);
     switches::choice(
         input,
-        SETTING,
+        &live::setting(input, SETTING, &ItemId::producer(producer)),
         tr!("Records per transaction"),
         &["1", "10", "100", "500"].map(|it| (it, it)),
         &current,

@@ -40,6 +40,7 @@ pub fn BaseText(ScriptProps { playground, sheets: state, .. }: &ScriptProps) -> 
             <textarea ref={area.clone()} aria-label="Base scenario" spellcheck="false" autocomplete="off" autocapitalize="off" wrap="off"
                 value={text} aria-invalid={state.draft_error.is_some().then_some("true")} aria-describedby="scenario-text-error" {oninput} />
             <div id="scenario-text-error" role="alert">{ for state.draft_error.iter().map(|error| problem(error, &area)) }</div>
+            <p class="hint">{ "Applying a change starts a new run." }</p>
             <p class="button-row">
                 <button type="button" class="button primary" onclick={onapply}>{ "Apply" }</button>
                 <button type="button" class="button" onclick={discard} disabled={state.draft.is_none()}>{ "Discard my changes" }</button>

@@ -62,7 +62,7 @@ pub fn config(config: &DecidingConfig, editor: Option<&ConfigEditor>) -> Html {
             <div>
                 <span>
                     <code>{ config.name }</code>
-                    if control.is_some() { <small>{ tr!("A change replays the run.") }</small> }
+                    if control.is_some() { <small>{ tr!("A change starts a new run.") }</small> }
                 </span>
                 if let Some(control) = control {
                     { control }

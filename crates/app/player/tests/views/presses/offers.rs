@@ -41,7 +41,7 @@ fn of_control(control: &Control, typed: impl FnOnce() -> u64) -> Vec<Offer> {
     match &control.kind {
         ControlKind::Button(action, _) => vec![Offer { name: control.id.clone(), action: action.clone() }],
         ControlKind::Segments(entries) | ControlKind::Menu(entries, _) => {
-            entries.iter().filter(|entry| !entry.is_on).map(|entry| part(&entry.label, &entry.action)).collect()
+            entries.iter().filter(|entry| has_effect(entry)).map(|entry| part(&entry.label, &entry.action)).collect()
         }
         ControlKind::Stepper { less, more, .. } => {
             let less = less.iter().map(|action| part("less", action));
@@ -55,10 +55,15 @@ fn of_control(control: &Control, typed: impl FnOnce() -> u64) -> Vec<Offer> {
     }
 }
 
+/// The search of libraries is a dialog of the page, so it leaves the picture as it is.
+fn has_effect(entry: &picture::Segment) -> bool {
+    !entry.is_on && !matches!(entry.action, Action::FindLibrary(_))
+}
+
 fn of_menus(picture: &Picture) -> Vec<Offer> {
     let mut offers = Vec::new();
     for item in &picture.items {
-        for entry in item.menu.iter().filter(|entry| !entry.is_on) {
+        for entry in item.menu.iter().filter(|entry| has_effect(entry)) {
             offers.push(Offer { name: format!("{} > {}", item.id, entry.label), action: entry.action.clone() });
         }
     }

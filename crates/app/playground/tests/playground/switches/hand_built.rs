@@ -7,12 +7,12 @@ use course::{Lesson, LinkScenario};
 use engine::scenario::Scripted;
 use engine::timeline::TimedCommand;
 use engine::{Command, Duration, Moment, Scenario, Time};
-use moves::variation::current;
+use moves::actions::Starts;
 use picture::{Action, Control, ControlKind};
 use player::{LessonRunner, Player};
 use playground::Opening;
 use playground::compare::differences;
-use views::View;
+use views::{View, live};
 
 use crate::{Page, SIZES};
 
@@ -56,7 +56,9 @@ fn switches(player: &mut Player, view: View) -> BTreeSet<(String, String)> {
         _ => None,
     });
     let typed = picture.controls.iter().filter_map(|control| match &control.kind {
-        ControlKind::Field { setting, prefix } if setting == "keys" => Some((setting.clone(), format!("{prefix}erin"))),
+        ControlKind::Field { setting, prefix } if live::plain(setting) == "keys" => {
+            Some((setting.clone(), format!("{prefix}erin")))
+        }
         _ => None,
     });
     set.chain(typed).collect()
@@ -86,14 +88,16 @@ fn every_view_offers_the_same_switches_and_they_work() {
         assert_eq!((&given, &scripted), (&declared, &declared), "{view:?}");
         all.extend(declared);
     }
-    for wanted in ["client", "keys", "partitions", "protocol", "assignor", "membership", "transactions"] {
-        assert!(all.iter().any(|(name, _)| name == wanted), "{wanted}");
+    for wanted in ["client", "keys", "partitions", "protocol", "assignor", "membership"] {
+        assert!(all.iter().any(|(name, _)| live::plain(name) == wanted), "{wanted}");
     }
     for (name, value) in all {
         let [declared, given, scripted] = pages().map(|mut page| {
             page.set(&name, &value).expect(&name);
-            let setup = page.player.setup_of(page.player.timeline(0));
-            (system(&page.player), current(&setup, &name), setup.producers[0].workload.clone())
+            page.wait(8);
+            let run = page.player.timeline(0);
+            let producer = Starts::new(run.scenario(), run.commands()).producer("p", run.moment());
+            (system(&page.player), producer)
         });
         assert_eq!((&given, &scripted), (&declared, &declared), "{name}={value}");
     }
