@@ -8,7 +8,7 @@ import { readInput } from "./files.js";
 import { LANGUAGE_OPTIONS, isCatalog, languageOptions } from "./languages.js";
 import { decode } from "./lesson_text.js";
 import { STANDARD_INPUT, expand, folderLister, isPassedOver, readStandardInput, readStart } from "./operands.js";
-import { checkFile, hasErrors, reportOf, success } from "./problems.js";
+import { checkFile, hasErrors, print, reportOf, success } from "./problems.js";
 
 /** A line that may open a figure in an article. */
 const FENCE = /(```|~~~|::|\{\{[<%] *highlight|<pre|<code)[^\n`~]*logarium/i;
@@ -47,7 +47,7 @@ Warnings are printed, but only errors make the command fail.
 async function printAsText(files, settings) {
   let failed = 0;
   for (const file of files) {
-    if (!(await checkAndReport(file, settings))) failed += 1;
+    if (!(await checkAndReport(file, { ...settings, printsNotes: true }))) failed += 1;
   }
   return failed;
 }
@@ -63,7 +63,8 @@ async function printAsJson(files, settings) {
   for (const file of files) {
     try {
       const { name, bytes } = await read(file);
-      reports.push({ file: name, problems: (await reportOf(name, bytes, settings)).problems });
+      const { problems, notes } = await reportOf(name, bytes, settings);
+      reports.push({ file: name, problems, ...(notes?.length ? { notes } : {}) });
     } catch (error) {
       if (!(error instanceof Failure)) throw error;
       reports.push({ file, problems: [{ severity: "error", line: null, message: error.message, hint: null }] });
@@ -123,6 +124,7 @@ export async function checkAndReport(file, settings) {
     const { name, bytes } = await read(file);
     const report = await checkFile(name, bytes, settings);
     if (hasErrors(report)) return false;
+    if (settings?.printsNotes) print(name, report.notes ?? []);
     console.log(success(name, report));
     return true;
   } catch (error) {

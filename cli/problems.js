@@ -12,12 +12,12 @@ import { loadApi } from "./site.js";
 
 /**
  * @typedef {import("./languages.js").Choice} Choice
- * @typedef {{ title: string | null, steps: number, figures?: number, problems: Problem[] }} Report
+ * @typedef {{ title: string | null, steps: number, figures?: number, problems: Problem[], notes?: Problem[] }} Report
  */
 
 /**
  * @typedef {object} Problem
- * @property {"error" | "warning"} severity
+ * @property {"error" | "warning" | "note"} severity
  * @property {string} [file] The catalog that has the problem, if it is not the checked file itself.
  * @property {number | null} line
  * @property {number} [column]
@@ -30,6 +30,7 @@ import { loadApi } from "./site.js";
  * @property {Choice} [own] A language that replaces that of the figures, as a widget's attributes do.
  * @property {Choice} [page] The language of figures that state none, as on a script tag.
  * @property {number} [figure] The only figure of a Markdown file to check, counted from 1.
+ * @property {boolean} [printsNotes] Whether a valid figure's notes are printed too.
  * @property {Set<string>} [reported] The full paths of the catalogs whose problems are not to be listed again.
  */
 
@@ -63,7 +64,7 @@ export async function printWarnings(file, bytes, settings) {
 export function print(checked, problems) {
   for (const { severity, file = checked, line, column, message, hint } of problems) {
     const place = [file, line, column].filter(Boolean).join(":");
-    console.error(printable(`${place}: ${severity === "warning" ? "warning: " : ""}${message}`));
+    console.error(printable(`${place}: ${severity === "error" ? "" : `${severity}: `}${message}`));
     if (hint) console.error(printable(`  hint: ${hint}`));
   }
 }
@@ -175,13 +176,17 @@ async function checkText(file, input, { own, page, isLenient }) {
 async function checkArticle(file, bytes, check, figure) {
   const { fences } = await readArticle(file, bytes);
   const problems = [];
+  const notes = [];
   for (const fence of figure ? [fences[figure - 1]] : fences) {
-    for (const problem of (await check(fence.text)).problems) {
+    const inArticle = (/** @type {Problem} */ problem) => {
       const line = problem.line ?? 0;
-      problems.push({ ...problem, line: fence.line + line, column: problem.column && problem.column + (fence.indents[line - 1] ?? 0) });
-    }
+      return { ...problem, line: fence.line + line, column: problem.column && problem.column + (fence.indents[line - 1] ?? 0) };
+    };
+    const report = await check(fence.text);
+    problems.push(...report.problems.map(inArticle));
+    notes.push(...(report.notes ?? []).map(inArticle));
   }
-  return { title: null, steps: 0, figures: fences.length, problems };
+  return { title: null, steps: 0, figures: fences.length, problems, notes };
 }
 
 /** @param {{ problems: Problem[] }} report */

@@ -396,6 +396,8 @@ export function checkLesson(input: string | Uint8Array, options?: { name?: strin
   title: string | null;
   steps: number;
   problems: { severity: "error" | "warning"; line: number | null; column?: number; message: string; hint: string | null }[];
+  /** Where a figure's result depends on a default that is not Kafka's. Missing if it does not. */
+  notes?: { severity: "note"; line: number; column: number; message: string; hint: string }[];
 };
 
 /** Checks a catalog of translations (a PO file). A bad file is reported in `problems`, never by rejecting. */

@@ -33,7 +33,7 @@ async function differences([gif, svg]) {
 
 test("a keys figure is saved with its theme and choice, and its GIF ends on the same picture", async ({ page, course }) => {
   const widget = await course('<logarium-widget theme="dark" figure="keys cust-1..6\ntopic orders partitions=6 vs 8\nproducer p client=java | sarama"></logarium-widget>');
-  await widget.getByRole("radio", { name: "sarama" }).check();
+  await widget.getByRole("radio", { name: "Sarama" }).check();
   const svg = await save(page, "SVG");
   expect(svg.toString()).toMatch(/Sarama[^]*height="\d+" fill="#171b1e"[^]*@font-face/);
   expect((await save(page, "PNG")).readUInt32BE(16)).toBe(1600);

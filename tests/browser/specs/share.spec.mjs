@@ -80,7 +80,7 @@ for (const [input, { options, use }] of Object.entries(INPUTS)) {
       await expect(widget.locator('.picture-svg [data-id^="record:"]').first()).toBeVisible();
       const { topics, producers, groups } = await widget.evaluate((element) => element.snapshot());
       expect([topics.filter((topic) => !topic.is_internal), producers, groups].map((list) => list.length)).toEqual([2, 2, 1]);
-      for (const name of [/^Client/, /^Partitions/]) {
+      for (const name of [/^Library of producer/, /^Partitions of topic/]) {
         await expect.poll(() => placesOfKeys(widget)).toHaveProperty("dave");
         const before = await placesOfKeys(widget);
         await use(widget.getByRole("group", { name }).getByRole("radio").nth(1));

@@ -32,9 +32,9 @@ test("a figure opens on its result, and replays with the reader's choice", { tag
   expect(requested(log, "tools", "console", "parsers", "lesson")).toEqual([]);
 });
 
-test("a switch says that it recreates the topic, and replays up to the end of a clip", async ({ course }) => {
+test("a switch names its topic, and replays up to the end of a clip", async ({ course }) => {
   const widget = await course(tag(JOIN, 't="6" until="9" speed="0.1"'));
-  await widget.getByRole("group", { name: "Partitions (recreates topic)" }).getByRole("radio", { name: "6" }).check();
+  await widget.getByRole("group", { name: "Partitions of topic orders" }).getByRole("radio", { name: "6" }).check();
   await widget.getByRole("button", { name: "Skip the replay" }).click();
   await expect.poll(async () => [await timeOf(widget), await partitionsOf(widget)]).toEqual([9000, 6]);
 });
@@ -108,19 +108,27 @@ test("a sketch keeps its text as text, fits a narrower column and is saved", asy
   expect(await readFile(await download.path(), "utf8")).toContain("&lt;b&gt;Shop");
 });
 
-test("after a switch and after a resize, a figure is as high as one that opened that way", async ({ page, course }) => {
-  const withPartitions = (choices) => tag(`topic\ntopic orders partitions=${choices}\nproducer p\ngroup A\np send orders alice,bob`);
-  const heightOf = async (widget) => (await widget.locator(".picture-svg").boundingBox())?.height;
+test("a figure keeps its height across its choices, and after a resize is as high as one that opened that way", async ({ page, course }) => {
+  const text = "topic\ntopic orders partitions=1 | 6\nproducer p acks=all | 1\ngroup A\np send orders alice,bob";
+  const heightOf = async (widget) => (await widget.locator("figure").boundingBox())?.height;
+  const open = async (width) => {
+    const widget = await course(tag(text), { width });
+    await expect(widget.locator(".picture-svg")).toBeVisible();
+    return widget;
+  };
   await page.emulateMedia({ reducedMotion: "reduce" });
   const expected = {};
-  for (const width of [640, 340]) expected[width] = await heightOf(await course(withPartitions("6"), { width }));
+  for (const width of [640, 340]) expected[width] = await heightOf(await open(width));
 
-  const widget = await course(withPartitions("1 | 6"), { width: 640 });
-  expect(new Set([await heightOf(widget), ...Object.values(expected)]).size).toBe(3);
+  const widget = await open(640);
   // The first height is worked out before the card exists, for this width.
   await expect(widget.locator(".widget-picture")).toHaveCSS("width", "638px");
-  await widget.getByRole("radio", { name: "1" }).press("ArrowRight");
-  await expect.poll(() => heightOf(widget)).toBe(expected[640]);
+  await widget.getByRole("group", { name: "Partitions of topic orders" }).getByRole("radio", { name: "6" }).check();
+  await expect.poll(() => partitionsOf(widget)).toBe(6);
+  expect(await heightOf(widget)).toBe(expected[640]);
+  await widget.getByRole("group", { name: "acks of producer p" }).getByRole("radio", { name: "1" }).check();
+  await expect(widget.getByRole("group", { name: "Previous result" })).toContainText("acks=all");
+  expect(await heightOf(widget)).toBe(expected[640]);
   await page.evaluate(() => (document.body.style.width = "340px"));
   await expect.poll(() => heightOf(widget)).toBe(expected[340]);
 });

@@ -61,6 +61,8 @@ pub struct Pieces {
     /// It receives the figure's switches, and places them.
     header: Option<yew::Callback<Html, Html>>,
     locks_switches: bool,
+    /// Whether a switch can bring up the previous result, for which room is then kept.
+    replays: bool,
     /// Whether the figure's text would give away an answer, and so must not open in the playground yet.
     hides_text: bool,
     picture: Html,

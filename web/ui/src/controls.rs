@@ -30,6 +30,9 @@ impl Choice {
 pub struct SegmentsProps {
     /// The label of the whole control.
     pub legend: AttrValue,
+    /// A label with markup, which [`Segments`] shows in place of `legend`.
+    #[prop_or_default]
+    pub rich_legend: Option<Html>,
     pub choices: Rc<[Choice]>,
     pub selected: AttrValue,
     /// Called with the new value.
@@ -58,7 +61,9 @@ pub fn Segments(props: &SegmentsProps) -> Html {
     });
     html! {
         <fieldset class="segments">
-            <legend class={props.quiet.then_some("hidden-visually")}>{ &props.legend }</legend>
+            <legend class={props.quiet.then_some("hidden-visually")}>
+                { props.rich_legend.clone().unwrap_or_else(|| Html::from(&props.legend)) }
+            </legend>
             <div>{ for options }</div>
         </fieldset>
     }

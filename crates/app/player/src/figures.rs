@@ -1,6 +1,8 @@
 //! Runs and draws figures. Key maps and sketches need no simulation. Other figures use a [`FigureRun`] and a
 //! [`crate::Player`]. A key map shows the partition of each key. A sketch is a static diagram.
 
+mod alternatives;
+mod departures;
 mod exercise;
 mod keys;
 mod lead;
@@ -12,12 +14,16 @@ mod room;
 mod run;
 mod sketches;
 mod still;
+mod switching;
 mod words;
 
+pub use alternatives::Alternatives;
 pub use exercise::{AnswerChoice, ExerciseLesson, ExercisePage, Feedback};
-pub use keys::{key_map, key_map_height, key_map_picture};
+pub use keys::{key_map, key_map_height, key_map_picture, tallest_key_map};
 pub use report::{FigureError, text_of};
-pub use run::{FigureRun, Timing};
+pub use run::FigureRun;
 pub use sketches::LetteredSketch;
 pub use still::{Still, can_open, check};
+pub(crate) use switching::ShownRun;
+pub use switching::Timing;
 pub use words::set_words;

@@ -36,6 +36,8 @@ pub struct Player {
     /// A copy of the viewport's, which can be borrowed while that draws.
     subject: Subject,
     previous: Option<Rc<PreviousResult>>,
+    /// Set while it shows a figure's run, which the figure's next switch is compared with.
+    pub(crate) figure: Option<crate::figures::ShownRun>,
 }
 
 impl Player {
@@ -71,6 +73,7 @@ impl Player {
             viewport: viewport.into(),
             subject,
             previous: None,
+            figure: None,
         }
     }
 

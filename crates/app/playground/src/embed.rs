@@ -1,5 +1,6 @@
 //! The attributes of a widget that shows what is on screen, and the snippets that put it into a page.
 
+mod keyed_sends;
 pub mod switches;
 
 use std::rc::Rc;

@@ -31,6 +31,8 @@ pub struct Exercise {
     pub figure: Figure,
     /// The steps, questions and goals. There is always at least one.
     pub sections: Vec<Section>,
+    /// Those that decide the result of all the figure's actions. Every section shows them.
+    pub departures: Vec<crate::Departure>,
     outlines: Vec<Outline>,
     painter: Painter,
     /// Where the time bar begins, in microseconds.
@@ -88,6 +90,13 @@ pub struct RunExcerpt {
     /// The time at which the section or the action begins.
     pub start: Duration,
     pub meets_goal: bool,
+}
+
+impl Exercise {
+    /// Returns what is added to the picture of the section at index `step`. See [`Figure::words`].
+    pub fn words(&self, step: Option<usize>) -> crate::Words {
+        crate::Words { departures: self.departures.clone(), ..self.figure.words(step) }
+    }
 }
 
 impl Move {

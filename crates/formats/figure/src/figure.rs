@@ -7,11 +7,12 @@ use suggest::did_you_mean;
 
 use crate::expect::{self, Facts};
 use crate::names::usual;
-use crate::output::{Compiled, Switch};
+use crate::output::Compiled;
 use crate::problem::{Place, Reporter};
 use crate::scope::Scope;
 use crate::sketching::{self, WrittenSketch};
 use crate::story::Story;
+use crate::switch::Switch;
 use crate::syntax::prose::Prose;
 use crate::syntax::{self, Statement};
 use crate::variants::{Picked, Variants};
@@ -107,6 +108,7 @@ fn parse_and(text: &str, scope: Scope, check: fn(&Story, &mut Reporter)) -> Resu
     for choices in figure.variants.samples() {
         let sides = figure.read(&choices, &mut report);
         sides.iter().for_each(|story| check(story, &mut report));
+        figure.variants.switches.iter_mut().for_each(|switch| switch.find_owner(&sides[0]));
         figure.view = sides[0].view_id();
         figure.caption =
             figure.caption.or(sides[0].options.of_figure().caption.filter(|it| !it.is_empty()).map(str::to_owned));
@@ -182,6 +184,25 @@ impl Figure {
 
     pub fn switches(&self) -> &[Switch] {
         &self.variants.switches
+    }
+
+    /// Returns the first choices, and those that differ from them in one switch.
+    pub fn samples(&self) -> Vec<Vec<usize>> {
+        self.variants.samples()
+    }
+
+    /// Returns every combination of the switches' values, or `None` if there are more than `count_max`.
+    pub fn combinations(&self, count_max: usize) -> Option<Vec<Vec<usize>>> {
+        let mut combinations = vec![Vec::new()];
+        for switch in self.switches() {
+            for start in std::mem::take(&mut combinations) {
+                combinations.extend((0..switch.values.len()).map(|value| [&start[..], &[value]].concat()));
+            }
+            if combinations.len() > count_max {
+                return None;
+            }
+        }
+        Some(combinations)
     }
 
     /// Whether [`Figure::key_map`] can show the whole figure, so that no simulation is needed.

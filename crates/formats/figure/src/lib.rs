@@ -7,6 +7,7 @@
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 mod compile;
+mod departures;
 pub mod exercise;
 mod expect;
 mod figure;
@@ -24,6 +25,7 @@ mod scope;
 pub mod script;
 mod sketching;
 mod story;
+mod switch;
 mod syntax;
 mod text_size;
 mod variants;
@@ -32,11 +34,13 @@ pub mod vocabulary;
 mod words;
 
 pub use compile::OF_EVERY_TOPIC;
+pub use departures::Departure;
 pub use expect::{DrawnFacts, Facts};
 pub use figure::{Figure, is_figure, parse, parse_with_configs};
 pub use highlight::highlight;
-pub use output::{Compiled, Run, Switch};
+pub use output::{Compiled, Run};
 pub use sketching::WrittenSketch;
+pub use switch::Switch;
 pub use text_size::TextSize;
 pub use variants::Titles;
 pub use words::{Note, Words};

@@ -22,6 +22,8 @@ pub use typed::{ConsumerOptions, PartitionOptions, SendOptions};
 
 /// The name of a setting whose value is a config that is left at its default.
 const UNSET: &str = vocabulary::UNSET.0;
+/// The name of an implied setting, which marks a member whose `offset` or `committed` is its group's.
+pub const SHARES_OFFSET: &str = "shares-offset";
 const ON_OFF: &[&str] = &["on true yes", "off false no"];
 
 /// An option with a valid value. Both have their usual spelling.
@@ -141,7 +143,7 @@ impl Options {
     }
 
     pub fn imply_list(&mut self, name: &str, items: Vec<String>, place: Place) {
-        let value = Value { place, text: items.join(","), items, is_quoted: false };
+        let value = Value { place, text: items.join(","), items, is_quoted: false, nulls: Vec::new() };
         let is_config = name.contains('.');
         self.push(Some(Setting {
             name: name.to_owned(),

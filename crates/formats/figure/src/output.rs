@@ -5,24 +5,7 @@ use std::collections::BTreeMap;
 use course::Diagnostic;
 use engine::{Duration, Scenario};
 
-/// A choice that the reader can make.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Switch {
-    /// Such as "Partitions", or the name of a config. It is English; see [`Switch::shown_label`].
-    pub label: String,
-    /// As the author wrote them.
-    pub values: Vec<String>,
-    /// Its values create a topic with other partitions or replicas.
-    pub recreates_topic: bool,
-}
-
-impl Switch {
-    /// Whether its values are partition counts, libraries or partitioners.
-    pub fn may_move_keys(&self) -> bool {
-        let is_library = self.values.iter().all(|value| partitioner::client(value).is_some());
-        is_library || self.label.to_ascii_lowercase().contains("partition")
-    }
-}
+use crate::departures::Departure;
 
 /// One side of a `vs`, or the only run.
 #[derive(Clone, Debug, PartialEq)]
@@ -68,6 +51,8 @@ pub struct Compiled {
     pub panels: Vec<String>,
     /// Display names of clients.
     pub labels: BTreeMap<String, String>,
+    /// The configs that the figure's defaults have changed. Only [`Compiled::decisive_departures`] are shown.
+    pub departures: Vec<Departure>,
     /// Those of the text, and those that running it has revealed.
     pub warnings: Vec<Diagnostic>,
 }

@@ -183,7 +183,7 @@ impl Story {
         let mentioned = self.partitions_of(&topic.name).iter().map(|(number, _)| number + 1).max();
         let is_about_one =
             matches!(self.defaults(), "replication" | "storage" | "transaction" | "sequence" | "pipeline" | "consumer");
-        let has_offset = || self.consumers.iter().any(|consumer| consumer.options.of_consumer().rests());
+        let has_offset = || self.consumers.iter().any(|consumer| consumer.options.of_consumer().has_offset());
         let usual_count = if is_about_one || has_offset() { 1 } else { 3 };
         topic.options.of_topic().partitions.or(mentioned).unwrap_or(usual_count)
     }

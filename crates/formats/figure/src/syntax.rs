@@ -29,6 +29,25 @@ pub struct Value {
     /// With ranges expanded. Never empty.
     pub items: Vec<String>,
     pub is_quoted: bool,
+    /// The indexes of the items that are `null` without quotes, which in a `send` is no key or no value.
+    pub nulls: Vec<usize>,
+}
+
+impl Value {
+    /// A value with one item, which is never null.
+    pub fn of_text(place: Place, text: String, is_quoted: bool) -> Value {
+        Value { place, items: vec![text.clone()], text, is_quoted, nulls: Vec::new() }
+    }
+
+    /// A list to which the items are still to be added.
+    fn empty(place: Place) -> Value {
+        Value { items: Vec::new(), ..Value::of_text(place, String::new(), true) }
+    }
+
+    /// Whether every item is `null` without quotes.
+    pub fn is_null(&self) -> bool {
+        self.nulls.len() == self.items.len()
+    }
 }
 
 /// The items of a value that may be missing.
@@ -179,7 +198,7 @@ impl<'a> Scanner<'a> {
         let prose = self.rest.split(" # ").next().unwrap_or_default().trim_end();
         let quoted = self.quotes().and_then(|quotes| self.quoted(quotes).ok()).filter(|_| self.rest.is_empty());
         let text = self.without_credentials(quoted.unwrap_or_else(|| prose.to_owned()), place);
-        let values = vec![Value { place, items: vec![text.clone()], text, is_quoted: true }];
+        let values = vec![Value::of_text(place, text, true)];
         Term { place, name: "caption".to_owned(), operator: "=", values, is_versus: false, switch: None }
     }
 
@@ -260,7 +279,7 @@ impl<'a> Scanner<'a> {
     }
 
     fn value(&mut self) -> Result<Value, Diagnostic> {
-        let mut value = Value { place: self.place, text: String::new(), items: Vec::new(), is_quoted: true };
+        let mut value = Value::empty(self.place);
         let start = self.rest;
         loop {
             let (place, quotes) = (self.place, self.quotes());
@@ -274,6 +293,9 @@ impl<'a> Scanner<'a> {
             let word = self.without_credentials(word, place);
             value.text.push_str(&word);
             value.is_quoted &= quotes.is_some();
+            if quotes.is_none() && word == "null" {
+                value.nulls.push(value.items.len());
+            }
             let names = quotes.is_none().then(|| names::expand(&word, place, self.room));
             value.items.extend(names.and_then(|names| self.report.take(names)).unwrap_or_else(|| vec![word]));
             // A comma may also stand between two options.

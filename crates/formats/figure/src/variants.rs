@@ -1,13 +1,11 @@
 //! Finds a figure's switches and its `vs`, and picks one value of each.
 
-use crate::names::{is_one_of, split_position};
-use crate::output::Switch;
+use crate::names::is_one_of;
 use crate::problem::Reporter;
+use crate::switch::{Switch, is_config};
 use crate::syntax::{Statement, Term, Value};
-use crate::vocabulary::{PARTITIONS, REPLICAS};
 use crate::{limits, verbs};
 use messages::tr;
-use moves::variation;
 
 /// A term with one of its values.
 #[derive(Clone, Copy, Debug)]
@@ -56,13 +54,8 @@ impl Variants {
         let (mut found, mut owners) = (Variants::default(), Vec::new());
         for statement in statements.iter_mut().filter(|statement| !statement.is_expectation()) {
             let owner = owner(statement);
-            let is_timed = units::parse_duration(split_position(&statement.terms[0].values[0].text).0).is_some();
-            let keyword = statement.terms.get(usize::from(is_timed)).map_or("", |term| &term.values[0].text);
-            let declares_topic =
-                is_one_of(keyword, "topic topics partition partitions") && !(is_timed && subject(statement).is_some());
             for term in statement.terms.iter_mut().filter(|term| term.values.len() > 1) {
-                let shapes_topic = [PARTITIONS, REPLICAS].iter().any(|(names, _)| is_one_of(&term.name, names));
-                found.add(term, declares_topic && shapes_topic, report);
+                found.add(term, report);
                 owners.resize(found.switches.len(), owner.clone());
             }
         }
@@ -87,7 +80,7 @@ impl Variants {
         found
     }
 
-    fn add(&mut self, term: &mut Term, recreates_topic: bool, report: &mut Reporter) {
+    fn add(&mut self, term: &mut Term, report: &mut Reporter) {
         let (message, hint) = match (term.is_versus, term.values.len()) {
             (true, _) if self.versus.is_some() => (
                 "A figure can have only one \"vs\" comparison.".to_owned(),
@@ -109,8 +102,7 @@ impl Variants {
             }
             _ => {
                 term.switch = Some(self.switches.len());
-                let values = term.values.iter().map(|value| value.text.clone()).collect();
-                return self.switches.push(Switch { label: label(term), values, recreates_topic });
+                return self.switches.push(Switch::new(term));
             }
         };
         report.error(term.place.problem(message, hint));
@@ -147,10 +139,7 @@ impl Variants {
             _ if is_config(&name) && value.is_empty() => tr!("No {config}", config = name),
             _ if name.ends_with(".class") => value.rsplit('.').next().unwrap_or_default().to_owned(),
             _ if is_config(&name) => format!("{name}={value}"),
-            _ if name == "client" || variation::Switch::find(&name).is_some() => {
-                variation::title(&name, &value.to_ascii_lowercase())
-            }
-            _ => variation::title(&name.replace('-', "_"), value),
+            _ => Switch::new(term).heading(side),
         }
     }
 }
@@ -163,28 +152,6 @@ impl Titles {
     /// Returns a run's title in the current language, or `None` if the figure does not compare that run.
     pub fn of(&self, side: usize) -> Option<String> {
         self.0.as_ref().filter(|variants| side < variants.sides()).map(|variants| variants.title(side))
-    }
-}
-
-impl Switch {
-    /// Returns its label in the current language.
-    pub fn shown_label(&self) -> String {
-        let (name, owner) = self.label.split_at(self.label.find(" (").unwrap_or(self.label.len()));
-        if is_config(name) { self.label.clone() } else { variation::label(name) + owner }
-    }
-
-    /// Returns a value in the current language. Only keywords are translated, and English shows them as written.
-    pub fn shown_value(&self, index: usize) -> &str {
-        let (written, name) = (self.values[index].as_str(), self.label.split(" (").next().unwrap_or_default());
-        let word = written.to_ascii_lowercase();
-        let translated = match (name, word.as_str()) {
-            _ if messages::Language::current().is_english() => None,
-            ("Time", "never") => Some(tr!("never" as "value")),
-            ("Action", _) => verbs::Role::ALL.iter().find_map(|role| role.verb(&word)).map(|verb| verb.does.label()),
-            (_, "default") if is_config(name) => Some(tr!("default" as "value")),
-            _ => variation::Switch::find(&name.to_ascii_lowercase().replace(' ', "_")).and_then(|it| it.title(&word)),
-        };
-        translated.unwrap_or(written)
     }
 }
 
@@ -209,24 +176,4 @@ fn optional_action(statement: &Statement) -> Option<String> {
     let words = Vec::from_iter(rest.iter().take_while(|it| it.values.len() == 1).map(|it| it.values[0].text.as_str()));
     let verb = (1..words.len()).find(|index| verbs::is_verb(words[*index]))?;
     has_never.then(|| words[..=verb].join(" "))
-}
-
-fn is_config(name: &str) -> bool {
-    name.contains('.') || is_one_of(name, "acks retries")
-}
-
-fn label(term: &Term) -> String {
-    let (name, first) = (term.name.to_ascii_lowercase(), &term.values[0].text);
-    match name.as_str() {
-        "" if units::parse_duration(first).is_some() || is_one_of(first, "never") => "Time".to_owned(),
-        "" if verbs::is_verb(first) => "Action".to_owned(),
-        "" if crate::names::broker(first).is_some() => "Broker".to_owned(),
-        "" => "Choice".to_owned(),
-        _ if is_config(&name) => name,
-        _ => {
-            let mut label = name.replace(['-', '_'], " ");
-            label.get_mut(..1).into_iter().for_each(str::make_ascii_uppercase);
-            label
-        }
-    }
 }

@@ -18,6 +18,8 @@ pub struct Words {
     pub titles: Titles,
     /// Whether any consumer has a fixed `offset`. If so, the `topic` view draws only logs and consumer positions.
     pub marks_offsets: bool,
+    /// The changed defaults that a line at the bottom of the picture lists.
+    pub departures: Vec<crate::Departure>,
 }
 
 /// A text callout that points to an item in the picture.

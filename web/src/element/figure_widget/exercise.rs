@@ -185,6 +185,7 @@ impl Stage for ExerciseStage {
         Pieces {
             header: Some(Callback::from(move |switches| header::header(&stage, &stage.page(), switches))),
             locks_switches: !page.can_switch,
+            replays: compiled.has_actions,
             hides_text: exercise.figure.points() > 0 && !page.is_finished(),
             picture: html! {
                 if !page.clues.is_empty() {

@@ -1,6 +1,6 @@
 //! The stage of a figure that is only a key map.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use figure::Words;
@@ -18,11 +18,13 @@ use super::{Pieces, Stage, State};
 struct KeyStage {
     state: Rc<State>,
     map: RefCell<Rc<KeyMap>>,
+    /// The size of the tallest choice, at the latest width and in the latest language.
+    reserved: Cell<Option<(Size, Language)>>,
 }
 
 pub fn open(state: Rc<State>) -> Result<Rc<dyn Stage>, FigureError> {
     let map = RefCell::new(Rc::new(figures::key_map(&state.figure, &[], None)?));
-    Ok(Rc::new(KeyStage { state, map }))
+    Ok(Rc::new(KeyStage { state, map, reserved: Cell::default() }))
 }
 
 impl Stage for KeyStage {
@@ -36,8 +38,14 @@ impl Stage for KeyStage {
 
     fn height(&self, width: f32) -> Slices<'_, f32> {
         Slices::new(async move {
-            let _language = self.state.language.get().enter();
-            figures::key_map_height(&self.map.borrow(), &self.state.figure.words(None), width)
+            let (figure, language) = (&self.state.figure, self.state.language.get());
+            let reserved = match self.reserved.get() {
+                _ if figure.switches().is_empty() => 0.0,
+                Some((size, known)) if size.width == width && known == language => size.height,
+                _ => figures::tallest_key_map(figure, width, language).await,
+            };
+            self.reserved.set(Some((Size::new(width, reserved), language)));
+            language.within(|| figures::key_map_height(&self.map.borrow(), &figure.words(None), width)).max(reserved)
         })
     }
 

@@ -8,7 +8,7 @@ use embedding::options::Options;
 use messages::Language;
 use picture::Action;
 use player::Player;
-use player::figures::{FigureError, FigureRun, Timing};
+use player::figures::{Alternatives, FigureError, FigureRun, Timing};
 use slices::Slices;
 use ui::figure::{Figure, Refusal, TimeBar, view_title};
 use ui::frame_loop;
@@ -26,6 +26,7 @@ use crate::element::{reports, tables, view};
 struct RunStage {
     state: Rc<State>,
     run: RefCell<Rc<FigureRun>>,
+    alternatives: Rc<Alternatives>,
     session: Session,
     clip: RefCell<Option<Rc<Clip>>>,
     reports: RefCell<Option<Subscription>>,
@@ -37,22 +38,30 @@ pub async fn open(state: Rc<State>, mount: &Mount) -> Result<Rc<dyn Stage>, Figu
     let opening = Slices::new(async {
         let run = Rc::new(FigureRun::new_in_slices(&state.figure, &[]).await?);
         let player = run.open().await;
-        state.measured.set(state.measure(async |width| run.height_in_slices(&player, width).await).await);
-        Ok::<_, FigureError>((player, run))
+        let alternatives = Rc::new(Alternatives::new(&state.figure).await);
+        state.measured.set(state.measure(async |width| height(&run, &player, &alternatives, width).await).await);
+        Ok::<_, FigureError>((player, run, alternatives))
     });
     // Nobody reads the error of a figure that is no longer wanted.
-    let (player, run) = frame_loop::while_wanted(opening, &*mount.is_wanted).await.ok_or(Vec::new())??;
+    let (player, run, alternatives) = frame_loop::while_wanted(opening, &*mount.is_wanted).await.ok_or(Vec::new())??;
     let session = Session::new(player);
     let stage = RunStage {
         _refitting: refit_after_commands(&state, &session),
         state,
         run: run.into(),
+        alternatives,
         session,
         clip: RefCell::default(),
         reports: RefCell::default(),
     };
     stage.start();
     Ok(Rc::new(stage))
+}
+
+/// Returns the height of the tallest choice. The run on screen can need more, after a command or with its details.
+async fn height(run: &FigureRun, player: &Player, alternatives: &Alternatives, width: f32) -> f32 {
+    let reserved = alternatives.height(width, player.language()).await;
+    run.height_in_slices(player, width).await.max(reserved)
 }
 
 /// A picture that is measured for its script has no room for what a page's commands add.
@@ -132,6 +141,7 @@ impl Stage for RunStage {
     fn choose(self: Rc<Self>, choices: Option<&[usize]>) -> Result<(), FigureError> {
         let (stage, is_switch) = (Rc::downgrade(&self), choices.is_some());
         let (state, choices) = (Rc::clone(&self.state), choices.unwrap_or_default().to_vec());
+        let alternatives = Rc::clone(&self.alternatives);
         self.session.apply_in_slices(|mut player| {
             Slices::new(async move {
                 let compiled = FigureRun::new_in_slices(&state.figure, &choices).await;
@@ -144,7 +154,12 @@ impl Stage for RunStage {
                 } else {
                     run.show(&mut player, false).await;
                 }
-                let size = state.measure(async |width| run.height_in_slices(&player, width).await).await;
+                // If a comparison needs more room than any that was measured, the picture folds to fit.
+                let reserved = async |width| match alternatives.are_complete() {
+                    true => alternatives.height(width, player.language()).await,
+                    false => height(&run, &player, &alternatives, width).await,
+                };
+                let size = state.measure(reserved).await;
                 let then = move || {
                     let Some(stage) = stage.upgrade() else { return };
                     stage.run.replace(run);
@@ -164,13 +179,15 @@ impl Stage for RunStage {
     fn height(&self, width: f32) -> Slices<'_, f32> {
         // The player may play on between the slices.
         let (run, copy) = (self.run(), self.session.read(Player::clone));
-        Slices::new(async move { run.height_in_slices(&copy, width).await })
+        Slices::new(async move { height(&run, &copy, &self.alternatives, width).await })
     }
 
     fn pieces(self: Rc<Self>) -> Pieces {
         let (run, session, stage) = (self.run(), self.session.clone(), Rc::clone(&self));
         let (parts, generation) = (view::bar_parts(&self.state.options.borrow()), self.state.generation.get());
         let label = session.read(|player| view_title(player.view()));
+        // The time bar stays for a choice without actions, so that the widget keeps its height.
+        let has_time_bar = run.compiled.has_actions || self.alternatives.have_actions();
         let on_action = Callback::from(move |action| {
             let done = stage.session.apply(|player| stage.run().perform(player, &action));
             if matches!(action, Action::Show(..)) {
@@ -183,7 +200,8 @@ impl Stage for RunStage {
         Pieces {
             panels: panels(&session, &run.compiled.panels, generation),
             picture: html! { <Figure session={session.clone()} {on_action} {label} /> },
-            time_bar: html! { if run.compiled.has_actions { <TimeBar {session} {parts} {on_toggle_play} /> } },
+            replays: has_time_bar,
+            time_bar: html! { if has_time_bar { <TimeBar {session} {parts} {on_toggle_play} /> } },
             warnings: run.compiled.warnings.clone(),
             ..Pieces::default()
         }

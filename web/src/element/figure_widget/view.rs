@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
 use messages::tr;
-use picture::{Control, Size};
+use picture::Size;
 use ui::controls::{Choice, Segments};
 use ui::figure::export::ExportMenu;
 use ui::figure::observe::use_resize;
@@ -17,8 +17,8 @@ use ui::notices::Notices;
 use ui::router::open_in_new_tab;
 use web_sys::HtmlElement;
 use yew::{
-    AttrValue, Callback, Html, NodeRef, Properties, component, html, use_effect_with, use_force_update, use_memo,
-    use_node_ref, use_state_eq,
+    AttrValue, Callback, Html, NodeRef, Properties, classes, component, html, use_effect_with, use_force_update,
+    use_memo, use_node_ref, use_state_eq,
 };
 
 use super::{Pieces, Stage, State};
@@ -55,7 +55,7 @@ pub fn FigureWidget(props: &FigureWidgetProps) -> Html {
     });
     let on_size = use_memo(state.generation.get(), |_| fitter(props.clone(), room.clone()));
     use_resize(&room, &on_size);
-    let Pieces { header, locks_switches, hides_text, picture, time_bar, panels, warnings } =
+    let Pieces { header, locks_switches, replays, hides_text, picture, time_bar, panels, warnings } =
         Rc::clone(&props.stage).pieces();
     let notices: Vec<String> = warnings.iter().map(ToString::to_string).collect();
     let refusal = state.refusal.borrow().clone();
@@ -65,13 +65,14 @@ pub fn FigureWidget(props: &FigureWidgetProps) -> Html {
     });
     let switches = (0..state.figure.switches().len()).map(|index| switch(props, index, locks_switches));
     let switches = html! { <div class="widget-controls" part="controls">{ for switches }</div> };
+    let keeps_room = (replays && !state.figure.switches().is_empty()).then_some("replays");
     let header = header.map_or(switches.clone(), |header| header.emit(switches));
     html! {
         <div class="figure-frame" ref={frame}>
             <figure class="figure-card widget-figure" part="stage" tabindex="-1">
                 { header }
                 if let Some(refusal) = refusal { <p class="widget-message" role="alert" lang="en">{ refusal }</p> }
-                <div class="widget-picture" ref={room}>if *is_fitted { { picture } }</div>
+                <div class={classes!("widget-picture", keeps_room)} ref={room}>if *is_fitted { { picture } }</div>
                 { time_bar }
                 if let Some(caption) = state.figure.caption() { <figcaption part="caption" lang={author} dir="auto">{ caption }</figcaption> }
                 { menu(props.clone(), hides_text) }
@@ -127,11 +128,16 @@ fn fitter(props: FigureWidgetProps, room: NodeRef) -> Callback<Size> {
         if before.is_some() {
             let fit = fit_in_slices(props.clone(), room.clone(), width);
             timer.replace(Some(Timeout::new(RESIZE_MS, || wasm_bindgen_futures::spawn_local(fit))));
-        } else {
-            let measured = props.state.measured.get().filter(|size| size.width == width).map(|size| size.height);
-            if let Some(height) = measured.or_else(|| props.stage.height(width).work(&|| true)) {
-                set_height(&room, height);
-            }
+            return;
+        }
+
+        // Measuring every choice is too much for one task. An earlier generation's height stays meanwhile.
+        let measured = props.state.measured.get().filter(|size| size.width == width).map(|size| size.height);
+        let may_wait = props.state.generation.get() > 0 && !props.state.figure.switches().is_empty();
+        let has_time = frame_loop::time_slice(frame_loop::SLICE_MS);
+        match measured.or_else(|| props.stage.height(width).work(&|| !may_wait || has_time())) {
+            Some(height) => set_height(&room, height),
+            None => wasm_bindgen_futures::spawn_local(fit_in_slices(props.clone(), room.clone(), width)),
         }
     })
 }
@@ -160,11 +166,13 @@ fn set_length(node: &NodeRef, name: &str, pixels: Option<u32>) {
 fn switch(props: &FigureWidgetProps, index: usize, is_locked: bool) -> Html {
     let FigureWidgetProps { state, stage } = props.clone();
     let (switch, selected) = (&props.state.figure.switches()[index], state.choices.borrow()[index].to_string());
+    let [before, owner, after] = switch.shown_label();
+    let label = html! { <>{ before }if !owner.is_empty() { <b>{ owner }</b> }{ after }</> };
     if is_locked {
         let value = switch.shown_value(state.choices.borrow()[index]);
-        return html! { <span>{ format!("{}: {value}", switch.shown_label()) }</span> };
+        return html! { <span>{ label }{ format!(": {value}") }</span> };
     }
-    let choice = |place: usize| Choice::new(place.to_string(), switch.shown_value(place).to_owned());
+    let choice = |place: usize| Choice::new(place.to_string(), switch.shown_value(place));
     let choices: Rc<[Choice]> = (0..switch.values.len()).map(choice).collect();
     let onselect = Callback::from(move |value: AttrValue| {
         state.choices.borrow_mut()[index] = value.parse().unwrap_or(0);
@@ -175,13 +183,5 @@ fn switch(props: &FigureWidgetProps, index: usize, is_locked: bool) -> Html {
         }
         state.notify();
     });
-    // The key map stores no records.
-    let recreates = switch.recreates_topic && props.state.figure.view() != "keys";
-    let legend = if recreates { Control::recreating_label(&switch.shown_label()) } else { switch.shown_label() };
-    let segments = html! { <Segments {legend} {choices} {selected} {onselect} /> };
-    if recreates {
-        html! { <div class="recreating-switch">{ segments }</div> }
-    } else {
-        segments
-    }
+    html! { <Segments legend="" rich_legend={label} {choices} {selected} {onselect} /> }
 }

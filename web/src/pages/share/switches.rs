@@ -41,13 +41,13 @@ pub fn Switches(SwitchesProps { read, onedit }: &SwitchesProps) -> Html {
         };
         html! {
             <div class="share-switch">
-                { check_box(label, offer.is_on, Some(ticks(index, None))) }
+                { check_box(label, offer.is_on, offer.obstacle.is_none().then(|| ticks(index, None))) }
                 if offer.is_on {
                     <Dropdown label={format!("Choose the values: {listed}")} class="share-values" icon={html! { <><span>{ &listed }</span>{ Icon::Down.html() }</> }}>
                         { for offer.candidates.iter().map(candidate) }
                     </Dropdown>
                 } else {
-                    <span>{ &listed }</span>
+                    <span>{ offer.obstacle.unwrap_or(&listed) }</span>
                 }
             </div>
         }

@@ -12,13 +12,17 @@ use course::Diagnostic;
 use engine::{InputError, Time};
 use figure::Figure;
 use figure::exercise::{Exercise, Move, RunExcerpt, Task};
+use messages::Language;
 
+use super::alternatives::Alternatives;
 use super::report::FigureError;
 use super::run::{FigureRun, facts, go_back_to};
+use super::switching::switch_titles;
 use super::words::set_words;
 use crate::lesson::{Director, GoalState, LessonRunner, Opening, Played, Playing};
 use crate::player::Player;
 use crate::position::Position;
+use crate::replay::EarlierRuns;
 pub use page::{AnswerChoice, ExercisePage, Feedback};
 use slides::run_of;
 
@@ -29,6 +33,7 @@ pub struct ExerciseLesson {
     exercise: RefCell<Rc<Exercise>>,
     /// The initial and final state of each section, used to compute the picture's height.
     ends: Vec<(FigureRun, Player)>,
+    alternatives: Alternatives,
 }
 
 impl ExerciseLesson {
@@ -43,12 +48,13 @@ impl ExerciseLesson {
         for (index, section) in exercise.sections.iter().enumerate() {
             let scene = (!matches!(section.task, Task::Step)).then_some((None, &section.scene));
             for (words, take) in scene.into_iter().chain([(Some(index), &section.result)]) {
-                let run = below_card(run_of(figure, words, take)?, &section.task);
+                let run = below_card(run_of(&exercise, words, take)?, &section.task);
                 let player = run.open().await;
                 ends.push((run, player));
             }
         }
-        Ok(Rc::new(ExerciseLesson { exercise: Rc::new(exercise).into(), ends }))
+        let alternatives = Alternatives::new(figure).await;
+        Ok(Rc::new(ExerciseLesson { exercise: Rc::new(exercise).into(), ends, alternatives }))
     }
 
     pub fn exercise(&self) -> Rc<Exercise> {
@@ -81,9 +87,9 @@ impl ExerciseLesson {
         }
     }
 
-    /// Returns a height that fits every step, so that the page layout does not shift.
+    /// Returns a height that fits every step and every choice, so that the page layout does not shift.
     pub async fn height(&self, width: f32) -> f32 {
-        let mut highest = 0.0_f32;
+        let mut highest = self.alternatives.height(width, Language::current()).await;
         for (run, player) in &self.ends {
             highest = highest.max(run.height_in_slices(player, width).await);
         }
@@ -102,7 +108,8 @@ impl ExerciseLesson {
             let choices = Move::switched(&exercise.sections[0].choices, &[made]);
             let switched = Exercise::new(&exercise.figure, &choices, facts).await.map_err(refusal)?;
             self.exercise.replace(Rc::new(switched));
-            let earlier = player.before_setting();
+            let titles = switch_titles(exercise.figure.switches(), &exercise.sections[0].choices, &choices);
+            let earlier = EarlierRuns { titles, ..player.before_setting() };
             runner.try_again_in_slices(player).await;
             player.replay_against(&earlier);
             return Ok(());
@@ -142,9 +149,10 @@ impl Director for ExerciseLesson {
         Box::pin(async move {
             let moves = Vec::from_iter(moves.iter().filter_map(|id| Move::from_id(id)));
             let take = self.take(step, &moves).await?;
-            let run = run_of(&self.exercise().figure, None, &take)?;
+            let run = run_of(&self.exercise(), None, &take)?;
             let is_switch = matches!(moves.last(), Some(Move::Switch(..)));
-            let earlier = is_switch.then(|| (player.before_setting(), player.as_baseline()));
+            let titles = titles_of_last(&self.exercise(), step, &moves);
+            let earlier = is_switch.then(|| (EarlierRuns { titles, ..player.before_setting() }, player.as_baseline()));
             player.replace_runs(run.simulate().await);
             let stop = player.runs.position();
             self.frame(step, take.meets_goal, player);
@@ -161,7 +169,7 @@ impl Director for ExerciseLesson {
     }
 
     fn pose(&self, player: &mut Player) {
-        set_words(player, &slides::question_words(&self.exercise().figure));
+        set_words(player, &slides::question_words(&self.exercise()));
         player.runs.touch();
     }
 
@@ -169,7 +177,7 @@ impl Director for ExerciseLesson {
         let exercise = self.exercise();
         let (words, take) = written(&exercise, step, meets_goal);
         // This cannot fail, because each of these runs was already opened when the lesson was created.
-        let Ok(run) = run_of(&exercise.figure, words, take) else { return };
+        let Ok(run) = run_of(&exercise, words, take) else { return };
         let run = below_card(run, &exercise.sections[lesson::section_of(&exercise, step).unwrap_or(0)].task);
         let end = player.runs.horizon();
         let starts = exercise.sections.iter().map(|section| Time::ZERO + section.result.start);
@@ -177,6 +185,13 @@ impl Director for ExerciseLesson {
         run.frame(player, stops.into_iter().map(Position::after).collect());
         player.runs.touch();
     }
+}
+
+/// Returns the names of the runs before and after the last move, if that move is a switch.
+fn titles_of_last(exercise: &Exercise, step: usize, moves: &[Move]) -> Option<[String; 2]> {
+    let first = &exercise.sections[lesson::section_of(exercise, step)?].choices;
+    let (_, earlier) = moves.split_last()?;
+    switch_titles(exercise.figure.switches(), &Move::switched(first, earlier), &Move::switched(first, moves))
 }
 
 /// Hides the view's headline if the question's feedback already explains the cause.

@@ -10,6 +10,9 @@ use super::lettering::{BasePicture, KEY_MAP_LINE, Lettering};
 use super::notes::target;
 use super::report::FigureError;
 
+/// Up to this many combinations of a figure's switches are all measured. Beyond that, each switch is varied by itself.
+pub(super) const COMBINATIONS_MAX: usize = 12;
+
 /// Builds the key map for the selected option values. If the figure has no `vs` comparison, the map marks the keys that
 /// were in another partition in `before`.
 ///
@@ -32,6 +35,30 @@ pub fn key_map_height(map: &KeyMap, words: &Words, width: f32) -> f32 {
     let bare = Words { notes: Vec::new(), ..words.clone() };
     let height = map.measure(width) + lettering.shift(width, KEY_MAP_LINE);
     lettering.with_room_for_notes(height, &|height| key_map_picture(map, &bare, Size::new(width, height)))
+}
+
+/// Returns the height that the figure's key map needs with any choices, after any one switch.
+pub async fn tallest_key_map(figure: &Figure, width: f32, language: Language) -> f32 {
+    let words = figure.words(None);
+    let all = figure.combinations(COMBINATIONS_MAX).unwrap_or_else(|| figure.samples());
+    let mut tallest = 0.0_f32;
+    for earlier_choices in &all {
+        let Ok(earlier) = key_map(figure, earlier_choices, None) else { continue };
+        for choices in all.iter().filter(|choices| differences(choices, earlier_choices) <= 1) {
+            slices::pause().await;
+            let _language = language.enter();
+            let height =
+                key_map(figure, choices, Some(&earlier)).map_or(0.0, |map| key_map_height(&map, &words, width));
+            tallest = tallest.max(height);
+        }
+    }
+    tallest
+}
+
+/// Counts the switches that have different values. A missing index means 0.
+pub(super) fn differences(one: &[usize], other: &[usize]) -> usize {
+    let indexes = 0..one.len().max(other.len());
+    indexes.filter(|index| one.get(*index).unwrap_or(&0) != other.get(*index).unwrap_or(&0)).count()
 }
 
 /// Draws a key map in the current language, with the author's heading and notes.

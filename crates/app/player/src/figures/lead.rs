@@ -14,17 +14,13 @@ use crate::lead::{CLAIM, problem};
 pub fn warnings(figure: &Figure) -> Vec<Diagnostic> {
     let Some(first) = figure.compile(&[]).ok().filter(|compiled| compiled.lead.is_some()) else { return Vec::new() };
     let mut results = vec![first];
-    for (index, switch) in figure.switches().iter().enumerate() {
-        for value in 1..switch.values.len() {
-            let choices = [vec![0; index], vec![value]].concat();
-            results.extend(figure.compile(&choices));
-        }
-    }
+    results.extend(figure.samples().iter().skip(1).flat_map(|choices| figure.compile(choices)));
     of_results(figure, &results, "in the figure's result")
 }
 
-pub fn of_exercise(Exercise { figure, sections, .. }: &Exercise) -> Vec<Diagnostic> {
-    let runs = sections.iter().filter_map(|section| run_of(figure, None, &section.result).ok());
+pub fn of_exercise(exercise: &Exercise) -> Vec<Diagnostic> {
+    let Exercise { figure, sections, .. } = exercise;
+    let runs = sections.iter().filter_map(|section| run_of(exercise, None, &section.result).ok());
     let results: Vec<Compiled> = runs.map(|run| run.compiled).filter(|compiled| compiled.lead.is_some()).collect();
     of_results(figure, &results, "at the end of a step")
 }

@@ -12,6 +12,7 @@ use views::View;
 
 use super::exercise::slides::run_of;
 use super::keys::{key_map, key_map_height, key_map_picture};
+use super::lettering::is_scaled_down;
 use super::notes::target;
 use super::room;
 use super::run::FigureRun;
@@ -42,10 +43,11 @@ pub fn warnings(figure: &Figure) -> Vec<Diagnostic> {
 }
 
 /// Returns the warnings for the last picture of each section of an exercise.
-pub fn of_exercise(Exercise { figure, sections, .. }: &Exercise) -> Vec<Diagnostic> {
+pub fn of_exercise(exercise: &Exercise) -> Vec<Diagnostic> {
+    let Exercise { figure, sections, .. } = exercise;
     let mut warnings = Vec::new();
     for (index, section) in sections.iter().enumerate() {
-        let Ok(mut run) = run_of(figure, Some(index), &section.result) else { continue };
+        let Ok(mut run) = run_of(exercise, Some(index), &section.result) else { continue };
         // Declared items may first appear in a later section, so only the last picture must show all of them.
         if index + 1 == sections.len() {
             warnings.extend(of_run(figure, &run));
@@ -88,13 +90,10 @@ fn omissions(picture: &Picture) -> Vec<Omission> {
 /// Warns if scaling the picture down to the figure's `height` makes its text too small.
 fn of_scale(figure: &Figure, picture: &Picture) -> Option<Diagnostic> {
     let height = figure.height_max()?;
-    let is_small =
-        |shape: &Shape| matches!(shape, Shape::Text(text) if text.spans.iter().any(|span| span.size < font::SIZE_MIN));
-    let is_illegible = picture.items.iter().flat_map(|item| &item.parts).any(|part| is_small(&part.shape));
     let least = font::SIZE_MIN * room::factor(figure);
     let message =
         format!("With height={height}, the picture is scaled down, and some of its text is smaller than {least} px.");
-    is_illegible.then(|| warning(message, "Increase the height, or remove something from the figure."))
+    is_scaled_down(picture).then(|| warning(message, "Increase the height, or remove something from the figure."))
 }
 
 /// Warns about notes whose target is not drawn.

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use figure::Words;
 use messages::tr;
-use picture::{Area, Face, Item, Paragraph, Picture, Shape, Size};
+use picture::{Area, Face, Item, Paragraph, Picture, Shape, Size, font};
 
 use super::notes;
 
@@ -41,6 +41,13 @@ pub struct Lettering {
 fn is_stacked(picture: &Picture) -> bool {
     let titles = picture.item("run:0").zip(picture.item("run:1"));
     titles.is_some_and(|(first, second)| second.bounds().y > first.bounds().bottom())
+}
+
+/// Whether any text is smaller than views draw it.
+pub fn is_scaled_down(picture: &Picture) -> bool {
+    let is_small =
+        |shape: &Shape| matches!(shape, Shape::Text(text) if text.spans.iter().any(|span| span.size < font::SIZE_MIN));
+    picture.items.iter().flat_map(|item| &item.parts).any(|part| is_small(&part.shape))
 }
 
 fn fitted(picture: Picture, size: Size) -> Picture {

@@ -10,6 +10,8 @@ const FRAME: f32 = 10.0;
 const TIME_BAR: f32 = 50.0;
 /// The height of a row of switches, which usually fits two switches.
 const SWITCH_ROW: f32 = 48.0;
+/// The room that is kept for the bar with the result before a switch.
+const PREVIOUS_RESULT: f32 = 24.0;
 /// The height of an exercise's card with a short task, its buttons and space for a reply.
 const CARD: f32 = 190.0;
 const CAPTION_LINE: f32 = 22.5;
@@ -35,7 +37,8 @@ pub fn of_picture(figure: &Figure, needed: f32, has_time_bar: bool) -> Size {
     });
     let switches = figure.switches().len().div_ceil(2) as f32 * SWITCH_ROW;
     let time_bar = if has_time_bar { TIME_BAR } else { 0.0 };
+    let previous = if has_time_bar && switches > 0.0 { PREVIOUS_RESULT } else { 0.0 };
     let card = if figure.is_exercise() { CARD } else { 0.0 };
-    let left = height_max as f32 / factor(figure) - FRAME - caption - switches - time_bar - card;
+    let left = height_max as f32 / factor(figure) - FRAME - caption - switches - time_bar - previous - card;
     Size::new(width, needed.min(left.max(PICTURE_MIN)))
 }

@@ -1,33 +1,24 @@
 //! A simulated figure under one set of choices: it opens on its result, and Play replays it.
 
 use engine::{Duration, InputError, Time};
-use figure::{Compiled, DrawnFacts, Figure, Words};
+use figure::{Compiled, DrawnFacts, Figure, Switch, Words};
 use messages::Language;
 use picture::Action;
 use views::{Baseline, Leeway, Subject, View};
 
 use super::report::FigureError;
+use super::switching::ShownRun;
 use super::words::{height_with, set_words};
 use crate::animation::Rehearsal;
 use crate::annotations::Annotations;
 use crate::lesson::FORMATS;
 use crate::player::Player;
 use crate::position::Position;
-use crate::replay::EarlierRuns;
 use crate::simulated::Simulated;
 
 /// An action after a pause of this length begins a new scene, which is paced like a lesson's step.
 const SCENE_GAP: Duration = Duration::from_secs(2);
 const SCENES_MAX: usize = 6;
-
-/// The times that a page's attributes set for a figure.
-#[derive(Clone, Copy, Debug, Default)]
-pub struct Timing {
-    /// Where it opens.
-    pub time: Option<Time>,
-    /// The end of a clip, which plays from `time`.
-    pub until: Option<Time>,
-}
 
 /// A compiled figure. It drives a player, as a [`crate::LessonRunner`] does.
 #[derive(Clone, Debug)]
@@ -35,8 +26,9 @@ pub struct FigureRun {
     pub compiled: Compiled,
     pub words: Words,
     view: View,
-    has_switches: bool,
-    switches_keys: bool,
+    pub(super) switches: Vec<Switch>,
+    /// The index of a value for each switch. A missing index means 0.
+    pub(super) choices: Vec<usize>,
     /// Its runs at time 0.
     unplayed: Player,
 }
@@ -67,6 +59,8 @@ impl FigureRun {
     pub async fn new_in_slices(figure: &Figure, choices: &[usize]) -> Result<FigureRun, FigureError> {
         let language = Language::current();
         let mut run = FigureRun::of(figure, figure.compile_in_slices(choices).await?)?;
+        run.choices = choices.to_vec();
+        run.words.departures = run.compiled.decisive_departures(figure.view()).await;
         run.set_language(language);
         Ok(run)
     }
@@ -77,8 +71,8 @@ impl FigureRun {
             compiled,
             words: figure.words(None),
             view: View::from_id(figure.view()).unwrap_or_default(),
-            has_switches: !figure.switches().is_empty(),
-            switches_keys: figure.switches().iter().any(figure::Switch::may_move_keys),
+            switches: figure.switches().to_vec(),
+            choices: Vec::new(),
             unplayed,
         })
     }
@@ -105,15 +99,20 @@ impl FigureRun {
 
     /// Replaces a player's runs with these, at the result. After a switch, views show what it has changed.
     pub async fn show(&self, player: &mut Player, is_switch: bool) {
+        self.show_at(player, self.result(), is_switch).await;
+    }
+
+    pub(super) async fn show_at(&self, player: &mut Player, position: Position, is_switch: bool) {
         let mut next = self.unplayed.clone();
         next.runs.set_horizon(self.end());
         self.rewind(&mut next).await;
         let start = next.runs.position();
-        next.runs.go_in_slices(self.result(), None).await;
+        next.runs.go_in_slices(position, None).await;
         let before = if is_switch && next.sides() == 1 { Some(whole_baseline(player).await) } else { None };
         let timelines = next.runs.timelines().to_vec();
         let options = if is_switch { player.subject().options.clone() } else { Default::default() };
         player.replace_runs(next);
+        player.figure = Some(ShownRun::of(self));
         player.show_against(before);
         player.set_subject(self.subject(Subject { options, language: player.language(), ..Subject::default() }));
         let rehearsal = Rehearsal { timelines, start, stops: self.stops(), simulated: Simulated::default() };
@@ -142,22 +141,6 @@ impl FigureRun {
         let timelines = player.runs.timelines().to_vec();
         let start = start.runs.position();
         player.viewport().set_rehearsal(Some(Rehearsal { timelines, start, stops, simulated: Simulated::default() }));
-    }
-
-    /// [`FigureRun::show`] for the reader's switch: it replays, unless nothing happens in the figure.
-    ///
-    /// It stays within a clip, and returns to the opening time unless the reader has played past that.
-    pub async fn replay(&self, player: &mut Player, Timing { time, until }: Timing) {
-        let clip_start = time.filter(|time| Some(*time) < until);
-        let earlier = EarlierRuns { earliest: clip_start.unwrap_or(self.start()), ..player.before_setting() };
-        let end = until.or(time.filter(|time| earlier.timelines[0].now() <= *time));
-        self.show(player, true).await;
-        if let Some(end) = end {
-            player.runs.go_in_slices(Position::after(end), None).await;
-        }
-        if self.compiled.has_actions {
-            player.replay_against(&earlier);
-        }
     }
 
     /// Where playing starts.
@@ -206,7 +189,7 @@ impl FigureRun {
         height_with(player, &self.words, self.result(), width).await
     }
 
-    fn result(&self) -> Position {
+    pub(super) fn result(&self) -> Position {
         Position::after(Time::ZERO + self.compiled.at)
     }
 
@@ -233,8 +216,8 @@ impl FigureRun {
         options.shows_details |= layers.is_none();
         options.from = self.start();
         options.is_still = !self.compiled.has_actions;
-        options.has_switches = self.has_switches;
-        options.switches_keys = self.switches_keys;
+        options.has_switches = !self.switches.is_empty();
+        options.switches_keys = self.switches.iter().any(Switch::may_move_keys);
         let titles = if runs.len() > 1 { runs.iter().map(|run| run.title.clone()).collect() } else { Vec::new() };
         Subject {
             focus: focus.clone(),

@@ -19,7 +19,7 @@ use super::keys::{key_map, key_map_height, key_map_picture};
 use super::report::FigureError;
 use super::run::{FigureRun, facts, go_back_to};
 use super::sketches::LetteredSketch;
-use super::{lead, left_out};
+use super::{departures, lead, left_out};
 use crate::annotations::without_controls;
 use crate::film::Film;
 use crate::lesson::check_length;
@@ -32,7 +32,11 @@ const MARGIN: f32 = 16.0;
 /// Compiles a figure with every value of each switch (an option with several values), checks the figure's `expect`
 /// lines, and warns about items that are not drawn.
 pub fn check(text: &str) -> Report {
+    let mut notes = Vec::new();
     let warnings = |figure: Figure| {
+        if figure.sketch().is_none() && !figure.is_key_map() {
+            notes = departures::remarks(&figure);
+        }
         if figure.is_exercise() {
             checked(&figure)
         } else {
@@ -40,7 +44,7 @@ pub fn check(text: &str) -> Report {
         }
     };
     let (Ok(problems) | Err(problems)) = figure::parse_with_configs(text).and_then(warnings);
-    Report { problems, ..Report::default() }
+    Report { problems, notes, ..Report::default() }
 }
 
 /// Whether a widget can show the figure. Otherwise the widget shows the figure's errors.

@@ -7,7 +7,8 @@ use messages::Language;
 use picture::{Picture, Size};
 use views::{Input, SIZE_MIN, Subject, View, header, offsets};
 
-use super::lettering::{BasePicture, KEY_MAP_LINE, Lettering};
+use super::departures::DefaultsLine;
+use super::lettering::{BasePicture, KEY_MAP_LINE, Lettering, is_scaled_down};
 use super::notes::target;
 use crate::animation::Overlay;
 use crate::player::Player;
@@ -24,9 +25,9 @@ pub fn set_words(player: &mut Player, words: &Words) {
 /// Returns a height that fits the view during the whole run. It includes the heading and the notes shown at `result`.
 pub async fn height_with(player: &Player, words: &Words, result: Position, width: f32) -> f32 {
     let view = player.view();
-    let bare = Lettering::new(Words { notes: Vec::new(), ..words.clone() });
-    let draw = |height| player.sketch_with(result, Size::new(width, height), &bare);
     let lettering = Lettering::new(words.clone());
+    let bare = lettering.bare();
+    let draw = |height| player.sketch_with(result, Size::new(width, height), &bare);
     let subject = bare.subject(view, player.subject());
     let mut height = 0.0_f32;
     let mut positions = vec![Position::after(subject.options.from), Position::after(player.runs.horizon()), result];
@@ -37,7 +38,8 @@ pub async fn height_with(player: &Player, words: &Words, result: Position, width
         height = height.max(needed.unwrap_or(SIZE_MIN.height));
     }
     let height = height.min(RUN_HEIGHT_MAX * player.sides() as f32);
-    lettering.with_room_for_notes(height + bare.shift(width, free_line(view, &subject)), &draw)
+    let above = lettering.with_room_for_notes(height + bare.shift(width, free_line(view, &subject)), &draw);
+    above + lettering.defaults_line(view, &subject, width).map_or(0.0, |line| line.height())
 }
 
 fn free_line(view: View, subject: &Subject) -> f32 {
@@ -46,6 +48,15 @@ fn free_line(view: View, subject: &Subject) -> f32 {
 }
 
 impl Lettering {
+    /// Returns a copy that adds only the heading.
+    fn bare(&self) -> Lettering {
+        Lettering::new(Words { notes: Vec::new(), departures: Vec::new(), ..self.words.clone() })
+    }
+
+    fn defaults_line(&self, view: View, subject: &Subject, width: f32) -> Option<DefaultsLine> {
+        DefaultsLine::new(&self.words.departures, width, view.language(subject.language))
+    }
+
     fn subject(&self, view: View, subject: &Subject) -> Subject {
         let mut subject = subject.clone();
         subject.options.hides_outcome = self.words.heading.is_some();
@@ -86,16 +97,32 @@ impl Overlay for Lettering {
             measure: &|| self.measure(view, &sized(input.size)).unwrap_or(input.size.height),
             draw: &|size| target::with_names(draw(&sized(size)), &self.words.notes, &|| in_english(size)),
         };
-        self.draw(input.size, ground)
+        let Size { width, height } = input.size;
+        let Some(mut line) = self.defaults_line(view, &subject, width) else { return self.draw(input.size, ground) };
+        if line.wraps() && (ground.measure)() + self.shift(width, ground.line) + line.height() > height + 1.0 {
+            line = DefaultsLine::brief(&self.words.departures, width, view.language(subject.language));
+        }
+        let mut picture = self.draw(Size::new(width, (height - line.height()).max(1.0)), ground);
+
+        // Where only the line would make all text too small to read, as on a low slide, the picture comes first.
+        if is_scaled_down(&picture) {
+            let whole = self.draw(input.size, ground);
+            if !is_scaled_down(&whole) {
+                return whole;
+            }
+        }
+        line.add_below(&mut picture);
+        picture
     }
 
     fn measure_view(&self, view: View, input: &Input<'_>) -> Option<f32> {
         let subject = self.subject(view, input.subject);
         let width = input.size.width;
         let needed = self.measure(view, &Input { subject: &subject, ..*input })?;
-        let bare = Lettering::new(Words { notes: Vec::new(), ..self.words.clone() });
+        let bare = self.bare();
         let draw = |height| bare.draw_view(view, &Input { size: Size::new(width, height), ..*input });
-        Some(self.with_room_for_notes(needed + self.shift(width, free_line(view, &subject)), &draw))
+        let above = self.with_room_for_notes(needed + self.shift(width, free_line(view, &subject)), &draw);
+        Some(above + self.defaults_line(view, &subject, width).map_or(0.0, |line| line.height()))
     }
 
     fn missing_notes(&self, picture: &Picture) -> u64 {

@@ -15,6 +15,8 @@ mod detours;
 mod drawn;
 mod exercises;
 mod faults;
+mod figure_defaults;
+mod figure_switches;
 mod figure_words;
 mod figures;
 mod formats;

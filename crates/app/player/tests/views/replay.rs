@@ -140,12 +140,12 @@ fn a_figure_rewinds_to_where_its_runs_differ_unless_nothing_happens() {
 #[test]
 fn a_figure_replays_within_the_times_that_its_page_sets() {
     let figure = figure::parse("group\ntopic t partitions=2 | 4\ngroup A,B\n10s C join\n30s A leave").unwrap();
-    assert!(figure.switches()[0].recreates_topic);
     let [before, after] = [0, 1].map(|value| FigureRun::new(&figure, &[value]).unwrap());
     let [opening, later, beyond] = [12_000, 20_000, 90_000].map(Time::from_millis);
     for (until, playhead, end) in [
         (None, opening, opening),
-        (None, later, after.end()),
+        (None, later, later),
+        (None, before.end(), after.end()),
         (Some(later), later, later),
         (Some(beyond), beyond, beyond),
     ] {

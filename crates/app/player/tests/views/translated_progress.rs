@@ -190,7 +190,8 @@ fn a_figure_translates_its_titles_and_switches() {
     assert!(is_translated(&title(still.picture(1_000.0, None))));
 
     let switch = figure::parse(text).unwrap().switches()[0].clone();
-    assert_eq!((switch.shown_label().as_str(), switch.shown_value(1)), ("Membership", "static"));
+    assert!(switch.shown_label()[0].starts_with("Membership of group"));
+    assert_eq!(switch.shown_value(1), "static");
     let _language = catalog::pseudo().enter();
-    assert!(is_translated(&switch.shown_label()) && is_translated(switch.shown_value(1)));
+    assert!(is_translated(&switch.shown_label().concat()) && is_translated(&switch.shown_value(1)));
 }

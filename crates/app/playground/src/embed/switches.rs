@@ -11,6 +11,8 @@ use engine::{Command, Scenario};
 use figure::script::{Line, quote, with_declaration};
 use moves::variation::{self, Protocol};
 
+use super::keyed_sends::{KeyedSends, partition_count};
+
 /// The libraries that a new switch offers. Each hashes keys differently.
 const USUAL_LIBRARIES: [&str; 3] = ["java", "librdkafka", "sarama"];
 /// The maximum number of values in a new switch for a library or a protocol.
@@ -65,6 +67,8 @@ pub struct Offer {
     pub values: Vec<String>,
     /// Every value that can be picked.
     pub candidates: Vec<String>,
+    /// Why the switch is not offered: no value would move a key. `values` then holds only the current value.
+    pub obstacle: Option<&'static str>,
     place: Place,
 }
 
@@ -79,6 +83,39 @@ enum Place {
 }
 
 impl Offer {
+    /// Proposes the values of a new switch. `candidates` must still have the most useful first.
+    fn propose(&mut self, sends: &KeyedSends<'_>) {
+        let has_keys = |owner: &String| match self.kind {
+            Kind::Library => sends.has_keys_from(owner),
+            Kind::Partitions => sends.has_keys_for(owner),
+            Kind::Protocol => false,
+        };
+        let has_keys = self.owners.iter().any(has_keys);
+        let moves_keys = |value: &&String| match self.kind {
+            Kind::Library => self.owners.iter().any(|owner| sends.move_with_library(owner, value)),
+            // Without keys, a partition count still shows in the logs and in a group's assignment.
+            Kind::Partitions if has_keys => self
+                .owners
+                .iter()
+                .any(|owner| value.parse().is_ok_and(|count| sends.move_with_partitions(owner, count))),
+            Kind::Partitions | Kind::Protocol => true,
+        };
+
+        // A little-known library is proposed only if no usual one moves a key.
+        let mut useful = self.candidates[1..].iter().filter(moves_keys);
+        let first = useful.next();
+        let is_usual = |value: &&String| self.kind == Kind::Protocol || USUAL_LIBRARIES.contains(&value.as_str());
+        let more = useful.take_while(is_usual).take(USUAL_VALUES_MAX - 2);
+        let proposed = Vec::from_iter(first.into_iter().chain(more).cloned());
+
+        self.obstacle = proposed.is_empty().then_some(match self.kind {
+            Kind::Library if has_keys => "No library moves a key",
+            Kind::Library => "It sends no keys",
+            Kind::Partitions | Kind::Protocol => "No count moves a key",
+        });
+        self.values.extend(proposed);
+    }
+
     /// Returns the script with the switch added, or with the switch replaced by its current value.
     pub fn set(&self, text: &str, is_on: bool) -> Result<String, String> {
         self.write(text, if is_on { &self.values } else { &self.values[..1] })
@@ -123,6 +160,13 @@ pub fn offers(text: &str, run: &Scenario) -> Vec<Offer> {
             Some(known) => known.owners.extend(offer.owners),
             None => offers.push(offer),
         }
+    }
+    let sends = KeyedSends::of(run);
+    for offer in &mut offers {
+        if !offer.is_on {
+            offer.propose(&sends);
+        }
+        engine::sorting::Order::order_by_key(&mut offer.candidates[..], |value| value.parse::<u32>().ok());
     }
     offers
 }
@@ -178,7 +222,7 @@ impl SwitchTarget {
             Some((index, value)) => (Place::Line(index), value),
             None => (self.origin(&own, statements)?, self.current.as_str()),
         };
-        let mut values = Vec::from_iter(value.split('|').map(|value| value.trim().to_owned()));
+        let values = Vec::from_iter(value.split('|').map(|value| value.trim().to_owned()));
         let (is_on, is_compared) = (values.len() > 1, values[0].contains(char::is_whitespace));
         let mut candidates = vec![values[0].clone()];
         for value in self.candidates.iter().chain(&values) {
@@ -186,17 +230,13 @@ impl SwitchTarget {
                 candidates.push(value.clone());
             }
         }
-        if !is_on {
-            let count = if self.kind == Kind::Partitions { 2 } else { USUAL_VALUES_MAX };
-            values = candidates.iter().take(count).cloned().collect();
-        }
-        engine::sorting::Order::order_by_key(&mut candidates[..], |value| value.parse::<u32>().ok());
-        (values.len() > 1 && !is_compared).then(|| Offer {
+        ((is_on || candidates.len() > 1) && !is_compared).then(|| Offer {
             kind: self.kind,
             owners: vec![self.name],
             is_on,
             values,
             candidates,
+            obstacle: None,
             place,
         })
     }
@@ -276,13 +316,11 @@ fn producers(run: &Scenario, commands: &[&Command]) -> Vec<SwitchTarget> {
 }
 
 fn topics(run: &Scenario, commands: &[&Command], text: &str) -> Vec<SwitchTarget> {
-    let count = |given: Option<u32>, assignment: &Option<Vec<Vec<u32>>>| {
-        given.or(assignment.as_ref().map(|it| it.len() as u32)).unwrap_or(1)
-    };
-    let declared = run.topics.iter().map(|topic| (&topic.name, count(topic.partitions, &topic.assignment)));
+    let declared =
+        run.topics.iter().map(|topic| (&topic.name, partition_count(topic.partitions, topic.assignment.as_ref())));
     let created = commands.iter().filter_map(|command| match command {
         Command::CreateTopic { topic, partitions, assignment, .. } => {
-            Some((topic, count(partitions.map(i32::unsigned_abs), assignment)))
+            Some((topic, partition_count(partitions.map(i32::unsigned_abs), assignment.as_ref())))
         }
         _ => None,
     });

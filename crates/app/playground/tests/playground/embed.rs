@@ -95,7 +95,7 @@ fn a_switch_goes_on_the_line_that_decides_it_and_leaves_the_run_as_it_was() {
         (Library, "overview\n1s p send t a,b every=1s[ client=java | librdkafka | sarama]\n3s p send t c"),
         (
             Library,
-            "overview\n1s p send t a client=kafkajs\n2s p restart client=sarama[ | java | librdkafka]\n3s p restart acks=1",
+            "overview\n1s p send t a client=kafkajs\n2s p restart client=sarama[ | java | librdkafka]\n3s p restart acks=1\n6s p send t a,b,c",
         ),
         (Library, "overview\ntopic t\n[2s producer p client=java | librdkafka | sarama\n]2s p send t a; send t b"),
         (Library, "producer\n[producer p client=java | librdkafka | sarama\n]p send t a"),
@@ -168,7 +168,8 @@ fn every_example_is_embedded_with_each_of_its_switches() {
     for example in playground::examples::EXAMPLES.iter() {
         let mut page = Page::example(example.id);
         let text = page.bench.script().text.clone();
-        for offer in switches::offers(&text, &whole_scenario(&page.player)) {
+        let offers = switches::offers(&text, &whole_scenario(&page.player));
+        for offer in offers.iter().filter(|offer| offer.obstacle.is_none()) {
             page.bench.edit(&mut page.player, offer.set(&text, true).unwrap());
             page.finish();
             let embedded = figure_on_screen(&page.bench, &page.player).unwrap();
@@ -176,5 +177,43 @@ fn every_example_is_embedded_with_each_of_its_switches() {
             assert_eq!(figure.switches()[0].values, offer.values);
             (1..offer.values.len()).for_each(|choice| drop(figure.compile(&[choice]).expect(&embedded)));
         }
+    }
+}
+
+#[test]
+fn every_proposed_value_moves_a_key() {
+    let places = |text: &str, choice: usize| {
+        let scenario = figure::parse(text).unwrap().compile(&[choice]).unwrap().runs.remove(0).scenario;
+        let mut simulation = engine::Simulation::new(&scenario).unwrap();
+        simulation.run_until(Time::from_millis(9_000), &mut Vec::new());
+        let topics = simulation.snapshot(0).topics;
+        topics.iter().find(|it| &*it.name == "t").unwrap().partitions.iter().position(|it| it.log_end_offset > 0)
+    };
+    for key in ["alice", "bob", "carol", "dave", "erin", "frank", "7 encoding=int32"] {
+        for pace in ["", "every=1s"] {
+            let text = format!("overview\n1s topic t partitions=3\n2s p send t {key} {pace}");
+            for offer in offers(&text) {
+                assert_eq!(offer.obstacle, None, "{text}");
+                let ticked = offer.set(&text, true).unwrap();
+                assert!(
+                    (1..offer.values.len()).all(|choice| places(&ticked, choice) != places(&ticked, 0)),
+                    "{ticked}"
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn a_switch_that_would_move_no_key_says_so() {
+    for (lines, kind, obstacle) in [
+        ("topic t partitions=1\n1s p send t a,b,c", Kind::Library, Some("No library moves a key")),
+        ("topic t\n1s p send t every=1s", Kind::Library, Some("It sends no keys")),
+        ("topic t\n1s p send t-1 a", Kind::Library, Some("It sends no keys")),
+        ("topic t\n1s t grow 6\n5s p send t a", Kind::Partitions, Some("No count moves a key")),
+        ("topic t\ngroup A,B", Kind::Partitions, None),
+    ] {
+        let offer = offers(&format!("overview\n{lines}")).into_iter().find(|it| it.kind == kind).unwrap();
+        assert_eq!((offer.obstacle, offer.values.len() > 1), (obstacle, obstacle.is_none()), "{lines}");
     }
 }

@@ -6,8 +6,9 @@
 use moves::actions;
 
 use crate::names::is_one_of;
+use crate::options::SHARES_OFFSET;
 use crate::story::Story;
-use crate::syntax::items;
+use crate::syntax::{Value, items};
 use crate::verbs::Role;
 
 /// `layers=all` leaves this layer out.
@@ -117,6 +118,7 @@ fn is_only_about_positions(story: &Story) -> bool {
     let count =
         |name| story.consumers.iter().flat_map(|it| &it.options.0).filter(|it| is_one_of(&it.name, name)).count();
     count("offset") > 1
+        && count(SHARES_OFFSET) == 0
         && count("committed") == 0
         && story.played.is_none()
         && listed(items(story.options.of_figure().show), "offsets").is_empty()
@@ -126,7 +128,7 @@ fn is_only_about_positions(story: &Story) -> bool {
 fn is_about_batches(story: &Story) -> bool {
     let sets = |name: &&str| story.producers.iter().any(|producer| producer.options.config(name).is_some());
     let mut sends = story.acts.iter().filter(|act| act.role == Role::Producer).map(|act| act.options.of_send());
-    let has_keyless = sends.any(|it| !it.topics.is_empty() && items(it.keys).iter().all(|key| key == "null"));
+    let has_keyless = sends.any(|it| !it.topics.is_empty() && it.keys.is_none_or(Value::is_null));
     has_keyless || BATCH_CONFIGS.iter().any(sets) || story.topics.len() > 1
 }
 

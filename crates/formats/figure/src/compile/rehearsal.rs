@@ -94,14 +94,20 @@ pub async fn rehearse(story: &Story, base: Option<&Scenario>, report: &mut Repor
     let cursor = Cursor::new(&scenario, story.scope.limits()).map_err(|error| locate(&opening, &scenario, error))?;
     let mut rehearsal = Rehearsal { stage, scenario, cursor, cues: Vec::new(), watch, last_action: None };
     for member in &opening.consumers {
-        let is_new = |command: &Command| rehearsal.scenario.script.iter().all(|entry| entry.command != *command);
-        let of_group = clients::group_configs(&member.options).filter(is_new);
+        let of_group = clients::group_configs(&member.options);
         for command in of_group.into_iter().chain(resting::commands(&opening, member)?) {
-            rehearsal.give(command, None, member.place).await?;
+            // Every member asks for the commands of its group.
+            if rehearsal.scenario.script.iter().all(|entry| entry.command != command) {
+                rehearsal.give(command, None, member.place).await?;
+            }
         }
     }
     rehearsal.play(threads).await?;
     let rest = rehearsal.watch.rest(&mut rehearsal.cursor, &rehearsal.stage).await;
+    // A figure with a known end may not have been simulated at all, and its logs would then seem empty.
+    if story.consumers.iter().any(|consumer| consumer.options.of_consumer().has_offset()) {
+        rehearsal.watch.run(&mut rehearsal.cursor, resting::AFTER_RESET.0, None).await;
+    }
     resting::check_reached(story, &rehearsal.cursor.simulation, rehearsal.stage.report);
     rehearsal.report_refusals();
     let Rehearsal { scenario, cues, last_action, .. } = rehearsal;
@@ -148,7 +154,10 @@ fn cast(stage: &mut Stage<'_>) -> Result<Scenario, Diagnostic> {
         match clients::consumer(story, &thing.name, &thing.options, stage.report)? {
             _ if matches!(first, Some((_, true))) => {}
             Command::ShareConsumer(spec) => scenario.share_consumers.push(spec),
-            Command::Consumer(spec) => scenario.consumers.push(spec),
+            Command::Consumer(mut spec) => {
+                spec.start = thing.options.of_consumer().shares_offset.then_some(resting::AFTER_RESET);
+                scenario.consumers.push(spec);
+            }
             _ => {}
         }
     }

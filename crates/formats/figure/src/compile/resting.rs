@@ -1,14 +1,18 @@
 //! Sets up consumers that stay at a fixed `offset`. They assign their partitions manually, seek, and never poll.
+//! Several members share an offset differently: it is committed for their group, which they then join.
 
 use std::collections::BTreeMap;
 
 use course::Diagnostic;
-use engine::{Command, Simulation};
+use engine::{Command, Duration, Simulation};
 
 use super::clients;
 use crate::options::{Given, Options};
 use crate::problem::Reporter;
 use crate::story::{Story, Thing, find};
+
+/// When members that share an offset start. Kafka resets the offsets of a group only while the group is empty.
+pub const AFTER_RESET: Duration = Duration(units::SECOND / 2);
 
 /// Returns the topic and partition number of each partition that a consumer reads.
 pub fn partitions(story: &Story, options: &Options) -> Vec<(String, u32)> {
@@ -33,6 +37,10 @@ pub fn commands(story: &Story, thing: &Thing) -> Result<Vec<Command>, Diagnostic
     let own = thing.options.of_consumer();
     let Some(offset) = own.offset.or(own.committed) else { return Ok(Vec::new()) };
     let (partitions, consumer) = (partitions(story, &thing.options), || thing.name.clone());
+    if let Some(group) = own.group.filter(|_| own.shares_offset) {
+        let offsets = offsets_by_partition(story, thing, own.committed.unwrap_or(offset))?;
+        return Ok(vec![Command::AlterConsumerGroupOffsets { group: group.to_owned(), offsets }]);
+    }
     if matches!(story.defaults(), "group" | "timeline") {
         let message = format!("The {} view does not draw offsets.", story.view_id());
         return Err(offset.place.problem(message, "Use the topic view."));
@@ -46,18 +54,28 @@ pub fn commands(story: &Story, thing: &Thing) -> Result<Vec<Command>, Diagnostic
         return Err(offset.place.problem(message, format!("Add assign={topic}-0, or set partitions=1 on the topic.")));
     }
     let mut commands = vec![Command::StopPoll { consumer: consumer() }];
-    let names = partition_names(story, &thing.options);
     // The scenario's own `assign` waits for metadata, which would be too late for the seek.
-    commands.push(Command::Assign { consumer: consumer(), partitions: names.clone() });
+    commands.push(Command::Assign { consumer: consumer(), partitions: partition_names(story, &thing.options) });
     for ((topic, partition), offset) in partitions.iter().cloned().zip(spread(offset, partitions.len())?) {
         commands.push(Command::Seek { consumer: consumer(), topic, partition, offset });
     }
     if own.group.is_some() {
-        let mut offsets = BTreeMap::new();
-        offsets.extend(names.into_iter().zip(spread(own.committed.unwrap_or(offset), partitions.len())?));
+        let offsets = offsets_by_partition(story, thing, own.committed.unwrap_or(offset))?;
         commands.push(Command::CommitSync { consumer: consumer(), offsets: Some(offsets) });
     }
     Ok(commands)
+}
+
+fn offsets_by_partition(
+    story: &Story,
+    thing: &Thing,
+    given: Given<&[u64]>,
+) -> Result<BTreeMap<String, u64>, Diagnostic> {
+    let names = partition_names(story, &thing.options);
+    let each = spread(given, names.len())?;
+    let mut offsets = BTreeMap::new();
+    offsets.extend(names.into_iter().zip(each));
+    Ok(offsets)
 }
 
 /// Returns one offset for each of `count` partitions. A single offset applies to all of them.
@@ -67,7 +85,7 @@ fn spread(offsets: Given<&[u64]>, count: usize) -> Result<Vec<u64>, Diagnostic> 
         each if each.len() == count => Ok(each.to_vec()),
         other => Err(offsets.value_place.problem(
             format!("This option lists {} offsets for {}.", other.len(), units::count(count, "partition")),
-            "Write one offset, or one for each partition in assign.",
+            "Write one offset, or one for each partition that is read.",
         )),
     }
 }

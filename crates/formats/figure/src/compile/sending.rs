@@ -41,9 +41,8 @@ fn value_size(story: &Story, send: &SendOptions<'_>) -> Option<u64> {
 
 /// Returns the item at `index`, wrapping around at the end of the list. Returns `None` for an unquoted `null`.
 fn item_at(list: &Value, index: u64) -> Option<&str> {
-    let item = list.items[index as usize % list.items.len()].as_str();
-    let is_null = item == "null" && !list.is_quoted;
-    (!is_null).then_some(item)
+    let index = index as usize % list.items.len();
+    (!list.nulls.contains(&index)).then_some(&list.items[index])
 }
 
 /// Returns one send command per record. `sent` is the counter that generates default values.
@@ -99,12 +98,12 @@ pub fn workload(story: &Story, act: &Act, encoding: Option<&str>) -> Result<Opti
     let (topic, named_partition) = story.target(name);
     let size = value_size(story, &send);
     let keys = match send.keys {
-        Some(keys) if keys.text != "null" => keys.items.clone(),
+        Some(keys) if !keys.is_null() => keys.items.clone(),
         _ => Vec::new(),
     };
     let values = match send.values {
         _ if size.is_some() => Vec::new(),
-        Some(values) if values.text == "null" && !values.is_quoted => Vec::new(),
+        Some(values) if values.is_null() => Vec::new(),
         Some(values) => values.items.clone(),
         None => numbered_values(),
     };
@@ -127,6 +126,17 @@ pub fn workload(story: &Story, act: &Act, encoding: Option<&str>) -> Result<Opti
     };
     pace(&send, size).apply(&mut workload);
     Ok(Some(workload))
+}
+
+/// Returns a warning if a workload's keys or values mix `null` with text. A workload can only send them all as text.
+pub fn mixed_nulls(act: &Act) -> Option<Diagnostic> {
+    let send = act.options.of_send();
+    let mixed =
+        [send.keys, send.values].into_iter().flatten().find(|list| !list.nulls.is_empty() && !list.is_null())?;
+    Some(mixed.place.problem(
+        "A stream of records cannot mix null with other items, so it sends the text \"null\".",
+        "Use another producer for the null ones. If you mean the text, put it in quotes.",
+    ))
 }
 
 /// Returns the default values of a stream: `v1`, `v2` and so on.

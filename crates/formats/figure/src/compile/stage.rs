@@ -193,6 +193,9 @@ impl<'a> Stage<'a> {
                         [begin, sending::records(self.story, act, name, encoding.as_deref(), &mut self.sent)].concat()
                     );
                 };
+                if let Some(warning) = sending::mixed_nulls(act) {
+                    self.report.warn(warning);
+                }
                 if is_transactional && !own.is_in_transaction {
                     workload.records_per_transaction.get_or_insert(1);
                     own.is_initialized = true;

@@ -86,7 +86,7 @@ pub fn singly(act: &Act) -> Vec<Act> {
 
 pub fn wait(micros: u64, place: Place) -> Option<Act> {
     let (text, mut options) = (units::duration(micros), Options::default());
-    let value = Value { place, items: vec![text.clone()], text, is_quoted: false };
+    let value = Value::of_text(place, text, false);
     let (name, numbers) = ("time".to_owned(), vec![micros]);
     options.push(Some(Setting { name, place, value, numbers, rate: None, is_config: false, is_varied: false }));
     let (role, subjects) = (Role::Cluster, vec!["cluster".to_owned()]);

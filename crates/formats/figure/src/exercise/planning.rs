@@ -24,8 +24,11 @@ impl Exercise {
         if outlines.is_empty() {
             return Err(vec![Place::START.problem("This figure is not an exercise.", "Add a step, ask or goal line.")]);
         }
-        let from = figure.compile_in_slices(choices).await?.from.0;
-        let mut exercise = Exercise { figure: figure.clone(), sections: Vec::new(), outlines, painter, from };
+        let whole = figure.compile_in_slices(choices).await?;
+        let departures = whole.decisive_departures(figure.view()).await;
+        let from = whole.from.0;
+        let mut exercise =
+            Exercise { figure: figure.clone(), sections: Vec::new(), departures, outlines, painter, from };
         let mut choices = choices.to_vec();
         choices.resize(figure.switches().len(), 0);
         for index in 0..exercise.outlines.len() {

@@ -2,7 +2,7 @@
 
 use moves::variation::KafkaVersion;
 
-use super::{Given, Options, Rate};
+use super::{Given, Options, Rate, SHARES_OFFSET};
 use crate::syntax::Value;
 use crate::text_size::TextSize;
 
@@ -105,6 +105,8 @@ pub struct ConsumerOptions<'a> {
     pub assign: &'a [String],
     pub offset: Option<Given<&'a [u64]>>,
     pub committed: Option<Given<&'a [u64]>>,
+    /// Whether those two are the committed offset of a group, which the consumer joins with others.
+    pub shares_offset: bool,
     pub output: Option<&'a str>,
     pub protocol: Option<Given<&'a str>>,
     pub assignor: Option<Given<&'a str>>,
@@ -119,9 +121,13 @@ pub struct ConsumerOptions<'a> {
 }
 
 impl ConsumerOptions<'_> {
+    pub fn has_offset(&self) -> bool {
+        self.offset.or(self.committed).is_some()
+    }
+
     /// Whether the consumer stays at a fixed offset instead of polling.
     pub fn rests(&self) -> bool {
-        self.offset.or(self.committed).is_some()
+        self.has_offset() && !self.shares_offset
     }
 }
 
@@ -306,6 +312,7 @@ impl Options {
                 "assign" => consumer.assign = setting.items(),
                 "offset" => consumer.offset = setting.given(&setting.numbers[..]),
                 "committed" => consumer.committed = setting.given(&setting.numbers[..]),
+                SHARES_OFFSET => consumer.shares_offset = true,
                 "to" => consumer.output = Some(setting.text()),
                 "protocol" => consumer.protocol = setting.given(setting.text()),
                 "assignor" => consumer.assignor = setting.given(setting.text()),

@@ -5,9 +5,9 @@ use moves::actions;
 
 use super::Reader;
 use crate::names::{is_one_of, is_topic_name, suggest};
-use crate::options::Options;
+use crate::options::{Options, SHARES_OFFSET};
 use crate::problem::Place;
-use crate::story::{When, find};
+use crate::story::{Thing, When, find};
 use crate::verbs::Role;
 use crate::vocabulary::PANELS;
 
@@ -109,11 +109,29 @@ impl Reader<'_> {
                         .warn(act.place.problem(message, format!("Use a member's name, such as {}.", members[0])));
                 }
             }
-            for member in
-                self.story.consumers.iter_mut().filter(|it| it.options.of_consumer().group == Some(&group.name))
-            {
-                member.options.0.splice(..0, group.options.0.clone());
+            self.pass_on_options(&group);
+        }
+    }
+
+    /// Gives the members of a group the options of its line.
+    fn pass_on_options(&mut self, group: &Thing) {
+        let is_member = |thing: &Thing| thing.options.of_consumer().group == Some(&group.name);
+        let is_placed = |thing: &Thing| {
+            let own = thing.options.of_consumer();
+            own.has_offset() || own.is_share_consumer || !own.assign.is_empty()
+        };
+
+        // Several members cannot all rest at one offset, because they would read the same records.
+        let of_group = group.options.of_consumer();
+        let unplaced_count = self.story.consumers.iter().filter(|it| is_member(it) && !is_placed(it)).count();
+        let subscribes = of_group.assign.is_empty() && !of_group.is_share_consumer;
+        let is_shared = of_group.has_offset() && subscribes && unplaced_count > 1;
+
+        for member in self.story.consumers.iter_mut().filter(|it| is_member(it)) {
+            if is_shared && !is_placed(member) {
+                member.options.imply(SHARES_OFFSET, "on", group.place);
             }
+            member.options.0.splice(..0, group.options.0.clone());
         }
     }
 

@@ -111,7 +111,7 @@ impl Scanner<'_> {
             } else if ends_text(opening, sign, rest) {
                 self.take(self.rest.len() - rest.len());
                 let text = self.without_credentials(text, place);
-                return Ok(Some(Value { place, items: vec![text.clone()], text, is_quoted: true }));
+                return Ok(Some(Value::of_text(place, text, true)));
             } else {
                 text.push(sign);
             }

@@ -138,12 +138,12 @@ impl Scanner<'_> {
             None => self.take(self.rest[..length].find(" # ").unwrap_or(length)).trim_end().to_owned(),
         };
         let text = self.without_credentials(text, place);
-        Ok(Value { place, items: vec![text.clone()], text, is_quoted: quotes.is_some() })
+        Ok(Value::of_text(place, text, quotes.is_some()))
     }
 
     /// Reads a comma-separated list of texts.
     fn names(&mut self) -> Result<Value, Diagnostic> {
-        let mut list = Value { place: self.place, text: String::new(), items: Vec::new(), is_quoted: true };
+        let mut list = Value::empty(self.place);
         while list.items.is_empty() || self.eat(",") || self.eat("vs ") {
             let name = self.words(self.rest.find(',').unwrap_or(self.rest.len()))?;
             list.is_quoted &= name.is_quoted;

@@ -2,10 +2,14 @@
 
 mod actions;
 mod commits;
+mod departures;
 mod examples;
 mod fuzz;
+mod group_offsets;
+mod nulls;
 mod problems;
 mod scripts;
+mod switches;
 mod text;
 mod version;
 mod words;

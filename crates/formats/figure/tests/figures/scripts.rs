@@ -74,8 +74,8 @@ fn switches_on_timed_lines_name_their_things() {
     let text =
         "overview\n0s topic t partitions=3 | 6\n1s p send t a client=java | sarama\n2s q send t a client=java | sarama";
     let figure = figure::parse(text).unwrap();
-    let switches = Vec::from_iter(figure.switches().iter().map(|it| (it.label.as_str(), it.recreates_topic)));
-    assert_eq!(switches, [("Partitions", true), ("Client (p)", false), ("Client (q)", false)]);
+    let switches = Vec::from_iter(figure.switches().iter().map(|it| it.label.as_str()));
+    assert_eq!(switches, ["Partitions", "Client (p)", "Client (q)"]);
 }
 
 #[test]
@@ -142,6 +142,16 @@ fn any_text_survives_as_a_key_a_value_or_a_header() {
     live.advance_to(Time::from_millis(1_000));
     let written = scenario(&of_run(&live).unwrap()).script;
     assert!(written.iter().map(|entry| &entry.command).eq(live.commands().iter().map(|timed| &*timed.command)));
+}
+
+#[test]
+fn a_stream_is_written_with_its_null_as_text_or_as_nothing() {
+    for records in ["key=\"null\" value=\"null\"", "key=null value=null", "keys=a,\"null\""] {
+        let first = scenario(&format!("overview\ntopic t\np send t {records} every=1s"));
+        let written = of_run(&run(first.clone(), 100)).unwrap();
+        assert_eq!(scenario(&written).producers, first.producers, "{written}");
+        assert_eq!(written.contains("\"null\""), records.contains('"'), "{written}");
+    }
 }
 
 #[test]

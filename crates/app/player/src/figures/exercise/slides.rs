@@ -2,8 +2,8 @@
 //! An exercise is a figure with steps, questions or goals. Each of these is one section of the exercise.
 
 use engine::{InputError, Time};
+use figure::Words;
 use figure::exercise::{Exercise, RunExcerpt, Task};
-use figure::{Figure, Words};
 use messages::tr;
 use picture::{Face, Item, Picture, Size, font, text};
 
@@ -27,15 +27,15 @@ pub struct Slide {
 
 /// Creates a drawable run with the figure's heading and notes. If `words` is set, the notes of the section that it
 /// identifies are added.
-pub fn run_of(figure: &Figure, words: Option<usize>, take: &RunExcerpt) -> Result<FigureRun, InputError> {
-    let mut run = FigureRun::of(figure, take.compiled.clone())?;
-    run.words = figure.words(words);
+pub fn run_of(exercise: &Exercise, words: Option<usize>, take: &RunExcerpt) -> Result<FigureRun, InputError> {
+    let mut run = FigureRun::of(&exercise.figure, take.compiled.clone())?;
+    run.words = exercise.words(words);
     Ok(run)
 }
 
 /// Returns the heading and notes for a question. The view's headline is hidden, because it often reveals the answer.
-pub fn question_words(figure: &Figure) -> Words {
-    without_headline(figure.words(None))
+pub fn question_words(exercise: &Exercise) -> Words {
+    without_headline(exercise.words(None))
 }
 
 /// Hides the view's headline. A heading written by the author is kept.
@@ -67,12 +67,12 @@ pub fn of(exercise: &Exercise, at: Option<Time>) -> Result<Vec<Slide>, InputErro
         // An unsolved question or goal shows the run before the section's actions.
         let is_posed = at.is_none() && !matches!(section.task, Task::Step);
         let (words, take) = if is_posed { (None, &section.scene) } else { (Some(index), &section.result) };
-        let mut run = run_of(&exercise.figure, words, take)?;
+        let mut run = run_of(exercise, words, take)?;
 
         // An open question lists its choices. Its clues go in the caption, unless they replace the picture.
         let (caption, is_hidden, clues) = match &section.task {
             Task::Ask { hides_scene, clues, .. } if is_posed => {
-                run.words = question_words(&exercise.figure);
+                run.words = question_words(exercise);
                 let mut parts = vec![format!("{} ({})", section.text, section.task.choice_labels().join(" / "))];
                 if !hides_scene {
                     parts.extend(clues.iter().cloned());
