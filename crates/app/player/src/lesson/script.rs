@@ -189,7 +189,7 @@ impl Script<'_> {
         if restarts(step) {
             match new_player(self.scenario, &settings, &[]) {
                 Ok(fresh) => {
-                    let before = player.as_baseline();
+                    let before = player.as_baseline_for(&fresh);
                     player.replace_with_replay(fresh);
                     player.show_after_restart(Some(before));
                 }

@@ -12,11 +12,21 @@ use super::Player;
 impl Player {
     /// The first run as it is now, to show a later one against.
     pub fn as_baseline(&self) -> Baseline {
+        // Indexing reads every record. In the playground, the user may still change to a view that draws keys.
+        self.baseline(self.view().draws_keys() || self.subject.options.is_live)
+    }
+
+    /// The same before a lesson's step restarts with the run of `next`.
+    pub(crate) fn as_baseline_for(&self, next: &Player) -> Baseline {
+        let change = Change::between(self.timeline(0).scenario(), next.timeline(0).scenario());
+        self.baseline(change.is_some_and(|change| change != Change::Assignor))
+    }
+
+    fn baseline(&self, has_keys: bool) -> Baseline {
         let run = self.timeline(0);
         let snapshot = self.snapshot(0, 0);
         let placements = Placements { ownership: run.observer().downtime().clone(), ..Placements::default() };
-        // Indexing reads every record. In the playground, the user may still change to a view that draws keys.
-        if self.view().draws_keys() || self.subject.options.is_live {
+        if has_keys {
             placements.keys.split_keys(&snapshot, run.evidence(), run.observer().routes());
         }
         Baseline { scenario: self.setup_of(run), snapshot, placements }

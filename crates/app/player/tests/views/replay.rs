@@ -97,7 +97,7 @@ fn a_lessons_partition_count_starts_another_run_whose_keys_are_compared() {
     open.0.perform(&mut open.1, stepper.actions()[1]).unwrap();
     assert_eq!((open.1.is_replaying(), open.1.previous_result()), (false, None));
     let headline = open.1.picture(LAPTOP).unwrap().facts["outcome.headline"].clone();
-    assert!(headline.starts_with("With 7 partitions, "), "{headline}");
+    assert!(headline.starts_with("With 5 partitions, 3 of 4 keys"), "{headline}");
 }
 
 #[test]

@@ -100,7 +100,7 @@ pub fn draw_margins(
         space.is_free(words.bounds()) && picture.controls.iter().all(|control| !control.area.overlaps(words.bounds()))
     };
     if let Some(words) = captions.into_iter().find(fits) {
-        picture.add(Item::new("before-caption").with(words).cause());
+        picture.add(Item::new("before-caption").with(words));
     }
 
     if let (Some(outline), Some(target), Some(entry)) = (source, target, moved.selected()) {
