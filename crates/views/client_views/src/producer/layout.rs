@@ -150,8 +150,7 @@ impl<'a> Layout<'a> {
         let last = model.run.partition_name(topic.name, (topic.lane_count() as u32).saturating_sub(1));
         let head = (Font::BODY_BOLD.width(&last) + 8.0).min(area.width / 5.0);
         let row = |lane: Area| lane.inset(4.0, (lane.height * 0.12 - 1.5).max(0.5)).split_left(head, 0.0).1;
-        let outline_rows = if area.height / rows as f32 >= LANE_TAGGED - 2.0 { 2 } else { 1 };
-        let margin = model.moved.margin_width_in_rows(area.width, outline_rows);
+        let margin = model.moved.margin_width(area.width);
         let row = |lane: Area| row(lane).split_right(margin, 0.0).1;
         let logs: Vec<_> = numbers.iter().map(|number| topic.log(*number)).collect();
         let has_next = |log: &Log<'_>| model.bundles.iter().any(|bundle| bundle.partition == log.number);

@@ -10,7 +10,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, tracks: &[Track<'_>]) {
     let Some(selected) = model.moved.selected() else { return };
     let margins = tracks.iter().map(|track| {
         let at = &track.partition.at;
-        Margin { topic: &at.topic, partition: at.partition, area: track.lane.margin }
+        let area = track.lane.margin;
+        let spare = if track.partition.is_idle() { area.x - track.lane.cells.x } else { 0.0 };
+        Margin { topic: &at.topic, partition: at.partition, area, spare }
     });
     let is_home = |track: &&Track<'_>| {
         let at = &track.partition.at;

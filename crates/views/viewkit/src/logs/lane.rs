@@ -408,7 +408,9 @@ impl Lane<'_> {
         let size = self.cells.font_size;
         let body = marks::key_chip(self.slot(offset), "", style, size, emphasis).into_iter().take(1);
         let words = marks::key_chip(self.content(offset), label, style, size, emphasis).into_iter().skip(1);
-        body.chain(words).chain([self.offset(offset).into()]).collect()
+        let is_on_color = emphasis == Emphasis::Solid && self.cells.lead > 0.0;
+        let number = if is_on_color { self.offset(offset).tone(Tone::Panel) } else { self.offset(offset) };
+        body.chain(words).chain([number.into()]).collect()
     }
 
     /// The color and sign of a key in this lane.

@@ -3,7 +3,7 @@
 use engine::sorting::Order;
 use messages::{tr, trn};
 use picture::marks::{self, Emphasis};
-use picture::{Area, Dash, Item, ItemId, Part, Picture, Point, Shade, Tone, point};
+use picture::{Area, Dash, Item, ItemId, Part, Picture, Point, Shade, Swatch, Tone, point};
 
 use super::MovedKey;
 use super::records::{MovedKeys, select};
@@ -34,41 +34,52 @@ pub struct Margin<'a> {
     pub partition: u32,
     /// It includes the gutter.
     pub area: Area,
+    /// The width before `area` that no record of this lane will take.
+    pub spare: f32,
+}
+
+/// A key in its partition of the other run.
+struct Outline<'a> {
+    entry: &'a MovedKey,
+    records: u64,
 }
 
 impl MovedKeys {
-    /// The width that each lane leaves free at its end, if its outlines stand in two rows.
+    /// The width that each lane leaves free at its end.
     pub fn margin_width(&self, lane_width: f32) -> f32 {
-        self.margin_width_in_rows(lane_width, 2)
-    }
-
-    /// The same for any number of rows. Further outlines stand side by side, as far as the lane can spare the width.
-    pub fn margin_width_in_rows(&self, lane_width: f32, rows: usize) -> f32 {
         if !self.has_any() || lane_width < LANE_WIDTH_MIN {
             return 0.0;
         }
-        let measured = || self.keys.moved.iter().take(MEASURED_MAX);
-        let neighbors =
-            |one: &MovedKey| measured().filter(|it| it.before == one.before && it.topic == one.topic).count();
-        let wanted = measured().map(neighbors).fold(1, usize::max).div_ceil(rows);
-        let column = self.column_width().min(lane_width * 0.27 - GUTTER);
-        // Lanes that are too low to stack outlines are also too low for tags, so the outlines matter more there.
-        let share = if rows == 1 { 0.62 } else { 0.3 };
-        let affordable = ((lane_width * share - GUTTER) / column) as usize;
-        GUTTER + column * wanted.min(affordable).clamp(1, COLUMNS_MAX) as f32
+        (GUTTER + self.column_width()).min(lane_width * 0.27)
+    }
+
+    /// One outline for each key that the other run has in a partition.
+    fn outlines(&self, topic: &str, partition: u32) -> Vec<Outline<'_>> {
+        let mut outlines: Vec<Outline<'_>> = Vec::new();
+        for entry in self.keys.moved.iter().filter(|entry| entry.before == partition && *entry.topic == *topic) {
+            // The entries of one key are neighbors.
+            match outlines.last_mut().filter(|last| last.entry.bytes == entry.bytes) {
+                Some(last) => last.records += entry.records,
+                None => outlines.push(Outline { entry, records: entry.records }),
+            }
+        }
+        outlines
     }
 
     /// The width of an outline with the gap after it.
     fn column_width(&self) -> f32 {
-        let widest = Font::SMALL.widest(self.keys.moved.iter().take(MEASURED_MAX).map(counted_key));
+        let measured = self.keys.moved.iter().take(MEASURED_MAX);
+        let widest = Font::SMALL.widest(measured.map(|entry| Outline { entry, records: entry.records }.words()));
         (widest + 10.0 + PADDING).clamp(56.0, 134.0)
     }
 }
 
-/// "alice × 3".
-fn counted_key(entry: &MovedKey) -> String {
-    let key = logs::key_label(Some(&entry.key));
-    if entry.records > 1 { format!("{key} × {}", entry.records) } else { key.to_owned() }
+impl Outline<'_> {
+    /// "alice × 3".
+    fn words(&self) -> String {
+        let key = logs::key_label(Some(&self.entry.key));
+        if self.records > 1 { format!("{key} × {}", self.records) } else { key.to_owned() }
+    }
 }
 
 /// Draws the outlines, their caption and the arrow of the selected key. The records must be in the picture already.
@@ -99,13 +110,16 @@ pub fn draw_margins(
     let fits = |words: &picture::Text| {
         space.is_free(words.bounds()) && picture.controls.iter().all(|control| !control.area.overlaps(words.bounds()))
     };
-    if let Some(words) = captions.into_iter().find(fits) {
-        picture.add(Item::new("before-caption").with(words));
+    match captions.into_iter().find(fits) {
+        Some(words) => picture.add(Item::new("before-caption").with(words)),
+        None => picture.explain(Swatch::Outline, Tone::Dim, &input.was_here()[0]),
     }
 
-    if let (Some(outline), Some(target), Some(entry)) = (source, target, moved.selected()) {
+    let points =
+        source.zip(target).and_then(|(outline, target)| route(&Space::between_words(picture), outline, target));
+    if let (Some(points), Some(entry)) = (points, moved.selected()) {
         let tone = input.run().keys.of(Some(&entry.key)).tone;
-        let arrow = Part::arrow(route(&space, outline, target), tone, 1.5);
+        let arrow = Part::arrow(points, tone, 1.5);
         picture.add(Item::new(format!("before-arrow:{}", entry.key)).with(arrow));
     }
 }
@@ -116,9 +130,9 @@ pub fn draw_lane_margins(picture: &mut Picture, input: &Input<'_>, moved: &Moved
     let mut margins = Vec::new();
     for lane in lanes {
         let log = &lane.log;
-        let width = lane.area.right() - lane.row.right() - PADDING;
-        let (area, rest) = lane.area.split_right(if width > GUTTER { width } else { 0.0 }, 0.0);
-        margins.push(Margin { topic: log.topic, partition: log.number, area });
+        let (area, rest) = lane.area.split_right(moved.margin_width(lane.area.width), 0.0);
+        let spare = lane.free_slots().next().filter(|_| log.state.is_some()).map_or(0.0, |free| area.x - free.x);
+        margins.push(Margin { topic: log.topic, partition: log.number, area, spare });
 
         // Say why a lane is there although its partition is not.
         let is_former = moved.keys.moved.iter().any(|entry| entry.before == log.number && *entry.topic == *log.topic);
@@ -141,18 +155,24 @@ pub fn draw_lane_margins(picture: &mut Picture, input: &Input<'_>, moved: &Moved
 
 /// Returns the area of the selected key's outline, if that is in this margin.
 fn draw_outlines(picture: &mut Picture, input: &Input<'_>, moved: &MovedKeys, margin: &Margin<'_>) -> Option<Area> {
-    let is_here = |entry: &&MovedKey| entry.before == margin.partition && *entry.topic == *margin.topic;
-    let mut entries = Vec::from_iter(moved.keys.moved.iter().filter(is_here));
+    let mut entries = moved.outlines(margin.topic, margin.partition);
     let lane = ItemId::partition_of(margin.topic, margin.partition).to_string();
-    let (gutter, room) = margin.area.split_left(GUTTER, 0.0);
+
+    // If the outlines do not fit one below the other, the margin grows into the lane's empty slots.
+    let rows_max = ((margin.area.height / PITCH_MIN) as usize).clamp(1, ROWS_MAX);
+    let column_width = margin.area.width - GUTTER;
+    let affordable = 1 + (margin.spare / column_width) as usize;
+    let columns = entries.len().div_ceil(rows_max).min(affordable).clamp(1, COLUMNS_MAX);
+    let growth = column_width * (columns - 1) as f32;
+    let area = Area { x: margin.area.x - growth, width: margin.area.width + growth, ..margin.area };
+    let (gutter, room) = area.split_left(GUTTER, 0.0);
     let divider = Part::line([gutter.at(0.75, 0.0), gutter.at(0.75, 1.0)], Tone::Panel, 2.0);
     picture.add(Item::new(format!("margin:{lane}")).with(divider).cause());
 
     // If not all keys fit, the last place counts the others. The selected key stands next to the gutter, for its arrow.
-    let columns = (((room.width + 3.0) / moved.column_width()) as usize).clamp(1, COLUMNS_MAX);
-    let capacity = columns * ((room.height / PITCH_MIN) as usize).clamp(1, ROWS_MAX);
+    let capacity = columns * rows_max;
     if entries.len() > capacity || columns > 1 {
-        entries.order_by_key(|entry| !moved.is_selected(entry));
+        entries.order_by_key(|outline| !moved.is_selected(outline.entry));
     }
     let outlined = if entries.len() > capacity { (capacity - 1).max(1) } else { entries.len() };
     let hidden = entries.len() - outlined;
@@ -166,13 +186,13 @@ fn draw_outlines(picture: &mut Picture, input: &Input<'_>, moved: &MovedKeys, ma
     };
 
     let mut selected = None;
-    for (index, entry) in entries.into_iter().take(outlined).enumerate() {
-        let is_selected = moved.is_selected(entry);
+    for (index, key) in entries.iter().take(outlined).enumerate() {
+        let is_selected = moved.is_selected(key.entry);
         // A single outline counts the other keys by itself.
         let others = if capacity == 1 { hidden } else { 0 };
-        let mut item = outline(input, entry, place(index), others, is_selected).inside(&lane);
+        let mut item = outline(input, key, place(index), others, is_selected).inside(&lane);
         if picture.item(&item.id).is_some() {
-            item.id += &format!("@{}-{}/{}", entry.topic, entry.before, entry.now);
+            item.id += &format!("@{lane}");
         }
         picture.add(item);
         selected = selected.or(is_selected.then(|| place(index)));
@@ -186,7 +206,8 @@ fn draw_outlines(picture: &mut Picture, input: &Input<'_>, moved: &MovedKeys, ma
     selected
 }
 
-fn outline(input: &Input<'_>, entry: &MovedKey, area: Area, others: usize, is_selected: bool) -> Item {
+fn outline(input: &Input<'_>, outline: &Outline<'_>, area: Area, others: usize, is_selected: bool) -> Item {
+    let entry = outline.entry;
     let style = input.run().keys.of(Some(&entry.key));
     let key = logs::key_label(Some(&entry.key));
     let room = area.width - 4.0;
@@ -194,7 +215,7 @@ fn outline(input: &Input<'_>, entry: &MovedKey, area: Area, others: usize, is_se
         let count = format!(" +{others}");
         Font::SMALL.choose(&[key], room - Font::SMALL.width(&count)) + &count
     } else {
-        Font::SMALL.choose(&[&counted_key(entry), key], room)
+        Font::SMALL.choose(&[&outline.words(), key], room)
     };
     let mut parts = marks::key_chip(area, &words, style, font_size::SMALL, Emphasis::Ghost);
     if is_selected {
@@ -207,13 +228,18 @@ fn outline(input: &Input<'_>, entry: &MovedKey, area: Area, others: usize, is_se
 }
 
 /// Leads from an outline through the gutter to a record. If other records are in the way, it passes above them.
-fn route(space: &Space, outline: Area, target: Area) -> Vec<Point> {
+/// Returns `None` if a margin has grown, so that its gutter leads through the text of other lanes.
+fn route(space: &Space, outline: Area, target: Area) -> Option<Vec<Point>> {
     let start = outline.at(0.0, 0.5);
     let gutter = outline.x - GUTTER / 2.0 - 1.0;
     let side = target.at(1.0, 0.5).offset(2.0, 0.0);
+    let top = start.y.min(side.y);
+    if !space.is_free(Area::new(gutter - 0.5, top, 1.0, start.y.max(side.y) - top)) || gutter < side.x {
+        return None;
+    }
     let straight = Area::new(side.x + 2.0, target.y + 2.0, gutter - side.x - 2.0, target.height - 4.0);
     if straight.width >= 6.0 && space.is_free(straight) {
-        return vec![start, point(gutter, start.y), point(gutter, side.y), side];
+        return Some(vec![start, point(gutter, start.y), point(gutter, side.y), side]);
     }
 
     // Offsets stand above the middle of a record, so the arrow comes down near the right end.
@@ -224,5 +250,5 @@ fn route(space: &Space, outline: Area, target: Area) -> Vec<Point> {
         .into_iter()
         .find(is_clear)
         .unwrap_or(tip.y - 5.0);
-    vec![start, point(gutter, start.y), point(gutter, y), point(tip.x, y), tip]
+    Some(vec![start, point(gutter, start.y), point(gutter, y), point(tip.x, y), tip])
 }

@@ -71,7 +71,9 @@ impl MovedKeys {
     }
 
     pub fn is_selected(&self, entry: &MovedKey) -> bool {
-        self.selected().is_some_and(|selected| std::ptr::eq(selected, entry))
+        self.selected().is_some_and(|selected| {
+            selected.before == entry.before && selected.bytes == entry.bytes && selected.topic == entry.topic
+        })
     }
 
     /// The partitions that the keys have left or reached. Those of the selected key come first.
