@@ -24,6 +24,5 @@ pub use report::{FigureError, text_of};
 pub use run::FigureRun;
 pub use sketches::LetteredSketch;
 pub use still::{Still, can_open, check};
-pub(crate) use switching::ShownRun;
 pub use switching::Timing;
 pub use words::set_words;

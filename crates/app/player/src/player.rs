@@ -17,7 +17,7 @@ use run_stats::RunStats;
 use views::{Subject, View};
 
 use crate::position::SIDES_MAX;
-use crate::replay::PreviousResult;
+use crate::replay::{PreviousResult, ShownRun};
 use crate::runs::Runs;
 use crate::terminal::{AttachedTerminal, Terminal};
 use crate::transport::Transport;
@@ -37,7 +37,7 @@ pub struct Player {
     subject: Subject,
     previous: Option<Rc<PreviousResult>>,
     /// Set while it shows a figure's run, which the figure's next switch is compared with.
-    pub(crate) figure: Option<crate::figures::ShownRun>,
+    pub(crate) figure: Option<ShownRun>,
 }
 
 impl Player {

@@ -26,3 +26,13 @@ pub struct EarlierRuns {
     /// The replay does not rewind further than this.
     pub(crate) earliest: Time,
 }
+
+/// What a player remembers of the figure's run that it shows.
+#[derive(Clone, Debug)]
+pub(crate) struct ShownRun {
+    /// The index of a value for each switch.
+    pub choices: Vec<usize>,
+    /// Where the figure opens.
+    pub result: Time,
+    pub end: Time,
+}

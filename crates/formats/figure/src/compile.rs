@@ -4,6 +4,7 @@ mod clients;
 mod cluster;
 mod configs;
 mod cursor;
+mod departures;
 pub mod generic;
 mod layers;
 pub mod rates;
@@ -53,7 +54,7 @@ pub async fn compile(sides: &[Story], variants: &Variants, mut report: Reporter)
         let rehearsed = rehearse(story, None, &mut report).await;
         if let Some(Rehearsed { scenario, rest: end, last_action: last, .. }) = report.take(rehearsed) {
             warn_of_empty_inputs(story, &scenario, &mut report);
-            departures.extend(crate::departures::of(story, &scenario, side));
+            departures.extend(departures::of(story, &scenario, side));
             last_action.get_or_insert(last);
             rest = rest.max(end);
             runs.push(Run { title: messages::Language::ENGLISH.within(|| variants.title(side)), scenario });

@@ -12,8 +12,7 @@ use crate::moved;
 use crate::names::{self, is_one_of, suggest};
 use crate::output::Compiled;
 use crate::problem::Reporter;
-use crate::syntax::Term;
-use crate::variants::Picked;
+use crate::syntax::{Picked, Term};
 
 /// A callback that draws one run at the figure's initial playback position. It returns the values that the view shows.
 pub type Facts<'a> = &'a mut dyn FnMut(&Compiled, usize) -> Vec<(String, String)>;

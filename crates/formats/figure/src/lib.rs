@@ -7,7 +7,7 @@
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 mod compile;
-mod departures;
+mod departure;
 pub mod exercise;
 mod expect;
 mod figure;
@@ -34,7 +34,7 @@ pub mod vocabulary;
 mod words;
 
 pub use compile::OF_EVERY_TOPIC;
-pub use departures::Departure;
+pub use departure::Departure;
 pub use expect::{DrawnFacts, Facts};
 pub use figure::{Figure, is_figure, parse, parse_with_configs};
 pub use highlight::highlight;

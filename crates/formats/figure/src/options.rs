@@ -14,8 +14,7 @@ use units::{DAY, HOUR, SECOND};
 use crate::limits;
 use crate::names::{self, is_one_of, suggest, usual};
 use crate::problem::Place;
-use crate::syntax::Value;
-use crate::variants::Picked;
+use crate::syntax::{Picked, Value};
 use crate::vocabulary::{self, Kind, Table};
 
 pub use typed::{ConsumerOptions, PartitionOptions, SendOptions};

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use course::Diagnostic;
 use engine::{Duration, Scenario};
 
-use crate::departures::Departure;
+use crate::departure::Departure;
 
 /// One side of a `vs`, or the only run.
 #[derive(Clone, Debug, PartialEq)]

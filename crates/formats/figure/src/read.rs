@@ -11,8 +11,7 @@ use crate::options::{self, Options};
 use crate::problem::{Place, Reporter};
 use crate::scope::Scope;
 use crate::story::{Story, Thing};
-use crate::syntax::Statement;
-use crate::variants::Picked;
+use crate::syntax::{Picked, Statement};
 use crate::vocabulary::{FIGURE, KEYWORDS, OVERVIEW, Table, VIEWS};
 use crate::{limits, sketching, verbs};
 

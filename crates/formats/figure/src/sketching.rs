@@ -13,8 +13,7 @@ use crate::names::{is_one_of, suggest};
 use crate::options::{self, Options};
 use crate::problem::{Place, Reporter};
 use crate::syntax::prose::Prose;
-use crate::syntax::{Statement, Term};
-use crate::variants::Picked;
+use crate::syntax::{Picked, Statement, Term};
 use crate::vocabulary::FIGURE;
 use line::Line;
 

@@ -9,8 +9,7 @@ use self::owner::Owner;
 use crate::names::is_one_of;
 use crate::problem::Place;
 use crate::story::Story;
-use crate::syntax::Term;
-use crate::variants::Picked;
+use crate::syntax::{Picked, Term};
 use crate::vocabulary::CONSUMER;
 use crate::{options, verbs};
 

@@ -1,6 +1,7 @@
 //! Splits text into statements and terms. Secrets are dropped here, so that nothing later can repeat one.
 
 pub mod choices;
+mod picked;
 pub mod prose;
 
 use course::Diagnostic;
@@ -9,6 +10,7 @@ use crate::limits::Limits;
 use crate::names::{self, is_one_of};
 use crate::problem::{Place, Reporter};
 use crate::verbs;
+pub use picked::Picked;
 
 pub const DOUBLE_QUOTES: &str = "\"“”„«»";
 pub const SINGLE_QUOTES: &str = "'‘’‚";

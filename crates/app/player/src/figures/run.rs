@@ -7,7 +7,6 @@ use picture::Action;
 use views::{Baseline, Leeway, Subject, View};
 
 use super::report::FigureError;
-use super::switching::ShownRun;
 use super::words::{height_with, set_words};
 use crate::animation::Rehearsal;
 use crate::annotations::Annotations;
@@ -112,7 +111,7 @@ impl FigureRun {
         let timelines = next.runs.timelines().to_vec();
         let options = if is_switch { player.subject().options.clone() } else { Default::default() };
         player.replace_runs(next);
-        player.figure = Some(ShownRun::of(self));
+        player.figure = Some(self.as_shown());
         player.show_against(before);
         player.set_subject(self.subject(Subject { options, language: player.language(), ..Subject::default() }));
         let rehearsal = Rehearsal { timelines, start, stops: self.stops(), simulated: Simulated::default() };

@@ -6,7 +6,7 @@ use figure::Switch;
 use super::run::FigureRun;
 use crate::player::Player;
 use crate::position::Position;
-use crate::replay::EarlierRuns;
+use crate::replay::{EarlierRuns, ShownRun};
 
 /// Longer than a cluster takes to create a topic.
 const TOPIC_CREATION: Duration = Duration::from_millis(50);
@@ -20,20 +20,6 @@ pub struct Timing {
     pub until: Option<Time>,
 }
 
-/// What a player remembers of the figure's run that it shows.
-#[derive(Clone, Debug)]
-pub struct ShownRun {
-    choices: Vec<usize>,
-    result: Time,
-    end: Time,
-}
-
-impl ShownRun {
-    pub(super) fn of(run: &FigureRun) -> ShownRun {
-        ShownRun { choices: run.choices.clone(), result: run.result().time, end: run.end() }
-    }
-}
-
 /// Returns the names of the runs before and after a switch, such as "Java" and "librdkafka".
 pub(super) fn switch_titles(switches: &[Switch], before: &[usize], after: &[usize]) -> Option<[String; 2]> {
     let value = |choices: &[usize], index: usize| choices.get(index).copied().unwrap_or(0);
@@ -43,13 +29,17 @@ pub(super) fn switch_titles(switches: &[Switch], before: &[usize], after: &[usiz
 }
 
 impl FigureRun {
+    pub(super) fn as_shown(&self) -> ShownRun {
+        ShownRun { choices: self.choices.clone(), result: self.result().time, end: self.end() }
+    }
+
     /// [`FigureRun::show`] for the reader's switch. A clip is compared at its end, and any other run at the playhead.
     pub async fn replay(&self, player: &mut Player, Timing { time, until }: Timing) {
         // A replay that is interrupted counts as having reached its end.
         if until.is_none() && !player.is_replaying() {
             player.pause();
         }
-        let shown = player.figure.clone().unwrap_or_else(|| ShownRun::of(self));
+        let shown = player.figure.clone().unwrap_or_else(|| self.as_shown());
         let titles = player.language().within(|| switch_titles(&self.switches, &shown.choices, &self.choices));
         let clip_start = time.filter(|time| Some(*time) < until);
         let earliest = clip_start.unwrap_or(self.start()).max(self.first_topic_time());

@@ -23,7 +23,7 @@ use crate::story::{Act, Story, find};
 use crate::syntax::items;
 use crate::verbs::Role;
 
-/// Sets a config unless the author has. A value that is not Kafka's default also belongs in [`crate::departures`].
+/// Sets a config unless the author has. A value that is not Kafka's default also belongs in [`super::departures`].
 fn default(configs: &mut BTreeMap<String, String>, name: &str, value: &str) {
     configs.entry(name.to_owned()).or_insert_with(|| value.to_owned());
 }

@@ -13,7 +13,7 @@ use crate::expect::{self, Readings};
 use crate::output::Compiled;
 use crate::problem::Reporter;
 use crate::story::{Act, Story, When};
-use crate::variants::Picked;
+use crate::syntax::Picked;
 
 pub type Planned<T> = Result<T, Vec<Diagnostic>>;
 

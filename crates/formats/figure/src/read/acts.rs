@@ -8,7 +8,7 @@ use crate::names::{self, is_one_of, suggest, usual};
 use crate::options::{self, Options};
 use crate::problem::Place;
 use crate::story::{Act, When, find};
-use crate::variants::Picked;
+use crate::syntax::Picked;
 use crate::verbs::{Role, Syntax, is_verb, with_partitions};
 use crate::vocabulary::{KEYWORDS, PRODUCER, SEND};
 use moves::actions::Verb;

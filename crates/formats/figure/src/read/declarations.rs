@@ -6,7 +6,7 @@ use crate::names::{self, is_one_of};
 use crate::options::{self, Options};
 use crate::problem::Place;
 use crate::story::split_partition;
-use crate::variants::Picked;
+use crate::syntax::Picked;
 use crate::vocabulary::{CLUSTER, Table, options_of};
 use moves::variation;
 

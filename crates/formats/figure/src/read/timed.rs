@@ -11,8 +11,7 @@ use crate::names::is_one_of;
 use crate::options::Options;
 use crate::problem::{Place, Reporter};
 use crate::story::{Act, Story, Thing, When, find};
-use crate::syntax::items;
-use crate::variants::Picked;
+use crate::syntax::{Picked, items};
 use crate::verbs::{COMMAND, CREATE, Role, is_verb};
 use crate::vocabulary::OVERVIEW;
 

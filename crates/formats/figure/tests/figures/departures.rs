@@ -68,3 +68,10 @@ fn nothing_is_shown_if_the_author_chose_the_value_or_it_makes_no_difference() {
     ];
     assert_eq!(cases.map(shown), cases.map(|_| ""));
 }
+
+#[test]
+fn with_the_real_default_librdkafka_does_not_know_the_new_partition() {
+    let producer = "producer app client=librdkafka unset=topic.metadata.refresh.interval.ms";
+    let text = format!("topic\ntopic orders partitions=2\n{producer}\n{GROWN}\nexpect producer/app/failed=1");
+    crate::assert_hold([text.as_str()]);
+}

@@ -7,14 +7,12 @@ mod outcome;
 use std::collections::BTreeMap;
 
 use config_keys::names::{METADATA_REFRESH, POLL_RECORDS};
-use course::Diagnostic;
 use engine::client::libraries::Library;
 use engine::{Command, Scenario};
-use messages::tr;
 use moves::variation;
 
+use crate::departure::Departure;
 use crate::options::Options;
-use crate::problem::Place;
 use crate::story::{Act, Story, find};
 use crate::verbs::Role;
 
@@ -30,50 +28,7 @@ const OF_SHARE_CONSUMERS: [(&str, &str); 2] = [("share.acquire.mode", "batch_opt
 const OF_SHARE_GROUPS: (&str, &str) = ("share.auto.offset.reset", "latest");
 const OF_CLUSTER: (&str, &str) = (JOIN_DELAY, "3000");
 
-/// A config that has the figure's default instead of Kafka's.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Departure {
-    pub config: &'static str,
-    pub value: String,
-    /// `None` if the config is unset by default.
-    default: Option<String>,
-    /// The name of the library that has this default, unless the Java client has the same.
-    library: Option<&'static str>,
-    /// The clients and groups that have the value. The cluster's name is empty.
-    owners: Vec<String>,
-    /// The index of the run, in a comparison.
-    side: usize,
-    /// Where the first owner is declared.
-    place: Place,
-}
-
 impl Departure {
-    /// Returns the config with its value, such as `auto.offset.reset=earliest`.
-    pub fn setting(&self) -> String {
-        format!("{}={}", self.config, self.value)
-    }
-
-    /// Returns the value and the real default, in the current language.
-    pub fn text(&self) -> String {
-        let setting = self.setting();
-        match (&self.default, self.library) {
-            // Translators: The setting is a config with its value, such as "acks=1".
-            (None, _) => tr!("{setting} (not set by default)"),
-            (Some(default), None) => tr!("{setting} (Kafka's default: {default})"),
-            (Some(default), Some(library)) => tr!("{setting} ({library}'s default: {default})"),
-        }
-    }
-
-    /// Returns what a check tells the author about it.
-    pub fn remark(&self) -> Diagnostic {
-        let text = messages::Language::ENGLISH.within(|| self.text());
-        let line = if self.config == JOIN_DELAY { "a cluster line" } else { "this line" };
-        let hint =
-            format!("To remove that line, set the config on {line}, or add unset={} for the default.", self.config);
-        let message = format!("The result depends on the figure's {text}, so a line in the picture says so.");
-        Diagnostic { severity: course::Severity::Note, ..self.place.problem(message, hint) }
-    }
-
     /// Returns the scenario with Kafka's default.
     fn undone(&self, scenario: &Scenario) -> Scenario {
         let undo = |owner: &str, configs: &mut BTreeMap<String, String>| {
