@@ -1,5 +1,6 @@
 //! Finds split keys, which are keys stored in more than one partition of a topic, and the cause of each split.
 
+pub(crate) mod comparison;
 mod index;
 
 use std::rc::Rc;
@@ -8,7 +9,7 @@ use engine::event::TopicPartition;
 use engine::sorting::Order;
 use run_stats::Route;
 
-pub(crate) use index::{Key, Stored};
+use index::{Key, Stored};
 pub use index::{KeyIndex, RECORDS_MAX};
 
 /// The keys that are stored in more than one partition, including the keys of aborted records. The keys are read from

@@ -18,7 +18,7 @@
 //! `deleted:T-N`, `producer:NAME`, `consumer:NAME`, `position:CONSUMER`, `committed:GROUP`, `broker:N`, `rack:NAME`,
 //! and `skipped`, `duplicates` and `locked` for records in those states. The focus or selection can add `lag`,
 //! `received` and `offset:N`. The overview adds `group:G`, `hash`, `open` (records of open transactions), and `lso`.
-//! [`viewkit::moved`] adds the names of a comparison with another run.
+//! [`viewkit::moved`] adds the names of a comparison with another run, and the overview `reassigned` for its owners.
 //!
 //! Reported values for the first topic: `topic`, `partitions`, `used` (partitions with records), `records`, `log_start`
 //! and `log_end` (summed over partitions), `in_flight`, `skipped`, `duplicates` and `lag` (summed over consumers). Each

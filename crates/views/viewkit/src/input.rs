@@ -20,7 +20,6 @@ use crate::disks::Disks;
 use crate::explainer::Explainer;
 use crate::key_styles::KeyStyles;
 use crate::leeway::Leeway;
-use crate::moved::Placements;
 use crate::options::{HEADLINE, Options};
 use crate::sample::Sample;
 use crate::split_keys::{KeyIndex, SplitKeys};
@@ -107,6 +106,17 @@ pub struct Baseline {
     /// Its state when it was replaced, without records.
     pub snapshot: Snapshot,
     pub placements: Placements,
+}
+
+/// What is kept of a replaced run in order to compare a later run with it.
+#[derive(Clone, Debug, Default)]
+pub struct Placements {
+    /// Empty if no picture will compare keys.
+    pub keys: KeyIndex,
+    pub ownership: DowntimeTracker,
+    /// The time at which the runs were exchanged, and the number of commands that the new run had then. `None` if a
+    /// lesson's step has exchanged them, because its text then says what has changed.
+    pub switched: Option<(Time, usize)>,
 }
 
 /// Facts about a run that are found by replaying it. Ask only for what is on screen.

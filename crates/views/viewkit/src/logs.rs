@@ -17,7 +17,6 @@ pub use controls::{place_right, switcher};
 pub use lane::{Cells, Lane, RecordIds, key_width, record_chip};
 pub use overflow::Overflow;
 
-use crate::moved::MovedKeys;
 use crate::{Find, Input, Press, Run, click, offer_entry};
 
 /// A topic now and at the end of the look-ahead. It may be missing from either.
@@ -55,11 +54,10 @@ impl<'a> Topic<'a> {
         Topic { name, now: run.snapshot.topic(name), last: run.last.topic(name), lanes_min: 0 }
     }
 
-    /// Keeps a lane for each partition that a moved key had in the other run.
+    /// Keeps at least this many lanes, also for partitions that it never has.
     #[must_use]
-    pub fn with_lanes_of(self, moved: &MovedKeys) -> Topic<'a> {
-        let former = moved.keys.moved.iter().filter(|entry| *entry.topic == *self.name).map(|entry| entry.before);
-        Topic { lanes_min: former.max().map_or(0, |highest| highest as usize + 1), ..self }
+    pub fn with_lanes(self, lanes_min: usize) -> Topic<'a> {
+        Topic { lanes_min, ..self }
     }
 
     /// How many partitions it has now.

@@ -13,12 +13,12 @@ mod strip;
 
 use std::rc::Rc;
 
+use engine::Scenario;
 use engine::standstill::DowntimeTracker;
-use engine::{Scenario, Time};
 pub use explain::comparison::{Keys, MovedKey, MovedPartition, Owners};
 use picture::Picture;
 
-use crate::split_keys::KeyIndex;
+pub use crate::input::Placements;
 use crate::{Baseline, Input, Run};
 pub use change::Change;
 pub use headline::{keys_outcome, lead, owners_outcome};
@@ -33,17 +33,6 @@ pub enum Other<'a> {
     Earlier(&'a Baseline),
     /// The first of the runs that are drawn side by side.
     Beside(&'a Run<'a>),
-}
-
-/// What is kept of a replaced run in order to compare a later run with it.
-#[derive(Clone, Debug, Default)]
-pub struct Placements {
-    /// Empty if the view draws no keys.
-    pub keys: KeyIndex,
-    pub ownership: DowntimeTracker,
-    /// The time at which the runs were exchanged, and the number of commands that the new run had then. `None` if a
-    /// lesson's step has exchanged them, because its text then says what has changed.
-    pub switched: Option<(Time, usize)>,
 }
 
 impl<'a> Other<'a> {

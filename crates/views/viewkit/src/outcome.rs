@@ -56,7 +56,8 @@ pub struct Outcome {
     pub is_pinned: bool,
     /// See [`Outcome::unworded`].
     pub is_unworded: bool,
-    /// The comparison with another run that is to lead, or that does lead. See [`crate::moved::lead`].
+    /// The comparison with another run that is to lead, or that does lead. Once it leads, this holds the wordings for a
+    /// picture without a detail line.
     pub comparison: Option<Box<Outcome>>,
     /// The same outcome in English, if this one is translated. See [`Outcome::translated`].
     pub english: Option<Box<Outcome>>,
@@ -260,7 +261,14 @@ impl Outcome {
             let center = at.offset(10.0, 0.0);
             icon = [Part::circle(center, 8.5), Part::icon(Icon::Swap, center, 19.0, Tone::Ink)];
         }
-        let headline = Font::bold(size).choose(&self.headline, line.width - Severity::INDENT);
+
+        // A comparison must say that it is of another run, and is set smaller before it is shortened.
+        let room = line.width - Severity::INDENT;
+        let comparison = self.comparison.as_deref();
+        let wordings = comparison.filter(|_| detail.is_none()).map_or(&self.headline, |alone| &alone.headline);
+        let is_tight = comparison.is_some() && Font::bold(size).width(&wordings[0]) > room;
+        let size = if is_tight { size.min(font_size::HEADING) } else { size };
+        let headline = Font::bold(size).choose(wordings, room);
         let detail_area = if self.detail.is_empty() { None } else { detail };
         let detail = detail_area.map(|area| {
             let indent = if area.width >= 400.0 { Severity::INDENT } else { 0.0 };

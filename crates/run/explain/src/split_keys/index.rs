@@ -10,8 +10,7 @@ use engine::simulation::evidence::{Evidence, Log};
 use engine::sorting::Order;
 use run_stats::{Route, Routes};
 
-use super::{BusiestKey, SplitKey, SplitKeys};
-use crate::comparison;
+use super::{BusiestKey, SplitKey, SplitKeys, comparison};
 
 /// The maximum number of indexed records. If there are more, this limit is divided equally among the partitions, and
 /// only their newest records are indexed.
@@ -39,7 +38,7 @@ struct Keys {
 }
 
 #[derive(Debug)]
-pub(crate) struct Key {
+pub(super) struct Key {
     pub topic: Name,
     pub bytes: Rc<[u8]>,
     pub text: Name,
@@ -48,7 +47,7 @@ pub(crate) struct Key {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Stored {
+pub(super) struct Stored {
     pub partition: u32,
     pub offset: u64,
     /// The sequence number of the event queue entry that appended the record.

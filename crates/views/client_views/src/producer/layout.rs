@@ -283,7 +283,7 @@ impl<'a> Layout<'a> {
 
 /// The partitions that are folded last: those that have the picture's attention, and then that of the newest record.
 fn attended_partitions(model: &Model<'_>) -> Vec<u32> {
-    let attention = Attention::new(&model.input).with_moved(&model.moved);
+    let attention = Attention::new(&model.input).with_partitions(model.moved.partitions());
     let newest = if let SendState::Placed { partition, .. } = model.state { Some(partition) } else { None };
     let rank = |number: u32| {
         let rank = attention.rank(&ItemId::partition_of(model.topic.name, number));

@@ -178,7 +178,7 @@ impl<'a> Model<'a> {
             run,
             source,
             client: partitioner::client(&now.unwrap_or(source.producer).client),
-            topic: Topic::new(run, source.topic).with_lanes_of(&moved),
+            topic: moved.topic(run, source.topic),
             moved,
             record,
             style,

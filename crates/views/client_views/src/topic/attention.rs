@@ -26,7 +26,7 @@ pub struct Attention<'a> {
 impl<'a> Attention<'a> {
     pub fn new(model: &Model<'a>) -> Attention<'a> {
         let subject = model.input.subject;
-        let shared = layout::Attention::new(&model.input).with_moved(&model.moved);
+        let shared = layout::Attention::new(&model.input).with_partitions(model.moved.partitions());
         let focus = subject.focus.as_deref().map(|focus| focus.trim_end_matches(scale::SUFFIX));
         Attention { shared, focus: focus.and_then(|focus| logs::focused_topic(model.run.last, focus)) }
     }

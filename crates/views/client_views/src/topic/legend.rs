@@ -5,7 +5,7 @@ use picture::{Area, Item, Part, Picture, Point, Tone};
 use viewkit::Font;
 use viewkit::labels::Space;
 
-use super::{splits, tracks, transactions};
+use super::{splits, tiles, tracks, transactions};
 
 const SAMPLE_WIDTH: f32 = 26.0;
 const MARGIN: f32 = 14.0;
@@ -16,7 +16,10 @@ type Entry = (&'static str, Message, fn(Point) -> Vec<Part>);
 /// The legend entries from right to left.
 ///
 /// Rare entries are last so that they do not shift other entries.
-const ENTRIES: [Entry; 4] = [
+const ENTRIES: [Entry; 5] = [
+    (tiles::REASSIGNED, msg!("Has another owner"), |at| {
+        vec![tiles::reassigned(Part::rect(Area::around(at, 16.0, 13.0), 4.0))]
+    }),
     (tracks::POSITION, msg!("Consumer position"), |at| vec![tracks::position_dot(at, Tone::Dim)]),
     (transactions::OPEN, msg!("Open transaction"), |at| transactions::open_chip(Area::around(at, 16.0, 13.0)).into()),
     (transactions::STABLE, msg!("Last stable offset"), |at| {

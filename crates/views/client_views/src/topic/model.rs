@@ -154,7 +154,7 @@ impl<'a> Model<'a> {
     pub fn new(input: &Input<'a>, layers: Layers) -> Option<Model<'a>> {
         let names = names_in_view(input, layers);
         let moved = MovedKeys::new(input, &|topic| names.contains(&topic));
-        let topics = names.iter().map(|name| Topic::new(input.run(), name).with_lanes_of(&moved)).collect();
+        let topics = names.iter().map(|name| moved.topic(input.run(), name)).collect();
         Model::of_topics(input, layers, topics, moved)
     }
 

@@ -14,6 +14,8 @@ use super::layout::Layout;
 use super::model::Model;
 use super::{handovers, words};
 
+/// The name of the tiles whose partition has another owner in the compared run.
+pub const REASSIGNED: &str = "reassigned";
 /// The maximum number of events to search for a partition's previous and next owner.
 const EVENTS_MAX: usize = 1_000;
 /// The width of the label that counts the hidden tiles.
@@ -82,6 +84,10 @@ fn former_owner<'m>(model: &'m Model<'_>, reader: usize, (topic, number): Partit
     Some(model.input.subject.label(&model.owners.moved.iter().find(is_it)?.before))
 }
 
+pub fn reassigned(tile: Part) -> Part {
+    tile.stroke(Tone::Accent, 1.5)
+}
+
 impl Tile<'_> {
     /// Draws the tile. `holder` is the group's name, or the consumer's name if the group cannot reassign the partition.
     fn item(&self, holder: &str, is_moving: bool) -> Item {
@@ -95,8 +101,8 @@ impl Tile<'_> {
 
     /// Marks the tile of a partition that the consumer `former` owns in the compared run.
     fn moved(&self, mut item: Item, partition: &str, former: &str) -> Item {
-        item.parts[0] = item.parts[0].clone().stroke(Tone::Accent, 1.5);
-        item.named("reassigned", Tone::Accent).label(tr!("In the other run, {former} owns {partition}"))
+        item.parts[0] = reassigned(item.parts[0].clone());
+        item.named(REASSIGNED, Tone::Accent).label(tr!("In the other run, {former} owns {partition}"))
     }
 
     /// Draws the outline of a partition that is not its consumer's: not yet, or no longer.

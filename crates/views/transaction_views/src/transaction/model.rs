@@ -95,7 +95,7 @@ impl<'a> Model<'a> {
         Model {
             has_buttons,
             shows_buttons: buttons::has_any(input.subject),
-            attention: Attention::new(input).with_moved(&moved),
+            attention: Attention::new(input).with_partitions(moved.partitions()),
             moved,
             calls_max,
             input,

@@ -7,7 +7,6 @@ use picture::ItemId;
 
 use super::Priority;
 use crate::Input;
-use crate::moved::MovedKeys;
 
 /// How many of the headline's partitions, or of its subjects of any other kind, get attention.
 const ALIKE_MAX: usize = 24;
@@ -64,10 +63,10 @@ impl Attention {
         Attention(entries)
     }
 
-    /// Adds the partitions that keys have left or reached, compared with another run.
+    /// Adds partitions by their topic and number, such as those that keys have left or reached.
     #[must_use]
-    pub fn with_moved(mut self, moved: &MovedKeys) -> Attention {
-        for (topic, number) in moved.partitions().take(2 * ALIKE_MAX) {
+    pub fn with_partitions<'a>(mut self, partitions: impl Iterator<Item = (&'a str, u32)>) -> Attention {
+        for (topic, number) in partitions.take(2 * ALIKE_MAX) {
             let partition = ItemId::partition_of(topic, number);
             if self.rank(&partition).is_none() {
                 self.0.push(Entry::Item(partition));

@@ -44,7 +44,13 @@ fn titled(input: &Input<'_>, id: &str, count: usize, wordings: [String; 2]) -> O
     });
     let alone = wordings.iter().map(|wording| crate::names::capitalized(wording));
     let claim = Statement { id: id.into(), values: vec![("count".into(), count.to_string())] };
-    Outcome { headline: with_setting.chain(alone).collect(), claim: Some(claim), ..Outcome::neutral("") }
+
+    // Where there is no detail line, the headline itself says that this is another run.
+    let in_new_run = setting.iter().map(|setting| tr!("In a new run with {setting}, {result}", result = wordings[1]));
+    let in_new_run = in_new_run.chain(wordings.iter().map(|result| tr!("New run: {result}")));
+    let headline = in_new_run.chain(alone.clone()).collect();
+    let comparison = Some(Box::new(Outcome { headline, ..Outcome::neutral("") }));
+    Outcome { headline: with_setting.chain(alone).collect(), claim: Some(claim), comparison, ..Outcome::neutral("") }
 }
 
 /// Returns the headline about keys. There is none if no key has moved and no setting could have moved one.
@@ -147,6 +153,6 @@ impl Outcome {
             return self.and(Outcome { detail: Vec::new(), ..comparison });
         }
         let mentions = self.mentions.into_iter().chain(comparison.claim.clone()).collect();
-        Outcome { claim: self.claim, mentions, comparison: Some(Box::new(comparison.clone())), ..comparison }
+        Outcome { claim: self.claim, mentions, ..comparison }
     }
 }

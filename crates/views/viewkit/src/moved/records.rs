@@ -9,8 +9,8 @@ use picture::marks::{self, Emphasis};
 use picture::{Action, Area, Item, ItemId, Part, Picture, Shape, Tone};
 
 use super::{Keys, MovedKey};
-use crate::logs::{self, Lane};
-use crate::{Font, Input, font_size};
+use crate::logs::{self, Lane, Topic};
+use crate::{Font, Input, Run, font_size};
 
 /// The name by which lessons refer to all marked records.
 pub const NAME: &str = "rerouted";
@@ -80,6 +80,12 @@ impl MovedKeys {
     pub fn partitions(&self) -> impl Iterator<Item = (&str, u32)> {
         let entries = self.selected().into_iter().chain(self.keys.moved.iter().take(SHOWN_MAX));
         entries.flat_map(|entry| [entry.now, entry.before].map(|number| (&*entry.topic, number)))
+    }
+
+    /// A topic with a lane for each partition that a moved key has in the other run.
+    pub fn topic<'a>(&self, run: &Run<'a>, name: &'a str) -> Topic<'a> {
+        let former = self.keys.moved.iter().filter(|entry| *entry.topic == *name).map(|entry| entry.before);
+        Topic::new(run, name).with_lanes(former.max().map_or(0, |highest| highest as usize + 1))
     }
 
     /// Returns the entry of a stored record, if that record has moved.

@@ -117,7 +117,10 @@ pub fn fit_in_rows(model: &Model<'_>, width: f32) -> bool {
 /// Returns the widths of the producer column and the consumer column, given the width of the page.
 pub fn column_widths(model: &Model<'_>, page: f32) -> [Extent; 2] {
     if model.is_compact() {
-        return name_widths(model).map(|name| Extent::fixed(name.min(page * 0.24).max(page * 0.18).max(104.0)));
+        let [producer, consumer] = name_widths(model).map(|name| name.min(page * 0.24).max(page * 0.18).max(104.0));
+        // A partition with another owner says who that was. If keys have moved too, the logs need the width.
+        let has_tags = !model.owners.moved.is_empty() && !model.moved.has_any();
+        return [producer, if has_tags { consumer.max(page * 0.3) } else { consumer }].map(Extent::fixed);
     }
     if model.layers.whole_system {
         return [Extent::new(176.0, page.max(1_300.0) * 0.15), Extent::new(186.0, page.max(1_300.0) * 0.19)];
