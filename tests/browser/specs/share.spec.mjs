@@ -42,11 +42,28 @@ const placesOfKeys = (widget) => widget.locator(".picture-svg").evaluate((pictur
     const { top, bottom, left, right } = lane.getBoundingClientRect();
     for (const label of picture.querySelectorAll('[data-id^="record:"] text')) {
       const { x, y } = label.getBoundingClientRect();
-      if (top < y && y < bottom && left < x && x < right && /^[a-z]/.test(label.textContent)) places[label.textContent] = lane.dataset.id;
+      if (top < y && y < bottom && left < x && x < right && /^[a-z]+$/.test(label.textContent)) places[label.textContent] = lane.dataset.id;
     }
   }
   return places;
 });
+
+/** Starts to note what each frame shows. The returned function stops, and returns the frames. */
+async function recordFrames(widget) {
+  await widget.evaluate((element) => {
+    const frames = (element.recordedFrames = []);
+    const note = () => {
+      const picture = element.shadowRoot.querySelector(".picture-svg");
+      const isOpaque = (item) => Number(getComputedStyle(item).opacity) > 0.9;
+      const records = [...picture.querySelectorAll('[data-id^="record:"]')].filter(isOpaque).length;
+      const hasMessage = element.shadowRoot.querySelector(".widget-message, .previous, .replaying") !== null;
+      frames.push({ records, height: element.offsetHeight, hasError: hasMessage || /does not exist|There is no topic/.test(picture.textContent) });
+      if (element.recordedFrames === frames) requestAnimationFrame(note);
+    };
+    note();
+  });
+  return () => widget.evaluate((element) => [element.recordedFrames, (element.recordedFrames = null)][0]);
+}
 
 for (const [input, { options, use }] of Object.entries(INPUTS)) {
   test.describe(`by ${input}`, () => {
@@ -83,11 +100,17 @@ for (const [input, { options, use }] of Object.entries(INPUTS)) {
       for (const name of [/^Library of producer/, /^Partitions of topic/]) {
         await expect.poll(() => placesOfKeys(widget)).toHaveProperty("dave");
         const before = await placesOfKeys(widget);
+        const stopRecording = await recordFrames(widget);
         await use(widget.getByRole("group", { name }).getByRole("radio").nth(1));
-        if (!options.reducedMotion) await use(button(widget, "Skip the replay"));
         await expect(widget.locator(".picture-canvas[data-shown]")).toHaveCount(0);
         const moved = async () => Object.entries(await placesOfKeys(widget)).filter(([key, place]) => key in before && before[key] !== place);
         await expect.poll(moved, `keys that ${name} has moved`).not.toEqual([]);
+        await expect(widget.locator('.picture-svg [data-id="outcome"]')).toContainText(/\d of \d keys? go/);
+        await expect(widget.locator('.picture-svg [data-id^="before:"]').first()).toBeVisible();
+
+        // The lanes never empty, no error flashes, and the widget keeps its height.
+        const frames = await stopRecording();
+        expect(frames.filter(({ records, hasError, height }) => records === 0 || hasError || height !== frames[0].height)).toEqual([]);
       }
     });
   });
