@@ -175,7 +175,9 @@ impl Cell<'_> {
             let area = self.area(Some(partition));
             if ![now, before].contains(&Some(partition)) {
                 let name = text(area.center(), key.shown()).size(12.0).tone(key.style.tone).middle().fit(area.width);
-                items.push(Item::new(format!("history:{partition}:{}", key.text)).with(name));
+                // The key's arrow may pass through this partition.
+                let ground = Part::rect(area, (area.height * 0.3).min(10.0)).fill(Tone::Panel);
+                items.push(Item::new(format!("history:{partition}:{}", key.text)).with(ground).with(name));
             }
             items.extend((0..count.min(DOTS_MAX)).map(|index| {
                 let at = area.at(1.0, 0.0).offset(-radius * (1.7 + index as f32 * 2.2), -1.0);

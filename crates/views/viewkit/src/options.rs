@@ -45,7 +45,7 @@ pub struct Options {
     pub is_still: bool,
     /// Whether the reader can switch to another run, so that the picture needs room for the marks of a comparison.
     pub has_switches: bool,
-    /// Whether one of those switches may send keys to other partitions.
+    /// Whether one of those switches, or another side of `vs`, may send keys to other partitions.
     pub switches_keys: bool,
     /// Draws the view even below [`crate::SIZE_MIN`], where it may not be legible. The caller must check the picture.
     pub tries_low_height: bool,

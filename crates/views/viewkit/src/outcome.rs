@@ -50,6 +50,8 @@ pub struct Outcome {
     pub is_fallback: bool,
     /// Whether the detail line confirms the user's latest command, and so stays under an explanation's headline.
     pub is_receipt: bool,
+    /// Whether the detail line gives Kafka's error for the user's latest action.
+    pub has_refusal: bool,
     /// The explanations that the headline puts in the view's own words.
     pub tells: &'static [Kind],
     /// Whether the headline answers what the author or the user has asked, so that only a harm replaces it.
@@ -80,6 +82,7 @@ impl Outcome {
             passes_over: Vec::new(),
             is_fallback: false,
             is_receipt: false,
+            has_refusal: false,
             tells: &[],
             is_pinned: false,
             is_unworded: false,
@@ -201,6 +204,7 @@ impl Outcome {
         if let Some(error) = run.refusal {
             let wordings = [&error.to_string(), crate::sample::error_name(error)];
             self.replace_detail(wordings.map(|error| tr!("Refused with {error}")).into());
+            self.has_refusal = true;
         }
     }
 
@@ -270,9 +274,19 @@ impl Outcome {
         let size = if is_tight { size.min(font_size::HEADING) } else { size };
         let headline = Font::bold(size).choose(wordings, room);
         let detail_area = if self.detail.is_empty() { None } else { detail };
-        let detail = detail_area.map(|area| {
+        let detail = detail_area.and_then(|area| {
             let indent = if area.width >= 400.0 { Severity::INDENT } else { 0.0 };
-            Font::sans(detail_size).fit(area.at(0.0, 0.5).offset(indent, 0.0), &self.detail, area.width - indent).dim()
+            let font = Font::sans(detail_size);
+            let start = area.at(0.0, 0.5).offset(indent, 0.0);
+            let room = area.width - indent;
+            // A cause that is cut cannot be understood, and "Why?" has it in full. A problem is shown in any case.
+            let is_only_cause = self.kind.is_some() && self.detail_harms.is_empty() && !self.has_refusal;
+            let line = if is_only_cause {
+                font.whole(start, &self.detail, room)?
+            } else {
+                font.fit(start, &self.detail, room)
+            };
+            Some(line.dim())
         });
         let headline = Font::bold(size).text(at.offset(Severity::INDENT, 0.0), headline).tone(tone);
         let line = Item { claims: self.claim.iter().chain(&self.mentions).cloned().collect(), ..Item::new(id) };

@@ -4,6 +4,7 @@ use engine::{Duration, InputError, Time};
 use figure::{Compiled, DrawnFacts, Figure, Switch, Words};
 use messages::Language;
 use picture::Action;
+use views::moved::Change;
 use views::{Baseline, Leeway, Subject, View};
 
 use super::report::FigureError;
@@ -216,7 +217,9 @@ impl FigureRun {
         options.from = self.start();
         options.is_still = !self.compiled.has_actions;
         options.has_switches = !self.switches.is_empty();
-        options.switches_keys = self.switches.iter().any(Switch::may_move_keys);
+        let change = runs.get(1).and_then(|second| Change::between(&runs[0].scenario, &second.scenario));
+        options.switches_keys =
+            self.switches.iter().any(Switch::may_move_keys) || change.is_some_and(|it| it != Change::Assignor);
         let titles = if runs.len() > 1 { runs.iter().map(|run| run.title.clone()).collect() } else { Vec::new() };
         Subject {
             focus: focus.clone(),

@@ -231,3 +231,20 @@ fn the_consumer_view_and_its_explanation_count_the_same_records() {
         assert!(seconds < 66 || drawn.is_some());
     }
 }
+
+#[test]
+fn no_headline_or_detail_line_is_cut_on_a_phone_or_in_a_widget() {
+    let mut cut = std::collections::BTreeSet::new();
+    for case in ["brokers", "groups", "keys", "transactions", "faults"].into_iter().flat_map(cases) {
+        let mut still = still(&case, "overview");
+        still.player().expect("the figure runs").set_offers_why(true);
+        for width in [373.0, 638.0] {
+            let picture = still.player().unwrap().picture(picture::Size::new(width, 600.0)).unwrap();
+            let parts = picture.item("outcome").into_iter().flat_map(|outcome| &outcome.parts);
+            let lines =
+                parts.filter_map(|part| if let Shape::Text(text) = &part.shape { Some(text.content()) } else { None });
+            cut.extend(lines.filter(|line| line.contains('…')).map(|line| format!("{}: {line}", case.title)));
+        }
+    }
+    assert!(cut.is_empty(), "{}", Vec::from_iter(cut).join("\n"));
+}

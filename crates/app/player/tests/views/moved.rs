@@ -280,6 +280,14 @@ fn the_counts_agree_with_both_runs_and_everything_counted_is_marked_or_folded() 
                     picture.items.iter().flat_map(|item| &item.omissions).any(|omission| nouns.contains(&omission.noun))
                 };
 
+                // A consumer's position stays in its lane.
+                let lanes = Vec::from_iter(picture.items.iter().filter(|item| item.id.starts_with("partition:")));
+                for dot in picture.items.iter().filter(|item| view == "overview" && item.id.starts_with("position")) {
+                    let is_beside =
+                        |lane: &&Rc<picture::Item>| lane.bounds().inset(-6.0, -6.0).contains(dot.bounds().center());
+                    assert!(lanes.iter().any(is_beside), "{} in {case}", dot.id);
+                }
+
                 // A key is marked on a record or by an outline, and no other key is.
                 for key in new_places.keys() {
                     let name = format!("key:{key}");

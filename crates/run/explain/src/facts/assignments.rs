@@ -31,8 +31,10 @@ fn blame_assignor(group: &GroupSnapshot, member: &Name, explanation: &mut Explan
     explanation.decided_by(config, Some(Subject::consumer(member)));
 }
 
-fn range_rule() -> &'static str {
-    tr!("The range assignor divides each topic separately, so the first members get every remainder.")
+fn explain_range(explanation: &mut Explanation) {
+    explanation
+        .because(tr!("The range assignor divides each topic separately, so the first members get every remainder."))
+        .because(tr!("The range assignor divides each topic separately."));
 }
 
 fn idle(run: &Run<'_>, state: &GroupSnapshot) -> Option<Explanation> {
@@ -57,7 +59,7 @@ fn idle(run: &Run<'_>, state: &GroupSnapshot) -> Option<Explanation> {
         );
         explanation.because_both(&shortage, tr!("A partition has only one owner in a group."));
     } else if &*state.assignor == "range" {
-        explanation.because(range_rule());
+        explain_range(&mut explanation);
         blame_assignor(state, first, &mut explanation);
     }
     Some(explanation)
@@ -88,7 +90,7 @@ fn uneven(run: &Run<'_>, group: &GroupSnapshot) -> Option<Explanation> {
     {
         explanation.because(tr!("They subscribe to different topics."));
     } else if &*group.assignor == "range" {
-        explanation.because(range_rule());
+        explain_range(&mut explanation);
         blame_assignor(group, names[0], &mut explanation);
     }
     Some(explanation)
@@ -117,6 +119,7 @@ fn whole_topic(run: &Run<'_>, group: &GroupSnapshot) -> Option<Explanation> {
     explanation.because(&tr!(
         "The {assignor} assignor balances only the number of partitions, not each topic or its traffic."
     ));
+    explanation.because(tr!("The assignor balances only the number of partitions."));
     blame_assignor(group, name, &mut explanation);
     Some(explanation)
 }

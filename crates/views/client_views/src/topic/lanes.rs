@@ -157,8 +157,7 @@ fn caption(layout: &Layout<'_>, lane: &Lane<'_>) -> Option<Item> {
 /// Draws the slot for the next record. With the hashing layer, the slot is outlined only while a record moves to it.
 fn next_slot(model: &Model<'_>, lane: &Lane<'_>) -> Item {
     // The arrow from a moved key's outline passes through the empty slots after a record.
-    let begins_line = lane.line_of(lane.log.end) > lane.line_of(lane.log.end.saturating_sub(1));
-    if !model.layers.hashing && (!model.moved.has_any() || begins_line) {
+    if !model.layers.hashing && !model.moved.has_any() {
         return lane.next_slot(None);
     }
     let bundle = model.bundles.iter().find(|it| (it.topic, it.partition) == (lane.log.topic, lane.log.number));

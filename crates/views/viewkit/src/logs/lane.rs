@@ -55,6 +55,8 @@ pub struct Cells {
     /// Room under the key, for lines that a view adds.
     foot: f32,
     is_uncolored: bool,
+    /// Whether a log that wraps ends with its last record, and not with the slot of the next one.
+    ends_with_record: bool,
 }
 
 /// A log and its place.
@@ -212,12 +214,19 @@ impl Cells {
 
     /// The lines that a log takes by the end of the look-ahead.
     pub fn lines(&self, log: &Log<'_>) -> usize {
-        (log.final_end.max(log.end) + 1).min(self.count).div_ceil(self.columns) as usize
+        (log.final_end.max(log.end) + u64::from(!self.ends_with_record)).clamp(1, self.count).div_ceil(self.columns)
+            as usize
     }
 
     /// The lines that these logs take beyond one each.
     pub fn extra_lines(&self, logs: &[Log<'_>]) -> usize {
         logs.iter().map(|log| self.lines(log) - 1).sum()
+    }
+
+    /// For lanes that do not draw the slot of the next record, which then needs no line of its own.
+    #[must_use]
+    pub fn without_next(self) -> Cells {
+        Cells { ends_with_record: true, ..self }
     }
 
     /// For a picture that colors something else. Keys still have their signs.
@@ -234,7 +243,9 @@ impl Lane<'_> {
     }
 
     fn index(&self, offset: u64) -> u64 {
-        (offset.clamp(self.first(), self.log.end) - self.first()).min(self.cells.count - 1)
+        let has_no_next = self.cells.ends_with_record && !self.has_next;
+        let last = self.log.end.saturating_sub(u64::from(has_no_next)).max(self.first());
+        (offset.clamp(self.first(), last) - self.first()).min(self.cells.count - 1)
     }
 
     /// The line of an offset's slot, from 0.

@@ -134,8 +134,10 @@ fn columns(model: &Model<'_>, logs: &Logs<'_, '_>, page: Area) -> Columns {
     let widest = page.width - sides.into_iter().sum::<Extent>().min;
     let [producers, inward, outward, consumers] = share(sides, page.width - logs.wanted_width(widest));
 
-    // Without consumers, small producer cards go on the right, at the end of the logs.
-    let (producer_column, rest) = if model.has_small_cards() && !has_consumers {
+    // Without consumers, small producer cards go on the right, at the end of the logs. There, however, their arrows
+    // would point at the outlines of moved keys.
+    let has_outlines = model.input.subject.options.switches_keys || model.moved.has_any();
+    let (producer_column, rest) = if model.has_small_cards() && !has_consumers && !has_outlines {
         page.split_right(producers, inward)
     } else {
         page.split_left(producers, inward)

@@ -154,6 +154,11 @@ impl<'a, 'b> Logs<'a, 'b> {
         }
     }
 
+    /// Whether lanes need no slot for their next record. A comparison draws none, but a track ends under that slot.
+    fn ends_with_records(&self) -> bool {
+        self.model.moved.has_any() && self.most_readers() == 0
+    }
+
     fn has_offsets(&self) -> bool {
         self.is_single || self.model.layers.offsets
     }
@@ -388,6 +393,7 @@ impl<'a, 'b> Logs<'a, 'b> {
                 Cells::new(row, self.key_width.max(labels), needed, lanes, self.has_offsets())
             }
         };
+        let cells = if self.ends_with_records() { cells.without_next() } else { cells };
         if model.colors_consumers { cells.uncolored() } else { cells }
     }
 
@@ -400,6 +406,7 @@ impl<'a, 'b> Logs<'a, 'b> {
         let count = fitted.sections.iter().map(|section| section.rows.len()).sum();
         let cells = detail.wrapping.unwrap_or_else(|| self.cells(detail, slots, count));
         let is_cramped = layout.is_beside && !self.model.layers.tracks && column.width < ROOMY_LANE;
+        let is_cramped = is_cramped || self.ends_with_records();
 
         for section in &fitted.sections {
             let topic = &self.model.topics[section.index];
