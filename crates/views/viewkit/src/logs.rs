@@ -14,6 +14,7 @@ use picture::{Area, Dash, Item, ItemId, Part, Picture, Tone, marks};
 
 pub use bundles::{Bundle, bundles};
 pub use controls::{place_right, switcher};
+pub(crate) use lane::CHIP_PARTS;
 pub use lane::{Cells, Lane, RecordIds, key_width, record_chip};
 pub use overflow::Overflow;
 

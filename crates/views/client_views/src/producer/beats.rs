@@ -42,12 +42,13 @@ fn phases(decision: &Decision, skips_stations: bool) -> &'static [(SendPhase, u3
     }
 }
 
-fn interrupts(command: &Command, producer: &str) -> bool {
+/// Whether a command changes the producer's status. Without a beat, the status would wait for a queued send to land.
+fn changes_status(command: &Command, producer: &str) -> bool {
     match command {
         Command::SetWorkload { producer: client, workload: None }
         | Command::Crash { client }
         | Command::Freeze { client } => client == producer,
-        _ => false,
+        _ => engine::response_dropped_by(command) == Some(producer),
     }
 }
 
@@ -119,7 +120,7 @@ pub fn beats(trace: &Trace<'_>) -> Vec<Beat> {
                     .key_moment(tr!("The producer refreshed its metadata"), Tone::Accent)
                     .short(tr!("New metadata"))
             }
-            EventKind::CommandApplied { command, .. } if interrupts(command, &source.producer.name) => {
+            EventKind::CommandApplied { command, .. } if changes_status(command, &source.producer.name) => {
                 Beat::at(event, 300)
             }
             EventKind::BatchAppended { batch, .. } if source.covers(&batch.partition.topic) => {

@@ -5,7 +5,6 @@ use keymap::descriptions;
 use messages::tr;
 use partitioner::encoding::Encoding;
 use picture::{Area, Item, Part, Picture, Shade, Tone, text};
-use viewkit::labels::Space;
 use viewkit::logs::{self, Lane};
 use viewkit::{Font, font_size, gap};
 
@@ -37,9 +36,6 @@ pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>) {
     let differ = forms.iter().any(|(_, bytes)| Some(*bytes) != model.bytes());
     let shown = if differ { &forms[..] } else { &[] };
 
-    // The bytes must not cover the outlines of keys that have moved.
-    let outlines = picture.items.iter().filter(|item| item.id.starts_with("before:"));
-    let space = Space::unbounded().avoiding(outlines.map(|item| item.bounds()));
     for &(lane, bytes) in shown {
         let taken = lane.slot(lane.log.end - u64::from(!lane.has_next)).right();
         let mut hex: Vec<String> = bytes.iter().take(BYTES_MAX).map(|byte| format!("{byte:02x}")).collect();
@@ -60,9 +56,8 @@ pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, layout: &Layout<'a>) {
             vec![Font::SMALL.text(room.at(0.0, 0.5), wording).mono().into()]
         });
         let item = Item::new(format!("form:{}", lane.log.name)).with_all(parts).named("forms", Tone::Ink);
-        let is_taken = !space.is_free(item.bounds());
         // The arrow to the next slot crosses the free part of the lane.
-        if !is_taken && !lane.has_next && lane.row.height >= 14.0 {
+        if !lane.has_next && lane.row.height >= 14.0 {
             let label = tr!("Key as {encoding}: {bytes}", encoding = name, bytes = hex.join(" "));
             picture.add(item.label(label).inside(lane.log.id()));
         }

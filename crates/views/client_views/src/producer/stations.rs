@@ -144,14 +144,14 @@ fn draw_bytes(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
 
     // Except in a row, a footer holds the serializer switch, or else names the encoding.
     let mut content = layout.content(SendPhase::Bytes);
+    let encoding = match model.encoding() {
+        Some(Encoding::Utf8) => "UTF-8",
+        Some(other) => descriptions::encoding(other),
+        None => tr!("bytes" as "key encoding"),
+    };
     if layout.form != Form::Rows {
         let (footer, rest) = content.split_bottom(if layout.form == Form::Roomy { 28.0 } else { 26.0 }, gap::TIGHT);
         content = rest;
-        let encoding = match model.encoding() {
-            Some(Encoding::Utf8) => "UTF-8",
-            Some(other) => descriptions::encoding(other),
-            None => tr!("bytes" as "key encoding"),
-        };
         let wordings = [tr!("{encoding}, shown in hex"), tr!("{encoding}, in hex"), encoding.to_owned()];
         let is_hex = model.encoding() == Some(Encoding::Hex);
         let note = Font::SMALL.choose(&wordings[if is_hex { 2 } else { 0 }..], footer.width);
@@ -166,7 +166,14 @@ fn draw_bytes(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     let bytes = model.bytes().filter(|bytes| !bytes.is_empty());
     if model.phase < SendPhase::Bytes {
         let empty = Area::around(content.center(), content.width, content.height.min(28.0) - 4.0);
-        return picture.add(item.with(Part::rect(empty, 6.0).stroke(Tone::Wire, 1.0).dash(Dash::Dashed)));
+        picture.add(item.with(Part::rect(empty, 6.0).stroke(Tone::Wire, 1.0).dash(Dash::Dashed)));
+
+        // A row has no footer, so nothing else would show the choice of another encoding.
+        if layout.form == Form::Rows && model.key.is_some() && model.record.is_none() {
+            let name = Item::new(format!("encoding:{encoding}")).with(Font::SMALL.centered(empty, &[encoding]).dim());
+            picture.add(name.inside("serializer").cause());
+        }
+        return;
     }
     let Some(bytes) = bytes else {
         let word = if model.key.is_some() { byte_count(0) } else { "null".to_owned() };

@@ -16,6 +16,8 @@ use super::{Log, described_value, key_label, key_of};
 use crate::labels::Space;
 use crate::{Font, Input, Run, events, font_size, harm};
 
+/// The parts of a record's body, sign, key and offset. Any text after them is its value or its tag.
+pub(crate) const CHIP_PARTS: usize = 4;
 /// Slots in one lane, and in all lanes together. Very wide lanes may have twice as many together.
 const SLOTS_MAX: usize = 20;
 const ALL_SLOTS_MAX: usize = 160;
@@ -365,6 +367,13 @@ impl Lane<'_> {
         }
         *key = Text { at: content.at(0.0, 0.5).offset(room / 2.0 + 1.0, 0.0), ..key.clone().fit(room) };
         sign.opacity = 0.0;
+
+        // The key and the badge now take the middle, so a second line under the key has no room.
+        let taken = key.bounds();
+        let is_in_the_way = |part: &Part| matches!(part.shape, Shape::Text(_)) && part.bounds().overlaps(taken);
+        if record.parts.len() > CHIP_PARTS && record.parts.last().is_some_and(is_in_the_way) {
+            record.parts.pop();
+        }
         Some(badge(content.at(1.0, 0.5).offset(-2.0, 0.0)))
     }
 

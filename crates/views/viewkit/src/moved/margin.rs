@@ -131,7 +131,13 @@ pub fn draw_lane_margins(picture: &mut Picture, input: &Input<'_>, moved: &Moved
     for lane in lanes {
         let log = &lane.log;
         let (area, rest) = lane.area.split_right(moved.margin_width(lane.area.width), 0.0);
-        let spare = lane.free_slots().next().filter(|_| log.state.is_some()).map_or(0.0, |free| area.x - free.x);
+        let mut spare = lane.free_slots().next().filter(|_| log.state.is_some()).map_or(0.0, |free| area.x - free.x);
+
+        // A view may have written into the empty slots.
+        let id = log.id();
+        for item in picture.items.iter().filter(|item| item.parent.as_ref() == Some(&id)) {
+            spare = spare.min(area.x - item.bounds().right()).max(0.0);
+        }
         margins.push(Margin { topic: log.topic, partition: log.number, area, spare });
 
         // Say why a lane is there although its partition is not.
@@ -192,7 +198,7 @@ fn draw_outlines(picture: &mut Picture, input: &Input<'_>, moved: &MovedKeys, ma
         let others = if capacity == 1 { hidden } else { 0 };
         let mut item = outline(input, key, place(index), others, is_selected).inside(&lane);
         if picture.item(&item.id).is_some() {
-            item.id += &format!("@{lane}");
+            item.id += &format!("@{lane}:{index}");
         }
         picture.add(item);
         selected = selected.or(is_selected.then(|| place(index)));

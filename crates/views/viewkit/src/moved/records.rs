@@ -9,15 +9,13 @@ use picture::marks::{self, Emphasis};
 use picture::{Action, Area, Item, ItemId, Part, Picture, Shape, Tone};
 
 use super::{Keys, MovedKey};
-use crate::logs::{self, Lane, Topic};
+use crate::logs::{self, CHIP_PARTS, Lane, Topic};
 use crate::{Font, Input, Run, font_size};
 
 /// The name by which lessons refer to all marked records.
 pub const NAME: &str = "rerouted";
 /// The least height of a record that has room for a tag under its key.
 pub const TAGGED_HEIGHT: f32 = 30.0;
-/// The parts of a record's body, sign, key and offset. Any text after them is its value.
-const CHIP_PARTS: usize = 4;
 /// Begins a [`sent_name`].
 const SEND: &str = "send:";
 /// Begins the selection of a moved key.
