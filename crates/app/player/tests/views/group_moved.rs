@@ -144,6 +144,15 @@ fn a_click_on_a_tile_or_an_outline_explains_that_partition() {
 }
 
 #[test]
+fn on_a_phone_the_strip_names_its_partition_in_full_and_needs_no_legend() {
+    let mut widget = Switched::new(&format!("{ASSIGNORS} | roundrobin"), 375.0);
+    let picture = widget.picture();
+    let lines = texts(&picture, "moved-strip");
+    assert!(lines[0].starts_with("payments-0 · ") && lines.iter().all(|line| !line.contains("p-0")), "{lines:?}");
+    assert_eq!(with_id(&picture, "topic-key").count(), 0);
+}
+
+#[test]
 fn a_rule_is_stated_only_if_the_owners_follow_it() {
     let text = "group / topic a,b partitions=3 / group A,B,C assignor=sticky | roundrobin / consumer A topics=a";
     let picture = Switched::new(text, 638.0).picture();

@@ -132,7 +132,9 @@ impl<'a> Lanes<'a> {
         };
         let all = rows::within_margins(input.size);
         let has_topics = models.iter().any(|model| !model.ledger.has_one_topic());
-        let has_footer = lanes.len() > 1 && (has_topics || !input.subject.options.is_still);
+        // The line that counts the differences has room for a legend at its end, so the topics need no second line.
+        let has_legend_line = !input.size.is_narrow() && models.last().is_some_and(|model| marks(model).has_note);
+        let has_footer = lanes.len() > 1 && ((has_topics && !has_legend_line) || !input.subject.options.is_still);
         let (footer, room) = all.split_bottom(if has_footer { FOOTER } else { 0.0 }, 0.0);
         let layouts = models.iter().map(|model| Layout::new(model, &models, room, marks(model))).collect();
         let footer = has_footer.then(|| footer.split_top(3.0, 0.0).1);
@@ -241,6 +243,9 @@ impl<'a> Lanes<'a> {
         let [model] = &self.models[..] else {
             let sentence = |(lane, model): (&Lane<'_>, _)| format!("{}: {}.", lane.title, tally::result(model)[0]);
             picture.summary = Vec::from_iter(self.lanes.iter().zip(&self.models).map(sentence)).join(" ");
+            if self.footer.is_none() {
+                topics::add_key(picture, &self.models[0].ledger.topic_names());
+            }
             return picture.explain(Swatch::Hatched, Tone::Bad, tr!("No owner"));
         };
         topics::add_key(picture, &model.ledger.topic_names());

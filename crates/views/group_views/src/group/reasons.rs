@@ -16,21 +16,25 @@ pub fn strip(model: &Model<'_>, area: Area) -> Option<Item> {
     let input = model.input;
     let compared = model.compared.as_ref()?;
     let row = compared.selected?;
-    let names = [model.partition_name(row), model.ledger.short(row)];
+    // An abbreviated topic would need a legend.
+    let name = model.partition_name(row);
     let tone = model.roster.tone(model.roster.place(compared.owners[1][row]?)?);
 
     let scenarios = [compared.other.scenario(), input.run().scenario];
     let unnamed = [input.was_here().swap_remove(0), tr!("In this run").to_owned()];
-    let titles = input.compared_titles().map_or(unnamed, |titles| titles.map(|setting| tr!("With {setting}")));
+    let settings = input.compared_titles();
+    let titles = settings.clone().map_or(unnamed, |titles| titles.map(|setting| tr!("With {setting}")));
     let side = |index: usize| {
         // A narrow strip has no chip, so its titles name the partition.
         let title = &titles[index];
-        let named = names.iter().filter(|_| input.size.is_narrow()).map(|name| format!("{name} · {title}"));
+        let runs = [title].into_iter().chain(settings.as_ref().map(|settings| &settings[index]));
+        let named = runs.filter(|_| input.size.is_narrow()).map(|run| format!("{name} · {run}"));
         let reason = reason(model, scenarios[index], &compared.owners[index], row)?;
         Some(Side { title: named.chain([title.clone()]).collect(), reason })
     };
     let chip = |area: Area| {
-        let name = Font::SMALL_BOLD.centered(area, &names).tone(Tone::Panel);
+        let number = viewkit::names::short_partition(model.ledger.rows[row].partition.partition);
+        let name = Font::SMALL_BOLD.centered(area, &[&name, &number]).tone(Tone::Panel);
         vec![Part::rect(area, 7.0).fill(tone.shade(Shade::Text)), name.into()]
     };
     Some(moved::strip(area, &chip, tone, &[side(0)?, side(1)?]))
