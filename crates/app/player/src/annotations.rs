@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use course::Callout;
-use picture::{Action, Area, Item, ItemId, Part, Picture, Shape, Tone, point, text};
+use picture::{Action, Area, Item, ItemId, Part, Picture, Point, Shape, Tone, font, point, text};
 
 use crate::offered::{self, keep_buttons};
 
@@ -13,6 +13,12 @@ const DRAWN_GRIP: &str = "grip:";
 /// The id of the callout.
 pub const CALLOUT: &str = "callout";
 const CALLOUT_HEIGHT: f32 = 28.0;
+/// The height of a callout that is attached to a ring.
+const TAG_HEIGHT: f32 = 17.0;
+/// A rectangle of this many square pixels is a card or a background, and not a mark.
+const CARD_AREA_MIN: f32 = 2_500.0;
+/// Makes a place whose arrow crosses another card worse than any other.
+const CROSSING_COST: f32 = 1_000.0;
 /// The distance between the places that are tried for a callout.
 const GRID: f32 = 8.0;
 /// Farther from its item, a callout would seem to belong to another.
@@ -107,53 +113,122 @@ fn ring(id: &str, around: Area, picture: &Picture, tone: Tone) -> Item {
     Item::new(id).with(Part::rect(area, 10.0).stroke(tone, 3.0)).floating()
 }
 
-/// A label in the nearest free place. Where there is none, the item gets a ring instead.
+/// A label in the nearest free place, with an arrow to its item. Where the arrow would cross another card, the item
+/// gets a ring with the label as a tag. Where no label fits, it gets only the ring.
 fn callout(picture: &Picture, Callout { at, text: words }: &Callout) -> Option<Item> {
     let named = || picture.items.iter().find(|item| item.opacity > 0.0 && item.tone_as(at).is_some()).map(Rc::as_ref);
     let target = picture.item(at).or_else(named)?.bounds();
     let label = |center| text(center, words).bold().middle().tone(Tone::Panel);
-    let Some(area) = free_place(picture, target, label(target.center()).width() + 20.0) else {
-        return Some(ring(CALLOUT, target, picture, Tone::Ink).label(words));
-    };
-    let nearest =
-        |area: Area, to: picture::Point| point(to.x.max(area.x).min(area.right()), to.y.max(area.y).min(area.bottom()));
-    let tip = nearest(target, area.center());
-    let pointer =
-        (!area.overlaps(target)).then(|| Part::arrow([nearest(area.inset(6.0, 2.0), tip), tip], Tone::Ink, 2.0));
-    let body = Item::new(CALLOUT).with(Part::rect(area, 8.0).fill(Tone::Ink));
-    Some(body.with_all(pointer).with(label(area.center())).label(words).floating())
-}
+    let width = label(target.center()).width() + 20.0;
+    let obstacles = Obstacles::near(picture, target, width);
+    let place = obstacles.free_place(picture, target, width);
 
-/// The best place near a target that covers no text, control or small mark.
-fn free_place(picture: &Picture, target: Area, width: f32) -> Option<Area> {
-    // Collect what the callout must not cover. Lines and large rectangles may lie under it.
-    let is_mark = |part: &&Part| match part.shape {
-        Shape::Line(..) => false,
-        Shape::Rect(area, _) | Shape::Hatch(area, _) => area.width * area.height < 2_500.0,
-        _ => true,
-    };
-    let near = target.inset(-REACH - width, -REACH - CALLOUT_HEIGHT);
-    let marks = picture.items.iter().flat_map(|item| &item.parts).filter(is_mark).map(Part::bounds);
-    let taken: Vec<Area> =
-        marks.chain(picture.controls.iter().map(|control| control.area)).filter(|area| area.overlaps(near)).collect();
-
-    // Try every grid position within reach, and prefer a small gap to the target.
-    let mut best = (f32::MAX, None);
-    let columns = within_reach(picture.size.width, width, (target.x, target.right()));
-    for (y, down) in within_reach(picture.size.height, CALLOUT_HEIGHT, (target.y, target.bottom())) {
-        for &(x, across) in &columns {
-            let area = Area::new(x, y, width, CALLOUT_HEIGHT);
-            let gap = across + down;
-            // The arrow needs some length to be seen.
-            let cost = if gap < 12.0 && !target.holds(area) { 40.0 } else { gap };
-            let cost = cost + area.center().distance(target.center()) / 8.0;
-            let padded = area.inset(-2.0, -2.0);
-            if gap <= REACH && cost < best.0 && !taken.iter().any(|other| other.overlaps(padded)) {
-                best = (cost, Some(area));
-            }
+    if place.is_none_or(|area| obstacles.has_card_between(area, target)) {
+        let ring = ring(CALLOUT, target, picture, Tone::Ink).label(words);
+        let small = |center| label(center).size(font::SIZE_MIN);
+        if let Some(tag) = obstacles.tag_place(picture, target, small(target.center()).width() + 12.0) {
+            let body = Item::new(CALLOUT).with(Part::rect(tag, 6.0).fill(Tone::Ink));
+            return Some(body.with_all(ring.parts).with(small(tag.center())).label(words).floating());
+        }
+        if place.is_none() {
+            return Some(ring);
         }
     }
-    best.1
+
+    let area = place?;
+    let arrow = (!area.overlaps(target)).then(|| Part::arrow(pointer(area, target), Tone::Ink, 2.0));
+    let body = Item::new(CALLOUT).with(Part::rect(area, 8.0).fill(Tone::Ink));
+    Some(body.with_all(arrow).with(label(area.center())).label(words).floating())
+}
+
+/// The tail and the tip of the arrow from a callout to its target.
+fn pointer(callout: Area, target: Area) -> [Point; 2] {
+    let nearest =
+        |area: Area, to: Point| point(to.x.max(area.x).min(area.right()), to.y.max(area.y).min(area.bottom()));
+    let tip = nearest(target, callout.center());
+    [nearest(callout.inset(6.0, 2.0), tip), tip]
+}
+
+/// What a callout has to avoid around its target.
+#[derive(Default)]
+struct Obstacles {
+    /// Text, controls and small shapes, which it must not cover.
+    marks: Vec<Area>,
+    /// The outlined cards beside the target. They may lie under the callout, but its arrow should not cross them.
+    cards: Vec<Area>,
+}
+
+impl Obstacles {
+    fn near(picture: &Picture, target: Area, width: f32) -> Obstacles {
+        let near = target.inset(-REACH - width, -REACH - CALLOUT_HEIGHT);
+        let mut obstacles = Obstacles::default();
+        for part in picture.items.iter().flat_map(|item| &item.parts) {
+            match part.shape {
+                Shape::Line(..) => {}
+                Shape::Rect(area, _) | Shape::Hatch(area, _) if area.width * area.height >= CARD_AREA_MIN => {
+                    if part.stroke.is_some() && !area.overlaps(target) {
+                        obstacles.cards.push(area);
+                    }
+                }
+                _ => obstacles.marks.push(part.bounds()),
+            }
+        }
+        obstacles.marks.extend(picture.controls.iter().map(|control| control.area));
+        obstacles.marks.retain(|area| area.overlaps(near));
+        obstacles
+    }
+
+    fn is_free(&self, area: Area) -> bool {
+        !self.marks.iter().any(|mark| mark.overlaps(area))
+    }
+
+    /// Whether the middle of a callout's arrow is on another card than the callout.
+    fn has_card_between(&self, callout: Area, target: Area) -> bool {
+        let [tail, tip] = pointer(callout, target);
+        let middle = tail.toward(tip, 0.5);
+        self.cards.iter().any(|card| card.contains(middle) && !card.contains(callout.center()))
+    }
+
+    /// Tries every grid position within reach, and prefers a small gap to the target.
+    fn free_place(&self, picture: &Picture, target: Area, width: f32) -> Option<Area> {
+        let mut best = (f32::MAX, None);
+        let columns = within_reach(picture.size.width, width, (target.x, target.right()));
+        for (y, down) in within_reach(picture.size.height, CALLOUT_HEIGHT, (target.y, target.bottom())) {
+            for &(x, across) in &columns {
+                let area = Area::new(x, y, width, CALLOUT_HEIGHT);
+                let gap = across + down;
+                // The arrow needs some length to be seen.
+                let mut cost = if gap < 12.0 && !target.holds(area) { 40.0 } else { gap };
+                cost += area.center().distance(target.center()) / 8.0;
+                if gap > REACH || cost >= best.0 || !self.is_free(area.inset(-2.0, -2.0)) {
+                    continue;
+                }
+                if self.has_card_between(area, target) {
+                    cost += CROSSING_COST;
+                }
+                if cost < best.0 {
+                    best = (cost, Some(area));
+                }
+            }
+        }
+        best.1
+    }
+
+    /// Returns a free place on the lower or upper edge of the ring around a target.
+    fn tag_place(&self, picture: &Picture, target: Area, width: f32) -> Option<Area> {
+        let middle = Area::around(target.center(), width, TAG_HEIGHT);
+        let x = middle.x.min(picture.size.width - width - 2.0).max(2.0);
+        for top in [target.bottom() + 3.0 - TAG_HEIGHT, target.y - 3.0 - TAG_HEIGHT] {
+            // The tag slides across the edge, starting in the middle.
+            for shift in [9.0, 11.0, 7.0, 13.0, 5.0, 15.0, 3.0, 17.0, 1.0] {
+                let tag = Area { x, y: top + shift, ..middle };
+                if picture.size.area().holds(tag) && self.is_free(tag) {
+                    return Some(tag);
+                }
+            }
+        }
+        None
+    }
 }
 
 /// Along one axis, the grid lines at which a callout of this length can begin, each with its gap to the target.
