@@ -44,7 +44,7 @@ fn measure_run(input: &Input<'_>) -> f32 {
 }
 
 fn body(input: &Input<'_>) -> (Picture, Outcome) {
-    let layout = Layout::new(input);
+    let layout = Layout::spread(input);
     let mut picture = Picture::new(input.size);
     layout.strips.iter().for_each(|strip| strip.draw(&mut picture, input.run()));
     // Arrows pass behind the cards of other rows.

@@ -80,6 +80,8 @@ const SCROLLING_HEIGHT: f32 = 460.0;
 const HEIGHT_MIN: f32 = 240.0;
 /// With less height for the rows, even a diagram that scrolls drops the labels of ordinary responses.
 const LABELS_FROM: f32 = 300.0;
+/// With less height for the rows, the headings and the playhead give up their margins before the rows are squeezed.
+const MARGINS_FROM: f32 = 250.0;
 /// The most that spare height adds between two rows, and the height that stays free for the playhead to pass.
 const SLACK_MAX: f32 = 12.0;
 const SLACK_RESERVE: f32 = 8.0;
@@ -125,9 +127,15 @@ fn is_run_fixed(input: &Input<'_>) -> bool {
 /// Chooses the roomiest density at which all rows fit, and returns their height. Otherwise the diagram scrolls.
 fn choose_density(input: &Input<'_>, frame: &mut Frame, excerpt: &Excerpt<'_>) -> Option<f32> {
     let is_low = frame.rows.height < LABELS_FROM;
+    // Only a figure has a playhead without buttons. In a narrow one, the playhead's time stands between the rows.
+    let is_figure = input.subject.options.tries_low_height && is_run_fixed(input);
+    let may_shrink_margins = is_figure && !frame.is_narrow() && frame.rows.height < MARGINS_FROM;
     let configs = frame.configs.clone();
     let bare = (is_low || is_run_fixed(input)).then_some(Density::Bare);
     let height = [Density::Roomy, Density::Tight].into_iter().chain(bare).find_map(|density| {
+        if may_shrink_margins && density != Density::Roomy {
+            frame.shrink_margins();
+        }
         frame.set_density(density);
         placement::height(frame, excerpt)
     });

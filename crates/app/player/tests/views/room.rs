@@ -8,7 +8,7 @@ use player::Player;
 use player::figures::Still;
 use views::{Room, Stage, Subject, View};
 
-use crate::support::{at_step, player_at, scenario};
+use crate::support::{at_step, opening, player_at, scenario};
 
 const PHONE: Size = Size::new(375.0, 500.0);
 const LAPTOP: Size = Size::new(1_340.0, 516.0);
@@ -183,4 +183,56 @@ fn the_manual_lists_the_spare_layers() {
     let rows = views.map(|view| format!("| `{}` | `{}` |\n", view.id(), view.spare_layers().join("`, `")));
     let table = String::from_iter(rows);
     assert!(manual.contains(&table), "docs/reference/views.md must have these rows:\n{table}");
+}
+
+/// A figure of the gallery on a slide, which must be legible.
+fn gallery_slide(title: &str, height: f32) -> Picture {
+    let gallery = std::fs::read_to_string("../../../docs/reference/gallery.md").expect("the gallery exists");
+    let (_, section) = gallery.split_once(&format!("### {title}\n")).expect("the gallery has the title");
+    let text = section.split("```").nth(1).and_then(|fence| fence.strip_prefix("logarium\n")).expect("a figure");
+    let stage = Stage { size: Size::new(630.0, height), is_slide: true };
+    let (picture, _) = Still::new(text, None, None).expect("a figure").on_stage(stage);
+    assert_eq!(check::flaws(&picture, &[]), [], "{title}");
+    picture
+}
+
+#[test]
+fn on_a_slide_a_log_with_offset_labels_fills_the_height() {
+    for height in [270.0, 320.0] {
+        let picture = gallery_slide("Position, committed offset and lag", height);
+        assert!(picture.bottom() > 0.9 * height, "{} of {height}", picture.bottom());
+    }
+}
+
+#[test]
+fn on_a_slide_the_producer_shrinks_before_its_partitions_are_folded() {
+    let picture = gallery_slide("How a key is hashed", 320.0);
+    assert!((0..6).all(|number| picture.item(&format!("partition:orders-{number}")).is_some()));
+    assert!(says(&gallery_slide("How a key is hashed", 270.0), "mod 6 = 3"));
+}
+
+#[test]
+fn on_a_slide_a_sequence_gives_up_its_margins_before_its_rows_and_labels() {
+    assert!(says(&gallery_slide("The requests of a rebalance", 320.0), "assigns P1"));
+    assert!(says(&gallery_slide("The requests of a rebalance", 270.0), "PreparingRebalance"));
+}
+
+#[test]
+fn on_a_slide_the_count_of_differing_owners_takes_no_height_from_the_tiles() {
+    let picture = gallery_slide("Two assignors compared", 270.0);
+    assert!(says(&picture, "3 of 6") && says(&picture, "from A") && says(&picture, "from B"));
+    assert!(picture.item("footer").is_none());
+}
+
+#[test]
+fn on_a_phone_a_callout_becomes_a_tag_instead_of_pointing_across_another_card() {
+    let steps = player::review(&opening("transaction-limits"), Size::new(375.0, 392.0), &[]).expect("the lesson plays");
+    for (step, words) in [("slow-call", "Waiting for the provider"), ("too-late", "InvalidTxnStateException")] {
+        let reviewed = steps.iter().find(|it| it.page.step.as_deref() == Some(step)).expect("the step exists");
+        let picture = reviewed.frames.last().expect("a frame");
+        let [callout, coordinator] =
+            ["callout", "coordinator"].map(|id| picture.item(id).expect("it is drawn").bounds());
+        assert!(says(picture, words), "{step}");
+        assert!(callout.bottom() < coordinator.center().y, "{step}");
+    }
 }

@@ -1,5 +1,5 @@
 //! Lays out the logs from top to bottom. If space is short, the brackets that mark ranges such as the lag are hidden
-//! first. Logs without offset labels are hidden next.
+//! first. Logs without offset labels are hidden next. Spare height goes to the cells and the arrows.
 
 use picture::{Area, point};
 use viewkit::Input;
@@ -14,6 +14,19 @@ const LOGS_MAX: usize = 16;
 /// The gap between the flags (offset labels) in a row.
 const SPACING: f32 = 4.0;
 const NOTE: f32 = 20.0;
+/// The most that spare height adds to a log, and to the arrows of its labels.
+const GROWTH_MAX: f32 = 30.0;
+
+/// How a layout uses the height.
+#[derive(Clone, Copy, Default)]
+struct Spacing {
+    /// Whether there are brackets and wide gaps.
+    is_roomy: bool,
+    /// The height that is added to each log.
+    growth: f32,
+    /// The blank height above the first log.
+    top: f32,
+}
 
 #[derive(Default)]
 pub struct Layout<'a> {
@@ -24,9 +37,26 @@ pub struct Layout<'a> {
     /// The area of the note about hidden logs, and the number of hidden logs.
     pub note: Option<(Area, usize)>,
     pub height: f32,
+    spacing: Spacing,
 }
 
 impl<'a> Layout<'a> {
+    /// Returns the layout that fills the height, as far as its parts may grow.
+    pub fn spread(input: &Input<'a>) -> Layout<'a> {
+        let least = Layout::new(input);
+        if least.note.is_some() || least.strips.is_empty() {
+            return least;
+        }
+        let logs = Vec::from_iter(least.strips.iter().map(|strip| strip.log.clone()));
+
+        // A log and the arrows below it grow alike. The rest of the height is shared above and below.
+        let spare = (input.size.height - least.height).max(0.0);
+        let growth = (spare / (3 * logs.len()) as f32).min(GROWTH_MAX).floor();
+        let top = ((spare - growth * (2 * logs.len()) as f32) * 0.4).floor();
+        Layout::of_logs(input, &logs, 0, Spacing { growth, top, ..least.spacing })
+    }
+
+    /// Returns the layout of the least height, with as much as fits.
     pub fn new(input: &Input<'a>) -> Layout<'a> {
         let run = input.run();
         let mut logs = Vec::from_iter(run.scenario.topics.iter().flat_map(|spec| Topic::new(run, &spec.name).lanes()));
@@ -37,7 +67,7 @@ impl<'a> Layout<'a> {
             logs.truncate(LOGS_MAX);
         }
         loop {
-            let layout = Layout::of_logs(input, &logs, total - logs.len(), is_roomy);
+            let layout = Layout::of_logs(input, &logs, total - logs.len(), Spacing { is_roomy, ..Spacing::default() });
             if layout.height <= input.size.height + 0.5 || logs.is_empty() {
                 return layout;
             }
@@ -48,7 +78,7 @@ impl<'a> Layout<'a> {
         }
     }
 
-    fn of_logs(input: &Input<'a>, logs: &[Log<'a>], hidden: usize, is_roomy: bool) -> Layout<'a> {
+    fn of_logs(input: &Input<'a>, logs: &[Log<'a>], hidden: usize, spacing: Spacing) -> Layout<'a> {
         let page = input.size.area().inset(if input.size.is_narrow() { 8.0 } else { 16.0 }, 2.0);
 
         // With several logs, the consumers may get their own column beside the logs.
@@ -56,12 +86,12 @@ impl<'a> Layout<'a> {
         let (side, column) = beside.map_or((page, page), |width| page.split_right(width, members::GAP));
 
         // Stack the logs. Position labels go into the side column if there is one, and the other labels go below.
-        let mut layout = Layout::default();
-        let mut top = page.y;
+        let mut layout = Layout { spacing, ..Layout::default() };
+        let mut top = page.y + spacing.top;
         let mut wired = Vec::new();
-        let gap = if is_roomy { 12.0 } else { 6.0 };
+        let gap = if spacing.is_roomy { 12.0 } else { 6.0 };
         for (place, log) in logs.iter().enumerate() {
-            let strip = Strip::new(input, log, logs, Area { y: top, ..column }, is_roomy);
+            let strip = Strip::new(input, log, logs, Area { y: top, ..column }, spacing.is_roomy, spacing.growth);
             let mut lane = strip.area;
             let mut below = Vec::new();
             for flag in strip.flags.iter().rev() {
@@ -85,7 +115,7 @@ impl<'a> Layout<'a> {
 
     /// Places the offset labels in rows below a log, each near its offset. Returns the y coordinate of the bottom edge.
     fn place_flags(&mut self, strip: &Strip<'_>, mut flags: &[&Flag], lane: Area, arrow: f32) -> f32 {
-        let mut bottom = lane.bottom();
+        let mut bottom = lane.bottom() + self.spacing.growth;
         while !flags.is_empty() {
             let fits = |count: &usize| flags[..*count].iter().map(|it| it.width() + SPACING).sum::<f32>() <= lane.width;
             let (own, rest) = flags.split_at((1..=flags.len()).take_while(fits).count().max(1));

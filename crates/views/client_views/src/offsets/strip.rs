@@ -17,7 +17,7 @@ const BRACKET: f32 = 32.0;
 const PITCH: f32 = 46.0;
 
 pub struct Strip<'a> {
-    log: Log<'a>,
+    pub log: Log<'a>,
     pub flags: Vec<Flag>,
     pub area: Area,
     name: Area,
@@ -28,8 +28,16 @@ pub struct Strip<'a> {
 }
 
 impl<'a> Strip<'a> {
-    /// Lays out a log at the top of `column`, aligning its cells with the other logs in `all`.
-    pub fn new(input: &Input<'_>, log: &Log<'a>, all: &[Log<'_>], mut column: Area, has_brackets: bool) -> Strip<'a> {
+    /// Lays out a log at the top of `column`, aligning its cells with the other logs in `all`. The cells are
+    /// higher than usual by `growth`.
+    pub fn new(
+        input: &Input<'_>,
+        log: &Log<'a>,
+        all: &[Log<'_>],
+        mut column: Area,
+        has_brackets: bool,
+        growth: f32,
+    ) -> Strip<'a> {
         // Each bracket needs a row above the log.
         let mut flags = flags::of(input, log);
         for flag in &mut flags {
@@ -39,7 +47,7 @@ impl<'a> Strip<'a> {
 
         // The name's width is that of the widest name, so that the cells of all logs start at the same x.
         let is_beside = column.width >= NAME_BESIDE_FROM;
-        let area = Area { height: if is_beside { HEIGHT } else { HEIGHT + NAME_LINE }, ..column };
+        let area = Area { height: if is_beside { HEIGHT } else { HEIGHT + NAME_LINE } + growth, ..column };
         let longest = all.iter().map(|log| log.final_end).max().unwrap_or(0);
         let count_width = Font::SMALL.width(&words::records(longest)) + 3.0;
         let names = all.iter().map(|log| title(input.run(), log, area.center()).width());

@@ -15,6 +15,8 @@ pub const ROW_TITLE_MAX: f32 = 66.0;
 const WIDTH_MAX: f32 = 1_360.0;
 /// The height of a wide card that has no room for frames.
 const UNFRAMED: f32 = 178.0;
+/// The height of a wide card that has given up its padding, so that more lanes fit.
+const LOW: f32 = 150.0;
 /// The height of a picture from which its card may grow.
 const CARD_GROWS_FROM: f32 = 510.0;
 const TITLE: f32 = 26.0;
@@ -72,10 +74,22 @@ impl<'a> Layout<'a> {
     /// The layout with the largest card that leaves the logs enough room.
     pub fn new(model: &Model<'a>) -> Layout<'a> {
         let size = model.input.size;
-        let cards = [(Form::Roomy, 222.0, 860.0), (Form::Compact, 218.0, 600.0), (Form::Compact, UNFRAMED, 600.0)];
+        let cards = [
+            (Form::Roomy, 222.0, 860.0),
+            (Form::Compact, 218.0, 600.0),
+            (Form::Compact, UNFRAMED, 600.0),
+            (Form::Compact, LOW, 600.0),
+        ];
         for (form, card_height, _) in cards.into_iter().filter(|(.., width)| size.width >= *width) {
             let layout = Layout::with_card(model, form, card_height);
-            let is_enough = size.height >= if layout.has_frames { 390.0 } else { 280.0 };
+            // In a low picture, the card shrinks before the lanes are folded for lack of room.
+            let lacks_lanes = layout.overflow.is_some() && !layout.is_folded;
+            let height_min = match card_height {
+                LOW => 0.0,
+                UNFRAMED if !lacks_lanes => 280.0,
+                _ => 390.0,
+            };
+            let is_enough = size.height >= height_min;
             if is_enough || layout.preferred_height <= size.height + 0.5 {
                 return layout;
             }
@@ -298,7 +312,11 @@ fn attended_partitions(model: &Model<'_>) -> Vec<u32> {
 /// The header and the stations of a wide card.
 fn side_by_side(card: Area, form: Form) -> (Area, [Area; 5]) {
     let is_roomy = form == Form::Roomy;
-    let (header, rest) = card.inset(if is_roomy { 14.0 } else { 9.0 }, 7.0).split_top(30.0, 5.0);
+    let (header, rest) = if card.height > LOW {
+        card.inset(if is_roomy { 14.0 } else { 9.0 }, 7.0).split_top(30.0, 5.0)
+    } else {
+        card.inset(9.0, 1.0).split_top(30.0, 0.0)
+    };
     let row = if card.height > UNFRAMED {
         Area::new(rest.x, rest.y + 27.0, rest.width - if is_roomy { 8.0 } else { 0.0 }, rest.height - 40.0)
     } else {

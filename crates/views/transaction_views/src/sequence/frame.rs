@@ -6,10 +6,14 @@ use picture::{Area, Size};
 use viewkit::gap;
 
 const GUTTER: f32 = 62.0;
+/// The least height of the headings.
+const HEADER_LOW: f32 = 42.0;
 /// The minimum distance between lifelines.
 const PITCH_MIN: f32 = 82.0;
 /// The height of a line of configs below the headings.
 pub const CONFIG_LINE: f32 = 18.0;
+
+pub const PLAYHEAD_HEIGHT: f32 = 26.0;
 
 const CARD_WIDTH: (f32, f32) = (250.0, 330.0);
 /// The minimum width at which the details card is shown beside the rows instead of replacing them.
@@ -40,6 +44,8 @@ pub struct Frame {
     /// The configs below the headings, each with the first and last lifeline that it applies to.
     pub configs: Vec<(String, usize, usize)>,
     pub density: Density,
+    /// Whether the playhead has no room for buttons, so that the rows come close to its line.
+    pub has_thin_playhead: bool,
     /// Extra spacing between rows, which fills spare height.
     pub slack: f32,
 }
@@ -50,7 +56,7 @@ impl Frame {
         let width = (size.width * 0.3).clamp(CARD_WIDTH.0, CARD_WIDTH.1);
         let (card, diagram) = if is_beside { size.area().split_right(width, 0.0) } else { (size.area(), size.area()) };
         let is_narrow = diagram.width < 620.0;
-        let (header, rest) = diagram.split_top(if is_narrow { 42.0 } else { 48.0 }, gap::TIGHT);
+        let (header, rest) = diagram.split_top(if is_narrow { HEADER_LOW } else { 48.0 }, gap::TIGHT);
         let (footer, rows) = rest.split_bottom(24.0, 0.0);
         let card = has_card.then(|| card.inset(8.0, 8.0));
         let gutter = if is_narrow { 0.0 } else { GUTTER };
@@ -62,6 +68,16 @@ impl Frame {
         let y = self.header.bottom() + gap::TIGHT + self.configs.len() as f32 * CONFIG_LINE;
         self.density = density;
         self.rows = Area { y, height: self.footer.y - y, ..self.rows };
+    }
+
+    /// Gives the rows the height that the headings and the playhead can spare.
+    pub fn shrink_margins(&mut self) {
+        self.header.height = HEADER_LOW;
+        self.has_thin_playhead = true;
+    }
+
+    pub fn playhead_height(&self) -> f32 {
+        if self.has_thin_playhead { 14.0 } else { PLAYHEAD_HEIGHT }
     }
 
     pub fn is_narrow(&self) -> bool {

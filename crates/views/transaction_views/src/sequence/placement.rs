@@ -9,8 +9,7 @@ use super::excerpt::{Excerpt, Row};
 use super::frame::{Density, Frame};
 use super::notes::Kind;
 
-/// The heights of the rows that span the whole width.
-pub const PLAYHEAD_HEIGHT: f32 = 26.0;
+/// The height of the row that labels an idle period.
 const WAIT_HEIGHT: f32 = 18.0;
 /// Idle periods longer than this many microseconds are labeled with their duration.
 const WAIT_MIN: u64 = 5_000_000;
@@ -78,7 +77,7 @@ pub fn height(frame: &Frame, excerpt: &Excerpt<'_>) -> Option<f32> {
         return None;
     }
     let playhead = Placement::new(frame, excerpt, None, 0, excerpt.rows.len(), frame.rows.bottom()).playhead?;
-    Some(playhead + PLAYHEAD_HEIGHT / 2.0 + frame.footer.height + 1.0)
+    Some(playhead + frame.playhead_height() / 2.0 + frame.footer.height + 1.0)
 }
 
 impl Placement {
@@ -98,7 +97,7 @@ impl Placement {
         placed.pinned = kept.filter(|row| *row < first).map(|row| (row, placer.add(row, None)));
         for index in first..=excerpt.rows.len() {
             if index == present {
-                let playhead = placer.band(PLAYHEAD_HEIGHT);
+                let playhead = placer.playhead();
                 placed.playhead = (placer.floor <= limit).then_some(playhead);
             }
             let pinned = placed.pinned.as_ref().map(|(row, spot)| (*row, spot));
@@ -135,7 +134,7 @@ impl Placement {
             survey[..count].iter().position(|spot| floor - spot.area.y <= room).unwrap_or(0)
         };
         // Scroll to the last row if enough past rows stay visible.
-        let below = PLAYHEAD_HEIGHT + if *present < rows.len() { 2.0 * LINE } else { 0.0 };
+        let below = frame.playhead_height() + if *present < rows.len() { 2.0 * LINE } else { 0.0 };
         let hidden = if input.shows_future { 0.0 } else { frame.rows.height * HIDDEN_FUTURE_SHARE };
         let last = first_within(rows.len(), frame.rows.height - below - hidden);
         let has_past = last <= first_within(*present, PAST_HEIGHT_MIN);
@@ -171,6 +170,21 @@ impl Placer<'_> {
         self.barrier = self.floor;
         self.space = Space::unbounded();
         self.floor - height / 2.0
+    }
+
+    /// Reserves the playhead's row, and returns its vertical center.
+    fn playhead(&mut self) -> f32 {
+        let height = self.frame.playhead_height();
+        if !self.frame.has_thin_playhead {
+            return self.band(height);
+        }
+
+        // The handle is higher than a thin playhead, so it must avoid the rows above and below by itself.
+        let handle = Area::around(point(self.frame.rows.right() - 13.0, 0.0), 20.0, 22.0);
+        let y = self.settle(&[handle], None, self.floor + 1.0 + height / 2.0);
+        self.floor = y + height / 2.0;
+        self.barrier = self.floor;
+        y
     }
 
     /// Moves the shapes down from `y` until they overlap nothing, and reserves their space. The area `ahead` must also

@@ -7,8 +7,9 @@ use viewkit::Font;
 use viewkit::labels::Space;
 
 use super::excerpt::Row;
+use super::frame::PLAYHEAD_HEIGHT;
 use super::notes::{Kind, Note};
-use super::placement::{PLAYHEAD_HEIGHT, Spot};
+use super::placement::Spot;
 use super::scope::clock;
 use super::summary::name;
 use super::{Diagram, lanes};
