@@ -67,8 +67,8 @@ impl Lettering {
         let needed = LazyCell::new(ground.measure);
         let within = |room: f32| {
             let height = if room >= ground.height_min { room } else { needed.min(ground.height_min).max(room) };
-            let folded = if height > room { self.folded(ground, Size::new(size.width, room)) } else { None };
-            self.headed(folded.unwrap_or_else(|| (ground.draw)(Size::new(size.width, height))), shift)
+            let folded = if height > room { self.folded(ground, Size::new(size.width, room), shift) } else { None };
+            folded.unwrap_or_else(|| self.headed((ground.draw)(Size::new(size.width, height)), shift))
         };
         if self.words.notes.is_empty() {
             return fitted(within(size.height - shift), size);
@@ -102,11 +102,12 @@ impl Lettering {
 
     /// Draws the base picture below its minimum height, so that its text keeps its size. Returns `None` if the result
     /// is not legible, and from then on for every frame of that size, so that the scale does not change back and forth.
-    fn folded(&self, ground: BasePicture<'_>, size: Size) -> Option<Picture> {
+    fn folded(&self, ground: BasePicture<'_>, size: Size, shift: f32) -> Option<Picture> {
         if self.illegible_at.get() == size {
             return None;
         }
-        let picture = (ground.draw)(size);
+        // The heading removes the headlines, which until then may lie on top of the content.
+        let picture = self.headed((ground.draw)(size), shift);
         let is_stand_in = |item: &Rc<Item>| matches!(notes::target::in_run(&item.id).1, "notice" | "run-note");
         if picture.items.iter().any(is_stand_in) || !picture::check::flaws(&picture, &[]).is_empty() {
             self.illegible_at.set(size);

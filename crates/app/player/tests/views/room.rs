@@ -236,3 +236,10 @@ fn on_a_phone_a_callout_becomes_a_tag_instead_of_pointing_across_another_card() 
         assert!(callout.bottom() < coordinator.center().y, "{step}");
     }
 }
+
+#[test]
+fn on_a_slide_compared_runs_under_a_heading_are_folded_and_not_scaled_down() {
+    for height in [270.0, 320.0] {
+        assert!(says(&gallery_slide("A retry changes the order", height), "#2"));
+    }
+}
