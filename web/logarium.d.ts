@@ -574,6 +574,20 @@ export interface Situation {
   until: number | null;
 }
 
+/** The life of a record or marker. Later releases may reword `text`. */
+export interface Journey {
+  /** In time order. Steps that have not happened come last. */
+  steps: {
+    /** Later releases may add kinds. */
+    kind: "sent" | "partitioned" | "retried" | "stored" | "committed" | "aborted" | "open" | "read" | "unread" | "skipped" | "deleted" | "lost";
+    /** In simulated milliseconds. Null for "open" and "unread". */
+    time: number | null;
+    /** The producer, a broker such as "broker-2", or the consumer. */
+    by: string | null;
+    text: string;
+  }[];
+}
+
 /**
  * What can go wrong with a record.
  *
@@ -628,6 +642,8 @@ export class Simulation {
   audit(): Record<Harm, number>;
   /** What is going on at `now`, most important first. A healthy run has an entry too. */
   explain(): Situation[];
+  /** The life of a stored record or marker up to `now`, or null if that offset was never written. */
+  journey(topic: string, partition: number, offset: number): Journey | null;
   /**
    * Runs a shell snippet with Kafka's tools, which takes simulated time. Variables and files last as long as the
    * simulation.

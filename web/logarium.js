@@ -274,6 +274,16 @@ export class Simulation {
     return this.#call((raw) => raw.explain());
   }
 
+  journey(topic, partition, offset) {
+    if (typeof topic !== "string") throw new LogariumError("journey.topic", "The topic must be a name, such as \"orders\".", { path: "topic" });
+    for (const [path, number] of Object.entries({ partition, offset })) {
+      if (!(Number.isSafeInteger(number) && number >= 0)) {
+        throw new LogariumError(`journey.${path}`, `The ${path} must be a whole number, 0 or more.`, { path });
+      }
+    }
+    return this.#call((raw) => raw.journey(topic, partition, offset));
+  }
+
   console(line) {
     return this.#call((raw) => raw.console(String(line)));
   }

@@ -12,6 +12,7 @@ mod branches;
 mod checkpoints;
 mod logs;
 mod memory;
+mod replay;
 mod trace;
 
 use std::rc::Rc;
@@ -39,6 +40,7 @@ pub use bar::{Mark, MarkKind};
 pub use bookmark::Bookmark;
 pub use branches::BranchInfo;
 pub use memory::{log_bytes_of, memory_bytes_of};
+pub use replay::{Replay, Stretch};
 
 /// State derived from events as they happen. It is stored in every checkpoint, so its value at a moment does not depend
 /// on how that moment was reached. Use `()` for no observer.

@@ -349,6 +349,33 @@ export async function run(t) {
     simulation.free();
   });
 
+  await t.test("journey gives the steps of a record, and null for an offset that was never written", () => {
+    const member = (name, group) => ({ name, subscribe: ["orders"], configs: { "group.id": group, "auto.offset.reset": "earliest" } });
+    const consumer = [member("A", "shipping"), member("B", "audit")];
+    const simulation = new Simulation({ name: "follow", topic: [{ name: "orders", partitions: 1 }], producer: [{ name: "shop" }], consumer });
+    simulation.advance(16_000);
+    simulation.act({ do: "stop_poll", consumer: "B" });
+    simulation.act({ do: "send", producer: "shop", topic: "orders", key: "alice" });
+    simulation.advance(1_000);
+
+    const before = [simulation.now, simulation.traceHash(), simulation.events().length];
+    const { steps } = simulation.journey("orders", 0, 0);
+    const leader = `broker-${simulation.snapshot().topics.find(({ name }) => name === "orders").partitions[0].leader}`;
+    const expected = [["sent", "shop"], ["partitioned", "shop"], ["stored", leader], ["read", "A"], ["unread", "B"]];
+    assert.deepEqual(steps.map(({ kind, by }) => [kind, by]), expected);
+    assert.deepEqual(Object.keys(steps[0]).sort(), ["by", "kind", "text", "time"]);
+    assert.deepEqual([steps[0].time, steps[4].time], [16_000, null]);
+    assert.match(steps[4].text, /stopped polling/);
+    assert.deepEqual([simulation.now, simulation.traceHash(), simulation.events().length], before);
+    assert.deepEqual(Simulation.fromLink(simulation.link()).journey("orders", 0, 0), { steps });
+
+    for (const place of [["orders", 0, 1], ["orders", 2 ** 32, 0], ["other", 0, 0]]) assert.equal(simulation.journey(...place), null);
+    refuse(() => simulation.journey(), "journey.topic", "topic");
+    refuse(() => simulation.journey("orders", "0", 0), "journey.partition", "partition");
+    for (const offset of [-1, 0.5, NaN, undefined]) refuse(() => simulation.journey("orders", 0, offset), "journey.offset", "offset");
+    simulation.free();
+  });
+
   await t.test("audit counts the same after playing, seeking and opening a link", () => {
     const none = { lost: 0, duplicated: 0, reordered: 0, reprocessed: 0, skipped: 0 };
     for (const [acks, lost] of [["1", 1], ["all", 0]]) {

@@ -145,6 +145,7 @@ methods! {
     fn snapshot() -> JsValue;
     fn audit() -> JsValue;
     fn explain() -> JsValue;
+    fn journey(topic: &str, partition: f64, offset: f64) -> JsValue;
     fn undo() -> bool;
     fn branches() -> JsValue;
     fn open_branch(id: f64) -> Result<(), JsValue>;

@@ -19,6 +19,7 @@ pub mod picture;
 pub mod poster;
 pub mod search;
 pub mod simulation;
+mod steps;
 pub mod value;
 
 use serde::Serialize;

@@ -4,6 +4,7 @@
 
 use audit::Harm;
 use course::{LinkScenario, LinkWriter, Settings, Shared};
+use engine::event::TopicPartition;
 use engine::{Command, Event, InputError, Scenario, Time, Timeline, limits};
 use player::RunStats;
 use secrets::Dropped;
@@ -184,6 +185,14 @@ impl Simulation {
     pub fn explain(&self) -> JsValue {
         let explanations = explain::explain_all(&self.timeline);
         value::to_js(&Vec::from_iter(explanations.iter().map(super::explanation::Explanation::from)))
+    }
+
+    /// The life of a record or marker up to now, or null. The JavaScript wrapper has checked the numbers.
+    pub fn journey(&self, topic: &str, partition: f64, offset: f64) -> JsValue {
+        let partition = TopicPartition { topic: topic.into(), partition: partition as u32 };
+        let place = journey::Place { partition, offset: offset as u64, record: None };
+        let found = slices::at_once(journey::journey(&self.timeline, &place));
+        value::to_js(&found.map(super::steps::Journey::from))
     }
 
     /// The share link of the current moment.

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use broker::Broker;
 pub use broker::Replica;
 pub use clients::consumer::PollLoop;
+pub use clients::inspection::Cursor;
 pub use protocol::batch::Batch;
 pub use protocol::heap;
 use protocol::ids::{NodeId, TopicPartition};
@@ -32,6 +33,25 @@ impl<'a> Evidence<'a> {
         let topic = self.0.controller.image().topics.get(&partition.topic)?;
         let replica = self.0.brokers.iter().find(|other| other.id() == broker)?.replicas().get(partition)?;
         (replica.topic_number == topic.number).then_some(replica)
+    }
+
+    /// The replicas of a partition on all brokers, whether or not those are running.
+    pub fn replicas(self, partition: &TopicPartition) -> impl Iterator<Item = &'a Rc<Replica>> {
+        self.0.brokers.iter().filter_map(move |broker| self.replica(broker.id(), partition))
+    }
+
+    /// The elected leader and its replica, once that broker has taken over.
+    pub fn leader(self, partition: &TopicPartition) -> Option<(u32, &'a Rc<Replica>)> {
+        let topic = self.0.controller.image().topics.get(&partition.topic)?;
+        let elected = topic.partitions.get(partition.partition as usize)?;
+        let replica = self.replica(elected.leader?, partition)?;
+        (replica.leadership().is_some() && replica.leader_epoch == elected.leader_epoch)
+            .then_some((elected.leader?, replica))
+    }
+
+    /// Where each instance of a consumer is in a partition, in the order of their creation.
+    pub fn cursors(self, partition: &TopicPartition) -> impl Iterator<Item = Cursor<'a>> {
+        self.0.consumers.iter().map(move |consumer| consumer.cursor(partition))
     }
 
     /// The poll loop of the latest consumer with this name.

@@ -5,6 +5,7 @@
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 mod bookmarks;
+mod disruptions;
 mod history;
 mod instants;
 mod observer;

@@ -3,9 +3,11 @@
 use std::rc::Rc;
 
 use audit::Audit;
+use engine::simulation::evidence::Evidence;
 use engine::standstill::DowntimeTracker;
 use engine::{Event, EventKind, Moment, Observer, Simulation, Time};
 
+use crate::disruptions;
 use crate::history::History;
 use crate::instants::Instants;
 use crate::routes::Routes;
@@ -16,6 +18,7 @@ use crate::user_actions::{UserAction, UserActions};
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct RunStats {
     event_count: u64,
+    disruption_count: u64,
     tally: Tally,
     /// Shared between checkpoints until a group changes.
     downtime: Rc<DowntimeTracker>,
@@ -43,6 +46,7 @@ impl Observer for RunStats {
                 // Most events are of these kinds.
                 EventKind::MessageSent { .. } | EventKind::MessageArrived { .. } => {}
                 kind => {
+                    self.disruption_count += u64::from(disruptions::is_event(kind));
                     self.tally.count(kind);
                     self.history.note(event);
                     self.user_actions.note(kind);
@@ -55,6 +59,7 @@ impl Observer for RunStats {
     }
 
     fn inspect(&mut self, simulation: &Simulation, events: &[Event]) {
+        self.disruption_count += u64::from(Evidence(simulation).notes().iter().any(disruptions::is_note));
         self.audit.inspect(simulation, events);
         self.history.note_harms(&self.audit, simulation.now());
     }
@@ -77,6 +82,11 @@ impl RunStats {
     /// The number of events so far, which is the index of the next one.
     pub fn event_count(&self) -> u64 {
         self.event_count
+    }
+
+    /// Stays the same while no log is replaced or cut short, no consumer jumps, and no share group gets a record back.
+    pub fn disruption_count(&self) -> u64 {
+        self.disruption_count
     }
 
     /// What has happened to the data.

@@ -119,6 +119,18 @@ impl ConsumerInspection {
     }
 }
 
+/// Where one instance of a consumer is in one partition.
+#[derive(Clone, Copy, Debug)]
+pub struct Cursor<'a> {
+    pub consumer: &'a Name,
+    pub group: Option<&'a Name>,
+    /// The next offset that `poll` returns.
+    pub position: Option<u64>,
+    /// The records that it has read from all its partitions.
+    pub read_count: u64,
+    pub is_read_committed: bool,
+}
+
 /// The state of a producer. If several apply, it is the one that is listed first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]

@@ -6,6 +6,7 @@
 mod damaged_scenarios;
 mod docs;
 mod groups;
+mod journeys;
 mod lessons;
 mod link_replay;
 mod links;

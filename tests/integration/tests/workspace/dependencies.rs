@@ -112,6 +112,9 @@ const OUT_OF_REACH: &[(&str, &[&str])] = &[
     ("course_search", &["engine"]),
     ("client_logs", &["engine"]),
     ("routes", &["engine"]),
+    // A lesson or a widget does not download journeys.
+    ("player", &["journey"]),
+    ("ui", &["journey"]),
     // A trace is the same in every language.
     ("engine", &["messages"]),
     // A node knows the others only by their messages.

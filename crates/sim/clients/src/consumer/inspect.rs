@@ -12,7 +12,7 @@ use super::Consumer;
 use super::membership::Membership;
 use super::plan::CommitOrder;
 use super::thread::Frame;
-use crate::inspection::{CommitTiming, ConsumerInspection, ConsumerState, PollDeadline};
+use crate::inspection::{CommitTiming, ConsumerInspection, ConsumerState, Cursor, PollDeadline};
 
 impl Consumer {
     pub fn inspect(&self, now: Time) -> ConsumerInspection {
@@ -35,6 +35,17 @@ impl Consumer {
             processing: self.thread.processing,
             commits: self.commit_timing(),
             poll_deadline: if state.sends_heartbeats() { self.missed_poll_deadline(now) } else { None },
+        }
+    }
+
+    /// Where it is in one partition. Unlike an inspection, this allocates nothing.
+    pub fn cursor(&self, partition: &TopicPartition) -> Cursor<'_> {
+        Cursor {
+            consumer: &self.plan.name,
+            group: self.plan.settings.member.group.as_ref(),
+            position: self.subscriptions.partitions.get(partition).and_then(|state| state.position),
+            read_count: self.fetcher.read_count,
+            is_read_committed: self.plan.settings.is_committed_only,
         }
     }
 

@@ -1,0 +1,57 @@
+//! The life of one record or marker: who sent it, where it is stored, who has read it, and what became of it.
+//!
+//! Nothing is kept for this while a run is simulated. [`journey`] finds the record (`target`), and replays those
+//! stretches between the timeline's checkpoints in which something can have happened to it (`follower`).
+//!
+//! | Module | Steps |
+//! |---|---|
+//! | `sending` | `sent`, `partitioned`, `retried` |
+//! | `storing` | `stored`, `deleted`, `lost` |
+//! | `transaction` | `committed`, `aborted`, `open`, and the steps of a marker |
+//! | `reading`, `sharing` | `read`, `skipped` |
+//! | `unread` | `unread` |
+//!
+//! A step names a cause only if the run proves it. Lessons and widgets must not load this crate before it is used.
+
+#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
+
+mod entry;
+mod follower;
+mod readers;
+mod reading;
+mod sending;
+mod sharing;
+mod step;
+mod storing;
+mod target;
+mod transaction;
+mod unread;
+
+use std::rc::Rc;
+
+use engine::Timeline;
+use engine::event::Record;
+use engine::transaction::MarkerKind;
+use run_stats::RunStats;
+
+pub use step::{Kind, Step};
+pub use target::Place;
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Journey {
+    /// `None` for a marker, and for a preloaded record without content.
+    pub record: Option<Rc<Record>>,
+    pub marker: Option<MarkerKind>,
+    /// In time order. Those that have not happened come last.
+    pub steps: Vec<Step>,
+}
+
+/// Returns the journey up to the timeline's present moment, in the current language. Returns `None` if nothing was
+/// ever written at that place.
+pub async fn journey(timeline: &Timeline<RunStats>, place: &Place) -> Option<Journey> {
+    let stretches = timeline.stretches();
+    let target = target::find(&stretches, place).await?;
+    let steps = follower::follow(timeline, &stretches, &target).await;
+    let marker = target.marker();
+    Some(Journey { record: target.record, marker, steps })
+}
