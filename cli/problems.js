@@ -159,7 +159,7 @@ async function checkText(file, input, { own, page, isLenient }) {
     const report = api.checkLesson(input, { name: inputName(file), language });
     // The figure's own check reports a tag that is malformed.
     const isReported = isLenient || report.problems.some(({ severity, line }) => severity === "error" && line === written?.line);
-    if (problem && !isReported) report.problems.unshift({ ...problem, line: written?.line ?? null, column: written?.column });
+    if (problem && !isReported) report.problems.unshift({ ...problem, severity: "error", line: written?.line ?? null, column: written?.column });
     return report;
   } catch (error) {
     throw new Failure(`Cannot check ${file}: ${explain(error)}`);

@@ -160,6 +160,8 @@ for (const [name, { at, html, bundle, open, values, enter, shows }] of Object.en
     // Both have read the storage before either writes to it.
     await second.locator("main button, main input:not([type=file])").first().waitFor({ state: "attached" });
     for (const [index, tab] of [page, second].entries()) {
+      // A tab in the background gets too few frames to play a step.
+      await tab.bringToFront();
       await open?.(tab);
       await enter(tab, values[index]);
       await shows(tab, values[index]);

@@ -35,19 +35,6 @@ const INPUTS = {
   touch: { options: { viewport: PHONE, hasTouch: true, isMobile: true, colorScheme: "dark" }, use: (control) => control.tap() },
 };
 
-/** The partition of `orders` in whose lane each key is drawn. */
-const placesOfKeys = (widget) => widget.locator(".picture-svg").evaluate((picture) => {
-  const places = {};
-  for (const lane of picture.querySelectorAll('[data-id^="partition:orders-"]')) {
-    const { top, bottom, left, right } = lane.getBoundingClientRect();
-    for (const label of picture.querySelectorAll('[data-id^="record:"] text')) {
-      const { x, y } = label.getBoundingClientRect();
-      if (top < y && y < bottom && left < x && x < right && /^[a-z]+$/.test(label.textContent)) places[label.textContent] = lane.dataset.id;
-    }
-  }
-  return places;
-});
-
 /** Starts to note what each frame shows. The returned function stops, and returns the frames. */
 async function recordFrames(widget) {
   await widget.evaluate((element) => {
@@ -97,15 +84,12 @@ for (const [input, { options, use }] of Object.entries(INPUTS)) {
       await expect(widget.locator('.picture-svg [data-id^="record:"]').first()).toBeVisible();
       const { topics, producers, groups } = await widget.evaluate((element) => element.snapshot());
       expect([topics.filter((topic) => !topic.is_internal), producers, groups].map((list) => list.length)).toEqual([2, 2, 1]);
-      for (const name of [/^Library of producer/, /^Partitions of topic/]) {
-        await expect.poll(() => placesOfKeys(widget)).toHaveProperty("dave");
-        const before = await placesOfKeys(widget);
+      for (const [name, setting] of [[/^Library of producer/, "librdkafka"], [/^Partitions of topic/, "partitions"]]) {
         const stopRecording = await recordFrames(widget);
         await use(widget.getByRole("group", { name }).getByRole("radio").nth(1));
-        await expect(widget.locator(".picture-canvas[data-shown]")).toHaveCount(0);
-        const moved = async () => Object.entries(await placesOfKeys(widget)).filter(([key, place]) => key in before && before[key] !== place);
-        await expect.poll(moved, `keys that ${name} has moved`).not.toEqual([]);
-        await expect(widget.locator('.picture-svg [data-id="outcome"]')).toContainText(/\d of \d keys? go/);
+        await expect(widget.locator('.picture-svg [data-id="outcome"]')).toContainText(new RegExp(`${setting}, \\d+ of \\d+ keys? go`));
+        await expect(widget.locator('.picture-svg [data-id^="record:"]').filter({ hasText: "from " }).first()).toBeVisible();
+        await expect(widget.locator(".picture-svg [data-id^='record:'][transform]")).toHaveCount(0);
         await expect(widget.locator('.picture-svg [data-id^="before:"]').first()).toBeVisible();
 
         // The lanes never empty, no error flashes, and the widget keeps its height.

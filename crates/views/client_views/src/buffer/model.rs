@@ -315,7 +315,7 @@ impl<'a> Model<'a> {
 
     /// Returns the setting that a control changes. In the playground, it applies to this producer.
     pub fn setting(&self, name: &str) -> String {
-        live::setting(&self.input, name, &ItemId::producer(self.name))
+        live::setting(self.input, name, &ItemId::producer(self.name))
     }
 
     /// The actions that halve and double a setting within a range, or `None` if it may not be changed.

@@ -144,7 +144,7 @@ impl Buttons {
         let send = if model.shows_buttons { offered(Verb::Send) } else { None };
 
         // The buttons stay in place while transactions are switched off.
-        let keeps_endings = send.is_some() && model.is_flow() && switch(model.input).is_some();
+        let keeps_endings = send.is_some() && switch(model.input).is_some();
         let endings = [("commit", Verb::Commit), ("abort", Verb::Abort)].into_iter().filter_map(|(id, verb)| {
             let refusal = || button(id, verb, Action::Refuse(NO_TRANSACTION.to_string()), ButtonVariant::Plain);
             offered(verb).or_else(|| keeps_endings.then(refusal))
