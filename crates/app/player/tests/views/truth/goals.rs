@@ -86,7 +86,7 @@ fn random_moves_in_goals_get_truthful_headlines() {
         let slug = lessons[below(lessons.len())];
         let goals =
             Vec::from_iter(opening(slug).lesson.main_path().filter(|it| it.goal.is_some()).map(|it| it.id.clone()));
-        let step = &goals[below(goals.len())];
+        let Some(step) = goals.get(below(goals.len())) else { continue };
         let mut learner = Learner::at(slug, step);
         for _ in 0..MOVES {
             let moves = learner.moves();
