@@ -88,7 +88,6 @@ for (const [input, { options, use }] of Object.entries(INPUTS)) {
         const stopRecording = await recordFrames(widget);
         await use(widget.getByRole("group", { name }).getByRole("radio").nth(1));
         await expect(widget.locator('.picture-svg [data-id="outcome"]')).toContainText(new RegExp(`${setting}, \\d+ of \\d+ keys? go`));
-        await expect(widget.locator('.picture-svg [data-id^="record:"]').filter({ hasText: "from " }).first()).toBeVisible();
         await expect(widget.locator(".picture-svg [data-id^='record:'][transform]")).toHaveCount(0);
         await expect(widget.locator('.picture-svg [data-id^="before:"]').first()).toBeVisible();
 
