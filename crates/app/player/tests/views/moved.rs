@@ -133,6 +133,16 @@ fn the_comparison_is_with_the_run_before_the_last_switch() {
 }
 
 #[test]
+fn the_headline_leaves_out_the_keys_of_a_topic_in_which_nothing_has_moved() {
+    let mut widget = Widget::new(&format!("overview\n{SHOP}\ntopic payments\nshop {SENDS}; send payments alice,bob"));
+    widget.switch(&[1, 0]);
+    assert_eq!(
+        widget.rested(640.0).facts["outcome.headline"],
+        "With 4 partitions, 3 of 6 keys go to another partition"
+    );
+}
+
+#[test]
 fn a_partition_that_only_the_earlier_run_has_keeps_its_lane() {
     let mut widget = Widget::shop("topic");
     widget.switch(&[1, 0]);

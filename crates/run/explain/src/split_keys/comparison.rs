@@ -13,7 +13,8 @@ const SEARCHED_MAX: usize = 256;
 /// How the stored keys of a run differ from those of another run. See [`super::KeyIndex::compare`].
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Keys {
-    /// The number of keys that both runs have stored. A key counts once for each topic.
+    /// The number of keys that both runs have stored. A key counts once for each topic. If keys have moved, only their
+    /// topics count.
     pub compared: usize,
     /// How many of those have a record in another partition.
     pub moved_count: usize,
@@ -44,7 +45,6 @@ impl Keys {
     /// Adds a key that this run has as `own`, and the other run as `other`.
     pub(super) fn add(&mut self, own: &Key, other: &Key) {
         let first_entry = self.moved.len();
-        self.compared += 1;
         for records in &own.by_partition {
             self.records += records.len() as u64;
             match &other.by_partition[..] {

@@ -225,13 +225,20 @@ impl Keys {
 
     fn compare(&self, other: &Keys, is_complete: bool) -> comparison::Keys {
         let mut compared = comparison::Keys { is_complete, ..comparison::Keys::default() };
+        let mut topics = Vec::new();
         for (name, number) in &self.numbers {
             let own = &self.all[*number];
             let Some(theirs) = other.numbers.get(name).map(|number| &other.all[*number]) else { continue };
             if !own.by_partition.is_empty() && !theirs.by_partition.is_empty() {
                 compared.add(own, theirs);
+                topics.push(&own.topic);
             }
         }
+
+        // The keys of a topic that the change has not touched would only make the share of moved keys look small.
+        let touched = engine::sorting::set(compared.moved.iter().map(|entry| &*entry.topic));
+        compared.compared =
+            topics.into_iter().filter(|topic| touched.is_empty() || touched.contains(&***topic)).count();
         compared
     }
 
