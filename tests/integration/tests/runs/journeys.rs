@@ -247,19 +247,6 @@ fn a_long_run_is_replayed_only_where_something_happens_to_the_record() {
     }
 }
 
-#[test]
-#[ignore = "a measurement"]
-fn time_in_a_million_records() {
-    let start = std::time::Instant::now();
-    let run = run("overview\ntopic t partitions=3\ngroup A,B\n1s p send t k1..50 rate=2000/s", 501_000);
-    println!("{} records: {:?}", run.snapshot(0).producers[0].sent_count, start.elapsed());
-    for offset in [0, 100_000, 250_000, 9_000_000] {
-        let start = std::time::Instant::now();
-        let (pauses, journey) = work(&run, &place("t-0", offset));
-        println!("{offset}: {:?}, {pauses} pauses, {:?} steps", start.elapsed(), journey.map(|it| it.steps.len()));
-    }
-}
-
 /// A number of deliveries for each consumer.
 type Reads = BTreeMap<String, u64>;
 

@@ -11,14 +11,14 @@ use slices::at_once;
 const SIZE: Size = Size::new(640.0, 520.0);
 
 fn switch(figure: &Figure, player: &mut Player, choices: &[usize]) -> FigureRun {
-    let run = FigureRun::new(figure, choices).unwrap();
+    let run = FigureRun::new(figure, choices).expect("the figure compiles");
     at_once(run.replay(player, Timing::default()));
     run
 }
 
 fn open(text: &str) -> (Figure, FigureRun, Player) {
-    let figure = figure::parse(text).unwrap();
-    let run = FigureRun::new(&figure, &[]).unwrap();
+    let figure = figure::parse(text).expect("the text is valid");
+    let run = FigureRun::new(&figure, &[]).expect("the figure compiles");
     let player = at_once(run.open());
     (figure, run, player)
 }

@@ -25,7 +25,7 @@ struct Widget {
 impl Widget {
     fn new(text: &str) -> Widget {
         let figure = figure::parse_with_configs(text).unwrap_or_else(|errors| panic!("{text}: {errors:?}"));
-        let run = FigureRun::new(&figure, &[]).unwrap();
+        let run = FigureRun::new(&figure, &[]).expect("the figure compiles");
         let player = slices::at_once(run.open());
         Widget { figure, run, player }
     }
@@ -36,7 +36,7 @@ impl Widget {
     }
 
     fn switch(&mut self, choices: &[usize]) {
-        self.run = FigureRun::new(&self.figure, choices).unwrap();
+        self.run = FigureRun::new(&self.figure, choices).expect("the figure compiles");
         slices::at_once(self.run.replay(&mut self.player, Timing::default()));
     }
 
@@ -46,7 +46,7 @@ impl Widget {
         self.player.skip_replay();
         self.player.picture(size);
         self.player.tick(2_000_000);
-        self.player.picture(size).unwrap()
+        self.player.picture(size).expect("the view is loaded")
     }
 
     fn snapshot(&self) -> Snapshot {
@@ -66,7 +66,9 @@ fn records(picture: &Picture) -> impl Iterator<Item = &Rc<picture::Item>> {
 /// The partitions of each key, read from the logs.
 fn placements(snapshot: &Snapshot) -> BTreeMap<String, BTreeSet<u32>> {
     let mut placements = BTreeMap::<String, BTreeSet<u32>>::new();
-    for partition in &snapshot.topics.iter().find(|topic| &*topic.name == "orders").unwrap().partitions {
+    for partition in
+        &snapshot.topics.iter().find(|topic| &*topic.name == "orders").expect("the topic exists").partitions
+    {
         for key in partition.records.iter().filter_map(|entry| entry.record.key_text.as_deref()) {
             placements.entry(key.to_owned()).or_default().insert(partition.partition);
         }
