@@ -31,6 +31,7 @@ mod logs;
 mod origins;
 mod ranking;
 mod rebalance;
+mod receipt;
 mod scope;
 pub mod split_keys;
 mod waits;
@@ -41,6 +42,7 @@ pub use find::Find;
 pub use harms::headlines as harm_headlines;
 pub use kind::{Kind, Source};
 pub use logs::record_count;
+pub use receipt::{RECEIPT_SHOWN, receipt};
 pub use run::{Naming, RECENT, Sources};
 pub use scope::Scope;
 

@@ -1,14 +1,13 @@
 //! Confirms a command in the outcome line, since many take effect only later or out of sight.
 
 use engine::command::SCRIPT_FROM;
-use engine::{Command, Duration, Event, EventKind, Time};
+use engine::{Command, Event, EventKind, Time};
+use viewkit::explain::RECEIPT_SHOWN;
 use viewkit::{Input, Outcome, names};
-
-const SHOWN: Duration = Duration::from_millis(700);
 
 /// Replaces the detail for a moment after a command, unless the picture shows that kind of command at once.
 pub fn confirmed(input: &Input<'_>, mut outcome: Outcome) -> Outcome {
-    let mut recent = input.run().past.iter().rev().take_while(|event| input.now < event.moment.time + SHOWN);
+    let mut recent = input.run().past.iter().rev().take_while(|event| input.now < event.moment.time + RECEIPT_SHOWN);
     let latest = recent.find(|event| matches!(event.kind, EventKind::CommandApplied { .. }));
     if let Some(event) = latest.filter(|event| !is_setup(event) && input.subject.may_adjust("commands"))
         && let EventKind::CommandApplied { command, .. } = &event.kind
@@ -29,8 +28,9 @@ pub fn confirmed(input: &Input<'_>, mut outcome: Outcome) -> Outcome {
         // The effect names both ends as the picture does, and holds for a finding's replay too.
         let mut effects = input.run().past.iter().rev().take_while(|it| it.moment >= event.moment);
         let effect = effects.find(|it| it.moment == event.moment && matches!(it.kind, EventKind::LinkChanged { .. }));
-        outcome.replace_detail(vec![without_you(effect.unwrap_or(event).description()) + &times]);
-        outcome.is_receipt = true;
+        let receipt = without_you(effect.unwrap_or(event).description()) + &times;
+        outcome.replace_detail(vec![receipt.clone()]);
+        outcome.receipt = Some(receipt);
     }
     outcome
 }

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use engine::Time;
 use engine::inspection::Inspection;
 use explain::{Explanation, Naming, Scope, Sources};
 
@@ -15,15 +16,23 @@ impl<'a> Run<'a> {
 
     /// What is going on within a scope, most important first, in the picture's names and the current language.
     pub fn explain(&self, subject: &Subject, scope: Scope) -> Rc<[Explanation]> {
+        self.explainer.explain(scope, self.sources(subject))
+    }
+
+    /// See [`explain::receipt`].
+    pub(crate) fn receipt(&self, subject: &Subject) -> Option<(Time, String)> {
+        explain::receipt(self.sources(subject))
+    }
+
+    fn sources<'b>(&'b self, subject: &'b Subject) -> Sources<'b> {
         let naming = Naming { labels: Some(&subject.labels), has_short_partitions: self.has_one_topic() };
-        let sources = Sources {
+        Sources {
             timeline: self.disks.timeline(),
             snapshot: self.snapshot,
             inspection: self.inspection(),
             keys: self.key_index,
             naming,
-        };
-        self.explainer.explain(scope, sources)
+        }
     }
 }
 

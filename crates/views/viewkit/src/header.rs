@@ -113,7 +113,7 @@ pub fn above(
     picture.controls.extend(below.into_iter().map(|control| control.moved(0.0, height)));
 
     // The headline and its buttons go first in the picture's lists, because they are read first.
-    let outcome = shown_outcome(input, outcome);
+    let outcome = shown_outcome(input, outcome).confirming(input);
     let (headline, buttons) = why::headline(input, &outcome, line, (detail.height > 0.0).then_some(detail));
     picture.items.insert(0, Rc::new(headline));
     picture.controls.splice(0..0, buttons);

@@ -4,6 +4,7 @@
 mod claim;
 mod explained;
 pub mod harm;
+mod receipt;
 mod refusal;
 
 use std::rc::Rc;
@@ -48,8 +49,8 @@ pub struct Outcome {
     pub passes_over: Vec<Kind>,
     /// See [`Outcome::fallback`].
     pub is_fallback: bool,
-    /// Whether the detail line confirms the user's latest command, and so stays under an explanation's headline.
-    pub is_receipt: bool,
+    /// The view's own confirmation of the latest command. It is the detail line under an explanation's headline too.
+    pub receipt: Option<String>,
     /// Whether the detail line gives Kafka's error for the user's latest action.
     pub has_refusal: bool,
     /// The explanations that the headline puts in the view's own words.
@@ -81,7 +82,7 @@ impl Outcome {
             kind: None,
             passes_over: Vec::new(),
             is_fallback: false,
-            is_receipt: false,
+            receipt: None,
             has_refusal: false,
             tells: &[],
             is_pinned: false,

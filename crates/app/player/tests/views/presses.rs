@@ -118,6 +118,27 @@ fn the_cases_of_fixed_bugs_pass() {
     assert!(reports.is_empty(), "{}", reports.join("\n"));
 }
 
+#[test]
+fn a_receipt_begins_the_detail_line_of_a_problem_for_a_moment() {
+    let case = Case::parse(
+        "topic share-group 638x400 bare\nbroker:1/kill +2500ms\nbroker:1 > Start +400ms\nbroker:3/kill +50ms\n\
+         broker:2/kill +2500ms\nadd-producer +2500ms",
+    );
+    let mut session = Session::open(&case.setup);
+    let mut press = |name: &str, wait_ms: u64| {
+        let offer = offers::find(session.picture(), name).expect("it is offered");
+        session.press(&offer.action, wait_ms);
+        session.picture().item("outcome").and_then(|item| item.label.clone()).expect("there is a headline")
+    };
+    for step in &case.presses {
+        press(&step.name, step.wait_ms);
+    }
+    let receipt = "producer-2 was given a record to send.";
+    let lines = [0, 0, 2_500].map(|wait_ms| press("producer:producer-2/send", wait_ms));
+    assert!(lines[0].contains(receipt) && !lines[0].starts_with(receipt), "{lines:?}");
+    assert!(lines[1].contains(&format!("{receipt} (2×)")) && !lines[2].contains(receipt), "{lines:?}");
+}
+
 views! {
     keys producer topic transaction group timeline sequence replication storage buffer cluster pipeline sizing consumer
     overview

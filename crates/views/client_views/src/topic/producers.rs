@@ -126,6 +126,12 @@ fn confirmation(input: &Input<'_>, producer: &str) -> Option<Confirmation> {
     })
 }
 
+/// Only a running producer confirms a command, and only if the user can have given it.
+fn shown_confirmation(input: &Input<'_>, producer: &ProducerSnapshot) -> Option<Confirmation> {
+    let may_confirm = input.subject.may_adjust("commands") && is_running(producer);
+    if may_confirm { confirmation(input, &producer.name) } else { None }
+}
+
 /// Returns the actions on a producer. `send` is the record that its Send button writes.
 pub fn offers(input: &Input<'_>, producer: &str, send: Option<Command>) -> Offers {
     Offers::of(input, |state| {
@@ -146,8 +152,7 @@ pub fn status(input: &Input<'_>, producer: &ProducerSnapshot) -> Option<Status> 
     let failed = producer.failed_count;
 
     // A command that the user has just given is confirmed before any other state is shown.
-    let may_confirm = input.subject.may_adjust("commands") && is_running(producer);
-    if may_confirm && let Some(confirmation) = confirmation(input, &producer.name) {
+    if let Some(confirmation) = shown_confirmation(input, producer) {
         let word = match confirmation {
             Confirmation::Sending => tr!("Sending"),
             Confirmation::Stopped => tr!("Stopped"),
@@ -328,6 +333,10 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, prod
         .map(|topic| Status::new(tr!("Writes to {topic}"), Tone::Dim).or(tr!("Other topic")));
     let state = match status(&model.input, now) {
         state if !model.layers.whole_system => state.or(elsewhere).or_else(|| knowledge(model, now)),
+        // The age of a transaction must not take the place of a confirmation.
+        Some(state) if is_sending_in_transaction(now) && shown_confirmation(&model.input, now).is_some() => {
+            Some(Status { tone: Tone::Accent, ..state })
+        }
         // An open transaction is normal here, so show its age instead of a warning.
         Some(state) if state.tone != Tone::Warn || !is_sending_in_transaction(now) => Some(state),
         state => history(model, now).or(state),

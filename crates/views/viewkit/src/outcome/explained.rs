@@ -160,11 +160,12 @@ impl Outcome {
     }
 
     fn replaced_by(self, leading: &Explanation, input: &Input<'_>) -> Outcome {
-        let keeps_detail = self.is_receipt && !matches!(leading.kind, Kind::Action | Kind::Refused);
-        let receipt = keeps_detail.then(|| self.detail.clone());
+        let is_answered = self.has_refusal || matches!(leading.kind, Kind::Action | Kind::Refused);
+        let receipt = if is_answered { None } else { self.receipt.clone() };
         let mut shown = self.retold(leading, input);
         if let Some(receipt) = receipt {
-            shown.detail = receipt;
+            shown.detail = vec![receipt.clone()];
+            shown.receipt = Some(receipt);
         }
         if !matches!(leading.kind, Kind::Refused | Kind::SendsFailed | Kind::ProducerError | Kind::Fenced) {
             shown.mention_refusal(input.run());

@@ -84,7 +84,8 @@ impl Session {
                 let pressed = after(&mut self.player, self.size, RESPONSE_MICROS);
                 let usual = after(&mut untouched, self.size, RESPONSE_MICROS);
                 // A skip cannot do better than arrive, even if plain playing gets there as soon.
-                let has_arrived = matches!(action, Action::Skip(until) if untouched.now().0 >= *until);
+                let reached = untouched.now().0.max(time.0 + RESPONSE_MICROS);
+                let has_arrived = matches!(action, Action::Skip(until) if reached >= *until);
                 let is_still = look_alike(&pressed, &before);
                 if is_still || (look_alike(&pressed, &usual) && !has_arrived && !is_anticipated) {
                     let what = if is_still { "nothing" } else { "no more than playing would" };
