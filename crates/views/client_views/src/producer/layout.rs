@@ -61,6 +61,8 @@ pub struct Layout<'a> {
     pub title: Area,
     pub lanes: Vec<Lane<'a>>,
     pub overflow: Option<Overflow>,
+    /// The place of a lane, if the topic has no partitions.
+    pub vacancy: Option<Area>,
     /// The overflow holds only partitions that stay empty.
     pub is_folded: bool,
     /// The distance between the outlets of the last station, if each lane has one.
@@ -134,6 +136,7 @@ impl<'a> Layout<'a> {
             title,
             lanes: Vec::new(),
             overflow: None,
+            vacancy: None,
             is_folded: unfolded.is_some(),
             outlet_pitch: None,
             preferred_height: size.height - room,
@@ -191,6 +194,7 @@ impl<'a> Layout<'a> {
         let gap = if area.height / lines as f32 >= 30.0 { 4.0 } else { 2.0 };
         let last = area.row(lines - 1, lines, gap);
         self.overflow = (shown < rows).then(|| Overflow::new(last, topic, &numbers));
+        self.vacancy = (topic.lane_count() == 0).then_some(last);
         let wrapped_cells = if wraps { wrapped(last.height + gap) } else { None };
         let cells = wrapped_cells.unwrap_or_else(|| cells(last.height));
 

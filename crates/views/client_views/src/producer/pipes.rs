@@ -38,6 +38,14 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, ids: 
     if let Some(overflow) = &layout.overflow {
         picture.add(if layout.is_folded { idle::row(overflow, &model.topic) } else { overflow.item(&model.topic) });
     }
+    if let Some(area) = layout.vacancy {
+        let words = Font::SMALL.centered(area, &[tr!("No partitions")]).dim();
+        picture.add(
+            Item::new("no-partitions")
+                .with(Part::rect(area, 10.0).stroke(Tone::Line, 1.0).dash(Dash::Dashed))
+                .with(words),
+        );
+    }
 
     for (index, lane) in existing() {
         // While a record is on its way to this lane, an arrow points at the next slot.
