@@ -54,6 +54,9 @@ for (const [name, options, way] of WAYS) {
         await press(end);
         await expect(card(page)).toBeHidden();
         await shows("producer:checkout", /sent/);
+        // Opening a card pauses the run, which must not happen before the transaction has ended.
+        await expect(status(page)).toContainText(new RegExp(end, "i"));
+        await expect(status(page)).not.toContainText("Waiting for the result");
       }
       await act("consumer:consumer-1", "KIP-848");
       await act("topic:orders", "Add a consumer");

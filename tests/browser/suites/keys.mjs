@@ -131,6 +131,9 @@ test.describe("key lab", () => {
     await answer(page).waitFor();
     // The button is pressed the moment it appears, however fast the machine is.
     await page.evaluate(() => {
+      // It appears only after 200 ms of work, so the page's clock runs faster.
+      const now = performance.now.bind(performance);
+      performance.now = () => now() * 20;
       new MutationObserver(() => document.querySelector(".keys-working button")?.click())
         .observe(document.querySelector(".keys"), { subtree: true, childList: true });
     });
