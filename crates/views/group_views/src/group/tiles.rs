@@ -222,7 +222,10 @@ fn inflow<'a>(model: &Model<'a>, member: usize, row: usize, tile: Area, area: Ar
 
     // The lane shows the number of unread records only if the tile has no room for it.
     let pile = model.pile(row);
-    let needs_count = pile.is_some() && annotated(&TileLabel::of(model, row), tile).is_none();
+    let needs_count = pile.is_some() && {
+        let inscription = TileLabel::of(model, row);
+        annotated(&inscription, tile).or_else(|| annotated_below_topic(&inscription, tile)).is_none()
+    };
     Inflow {
         id,
         backlog,
@@ -339,6 +342,19 @@ fn annotated(inscription: &TileLabel<'_>, area: Area) -> Option<[Text; 2]> {
     area.holds(name.bounds().union(note.bounds())).then_some([name, note])
 }
 
+/// For a name that is too wide for its note: the topic above the partition's number and the note.
+fn annotated_below_topic(inscription: &TileLabel<'_>, area: Area) -> Option<[Text; 2]> {
+    let TileLabel { partition, name, short, notes, .. } = inscription;
+    if name == short {
+        return None;
+    }
+    let number = names::short_partition(partition.partition);
+    let wordings = Vec::from_iter(notes.iter().map(|note| format!("{number} {note}")));
+    let numbered = Font::SMALL_BOLD.whole(area.center().offset(0.0, 7.5), &wordings, area.width - 2.0)?.middle();
+    let topic = Font::SMALL.text(area.center().offset(0.0, -7.5), &*partition.topic).middle();
+    area.holds(numbered.bounds().union(topic.bounds())).then_some([numbered, topic])
+}
+
 /// The fullest name that fits, with its note. A name that is too wide becomes a number below its topic.
 fn labels(inscription: &TileLabel<'_>, area: Area, is_bold: bool) -> [Text; 2] {
     let TileLabel { partition, name, short, .. } = inscription;
@@ -350,17 +366,20 @@ fn labels(inscription: &TileLabel<'_>, area: Area, is_bold: bool) -> [Text; 2] {
         ("", name, if name == short { large } else { long }),
         ("", name, font_size::SMALL),
         (&*partition.topic, &number, font_size::HEADING),
+        (&*partition.topic, &number, font_size::SMALL),
         ("", short, font_size::SMALL),
         (short.rsplit_once('-').map_or("", |(topic, _)| topic), &number, font_size::SMALL),
         ("", &bare, font_size::SMALL),
     ];
     let lines = |(topic, name, size): (&str, &String, f32), font: fn(f32) -> Font| {
         let at = |y: f32| area.center().offset(0.0, if topic.is_empty() { 0.0 } else { y });
-        [font(size).text(at(7.5), name).middle(), Font::SMALL.text(at(-9.0), topic).middle()]
+        let rise = if size > font_size::SMALL { 9.0 } else { 7.5 };
+        [font(size).text(at(7.5), name).middle(), Font::SMALL.text(at(-rise), topic).middle()]
     };
     let fits = |form: &_| lines(*form, Font::bold).iter().all(|line| area.inset(1.0, 0.0).holds(line.bounds()));
     let plain = || Some(lines(forms.into_iter().find(fits)?, if is_bold { Font::bold } else { Font::sans }));
-    annotated(inscription, area).or_else(plain).unwrap_or_else(|| [""; 2].map(|it| Font::SMALL.text(area.center(), it)))
+    let with_note = annotated(inscription, area).or_else(|| annotated_below_topic(inscription, area));
+    with_note.or_else(plain).unwrap_or_else(|| [""; 2].map(|it| Font::SMALL.text(area.center(), it)))
 }
 
 /// The tile of a partition that is on no card. It is gray unless somebody is waiting for it.
