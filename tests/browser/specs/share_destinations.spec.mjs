@@ -67,6 +67,19 @@ test.describe("a saved page", () => {
   });
 });
 
+test("a laptop shows the whole dialog, which keeps the title when it closes", async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 680 });
+  await shareText(page, "topic\ntopic orders partitions=3 | 4\nproducer shop client=java | librdkafka\nshop send orders a,b,c", "person");
+  await expect(share(page).locator(".share-preview .picture-svg")).toBeVisible();
+  const hidden = await share(page).locator(".share-where, .share-what").evaluateAll((columns) => columns.map((it) => it.scrollHeight - it.clientHeight));
+  expect(hidden).toEqual([0, 0]);
+
+  await share(page).getByLabel("Title").fill("Week 2");
+  await page.keyboard.press("Escape");
+  await page.getByRole("button", { name: "Share" }).click();
+  await expect(share(page).getByLabel("Title")).toHaveValue("Week 2");
+});
+
 test("the link for readers opens only the figure, and a damaged one says so", async ({ page, axe }) => {
   await shareText(page, QUESTION, "person");
   await axe();

@@ -67,6 +67,8 @@ pub struct Link {
 #[derive(Clone, PartialEq, Properties)]
 pub struct ShareProps {
     pub embedded: Embedded,
+    /// The title that the author has typed. The caller owns it, so that it outlasts the dialog.
+    pub typed_title: UseStateHandle<AttrValue>,
     /// The file name for saved pictures.
     #[prop_or_default]
     pub name: AttrValue,
@@ -138,7 +140,7 @@ pub fn ShareContent(props: &ShareProps) -> Html {
     // The chosen language applies to everything that is copied or saved.
     let chosen_language = use_state_eq(|| None::<AttrValue>);
     let (attributes, title) = content(&props.embedded, options.as_ref(), chosen_language.as_deref());
-    let typed_title = use_state_eq(AttrValue::default);
+    let typed_title = &props.typed_title;
     let tag = chosen_language.as_deref().map_or_else(|| embedding::language::of(&attributes), str::to_owned);
     let loaded = language::use_loaded_language(&tag);
     let keep_in_url = options.as_ref().map(Options::onlanguage).unwrap_or_default();
@@ -183,12 +185,12 @@ pub fn ShareContent(props: &ShareProps) -> Html {
                 { destination::list(&chosen, hosting.is_local(), props.image.is_some() || options.is_some()) }
                 <div class="share-offers">
                     if let Some(notice) = &props.notice { <p class="share-notice">{ notice }</p> }
+                    if chosen.uses_title() { { title_field(typed_title, title) } }
                     { offers }
                 </div>
                 { props.files.clone() }
             </div>
             <div class="share-what">
-                { title_field(&typed_title, title) }
                 { props.switches.clone() }
                 if let Some(options) = &options { { options.form() } }
                 <div class="share-preview-head">

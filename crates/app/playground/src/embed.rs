@@ -93,18 +93,17 @@ impl Embed {
         self.0.iter().map(attribute).collect()
     }
 
-    /// Whether the widget shows a panel, such as the terminal.
-    pub fn has_panels(&self) -> bool {
+    /// Whether the widget can take the height of its container. Panels and a question's reply need room below the
+    /// picture, so with them the container scrolls instead.
+    pub fn can_fill(&self) -> bool {
         let figure = self.get("figure").and_then(|text| figure::parse(text).ok());
-        self.get("panels").is_some() || figure.is_some_and(|figure| figure.has_panels())
+        self.get("panels").is_none() && !figure.is_some_and(|figure| figure.has_panels() || figure.is_exercise())
     }
 
     /// The address of a page with only the widget.
     pub fn frame_url(&self, site: &str) -> String {
         let pairs: Vec<String> = self.0.iter().map(|(name, value)| format!("{name}={}", percent(value))).collect();
-        // Panels and a question's reply need room below the picture, so with them the frame scrolls instead.
-        let is_exercise = self.get("figure").is_some_and(|text| figure::parse(text).is_ok_and(|it| it.is_exercise()));
-        let height = if self.has_panels() || is_exercise { "" } else { "&height=fill" };
+        let height = if self.can_fill() { "&height=fill" } else { "" };
         format!("{site}frame.html?{}{height}", pairs.join("&"))
     }
 

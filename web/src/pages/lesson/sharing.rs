@@ -13,7 +13,9 @@ use ui::loading::parts::{Part, lazy};
 use ui::router::{Location, Route};
 use ui::session::{Rate, Subscription, use_session};
 use ui::share;
-use yew::{Callback, Html, Properties, component, html, use_memo, use_mut_ref, use_state_eq};
+use yew::{
+    AttrValue, Callback, Html, Properties, UseStateHandle, component, html, use_memo, use_mut_ref, use_state_eq,
+};
 
 use crate::pages::share::{Embedded, Link, ShareDialog};
 use crate::pages::tables;
@@ -66,13 +68,14 @@ pub fn PlaygroundLink(props: &SharingProps) -> Html {
 #[component]
 pub fn ShareButton(props: &SharingProps) -> Html {
     let is_open = use_state_eq(|| false);
+    let typed_title = use_state_eq(AttrValue::default);
     let (session, opener, closer) = (props.lesson.session().clone(), is_open.setter(), is_open.setter());
     let onclick = move |_| {
         session.apply(Player::pause);
         opener.set(true);
     };
-    let dialog =
-        LessonDialogProps { lesson: props.lesson.clone(), onclose: Callback::from(move |()| closer.set(false)) };
+    let onclose = Callback::from(move |()| closer.set(false));
+    let dialog = LessonDialogProps { lesson: props.lesson.clone(), typed_title, onclose };
     html! {
         <>
             <button type="button" class="tool lesson-share" aria-haspopup="dialog" {onclick}>{ Icon::Share.html() }{ "Share" }</button>
@@ -84,12 +87,13 @@ pub fn ShareButton(props: &SharingProps) -> Html {
 #[derive(Clone, PartialEq, Properties)]
 pub struct LessonDialogProps {
     pub lesson: LessonHandle,
+    pub typed_title: UseStateHandle<AttrValue>,
     pub onclose: Callback<()>,
 }
 
 /// Shares what is on screen when it opens. Only the table of [`Part::Tools`] may refer to it.
 #[component]
-pub fn LessonDialog(LessonDialogProps { lesson, onclose }: &LessonDialogProps) -> Html {
+pub fn LessonDialog(LessonDialogProps { lesson, typed_title, onclose }: &LessonDialogProps) -> Html {
     let (name, is_own) = lesson.read(|runner, _| (runner.lesson().slug.clone(), runner.lesson().is_own));
     let shared = use_memo((), |()| {
         let link = link(lesson, &mut LinkWriter::default());
@@ -112,7 +116,7 @@ pub fn LessonDialog(LessonDialogProps { lesson, onclose }: &LessonDialogProps) -
         (Link { fragment, title, opens }, embedded)
     });
     let ((link, embedded), image) = ((*shared).clone(), picture_of(lesson.session().clone()));
-    html! { <ShareDialog {embedded} {name} link={Some(link)} image={Some(image)} onclose={onclose.clone()} /> }
+    html! { <ShareDialog {embedded} typed_title={typed_title.clone()} {name} link={Some(link)} image={Some(image)} onclose={onclose.clone()} /> }
 }
 
 fn is_at_first_step(runner: &LessonRunner) -> bool {

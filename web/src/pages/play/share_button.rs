@@ -13,7 +13,9 @@ use ui::icons::Icon;
 use ui::router::{AddressBar, Location, Route};
 use ui::saving::Source;
 use ui::session::{Rate, use_selector};
-use yew::{Callback, Html, Properties, component, html, use_memo, use_mut_ref, use_state_eq};
+use yew::{
+    AttrValue, Callback, Html, Properties, UseStateHandle, component, html, use_memo, use_mut_ref, use_state_eq,
+};
 
 use super::handle::{Playground, PlaygroundProps};
 use crate::pages::share::{Embedded, Link, ShareDialog, Switches};
@@ -26,6 +28,7 @@ const EDIT_LINK: &str = "Link to edit";
 #[component]
 pub fn ShareButton(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
     let is_open = use_state_eq(|| false);
+    let typed_title = use_state_eq(AttrValue::default);
     let (session, opener, closer) = (playground.session(), is_open.setter(), is_open.setter());
     let onclick = move |_| {
         session.apply(Player::pause);
@@ -34,7 +37,7 @@ pub fn ShareButton(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
     html! {
         <div class="play-share">
             <button type="button" class="button primary" aria-haspopup="dialog" {onclick}>{ Icon::Share.html() }{ "Share" }</button>
-            if *is_open { <RunDialog playground={playground.clone()} onclose={move |()| closer.set(false)} /> }
+            if *is_open { <RunDialog playground={playground.clone()} {typed_title} onclose={move |()| closer.set(false)} /> }
         </div>
     }
 }
@@ -106,11 +109,12 @@ fn has_error(bench: &Workbench, _: &Player) -> bool {
 #[derive(PartialEq, Properties)]
 struct RunDialogProps {
     playground: Playground,
+    typed_title: UseStateHandle<AttrValue>,
     onclose: Callback<()>,
 }
 
 #[component]
-fn RunDialog(RunDialogProps { playground, onclose }: &RunDialogProps) -> Html {
+fn RunDialog(RunDialogProps { playground, typed_title, onclose }: &RunDialogProps) -> Html {
     let state = use_selector(playground, Rate::Frame, |playground| {
         playground.read(|bench, player| {
             (bench.is_busy(), player.timeline(0).moment(), player.view(), bench.script().text.clone())
@@ -149,7 +153,7 @@ fn RunDialog(RunDialogProps { playground, onclose }: &RunDialogProps) -> Html {
     };
     let files = files(playground, &name);
     let is_busy = is_busy && !is_as_written;
-    html! { <ShareDialog {embedded} {name} {link} {image} {notice} {switches} {view} {files} {is_busy} {is_slow} onclose={onclose.clone()} /> }
+    html! { <ShareDialog {embedded} typed_title={typed_title.clone()} {name} {link} {image} {notice} {switches} {view} {files} {is_busy} {is_slow} onclose={onclose.clone()} /> }
 }
 
 fn switch_list(playground: &Playground) -> Html {

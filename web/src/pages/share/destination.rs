@@ -18,6 +18,13 @@ pub enum Destination {
     Wiki,
 }
 
+impl Destination {
+    /// Whether it offers a page that shows a title.
+    pub fn uses_title(self) -> bool {
+        matches!(self, Destination::Person | Destination::Platform)
+    }
+}
+
 /// A destination, its name, and what is offered for it.
 type Row = (Destination, &'static str, &'static str);
 

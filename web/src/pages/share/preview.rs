@@ -4,7 +4,7 @@ use playground::embed::Embed;
 use ui::figure::export::Attributes;
 use wasm_bindgen::JsCast;
 use yew::virtual_dom::VTag;
-use yew::{Callback, Html, NodeRef, Properties, component, html, use_effect_with, use_node_ref, use_state_eq};
+use yew::{Callback, Html, NodeRef, Properties, classes, component, html, use_effect_with, use_node_ref, use_state_eq};
 
 #[derive(PartialEq, Properties)]
 pub struct PreviewProps {
@@ -20,12 +20,15 @@ pub struct PreviewProps {
 pub fn Preview(PreviewProps { attributes, is_slow, onkeep }: &PreviewProps) -> Html {
     use_effect_with((), |()| ui::loading::widget::want_widget());
     let (node, is_asked_for) = (use_node_ref(), use_state_eq(|| false));
-    let embed = Embed(attributes.clone());
+    let mut embed = Embed(attributes.clone());
+    // As in the link for readers, a figure takes the room that there is, so that all of it is in sight.
+    let fills = embed.get("figure").is_some() && embed.can_fill();
+    embed.0.extend(fills.then(|| ("height", "fill".to_owned())));
     // The key makes Yew create a new widget when the content changes.
     let key = ["lesson", "view", "link"].into_iter().find_map(|name| embed.get(name)).unwrap_or_default();
     let shown = node.clone();
     html! {
-        <section class="share-preview" aria-label="Preview" ref={node}>
+        <section class={classes!("share-preview", fills.then_some("share-filled"))} aria-label="Preview" ref={node}>
             if *is_slow && !*is_asked_for {
                 <p class="button-row">
                     <button type="button" class="button" onclick={move |_| is_asked_for.set(true)}>{ "Show the preview" }</button>

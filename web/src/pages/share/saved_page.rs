@@ -39,12 +39,10 @@ pub fn SavedPage(SavedPageProps { subject, is_scorm, is_primary }: &SavedPagePro
             <p class="hint" role="status" ref={status}></p>
         </>
     };
-    let size = if cfg!(feature = "split") && subject.embed.has_panels() {
-        html! { { "It works offline. Its panels make it large for email." } }
-    } else if cfg!(feature = "split") {
+    let size = if cfg!(feature = "split") {
         html! { { "It is a few megabytes, and also works offline." } }
     } else {
-        html! { <>{ "It works offline. " }<a href="#/docs/development?section=the-development-server" target="_blank">{ "The optimized build" }</a>{ " makes it smaller." }</> }
+        html! { <>{ "It works offline. " }<a href="#/docs/development?section=the-development-server" target="_blank">{ "Make it smaller" }</a>{ "." }</> }
     };
     if *is_scorm {
         let description = html! { <>{ "It reports the score of " }<a href="#/docs/homework" target="_blank">{ "graded homework" }</a>{ "." }</> };
