@@ -41,7 +41,7 @@ pub fn Gallery(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
                 <a href="#/docs/hosts">{ "Set up your site" }</a>
                 <a href={format!("#/embed?lesson={FIRST_LESSON}")}>{ "Embed a lesson" }</a>
             </div>
-            <div class="maker-examples" role="group" aria-label="Examples">{ for examples().map(card) }</div>
+            <div class="maker-examples" role="group" aria-label="Examples">{ for examples().into_iter().map(card) }</div>
         </div>
     }
 }

@@ -12,29 +12,6 @@ pub const CHEAT_SHEET: [(&str, &str); 8] = [
     ("step \"Text\"", "Starts a step (see also ask, goal)"),
 ];
 
-/// The basic examples. Each entry is a number in [`figure::EXAMPLES`], a title and an icon.
-const OFFERED: [(usize, &str, [&str; 3]); 11] = [
-    (7, "Assignors", ["b b b  b b ", "           ", "o      o o "]),
-    (3, "A transaction", ["-- -- pp g ", "           ", "-- pp g    "]),
-    (4, "Zombie fencing", [" bbb   ooo ", "  b     r  ", "-bbb-------"]),
-    (5, "A rebalance", ["bbbbbbbbbbb", "bbbbbrggggg", "ooooooooooo"]),
-    (9, "A full buffer", ["   o o o   ", "rr o o o - ", "   o o o   "]),
-    (10, "Leader failover", ["r - - -    ", "g b b b b b", "- b b b b b"]),
-    (11, "Log segments", ["--- --- ---", "--- ggg ---", "--- ---    "]),
-    (2, "Partition count", ["ppo--  p---", "g----  og--", "-----  p---"]),
-    (6, "Static members", ["bbbbb bbbbb", "oobbo oo--o", "oobbo oo--o"]),
-    (8, "Growing a topic", ["ppoo   oo--", "gg--   ----", "       ppgg"]),
-    (12, "Idle members", ["bb oo gg --", "bb oo gg   ", "bb oo      "]),
-];
-
-/// It is listed second. Most of its keys go to another partition with the other library.
-const KEYS_TO_PARTITIONS: Example = Example {
-    title: "Keys to partitions",
-    text: "topic\ntopic orders partitions=3\nproducer shop client=java | librdkafka\n\
-        shop send orders alice,bob,carol,dave,erin,frank",
-    icon: ["    pppp---", "--  oo-----", "    ggg----"],
-};
-
 /// The advanced examples: failures that need several actions, a sketch, and exercises.
 const HARDER: [Example; 8] = [
     Example {
@@ -100,11 +77,32 @@ pub struct Example {
 }
 
 /// Returns the examples in the order in which the page lists them.
-pub fn examples() -> [Example; 20] {
-    let offered = OFFERED.map(|(number, title, icon)| {
-        let numbered = figure::EXAMPLES.split("\n\n").nth(number - 1).and_then(|text| text.split_once('\n'));
-        Example { title, text: numbered.map_or("", |(_, text)| text.trim_end()), icon }
-    });
-    let all = [&offered[..1], &[KEYS_TO_PARTITIONS], &offered[1..], &HARDER].concat();
-    std::array::from_fn(|index| all[index])
+pub fn examples() -> Vec<Example> {
+    let basic = [
+        numbered(7, "Assignors", ["b b b  b b ", "           ", "o      o o "]),
+        // Most of its keys go to another partition with the other library.
+        Example {
+            title: "Keys to partitions",
+            text: "topic\ntopic orders partitions=3\nproducer shop client=java | librdkafka\n\
+        shop send orders alice,bob,carol,dave,erin,frank",
+            icon: ["    pppp---", "--  oo-----", "    ggg----"],
+        },
+        numbered(3, "A transaction", ["-- -- pp g ", "           ", "-- pp g    "]),
+        numbered(4, "Zombie fencing", [" bbb   ooo ", "  b     r  ", "-bbb-------"]),
+        numbered(5, "A rebalance", ["bbbbbbbbbbb", "bbbbbrggggg", "ooooooooooo"]),
+        numbered(9, "A full buffer", ["   o o o   ", "rr o o o - ", "   o o o   "]),
+        numbered(10, "Leader failover", ["r - - -    ", "g b b b b b", "- b b b b b"]),
+        numbered(11, "Log segments", ["--- --- ---", "--- ggg ---", "--- ---    "]),
+        numbered(2, "Partition count", ["ppo--  p---", "g----  og--", "-----  p---"]),
+        numbered(6, "Static members", ["bbbbb bbbbb", "oobbo oo--o", "oobbo oo--o"]),
+        numbered(8, "Growing a topic", ["ppoo   oo--", "gg--   ----", "       ppgg"]),
+        numbered(12, "Idle members", ["bb oo gg --", "bb oo gg   ", "bb oo      "]),
+    ];
+    [&basic[..], &HARDER].concat()
+}
+
+/// Returns the example with this number in [`figure::EXAMPLES`].
+fn numbered(number: usize, title: &'static str, icon: [&'static str; 3]) -> Example {
+    let with_number = figure::EXAMPLES.split("\n\n").nth(number - 1).and_then(|text| text.split_once('\n'));
+    Example { title, text: with_number.map_or("", |(_, text)| text.trim_end()), icon }
 }

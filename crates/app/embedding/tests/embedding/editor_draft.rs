@@ -34,7 +34,9 @@ fn secrets_are_hidden_in_whole_and_half_written_text() {
 fn other_text_survives_colors_and_links() {
     let docs = include_str!("../../../../../docs/reference/figures.md").split("```logarium\n").skip(1);
     let odd = ["keys token,é+&%,“😀 a”\ncaption A secret: none", "grop\nproducer p linger.ms=5 \"", ""];
-    for text in docs.filter_map(|rest| rest.split("```").next()).chain(examples().map(|it| it.text)).chain(odd) {
+    for text in
+        docs.filter_map(|rest| rest.split("```").next()).chain(examples().into_iter().map(|it| it.text)).chain(odd)
+    {
         assert_eq!(draft::linked(&Location::parse(&draft::link(text).to_string())), Some(Ok(text.to_owned())));
         for line in text.lines() {
             assert_eq!(String::from_iter(figure::highlight(line, false).into_iter().map(|(_, text)| text)), line);
