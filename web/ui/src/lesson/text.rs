@@ -32,11 +32,17 @@ pub fn text(
             { return_note(page) }
             { body }
             if !page.configs.is_empty() {
-                <p class="step-configs">for config in &page.configs { <code>{ config }</code> }</p>
+                <p class="step-configs">for config in &page.configs { { config_chip(config) } }</p>
             }
             if let Some(problem) = &page.problem { <p class="step-problem" role="status">{ problem }</p> }
         </div>
     }
+}
+
+/// A config that is too long for one line breaks before its value.
+fn config_chip(config: &str) -> Html {
+    let (name, value) = config.split_at(config.find('=').map_or(0, |equals| equals + 1));
+    html! { <code>{ name }<wbr />{ value }</code> }
 }
 
 fn result(
