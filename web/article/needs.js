@@ -38,6 +38,8 @@ const LANGUAGE_OPTION = /\blanguage[ \t]*=[^\w\n]*([\w-]+)/gi;
 const ENGLISH = /^(en(?![-_]xa)([-_].*)?)?$/i;
 /** The name of the `cluster` view at the start of a string or of a line of figure text, but not as a key. */
 const CLUSTER_VIEW = /(["']|^|\\n)[ \t]*(view\W{1,20})?(cluster|brokers)\b(?!["']?\s*[=.]|"\s*:)/im;
+/** The only panel that is in the tools. */
+const ASSIGNOR_BENCH = /assignor[-_]bench/i;
 const LESSON_INDEX = "lessons/index.json";
 
 /** A widget names a lesson, a scenario or a practice item that the site does not have. */
@@ -94,7 +96,7 @@ export class WidgetFiles {
     if (scenario) this.#addScenario(scenario, Object.hasOwn(this.#table.views, view ?? ""));
     if (practice) this.#addPractice(practice);
     if (!hasSource) this.#addPoster(`view/${view}`);
-    if (!figure && !practice) this.#addSimulation(view, Boolean(attributes.panels));
+    if (!figure && !practice) this.#addSimulation(view, attributes.panels);
     return null;
   }
 
@@ -134,23 +136,26 @@ export class WidgetFiles {
     this.#addUse("Figure");
     const view = FIGURE_VIEW.exec(text)?.[1].toLowerCase() ?? "";
     const shown = text.match(AFTER_PANELS_OPTION)?.join(" ").toLowerCase().match(/[a-z-]+/g) ?? [];
-    const hasPanels = shown.some((word) => this.#table.panels.includes(word));
-    // The code of the panels includes every view, so it also covers a name that was misread here.
+    if (shown.some((word) => this.#table.panels.includes(word))) this.#addUse("Panels");
+    if (shown.includes("terminal")) this.#addUse("Terminal");
+    // The tools include every view, so they cover a name that was misread here.
     const isKnown = view === "sketch" || Object.hasOwn(this.#table.views, view);
-    if (hasPanels || !isKnown) this.#addUse("Panels");
+    if (!isKnown) this.#addUse("Tools");
     this.#addView(view);
     for (const [, language] of text.matchAll(LANGUAGE_OPTION)) this.addLanguage({ language });
   }
 
   /**
    * @param {string | undefined} view
-   * @param {boolean} hasPanels
+   * @param {string | undefined} panels
    */
-  #addSimulation(view, hasPanels) {
+  #addSimulation(view, panels) {
     this.#add(LESSON_INDEX, "glossary.toml");
     this.#addUse("Simulation");
     if (view) this.#addView(view);
-    if (hasPanels) this.#addUse("Panels", "OwnLesson");
+    if (panels) this.#addUse("Panels", "OwnLesson");
+    // In the `cluster` view, the steps of a lesson can open any panel.
+    if (ASSIGNOR_BENCH.test(panels ?? "") || CLUSTER_VIEW.test(view ?? "")) this.#addUse("Tools");
   }
 
   /** @param {string} text A lesson, a scenario, or a figure in a file with another extension. */
@@ -159,6 +164,7 @@ export class WidgetFiles {
     if (!isTomlOrJson) return this.#addFigure(text);
     this.#addUse("OwnLesson");
     if (CLUSTER_VIEW.test(text)) this.#addView("cluster");
+    if (ASSIGNOR_BENCH.test(text)) this.#addUse("Tools");
     this.#addScenariosNamedIn(text);
   }
 

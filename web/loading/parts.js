@@ -49,12 +49,12 @@ export function adoptParts(modules) {
 }
 
 /**
- * The published site starts with only the styles of its first screen. This adds those of lessons, or all for the tools.
+ * The published site starts with only the styles of its first screen. This adds those of lessons, or all for panels and the tools.
  * @param {string} [part]
  */
 export function loadSiteStyles(part = "lesson_page") {
   // The smaller sheet must not come after the whole one, whose later rules it would override.
-  const needsAll = ["tools", "labs", "api", "failures", "logs"].includes(part) || stylesheets.has("all_site.css");
+  const needsAll = ["panels", "tools", "labs", "api", "failures", "logs"].includes(part) || stylesheets.has("all_site.css");
   return once(stylesheets, needsAll ? "all_site.css" : "course.css", addStylesheet);
 }
 

@@ -66,6 +66,7 @@ async fn install(part: Part) -> Result<(), Failed> {
         Part::Parsers => keep_parsing(with_simulator(points::parsers().await?)),
         Part::Slider => keep(&ui::lesson::goal::SLIDER_PANEL, with_simulator(points::slider().await?)),
         Part::Why => keep(&ui::figure::why::WHY_PANEL, with_simulator(points::why().await?)),
+        Part::Panels => keep(&ui::tables::PANELS, with_simulator(points::panels().await?)),
         Part::Console => with_simulator(points::console().await?).install(),
         Part::View(view) => view.install(with_simulator(load_view(view).await?)),
         Part::Failures => {
@@ -98,6 +99,7 @@ fn keep_tools(tools: &points::Tools) {
     keep_parsing(tools.parsers);
     keep(&pages::TOOLS, tools.pages);
     keep(&ui::tables::PANELS, tools.panels);
+    keep(&ui::tables::DRAWER_PANEL, tools.drawer_panel);
     keep(&ui::tables::DOWNLOAD, tools.download);
     keep(&element::TOOLS, tools.element);
     keep(&ui::practice::files::READER, tools.practice);

@@ -80,21 +80,36 @@ async function inBrowser({ browser, lesson, project, test }, copyFor) {
     ["sketch\nbox app \"App\"", false],
     ["brokers\ntopic orders", true],
     ["topic show=log\ntopic orders", true],
+    ["producer show=describe,code,strip,hash-steps,sign-rules,key-bytes,residue-wheel,counter\np send orders a", true],
   ];
-  for (const [text, hasTools] of figures) {
+  for (const [text, hasPanels] of figures) {
     await test(`the figure ${JSON.stringify(text)} opens and is saved`, async () => {
       const files = await visit(widget('src="own.logarium"'), async (frame, page) => {
         await frame.locator(".export summary").press("Enter");
         await Promise.all([page.waitForEvent("download"), frame.getByRole("button", { name: "Save as SVG" }).press("Enter")]);
+        await frame.locator(".part-waiting").first().waitFor({ state: "detached" });
       }, { "week/own.logarium": text });
-      assert.equal(files.includes("tools.wasm"), hasTools);
+      assert.deepEqual(files.filter((file) => /^(console|panels|tools)\.wasm/.test(file)), hasPanels ? ["panels.wasm"] : []);
     });
   }
 
-  for (const [attributes, hasTools] of [['lesson="zombie-fencing"', false], ['lesson="grow-the-topic" topic="fares"', false], ['lesson="create-and-describe"', true]]) {
+  await test("a figure's terminal runs a command without the tools", async () => {
+    const files = await visit(widget('src="own.logarium"'), async (frame) => {
+      const line = frame.getByRole("region", { name: "Terminal" }).locator("textarea, input").first();
+      await line.fill("kafka-topics.sh --bootstrap-server localhost:9092 --describe --topic orders");
+      await line.press("Enter");
+      await frame.getByText(/PartitionCount: 3/).first().waitFor();
+    }, { "week/own.logarium": "topic show=terminal\ntopic orders partitions=3" });
+    assert.ok(!files.includes("tools.wasm"));
+  });
+
+  await test("the assignor bench finds the tools", () =>
+    visit(widget('scenario="grow-the-topic" panels="assignor-bench"'), (frame) => frame.locator(".widget-panel .picture-svg").first().waitFor()));
+
+  for (const [attributes, hasPanels] of [['lesson="zombie-fencing"', false], ['lesson="grow-the-topic" topic="fares"', false], ['lesson="create-and-describe"', true]]) {
     await test(`${attributes} is played to its end`, async () => {
       const files = await visit(widget(attributes), playLesson);
-      assert.equal(files.includes("tools.wasm"), hasTools);
+      assert.deepEqual([files.includes("panels.wasm"), files.includes("tools.wasm")], [hasPanels, false]);
       assert.equal(files.filter((file) => file.startsWith("lessons/prepared/")).length, 1);
     });
   }

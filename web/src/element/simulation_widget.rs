@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use course::Panel;
 use embedding::options::{Options, Source, Steps};
 use engine::{Command, InputError};
 use messages::Language;
@@ -36,11 +37,11 @@ pub async fn open(mut mount: Mount) -> Mounted {
     ui::loading::prefetch::load_for(&opening).await?;
     let language = if is_course { Language::ENGLISH } else { language::load(&mount.host, options, None).await };
     // A later change of act cannot wait for a download.
-    if candidates.any_step_needs_console(options) {
+    if candidates.any_step_needs_console(options) || options.named_panels().any(|panel| panel == Panel::Terminal) {
         Part::Console.load().await?;
     }
     if options.has_panels() {
-        Part::Tools.load().await?;
+        Part::Panels.load().await?;
     }
     if !(mount.is_wanted)() {
         return Ok(None);

@@ -4,18 +4,15 @@ use std::collections::BTreeMap;
 use std::pin::Pin;
 use std::rc::Rc;
 
-use course::Settings;
 use embedding::options::{Options, adopt_figure_file};
 use engine::InputError;
 use player::figures::FigureError;
 use ui::loading::parts::{Task, tables};
-use ui::session::Session;
 use wasm_bindgen::JsValue;
-use yew::Html;
 
 use super::content::{Mount, Mounted};
 use super::figure_widget::{self, Stage, State};
-use super::{handle, key_widget, practice_widget, simulation_widget, view};
+use super::{handle, key_widget, practice_widget, simulation_widget};
 
 /// What other pages use without the simulator.
 pub struct Widget {
@@ -51,8 +48,6 @@ pub struct FigurePlayer {
 
 /// What a widget needs the tools for.
 pub struct Tools {
-    /// The named panels below a widget, for a generation of its run.
-    pub panels: fn(&Session, &Settings, &[String], u32) -> Html,
     /// A widget with a question or a challenge.
     pub practice: fn(Mount) -> Task<Mounted>,
 }
@@ -68,7 +63,7 @@ pub const FIGURE_PLAYER_CODE: FigurePlayer = FigurePlayer {
     open: |state, mount| Box::pin(figure_widget::run::open(state, mount)),
 };
 pub const EXERCISE_CODE: OpenStage = |state, mount| Box::pin(figure_widget::exercise::open(state, mount));
-pub const TOOLS_CODE: Tools = Tools { panels: view::panels, practice: |mount| Box::pin(practice_widget::open(mount)) };
+pub const TOOLS_CODE: Tools = Tools { practice: |mount| Box::pin(practice_widget::open(mount)) };
 
 tables! {
     widget, WIDGET: &'static Widget;

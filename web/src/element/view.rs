@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use course::{Panel, Settings};
+use course::Panel;
 use embedding::options::{Options, Steps};
 use embedding::settings;
 use messages::{Language, tr};
@@ -21,13 +21,8 @@ use ui::lesson::waiting::Waiting;
 use ui::loading::data::has_site;
 use ui::loading::parts::{Part, lazy};
 use ui::notices::Notices;
-use ui::panels::code::Code;
-use ui::panels::describe::Describe;
-use ui::panels::log::Log;
-use ui::panels::strip::HashStrip;
 use ui::router::{Location, Route, open_in_new_tab};
-use ui::session::Session;
-use ui::statistics;
+use ui::{statistics, tables};
 use views::View;
 use yew::{
     AttrValue, Callback, Html, Properties, component, hook, html, use_callback, use_effect_with, use_force_update,
@@ -35,8 +30,6 @@ use yew::{
 };
 
 use super::model::{Model, use_model};
-use crate::element::tables;
-use crate::pages::lesson::panels::lesson_panel;
 
 /// More view tabs than this do not fit a phone, and become a drop-down list.
 const TABS_MAX: usize = 3;
@@ -72,8 +65,8 @@ pub fn WidgetView(props: &WidgetProps) -> Html {
     let tabs: Rc<[Tab]> = state.panels.iter().copied().map(Tab::Panel).collect();
     let panels = options.has_panels().then(|| {
         let (lesson, named) = (lesson.clone(), Vec::from_iter(options.panels.iter().flatten().cloned()));
-        lazy(Part::Tools, move || {
-            (tables::tools().panels)(lesson.session(), &lesson.state().settings, &named, generation)
+        lazy(Part::Panels, move || {
+            (tables::panels().named)(lesson.session(), &lesson.state().settings, &named, generation)
         })
     });
     html! {
@@ -168,22 +161,6 @@ fn view_tabs(lesson: &LessonHandle, options: &Options) -> Html {
             <ViewTabs session={lesson.session().clone()} compact={views.len() > TABS_MAX} offered={Offered::Only(views)} />
         }
     }
-}
-
-/// The panels with these names, one below the other.
-pub fn panels(session: &Session, settings: &Settings, named: &[String], generation: u32) -> Html {
-    let of_lessons =
-        Panel::ALL.into_iter().filter_map(|panel| Some((panel.name(), lesson_panel(panel, session, settings)?)));
-    let strip = [("strip", html! { <HashStrip session={session.clone()} /> })];
-    let last = [
-        ("code", html! { <Code session={session.clone()} /> }),
-        ("describe", html! { <Describe session={session.clone()} /> }),
-        ("log", html! { <Log session={session.clone()} filters=false /> }),
-    ];
-    let shown = strip.into_iter().chain(of_lessons).chain(last).filter(|(name, _)| named.iter().any(|it| it == name));
-    shown
-        .map(|(name, panel)| html! { <div key={format!("{name}-{generation}")} class="widget-panel">{ panel }</div> })
-        .collect()
 }
 
 /// The buttons that the `controls` attribute can ask for.

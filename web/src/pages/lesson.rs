@@ -4,7 +4,6 @@ mod address;
 pub(crate) mod closing;
 mod load;
 pub(crate) mod page;
-pub mod panels;
 mod reload;
 pub(crate) mod sharing;
 pub(crate) mod sidebar;

@@ -3,6 +3,7 @@
 pub(crate) mod course;
 pub(crate) mod labs;
 pub(crate) mod lesson_page;
+pub(crate) mod panels;
 pub(crate) mod simulator;
 pub(crate) mod tools;
 

@@ -5,7 +5,7 @@ use player::Interpreter;
 use ui::loading::languages::catalogs::{CATALOGS, Catalogs};
 use ui::loading::parsers::{PARSERS, Parsers};
 use ui::share;
-use ui::tables::{DOWNLOAD_CODE, DownloadCard, Panels, SAVING_CODE, Saving};
+use ui::tables::{DOWNLOAD_CODE, DownloadCard, DrawerPanel, Panels, SAVING_CODE, Saving};
 use views::{Definition, View};
 
 use crate::api::exports::{
@@ -35,6 +35,7 @@ pub struct Tools {
     pub parsers: &'static Parsing,
     pub pages: &'static pages::tools::Tools,
     pub panels: &'static Panels,
+    pub drawer_panel: DrawerPanel,
     pub download: DownloadCard,
     pub element: &'static element::Tools,
     pub practice: ui::practice::files::Reader,
@@ -45,7 +46,8 @@ static TOOLS: Tools = Tools {
     install,
     parsers: &PARSING,
     pages: &pages::tools::TOOLS,
-    panels: &pages::tools::PANELS,
+    panels: &pages::panels::PANELS,
+    drawer_panel: pages::tools::DRAWER_PANEL,
     download: DOWNLOAD_CODE,
     element: &element::TOOLS_CODE,
     practice: ui::practice::files::READER_CODE,
@@ -138,10 +140,11 @@ parts! {
     download [Figure]: WithSimulator<Download> =
         (&SIMULATOR, (element::FIGURE_PLAYER_CODE, element::EXERCISE_CODE, DOWNLOAD_CODE));
     parsers [Simulation]: WithSimulator<&'static Parsing> = (&SIMULATOR, &PARSING);
-    console [OwnLesson]: WithSimulator<&'static Interpreter> = (&SIMULATOR, Interpreter::CODE);
+    console [OwnLesson, Terminal]: WithSimulator<&'static Interpreter> = (&SIMULATOR, Interpreter::CODE);
     slider [OwnLesson, Practice]: WithSimulator<ui::lesson::goal::SliderPanel> = (&SIMULATOR, ui::lesson::slider::panel);
     why [Figure, Simulation, Practice]: WithSimulator<ui::figure::why::WhyPanel> = (&SIMULATOR, ui::figure::why::panel::panel);
-    tools [Panels, Practice]: WithSimulator<&'static Tools> = (&SIMULATOR, &TOOLS);
+    panels [Panels]: WithSimulator<&'static Panels> = (&SIMULATOR, &pages::panels::PANELS);
+    tools [Tools, Practice]: WithSimulator<&'static Tools> = (&SIMULATOR, &TOOLS);
     labs []: WithSimulator<Labs> = (&SIMULATOR, (&TOOLS, pages::labs::page));
     api []: WithSimulator<ScriptApi> = (&SIMULATOR, (&TOOLS, &API));
     failures []: WithSimulator<Failures> = (&SIMULATOR, (&TOOLS, finder_panel, check_page, &FAILURES_API));

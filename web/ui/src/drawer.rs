@@ -262,11 +262,19 @@ pub fn SessionPanel(props: &SessionPanelProps) -> Html {
     };
     let has_sides = sides > 1 && !matches!(tab, Tab::Script | Tab::FinePrint | Tab::Panel(_));
     let onselect = Callback::from(move |side: AttrValue| chosen.set(side.parse().unwrap_or_default()));
-    html! {
-        <div class="drawer-panel" role="group" aria-label={format!("{} panel", tab.name())} tabindex="0">
+    let content = html! {
+        <>
             if has_sides { <Segments legend="Run" {choices} selected={side.to_string()} {onselect} /> }
             { panel }
             { props.children.clone() }
-        </div>
+        </>
+    };
+    panel_frame(tab, content)
+}
+
+/// The box around the content of a tab.
+pub fn panel_frame(tab: Tab, content: Html) -> Html {
+    html! {
+        <div key={tab.name()} class="drawer-panel" role="group" aria-label={format!("{} panel", tab.name())} tabindex="0">{ content }</div>
     }
 }

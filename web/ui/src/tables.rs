@@ -31,21 +31,25 @@ pub type DownloadCard = fn(Request) -> Html;
 
 pub const DOWNLOAD_CODE: DownloadCard = |request| html! { <Download page={&PAGE} {request} /> };
 
-/// The panels around a figure. They come with `Part::Tools`.
+/// The panels around a figure. They come with `Part::Panels`.
 pub struct Panels {
     /// How compared runs differ.
     pub differences: fn(&Session) -> Html,
     /// How the last record got its partition.
     pub strip: fn(&Session) -> Html,
-    /// The content of a drawer.
-    pub session_panel: fn(SessionPanelProps) -> Html,
     /// A panel that a lesson opens.
     pub lesson_panel: fn(Panel, &Session, &Settings) -> Option<Html>,
+    /// The named panels below a widget, for a generation of its run.
+    pub named: fn(&Session, &Settings, &[String], u32) -> Html,
 }
+
+/// The content of a drawer's usual tabs. It comes with `Part::Tools`.
+pub type DrawerPanel = fn(SessionPanelProps) -> Html;
 
 tables! {
     saving, SAVING: &'static Saving;
     download, DOWNLOAD: DownloadCard;
     panels, PANELS: &'static Panels;
+    drawer_panel, DRAWER_PANEL: DrawerPanel;
     scrub_links, SCRUB_LINKS: fn();
 }

@@ -92,10 +92,11 @@ const reachable = {};
 /**
  * The panels of the `cluster` view are not in the view's own part.
  * @param {string[]} files
+ * @param {string[]} uses
  */
-function withClusterPanels(files) {
+function withClusterPanels(files, ...uses) {
   const hasCluster = filesOfParts(["cluster"]).every((file) => files.includes(file));
-  return [...new Set([...files, ...(hasCluster ? filesOfParts(widgetParts.uses.Panels) : [])])];
+  return [...new Set([...files, ...(hasCluster ? filesOfParts(uses.flatMap((use) => widgetParts.uses[use])) : [])])];
 }
 
 mkdirSync(join(site, "lessons/prepared"));
@@ -116,7 +117,7 @@ for (const { slug } of api.lessons()) {
   write(slug, { ...poster, text, question, pictures, acts: widgetActs });
   write(`page/${slug}`, { ...lessonPage({ ...poster, text, question }, page), pictures: describe(slug, pageSizes(page)).pictures, acts: pageActs });
   const slider = read(prepared).includes('"slider":') ? filesOfParts(["slider"]) : [];
-  reachable[slug] = withClusterPanels([...widgetActs.flatMap((/** @type {{ files: string[] }} */ act) => act.files), ...slider]);
+  reachable[slug] = withClusterPanels([...widgetActs.flatMap((/** @type {{ files: string[] }} */ act) => act.files), ...slider], "Panels", "Terminal");
   [needs.widget[slug], needs.page[slug]] = [widgetActs[0].files, pageActs[0].files];
 }
 
@@ -149,6 +150,6 @@ for (const { view, parts, name, prepared, widget, tab } of JSON.parse(glue.api_s
 }
 
 const uses = Object.fromEntries(Object.entries(widgetParts.uses).map(([use, names]) => [use, filesOfParts(names)]));
-const views = Object.fromEntries(Object.entries(widgetParts.spellings).map(([spelling, id]) => [spelling, withClusterPanels(filesOfParts([id]))]));
+const views = Object.fromEntries(Object.entries(widgetParts.spellings).map(([spelling, id]) => [spelling, withClusterPanels(filesOfParts([id]), "Panels")]));
 writeFileSync(join(assets, "needs.json"), JSON.stringify({ uses, views, posters: reachable, panels: widgetParts.panels }));
 process.stdout.write(JSON.stringify(needs));

@@ -21,7 +21,7 @@ use super::{Pieces, Stage, State};
 use crate::element::content::{Mount, Simulation};
 use crate::element::playback::Clip;
 use crate::element::running::{Driver, Running};
-use crate::element::{reports, tables, view};
+use crate::element::{reports, view};
 
 struct RunStage {
     state: Rc<State>,
@@ -77,8 +77,8 @@ fn refit_after_commands(state: &Rc<State>, session: &Session) -> Subscription {
 
 pub fn panels(session: &Session, names: &[String], generation: u32) -> Html {
     let (shown, named) = (session.clone(), names.to_vec());
-    let panels = move || (tables::tools().panels)(&shown, &Settings::default(), &named, generation);
-    html! { if !names.is_empty() { { lazy(Part::Tools, panels) } } }
+    let panels = move || (ui::tables::panels().named)(&shown, &Settings::default(), &named, generation);
+    html! { if !names.is_empty() { { lazy(Part::Panels, panels) } } }
 }
 
 fn timing(state: &State, run: &FigureRun) -> Timing {

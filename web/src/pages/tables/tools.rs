@@ -3,15 +3,13 @@
 use ui::drawer::SessionPanel;
 use ui::dropped;
 use ui::loading::parts::{Part, lazy};
-use ui::panels::differences::Differences;
-use ui::panels::strip::HashStrip;
 use ui::router::{Location, Route, VISIT};
-use ui::tables::Panels;
+use ui::tables::DrawerPanel;
 use yew::{AttrValue, Html, html};
 
+use crate::pages::assign::AssignorBench;
 use crate::pages::docs::DocsPage;
 use crate::pages::embed::EmbedPage;
-use crate::pages::lesson::panels::lesson_panel;
 use crate::pages::lesson::sharing::{LessonDialog, LessonDialogProps};
 use crate::pages::model::ModelPage;
 use crate::pages::open::OpenPage;
@@ -26,20 +24,18 @@ pub struct Tools {
     pub shared_playground: fn(AttrValue) -> Html,
     /// The Share dialog of a lesson.
     pub share_lesson: fn(LessonDialogProps) -> Html,
+    /// The assignment lab as a lesson's panel.
+    pub assignor_bench: fn() -> Html,
 }
 
 pub(crate) static TOOLS: Tools = Tools {
     page,
     share_lesson: |props| html! { <LessonDialog ..props /> },
     shared_playground: |link| html! { <PlayPage link={Some(link)} /> },
+    assignor_bench: || html! { <AssignorBench /> },
 };
 
-pub(crate) static PANELS: Panels = Panels {
-    differences: |session| html! { <Differences session={session.clone()} /> },
-    strip: |session| html! { <HashStrip session={session.clone()} /> },
-    session_panel: |props| html! { <SessionPanel key={props.tab.name()} ..props.clone() /> },
-    lesson_panel,
-};
+pub(crate) const DRAWER_PANEL: DrawerPanel = |props| html! { <SessionPanel key={props.tab.name()} ..props.clone() /> };
 
 fn page(location: &Location) -> Html {
     match &location.route {

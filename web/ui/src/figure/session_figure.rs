@@ -61,7 +61,7 @@ pub fn Figure(props: &FigureProps) -> Html {
     });
     let panel = |is_wanted: bool, render: fn(&Session) -> Html| {
         let session = session.clone();
-        (is_wanted && view == View::Cluster).then(|| lazy(Part::Tools, move || render(&session)))
+        (is_wanted && view == View::Cluster).then(|| lazy(Part::Panels, move || render(&session)))
     };
     let above = panel(sides > 1 && session.read(|player| player.subject().titles.is_empty()), |session| {
         (tables::panels().differences)(session)

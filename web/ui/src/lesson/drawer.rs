@@ -11,7 +11,8 @@ use super::command::StepCommand;
 use super::handle::{LessonHandle, LessonState, use_lesson};
 use super::latest::Latest;
 use crate::drawer::{
-    Dock, DrawerAction, DrawerState, SessionPanelProps, Tab, use_inspector_for_cards, use_inspector_for_selection,
+    Dock, DrawerAction, DrawerState, SessionPanelProps, Tab, panel_frame, use_inspector_for_cards,
+    use_inspector_for_selection,
 };
 use crate::loading::parts::{Part, lazy};
 use crate::notices::TRADEMARK;
@@ -52,7 +53,10 @@ pub fn Drawer(props: &DrawerProps) -> Html {
     use_inspector_for_cards(session, state.dispatcher(), tabs.contains(&Tab::Inspector));
     let panel = state.open.map(|tab| {
         let (lesson, settings) = (lesson.clone(), shown.settings.clone());
-        lazy(Part::Tools, move || panel(&lesson, tab, &settings))
+        match tab {
+            Tab::Panel(panel) => lazy(Part::Panels, move || own_panel(&lesson, panel, &settings)),
+            _ => lazy(Part::Tools, move || usual_panel(&lesson, tab)),
+        }
     });
     let aside = html! { if props.tabs.is_none() { <Latest session={session.clone()} /> } };
     let is_closed = state.open.is_none_or(|tab| !tabs.contains(&tab));
@@ -64,18 +68,22 @@ pub fn Drawer(props: &DrawerProps) -> Html {
     }
 }
 
-fn panel(lesson: &LessonHandle, tab: Tab, settings: &Settings) -> Html {
-    let (tools, session) = (tables::panels(), lesson.session().clone());
+fn own_panel(lesson: &LessonHandle, panel: Panel, settings: &Settings) -> Html {
+    let content = (tables::panels().lesson_panel)(panel, lesson.session(), settings);
+    panel_frame(Tab::Panel(panel), content.unwrap_or_default())
+}
+
+fn usual_panel(lesson: &LessonHandle, tab: Tab) -> Html {
+    let session = lesson.session().clone();
     let children = match tab {
         Tab::FinePrint => {
             let text = lesson.read(|runner, _| prose(&runner.lesson().fine_print));
             html! { <div class="panel fine-print">{ text }<p>{ TRADEMARK }</p></div> }
         }
-        Tab::Panel(panel) => (tools.lesson_panel)(panel, &session, settings).unwrap_or_default(),
         _ => Html::default(),
     };
     let preferred: Rc<[Language]> = lesson.read(|runner, _| runner.lesson().code.iter().map(language).collect());
-    (tools.session_panel)(SessionPanelProps { session, tab, preferred, children })
+    tables::drawer_panel()(SessionPanelProps { session, tab, preferred, children })
 }
 
 fn usual_tabs(lesson: &LessonHandle, state: &LessonState) -> Rc<[Tab]> {

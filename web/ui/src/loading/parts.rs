@@ -57,8 +57,10 @@ pub enum Part {
     View(View),
     /// Kafka's command-line tools.
     Console,
-    /// The playground, the manual and the drawer's panels, with every view, the parsers, the console and
-    /// [`Part::Download`].
+    /// The panels that a figure or a lesson can name. The terminal also needs [`Part::Console`].
+    Panels,
+    /// The playground, the manual and the drawer's usual tabs, with every view, the parsers, the console,
+    /// [`Part::Panels`] and [`Part::Download`].
     Tools,
     /// The key lab, the assignment lab and the sizing lab. It includes [`Part::Tools`].
     Labs,
@@ -83,6 +85,10 @@ pub enum Use {
     /// A teacher's lesson or scenario, whose steps are not known in advance.
     OwnLesson,
     Panels,
+    /// The terminal, besides [`Use::Panels`].
+    Terminal,
+    /// The assignor bench, or content whose views are not known in advance.
+    Tools,
     Practice,
 }
 
@@ -124,10 +130,8 @@ pub fn set_installer(installer: Installer) {
 impl Part {
     /// Whether it can be used without waiting.
     pub fn is_loaded(self) -> bool {
-        match self {
-            Part::View(_) | Part::Parsers | Part::Console | Part::Download if Part::Tools.is_loaded() => true,
-            _ => LOADED.with_borrow(|loaded| loaded.contains(&self)),
-        }
+        let is_in_tools = matches!(self, Part::View(_) | Part::Parsers | Part::Console | Part::Panels | Part::Download);
+        LOADED.with_borrow(|loaded| loaded.contains(&self) || (is_in_tools && loaded.contains(&Part::Tools)))
     }
 
     /// For a part that came with another.

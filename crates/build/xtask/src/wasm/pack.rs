@@ -91,6 +91,9 @@ fn pack_name(users: &BTreeSet<&str>, bytes: u64) -> String {
         // The overview comes on top of `topic`, and takes that view's packs as they are.
         return pack_name(&(users - &BTreeSet::from(["overview"])), bytes);
     }
+    if uses("panels") {
+        return pack_name_with_panels(users, bytes);
+    }
     if uses("why") {
         return pack_name_with_why(users, bytes);
     }
@@ -147,6 +150,19 @@ fn pack_of_tools<'a>(users: &BTreeSet<&'a str>) -> &'a str {
         [] => "api",
         [page] => page,
         _ => "tools",
+    }
+}
+
+/// A saved figure with a panel must not hold the tools, the console or another view for the little that they share.
+fn pack_name_with_panels(users: &BTreeSet<&str>, bytes: u64) -> String {
+    let name = pack_name(&(users - &BTreeSet::from(["panels"])), bytes);
+    match name.as_str() {
+        _ if TOOL_PARTS.contains(&name.as_str()) => "panels".to_owned(),
+        // Every saved figure holds these, and the first screen of the site must not need another request.
+        "simulator" | "widget" | "lesson" | "lesson_widget" | "shell" => name,
+        "figure" | "figure_player" | "exercise" | "download" | "why" => name,
+        _ if name.contains('-') => name,
+        _ => format!("{name}-panels"),
     }
 }
 
@@ -307,6 +323,13 @@ mod tests {
         let name = |users: &'static str| pack_name(&users.split(' ').collect(), 1_000);
         assert_eq!(["download", "download failures logs tools"].map(name), ["download"; 2]);
         assert_eq!(["download exercise tools", "download home tools"].map(name), ["exercise", "home-download"]);
+    }
+
+    #[test]
+    fn panels_load_neither_the_tools_nor_a_view() {
+        let name = |users: &'static str| pack_name(&users.split(' ').collect(), 1_000);
+        assert_eq!(["panels tools", "panels simulator tools"].map(name), ["panels", "simulator"]);
+        assert_eq!(["console panels tools", "panels storage tools"].map(name), ["console-panels", "storage-panels"]);
     }
 
     #[test]
