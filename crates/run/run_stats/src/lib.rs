@@ -6,6 +6,7 @@
 
 mod bookmarks;
 mod disruptions;
+mod filler_polls;
 mod history;
 mod instants;
 mod observer;
@@ -15,6 +16,7 @@ mod tally;
 mod user_actions;
 
 pub use bookmarks::Bookmarks;
+pub use filler_polls::FillerPoll;
 pub use history::{Episode, History, Past};
 pub use observer::RunStats;
 pub use routes::{Route, Routes};

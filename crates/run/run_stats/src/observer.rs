@@ -8,6 +8,7 @@ use engine::standstill::DowntimeTracker;
 use engine::{Event, EventKind, Moment, Observer, Simulation, Time};
 
 use crate::disruptions;
+use crate::filler_polls::{FillerPoll, FillerPolls};
 use crate::history::History;
 use crate::instants::Instants;
 use crate::routes::Routes;
@@ -26,6 +27,7 @@ pub struct RunStats {
     audit: Audit,
     history: History,
     routes: Routes,
+    filler_polls: FillerPolls,
     user_actions: UserActions,
 }
 
@@ -59,7 +61,10 @@ impl Observer for RunStats {
     }
 
     fn inspect(&mut self, simulation: &Simulation, events: &[Event]) {
-        self.disruption_count += u64::from(Evidence(simulation).notes().iter().any(disruptions::is_note));
+        let evidence = Evidence(simulation);
+        let notes = evidence.notes();
+        self.disruption_count += u64::from(notes.iter().any(disruptions::is_note));
+        notes.iter().for_each(|note| self.filler_polls.note(note, simulation.moment()));
         self.audit.inspect(simulation, events);
         self.history.note_harms(&self.audit, simulation.now());
     }
@@ -70,6 +75,7 @@ impl Observer for RunStats {
             + self.history.bytes_beyond(&earlier.history)
             + self.audit.bytes_beyond(&earlier.audit)
             + self.routes.bytes_beyond(&earlier.routes)
+            + self.filler_polls.bytes_beyond(&earlier.filler_polls)
     }
 }
 
@@ -102,6 +108,11 @@ impl RunStats {
     /// How the partitions of keyed records were chosen.
     pub fn routes(&self) -> &Routes {
         &self.routes
+    }
+
+    /// The latest polls that returned preloaded filler records, oldest first.
+    pub fn filler_polls(&self) -> impl Iterator<Item = &FillerPoll> {
+        self.filler_polls.0.iter()
     }
 
     /// The user's latest commands, oldest first.

@@ -134,3 +134,12 @@ fn a_pin_that_two_runs_share_names_what_happens_in_each() {
     assert!(figure_says("timeline\ngroup A,B\n20s B leave vs crash", "B leaves or crashes"));
     assert!(!figure_says("timeline\ngroup A,B protocol=eager vs consumer\n20s B leave", " or "));
 }
+
+#[test]
+fn the_history_counts_preloaded_records_and_puts_a_commit_before_the_poll_that_sent_it() {
+    let picture = at_step("poll-timeout", "hang").1.picture(LAPTOP).expect("the view is loaded");
+    assert_eq!(
+        label(&picture, "history:B"),
+        "Assigned P1, poll() 60 records, Commit offset 60, poll() 46 records, Stop polling"
+    );
+}

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use config_keys::{Configured, Key};
 use engine::event::TopicPartition;
 use engine::group::{Callback, ClientMemberState, GroupEvent};
-use engine::{Command, EventKind, Time};
+use engine::{Command, EventKind, Moment, Time};
 use messages::{tr, trn};
 use picture::Tone;
 
@@ -36,9 +36,15 @@ pub struct Step {
     pub time: Time,
     /// The first polled offset and the record count. The offset is `None` unless the records are consecutive.
     polled: Option<(Option<u64>, u64)>,
+    /// For a poll, the first offset that it returned from each partition.
+    starts: Vec<(TopicPartition, u64)>,
 }
 
 impl Step {
+    fn new(kind: Kind, title: &'static str, detail: String, tone: Tone, time: Time) -> Step {
+        Step { kind, title, detail, tone, time, polled: None, starts: Vec::new() }
+    }
+
     fn poll(kind: Kind, time: Time, first: Option<u64>, count: u64) -> Step {
         let detail = match first {
             Some(first) if count <= 1 => tr!("offset {first}"),
@@ -46,13 +52,14 @@ impl Step {
             None => trn!(records = count, "{records} record", "{records} records"),
         };
         let title = if kind == Kind::Polls { tr!("Polls") } else { "poll()" };
-        Step { kind, title, detail, tone: Tone::Dim, time, polled: Some((first, count)) }
+        Step { polled: Some((first, count)), ..Step::new(kind, title, detail, Tone::Dim, time) }
     }
 
     /// Merges the next step into this step if both are polls, and returns whether it did.
     pub fn absorb(&mut self, next: &Step, kind: Kind) -> bool {
         let Some(((first, count), (start, more))) = self.polled.zip(next.polled) else { return false };
-        *self = Step::poll(kind, self.time, first.filter(|first| Some(first + count) == start), count + more);
+        let first = first.filter(|first| Some(first + count) == start);
+        *self = Step { starts: std::mem::take(&mut self.starts), ..Step::poll(kind, self.time, first, count + more) };
         true
     }
 }
@@ -69,7 +76,7 @@ fn named(model: &Model<'_>, partitions: &[impl ToString]) -> String {
 /// Converts an event into a history step. Also returns the name of the affected consumer.
 fn incident<'a>(model: &Model<'_>, event: &'a EventKind, time: Time) -> Option<(&'a str, Step)> {
     let step_of = |kind, name: &'a str, title, detail: &str, tone| {
-        Some((name, Step { kind, title, detail: detail.to_owned(), tone, time, polled: None }))
+        Some((name, Step::new(kind, title, detail.to_owned(), tone, time)))
     };
     let step = |name: &'a str, title, detail: &str, tone| step_of(Kind::Other, name, title, detail, tone);
     match event {
@@ -123,17 +130,55 @@ fn incident<'a>(model: &Model<'_>, event: &'a EventKind, time: Time) -> Option<(
 
 /// Adds a commit step. If a poll happened while the commit was in flight, the commit is inserted before that poll.
 fn add_commit(steps: &mut Vec<Step>, offsets: &[(TopicPartition, u64)], time: Time) {
-    let (offset, detail) = match offsets {
-        [(_, offset)] => (Some(*offset), tr!("offset {offset}")),
-        _ => (None, trn!(offsets = offsets.len(), "{offsets} offset", "{offsets} offsets")),
+    let detail = match offsets {
+        [(_, offset)] => tr!("offset {offset}"),
+        _ => trn!(offsets = offsets.len(), "{offsets} offset", "{offsets} offsets"),
     };
-    let starts_there = |step: &Step| offset.is_some() && step.polled.is_some_and(|(first, _)| first == offset);
+    let starts_there = |step: &Step| step.starts.iter().any(|start| offsets.contains(start));
     let mut recent = steps.iter().enumerate().rev().take_while(|(_, step)| time.since(step.time).0 < IN_FLIGHT);
     let (index, time) = recent.find(|it| starts_there(it.1)).map_or((steps.len(), time), |it| (it.0, it.1.time));
-    steps.insert(
-        index,
-        Step { kind: Kind::Other, title: tr!("Commit" as "step"), detail, tone: Tone::Accent, time, polled: None },
-    );
+    steps.insert(index, Step::new(Kind::Other, tr!("Commit" as "step"), detail, Tone::Accent, time));
+}
+
+/// A consumer's history while it is read.
+struct History<'a> {
+    model: &'a Model<'a>,
+    member: &'a Member<'a>,
+    steps: Vec<Step>,
+    /// An estimate of when the latest batch is finished, to recognize a crash in the middle of it.
+    busy_until: u64,
+}
+
+impl History<'_> {
+    /// Adds what a poll returned from one partition. Simultaneous parts are merged, up to `max.poll.records`.
+    fn add_polled(&mut self, moment: Moment, partition: &TopicPartition, first_offset: u64, size: u64) {
+        let time = moment.time;
+        let limit = self.member.spec.as_ref().and_then(|spec| spec.number(Key::PollRecords));
+        let has_room = |last: &Step| last.polled.is_some_and(|(_, count)| limit.is_none_or(|max| count + size <= max));
+        let has_partition = |last: &Step| last.starts.iter().any(|(other, _)| other == partition);
+        let same = self.steps.last_mut().filter(|last| last.time == time && has_room(last) && !has_partition(last));
+
+        let step = Step::poll(Kind::Poll, time, (self.model.logs.len() == 1).then_some(first_offset), size);
+        if !same.is_some_and(|last| last.absorb(&step, Kind::Poll)) {
+            self.steps.push(step);
+            self.busy_until = time.0;
+        }
+        if let Some(poll) = self.steps.last_mut() {
+            poll.starts.push((partition.clone(), first_offset));
+        }
+
+        let (_, each) = self.model.input.run().starts.processing(self.member.name, moment);
+        self.busy_until = each.0.saturating_mul(size).saturating_add(self.busy_until);
+    }
+
+    fn add_incident(&mut self, mut step: Step) {
+        match step.kind {
+            Kind::Crash if step.time.0 < std::mem::take(&mut self.busy_until) => step.detail.push_str(tr!("mid-batch")),
+            Kind::Start if !self.steps.is_empty() => step.title = tr!("Restart" as "step"),
+            _ => {}
+        }
+        self.steps.push(step);
+    }
 }
 
 /// Returns a consumer's history. Commits are taken from the coordinator's events, because clients report some commits
@@ -141,16 +186,25 @@ fn add_commit(steps: &mut Vec<Step>, offsets: &[(TopicPartition, u64)], time: Ti
 pub fn of(model: &Model<'_>, member: &Member<'_>) -> Vec<Step> {
     let run = model.input.run();
     let name = member.name;
-    let mut steps = Vec::<Step>::new();
-    let limit = member.spec.as_ref().and_then(|spec| spec.number(Key::PollRecords));
+    let mut history = History { model, member, steps: Vec::new(), busy_until: 0 };
     let mut committed = BTreeMap::new();
-    let mut busy_until = 0;
-    // The partitions in the latest poll, and the partitions that this member most recently owned or read.
-    let mut in_poll = Vec::new();
+    // The partitions that this member most recently owned or read.
     let mut own = Vec::<&TopicPartition>::new();
-    let recent = &run.past[run.past.len().saturating_sub(EVENTS_MAX)..];
+    let skipped = run.past.len().saturating_sub(EVENTS_MAX);
+    let recent = &run.past[skipped..];
+
+    // Preloaded filler records are in no event, so their polls are woven in by their moments.
+    let since = if skipped > 0 { recent[0].moment.time } else { Time::ZERO };
+    let fillers = run.archive.source().0.observer().filler_polls();
+    let fillers = fillers.filter(|poll| *poll.consumer == *name && poll.moment.time >= since);
+    let fillers = Vec::from_iter(fillers.filter(|poll| poll.moment <= run.snapshot.moment));
+    let mut waiting = fillers.iter().peekable();
+
     for event in recent.iter().filter(viewkit::poll_timeouts::without_repeats()) {
         let time = event.moment.time;
+        while let Some(poll) = waiting.next_if(|poll| poll.moment < event.moment) {
+            history.add_polled(poll.moment, &poll.partition, poll.first_offset, poll.count);
+        }
 
         // Track which partitions this member holds, so that commits can be attributed to it.
         if let Some((holder, held)) = holding(&event.kind)
@@ -165,49 +219,31 @@ pub fn of(model: &Model<'_>, member: &Member<'_>) -> Vec<Step> {
 
         match &event.kind {
             EventKind::RecordsRead { consumer, partition, first_offset, records } if **consumer == *name => {
-                // A poll has one event per partition. Merge simultaneous events, up to `max.poll.records`.
-                let size = records.len() as u64;
-                let step = Step::poll(Kind::Poll, time, (model.logs.len() == 1).then_some(*first_offset), size);
-                let same = steps.last_mut().filter(|last| last.time == time && !in_poll.contains(&partition));
-                let same = same.filter(|last| {
-                    last.polled.is_some_and(|(_, count)| limit.is_none_or(|limit| count + size <= limit))
-                });
-                if !same.is_some_and(|last| last.absorb(&step, Kind::Poll)) {
-                    in_poll.clear();
-                    steps.push(step);
-                    busy_until = time.0;
+                let is_counted = fillers.iter().any(|poll| poll.moment == event.moment && poll.partition == *partition);
+                if !is_counted {
+                    history.add_polled(event.moment, partition, *first_offset, records.len() as u64);
                 }
-                in_poll.push(partition);
-
-                // Estimate when the batch is finished, to recognize a crash in the middle of it.
-                let (_, each) = run.starts.processing(name, event.moment);
-                busy_until = each.0.saturating_mul(size).saturating_add(busy_until);
             }
             EventKind::Group(GroupEvent::OffsetsCommitted { group, offsets, .. }) if **group == *model.group => {
                 // Show a commit only if it changes the offset of one of this member's partitions.
                 let moved = offsets.iter().filter(|it| committed.insert(it.0.clone(), it.1) != Some(it.1));
                 if moved.filter(|it| model.members.len() == 1 || own.contains(&&it.0)).count() > 0 {
-                    add_commit(&mut steps, offsets, time);
+                    add_commit(&mut history.steps, offsets, time);
                 }
             }
             EventKind::Group(GroupEvent::OffsetsRemoved { group, partitions, .. }) if **group == *model.group => {
                 committed.retain(|partition, _| !partitions.contains(partition));
-                let kind = Kind::Other;
-                let detail = tr!("removed").to_owned();
-                steps.push(Step { kind, title: tr!("Offsets"), detail, tone: Tone::Bad, time, polled: None });
+                history.steps.push(Step::new(Kind::Other, tr!("Offsets"), tr!("removed").to_owned(), Tone::Bad, time));
             }
             other => {
-                let Some((_, mut step)) = incident(model, other, time).filter(|it| it.0 == name) else { continue };
-                match step.kind {
-                    Kind::Crash if time.0 < std::mem::take(&mut busy_until) => step.detail.push_str(tr!("mid-batch")),
-                    Kind::Start if !steps.is_empty() => step.title = tr!("Restart" as "step"),
-                    _ => {}
+                if let Some((_, step)) = incident(model, other, time).filter(|it| it.0 == name) {
+                    history.add_incident(step);
                 }
-                steps.push(step);
             }
         }
     }
-    steps
+    waiting.for_each(|poll| history.add_polled(poll.moment, &poll.partition, poll.first_offset, poll.count));
+    history.steps
 }
 
 /// If the event shows that a consumer owns some partitions, returns the consumer and those partitions.
