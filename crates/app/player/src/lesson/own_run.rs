@@ -17,10 +17,13 @@ use super::opening::Opening;
 use super::runner::LessonRunner;
 use crate::player::Player;
 
+/// In a question's `follows` field, this says that the answer is the same after any solution's actions.
+const ACTIONS: &str = "actions";
+
 /// The details of a step's result that must stay the same, because the step's text may describe them.
 #[derive(PartialEq)]
 struct StepOutcome {
-    outcome_color: Option<String>,
+    severity: Option<String>,
     harms: Vec<Harm>,
     /// The number of items that are mentioned in the text but missing from the picture.
     missing_names: usize,
@@ -153,7 +156,8 @@ impl LessonRunner {
     fn question_holds(&self, step: &Step, difference: &Difference) -> bool {
         let Some(prediction) = step.ask.as_ref().and_then(|id| self.lesson().prediction(id)) else { return true };
         let is_followed = |name: &str| prediction.follows.iter().flatten().any(|followed| followed == name);
-        !difference.has_other_commands && difference.settings.iter().all(|(name, _)| is_followed(name))
+        let allows_commands = !difference.has_other_commands || is_followed(ACTIONS);
+        allows_commands && difference.settings.iter().all(|(name, _)| is_followed(name))
     }
 
     /// Returns the range of later steps that depend on how the goal was solved.
@@ -197,7 +201,7 @@ impl LessonRunner {
         let picture = sources.picture?;
         let names = shown_names(&self.text.bound.caption.text);
         Some(StepOutcome {
-            outcome_color: picture.facts.get("outcome.color").cloned(),
+            severity: picture.facts.get("outcome.severity").cloned(),
             harms: Harm::ALL.into_iter().filter(|harm| sources.audit.count(*harm) > 0).collect(),
             missing_names: names.iter().filter(|name| picture.tone_of(name).is_none()).count(),
             has_refusal: self.stage.taken.refused.is_some() || self.stage.taken.console_error.is_some(),

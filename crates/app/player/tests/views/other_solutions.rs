@@ -38,12 +38,7 @@ impl Learner {
     }
 
     fn rest(&mut self) -> Page {
-        self.runner.settle(&mut self.player);
-        while self.player.is_animating() {
-            self.player.tick(10_000_000);
-            self.runner.settle(&mut self.player);
-        }
-        self.runner.page(&self.player)
+        crate::support::rest(&mut self.runner, &mut self.player)
     }
 
     /// Makes the moves, and returns whether each was accepted and the goal is met at the end.
@@ -251,4 +246,11 @@ fn the_previous_result_has_the_units_of_the_slider() {
     learner.wins(&["topic.segment.ms=21600000"]);
     let previous = learner.player.previous_result().unwrap();
     assert_eq!([&previous.before, &previous.now], ["segment.ms=7 days", "segment.ms=6 h"]);
+}
+
+#[test]
+fn a_question_that_follows_actions_keeps_a_solution_with_a_detour() {
+    let mut learner = Learner::at("change-the-protocol", "overlap");
+    assert!(learner.wins(&["Restart with CooperativeSticky", "Restart with both assignors"]));
+    assert!(!learner.go_on().has_undone && learner.runner.is_on_own_run());
 }

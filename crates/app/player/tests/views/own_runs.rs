@@ -58,12 +58,7 @@ impl Learner {
     }
 
     fn rest(&mut self) -> Page {
-        self.runner.settle(&mut self.player);
-        while self.player.is_animating() {
-            self.player.tick(1_000_000);
-            self.runner.settle(&mut self.player);
-        }
-        self.runner.page(&self.player)
+        crate::support::rest(&mut self.runner, &mut self.player)
     }
 
     fn make(&mut self, written: &str) -> GoalPage {

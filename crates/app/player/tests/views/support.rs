@@ -77,3 +77,13 @@ pub fn claim(picture: &Picture, fields: &[&str]) -> String {
 pub fn mentions(picture: &Picture, id: &str) -> bool {
     picture.item("outcome").is_some_and(|line| line.claims.iter().any(|claim| claim.id == id))
 }
+
+/// Plays until nothing moves, and returns the page.
+pub fn rest(runner: &mut LessonRunner, player: &mut Player) -> player::Page {
+    runner.settle(player);
+    while player.is_animating() {
+        player.tick(10_000_000);
+        runner.settle(player);
+    }
+    runner.page(player)
+}
