@@ -105,6 +105,9 @@ fn of_broker(run: &Run<'_>, event: &Event) -> Option<Account> {
         EventKind::BrokerStarted { broker } if run.evidence.is_ephemeral(*broker) => {
             Account::fault(tr!("Broker {broker} came back with an empty disk")).of_broker(*broker)
         }
+        EventKind::BrokerStarted { broker } if !run.partitions().any(|(_, it)| it.replicas.contains(broker)) => {
+            Account::plain(tr!("Broker {broker} started")).of_broker(*broker)
+        }
         EventKind::BrokerStarted { broker } => Account::plain(tr!("Broker {broker} started"))
             .noting(tr!("Its replicas must catch up before they are in sync."))
             .of_broker(*broker),

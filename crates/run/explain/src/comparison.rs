@@ -14,6 +14,8 @@ pub use crate::split_keys::comparison::{Keys, MovedKey};
 pub struct Owners {
     /// The number of partitions that have an owner in both runs. A partition counts once for each group.
     pub compared: usize,
+    /// Whether this run has an owner for a partition that has none in the other run.
+    pub has_more: bool,
     /// Ordered by group and partition.
     pub moved: Vec<MovedPartition>,
 }
@@ -34,7 +36,10 @@ impl Owners {
         for group in own.groups() {
             let theirs = owned_at(other, group, time);
             for span in owned_at(own, group, time) {
-                let Ok(place) = theirs.binary_search_by(|other| other.partition.cmp(&span.partition)) else { continue };
+                let Ok(place) = theirs.binary_search_by(|other| other.partition.cmp(&span.partition)) else {
+                    owners.has_more = true;
+                    continue;
+                };
                 let (Some(before), Some(now)) = (theirs[place].owner.clone(), span.owner.clone()) else { continue };
                 owners.compared += 1;
                 if before != now {

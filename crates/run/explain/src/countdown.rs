@@ -18,7 +18,7 @@ pub fn on_owner(kind: TimerKind) -> Vec<&'static str> {
         TimerKind::RebalanceTimeout => vec![tr!("The rebalance times out"), tr!("Timeout")],
         TimerKind::RecordLock => vec![tr!("Lock expires"), tr!("Timeout")],
         TimerKind::Metadata => vec![tr!("Metadata refresh"), tr!("Refresh" as "event")],
-        TimerKind::Transaction => vec![tr!("Transaction aborts"), tr!("Aborts"), tr!("Auto-abort")],
+        TimerKind::Transaction => vec![tr!("Transaction aborts"), tr!("Auto-abort"), tr!("Aborts")],
         TimerKind::ReplicaLag => vec![tr!("Leaves the ISR"), tr!("Timeout")],
         _ => vec![tr!("Timeout")],
     }

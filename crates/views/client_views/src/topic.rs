@@ -109,8 +109,8 @@ pub const LAYERS: &[&str] = &["offsets", "replicas", "states", "empty-partitions
 pub const SPARE_LAYERS: &[&str] = &["offsets", "states"];
 pub const OVERVIEW_SPARE_LAYERS: &[&str] = &[RECORD_OFFSETS, VALUES, HASH_STEPS, FOLLOWERS, LAST_READ];
 pub const LESSON_LAYERS: &[&str] = {
-    let [producer, consumer, topic, partition, lag] = viewkit::terms::LAYERS;
-    &["split-keys", VALUES, BACKLOG, producer, consumer, topic, partition, lag]
+    let [producer, consumer, record, topic, partition, lag] = viewkit::terms::LAYERS;
+    &["split-keys", VALUES, BACKLOG, producer, consumer, record, topic, partition, lag]
 };
 pub const OVERVIEW_LAYERS: &[&str] = &["offsets", "replicas", RECORD_OFFSETS, VALUES, HASH_STEPS, FOLLOWERS, LAST_READ];
 

@@ -3,7 +3,8 @@
 use crate::Subject;
 
 /// The lesson layers, in the order of [`Term`]. Each withholds its own term and all later ones.
-pub const LAYERS: [&str; 5] = ["before-producer", "before-consumer", "before-topic", "before-partition", "before-lag"];
+pub const LAYERS: [&str; 6] =
+    ["before-producer", "before-consumer", "before-record", "before-topic", "before-partition", "before-lag"];
 
 /// A term of the `topic` view, in the order in which a newcomer meets them.
 #[derive(Clone, Copy)]
@@ -11,6 +12,8 @@ pub enum Term {
     Producer,
     /// Includes polling.
     Consumer,
+    /// Until then, a record is called an event.
+    Record,
     Topic,
     Partition,
     Lag,

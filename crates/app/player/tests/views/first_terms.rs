@@ -6,10 +6,11 @@ use crate::group::{look, words};
 use crate::support::{LAPTOP, at_step, opening};
 
 /// Each word, with the step that explains it.
-const TERMS: [(&str, &str); 7] = [
+const TERMS: [(&str, &str); 8] = [
     ("producer", "what-is-kafka/written"),
     ("consumer", "what-is-kafka/charged"),
     ("polling", "what-is-kafka/charged"),
+    ("record", "what-is-kafka/shipped"),
     ("topic", "what-is-kafka/outage"),
     ("partition", "what-is-kafka/spread"),
     ("p0", "what-is-kafka/spread"),

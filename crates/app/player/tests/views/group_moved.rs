@@ -199,7 +199,7 @@ fn beside_a_rebalance_the_tiles_keep_its_marks() {
 #[test]
 fn a_switch_of_the_partition_count_tells_moved_partitions_from_new_ones() {
     let picture = Switched::new("group / topic t partitions=4 | 6 / group A,B", 638.0).picture();
-    assert_eq!(picture.facts["outcome.headline"], "With 6 partitions, 1 of 4 partitions has another owner");
+    assert_eq!(picture.facts["outcome.headline"], "With 6 partitions, 1 partition has another owner");
     assert_eq!(arrivals(&picture), ["P2 from B"]);
     assert_eq!(texts(&picture, "partition:t-5"), ["P5", "new"]);
 }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use engine::Time;
 use picture::{Picture, Size, check};
 
-use crate::support::{LAPTOP, at_step, claim};
+use crate::support::{LAPTOP, at_step, claim, player_at};
 
 fn drawn(slug: &str, step: &str, size: Size) -> Rc<Picture> {
     at_step(slug, step).1.picture(size).expect("the view draws")
@@ -36,4 +36,34 @@ fn a_shortfall_piles_up_over_time() {
         player.seek(Time::from_millis(millis));
         assert_eq!(player.picture(LAPTOP).unwrap().facts["backlog"], backlog);
     }
+}
+
+fn says(slug: &str, step: &str, phrase: &str) -> bool {
+    crate::group::words(&drawn(slug, step, LAPTOP)).iter().any(|line| line.contains(phrase))
+}
+
+#[test]
+fn a_broker_without_replicas_has_nothing_to_catch_up_on() {
+    assert!(says("the-controller", "kraft", "Broker 1 started"));
+    assert!(!says("the-controller", "kraft", "catch up"));
+}
+
+#[test]
+fn the_note_about_a_switch_gives_way_to_the_next_action() {
+    assert!(says("cooperative-rebalance", "first-round", "waiting for C"));
+    assert!(!says("cooperative-rebalance", "first-round", "replayed"));
+}
+
+#[test]
+fn a_longer_key_after_many_short_ones_is_not_cut() {
+    let text = r#"
+        name = "numbered"
+        topic = [{ name = "orders", partitions = 1 }]
+        [[producer]]
+        name = "shop"
+        workload = { topic = "orders", key_pattern = { prefix = "o-", count = 100 }, every = "100 ms", count = 100 }"#;
+    let scenario = course::scenario_from_text(text).expect("the scenario is valid");
+    let picture = player_at(&scenario, views::View::Topic, 11_000).picture(LAPTOP).expect("the view draws");
+    let lines = crate::group::words(&picture);
+    assert!(lines.contains(&"o-100".to_owned()) && check::flaws(&picture, &[]).is_empty(), "{lines:?}");
 }

@@ -188,3 +188,14 @@ fn facts_are_never_held_and_a_pause_a_seek_or_a_command_ends_the_hold() {
         assert_eq!(headline(&player.picture(LAPTOP).unwrap()), headline(&own), "interruption {index}");
     }
 }
+
+#[test]
+fn a_restart_names_the_library_only_if_it_has_changed() {
+    let text =
+        "topic until=9s\nproducer app\n2s app restart\n4s app restart client=librdkafka\n6s app restart client=java";
+    let figure = figure::parse_with_configs(text).expect("the figure is valid");
+    let run = player::figures::FigureRun::new(&figure, &[]).expect("the figure compiles");
+    let moments = slices::at_once(run.open()).key_moments();
+    let labels = Vec::from_iter(moments.iter().map(|it| &*it.label).filter(|label| label.contains("started")));
+    assert_eq!(labels, ["app restarted", "app started with librdkafka", "app started with Java"]);
+}

@@ -109,8 +109,8 @@ fn headline(claim: Claim<'_>, model: &Model<'_>) -> Outcome {
         .or(trn!(records, "New leader lacks {records} record", "New leader lacks {records} records")),
         Claim::OnOneBroker { broker, records } => Outcome::bad(trn!(
             records,
-            "Only broker {broker} has {records} acknowledged record",
-            "Only broker {broker} has {records} acknowledged records"
+            "{records} acknowledged record exists only on broker {broker}",
+            "{records} acknowledged records exist only on broker {broker}"
         ))
         .or(trn!(records, "{records} record on one broker", "{records} records on one broker")),
         Claim::OnlyLeaderInSync { broker } => Outcome::warning(tr!("Only broker {broker} is in sync")),

@@ -70,6 +70,9 @@ impl<'a> Model<'a> {
         let history: Vec<_> =
             run.samples.iter().filter_map(|sample| Some((sample.time, sample.level(&last.name)?))).collect();
         let before = history.iter().rev().find(|(time, _)| *time <= input.now).map(|(_, level)| *level);
+        let mut level = present.map(|producer| Level::new(run.snapshot, producer, before)).unwrap_or_default();
+        // The next sample may miss a batch that exists only now, and the fullest batch must never seem to shrink.
+        level.fullest_batch = before.map_or(level.fullest_batch, |before| before.fullest_batch);
         let mut model = Model {
             input,
             run,
@@ -77,7 +80,7 @@ impl<'a> Model<'a> {
             name: &last.name,
             producer: present.unwrap_or(last),
             partitions: present.map(|producer| partitions::of(run.snapshot, producer)).unwrap_or_default(),
-            level: present.map(|producer| Level::new(run.snapshot, producer, before)).unwrap_or_default(),
+            level,
             history,
             state: State::Absent,
             rates: (0, 0),

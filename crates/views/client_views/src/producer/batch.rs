@@ -102,8 +102,8 @@ fn sticky_wordings(bytes: u32, threshold: u32) -> [String; 4] {
             // Translators: The sticky partitioner switches to another partition after this many bytes.
             trn!(
                 count = threshold,
-                "{bytes} of {threshold} byte until the next switch",
-                "{bytes} of {threshold} bytes until the next switch"
+                "Switches after {threshold} byte ({bytes} so far)",
+                "Switches after {threshold} bytes ({bytes} so far)"
             ),
             tr!("Sticky: {bytes} of {threshold} B"),
         )

@@ -1,8 +1,9 @@
 //! Words the key moments of commands and errors for the time bar of the topic view and the overview.
 
-use engine::{Command, Event};
+use engine::{Command, Event, EventKind};
 use messages::{tr, trn};
 use picture::Tone;
+use viewkit::terms::Term;
 use viewkit::{Milestone, Trace};
 
 use super::incidents;
@@ -15,6 +16,9 @@ pub fn of_command(command: &Command, trace: &Trace<'_>) -> Option<Milestone> {
         Command::Producer(spec) => {
             let producer = label(&spec.name);
             let client = crate::library::client(spec).name;
+            if earlier_library(&spec.name, command, trace) == Some(client) {
+                return Some(Milestone::new(tr!("{client} restarted", client = producer), Tone::Accent));
+            }
             Milestone::new(tr!("{producer} started with {client}"), Tone::Accent).short(client)
         }
         Command::BeginTransaction { producer } => {
@@ -24,6 +28,9 @@ pub fn of_command(command: &Command, trace: &Trace<'_>) -> Option<Milestone> {
         Command::Consumer(spec) if spec.assign.is_empty() => {
             let consumers = label(&spec.name);
             Milestone::new(trn!(count, "{consumers} joins", "{consumers} join"), Tone::Accent)
+        }
+        Command::StopPoll { consumer } if !Term::Consumer.is_known(trace.subject) => {
+            Milestone::new(tr!("{consumer} is paused", consumer = label(consumer)), Tone::Warn)
         }
         Command::StopPoll { consumer } => {
             let consumers = label(consumer);
@@ -38,6 +45,20 @@ pub fn of_command(command: &Command, trace: &Trace<'_>) -> Option<Milestone> {
         Command::Thaw { client } => Milestone::new(tr!("{producer} woke up", producer = label(client)), Tone::Good),
         _ => return None,
     })
+}
+
+/// Returns the library that the producer with this name had before `start`, which is a command in the trace.
+fn earlier_library(name: &str, start: &Command, trace: &Trace<'_>) -> Option<&'static str> {
+    let commands = trace.events.iter().filter_map(|event| match &event.kind {
+        EventKind::CommandApplied { command, .. } => Some(&**command),
+        _ => None,
+    });
+    let started = commands.take_while(|command| !std::ptr::eq(*command, start)).filter_map(|command| match command {
+        Command::Producer(spec) => Some(spec),
+        _ => None,
+    });
+    let latest = trace.scenario.producers.iter().chain(started).filter(|spec| spec.name == name).last()?;
+    Some(crate::library::client(latest).name)
 }
 
 /// The key moment of a broker's or a topic's change, or of a consumer's error.

@@ -12,12 +12,13 @@ use engine::group::GroupState;
 use engine::inspection::TimerKind;
 use engine::share::RecordState;
 use engine::snapshot::{ClientProcess, ConsumerSnapshot};
-use messages::tr;
+use messages::{tr, trn};
 use moves::actions;
 use picture::Tone;
 
 use viewkit::logs::{Log, key_label};
 use viewkit::sample::error_name;
+use viewkit::terms::Term;
 use viewkit::{Claim as _, Context, Find, Outcome, Severity, harm};
 
 use super::backlog::{self, unprocessed};
@@ -354,6 +355,9 @@ fn read_again<'a>(model: &Model<'a>) -> Option<Claim<'a>> {
 
 /// Returns the claim for when no records are waiting. Consumers are keeping up only while they are polling.
 fn caught_up(model: &Model<'_>, number: u64, is_read: bool) -> Outcome {
+    if !model.knows(Term::Record) {
+        return events_stored(number);
+    }
     let is_live = |now: &ConsumerSnapshot| now.process == ClientProcess::Running && !actions::has_ended(now);
     let started = || model.consumers.iter().filter_map(|consumer| Some((consumer.reader, consumer.now?)));
     let is_replaced = |reader: usize, now: &ConsumerSnapshot| model.is_gone(now) && model.members(reader).any(is_live);
@@ -367,6 +371,16 @@ fn caught_up(model: &Model<'_>, number: u64, is_read: bool) -> Outcome {
         }
     });
     claim.outcome().relying_on(model.input.subject, needed().map(|now| &*now.name))
+}
+
+/// Counts the records for a newcomer who does not know that term yet.
+fn events_stored(events: u64) -> Outcome {
+    let words = match events {
+        0 => tr!("No events are stored").to_owned(),
+        _ => trn!(events, "{events} event stored", "{events} events stored"),
+    };
+    let Outcome { claim, tells, .. } = Claim::Stored { records: events }.outcome();
+    Outcome { claim, tells, ..Outcome::neutral(words) }.pinned()
 }
 
 /// A topic that is about to be created is no cause for a warning.

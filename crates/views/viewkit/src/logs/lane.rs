@@ -101,7 +101,9 @@ pub fn key_width(run: &Run<'_>, logs: &[Log<'_>]) -> f32 {
     let preloaded = logs.iter().flat_map(|log| log.records.iter().rev().take(SLOTS_MAX)).map(|entry| &*entry.record);
     let preloaded = preloaded.filter(|record| record.producer.is_empty() && record.key.is_some());
     let sent = run.events().filter_map(events::sent).map(|sent| sent.record);
-    let keys = sent.take(SAMPLES_MAX).chain(preloaded.take(SAMPLES_MAX)).map(|record| key_label(key_of(record)));
+    // Numbered keys get longer, so the newest ones are measured too.
+    let samples = sent.clone().take(SAMPLES_MAX).chain(sent.rev().take(SAMPLES_MAX));
+    let keys = samples.chain(preloaded.take(SAMPLES_MAX)).map(|record| key_label(key_of(record)));
     keys.map(|key| Font::SMALL_BOLD.width(key)).fold(24.0, f32::max)
 }
 

@@ -104,6 +104,11 @@ pub fn owners_outcome(input: &Input<'_>, owners: &Owners) -> Option<Outcome> {
     let total = grouped(owners.compared);
     let wordings = match (moved, owners.compared) {
         (0, _) => [tr!("every partition has the same owner"), tr!("the owners are the same")].map(str::to_owned),
+        // The number of compared partitions would contradict a picture that has more of them.
+        _ if owners.has_more => [
+            trn!(moved, "{moved} partition has another owner", "{moved} partitions have another owner"),
+            trn!(moved, "{moved} owner differs", "{moved} owners differ"),
+        ],
         (_, 1) => [tr!("the partition has another owner"), tr!("the owner differs")].map(str::to_owned),
         _ => [
             trn!(
