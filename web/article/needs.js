@@ -135,6 +135,7 @@ export class WidgetFiles {
   #addFigure(text) {
     this.#addUse("Figure");
     const view = FIGURE_VIEW.exec(text)?.[1].toLowerCase() ?? "";
+    /** @type {string[]} */
     const shown = text.match(AFTER_PANELS_OPTION)?.join(" ").toLowerCase().match(/[a-z-]+/g) ?? [];
     if (shown.some((word) => this.#table.panels.includes(word))) this.#addUse("Panels");
     if (shown.includes("terminal")) this.#addUse("Terminal");

@@ -67,7 +67,7 @@ test.describe("a saved page", () => {
   });
 });
 
-test("a laptop shows the whole dialog, which keeps the title when it closes", async ({ page }) => {
+test("a laptop shows the whole dialog, which keeps the title until another figure opens", async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 680 });
   await shareText(page, "topic\ntopic orders partitions=3 | 4\nproducer shop client=java | librdkafka\nshop send orders a,b,c", "person");
   await expect(share(page).locator(".share-preview .picture-svg")).toBeVisible();
@@ -78,6 +78,11 @@ test("a laptop shows the whole dialog, which keeps the title when it closes", as
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: "Share" }).click();
   await expect(share(page).getByLabel("Title")).toHaveValue("Week 2");
+
+  await page.keyboard.press("Escape");
+  await page.getByRole("button", { name: "Leader failover" }).click();
+  await page.getByRole("button", { name: "Share" }).click();
+  await expect(share(page).getByLabel("Title")).toHaveValue("");
 });
 
 test("the link for readers opens only the figure, and a damaged one says so", async ({ page, axe }) => {

@@ -55,6 +55,8 @@ struct Inner {
     session: Session,
     storage: Storage,
     bench: RefCell<Workbench>,
+    /// How many examples, files and links have been opened.
+    opened_count: Cell<u32>,
     next_slice: RefCell<Option<Timeout>>,
     /// How much longer the pending change may be worked on before its progress is shown.
     quiet_ms: Cell<f64>,
@@ -93,6 +95,7 @@ impl Playground {
             session: session.clone(),
             storage,
             bench: RefCell::default(),
+            opened_count: Cell::default(),
             next_slice: RefCell::default(),
             quiet_ms: Cell::default(),
             saving: RefCell::default(),
@@ -260,6 +263,7 @@ impl Playground {
         if self.has_own_work() || !self.0.bench.borrow().is_open() {
             self.set_aside();
         }
+        self.0.opened_count.update(|count| count + 1);
         let later = self.draft().map(|_| Opening { compiles_later: true, ..opening.clone() });
         self.update(|bench, player| bench.open(player, opening))?;
         // The text and the preview of a long figure do not wait for its run.
@@ -283,7 +287,13 @@ impl Playground {
         if self.has_own_work() {
             self.set_aside();
         }
+        self.0.opened_count.update(|count| count + 1);
         self.update(|bench, player| bench.open_link(player, shared, scenario))
+    }
+
+    /// It changes when other content replaces the current one, but not when that is edited.
+    pub fn opened_count(&self) -> u32 {
+        self.0.opened_count.get()
     }
 
     fn set_aside(&self) {

@@ -25,6 +25,8 @@ pub struct Check {
     pub is_running: bool,
     /// Whether the widget shows the current text.
     pub is_drawn: bool,
+    /// Whether the drawn figure has a panel, which is often out of sight.
+    pub has_panels: bool,
 }
 
 #[derive(PartialEq, Properties)]
@@ -101,6 +103,7 @@ impl Component for Preview {
             Message::Checked(Response::CanDraw(true)) => {
                 let text = AttrValue::from(without_secrets(text));
                 self.is_simulating |= text != self.drawn;
+                self.check.has_panels = figure::parse(&text).is_ok_and(|figure| figure.has_panels());
                 (self.drawn, self.is_stale, self.check.is_drawn, self.grace) = (text, false, true, None);
             }
             Message::Checked(Response::CanDraw(false)) => self.is_stale = true,

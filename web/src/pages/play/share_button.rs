@@ -14,7 +14,8 @@ use ui::router::{AddressBar, Location, Route};
 use ui::saving::Source;
 use ui::session::{Rate, use_selector};
 use yew::{
-    AttrValue, Callback, Html, Properties, UseStateHandle, component, html, use_memo, use_mut_ref, use_state_eq,
+    AttrValue, Callback, Html, Properties, UseStateHandle, component, html, use_effect_with, use_memo, use_mut_ref,
+    use_state_eq,
 };
 
 use super::handle::{Playground, PlaygroundProps};
@@ -29,6 +30,10 @@ const EDIT_LINK: &str = "Link to edit";
 pub fn ShareButton(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
     let is_open = use_state_eq(|| false);
     let typed_title = use_state_eq(AttrValue::default);
+    // The title of one figure must not name the next example.
+    let title_setter = typed_title.setter();
+    let content = use_selector(playground, Rate::Table, Playground::opened_count);
+    use_effect_with(content, move |_| title_setter.set(AttrValue::default()));
     let (session, opener, closer) = (playground.session(), is_open.setter(), is_open.setter());
     let onclick = move |_| {
         session.apply(Player::pause);

@@ -71,8 +71,8 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
     html! {
         <div class="play-bar" ref={bar}>
             if is_narrow { <SiteHeaderButton /> }
-            if check.is_some() {
-                <p class="play-title"><b>{ "Preview" }</b>{ " The figure as readers will see it" }</p>
+            if let Some(check) = check {
+                <p class="play-title"><b>{ "Preview" }</b>{ " The figure as readers will see it" }{ if check.has_panels { ". Scroll down for its panel." } else { "" } }</p>
             } else {
                 <div class="play-views">
                     <ViewTabs session={playground.session()} offered={Offered::All} compact={width < TABS_WIDTH_MIN} />

@@ -58,10 +58,10 @@ pub fn widget(Embed(attributes): &Embed) -> Html {
 /// The words beside the preview's heading.
 pub fn hint(embed: &Embed) -> &'static str {
     let figure = embed.get("figure").and_then(|text| figure::parse(text).ok());
-    if figure.is_some_and(|figure| !figure.switches().is_empty()) {
-        "This is what readers see. Try the switches."
-    } else {
-        "This is what readers see."
+    match figure {
+        Some(figure) if figure.has_panels() => "This is what readers see. Scroll down for the panel.",
+        Some(figure) if !figure.switches().is_empty() => "This is what readers see. Try the switches.",
+        _ => "This is what readers see.",
     }
 }
 
