@@ -37,10 +37,11 @@ impl HeadlineHold {
     pub fn apply(&mut self, mut picture: Rc<Picture>, is_playing: bool) -> Rc<Picture> {
         let shown = self.source.as_deref().and_then(|source| source.item(ITEM));
         let next = picture.item(ITEM);
+        let is_more_severe = shown.map(severity) < next.map(severity);
+        let is_new = || self.source.as_deref().is_none_or(|source| !differs_only_in_numbers(source, &picture));
         if !is_playing || next.is_none() {
             self.release();
-        } else if shown.map(wording) != next.map(wording) || shown.map(severity) < next.map(severity) {
-            let is_more_severe = shown.map(severity) < next.map(severity);
+        } else if is_more_severe || is_new() {
             if let Some(source) = &self.source
                 && self.is_holding()
                 && !is_more_severe
@@ -100,13 +101,26 @@ fn copy_controls(source: &Picture, target: &mut Picture) {
     }
 }
 
-/// The letters of the headline's first line. A reader need not start again when only its numbers change.
-fn wording(headline: &Item) -> String {
-    let line = headline.parts.iter().find_map(|part| match &part.shape {
+/// Compares the first lines of two headlines. A reader need not start again when only the numbers change.
+fn differs_only_in_numbers(one: &Picture, other: &Picture) -> bool {
+    let lines = [one, other].map(first_line);
+    let is_letter = |character: &char| !matches!(character, '0'..='9' | ',' | '.' | ' ');
+    let has_same_letters = lines[0].chars().filter(is_letter).eq(lines[1].chars().filter(is_letter));
+
+    // A count that reaches or leaves 1 also changes the grammar.
+    let claims = [one, other].map(|picture| picture.facts.get("outcome.claim"));
+    let is_counted = lines.iter().all(|line| line.starts_with(|first: char| first.is_ascii_digit()));
+    let changes_number = is_counted && lines[0].starts_with("1 ") != lines[1].starts_with("1 ");
+    has_same_letters || (changes_number && claims[0].is_some() && claims[0] == claims[1])
+}
+
+fn first_line(picture: &Picture) -> String {
+    let mut parts = picture.item(ITEM).into_iter().flat_map(|headline| &headline.parts);
+    let line = parts.find_map(|part| match &part.shape {
         Shape::Text(text) => Some(text.content()),
         _ => None,
     });
-    line.unwrap_or_default().chars().filter(|character| !matches!(character, '0'..='9' | ',' | '.' | ' ')).collect()
+    line.unwrap_or_default().to_string()
 }
 
 fn severity(headline: &Item) -> u8 {
@@ -150,6 +164,21 @@ mod tests {
             assert_eq!(shown.item(ITEM).unwrap().label.as_deref(), Some(expected));
             assert_eq!(Vec::from_iter(shown.controls.iter().map(|control| &control.label)), [expected]);
             assert_eq!(shown.headline(), Some(words));
+        }
+    }
+
+    #[test]
+    fn a_countdown_to_one_does_not_hold_back_the_next_headline() {
+        let mut hold = HeadlineHold::default();
+        for (elapsed_ms, words, claim) in [
+            (0, "2 partitions are not being read", "not-read"),
+            (1_400, "1 partition is not being read", "not-read"),
+            (100, "All partitions are being read", "all-read"),
+        ] {
+            let mut next = picture(words, Tone::Ink);
+            Rc::make_mut(&mut next).fact("outcome.claim", claim);
+            hold.tick(elapsed_ms * 1_000);
+            assert_eq!(hold.apply(next, true).item(ITEM).unwrap().label.as_deref(), Some(words));
         }
     }
 
