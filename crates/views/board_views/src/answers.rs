@@ -80,6 +80,7 @@ fn map(model: &Model<'_>, placement: &Placement, bins: &[Option<usize>], mut are
         taken
     };
     let mut parts = Vec::new();
+    let mut moved = 0;
     for &bin in bins {
         let at = take(name_width(bin)).at(1.0, 0.5).offset(-GAP, 0.0);
         parts.push(Font::bold(size).text(at, name(bin)).tone(model.bin_tone(bin)).end().into());
@@ -87,10 +88,17 @@ fn map(model: &Model<'_>, placement: &Placement, bins: &[Option<usize>], mut are
             let slot = take(pitch).inset(1.0, 0.0);
             let body = Part::rect(slot, 5.0).fill(model.tile_tone(tile).shade(Shade::Soft));
             let is_moved = model.shows_owners() && boardlab::is_moved(&model.puzzle, tile, bin);
+            moved += usize::from(is_moved);
             parts.push(if is_moved { body.stroke(Tone::Ink, 1.5) } else { body });
             let wordings = [words::abbreviation(model, tile), tile.partition.to_string()];
             parts.push(Font::sans(size).centered(slot, &wordings).into());
         }
+    }
+
+    // The outlines are explained in the room that is left.
+    let key = Font::sans(size).text(area.at(0.0, 0.5).offset(padding, 0.0), format!("{moved} moved (outlined)")).dim();
+    if moved > 0 && key.width() + padding <= area.width {
+        parts.push(key.into());
     }
     parts
 }

@@ -58,6 +58,7 @@ fn motion(event: &Event) -> Option<Motion> {
         | Kind::IsrChanged { .. }
         | Kind::ReassignmentCompleted { .. }
         | Kind::ReassignmentCancelled { .. } => Motion::Metadata,
+        Kind::ControllerElected { controller: Some(_) } if event.moment.time.0 > 0 => Motion::Metadata,
         Kind::ReassignmentStarted { .. } => Motion::Reassign,
         Kind::CommandApplied { .. }
         | Kind::BatchReplicated { .. }
@@ -206,6 +207,9 @@ fn sentence(event: &Event, trace: &Trace<'_>) -> Option<(u8, Milestone)> {
                 );
                 long(5, sentence, tr!("ISR grew"), Tone::Good)
             }
+        }
+        Kind::ControllerElected { controller: Some(broker) } => {
+            long(6, tr!("Broker {broker} became the active controller"), tr!("New controller"), Tone::Accent)
         }
         Kind::BrokerFenced { broker } => brief(6, tr!("Broker {broker} was fenced"), Tone::Warn),
         Kind::PartitionsCreated { .. } | Kind::TopicDeleted { .. } => shared(7)?,

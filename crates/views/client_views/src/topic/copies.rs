@@ -20,6 +20,7 @@ const COPY_WIDTH: f32 = 58.0;
 const COPY_WIDTH_ROOMY: f32 = 84.0;
 /// For how many microseconds after it was read a record may still be on its way to the card.
 const FRESH: u64 = 1_000_000;
+const ELLIPSIS_WIDTH: f32 = 14.0;
 const LIST_ROWS_MAX: f32 = 2.0;
 /// For how many microseconds a dot stays. A longer wait has a resting picture without dots, and a dot that came back
 /// after that picture would be delivered a second time.
@@ -94,6 +95,17 @@ fn tray_of(picture: &mut Picture, model: &Model<'_>, place: usize, card: Area) -
     Some(tray)
 }
 
+/// Draws an ellipsis at the start of a tray if that leaves the width `needed`. Returns the rest of the tray.
+fn mark_older(picture: &mut Picture, consumer: &ConsumerSnapshot, tray: Area, needed: f32) -> Area {
+    let (room, rest) = tray.split_left(ELLIPSIS_WIDTH, 0.0);
+    if rest.width < needed {
+        return tray;
+    }
+    let dots = Font::SMALL.text(room.at(0.0, 0.5), "···").dim();
+    picture.add(Item::new(format!("older-copies:{}", consumer.name)).with(dots));
+    rest
+}
+
 /// Draws the records that each consumer read last. A copy of each record moves to the card, while the original stays in
 /// the log.
 pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
@@ -120,6 +132,10 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
         // Show the newest records that fit. A dot disappears shortly after its record was read.
         let fitting = (tray.width / COPY_WIDTH).min((tray.width + gap::SMALL) / (whole_width + gap::SMALL));
         let count = (fitting as usize).clamp(1, COPIES_MAX);
+        // Without the overview's label, the newest records would seem to be all that the consumer has read.
+        let has_older = is_free && !model.layers.whole_system && now.read_count > count as u64;
+        let tray =
+            if has_older { mark_older(picture, now, tray, count as f32 * (whole_width + gap::SMALL)) } else { tray };
         // In the overview, the records follow their label.
         let filled = if model.layers.whole_system { count.min(now.recent.len()) } else { count };
         let numbered = now.recent.iter().rev().zip((0..=now.read_count).rev());

@@ -23,6 +23,8 @@ pub enum GroupClaim<'a> {
     MemberOut { consumer: &'a str, error: Option<&'a str> },
     SharedGroupId { application: &'a str, read: usize, partitions: usize },
     Uneven { run: Option<&'a str>, most: usize, fewest: usize, owners: [&'a str; 2] },
+    // The partitions whose owner differs from that of the same partition number in the first topic.
+    Separated { partitions: usize },
     FallingBehind { consumer: &'a str },
     RecordsWaiting { records: u64, partitions: usize },
     CoordinatorUnknown,
@@ -116,6 +118,12 @@ impl Claim for GroupClaim<'_> {
                     .or(tr!("Uneven assignment"))
                     .because(tr!("{consumer} has {most} partitions, and {other} has {fewest}.", consumer = one))
             }
+            Self::Separated { partitions } => Outcome::warning(trn!(
+                partitions = *partitions,
+                "{partitions} partition is separated from its match",
+                "{partitions} partitions are separated from their matches"
+            ))
+            .or(tr!("Matching partitions are separated")),
             Self::FallingBehind { consumer } => Outcome::warning(tr!("{consumer} is falling behind")),
             Self::RecordsWaiting { records, partitions } => Outcome::warning(trn!(
                 records = *records,

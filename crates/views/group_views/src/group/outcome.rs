@@ -12,7 +12,7 @@ use viewkit::{Claim, Explanation, Input, Kind, Outcome, Severity, as_sentence, s
 use super::claim::{Cause, GroupClaim, Remark};
 use super::member::Member;
 use super::model::Model;
-use super::{APPLICATIONS, HISTORY, TURNS, harms, is_named};
+use super::{APPLICATIONS, HISTORY, SEPARATED, TURNS, harms, is_named};
 use crate::ownership::{Backlog, Cost, Measure};
 use crate::situation::{self, HANDOVER};
 
@@ -141,7 +141,9 @@ fn state(claim: &GroupClaim<'_>, model: &Model<'_>) -> State {
     let leading = model.input.leading().map(|leading| (leading.kind, leading.color));
     let outcome = match (claim, model.problem()) {
         // An author has asked for these with a layer.
-        (GroupClaim::SharedGroupId { .. } | GroupClaim::Uneven { .. }, _) => own.pinned(),
+        (GroupClaim::SharedGroupId { .. } | GroupClaim::Uneven { .. } | GroupClaim::Separated { .. }, _) => {
+            own.pinned()
+        }
         // The remark says what the rebalance has cost, or whom it has left idle.
         (GroupClaim::AllRead { remark: Some(Remark::LastChange(_) | Remark::Idle { .. }), .. }, None)
             if leading == Some((Kind::Rebalanced, Color::Neutral)) =>
@@ -212,7 +214,16 @@ fn present<'a>(model: &Model<'a>) -> GroupClaim<'a> {
     }
     let is_about_assignor = is_named(model.input.subject, TURNS) && model.state() == GroupState::Stable;
     let imbalance = if is_about_assignor { uneven(model, None) } else { None };
-    shortfall(model).or(imbalance).unwrap_or_else(|| reading(model))
+    shortfall(model).or_else(|| separated(model)).or(imbalance).unwrap_or_else(|| reading(model))
+}
+
+/// Returns a headline if a lesson marks separated partitions, and a stable group has some.
+fn separated<'a>(model: &Model<'a>) -> Option<GroupClaim<'a>> {
+    if !model.input.subject.names_layer(SEPARATED) || model.state() != GroupState::Stable {
+        return None;
+    }
+    let partitions = (0..model.partitions.len()).filter(|&row| model.is_separated(row)).count();
+    (partitions > 0).then_some(GroupClaim::Separated { partitions })
 }
 
 /// Returns a headline if an application reads only some of the partitions. The application with the fewest partitions
