@@ -263,9 +263,8 @@ impl Playground {
         if self.has_own_work() || !self.0.bench.borrow().is_open() {
             self.set_aside();
         }
-        self.0.opened_count.update(|count| count + 1);
         let later = self.draft().map(|_| Opening { compiles_later: true, ..opening.clone() });
-        self.update(|bench, player| bench.open(player, opening))?;
+        self.update(|bench, player| bench.open(player, opening).inspect(|_| self.count_opening()))?;
         // The text and the preview of a long figure do not wait for its run.
         let Some(later) = later else { return Ok(()) };
         self.finish_quiet_work();
@@ -287,8 +286,11 @@ impl Playground {
         if self.has_own_work() {
             self.set_aside();
         }
+        self.update(|bench, player| bench.open_link(player, shared, scenario).inspect(|_| self.count_opening()))
+    }
+
+    fn count_opening(&self) {
         self.0.opened_count.update(|count| count + 1);
-        self.update(|bench, player| bench.open_link(player, shared, scenario))
     }
 
     /// It changes when other content replaces the current one, but not when that is edited.

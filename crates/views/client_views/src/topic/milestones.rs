@@ -57,7 +57,8 @@ fn earlier_library(name: &str, start: &Command, trace: &Trace<'_>) -> Option<&'s
         Command::Producer(spec) => Some(spec),
         _ => None,
     });
-    let latest = trace.scenario.producers.iter().chain(started).filter(|spec| spec.name == name).last()?;
+    let declared = trace.scenario.producers.iter().filter(|spec| trace.scenario.includes(&spec.only));
+    let latest = declared.chain(started).filter(|spec| spec.name == name).last()?;
     Some(crate::library::client(latest).name)
 }
 
