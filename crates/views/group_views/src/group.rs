@@ -212,8 +212,7 @@ fn summary(model: &Model<'_>) -> String {
 fn add_balance_facts(picture: &mut Picture, model: &Model<'_>) {
     let counts = model.joined().map(|member| member.held.len());
     picture.fact("imbalance", counts.clone().max().unwrap_or(0) - counts.min().unwrap_or(0));
-    let separated = (0..model.partitions.len()).filter(|&row| model.is_separated(row)).count();
-    picture.fact("separated", separated);
+    picture.fact("separated", model.separated_count());
 }
 
 fn add_facts(picture: &mut Picture, model: &Model<'_>) {

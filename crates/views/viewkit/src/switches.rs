@@ -1,8 +1,7 @@
 //! The switches of a view. Each replays the run, with the user's commands, under another value of a [`variation`].
 //! In the playground, a switch changes a [live setting](crate::live) instead.
 
-use engine::Duration;
-use engine::EventKind;
+use engine::{Duration, EventKind};
 use messages::{tr, trn};
 use moves::variation;
 use picture::{Action, Area, ButtonStyle, ButtonVariant, Control, ControlKind, Icon, Item, Picture, Segment, text};
@@ -80,10 +79,14 @@ pub fn just_switched(input: &Input<'_>, name: &str) -> Option<String> {
     let time = before.snapshot.moment.time;
     let value = variation::current(input.run().scenario, name);
     let is_new = (time..time + EXPLAINED).contains(&input.now) && value != variation::current(&before.scenario, name);
+    if !is_new {
+        return None;
+    }
+
     // Once the run has moved on to another action, that action needs the line.
     let mut since = input.run().past.iter().rev().take_while(|event| event.moment.time >= time);
     let has_acted = input.now > time && since.any(|event| matches!(event.kind, EventKind::CommandApplied { .. }));
-    if is_new && !has_acted { value } else { None }
+    if has_acted { None } else { value }
 }
 
 /// Lines switches up at the right end of `row`, and leaves `keep` of its width free. Those that do not fit share a

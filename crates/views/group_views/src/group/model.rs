@@ -406,6 +406,10 @@ impl<'a> Model<'a> {
         self.partitions[first].owners.first() != self.partitions[row].owners.first()
     }
 
+    pub fn separated_count(&self) -> usize {
+        (0..self.partitions.len()).filter(|&row| self.is_separated(row)).count()
+    }
+
     /// What every view calls the partition in a row.
     pub fn partition_name(&self, row: usize) -> String {
         let partition = &self.ledger.rows[row].partition;

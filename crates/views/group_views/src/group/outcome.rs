@@ -222,7 +222,7 @@ fn separated<'a>(model: &Model<'a>) -> Option<GroupClaim<'a>> {
     if !model.input.subject.names_layer(SEPARATED) || model.state() != GroupState::Stable {
         return None;
     }
-    let partitions = (0..model.partitions.len()).filter(|&row| model.is_separated(row)).count();
+    let partitions = model.separated_count();
     (partitions > 0).then_some(GroupClaim::Separated { partitions })
 }
 
