@@ -43,6 +43,9 @@ pub struct Episode {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct History {
     pub past: Past,
+    /// The slots of `past` in ascending order, which counts the events of a slot without a search through all events.
+    /// That search would take a twentieth of the time when a broker with thousands of partitions fails.
+    slots: Rc<Vec<Slot>>,
     /// By harm.
     episodes: [Episode; 5],
 }
@@ -90,9 +93,21 @@ impl History {
         let Some((subject, kept_max)) = subject(&event.kind) else { return };
         let slot = hash(event.kind.name(), subject);
         let events = Rc::make_mut(&mut self.past.0);
-        let mut same = (0..events.len()).rev().filter(|place| events[*place].0 == slot);
-        if let Some(surplus) = same.nth(kept_max - 1).or((events.len() == EVENTS_MAX).then_some(0)) {
-            events.remove(surplus);
+        let slots = Rc::make_mut(&mut self.slots);
+
+        // The oldest event of a full slot makes way, or else the oldest of all if the history is full.
+        let first = slots.partition_point(|other| *other < slot);
+        let is_slot_full = slots.get(first + kept_max - 1) == Some(&slot);
+        slots.insert(first, slot);
+        let surplus = if is_slot_full {
+            let mut same = (0..events.len()).rev().filter(|place| events[*place].0 == slot);
+            same.nth(kept_max - 1)
+        } else {
+            (events.len() == EVENTS_MAX).then_some(0)
+        };
+        if let Some(place) = surplus {
+            let (dropped, _) = events.remove(place);
+            slots.remove(slots.partition_point(|other| *other < dropped));
         }
         events.push((slot, Rc::new(event.clone())));
     }
@@ -107,7 +122,8 @@ impl History {
     pub(crate) fn bytes_beyond(&self, earlier: &History) -> u64 {
         let episodes = self.episodes.iter().zip(&earlier.episodes);
         let of_episodes: u64 = episodes.map(|(own, before)| own.past.bytes_beyond(&before.past)).sum();
-        self.past.bytes_beyond(&earlier.past) + of_episodes
+        let of_slots = if Rc::ptr_eq(&self.slots, &earlier.slots) { 0 } else { heap::list::<Slot>(self.slots.len()) };
+        self.past.bytes_beyond(&earlier.past) + of_slots + of_episodes
     }
 }
 
@@ -241,4 +257,34 @@ fn is_routine(command: &Command) -> bool {
             | Command::Acknowledge { .. }
             | Command::FetchOnce { .. }
     )
+}
+
+#[cfg(test)]
+mod tests {
+    use engine::Moment;
+
+    use super::*;
+
+    /// Notes a start of each of these brokers, and returns the indexes of the kept events, oldest first.
+    fn kept(brokers: impl IntoIterator<Item = u32>) -> Vec<u64> {
+        let mut history = History::default();
+        for (index, broker) in (0..).zip(brokers) {
+            let kind = EventKind::BrokerStarted { broker };
+            history.note(&Event { index, moment: Moment::default(), cause: None, kind });
+        }
+        history.past.0.iter().map(|(_, event)| event.index).collect()
+    }
+
+    #[test]
+    fn only_the_latest_events_about_one_subject_are_kept() {
+        assert_eq!(kept([1, 2, 1, 1, 1, 2, 1]), [1, 3, 4, 5, 6]);
+    }
+
+    #[test]
+    fn events_that_a_full_history_has_dropped_no_longer_count_for_their_subject() {
+        let others = 1..=EVENTS_MAX as u32;
+        let indexes = kept([0; REPEATS_MAX].into_iter().chain(others).chain([0]));
+        let end = (REPEATS_MAX + EVENTS_MAX + 1) as u64;
+        assert_eq!(indexes, Vec::from_iter(end - EVENTS_MAX as u64..end));
+    }
 }
