@@ -1,6 +1,7 @@
 //! UI code shared by pages and widgets: figures, panels, sessions, controls, loading and saving. This crate does not
 //! depend on any page.
 
+pub mod code_spans;
 pub mod controls;
 pub mod dialog;
 pub mod drawer;

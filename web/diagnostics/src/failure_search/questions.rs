@@ -6,6 +6,7 @@ use std::rc::Rc;
 use engine::InputError;
 use setup_check::{Outdated, Question};
 use setup_presentation::questions::{self, Reply};
+use ui::code_spans::with_code_spans;
 use ui::controls::{Choice, Select, TextField};
 use yew::{
     AttrValue, Callback, Html, NodeRef, Properties, classes, component, html, use_mut_ref, use_node_ref, use_state_eq,
@@ -131,12 +132,10 @@ fn Row(RowProps { reply: Reply { question, value }, on_answer }: &RowProps) -> H
     });
     let (choose, refusal) = (accept.clone(), error.setter());
     let onselect = Callback::from(move |value| refusal.set(choose.emit(value).err()));
-    let words = question.text.split('`').enumerate().map(|(index, words)| {
-        html! { if index % 2 == 1 { <code>{ words }</code> } else { { words } } }
-    });
+    let words = with_code_spans(&question.text);
     html! {
         <li class={classes!(question.stale.map(|_| "is-unknown"))}>
-            <p><b>{ for words }</b> if question.stale.is_none() { <small>{ &question.help }</small> }</p>
+            <p><b>{ words }</b> if question.stale.is_none() { <small>{ &question.help }</small> }</p>
             <div role="group" aria-label={question.text.replace('`', "")}>
                 { choices(&question.choices, value, &onselect) }
                 if question.takes_text { <TextField label="Answer" value={value.clone()} {accept} /> }

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use course::index::TOUR;
 use course::{Act, Index};
 use player::{LessonRunner, Player};
+use ui::code_spans::with_code_spans;
 use ui::icons::Icon;
 use ui::lesson::handle::{LessonHandle, use_lesson};
 use ui::lesson::step::Onward;
@@ -84,16 +85,11 @@ pub fn act_item(lesson: &LessonHandle, runner: &LessonRunner, act: &Act, onopen:
         <li key={act.id.clone()}>
             <button type="button" class="text-link" aria-current={(runner.act().id == act.id).then_some("true")} {onclick}>
                 { if is_finished { Icon::Done.html() } else { Icon::Forward.html() } }
-                <span>{ for act.title.split('`').enumerate().map(title_part) }</span>
+                <span>{ with_code_spans(&act.title) }</span>
                 if is_finished { <span class="hidden-visually">{ " (finished)" }</span> }
             </button>
         </li>
     }
-}
-
-/// Renders the text between two backticks of a title. Every second part is code.
-fn title_part((place, part): (usize, &str)) -> Html {
-    html! { if place % 2 == 1 { <code>{ part }</code> } else { { part } } }
 }
 
 /// For a lesson whose acts are checks: how many of those on the main path have passed.
