@@ -47,8 +47,10 @@ fn commands_for(player: &Player, entity: &Entity, property: Property, text: &str
     match entity {
         Entity::Producer(name) => {
             let spec = state.starts.producer(name, snapshot.moment).ok_or_else(gone)?;
-            let topic = producers::usual_topic(state, producer(snapshot, name)?)
-                .ok_or_else(|| invalid("Add a topic first."))?;
+            // A running workload keeps the topic that the card shows, even while that topic is still being created.
+            let own_topic = spec.workload.as_ref().map(|workload| workload.topic.clone());
+            let usual_topic = producers::usual_topic(state, producer(snapshot, name)?);
+            let topic = own_topic.or(usual_topic).ok_or_else(|| invalid("Add a topic first."))?;
             let change = workload::change(state, &spec, &topic, property, text)?;
             let drain = workload::keep_drain(player, state, &spec, &change);
             Ok([change].into_iter().chain(drain).collect())
