@@ -152,6 +152,8 @@ impl Animation {
             keyframes = pacing::with_ticks(keyframes, start.time, definition.has_clock);
         } else if definition.has_clock {
             keyframes = pacing::with_waits(keyframes, start.time, wait_shown_max);
+        } else if !is_lesson {
+            pacing::linger_on_last_command(&mut keyframes, |(side, cue)| animation.sides[side].is_command(cue.event));
         }
         animation.pace(keyframes, start, is_live.then_some(here));
 

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use engine::event::WarningReason;
 use engine::standstill::DowntimeTracker;
-use engine::{Duration, Event, KafkaError, Moment, Scenario, Snapshot, Time, Timeline};
+use engine::{Duration, Event, EventKind, KafkaError, Moment, Scenario, Snapshot, Time, Timeline};
 use moves::actions::Starts;
 use moves::actions::with_share_members;
 use moves::variation::{Added, additions};
@@ -218,8 +218,17 @@ impl LookAhead {
 
     /// The moment of the event with this index.
     pub fn moment_of(&self, index: u64) -> Option<Moment> {
+        Some(self.event(index)?.moment)
+    }
+
+    /// Whether the event with this index is a command.
+    pub fn is_command(&self, index: u64) -> bool {
+        self.event(index).is_some_and(|event| matches!(event.kind, EventKind::CommandApplied { .. }))
+    }
+
+    fn event(&self, index: u64) -> Option<&Event> {
         let place = self.events.binary_search_by_key(&index, |event| event.index).ok()?;
-        Some(self.events[place].moment)
+        Some(&self.events[place])
     }
 
     /// How many of the kept events have happened at a moment.

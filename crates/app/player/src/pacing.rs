@@ -15,6 +15,8 @@ pub const FREE_SECOND: (u64, u64) = (0, Duration::from_secs(4).0);
 const KEYFRAME_MIN: u64 = 200_000;
 /// The motion into a resting picture that no beat leads to.
 const SETTLE: u64 = 200_000;
+/// The same after a command that nothing else follows, which leaves time to read its confirmation.
+const SETTLE_AFTER_COMMAND: u64 = 1_200_000;
 /// A view with a clock shows waits of at least this much simulated time.
 const WAIT_MIN: u64 = 20_000;
 /// The display time of the longest wait, and the same in the highlight of a home tab.
@@ -135,6 +137,17 @@ pub fn with_waits(keyframes: Vec<Keyframe>, start: Time, shown_max: u64) -> Vec<
         before = time;
     }
     paced
+}
+
+/// For a view without a clock: if the last beat is a command, its picture stays for a moment. The quiet period up to the
+/// end is skipped, which would otherwise take the command's confirmation away as soon as it has appeared.
+pub fn linger_on_last_command(keyframes: &mut [Keyframe], is_command: impl Fn((usize, Cue)) -> bool) {
+    if let [.., last_beat, end] = keyframes
+        && end.cue.is_none()
+        && last_beat.cue.is_some_and(is_command)
+    {
+        end.micros = SETTLE_AFTER_COMMAND;
+    }
 }
 
 /// For live play: the time before each keyframe passes in real time, which leaves the user time to act. In a view

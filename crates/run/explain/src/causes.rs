@@ -19,7 +19,7 @@ const SETUP_TIME: Duration = Duration::from_millis(500);
 pub(crate) struct Account {
     pub title: String,
     /// The headline on a phone, if the title is too long for that.
-    pub brief: Option<&'static str>,
+    pub brief: Option<String>,
     pub note: &'static str,
     pub color: Color,
     /// What it is about, and which views it concerns. Without this, it is a cause but never a headline of its own.
@@ -35,7 +35,7 @@ impl Account {
         Account { color: Color::Amber, ..Account::plain(title) }
     }
 
-    fn briefly(self, brief: &'static str) -> Account {
+    fn briefly(self, brief: String) -> Account {
         Account { brief: Some(brief), ..self }
     }
 

@@ -35,7 +35,7 @@ fn action(run: &Run<'_>, event: &Event) -> Option<Explanation> {
     let (aspects, subject) = account.news?;
     let mut explanation = Explanation::new(Kind::Action, account.color, &account.title);
     if let Some(brief) = account.brief {
-        explanation.or(brief);
+        explanation.or(&brief);
     }
     explanation.aspects = aspects;
     explanation.subjects.extend(subject);

@@ -37,6 +37,9 @@ fn title(run: &Run<'_>, number: u64, command: &Command) -> Option<String> {
             tr!("{producer} stopped sending", producer = run.label(producer))
         }
         Command::SetWorkload { producer, .. } => tr!("{producer} is sending", producer = run.label(producer)),
+        Command::CommitSync { consumer, .. } => {
+            tr!("{consumer} called {method}()", consumer = run.label(consumer), method = "commitSync")
+        }
         Command::Producer(engine::scenario::ProducerSpec { name: producer, .. })
         | Command::InitTransactions { producer, .. } => tr!("{client} started", client = run.label(producer)),
         _ => run.account(latest!(run, EventKind::CommandApplied { number: own, .. } if *own == number)?)?.title,

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use engine::sorting;
-use picture::{Item, Picture, Tween, carry_controls, ease};
+use picture::{ARRIVAL, Item, Picture, Tween, carry_controls, ease};
 
 use crate::headline;
 
@@ -63,15 +63,26 @@ pub struct Blend {
     pub holds_playback: bool,
     /// Whether it moves or resizes cards.
     rearranges: bool,
+    /// Whether it follows a press, which the headline has to answer in time even if cards take longer.
+    is_quick: bool,
 }
 
 impl Blend {
     pub fn new(from: Rc<Picture>) -> Blend {
-        Blend { from, elapsed: 0, length: USUAL, changed: None, holds_playback: false, rearranges: false }
+        Blend {
+            from,
+            elapsed: 0,
+            length: USUAL,
+            changed: None,
+            holds_playback: false,
+            rearranges: false,
+            is_quick: false,
+        }
     }
 
     pub fn shorten(&mut self) {
         self.length = QUICK;
+        self.is_quick = true;
     }
 
     /// Lets real time pass. Returns the time that is left over, if the blend has ended.
@@ -161,6 +172,12 @@ impl Blend {
         let items = Tween::new(Rc::new(from), Rc::new(to)).at(share).items;
         let controls = carry_controls(target, &self.from, &items, 1.0 - ease(share));
         let mut frame = Picture { items, controls, ..target.clone() };
+
+        // The headline confirms the press, so it does not wait for the cards to arrive.
+        let is_answer_due = self.is_quick && self.elapsed as f32 >= QUICK as f32 * ARRIVAL;
+        if self.rearranges && is_answer_due {
+            headline::copy(target, &mut frame);
+        }
         headline::keep_controls_in_step(&self.from, target, &mut frame);
         frame
     }

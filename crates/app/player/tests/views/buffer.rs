@@ -179,3 +179,15 @@ fn a_stuck_partition_keeps_its_color_and_its_records_expire_when_the_countdown_e
     assert_eq!(figure.wait(0).facts["outcome.claim"], "held-up");
     assert_eq!(figure.wait(2_000).facts["outcome.claim"], "failed");
 }
+
+#[test]
+fn the_fullest_batch_never_shrinks() {
+    let (mut runner, mut player) = at_step("fill-the-buffer", "double");
+    let records = |frame: &std::rc::Rc<Picture>| {
+        let label = frame.item("batch")?.label.as_ref()?;
+        label.strip_prefix("Fullest batch so far: ")?.split(' ').next()?.parse::<u32>().ok()
+    };
+    // In this step the buffer drains, and the last batches are nearly empty.
+    let counts = Vec::from_iter(play_next(&mut runner, &mut player).iter().filter_map(records));
+    assert!(counts.len() > 10 && counts.is_sorted(), "{counts:?}");
+}

@@ -3,7 +3,7 @@
 use player::FORMATS;
 
 use crate::group::{look, words};
-use crate::support::{LAPTOP, at_step, opening};
+use crate::support::{LAPTOP, at_step, frames, opening};
 
 /// Each word, with the step that explains it.
 const TERMS: [(&str, &str); 8] = [
@@ -45,4 +45,16 @@ fn the_details_switch_brings_back_every_term() {
     subject.options.shows_details = true;
     player.set_subject(subject);
     assert!(words(&look(&mut player, LAPTOP)).contains(&"1 partition".to_owned()));
+}
+
+#[test]
+fn the_first_goal_says_nothing_of_records_whichever_consumer_is_resumed() {
+    for consumer in ["billing", "shipping"] {
+        let (mut runner, mut player) = at_step("what-is-kafka", "written");
+        runner.advance(&mut player);
+        runner.press(&mut player, &format!("resume-polling@consumer:{consumer}")).expect("it is offered");
+        for frame in frames(&mut player, LAPTOP) {
+            assert_eq!(words(&frame).into_iter().find(|line| line.to_lowercase().contains("record")), None);
+        }
+    }
 }

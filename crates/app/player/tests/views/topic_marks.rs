@@ -253,3 +253,37 @@ fn a_lesson_takes_no_layer_that_only_figures_have() {
     let layers = player::figure_scenario("topic\np send t a").unwrap().layers.unwrap();
     assert_eq!(layers, ["offsets", "states", "empty-partitions"]);
 }
+
+#[test]
+fn consumers_that_are_paused_together_look_alike_and_share_a_key_moment() {
+    let (_, mut player) = at_step("what-is-kafka", "written");
+    let picture = player.picture(LAPTOP).expect("the view draws");
+    let [billing, shipping] = ["billing", "shipping"].map(|name| {
+        let body = &picture.item(&format!("consumer:{name}")).expect("it has a card").parts[0];
+        (body.fill, body.stroke)
+    });
+    assert_eq!(billing, shipping);
+    assert!(player.key_moments().iter().any(|moment| moment.label == "billing and shipping are paused"));
+}
+
+#[test]
+fn consumers_that_resume_together_share_a_key_moment() {
+    let text = r#"
+        name = "both"
+        duration = "5 s"
+        topic = [{ name = "orders", partitions = 1 }]
+        consumer = [{ name = "A", assign = ["orders"] }, { name = "B", assign = ["orders"] }]
+        script = [
+            { at = "1 s", command = { do = "stop_poll", consumer = "A" } },
+            { at = "2 s", command = { do = "stop_poll", consumer = "B" } },
+            { at = "3 s", command = { do = "resume_poll", consumer = "A" } },
+            { at = "3 s", command = { do = "resume_poll", consumer = "B" } },
+        ]
+    "#;
+    let mut player = player_at(&course::scenario_from_text(text).expect("it is valid"), View::Topic, 0);
+    player.play();
+    frames(&mut player, LAPTOP);
+    let mut labels = Vec::from_iter(player.key_moments().into_iter().map(|moment| moment.label));
+    labels.dedup();
+    assert_eq!(labels, ["A stops polling", "B stops polling", "A and B poll again"]);
+}

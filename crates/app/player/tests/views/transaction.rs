@@ -525,3 +525,20 @@ fn a_focus_leaves_unrelated_logs_uncounted() {
     let picture = picture(&mut at_step("settlement-capstone", "stall-off").1, LAPTOP);
     assert!(picture.item("other-partitions").is_none());
 }
+
+#[test]
+fn a_second_begin_does_not_deny_the_first() {
+    let after = |calls: [&str; 2]| {
+        let mut scenario = scenario("try-transactions");
+        scenario.script.truncate(1);
+        let mut player = player_at(&scenario, View::Transaction, 1_000);
+        for call in calls {
+            let commands = serde_json::json!([{ "do": call, "producer": "producer" }]);
+            player.perform(&Action::Run(commands.to_string())).expect("Kafka's errors are data");
+            frames(&mut player, LAPTOP);
+        }
+        picture(&mut player, LAPTOP)
+    };
+    assert!(says(&after(["commit_transaction"; 2]), "No transaction has begun"));
+    assert!(!says(&after(["begin_transaction"; 2]), "No transaction has begun"));
+}

@@ -324,3 +324,42 @@ fn a_new_partitioner_config_is_not_a_switch_of_library() {
     page.player.set_view(View::Overview);
     assert!(!page.text().contains("Switched from librdkafka"), "{}", page.text());
 }
+
+#[test]
+fn a_group_gets_no_consumer_before_its_topic_exists() {
+    for view in [View::Timeline, View::Consumer] {
+        let mut page = Page::open(Opening::empty());
+        for line in ["topic payments partitions=3", "group A,B name=billing topics=payments"] {
+            page.wait(2);
+            page.bench.make(&mut page.player, line).expect(line);
+            page.finish();
+        }
+        page.player.set_view(view);
+        let mut add_at = |millis: u64| {
+            page.player.seek(Time::from_millis(millis));
+            let picture = page.picture(SIZES[1]);
+            let is_add = |control: &&Control| ["add", "add-consumer"].contains(&control.id.as_str());
+            picture.controls.iter().find(is_add).expect("there is a button").actions()[0].clone()
+        };
+        assert_eq!(add_at(1_000), Action::Refuse("The topic does not exist yet at this time.".to_owned()));
+        assert!(matches!(add_at(3_000), Action::Run(_)), "{view:?}");
+    }
+}
+
+#[test]
+fn a_new_rate_keeps_a_topic_that_does_not_exist_yet() {
+    for topics in ["", "topic = [{ name = \"other\", partitions = 1 }]"] {
+        let producer = r#"producer = [{ name = "shop", workload = { topic = "sales", keys = ["ada"], every = "1 s", start = "9 s" } }]"#;
+        let scenario =
+            course::scenario_from_text(&format!("name = \"early\"\n{topics}\n{producer}")).expect("it is valid");
+        let mut player = player::Player::new(vec![(scenario, Vec::new())]).expect("it runs");
+        player.seek(Time::from_millis(100));
+        let card =
+            playground::cards::card(&player, &player.snapshot(0, 0), "producer:shop", &[]).expect("it has a card");
+        let rate = card.fields.iter().find(|field| field.label == "Rate").expect("it has a rate");
+        let change = playground::cards::configure(&player, &card.entity, rate.property, "5/s");
+        let Ok(playground::Change::Commands(commands)) = change else { panic!("the rate is refused") };
+        let [Command::SetWorkload { workload: Some(workload), .. }] = &commands[..] else { panic!("{commands:?}") };
+        assert_eq!((workload.topic.as_str(), &workload.keys[..]), ("sales", &["ada".to_owned()][..]));
+    }
+}

@@ -150,7 +150,11 @@ fn make_any_move(page: &mut Page, dice: &mut Dice) -> Option<()> {
             // A group is not the subject of any verb, so the Admin calls on it are written as `do` lines.
             let is_on_group =
                 |line: &str| line.contains(" do remove_members ") || line.contains(" do alter_consumer_group_");
-            let is_new = |line: &&str| !before.contains(line) && !is_on_group(line);
+            // Without a stream of records, a time per batch is no `drain` rate. Only a `do` line can set such a limit,
+            // so a change of that limit is one too.
+            let changes_own_limit =
+                |line: &str| [line, &before].iter().all(|text| text.contains(" do set_batch_time "));
+            let is_new = |line: &&str| !before.contains(line) && !is_on_group(line) && !changes_own_limit(line);
             let generic = after.lines().filter(is_new).find(|line| Line::new(line).is_generic());
             assert_eq!(generic, None, "{after}");
             Some(())

@@ -111,7 +111,9 @@ fn of_consumer(run: &Run<'_>, event: &Event, command: &Command) -> Option<Accoun
             duration = duration(*time)
         )),
         Command::SetProcessing { time, .. } => {
-            Account::plain(tr!("{consumer} now takes {duration} for each record", duration = duration(*time)))
+            let duration = duration(*time);
+            Account::plain(tr!("{consumer} now takes {duration} for each record"))
+                .briefly(tr!("{consumer}: {duration} per record"))
         }
         Command::CloseConsumer { .. } => Account::plain(tr!("{client} called close()", client = consumer)),
         _ if has_run_before(&run.before(event), name) => Account::plain(tr!("{client} restarted", client = consumer)),

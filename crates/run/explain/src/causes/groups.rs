@@ -55,7 +55,7 @@ pub fn account(run: &Run<'_>, event: &GroupEvent) -> Option<Account> {
         GroupEvent::CommitReturned { consumer, error, .. } => failure(run, consumer, error.as_ref()?),
         GroupEvent::OffsetsRemoved { group, .. } => {
             Account::fault(tr!("The committed offsets of {group} were removed"))
-                .briefly(tr!("Committed offsets removed"))
+                .briefly(tr!("Committed offsets removed").to_owned())
                 .noting(tr!("auto.offset.reset now decides where the group starts."))
                 .news(Aspects::MEMBERS, Some(Subject::group(group)))
         }

@@ -126,8 +126,15 @@ fn migrations(spec: &ConsumerSpec) -> Vec<Offer> {
 pub fn add_consumer(state: State<'_>, group: &str, topic: &str) -> Offer {
     let peer = state.starts.latest_member(group, state.snapshot.moment);
     let name = state.unused_name(variation::names_after(peer.unwrap_or_default()));
-    let copy = peer.and_then(|peer| copy_consumer(state, peer, name.clone()));
-    Offer::one(Verb::AddConsumer, copy.unwrap_or_else(|| first_member(name, group, topic, "earliest")))
+    if let Some(copy) = peer.and_then(|peer| copy_consumer(state, peer, name.clone())) {
+        return Offer::one(Verb::AddConsumer, copy);
+    }
+
+    // A view also draws a group and a topic that come later. Subscribing now could create the topic automatically, with
+    // other partitions than it is going to have.
+    let has_topic = state.snapshot.topics.iter().any(|other| &*other.name == topic);
+    Offer::one(Verb::AddConsumer, first_member(name, group, topic, "earliest"))
+        .unless((!has_topic).then_some(tr!("The topic does not exist yet at this time.")))
 }
 
 /// The command that starts a consumer like `peer`.

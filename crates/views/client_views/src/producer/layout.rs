@@ -19,6 +19,8 @@ const UNFRAMED: f32 = 178.0;
 const LOW: f32 = 150.0;
 /// The height of a picture from which its card may grow.
 const CARD_GROWS_FROM: f32 = 510.0;
+/// Keeps the edge of a framed card away from the line under the headline. A lower card leaves this room to the lanes.
+const HEADER_CLEARANCE: f32 = 4.0;
 const TITLE: f32 = 26.0;
 const LANE_MIN: f32 = 18.0;
 /// Lanes take spare height up to this height before the card does, and then up to the next.
@@ -107,6 +109,8 @@ impl<'a> Layout<'a> {
             Form::Rows => 6.0,
         };
         let area = size.area().inset(margin, if form == Form::Roomy { 5.0 } else { 2.0 });
+        let clearance = if card_height > UNFRAMED { HEADER_CLEARANCE } else { 0.0 };
+        let area = area.split_top(clearance, 0.0).1;
 
         // The room below the card limits the number of rows. Unused partitions may be folded into one row.
         let count = model.topic.lane_count();

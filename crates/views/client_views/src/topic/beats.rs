@@ -298,7 +298,7 @@ impl<'a> Seen<'a> {
 fn command_motion(command: &Command, time: u64, trace: &Trace<'_>, layers: Layers) -> Option<(Motion, Moment)> {
     let is_shown = is_visible(command) || (is_confirmed(command, layers) && trace.subject.may_adjust("commands"));
     // What exists from the start is no key moment.
-    let milestone = if time > 0 { milestones::of_command(command, trace) } else { None };
+    let milestone = if time > 0 { milestones::of_command(command, time, trace) } else { None };
     let is_begin = layers.transactions && matches!(command, Command::BeginTransaction { .. });
     let is_key = milestone.is_some() && (is_begin || matches!(command, Command::Producer(_)));
     (is_shown || is_key).then_some((Motion::Change, milestone))

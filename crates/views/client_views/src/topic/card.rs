@@ -33,8 +33,13 @@ pub fn part(input: &Input<'_>, subject: &explain::Subject) -> Option<status::Par
     let all = input.explanations();
     // Most pictures have no problem, and each card would otherwise copy the leading explanation.
     all.iter().find(|it| it.color >= explain::Color::Amber && it.subjects.contains(subject))?;
-    let is_problem = input.leading()?.color >= explain::Color::Amber;
-    if is_problem { status::part(input, subject) } else { None }
+    let leading = input.leading().filter(|leading| leading.color >= explain::Color::Amber)?;
+
+    // Clients that have the same problem by themselves, such as two paused consumers, must look alike.
+    let is_alike = |other: &explain::Explanation| other.kind == leading.kind && other.waiters.is_empty();
+    let shares_problem = all.iter().any(|other| is_alike(other) && other.blockers.contains(subject));
+    let is_shown = input.subject.symptom.is_none() && leading.waiters.is_empty();
+    status::part(input, subject).or((shares_problem && is_shown).then_some(status::Part::Blocks))
 }
 
 /// What a card says.

@@ -4,12 +4,15 @@ use engine::{Command, Event, EventKind};
 use messages::{tr, trn};
 use picture::Tone;
 use viewkit::terms::Term;
-use viewkit::{Milestone, Trace};
+use viewkit::{Milestone, Trace, events};
 
 use super::incidents;
 
-/// The key moment of a command that starts, stops or disturbs a client.
-pub fn of_command(command: &Command, trace: &Trace<'_>) -> Option<Milestone> {
+/// A key moment names this many consumers, and counts the others.
+const NAMED_MAX: usize = 3;
+
+/// The key moment of a command that starts, stops or disturbs a client, and is given at `time`.
+pub fn of_command(command: &Command, time: u64, trace: &Trace<'_>) -> Option<Milestone> {
     let label = |name| trace.subject.label(name);
     let count = 1_usize;
     Some(match command {
@@ -29,22 +32,38 @@ pub fn of_command(command: &Command, trace: &Trace<'_>) -> Option<Milestone> {
             let consumers = label(&spec.name);
             Milestone::new(trn!(count, "{consumers} joins", "{consumers} join"), Tone::Accent)
         }
-        Command::StopPoll { consumer } if !Term::Consumer.is_known(trace.subject) => {
-            Milestone::new(tr!("{consumer} is paused", consumer = label(consumer)), Tone::Warn)
-        }
-        Command::StopPoll { consumer } => {
-            let consumers = label(consumer);
-            Milestone::new(trn!(count, "{consumers} stops polling", "{consumers} stop polling"), Tone::Warn)
-        }
-        Command::ResumePoll { consumer } => {
-            let consumers = label(consumer);
-            Milestone::new(trn!(count, "{consumers} polls again", "{consumers} poll again"), Tone::Good)
-        }
+        Command::StopPoll { .. } | Command::ResumePoll { .. } => of_polling(command, time, trace),
         Command::Crash { client } => Milestone::new(tr!("{producer} crashed", producer = label(client)), Tone::Bad),
         Command::Freeze { client } => Milestone::new(tr!("{producer} froze", producer = label(client)), Tone::Warn),
         Command::Thaw { client } => Milestone::new(tr!("{producer} woke up", producer = label(client)), Tone::Good),
         _ => return None,
     })
+}
+
+/// Names all consumers that stop polling at `time`, or all that resume, because they share one dot on the time bar.
+fn of_polling(command: &Command, time: u64, trace: &Trace<'_>) -> Milestone {
+    let resumes = matches!(command, Command::ResumePoll { .. });
+    let first = trace.events.partition_point(|event| event.moment.time.0 < time);
+    let simultaneous = trace.events[first..].iter().take_while(|event| event.moment.time.0 == time);
+    let mut names = Vec::from_iter(simultaneous.filter_map(|event| match events::command(event)? {
+        Command::StopPoll { consumer } if !resumes => Some(trace.subject.label(consumer)),
+        Command::ResumePoll { consumer } if resumes => Some(trace.subject.label(consumer)),
+        _ => None,
+    }));
+    names.dedup();
+    let count = names.len();
+    let consumers = messages::list_at_most(names, NAMED_MAX);
+    let (sentence, state) = if resumes {
+        (trn!(count, "{consumers} polls again", "{consumers} poll again"), tr!("Reading"))
+    } else if Term::Consumer.is_known(trace.subject) {
+        (trn!(count, "{consumers} stops polling", "{consumers} stop polling"), tr!("Not polling"))
+    } else {
+        (trn!(count, "{consumers} is paused", "{consumers} are paused"), tr!("Paused"))
+    };
+
+    // Several names are too long for the label above the dot.
+    let milestone = Milestone::new(sentence, if resumes { Tone::Good } else { Tone::Warn });
+    if count > 1 { milestone.short(state) } else { milestone }
 }
 
 /// Returns the library that the producer with this name had before `start`, which is a command in the trace.

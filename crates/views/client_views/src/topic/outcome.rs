@@ -51,6 +51,10 @@ fn flow<'a>(model: &Model<'a>, logs: &[Log<'a>]) -> Outcome {
         // The author or the user has selected this key to see its order.
         return Claim::ReadOutOfOrder.outcome().pinned();
     }
+    if !model.knows(Term::Record) {
+        // The claims below speak of records, so the cards alone show a newcomer who has not read yet.
+        return healthy(model, logs);
+    }
     unnoticed(model)
         .or_else(|| passed_over(model))
         .or_else(|| deleted_unread(model, logs))

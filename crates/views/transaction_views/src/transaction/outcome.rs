@@ -157,7 +157,14 @@ fn doubled<'a>(model: &'a Model<'_>, partition: &Partition<'a>) -> Option<Claim<
 
 fn idle<'a>(model: &Model<'a>) -> Claim<'a> {
     let exception = model.calls.iter().find_map(|lines| lines.last()?.exception());
-    exception.map_or(Claim::Idle, |exception| Claim::NotBegun { exception })
+
+    // A second `beginTransaction` throws too, but leaves the first one in force.
+    let mut producers = model.participants.producers.iter().filter_map(|one| model.producer(&one.name));
+    let has_begun = producers.any(|producer| producer.client_state == Some(ClientState::InTransaction));
+    match exception {
+        Some(exception) if !has_begun => Claim::NotBegun { exception },
+        _ => Claim::Idle,
+    }
 }
 
 /// Returns the headline that says a producer is fenced. It is shown after a new producer takes over, until the next

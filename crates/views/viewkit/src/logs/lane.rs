@@ -403,9 +403,11 @@ impl Lane<'_> {
             return None;
         }
 
-        // A whole key says more than the badge's word, so the badge shrinks to a sign.
-        if room < key.width() && !key.content().contains('…') {
-            let at = point(content.right() - 3.0, (content.y + 1.0).min(key.bounds().y + 1.5 - SIGN_RADIUS));
+        // A whole key says more than the badge's word, so the badge shrinks to a sign above the key. On a flat record,
+        // the sign would reach into the row above.
+        let at = point(content.right() - 3.0, (content.y + 1.0).min(key.bounds().y + 1.5 - SIGN_RADIUS));
+        let stays_in_row = at.y >= content.y - 1.0;
+        if room < key.width() && !key.content().contains('…') && stays_in_row {
             let disc = Part::circle(at, SIGN_RADIUS).fill(harm::severity(harm).tone());
             return Some(Item { parts: vec![disc, Part::icon(Icon::Alert, at, 11.0, Tone::Panel)], ..corner });
         }

@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use audit::Harm;
-use engine::timeline::TimedCommand;
 use engine::{Duration, Scenario, Time};
 use picture::{Action, Picture, Size, check};
 use player::{LessonRunner, Opening, Player};
@@ -131,14 +130,16 @@ fn after(player: &mut Player, size: Size, micros: u64) -> Rc<Picture> {
     player.picture(size).expect("the view is loaded")
 }
 
-/// Whether a press in the past gave the very command that came next anyway. Both runs then rightly look alike.
+/// Whether a press in the past gave the very command that came next anyway, from the user or from the scenario's script.
+/// Both runs then rightly look alike.
 fn anticipates(pressed: &Player, untouched: &Player) -> bool {
     let run = untouched.timeline(0);
-    let Some(place) = run.commands().iter().position(|timed| timed.moment > run.moment()) else { return false };
-    let commands = pressed.timeline(0).commands();
-    let is_given =
-        |timed: &TimedCommand| timed.moment.time == pressed.now() && timed.command == run.commands()[place].command;
-    commands.len() == place + 1 && commands.last().is_some_and(is_given)
+    let place = run.commands().partition_point(|timed| timed.moment <= run.moment());
+    let [given] = pressed.timeline(0).commands().get(place..).unwrap_or_default() else { return false };
+    let next_own = run.commands().get(place).map(|timed| &*timed.command);
+    let scripted = run.scenario().script.iter().filter(|line| line.at.0 > run.now().0);
+    let next_scripted = scripted.min_by_key(|line| line.at).map(|line| &line.command);
+    given.moment.time == pressed.now() && [next_own, next_scripted].contains(&Some(&*given.command))
 }
 
 fn look_alike(one: &Picture, other: &Picture) -> bool {
