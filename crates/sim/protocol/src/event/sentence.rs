@@ -153,6 +153,8 @@ fn metadata(
         RefreshReason::Error => "refreshed its metadata after an error",
     };
     match topics {
+        // A producer forgets a topic that it has not used for `metadata.max.idle.ms`, although the topic still exists.
+        [] if reason == RefreshReason::Age => write!(out, "{client} {why} and sees no topic."),
         [] => write!(out, "{client} {why}; the topic is not there."),
         [(topic, partitions)] => write!(out, "{client} {why} and sees {} of {topic}.", count(*partitions, "partition")),
         many => {
