@@ -244,3 +244,19 @@ fn count(number: impl TryInto<u64>, noun: &str) -> String {
     let number = number.try_into().unwrap_or(u64::MAX);
     format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn empty_refresh(reason: RefreshReason) -> String {
+        let client = NodeId::Producer { name: "shop".into() };
+        EventKind::MetadataRefreshed { client, reason, topics: Vec::new() }.to_string()
+    }
+
+    #[test]
+    fn a_periodic_refresh_does_not_call_a_forgotten_topic_missing() {
+        assert!(empty_refresh(RefreshReason::Age).ends_with("refreshed its metadata and sees no topic."));
+        assert!(empty_refresh(RefreshReason::FirstUse).ends_with("the topic is not there."));
+    }
+}
