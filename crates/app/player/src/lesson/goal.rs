@@ -8,7 +8,7 @@ mod judging;
 use std::rc::Rc;
 
 use course::{Control, Move, Slider};
-use engine::InputError;
+use engine::{InputError, Moment};
 use messages::Language;
 use moves::variation;
 use picture::Action;
@@ -202,7 +202,7 @@ impl OpenGoal {
         }
         attempt.moves = moves;
         attempt.end = player.runs.position();
-        if !attempt.is_solved && attempt.moves.iter().any(MadeMove::changes_run) {
+        if !attempt.is_solved && attempt.moves.iter().any(|made| made.kind != MoveKind::Choice) {
             // Some values are measured from the start of the time bar. A link does not store that start, so it is set
             // here.
             let rehearsal = attempt.rehearsal(&stage.script(), player, attempt.end);
@@ -219,9 +219,15 @@ impl OpenGoal {
     }
 
     /// Treats a run that was opened from a link as the learner's attempt.
-    pub fn adopt_attempt(&mut self, stage: &mut Stage, player: &Player) {
+    ///
+    /// If that run only adds commands to the step's own run, `shared_until` is the moment of the first added command.
+    pub fn adopt_attempt(&mut self, stage: &mut Stage, player: &Player, shared_until: Option<Moment>) {
         let Some(attempt) = &mut stage.taken.attempt else { return };
-        attempt.start = Position::after(attempt.start.time.min(player.now()));
+        let shares_start = shared_until.is_some_and(|until| attempt.start.moment(0) <= until);
+        if !shares_start || !player.runs.has_reached(attempt.start) {
+            // A position within an instant means nothing in a run with a different past.
+            attempt.start = Position::after(attempt.start.time.min(player.now()));
+        }
         attempt.settings = stage.settings.clone();
         attempt.end = player.runs.position();
         self.commands = Signature::of(player).count;

@@ -138,7 +138,10 @@ impl LessonRunner {
         let brief = |commands: &[TimedCommand]| -> Vec<_> {
             commands.iter().map(|timed| (timed.moment.time, Rc::clone(&timed.command))).collect()
         };
-        let is_forked = *settings != self.stage.settings || brief(commands) != brief(player.timeline(0).commands());
+        let linked = brief(commands);
+        let written = brief(player.timeline(0).commands());
+        let shares_past = *settings == self.stage.settings && linked.starts_with(&written);
+        let is_forked = !shares_past || linked.len() > written.len();
         if is_forked {
             player.replace_with_replay(self.stage.script().player(settings, commands)?);
             self.stage.settings = settings.clone();
@@ -150,7 +153,8 @@ impl LessonRunner {
             player.runs.go(Position::at(at))
         }
         if is_forked && let Some(goal) = &mut self.goal {
-            goal.adopt_attempt(&mut self.stage, player);
+            let first_added = commands.get(written.len()).filter(|_| shares_past);
+            goal.adopt_attempt(&mut self.stage, player, first_added.map(|timed| timed.moment));
         }
         Ok(())
     }

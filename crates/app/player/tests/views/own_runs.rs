@@ -89,6 +89,10 @@ impl Learner {
         self.rest()
     }
 
+    fn key_moments(&mut self) -> Vec<(Time, String)> {
+        self.player.key_moments().into_iter().map(|moment| (moment.time, moment.label)).collect()
+    }
+
     fn assert_headline_is_the_views(&mut self) {
         let picture = self.player.picture(LAPTOP).expect("the view draws");
         assert_eq!(self.headline(), picture.facts["outcome.headline"]);
@@ -170,6 +174,24 @@ fn checks_that_count_from_the_start_of_the_time_bar_are_the_same_after_a_reload(
     let mut learner = Learner { opening: opening("protocol-race"), runner, player };
     let before = learner.make("stop-polling@consumer:A");
     assert_eq!(learner.reload().goal.unwrap().checks, before.checks);
+}
+
+#[test]
+fn the_time_bar_has_the_same_key_moments_after_a_reload() {
+    for (slug, step, action) in [
+        ("what-is-kafka", "charged", "resume-polling@consumer:billing"),
+        ("protocol-race", "slow-member", "stop-polling@consumer:B"),
+        ("high-watermark", "unblocked", "Kill: Broker 3"),
+        ("compaction", "no-trace", "Skip ahead"),
+    ] {
+        let (runner, player) = at_step(slug, step);
+        let mut learner = Learner { opening: opening(slug), runner, player };
+        learner.make(action);
+        let before = learner.key_moments();
+        learner.reload();
+        assert!(!before.is_empty(), "{slug}");
+        assert_eq!(learner.key_moments(), before, "{slug}");
+    }
 }
 
 #[test]
