@@ -2,12 +2,14 @@
 //! A goal is a task that the learner solves by acting on the simulation.
 
 use course::Settings;
+use engine::timeline::TimedCommand;
 use engine::{Duration, Time};
 use messages::tr;
 use picture::Action;
 use views::BoardState;
 
 use super::made::MadeMove;
+use crate::player::Player;
 use crate::position::Position;
 
 /// A deadline is near if it leaves at most this many actions.
@@ -56,6 +58,17 @@ impl Attempt {
 
     pub fn is_deadline_near(&self) -> bool {
         self.deadline.is_some_and(|deadline| deadline.0.saturating_sub(self.end.time.0) <= TURNS_NEAR * self.turn.0)
+    }
+
+    /// Whether a run with these settings and commands equals the player's run until the attempt starts. Only then is
+    /// the start valid in both, because a position within an instant depends on everything before it.
+    pub fn shares_past(&self, player: &Player, settings: &Settings, commands: &[TimedCommand]) -> bool {
+        let start = self.start.moment(0);
+        let [own_past, other_past] = [player.timeline(0).commands(), commands].map(|commands| {
+            let past = commands.iter().take_while(move |timed| timed.moment < start);
+            past.map(|timed| (timed.moment.time, &timed.command))
+        });
+        *settings == self.settings && own_past.eq(other_past)
     }
 
     /// Returns where playback stops after an action. If the action came before the deadline, playback stops at the

@@ -8,7 +8,7 @@ mod judging;
 use std::rc::Rc;
 
 use course::{Control, Move, Slider};
-use engine::{InputError, Moment};
+use engine::InputError;
 use messages::Language;
 use moves::variation;
 use picture::Action;
@@ -220,12 +220,10 @@ impl OpenGoal {
 
     /// Treats a run that was opened from a link as the learner's attempt.
     ///
-    /// If that run only adds commands to the step's own run, `shared_until` is the moment of the first added command.
-    pub fn adopt_attempt(&mut self, stage: &mut Stage, player: &Player, shared_until: Option<Moment>) {
+    /// `shares_past` is the result of [`Attempt::shares_past`] from before that run replaced the step's own.
+    pub fn adopt_attempt(&mut self, stage: &mut Stage, player: &Player, shares_past: bool) {
         let Some(attempt) = &mut stage.taken.attempt else { return };
-        let shares_start = shared_until.is_some_and(|until| attempt.start.moment(0) <= until);
-        if !shares_start || !player.runs.has_reached(attempt.start) {
-            // A position within an instant means nothing in a run with a different past.
+        if !shares_past || !player.runs.has_reached(attempt.start) {
             attempt.start = Position::after(attempt.start.time.min(player.now()));
         }
         attempt.settings = stage.settings.clone();

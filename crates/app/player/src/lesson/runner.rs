@@ -138,10 +138,9 @@ impl LessonRunner {
         let brief = |commands: &[TimedCommand]| -> Vec<_> {
             commands.iter().map(|timed| (timed.moment.time, Rc::clone(&timed.command))).collect()
         };
-        let linked = brief(commands);
-        let written = brief(player.timeline(0).commands());
-        let shares_past = *settings == self.stage.settings && linked.starts_with(&written);
-        let is_forked = !shares_past || linked.len() > written.len();
+        let is_forked = *settings != self.stage.settings || brief(commands) != brief(player.timeline(0).commands());
+        let attempt = self.stage.taken.attempt.as_ref();
+        let shares_past = attempt.is_some_and(|attempt| attempt.shares_past(player, settings, commands));
         if is_forked {
             player.replace_with_replay(self.stage.script().player(settings, commands)?);
             self.stage.settings = settings.clone();
@@ -153,8 +152,7 @@ impl LessonRunner {
             player.runs.go(Position::at(at))
         }
         if is_forked && let Some(goal) = &mut self.goal {
-            let first_added = commands.get(written.len()).filter(|_| shares_past);
-            goal.adopt_attempt(&mut self.stage, player, first_added.map(|timed| timed.moment));
+            goal.adopt_attempt(&mut self.stage, player, shares_past);
         }
         Ok(())
     }

@@ -195,6 +195,22 @@ fn the_time_bar_has_the_same_key_moments_after_a_reload() {
 }
 
 #[test]
+fn the_time_bar_has_the_same_key_moments_after_going_back_to_an_own_solution() {
+    let (runner, player) = at_step("what-is-kafka", "charged");
+    let mut learner = Learner { opening: opening("what-is-kafka"), runner, player };
+    learner.make("wait");
+    learner.make("resume-polling@consumer:billing");
+    let before = learner.key_moments();
+    while learner.runner.step().is_some_and(|step| step.id == "charged") {
+        learner.go_on();
+    }
+    learner.runner.back(&mut learner.player);
+    learner.rest();
+    assert!(learner.runner.is_on_own_run());
+    assert_eq!((before.len(), learner.key_moments()), (2, before));
+}
+
+#[test]
 fn a_setting_in_a_goal_is_compared_with_the_attempt_before_it() {
     let (runner, player) = at_step("key-to-partition", "separate");
     let mut learner = Learner { opening: opening("key-to-partition"), runner, player };

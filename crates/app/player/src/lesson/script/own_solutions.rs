@@ -50,12 +50,15 @@ impl Script<'_> {
             (carried, Position::after(solution.end.time))
         };
         let before = (settings != attempt.settings).then(|| player.as_baseline());
+        let shares_past = attempt.shares_past(player, &settings, &commands);
         player.replace_runs(new_player(self.scenario, &settings, &commands)?);
         player.runs.go_in_slices(end, None).await;
         if before.is_some() {
             player.show_against(before);
         }
-        attempt.start = if attempt.start.time < end.time { Position::after(attempt.start.time) } else { end };
+        if !shares_past || !player.runs.has_reached(attempt.start) {
+            attempt.start = if attempt.start.time < end.time { Position::after(attempt.start.time) } else { end };
+        }
         attempt.settings = settings;
         attempt.moves = solution.moves.clone();
         Ok(())
