@@ -4,6 +4,7 @@
 use audit::Harm;
 use engine::{Duration, Time, Timeline};
 use figure::script::Line;
+use moves::actions::Starts;
 use picture::{Action, ItemId};
 use player::RunStats;
 use playground::cards::{self, Card};
@@ -129,6 +130,14 @@ fn click_anything(page: &mut Page, card: &Card, dice: &mut Dice) -> Option<()> {
     page.bench.change(&mut page.player, change).ok()
 }
 
+/// Returns whether any producer has a workload, against which a `drain` rate could be measured.
+fn has_workload(page: &Page) -> bool {
+    let state = page.state();
+    let run = page.player.timeline(0);
+    let starts = Starts::new(run.scenario(), run.commands());
+    state.producers.iter().any(|producer| starts.last_workload(&producer.name, state.moment).is_some())
+}
+
 /// Performs a random action of any kind. Returns `None` if it is rejected.
 fn make_any_move(page: &mut Page, dice: &mut Dice) -> Option<()> {
     let card = any_card(page, dice)?;
@@ -145,6 +154,7 @@ fn make_any_move(page: &mut Page, dice: &mut Dice) -> Option<()> {
         }
         _ => {
             let before = page.bench.script().text.clone();
+            let is_streaming = has_workload(page);
             click_anything(page, &card, dice)?;
             let after = &page.bench.script().text;
             // A group is not the subject of any verb, so the Admin calls on it are written as `do` lines.
@@ -152,8 +162,8 @@ fn make_any_move(page: &mut Page, dice: &mut Dice) -> Option<()> {
                 |line: &str| line.contains(" do remove_members ") || line.contains(" do alter_consumer_group_");
             // Without a stream of records, a time per batch is no `drain` rate. Only a `do` line can set such a limit,
             // so a change of that limit is one too.
-            let changes_own_limit =
-                |line: &str| [line, &before].iter().all(|text| text.contains(" do set_batch_time "));
+            let is_limit = |text: &str| text.contains(" do set_batch_time ");
+            let changes_own_limit = |line: &str| !is_streaming && is_limit(&before) && is_limit(line);
             let is_new = |line: &&str| !before.contains(line) && !is_on_group(line) && !changes_own_limit(line);
             let generic = after.lines().filter(is_new).find(|line| Line::new(line).is_generic());
             assert_eq!(generic, None, "{after}");
