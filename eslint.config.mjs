@@ -48,7 +48,7 @@ const requireTypeCheck = {
 };
 
 export default defineConfig(
-  // The check of released behavior and the released declarations are never edited.
+  // The check of released behavior and the released declarations keep their own style.
   globalIgnores(["tests/types/released-*.d.ts"]),
   globalIgnores(["target", "dist", "tests/browser/artifacts", "tests/released/check.mjs", ...EXEMPT]),
   js.configs.recommended,

@@ -13,13 +13,14 @@ use super::{native, timings};
 use crate::{command, files, node_suite, npm, workspace};
 
 /// The sections of `tests/released/check.mjs`.
-pub const RELEASED_SECTIONS: [&str; 26] = [
+pub const RELEASED_SECTIONS: [&str; 29] = [
     "exports",
     "ids",
     "commands",
     "links",
     "calls",
     "figures",
+    "examples",
     "tools",
     "reports",
     "answers",
@@ -33,12 +34,14 @@ pub const RELEASED_SECTIONS: [&str; 26] = [
     "widget",
     "frame",
     "places",
+    "readers",
     "remembered",
     "embedding",
     "articles",
     "drafts",
     "reloads",
     "languages",
+    "magnified",
     "scores",
 ];
 

@@ -27,7 +27,7 @@ pub const RULES: &[(&[&str], &[Check])] = &[
     (&["crates/labs/"], &[Part("wasm", &["api", "identify"])]),
     (&["crates/tools/"], &[Part("released", &["commands"]), Stage("outside")]),
     (&["crates/diagnostics/import/"], &[Part("wasm", &["import"]), Part("released", &["calls"]), Stage("outside")]),
-    (&["crates/formats/figure/"], &[Part("wasm", &["figures"]), Part("released", &["figures"])]),
+    (&["crates/formats/figure/"], &[Part("wasm", &["figures"]), Part("released", &["figures", "examples"])]),
     (
         &["crates/formats/course/"],
         &[Part("wasm", &["api", "own_lessons"]), Part("released", &["links", "lessons"]), Stage("types")],
@@ -40,11 +40,12 @@ pub const RULES: &[(&[&str], &[Check])] = &[
     ),
     (&["crates/diagnostics/failures/"], &[Part("wasm", &["failures"])]),
     (&["static/languages/"], &[SITE_READERS, Part("wasm", &["languages"])]),
+    (&["web/reader.js"], &[Part("released", &["readers"])]),
     (&["web/language_api.js"], &[Stage("scripts"), Part("wasm", &["languages"])]),
-    (&["crates/app/embedding/", "web/src/element/", "web/element"], &[Part("released", &["embedding"])]),
+    (&["crates/app/embedding/", "web/src/element/", "web/element"], &[Part("released", &["embedding", "readers"])]),
     (
         &["web/src/api/", "web/diagnostics/src/api", "web/ui/src/js_error.rs", "web/logarium.js", "web/instance.js"],
-        &[Stage("wasm"), Part("released", &["exports", "calls"])],
+        &[Stage("wasm"), Part("released", &["exports", "calls", "examples"])],
     ),
     (&["web/logarium.d.ts", "static/lesson.schema", "static/scenario.schema", "tests/types/"], &[Stage("types")]),
     (&["web/"], &[Native(&["crates/build"])]),
