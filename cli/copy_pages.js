@@ -3,6 +3,7 @@
 import { existsSync } from "node:fs";
 import { basename, extname, join, resolve } from "node:path";
 
+import { unpackWidget } from "../web/reader_link.js";
 import { isArticle, readArticle } from "./article.js";
 import { textOf } from "./bundle_article.js";
 import { isRemote, localPath } from "./bundle_files.js";
@@ -258,7 +259,13 @@ export class PageReader {
       // The address ends at the quote or bracket that matches the one before it.
       const closer = { "'": "'", "(": ")" }[text[start - 1]];
       const parameters = new URLSearchParams((closer ? query.split(closer)[0] : query).replace(/&(amp|#0*38);/g, "&"));
-      const attributes = Object.fromEntries([...parameters].map(([name, value]) => [name.toLowerCase(), value]));
+      const { read, ...plain } = Object.fromEntries([...parameters].map(([name, value]) => [name.toLowerCase(), value]));
+      const packed = read === undefined ? { attributes: [] } : await unpackWidget(read).catch(() => null);
+      if (!packed) {
+        this.#skip(page, { message: "The address of a frame is incomplete, or from a newer Logarium.", line: isWholeFile ? line : undefined });
+        continue;
+      }
+      const attributes = { ...Object.fromEntries(packed.attributes), ...plain };
       const written = isRelative(address) ? localPath(page, address) : undefined;
       const base = this.#folder ? join(this.#folder, "frame.html") : written;
       await this.#addWidget({ page, attributes, base, tagLine: isWholeFile ? line : undefined });

@@ -1,23 +1,12 @@
-// The text of a valid lesson file as it may be published: decoded, and without its comments.
+// The text of a valid lesson file as it may be published: decoded, and without the values of unknown configs.
 // @ts-check
 import { isUtf8 } from "node:buffer";
 
-// Strings are matched so that comment markers inside them are passed over. One pattern serves TOML and JSON, because
-// what is a comment or a string in only one of them is a syntax error in the other.
+// Strings are matched so that entries inside them are passed over. One pattern serves TOML and JSON.
 const STRINGS = [/"""(?:\\.|[^\\])*?"{3,5}/, /'''.*?'{3,5}/, /"[^"\\]*(?:\\.[^"\\]*)*"/, /'[^']*'/];
-const COMMENT = /(?:#|\/\/)[^\n]*|\/\*.*?\*\//;
 const STRING = STRINGS.map(({ source }) => source).join("|");
-const STRING_OR_COMMENT = new RegExp(`(${STRING})|${COMMENT.source}`, "gs");
 const KEY = /"[\w.-]+"|'[\w.-]+'|(?<![\w.-])[\w.-]+/;
 const ENTRY_OR_STRING = new RegExp(`(${KEY.source})(\\s*[=:]\\s*)(?:${STRING}|[\\w.+-]+)|${STRING}`, "gs");
-
-/**
- * Comments are left out because nothing checks them, and a disabled config may hold a password.
- * @param {Buffer} bytes
- */
-export function publishedText(bytes) {
-  return decode(bytes).replace(/\r\n?/g, "\n").replace(STRING_OR_COMMENT, "$1");
-}
 
 /**
  * Replaces the values of the configs with these names, in a text without comments. A name without a dot is left alone,

@@ -2,9 +2,8 @@
 // @ts-check
 import { basename } from "node:path";
 
-import { publishedFigure } from "../web/article/figure_text.js";
 import { Failure } from "./errors.js";
-import { decode, publishedText, withoutValues } from "./lesson_text.js";
+import { decode, withoutValues } from "./lesson_text.js";
 import { checkFile, errorsIn, hasErrors } from "./problems.js";
 import { loadApi } from "./site.js";
 
@@ -36,8 +35,18 @@ export async function checkForPublishing(file, bytes, settings) {
  */
 export async function publishable(file, bytes, settings) {
   const report = await checkForPublishing(file, bytes, settings);
-  if (await isFigure(bytes)) return { attribute: "figure", text: publishedFigure(decode(bytes)), title: null };
-  return { attribute: "lesson-text", text: await withoutUnknownValues(file, publishedText(bytes), report), title: report.title };
+  if (await isFigure(bytes)) return { attribute: "figure", text: await readersCopy("figure", decode(bytes)), title: null };
+  const text = await readersCopy("lesson-text", decode(bytes));
+  return { attribute: "lesson-text", text: await withoutUnknownValues(file, text, report), title: report.title };
+}
+
+/**
+ * The value of a widget's attribute without the author's comments. Nothing checks those, and they may hold a password.
+ * @param {string} attribute
+ * @param {string} value
+ */
+export async function readersCopy(attribute, value) {
+  return (await loadApi()).readersCopy(attribute, value);
 }
 
 /** @param {Buffer} bytes */

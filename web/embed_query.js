@@ -16,7 +16,8 @@ const TRACKING = /^(.*clid|[gw]braid|igsh(id)?|mibextid|srsltid|ref(errer)?|si|t
 export function attributesOf(search, known) {
   const pairs = [...new URLSearchParams(search)].map(([name, value]) => [name.toLowerCase(), value]);
   return pairs.filter(([name]) => {
-    if (UNSAFE.test(name) || TRACKING.test(name)) return false;
+    // `read` holds packed attributes, and is not one itself.
+    if (name === "read" || UNSAFE.test(name) || TRACKING.test(name)) return false;
     // No attribute has a digit or an underscore, so such a name is someone else's unless it looks like a typo.
     return /^[a-z][a-z-]*$/.test(name) || (/^[a-z][\w-]*$/.test(name) && nearest(name, known) !== null);
   });

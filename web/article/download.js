@@ -1,7 +1,6 @@
 // The Share dialog's buttons that save a web page or a SCORM package. This script is published by itself, so it must
 // share no state with the site's scripts.
 // @ts-check
-import { publishedFigure } from "./figure_text.js";
 import { offlinePage, readRuntime, widgetArticle } from "./page.js";
 import { scormPackage } from "./scorm_package.js";
 
@@ -19,7 +18,6 @@ export async function savePage(button) {
   const kind = isScorm ? "package" : "page";
   status.textContent = `Making the ${kind} …`;
   try {
-    for (const attribute of attributes) if (attribute[0] === "figure") attribute[1] = publishedFigure(attribute[1]);
     const article = { ...widgetArticle(title, attributes), languages: { used: [text.language], text } };
     const runtime = readRuntime(await selfContainedPage());
     // The development server has the zip library only after it has made the self-contained page.

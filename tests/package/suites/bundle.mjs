@@ -63,7 +63,8 @@ export async function run({ browser, project, lesson, logarium, write, read, tes
   });
 
   await test("every way of saving a file gives the same text", async () => {
-    const { publishedText } = await installed("cli/lesson_text.js");
+    const { decode } = await installed("cli/lesson_text.js");
+    const { readersCopy } = await installed("cli/publishable.js");
     const utf16 = (text) => Buffer.from(text, "utf16le");
     const files = [
       Buffer.from("\uFEFFa = 'Zü €'\r\n"),
@@ -71,15 +72,22 @@ export async function run({ browser, project, lesson, logarium, write, read, tes
       utf16("a = 'Zü €'\n").swap16(),
       Buffer.from("a = 'Z\xfc \x80'\r", "latin1"),
     ];
-    for (const bytes of files) assert.equal(publishedText(bytes), "a = 'Zü €'\n");
+    for (const bytes of files) assert.equal(await readersCopy("lesson-text", decode(bytes)), "a = 'Zü €'\n");
   });
 
-  await test("comments are left out, and strings that look like comments are kept", async () => {
-    const { publishedText } = await installed("cli/lesson_text.js");
-    const values = [`"a \\" # b"`, `'c:\\'`, `""`, `"""\n# "Title" \\"""\n""""`, `'''it's // #''''`, `"https://a/*b*/"`];
-    for (const value of values) {
-      assert.equal(publishedText(Buffer.from(`# it's\na = ${value}# "x'\nb = 1`)), `\na = ${value}\nb = 1`);
+  await test("no bundle and no picture holds a comment", () => {
+    const figure = "group # Bobby\n# Bobby\ngroup A\nask Is #1 idle? idle=0 | 1 # Bobby\nB join\ncaption Two members # Bobby";
+    const own = `# Bobby\ntitle = "Own" # Bobby\nscenario = '''\ntopic # Bobby\np send t a\n'''\n[[step]]\ntext = "One"\n`;
+    write("noted.logarium", figure);
+    write("noted.toml", own);
+    write("noted.md", `\`\`\`logarium\n${figure}\n\`\`\`\n\n<div><logarium-widget figure="${figure}"></logarium-widget></div>\n\n<logarium-widget src="noted.toml"></logarium-widget>\n`);
+    for (const file of ["noted.logarium", "noted.toml", "noted.md"]) {
+      for (const [command, output] of [["bundle", `${file}.html`], ["render", `${file}.svg`]]) {
+        const { status, stderr } = logarium(command, file, "-o", output);
+        assert.equal(status, 0, stderr);
+        assert.ok(!read(output).includes("Bobby"), output);
+      }
     }
-    assert.equal(publishedText(Buffer.from(`{ /* it's\n */"a": "//" // b\n}`)), `{ "a": "//" \n}`);
+    assert.ok(read("noted.logarium.html").includes("ask Is #1 idle? idle=0 | 1\nB join"));
   });
 }

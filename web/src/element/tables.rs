@@ -58,7 +58,10 @@ pub const FIGURE_CODE: FigureWidget =
     FigureWidget { adopt_file: adopt_figure_file, open: |mount| Box::pin(figure_widget::open(mount)) };
 pub const FIGURE_PLAYER_CODE: FigurePlayer = FigurePlayer {
     parse: figure::parse_with_configs,
-    playground_link: |text, choices| embedding::draft::playground_link(&figure::script::with_choices(text, choices)),
+    playground_link: |text, choices| {
+        let chosen = figure::script::with_choices(text, choices);
+        embedding::draft::playground_link(&embedding::readers_copy::of_figure(&chosen))
+    },
     scenario: player::figure_scenario,
     open: |state, mount| Box::pin(figure_widget::run::open(state, mount)),
 };

@@ -220,13 +220,17 @@ fn title_field(typed: &UseStateHandle<AttrValue>, own: String) -> Html {
     html! { <div class="share-options share-title"><TextField label="Title" value={(**typed).clone()} {accept} {placeholder} /></div> }
 }
 
-/// Returns the widget's attributes and its title. The language that the author has chosen replaces the content's own.
+/// Returns the widget's attributes as readers get them, and its title. The language that the author has chosen replaces
+/// the content's own.
 fn content(embedded: &Embedded, options: Option<&Options>, language: Option<&str>) -> (Attributes, String) {
     let (mut attributes, title) = match (embedded, options) {
         (Embedded::Figure(text), _) => (vec![("figure", text.clone())], embedding::draft::title(text)),
         (_, Some(options)) => (options.attributes(), options.title()),
         _ => Default::default(),
     };
+    for (name, value) in &mut attributes {
+        *value = embedding::readers_copy::of_attribute(name, value);
+    }
     if let Some(tag) = language {
         embedding::language::set(&mut attributes, tag);
     }

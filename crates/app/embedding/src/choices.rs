@@ -340,7 +340,8 @@ mod tests {
         change(&mut choices);
         let embed = playground::embed::Embed(choices.attributes());
         assert!(embed.element("https://x/").contains(element), "{embed:?}");
-        assert!(embed.frame("https://x/", "Title", embed.reserved_height()).contains(frame), "{embed:?}");
+        let address = crate::frame::address("https://x/", "Title", &embed.0);
+        assert!(crate::frame::iframe(&address, "Title", embed.reserved_height()).contains(frame), "{embed:?}");
     }
 
     #[test]

@@ -1,21 +1,21 @@
-//! The link for readers, which opens only a widget. `web/reader.js` reads it.
-//!
-//! Its content is compressed, so that the address does not show a figure's answers. It is in the fragment, which no
-//! server sees or limits.
+//! The link for readers, which opens only a widget, and the payload that it shares with a frame's address.
+//! `web/reader_link.js` reads the payload.
 
-use base64::Engine;
-use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use serde_json::json;
 
-const VERSION: u32 = 1;
-const COMPRESSION_LEVEL: u8 = 9;
+use crate::packing;
 
-/// Returns the fragment of the link, with its `#`.
+const VERSION: u32 = 2;
+
+/// Returns the fragment of the link, with its `#`. No server sees or limits a fragment.
 pub fn fragment(title: &str, attributes: &[(&str, String)]) -> String {
+    format!("#/read/{}", payload(title, attributes))
+}
+
+/// Returns the format's version, a dot, and the packed widget.
+pub(crate) fn payload(title: &str, attributes: &[(&str, String)]) -> String {
     let content = json!({ "title": title, "attributes": attributes }).to_string();
-    // The checksum of zlib shows when a link was cut off.
-    let packed = miniz_oxide::deflate::compress_to_vec_zlib(content.as_bytes(), COMPRESSION_LEVEL);
-    format!("#/read/{VERSION}.{}", BASE64_URL_SAFE_NO_PAD.encode(packed))
+    format!("{VERSION}.{}", packing::pack(&content))
 }
 
 #[cfg(test)]
@@ -28,9 +28,8 @@ mod tests {
         let link = fragment("Größe", &[("figure", text.to_owned())]);
         assert!(!link.contains("waits"));
 
-        let packed = BASE64_URL_SAFE_NO_PAD.decode(link.strip_prefix("#/read/1.").unwrap()).unwrap();
-        let content = miniz_oxide::inflate::decompress_to_vec_zlib(&packed).unwrap();
-        let content: serde_json::Value = serde_json::from_slice(&content).unwrap();
+        let content = packing::unpack(link.strip_prefix(&format!("#/read/{VERSION}.")).unwrap()).unwrap();
+        let content: serde_json::Value = serde_json::from_str(&content).unwrap();
         assert_eq!(content, json!({ "title": "Größe", "attributes": [["figure", text]] }));
     }
 }

@@ -19,8 +19,6 @@ use crate::Workbench;
 const SETTINGS: [&str; 5] = ["client", "compare", "partitions", "seed", "keys"];
 /// What readers without scripts see.
 const FALLBACK: &str = "An interactive Kafka figure. It needs JavaScript.";
-/// The width of a frame in pixels. It suits the text column of a course page.
-const FRAME_WIDTH: u32 = 640;
 
 /// The attributes of a widget, in the order in which they are written. A flag has an empty value.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -93,20 +91,6 @@ impl Embed {
         self.0.iter().map(attribute).collect()
     }
 
-    /// Whether the widget can take the height of its container. Panels and a question's reply need room below the
-    /// picture, so with them the container scrolls instead.
-    pub fn can_fill(&self) -> bool {
-        let figure = self.get("figure").and_then(|text| figure::parse(text).ok());
-        self.get("panels").is_none() && !figure.is_some_and(|figure| figure.has_panels() || figure.is_exercise())
-    }
-
-    /// The address of a page with only the widget.
-    pub fn frame_url(&self, site: &str) -> String {
-        let pairs: Vec<String> = self.0.iter().map(|(name, value)| format!("{name}={}", percent(value))).collect();
-        let height = if self.can_fill() { "&height=fill" } else { "" };
-        format!("{site}frame.html?{}{height}", pairs.join("&"))
-    }
-
     /// The element with its script. `site` is the URL of the site's folder, with a slash at its end.
     pub fn element(&self, site: &str) -> String {
         let attributes = self.attributes(html_lines);
@@ -114,22 +98,6 @@ impl Embed {
         // In Markdown, a tag of several lines stays HTML only inside a block that another tag has begun.
         let block = if attributes.contains('\n') { format!("<div>\n{widget}\n</div>") } else { widget };
         format!("{}\n{block}", script(site))
-    }
-
-    /// A sandboxed frame, for hosts that allow no scripts. `title` is what a screen reader calls it.
-    pub fn frame(&self, site: &str, title: &str, height: u32) -> String {
-        format!(
-            "<iframe title=\"{}\" width=\"{FRAME_WIDTH}\" height=\"{height}\" loading=\"lazy\" allowfullscreen style=\"max-width: 100%; border: 0\"\n  \
-             sandbox=\"allow-scripts allow-popups allow-popups-to-escape-sandbox\"\n  src=\"{}\"></iframe>",
-            html(title),
-            html(&self.frame_url(site)),
-        )
-    }
-
-    /// A cell of a Jupyter notebook.
-    pub fn jupyter(&self, site: &str, height: u32) -> String {
-        let url = self.frame_url(site);
-        format!("from IPython.display import IFrame\n\nIFrame(\"{url}\", width=\"100%\", height={height})")
     }
 
     /// A React component that uses the npm package.
@@ -223,13 +191,4 @@ fn html_lines(text: &str) -> String {
 fn template_literal(text: &str) -> String {
     let escaped = text.replace('\\', "\\\\").replace('`', "\\`").replace("${", "\\${");
     format!("{{`{escaped}`}}")
-}
-
-fn percent(text: &str) -> String {
-    let encode = |byte: u8| match byte {
-        b' ' => "+".to_owned(),
-        _ if byte.is_ascii_alphanumeric() || b"-_.~,:".contains(&byte) => char::from(byte).to_string(),
-        _ => format!("%{byte:02X}"),
-    };
-    text.bytes().map(encode).collect()
 }

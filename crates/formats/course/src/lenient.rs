@@ -43,11 +43,10 @@ const TEXT_LIST_FIELDS: [&str; 4] = ["assign", "keys", "subscribe", "values"];
 /// JSON with spaces in place of its comments and trailing commas, so that lines keep their numbers. `None` if the text
 /// is not a JSON object.
 pub(crate) fn plain_json(text: &str) -> Option<String> {
-    let mut bytes = Vec::new();
     // An unterminated string or comment fails here too, but the JSON parser gives a better message.
-    if StripComments::new(text.as_bytes()).read_to_end(&mut bytes).is_err() {
+    let Some(mut bytes) = json_without_comments(text).map(String::into_bytes) else {
         return text.trim_start().starts_with('{').then(|| text.to_string());
-    }
+    };
     if !bytes.trim_ascii_start().starts_with(b"{") {
         return None;
     }
@@ -68,6 +67,13 @@ pub(crate) fn plain_json(text: &str) -> Option<String> {
             }
         }
     }
+    String::from_utf8(bytes).ok()
+}
+
+/// JSON with a space in place of each byte of its comments. `None` if a string or a comment is not terminated.
+pub(crate) fn json_without_comments(text: &str) -> Option<String> {
+    let mut bytes = Vec::new();
+    StripComments::new(text.as_bytes()).read_to_end(&mut bytes).ok()?;
     String::from_utf8(bytes).ok()
 }
 

@@ -4,6 +4,7 @@
 
 mod braces;
 mod brokers;
+mod comments;
 mod error;
 mod fields;
 mod figure_text;
@@ -20,6 +21,7 @@ use secrets::Dropped;
 use serde_json::Value;
 
 pub use brokers::missing_coordinators;
+pub use comments::without_comments;
 pub use error::FileError;
 pub use figure_text::{FigureCompiler, FigureScenario, NEEDS_COMPILER};
 pub use file::LessonFile;

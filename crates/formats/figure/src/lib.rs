@@ -7,7 +7,6 @@
 #![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 mod compile;
-mod departure;
 pub mod exercise;
 mod expect;
 mod figure;
@@ -34,10 +33,10 @@ pub mod vocabulary;
 mod words;
 
 pub use compile::OF_EVERY_TOPIC;
-pub use departure::Departure;
 pub use expect::{DrawnFacts, Facts};
 pub use figure::{Figure, is_figure, parse, parse_with_configs};
 pub use highlight::highlight;
+pub use lines::without_comments;
 pub use output::{Compiled, Run};
 pub use sketching::WrittenSketch;
 pub use switch::Switch;

@@ -8,22 +8,10 @@ use crate::syntax::{self, Statement, choices};
 use crate::{read, sketching};
 
 pub fn split(text: &str, scope: &Scope, report: &mut Reporter) -> (Vec<Statement>, Vec<Prose>) {
-    let mut trial = Reporter::default();
-    let (statements, _) = syntax::statements(text, &[], scope.limits(), &mut trial);
+    let (statements, texts) = syntax::statements(text, &unquoted_text_lines(text, scope), scope.limits(), report);
     if sketching::is_sketch(&statements) {
-        let texts = statements.iter().filter(|it| keyword(it).is_some() && !sketching::is_arrow(it));
-        return syntax::statements(
-            text,
-            &Vec::from_iter(texts.map(|it| it.terms[0].place.line)),
-            scope.limits(),
-            report,
-        );
+        return (statements, texts);
     }
-    if statements.iter().any(|statement| keyword(statement).or(choice_keyword(statement)).is_some()) {
-        read::story(&statements, &[], 0, scope, &mut trial);
-    }
-    let invalid: Vec<usize> = trial.errors.iter().filter_map(|error| error.line).collect();
-    let (statements, texts) = syntax::statements(text, &invalid, scope.limits(), report);
     for statement in &statements {
         let first = &statement.terms[0];
         let choice = choice_keyword(statement).filter(|_| choices::is_below_open_question(&texts, first.place.line));
@@ -36,6 +24,34 @@ pub fn split(text: &str, scope: &Scope, report: &mut Reporter) -> (Vec<Statement
         }
     }
     (statements, texts)
+}
+
+/// Returns figure text without its comments and Markdown code fences. A `#` that the parser reads as text is kept.
+pub fn without_comments(text: &str) -> String {
+    let scope = Scope::playground(None);
+    let mut kept = String::new();
+    let mut keep = |content: &str, comment: &str| {
+        let content = content.trim_end();
+        if !content.is_empty() || comment.is_empty() {
+            kept.extend([content, "\n"]);
+        }
+    };
+    syntax::scan(text, &unquoted_text_lines(text, &scope), scope.limits(), &mut Reporter::default(), &mut keep);
+    kept.trim().to_owned()
+}
+
+/// Returns the numbers of the lines that are no valid action, and so are text if their keyword takes text.
+fn unquoted_text_lines(text: &str, scope: &Scope) -> Vec<usize> {
+    let mut trial = Reporter::default();
+    let (statements, _) = syntax::statements(text, &[], scope.limits(), &mut trial);
+    if sketching::is_sketch(&statements) {
+        let texts = statements.iter().filter(|it| keyword(it).is_some() && !sketching::is_arrow(it));
+        return texts.map(|it| it.terms[0].place.line).collect();
+    }
+    if statements.iter().any(|statement| keyword(statement).or(choice_keyword(statement)).is_some()) {
+        read::story(&statements, &[], 0, scope, &mut trial);
+    }
+    trial.errors.iter().filter_map(|error| error.line).collect()
 }
 
 fn keyword(statement: &Statement) -> Option<&'static str> {

@@ -94,6 +94,18 @@ pub fn statements(
     limits: &Limits,
     report: &mut Reporter,
 ) -> (Vec<Statement>, Vec<prose::Prose>) {
+    scan(text, invalid, limits, report, &mut |_, _| {})
+}
+
+/// Like [`statements`], and calls `on_line` with each line's text before its comment, and with that comment. The fences
+/// of a Markdown code block are skipped.
+pub fn scan(
+    text: &str,
+    invalid: &[usize],
+    limits: &Limits,
+    report: &mut Reporter,
+    on_line: &mut dyn FnMut(&str, &str),
+) -> (Vec<Statement>, Vec<prose::Prose>) {
     let (mut statements, mut texts, mut room) = (Vec::new(), Vec::new(), limits.range_names);
     let mut written_choices = Vec::new();
     for (index, line) in text.replace("\r\n", "\n").split(['\n', '\r', '\u{2028}']).enumerate() {
@@ -114,14 +126,16 @@ pub fn statements(
             match (prose::keyword(word), choices::keyword(word)) {
                 (Some(keyword), _) if scanner.is_before_quote() || is_invalid => {
                     let text = scanner.prose(keyword);
-                    texts.extend(report.take(text));
+                    texts.extend(scanner.report.take(text));
                 }
                 (_, Some(keyword)) if is_choice => {
                     let choice = scanner.choice(keyword);
-                    written_choices.extend(report.take(choice));
+                    written_choices.extend(scanner.report.take(choice));
                 }
                 _ => scanner.line(&mut statements),
             }
+            let (content, comment) = line.split_at(scanner.start_of_comment(&line));
+            on_line(content, comment);
         }
     }
     // After an error, a question or a choice may only seem to be missing.
@@ -149,6 +163,14 @@ impl<'a> Scanner<'a> {
         self.place.column += self.rest[..self.rest.len() - rest.len()].chars().count();
         self.rest = if rest.starts_with('#') { "" } else { rest };
         taken
+    }
+
+    /// Skips what an error has left unread, and returns the offset of the comment in `line`, or else the line's length.
+    fn start_of_comment(&mut self, line: &str) -> usize {
+        while !self.rest.is_empty() {
+            self.take(self.rest.find(char::is_whitespace).unwrap_or(self.rest.len()));
+        }
+        line.char_indices().nth(self.place.column - 1).map_or(line.len(), |(offset, _)| offset)
     }
 
     fn eat(&mut self, sign: &str) -> bool {
@@ -198,7 +220,12 @@ impl<'a> Scanner<'a> {
         self.take(self.peek().len());
         self.eat("=");
         let prose = self.rest.split(" # ").next().unwrap_or_default().trim_end();
+        let start = (self.rest, self.place);
         let quoted = self.quotes().and_then(|quotes| self.quoted(quotes).ok()).filter(|_| self.rest.is_empty());
+        if quoted.is_none() {
+            (self.rest, self.place) = start;
+            self.take(prose.len());
+        }
         let text = self.without_credentials(quoted.unwrap_or_else(|| prose.to_owned()), place);
         let values = vec![Value::of_text(place, text, true)];
         Term { place, name: "caption".to_owned(), operator: "=", values, is_versus: false, switch: None }

@@ -60,7 +60,7 @@ struct Published {
 impl Published {
     fn of(playground: &Playground) -> Published {
         let script = playground.read(|bench, _| bench.script().clone());
-        let parsed = figure::parse_with_configs(&draft::published(&script.text));
+        let parsed = figure::parse_with_configs(&draft::without_secrets(&script.text));
         let is_as_written = match &parsed {
             _ if script.base.is_some() => false,
             Ok(figure) if figure.sketch().is_some() || figure.is_exercise() => true,
@@ -83,7 +83,7 @@ impl Published {
         let opens = "It opens the editor, with the script and the answers.";
         Published {
             link: Some(Link { fragment: draft::link(text).to_string(), title: EDIT_LINK, opens }),
-            embedded: if is_valid { Embedded::Figure(draft::published(text)) } else { Embedded::Nothing },
+            embedded: if is_valid { Embedded::Figure(draft::without_secrets(text)) } else { Embedded::Nothing },
             notice: (!is_valid).then(|| "Fix the error in the script before you share the figure.".to_owned()),
             is_as_written: true,
         }
@@ -93,7 +93,7 @@ impl Published {
         let link = Some(playground.link()).filter(|link| can_reopen(link));
         let too_large = || "This run is too large for a link. Save it as a file.".to_owned();
         let (embedded, notice) = match (playground.read(figure_on_screen), &link) {
-            (Ok(text), _) => (Embedded::Figure(draft::published(&text)), link.is_none().then(too_large)),
+            (Ok(text), _) => (Embedded::Figure(draft::without_secrets(&text)), link.is_none().then(too_large)),
             (Err(reason), Some(link)) => (
                 Embedded::widget(vec![("link", link.clone()), ("steps", "none".to_owned())]),
                 Some(format!("{reason} The widget replays a link instead.")),

@@ -48,7 +48,7 @@ pub fn Code(SubjectProps { subject }: &SubjectProps) -> Html {
         Form::Html => embed.element(&site),
         Form::Iframe => frame::iframe(subject, height),
         Form::React => embed.react(),
-        Form::Jupyter => embed.jupyter(&site, height),
+        Form::Jupyter => embedding::frame::jupyter(&frame::address(subject), height),
     };
     let hint = frame::length_warning(subject).filter(|_| is_frame).unwrap_or(hint);
     let shown =

@@ -52,7 +52,7 @@ fn Iframe(SubjectProps { subject }: &SubjectProps) -> Html {
 #[component]
 pub fn Address(SubjectProps { subject }: &SubjectProps) -> Html {
     let (measured, ruler) = use_frame_height(&subject.embed, true);
-    let text = subject.embed.frame_url(&subject.hosting.folder());
+    let text = address(subject);
     let mut description = "Paste it where the tool asks what to embed.".to_owned();
     description.extend(measured.map(|height| format!(" Make the frame {height} px high.")));
     let description = length_warning(subject).map_or(description, str::to_owned);
@@ -66,11 +66,15 @@ pub fn Address(SubjectProps { subject }: &SubjectProps) -> Html {
 
 pub fn iframe(subject: &Subject, height: u32) -> String {
     let title = if subject.title.is_empty() { "Interactive Kafka figure" } else { &subject.title };
-    subject.embed.frame(&subject.hosting.folder(), title, height)
+    embedding::frame::iframe(&address(subject), title, height)
+}
+
+pub fn address(subject: &Subject) -> String {
+    embedding::frame::address(&subject.hosting.folder(), &subject.title, &subject.embed.0)
 }
 
 pub fn length_warning(subject: &Subject) -> Option<&'static str> {
-    let is_too_long = subject.embed.frame_url(&subject.hosting.folder()).len() > ADDRESS_BYTES_MAX;
+    let is_too_long = address(subject).len() > ADDRESS_BYTES_MAX;
     is_too_long.then_some("Many servers refuse such a long address. Use the HTML code or a file if you can.")
 }
 

@@ -22,7 +22,8 @@ pub fn Preview(PreviewProps { attributes, is_slow, onkeep }: &PreviewProps) -> H
     let (node, is_asked_for) = (use_node_ref(), use_state_eq(|| false));
     let mut embed = Embed(attributes.clone());
     // As in the link for readers, a figure takes the room that there is, so that all of it is in sight.
-    let fills = embed.get("figure").is_some() && embed.can_fill();
+    let figure = embed.get("figure").and_then(|text| figure::parse(text).ok());
+    let fills = figure.is_some_and(|figure| !figure.is_exercise() && !figure.has_panels());
     embed.0.extend(fills.then(|| ("height", "fill".to_owned())));
     // The key makes Yew create a new widget when the content changes.
     let key = ["lesson", "view", "link"].into_iter().find_map(|name| embed.get(name)).unwrap_or_default();

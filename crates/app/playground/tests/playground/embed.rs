@@ -57,12 +57,6 @@ fn keys_stay_text_in_every_snippet() {
     let embed = Embed(vec![("view", "keys".to_owned()), ("keys", "a&b,\"c\",<d> é".to_owned())]);
     let attribute = "keys=\"a&amp;b,&quot;c&quot;,&lt;d> é\"";
     assert!(embed.element("https://x/").contains(attribute) && embed.react().contains(attribute));
-    let query = "keys=a%26b,%22c%22,%3Cd%3E+%C3%A9&";
-    assert!(embed.jupyter("https://x/", 400).contains(&format!("\"https://x/frame.html?view=keys&{query}")));
-    let frame = embed.frame("https://x/", "\"Keys\"", embed.reserved_height());
-    assert!(
-        frame.starts_with("<iframe title=\"&quot;Keys&quot;\" width=\"640\" height=\"402\"") && frame.contains(query)
-    );
 }
 
 #[test]
@@ -235,12 +229,4 @@ fn a_switch_that_would_move_no_key_says_so() {
         let offer = offers(&format!("overview\n{lines}")).into_iter().find(|it| it.kind == kind).unwrap();
         assert_eq!((offer.obstacle, offer.values.len() > 1), (obstacle, obstacle.is_none()), "{lines}");
     }
-}
-
-#[test]
-fn a_figure_fills_its_frame_unless_it_has_panels_or_questions() {
-    let fills = |text: &str| Embed(vec![("figure", text.to_owned())]).frame_url("").ends_with("&height=fill");
-    assert!(fills("topic show=offsets\np send log a"));
-    assert!(!fills("# Ours\ntopic show=offsets,log\np send t a"));
-    assert!(!fills("group\ngroup A\nask \"Idle?\" idle=0 | 1\nB join"));
 }
