@@ -8,6 +8,7 @@ mod card;
 mod compare;
 mod deciding_config;
 mod draft;
+mod draft_list;
 mod editor;
 mod files;
 mod find;
@@ -17,6 +18,7 @@ mod handle;
 mod last_run;
 mod menus;
 mod panels;
+mod parked;
 mod preview;
 mod progress;
 mod record;
@@ -59,7 +61,7 @@ pub struct PlayProps {
 #[component]
 pub fn PlayPage(props: &PlayProps) -> Html {
     let is_editor = props.is_editor;
-    let storage = || if is_editor { Storage::Draft(draft::StoredDraft::load()) } else { Storage::Run };
+    let storage = || if is_editor { Storage::Draft(draft::StoredDraft::default()) } else { Storage::Run };
     let playground = Playground::clone(&use_memo((), |()| Playground::new(storage())));
     let location = use_state(Location::current);
     let setter = location.setter();
@@ -75,7 +77,7 @@ pub fn PlayPage(props: &PlayProps) -> Html {
     let open = use_callback((playground.clone(), error.setter()), |wanted: Wanted, (playground, error)| {
         let (playground, error) = (playground.clone(), error.clone());
         wasm_bindgen_futures::spawn_local(async move {
-            let result = address::open(&wanted, &playground).await;
+            let result = address::arrive(&wanted, &playground).await;
             if result.is_ok() {
                 playground.set_origin(Wanted::named_by(&Location::current()));
             }

@@ -5,6 +5,7 @@
 pub mod checking;
 pub mod editing;
 mod examples;
+pub mod stored;
 
 use course::link::{LinkScenario, SavedScript, Shared, encode};
 pub use examples::{CHEAT_SHEET, Example, examples};
@@ -12,43 +13,14 @@ use figure::script::Script;
 pub use figure::script::without_secrets;
 use routes::{Location, Route};
 
-const LINK_VERSION: &str = "1";
+use crate::{packing, readers_copy};
 
-/// The editor's current text and a backup. The backup is made when an example or a link replaces the author's text.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Draft {
-    pub text: String,
-    pub earlier: Option<String>,
-}
-
-impl Draft {
-    /// Creates a draft from stored text. If no text was stored, the draft starts with the first example.
-    pub fn new(text: Option<String>, earlier: Option<String>) -> Draft {
-        Draft { text: text.unwrap_or_else(|| examples()[0].text.to_owned()), earlier }
-    }
-
-    /// Replaces the text, and saves what the author has typed in `earlier`.
-    pub fn replace(&mut self, text: &str) {
-        let before = std::mem::replace(&mut self.text, text.replace("\r\n", "\n").replace('\r', "\n"));
-        if before != self.text && !before.trim().is_empty() && !is_example(&before) {
-            self.earlier = Some(before);
-        }
-        self.earlier.take_if(|earlier| *earlier == self.text);
-    }
-
-    /// Applies one browser tab's change to the draft that all tabs share. If another tab has changed the text in the
-    /// meantime, the other tab's text is saved in `earlier`, because that tab may have been closed.
-    pub fn follow(&mut self, before: &Draft, after: &Draft) {
-        if after.earlier != before.earlier {
-            self.earlier.clone_from(&after.earlier);
-        }
-        if self.text == before.text {
-            self.text.clone_from(&after.text);
-        } else {
-            self.replace(&after.text);
-        }
-    }
-}
+/// How packed text starts in an address. People may also write the text plainly.
+const PACKED: &str = "zlib.";
+const INCOMPLETE: &str = "This link is incomplete. Check that all of it was copied.";
+const LINK_VERSION: &str = "2";
+/// The version of links whose text relies on the former defaults of figures.
+const FORMER_LINK_VERSION: &str = "1";
 
 fn is_example(text: &str) -> bool {
     examples().iter().any(|example| example.text == text)
@@ -74,26 +46,21 @@ pub fn script_in(file: &str) -> Option<Script> {
     })
 }
 
-/// Prepares figure text for publishing by removing secrets and Markdown code fences.
-pub fn published(text: &str) -> String {
-    let text = without_secrets(text);
-    Vec::from_iter(text.lines().filter(|line| !line.trim_start().starts_with("```"))).join("\n").trim().to_owned()
-}
-
 /// Returns the title for the figure's SCORM package, or an empty string if the figure has no title.
 pub fn title(text: &str) -> String {
-    figure::parse(&published(text)).ok().and_then(|figure| figure.title()).unwrap_or_default()
+    figure::parse(&without_secrets(text)).ok().and_then(|figure| figure.title()).unwrap_or_default()
 }
 
-/// Wraps figure text in a Markdown code fence.
+/// Wraps figure text in a Markdown code fence, without secrets and comments.
 pub fn markdown(text: &str) -> String {
-    format!("```logarium\n{}\n```\n", published(text))
+    format!("```logarium\n{}\n```\n", readers_copy::of_figure(&without_secrets(text)))
 }
 
 /// Returns the address that opens the editor with this text.
 pub fn link(text: &str) -> Location {
+    let packed = format!("{PACKED}{}", packing::pack(&without_secrets(text)));
     // The version comes last, so a link that was cut off is noticed.
-    Location::new(Route::Embed).with("figure", without_secrets(text)).with("v", LINK_VERSION)
+    Location::new(Route::Embed).with("figure", packed).with("v", LINK_VERSION)
 }
 
 /// Returns the address that opens the playground with this text.
@@ -104,17 +71,21 @@ pub fn playground_link(text: &str) -> Location {
 /// Returns the address that opens a script in the playground. A script with a base scenario needs a share link.
 pub fn script_link(Script { text, base }: &Script) -> Location {
     let Some(base) = base.as_deref() else { return playground_link(text) };
-    let script = Some(SavedScript { text: without_secrets(text), has_base: true, is_ahead: true });
+    let script =
+        Some(SavedScript { text: without_secrets(text), has_base: true, is_ahead: true, has_former_defaults: false });
     let shared = Shared { script, ..Shared::new(LinkScenario::Full(Box::new(base.clone()))) };
     Location::new(Route::Play).with("link", encode(&shared))
 }
 
 /// Extracts the figure text from a [`link`]. Returns `None` if the address contains no figure.
 pub fn linked(location: &Location) -> Option<Result<String, &'static str>> {
-    let text = location.option("figure")?;
+    let written = location.option("figure")?;
+    let unpacked = written.strip_prefix(PACKED).map_or_else(|| Some(written.to_owned()), packing::unpack);
+    let Some(text) = unpacked.as_deref() else { return Some(Err(INCOMPLETE)) };
     Some(match location.option("v") {
         Some(LINK_VERSION) => Ok(without_secrets(text)),
-        None | Some("") => Err("This link is incomplete. Check that all of it was copied."),
+        Some(FORMER_LINK_VERSION) => Ok(without_secrets(&figure::script::with_former_defaults(text))),
+        None | Some("") => Err(INCOMPLETE),
         Some(_) => Err("This link is from a newer version of Logarium. Open it on the site that made it."),
     })
 }

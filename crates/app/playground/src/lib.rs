@@ -28,4 +28,4 @@ pub use file_name::safe_name;
 pub use link_size::can_reopen;
 pub use live_settings::WhatIf;
 pub use wanted::Wanted;
-pub use workbench::{Opening, Progress, Report, Workbench, current_setup, error_text};
+pub use workbench::{Opening, Progress, Provenance, Report, Workbench, current_setup, error_text};

@@ -13,6 +13,7 @@ mod current;
 mod document;
 mod history;
 mod opening;
+mod provenance;
 mod rehearsal;
 mod report;
 mod script;
@@ -32,7 +33,6 @@ use slices::Slices;
 use views::live;
 
 use crate::configs::{Edit, Owner, deciding};
-use crate::examples::Example;
 use crate::live_settings::{self, Effect};
 use crate::recording::Recording;
 use crate::{Change, deeds};
@@ -40,6 +40,7 @@ pub use current::current_setup;
 use document::SyncState;
 use history::History;
 pub use opening::Opening;
+pub use provenance::Provenance;
 use report::Status;
 pub use report::{Report, error_text};
 use syncing::Synced;
@@ -77,15 +78,9 @@ impl Workbench {
         self.history.has_begun()
     }
 
-    /// Whether the run has commands, or a scenario that the site does not ship.
-    pub fn has_own_work(&self, player: &Player) -> bool {
-        let run = player.timeline(0);
-        let scenario = run.scenario();
-        let is_shipped_file = self.setup.file.as_ref().is_some_and(|(_, file)| **file == *scenario);
-        let is_example = Example::find(&scenario.name).is_some_and(|example| example.source == self.script().text);
-        let is_untouched =
-            !self.setup.document.has_unapplied_edits() && run.commands().is_empty() && (is_shipped_file || is_example);
-        self.is_open() && !is_untouched
+    /// Whether what is open is the user's own work, and what is stored of it.
+    pub fn provenance(&self) -> &Provenance {
+        &self.setup.provenance
     }
 
     /// What the open scenario is called.
@@ -148,7 +143,21 @@ impl Workbench {
     /// # Errors
     /// The link does not fit its scenario.
     pub fn open_link(&mut self, player: &mut Player, shared: Shared, scenario: &Scenario) -> Result<(), InputError> {
-        let opening = Opening::of_link(&shared, scenario);
+        self.open_link_as(player, shared, scenario, Provenance::default())
+    }
+
+    /// [`Workbench::open_link`] for a link that may come from the browser's storage.
+    ///
+    /// # Errors
+    /// The link does not fit its scenario.
+    pub fn open_link_as(
+        &mut self,
+        player: &mut Player,
+        shared: Shared,
+        scenario: &Scenario,
+        provenance: Provenance,
+    ) -> Result<(), InputError> {
+        let opening = Opening { provenance, ..Opening::of_link(&shared, scenario) };
         let task = Task::Link(Box::new((Placing::new(shared, scenario)?, opening)));
         self.begin(player, task, Purpose::Open { notices: Vec::new() });
         self.work.iter_mut().for_each(|work| work.plays = false);
@@ -233,6 +242,7 @@ impl Workbench {
                     commands::pause_at_result(player);
                 }
                 self.status = Some(Status::Given(numbers, sentence));
+                self.setup.provenance.is_edited = true;
                 self.history.record(before, Version::of(player, &self.setup));
                 self.history.trim(player.runs.memory_limit());
                 Ok(())
@@ -370,6 +380,7 @@ impl Workbench {
         self.syncing = None;
         // The terminal shows its own results, and the report of an earlier action would pass for one of them.
         self.status.take_if(|status| matches!(status, Status::Given(..)));
+        self.setup.provenance.is_edited = true;
         self.history.record(before, Version::of(player, &self.setup));
         self.history.trim(player.runs.memory_limit());
         true
@@ -456,6 +467,8 @@ impl Workbench {
         let before = Version::of(player, &self.setup);
         version.setup.frame(&self.setup, player);
         self.setup = version.setup.clone();
+        self.setup.provenance.is_edited |=
+            !matches!(work.purpose, Purpose::Open { .. } | Purpose::Undo | Purpose::Redo);
         self.script_view = self.script().view();
         let is_same_run = differs_only_in_view_inputs(player.timeline(0), &version.timelines[0]);
         let baseline = matches!(work.purpose, Purpose::Switch { .. }).then(|| player.as_baseline());

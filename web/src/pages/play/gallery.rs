@@ -6,24 +6,19 @@ use playground::Opening;
 use ui::session::{Rate, use_selector};
 use yew::{Html, component, html};
 
-use super::draft::StoredDraft;
-use super::focus;
+use super::draft_list::{self, DraftList, use_other_drafts};
 use super::handle::PlaygroundProps;
 
 #[component]
 pub fn Gallery(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
-    let (text, earlier) = use_selector(playground, Rate::Table, |it| {
-        (it.read(|bench, _| bench.script().text.clone()), it.draft().and_then(StoredDraft::earlier))
+    let text = use_selector(playground, Rate::Table, |it| it.read(|bench, _| bench.script().text.clone()));
+    let restore = use_other_drafts(playground).into_iter().next().map(|latest| {
+        let playground = playground.clone();
+        move |_| draft_list::open(&playground, &latest)
     });
-    let playground = playground.clone();
+    let opener = playground.clone();
     let open = yew::Callback::from(move |text: String| {
-        playground.report(playground.open(Opening::of_script(script_of(&text))));
-    });
-    let restore = earlier.map(|earlier| {
-        open.reform(move |_| {
-            focus::move_to(focus::SCRIPT);
-            earlier.clone()
-        })
+        opener.report(opener.open(Opening::of_script(script_of(&text))));
     });
     let card = |example: Example| {
         html! {
@@ -42,6 +37,7 @@ pub fn Gallery(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
                 <a href={format!("#/embed?lesson={FIRST_LESSON}")}>{ "Embed a lesson" }</a>
             </div>
             <div class="maker-examples" role="group" aria-label="Examples">{ for examples().into_iter().map(card) }</div>
+            <DraftList playground={playground.clone()} />
         </div>
     }
 }

@@ -4,21 +4,22 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use engine::{InputError, Scenario};
-use gloo_events::EventListener;
+use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;
 use player::Player;
 use playground::examples::DEFAULT;
 use playground::recording::{Recording, StoredRecording};
-use playground::{Opening, Progress, Wanted, Workbench};
+use playground::{Opening, Progress, Provenance, Wanted, Workbench};
 use ui::frame_loop::{self, SLICE_MS, time_slice};
+use ui::router::{AddressBar, Location};
 use ui::session::{Rate, Session, Subscription};
 use ui::unsaved::{self, Work};
 use ui::{share, store};
 use yew::Properties;
 
-use super::address;
 use super::draft::StoredDraft;
-use super::last_run::LastRun;
+use super::parked::{self, Parked};
+use super::{address, last_run};
 
 /// Work that is done within this time shows no progress.
 const QUIET_MS: f64 = 150.0;
@@ -65,14 +66,16 @@ struct Inner {
     is_save_deferred: Cell<bool>,
     /// The last change is stored, so the slices that compile its text need not store it again.
     is_change_stored: Cell<bool>,
-    unload_warning: RefCell<Option<EventListener>>,
+    /// A reload would lose something that is not stored.
+    has_unstored_work: Cell<bool>,
     /// The link or scenario in the address, until the run is first stored.
     origin: RefCell<Option<Wanted>>,
-    last_run: RefCell<LastRun>,
+    /// The user has done more than move the playhead since the run was stored.
+    has_changes: Cell<bool>,
     stored_recording: RefCell<StoredRecording>,
     /// The link of the run when this tab last added a step. From then on, its run is stored even without a command.
     recorded_link: RefCell<Option<String>>,
-    other_tabs: RefCell<Option<EventListener>>,
+    window_listeners: RefCell<Vec<EventListener>>,
 }
 
 impl PartialEq for Playground {
@@ -101,18 +104,15 @@ impl Playground {
             saving: RefCell::default(),
             is_save_deferred: Cell::default(),
             is_change_stored: Cell::default(),
-            unload_warning: RefCell::default(),
+            has_unstored_work: Cell::default(),
             origin: RefCell::default(),
-            last_run: RefCell::default(),
+            has_changes: Cell::default(),
             stored_recording: RefCell::default(),
             recorded_link: RefCell::default(),
-            other_tabs: RefCell::default(),
+            window_listeners: RefCell::default(),
         }));
         playground.load_recording();
-        let follower = playground.clone();
-        let listen =
-            |window: web_sys::Window| EventListener::new(&window, "storage", move |_| follower.load_recording());
-        playground.0.other_tabs.replace(web_sys::window().map(listen));
+        playground.listen_to_window();
         let saved = playground.clone();
         let regular = session.listen(Rate::Speech, move |_| saved.save());
         let saved = playground.clone();
@@ -127,12 +127,102 @@ impl Playground {
         playground
     }
 
-    /// Saves the state and ends the session.
+    fn listen_to_window(&self) {
+        let Some(window) = web_sys::window() else { return };
+        let listen = |name: &'static str, handle: fn(&Playground, &web_sys::Event)| {
+            let playground = self.clone();
+            let options = EventListenerOptions::enable_prevent_default();
+            EventListener::new_with_options(&window, name, options, move |event| handle(&playground, event))
+        };
+        self.0.window_listeners.replace(vec![
+            listen("storage", |playground, _| playground.follow_other_tabs()),
+            listen("beforeunload", Playground::store_before_unload),
+            // Safari on iOS sends only `pagehide`.
+            listen("pagehide", Playground::store_before_unload),
+        ]);
+    }
+
+    fn follow_other_tabs(&self) {
+        self.load_recording();
+        if self.draft().is_some_and(StoredDraft::refresh) {
+            self.0.session.apply(|_| ());
+        }
+    }
+
+    /// Stores what has happened since the last frame. The browser asks before it loses anything else.
+    fn store_before_unload(&self, event: &web_sys::Event) {
+        if matches!(self.0.storage, Storage::Nothing) || !self.0.bench.borrow().is_open() {
+            return;
+        }
+        let here = Location::current();
+        self.0.session.apply(|_| ());
+        self.store();
+        if self.draft().is_none() && Location::current() != here {
+            address::set_outdated(Some(&here));
+        }
+        if self.0.has_unstored_work.get() || self.is_changing() {
+            event.prevent_default();
+        }
+    }
+
+    /// Saves the state and ends the session. A later page can [continue from it](Playground::unpark).
     pub fn close(&self) {
-        self.save();
-        drop((self.0.next_slice.take(), self.0.saving.take(), self.0.other_tabs.take()));
-        self.warn_before_unload(false);
+        let origin = self.0.origin.borrow().clone();
+        if self.0.bench.borrow().is_open() {
+            self.0.session.apply(|player| {
+                self.0.bench.borrow_mut().cancel(player);
+                player.pause();
+            });
+            self.store();
+            self.park(origin);
+        }
+        drop((self.0.next_slice.take(), self.0.saving.take(), self.0.window_listeners.take()));
         self.0.session.close();
+    }
+
+    fn park(&self, origin: Option<Wanted>) {
+        if matches!(self.0.storage, Storage::Nothing) {
+            return;
+        }
+        address::set_outdated(None);
+        // A run that was only looked at must not displace one with a history.
+        if self.draft().is_none() && !self.has_history() {
+            return;
+        }
+        // A copy has no running terminal command, so the original is parked.
+        let player = self.0.session.apply(|player| std::mem::replace(player, player.clone()));
+        let parked = Parked {
+            bench: self.0.bench.take(),
+            player,
+            stored_recording: self.0.stored_recording.take(),
+            recorded_link: self.0.recorded_link.take(),
+            origin,
+        };
+        parked::park(&self.0.storage, parked);
+    }
+
+    /// Continues where the page with this address was left. Returns false if there is no such page.
+    pub fn unpark(&self, wanted: &Wanted) -> bool {
+        if self.is_closed() {
+            return false;
+        }
+        let Some(parked) = parked::take(&self.0.storage, wanted) else { return false };
+        self.0.session.apply(|player| {
+            *player = parked.player;
+            self.0.bench.replace(parked.bench);
+        });
+        self.0.stored_recording.replace(parked.stored_recording);
+        self.0.recorded_link.replace(parked.recorded_link);
+        self.load_recording();
+        true
+    }
+
+    fn is_closed(&self) -> bool {
+        self.0.saving.borrow().is_none()
+    }
+
+    fn has_history(&self) -> bool {
+        self.0.bench.borrow().can_undo_and_redo() != (false, false)
     }
 
     pub fn session(&self) -> Session {
@@ -150,7 +240,7 @@ impl Playground {
         let was_changing = self.is_changing();
         let result = self.0.session.apply(|player| job(&mut self.0.bench.borrow_mut(), player));
         self.0.session.set_expects_change(self.is_changing());
-        self.0.last_run.borrow_mut().note_change();
+        self.0.has_changes.set(true);
         self.0.is_change_stored.set(false);
         if !was_changing {
             self.0.quiet_ms.set(QUIET_MS);
@@ -193,7 +283,7 @@ impl Playground {
     /// Stores typed text at once, and compiles it after a pause.
     pub fn type_text(&self, text: String) {
         self.0.session.apply(|player| self.0.bench.borrow_mut().edit(player, text));
-        self.0.last_run.borrow_mut().note_change();
+        self.0.has_changes.set(true);
         self.store();
         self.work_after(TYPING_PAUSE_MS);
     }
@@ -230,11 +320,6 @@ impl Playground {
         }
     }
 
-    /// Notes that what is being opened is this stored link.
-    pub fn resume(&self, link: &str) {
-        self.0.last_run.borrow_mut().resume(link);
-    }
-
     /// Notes what the address named when the run was opened.
     pub fn set_origin(&self, origin: Option<Wanted>) {
         self.0.origin.replace(origin);
@@ -253,16 +338,12 @@ impl Playground {
         let link = self.link();
         self.0.recorded_link.replace(Some(link.clone()));
         self.record(|recording, _| recording.link = link);
-        self.0.last_run.borrow_mut().note_change();
+        self.0.has_changes.set(true);
         self.save();
     }
 
     /// Opens a scenario.
     pub fn open(&self, opening: Opening) -> Result<(), InputError> {
-        // If nothing is open, opening the stored run may have failed or been cancelled.
-        if self.has_own_work() || !self.0.bench.borrow().is_open() {
-            self.set_aside();
-        }
         let later = self.draft().map(|_| Opening { compiles_later: true, ..opening.clone() });
         self.update(|bench, player| bench.open(player, opening).inspect(|_| self.count_opening()))?;
         // The text and the preview of a long figure do not wait for its run.
@@ -282,11 +363,15 @@ impl Playground {
     }
 
     /// Opens a link. `scenario` is the one that it names.
-    pub fn open_link(&self, shared: course::Shared, scenario: &Scenario) -> Result<(), InputError> {
-        if self.has_own_work() {
-            self.set_aside();
-        }
-        self.update(|bench, player| bench.open_link(player, shared, scenario).inspect(|_| self.count_opening()))
+    pub fn open_link(
+        &self,
+        shared: course::Shared,
+        scenario: &Scenario,
+        provenance: Provenance,
+    ) -> Result<(), InputError> {
+        self.update(|bench, player| bench.open_link_as(player, shared, scenario, provenance))?;
+        self.count_opening();
+        Ok(())
     }
 
     fn count_opening(&self) {
@@ -296,17 +381,6 @@ impl Playground {
     /// It changes when other content replaces the current one, but not when that is edited.
     pub fn opened_count(&self) -> u32 {
         self.0.opened_count.get()
-    }
-
-    fn set_aside(&self) {
-        match self.draft() {
-            Some(draft) => draft.set_aside(),
-            None => self.0.last_run.borrow_mut().set_aside(),
-        }
-    }
-
-    fn has_own_work(&self) -> bool {
-        self.0.session.read(|player| self.0.bench.borrow().has_own_work(player))
     }
 
     /// Shows an error in the status line.
@@ -342,8 +416,7 @@ impl Playground {
     fn work(&self, millis: f64) {
         self.0.next_slice.take();
         // A link's scenario may arrive after the page has been left.
-        let is_closed = self.0.saving.borrow().is_none();
-        if is_closed || !self.0.bench.borrow().is_busy() {
+        if self.is_closed() || !self.0.bench.borrow().is_busy() {
             return;
         }
         self.0.quiet_ms.set(self.0.quiet_ms.get() - millis);
@@ -378,7 +451,7 @@ impl Playground {
         let is_busy = self.read(|bench, player| bench.progress().is_some() || player.terminal.is_busy());
         self.0.is_save_deferred.set(is_busy);
         if is_busy {
-            return self.warn_before_unload(!matches!(self.0.storage, Storage::Nothing));
+            return;
         }
         if self.0.session.read(|player| self.0.bench.borrow_mut().follow(player)) {
             // What the terminal has done is a change like any other.
@@ -401,35 +474,31 @@ impl Playground {
         self.0.session.read(|player| self.0.bench.borrow_mut().recording.follow_terminal(player));
         let link = self.link();
         share::keep(&link);
-        let has_changed = self.read(|bench, _| bench.can_undo_and_redo() != (false, false));
-        let should_store = has_changed || self.0.recorded_link.borrow().is_some();
+        let should_store = self.has_history() || self.0.recorded_link.borrow().is_some();
+        let provenance = self.0.bench.borrow().provenance().clone();
         let is_refused = match self.draft() {
             Some(draft) => {
-                draft.save(&self.read(|bench, _| bench.script().clone()));
+                let script = self.0.bench.borrow().script().clone();
+                draft.save(&script, &provenance);
                 unsaved::refusal(Work::Figure).is_some()
             }
-            None => should_store && self.store_run(&link).is_err(),
+            None => should_store && self.store_run(&link, &provenance).is_err(),
         };
         // A link does not hold the terminal's files and history, which may contain secrets.
-        let has_terminal_input = self.0.session.read(|player| player.terminal.holds_input());
+        let has_terminal_input =
+            self.0.session.read(|player| player.terminal.holds_input() || player.terminal.is_busy());
         let is_recording_unsaved = unsaved::refusal(Work::Recording).is_some();
-        self.warn_before_unload(is_refused || has_terminal_input || is_recording_unsaved);
+        self.0.has_unstored_work.set(is_refused || has_terminal_input || is_recording_unsaved);
     }
 
-    fn store_run(&self, link: &str) -> Result<(), store::Refused> {
-        let saved = self.0.last_run.borrow_mut().save(link);
+    fn store_run(&self, link: &str, provenance: &Provenance) -> Result<(), store::Refused> {
+        let saved = last_run::save(link, provenance, self.0.has_changes.get());
         unsaved::report(Work::Run, saved);
         saved?;
+        self.0.has_changes.set(false);
         if let Some(origin) = self.0.origin.take() {
             address::remove(&origin);
         }
         Ok(())
-    }
-
-    fn warn_before_unload(&self, is_needed: bool) {
-        let existing = self.0.unload_warning.take();
-        if is_needed {
-            self.0.unload_warning.replace(existing.or_else(unsaved::unload_warning));
-        }
     }
 }

@@ -1,78 +1,78 @@
 //! The playground's run in the browser's storage, as a share link.
 //!
-//! `logarium.play` holds the run that was changed last. A tab that replaces a run which is not its own moves that one
-//! to `logarium.earlier-runs`, so every tab's latest run is in one of the two.
+//! `logarium.play` holds the run that was changed last. If another run replaces it and it is the user's own work, it
+//! moves to `logarium.earlier-runs`. A link or an example that was only opened is dropped instead.
 
 use course::link::without_secrets;
+use playground::Provenance;
 use ui::share::REMEMBERED;
 use ui::store::{self, Refused};
 
 /// Links, one on each line, the newest first.
 const EARLIER: &str = "earlier-runs";
-const EARLIER_MAX: usize = 8;
+const EARLIER_MAX: usize = 20;
 /// In session storage, which is the tab's own and outlives a reload: the link that the tab stored last.
 const OWN: &str = "own-run";
+/// In both storages: the header of the link that is stored there, if the user has not edited its run.
+const UNEDITED: &str = "unedited-run";
+/// The characters of a link that hold its version and its checksum.
+const HEADER_CHARS: usize = 7;
 
-/// What one playground knows about the stored runs.
-#[derive(Default)]
-pub struct LastRun {
-    /// The stored link that its run began as, or was last saved as.
-    link: Option<String>,
-    has_changes: bool,
+/// Returns the link to resume from: this tab's own if another tab has replaced it, otherwise the latest.
+pub fn find() -> Option<String> {
+    let earlier = earlier();
+    // A full list may have dropped it, and an unedited run never enters the list.
+    let was_replaced = |own: &String| earlier.contains(own) || earlier.len() >= EARLIER_MAX || !is_edited(own);
+    store::get_in_tab(OWN).filter(was_replaced).or_else(|| store::get(REMEMBERED))
 }
 
-impl LastRun {
-    /// The link to resume from: this tab's own if another tab has replaced it, otherwise the latest.
-    pub fn find() -> Option<String> {
-        let earlier = earlier();
-        // A full list may have dropped it.
-        let was_replaced = |own: &String| earlier.contains(own) || earlier.len() >= EARLIER_MAX;
-        store::get_in_tab(OWN).filter(was_replaced).or_else(|| store::get(REMEMBERED))
-    }
+/// Whether a stored link holds the user's own work.
+pub fn is_edited(link: &str) -> bool {
+    let marks = [store::get(UNEDITED), store::get_in_tab(UNEDITED)];
+    !marks.into_iter().flatten().any(|header| link.starts_with(&header))
+}
 
-    /// Notes that the run is that of a stored link, which later saves replace.
-    pub fn resume(&mut self, link: &str) {
-        *self = LastRun { link: Some(link.to_owned()), has_changes: false };
+/// Stores a run. Unless it `has_changes` beyond a moved playhead, it does not take the place of another run.
+pub fn save(link: &str, provenance: &Provenance, has_changes: bool) -> Result<(), Refused> {
+    if !playground::can_reopen(link) {
+        return Err(Refused::TooLarge);
     }
-
-    /// Notes that a different run begins. Its first save moves the stored one to the earlier runs.
-    pub fn set_aside(&mut self) {
-        self.link = None;
-    }
-
-    /// Notes that the user has done more than move the playhead.
-    pub fn note_change(&mut self) {
-        self.has_changes = true;
-    }
-
-    /// Stores the run. Without changes, it does not take the place of another tab's.
-    pub fn save(&mut self, link: &str) -> Result<(), Refused> {
-        if !playground::can_reopen(link) {
-            return Err(Refused::TooLarge);
+    let outdated = provenance.stored.borrow().clone();
+    // The link of an earlier release is rewritten without its secrets while it opens.
+    let is_same_run = |stored: &String| {
+        let is_outdated = |own: &String| own == stored || without_secrets(own).as_ref() == Some(stored);
+        (stored == link && provenance.is_edited) || outdated.as_ref().is_some_and(is_outdated)
+    };
+    if let Some(other) = store::get(REMEMBERED).filter(|stored| !is_same_run(stored)) {
+        if !has_changes {
+            return Ok(());
         }
-        let stored = store::get(REMEMBERED);
-        // The link of an earlier release is rewritten without its secrets while it opens.
-        let is_own = |stored: &String| {
-            self.link.as_ref().is_some_and(|own| own == stored || without_secrets(own).as_ref() == Some(stored))
-        };
-        let foreign = stored.filter(|stored| stored != link && !is_own(stored));
-        if let Some(foreign) = foreign {
-            if !self.has_changes {
-                return Ok(());
-            }
-            let foreign = without_secrets(&foreign).unwrap_or(foreign);
-            let mut links = earlier();
-            links.retain(|other| *other != foreign && Some(other) != self.link.as_ref());
-            links.insert(0, foreign);
-            links.truncate(EARLIER_MAX);
-            store::set(EARLIER, Some(&links.join("\n")))?;
-        }
-        store::set(REMEMBERED, Some(link))?;
-        self.resume(link);
-        // Without this note, a reload opens the last run of any tab, and this one is among the earlier runs.
-        let _ = store::set_in_tab(OWN, Some(link));
-        Ok(())
+        set_aside(other, outdated.as_ref().filter(|_| provenance.is_edited))?;
     }
+
+    // Without the mark the run counts as edited, and without the tab's own link a reload opens the last run of any tab.
+    // Neither loses work, so only the run itself must be stored.
+    store::set(REMEMBERED, Some(link))?;
+    provenance.stored.replace(Some(link.to_owned()));
+    let mark = if provenance.is_edited { None } else { link.get(..HEADER_CHARS) };
+    let _ = store::set(UNEDITED, mark);
+    let _ = store::set_in_tab(UNEDITED, mark);
+    let _ = store::set_in_tab(OWN, Some(link));
+    Ok(())
+}
+
+/// Adds a replaced run to the earlier runs if it is the user's work, and takes out the run that replaces it.
+fn set_aside(replaced: String, resumed: Option<&String>) -> Result<(), Refused> {
+    let mut links = earlier();
+    links.retain(|link| Some(link) != resumed);
+    if is_edited(&replaced) {
+        let replaced = without_secrets(&replaced).unwrap_or(replaced);
+        links.retain(|link| *link != replaced);
+        links.insert(0, replaced);
+        links.truncate(EARLIER_MAX);
+    }
+    let text = links.join("\n");
+    store::set(EARLIER, (!text.is_empty()).then_some(&text))
 }
 
 /// The links of runs that were replaced by another tab, visit or scenario, the newest first.

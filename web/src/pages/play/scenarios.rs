@@ -96,7 +96,7 @@ fn EarlierRuns(props: &PickerProps) -> Html {
         let onclick = move |_| {
             let (playground, link) = (props.playground.clone(), link.clone());
             props.onopen.emit(());
-            spawn_local(async move { playground.report(address::open(&Wanted::Link(link), &playground).await) });
+            spawn_local(async move { playground.report(address::open_stored(&playground, &link).await) });
         };
         html! { <li><button type="button" {onclick}><b>{ name }</b><span>{ details }</span></button></li> }
     };

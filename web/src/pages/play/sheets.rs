@@ -7,7 +7,7 @@ use diagnostics::paste::PasteDialog;
 use engine::{InputError, Scenario};
 use import::Report;
 use import::file::FileText;
-use playground::{Change, Entity, Opening};
+use playground::{Change, Entity, Opening, Provenance};
 use ui::dialog::Dialog;
 use ui::unsaved::use_unload_warning;
 use yew::{AttrValue, Callback, Html, Properties, Reducible, UseReducerHandle, component, html, use_callback};
@@ -91,7 +91,9 @@ pub struct SheetsProps {
 /// Opens a paste, and returns its scenario.
 fn build(playground: &Playground, (scenario, report): (Scenario, Report)) -> Result<Scenario, InputError> {
     let (scenario, notices) = (imports::record(scenario, &report), Vec::from_iter(report.dropped.notice()));
-    playground.open(Opening { notices, ..Opening::new(scenario.clone()) }).map(|()| scenario)
+    playground
+        .open(Opening { notices, provenance: Provenance::own(), ..Opening::new(scenario.clone()) })
+        .map(|()| scenario)
 }
 
 /// The open dialog. The paste dialog stays mounted, so that it keeps its text.

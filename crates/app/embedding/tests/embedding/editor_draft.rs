@@ -1,8 +1,10 @@
 //! The figure editor's text: its colors, its secrets, its links and its snippets.
 
+use base64::Engine;
+use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use embedding::choices::Choices;
 use embedding::draft::editing;
-use embedding::draft::{self, Draft, examples, without_secrets};
+use embedding::draft::{self, examples, without_secrets};
 use routes::Location;
 
 #[test]
@@ -22,7 +24,12 @@ fn secrets_are_hidden_in_whole_and_half_written_text() {
     ];
     for line in lines {
         let text = format!("producer\n{line}\np send t k");
-        for left in [without_secrets(&text), draft::markdown(&text), draft::link(&text).to_string()] {
+        let unpacked = |packed: &str| {
+            let compressed = BASE64_URL_SAFE_NO_PAD.decode(packed.strip_prefix("zlib.").unwrap()).unwrap();
+            String::from_utf8(miniz_oxide::inflate::decompress_to_vec_zlib(&compressed).unwrap()).unwrap()
+        };
+        let linked = unpacked(draft::link(&text).option("figure").unwrap());
+        for left in [without_secrets(&text), draft::markdown(&text), linked] {
             assert!(!left.contains("hunter2"), "{left}");
         }
         assert!(without_secrets(&text).ends_with("\np send t k"), "{line}");
@@ -53,14 +60,6 @@ fn a_cut_or_newer_link_is_refused() {
 }
 
 #[test]
-fn browsing_the_examples_keeps_what_was_typed() {
-    let mut draft = Draft::new(Some("keys mine".to_owned()), None);
-    examples().iter().for_each(|example| draft.replace(example.text));
-    draft.replace(&draft.earlier.clone().unwrap());
-    assert_eq!(draft, Draft { text: "keys mine".to_owned(), earlier: None });
-}
-
-#[test]
 fn the_editors_own_examples_meet_their_expectations() {
     let own = Vec::from_iter(examples().into_iter().filter(|example| !figure::EXAMPLES.contains(example.text)));
     assert!(!own.is_empty());
@@ -68,17 +67,6 @@ fn the_editors_own_examples_meet_their_expectations() {
         let problems = player::figures::check(example.text).problems;
         assert!(problems.is_empty(), "{}: {problems:?}", example.title);
     }
-}
-
-#[test]
-fn the_shared_draft_sets_aside_what_another_tab_has_typed() {
-    let typed = |text: &str| Draft { text: text.to_owned(), earlier: None };
-    let mut shared = typed("keys start");
-    shared.follow(&typed("keys start"), &typed("keys one"));
-    assert_eq!(shared, typed("keys one"));
-    shared.follow(&typed("keys start"), &typed("keys tw"));
-    shared.follow(&typed("keys tw"), &typed("keys two"));
-    assert_eq!(shared, Draft { earlier: Some("keys one".to_owned()), ..typed("keys two") });
 }
 
 #[test]

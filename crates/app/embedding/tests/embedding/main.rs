@@ -3,5 +3,7 @@
 mod custom_lessons;
 mod editor_checks;
 mod editor_draft;
+mod readers_copies;
 mod released_lessons;
 mod released_scenarios;
+mod stored_drafts;

@@ -11,6 +11,7 @@ use player::RunStats;
 use views::View;
 
 use super::document::{Document, SyncState};
+use super::provenance::Provenance;
 use super::syncing::succeeding;
 use super::version::{Setup, Version};
 use crate::examples::Example;
@@ -40,6 +41,7 @@ pub struct Opening {
     pub notices: Vec<String>,
     /// Its script. By default, one is written for the scenario.
     pub document: Document,
+    pub provenance: Provenance,
 }
 
 impl Opening {
@@ -57,6 +59,7 @@ impl Opening {
             compiles_later: false,
             notices: Vec::new(),
             document: Document::default(),
+            provenance: Provenance::default(),
         }
     }
 
@@ -136,6 +139,7 @@ impl Opening {
             title: example.map_or(scenario.name.as_str(), |example| example.title).to_owned(),
             file: self.file.clone(),
             compare: self.compare.clone(),
+            provenance: self.provenance.clone(),
             framing: Rc::new((self.view.unwrap_or_else(suiting), self.focus.clone())),
         };
         let first = Timeline::with_commands(scenario.clone(), commands.clone(), RunStats::default())?;

@@ -50,6 +50,7 @@ impl Workbench {
         let line = document.script.text.split('\n').zip(text.split('\n')).take_while(|(old, new)| old == new).count();
         (document.script.text, document.sync_state, document.written_line) = (text, SyncState::Typed, None);
         self.syncing = None;
+        self.setup.provenance.is_edited = true;
         self.history.record_typing(line, before, Version::of(player, &self.setup));
     }
 

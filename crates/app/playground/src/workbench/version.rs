@@ -9,6 +9,7 @@ use player::{Player, Position};
 use views::{Subject, View};
 
 use super::document::Document;
+use super::provenance::Provenance;
 
 /// What is open, apart from the runs.
 #[derive(Clone, Debug, Default)]
@@ -18,6 +19,7 @@ pub struct Setup {
     /// The shipped scenario that was opened, by its name. While it is unchanged, a link only has to name it.
     pub file: Option<(String, Rc<Scenario>)>,
     pub compare: Option<Side>,
+    pub provenance: Provenance,
     /// The view and focus to open in. Versions of one opening share this, and switching between them keeps the view.
     pub framing: Rc<(View, Option<String>)>,
 }
