@@ -1,67 +1,120 @@
-// The copy of a learner's results in local storage, which the tabs of one browser share.
+// The browser's copies of learners' attempts, which its tabs share.
 //
-// A platform reads its stored values only when a tab opens. Without this copy, an older tab would overwrite what a newer
+// A platform reads its stored values only when a tab opens. Without a copy, an older tab would overwrite what a newer
 // one has saved, and the answers that could not be saved would be gone when the learner opens the activity again.
+// The copies are in IndexedDB, because Moodle clears local storage at every sign-in (`core/storage_validation`).
 // @ts-check
-import { shortHash } from "./hash.js";
+
+/** @typedef {import("./attempt.js").Copy} Copy */
+
+const NAME = "logarium.scorm";
+const STORE = "attempts";
+const COPIES_MAX = 200;
+/** The article waits for its copy, but not for ever. */
+const OPEN_TIMEOUT_MS = 5000;
 
 /**
- * `isUnsaved` says that the platform may lack these results. `hadSaved` says that it had accepted earlier ones.
- * @typedef {{ data: string, percent: number | null, isComplete: boolean, isUnsaved: boolean, hadSaved: boolean, responses: Record<string, import("./progress.js").Response[]> }} Copied
- * @typedef {{ storage: () => Pick<Storage, "getItem" | "setItem">, address: string, loadedAt: number, now: () => number }} Browser
+ * @template Result
+ * @param {IDBRequest<Result>} request
+ * @returns {Promise<Result>}
  */
+function resultOf(request) {
+  return new Promise((resolve, reject) => {
+    request.onsuccess = () => resolve(request.result);
+    request.onerror = () => reject(request.error);
+  });
+}
 
-export const KEY_PREFIX = "logarium.scorm.";
+/**
+ * Commits a transaction, and returns whether it was stored.
+ * @param {IDBTransaction} transaction
+ * @returns {Promise<boolean>}
+ */
+function commit(transaction) {
+  return new Promise((resolve) => {
+    transaction.oncomplete = () => resolve(true);
+    transaction.onabort = () => resolve(false);
+    transaction.commit();
+  });
+}
 
-export class BrowserCopy {
-  /** Whether the browser has accepted the latest results. */
+/** @returns {Promise<IDBDatabase>} */
+function openDatabase() {
+  const request = indexedDB.open(NAME);
+  request.onupgradeneeded = () => request.result.createObjectStore(STORE, { keyPath: "id" });
+  return Promise.race([resultOf(request), new Promise((_, reject) => setTimeout(reject, OPEN_TIMEOUT_MS))]);
+}
+
+export class BrowserCopies {
+  /** Whether the browser has accepted the latest copy. */
   isKept = false;
-  #browser;
-  #key;
-  /** What this tab wrote last, without and with its time. */
-  #written = { results: "", text: "" };
+  /** Called with each copy that another tab has written. @type {(copy: Copy) => void} */
+  onCopy = () => {};
+  /** @type {IDBDatabase | null} */
+  #database = null;
+  /** @type {BroadcastChannel | null} */
+  #tabs = null;
 
-  /**
-   * @param {Browser} browser `loadedAt` is when the platform's page was requested, in milliseconds since 1970.
-   * @param {string} learner The platform's id for the learner, because several may use one browser.
-   */
-  constructor(browser, learner) {
-    this.#browser = browser;
-    this.#key = KEY_PREFIX + shortHash(browser.address) + shortHash(learner);
-  }
-
-  /**
-   * Returns what another tab or visit wrote last. `isNews` says that the platform had not stored it when this tab opened.
-   * @returns {(Copied & { isNews: boolean }) | null}
-   */
-  read() {
+  constructor() {
     try {
-      const text = this.#browser.storage().getItem(this.#key);
-      if (text === null || text === this.#written.text) return null;
-      const { time, data, percent, isComplete, isUnsaved, hadSaved, responses } = JSON.parse(text);
-      if (typeof data !== "string") return null;
-      const isNews = time > this.#browser.loadedAt;
-      return { data, percent: Number.isFinite(percent) ? percent : null, isComplete, isUnsaved, hadSaved, responses: responses ?? {}, isNews };
+      this.#tabs = new BroadcastChannel(NAME);
+      this.#tabs.onmessage = ({ data }) => this.onCopy(data);
     } catch {
-      // A browser may refuse storage to a frame, and damaged data is worth nothing.
-      return null;
+      // A browser that refuses storage to a frame may refuse channels too.
     }
   }
 
   /**
-   * Unchanged results are not written again, because two tabs would keep answering each other.
-   * @param {Copied} copied
+   * Chooses this visit's copy and stores it in one transaction, so that tabs which open together choose the same.
+   * @template {{ copy: Copy, replacedId?: string }} Choice
+   * @param {(copies: Copy[]) => Choice} choose It gets the latest copy first, and none if the browser refuses storage.
    */
-  write(copied) {
-    const results = JSON.stringify(copied);
-    if (results === this.#written.results) return;
-    const text = JSON.stringify({ ...copied, time: this.#browser.now() });
+  async claim(choose) {
+    let choice;
     try {
-      this.#browser.storage().setItem(this.#key, text);
-      this.#written = { results, text };
-      this.isKept = true;
+      this.#database = await openDatabase();
+      const store = this.#store("readwrite");
+      /** @type {Copy[]} */
+      const copies = await resultOf(store.getAll());
+      copies.sort((one, other) => other.openedAt - one.openedAt);
+      choice = choose(copies);
+      for (const { id } of copies.slice(COPIES_MAX - 1)) store.delete(id);
+      if (choice.replacedId) store.delete(choice.replacedId);
+      store.put(choice.copy);
+      this.isKept = await commit(store.transaction);
     } catch {
       this.isKept = false;
     }
+    return choice ?? choose([]);
+  }
+
+  /**
+   * Passes a copy to the other tabs, and stores it.
+   * @param {Copy} copy
+   */
+  async write(copy) {
+    try {
+      this.#tabs?.postMessage(copy);
+      const store = this.#store("readwrite");
+      store.put(copy);
+      this.isKept = await commit(store.transaction);
+    } catch {
+      this.isKept = false;
+    }
+  }
+
+  /** Reads the copies again, because a page in the back-forward cache receives no messages. */
+  async catchUp() {
+    try {
+      for (const copy of await resultOf(this.#store("readonly").getAll())) this.onCopy(copy);
+    } catch {
+      this.isKept = false;
+    }
+  }
+
+  /** @param {IDBTransactionMode} mode */
+  #store(mode) {
+    if (!this.#database) throw new Error("The browser refuses storage.");
+    return this.#database.transaction(STORE, mode).objectStore(STORE);
   }
 }

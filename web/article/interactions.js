@@ -28,6 +28,15 @@ export function newInteractions(results) {
 }
 
 /**
+ * Returns the point that an interaction describes, wherever its widget stands in the article.
+ * @param {{ id: string }} interaction
+ */
+export function pointOf({ id }) {
+  const [, point, widgetId] = id.split("-");
+  return { widgetId, point: Number(point.slice("point".length)) - 1 };
+}
+
+/**
  * Returns the type of a question, its right answer and, unless the question was skipped, the learner's answer.
  * @param {QuestionResponse} response
  */

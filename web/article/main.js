@@ -2,7 +2,7 @@
 // @ts-check
 import { defineWidget } from "../element.js";
 import { inlineLesson } from "../widget/element_lesson.js";
-import { KEY_PREFIX } from "./browser_copy.js";
+import { BrowserCopies } from "./browser_copy.js";
 import { withoutLanguage } from "./figure_text.js";
 import { Platform, findApi } from "./platform.js";
 import { Progress } from "./progress.js";
@@ -14,6 +14,8 @@ import { ScoreBar, earlierResult, translate } from "./score_bar.js";
 /** Changing these keeps a widget's stored results. */
 const APPEARANCE = ["class", "height", "id", "language", "messages", "style", "text", "theme"];
 const RETRY_MS = 30_000;
+/** These events show that the learner is at this page. */
+const INPUTS = ["pointerdown", "pointermove", "click", "keydown", "wheel", "scroll"];
 
 const widgets = [...document.querySelectorAll("logarium-widget")];
 const progress = new Progress(widgets.map(contentOf));
@@ -29,13 +31,13 @@ async function start() {
   const footer = /** @type {HTMLElement} */ (document.getElementById("logarium-footer"));
   footer.before(bar.root);
   widgets.forEach((widget, index) => (progress.results[index].lesson = widget.getAttribute("lesson") ?? ""));
-  update();
+  await update();
   const loaders = widgets.map((widget, index) => follow(widget, progress.results[index]));
   defineWidget();
   widgets[progress.results.findIndex(({ id }) => id === reporter?.location)]?.scrollIntoView();
   addEventListener("online", update);
-  addEventListener("storage", ({ key }) => key?.startsWith(KEY_PREFIX) && update());
-  setInterval(() => reporter?.hasFailed && update(), RETRY_MS);
+  for (const input of INPUTS) addEventListener(input, () => reporter?.noteInput(), { capture: true, passive: true });
+  setInterval(() => (reporter?.hasFailed ? update() : show()), RETRY_MS);
   addEventListener("pagehide", ({ persisted }) => (persisted ? reporter?.sync() : reporter?.finish()));
   addEventListener("beforeunload", (event) => hasUnsavedResults() && event.preventDefault());
   // Only a widget knows its points, so all of them load, also those that are off screen.
@@ -106,41 +108,53 @@ function follow(widget, result) {
   };
 }
 
-function update() {
+async function update() {
   // A platform may set up its API after it has opened the page.
   const apiWindow = reportsScore && !reporter && findApi(window);
-  if (apiWindow) reporter = new Reporter(new Platform(apiWindow), progress, show, browserOf(apiWindow));
-  reporter?.sync();
+  if (apiWindow) reporter = new Reporter(new Platform(apiWindow), progress, browserOf(apiWindow), show);
+  await reporter?.sync();
   show();
 }
 
 /**
  * @param {import("./platform.js").ApiWindow} apiWindow
- * @returns {import("./browser_copy.js").Browser}
+ * @returns {import("./reporter.js").Browser}
  */
 function browserOf(apiWindow) {
-  const loadedAt = (apiWindow.performance ?? performance).timeOrigin;
-  return { storage: () => localStorage, address: location.pathname, loadedAt, now: Date.now };
+  const copies = new BrowserCopies();
+  addEventListener("pageshow", ({ persisted }) => persisted && copies.catchUp());
+  const openedAt = (apiWindow.performance ?? performance).timeOrigin;
+  return { copies, localStorage: () => localStorage, address: location.pathname, openedAt, now: () => Date.now() };
 }
 
 function show() {
-  bar.show(progress.total(), { note: note(), problem: problem(), canRetry: Boolean(reporter?.hasFailed) });
+  const canRetry = Boolean(reporter?.hasFailed && !reporter.mustReopen);
+  bar.show(progress.total(), { note: note(), problem: problem(), canRetry });
 }
 
 /** Widgets store their own answers, except in a SCORM package. */
 function hasUnsavedResults() {
-  return reporter ? reporter.hasFailed : reportsScore && progress.results.some(({ decided }) => decided > 0);
+  return reporter ? reporter.hasUnsavedResults : reportsScore && progress.results.some(({ decided }) => decided > 0);
 }
 
 function note() {
   if (!reporter) return reportsScore ? translate("No learning platform was found, so your score stays on this page.") : "";
   if (isLoading) return translate("Counting the points …");
+  if (reporter.isPreview) return translate("This is a preview, so your answers are not saved.");
+  if (reporter.isUnconfirmed && !problem()) return `${translate("The learning platform has not confirmed your latest answers.")} ${reopening()}`;
   if (reporter.higherScore !== null) return translate("Your earlier score of {percent}% is kept.", { percent: reporter.higherScore });
   const total = progress.total();
   return total?.max && !total.decided ? translate('Your first answer counts. Skipping or "Show me" loses the point.') : "";
 }
 
+function reopening() {
+  return reporter?.hasCopy
+    ? translate("Open the activity again in this browser, which has kept your answers.")
+    : translate("Open the activity again, and repeat the answers that are missing there.");
+}
+
 function problem() {
+  if (reporter?.mustReopen) return `${translate("This page has stopped saving, because you may have continued on another device.")} ${reopening()}`;
   if (reporter?.hasFailed) {
     const recovery = reporter.hasCopy
       ? translate("If this warning stays, sign in and open the activity again in this browser, which has kept your answers.")

@@ -9,18 +9,35 @@ import { Receipts } from "./receipts.js";
  * @typedef {Record<`LMS${"Initialize" | "Finish" | "GetValue" | "SetValue" | "Commit" | "GetLastError"}`, (...args: string[]) => unknown>} Api
  * @typedef {{ API: Api, closed?: boolean } & import("./receipts.js").WatchedWindow} ApiWindow
  * @typedef {import("./interactions.js").Interaction} Interaction
- * @typedef {{ name: string, value: string, receipt?: import("./receipts.js").Receipt }} Written
+ * @typedef {{ name: string, value: string, receipt?: import("./receipts.js").Receipt, isStaged?: boolean }} Written
  */
 
-/** Only the platform decides between passed and failed, and both are further than incomplete. */
-const FINAL_STATUSES = ["completed", "passed", "failed"];
+/**
+ * What the platform held when its page opened.
+ * @typedef {object} Stored
+ * @property {string} data
+ * @property {string} location
+ * @property {string} learner
+ * @property {number | null} percent
+ * @property {boolean} isComplete
+ * @property {boolean} isPreview
+ * @property {boolean} hasEndedVisit False if the platform says that no session of this attempt has ended.
+ */
+
+/** Only the platform decides between these. */
+const GRADED_STATUSES = ["passed", "failed"];
+const FINAL_STATUSES = ["completed", ...GRADED_STATUSES];
 /** "General exception" and "Not initialized". After other errors, a read finds that the platform has no such value. */
 const READ_FAILURES = ["101", "301"];
+const NO_TIME = /^[0:.]+$/;
+const DATA = "cmi.suspend_data";
 const STATUS = "cmi.core.lesson_status";
 const EXIT = "cmi.core.exit";
 const INTERACTIONS = "cmi.interactions.";
 /** A change of a score that is too small to change a grade. */
 const SCORE_STEP = 1e-6;
+/** Stands for the commit that a withdrawn value never got. @type {import("./receipts.js").Receipt} */
+const WITHDRAWN = { start: 0, end: 0, outcome: "lost", isBeacon: false };
 
 /**
  * The nearest window with the API: among the ancestors, then among the opener's, and so on.
@@ -47,6 +64,9 @@ const isLost = ({ receipt }) => receipt?.outcome === "lost";
 /** @param {Written} written */
 const isDoubted = ({ receipt }) => Boolean(receipt?.isDoubted);
 
+/** @param {Written} written */
+const isInFlight = ({ receipt }) => Boolean(receipt?.isBeacon) && receipt?.outcome === "unknown";
+
 /**
  * Whether a value says more than that the session has begun. Interactions are left out, because they cannot be read, so
  * no later visit could repair a substitute.
@@ -63,7 +83,7 @@ function substitute({ name, value }) {
   if (name === EXIT) return "";
   if (name.startsWith(INTERACTIONS)) return interactionSubstitute(name, value);
   if (name.startsWith("cmi.core.score.")) return Math.abs(Number(value) - SCORE_STEP).toFixed(6);
-  return name === "cmi.suspend_data" ? `${value};` : `${value} `;
+  return name === DATA ? `${value};` : `${value} `;
 }
 
 /**
@@ -88,6 +108,8 @@ export class Platform {
   #written = new Map();
   /** The ids of the interactions that this session has added. @type {Set<string>} */
   #reported = new Set();
+  /** The commits that carried new data. @type {import("./receipts.js").Receipt[]} */
+  #dataReceipts = [];
   #isOpen = false;
   #start = performance.now();
 
@@ -95,20 +117,45 @@ export class Platform {
   constructor(window) {
     this.#window = window;
     this.#receipts = new Receipts(window, () => {
-      if (this.#isOpen && this.#prepareRetry(isLost)) this.onLoss();
+      if (this.#isOpen && [...this.#written.values()].some(isLost)) this.onLoss();
     });
   }
 
-  /** Starts the session if need be, and returns what the last one has stored. */
-  open() {
+  /** Whether the platform has probably received this session's data at least once. */
+  get hasSentData() {
+    return this.#dataReceipts.some(({ outcome, isDoubted }) => outcome !== "lost" && !isDoubted);
+  }
+
+  /** Whether the latest value of any result went out as a beacon. */
+  get hasSentBeacon() {
+    return [...this.#written.values()].some((written) => written.receipt?.isBeacon && isResult(written));
+  }
+
+  /**
+   * Starts the session if need be, and returns what the last one has stored.
+   * @returns {Promise<Stored>}
+   */
+  async open() {
     if (!this.#isOpen) this.#call("LMSInitialize");
     this.#isOpen = true;
-    const data = this.#get("cmi.suspend_data");
-    return { data, location: this.#get("cmi.core.lesson_location").trim(), learner: this.#get("cmi.core.student_id") };
+    const status = this.#get(STATUS);
+    const isPreview = this.#get("cmi.core.lesson_mode") === "browse";
+    // A session that ends without a status counts as completed.
+    if (status === "" || status === "not attempted") this.#write(STATUS, isPreview ? "browsed" : "incomplete");
+    if (isPreview) this.#commit();
+    return {
+      data: this.#get(DATA),
+      location: this.#get("cmi.core.lesson_location").trim(),
+      learner: this.#get("cmi.core.student_id"),
+      percent: this.#storedScore(),
+      isComplete: FINAL_STATUSES.includes(status),
+      isPreview,
+      hasEndedVisit: !NO_TIME.test(this.#get("cmi.core.total_time")),
+    };
   }
 
   /** The stored score in percent, or null. */
-  storedScore() {
+  #storedScore() {
     const [raw, max] = ["raw", "max"].map((name) => parseFloat(this.#get(`cmi.core.score.${name}`)));
     if (Number.isNaN(raw)) return null;
     return max > 0 && Math.round(max) < 100 ? (raw / max) * 100 : raw;
@@ -117,13 +164,14 @@ export class Platform {
   /**
    * Stores all that the platform accepts, but never a lower score or status.
    * @param {{ data: string | null, location: string, percent: number | null, isComplete: boolean, interactions: Interaction[] }} state
-   * @param {{ needsProof?: boolean }} [options] After a failure, a commit that goes out as a beacon counts as failed too.
+   * @param {{ needsProof: boolean, resends: boolean }} options With `needsProof`, a commit that goes out as a beacon
+   *   counts as failed. `resends` asks for the values of failed commits to be sent again.
    */
-  save({ data, location, percent, isComplete, interactions }, { needsProof = false } = {}) {
-    const accepted = [data !== null && this.#write("cmi.suspend_data", data)];
+  save({ data, location, percent, isComplete, interactions }, { needsProof, resends }) {
+    const accepted = [data !== null && this.#write(DATA, data)];
     // The stored results are what keeps the next visit from adding the same interactions again.
     if (accepted[0]) this.#addInteractions(interactions);
-    if (percent !== null && percent > (this.storedScore() ?? -1)) {
+    if (percent !== null && percent > (this.#storedScore() ?? -1)) {
       const isStored = this.#write("cmi.core.score.raw", String(percent));
       // A platform need not support the range.
       if (isStored) Object.entries({ min: "0", max: "100" }).forEach(([name, value]) => this.#write(`cmi.core.score.${name}`, value));
@@ -135,14 +183,32 @@ export class Platform {
     this.#write("cmi.core.lesson_location", location);
     // Also when complete: a platform may otherwise start the next visit without the first answers.
     this.#write(EXIT, "suspend");
-    const receipt = this.#receipts.track(() => this.#commit());
-    for (const written of this.#written.values()) written.receipt ??= receipt;
-    receipt.isDoubted = needsProof && receipt.isBeacon;
+    let receipt = this.#send(needsProof);
     // Beacons can overtake each other, so doubted values are sent again only when a commit can confirm them.
     const isResent = (/** @type {Written} */ written) => isLost(written) || (!receipt.isBeacon && isDoubted(written));
-    if (this.#prepareRetry(isResent) || receipt.outcome === "lost") throw new Error("LMSCommit failed.");
+    if (resends && this.#stage(isResent) && receipt.outcome !== "lost") {
+      receipt = this.#send(needsProof);
+      this.#stage(isLost);
+    }
+    if (receipt.outcome === "lost") throw new Error("LMSCommit failed.");
     if (receipt.isDoubted) throw new Error("The platform has not confirmed the commit.");
     if (accepted.includes(false)) throw new Error("The platform did not store every value.");
+  }
+
+  /** Makes the next commit carry the values that were lost. */
+  prepareRetry() {
+    this.#stage(isLost);
+  }
+
+  /** Takes back a prepared retry, which the end of the session or the platform's own timer would commit. */
+  withdrawRetry() {
+    try {
+      for (const written of this.#written.values()) {
+        if (written.isStaged && !written.receipt && this.#set(written.name, substitute(written))) written.receipt = WITHDRAWN;
+      }
+    } catch {
+      // A platform that is gone commits nothing.
+    }
   }
 
   /**
@@ -152,14 +218,15 @@ export class Platform {
    */
   prepareFinalSave() {
     this.#receipts.refresh();
-    return this.#isOpen && this.#prepareRetry((written) => isLost(written) || (written.receipt?.outcome === "unknown" && isResult(written)));
+    return this.#isOpen && this.#stage((written) => isLost(written) || (isInFlight(written) && isResult(written)));
   }
 
   /** Ends the session. */
   finish() {
     if (!this.#isOpen) return;
     this.#isOpen = false;
-    const seconds = (performance.now() - this.#start) / 1000;
+    // Rounded up, so that the next visit can tell that this one has ended.
+    const seconds = Math.ceil((performance.now() - this.#start) / 1000);
     const parts = [seconds / 3600, (seconds / 60) % 60, seconds % 60];
     this.#set("cmi.core.session_time", parts.map((part) => String(Math.floor(part)).padStart(2, "0")).join(":"));
     this.#call("LMSFinish");
@@ -188,20 +255,37 @@ export class Platform {
    * Returns whether any value needed that.
    * @param {(written: Written) => boolean} isNeeded
    */
-  #prepareRetry(isNeeded) {
+  #stage(isNeeded) {
     // The platform may have turned the status into passed or failed.
-    const isCurrent = (/** @type {Written} */ { name, value }) => name !== STATUS || this.#get(STATUS) === value;
-    const values = [...this.#written.values()].filter((written) => isNeeded(written) && isCurrent(written));
-    if (values.length === 0) return false;
+    const isCurrent = (/** @type {Written} */ { name }) => name !== STATUS || !GRADED_STATUSES.includes(this.#get(STATUS));
     try {
-      for (const written of values) this.#set(written.name, substitute(written));
-      this.#commit();
-    } finally {
-      for (const written of values) {
-        if (this.#set(written.name, written.value)) delete written.receipt;
+      const values = [...this.#written.values()].filter((written) => isNeeded(written) && isCurrent(written));
+      if (values.length === 0) return false;
+      try {
+        for (const written of values) this.#set(written.name, substitute(written));
+        this.#commit();
+      } finally {
+        for (const written of values) {
+          if (this.#set(written.name, written.value)) Object.assign(written, { receipt: undefined, isStaged: true });
+        }
       }
+      return true;
+    } catch {
+      // The values keep their receipts, so the next save tries again.
+      return false;
     }
-    return true;
+  }
+
+  /**
+   * Commits, and gives the receipt to the values that the commit carries.
+   * @param {boolean} needsProof
+   */
+  #send(needsProof) {
+    const receipt = this.#receipts.track(() => this.#commit());
+    receipt.isDoubted = needsProof && receipt.isBeacon;
+    for (const written of this.#written.values()) written.receipt ??= receipt;
+    if (this.#written.get(DATA)?.receipt === receipt) this.#dataReceipts.push(receipt);
+    return receipt;
   }
 
   /** Returns whether the platform has reported success. */

@@ -15,6 +15,7 @@ const STEP = /^[\w-]+$/;
 const ENTRY = new RegExp(`^([0-9a-z]{${HASH_LENGTH}})([10x-]+|!|)(?:=([\\w-]+))?$`);
 /** Follows a built-in lesson's entry, and has the hash of each point's id. */
 const POINTS_ENTRY = new RegExp(`^([0-9a-z]{${HASH_LENGTH}}):((?:[0-9a-z]{${HASH_LENGTH}})+)$`);
+const ATTEMPT_ENTRY = /;@([0-9a-z]+)(?=;|$)/;
 const HASH = new RegExp(`.{${HASH_LENGTH}}`, "g");
 
 /** @type {(marks: string, kinds: string) => number} */
@@ -22,6 +23,32 @@ const count = (marks, kinds) => [...marks].filter((mark) => kinds.includes(mark)
 
 /** @type {(first: string, later: string) => string} */
 const keepFirstResults = (first, later) => [...first].map((mark, index) => (mark === "-" ? later[index] : mark)).join("");
+
+/**
+ * Splits stored data into the entries of its widgets. Skips what is damaged.
+ * @param {string} data
+ */
+function entriesIn(data) {
+  const [version, ...texts] = data.split(";");
+  const pointsById = new Map(texts.map((text) => POINTS_ENTRY.exec(text) ?? []).map(([, id, hashes]) => [id, hashes?.match(HASH)]));
+  const matches = version === VERSION ? texts.map((text) => ENTRY.exec(text)) : [];
+  return matches.filter((match) => match !== null).map(([, id, marks, step = ""]) => {
+    const points = pointsById.get(id);
+    return { id, marks, step, points: points?.length === marks.length ? points : null };
+  });
+}
+
+/**
+ * The marks in stored data, by the id of their widget.
+ * @param {string} data
+ */
+export const marksIn = (data) => new Map(entriesIn(data).map(({ id, marks }) => [id, marks]));
+
+/**
+ * The id that the first visit gave the attempt, or null.
+ * @param {string} data
+ */
+export const attemptIdIn = (data) => ATTEMPT_ENTRY.exec(data)?.[1] ?? null;
 
 /** The results of one widget. */
 export class Result {
@@ -119,6 +146,13 @@ export class Result {
 
 export class Progress {
   hasSeenEnd = false;
+  /** See attempt.js. */
+  attemptId = "";
+  /**
+   * The stored results of widgets that this article lacks, by id. They may belong to a later upload, so they are stored
+   * again. @type {Map<string, Result>}
+   */
+  #foreign = new Map();
 
   /** @param {string[]} contents What each widget shows. Results follow it, wherever the widget stands in the article. */
   constructor(contents) {
@@ -151,7 +185,7 @@ export class Progress {
   /**
    * Adds results that an earlier visit could not save. They count only for points that the platform has left open.
    * @param {string} data
-   * @param {Record<string, Response[]>} responses What `responses` returned in that visit.
+   * @param {Record<string, Response[]>} responses Those of that visit, by widget and point.
    */
   recover(data, responses) {
     for (const { result, stored } of this.#read(data)) {
@@ -159,44 +193,45 @@ export class Progress {
     }
   }
 
-  /** The responses of this visit, by widget and point. */
-  responses() {
-    const listOf = (/** @type {Result} */ result) => Array.from(result.marks ?? "", (_, point) => result.newResponses.get(point) ?? null);
-    return Object.fromEntries(this.results.filter(({ newResponses }) => newResponses.size > 0).map((result) => [result.id, listOf(result)]));
-  }
-
   /**
-   * Takes the steps from stored data, and returns its marks. Skips what is damaged or belongs to no widget.
+   * Takes the steps from stored data, and returns its marks.
    * @param {string} data
    */
   #read(data) {
-    const [version, ...entries] = data.split(";");
-    const pointsById = new Map(entries.map((entry) => POINTS_ENTRY.exec(entry) ?? []).map(([, id, hashes]) => [id, hashes?.match(HASH)]));
+    const own = new Map(this.results.map((result) => [result.id, result]));
     const found = [];
-    for (const entry of version === VERSION ? entries : []) {
-      const [, id, marks, step = ""] = ENTRY.exec(entry) ?? [];
-      const result = this.results.find((result) => result.id === id);
-      if (!result) continue;
-      result.step ||= step;
-      const points = pointsById.get(id);
+    for (const { id, marks, step, points } of entriesIn(data)) {
+      const result = own.get(id) ?? this.#foreign.get(id) ?? new Result(id);
+      if (!own.has(id)) this.#foreign.set(id, result);
+      // The learner continues where most is done.
+      const isFurther = count(marks, "10") > result.decided;
+      if (step && (isFurther || !result.step)) result.step = step;
       if (marks === "!") result.isFinished = true;
-      else found.push({ result, stored: { marks, points: points?.length === marks.length ? points : null } });
+      else found.push({ result, stored: { marks, points } });
     }
     return found;
   }
 
-  /** The text to store. The steps and then the points' ids are left out if they do not fit. Null if the marks do not. */
+  /** The text to store where there is room for everything. */
+  fullData() {
+    return this.#write({ hasForeign: true, hasSteps: true, hasPoints: true });
+  }
+
+  /** The text to store on the platform, with as much detail as fits. Null if not even this article's marks do. */
   suspendData() {
-    const write = (/** @type {{ hasSteps: boolean, hasPoints: boolean }} */ { hasSteps, hasPoints }) => {
-      const entries = this.results.map(({ id, marks, points, decided, isFinished, step }) => {
-        const place = hasSteps && STEP.test(step) ? `=${step}` : "";
-        if (decided === 0 && !isFinished && !place) return "";
-        const ids = hasPoints && points ? `;${id}:${points.join("")}` : "";
-        return `;${id}${marks || (isFinished ? "!" : "")}${place}${ids}`;
-      });
-      return VERSION + entries.join("");
-    };
-    const forms = [{ hasSteps: true, hasPoints: true }, { hasSteps: false, hasPoints: true }, { hasSteps: false, hasPoints: false }];
-    return forms.map(write).find((data) => data.length <= DATA_LENGTH_MAX) ?? null;
+    const forms = [{ hasForeign: true, hasSteps: true, hasPoints: true }, { hasSteps: true, hasPoints: true }, { hasPoints: true }, {}];
+    return forms.map((form) => this.#write(form)).find((data) => data.length <= DATA_LENGTH_MAX) ?? null;
+  }
+
+  /** @param {{ hasForeign?: boolean, hasSteps?: boolean, hasPoints?: boolean }} form */
+  #write({ hasForeign, hasSteps, hasPoints }) {
+    const results = hasForeign ? [...this.results, ...this.#foreign.values()] : this.results;
+    const entries = results.map(({ id, marks, points, decided, isFinished, step }) => {
+      const place = hasSteps && STEP.test(step) ? `=${step}` : "";
+      if (decided === 0 && !isFinished && !place) return "";
+      const ids = hasPoints && points ? `;${id}:${points.join("")}` : "";
+      return `;${id}${marks || (isFinished ? "!" : "")}${place}${ids}`;
+    });
+    return `${VERSION}${entries.join("")};@${this.attemptId}`;
   }
 }

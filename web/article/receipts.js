@@ -3,7 +3,8 @@
 
 /**
  * What became of one commit. It stays unknown if the platform makes no request that this page can see.
- * `isDoubted` marks a beacon after a failure. Even a successful response to it may be the platform's login page.
+ * A beacon is never confirmed, because even a successful response may be the platform's login page. `isDoubted` marks
+ * a beacon after a failure.
  * @typedef {{ start: number, end: number, outcome: "unknown" | "delivered" | "lost", isBeacon: boolean, isDoubted?: boolean }} Receipt
  * @typedef {Partial<Pick<typeof globalThis, "navigator" | "performance" | "PerformanceObserver" | "origin">>} WatchedWindow
  */
@@ -20,20 +21,19 @@ export class Receipts {
 
   /**
    * @param {WatchedWindow} window The platform's.
-   * @param {() => void} updated Called when requests have ended.
+   * @param {() => void} lost Called when a request shows that a commit was lost.
    */
-  constructor(window, updated) {
+  constructor(window, lost) {
     this.#window = window;
     if (!window.PerformanceObserver) return;
     this.#observer = new window.PerformanceObserver((list) => {
-      this.#read(list.getEntries());
-      updated();
+      if (this.#read(list.getEntries())) lost();
     });
     this.#observer.observe({ type: "resource" });
   }
 
   /**
-   * Runs a commit. The requests that start during it decide its receipt later.
+   * Runs a commit. The first request that starts during it decides its receipt later.
    * @param {() => boolean} commit Returns whether the platform has reported success.
    */
   track(commit) {
@@ -69,17 +69,25 @@ export class Receipts {
     this.#read(this.#observer?.takeRecords() ?? []);
   }
 
-  /** @param {PerformanceEntry[]} entries */
+  /**
+   * Returns whether any commit was lost.
+   * @param {PerformanceEntry[]} entries
+   */
   #read(entries) {
+    let isAnyLost = false;
     for (const request of /** @type {PerformanceResourceTiming[]} */ (entries)) {
       const receipt = this.#recent.findLast(({ start, end }) => start <= request.startTime && request.startTime <= end);
-      if (!receipt || receipt.outcome === "lost" || !REQUEST_TYPES.includes(request.initiatorType)) continue;
+      // Moodle follows each commit with a request for its table of contents, which says nothing about the commit.
+      const types = receipt?.isBeacon ? ["beacon"] : REQUEST_TYPES;
+      if (receipt?.outcome !== "unknown" || !types.includes(request.initiatorType)) continue;
       // The browser hides the response of another origin, so the platform's word has to do.
       const isVisible = request.name.startsWith(`${this.#window.origin}/`);
       // A platform redirects to its login page when the session has expired. Only a beacon hides that from the API.
       const isRedirected = request.initiatorType === "beacon" && request.redirectEnd > 0;
-      const hasFailed = isRedirected || request.responseStatus >= 500 || !(request.responseStatus || request.responseStart);
+      const hasFailed = isRedirected || request.responseStatus >= 400 || !(request.responseStatus || request.responseStart);
       receipt.outcome = isVisible && hasFailed ? "lost" : "delivered";
+      isAnyLost ||= receipt.outcome === "lost";
     }
+    return isAnyLost;
   }
 }

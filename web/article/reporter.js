@@ -1,7 +1,18 @@
-// Keeps a learning platform up to date with the learner's progress.
+// Keeps a learning platform and the browser's copy up to date with the learner's progress.
 // @ts-check
-import { BrowserCopy } from "./browser_copy.js";
-import { newInteractions } from "./interactions.js";
+import { chooseCopy, splitAtRevision } from "./attempt.js";
+import { AttemptRecord } from "./attempt_record.js";
+import { Freshness } from "./freshness.js";
+import { takeReleasedCopy } from "./released_copy.js";
+
+/**
+ * @typedef {object} Browser
+ * @property {import("./browser_copy.js").BrowserCopies} copies
+ * @property {() => Storage} localStorage
+ * @property {string} address The page's path.
+ * @property {number} openedAt When the platform's page was requested, in milliseconds since 1970.
+ * @property {() => number} now
+ */
 
 export class Reporter {
   /** The id of the widget that the learner used last. */
@@ -9,69 +20,80 @@ export class Reporter {
   /** The platform's score in percent, if it is higher than that of this article's results. @type {number | null} */
   higherScore = null;
   hasFailed = false;
+  /** A preview saves no results, because Moodle would add them to the learner's attempt. */
+  isPreview = false;
   #platform;
   #progress;
-  #isRestored = false;
-  #saved = "";
-  /** Whether the platform has accepted any data in this attempt. */
-  #hadSaved = false;
   #browser;
-  /** @type {BrowserCopy | null} */
-  #copy = null;
-  /** The best that other tabs have reported, which the platform's values in this tab do not show. */
-  #elsewhere = { percent: /** @type {number | null} */ (null), isComplete: false };
+  #changed;
+  #freshness;
+  /** @type {Promise<void> | null} */
+  #opening = null;
+  /** Null until the stored results have been read. @type {AttemptRecord | null} */
+  #record = null;
+  /** Whether this page has answers that it has not sent. */
+  #hasUnsentAnswers = false;
+  /** The state that was last sent to the platform, and the copy that was last written, as JSON. */
+  #last = { sent: "", copied: "" };
 
   /**
    * @param {import("./platform.js").Platform} platform
    * @param {import("./progress.js").Progress} progress
-   * @param {() => void} [failed] Called when a save fails after it has returned.
-   * @param {import("./browser_copy.js").Browser} [browser] Where the results are shared with other tabs and visits.
+   * @param {Browser} browser
+   * @param {() => void} changed Called when something that the learner sees has changed by itself.
    */
-  constructor(platform, progress, failed, browser) {
-    platform.onLoss = () => {
-      this.hasFailed = true;
-      this.#writeCopy();
-      failed?.();
-    };
+  constructor(platform, progress, browser, changed) {
     this.#platform = platform;
     this.#progress = progress;
     this.#browser = browser;
+    this.#changed = changed;
+    this.#freshness = new Freshness(browser.now);
+    platform.onLoss = () => this.#handleLoss();
   }
 
   /** Whether this browser keeps the results for a later visit. */
   get hasCopy() {
-    return Boolean(this.#copy?.isKept);
+    return this.#browser.copies.isKept;
   }
 
-  /** Saves what has changed, or could not be saved. Nothing is written until the stored results have been read. */
-  sync() {
-    try {
-      if (!this.#isRestored) this.#restore();
-      this.#readOtherTabs();
-      const total = this.#progress.total();
-      const state = { ...this.#results(), location: this.location };
-      if (!this.hasFailed && JSON.stringify([state, total]) === this.#saved) return;
-      this.#platform.save({ ...state, interactions: newInteractions(this.#progress.results) }, { needsProof: this.hasFailed });
-      const stored = this.#platform.storedScore() ?? 0;
-      // A platform may round a score.
-      this.higherScore = total && Math.round(stored) > Math.round(this.#ownPercent() ?? 0) ? Math.round(stored) : null;
-      this.#saved = JSON.stringify([state, total]);
-      this.hasFailed = false;
-      this.#hadSaved = true;
-    } catch {
-      this.hasFailed = true;
-    }
-    this.#writeCopy();
+  /** Whether the learner has results that are known not to be saved. */
+  get hasUnsavedResults() {
+    return this.hasFailed || this.#hasUnsentAnswers || (this.#isStale() && Boolean(this.#record?.hasUnsentScore()));
+  }
+
+  /** Whether only a new visit can save. Without a copy, the learner has to know that before answering. */
+  get mustReopen() {
+    const wouldLoseAnswers = !this.hasCopy && !this.#progress.total()?.isComplete;
+    return this.#isStale() && (this.hasUnsavedResults || wouldLoseAnswers);
+  }
+
+  /** Whether results went out in a way that only a later visit can confirm. */
+  get isUnconfirmed() {
+    return Boolean(this.#record?.hasNews()) && this.#platform.hasSentBeacon;
+  }
+
+  /** Notes that the learner is at this page. */
+  noteInput() {
+    this.#freshness.noteInput();
+  }
+
+  /** Saves what has changed, or could not be saved. It waits only until the stored results have been read. */
+  async sync() {
+    if (!this.#record) await (this.#opening ??= this.#open());
+    const record = this.#record;
+    if (!record) return;
+    if (record.addAnswers()) this.#hasUnsentAnswers = true;
+    if (this.#maySave(record)) this.#save(record);
+    else this.#platform.withdrawRetry();
+    this.#writeCopy(record);
   }
 
   /** Ends the session, because the page is closing. */
   finish() {
-    try {
-      if (this.#platform.prepareFinalSave()) this.#saved = "";
-    } catch {
-      this.hasFailed = true;
+    if (this.#record) {
+      if (this.#mayResend(this.#record) && this.#platform.prepareFinalSave()) this.#last.sent = "";
+      this.sync();
     }
-    this.sync();
     try {
       this.#platform.finish();
     } catch {
@@ -79,43 +101,101 @@ export class Reporter {
     }
   }
 
-  #ownPercent() {
-    const total = this.#progress.total();
-    return total?.decided ? Math.round((total.score / total.max) * 10_000) / 100 : null;
+  /** Reads the platform and the browser's copy. Nothing is saved before that. */
+  async #open() {
+    const stored = await this.#platform.open().catch(() => null);
+    this.hasFailed = !stored;
+    if (!stored) {
+      this.#opening = null;
+      return;
+    }
+    this.location ||= stored.location;
+    this.isPreview = stored.isPreview;
+    if (stored.isPreview) return this.#progress.restore(stored.data);
+
+    // Other tabs may write while this one waits for its copy.
+    const { copies, address, openedAt, now } = this.#browser;
+    /** @type {import("./attempt.js").Copy[]} */
+    const missed = [];
+    copies.onCopy = (copy) => missed.push(copy);
+    const { before, after } = splitAtRevision(address);
+    const widgets = this.#progress.results.map(({ id }) => id);
+    const visit = { learner: stored.learner, activity: before + after, widgets, openedAt };
+    const { copy, isFromElsewhere } = await copies.claim((all) => chooseCopy(all, visit, stored.data));
+
+    const record = new AttemptRecord(this.#progress, stored, copy);
+    const released = takeReleasedCopy(this.#browser, copy);
+    if (released) this.#progress.recover(released.data, released.responses ?? {});
+    missed.forEach((other) => record.merge(other));
+    copies.onCopy = (other) => {
+      record.merge(other);
+      this.#changed();
+    };
+    this.#record = record;
+
+    // Opening the activity again must always help, so only a browser that will recognize the attempt may distrust it.
+    this.#freshness = new Freshness(now);
+    this.#freshness.isOpenElsewhere = Boolean(isFromElsewhere) && !stored.hasEndedVisit && !released && copies.isKept;
   }
 
-  #results() {
-    const percents = [this.#ownPercent(), this.#elsewhere.percent].filter((percent) => percent !== null);
-    const percent = percents.length > 0 ? Math.max(...percents) : null;
-    const isComplete = Boolean(this.#progress.total()?.isComplete) || this.#elsewhere.isComplete;
-    return { data: this.#progress.suspendData(), percent, isComplete };
+  /** Whether saving could replace better results from another device. */
+  #isStale() {
+    return this.#record !== null && !this.#freshness.allows(this.#record.results());
   }
 
-  #restore() {
-    const { data, location, learner } = this.#platform.open();
-    this.#progress.restore(data);
-    this.location ||= location;
-    this.#isRestored = true;
-    this.#hadSaved = data !== "";
-
-    // A platform that has dropped the data which it once accepted has started a new attempt.
-    this.#copy = this.#browser ? new BrowserCopy(this.#browser, learner) : null;
-    const copied = this.#copy?.read();
-    const isNewAttempt = data === "" && copied?.hadSaved;
-    if (copied?.isUnsaved && !copied.isNews && !isNewAttempt) this.#progress.recover(copied.data, copied.responses);
+  /** @param {AttemptRecord} record */
+  #maySave(record) {
+    const isRetry = this.hasFailed && record.hasNews();
+    return !this.#isStale() && (!isRetry || this.#freshness.allowsRetry(record.results()));
   }
 
-  #readOtherTabs() {
-    const copied = this.#copy?.read();
-    if (!copied?.isNews) return;
-    this.#progress.restore(copied.data);
-    if ((copied.percent ?? -1) > (this.#elsewhere.percent ?? -1)) this.#elsewhere.percent = copied.percent;
-    this.#elsewhere.isComplete ||= copied.isComplete === true;
+  /** @param {AttemptRecord} record */
+  #state(record) {
+    return { ...record.results(), location: this.location };
   }
 
-  #writeCopy() {
-    const { data, percent, isComplete } = this.#results();
-    const responses = this.hasFailed ? this.#progress.responses() : {};
-    this.#copy?.write({ data: data ?? "", percent, isComplete, isUnsaved: this.hasFailed, hadSaved: this.#hadSaved, responses });
+  /**
+   * Whether the values that this page has sent are worth sending again, and are still the latest.
+   * @param {AttemptRecord} record
+   */
+  #mayResend(record) {
+    return record.hasNews() && this.#maySave(record) && JSON.stringify(this.#state(record)) === this.#last.sent;
+  }
+
+  /** @param {AttemptRecord} record */
+  #save(record) {
+    const state = this.#state(record);
+    if (this.hasFailed || JSON.stringify(state) !== this.#last.sent) {
+      record.raise(state);
+      this.#last.sent = JSON.stringify(state);
+      this.#hasUnsentAnswers = false;
+      try {
+        this.#platform.save(state, { needsProof: this.hasFailed, resends: record.hasNews() });
+        this.hasFailed = false;
+      } catch {
+        this.hasFailed = true;
+      }
+    }
+    // A platform may round a score.
+    const best = Math.round(state.percent ?? 0);
+    const isHigher = this.#progress.total() !== null && best > Math.round(record.ownPercent() ?? 0);
+    this.higherScore = isHigher ? best : null;
+  }
+
+  #handleLoss() {
+    if (!this.#record) return;
+    this.hasFailed = true;
+    if (this.#mayResend(this.#record)) this.#platform.prepareRetry();
+    this.#writeCopy(this.#record);
+    this.#changed();
+  }
+
+  /** @param {AttemptRecord} record */
+  #writeCopy(record) {
+    record.noteIdSent(this.#platform.hasSentData, this.#browser.now());
+    const copy = record.copy();
+    if (this.hasCopy && JSON.stringify(copy) === this.#last.copied) return;
+    this.#last.copied = JSON.stringify(copy);
+    this.#browser.copies.write(copy).then(this.#changed);
   }
 }

@@ -1,12 +1,8 @@
 // The editor downloads a SCORM package, which keeps a grade through failing requests. See also package/suites/homework.mjs.
-import { once } from "node:events";
-import { createServer } from "node:http";
-import { json } from "node:stream/consumers";
-
 import { strFromU8, unzipSync } from "fflate";
 
-import { changesOnlyApi } from "../../node/changes_only.mjs";
 import { expect, test } from "../fixtures.mjs";
+import { serveMoodle } from "../moodle_server.mjs";
 import { closeShare, saveFrom } from "../share_dialog.mjs";
 
 async function downloadedPage(page) {
@@ -28,73 +24,42 @@ test("the editor packages a figure or a shipped lesson, which plays without a pl
   await expect(page.getByRole("region", { name: "Score" })).toContainText(/0 of \d right.*No learning platform was found/);
 });
 
-/** As in Moodle, a synchronous request falls back to a beacon, which reports success at once. */
-function send(changes) {
-  const [request, body] = [new XMLHttpRequest(), JSON.stringify(changes)];
-  if (location.search === "?beacons") return navigator.sendBeacon("/save", body);
-  try {
-    request.open("POST", "/save", false);
-    request.send(body);
-    return request.status === 200;
-  } catch {
-    return navigator.sendBeacon("/save", body);
-  }
-}
-
-/** Serves a package in a platform that sends only changes. `state.saves` lists those that have arrived. */
-async function servePlatform(html, state) {
-  const server = createServer(async (request, response) => {
-    if (request.url === "/save") {
-      const changes = await json(request);
-      if (state.fault === "dropped") return request.socket.destroy();
-      if (!state.fault) state.saves.push(changes);
-      return response.writeHead(state.fault ?? 200).end();
-    }
-    const stored = JSON.stringify(Object.assign({}, ...state.saves));
-    const player = `<script>API = (${changesOnlyApi})(${stored}, ${send})</script><iframe width="900" height="700" src="/sco"></iframe>`;
-    response.writeHead(200, { "content-type": "text/html" }).end(request.url === "/sco" ? html : player);
-  });
-  await once(server.listen(0, "127.0.0.1"), "listening");
-  return server;
-}
-
 const OUTAGES = [{ fault: 503, retries: true }, { fault: "dropped" }, { fault: 503, query: "?beacons" }, { query: "?beacons" }, {}];
 
 test("a platform that sends only changes gets the grade after an outage, and a new attempt starts clean", async ({ page, browser }) => {
   test.slow();
   await page.goto("#/embed");
   await page.getByLabel("Figure text").fill('group\ntopic orders partitions=1\ngroup A\nask "B joins. How many are idle?" idle=0 | 1\nB join');
-  const state = {};
-  const server = await servePlatform(await downloadedPage(page), state);
-  const held = () => Object.assign({}, ...state.saves);
-  const grade = { "cmi.core.score.raw": "100", "cmi.core.lesson_status": "completed", "cmi.suspend_data": expect.stringMatching(/^L1;\w{5}1[^;]*$/), "cmi.core.lesson_location": expect.stringMatching(/^\w{5}$/) };
+  const moodle = await serveMoodle(await downloadedPage(page));
+  const held = () => moodle.held();
+  const grade = { "cmi.core.score.raw": "100", "cmi.core.lesson_status": "completed", "cmi.suspend_data": expect.stringMatching(/^L1;\w{5}1[^;]*;@\w+$/), "cmi.core.lesson_location": expect.stringMatching(/^\w{5}$/) };
   // One tab makes all attempts, so answers in its session storage would show.
   const tab = await browser.newPage({ reducedMotion: "reduce" });
   const frame = tab.frameLocator("iframe");
   const [score, retry] = [frame.getByRole("region", { name: "Score" }), frame.getByRole("button", { name: "Save again" })];
   try {
     for (const { fault, retries, query = "" } of OUTAGES) {
-      state.saves = [];
-      await tab.goto(`http://127.0.0.1:${server.address().port}/${query}`);
+      moodle.saves = [];
+      await tab.goto(moodle.address + query);
       await expect(score).toContainText("0 of 1 right, 1 to go");
-      state.fault = fault;
+      moodle.fault = fault;
       await frame.getByRole("button", { name: "1", exact: true }).click();
       await expect(frame.locator(".exercise-score")).toHaveText("1 of 1 right");
       await expect(retry).toBeVisible({ visible: Boolean(fault) });
       await expect.poll(() => tab.evaluate(() => performance.now() - performance.getEntriesByType("resource").at(-1).responseEnd), "the requests have ended").toBeGreaterThan(500);
-      state.fault = undefined;
+      moodle.fault = undefined;
       if (retries) {
         await retry.click();
         await expect(retry).toBeHidden();
         expect(held()).toMatchObject(grade);
       }
       await tab.goto("about:blank");
-      await expect.poll(held).toMatchObject({ ...grade, "cmi.core.session_time": expect.any(String) });
-      expect(state.saves.flatMap((changes) => changes["cmi.core.lesson_status"] ?? [])).toEqual(["incomplete", "completed"]);
+      await expect.poll(held).toMatchObject({ ...grade, "cmi.core.total_time": expect.any(String) });
+      expect(moodle.saves.flatMap(({ changes }) => changes["cmi.core.lesson_status"] ?? [])).toEqual(["incomplete", "completed"]);
     }
   } finally {
     await tab.close();
-    server.close();
+    moodle.close();
   }
 });
 
@@ -103,15 +68,14 @@ test("a lesson keeps the marks of an earlier release, and an expired session kee
   await page.goto("#/embed");
   await page.getByRole("link", { name: "Embed a lesson" }).click();
   await page.getByRole("combobox", { name: "Lesson" }).selectOption("poll-timeout");
-  const state = { saves: [] };
-  const server = await servePlatform(await downloadedPage(page), state);
-  const held = () => Object.assign({}, ...state.saves);
+  const moodle = await serveMoodle(await downloadedPage(page));
+  const held = () => moodle.held();
   const tab = await browser.newPage({ reducedMotion: "reduce" });
   const frame = tab.frameLocator("iframe");
   const score = frame.getByRole("region", { name: "Score" });
   const visit = async () => {
     await tab.goto("about:blank");
-    await tab.goto(`http://127.0.0.1:${server.address().port}/`);
+    await tab.goto(moodle.address);
   };
   try {
     // The first visit tells the widget's id. Release ba7065d gave this lesson four points.
@@ -120,33 +84,33 @@ test("a lesson keeps the marks of an earlier release, and an expired session kee
     await frame.locator("logarium-widget").dispatchEvent("pointerdown");
     await tab.goto("about:blank");
     await expect.poll(() => held()["cmi.core.lesson_location"]).toMatch(/^\w{5}$/);
-    await expect.poll(held).toHaveProperty(["cmi.core.session_time"]);
-    state.saves = [{ "cmi.suspend_data": `L1;${held()["cmi.core.lesson_location"]}-11-` }];
+    await expect.poll(held).toHaveProperty(["cmi.core.total_time"]);
+    moodle.saves = [{ attempt: "1", changes: { "cmi.suspend_data": `L1;${held()["cmi.core.lesson_location"]}-11-` } }];
     await visit();
     await expect(score).toContainText("2 of 5 right, 3 to go");
     await expect(frame.locator(".earlier-result")).toContainText("2 of 2 right");
 
     // Moodle switches to beacons when the learner has tried to leave, and then reports success for everything.
-    state.fault = 403;
+    moodle.fault = 403;
     await frame.locator("logarium-widget").evaluate((widget) => {
       const points = ["ask:dropped", "goal:calm", "ask:slow-day", "goal:relapse", "goal:hang"];
       widget.dispatchEvent(new CustomEvent("logarium-score", { detail: { marks: "1----", points, done: false } }));
     });
     await expect(score.getByRole("alert")).toContainText("open the activity again in this browser");
-    await tab.evaluate(() => history.replaceState(null, "", "?beacons"));
-    const sent = tab.waitForResponse("**/save");
+    await tab.evaluate(() => dispatchEvent(new Event("beforeunload")));
+    const sent = tab.waitForResponse("**/save?*");
     await frame.getByRole("button", { name: "Save again" }).click();
     await sent;
     await expect(score.getByRole("alert")).toContainText("could not be saved");
 
     tab.on("dialog", (dialog) => dialog.accept());
     await tab.goto("about:blank");
-    state.fault = undefined;
+    moodle.fault = undefined;
     await visit();
     await expect(score).toContainText("3 of 5 right, 2 to go");
     await expect.poll(() => held()["cmi.core.score.raw"]).toBe("60");
   } finally {
     await tab.close();
-    server.close();
+    moodle.close();
   }
 });

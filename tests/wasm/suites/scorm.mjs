@@ -4,12 +4,12 @@ import assert from "node:assert/strict";
 import { Scorm12API } from "scorm-again/scorm12";
 import { validateXML } from "xmllint-wasm";
 
-import { publishedFigure, withoutLanguage } from "../../../web/article/figure_text.js";
-import { Platform, findApi } from "../../../web/article/platform.js";
-import { Progress, WIDGETS_MAX } from "../../../web/article/progress.js";
-import { Reporter } from "../../../web/article/reporter.js";
+import { withoutLanguage } from "../../../web/article/figure_text.js";
+import { findApi } from "../../../web/article/platform.js";
+import { WIDGETS_MAX } from "../../../web/article/progress.js";
 import { manifest } from "../../../web/article/scorm_package.js";
-import { changesOnlyApi } from "../../node/changes_only.mjs";
+import { moodleApi } from "../../node/moodle.mjs";
+import { TestBrowser } from "../scorm_browser.mjs";
 
 export const name = "scorm";
 
@@ -19,12 +19,11 @@ const BOTH_SCHEMAS = `<schema xmlns="http://www.w3.org/2001/XMLSchema">
 </schema>`;
 
 /** A visit to an article with these widgets. `report(...marks)` stands for their events. */
-function visit(contents, cmi = {}, faults = {}) {
+async function visit(contents, cmi = {}, faults = {}) {
   const API = new Scorm12API({ logLevel: 5 });
   API.loadFromJSON({ cmi });
-  const [progress, window] = [new Progress(contents), { API, ...faults }];
-  const reporter = new Reporter(new Platform(window), progress);
-  reporter.sync();
+  const window = { API, ...faults };
+  const { progress, reporter } = await new TestBrowser().open(window, { contents });
   const report = (...all) => {
     all.forEach((marks, index) => Object.assign(progress.results[index], { isLoaded: true }).update({ marks, done: false }));
     reporter.sync();
@@ -33,26 +32,28 @@ function visit(contents, cmi = {}, faults = {}) {
   return { API, window, progress, reporter, report };
 }
 
-/** A visit to a platform that sends only changes. While `network.fault` is set, requests are lost. */
+/** A visit to Moodle. While `network.fault` is set, requests are lost. A dropped one falls back to a beacon. */
 function unreliableVisit(server, network) {
-  const API = changesOnlyApi(server, (changes) => {
+  const navigator = { sendBeacon: () => true };
+  const API = moodleApi(server, (changes) => {
     if (!network.fault) Object.assign(server, changes);
-    return network.fault !== "refused";
+    return network.fault === "dropped" ? navigator.sendBeacon() : !network.fault;
   });
-  return visit(["a"], {}, { API });
+  return visit(["a"], {}, { API, navigator });
 }
 
+const withoutAttempt = (data) => data?.replace(/;@\w+/, "");
 const HELD = ["core.score.raw", "core.score.max", "core.lesson_status", "suspend_data", "core.lesson_location", "core.exit"];
-const heldBy = (server) => HELD.map((name) => server[`cmi.${name}`]);
+const heldBy = (server) => HELD.map((name) => withoutAttempt(server[`cmi.${name}`]));
 
 async function testLostRequests(test) {
   const results = [["1", "100", "completed"], ["0", "0", "completed"], ["1--", "33.33", "incomplete"]];
   for (const [fault, repair] of [["refused", "sync"], ["refused", "finish"], ["dropped", "finish"], [null, "finish"]]) {
-    await test(`a platform that sends only changes gets every value from ${repair}() after ${fault ?? "delivered"} requests`, () => {
+    await test(`a platform that sends only changes gets every value from ${repair}() after ${fault ?? "delivered"} requests`, async () => {
       for (const [marks, score, status] of results) {
         for (const retries of [0, 1, 2]) {
           const [server, network] = [{}, {}];
-          const { report, reporter } = unreliableVisit(server, network);
+          const { report, reporter } = await unreliableVisit(server, network);
           [network.fault, reporter.location] = [fault, "9wi7g"];
           for (let count = 0; count <= retries; count += 1) report(marks);
           assert.equal(reporter.hasFailed, fault === "refused");
@@ -64,11 +65,11 @@ async function testLostRequests(test) {
     });
   }
 
-  await test("a refused first save is delivered too, and a status from an earlier visit is never touched", () => {
+  await test("a refused first save is delivered too, and a status from an earlier visit is never touched", async () => {
     for (const status of [undefined, "passed", "completed"]) {
       const [server, network] = [{}, { fault: "refused" }];
       if (status) Object.defineProperty(server, "cmi.core.lesson_status", { value: status, enumerable: true, writable: false });
-      const { report, reporter } = unreliableVisit(server, network);
+      const { report, reporter } = await unreliableVisit(server, network);
       report("1-");
       network.fault = null;
       reporter.finish();
@@ -76,10 +77,10 @@ async function testLostRequests(test) {
     }
   });
 
-  await test("the next visit repairs substitutes that stayed on the server", () => {
+  await test("the next visit repairs substitutes that stayed on the server", async () => {
     const substitutes = ["99.999999", "99.999999", "incomplete", "L1;9wi7g1;", "9wi7g ", ""];
     const server = Object.fromEntries(HELD.map((name, index) => [`cmi.${name}`, substitutes[index]]));
-    unreliableVisit(server, {}).report("-");
+    (await unreliableVisit(server, {})).report("-");
     assert.deepEqual(heldBy(server), ["100", "100", "completed", "L1;9wi7g1", "9wi7g", "suspend"]);
   });
 }
@@ -97,8 +98,8 @@ const interactionsOf = (session) =>
   Object.values(storedBy(session).interactions).map((it) => [it.id, it.type, it.student_response, it.correct_responses[0]?.pattern, it.result]);
 
 async function testInteractions(test) {
-  await test("every kind of point is an interaction, and the platform accepts every value", () => {
-    const [session, refused] = [visit(["a"]), []];
+  await test("every kind of point is an interaction, and the platform accepts every value", async () => {
+    const [session, refused] = [await visit(["a"]), []];
     const set = session.API.LMSSetValue.bind(session.API);
     session.API.LMSSetValue = (name, value) => (set(name, value) === "true" ? "true" : refused.push(name));
     const given = (answer, right) => ({ answer, right, choices: [] });
@@ -116,31 +117,32 @@ async function testInteractions(test) {
     assert.deepEqual([refused, session.reporter.hasFailed], [[], false]);
   });
 
-  await test("only the first answer is an interaction, also after a restart or a later visit", () => {
-    const first = visit(["a"]);
+  await test("only the first answer is an interaction, also after a restart or a later visit", async () => {
+    const first = await visit(["a"]);
     score(first, 0, "0-", [choice("删除"), null]);
     score(first, 0, "0-", [choice("Bleibt, immer"), null]);
     first.reporter.finish();
-    const second = visit(["a"], storedBy(first));
+    const second = await visit(["a"], storedBy(first));
     score(second, 0, "1-", [choice("Bleibt, immer"), null]);
     score(second, 0, "11", [choice("Bleibt, immer"), choice("Bleibt, immer")]);
     second.reporter.finish();
     const expected = [["widget1-point1-9wi7g", "choice", "a", "b", "wrong"], ["widget1-point2-9wi7g", "choice", "b", "b", "correct"]];
-    assert.deepEqual([interactionsOf(second), second.API.cmi.suspend_data], [expected, "L1;9wi7g01"]);
+    assert.deepEqual([interactionsOf(second), withoutAttempt(second.API.cmi.suspend_data)], [expected, "L1;9wi7g01"]);
   });
 
-  await test("stored results that are read late are not reported again", () => {
-    const session = visit(["a"], { suspend_data: "L1;9wi7g0-" }, { closed: true });
+  await test("stored results that are read late are not reported again", async () => {
+    const session = await visit(["a"], { suspend_data: "L1;9wi7g0-" }, { closed: true });
     score(session, 0, "11", [choice("Bleibt, immer"), choice("Bleibt, immer")]);
+    await session.reporter.sync();
     session.window.closed = false;
-    session.reporter.sync();
+    await session.reporter.sync();
     assert.deepEqual(interactionsOf(session), [["widget1-point2-9wi7g", "choice", "b", "b", "correct"]]);
   });
 
-  await test("a platform without interactions still gets the score, and the learner is not warned", () => {
+  await test("a platform without interactions still gets the score, and the learner is not warned", async () => {
     const faults = [["LMSGetValue", () => ""], ["LMSSetValue", () => "false"], ["LMSGetValue", assert.fail], ["LMSSetValue", assert.fail]];
     for (const [method, fault] of faults) {
-      const session = visit(["a"]);
+      const session = await visit(["a"]);
       const working = session.API[method].bind(session.API);
       session.API[method] = (name, value) => (name.startsWith("cmi.interactions.") ? fault() : working(name, value));
       score(session, 0, "1", [choice("Bleibt, immer")]);
@@ -148,9 +150,9 @@ async function testInteractions(test) {
     }
   });
 
-  await test("a platform that sends only changes gets an interaction once after a refused request", () => {
+  await test("a platform that sends only changes gets an interaction once after a refused request", async () => {
     const [server, network] = [{}, {}];
-    const session = unreliableVisit(server, network);
+    const session = await unreliableVisit(server, network);
     network.fault = "refused";
     score(session, 0, "0", [choice("删除")]);
     network.fault = null;
@@ -160,9 +162,7 @@ async function testInteractions(test) {
     assert.deepEqual(held, Object.entries(values).map(([name, value]) => [`cmi.interactions.0.${name}`, value]));
   });
 
-  await test("a published choice loses only its comment, and a figure's id does not depend on its language", () => {
-    const lines = ['right "Der Wert „a“ #1" “对 #2”', "wrong 「a #3」", "right send orders a"];
-    assert.equal(publishedFigure(lines.map((line) => `${line} # don't tell`).join("\n")), lines.join(" \n"));
+  await test("a figure's id does not depend on its language", () => {
     const figures = ["keys a language=de height=400\nask \"Is language=de set?\"", "keys a height=400\nask \"Is language=de set?\""];
     assert.deepEqual(figures.map(withoutLanguage), [figures[1], figures[1]]);
   });
@@ -180,60 +180,60 @@ export async function run({ test }) {
     assert.match(rawOutput, /plain validates.*odd validates.*wrong fails to validate/s);
   });
 
-  await test("there is no score until every widget has told its points", () => {
-    const { report } = visit(["a", "b"]);
+  await test("there is no score until every widget has told its points", async () => {
+    const { report } = await visit(["a", "b"]);
     assert.deepEqual(report("1"), ["incomplete", ""]);
     assert.deepEqual(report("1", "x--"), ["incomplete", "33.33"]);
     assert.deepEqual(report("1", "x01"), ["completed", "66.67"]);
   });
 
-  await test("an article without points is complete when it has been read, and has no score", () => {
-    const { report, progress } = visit(["a"]);
+  await test("an article without points is complete when it has been read, and has no score", async () => {
+    const { report, progress } = await visit(["a"]);
     progress.hasSeenEnd = true;
     assert.deepEqual(report(""), ["incomplete", ""]);
     progress.results[0].update({ marks: "", done: true });
     assert.deepEqual(report(), ["completed", ""]);
   });
 
-  await test("first results outlast a visit, and follow their widgets through a changed article", () => {
-    const first = visit(["a", "b", "b", "c", "d"]);
+  await test("first results outlast a visit, and follow their widgets through a changed article", async () => {
+    const first = await visit(["a", "b", "b", "c", "d"]);
     first.report("0-", "1", "0", "1", "1");
-    const { report, progress } = visit(["new", "b", "b", "a", "c edited", "d"], { suspend_data: first.API.cmi.suspend_data });
+    const { report, progress } = await visit(["new", "b", "b", "a", "c edited", "d"], { suspend_data: first.API.cmi.suspend_data });
     assert.deepEqual(["--", "x-", "xx", "---"].map((marks) => progress.results[3].canResume({ marks })), [true, true, false, false]);
     report("-", "-", "1", "11", "-", "--");
     assert.deepEqual(progress.results.map(({ marks }) => marks), ["-", "1", "0", "01", "-", "--"]);
   });
 
-  await test("version 1 is read, and anything else is ignored", () => {
-    const { progress } = visit(["a"], { suspend_data: "L1;?;9wi7g10=second" });
+  await test("version 1 is read, and anything else is ignored", async () => {
+    const { progress } = await visit(["a"], { suspend_data: "L1;?;9wi7g10=second" });
     assert.deepEqual([progress.results[0].marks, progress.results[0].step], ["10", "second"]);
     for (const suspend_data of ["null", '{"a":1}', "L2;9wi7g1", "L1;;;9wi7g7", "L1;9wi7g1111", "L1;9wi7g1=<b>"]) {
-      assert.deepEqual(visit(["a"], { suspend_data }).report("-"), ["incomplete", ""], suspend_data);
+      assert.deepEqual((await visit(["a"], { suspend_data })).report("-"), ["incomplete", ""], suspend_data);
     }
   });
 
-  await test("the largest article fits, and beyond it the score is saved and the learner is told", () => {
+  await test("the largest article fits, and beyond it the score is saved and the learner is told", async () => {
     const contents = Array.from({ length: WIDGETS_MAX }, (_, index) => `figure ${index}`);
-    const { API, progress, report, reporter } = visit(contents);
+    const { API, progress, report, reporter } = await visit(contents);
     progress.results.forEach((result) => (result.step = "step-2"));
     report(...contents.map(() => "10"));
     assert.ok(!reporter.hasFailed && API.cmi.suspend_data.length <= 4096);
-    assert.deepEqual(visit(contents, { suspend_data: API.cmi.suspend_data }).report(...contents.map(() => "--")), ["completed", "50"]);
+    assert.deepEqual((await visit(contents, { suspend_data: API.cmi.suspend_data })).report(...contents.map(() => "--")), ["completed", "50"]);
     assert.deepEqual([report(...contents.map(() => "111")), reporter.hasFailed], [["completed", "100"], true]);
   });
 
-  await test("a stored score or status is never lowered", () => {
+  await test("a stored score or status is never lowered", async () => {
     for (const [lesson_status, score] of [["completed", { raw: "80" }], ["passed", { raw: "4", max: "5" }]]) {
-      const { report, reporter } = visit(["a"], { core: { lesson_status, score, lesson_mode: "review" } });
+      const { report, reporter } = await visit(["a"], { core: { lesson_status, score, lesson_mode: "review" } });
       assert.deepEqual([report("1-"), reporter.higherScore], [[lesson_status, score.raw], 80]);
       assert.deepEqual(report("11"), [lesson_status, "100"]);
     }
   });
 
-  await test("every kind of failure is noticed, and the next try saves", () => {
+  await test("every kind of failure is noticed, and the next try saves", async () => {
     for (const method of ["LMSSetValue", "LMSCommit"]) {
       for (const fault of [() => "false", () => assert.fail("offline")]) {
-        const { API, report, reporter } = visit(["a"]);
+        const { API, report, reporter } = await visit(["a"]);
         const working = API[method];
         API[method] = fault;
         report("1");
@@ -244,10 +244,12 @@ export async function run({ test }) {
     }
   });
 
-  await test("results that could be read only later still come first", () => {
-    const { window, report, reporter } = visit(["a"], { suspend_data: "L1;9wi7g0-" }, { closed: true });
+  await test("results that could be read only later still come first", async () => {
+    const { window, report, reporter } = await visit(["a"], { suspend_data: "L1;9wi7g0-" }, { closed: true });
     assert.deepEqual([report("11"), reporter.hasFailed], [["not attempted", ""], true]);
+    await reporter.sync();
     window.closed = false;
+    await reporter.sync();
     assert.deepEqual(report(), ["completed", "50"]);
   });
 

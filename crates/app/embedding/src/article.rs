@@ -21,6 +21,11 @@ impl PageText {
     }
 }
 
+/// Returns the title of a page whose figure has none.
+pub fn untitled(language: Language) -> String {
+    language.within(|| tr!("Kafka figure")).to_owned()
+}
+
 /// Returns the texts of `web/article` in the current language.
 fn texts() -> Vec<String> {
     let (score, max, left, answered, percent) = ("{score}", "{max}", "{left}", "{answered}", "{percent}");
@@ -40,8 +45,17 @@ fn texts() -> Vec<String> {
         tr!("If this warning stays, sign in and open the activity again in this browser, which has kept your answers."),
         tr!("If this warning stays, sign in, open the activity again, and repeat the answers that are missing there."),
         tr!("Save again"),
+        tr!("This is a preview, so your answers are not saved."),
+        tr!("The learning platform has not confirmed your latest answers."),
+        tr!("This page has stopped saving, because you may have continued on another device."),
+        tr!("Open the activity again in this browser, which has kept your answers."),
+        tr!("Open the activity again, and repeat the answers that are missing there."),
         tr!("A figure did not open, so there is no total score. Tell the author of this page."),
         tr!("The figures need JavaScript and WebAssembly."),
+        tr!("Made with Logarium."),
+        tr!(
+            "Apache Kafka is a trademark of the Apache Software Foundation (ASF). Logarium is not affiliated with the ASF."
+        ),
     ];
     with_values.into_iter().chain(plain.map(str::to_owned)).collect()
 }
