@@ -19,7 +19,7 @@ export class AttemptRecord {
   #progress;
   #stored;
   #storedMarks;
-  /** Its `data` is not kept up to date, because `#progress` holds the marks. */
+  /** Its `data` is not kept up to date, because `#progress` holds the marks. @type {Copy} */
   #copy;
   /** When this page first sent the attempt's id, unless that failed. @type {number | null} */
   #idSentAt = null;
@@ -33,7 +33,6 @@ export class AttemptRecord {
     this.#progress = progress;
     this.#stored = { ...stored, percent: stored.percent && rounded(stored.percent) };
     this.#storedMarks = marksIn(stored.data);
-    /** @type {Copy} */
     this.#copy = { ...copy, interactions: [], percent: this.#stored.percent, isComplete: stored.isComplete };
     progress.attemptId = copy.id;
     this.merge(copy);

@@ -33,7 +33,7 @@ export function earlierResult({ score, decided }) {
 export class ScoreBar {
   #score = element("strong", { role: "status" });
   #meter = element("progress", { ariaLabel: translate("Points") });
-  #note = element("p", {});
+  #note = element("p", { ariaLive: "polite" });
   #problem = element("p", { role: "alert" });
   #retry = element("button", { type: "button", textContent: translate("Save again") });
   root = element("section", { className: "score-bar", ariaLabel: translate("Score"), lang: pageText.language, hidden: true });
