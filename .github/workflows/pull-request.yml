@@ -17,7 +17,7 @@ env:
 
 jobs:
   lints:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v5
@@ -28,7 +28,7 @@ jobs:
           arguments: format scripts lints "web lints" docs
 
   native:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
@@ -39,13 +39,14 @@ jobs:
           arguments: native types
 
   site:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
       # A stage that is named fails without its browser. The runner's image has Chrome and Firefox.
+      # Ubuntu 26.04 calls this package webkitgtk-webdriver.
       - name: Install WebKit
         run: |
           sudo apt-get update
