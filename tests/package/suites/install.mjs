@@ -30,7 +30,7 @@ export async function run({ machine, project, read, test }) {
   const manifest = JSON.parse(read("node_modules/logarium/package.json"));
 
   await test("the package holds the site, the command, its libraries and the licenses, and no install script", () => {
-    const expected = ["LICENSE-APACHE", "LICENSE-MIT", "NOTICE", "README.md", "cli", "dist", "node_modules", "package.json", "web"];
+    const expected = ["CHANGELOG.md", "LICENSE-APACHE", "LICENSE-MIT", "NOTICE", "README.md", "cli", "dist", "node_modules", "package.json", "web"];
     assert.deepEqual(readdirSync(join(project, "node_modules/logarium")).sort(), expected);
     assert.match(read("node_modules/logarium/dist/licenses.txt"), /^\* markdown-it /m);
     assert.doesNotMatch(read("package-lock.json"), /hasInstallScript/);

@@ -12,7 +12,7 @@ pub struct Group {
 /// An entry of the table of contents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Page {
-    /// The folder in `docs/` that contains the page's file.
+    /// The folder in `docs/` that contains the page's file. It is empty for the changelog, which is in the root.
     pub folder: &'static str,
     /// The name of the page's file, without `.md`. Addresses contain no folder, so the name must be unique among all
     /// groups.
@@ -85,7 +85,8 @@ const CHECKING: &[Page] = &[
 const PROGRAMMING: &[Page] = &[
     reference("api", "JavaScript API", "Use partitioners and simulations in a browser or in Node."),
     reference("command-line", "Command line", "Serve, check and render articles, figures and lessons."),
-    reference("compatibility", "Compatibility and links", "What stays stable, and how to upgrade."),
+    reference("compatibility", "Compatibility and links", "What stays stable, and what links and the browser store."),
+    CHANGELOG,
     reference("performance", "Performance", "Download sizes and measured speeds."),
 ];
 const CONTRIBUTING: &[Page] = &[
@@ -100,6 +101,10 @@ const CONTRIBUTING: &[Page] = &[
     contributing("course-and-practice", "Course and practice", "How to write the built-in lessons and practice items."),
     contributing("recordings", "Recordings", "How the simulator is compared with real brokers and clients."),
 ];
+
+pub(crate) const CHANGELOG: Page =
+    Page { folder: "", name: "changelog", title: "Changelog", summary: "What you must know or do when you upgrade." };
+pub(crate) const CHANGELOG_FILE: &str = "CHANGELOG.md";
 
 const fn guide(name: &'static str, title: &'static str, summary: &'static str) -> Page {
     Page { folder: "guide", name, title, summary }
@@ -143,6 +148,9 @@ pub struct Place<'a> {
 impl Place<'_> {
     /// Returns the path of the page's file, which is the same in the repository and on the site.
     pub fn file(&self) -> String {
+        if self.name == CHANGELOG.name {
+            return CHANGELOG_FILE.to_owned();
+        }
         format!("docs/{}/{}.md", self.folder, self.name)
     }
 }

@@ -9,6 +9,7 @@ use std::collections::BTreeMap;
 
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag, TagEnd};
 
+use contents::{CHANGELOG, CHANGELOG_FILE};
 pub use contents::{GROUPS, Group, Page, Place, locate, pages};
 pub use sections::{Section, sections};
 use sections::{anchor, heading_text};
@@ -171,14 +172,19 @@ fn address(page: &str, target: &str) -> Option<String> {
         return Some(format!("#/learn/{slug}"));
     }
     let (file, anchor) = target.split_once('#').unwrap_or((target, ""));
-    let name = if file.is_empty() { page } else { without_folder(file).strip_suffix(".md")? };
+    let name = match file {
+        "" => page,
+        _ if file.strip_prefix("../../") == Some(CHANGELOG_FILE) => CHANGELOG.name,
+        _ => without_folder(file).strip_suffix(".md")?,
+    };
     let query = if anchor.is_empty() { String::new() } else { format!("?section={anchor}") };
     is_page_name(name).then(|| format!("#/docs/{name}{query}"))
 }
 
-/// The file name in a link to a page of the same or another group.
+/// The file name in a link to a page of the same or another group, or in a link from the changelog.
 fn without_folder(link: &str) -> &str {
-    match link.strip_prefix("../").and_then(|path| path.split_once('/')) {
+    let path = link.strip_prefix("../").or(link.strip_prefix("docs/"));
+    match path.and_then(|path| path.split_once('/')) {
         Some((folder, file)) if pages().any(|page| page.folder == folder) => file,
         _ => link.trim_start_matches("./"),
     }

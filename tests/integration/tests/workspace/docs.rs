@@ -83,7 +83,7 @@ fn the_readme_and_the_site_list_every_page() {
         listed.push(file);
     }
     let mut files: Vec<String> = sources::with_extension(&["md"]).into_iter().map(|page| page.path).collect();
-    files.retain(|file| file.starts_with("docs/"));
+    files.retain(|file| file.starts_with("docs/") || file == "CHANGELOG.md");
     let count = files.len();
     files.retain(|file| !listed.contains(file));
     assert_none(&files, "a page has a name of its own, and is listed in manual::GROUPS");
@@ -120,6 +120,16 @@ fn an_address_follows_its_content() {
     for route in ["", "#", "form", "../README", "nowhere?section=secrets"] {
         assert_eq!(destination(route), None, "{route}");
     }
+}
+
+#[test]
+fn the_site_links_to_and_from_the_changelog() {
+    let html = |page, text| manual::render(page, text, manual::Pictures::Shown, str::to_owned).html;
+    let to = html("compatibility", "[Steps](../../CHANGELOG.md#unreleased)");
+    assert!(to.contains("href=\"#/docs/changelog?section=unreleased\""), "{to}");
+    let from = html("changelog", "[Units](docs/reference/scenarios.md#units)");
+    assert!(from.contains("href=\"#/docs/scenarios?section=units\""), "{from}");
+    assert!(opens("changelog?section=unreleased"));
 }
 
 #[test]

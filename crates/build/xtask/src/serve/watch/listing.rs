@@ -45,7 +45,7 @@ impl Kind {
                 "Cargo.lock",
                 ".cargo",
             ],
-            Self::Assets => &["web", "static", "docs"],
+            Self::Assets => &["web", "static", "docs", "CHANGELOG.md"],
         }
     }
 

@@ -40,7 +40,7 @@ pub const RULES: &[(&[&str], &[Check])] = &[
     ),
     (&["crates/diagnostics/failures/"], &[Part("wasm", &["failures"])]),
     (&["static/languages/"], &[SITE_READERS, Part("wasm", &["languages"])]),
-    (&["web/reader.js"], &[Part("released", &["readers"])]),
+    (&["web/reader.js", "web/reader_link.js"], &[Part("released", &["readers"])]),
     (&["web/language_api.js"], &[Stage("scripts"), Part("wasm", &["languages"])]),
     (&["crates/app/embedding/", "web/src/element/", "web/element"], &[Part("released", &["embedding", "readers"])]),
     (
@@ -57,6 +57,7 @@ pub const RULES: &[(&[&str], &[Check])] = &[
     (&["crates/app/playground/examples/", "tests/data/scenarios/"], &[Native(&["crates/app"])]),
     (&["examples/"], &[Native(&["crates/app"]), Part("wasm", &["examples"])]),
     (&["docs/reference/"], &[Native(&["crates/formats/figure", "crates/formats/course_search", "crates/app"])]),
+    (&["CHANGELOG.md"], &[Native(&["crates/formats/course_search"])]),
     (&["cli/", "tests/package/", "package"], &[Stage("scripts"), Stage("package")]),
     (&["tests/browser/areas.toml", "tests/browser/specs/"], &[Native(&["crates/build"])]),
     (&["tests/wasm/", "tests/node/", "tests/data/determinism/"], &[Stage("wasm")]),
