@@ -2,6 +2,7 @@
 import { loadTheRest } from "./loading/background.js";
 import { isPublishedSite } from "./build.js";
 import { afterPoster } from "./loading/downloads.js";
+import { scriptFailure, showLaterFailure, showStartFailure } from "./loading/failure_card.js";
 import { instanceWith, onCrash } from "./instance.js";
 import { drawSeeds, showPosters } from "./loading/site_poster.js";
 import { isTooOld } from "./support.js";
@@ -13,15 +14,15 @@ if (!["", "#", "#/"].includes(location.hash)) document.getElementById("first-wor
 onCrash((message) => showCrash(message));
 
 // Previews are real widgets; the element is loaded when a page asks for it.
-root.addEventListener("logarium-define-widget", async () => (await import("./element.js")).defineWidget());
+root.addEventListener("logarium-define-widget", () => withScript(import("./element.js"), (script) => script.defineWidget()));
 
 // A Present button names a widget by its id, or lies in the lesson page.
-root.addEventListener("click", async ({ target }) => {
+root.addEventListener("click", ({ target }) => {
   const saver = target.closest("[data-save]");
-  if (saver) return (await import("./article/download.js")).savePage(saver);
+  if (saver) return withScript(import("./article/download.js"), (script) => script.savePage(saver));
   const button = target.closest("[data-present]");
   if (button?.dataset.present) document.getElementById(button.dataset.present).present?.();
-  else if (button) (await import("./element.js")).presentLesson(button.closest(".lesson"));
+  else if (button) withScript(import("./element.js"), (script) => script.presentLesson(button.closest(".lesson")));
 });
 
 // A link for readers replaces the whole site, so the page loads again whenever one is opened or left.
@@ -32,7 +33,7 @@ addEventListener("hashchange", () => (isForReaders || isReaderLink()) && locatio
 if (!isTooOld()) isForReaders ? startReader() : start();
 
 function startReader() {
-  import("./reader.js").then(({ showFigure }) => showFigure(root)).catch(showFailure);
+  import("./reader.js").then(({ showFigure }) => showFigure(root)).catch((error) => showStartFailure(error.hint ? error : scriptFailure(error)));
 }
 
 async function start() {
@@ -47,7 +48,7 @@ async function start() {
     glue.start(root);
     loadTheRest(glue);
   } catch (error) {
-    showFailure(error);
+    showStartFailure(error);
   }
 }
 
@@ -60,15 +61,9 @@ function applyStoredTheme() {
   }
 }
 
-// The module could not be loaded: nothing of ours runs, so the sentence is all there is.
-function showFailure(error) {
-  const card = element("section", "crash");
-  card.setAttribute("role", "alert");
-  card.append(element("h1", "", "Logarium could not start"), element("p", "", `${error.message} ${error.hint ?? ""}`));
-  const again = element("button", "button primary", "Try again");
-  again.addEventListener("click", () => location.reload());
-  card.append(again);
-  root.querySelector("main")?.replaceChildren(card);
+// Runs `use` with a script that is loaded on demand.
+function withScript(loading, use) {
+  return loading.then(use, (cause) => showLaterFailure(scriptFailure(cause)));
 }
 
 // The instance is lost. The app left its last share link on the root, so that nothing but the moment is lost with it.

@@ -3,9 +3,10 @@
 
 export const TOO_OLD = "This browser is too old for Logarium. Use Chrome, Edge, Firefox or Safari from the last two years.";
 
-/** `light-dark()` is the newest feature that we use: Chrome 123, Firefox 120 and Safari 17.5 have it. */
+/** The styles need `light-dark()` and `:has()`. Chrome 123, Firefox 121 and Safari 17.5 have both. */
 export function isTooOld() {
-  return !CSS.supports("color", "light-dark(black, white)") || !("adoptedStyleSheets" in document);
+  const hasStyles = CSS.supports("color", "light-dark(black, white)") && CSS.supports("selector(:has(a))");
+  return !hasStyles || !("adoptedStyleSheets" in document);
 }
 
 /** Defines `<logarium-widget>` as a message above its fallback content, or else above its figure's text. */

@@ -129,6 +129,7 @@ export class WidgetFiles {
 
   addFrame() {
     this.#add("assets/styles/embed.css");
+    this.#add("start_check.js");
   }
 
   /** @param {string} text */

@@ -77,13 +77,15 @@ for (const [what, pattern] of [["the main module", /main\.wasm$/], ["a part", SI
   });
 }
 
-test("a browser that is too old gets a message", async ({ page, host, baseURL, log }) => {
-  await page.addInitScript(() => (CSS.supports = () => false));
-  await page.goto(host(coursePage(baseURL, LESSON)));
-  await expect(page.getByRole("alert")).toContainText("too old");
-  await expect(page.getByText("Fallback")).toBeVisible();
-  expect(log.requestsFor(".wasm")).toEqual([]);
-});
+for (const feature of ["light-dark", ":has"]) {
+  test(`a browser without ${feature}() is told that it is too old`, async ({ page, host, baseURL, log }) => {
+    await page.addInitScript((feature) => (CSS.supports = (...condition) => !condition.join().includes(feature)), feature);
+    await page.goto(host(coursePage(baseURL, LESSON)));
+    await expect(page.getByRole("alert")).toContainText("too old");
+    await expect(page.getByText("Fallback")).toBeVisible();
+    expect(log.requestsFor(".wasm")).toEqual([]);
+  });
+}
 
 test("every page carries its policy", async ({ page, log }) => {
   for (const address of ["", "frame.html?view=keys"]) {

@@ -5,7 +5,7 @@ use std::fs;
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
 
-use super::staged::{PAGES, SCRIPT_FOLDERS};
+use super::staged::{CHANGELOG, PAGES, SCRIPT_FOLDERS, START_CHECK};
 use super::visits::{self, Needs, Visits};
 use super::{Staged, bundle, bundler, packed, partial};
 use crate::{command, files, tool_cache};
@@ -27,6 +27,7 @@ pub fn finish(site: &mut Staged) -> Result<Visits> {
     partial::write(site)?;
 
     let mut bundles = vec![(format!("assets/{}", bundle::PACKAGER), bundle::script(site, bundle::PACKAGER, &[])?)];
+    bundles.push((START_CHECK.to_owned(), bundle::script(site, START_CHECK, &[])?));
     for entry in ENTRY_POINTS {
         let build = site.build_script(&site.files_in_folder("./"), false);
         bundles.push((entry.to_owned(), bundle::script(site, entry, &[("build.js", &build)])?));
@@ -76,7 +77,7 @@ fn service_worker(site: &Staged, files: impl Iterator<Item = String>) -> Result<
         (Some(asset), _) => Some(format!("assets/{version}/{asset}")),
         (_, "index.html") => Some("./".to_owned()),
         (_, "frame.html" | "logarium.js" | "icons/logarium.svg") => Some(path),
-        (_, "glossary.toml") => Some(format!("{path}?v={version}")),
+        (_, "glossary.toml" | CHANGELOG | START_CHECK) => Some(format!("{path}?v={version}")),
         _ if ["bundler/", "course-example/", "partial/"].iter().any(|folder| path.starts_with(folder)) => None,
         // The site is in English.
         _ if path.starts_with("languages/") => None,

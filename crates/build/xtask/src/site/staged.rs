@@ -28,6 +28,10 @@ const STYLES: [&str; 8] = [
 pub(super) const SCRIPT_FOLDERS: [&str; 3] = ["article", "loading", "widget"];
 /// The pages, each with its script.
 pub(super) const PAGES: [(&str, &str); 2] = [("index.html", "main.js"), ("frame.html", "embed.js")];
+/// The script with which each page reports that its own script has failed.
+pub(super) const START_CHECK: &str = "start_check.js";
+/// The one page of the manual that is outside `docs/`.
+pub(super) const CHANGELOG: &str = "CHANGELOG.md";
 /// Where the docs of earlier releases are now.
 const MOVED_PAGES: &str = "crates/formats/manual/src/moved.txt";
 
@@ -86,6 +90,7 @@ pub fn stage(effort: Effort, out: &Path) -> Result<Staged> {
     for (page, _) in PAGES {
         let html =
             files::read_text(&site.path(page))?.replace("\"./styles/", &format!("\"./assets/{}/styles/", site.version));
+        let html = html.replace(START_CHECK, &format!("{START_CHECK}?v={}", site.version));
         files::write(&site.path(page), html.as_bytes())?;
     }
     site.write_whole_module()?;
@@ -102,6 +107,7 @@ fn sources() -> Result<BTreeMap<String, Vec<u8>>> {
     for path in files::relative(&root.join("docs"))? {
         files.insert(format!("docs/{path}"), files::read(&root.join("docs").join(&path))?);
     }
+    files.insert(CHANGELOG.to_owned(), files::read(&root.join(CHANGELOG))?);
     files.extend(moved_pages(&files::read_text(&root.join(MOVED_PAGES))?));
     for entry in fs::read_dir(root.join("web")).context("cannot read web/")?.flatten() {
         let name = entry.file_name().to_string_lossy().into_owned();
