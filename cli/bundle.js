@@ -1,6 +1,6 @@
 // `logarium bundle`: writes an article, a lesson or a figure as one page that needs no server, or as a SCORM package.
 // @ts-check
-import { readFile } from "node:fs/promises";
+import { lstat, readFile } from "node:fs/promises";
 import { join, parse } from "node:path";
 
 import { offlinePage, readRuntime, trimmedFor, widgetArticle } from "../web/article/page.js";
@@ -59,8 +59,11 @@ export const bundle = {
  * @param {string} file
  */
 async function defaultOutput(file) {
+  const entry = await lstat(file).catch(() => null);
+  if (!entry) return file;
+  // A broken link or a file that cannot be read is not known to be a bundle.
   const existing = await readFile(file).catch(() => null);
-  if (!existing || (await isBundle(file, existing))) return file;
+  if (existing && (await isBundle(file, existing))) return file;
   throw new Failure(`${file} exists and is not a bundle. Name the output file with -o.`);
 }
 

@@ -1,47 +1,47 @@
-// `logarium copy`: copies the site into a folder. It replaces or removes only unchanged files from an earlier copy.
+// `logarium copy`: selects the files of the site that a course needs, and copies them into a folder.
 // @ts-check
-import { createHash } from "node:crypto";
-import { copyFile, lstat, mkdir, readFile, readdir, rm, rmdir, writeFile } from "node:fs/promises";
-import { basename, dirname, join, resolve, sep } from "node:path";
+import { basename, join, resolve } from "node:path";
 
 import { filesOf, isCheckable } from "./check.js";
+import { buildsOf, hashes, readManifest, update } from "./copy_folder.js";
 import { Needs } from "./copy_needs.js";
 import { PageReader } from "./copy_pages.js";
-import { Failure, UsageError, errorCode, explain } from "./errors.js";
+import { Failure, UsageError, explain } from "./errors.js";
 import { expand } from "./operands.js";
 import { copyOf, isPage, mayShowWidget, skippedWarning } from "./page_files.js";
-import { printable } from "./problems.js";
+import { counted, printable } from "./problems.js";
 import { siteFiles, siteFolder } from "./site.js";
 
-/** Holds the hash of each file that the last copy wrote. */
-const MANIFEST = ".logarium-files.json";
-const CONFLICTS_LISTED = 5;
-/** The folder of one build's scripts, styles and wasm. */
-const BUILD_FOLDER = /^assets\/[^/]+\//;
 /** Other packagings of the same code, the docs, and files for editors. `index.html` stays, because widgets link to it. */
-export const NOT_FOR_WIDGETS = /^(bundler|course-example|docs|partial)\/|^(embed\.html|logarium\.html|logarium_wasm_bg\.wasm)$|\.(d\.ts|schema\.json)$/;
+export const NOT_FOR_WIDGETS = /^(bundler|course-example|docs|partial)\/|^(CHANGELOG\.md|embed\.html|logarium\.html|logarium_wasm_bg\.wasm)$|\.(d\.ts|schema\.json)$/;
 
-/** @typedef {Map<string, string | null>} Hashes */
-/** @typedef {Map<string, string>} Sources For each file of the copy, the path of its source in the site. */
+/** @typedef {import("./copy_folder.js").Hashes} Hashes */
+/** @typedef {import("./copy_folder.js").Sources} Sources */
 
 /** @type {import("./main.js").Command} */
 export const copy = {
-  usage: "DIR [--widgets | --for FILE...]",
+  usage: "DIR [--widgets | --for FILE...] [--prune]",
   summary: "Copy the static files into a course site.",
   details: `Run the command again to update the files. If it would overwrite one of your files, it changes nothing.
 
   --widgets      Copy only what figures, widgets and frame.html need, and the pages that they link to.
   --for FILE...  Copy only what the widgets and figures in these pages need. FILE may be an HTML, Markdown or
-                 reStructuredText page, a notebook, a figure, a lesson, a folder or a glob.`,
+                 reStructuredText page, a notebook, a figure, a lesson, a folder or a glob.
+  --prune        Remove the unchanged files of earlier copies that this copy does not need, and list them.`,
   operands: { name: "DIR", min: 1, max: Infinity },
-  options: { widgets: { type: "boolean" }, for: { type: "string", multiple: true } },
-  async run([folder, ...others], { widgets, for: pages }) {
+  options: { widgets: { type: "boolean" }, for: { type: "string", multiple: true }, prune: { type: "boolean" } },
+  async run([folder, ...others], { widgets, for: pages, prune = false }) {
     if (!pages && others.length > 0) throw new UsageError(`Expected one DIR, but also got "${others[0]}".`);
     if (pages && widgets) throw new UsageError("Use either --widgets or --for.");
     let count;
     try {
       const all = await siteFiles();
-      count = await update(folder, pages ? await filesForPages(folder, [...pages, ...others], all) : unchanged(widgets ? all.filter(isForWidgets) : all));
+      const selected = pages ? await filesForPages(folder, [...pages, ...others], all) : unchanged(widgets ? all.filter(isForWidgets) : all);
+      const earlier = await readManifest(folder);
+      const sources = prune ? selected : await withEarlierPages(selected, earlier, all);
+      const unneeded = await update(folder, sources, { earlier, prune });
+      reportUnneeded(folder, unneeded, prune);
+      count = sources.size;
     } catch (error) {
       throw error instanceof Failure ? error : new Failure(`Cannot copy to ${folder}: ${explain(error)}.`);
     }
@@ -123,109 +123,39 @@ function listPages(operands, all) {
 }
 
 /**
- * @param {string} folder
+ * Extends a selection so that the pages of earlier copies keep working.
  * @param {Sources} sources
- */
-async function update(folder, sources) {
-  const site = siteFolder();
-  if (isInside(site, folder)) throw new Failure(`${folder} is inside the package. Choose a folder of your site.`);
-  const earlier = await readManifest(folder);
-  const ofSite = await hashes(site, [...sources.values()]);
-  const wanted = new Map([...sources].map(([file, source]) => [file, ofSite.get(source) ?? null]));
-  const present = await hashes(folder, [...wanted.keys(), ...earlier.keys()]);
-  const isOurs = (/** @type {string} */ file) => earlier.has(file) && present.get(file) === earlier.get(file);
-
-  const outdated = [...wanted.keys()].filter((file) => present.get(file) !== wanted.get(file));
-  refuseConflicts(folder, outdated.filter((file) => present.has(file) && !isOurs(file)));
-  for (const file of outdated) {
-    await mkdir(dirname(join(folder, file)), { recursive: true });
-    await copyFile(join(site, sources.get(file) ?? file), join(folder, file));
-  }
-  const kept = previousAssets(earlier, wanted);
-  for (const file of earlier.keys()) {
-    if (!wanted.has(file) && !kept.has(file) && isOurs(file)) await remove(folder, file);
-  }
-  await writeFile(join(folder, MANIFEST), `${JSON.stringify(Object.fromEntries([...wanted, ...kept]), null, 2)}\n`);
-  return wanted.size;
-}
-
-/**
- * The assets of the build before this one, which cached pages and scripts still request. The manifest lists the newer
- * build first.
  * @param {Hashes} earlier
- * @param {Hashes} wanted
+ * @param {string[]} all
+ * @returns {Promise<Sources>}
  */
-function previousAssets(earlier, wanted) {
-  const builds = (/** @type {Hashes} */ files) => [...files.keys()].flatMap((file) => file.match(BUILD_FOLDER) ?? []);
-  const current = new Set(builds(wanted));
-  const previous = builds(earlier).find((build) => !current.has(build));
-  return new Map([...earlier].filter(([file]) => previous && file.startsWith(previous)));
-}
-
-/**
- * Removes a file, and the folders that this leaves empty.
- * @param {string} folder
- * @param {string} file
- */
-async function remove(folder, file) {
-  await rm(join(folder, file));
-  for (let parent = dirname(file); parent !== "." && (await readdir(join(folder, parent))).length === 0; parent = dirname(parent)) {
-    await rmdir(join(folder, parent));
-  }
-}
-
-/**
- * @param {string} folder
- * @param {string[]} files
- */
-function refuseConflicts(folder, files) {
-  if (files.length === 0) return;
-  const listed = files.slice(0, CONFLICTS_LISTED).map((file) => `  ${join(folder, file)}`);
-  if (files.length > listed.length) listed.push(`  and ${files.length - listed.length} more`);
-  throw new Failure(`Nothing was copied, because it would overwrite files that you made or changed:
-${listed.join("\n")}
-Move them, or copy to a new folder such as ${join(folder, "logarium")}.`);
-}
-
-/**
- * The hashes of those files that exist. Anything else that is in the way, such as a link or a folder, gets null.
- * @param {string} folder
- * @param {string[]} files
- */
-async function hashes(folder, files) {
-  /** @type {Hashes} */
-  const found = new Map();
-  for (const file of new Set(files)) {
-    const path = join(folder, file);
-    try {
-      const isFile = (await lstat(path)).isFile();
-      found.set(file, isFile ? createHash("sha256").update(await readFile(path)).digest("hex") : null);
-    } catch (error) {
-      if (errorCode(error) !== "ENOENT") throw error;
+async function withEarlierPages(sources, earlier, all) {
+  if (earlier.size === 0) return sources;
+  const isUpgrade = buildsOf(earlier.keys())[0] !== buildsOf(all)[0];
+  if (isUpgrade) {
+    // The earlier pages will load the new logarium.js, and their old files do not show which new ones they need.
+    const hadWholeSite = all.some((file) => earlier.has(file) && !isForWidgets(file));
+    const files = hadWholeSite ? all : all.filter(isForWidgets);
+    if (files.some((file) => !sources.has(file))) {
+      console.log("Copying more than you asked for, because pages of the earlier version may need it. To avoid this, add --prune.");
     }
+    return unchanged([...sources.keys(), ...files]);
   }
-  return found;
+  // The entry points of a partial copy would cut the links of earlier pages to the rest of the site.
+  const ofSite = await hashes(siteFolder(), ["index.html"]);
+  const hasSite = earlier.get("index.html") === ofSite.get("index.html");
+  return hasSite ? unchanged([...sources.keys()]) : sources;
 }
 
 /**
  * @param {string} folder
- * @returns {Promise<Hashes>}
+ * @param {string[]} unneeded The files of earlier copies that this one does not need.
+ * @param {boolean} isPruned
  */
-async function readManifest(folder) {
-  const path = join(folder, MANIFEST);
-  try {
-    const entries = Object.entries(JSON.parse(await readFile(path, "utf8")));
-    return new Map(entries.filter(([file, hash]) => typeof hash === "string" && isInside(folder, join(folder, file))));
-  } catch (error) {
-    if (errorCode(error) === "ENOENT") return new Map();
-    throw errorCode(error) ? error : new Failure(`${path} is damaged. Delete it and copy again.`);
-  }
-}
-
-/**
- * @param {string} folder
- * @param {string} path
- */
-function isInside(folder, path) {
-  return `${resolve(path)}${sep}`.startsWith(`${resolve(folder)}${sep}`);
+function reportUnneeded(folder, unneeded, isPruned) {
+  if (unneeded.length === 0) return;
+  const files = counted(unneeded.length, "file");
+  if (!isPruned) return console.log(`Kept ${files} from earlier copies, which other pages may need. To remove such files, add --prune.`);
+  const paths = unneeded.map((file) => `  ${join(folder, file)}`);
+  console.log(printable([`Removed ${files} from earlier copies:`, ...paths].join("\n")));
 }

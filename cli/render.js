@@ -11,6 +11,7 @@ import { outputPath, readInput, writeOutput } from "./files.js";
 import { ourFaces, withFonts } from "./font_files.js";
 import { LANGUAGE_OPTIONS, figureLanguage, languageOptions, loadLanguage, wanted } from "./languages.js";
 import { decode } from "./lesson_text.js";
+import { refuseForeignFiles, stamped } from "./picture_stamp.js";
 import { rasterizer, warnOfMissing } from "./png.js";
 import { checkFile, counted, errorsIn, hasErrors, printWarnings, printable } from "./problems.js";
 import { loadApi, siteFolder } from "./site.js";
@@ -22,6 +23,7 @@ export const render = {
   usage: "FILE [--view V] [--at T] -o OUT.svg",
   summary: "Draw a lesson, scenario or figure as a still picture or an animated GIF.",
   details: `FILE may also be the id of a built-in lesson, or a Markdown file. Several figures become OUT-1.svg, OUT-2.svg and so on.
+Such a numbered file is replaced only if render wrote it and you have not changed it.
 
   -o, --output OUT.svg  The file to write. OUT.png is a bitmap, and OUT.gif an animation.
   --figure N            Draw only this figure of a Markdown file, counted from 1.
@@ -71,6 +73,7 @@ export const render = {
     const inputs = await inputsOf(file, bytes, values.figure);
     const bitmaps = format === ".svg" ? null : await rasterizer(scale, values.font ?? []);
     const names = inputs.map((_, index) => (inputs.length === 1 ? output : output.replace(/\.\w+$/, `-${index + 1}$&`)));
+    await refuseForeignFiles(names.filter((name) => name !== output), format);
     const faces = bitmaps ? [] : await ourFaces();
     /** @type {(input: string | Buffer, name: string, language: string) => { content: string | Uint8Array, missing: string[] }} */
     const draw = (input, name, language) => {
@@ -95,7 +98,7 @@ export const render = {
     if (!isShipped) await printWarnings(file, bytes, { own, figure: values.figure ? Number(values.figure) : undefined });
     for (const [index, { content, missing }] of pictures.entries()) {
       warnOfMissing(names[index], missing);
-      await writeOutput(names[index], content);
+      await writeOutput(names[index], stamped(content, format));
     }
   },
 };

@@ -216,11 +216,11 @@ async function readingPages({ project, logarium, test }, copyFor) {
     assert.deepEqual(["widget.wasm", "simulator.wasm"].map((file) => files.includes(file)), [true, false]);
   });
 
-  await test("a folder's own copy is not read, and a second run removes what is no longer needed", () => {
+  await test("a folder's own copy is not read, and --prune removes what is no longer needed", () => {
     const { site, files } = copyFor({ "a/keys.html": widget('view="keys"'), "b/frame.md": "<iframe src='/logarium/frame.html?lesson=hot-keys'></iframe>" }, ".");
     assert.ok(files.includes("frame.html"));
     assert.match(logarium("copy", `${site}/logarium`, "--for", site).stdout, new RegExp(`Copied ${files.length} files`));
-    assert.equal(logarium("copy", `${site}/logarium`, "--for", `${site}/a/*.html`).status, 0);
+    assert.equal(logarium("copy", `${site}/logarium`, "--for", `${site}/a/*.html`, "--prune").status, 0);
     assert.ok(!existsSync(join(project, site, "logarium/lessons")));
   });
 
