@@ -4,10 +4,10 @@ import { basename } from "node:path";
 
 import { addHostRules } from "./article_blocks.js";
 import { rstFigures } from "./article_rst.js";
+import { readFrontMatter } from "./front_matter.js";
 import { decode } from "./lesson_text.js";
 import { loadMarkdownIt } from "./libraries.js";
 
-const FRONT_MATTER = /^(---|\+\+\+)[ \t]*\n[\w-]+ *[:=].*?\n\1[ \t]*(?=\n|$)/s;
 /** The language, or a class among attributes in braces. Pandoc ignores the language's case. */
 const FIGURE_INFO = /^\s*logarium(?:[\s,{]|$)|\{(?:[^{}]*\s)?\.logarium[\s}]/i;
 const FIGURE_HTML = /^\s*((?=(?:<pre[^>]*>\s*)?<[^>]*(?:class|data-language)=["']?(?:[\w -]* )?(?:language-)?logarium["' >])<pre[^>]*>(?:\s*<code[^>]*>|\n)?)([^<]*)(?:<\/code>\s*)?<\/pre>\s*$/;
@@ -46,7 +46,10 @@ export function inputName(file) {
  * @param {Buffer} bytes
  */
 export async function readArticle(file, bytes) {
-  const source = decode(bytes).replace(/\r\n?/g, "\n").replace(FRONT_MATTER, (matter) => matter.replace(/[^\n]/g, ""));
+  const text = decode(bytes).replace(/\r\n?/g, "\n");
+  const frontMatter = await readFrontMatter(text);
+  // Blank lines take the place of the front matter, so that line numbers stay the same.
+  const source = text.slice(0, frontMatter.length).replace(/[^\n]/g, "") + text.slice(frontMatter.length);
   const parser = new (await loadMarkdownIt()).default({ html: true });
   addHostRules(parser, file, source);
 
@@ -59,7 +62,7 @@ export async function readArticle(file, bytes) {
     return { text, line, indents };
   });
   const images = tokens.flatMap(({ children }) => children ?? []).filter(({ type }) => type === "image");
-  return { fences, images, html: () => parser.renderer.render(tokens, parser.options, {}) };
+  return { frontMatter, fences, images, html: () => parser.renderer.render(tokens, parser.options, {}) };
 }
 
 /** @param {Token} token */

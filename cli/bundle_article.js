@@ -3,7 +3,6 @@
 import { parse } from "node:path";
 import { unescape } from "node:querystring";
 
-import { publishedFigure } from "../web/article/figure_text.js";
 import { readArticle } from "./article.js";
 import { fileLanguages } from "./article_languages.js";
 import { inlineImage, inlineImageSet, isRemote, localPath } from "./bundle_files.js";
@@ -15,7 +14,7 @@ import { widgetChoice } from "./languages.js";
 import { decode } from "./lesson_text.js";
 import { loadParse5 } from "./libraries.js";
 import { printable } from "./problems.js";
-import { checkForPublishing, publishable } from "./publishable.js";
+import { checkForPublishing, publishable, readersCopy } from "./publishable.js";
 
 /**
  * @typedef {import("parse5").DefaultTreeAdapterTypes.Element} Element
@@ -64,7 +63,7 @@ export async function offlineArticle(file, bytes, shipped, given) {
   const { page } = await fileLanguages(file, bytes, given);
   if (page.isUnavailable) throw new Failure(`Cannot bundle ${file}: an offline page cannot load its catalog. Use a relative path, or --messages FILE.`);
   const languages = new BundleLanguages(page);
-  const [{ fences, html }, parse5] = await Promise.all([readArticle(file, bytes), loadParse5()]);
+  const [{ frontMatter, fences, html }, parse5] = await Promise.all([readArticle(file, bytes), loadParse5()]);
   const source = decode(bytes).replace(/\r\n?/g, "\n");
   const root = parse5.parseFragment(html().replace(SELF_CLOSED, "$1></logarium-widget>"));
   const inliner = new Inliner({ file, source, shipped, checked: fences.map(({ text }) => text), tree: parse5.defaultTreeAdapter, languages, reported });
@@ -72,7 +71,7 @@ export async function offlineArticle(file, bytes, shipped, given) {
   if (inliner.hasErrors) throw new Failure(`Cannot bundle ${file}: it has errors.`);
 
   const named = (/** @type {string} */ name) => descendants(root).filter(({ nodeName }) => nodeName === name);
-  const [heading, written] = [named("h1").map(textOf)[0]?.trim(), frontMatter(source, "title")];
+  const [heading, written] = [named("h1").map(textOf)[0]?.trim(), frontMatter.title];
   if (written && !heading) {
     const element = parse5.defaultTreeAdapter.createElement("h1", parse5.html.NS.HTML, []);
     parse5.defaultTreeAdapter.insertText(element, written);
@@ -80,7 +79,7 @@ export async function offlineArticle(file, bytes, shipped, given) {
   }
   const title = written || heading || parse(file).name;
   const contents = named("logarium-widget").filter((node) => "tagName" in node).map(contentOf);
-  return { title, language: frontMatter(source, "lang"), languages: await languages.finish(), html: parse5.serialize(root), contents };
+  return { title, language: frontMatter.lang, languages: await languages.finish(), html: parse5.serialize(root), contents };
 }
 
 /** @param {Element} widget */
@@ -88,17 +87,6 @@ function contentOf(widget) {
   const [script] = widget.childNodes.filter((child) => "tagName" in child).filter(isInlineLesson);
   const attributes = Object.fromEntries(widget.attrs.map(({ name, value }) => [name, value]));
   return script ? { "lesson-text": textOf(script), ...attributes } : attributes;
-}
-
-/**
- * A value on one line of YAML or TOML front matter.
- * @param {string} source
- * @param {string} name
- */
-function frontMatter(source, name) {
-  const matter = /^(---|\+\+\+)[ \t]*\n(.*?)\n\1/s.exec(source)?.[2] ?? "";
-  const trimmed = matter.split("\n").map((line) => line.trimEnd()).join("\n");
-  return new RegExp(`^${name} *[:=] *(["']?)([^\\s>|].*?)\\1$`, "m").exec(trimmed)?.[2];
 }
 
 /** Puts into each element what it refers to. */
@@ -186,6 +174,8 @@ class Inliner {
     for (const attribute of widget.attrs.filter(({ name, value }) => ["figure", "lesson-text"].includes(name) && value)) {
       attribute.value = await this.#published(attribute.value, own);
     }
+    const link = get(widget, "link");
+    if (link) set(widget, "link", await readersCopy("link", link));
     const scripts = widget.childNodes.filter((child) => "tagName" in child).filter(isInlineLesson);
     for (const script of scripts) this.#setText(script, await this.#published(textOf(script), own));
     const address = get(widget, "src");
@@ -205,7 +195,7 @@ class Inliner {
    */
   async #published(text, own) {
     const { file, checked, languages, reported } = this.#article;
-    if (checked.includes(text)) return publishedFigure(text);
+    if (checked.includes(text)) return readersCopy("figure", text);
     return (await publishable(`${file} (text in a widget)`, Buffer.from(text), { own, page: languages.page, reported })).text;
   }
 

@@ -8,6 +8,10 @@ export const loadParse5 = () => import("parse5").catch(explainMissing);
 
 export const loadMarkdownIt = () => import("markdown-it").catch(explainMissing);
 
+export const loadYaml = () => import("yaml").catch(explainMissing);
+
+export const loadToml = () => import("smol-toml").catch(explainMissing);
+
 export const loadResvg = () => import("@resvg/resvg-wasm").catch(explainMissing);
 
 /**

@@ -12,7 +12,7 @@ import { loadApi } from "./site.js";
 
 /**
  * @typedef {import("./languages.js").Choice} Choice
- * @typedef {{ title: string | null, steps: number, figures?: number, problems: Problem[], notes?: Problem[] }} Report
+ * @typedef {{ title: string | null, steps: number, figures?: number, problems: Problem[] }} Report
  */
 
 /**
@@ -30,7 +30,6 @@ import { loadApi } from "./site.js";
  * @property {Choice} [own] A language that replaces that of the figures, as a widget's attributes do.
  * @property {Choice} [page] The language of figures that state none, as on a script tag.
  * @property {number} [figure] The only figure of a Markdown file to check, counted from 1.
- * @property {boolean} [printsNotes] Whether a valid figure's notes are printed too.
  * @property {Set<string>} [reported] The full paths of the catalogs whose problems are not to be listed again.
  */
 
@@ -187,9 +186,8 @@ async function checkText(file, input, { own, page, isLenient }) {
  * @returns {Promise<Report>}
  */
 async function checkArticle(file, bytes, check, figure) {
-  const { fences } = await readArticle(file, bytes);
-  const problems = [];
-  const notes = [];
+  const { frontMatter, fences } = await readArticle(file, bytes);
+  const problems = [...frontMatter.problems];
   for (const fence of figure ? [fences[figure - 1]] : fences) {
     const inArticle = (/** @type {Problem} */ problem) => {
       const line = problem.line ?? 0;
@@ -197,9 +195,8 @@ async function checkArticle(file, bytes, check, figure) {
     };
     const report = await check(fence.text);
     problems.push(...report.problems.map(inArticle));
-    notes.push(...(report.notes ?? []).map(inArticle));
   }
-  return { title: null, steps: 0, figures: fences.length, problems, notes };
+  return { title: null, steps: 0, figures: fences.length, problems };
 }
 
 /** @param {{ problems: Problem[] }} report */
