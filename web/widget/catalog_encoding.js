@@ -6,7 +6,10 @@ import { decodeRare } from "./rare_charsets.js";
 const CHARSET = /^([^#\n\r]*?Content-Type:[^\\]{0,100}?charset=)((?:[\w.:-]|"\s*")+)/im;
 const NAME_SIGNS = /[^"\s]/g;
 /** The names that gettext uses and `TextDecoder` does not know. */
-const LABELS = new Map([["CP874", "windows-874"], ["CP932", "shift_jis"], ["CP936", "gbk"], ["CP949", "euc-kr"], ["CP950", "big5"]]);
+const LABELS = new Map([["CP874", "windows-874"], ["CP932", "shift_jis"], ["CP936", "gbk"], ["CP950", "big5"]]);
+/** `TextDecoder` does not know these charsets, or in Node garbles some of their characters. */
+const REFUSED = /^((cp|windows-)949|big5-hkscs|euc-tw|johab)$/i;
+const HAN_OR_HANGUL = /[\u4e00-\u9fff\uac00-\ud7a3]/;
 /** One byte of a run: in octal, in hexadecimal, or as itself. The gap between two strings has no byte. */
 const BYTE = /"\s*"|\\([0-7]{3}|x..)|\\?(.)/g;
 /**
@@ -17,14 +20,17 @@ const ESCAPES = /\\\\|(?:\\(?:[23][0-7]{2}|x[89a-fA-F][\da-fA-F])(?:"\s*")?(?:\\
 
 /**
  * Returns a catalog in UTF-8, without escapes such as `\303\251`. If the file does not have its declared charset, or
- * that charset is unknown, the bytes are returned as they are.
+ * that charset is unknown or refused, the bytes are returned as they are. The catalog's parser then names the charset.
  * @param {Uint8Array} bytes
  */
 export function inUtf8(bytes) {
   const declared = CHARSET.exec(new TextDecoder().decode(bytes))?.[2].match(NAME_SIGNS)?.join("") ?? "utf-8";
   const label = LABELS.get(declared.toUpperCase()) ?? declared;
   // An editor may have saved the file as UTF-8 and left the header as it was.
-  const text = decode(bytes, "utf-8") ?? decode(bytes, label);
+  const asUtf8 = decode(bytes, "utf-8");
+  // A short text in a refused charset can be valid UTF-8 by accident, but then it reads as neither Chinese nor Korean.
+  if (REFUSED.test(declared) && !HAN_OR_HANGUL.test(asUtf8 ?? "")) return bytes;
+  const text = asUtf8 ?? decode(bytes, label);
   if (text === undefined || text.includes("\0")) return bytes;
   const unescaped = text.replace(ESCAPES, (run) => (run === "\\\\" ? run : decodeEscapes(run, label)));
   const relabeled = unescaped.replace(CHARSET, (_, start, name) => `${start}UTF-8${name.replace(NAME_SIGNS, "")}`);

@@ -126,6 +126,17 @@ export async function run(t) {
     assert.deepEqual([picture.includes("każdego"), /\d klucz/.test(picture)], [true, false]);
   });
 
+  await t.test("a charset that Node would garble is refused, unless an editor has saved the file as UTF-8", async () => {
+    const declaring = (charset, text) => catalog("ko", `{client} ${text} {function}`).replace("ko\\n", `ko\\nContent-Type: text/plain; charset=${charset}\\n`);
+    // The bytes in EUC-TW are also valid UTF-8.
+    for (const [charset, bytes] of [["CP949", "\x8cc"], ["BIG5-HKSCS", "\x9d\xef"], ["EUC-TW", "\xc4\xa1\xc4\xa8"]]) {
+      const messages = Buffer.from(declaring(charset, bytes), "latin1");
+      await assert.rejects(init({ messages }), { code: "language.catalog", message: new RegExp(`${charset}.*msgconv`) });
+    }
+    await init({ messages: declaring("CP949", "똠") });
+    assert.match(renderLesson(KEYS, { language: "ko" }), /똠/);
+  });
+
   await t.test("a broken catalog is reported with its line", async () => {
     const broken = catalog("fr", "{clé}");
     await assert.rejects(init({ messages: broken.replace('\\n"', "") }), { code: "language.catalog", message: /Line 2: .*quote/ });
