@@ -26,7 +26,8 @@ export const failures = {
 
   --fail-on KINDS   Exit with 1 if one of these problems is found, or with 3 if one cannot be judged:
                     ${KINDS.join(",")}.
-  --strict          Also exit with 3 if the setup lacks the producer or consumer needed to check a listed problem.
+                    In logarium.toml, you can accept a bug in Kafka, or state that there is no producer or consumer.
+  --strict          Changes nothing, because --fail-on is always strict.
   --init            Write the open questions to logarium.toml in the folder. Later checks read your answers.
   --verbose         Print the whole report.
   --exclude GLOB    Leave out these files or folders. May be repeated.
@@ -73,7 +74,7 @@ export const failures = {
     else exclusions(report).forEach((line) => console.log(printable(line)));
     if (draft) return writeAnswers(draft, report, values.json ? console.error : console.log);
     if (!values.json) console.log(printable(describe(report, { isVerbose: values.verbose, hasRemedies: options.remedies, failOn: forbidden })));
-    enforce(report, forbidden, values.strict);
+    enforce(report, forbidden);
   },
 };
 
@@ -86,13 +87,12 @@ function printJson(value) {
  * Throws unless every forbidden kind was judged and not found.
  * @param {import("../web/logarium.js").FailureReport} report
  * @param {string[]} forbidden
- * @param {boolean} [isStrict]
  */
-function enforce(report, forbidden, isStrict) {
+function enforce(report, forbidden) {
   const verdicts = Object.entries(report.verdicts).filter(([kind]) => forbidden.includes(kind));
   const found = verdicts.filter(([, { result }]) => result === "found").map(([kind]) => kind);
   if (found.length > 0) throw new Failure(`Found ${counted(found.length, "failure")} that --fail-on lists: ${found.join(", ")}.`);
-  const open = verdicts.filter(([, { result, obstacle }]) => result === "not-judged" && (isStrict || obstacle !== "absent")).map(([kind]) => kind);
+  const open = verdicts.filter(([, { result }]) => result === "not-judged").map(([kind]) => kind);
   if (open.length > 0) throw new NotJudged(`Could not judge ${counted(open.length, "kind")} that --fail-on lists: ${open.join(", ")}.`);
 }
 

@@ -22,6 +22,9 @@ const LAYOUTS = [
   { isRoomy: false, repeatsPaths: false },
 ];
 
+/** The ids of the questions about a client that was not found. */
+const MISSING_CLIENTS = ["producers", "consumers"];
+
 /** The worst harm first: what it means, and what to do if no config change is known to help. */
 const HARMS = {
   lost: { meaning: "A record can be lost after it was reported as sent", advice: "keep records until you know that they arrived" },
@@ -65,8 +68,38 @@ function screen(report, options, layout) {
     ];
   });
   const normal = normalLine(report.causes.filter((cause) => !listed.includes(cause)));
-  const sections = [...harms, [...normal, ...otherVerdicts(report)], questions(report, layout), renewal(report), hints(listed, options)];
+  const bugs = foundThroughBugs(report).map((finding) => bugLines(finding, failOn));
+  const asked = [...questions(report, layout), ...missingClients(report, failOn)];
+  const sections = [...harms, ...bugs, [...normal, ...otherVerdicts(report)], asked, renewal(report), hints(report, listed, options)];
   return sections.filter((lines) => lines.length > 0).flatMap((lines, index) => (layout.isRoomy && index > 0 ? ["", ...lines] : lines));
+}
+
+/** @param {Report} report */
+function foundThroughBugs({ kafkaBugs, verdicts }) {
+  return kafkaBugs.filter(({ kind }) => verdicts[kind].result === "found");
+}
+
+/**
+ * @param {Report["kafkaBugs"][number]} finding
+ * @param {string[]} failOn
+ */
+function bugLines({ kind, cause, link }, failOn) {
+  return [
+    `${kind}: ${HARMS[kind].meaning}.`,
+    ...fill([cause], "  ", "  "),
+    '  To accept this risk, run --init and answer "accept" in logarium.toml.',
+    ...(failOn.includes(kind) ? [`  ${SITE}#/s/${link}`] : []),
+  ];
+}
+
+/**
+ * Says how to pass --fail-on without the producer or consumer that it needs.
+ * @param {Report} report
+ * @param {string[]} failOn
+ */
+function missingClients(report, failOn) {
+  const blocking = report.questions.filter(({ id, harms, stale }) => MISSING_CLIENTS.includes(id) && !stale && harms.some((kind) => failOn.includes(kind)));
+  return blocking.map(({ id }) => `  If your setup has no ${id}, answer "no" to \`about = "${id}"\`.`);
 }
 
 /**
@@ -134,7 +167,7 @@ function otherVerdicts(report) {
   /** @type {(label: string, members: { kind: string }[], reason?: string) => string[]} */
   const line = (label, members, reason = "") => (members.length > 0 ? fill([`${label}: ${members.map(({ kind }) => kind).join(", ")}.`, reason]) : []);
   return [
-    ...line("Found only through a bug in Kafka", byBug),
+    ...line("Only through a bug in Kafka that logarium.toml accepts", byBug),
     ...line(`Not found in ${counted(report.runs, "run")} (not a proof)`, notFound.filter((it) => !byBug.includes(it))),
     ...open.flatMap(([reason, members]) => line("Not judged", members, reason)),
   ];
@@ -169,11 +202,12 @@ function byPlace(all) {
 }
 
 /**
+ * @param {Report} report
  * @param {Cause[]} listed
  * @param {Options} options
  */
-function hints(listed, { isVerbose, hasRemedies, failOn }) {
-  const hasLinks = isVerbose || listed.some(({ kind }) => failOn?.includes(kind));
+function hints(report, listed, { isVerbose, hasRemedies, failOn }) {
+  const hasLinks = isVerbose || [...listed, ...foundThroughBugs(report)].some(({ kind }) => failOn?.includes(kind));
   return fill([
     listed.length > 0 && !hasRemedies ? "The fixes are untested; --remedies tests them." : "",
     isVerbose ? "" : "--verbose shows all values, files and assumptions.",

@@ -108,7 +108,7 @@ test("an unknown value of a paste is still unknown after a reload", { tag: "@fai
 test("harm that follows a bug in Kafka is named as such", async ({ page }) => {
   const panel = await search(page, readFileSync(new URL("../../data/failures/skipped-marker.toml", import.meta.url), "utf8"));
   const row = panel.locator("[data-kind=duplicated]");
-  await row.getByRole("button", { name: /Only by a Kafka bug/ }).click(SEARCHING);
+  await row.getByRole("button", { name: /Found, through a bug in Kafka/ }).click(SEARCHING);
   await expect(row).toContainText(/KAFKA-20734.*does not look for a fix, because the cause is a bug in Kafka/);
   await button(row, "Watch").click();
   // The fault hits a broker, and the pipeline view draws none.

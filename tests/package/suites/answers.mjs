@@ -49,5 +49,9 @@ export async function run({ machine, project, bin, logarium, write, test }) {
     write("depot/logarium.toml", "exlude = []\n");
     assert.match(search("--init").stderr, /logarium\.toml:1: .*Did you mean "exclude"/);
     assert.equal(saved(), "exlude = []\n");
+    const cyrillic = Buffer.from("# \xc8\xe2\xe0\xed\n", "latin1");
+    write("depot/logarium.toml", cyrillic);
+    assert.match(search("--init").stderr, /not valid UTF-8/);
+    assert.deepEqual(readFileSync(join(project, "depot/logarium.toml")), cyrillic);
   });
 }

@@ -7,7 +7,7 @@ export const name = "failures";
 
 const LINK_HEADER_BYTES = 5;
 
-export async function run({ logarium, write, test }) {
+export async function run({ logarium, write, read, test }) {
   write("producer.properties", Buffer.from("\ufeffacks=1\r\nssl.key.password=PLACEHOLDER\r\n", "utf16le"));
   write("topic.txt", `Topic: payments\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: min.insync.replicas=2
 \tTopic: payments\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1,2,3\n`);
@@ -58,12 +58,30 @@ export async function run({ logarium, write, test }) {
     assert.deepEqual(JSON.parse(three.stdout), JSON.parse(one.stdout));
   });
 
-  await test("harm that follows a bug in Kafka is reported apart, and does not set the exit code", () => {
-    write("pipeline.toml", readFileSync(new URL("../../data/failures/skipped-marker.toml", import.meta.url)));
-    const { status, stdout } = logarium("failures", "pipeline.toml", "--runs", "70", "--verbose", "--fail-on", "duplicated");
-    assert.match(stdout, /duplicated: found only through a Kafka bug, with 1 fault.*KAFKA-20734/s);
-    assert.match(stdout, /^ {2}duplicated .*bug/m);
+  await test("harm that follows a bug in Kafka fails the command, until the answer that --init offers accepts it", () => {
+    write("bug/pipeline.toml", readFileSync(new URL("../../data/failures/skipped-marker.toml", import.meta.url)));
+    const check = (...args) => logarium("failures", "bug", "bug/pipeline.toml", "--runs", "70", "--fail-on", "duplicated", ...args);
+    const found = check();
+    assert.match(found.stdout, /^duplicated: .*\n {2}This is caused by a bug in Kafka.*answer "accept".*#\/s\//ms);
+    assert.equal(found.status, 1);
+
+    check("--init");
+    write("bug/logarium.toml", read("bug/logarium.toml").replace('about = "KAFKA-20734"\nvalue = ""', 'about = "KAFKA-20734"\nvalue = "accept"'));
+    const { status, stdout } = check("--verbose");
+    assert.match(stdout, /duplicated: found only through a Kafka bug, with 1 fault.*KAFKA-20734.*that logarium\.toml accepts: duplicated/s);
     assert.equal(status, 0);
+  });
+
+  await test("a client that was not found gives exit code 3, until the answer that --init offers says that there is none", () => {
+    write("lone/producer.properties", "acks=all\n");
+    const check = (...args) => logarium("failures", "lone", "--runs", "3", "--workers", "1", "--fail-on", "skipped", ...args);
+    const open = check();
+    assert.match(open.stdout, /If your setup has no consumers, answer "no"/);
+    assert.deepEqual([open.status, check("--strict").status], [3, 3]);
+
+    check("--init");
+    write("lone/logarium.toml", read("lone/logarium.toml").replace('about = "consumers"\nvalue = ""', 'about = "consumers"\nvalue = "no"'));
+    assert.equal(check().status, 0);
   });
 
   await test("a file that is no setup is an error", () => {

@@ -16,12 +16,11 @@ export async function run({ machine, project, bin, lesson, logarium, write, test
   symlinkSync("..", join(project, "shop/up"));
   symlinkSync("loop", join(project, "shop/loop"));
 
-  await test("a repository is read without its docs and ignored files, and only --strict minds an absent consumer", () => {
-    const { status, stdout } = search("--fail-on", "lost,skipped");
+  await test("a repository is read without its docs and ignored files", () => {
+    const { status, stdout } = search("--fail-on", "lost");
     const read = JSON.parse(stdout).files.filter((file) => file.status === "read").map((file) => file.name);
     assert.deepEqual([status, read], [0, ["shop/application.properties", "shop/server.properties"]]);
     assert.doesNotMatch(stdout, /PLACEHOLDER/);
-    assert.equal(search("--fail-on", "skipped", "--strict").status, 3);
   });
 
   await test("an unread file that configures Kafka gives exit code 3", () => {

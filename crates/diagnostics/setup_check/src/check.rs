@@ -20,7 +20,7 @@ pub struct Report {
     pub verdicts: Vec<Verdict>,
     /// The causes of the problems that were found, in the same order.
     pub causes: Vec<Cause>,
-    /// The combined search report. It contains only the findings whose verdict is "found".
+    /// The combined search report. Its `findings` are those whose verdict is "found" without a bug in Kafka.
     pub search: failures::Report,
     /// The names of the unknown configs for which the search tried sample values.
     pub varied: Vec<String>,
@@ -108,11 +108,13 @@ impl Check {
         let verdicts = evidence.each_ref().map(Evidence::verdict);
         let points = Vec::from_iter(evidence.iter().zip(&verdicts).flat_map(|(it, verdict)| it.open_points(verdict)));
         let questions = questions::ask(setup, &answers.stale, &points);
-        let found = verdicts.iter().filter(|verdict| verdict.result == Judgment::Found);
+        let found = verdicts.iter().filter(|verdict| verdict.result == Judgment::Found && !verdict.is_kafka_bug);
         let causes = found.clone().flat_map(|verdict| causes::of(verdict.kind, setup, &reports)).collect();
+        let through_bug = verdicts.iter().filter(|verdict| verdict.is_kafka_bug);
         let search = failures::Report {
             runs,
             findings: found.filter_map(|verdict| verdict.finding.clone()).collect(),
+            kafka_bugs: through_bug.filter_map(|verdict| verdict.finding.clone()).collect(),
             configs: distinct(reports.iter().flat_map(|report| report.configs.clone())),
             fault_kinds: distinct(reports.iter().flat_map(|report| report.fault_kinds.clone())),
             ..reports[0].clone()

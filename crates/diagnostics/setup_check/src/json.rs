@@ -31,7 +31,7 @@ pub fn report(check: &Check) -> Json {
         "runs": search.runs,
         "findings": released(&search.findings, setup),
         "otherFindings": Vec::from_iter(search.findings.iter().filter(|it| !it.kind.is_released()).map(|it| finding(it, setup))),
-        "kafkaBugs": released(&search.kafka_bugs, setup),
+        "kafkaBugs": Vec::from_iter(search.kafka_bugs.iter().map(|it| finding(it, setup))),
         "configs": search.configs,
         "assumptions": ([setup.notes(), &search.assumptions].concat()),
         "faultKinds": search.fault_kinds,

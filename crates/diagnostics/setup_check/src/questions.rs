@@ -8,7 +8,7 @@ use import::origins::{Gap, Origin, Owner, Side, TOO_MANY_CONFIGS};
 use crate::answers::effects::{Mismatch, Stale};
 use crate::answers::inventory::Inventory;
 use crate::answers::reading::Form;
-use crate::answers::subject::{DEFAULTS, IGNORE, KEEP, NEVER, REMOVE, Subject};
+use crate::answers::subject::{DEFAULTS, IGNORE, KAFKA_BUG, KEEP, NEVER, REMOVE, Subject};
 use crate::answers::{Answers, Question};
 use crate::distinct::distinct;
 use crate::names::*;
@@ -16,7 +16,7 @@ use crate::rows;
 use crate::setup::Setup;
 use crate::table::Value;
 
-/// A reason why a delivery problem could not be checked.
+/// Something that the user can settle in `logarium.toml`.
 #[derive(Clone, Debug, PartialEq)]
 pub enum OpenPoint {
     Stale(Stale),
@@ -24,6 +24,8 @@ pub enum OpenPoint {
     Value(Value),
     BlindSpot(BlindSpot),
     Absent(Side),
+    /// The problem was found through the bug in Kafka, which the user may accept.
+    KafkaBug,
 }
 
 /// Returns the questions for the user, without duplicates. If an answer no longer matches the files, the question is
@@ -120,8 +122,17 @@ impl Asker<'_> {
                     return None;
                 }
                 let client = if *side == Side::Producer { "producer" } else { "consumer group" };
-                let help = "If you answer \"yes\", you will be asked for the client's library and configs.";
+                let help = "Answer \"no\" if there is none. If you answer \"yes\", you will be asked for the \
+                            client's library and configs.";
                 self.question(Subject::Missing(*side), format!("No {client} was found. Is there one to check?"), help)
+            }
+            OpenPoint::KafkaBug => {
+                let text =
+                    format!("A bug in Kafka ({KAFKA_BUG}) can affect your transactions. Do you accept this risk?");
+                let help = "If a partition has no leader when a transaction ends, Kafka 4.3.1 does not write the \
+                            marker to it. If you answer \"accept\", a problem that occurs only through this bug \
+                            is still listed, but does not count as found.";
+                self.question(Subject::KafkaBug, text, help)
             }
         })
     }

@@ -5,6 +5,7 @@ use failures::{BlindSpot, Finding, Kind};
 use import::origins::{Origin, Owner, Side};
 
 use crate::answers::Answers;
+use crate::answers::subject::KAFKA_BUG;
 use crate::distinct::distinct;
 use crate::edit::{self, lacks};
 use crate::names::*;
@@ -45,8 +46,11 @@ pub struct Verdict {
     pub reason: Option<String>,
     /// The result for each value that was tried for an unknown config, such as "Found with acks=0 and 1, not with all".
     pub tried: Option<String>,
-    /// A run that shows the problem. If the result is not "found", the run depends on an unknown value or a Kafka bug.
+    /// A run that shows the problem. If the result is not "found", the run depends on an unknown value, or on a bug
+    /// in Kafka that the user accepts.
     pub finding: Option<Finding>,
+    /// Whether that run shows the problem only through a bug in Kafka.
+    pub is_kafka_bug: bool,
 }
 
 /// A reason why a delivery problem could not be checked.
@@ -81,27 +85,32 @@ pub struct Evidence<'a> {
 impl Evidence<'_> {
     pub fn verdict(&self) -> Verdict {
         let (kind, finding) = (self.kind, self.finding());
+        let shown = self.reports.iter().find(|report| self.harm_in(report).is_some());
+        let is_kafka_bug = shown.is_some_and(|report| report.finding(kind).is_none());
         if let Some(found) = finding.as_ref().filter(|finding| self.is_certain(finding)) {
             let summary = match found.faults.len() {
+                _ if is_kafka_bug => "Found, through a bug in Kafka".to_owned(),
                 0 => "Found, without any fault".to_owned(),
                 count => format!("Found, {}", units::count(count, "fault")),
             };
-            return Verdict { kind, result: Judgment::Found, summary, reason: None, tried: None, finding };
+            let result = Judgment::Found;
+            return Verdict { kind, result, summary, reason: None, tried: None, finding, is_kafka_bug };
         }
         let (blockers, tried) = (self.blockers(finding.is_some()), self.tried().filter(|_| self.is_finished));
         if let Some(first) = blockers.first() {
             let (result, summary) = (Judgment::NotJudged(first.obstacle), format!("Not judged: {}", first.summary));
             let reasons =
                 distinct(blockers.iter().filter(|it| it.obstacle == first.obstacle).map(|it| it.reason.as_str()));
-            return Verdict { kind, result, summary, reason: Some(reasons.join(" ")), tried, finding };
+            return Verdict { kind, result, summary, reason: Some(reasons.join(" ")), tried, finding, is_kafka_bug };
         }
-        let finding = self.reports.iter().flat_map(|report| &report.kafka_bugs).find(|it| it.kind == kind).cloned();
+        let finding = self.reports.iter().find_map(|report| self.kafka_bug_in(report)).cloned();
+        let is_kafka_bug = finding.is_some();
         let summary = match finding {
-            Some(_) => "Only by a Kafka bug".to_owned(),
+            Some(_) => format!("Only through {KAFKA_BUG}, which you accept"),
             None if self.absent_side().is_some() => "Not found: there is no such client".to_owned(),
             None => format!("Not found in {}", units::count(self.runs, "run")),
         };
-        Verdict { kind, result: Judgment::NotFound, summary, reason: self.assumed(), tried, finding }
+        Verdict { kind, result: Judgment::NotFound, summary, reason: self.assumed(), tried, finding, is_kafka_bug }
     }
 
     /// Returns the information that is still needed to check the problem, or to list all affected clients.
@@ -111,7 +120,18 @@ impl Evidence<'_> {
         }
         let points = self.blockers(verdict.finding.is_some()).into_iter().flat_map(|blocker| blocker.points);
         let open = points.filter(|point| verdict.result != Judgment::Found || self.may_hide_a_client(point));
-        open.map(|point| (self.kind, point)).collect()
+        let bug = verdict.is_kafka_bug.then_some(OpenPoint::KafkaBug);
+        open.chain(bug).map(|point| (self.kind, point)).collect()
+    }
+
+    /// Returns the run of one search that shows the problem. A bug in Kafka counts, unless the user accepts it.
+    fn harm_in<'a>(&self, report: &'a failures::Report) -> Option<&'a Finding> {
+        let is_accepted = self.setup.effects().accepts_kafka_bug;
+        report.finding(self.kind).or_else(|| self.kafka_bug_in(report).filter(|_| !is_accepted))
+    }
+
+    fn kafka_bug_in<'a>(&self, report: &'a failures::Report) -> Option<&'a Finding> {
+        report.kafka_bugs.iter().find(|finding| finding.kind == self.kind)
     }
 
     /// Whether an answer could show that a known problem affects one more client.
@@ -130,7 +150,7 @@ impl Evidence<'_> {
         let variants = &self.setup.variants;
         let mut all = variants.list.iter().zip(self.reports);
         let (variant, mut finding) =
-            all.find_map(|(variant, report)| Some((variant, report.finding(self.kind)?.clone())))?;
+            all.find_map(|(variant, report)| Some((variant, self.harm_in(report)?.clone())))?;
         let mut in_run = self.unknowns();
         in_run.retain(|value| edit::configs(&finding.replay.scenario, &value.owner).is_some());
         let samples = variants.label(variant, &rows_of(&in_run));
@@ -154,7 +174,7 @@ impl Evidence<'_> {
             rows::decided_by(owner.side()).contains(&self.kind)
                 && edit::configs(&finding.replay.scenario, owner).is_some()
         };
-        self.reports.iter().all(|report| report.finding(self.kind).is_some())
+        self.reports.iter().all(|report| self.harm_in(report).is_some())
             && !repaired.any(is_involved)
             && !self.unknowns().iter().any(is_stand_in)
     }
@@ -274,7 +294,7 @@ impl Evidence<'_> {
         }
         let labels = |is_found: bool| {
             let all = variants.list.iter().zip(self.reports).rev();
-            let matching = all.filter(|(_, report)| report.finding(self.kind).is_some() == is_found);
+            let matching = all.filter(|(_, report)| self.harm_in(report).is_some() == is_found);
             distinct(matching.map(|(variant, _)| variants.label(variant, &varied)))
         };
         let (harmful, mut safe) = (labels(true), labels(false));

@@ -63,7 +63,7 @@ impl<'a> Results<'a> {
     /// Returns the text to show for a finding that has no fix.
     pub fn without_remedy(self, verdict: &Verdict) -> &str {
         let finding = verdict.finding.as_ref();
-        if verdict.result == Judgment::NotFound {
+        if verdict.is_kafka_bug {
             return "The search does not look for a fix, because the cause is a bug in Kafka.";
         }
         match (finding.and_then(|finding| finding.story.advice.as_deref()), self.progress.phase) {

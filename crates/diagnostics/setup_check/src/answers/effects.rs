@@ -57,6 +57,9 @@ pub struct Effects {
     pub ignored_limits: Vec<(Subject, usize)>,
     /// The kinds of client (producer or consumer) that do not exist, according to the user.
     pub absent: Vec<Side>,
+    /// Whether the user accepts the problems that occur only through the known bug in Kafka.
+    #[serde(default)]
+    pub accepts_kafka_bug: bool,
     /// The edits in the order in which they are applied, each with its line number in `logarium.toml`.
     pub edits: Vec<(Edit, usize)>,
     pub stale: Vec<Stale>,

@@ -193,7 +193,7 @@ fn subject(line: usize, fields: &mut Vec<Field>) -> Result<Subject, InputError> 
     } else if let Some(only) = selected("file").map(Subject::Unread).or_else(|| selected(REASON).map(Subject::Limit)) {
         vec![only]
     } else {
-        let general = Side::CLIENTS.map(Subject::Missing).into_iter().chain([Subject::Profiles]);
+        let general = Side::CLIENTS.map(Subject::Missing).into_iter().chain([Subject::Profiles, Subject::KafkaBug]);
         general.chain(subjects_of(&Address(Owner::Cluster), &about.value)).collect()
     };
     check_name(&about.value, about.line, &Vec::from_iter(candidates.iter().map(Subject::about)))?;

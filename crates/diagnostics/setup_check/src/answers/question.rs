@@ -14,7 +14,7 @@ pub struct Question {
     /// Explains why the question is asked and how to answer it.
     pub help: String,
     pub place: Option<Place>,
-    /// The delivery problems that cannot be checked without the answer.
+    /// The delivery problems whose verdict depends on the answer.
     pub harms: Vec<Kind>,
     pub choices: Vec<String>,
     /// Whether the answer can be free text instead of one of the choices.

@@ -110,7 +110,7 @@ impl Inventory {
                 distinct(read.map(|it| format!("{}={}", it.name, self.read_value(form, &it.owner, &it.name))))
                     .join(", ")
             }
-            Subject::Missing(_) | Subject::Limit(_) | Subject::Described(_) => String::new(),
+            Subject::KafkaBug | Subject::Missing(_) | Subject::Limit(_) | Subject::Described(_) => String::new(),
         })
     }
 

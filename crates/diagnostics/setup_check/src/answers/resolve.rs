@@ -178,6 +178,7 @@ impl Resolver<'_> {
             Subject::Limit(_) if gaps.is_empty() => self.effects.ignored_limits.push((subject.clone(), answer.line)),
             Subject::Limit(_) | Subject::Unread(_) => self.effects.closed_gaps.extend(gaps),
             Subject::Missing(side) if answer.word() == NO => self.effects.absent.push(*side),
+            Subject::KafkaBug => self.effects.accepts_kafka_bug = true,
             Subject::Missing(_) | Subject::Value(..) | Subject::Profiles | Subject::Cluster => {}
         }
         for owner in &owners {

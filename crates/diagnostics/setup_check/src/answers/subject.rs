@@ -11,6 +11,9 @@ pub const PRODUCER: &str = "producer";
 pub const CONSUMER: &str = "consumer";
 pub const BOTH: &str = "both";
 pub const IGNORE: &str = "ignore";
+pub const ACCEPT: &str = "accept";
+/// The ticket of the bug in Kafka that the search can trigger: a transaction ends without its marker.
+pub const KAFKA_BUG: &str = "KAFKA-20734";
 pub const DEFAULTS: &str = "defaults";
 /// The answer for a consumer that never commits.
 pub const NEVER: &str = "never";
@@ -65,6 +68,8 @@ pub enum Subject {
     Profiles,
     /// A limitation of the importer or the search, identified by its id. Older answers have its description instead.
     Limit(String),
+    /// Whether problems that only [`KAFKA_BUG`] causes are an accepted risk.
+    KafkaBug,
     /// The table `[cluster]`.
     Cluster,
     /// A table `[[producer]]` or `[[consumer]]`.
@@ -83,6 +88,7 @@ impl Subject {
             Subject::Missing(_) => "consumers",
             Subject::Profiles => "profiles",
             Subject::Limit(_) => "limit",
+            Subject::KafkaBug => KAFKA_BUG,
             Subject::Cluster | Subject::Described(_) => "description",
         }
     }
@@ -109,13 +115,14 @@ impl Subject {
             Subject::Client(_) | Subject::Limit(_) => &[IGNORE],
             Subject::Unread(_) => &[PRODUCER, CONSUMER, BOTH, IGNORE],
             Subject::Missing(_) => &[NO, YES],
+            Subject::KafkaBug => &[ACCEPT],
             _ => &[],
         }
     }
 
     /// Whether an answer about this subject has a `read` line.
     pub fn has_reading(&self) -> bool {
-        !matches!(self, Subject::Missing(_) | Subject::Limit(_) | Subject::Described(_))
+        !matches!(self, Subject::Missing(_) | Subject::Limit(_) | Subject::KafkaBug | Subject::Described(_))
     }
 
     pub fn id(&self) -> String {
@@ -133,6 +140,7 @@ impl fmt::Display for Subject {
             Subject::Missing(_) => write!(out, "missing {}", self.about()),
             Subject::Profiles => write!(out, "the profiles"),
             Subject::Limit(_) => write!(out, "a limit"),
+            Subject::KafkaBug => write!(out, "the bug {KAFKA_BUG}"),
             Subject::Cluster => write!(out, "the cluster"),
         }
     }

@@ -343,3 +343,30 @@ fn released_answers_apply_and_can_be_renewed() {
         assert_eq!(setup_check::json::report(&start(&setup))["outdatedAnswers"][0].is_number(), is_outdated);
     }
 }
+
+#[test]
+fn a_harm_through_a_bug_in_kafka_is_found_until_the_bug_is_accepted() {
+    let scenario = std::fs::read_to_string("../../../tests/data/failures/skipped-marker.toml").unwrap();
+    let setup = Setup::of_pasted(import::file::read(&import::file::FileText { text: scenario, note: None })).unwrap();
+    let search = |setup: Setup| finish(Check::new(setup, Options { runs: 70, ..Options::default() }).unwrap());
+
+    let report = search(setup.clone());
+    assert_eq!(report.verdicts[Kind::Duplicated as usize].result, Found);
+    let question = report.questions.iter().find(|it| it.id == "KAFKA-20734").expect("the bug is asked about");
+    assert_eq!(question.harms, [Kind::Duplicated, Kind::Reprocessed]);
+
+    let mut answers = Answers::default();
+    answers.answer(question, "accept").unwrap();
+    let accepted = Setup::from_stored(&setup.with_answers(&answers).unwrap().stored()).unwrap();
+    let report = search(accepted);
+    assert_eq!(report.verdicts[Kind::Duplicated as usize].result, NotFound);
+    assert_eq!(report.search.kafka_bugs[0].kind, Kind::Duplicated);
+    assert!(report.questions.iter().all(|it| it.id != question.id));
+}
+
+#[test]
+fn accepting_the_bug_in_kafka_hides_no_other_harm_and_is_never_stale() {
+    let (setup, _) = open(&[("app.py", PYTHON)], "[[answer]]\nabout = 'KAFKA-20734'\nvalue = 'accept'");
+    assert_eq!(stale(&setup), []);
+    assert_eq!(finish(start(&setup)).verdicts[Kind::Lost as usize].result, Found);
+}
