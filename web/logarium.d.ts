@@ -26,6 +26,12 @@ export default function init(options?: {
  */
 export function pageText(options?: { language?: string; messages?: string | Uint8Array }): Promise<{ language: string; translations: [string, string][] }>;
 
+/**
+ * Returns the value of a widget's attribute without the author's comments.
+ * @internal For `logarium bundle`.
+ */
+export function readersCopy(attribute: string, value: string): string;
+
 /** This thread's module. Post it to a worker, whose `init({ wasm })` then compiles nothing. */
 export function compiledModule(): Promise<CompiledModule>;
 
@@ -58,9 +64,15 @@ export function partitionMany(client: string, keys: Iterable<Uint8Array | string
  * Reads keys from a file as the key lab does, detecting the format: a list, CSV, an .xlsx workbook, JSON, a SQL result,
  * or the output of the console consumer, kcat or `uniq -c`. Each key appears once, in the order of the file; records
  * without a key come last, with the key null. `notes` says what was guessed and quotes the skipped lines.
- * @throws LogariumError `file.type`, `keys.empty`, `keys.unreadable`, `keys.too_large`
+ * @throws LogariumError `file.type`, `options.encoding`, `keys.encoding`, `keys.empty`, `keys.unreadable`, `keys.too_large`
  */
-export function readKeys(file: Uint8Array): { keys: { key: string | null; count: number }[]; notes: string[] };
+export function readKeys(
+  file: Uint8Array,
+  options?: {
+    /** The encoding of a text file that is not UTF-8, as a label of `TextDecoder`, such as `windows-1251`. A byte order mark overrules it. */
+    encoding?: string;
+  },
+): { keys: { key: string | null; count: number }[]; notes: string[] };
 
 /**
  * Joins files, and those in folders that configure Kafka, into one text for `findFailures` or `importScenario`.
@@ -291,9 +303,9 @@ export interface SetupValue {
 export interface FailureReport {
   /** One for every kind. Read these before concluding anything from a missing finding. */
   verdicts: Record<Kind, Verdict>;
-  /** For each kind that was found, all clients that it affects, grouped by their fix. The worst kind comes first. */
+  /** For each kind that was found without a bug in Kafka, all clients that it affects, grouped by their fix. The worst kind comes first. */
   causes: FailureCause[];
-  /** What keeps harms from being judged. Stale answers come first. */
+  /** What keeps harms from being judged, and whether to accept a bug in Kafka. Stale answers come first. */
   questions: {
     /** It stays the same when code moves within its file. */
     id: string;
@@ -331,8 +343,8 @@ export interface FailureReport {
   findings: Finding[];
   /** The findings of the kinds that `findings` never holds. */
   otherFindings: Finding<"undelivered" | "rebalancing">[];
-  /** For other kinds: runs in which the harm follows a known bug in Kafka. */
-  kafkaBugs: Finding[];
+  /** For other kinds: runs in which the harm follows a known bug in Kafka. The verdict is `found` unless an answer accepts the bug. */
+  kafkaBugs: Finding<Kind>[];
   /** The configs that matter most, such as `acks=1`. */
   configs: string[];
   /** How the searched setup differs from the given one, in sentences. */
@@ -398,8 +410,6 @@ export function checkLesson(input: string | Uint8Array, options?: { name?: strin
   title: string | null;
   steps: number;
   problems: { severity: "error" | "warning"; line: number | null; column?: number; message: string; hint: string | null }[];
-  /** Where a figure's result depends on a default that is not Kafka's. Missing if it does not. */
-  notes?: { severity: "note"; line: number; column: number; message: string; hint: string }[];
 };
 
 /** Checks a catalog of translations (a PO file). A bad file is reported in `problems`, never by rejecting. */

@@ -36,6 +36,10 @@ export function pageText(options = {}) {
   return loadLanguage(options, false);
 }
 
+export function readersCopy(attribute, value) {
+  return guard(() => api().api_readers_copy(attribute, value));
+}
+
 async function loadLanguage({ language, messages }, warns) {
   const request = [languageTag(language), catalogBytes(messages), warns];
   await init();
@@ -76,7 +80,8 @@ export function version() {
 
 export const { clients, partition, explain, partitionMany } = partitionerApi(api);
 
-export function readKeys(file) {
+export function readKeys(file, options) {
+  const { encoding, ...others } = options ?? {};
   // Unlike `instanceof`, this accepts an array from another frame.
   if (!ArrayBuffer.isView(file) || file[Symbol.toStringTag] !== "Uint8Array") {
     throw new LogariumError("file.type", "The file must be a Uint8Array.", {
@@ -84,7 +89,11 @@ export function readKeys(file) {
       hint: "Use `new Uint8Array(await file.arrayBuffer())` for a File, or `new TextEncoder().encode(text)` for text.",
     });
   }
-  return JSON.parse(guard(() => api().api_read_keys(file)));
+  refuseOthers("options", others, ["encoding"]);
+  if (encoding !== undefined && typeof encoding !== "string") {
+    throw new LogariumError("options.encoding", 'The encoding must be a string, such as "windows-1251".', { path: "options.encoding" });
+  }
+  return JSON.parse(guard(() => api().api_read_keys(file, encoding)));
 }
 
 export function identifyClients(samples, options) {
@@ -366,12 +375,12 @@ function refuseOthers(path, others, known) {
 // Plain data crosses into wasm as JSON, so that a misspelled field is found and named.
 function json(value, what) {
   if (value === null || typeof value !== "object" || Array.isArray(value)) {
-    throw new LogariumError(`${what}.invalid`, `A ${what} is an object.`, { path: what });
+    throw new LogariumError(`${what}.invalid`, `The ${what} must be an object.`, { path: what });
   }
   try {
     return JSON.stringify(value);
   } catch (error) {
-    throw new LogariumError(`${what}.invalid`, `A ${what} is plain data: ${error.message}`, { path: what });
+    throw new LogariumError(`${what}.invalid`, `The ${what} must be plain data: ${error.message}`, { path: what });
   }
 }
 

@@ -9,6 +9,7 @@ pub mod api;
 pub mod element;
 pub mod pages;
 mod split;
+mod text_decoder;
 
 use wasm_bindgen::prelude::wasm_bindgen;
 

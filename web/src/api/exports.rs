@@ -15,6 +15,7 @@ tables! {
     keys_api, LOADED_KEYS_API: &'static KeysApi;
     api, LOADED_API: &'static Api;
     draft_api, LOADED_DRAFT_API: &'static DraftApi;
+    upgrade_api, LOADED_UPGRADE_API: &'static UpgradeApi;
     failures_api, LOADED_FAILURES_API: &'static FailuresApi;
     logs_api, LOADED_LOGS_API: &'static LogsApi;
     part_uses, PART_USES: Uses;
@@ -56,13 +57,14 @@ functions! {
     fn api_search(query: &str, files: &js_sys::Array) -> Result<String, JsValue> = search::find;
     fn api_views() -> JsValue = picture::views;
     fn api_assign(assignor: &str, input: &str) -> Result<JsValue, JsValue> = assign::assign_json;
-    fn api_read_keys(file: &js_sys::Uint8Array) -> Result<String, JsValue> = key_file::read_keys;
+    fn api_read_keys(file: &js_sys::Uint8Array, encoding: Option<String>) -> Result<String, JsValue> = key_file::read_keys;
     fn api_identify_clients(bytes: &[u8], ends: &[u32], partitions: &[u32], count: Option<u32>) -> Result<String, JsValue> =
         identify::identify_clients;
     fn api_import_scenario(bytes: &[u8]) -> Result<String, JsValue> = import::import_scenario;
     fn api_select_files(paths: &js_sys::Array, exclude: &js_sys::Array, list: &js_sys::Function, read: &js_sys::Function) -> Result<String, JsValue> =
         selection::select_files;
     fn api_compile_figure(text: &str, choices: &[u32]) -> Result<String, JsValue> = figures::compile_figure;
+    fn api_readers_copy(attribute: &str, value: &str) -> String = embedding::readers_copy::of_attribute;
     fn api_load_language(tag: Option<String>, catalog: Option<Vec<u8>>, warns: bool) -> js_sys::Promise = language::load;
     fn api_check_catalog(bytes: &[u8], template: &str, released: &str) -> String = language::check_catalog;
     fn api_check_lesson(name: &str, bytes: &[u8], language: Option<String>) -> String = lesson::check_lesson;
@@ -87,6 +89,11 @@ functions! {
 functions! {
     DraftApi, DRAFT_API, draft_api() =>
     fn api_check_draft(request: &str) -> Result<String, JsValue> = figures::check_draft;
+}
+
+functions! {
+    UpgradeApi, UPGRADE_API, upgrade_api() =>
+    fn api_upgrade_figure(text: &str) -> String = figure::script::with_former_defaults;
 }
 
 functions! {

@@ -1,6 +1,7 @@
 //! The key lab page, which compares the user's keys across clients and partition counts without a simulation.
 
 mod agreement;
+mod charsets;
 mod diagnosis;
 mod figure;
 mod filters;
@@ -26,13 +27,14 @@ use units::grouped;
 use yew::{Callback, Html, Properties, component, html, use_force_update, use_memo, use_node_ref, use_state_eq};
 
 use self::agreement::Agreement;
+use self::charsets::{EncodingChooser, chosen_encoding};
 use self::figure::KeyFigure;
 use self::filters::filters;
 use self::findings::findings;
 use self::format::format_options;
 use self::identify::Identify;
 use self::input::InputPanel;
-use self::lab::{Lab, Outcome, Phase, Shared, View, sample};
+use self::lab::{Lab, Outcome, Phase, Shared, Source, View, sample};
 use self::load::LoadChart;
 use self::moves::moves;
 use self::plan::PlanPanel;
@@ -108,6 +110,17 @@ fn is_identifying() -> bool {
 fn comparison(lab: Lab, report: yew::NodeRef, on_reload: OnReload) -> Html {
     let view = lab.view();
     let parsed = view.outcome.as_ref().map(|outcome| outcome.parsed.clone());
+    let source = lab.own_input();
+    let put = Callback::from({
+        let lab = lab.clone();
+        move |source| lab.reopen(source)
+    });
+    let picture = match (&view.phase, &source) {
+        (Phase::NeedsEncoding(line), Some(Source::File(file, None))) => {
+            html! { <EncodingChooser file={file.clone()} line={line.clone()} put={&put} /> }
+        }
+        _ => figure(&view),
+    };
     html! {
         <div class="lab keys">
             <div class="lab-first">
@@ -116,9 +129,10 @@ fn comparison(lab: Lab, report: yew::NodeRef, on_reload: OnReload) -> Html {
                     <h1>{ "Key lab" }</h1>
                     <p>{ "See which partitions your keys go to. Your keys never leave this page." }</p>
                 </header>
-                <section class="lab-figure figure-card" aria-label="Where your keys go">{ figure(&view) }</section>
+                <section class="lab-figure figure-card" aria-label="Where your keys go">{ picture }</section>
                 <div class="lab-inputs">
                     <InputPanel lab={lab.clone()} text={view.text.clone()} input_name={view.input_name.clone()} />
+                    { chosen_encoding(source.as_ref(), &put) }
                     { on_reload.notice() }
                     if let Some(parsed) = parsed.clone().filter(|_| !matches!(view.phase, Phase::Failed(_))) {
                         { input_summary(&parsed, &report) }

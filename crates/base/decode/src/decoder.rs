@@ -18,6 +18,7 @@ type ByteOrder = fn([u8; 2]) -> u16;
 /// Feed it pieces of any size, then finish it. Unlike [`file`](crate::file()), it lets NUL through.
 #[derive(Debug, Default)]
 pub struct Decoder {
+    is_strict: bool,
     held: Vec<u8>,
     is_started: bool,
     utf16: Option<ByteOrder>,
@@ -27,6 +28,11 @@ pub struct Decoder {
 }
 
 impl Decoder {
+    /// A decoder that refuses a line that is not UTF-8, instead of guessing Windows-1252.
+    pub fn strict() -> Decoder {
+        Decoder { is_strict: true, ..Decoder::default() }
+    }
+
     /// Appends to `out` as much text as is certain.
     pub fn feed(&mut self, piece: &[u8], out: &mut String) -> Result<(), NotText> {
         self.held.extend_from_slice(piece);
@@ -53,7 +59,7 @@ impl Decoder {
         }
         let used = match self.utf16 {
             Some(order) => self.decode_utf16(&held, order, at_end, out)?,
-            None => self.decode_lines(&held, at_end, out),
+            None => self.decode_lines(&held, at_end, out)?,
         };
         held.drain(..used);
         self.held = held;
@@ -82,7 +88,7 @@ impl Decoder {
         Ok(pairs.len() * 2)
     }
 
-    fn decode_lines(&mut self, bytes: &[u8], at_end: bool, out: &mut String) -> usize {
+    fn decode_lines(&mut self, bytes: &[u8], at_end: bool, out: &mut String) -> Result<usize, NotText> {
         let is_line_end = |byte: &u8| matches!(byte, b'\n' | b'\r');
         let is_character_start = |byte: &u8| !(0x80..0xc0).contains(byte);
         let end = match bytes.iter().rposition(is_line_end) {
@@ -93,16 +99,17 @@ impl Decoder {
         };
         if let Ok(text) = std::str::from_utf8(&bytes[..end]) {
             self.write(text, out);
-            return end;
+            return Ok(end);
         }
         self.has_windows_1252 = true;
         for line in bytes[..end].split_inclusive(is_line_end) {
             match std::str::from_utf8(line) {
                 Ok(text) => self.write(text, out),
+                Err(_) if self.is_strict => return Err(NotText::NotUtf8(line.to_vec())),
                 Err(_) => self.write(&line.iter().copied().map(windows_1252).collect::<String>(), out),
             }
         }
-        end
+        Ok(end)
     }
 
     fn write(&mut self, mut text: &str, out: &mut String) {

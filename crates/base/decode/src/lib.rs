@@ -30,12 +30,14 @@ pub struct Decoded<'a> {
 }
 
 /// Why bytes are not text.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NotText {
     /// They contain NUL, and not in the pattern of UTF-16.
     Binary,
     /// UTF-16 with half a character.
     BrokenUtf16,
+    /// The first line that a [strict](Decoder::strict) decoder cannot read. It has written all lines before it.
+    NotUtf8(Vec<u8>),
 }
 
 impl fmt::Display for NotText {
@@ -43,6 +45,7 @@ impl fmt::Display for NotText {
         formatter.write_str(match self {
             NotText::Binary => "This is a binary file. Save it as text and try again.",
             NotText::BrokenUtf16 => "This UTF-16 file is damaged or cut off. Save it as UTF-8 and try again.",
+            NotText::NotUtf8(_) => "This file is not valid UTF-8. Save it as UTF-8 and try again.",
         })
     }
 }

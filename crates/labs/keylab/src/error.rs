@@ -2,7 +2,7 @@
 
 use thiserror::Error;
 
-use crate::{KeyError, SampleError, limits};
+use crate::{InvalidLine, KeyError, SampleError, limits};
 
 /// Why reading stopped.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
@@ -10,6 +10,18 @@ pub enum InputError {
     /// The text encoding is not supported.
     #[error("{0}")]
     NotText(#[from] decode::NotText),
+    /// The file is not UTF-8 and does not say what it is, so the user must choose a charset.
+    #[error("line {} is not valid UTF-8, so the file's encoding is unknown", .0.number)]
+    NotUtf8(InvalidLine),
+    /// The file is not valid in the charset that the user has chosen.
+    #[error("the file is not valid {0}; choose another encoding")]
+    NotInCharset(String),
+    /// The file has the byte order mark of UTF-8, and invalid bytes after it.
+    #[error("the file is marked as UTF-8, but line {line} is not valid UTF-8; export the keys again")]
+    DamagedUtf8 {
+        /// The first invalid line.
+        line: u32,
+    },
     /// A binary format that is recognized by its first bytes, with an article: "a Parquet file".
     #[error("this is {0}, which cannot be read here; save the keys as CSV or text")]
     Unsupported(&'static str),
@@ -59,7 +71,9 @@ impl InputError {
     /// The code of the error in the JavaScript API.
     pub fn code(&self) -> &'static str {
         match self {
+            Self::NotUtf8(_) | Self::NotInCharset(_) => "keys.encoding",
             Self::NotText(_)
+            | Self::DamagedUtf8 { .. }
             | Self::Unsupported(_)
             | Self::Workbook(_)
             | Self::UnknownColumn { .. }

@@ -36,10 +36,9 @@ mod sheet;
 mod sniff;
 mod stored;
 mod styles;
+mod text;
 mod totals;
 mod workbook;
-
-use decode::{Decoder, Encoding};
 
 use self::collect::Collector;
 pub use self::layout::{Layout, PreviewRow};
@@ -47,6 +46,8 @@ pub use self::options::{Column, Format, Header, ParseOptions};
 use self::rows::{Split, Splitter};
 use self::sheet::Output;
 use self::stored::StoredCell;
+use self::text::TextFile;
+pub use self::text::{Charset, InvalidLine};
 use self::workbook::Workbook;
 use crate::{InputError, Keys, Samples, SkippedLines, limits};
 
@@ -107,6 +108,8 @@ impl Parsed {
 /// A streaming parser. Feed it chunks, then finish it.
 pub struct Parser {
     source: Source,
+    /// The user's choice, until the start of the file shows whether it applies.
+    charset: Option<Box<dyn Charset>>,
     text: TextReader,
     bytes_read: u64,
 }
@@ -114,7 +117,7 @@ pub struct Parser {
 enum Source {
     /// Too few bytes to tell.
     Unknown(Vec<u8>),
-    Text(Decoder),
+    Text(TextFile),
     /// A zip archive has its directory at the end, so all of it is needed.
     Zip(Vec<u8>),
     Workbook(Box<Workbook>),
@@ -131,7 +134,13 @@ impl Parser {
             wanted: limits::HEAD_BYTES_MAX,
             body: None,
         };
-        Self { source: Source::Unknown(Vec::new()), text, bytes_read: 0 }
+        Self { source: Source::Unknown(Vec::new()), charset: None, text, bytes_read: 0 }
+    }
+
+    /// Reads a text file in this charset instead of UTF-8, unless it has a byte order mark.
+    #[must_use]
+    pub fn in_charset(self, charset: Option<Box<dyn Charset>>) -> Self {
+        Self { charset, ..self }
     }
 
     /// A parser for records that each have a key and a partition.
@@ -147,8 +156,8 @@ impl Parser {
     /// Parsing cannot continue. Lines that are merely invalid are listed instead.
     pub fn feed(&mut self, piece: &[u8]) -> Result<(), InputError> {
         self.bytes_read += piece.len() as u64;
+        let line = self.text.line();
         if self.bytes_read > limits::INPUT_BYTES_MAX {
-            let line = self.text.body.as_ref().map_or(1, |(splitter, _)| splitter.line());
             return Err(InputError::TooManyBytes { line });
         }
         match &mut self.source {
@@ -159,7 +168,7 @@ impl Parser {
                     self.identify(start)?;
                 }
             }
-            Source::Text(decoder) => decoder.feed(piece, &mut self.text.pending)?,
+            Source::Text(file) => file.feed(piece, &mut self.text.pending, line)?,
             Source::Zip(bytes) => {
                 Workbook::check_size(self.bytes_read)?;
                 bytes.extend_from_slice(piece);
@@ -174,9 +183,9 @@ impl Parser {
         if start.starts_with(binary::ZIP) {
             self.source = Source::Zip(start);
         } else {
-            let mut decoder = Decoder::default();
-            decoder.feed(&start, &mut self.text.pending)?;
-            self.source = Source::Text(decoder);
+            let mut file = TextFile::new(&start, self.charset.take());
+            file.feed(&start, &mut self.text.pending, 1)?;
+            self.source = Source::Text(file);
         }
         Ok(())
     }
@@ -207,8 +216,9 @@ impl Parser {
     /// As [`feed`](Self::feed).
     pub fn finish(mut self) -> Result<Parsed, InputError> {
         while self.advance()?.is_some() {}
+        let line = self.text.line();
         let note = match self.source {
-            Source::Text(decoder) => encoding_note(decoder.finish(&mut self.text.pending)?).map(str::to_owned),
+            Source::Text(file) => file.finish(&mut self.text.pending, line)?,
             Source::Workbook(workbook) => workbook.note(),
             Source::Unknown(_) | Source::Zip(_) => None,
         };
@@ -220,17 +230,6 @@ impl Parser {
     /// Bytes read so far.
     pub fn bytes_read(&self) -> u64 {
         self.bytes_read
-    }
-}
-
-fn encoding_note(encoding: Encoding) -> Option<&'static str> {
-    match encoding {
-        Encoding::Utf8 => None,
-        Encoding::Utf16 => Some("The file is UTF-16. Its keys are hashed as UTF-8, Kafka's default."),
-        Encoding::Windows1252 => Some(
-            "The file is not valid UTF-8, so it was read as Windows-1252. Its keys are hashed as UTF-8, Kafka's \
-             default. If letters look wrong, save the file as UTF-8.",
-        ),
     }
 }
 
@@ -250,6 +249,11 @@ struct TextReader {
 }
 
 impl TextReader {
+    /// The number of the line on which `pending` begins.
+    fn line(&self) -> u32 {
+        self.body.as_ref().map_or(1, |(splitter, _)| splitter.line())
+    }
+
     fn read(&mut self, at_end: bool) -> Result<(), InputError> {
         if self.pending.len() <= self.wanted && !at_end {
             return Ok(());

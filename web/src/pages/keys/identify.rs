@@ -15,8 +15,9 @@ use yew::{
     use_effect_with, use_memo, use_node_ref, use_state,
 };
 
+use super::charsets::{EncodingChooser, chosen_encoding};
 use super::diagnosis::{DiagnosisFigure, Fix, details};
-use super::job::{TYPING_MS, next_task, sleep, slice_ms, unreadable};
+use super::job::{Refusal, TYPING_MS, next_task, sleep, slice_ms, unreadable};
 use super::lab::{Lab, Shared, Source, TYPED_BYTES_MAX};
 use super::stored::{Field, use_stored_input};
 
@@ -28,7 +29,7 @@ const EXAMPLES: [(Example, &str); 2] = [(Example::TwoWriters, "Two producers"), 
 
 /// The records, and the partition count as it was typed.
 type Input = (Shared<Source>, AttrValue);
-type Answer = Result<Shared<Diagnosis>, String>;
+type Answer = Result<Shared<Diagnosis>, Refusal>;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct IdentifyProps {
@@ -61,10 +62,18 @@ pub fn Identify(props: &IdentifyProps) -> Html {
     let ondrop = put.filter_reform(|event: DragEvent| {
         let file = event.data_transfer()?.files()?.get(0).filter(|file| !ui::dropped::is_toml(file))?;
         event.prevent_default();
-        Some(Source::File(file))
+        Some(Source::File(file, None))
     });
     let diagnosis = answer.clone().and_then(Result::ok);
     let status = diagnosis.as_ref().map(|it| format!("{}. {}", it.title, it.summary));
+    let picture = match (&answer, &**source) {
+        (Some(Ok(diagnosis)), _) => html! { <DiagnosisFigure diagnosis={diagnosis.clone()} /> },
+        _ if is_busy => Html::default(),
+        (Some(Err(Refusal::NeedsEncoding(line))), Source::File(file, _)) => {
+            html! { <EncodingChooser file={file.clone()} line={line.clone()} put={&put} /> }
+        }
+        _ => instructions(),
+    };
     html! {
         <div class="lab keys" ondrop={move |event| { ondrop.emit(event); }}>
             <div class="lab-first">
@@ -74,12 +83,13 @@ pub fn Identify(props: &IdentifyProps) -> Html {
                     <p>{ "Paste console consumer or kcat output, or a table. It never leaves this page." }</p>
                 </header>
                 <section class="lab-figure figure-card" aria-label="Where your records are">
-                    if let Some(diagnosis) = diagnosis.clone() { <DiagnosisFigure {diagnosis} /> } else if !is_busy { { instructions() } }
+                    { picture }
                 </section>
                 <div class="lab-inputs">
                     { records_field(source, &put) }
+                    { chosen_encoding(Some(source), &put) }
                     { on_reload.notice() }
-                    if let Some(Err(error)) = answer { <p class="lab-error" role="alert">{ error }</p> }
+                    if let Some(Err(Refusal::Invalid(error))) = answer { <p class="lab-error" role="alert">{ error }</p> }
                     { buttons(&put, &chooser) }
                     <label class="field keys-count">
                         <span>{ "Partition count" }</span>
@@ -115,10 +125,13 @@ fn use_answer(input: Option<Input>) -> (Option<Answer>, bool) {
     (answer, answered != input)
 }
 
-async fn diagnose((source, count): &Input, is_cancelled: &Cell<bool>) -> Result<Option<Shared<Diagnosis>>, String> {
+async fn diagnose((source, count): &Input, is_cancelled: &Cell<bool>) -> Result<Option<Shared<Diagnosis>>, Refusal> {
     sleep(TYPING_MS).await;
     let bytes = bytes(source).await;
-    let mut work = Slices::new(async { Diagnosis::of(&bytes?, count).await });
+    let mut work = Slices::new(async {
+        let records = Diagnosis::read(&bytes?, source.charset()).await?;
+        Diagnosis::of(&records, count).await.map_err(Refusal::Invalid)
+    });
     while !is_cancelled.get() {
         if let Some(result) = work.work(&time_slice(slice_ms())) {
             return Ok(Some(Shared::new(result?)));
@@ -128,15 +141,15 @@ async fn diagnose((source, count): &Input, is_cancelled: &Cell<bool>) -> Result<
     Ok(None)
 }
 
-async fn bytes(source: &Source) -> Result<Rc<[u8]>, String> {
+async fn bytes(source: &Source) -> Result<Rc<[u8]>, Refusal> {
     match source {
         Source::Typed(text) => Ok(text.as_bytes().into()),
         Source::Pasted(text) => Ok(text.as_bytes().into()),
-        Source::File(file) if file.size() as u64 > SAMPLE_FILE_BYTES_MAX => Err(format!(
+        Source::File(file, _) if file.size() as u64 > SAMPLE_FILE_BYTES_MAX => Err(Refusal::Invalid(format!(
             "The file is larger than {}. A few hundred records are enough.",
             units::bytes(SAMPLE_FILE_BYTES_MAX)
-        )),
-        Source::File(file) => {
+        ))),
+        Source::File(file, _) => {
             let buffer = JsFuture::from(file.array_buffer()).await.map_err(|_| unreadable())?;
             Ok(js_sys::Uint8Array::new(&buffer).to_vec().into())
         }
@@ -153,7 +166,7 @@ fn records_field(source: &Source, put: &Callback<Source>) -> Html {
         Source::Pasted(text) => {
             (AttrValue::default(), format!("Using {} of pasted text", units::bytes(text.len() as u64)))
         }
-        Source::File(file) => (AttrValue::default(), format!("Using {}", file.name())),
+        Source::File(file, _) => (AttrValue::default(), format!("Using {}", file.name())),
     };
     let oninput =
         put.reform(|event: InputEvent| text_source(event.target_unchecked_into::<HtmlTextAreaElement>().value()));
@@ -189,7 +202,7 @@ fn buttons(put: &Callback<Source>, chooser: &NodeRef) -> Html {
     let onchange = move |event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();
         if let Some(file) = input.files().and_then(|files| files.get(0)) {
-            put_file.emit(Source::File(file));
+            put_file.emit(Source::File(file, None));
         }
         // The same file can be chosen again after it was changed.
         input.set_value("");

@@ -5,7 +5,7 @@
 use std::cell::Cell;
 
 use js_sys::{Array, Promise, Uint8Array};
-use keylab::{Export, ExportOptions, Order, Parsed, Parser, Plan, Progress, Settings};
+use keylab::{Export, ExportOptions, InputError, InvalidLine, Order, Parsed, Parser, Plan, Progress, Settings};
 use slices::Slices;
 use ui::controls::save_blob;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -31,6 +31,23 @@ const PIECE_KEYS: usize = 256;
 
 /// A newer job has started, so this one must end without changing anything.
 struct Superseded;
+
+/// Why an input gives no result.
+#[derive(Clone, PartialEq)]
+pub enum Refusal {
+    NeedsEncoding(InvalidLine),
+    /// A message to show.
+    Invalid(String),
+}
+
+impl From<InputError> for Refusal {
+    fn from(error: InputError) -> Self {
+        match error {
+            InputError::NotUtf8(line) => Refusal::NeedsEncoding(line),
+            other => Refusal::Invalid(other.sentence()),
+        }
+    }
+}
 
 /// A running job and its current time slice.
 struct Job {
@@ -112,7 +129,8 @@ pub fn read(lab: Lab, source: Source, input: u32) {
                 let settings = lab.view().settings;
                 let _superseded = analyse(&lab, &mut job, Shared::new(parsed), &settings, input).await;
             }
-            Ok(Err(sentence)) => lab.fail(sentence),
+            Ok(Err(Refusal::NeedsEncoding(line))) => lab.ask_for_encoding(line),
+            Ok(Err(Refusal::Invalid(sentence))) => lab.fail(sentence),
             Err(Superseded) => {}
         }
     });
@@ -149,26 +167,30 @@ pub fn export(lab: Lab, outcome: Shared<Outcome>, rows: Shared<Rows>, guard_form
     });
 }
 
-async fn parse(job: &mut Job, settings: &Settings, source: &Source) -> Result<Result<Parsed, String>, Superseded> {
-    let mut parser = Parser::new(settings.parse.clone());
+async fn parse(job: &mut Job, settings: &Settings, source: &Source) -> Result<Result<Parsed, Refusal>, Superseded> {
+    let mut parser = Parser::new(settings.parse.clone()).in_charset(source.charset());
     let fed = match source {
         Source::Typed(text) => feed(job, &mut parser, text.as_bytes(), text.len() as u64).await?,
         Source::Pasted(text) => feed(job, &mut parser, text.as_bytes(), text.len() as u64).await?,
-        Source::File(file) => feed_file(job, &mut parser, file).await?,
+        Source::File(file, _) => feed_file(job, &mut parser, file).await?,
     };
-    if let Err(sentence) = fed {
-        return Ok(Err(sentence));
+    if let Err(refusal) = fed {
+        return Ok(Err(refusal));
     }
     loop {
         match parser.advance() {
             Ok(Some(progress)) => job.yield_if_due(Step::Reading, progress).await?,
-            Ok(None) => return Ok(parser.finish().map_err(|error| error.to_string())),
-            Err(error) => return Ok(Err(error.to_string())),
+            Ok(None) => return Ok(parser.finish().map_err(Refusal::from)),
+            Err(error) => return Ok(Err(error.into())),
         }
     }
 }
 
-async fn feed_file(job: &mut Job, parser: &mut Parser, file: &web_sys::File) -> Result<Result<(), String>, Superseded> {
+async fn feed_file(
+    job: &mut Job,
+    parser: &mut Parser,
+    file: &web_sys::File,
+) -> Result<Result<(), Refusal>, Superseded> {
     let size = file.size();
     let mut from = 0.0;
     while from < size {
@@ -176,22 +198,22 @@ async fn feed_file(job: &mut Job, parser: &mut Parser, file: &web_sys::File) -> 
         let Ok(block) = file.slice_with_f64_and_f64(from, until) else { return Ok(Err(unreadable())) };
         let Ok(buffer) = job.wait(block.array_buffer()).await? else { return Ok(Err(unreadable())) };
         let bytes = Uint8Array::new(&buffer).to_vec();
-        if let Err(sentence) = feed(job, parser, &bytes, size as u64).await? {
-            return Ok(Err(sentence));
+        if let Err(refusal) = feed(job, parser, &bytes, size as u64).await? {
+            return Ok(Err(refusal));
         }
         from = until;
     }
     Ok(Ok(()))
 }
 
-pub fn unreadable() -> String {
-    "The file could not be read. It may have been moved or changed, so open it again.".to_owned()
+pub fn unreadable() -> Refusal {
+    Refusal::Invalid("The file could not be read. It may have been moved or changed, so open it again.".to_owned())
 }
 
-async fn feed(job: &mut Job, parser: &mut Parser, bytes: &[u8], total: u64) -> Result<Result<(), String>, Superseded> {
+async fn feed(job: &mut Job, parser: &mut Parser, bytes: &[u8], total: u64) -> Result<Result<(), Refusal>, Superseded> {
     for piece in bytes.chunks(PIECE_BYTES) {
         if let Err(error) = parser.feed(piece) {
-            return Ok(Err(error.to_string()));
+            return Ok(Err(error.into()));
         }
         let progress = Progress { done: parser.bytes_read(), total };
         job.yield_if_due(Step::Reading, progress).await?;

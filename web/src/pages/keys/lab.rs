@@ -7,10 +7,12 @@ use std::cell::{Cell, RefCell};
 use std::ops::Deref;
 use std::rc::Rc;
 
-use keylab::{Filter, Order, ParseOptions, Parsed, Plan, Progress, Report, Settings};
+use keylab::{Charset, Filter, InvalidLine, Order, ParseOptions, Parsed, Plan, Progress, Report, Settings};
 use yew::{AttrValue, Callback};
 
+use super::charsets::Encoding;
 use super::job;
+use crate::text_decoder;
 
 /// A value that is equal only to itself, so that Yew never compares a million keys.
 #[derive(Debug)]
@@ -49,7 +51,16 @@ pub enum Source {
     Typed(AttrValue),
     /// A text that is too long for the field.
     Pasted(Shared<String>),
-    File(web_sys::File),
+    /// A file, and its encoding if the user had to choose one.
+    File(web_sys::File, Option<Encoding>),
+}
+
+impl Source {
+    /// A new decoder for the chosen encoding.
+    pub fn charset(&self) -> Option<Box<dyn Charset>> {
+        let Source::File(_, Some(encoding)) = self else { return None };
+        text_decoder::charset(encoding.label)
+    }
 }
 
 /// The results for one input.
@@ -93,6 +104,8 @@ pub enum Phase {
     Cancelled(Step),
     /// The input or the settings are invalid. The previous results are shown.
     Failed(String),
+    /// The file is not UTF-8. There are no results until the user chooses its encoding.
+    NeedsEncoding(InvalidLine),
 }
 
 /// All that the page shows, cheap to clone.
@@ -177,19 +190,19 @@ impl Lab {
 
     /// Loads the settings and keys in a link. An invalid link changes only the phase.
     pub fn open_link(&self, text: &str) {
-        let checked = Settings::from_link(text).map_err(|error| error.to_string()).and_then(|settings| {
+        let checked = Settings::from_link(text).map_err(|error| error.to_string()).and_then(|mut settings| {
             Plan::new(&settings.clients, &settings.counts)
                 .map_err(|error| format!("the link cannot be opened: {error}"))?;
-            Ok(settings)
+            let input = settings.input.take().map(String::from_utf8).transpose();
+            Ok((settings, input.map_err(|_| "the keys in this link are not valid UTF-8")?))
         });
         match checked {
-            Ok(mut settings) => {
-                let input = settings.input.take();
+            Ok((settings, input)) => {
                 let is_read_differently = settings.parse != self.view().settings.parse;
                 self.edit(|view| view.settings = Rc::new(settings));
                 match input {
                     Some(input) => {
-                        self.put_text(&String::from_utf8_lossy(&input));
+                        self.put_text(&input);
                         self.0.is_input_from_link.set(true);
                     }
                     None if is_read_differently => self.renew_input(),
@@ -214,7 +227,17 @@ impl Lab {
     /// Replaces the input by a file.
     pub fn put_file(&self, file: web_sys::File) {
         let name = format!("{}, {}", file.name(), units::bytes(file.size() as u64));
-        self.put(Source::File(file), AttrValue::default(), Some(name.into()));
+        self.put(Source::File(file, None), AttrValue::default(), Some(name.into()));
+    }
+
+    /// Reads the open file again, in another encoding.
+    pub fn reopen(&self, source: Source) {
+        *self.0.source.borrow_mut() = Some(source);
+        self.edit(|view| {
+            (view.outcome, view.rows) = (None, None);
+            view.phase = Phase::Working(Step::Reading, Progress::default());
+        });
+        self.renew_input();
     }
 
     /// Clears the input and the results.
@@ -368,6 +391,15 @@ impl Lab {
     pub(super) fn fail(&self, sentence: String) {
         self.stop_job();
         self.edit(|view| view.phase = Phase::Failed(sentence));
+    }
+
+    /// Removes the previous results too, so that nobody takes them for those of the file.
+    pub(super) fn ask_for_encoding(&self, line: InvalidLine) {
+        self.stop_job();
+        self.edit(|view| {
+            (view.outcome, view.rows) = (None, None);
+            view.phase = Phase::NeedsEncoding(line);
+        });
     }
 
     /// Ends the running job with a last change.

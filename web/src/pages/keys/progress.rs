@@ -18,7 +18,7 @@ pub fn progress(lab: &Lab, phase: &Phase, counted: &str) -> Html {
         Callback::from(move |_| lab.reread())
     };
     let body = match phase {
-        Phase::Empty => Html::default(),
+        Phase::Empty | Phase::NeedsEncoding(_) => Html::default(),
         Phase::Ready => html! { <p class="hidden-visually">{ counted }</p> },
         Phase::Working(step, progress) => html! {
             <div class="keys-working">

@@ -87,7 +87,7 @@ fn store_input(name: &str, source: Option<&Source>) -> OnReload {
     let text: &str = match source {
         Some(Source::Typed(text)) => text,
         Some(Source::Pasted(text)) => text,
-        Some(Source::File(_)) => return OnReload::FileClosed,
+        Some(Source::File(..)) => return OnReload::FileClosed,
         None => return OnReload::NothingToRestore,
     };
     match check(text).and_then(|()| store::set_in_tab(name, Some(text))) {

@@ -11,7 +11,7 @@ use super::fit::{encode, place};
 use super::{Candidate, Remedy, Verdict, Writer, remedy, search};
 use crate::comparison::label;
 use crate::samples::{Sample, by_key, least_count};
-use crate::{InputError, Parsed, Parser, SampleError, limits};
+use crate::{Charset, InputError, Parsed, Parser, SampleError, limits};
 
 /// Bytes that are parsed between two pauses.
 const PIECE_BYTES: usize = 8 << 10;
@@ -44,21 +44,36 @@ pub struct Diagnosis {
 }
 
 impl Diagnosis {
-    /// Reads a text or a file, with [pauses](slices). `partitions` is the count as it was typed, if at all.
+    /// Reads the records in a text or a file, with [pauses](slices).
+    ///
+    /// # Errors
+    /// As [`Parser::feed`].
+    pub async fn read(input: &[u8], charset: Option<Box<dyn Charset>>) -> Result<Parsed, InputError> {
+        let mut parser = Parser::with_partitions().in_charset(charset);
+        for piece in input.chunks(PIECE_BYTES) {
+            parser.feed(piece)?;
+            pause().await;
+        }
+        while parser.advance()?.is_some() {
+            pause().await;
+        }
+        parser.finish()
+    }
+
+    /// Finds the writers of the records, with pauses. `partitions` is the count as it was typed, if at all.
     ///
     /// # Errors
     /// A message to show.
-    pub async fn of(input: &[u8], partitions: &str) -> Result<Self, String> {
+    pub async fn of(parsed: &Parsed, partitions: &str) -> Result<Self, String> {
         let partitions = Some(partitions.trim()).filter(|it| !it.is_empty()).map(|it| it.replace(',', "").parse());
         let partitions = partitions.transpose().map_err(|_| SampleError::Count.to_string())?;
-        let parsed = read(input).await.map_err(|error| error.sentence())?;
         let samples = parsed.samples.list();
         let candidates = search::run(&samples, partitions).await.map_err(|error| error.to_string())?;
         if candidates.is_empty() {
             let keyless = "Every record has a null key. Such records are not partitioned by a hash.";
             return Err(parsed.why_empty().unwrap_or_else(|| keyless.to_owned()));
         }
-        Ok(Self::new(&parsed, &samples, &candidates, partitions))
+        Ok(Self::new(parsed, &samples, &candidates, partitions))
     }
 
     fn new(parsed: &Parsed, samples: &[Sample<'_>], candidates: &[Candidate], partitions: Option<u32>) -> Self {
@@ -129,18 +144,6 @@ impl Overlay for Diagnosis {
         let is_there = |seen: &&Vec<u32>| seen.iter().any(|partition| partitions.contains(partition));
         (!partitions.is_empty()).then(|| self.seen.iter().filter(is_there).count())
     }
-}
-
-async fn read(input: &[u8]) -> Result<Parsed, InputError> {
-    let mut parser = Parser::with_partitions();
-    for piece in input.chunks(PIECE_BYTES) {
-        parser.feed(piece)?;
-        pause().await;
-    }
-    while parser.advance()?.is_some() {
-        pause().await;
-    }
-    parser.finish()
 }
 
 fn roles(verdict: Verdict, candidates: &[Candidate], records: u64) -> Vec<(&'static str, Writer)> {

@@ -8,7 +8,7 @@ type Case = (&'static str, &'static str, &'static str);
 const COUNTS: &str = "user-1*1200 user-2*35";
 const RECORDS: &str = "user-1*2 user-2";
 
-const FILES: [Case; 19] = [
+const FILES: [Case; 18] = [
     ("camel-case-header.csv", "user-1 user-2", "\"customerId\""),
     ("console-consumer-json-values.txt", RECORDS, ""),
     ("console-consumer-null-keys.txt", "user-1 user-2 (none)*2", "line 5: \"Processed a total of 4 messages\""),
@@ -27,7 +27,6 @@ const FILES: [Case; 19] = [
     ("two-sheets.xlsx", "R&D, Zürich*1200 12345678*35 (none)*4", "Only the sheet \"Keys\" was read"),
     ("uniq-c.txt", "user-1*1200 user-2*35 user-3*4", ""),
     ("utf16-bom.txt", "user-1*5 user-2*7", "UTF-16"),
-    ("windows-1252.csv", "Müller*5 José*7 user-3", "hashed as UTF-8"),
 ];
 
 const LISTS: &[Case] = &[

@@ -1,5 +1,6 @@
 //! Tests of the key lab, the tool that shows which partition each key goes to.
 
+mod charsets;
 mod comparison;
 mod formats;
 mod identify;
