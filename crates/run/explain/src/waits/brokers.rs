@@ -4,7 +4,7 @@ use engine::event::TopicPartition;
 use engine::inspection::{Owner, TimerKind};
 use engine::snapshot::PartitionSnapshot;
 use engine::sorting::Order;
-use engine::{EventKind, NodeId};
+use engine::{Event, EventKind, NodeId};
 use messages::{tr, trn};
 
 use crate::explanation::{Color, Explanation, Subject};
@@ -237,31 +237,72 @@ fn awaiting_follower(run: &Run<'_>, troubled: &Troubled<'_>) -> Explanation {
 }
 
 fn reassigning(run: &Run<'_>, troubled: &Troubled<'_>) -> Explanation {
-    let state = troubled.state;
     let partitions = run.partition_names(&troubled.partitions);
     let count = troubled.partitions.len();
     // Translators: {partitions} is the name of a partition, two names, or a label such as "3 partitions".
     let headline = trn!(count, "{partitions} is being reassigned", "{partitions} are being reassigned");
     let mut explanation = Explanation::new(Kind::Reassigning, Color::Neutral, headline);
-    let first = &troubled.partitions[0];
-    explanation
-        .caused_by(run.cause(latest!(run, EventKind::ReassignmentStarted { partition, .. } if partition == first)));
-    let Some(&broker) = state.adding.iter().find(|id| !state.isr.contains(id)) else { return explanation };
 
-    let fault = run.cause(run.broker_fault(broker));
-    let is_throttled = run.evidence.replica(broker, first).is_some_and(|replica| replica.follower_throttled);
-    let progress = match is_throttled {
-        true => tr!("Broker {broker} must copy the whole log first, and its replication is throttled."),
-        false => tr!("Broker {broker} must copy the whole log first."),
+    // A replica that cannot catch up matters more than one that is still copying.
+    let awaited = Vec::from_iter(troubled.partitions.iter().flat_map(|partition| awaited_replicas(run, partition)));
+    let replica = awaited.iter().find(|replica| replica.fault.is_some()).or(awaited.first());
+    let moved = replica.map_or(&troubled.partitions[0], |replica| replica.partition);
+    explanation
+        .caused_by(run.cause(latest!(run, EventKind::ReassignmentStarted { partition, .. } if partition == moved)));
+    let Some(&AwaitedReplica { broker, is_new, fault, .. }) = replica else { return explanation };
+
+    let is_throttled = is_new && run.evidence.replica(broker, moved).is_some_and(|replica| replica.follower_throttled);
+    let progress = if fault.is_some() || !is_new {
+        let partition = run.partition_name(moved);
+        tr!("The reassignment of {partition} cannot finish until broker {broker} is in sync.")
+    } else if is_throttled {
+        tr!("Broker {broker} must copy the whole log first, and its replication is throttled.")
+    } else {
+        tr!("Broker {broker} must copy the whole log first.")
     };
     if fault.is_some() {
         explanation.color = Color::Amber;
     }
-    explanation.because_of(fault, &progress).blocked_by(Subject::Broker(broker));
+    explanation.because_of(run.cause(fault), &progress).blocked_by(Subject::Broker(broker));
     if is_throttled {
         explanation.decided_by("follower.replication.throttled.rate", None);
     }
     explanation
+}
+
+/// A replica that must join the ISR before a reassignment can finish.
+struct AwaitedReplica<'a> {
+    partition: &'a TopicPartition,
+    broker: u32,
+    /// Whether the reassignment adds it.
+    is_new: bool,
+    /// What keeps it from joining the ISR.
+    fault: Option<&'a Event>,
+}
+
+/// A reassignment waits for its new replicas. If it lowers the replication factor, it also waits for those that stay.
+fn awaited_replicas<'a>(run: &Run<'a>, partition: &'a TopicPartition) -> Vec<AwaitedReplica<'a>> {
+    let Some(state) = run.state_of(partition) else { return Vec::new() };
+    let is_shrinking = state.adding.len() < state.removing.len();
+    let is_needed = |id: &u32| state.adding.contains(id) || (is_shrinking && !state.removing.contains(id));
+    let missing = state.replicas.iter().copied().filter(|id| is_needed(id) && !state.isr.contains(id));
+    let awaited = |broker| AwaitedReplica {
+        partition,
+        broker,
+        is_new: state.adding.contains(&broker),
+        fault: catch_up_fault(run, state, broker),
+    };
+    missing.map(awaited).collect()
+}
+
+/// The fault that keeps a follower out of the ISR. A slow link does not, and neither does a cut to another follower.
+fn catch_up_fault<'a>(run: &Run<'a>, state: &PartitionSnapshot, broker: u32) -> Option<&'a Event> {
+    let fault = run.broker_fault(broker)?;
+    let follower = NodeId::Broker { id: broker };
+    let leader = NodeId::Broker { id: state.leader? };
+    let is_cut_off = run.is_cut(&follower, &leader) || run.is_cut(&follower, &NodeId::Controller);
+    let is_of_link = matches!(fault.kind, EventKind::LinkChanged { .. });
+    (!is_of_link || is_cut_off || !run.is_up(broker)).then_some(fault)
 }
 
 fn under_replicated(run: &Run<'_>, troubled: &Troubled<'_>) -> Explanation {
