@@ -109,6 +109,21 @@ export async function run(t) {
     refuse(() => door.readKeys("user-1"), "file.type", "file");
   });
 
+  await t.test("readKeys reads a file that is not UTF-8 only in a named encoding", () => {
+    const read = (bytes, encoding) => door.readKeys(Buffer.from(bytes, "latin1"), { encoding }).keys.map(({ key }) => key);
+    const ivan = "\xc8\xe2\xe0\xed";
+    refuse(() => read(`key,count\n${ivan},5\n`), "keys.encoding", "options.encoding", "Line 2 is not valid UTF-8");
+    refuse(() => read("a\n".repeat(100_000) + ivan), "keys.encoding", "options.encoding", "Line 100001 ");
+    assert.deepEqual(read(ivan, "windows-1251"), ["Иван"]);
+    assert.deepEqual(read("5\x80", "windows-1252"), ["5€"]);
+    // With five bytes in a line, the pieces in which the file is read end inside a character.
+    assert.deepEqual(read("\x93\x8c\x8b\x9e\n".repeat(40_000), "shift_jis"), ["東京"]);
+    assert.deepEqual(read("\xef\xbb\xbfJos\xc3\xa9", "windows-1251"), ["José"]);
+    refuse(() => read("\x93\x8c\x8b", "shift_jis"), "keys.encoding", "options.encoding", "The file is not valid shift_jis");
+    refuse(() => read(ivan, "cyrilic"), "options.encoding");
+    refuse(() => read(ivan, 1251), "options.encoding");
+  });
+
   await t.test("an explanation holds the whole arithmetic", () => {
     const { bytes, ...told } = explain("java", "cust-2", 6);
     assert.deepEqual(bytes, new TextEncoder().encode("cust-2"));
@@ -180,7 +195,7 @@ export async function run(t) {
     refuse(() => assign("rang", input), "assignor.unknown", "assignor", 'There is no assignor "rang".');
     const unsupported = "ServerAssignor X is not supported. Supported assignors: uniform, range.";
     refuse(() => assign("server-X", input), "assignor.unknown", "assignor", unsupported);
-    refuse(() => assign("range", null), "input.invalid", "input");
+    refuse(() => assign("range", null), "input.invalid", "input", "The input must be an object.");
     refuse(() => assign("range", { ...input, colour: 1 }), "input.unknown_field", "colour");
     refuse(() => assign("range", { topics: {} }), "input.invalid", "", 'The field "members" is missing.');
     const assignTopic = (topic) => assign("range", { topics: { t: topic }, members: [] });
@@ -307,6 +322,9 @@ export async function run(t) {
     assert.throws(() => new Simulation(broken), (error) => error instanceof LogariumError && /partition/.test(error.message));
     refuse(() => new Simulation("one-key-two-librarys"), "scenario.unknown", "scenario");
     refuse(() => new Simulation(null), "scenario.invalid");
+    const workload = { topic: "t", keys: Array(1_000_001).fill("k") };
+    const crowded = { name: "keys", cluster: { brokers: 1 }, topic: [{ name: "t" }], producer: [{ name: "p", client: "java", workload }] };
+    refuse(() => new Simulation(crowded), "scenario.workload", undefined, "A workload can list at most 1000000 keys.");
     refuse(() => new Simulation(data, { seeds: 1 }), "options.unknown_field", "options.seeds");
     refuse(() => new Simulation(data, { seed: -1 }), "options.seed", "options.seed");
   });

@@ -20,6 +20,42 @@ pub use declarations::flag;
 /// The terms of a statement, and whether a semicolon comes before it.
 type Terms<'a> = (Vec<Picked<'a>>, bool);
 
+/// One of a story's lists of named things.
+#[derive(Clone, Copy)]
+enum List {
+    Brokers,
+    Topics,
+    Partitions,
+    Producers,
+    Groups,
+    Consumers,
+}
+
+impl List {
+    fn of(self, story: &mut Story) -> &mut Vec<Thing> {
+        match self {
+            List::Brokers => &mut story.brokers,
+            List::Topics => &mut story.topics,
+            List::Partitions => &mut story.partitions,
+            List::Producers => &mut story.producers,
+            List::Groups => &mut story.groups,
+            List::Consumers => &mut story.consumers,
+        }
+    }
+
+    /// What the list holds, in the plural.
+    fn noun(self) -> &'static str {
+        match self {
+            List::Brokers => "named brokers",
+            List::Topics => "topics",
+            List::Partitions => "named partitions",
+            List::Producers => "producers",
+            List::Groups => "groups",
+            List::Consumers => "consumers",
+        }
+    }
+}
+
 struct Reader<'a> {
     /// Whether the start of the run is settled, so that new names come into being during it.
     is_late: bool,
@@ -158,19 +194,15 @@ impl Reader<'_> {
     }
 
     /// Adds a thing to one of the story's lists, or more options to one that is there.
-    fn add(&mut self, list: fn(&mut Story) -> &mut Vec<Thing>, name: &str, place: Place, options: &Options) {
+    fn add(&mut self, list: List, name: &str, place: Place, options: &Options) {
         let (things_max, is_late) = (self.things_max(), self.is_late);
-        let things = list(&mut self.story);
+        let things = list.of(&mut self.story);
         if let Some(thing) = things.iter_mut().find(|thing| thing.name == name) {
             if !is_late || thing.place.line == place.line {
                 thing.options.extend(options);
             }
         } else if things.len() == things_max {
-            self.error(
-                place,
-                format!("A figure can have at most {things_max} names of this kind."),
-                "Use fewer names.",
-            );
+            self.error(place, format!("A figure can have at most {things_max} {}.", list.noun()), "Use fewer names.");
         } else if name.is_empty() || name.len() > limits::NAME_BYTES {
             self.error(
                 place,
@@ -183,8 +215,8 @@ impl Reader<'_> {
     }
 
     /// Like `add`, with a warning if the name is new and looks like a typo.
-    fn mention(&mut self, list: fn(&mut Story) -> &mut Vec<Thing>, name: &str, place: Place) {
-        let things = list(&mut self.story);
+    fn mention(&mut self, list: List, name: &str, place: Place) {
+        let things = list.of(&mut self.story);
         if things.len() < limits::THINGS
             && things.iter().all(|thing| thing.name != name)
             && let Some(near) = things.iter().find(|thing| names::is_typo_of(name, &thing.name))
@@ -197,9 +229,9 @@ impl Reader<'_> {
 
     fn mention_target(&mut self, name: &str, place: Place) {
         let (topic, partition) = self.story.target(name);
-        self.mention(|story| &mut story.topics, topic, place);
+        self.mention(List::Topics, topic, place);
         if partition.is_some() {
-            self.add(|story| &mut story.partitions, name, place, &Options::default());
+            self.add(List::Partitions, name, place, &Options::default());
         }
     }
 
@@ -209,8 +241,8 @@ impl Reader<'_> {
             for name in setting.value.items.iter().take(self.things_max() + 1) {
                 match setting.name.as_str() {
                     "topic" | "assign" => self.mention_target(name, setting.value.place),
-                    "topics" | "to" => self.mention(|story| &mut story.topics, name, setting.value.place),
-                    "group" => self.mention(|story| &mut story.groups, name, setting.value.place),
+                    "topics" | "to" => self.mention(List::Topics, name, setting.value.place),
+                    "group" => self.mention(List::Groups, name, setting.value.place),
                     _ => {}
                 }
             }

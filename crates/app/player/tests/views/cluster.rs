@@ -97,6 +97,8 @@ fn a_crown_travels_to_the_new_leader_while_the_brokers_hold_still() {
     assert!(frames.iter().any(|frame| (from.right()..to.x - 10.0).contains(&area(frame, "partition:orders-1").x)));
     assert!(frames.iter().all(|frame| area(frame, "broker:5") == area(first, "broker:5")));
     assert_eq!(words(last, "replica:orders-1@4"), "P1 | replica offline");
+    let offline = last.item("replica:orders-1@4").expect("the replica is drawn");
+    assert_eq!(offline.label.as_deref(), Some("orders-1: replica, offline, log end offset 3"));
     assert_eq!(["brokers.down", "leaders.5", "under_replicated"].map(|fact| &last.facts[fact]), ["1", "1", "2"]);
     let moments: Vec<String> = player.key_moments().into_iter().map(|moment| moment.label).collect();
     assert_eq!(moments, ["Broker 4 crashed", "Broker 5 leads orders-1"]);

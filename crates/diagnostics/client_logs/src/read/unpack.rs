@@ -86,7 +86,9 @@ impl Unpacker {
             Unpacker::Gzip(Some(_)) | Unpacker::Damaged => {
                 Some("is a gzip file that is cut off or damaged. It was read up to that point.".to_owned())
             }
-            Unpacker::Unsupported(format) => Some(format!("is a {format} file, and was not read. Unpack it first.")),
+            Unpacker::Unsupported(format) => {
+                Some(format!("is compressed with {format}, and was not read. Unpack it first."))
+            }
             _ => None,
         }
     }

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use config_keys::names::AUTO_COMMIT;
 pub use config_keys::names::TRANSACTIONAL_ID;
-use config_keys::names::{AUTO_COMMIT, POLL_RECORDS};
 use course::Diagnostic;
 use engine::application::{DISABLED_PREFIX, DISABLED_TRANSACTIONAL_ID};
 use engine::client::libraries::{Feature, Library, caveat};
@@ -22,22 +22,11 @@ use crate::problem::Reporter;
 use crate::story::{Act, Story, find};
 use crate::syntax::items;
 use crate::verbs::Role;
+use crate::vocabulary::SHARE_RESET;
 
-/// Sets a config unless the author has. A value that is not Kafka's default also belongs in [`super::departures`].
+/// Sets a config unless the author has.
 fn default(configs: &mut BTreeMap<String, String>, name: &str, value: &str) {
     configs.entry(name.to_owned()).or_insert_with(|| value.to_owned());
-}
-
-/// Shortens the metadata refresh interval if the figure adds partitions. By default, a client would notice them only
-/// after five minutes.
-fn refresh_often(story: &Story, client: &str, configs: &mut BTreeMap<String, String>) {
-    let names = ["topic.metadata.refresh.interval.ms", "metadata.max.age.ms"];
-    let name = names.into_iter().find(|name| variation::has_producer_config(client, name));
-    if let Some(name) =
-        name.filter(|_| story.infers && story.acts.iter().any(Act::grows) && !configs.contains_key(names[1]))
-    {
-        default(configs, name, "1000");
-    }
 }
 
 /// Whether a figure is about delivery guarantees, and not only about partitioning.
@@ -103,7 +92,6 @@ pub fn producer(
     variation::set_library(&mut spec, client);
     spec.random_start = draws_in_turn(story, client).then_some(0);
     check_library(story, &spec, options, report)?;
-    refresh_often(story, client, &mut spec.configs);
     if story.has_drain() && variation::has_producer_config(client, "batch.num.messages") {
         // Limit the requests in flight. Otherwise librdkafka never fills a batch, and the `drain` rate assumes full
         // batches.
@@ -143,7 +131,7 @@ fn check_library(
         |name: &str| library.is_none_or(|it| !it.is_varied) || Library::of(client).why_lacking(name).is_some();
     for config in options.configs().filter(|it| is_lacking(&it.name) && is_notable(&it.name)) {
         report.warn(config.place.problem(
-            format!("{} has no effect on a {client} producer.", config.name),
+            format!("{} has no effect on the {client} producer.", config.name),
             "Remove it, or choose another client.",
         ));
     }
@@ -191,8 +179,14 @@ pub fn set_configs(spec: &mut ConsumerSpec, options: &Options) {
     }
 }
 
-/// Returns the command that starts a consumer.
-pub fn consumer(story: &Story, name: &str, options: &Options, report: &mut Reporter) -> Result<Command, Diagnostic> {
+/// Returns the command that starts a consumer. An [established](super::established) one reads every record.
+pub fn consumer(
+    story: &Story,
+    name: &str,
+    options: &Options,
+    is_established: bool,
+    report: &mut Reporter,
+) -> Result<Command, Diagnostic> {
     let own = options.of_consumer();
     let mut spec = ConsumerSpec { name: name.to_owned(), processing: processing(options), ..ConsumerSpec::default() };
     set_configs(&mut spec, options);
@@ -207,8 +201,7 @@ pub fn consumer(story: &Story, name: &str, options: &Options, report: &mut Repor
     let library = options.of_client().library.map(|library| library.value);
     spec.client = library.map(str::to_owned);
     spec.listener.reload = own.reload.map(Duration);
-    default(&mut spec.configs, "auto.offset.reset", "earliest");
-    refresh_often(story, library.unwrap_or("java"), &mut spec.configs);
+    // A pipeline is a static member, so that it gets its partitions back as soon as it restarts.
     if own.output.is_some() && Library::of_consumer(library).has(Feature::StaticMembership) {
         default(&mut spec.configs, "group.instance.id", name);
     }
@@ -223,10 +216,10 @@ pub fn consumer(story: &Story, name: &str, options: &Options, report: &mut Repor
         ));
     }
     options.restore_defaults(&mut spec.configs);
-    // Set the default of `auto.offset.reset` explicitly, or a consumer without a group would start at the beginning.
-    let has_default = options.0.iter().any(|it| it.is_varied && it.value.text == "auto.offset.reset");
-    if let Some(reset) = variation::of_consumer(&spec, "auto.offset.reset").filter(|_| has_default) {
-        default(&mut spec.configs, "auto.offset.reset", &reset);
+    if is_established {
+        spec.established = true;
+    } else {
+        variation::pin_default_reset(&mut spec);
     }
     vary(spec, options, report).map(Command::Consumer)
 }
@@ -277,23 +270,19 @@ fn share_consumer(spec: ConsumerSpec, options: &Options) -> ShareConsumerSpec {
     if release_every.or(reject_every).is_some() {
         default(&mut configs, "share.acknowledgement.mode", "explicit");
     }
-    if processing.is_some() {
-        // Acquire one record at a time. Otherwise the first member would take a whole batch and leave the others idle.
-        default(&mut configs, "share.acquire.mode", "record_limit");
-        default(&mut configs, POLL_RECORDS, "1");
-    }
     options.restore_defaults(&mut configs);
     let acknowledge = Acknowledging { release_every, reject_every, ..Acknowledging::default() };
     ShareConsumerSpec { name, subscribe, configs, processing, acknowledge, ..ShareConsumerSpec::default() }
 }
 
 /// Returns the command that sets the group-level configs in a consumer's options, if there are any.
-pub fn group_configs(options: &Options) -> Option<Command> {
+pub fn group_configs(options: &Options, is_established: bool) -> Option<Command> {
     let own = options.of_consumer();
     let mut set = configs::map(options);
     set.retain(|name, _| configs::is_of_group(name));
-    if own.is_share_consumer {
-        default(&mut set, "share.auto.offset.reset", "earliest");
+    // A share group has no positions of its own members, so only this config can start it at the beginning.
+    if own.is_share_consumer && is_established {
+        default(&mut set, SHARE_RESET, "earliest");
     }
     options.restore_defaults(&mut set);
     let group = own.group.filter(|_| !set.is_empty())?.to_owned();

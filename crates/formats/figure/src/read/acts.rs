@@ -3,7 +3,7 @@
 use course::Diagnostic;
 use suggest::did_you_mean;
 
-use super::{Reader, Terms};
+use super::{List, Reader, Terms};
 use crate::names::{self, is_one_of, suggest, usual};
 use crate::options::{self, Options};
 use crate::problem::Place;
@@ -217,9 +217,9 @@ impl Reader<'_> {
             return;
         }
         if role == Role::Producer {
-            return self.mention(|story| &mut story.producers, name, place);
+            return self.mention(List::Producers, name, place);
         }
-        self.mention(|story| &mut story.consumers, name, place);
+        self.mention(List::Consumers, name, place);
         self.enroll(name, place);
     }
 
@@ -240,7 +240,7 @@ impl Reader<'_> {
             return Err(unknown(name, sentence));
         };
         match role {
-            Role::Broker => self.add(|story| &mut story.brokers, name, place, &Options::default()),
+            Role::Broker => self.add(List::Brokers, name, place, &Options::default()),
             Role::Topic | Role::Partition => self.mention_target(name, place),
             _ if known.is_some() => {}
             _ => {
@@ -291,9 +291,9 @@ impl Reader<'_> {
         }
         for name in &subjects {
             if role == Role::Producer {
-                self.add(|story| &mut story.producers, name, place, &own);
+                self.add(List::Producers, name, place, &own);
             } else if verb.does == Verb::AddConsumer && self.story.acts_of(role, name).next().is_none() {
-                self.add(|story| &mut story.consumers, name, place, &options);
+                self.add(List::Consumers, name, place, &options);
             }
         }
         Ok(Act { options, ..Act::new(place, role, subjects, verb) })

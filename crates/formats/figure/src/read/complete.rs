@@ -3,7 +3,7 @@
 
 use moves::actions;
 
-use super::Reader;
+use super::{List, Reader};
 use crate::names::{is_one_of, is_topic_name, suggest};
 use crate::options::{Options, SHARES_OFFSET};
 use crate::problem::Place;
@@ -21,11 +21,11 @@ impl Reader<'_> {
         if (infers && needs_topic) || !only("topic partitions").0.is_empty() {
             let first = self.story.topics.first().map_or("events", |topic| &topic.name);
             let name = own.of_figure().topic.unwrap_or(first).to_owned();
-            self.add(|story| &mut story.topics, &name, place, &only("partitions"));
+            self.add(List::Topics, &name, place, &only("partitions"));
         }
         if (infers && self.story.view_id() == "keys") || !only("client encoding").0.is_empty() {
             let name = self.story.producers.first().map_or("app", |producer| &producer.name).to_owned();
-            self.add(|story| &mut story.producers, &name, place, &only("client encoding"));
+            self.add(List::Producers, &name, place, &only("client encoding"));
         }
         if self.story.topics.is_empty()
             && let Some(consumer) = self.story.consumers.first()
@@ -47,7 +47,7 @@ impl Reader<'_> {
     pub(super) fn enroll(&mut self, name: &str, place: Place) {
         let mut options = Options::default();
         options.imply("group", self.story.groups.first().map_or("group-1", |group| &group.name), place);
-        self.add(|story| &mut story.consumers, name, place, &options);
+        self.add(List::Consumers, name, place, &options);
     }
 
     /// The members of a group, which gets one if it has none.
@@ -58,7 +58,7 @@ impl Reader<'_> {
             let mut options = Options::default();
             options.imply("group", group, place);
             names.push(format!("{group}-1"));
-            self.add(|story| &mut story.consumers, &names[0], place, &options);
+            self.add(List::Consumers, &names[0], place, &options);
         }
         names
     }
@@ -84,7 +84,7 @@ impl Reader<'_> {
             } else if own.group.is_none() && needs_group {
                 let mut alone = Options::default();
                 alone.imply("group", name, place);
-                self.add(|story| &mut story.consumers, name, place, &alone);
+                self.add(List::Consumers, name, place, &alone);
             }
             if find(&self.story.producers, name).is_some() {
                 self.error(

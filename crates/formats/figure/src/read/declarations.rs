@@ -1,6 +1,6 @@
 //! The lines that declare topics, partitions, clients, groups and brokers.
 
-use super::Reader;
+use super::{List, Reader};
 
 use crate::names::{self, is_one_of};
 use crate::options::{self, Options};
@@ -54,13 +54,13 @@ impl Reader<'_> {
         }
         for name in names {
             match (keyword, names::broker(name).or(name.parse().ok())) {
-                ("topic", _) => self.add(|story| &mut story.topics, name, place, &options),
-                ("producer", _) => self.add(|story| &mut story.producers, name, place, &options),
-                ("consumer", _) => self.add(|story| &mut story.consumers, name, place, &options),
+                ("topic", _) => self.add(List::Topics, name, place, &options),
+                ("producer", _) => self.add(List::Producers, name, place, &options),
+                ("consumer", _) => self.add(List::Consumers, name, place, &options),
                 ("partition", _) if split_partition(name).is_some() => {
-                    self.add(|story| &mut story.partitions, name, place, &options)
+                    self.add(List::Partitions, name, place, &options)
                 }
-                ("broker", Some(id)) => self.add(|story| &mut story.brokers, &format!("broker-{id}"), place, &options),
+                ("broker", Some(id)) => self.add(List::Brokers, &format!("broker-{id}"), place, &options),
                 _ => self.error(place, format!("\"{name}\" is not the name of a {keyword}."), &hint),
             }
         }
@@ -98,7 +98,7 @@ impl Reader<'_> {
         if keyword == "share-group" {
             options.imply("share", "on", place);
         }
-        self.add(|story| &mut story.groups, &name, place, &options);
+        self.add(List::Groups, &name, place, &options);
         let mut membership = Options::default();
         membership.imply("group", &name, place);
         for member in members {
@@ -114,7 +114,7 @@ impl Reader<'_> {
                     "Give each consumer its own name.",
                 );
             }
-            self.add(|story| &mut story.consumers, &member, place, &membership);
+            self.add(List::Consumers, &member, place, &membership);
         }
     }
 
@@ -122,10 +122,10 @@ impl Reader<'_> {
     pub(super) fn mention_declared(&mut self) {
         for partition in self.story.partitions.clone() {
             let topic = split_partition(&partition.name).map_or("", |(topic, _)| topic);
-            self.mention(|story| &mut story.topics, topic, partition.place);
+            self.mention(List::Topics, topic, partition.place);
             let mut shared = partition.options;
             shared.0.retain(|setting| setting.is_config || is_one_of(&setting.name, "compact unset"));
-            self.add(|story| &mut story.topics, topic, partition.place, &shared);
+            self.add(List::Topics, topic, partition.place, &shared);
         }
         for thing in [self.story.groups.clone(), self.story.consumers.clone()].concat() {
             self.mention_all(&thing.options);

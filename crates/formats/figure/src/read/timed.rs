@@ -6,7 +6,7 @@
 use engine::sorting::Order;
 
 use super::acts::{self, Sentence};
-use super::{Reader, Terms};
+use super::{List, Reader, Terms};
 use crate::names::is_one_of;
 use crate::options::Options;
 use crate::problem::{Place, Reporter};
@@ -17,8 +17,6 @@ use crate::vocabulary::OVERVIEW;
 
 /// The options that are part of a cluster's initial state.
 const INITIAL_OPTIONS: &str = "id coordinator offset committed fetch_from placement";
-
-type List = fn(&mut Story) -> &mut Vec<Thing>;
 
 impl Reader<'_> {
     /// Removes and returns the lines that happen after the start. A line without a time uses the previous line's time.
@@ -55,18 +53,18 @@ impl Reader<'_> {
 
     fn add_known_names(&mut self) {
         let (names, none) = (self.story.scope.names.clone().unwrap_or_default(), Options::default());
-        names.topics.iter().for_each(|name| self.add(|story| &mut story.topics, name, Place::START, &none));
-        names.producers.iter().for_each(|name| self.add(|story| &mut story.producers, name, Place::START, &none));
+        names.topics.iter().for_each(|name| self.add(List::Topics, name, Place::START, &none));
+        names.producers.iter().for_each(|name| self.add(List::Producers, name, Place::START, &none));
         names.consumers.iter().for_each(|(name, group)| self.add_member(name, group.as_deref(), Place::START));
     }
 
     fn add_member(&mut self, name: &str, group: Option<&str>, place: Place) {
         let mut options = Options::default();
         if let Some(group) = group.filter(|group| !group.is_empty()) {
-            self.add(|story| &mut story.groups, group, place, &options);
+            self.add(List::Groups, group, place, &options);
             options.imply("group", group, place);
         }
-        self.add(|story| &mut story.consumers, name, place, &options);
+        self.add(List::Consumers, name, place, &options);
     }
 
     /// Builds the action for a declaration or a `do` line. Other lines are returned unchanged. Returns `None` on error.
@@ -94,11 +92,11 @@ impl Reader<'_> {
     }
 
     fn creation(&mut self, keyword: &str, terms: &[Picked<'_>]) -> Option<Act> {
-        let (role, list): (Role, List) = match keyword {
-            "topic" => (Role::Topic, |story| &mut story.topics),
-            "producer" => (Role::Producer, |story| &mut story.producers),
-            "broker" if is_one_of(terms[0].word(), "broker") => (Role::Broker, |story| &mut story.brokers),
-            "consumer" | "group" | "share-group" | "pipeline" => (Role::Consumer, |story| &mut story.consumers),
+        let (role, list) = match keyword {
+            "topic" => (Role::Topic, List::Topics),
+            "producer" => (Role::Producer, List::Producers),
+            "broker" if is_one_of(terms[0].word(), "broker") => (Role::Broker, List::Brokers),
+            "consumer" | "group" | "share-group" | "pipeline" => (Role::Consumer, List::Consumers),
             _ => {
                 let hint = "Remove the time from this line, or edit the scenario that the script starts from.";
                 self.error(
@@ -110,7 +108,7 @@ impl Reader<'_> {
             }
         };
         let mut declared = self.declared_alone(keyword, terms);
-        let things = std::mem::take(list(&mut declared));
+        let things = std::mem::take(list.of(&mut declared));
         let Thing { place, options, .. } = things.first()?.clone();
         let is_initial = |name: &str| is_one_of(name, INITIAL_OPTIONS) || (role == Role::Broker && name != "label");
         if let Some(option) = options.0.iter().find(|option| is_initial(&option.name)) {
@@ -119,7 +117,7 @@ impl Reader<'_> {
         }
         let was_late = std::mem::replace(&mut self.is_late, true);
         things.iter().for_each(|thing| self.add(list, &thing.name, place, &options));
-        declared.groups.iter().for_each(|it| self.add(|story| &mut story.groups, &it.name, place, &it.options));
+        declared.groups.iter().for_each(|it| self.add(List::Groups, &it.name, place, &it.options));
         self.is_late = was_late;
         self.mention_all(&options);
         Some(Act { options, ..Act::new(place, role, things.into_iter().map(|thing| thing.name).collect(), &CREATE) })
@@ -153,8 +151,8 @@ impl Reader<'_> {
         let field = |name: &str| fields.iter().find(|(own, _)| own == name).map(|(_, value)| value.text.as_str());
         let (was_late, none) = (std::mem::replace(&mut self.is_late, true), Options::default());
         match (kind, field("name"), field("topic").filter(|name| crate::names::is_topic_name(name))) {
-            ("create_topic" | "send", _, Some(topic)) => self.add(|story| &mut story.topics, topic, place, &none),
-            ("producer", Some(name), _) => self.add(|story| &mut story.producers, name, place, &none),
+            ("create_topic" | "send", _, Some(topic)) => self.add(List::Topics, topic, place, &none),
+            ("producer", Some(name), _) => self.add(List::Producers, name, place, &none),
             ("consumer" | "share_consumer", Some(name), _) => self.add_member(name, field("configs.group.id"), place),
             _ => {}
         }

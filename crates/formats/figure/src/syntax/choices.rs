@@ -92,7 +92,7 @@ impl Scanner<'_> {
             None => return Err(self.place.problem("The reply to a choice must be in quotes.", hint)),
             Some(_) => {
                 let hint = format!("Give each choice its own line: {}", usage(keyword));
-                return Err(self.place.problem(format!("This text is not expected in a \"{keyword}\" line."), hint));
+                return Err(self.place.problem(format!("This text is not expected in this \"{keyword}\" line."), hint));
             }
         }
         let reply = reply.map(|reply| reply.text.trim().to_owned()).unwrap_or_default();

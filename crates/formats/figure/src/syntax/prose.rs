@@ -96,7 +96,7 @@ impl Scanner<'_> {
         }
         if !self.rest.is_empty() {
             let hint = format!("Start a new line here, or write: {}", usage(keyword));
-            return Err(self.place.problem(format!("This text is not expected in a \"{keyword}\" line."), hint));
+            return Err(self.place.problem(format!("This text is not expected in this \"{keyword}\" line."), hint));
         }
         Ok(Prose { keyword, place, subject, text, choices, written_choices: Vec::new() })
     }

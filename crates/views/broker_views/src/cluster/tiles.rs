@@ -159,7 +159,9 @@ fn tile(model: &Model<'_>, replica: Replica<'_>, area: Area, form: &Form) -> (It
         Role::Follower => tr!("in-sync follower"),
         _ => tr!("replica"),
     };
-    let label = match status.first() {
+    // The longest label of an offline replica would repeat the noun.
+    let status = if role == Role::Offline { Some(tr!("offline")) } else { status.first().map(|it| it.text()) };
+    let label = match status {
         Some(status) => tr!("{name}: {kind}, {status}, log end offset {end}"),
         None => tr!("{name}: {kind}, log end offset {end}"),
     };

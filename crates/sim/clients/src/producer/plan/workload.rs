@@ -251,6 +251,10 @@ fn keys(workload: &Workload, path: &str) -> Result<KeySource, InputError> {
             })
         }
         None if workload.keys.is_empty() => Ok(KeySource::None),
+        None if workload.keys.len() as u64 > KEYS_MAX => {
+            let text = format!("A workload can list at most {KEYS_MAX} keys.");
+            Err(InputError::new("scenario.workload", text).at(format!("{path}.keys")))
+        }
         None => list(&mut workload.keys.iter().cloned(), "keys"),
     }
 }
