@@ -11,7 +11,7 @@ export async function loadTheRest(glue) {
   try {
     await whenQuiet();
     await Promise.all(Object.keys(tabs).map((lesson) => loadText(`assets/posters/tab/${lesson}.json`, "low")));
-    for (const part of ["home", "lesson_page", "tools", "labs"]) {
+    for (const part of ["home", "lesson_page", "tab", "tools", "labs"]) {
       // A part's own file is its largest, so it comes last.
       const files = (parts[part] ?? []).toSorted((one, other) => Number(one === `${part}.wasm`) - Number(other === `${part}.wasm`));
       // One file at a time, so that whatever the user asks for next shares the connection with one at most.

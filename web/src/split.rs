@@ -26,7 +26,9 @@ pub async fn load_part(name: String) -> Result<(), JsValue> {
         "home" => Part::Home,
         "widget" => Part::Widget,
         "figure" => Part::Figure,
+        "upgrade" => Part::Upgrade,
         "catalogs" => Part::Catalogs,
+        "tab" => Part::Tab,
         "lesson_page" => Part::LessonPage,
         "tools" => Part::Tools,
         "labs" => Part::Labs,
@@ -52,8 +54,10 @@ async fn install(part: Part) -> Result<(), Failed> {
             keep(&exports::LOADED_KEYS_API, api);
         }
         Part::Figure => keep(&element::FIGURE, points::figure().await?),
+        Part::Upgrade => keep(&exports::LOADED_UPGRADE_API, points::upgrade().await?.1),
         Part::Catalogs => keep(&ui::loading::languages::LOADED_CATALOGS, points::catalogs().await?),
         Part::Simulator => keep(&pages::SIMULATOR, points::simulator().await?),
+        Part::Tab => keep(&pages::TAB, with_simulator(points::tab().await?)),
         Part::LessonPage => keep(&pages::LESSON_PAGE, with_simulator(points::lesson_page().await?)),
         Part::Incident => keep(&pages::INCIDENT, with_simulator(points::incident().await?)),
         Part::LessonWidget => keep(&element::LESSON_WIDGET, with_simulator(points::lesson_widget().await?)),

@@ -17,6 +17,9 @@ pub type Shell = fn(web_sys::Element);
 /// Renders the list of lessons, which reports the button that starts or continues the course.
 pub type CourseList = fn(Callback<Html>) -> Html;
 
+/// Renders a tab of the home page that has a simulation, given whether the tab is open.
+pub type Tab = fn(&'static player::Sandbox, bool) -> Html;
+
 /// Renders the incident that the course lists under this slug.
 pub type Incident = fn(AttrValue) -> Html;
 
@@ -41,6 +44,7 @@ tables! {
     shell, SHELL: Shell;
     course_list, COURSE_LIST: CourseList;
     simulator, SIMULATOR: &'static simulator::Simulator;
+    tab, TAB: Tab;
     lesson_page, LESSON_PAGE: &'static lesson_page::LessonPage;
     tools, TOOLS: &'static tools::Tools;
 }

@@ -9,10 +9,11 @@ use ui::tables::{DOWNLOAD_CODE, DownloadCard, DrawerPanel, Panels, SAVING_CODE, 
 use views::{Definition, View};
 
 use crate::api::exports::{
-    API, Api, DRAFT_API, DraftApi, FAILURES_API, FailuresApi, KEYS_API, KeysApi, LOGS_API, LogsApi,
+    API, Api, DRAFT_API, DraftApi, FAILURES_API, FailuresApi, KEYS_API, KeysApi, LOGS_API, LogsApi, UPGRADE_API,
+    UpgradeApi,
 };
 use crate::element::tables::{self as element, LESSON_WIDGET_CODE, LessonWidget, WIDGET_CODE, Widget};
-use crate::pages::home::course;
+use crate::pages::home::{course, sandbox_tab};
 use crate::pages::shell;
 use crate::pages::tables::course::{COURSE, Course};
 use crate::pages::tables::lesson_page::{LESSON_PAGE, LessonPage};
@@ -56,6 +57,9 @@ static TOOLS: Tools = Tools {
 
 /// It refers to all of the code of figures and exercises, so that it divides no other part's code.
 type Download = (element::FigurePlayer, element::OpenStage, DownloadCard);
+
+/// It refers to all of the parser, so that it divides no other part's code.
+type Upgrade = (element::FigureWidget, &'static UpgradeApi);
 
 /// The overview refers to all of the `topic` view, so that it divides no other part's code.
 type Overview = [&'static Definition; 2];
@@ -130,8 +134,10 @@ parts! {
     home []: (pages::CourseList, &'static Saving) = (course::list, &SAVING_CODE);
     widget [Always]: (&'static Widget, &'static KeysApi) = (&WIDGET_CODE, &KEYS_API);
     figure [Figure, OwnLesson]: element::FigureWidget = element::FIGURE_CODE;
+    upgrade []: Upgrade = (element::FIGURE_CODE, &UPGRADE_API);
     catalogs [Language]: &'static Catalogs = &CATALOGS;
     simulator []: &'static Simulator = &SIMULATOR;
+    tab []: WithSimulator<pages::Tab> = (&SIMULATOR, sandbox_tab::tab);
     lesson_page []: WithSimulator<&'static LessonPage> = (&SIMULATOR, &LESSON_PAGE);
     incident []: WithSimulator<pages::Incident> = (&SIMULATOR, crate::pages::practice::incident);
     lesson_widget [Simulation]: WithSimulator<LessonWidget> = (&SIMULATOR, LESSON_WIDGET_CODE);

@@ -15,6 +15,7 @@ mod released_words;
 mod simplified;
 mod sources;
 mod structure;
+mod supertraits;
 mod test_programs;
 mod tidy;
 mod types;

@@ -35,15 +35,20 @@ async fn load(sandbox: &'static Sandbox) -> Result<LessonHandle, InputError> {
     LessonHandle::open_in_slices(opening).await
 }
 
+/// The entry point of [`ui::loading::parts::Part::Tab`].
+pub fn tab(sandbox: &'static Sandbox, is_open: bool) -> Html {
+    html! { <SandboxTab {sandbox} {is_open} /> }
+}
+
 #[derive(PartialEq, Properties)]
-pub struct SandboxTabProps {
-    pub sandbox: &'static Sandbox,
-    pub is_open: bool,
+struct SandboxTabProps {
+    sandbox: &'static Sandbox,
+    is_open: bool,
 }
 
 /// A closed tab has no figure, and without a figure on screen a session stands still.
 #[component]
-pub fn SandboxTab(&SandboxTabProps { sandbox, is_open }: &SandboxTabProps) -> Html {
+fn SandboxTab(&SandboxTabProps { sandbox, is_open }: &SandboxTabProps) -> Html {
     let state = use_state(|| State::Unopened);
     let (setter, retry) = (state.setter(), state.setter());
     use_effect_with(is_open && matches!(*state, State::Unopened), move |&is_wanted| {

@@ -87,8 +87,8 @@ pub fn Showcase() -> Html {
 fn content(tab: &Tab, is_open: bool) -> Html {
     match tab.sandbox {
         None => html! { <KeysTab {is_open} /> },
-        Some(_) if !is_open && !Part::Simulator.is_loaded() => Html::default(),
-        Some(sandbox) => lazy(Part::Simulator, move || (tables::simulator().sandbox_tab)(sandbox, is_open)),
+        Some(_) if !is_open && !Part::Tab.is_loaded() => Html::default(),
+        Some(sandbox) => lazy(Part::Tab, move || tables::tab()(sandbox, is_open)),
     }
 }
 
