@@ -131,6 +131,18 @@ for (const [title, view] of TABS) {
   });
 }
 
+for (const text of ["topic", "overview", "cluster", "group; group A,B", "transaction; p begin; send orders alice; commit"]) {
+  const [view] = text.split(";");
+  test(`a figure of the ${view} view is live after exactly the files that its budget counts, without the lesson runner`, async ({ page, baseURL, log }) => {
+    await saveData(page);
+    await page.goto(`frame.html?figure=${encodeURIComponent(text)}`);
+    await shows(page, LIVE);
+    expect(needed(requested(log, baseURL))).toEqual(needed(VISITS.figure[`frame.html?figure=${view}`]));
+    expect(PACKS).toContain("assets/runner.wasm");
+    expect(log.requestsFor("/runner.wasm")).toEqual([]);
+  });
+}
+
 /**
  * Opens a page whose responses are held and then released in batches, and counts the batches until `isDone`.
  * A batch is complete when nothing has been requested for a while, so a slow machine could only count more of them.

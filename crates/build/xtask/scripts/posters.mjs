@@ -1,6 +1,6 @@
 // `posters.mjs SITE ASSETS`: prepares each lesson, incident and sandbox and draws its posters, with the site's unbundled scripts.
 // Writes `needs.json`, from which `web/article/needs.js` selects the files of a partial copy or a bundle.
-// Prints, as JSON, the files that each lesson page, widget and home tab needs to be live, besides the main module.
+// Prints, as JSON, the files that each lesson page, widget, home tab and figure needs to be live, besides the main module.
 // @ts-check
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -100,8 +100,8 @@ function withClusterPanels(files, ...uses) {
 }
 
 mkdirSync(join(site, "lessons/prepared"));
-/** @type {Record<"page" | "incident" | "widget" | "tab" | "view", Record<string, string[]>>} */
-const needs = { page: {}, incident: {}, widget: {}, tab: {}, view: {} };
+/** @type {Record<"page" | "incident" | "widget" | "tab" | "view" | "figure", Record<string, string[]>>} */
+const needs = { page: {}, incident: {}, widget: {}, tab: {}, view: {}, figure: {} };
 for (const { slug } of api.lessons()) {
   const { acts, poster, page, pictures } = describe(slug, WIDGET_SIZES);
   const prepared = `lessons/prepared/${slug}.json`;
@@ -144,10 +144,12 @@ for (const { view, parts, name, prepared, widget, tab } of JSON.parse(glue.api_s
   reachable[`view/${view}`] = needs.view[view];
   write(`view/${view}`, { pictures: widget.pictures.map(merged), acts: [{ id: "", steps: [], files: needs.view[view] }] });
   if (!tab) continue;
-  needs.tab[view] = [...filesOfParts(["simulator", ...parts]), scenario];
+  needs.tab[view] = [...filesOfParts(["tab", ...parts]), scenario];
   const withButtons = (/** @type {Still} */ picture) => ({ ...merged(picture), buttons: buttonLayer(picture) });
   write(`tab/${view}`, { first: tabPanel(), pictures: tab.pictures.map(withButtons) });
 }
+
+for (const view of Object.values(widgetParts.spellings)) needs.figure[view] = filesOfParts(["figure", "figure_player", view]);
 
 const uses = Object.fromEntries(Object.entries(widgetParts.uses).map(([use, names]) => [use, filesOfParts(names)]));
 const views = Object.fromEntries(Object.entries(widgetParts.spellings).map(([spelling, id]) => [spelling, withClusterPanels(filesOfParts([id]), "Panels")]));

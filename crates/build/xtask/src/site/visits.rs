@@ -1,4 +1,4 @@
-//! The files that a visitor downloads until each milestone. The size budgets add them up, and `loading.spec.mjs`
+//! The files that a visitor downloads until each milestone. The size budgets add them up, and `downloads.spec.mjs`
 //! compares them with real requests.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use anyhow::Result;
 
 use super::Staged;
+use super::staged::START_CHECK;
 
 /// The paths of the files that one page loads.
 pub type Visit = BTreeSet<String>;
@@ -19,9 +20,12 @@ pub const KEY_MAP: &str = "key map";
 pub const POSTER: &str = "poster";
 /// A lesson or a home tab is live.
 pub const LIVE: &str = "live";
+/// A simulated figure is live.
+pub const FIGURE: &str = "figure";
 
 /// What `posters.mjs` prints: the parts and data files that each lesson waits for as a `page` and as a `widget`, each
-/// cause of an `incident` (named `SLUG/INDEX`), and each sandbox as a `tab` and as a widget with only a `view`.
+/// cause of an `incident` (named `SLUG/INDEX`), each sandbox as a `tab` and as a widget with only a `view`, and a
+/// `figure` of each view.
 pub type Needs = BTreeMap<String, BTreeMap<String, Visit>>;
 
 /// The visits of a published site. All fonts count, although a page requests only those that it uses.
@@ -33,10 +37,10 @@ pub fn of(site: &Staged, needs: &Needs) -> Result<Visits> {
         let files = site.parts[part].iter().map(String::as_str).chain(["main.wasm"]);
         files.map(|file| format!("assets/{file}")).collect::<Visit>()
     };
-    let scripts = with(&matching(|file| file.starts_with("assets/chunk-")), &["assets/main.js"]);
+    let scripts = with(&matching(|file| file.starts_with("assets/chunk-")), &["assets/main.js", START_CHECK]);
     let index = with(&(&fonts | &scripts), &["index.html", "assets/styles/first_screen.css", "icons/logarium.svg"]);
     // `frame.html` loads a little more than `logarium.js` on another page does.
-    let frame = with(&fonts, &["frame.html", "assets/embed.js", "assets/styles/embed.css"]);
+    let frame = with(&fonts, &["frame.html", "assets/embed.js", START_CHECK, "assets/styles/embed.css"]);
     let keys_frame = with(&frame, &["assets/styles/tokens.css", "assets/styles/keys_widget.css"]);
     let frame = with(&frame, &["assets/styles/tokens.css", "assets/styles/all_widget.css"]);
 
@@ -66,6 +70,9 @@ pub fn of(site: &Staged, needs: &Needs) -> Result<Visits> {
     for (view, files) in &needs["tab"] {
         let tab = with(&home, &["assets/styles/course.css", &format!("assets/posters/tab/{view}.json")]);
         add(LIVE, &format!("#/ with the {view} tab"), &tab | files);
+    }
+    for (view, files) in &needs["figure"] {
+        add(FIGURE, &format!("frame.html?figure={view}"), &(&frame | &module("widget")) | files);
     }
     Ok(visits)
 }

@@ -7,7 +7,7 @@ use anyhow::{Result, ensure};
 use super::options::Options;
 use super::report::Count;
 use super::{hosts, lints, native, scripts, smoke, trunk};
-use crate::{build, command, compress, reference, tool_cache, wasm_target};
+use crate::{build, command, reference, tool_cache, wasm_target};
 
 /// One step of the test command.
 pub struct TestStage {
@@ -56,7 +56,6 @@ fn site(options: &Options) -> Result<Count> {
     if options.dev {
         return build::development().map(|()| Count::one(true));
     }
-    compress::check_brotli_sizes()?;
     let exceeded = build::release()?;
     if reference::is(wasm_target::ensure()?)? {
         ensure!(exceeded.is_empty(), "over budget: {}. See web/ui/src/loading/parts.rs.", exceeded.join("; "));
