@@ -47,6 +47,7 @@ mod poster;
 mod preview;
 mod proof;
 mod review;
+mod revisit;
 mod runner;
 mod sandbox;
 mod sandbox_runs;

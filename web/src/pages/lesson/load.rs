@@ -11,7 +11,8 @@ use ui::lesson::progress;
 use ui::loading::opening::{self, Opened};
 use views::View;
 
-use super::{LessonProps, reload};
+use super::LessonProps;
+use super::reload::Stored;
 
 /// A lesson that is ready to show.
 #[derive(Clone, Debug, PartialEq)]
@@ -27,10 +28,10 @@ pub struct Loaded {
 /// # Errors
 /// A file is missing, or the address names a lesson, act, step or view that does not exist.
 pub async fn load(props: &LessonProps) -> Result<Loaded, InputError> {
-    let Some(stored) = reload::stored_link() else { return open(props, props.link.as_deref(), None).await };
-    match open(props, Some(&stored), reload::stored_journal()).await {
+    let Some(stored) = Stored::load(&props.slug) else { return open(props, None).await };
+    match open(props, Some(&stored)).await {
         Err(error) if error.code != "file.unreachable" => {
-            let mut loaded = open(props, props.link.as_deref(), None).await?;
+            let mut loaded = open(props, None).await?;
             loaded.notices.push(format!("Your actions could not be restored. {error}"));
             Ok(loaded)
         }
@@ -38,7 +39,9 @@ pub async fn load(props: &LessonProps) -> Result<Loaded, InputError> {
     }
 }
 
-async fn open(props: &LessonProps, link: Option<&str>, journal: Option<String>) -> Result<Loaded, InputError> {
+async fn open(props: &LessonProps, stored: Option<&Stored>) -> Result<Loaded, InputError> {
+    let own_link = stored.and_then(Stored::link_for_here);
+    let link = own_link.or(props.link.as_deref());
     let opened = match link {
         Some(link) => opening::shared(link).await?,
         None => opening::lesson(&props.slug).await?,
@@ -51,8 +54,10 @@ async fn open(props: &LessonProps, link: Option<&str>, journal: Option<String>) 
     }
     let mut start = Opening::new(lesson, scenarios);
     progress::restore(&mut start);
-    if let Some(journal) = journal {
-        start.resume(&journal)?;
+    match stored.map(|stored| stored.journal.as_str()) {
+        None | Some("") => {}
+        Some(journal) if own_link.is_some() => start.resume(journal)?,
+        Some(journal) => start.recall(journal)?,
     }
     let notices = if link.is_some() {
         resume(&mut start, opened)

@@ -16,6 +16,7 @@ use ui::lesson::handle::{LessonHandle, use_lesson};
 use ui::lesson::progress;
 use ui::lesson::step::StepCard;
 use ui::notices::Notices;
+use ui::router::{AddressBar, Location};
 use yew::{
     AttrValue, Html, Properties, classes, component, hook, html, use_callback, use_effect_with, use_node_ref,
     use_reducer_eq, use_state, use_state_eq,
@@ -93,21 +94,23 @@ fn use_page_effects(lesson: &LessonHandle) {
         }
         lesson.on_event(|lesson, _| lesson.read(|runner, _| progress::save(runner)));
         let (watched, shown) = (lesson.clone(), RefCell::new(lesson.page()));
+        let here = Rc::new(RefCell::new(Location::current()));
+        let keeper = reload::Keeper::new(lesson, Rc::clone(&here));
         let watcher: Rc<dyn Fn()> = Rc::new(move || {
             let (before, page) = (shown.replace(watched.page()), watched.page());
             if (&before.act, &before.step) != (&page.act, &page.step) {
                 watched.read(|runner, _| address::follow(runner));
+                here.replace(Location::current());
             }
             if before.goal != page.goal && page.goal.as_ref().is_some_and(|goal| goal.state == GoalState::Met) {
                 watched.read(|runner, _| progress::save_goal(runner));
             }
         });
         lesson.watch(&watcher);
-        let listeners = reload::keep_on_unload(lesson);
         let (lesson, subscription) = (lesson.clone(), sharing::keep_for_crash(lesson));
         move || {
-            drop((subscription, watcher, listeners));
-            reload::forget();
+            drop((subscription, watcher));
+            drop(keeper);
             lesson.close();
         }
     });

@@ -237,6 +237,7 @@ impl LessonRunner {
         {
             goal.start_showing();
         }
+        self.abandon_goal_run();
         self.settle_in_slices(player).await;
     }
 
@@ -253,6 +254,7 @@ impl LessonRunner {
 
     /// Like [`LessonRunner::try_again`], but yields regularly to keep the page responsive.
     pub async fn try_again_in_slices(&mut self, player: &mut Player) {
+        self.abandon_goal_run();
         self.replay(player, self.stage.place, self.stage.detour.kept.clone(), false).await.ok();
     }
 

@@ -38,7 +38,7 @@ impl Answers {
         let mut journal = runner.current_journal();
         journal.is_solved |= is_showing;
         let link = if has_moves && !is_showing { link } else { None };
-        (marks.has_result() || (goal.is_some() && has_moves)).then(|| Answers {
+        (marks.has_result() || journal.has_work() || (goal.is_some() && has_moves)).then(|| Answers {
             marks: marks.clone(),
             link,
             act: runner.act().id.clone(),
@@ -84,14 +84,7 @@ impl Answers {
     /// Replays the saved actions of an exercise, and shows the question that was on screen.
     pub async fn catch_up(&self, runner: &mut LessonRunner, player: &mut Player) {
         if runner.stage.opening.director.is_some() && runner.has_open_goal() {
-            for made in &self.journal.moves {
-                if runner.direct(player, &made.written).await.is_err() {
-                    break;
-                }
-            }
-            player.pause();
-            player.runs.go_in_slices(runner.stop(), None).await;
-            runner.settle_in_slices(player).await;
+            runner.repeat_directed(player, &self.journal.moves).await;
         }
         if self.is_asking && !runner.questions.is_asking && !runner.has_open_goal() {
             runner.advance_in_slices(player).await;

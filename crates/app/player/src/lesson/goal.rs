@@ -187,7 +187,7 @@ impl OpenGoal {
         self.hinted.as_ref()
     }
 
-    /// Restores the learner's actions after a reload. The saved run already contains the actions that changed the
+    /// Restores the learner's earlier actions. The saved run already contains the actions that changed the
     /// simulation, so only the other actions are repeated.
     pub async fn resume(&mut self, stage: &mut Stage, player: &mut Player, moves: Vec<MadeMove>) {
         if moves.is_empty() {
@@ -208,9 +208,22 @@ impl OpenGoal {
             let rehearsal = attempt.rehearsal(&stage.script(), player, attempt.end);
             player.viewport().set_rehearsal(Some(rehearsal));
         }
+        if !self.page.is_over() {
+            stage.opening.journal.tries.resume(&attempt);
+        }
         stage.taken.attempt = Some(attempt);
         self.judged = None;
         self.page.has_acted = true;
+    }
+
+    /// Ends the goal with a restored run that is known to have met it.
+    pub fn end_as_met(&mut self, stage: &mut Stage, player: &Player) {
+        self.page.follow(stage);
+        self.page.note_move();
+        if let Some(winning) = self.page.tries.iter().rfind(|tried| tried.is_met) {
+            self.page.checks.clone_from(&winning.checks);
+        }
+        self.end(stage, player, GoalState::Met);
     }
 
     /// Starts "Show me". The simulation must be at the start of the goal.

@@ -62,6 +62,8 @@ pub struct Opening {
     pub added: Option<Rc<Added>>,
     /// Set by [`Opening::resume`].
     pub journal: Journal,
+    /// Set by [`Opening::recall`].
+    pub is_recalled: bool,
     /// What the user has completed and answered before.
     pub progress: Progress,
     /// The correct answers to those predictions.
@@ -102,6 +104,7 @@ impl Opening {
             saved: None,
             added: None,
             journal: Journal::default(),
+            is_recalled: false,
             progress: Progress::default(),
             verdicts: Verdicts::default(),
             simulated: Simulated::default(),
@@ -149,6 +152,12 @@ impl Opening {
         let lesson = &*self.lesson;
         let added = self.added.as_deref();
         Ok(Script { lesson, act, scenario, added, own, solutions, progress, simulated, has_console, director })
+    }
+
+    /// Lets an act use the lesson's solutions again from a place on. The goal there keeps the learner's if `is_solved`.
+    pub(super) fn drop_later_solutions(&mut self, place: Place, is_solved: bool) {
+        let solved = if is_solved { place.steps_taken() } else { place.step.unwrap_or(0) };
+        self.journal.drop_solutions(&self.lesson.acts[place.act].steps[solved..]);
     }
 
     /// Where an act opens: on its first step if that needs neither a button nor a prediction.

@@ -42,6 +42,19 @@ impl Opening {
         self.is_solved = self.journal.is_solved;
         Ok(())
     }
+
+    /// Like [`Opening::resume`], but for a visit that starts at any step, without the saved run.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the text is not a valid journal.
+    pub fn recall(&mut self, journal: &str) -> Result<(), InputError> {
+        self.resume(journal)?;
+        self.is_solved = false;
+        self.is_recalled = true;
+        self.journal.moves.clear();
+        Ok(())
+    }
 }
 
 impl LessonRunner {
@@ -62,7 +75,12 @@ impl LessonRunner {
 
     /// Whether the run on screen continues from the learner's own solution.
     pub fn is_on_own_run(&self) -> bool {
-        !self.stage.opening.journal.solutions.is_empty()
+        !self.stage.opening.journal.solutions_of(&self.act().steps).is_empty()
+    }
+
+    /// Whether the learner has tried or solved a goal in any step.
+    pub fn has_goal_work(&self) -> bool {
+        self.stage.opening.journal.has_work()
     }
 
     /// Returns the run on screen as a solution, if the learner has met the goal.

@@ -12,6 +12,7 @@ use views::View;
 
 use super::asking::Questions;
 use super::binding;
+use super::card::GoalState;
 use super::detour::{Detour, Transition};
 use super::goal::OpenGoal;
 use super::journal::Journal;
@@ -86,8 +87,13 @@ impl LessonRunner {
         let place = opening.reachable_place()?;
         let saved = opening.saved.take();
         let given = opening.settings.clone();
-        let script = opening.script(place.act, &given)?;
         let is_solved = opening.is_solved || opening.step.as_ref().is_some_and(|id| opening.is_alias(id));
+        opening.drop_later_solutions(place, is_solved);
+        if saved.is_some() && opening.is_recalled {
+            // Someone else's link does not continue from this learner's solutions.
+            opening.drop_later_solutions(Place { step: None, ..place }, false);
+        }
+        let script = opening.script(place.act, &given)?;
         let [mut own, of_page] = [&given, &opening.page_settings].map(|settings| {
             binding::without(settings, &script.written_settings(place.step), |own, written| own == written)
         });
@@ -116,19 +122,25 @@ impl LessonRunner {
         runner.stage.opening.view.take_if(|view| *view == written && saved.is_some());
         runner.update_for_place(&mut player, taken, true).await;
         seek_first_picture(runner.stage.opening.sandbox, &mut player).await;
-        if let Some((commands, moment)) = saved {
-            runner.restore(&mut player, &given, &commands, moment)?;
-        }
+        let is_revisit = runner.stage.opening.is_recalled && saved.is_none();
         let moves = std::mem::take(&mut runner.stage.opening.journal.moves);
-        if let Some(goal) = &mut runner.goal {
-            goal.resume(&mut runner.stage, &mut player, moves).await;
+        if let Some((commands, moment)) = saved {
+            // The link may have been saved while the last move was still playing.
+            let unfinished = runner.step().and_then(|step| runner.stage.opening.journal.unfinished.get(&step.id));
+            let end = unfinished.filter(|run| run.moves == moves).map_or(moment, |run| run.end);
+            runner.restore(&mut player, &given, &commands, end).await?;
         }
-        runner.settle_in_slices(&mut player).await;
+        Box::pin(runner.resume_moves(&mut player, moves)).await;
+        let shows_lessons_solution =
+            runner.goal_state() == Some(GoalState::Shown) && !runner.stage.detour.is_active(&player);
+        if is_revisit || shows_lessons_solution {
+            runner.revisit_goal(&mut player).await;
+        }
         Ok((runner, player))
     }
 
-    /// Continues with the run of a link. It is the step's own run if it has the same settings and commands.
-    fn restore(
+    /// Continues with a saved run. It is the step's own run if it has the same settings and commands.
+    pub(super) async fn restore(
         &mut self,
         player: &mut Player,
         settings: &Settings,
@@ -149,7 +161,7 @@ impl LessonRunner {
         if at == Moment::default() {
             player.to_start()
         } else {
-            player.runs.go(Position::at(at))
+            player.runs.go_in_slices(Position::at(at), None).await
         }
         if is_forked && let Some(goal) = &mut self.goal {
             goal.adopt_attempt(&mut self.stage, player, shares_past);
@@ -210,7 +222,8 @@ impl LessonRunner {
         }
         match next {
             Place { act, step: Some(index) } if act == self.stage.place.act => {
-                self.take_step(player, index, was_goal).await
+                self.take_step(player, index, was_goal).await;
+                self.revisit_goal(player).await;
             }
             _ => self.enter_act(player, next, false).await,
         }
@@ -268,9 +281,13 @@ impl LessonRunner {
             _ if self.questions.is_asking => {
                 self.questions.is_asking = false;
                 self.frame(player);
+                self.revisit_goal(player).await;
             }
             Some(place) if place.act != self.stage.place.act => self.enter_act(player, place, true).await,
-            Some(place) => drop(self.replay_to(player, place, self.stage.detour.kept.clone()).await),
+            Some(place) => {
+                self.replay_to(player, place, self.stage.detour.kept.clone()).await.ok();
+                self.revisit_goal(player).await;
+            }
             None => {}
         }
     }
@@ -282,11 +299,19 @@ impl LessonRunner {
 
     /// [`LessonRunner::reset`] with pauses.
     pub async fn reset_in_slices(&mut self, player: &mut Player) {
+        // The learner returns to their own solution, unless that is the run which the text does not describe.
+        let has_changed_since = self.stage.detour.is_forked(player);
+        let keeps_solution =
+            self.goal_state() == Some(GoalState::Met) && (has_changed_since || self.mismatches(player).is_empty());
+        self.abandon_goal_run();
         if !self.act().steps.is_empty() {
             self.stage.opening.settings = Settings::default();
         }
         self.stage.detour.kept = self.stage.opening.settings.clone();
         self.replay(player, self.stage.place, self.stage.detour.kept.clone(), !self.has_open_goal()).await.ok();
+        if keeps_solution {
+            self.revisit_goal(player).await;
+        }
     }
 
     /// The play button: pauses, resumes the step, or plays it again. Without steps it plays the run.
@@ -297,6 +322,7 @@ impl LessonRunner {
             player.pause();
         } else if !plays_on && let Some(goal) = &mut self.goal {
             goal.play_turn(&mut self.stage, player);
+            self.remember_goal_run(player);
         } else if plays_on && player.runs.has_reached(stop) || self.stage.detour.is_forked(player) {
             // A sandbox has no start to go back to: what lies before its first picture only sets the scene.
             if !player.play() && self.stage.opening.sandbox.is_none() {
@@ -419,6 +445,7 @@ impl LessonRunner {
         while self.is_goal_due(player) {
             self.continue_goal(player).await;
         }
+        self.remember_goal_run(player);
         self.sync(player);
         self.annotate(player);
     }
@@ -439,6 +466,7 @@ impl LessonRunner {
         self.is_reported = false;
         self.stage.opening.verdicts.forget(&self.stage.opening.lesson.slug);
         let act = if self.stage.opening.only_act { self.stage.place.act } else { 0 };
+        self.stage.opening.journal = Journal::default();
         self.enter_act(player, self.stage.opening.first_place(act), false).await;
     }
 
@@ -447,11 +475,10 @@ impl LessonRunner {
         if self.stage.opening.lacks_part(place) {
             return self.deferred = Some(Deferred::Enter(place, is_solved));
         }
-        self.stage.opening.journal = Journal::default();
         for settings in [self.stage.opening.settings.clone(), Settings::default()] {
             self.stage.detour.kept = settings.clone();
             match self.replay(player, place, settings, is_solved).await {
-                Ok(()) => break,
+                Ok(()) => return self.revisit_goal(player).await,
                 Err(error) => self.stage.taken.refused = Some(error),
             }
         }
@@ -476,9 +503,7 @@ impl LessonRunner {
         own: Settings,
         is_solved: bool,
     ) -> Result<(), InputError> {
-        let Opening { lesson, journal, .. } = &mut self.stage.opening;
-        let solved = if is_solved { place.steps_taken() } else { place.step.unwrap_or(0) };
-        journal.keep_solutions(&lesson.acts[place.act].steps[..solved]);
+        self.stage.opening.drop_later_solutions(place, is_solved);
         let (fresh, taken) = self.stage.opening.script(place.act, &own)?.replay(place.step, is_solved).await?;
         let baseline = fresh.viewport().baseline();
         player.replace_with_replay(fresh);
@@ -523,7 +548,7 @@ impl LessonRunner {
 
         // The goal and the text come last, because they take their values from the picture.
         let step = self.step().map(|step| step.id.clone()).unwrap_or_default();
-        self.stage.opening.journal.tries.enter(&step);
+        self.stage.opening.journal.enter(&step);
         // The next goal looks for the switches that the last one has taken out of the picture.
         if self.goal.take().is_some() {
             self.annotate(player);

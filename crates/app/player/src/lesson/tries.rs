@@ -32,16 +32,23 @@ pub struct Try {
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Tries {
     /// The id of the goal's step.
-    step: String,
+    pub step: String,
     pub all: Vec<Try>,
 }
 
 impl Tries {
-    /// Switches to a step. Finished attempts are kept only if they belong to that step.
-    pub fn enter(&mut self, step: &str) {
-        let is_same = self.step == step;
-        self.all.retain(|tried| is_same && tried.is_judged);
-        step.clone_into(&mut self.step);
+    pub fn new(step: &str) -> Tries {
+        Tries { step: step.to_owned(), all: Vec::new() }
+    }
+
+    /// Lists a restored attempt again if it was left before its result was known.
+    pub fn resume(&mut self, attempt: &Attempt) {
+        let made = in_force(&attempt.moves);
+        let is_try = made.last().is_some_and(|last| last.kind != MoveKind::Choice && !last.is_seek());
+        let is_listed = self.all.iter().any(|tried| tried.moves.iter().eq(made.iter().map(|made| &made.written)));
+        if is_try && !is_listed {
+            self.begin(attempt, &Turn::Wait);
+        }
     }
 
     /// Records an action. A command or a wait extends the last attempt. Other actions start a new attempt.

@@ -131,7 +131,8 @@ pub fn check(opening: &Opening) {
                     straight.0.reset(&mut straight.1);
                 }
             }
-            if detour.0.is_on_own_run() {
+            let has_solved = detour.0.page(&detour.1).goal.is_some_and(|goal| goal.state == GoalState::Met);
+            if has_solved || detour.0.is_on_own_run() {
                 // The changes have met the goal, so the same step follows with other numbers.
                 assert_eq!(detour.0.step(), straight.0.step(), "{route}");
                 flaws.extend(detour.0.mismatches(&detour.1).iter().map(|why| format!("{route}: {why}")));

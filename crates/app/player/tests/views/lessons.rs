@@ -94,6 +94,7 @@ fn chapter(number: usize) {
         if views.any(|view| view.is_none_or(|id| is_chosen(id))) {
             steps_are_legible(&opening, &index);
             crate::detours::check(&opening);
+            crate::revisits::check(&opening);
         }
     }
 }
