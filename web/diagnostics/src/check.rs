@@ -5,6 +5,7 @@ mod files;
 mod folders;
 mod handle;
 mod replay;
+mod stored;
 mod title;
 
 use gloo_events::{EventListener, EventListenerOptions};
@@ -40,7 +41,8 @@ pub fn CheckPage(CheckProps { play }: &CheckProps) -> Html {
     let (replay, on_watch) = replay::use_replay(&page, &node, play);
     let on_edit = use_callback(page.clone(), |edit, page| page.edit(&edit));
     let state = page.state();
-    use_unload_warning(!state.draft.trim().is_empty());
+    // Files are stored only after they have been read.
+    use_unload_warning(!state.draft.trim().is_empty() || state.is_busy());
     html! {
         <>
             <article class={classes!("setup-page", is_dragged_over.then_some("dragged-over"))} hidden={replay.is_some()} ref={node}>

@@ -13,15 +13,11 @@ use setup_presentation::questions::Reply;
 use ui::controls::save_file;
 use ui::frame_loop::{SLICE_MS, time_slice};
 use ui::router::{AddressBar, Location, Route};
-use ui::store;
 use yew::{Callback, UseForceUpdateHandle};
 
 use super::folders::{self, Chosen};
+use super::stored::{self, StoredSetup};
 use crate::log_files::{self, LogFile};
-
-/// The storage key. Session storage contains this tab's setup. Local storage contains the latest setup from any tab.
-const STORED: &str = "setup";
-const STORED_ANSWERS: &str = "setup-answers";
 
 /// A shared handle to the page's state. Every change renders the page again.
 #[derive(Clone)]
@@ -68,11 +64,12 @@ impl State {
         if !link.is_empty() {
             return State::new(Setup::from_link(&link).map_or_else(Form::refused, Form::new), link);
         }
-        let get = if store::get_in_tab(STORED).is_some() { store::get_in_tab } else { store::get };
-        let (form, problem) = match get(STORED).map(|text| Setup::from_stored(&text).map(Form::new)).transpose() {
+        let stored = StoredSetup::load();
+        let opened = stored.as_ref().map(|stored| Setup::from_stored(&stored.setup).map(Form::new));
+        let (form, problem) = match opened.transpose() {
             Ok(None) => (None, None),
             Ok(Some(mut form)) => {
-                let error = form.restore_answers(&get(STORED_ANSWERS).unwrap_or_default()).err();
+                let error = form.restore_answers(&stored.map(|stored| stored.answers).unwrap_or_default()).err();
                 (Some(form), error.map(|error| format!("{error} Your setup was restored without its answers file.")))
             }
             Err(error) => (None, Some(format!("{error} The page shows the defaults, not your last setup."))),
@@ -80,14 +77,19 @@ impl State {
         State { problem, ..State::new(form.unwrap_or_else(|| Form::new(Setup::blank())), link) }
     }
 
+    pub fn can_restore_earlier(&self) -> bool {
+        self.link.is_empty() && stored::has_earlier()
+    }
+
     pub fn is_busy(&self) -> bool {
         self.loading > 0 || self.form.is_reading()
     }
 
     fn save(&mut self) {
-        let set = |key, text: String| store::set_in_tab(key, Some(&text)).and(store::set(key, Some(&text)));
-        let saved =
-            set(STORED, self.form.setup().stored()).and_then(|()| set(STORED_ANSWERS, self.form.stored_answers()));
+        let current = StoredSetup { setup: self.form.setup().stored(), answers: self.form.stored_answers() };
+        // The first change to a link's setup makes it the stored one.
+        let kept = if self.link.is_empty() { Ok(()) } else { stored::set_aside() };
+        let saved = kept.and_then(|()| current.save());
         self.problem = saved.err().map(|refused| {
             format!("This setup could not be saved, because {}. To keep it, press Share.", refused.reason())
         });
@@ -194,6 +196,16 @@ impl Page {
             if state.form.refusal().is_some() {
                 state.leave_link();
                 *state = State { draft: std::mem::take(&mut state.draft), ..State::open(String::new()) };
+            }
+        });
+    }
+
+    /// Opens the newest setup that an edited link has replaced. The current one can be restored in turn.
+    pub fn restore_earlier(&self) {
+        self.change(|state| match stored::rotate() {
+            Ok(()) => *state = State { draft: std::mem::take(&mut state.draft), ..State::open(String::new()) },
+            Err(refused) => {
+                state.problem = Some(format!("Your setup could not be restored, because {}.", refused.reason()))
             }
         });
     }

@@ -36,6 +36,9 @@ pub fn title(page: &Page, state: &State) -> Html {
             { chips(page, &files, &having(|status| matches!(status, FileStatus::NotRead(_))), false) }
             if skipped > 0 { <button type="button" class="setup-chip" onclick={&show_files}>{ format!("{skipped} skipped") }</button> }
             if !form.profiles().is_empty() { { profile_picker(page, form) } }
+            if state.can_restore_earlier() {
+                <button type="button" class="button" onclick={page.handler(Page::restore_earlier)}>{ "Restore your earlier setup" }</button>
+            }
             <button type="button" class="button setup-drop" onclick={show_files}>{ icon("M8 3.5v9M3.5 8h9") }{ "Drop or paste files" }</button>
             <Share setup={form.setup()} is_current={!state.is_busy() && form.refusal().is_none()} />
         </div>
