@@ -5,8 +5,13 @@ import { READABLE_HEIGHT } from "./element_slide.js";
 // The least room that the content is laid out in. At 1280 x 720, a label of 12 px becomes 18 px.
 const [WIDTH, HEIGHT] = [640, READABLE_HEIGHT];
 
+// What Escape closes before it ends the presentation, from the topmost to the lowest.
+const LAYERS = ["dialog[open]", "[role=menu]", ".dropdown[open]", ".picture-problem", ".why-panel", ".lesson-settings:has([aria-expanded=true])", ".drawer.open"];
+
 /** @type {AbortController | null} */
 let current = null;
+/** @type {KeyboardEvent | null} The Escape that was last passed on to a layer. */
+let passedOn = null;
 
 /**
  * Starts to present a widget, or ends the presentation.
@@ -51,6 +56,15 @@ function present(screen, content, turn) {
   const fit = () => content.style.setProperty("--present-scale", String(Math.max(1, Math.min(innerWidth / WIDTH, innerHeight / HEIGHT))));
   const wasFull = document.fullscreenElement === screen;
   const leave = () => !wasFull && screen.matches(":fullscreen") && document.exitFullscreen().catch(() => {});
+  const fillWindow = () => {
+    if (signal.aborted || screen === document.documentElement) return;
+    // Only the top layer escapes an ancestor with a transform, such as a slide.
+    screen.popover = "manual";
+    screen.showPopover?.();
+  };
+  // A browser that does not lock the key leaves full screen on Escape, and sends no key event.
+  const onScreenChange = () => screen.matches(":fullscreen") || (closeLayer(content) ? fillWindow() : end());
+  const { keyboard } = /** @type {{ keyboard?: { lock(keys: string[]): Promise<void>, unlock(): void } }} */ (navigator);
   const removal = new ResizeObserver(() => content.isConnected || end());
 
   fit();
@@ -62,19 +76,17 @@ function present(screen, content, turn) {
   removal.observe(content);
   exit.addEventListener("click", end);
   addEventListener("resize", fit, { signal });
-  addEventListener("keydown", (event) => onKey(event, turn, end), { signal, capture: true });
+  addEventListener("keydown", (event) => onKey(event, turn, () => closeLayer(content) || end()), { signal, capture: true });
+  // Chromium locks Escape through `keyboard`, and other browsers through the option.
+  keyboard?.lock(["Escape"]).catch(() => {});
   // The method may also be missing, or throw.
-  (async () => screen.requestFullscreen())().then(
-    () => (signal.aborted ? leave() : document.addEventListener("fullscreenchange", () => screen.matches(":fullscreen") || end(), { signal })),
-    () => {
-      if (signal.aborted || screen === document.documentElement) return;
-      // Only the top layer escapes an ancestor with a transform, such as a slide.
-      screen.popover = "manual";
-      screen.showPopover?.();
-    },
+  (async () => screen.requestFullscreen(/** @type {FullscreenOptions} */ ({ keyboardLock: "browser" })))().then(
+    () => (signal.aborted ? leave() : document.addEventListener("fullscreenchange", onScreenChange, { signal })),
+    fillWindow,
   );
   signal.addEventListener("abort", async () => {
     current = null;
+    keyboard?.unlock();
     removal.disconnect();
     exit.remove();
     content.removeAttribute("tabindex");
@@ -89,16 +101,30 @@ function present(screen, content, turn) {
 }
 
 /**
+ * Closes the topmost card, menu or panel, wherever the focus is. Returns whether one was open.
+ * @param {HTMLElement} content
+ */
+function closeLayer(content) {
+  const root = /** @type {Document | ShadowRoot} */ (content.getRootNode());
+  const layer = LAYERS.flatMap((selector) => [...root.querySelectorAll(selector)]).find((element) => element.getClientRects().length > 0);
+  if (!layer) return false;
+  passedOn = new KeyboardEvent("keydown", { key: "Escape", bubbles: true, cancelable: true });
+  if (layer instanceof HTMLDialogElement) layer.close();
+  else layer.dispatchEvent(passedOn);
+  return true;
+}
+
+/**
  * A remote control must work wherever the focus is, and must not turn the slides around a widget.
  * @param {KeyboardEvent} event
  * @param {(forward: boolean) => void} turn
- * @param {() => void} end
+ * @param {() => void} escape
  */
-function onKey(event, turn, end) {
+function onKey(event, turn, escape) {
   const isTaken = event.composedPath().some((node) => node instanceof Element && node.matches("dialog, [role=menu], .dropdown[open]"));
-  if (isTaken || event.ctrlKey || event.metaKey || !["PageDown", "PageUp", "Escape"].includes(event.key)) return;
+  if (isTaken || event === passedOn || event.ctrlKey || event.metaKey || !["PageDown", "PageUp", "Escape"].includes(event.key)) return;
   event.preventDefault();
   event.stopPropagation();
-  if (event.key === "Escape") end();
+  if (event.key === "Escape") escape();
   else turn(event.key === "PageDown");
 }
