@@ -36,7 +36,8 @@ export function watchScale(widget, { frame, box, root }) {
     return Math.min(forWidth, widget.clientHeight / heightMin);
   };
   const rescale = () => {
-    const wanted = Math.max(textSize() === "large" ? LARGE_SCALE : 1, slide ? slideScale(slide) : 1);
+    // A slide has its own scale. More would leave less room, so that the picture stacks its parts and shrinks.
+    const wanted = slide ? slideScale(slide) : LARGE_SCALE;
     // A hidden widget has no size yet.
     const scale = Math.max(1, Math.min(wanted, scaleMax() || wanted));
     frame.style.setProperty("--scale", String(scale));

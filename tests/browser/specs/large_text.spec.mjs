@@ -53,6 +53,14 @@ for (const [name, size] of Object.entries(DECKS)) {
   });
 }
 
+test("text=large does not make a figure narrower than its slide does", async ({ page, course }) => {
+  const small = { width: 800, height: 600, scale: 1.152, configured: "600px" };
+  await course(deck(small, fence(`topic\n${RUN}`) + fence(`topic text=large\n${RUN}`)));
+  const pictures = page.locator(".picture-svg");
+  await expect(pictures).toHaveCount(2);
+  await expect.poll(() => pictures.evaluateAll((all) => new Set(all.map((svg) => svg.getAttribute("width"))).size)).toBe(1);
+});
+
 test("a lesson on a slide has its step beside a readable picture", async ({ course }) => {
   const widget = await course(deck(DECKS["960 x 700"], '<logarium-widget lesson="zombie-fencing"></logarium-widget>'));
   await expect.poll(() => smallestText(widget.locator(".widget-box"))).toBeGreaterThan(READABLE);
