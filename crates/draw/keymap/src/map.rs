@@ -39,6 +39,8 @@ pub struct KeyMap {
     pub explains_records: bool,
     /// Whether keys that are too many for a column each may stand side by side in their partitions, on several lines.
     pub may_wrap: bool,
+    /// Whether a figure's reader has switched to this map, so that its headline stays below the author's heading.
+    pub follows_switch: bool,
 }
 
 /// One key.
@@ -128,6 +130,7 @@ impl Default for KeyMap {
             shows_reserved: false,
             explains_records: false,
             may_wrap: false,
+            follows_switch: false,
         }
     }
 }

@@ -14,12 +14,19 @@ pub struct Words {
     pub notes: Vec<Note>,
     /// The names of the sides of a comparison. Empty unless the figure has a `sides` line.
     pub sides: Vec<String>,
-    /// The titles of the compared runs, for a picture that is not in English.
     pub titles: Titles,
+    /// The key that an open question is about.
+    pub asked_key: Option<String>,
     /// Whether any consumer has a fixed `offset`. If so, the `topic` view draws only logs and consumer positions.
     pub marks_offsets: bool,
-    /// The changed defaults that a line at the bottom of the picture lists.
-    pub departures: Vec<crate::Departure>,
+}
+
+impl Words {
+    /// Whether the picture has the view's own headline. A heading replaces it, except that the result of the reader's
+    /// switch is reported below the heading. `heading none` always hides it.
+    pub fn shows_headline(&self, follows_switch: bool) -> bool {
+        self.heading.as_ref().is_none_or(|heading| follows_switch && !heading.is_empty())
+    }
 }
 
 /// A text callout that points to an item in the picture.
@@ -37,7 +44,7 @@ pub struct Note {
 
 /// Collects the heading and notes that precede the first step, and those within `step`.
 pub fn of(prose: &[Prose], step: Option<usize>) -> Words {
-    let mut words = Words { sides: sides(prose).to_vec(), ..Words::default() };
+    let mut words = Words { sides: shown_sides(prose, step).to_vec(), ..Words::default() };
     let is_shown = |index: usize| index == 0 || Some(index - 1) == step;
     let sections = prose.split(Prose::starts_section).enumerate().filter(|(index, _)| is_shown(*index));
     for line in sections.flat_map(|(_, lines)| lines) {
@@ -67,6 +74,19 @@ fn notes(line: &Prose) -> Vec<Note> {
 
 pub fn sides(prose: &[Prose]) -> &[String] {
     prose.iter().rfind(|line| line.keyword == "sides").map_or(&[], |line| &line.text.items)
+}
+
+/// Returns the names of the sides in the picture of `step`. Names below a question or a goal wait for its answer.
+fn shown_sides(prose: &[Prose], step: Option<usize>) -> &[String] {
+    let above = prose.iter().rposition(|line| line.keyword == "sides").unwrap_or(0);
+    let sections = prose[..above].iter().filter(|line| line.starts_section());
+    let last_task = sections.enumerate().filter(|(_, line)| line.keyword != "step").map(|(index, _)| index).last();
+    if last_task <= step { sides(prose) } else { &[] }
+}
+
+/// Returns the index of the section that contains a line, or `None` for a line above the first section.
+pub fn section_at(prose: &[Prose], line: usize) -> Option<usize> {
+    prose.iter().filter(|it| it.starts_section() && it.place.line < line).count().checked_sub(1)
 }
 
 /// Validates the `heading`, `note` and `sides` lines. The argument `sides` is 1 if the figure has no `vs`.

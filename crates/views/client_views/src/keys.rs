@@ -273,6 +273,7 @@ fn key_map(input: &Input<'_>, source: &Source<'_>, sources: &[Source<'_>]) -> Ke
         explains_records: is_live,
         // Keys that a control can move need their columns before they move.
         may_wrap: !controls.client && !controls.partitions,
+        follows_switch: input.subject.options.follows_switch,
     }
 }
 

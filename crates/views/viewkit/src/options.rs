@@ -51,6 +51,10 @@ pub struct Options {
     pub tries_low_height: bool,
     /// Whether the author has replaced or hidden the headline.
     pub hides_outcome: bool,
+    /// Whether a figure's reader has switched to this run, so that its headline stays below the author's heading.
+    pub follows_switch: bool,
+    /// The key that an open question is about. The run does not send it before the answer.
+    pub asked_key: Option<String>,
     /// Shows the line under the headline even in a short picture, because the body has enough space.
     pub keeps_detail: bool,
     /// Whether the picture is one of several runs that share a Details switch. Its header then adds the switch without

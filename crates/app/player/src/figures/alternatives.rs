@@ -9,6 +9,7 @@ use views::moved::Change;
 use super::keys::{COMBINATIONS_MAX, differences};
 use super::run::FigureRun;
 use super::sketches::COLUMN;
+use super::words::set_follows_switch;
 use crate::player::Player;
 
 /// No more runs are started once they have taken this many queue entries together.
@@ -53,7 +54,10 @@ impl Alternatives {
         if self.entries < ENTRIES_MAX
             && let Ok(run) = FigureRun::new_in_slices(figure, choices).await
         {
-            let player = run.open().await;
+            let mut player = run.open().await;
+            // After a switch, the headline needs room below the author's heading.
+            set_follows_switch(&mut player, true);
+            player.prepare().await;
             self.keep(run, player);
         }
     }

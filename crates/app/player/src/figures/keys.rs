@@ -6,7 +6,7 @@ use keymap::{Baseline, Controls, KeyMap};
 use messages::Language;
 use picture::{Picture, Size};
 
-use super::lettering::{BasePicture, KEY_MAP_LINE, Lettering};
+use super::lettering::{BasePicture, Headline, KEY_MAP_LINE, Lettering};
 use super::notes::target;
 use super::report::FigureError;
 
@@ -23,6 +23,7 @@ pub fn key_map(figure: &Figure, choices: &[usize], before: Option<&KeyMap>) -> R
     let mut map = figure.key_map(choices)?;
     map.controls = Controls { client: false, partitions: false, keys: false };
     map.may_wrap = true;
+    map.follows_switch = before.is_some();
     if let Some(before) = before.filter(|before| map.baseline.is_none() && before.mapping != map.mapping) {
         map.baseline = Some(Baseline::Earlier(before.mapping));
     }
@@ -33,7 +34,7 @@ pub fn key_map(figure: &Figure, choices: &[usize], before: Option<&KeyMap>) -> R
 pub fn key_map_height(map: &KeyMap, words: &Words, width: f32) -> f32 {
     let lettering = Lettering::new(words.clone());
     let bare = Words { notes: Vec::new(), ..words.clone() };
-    let height = map.measure(width) + lettering.shift(width, KEY_MAP_LINE);
+    let height = map.measure(width) + lettering.shift(width, headline(map, words));
     lettering.with_room_for_notes(height, &|height| key_map_picture(map, &bare, Size::new(width, height)))
 }
 
@@ -65,10 +66,14 @@ pub(super) fn differences(one: &[usize], other: &[usize]) -> usize {
 pub fn key_map_picture(map: &KeyMap, words: &Words, size: Size) -> Picture {
     let in_english = |size| Language::ENGLISH.within(|| map.draw(size));
     let ground = BasePicture {
-        line: KEY_MAP_LINE,
+        headline: headline(map, words),
         height_min: views::SIZE_MIN.height,
         measure: &|| map.measure(size.width),
         draw: &|size| target::with_names(map.draw(size), &words.notes, &|| in_english(size)),
     };
     Lettering::new(words.clone()).draw(size, ground)
+}
+
+fn headline(map: &KeyMap, words: &Words) -> Headline {
+    if words.shows_headline(map.follows_switch) { Headline::Kept } else { Headline::Removed(KEY_MAP_LINE) }
 }

@@ -15,11 +15,18 @@ pub const KEY_MAP_LINE: f32 = 34.0;
 /// The maximum number of layout passes. Several passes can be needed, because shrinking the picture moves its notes.
 const ROUNDS_MAX: usize = 4;
 
+/// What becomes of the base picture's own headline.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Headline {
+    Kept,
+    /// The field is the height that becomes free at the top.
+    Removed(f32),
+}
+
 /// The base picture to which the heading and notes are added.
 #[derive(Clone, Copy)]
 pub struct BasePicture<'a> {
-    /// The height that becomes free at the top if the headline is removed.
-    pub line: f32,
+    pub headline: Headline,
     /// The smallest height at which the picture can be drawn.
     pub height_min: f32,
     /// Returns the height that the picture needs, which may be less than `height_min`.
@@ -45,9 +52,20 @@ fn is_stacked(picture: &Picture) -> bool {
 
 /// Whether any text is smaller than views draw it.
 pub fn is_scaled_down(picture: &Picture) -> bool {
-    let is_small =
-        |shape: &Shape| matches!(shape, Shape::Text(text) if text.spans.iter().any(|span| span.size < font::SIZE_MIN));
-    picture.items.iter().flat_map(|item| &item.parts).any(|part| is_small(&part.shape))
+    smallest_text(picture).is_some_and(|size| size < font::SIZE_MIN)
+}
+
+/// Returns the smallest font size in a picture.
+pub fn smallest_text(picture: &Picture) -> Option<f32> {
+    let parts = picture.items.iter().flat_map(|item| &item.parts);
+    let texts = parts.filter_map(|part| if let Shape::Text(text) = &part.shape { Some(text) } else { None });
+    texts.flat_map(|text| &text.spans).map(|span| span.size).reduce(f32::min)
+}
+
+/// Whether nothing overlaps or is cut, and no run is replaced by a summary in words.
+pub fn is_legible(picture: &Picture) -> bool {
+    let is_stand_in = |item: &Rc<Item>| matches!(notes::target::in_run(&item.id).1, "notice" | "run-note");
+    !picture.items.iter().any(is_stand_in) && picture::check::flaws(picture, &[]).is_empty()
 }
 
 fn fitted(picture: Picture, size: Size) -> Picture {
@@ -63,12 +81,12 @@ impl Lettering {
     /// Draws the picture between the heading and the notes. If there is too little space, everything is scaled down.
     pub fn draw(&self, size: Size, ground: BasePicture<'_>) -> Picture {
         // With less space than its minimum height, the base picture may overflow. `fitted` then scales it down.
-        let shift = self.shift(size.width, ground.line);
+        let shift = self.shift(size.width, ground.headline);
         let needed = LazyCell::new(ground.measure);
         let within = |room: f32| {
             let height = if room >= ground.height_min { room } else { needed.min(ground.height_min).max(room) };
-            let folded = if height > room { self.folded(ground, Size::new(size.width, room), shift) } else { None };
-            folded.unwrap_or_else(|| self.headed((ground.draw)(Size::new(size.width, height)), shift))
+            let folded = if height > room { self.folded(ground, Size::new(size.width, room)) } else { None };
+            folded.unwrap_or_else(|| self.headed((ground.draw)(Size::new(size.width, height)), ground.headline))
         };
         if self.words.notes.is_empty() {
             return fitted(within(size.height - shift), size);
@@ -102,14 +120,13 @@ impl Lettering {
 
     /// Draws the base picture below its minimum height, so that its text keeps its size. Returns `None` if the result
     /// is not legible, and from then on for every frame of that size, so that the scale does not change back and forth.
-    fn folded(&self, ground: BasePicture<'_>, size: Size, shift: f32) -> Option<Picture> {
+    fn folded(&self, ground: BasePicture<'_>, size: Size) -> Option<Picture> {
         if self.illegible_at.get() == size {
             return None;
         }
         // The heading removes the headlines, which until then may lie on top of the content.
-        let picture = self.headed((ground.draw)(size), shift);
-        let is_stand_in = |item: &Rc<Item>| matches!(notes::target::in_run(&item.id).1, "notice" | "run-note");
-        if picture.items.iter().any(is_stand_in) || !picture::check::flaws(&picture, &[]).is_empty() {
+        let picture = self.headed((ground.draw)(size), ground.headline);
+        if !is_legible(&picture) {
             self.illegible_at.set(size);
             return None;
         }
@@ -118,8 +135,7 @@ impl Lettering {
 
     /// Adds the heading and notes to a finished picture, and enlarges the picture to fit them.
     pub fn around(&self, picture: Picture) -> Picture {
-        let shift = self.shift(picture.size.width, 0.0);
-        self.with_notes(&self.headed(picture, shift))
+        self.with_notes(&self.headed(picture, Headline::Removed(0.0)))
     }
 
     fn with_notes(&self, bare: &Picture) -> Picture {
@@ -135,8 +151,12 @@ impl Lettering {
     }
 
     /// Returns how far the heading moves a picture down.
-    pub fn shift(&self, width: f32, line: f32) -> f32 {
-        self.heading(width).map_or(0.0, |(_, area)| (area.bottom() - line).ceil())
+    pub fn shift(&self, width: f32, headline: Headline) -> f32 {
+        let free_height = match headline {
+            Headline::Kept => 0.0,
+            Headline::Removed(height) => height,
+        };
+        self.heading(width).map_or(0.0, |(_, area)| (area.bottom() - free_height).ceil())
     }
 
     fn heading(&self, width: f32) -> Option<(Paragraph, Area)> {
@@ -147,12 +167,14 @@ impl Lettering {
         Some((words, area))
     }
 
-    fn headed(&self, mut picture: Picture, shift: f32) -> Picture {
+    fn headed(&self, mut picture: Picture, headline: Headline) -> Picture {
         self.name_sides_of_key_map(&mut picture);
         let Some((words, area)) = self.heading(picture.size.width) else { return picture };
+        let shift = self.shift(picture.size.width, headline);
         // Keep the line below a key map's headline if that line explains the dashed outlines.
         let has_outlines = picture.facts.get("change").is_some_and(|change| change != "none");
         let stays = |item: &Rc<Item>| match notes::target::in_run(&item.id).1 {
+            _ if headline == Headline::Kept => true,
             "subline" => has_outlines,
             id => id != "outcome",
         };

@@ -60,7 +60,6 @@ impl FigureRun {
         let language = Language::current();
         let mut run = FigureRun::of(figure, figure.compile_in_slices(choices).await?)?;
         run.choices = choices.to_vec();
-        run.words.departures = run.compiled.decisive_departures(figure.view()).await;
         run.set_language(language);
         Ok(run)
     }
@@ -110,7 +109,8 @@ impl FigureRun {
         next.runs.go_in_slices(position, None).await;
         let before = if is_switch && next.sides() == 1 { Some(whole_baseline(player).await) } else { None };
         let timelines = next.runs.timelines().to_vec();
-        let options = if is_switch { player.subject().options.clone() } else { Default::default() };
+        let mut options = if is_switch { player.subject().options.clone() } else { Default::default() };
+        options.follows_switch = is_switch;
         player.replace_runs(next);
         player.figure = Some(self.as_shown());
         player.show_against(before);

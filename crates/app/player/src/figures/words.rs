@@ -7,8 +7,7 @@ use messages::Language;
 use picture::{Picture, Size};
 use views::{Input, SIZE_MIN, Subject, View, header, offsets};
 
-use super::departures::DefaultsLine;
-use super::lettering::{BasePicture, KEY_MAP_LINE, Lettering, is_scaled_down};
+use super::lettering::{BasePicture, Headline, KEY_MAP_LINE, Lettering};
 use super::notes::target;
 use crate::animation::Overlay;
 use crate::player::Player;
@@ -38,35 +37,39 @@ pub async fn height_with(player: &Player, words: &Words, result: Position, width
         height = height.max(needed.unwrap_or(SIZE_MIN.height));
     }
     let height = height.min(RUN_HEIGHT_MAX * player.sides() as f32);
-    let above = lettering.with_room_for_notes(height + bare.shift(width, free_line(view, &subject)), &draw);
-    above + lettering.defaults_line(view, &subject, width).map_or(0.0, |line| line.height())
+    lettering.with_room_for_notes(height + bare.shift(width, headline(view, &subject)), &draw)
 }
 
-fn free_line(view: View, subject: &Subject) -> f32 {
-    let line = header::blank_height(subject);
-    if view == View::Keys { line.map_or(0.0, |_| KEY_MAP_LINE) } else { line.unwrap_or(0.0) }
+/// Says whether the player's run is one that the reader has switched to.
+pub(super) fn set_follows_switch(player: &mut Player, follows_switch: bool) {
+    let mut subject = player.subject().clone();
+    subject.options.follows_switch = follows_switch;
+    player.set_subject(subject);
+}
+
+fn headline(view: View, subject: &Subject) -> Headline {
+    match header::blank_height(subject) {
+        _ if !subject.options.hides_outcome => Headline::Kept,
+        Some(_) if view == View::Keys => Headline::Removed(KEY_MAP_LINE),
+        height => Headline::Removed(height.unwrap_or(0.0)),
+    }
 }
 
 impl Lettering {
     /// Returns a copy that adds only the heading.
     fn bare(&self) -> Lettering {
-        Lettering::new(Words { notes: Vec::new(), departures: Vec::new(), ..self.words.clone() })
-    }
-
-    fn defaults_line(&self, view: View, subject: &Subject, width: f32) -> Option<DefaultsLine> {
-        DefaultsLine::new(&self.words.departures, width, view.language(subject.language))
+        Lettering::new(Words { notes: Vec::new(), ..self.words.clone() })
     }
 
     fn subject(&self, view: View, subject: &Subject) -> Subject {
         let mut subject = subject.clone();
-        subject.options.hides_outcome = self.words.heading.is_some();
+        subject.options.hides_outcome = !self.words.shows_headline(subject.options.follows_switch);
+        subject.options.asked_key.clone_from(&self.words.asked_key);
         subject.options.tries_low_height = true;
         subject.named.extend(self.words.notes.iter().map(|note| note.target.clone()));
         let language = view.language(subject.language);
-        if !language.is_english() {
-            for (side, title) in subject.titles.iter_mut().enumerate() {
-                language.within(|| self.words.titles.of(side)).into_iter().for_each(|translated| *title = translated);
-            }
+        for (side, title) in subject.titles.iter_mut().enumerate() {
+            language.within(|| self.words.titles.of(side)).into_iter().for_each(|shown| *title = shown);
         }
         subject
     }
@@ -92,27 +95,12 @@ impl Overlay for Lettering {
             Language::ENGLISH.within(|| draw(&Input { size, subject: &subject, ..*input }))
         };
         let ground = BasePicture {
-            line: free_line(view, &subject),
+            headline: headline(view, &subject),
             height_min: view.height_for_runs(&subject, input.runs.len(), Size { width: f32::INFINITY, ..SIZE_MIN }),
             measure: &|| self.measure(view, &sized(input.size)).unwrap_or(input.size.height),
             draw: &|size| target::with_names(draw(&sized(size)), &self.words.notes, &|| in_english(size)),
         };
-        let Size { width, height } = input.size;
-        let Some(mut line) = self.defaults_line(view, &subject, width) else { return self.draw(input.size, ground) };
-        if line.wraps() && (ground.measure)() + self.shift(width, ground.line) + line.height() > height + 1.0 {
-            line = DefaultsLine::brief(&self.words.departures, width, view.language(subject.language));
-        }
-        let mut picture = self.draw(Size::new(width, (height - line.height()).max(1.0)), ground);
-
-        // Where only the line would make all text too small to read, as on a low slide, the picture comes first.
-        if is_scaled_down(&picture) {
-            let whole = self.draw(input.size, ground);
-            if !is_scaled_down(&whole) {
-                return whole;
-            }
-        }
-        line.add_below(&mut picture);
-        picture
+        self.draw(input.size, ground)
     }
 
     fn measure_view(&self, view: View, input: &Input<'_>) -> Option<f32> {
@@ -121,8 +109,7 @@ impl Overlay for Lettering {
         let needed = self.measure(view, &Input { subject: &subject, ..*input })?;
         let bare = self.bare();
         let draw = |height| bare.draw_view(view, &Input { size: Size::new(width, height), ..*input });
-        let above = self.with_room_for_notes(needed + self.shift(width, free_line(view, &subject)), &draw);
-        Some(above + self.defaults_line(view, &subject, width).map_or(0.0, |line| line.height()))
+        Some(self.with_room_for_notes(needed + self.shift(width, headline(view, &subject)), &draw))
     }
 
     fn missing_notes(&self, picture: &Picture) -> u64 {

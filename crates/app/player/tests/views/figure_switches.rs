@@ -2,11 +2,14 @@
 
 use engine::Time;
 use figure::Figure;
+use figure::exercise::Move;
 use messages::Language;
-use picture::Size;
+use picture::{Picture, Size};
 use player::Player;
-use player::figures::{Alternatives, FigureRun, Timing, key_map, key_map_height, tallest_key_map};
+use player::figures::{Alternatives, FigureRun, Timing, key_map, key_map_height, key_map_picture, tallest_key_map};
 use slices::at_once;
+
+use crate::exercises::{Learner, words};
 
 const SIZE: Size = Size::new(640.0, 520.0);
 
@@ -29,6 +32,8 @@ fn no_choice_needs_more_than_the_reserved_height() {
         "topic\ntopic orders partitions=3 | 6 | 1\nproducer shop client=java | librdkafka\nshop send orders alice,bob,carol,dave",
         "overview\n1s topic t partitions=3 | 6\n2s p send t a,b,c,d client=java | sarama\n3s group A,B topics=t",
         "group\ntopic t partitions=2 | 9\ngroup A,B assignor=range | roundrobin",
+        "group\ntopic t partitions=2 | 3\ngroup A,B\nheading \"Mine\"",
+        "replication\nproducer p acks=1 | all\np send t a\nheading \"Mine\"",
         // These are too many to run them all.
         "topic\ntopic a partitions=1 | 4 | 2\ntopic b partitions=1 | 2 | 3\nproducer p acks=1 | all\np send a,b k",
     ] {
@@ -105,4 +110,67 @@ fn no_frame_after_a_switch_lacks_the_topic() {
             }
         }
     }
+}
+
+/// Returns the text of a picture, in which nothing may overlap.
+fn legible_text(picture: &Picture) -> String {
+    assert_eq!(picture::check::flaws(picture, &[]), []);
+    words(picture).join("\n")
+}
+
+#[test]
+fn a_key_map_counts_the_moved_keys_below_a_heading() {
+    for (heading, counts) in [("\"Mine\"", true), ("none", false)] {
+        let text = format!("keys user-1..8\nproducer p client=java | librdkafka\nheading {heading}");
+        let figure = figure::parse(&text).unwrap();
+        let own_words = figure.words(None);
+        let first = key_map(&figure, &[], None).unwrap();
+        let second = key_map(&figure, &[1], Some(&first)).unwrap();
+        for width in [341.0, 638.0] {
+            let draw = |map| key_map_picture(map, &own_words, Size::new(width, key_map_height(map, &own_words, width)));
+            assert!(draw(&first).item("outcome").is_none());
+            let picture = draw(&second);
+            let (shown, count) = (legible_text(&picture), format!("{} of 8 keys moved", picture.facts["moved"]));
+            assert_eq!([shown.contains("Mine"), shown.contains(&count)], [counts; 2], "{shown}");
+        }
+    }
+}
+
+#[test]
+fn a_simulated_figure_reports_the_result_of_a_switch_below_a_heading() {
+    let sends = "producer p client=java | librdkafka\np send t alice,bob,carol,dave";
+    let crash = "producer p acks=all | 1\n1s broker-2,broker-3 pause-fetching\n2s p send t a\n3s broker-1 crash";
+    for (view, lines, result) in [
+        ("keys", sends, "of 4 keys"),
+        ("topic", sends, "of 4 keys"),
+        ("overview", sends, "of 4 keys"),
+        ("producer", sends, "of 4 keys"),
+        ("group", "topic t partitions=4\ngroup A,B assignor=range | roundrobin", "2 of 4"),
+        ("replication", crash, "lost"),
+    ] {
+        let (figure, _, mut player) = open(&format!("{view}\n{lines}\nheading \"Mine\""));
+        assert!(player.picture(SIZE).unwrap().item("outcome").is_none(), "{view}");
+        let run = switch(&figure, &mut player, &[1]);
+        player.skip_replay();
+        for width in [373.0, 638.0] {
+            let size = Size::new(width, run.height(&player, width));
+            let picture = player.exported_picture(size).unwrap();
+            let headline = picture.item("outcome").and_then(|item| item.label.clone()).unwrap_or_default();
+            assert!(legible_text(&picture).contains("Mine") && headline.contains(result), "{view}: {headline}");
+        }
+    }
+}
+
+#[test]
+fn an_exercise_reports_a_switch_below_a_heading_but_not_during_the_next_question() {
+    let mut learner = Learner::new(
+        "group\ntopic t partitions=1 | 2\ngroup A,B\nheading \"Mine\"\ngoal \"Give B work.\"\nexpect idle=0
+        ask \"C joins. How many are idle?\" idle=0 | 1\nC join",
+    );
+    let has_headline =
+        |learner: &Learner| learner.player.clone().exported_picture(SIZE).unwrap().item("outcome").is_some();
+    assert!(!has_headline(&learner));
+    learner.make(Move::Switch(0, 1)).unwrap();
+    assert!(has_headline(&learner));
+    assert!(learner.next().is_asking && !has_headline(&learner));
 }
