@@ -80,3 +80,12 @@ test("a package from the editor reports each question once, over two visits", as
     { id: expect.stringMatching(/^widget1-point2-\w{5}$/), type: "choice", student_response: "a", correct_responses: { 0: { pattern: "a" } }, result: "correct" },
   ]);
 });
+
+test("a caption below a question appears with the answer", async ({ course }) => {
+  const figure = 'topic\np send orders a\nask "Does it stay?"\nright "Yes"\nwrong "No"\ncaption Reading deletes nothing.';
+  const widget = await course(`<logarium-widget figure='${figure}'></logarium-widget>`);
+  await expect(widget.locator(".exercise")).toHaveAttribute("data-state", "question");
+  await expect(widget.locator("figcaption")).toHaveCount(0);
+  await widget.getByRole("button", { name: "No", exact: true }).click();
+  await expect(widget.locator("figcaption")).toHaveText("Reading deletes nothing.");
+});

@@ -31,8 +31,6 @@ pub struct Exercise {
     pub figure: Figure,
     /// The steps, questions and goals. There is always at least one.
     pub sections: Vec<Section>,
-    /// Those that decide the result of all the figure's actions. Every section shows them.
-    pub departures: Vec<crate::Departure>,
     outlines: Vec<Outline>,
     painter: Painter,
     /// Where the time bar begins, in microseconds.
@@ -64,6 +62,8 @@ pub enum Task {
         replies: Vec<String>,
         /// What the learner needs in order to work out the answer, such as a key's hash. Each item is one line.
         clues: Vec<String>,
+        /// The key whose partition is asked for, if its hash decides that.
+        key: Option<String>,
         /// Whether to hide the initial picture because it would reveal the answer.
         hides_scene: bool,
     },
@@ -90,13 +90,6 @@ pub struct RunExcerpt {
     /// The time at which the section or the action begins.
     pub start: Duration,
     pub meets_goal: bool,
-}
-
-impl Exercise {
-    /// Returns what is added to the picture of the section at index `step`. See [`Figure::words`].
-    pub fn words(&self, step: Option<usize>) -> crate::Words {
-        crate::Words { departures: self.departures.clone(), ..self.figure.words(step) }
-    }
 }
 
 impl Move {

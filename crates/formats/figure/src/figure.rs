@@ -27,7 +27,8 @@ pub struct Figure {
     pub(crate) variants: Variants,
     scope: Scope,
     view: &'static str,
-    caption: Option<String>,
+    /// Each caption, with the index of the section that it is written in.
+    captions: Vec<(Option<usize>, String)>,
     height_max: Option<u32>,
     text_size: Option<TextSize>,
     language: Option<String>,
@@ -94,7 +95,7 @@ fn parse_and(text: &str, scope: Scope, check: fn(&Story, &mut Reporter)) -> Resu
         return Ok(Figure {
             prose,
             view: sketching::VIEW,
-            caption: sketching::caption(&statements),
+            captions: Vec::from_iter(sketching::caption(&statements).map(|text| (None, text))),
             height_max: options.height,
             text_size: options.text_size,
             language: options.language.map(str::to_owned),
@@ -111,8 +112,9 @@ fn parse_and(text: &str, scope: Scope, check: fn(&Story, &mut Reporter)) -> Resu
         sides.iter().for_each(|story| check(story, &mut report));
         figure.variants.switches.iter_mut().for_each(|switch| switch.find_owner(&sides[0]));
         figure.view = sides[0].view_id();
-        figure.caption =
-            figure.caption.or(sides[0].options.of_figure().caption.filter(|it| !it.is_empty()).map(str::to_owned));
+        if choices.is_empty() {
+            figure.captions = captions(&sides[0], &figure.prose);
+        }
         figure.height_max = sides[0].options.of_figure().height;
         figure.text_size = sides[0].options.of_figure().text_size;
         figure.language = sides[0].options.of_figure().language.map(str::to_owned);
@@ -136,15 +138,31 @@ fn parse_and(text: &str, scope: Scope, check: fn(&Story, &mut Reporter)) -> Resu
     Ok(Figure { warnings: report.finish()?, ..figure })
 }
 
+fn captions(story: &Story, prose: &[Prose]) -> Vec<(Option<usize>, String)> {
+    let written = story.options.0.iter().filter(|option| option.name == "caption");
+    written.map(|option| (words::section_at(prose, option.place.line), option.value.text.clone())).collect()
+}
+
 impl Figure {
     /// Returns the id of the figure's view.
     pub fn view(&self) -> &'static str {
         self.view
     }
 
-    /// Returns the caption as plain text.
+    /// Returns the caption as plain text. In an exercise, it is the one above the first section.
     pub fn caption(&self) -> Option<&str> {
-        self.caption.as_deref()
+        self.caption_in(None)
+    }
+
+    /// Returns the caption of the section at index `step`, or else the one above the first section.
+    pub fn caption_in(&self, step: Option<usize>) -> Option<&str> {
+        let (_, text) = self.captions.iter().rfind(|(section, _)| section.is_none() || *section == step)?;
+        (!text.is_empty()).then_some(text)
+    }
+
+    /// Returns the captions of all sections.
+    pub fn captions(&self) -> impl Iterator<Item = &str> {
+        self.captions.iter().filter_map(|(section, _)| self.caption_in(*section))
     }
 
     /// Returns the maximum height of the whole figure in pixels, if the author has set one.
@@ -170,14 +188,17 @@ impl Figure {
     /// Returns a title for the figure: its heading, its caption, or the text of its first step, question or goal.
     pub fn title(&self) -> Option<String> {
         let task = self.prose.iter().find(|prose| prose.starts_section());
-        let texts = [self.words(None).heading, self.caption.clone(), task.map(|task| task.text.text.clone())];
+        let caption = self.caption().map(str::to_owned);
+        let texts = [self.words(None).heading, caption, task.map(|task| task.text.text.clone())];
         texts.into_iter().flatten().find(|text| !text.trim().is_empty())
     }
 
     /// Returns the heading and notes for the section at index `step`, including any that precede the first section.
     pub fn words(&self, step: Option<usize>) -> Words {
-        let titles = crate::variants::Titles(self.variants.versus.as_ref().map(|_| self.variants.clone().into()));
-        Words { marks_offsets: self.marks_offsets, titles, ..words::of(&self.prose, step) }
+        let words = words::of(&self.prose, step);
+        let variants = || Variants { names: words.sides.clone(), ..self.variants.clone() };
+        let titles = crate::variants::Titles(self.variants.versus.as_ref().map(|_| variants().into()));
+        Words { marks_offsets: self.marks_offsets, titles, ..words }
     }
 
     /// Whether the figure shows a panel, such as the terminal.
@@ -303,7 +324,11 @@ impl Figure {
             }
         }
         let mut sides = self.read(choices, &mut report);
-        sides.iter_mut().for_each(|story| story.has_note_on_broker = words::has_note_on_broker(&self.prose));
+        let first_section = self.prose.iter().find(|prose| prose.starts_section());
+        for story in &mut sides {
+            story.has_note_on_broker = words::has_note_on_broker(&self.prose);
+            story.first_section_line = first_section.map(|section| section.place.line);
+        }
         report.finish().map(|_| sides)
     }
 }

@@ -18,7 +18,7 @@ use super::alternatives::Alternatives;
 use super::report::FigureError;
 use super::run::{FigureRun, facts, go_back_to};
 use super::switching::switch_titles;
-use super::words::set_words;
+use super::words::{set_follows_switch, set_words};
 use crate::lesson::{Director, GoalState, LessonRunner, Opening, Played, Playing};
 use crate::player::Player;
 use crate::position::Position;
@@ -49,7 +49,9 @@ impl ExerciseLesson {
             let scene = (!matches!(section.task, Task::Step)).then_some((None, &section.scene));
             for (words, take) in scene.into_iter().chain([(Some(index), &section.result)]) {
                 let run = below_card(run_of(&exercise, words, take)?, &section.task);
-                let player = run.open().await;
+                let mut player = run.open().await;
+                set_follows_switch(&mut player, !figure.switches().is_empty());
+                player.prepare().await;
                 ends.push((run, player));
             }
         }
@@ -111,6 +113,7 @@ impl ExerciseLesson {
             let titles = switch_titles(exercise.figure.switches(), &exercise.sections[0].choices, &choices);
             let earlier = EarlierRuns { titles, ..player.before_setting() };
             runner.try_again_in_slices(player).await;
+            set_follows_switch(player, true);
             player.replay_against(&earlier);
             return Ok(());
         }
@@ -155,6 +158,7 @@ impl Director for ExerciseLesson {
             let earlier = is_switch.then(|| (EarlierRuns { titles, ..player.before_setting() }, player.as_baseline()));
             player.replace_runs(run.simulate().await);
             let stop = player.runs.position();
+            set_follows_switch(player, moves.iter().any(|made| matches!(made, Move::Switch(..))));
             self.frame(step, take.meets_goal, player);
             if let Some((earlier, baseline)) = earlier {
                 player.show_against((player.sides() == 1).then_some(baseline));
@@ -168,8 +172,12 @@ impl Director for ExerciseLesson {
         })
     }
 
-    fn pose(&self, player: &mut Player) {
-        set_words(player, &slides::question_words(&self.exercise()));
+    fn pose(&self, step: usize, player: &mut Player) {
+        let exercise = self.exercise();
+        let section = lesson::section_of(&exercise, step).and_then(|index| exercise.sections.get(index));
+        let Some(section) = section else { return };
+        set_follows_switch(player, false);
+        set_words(player, &slides::question_words(&exercise, &section.task));
         player.runs.touch();
     }
 

@@ -32,9 +32,9 @@ pub fn factor(figure: &Figure) -> f32 {
 pub fn of_picture(figure: &Figure, needed: f32, has_time_bar: bool) -> Size {
     let width = width(figure);
     let Some(height_max) = figure.height_max() else { return Size::new(width, needed) };
-    let caption = figure.caption().map_or(0.0, |words| {
-        Paragraph::new(words, 15.0, Face::Sans, width - 32.0).lines.len() as f32 * CAPTION_LINE + CAPTION_PADDING
-    });
+    let caption_lines =
+        figure.captions().map(|words| Paragraph::new(words, 15.0, Face::Sans, width - 32.0).lines.len());
+    let caption = caption_lines.max().map_or(0.0, |lines| lines as f32 * CAPTION_LINE + CAPTION_PADDING);
     let switches = figure.switches().len().div_ceil(2) as f32 * SWITCH_ROW;
     let time_bar = if has_time_bar { TIME_BAR } else { 0.0 };
     let previous = if has_time_bar && switches > 0.0 { PREVIOUS_RESULT } else { 0.0 };

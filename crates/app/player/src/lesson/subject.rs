@@ -251,7 +251,7 @@ impl LessonRunner {
     pub(super) fn frame(&self, player: &mut Player) {
         let (Some(director), Some(step)) = (&self.stage.opening.director, self.stage.place.step) else { return };
         if self.questions.is_asking {
-            return director.pose(player);
+            return director.pose(step + 1, player);
         }
         director.frame(step, self.stage.taken.attempt.as_ref().is_some_and(|attempt| attempt.is_solved), player);
     }

@@ -62,7 +62,7 @@ impl Learner {
         panic!("it never rests");
     }
 
-    fn next(&mut self) -> ExercisePage {
+    pub fn next(&mut self) -> ExercisePage {
         self.runner.advance(&mut self.player);
         self.watch()
     }
@@ -73,7 +73,7 @@ impl Learner {
         self.next()
     }
 
-    fn make(&mut self, made: Move) -> Result<ExercisePage, String> {
+    pub fn make(&mut self, made: Move) -> Result<ExercisePage, String> {
         at_once(self.lesson.make(&mut self.runner, &mut self.player, made)).map_err(|error| error.message)?;
         Ok(self.watch())
     }

@@ -160,7 +160,7 @@ fn a_question_about_a_key_shows_the_hash_but_not_the_partition() {
         ("keys alice / topic orders partitions=7", "partition", "p send orders alice", "alice", "java", 7, true),
         ("keys alice / topic orders partitions=3", "partition", "orders grow 7", "alice", "java", 7, false),
         ("topic / topic orders partitions=7", "partition", "p send orders alice", "alice", "java", 7, false),
-        ("producer / topic orders partitions=7 / p send orders bob", "partition", "", "bob", "java", 7, false),
+        ("producer / topic orders partitions=7 / p send orders bob", "partition", "", "bob", "java", 7, true),
         (
             "overview / topic orders partitions=7 / p send orders b / p send orders a",
             "key/b/partition",

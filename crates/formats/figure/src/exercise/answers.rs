@@ -17,6 +17,19 @@ struct Found {
     reason: Option<Reason>,
     /// The calculation of the value, if the value is a key's partition.
     hashing: Option<Hashing>,
+    /// Whether the value is a leader or an owner that is down.
+    is_down: bool,
+}
+
+/// What the picture of an open question shows.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Scene {
+    /// The state before the actions below the question.
+    BeforeActions,
+    /// The result of the previous section. The question has no actions.
+    PreviousResult,
+    /// The state just after the actions above the first question, which has none of its own.
+    Setup,
 }
 
 /// Builds the question whose choices are these `right` and `wrong` lines. The parser has checked that one choice is
@@ -29,6 +42,7 @@ pub fn in_words(written: &[Choice]) -> Task {
         reason: Reason::new(tr!("The answer is: {answer}", answer = written[answer].text), None),
         replies: written.iter().map(|choice| choice.reply.clone()).collect(),
         clues: Vec::new(),
+        key: None,
         hides_scene: false,
     }
 }
@@ -44,8 +58,9 @@ pub fn value_label(value: &str) -> &str {
 }
 
 impl Exercise {
-    pub(super) async fn question(&self, term: &Term, section: &Section, is_about_scene: bool) -> Planned<Task> {
-        let (name, Found { value: found, reason, hashing }) = (&term.name, self.value(term, &section.result).await?);
+    pub(super) async fn question(&self, term: &Term, section: &Section, scene: Scene) -> Planned<Task> {
+        let name = &term.name;
+        let Found { value: found, reason, hashing, .. } = self.value(term, &section.result).await?;
         let answer = match right_choices(term, &found)[..] {
             [answer] => answer,
             [] => {
@@ -57,32 +72,38 @@ impl Exercise {
                 return Err(vec![term.values[second].place.problem(message, "Remove one of them.")]);
             }
         };
-        let is_about_key = hashing.is_some();
-        let in_scene = async || self.value(term, &section.scene).await.ok().map(|shown| shown.value);
-        let hides_scene = match (self.figure.view(), is_about_scene) {
+        let in_scene = async || self.value(term, &section.scene).await.ok();
+        let is_answer = |shown: &Found| right_choices(term, &shown.value).contains(&answer);
+        let hides_scene = match (self.figure.view(), scene) {
             // These views show the result of a calculation, which does not depend on time.
-            ("keys" | "sizing", true) => true,
-            (_, true) => in_scene().await.is_some_and(|shown| shown == found),
-            // Before the actions, a key map is worth showing only if it has the key in another partition.
-            ("keys", false) if is_about_key => in_scene().await.is_none_or(|shown| shown == found),
-            (_, false) => false,
+            ("keys" | "sizing", Scene::PreviousResult | Scene::Setup) => true,
+            (_, Scene::PreviousResult) => in_scene().await.as_ref().is_some_and(is_answer),
+            // A value that is yet to change would pass for the answer, unless it names something that is visibly down.
+            (_, Scene::Setup) => in_scene().await.is_none_or(|shown| is_answer(&shown) || !shown.is_down),
+            (_, Scene::BeforeActions) if hashing.is_none() => false,
+            // A key map is worth showing only if it has the key in another partition.
+            ("keys", Scene::BeforeActions) => in_scene().await.as_ref().is_none_or(is_answer),
+            (_, Scene::BeforeActions) => in_scene().await.as_ref().is_some_and(is_answer),
         };
         let choices = Vec::from_iter(term.values.iter().map(|value| value.text.clone()));
         let stated = || tr!("The answer is {answer}.", answer = value_label(&choices[answer]));
         let reason = reason.unwrap_or_else(|| Reason::new(stated(), None));
         let clues = hashing.as_ref().map(Hashing::clues).unwrap_or_default();
-        Ok(Task::Ask { choices, answer, reason, replies: Vec::new(), clues, hides_scene })
+        let key = hashing.map(|hashing| hashing.key);
+        Ok(Task::Ask { choices, answer, reason, replies: Vec::new(), clues, key, hides_scene })
     }
 
     /// Returns the value that a question asks about, with an explanation. Fails if it differs between compared runs.
     async fn value(&self, term: &Term, excerpt: &RunExcerpt) -> Planned<Found> {
         let (mut values, mut found, mut hashings) = (Vec::new(), Vec::new(), Vec::new());
+        let mut is_down = true;
         for side in 0..excerpt.compiled.runs.len() {
             let readings = self.read(excerpt, side, &[&term.name]).await;
             let value = readings.value(term).map_err(|unknown| vec![unknown])?;
             let hashing = Hashing::of(&term.name, &value, &readings);
             let reason = || reasons::of(self.figure.view(), &term.name, &readings, Time::ZERO + excerpt.start);
             found.push(hashing.as_ref().map(Hashing::reason).or_else(reason));
+            is_down &= reasons::is_down(&term.name, &value, &readings);
             hashings.push(hashing);
             values.push(value);
         }
@@ -95,7 +116,7 @@ impl Exercise {
             return Err(vec![term.place.problem(message, "Remove the \"vs\" comparison, and ask about one run.")]);
         }
         let reason = found.into_iter().reduce(shared).flatten();
-        Ok(Found { value: values.swap_remove(0), reason, hashing: hashings.swap_remove(0) })
+        Ok(Found { value: values.swap_remove(0), reason, hashing: hashings.swap_remove(0), is_down })
     }
 }
 

@@ -4,12 +4,15 @@
 //! time. A section is one step, question or goal of an exercise.
 
 use course::Diagnostic;
+use engine::Duration;
 use units::SECOND;
 
+use super::answers::Scene;
 use super::outline::SectionKind;
 use super::takes::{Planned, Played};
 use super::{Exercise, Move, Painter, RunExcerpt, Section, Task, answers, outline};
 use crate::figure::Figure;
+use crate::output::Compiled;
 use crate::problem::Place;
 use crate::story::{Act, Story, When};
 
@@ -24,11 +27,8 @@ impl Exercise {
         if outlines.is_empty() {
             return Err(vec![Place::START.problem("This figure is not an exercise.", "Add a step, ask or goal line.")]);
         }
-        let whole = figure.compile_in_slices(choices).await?;
-        let departures = whole.decisive_departures(figure.view()).await;
-        let from = whole.from.0;
-        let mut exercise =
-            Exercise { figure: figure.clone(), sections: Vec::new(), departures, outlines, painter, from };
+        let from = figure.compile_in_slices(choices).await?.from.0;
+        let mut exercise = Exercise { figure: figure.clone(), sections: Vec::new(), outlines, painter, from };
         let mut choices = choices.to_vec();
         choices.resize(figure.switches().len(), 0);
         for index in 0..exercise.outlines.len() {
@@ -53,7 +53,17 @@ impl Exercise {
         section.result = self.result(&story, index, &section).await?;
         let head = &self.outlines[index].head;
         if let Some(term) = &head.choices {
-            section.task = self.question(term, &section, self.acts(&story, index).is_empty()).await?;
+            let scene = match index {
+                _ if !self.acts(&story, index).is_empty() => Scene::BeforeActions,
+                0 => Scene::Setup,
+                _ => Scene::PreviousResult,
+            };
+            section.task = self.question(term, &section, scene).await?;
+            // A picture that appears only with the answer plays the last action, which the learner has not seen.
+            if scene == Scene::Setup && matches!(section.task, Task::Ask { hides_scene: true, .. }) {
+                let Compiled { from, until, last_action, .. } = &section.result.compiled;
+                section.result.start = Duration(last_action.start.saturating_sub(1).clamp(from.0, until.0));
+            }
         } else if head.is_answered_in_words() {
             section.task = answers::in_words(&head.written_choices);
         }
@@ -65,9 +75,13 @@ impl Exercise {
         let run = self.run(index, choices, Played::Instead(&[])).await?;
         let before = self.sections.last().map(|section| section.result.compiled.until.0);
         let is_goal = self.outlines[index].is(SectionKind::Goal);
-        // A first question in words is about the picture, so the actions above it must have happened.
-        let is_about_setup = before.is_none() && self.outlines[index].head.is_answered_in_words();
+        // A first question is about the actions above it, so they must have happened.
+        let is_about_setup = before.is_none() && self.outlines[index].is(SectionKind::Question);
         let end = match self.acts(story, index).first() {
+            // A value is left to predict, so its picture stops before the timeouts expire.
+            None if is_about_setup && self.outlines[index].head.choices.is_some() => {
+                self.end(story, index, run.at.0).min(run.last_action.end + SECOND)
+            }
             None if is_goal || is_about_setup => self.end(story, index, run.at.0.max(before.unwrap_or(0))),
             None => before.unwrap_or(run.last_action.start.saturating_sub(1)),
             Some(&Act { when: When::At(time), place, .. }) => {

@@ -8,6 +8,7 @@ mod keys;
 mod partitions;
 
 use engine::Time;
+use engine::snapshot::{BrokerState, ClientProcess};
 use messages::{tr, trn};
 
 use crate::expect::Readings;
@@ -41,6 +42,22 @@ pub fn of(view: &str, name: &str, readings: &Readings, asked: Time) -> Option<Re
             Some(Reason::new(fact, None))
         }
         _ => None,
+    }
+}
+
+/// Whether the queried value `name` is a leader or an owner whose process is not running.
+pub fn is_down(name: &str, value: &str, readings: &Readings) -> bool {
+    let Some((path, recording)) = readings.source(name) else { return false };
+    let run = Evidence::new(recording, Time::ZERO);
+    match Vec::from_iter(path.split('/'))[..] {
+        ["partition", _, "leader"] => {
+            let leader = value.parse().ok().and_then(|id| run.broker(id));
+            leader.is_some_and(|broker| broker.state != BrokerState::Running)
+        }
+        ["partition", _, "owner"] | ["group", _, "owner", _] => {
+            run.consumer(value).is_some_and(|consumer| consumer.process != ClientProcess::Running)
+        }
+        _ => false,
     }
 }
 

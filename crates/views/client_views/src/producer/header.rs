@@ -12,7 +12,7 @@ use picture::{
 use viewkit::{Countdown, Font, Offers, Press, font_size, gap, live, logs, role};
 
 use super::layout::{Form, Layout};
-use super::model::{Model, SendPhase};
+use super::model::{KeySource, Model, SendPhase};
 use super::sending::{self, Sending};
 use crate::topic;
 use viewkit::buttons::is_listed;
@@ -92,6 +92,7 @@ fn call(model: &Model<'_>, room: Area) -> Option<Item> {
     let key = match &model.key {
         Some(key) if is_number => key.clone(),
         Some(key) => format!("\"{key}\""),
+        None if model.key_source == KeySource::Unknown => "key".to_owned(),
         None => "null".to_owned(),
     };
     let key = font::fit(&key, font_size::BODY, Face::MonoBold, 160.0);

@@ -57,6 +57,17 @@ pub enum SendState<'a> {
     Failed(&'a KafkaError),
 }
 
+/// How the view knows the record's key.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum KeySource {
+    /// From a record of the run, or from the producer's workload.
+    Run,
+    /// From an open question, which does not say how the key is serialized.
+    Question,
+    /// Nothing says what will be sent, which is not the same as a record without a key.
+    Unknown,
+}
+
 /// Everything that the view draws, without its place.
 pub struct Model<'a> {
     pub input: Input<'a>,
@@ -71,6 +82,7 @@ pub struct Model<'a> {
     /// `None` before `send()` has returned.
     pub record: Option<&'a Record>,
     pub key: Option<String>,
+    pub key_source: KeySource,
     pub style: KeyStyle,
     /// The color of the stations and the pipe that the record passes.
     pub tone: Tone,
@@ -126,6 +138,26 @@ impl<'a> Source<'a> {
         }
     }
 
+    /// The key of the record in view, or else of the next record.
+    fn key(&self, input: &Input<'a>, record: Option<&'a Record>) -> (Option<String>, KeySource) {
+        let run = input.run();
+        if let Some(record) = record.or_else(|| run.future.iter().find_map(|event| Some(self.sent(event)?.0))) {
+            return (logs::key_of(record).map(str::to_owned), KeySource::Run);
+        }
+        if self.workload.is_some() {
+            let now = run.snapshot.producer(&self.producer.name);
+            let number = now.map_or(0, |now| now.sent_count.saturating_sub(now.waiting_count));
+            return (self.planned_key(number), KeySource::Run);
+        }
+
+        // A question does not say which producer sends its key, or to which topic.
+        let has_one_route = run.last.producers.len() == 1 && run.last.user_topics().count() == 1;
+        match &input.subject.options.asked_key {
+            Some(key) if has_one_route => (Some(key.clone()), KeySource::Question),
+            _ => (None, KeySource::Unknown),
+        }
+    }
+
     /// The key of the workload's record with this number.
     pub fn planned_key(&self, number: u64) -> Option<String> {
         let workload = self.workload?;
@@ -157,10 +189,7 @@ impl<'a> Model<'a> {
             Some((record, state)) if !is_blocked || matches!(state, SendState::Failed(_)) => (Some(record), state),
             _ => (None, if is_blocked { SendState::Blocked } else { SendState::Unsent }),
         };
-        let key = match record.or_else(|| run.future.iter().find_map(|event| Some(source.sent(event)?.0))) {
-            Some(record) => logs::key_of(record).map(str::to_owned),
-            None => source.planned_key(now.map_or(0, |now| now.sent_count.saturating_sub(now.waiting_count))),
-        };
+        let (key, key_source) = source.key(input, record);
         let phase = match (state, cue) {
             (SendState::Placed { .. }, Some(cue)) => {
                 PHASES.get(usize::from(cue.phase)).copied().unwrap_or(SendPhase::Sent)
@@ -184,6 +213,7 @@ impl<'a> Model<'a> {
             style,
             tone: if key.is_some() { style.tone } else { Tone::Accent },
             key,
+            key_source,
             state,
             phase,
             bundles: logs::bundles(input).into_iter().filter(is_own).collect(),
@@ -193,7 +223,7 @@ impl<'a> Model<'a> {
 
     /// What chips say for the key.
     pub fn key_label(&self) -> &str {
-        logs::key_label(self.key.as_deref())
+        if self.key_source == KeySource::Unknown { "?" } else { logs::key_label(self.key.as_deref()) }
     }
 
     /// Why the record goes where it goes.
@@ -217,7 +247,7 @@ impl<'a> Model<'a> {
     pub fn is_keyless(&self) -> bool {
         match (self.state, self.client) {
             (SendState::Placed { decision, .. }, _) => matches!(decision, Decision::Keyless { .. }),
-            (SendState::Unsent, Some(client)) => {
+            (SendState::Unsent, Some(client)) if self.key_source != KeySource::Unknown => {
                 self.explicit().is_none() && client.partition(self.key.as_deref().map(str::as_bytes), 1).is_none()
             }
             _ => false,
@@ -256,6 +286,9 @@ impl<'a> Model<'a> {
 
     /// The encoding that makes the record's bytes of its key.
     pub fn encoding(&self) -> Option<Encoding> {
+        if self.key_source == KeySource::Question {
+            return None;
+        }
         let planned = self.source.workload.and_then(|workload| workload.key_encoding.as_deref());
         let planned = planned.and_then(Encoding::from_id).unwrap_or(Encoding::Utf8);
         let (Some(key), Some(bytes)) = (&self.key, self.bytes()) else { return Some(planned) };

@@ -7,7 +7,7 @@ use partitioner::SignRule;
 use picture::Picture;
 use viewkit::logs::Log;
 
-use super::model::{Model, SendState};
+use super::model::{KeySource, Model, SendState};
 
 pub fn describe(picture: &mut Picture, model: &Model<'_>) {
     Language::ENGLISH.within(|| add_facts(picture, model));
@@ -67,7 +67,12 @@ fn sentence(model: &Model<'_>) -> String {
     let client = model.client.map_or("", |it| it.name);
     let key = model.key_label();
     let has_key = model.key.is_some();
+    let is_unknown = model.key_source == KeySource::Unknown;
+    let status =
+        |value: &str| viewkit::as_sentence(&tr!("{label}: {value}", label = tr!("Producer {name}", name = producer)));
     match model.state {
+        SendState::Unsent if is_unknown => status(tr!("Nothing has been sent yet")),
+        SendState::Blocked if is_unknown => status(tr!("send() is blocked")),
         SendState::Unsent if has_key => {
             tr!("Producer {producer} ({client}) is about to send a record with key {key} to {topic}.")
         }

@@ -17,6 +17,8 @@ pub struct ExercisePage {
     pub number: usize,
     pub count: usize,
     pub text: String,
+    /// The text below the picture. The caption of a question or a goal appears with its answer.
+    pub caption: Option<String>,
     pub choices: Vec<AnswerChoice>,
     pub is_asking: bool,
     pub hides_picture: bool,
@@ -75,7 +77,7 @@ impl ExerciseLesson {
 
         // A question adds its choices and clues, and a goal adds its buttons.
         match (&section.task, &page.goal) {
-            (Task::Ask { choices, answer, reason, replies, clues, hides_scene }, _) => {
+            (Task::Ask { choices, answer, reason, replies, clues, hides_scene, .. }, _) => {
                 shown.hides_picture = is_asking && *hides_scene;
                 let labeled = Vec::from_iter(choices.iter().zip(section.task.choice_labels()));
                 shown.ask(runner, &labeled, *answer, |chosen| explanation(reason, replies, chosen, *answer));
@@ -92,6 +94,8 @@ impl ExerciseLesson {
             _ => {}
         }
 
+        shown.caption = exercise.figure.caption_in((!shown.is_open()).then_some(index)).map(str::to_owned);
+
         // Explain why the learner's changes are gone, until there is a verdict or the learner acts again.
         if page.has_undone && shown.feedback.is_good.is_none() && runner.moves().next().is_none() {
             let note = tr!("This step continues from the author's solution, which differs from yours.");
@@ -105,6 +109,11 @@ impl ExercisePage {
     /// Whether this is the last step and the learner has finished its question or goal.
     pub fn is_finished(&self) -> bool {
         self.number == self.count && !self.is_asking && self.goal_state() != Some(GoalState::Open)
+    }
+
+    /// Whether the step has a question or a goal that is not solved yet.
+    pub fn is_open(&self) -> bool {
+        self.is_asking || matches!(self.goal_state(), Some(GoalState::Open | GoalState::Showing))
     }
 
     pub fn goal_state(&self) -> Option<GoalState> {

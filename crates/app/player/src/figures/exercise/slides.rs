@@ -1,4 +1,4 @@
-//! Exports an exercise as pictures with captions. The export ends at the first question or goal, without solving it.
+//! Exports an exercise as pictures with captions. The export ends at a question or goal that is not solved.
 //! An exercise is a figure with steps, questions or goals. Each of these is one section of the exercise.
 
 use engine::{InputError, Time};
@@ -29,13 +29,14 @@ pub struct Slide {
 /// identifies are added.
 pub fn run_of(exercise: &Exercise, words: Option<usize>, take: &RunExcerpt) -> Result<FigureRun, InputError> {
     let mut run = FigureRun::of(&exercise.figure, take.compiled.clone())?;
-    run.words = exercise.words(words);
+    run.words = exercise.figure.words(words);
     Ok(run)
 }
 
 /// Returns the heading and notes for a question. The view's headline is hidden, because it often reveals the answer.
-pub fn question_words(exercise: &Exercise) -> Words {
-    without_headline(exercise.words(None))
+pub fn question_words(exercise: &Exercise, task: &Task) -> Words {
+    let asked_key = if let Task::Ask { key, .. } = task { key.clone() } else { None };
+    Words { asked_key, ..without_headline(exercise.figure.words(None)) }
 }
 
 /// Hides the view's headline. A heading written by the author is kept.
@@ -64,34 +65,49 @@ pub fn cover(size: Size, clues: &[String]) -> Picture {
 pub fn of(exercise: &Exercise, at: Option<Time>) -> Result<Vec<Slide>, InputError> {
     let mut slides: Vec<Slide> = Vec::new();
     for (index, section) in exercise.sections.iter().enumerate() {
-        // An unsolved question or goal shows the run before the section's actions.
         let is_posed = at.is_none() && !matches!(section.task, Task::Step);
-        let (words, take) = if is_posed { (None, &section.scene) } else { (Some(index), &section.result) };
-        let mut run = run_of(exercise, words, take)?;
-
-        // An open question lists its choices. Its clues go in the caption, unless they replace the picture.
-        let (caption, is_hidden, clues) = match &section.task {
-            Task::Ask { hides_scene, clues, .. } if is_posed => {
-                run.words = question_words(exercise);
-                let mut parts = vec![format!("{} ({})", section.text, section.task.choice_labels().join(" / "))];
-                if !hides_scene {
-                    parts.extend(clues.iter().cloned());
-                }
-                (parts.join(" "), *hides_scene, clues.clone())
-            }
-            _ => (section.text.clone(), false, Vec::new()),
-        };
-        let caption = exercise.figure.caption().map_or(caption.clone(), |own| format!("{caption} — {own}"));
-
-        // The animation continues from where the previous slide ended.
-        let start = slides.last().map_or(run.start(), |before| before.run.end().clamp(run.start(), run.end()));
+        let slide = slide(exercise, index, is_posed, slides.last())?;
 
         // The export ends at the first unsolved section, or at the section that reaches the requested time.
-        let is_last = is_posed || at.is_some_and(|at| at <= run.end());
-        slides.push(Slide { run, start, caption, is_hidden, clues });
+        let is_last = is_posed || at.is_some_and(|at| at <= slide.run.end());
+        slides.push(slide);
         if is_last {
             break;
         }
     }
     Ok(slides)
+}
+
+/// Returns the slides up to the section at index `last`. `is_open` says that its question or goal is not solved yet.
+pub fn up_to(exercise: &Exercise, last: usize, is_open: bool) -> Result<Vec<Slide>, InputError> {
+    let mut slides: Vec<Slide> = Vec::new();
+    for index in 0..=last {
+        slides.push(slide(exercise, index, is_open && index == last, slides.last())?);
+    }
+    Ok(slides)
+}
+
+/// Returns the slide of one section. If it `is_posed`, it shows the run before the section's actions.
+fn slide(exercise: &Exercise, index: usize, is_posed: bool, before: Option<&Slide>) -> Result<Slide, InputError> {
+    let section = &exercise.sections[index];
+    let (words, take) = if is_posed { (None, &section.scene) } else { (Some(index), &section.result) };
+    let mut run = run_of(exercise, words, take)?;
+
+    // An open question lists its choices. Its clues go in the caption, unless they replace the picture.
+    let (caption, is_hidden, clues) = match &section.task {
+        Task::Ask { hides_scene, clues, .. } if is_posed => {
+            run.words = question_words(exercise, &section.task);
+            let mut parts = vec![format!("{} ({})", section.text, section.task.choice_labels().join(" / "))];
+            if !hides_scene {
+                parts.extend(clues.iter().cloned());
+            }
+            (parts.join(" "), *hides_scene, clues.clone())
+        }
+        _ => (section.text.clone(), false, Vec::new()),
+    };
+    let caption = exercise.figure.caption_in(words).map_or(caption.clone(), |own| format!("{caption} — {own}"));
+
+    // The animation continues from where the previous slide ended.
+    let start = before.map_or(run.start(), |before| before.run.end().clamp(run.start(), run.end()));
+    Ok(Slide { run, start, caption, is_hidden, clues })
 }

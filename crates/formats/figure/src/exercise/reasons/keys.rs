@@ -12,7 +12,7 @@ use crate::expect::Readings;
 /// The calculation of a key's partition.
 #[derive(Clone, Debug)]
 pub struct Hashing {
-    key: String,
+    pub key: String,
     hashed: Hashed,
     partitions: u32,
 }
