@@ -1,8 +1,11 @@
 // Opens a link for readers: a page with one widget and nothing else. `embedding::reader_link` writes the link.
 // @ts-check
-import { TRADEMARK, UNTITLED } from "./article/page_text.js";
 import { BrokenLink, unpackWidget } from "./reader_link.js";
 import { adoptRules } from "./sheets.js";
+
+/** The title of a figure that has none. */
+const UNTITLED = "Kafka figure";
+const TRADEMARK = "Apache Kafka is a trademark of the Apache Software Foundation (ASF). Logarium is not affiliated with the ASF.";
 
 const RULES = `
   #app > .reader { box-sizing: border-box; flex: none; width: 100%; max-width: 1000px; margin: 0 auto; padding: min(24px, 2vw); }

@@ -1,5 +1,6 @@
 // Using the Share dialog of the playground or a lesson, and its content at #/embed?lesson=….
 import { readFile } from "node:fs/promises";
+import { inflateSync } from "node:zlib";
 
 import { expect } from "./fixtures.mjs";
 
@@ -58,3 +59,6 @@ export async function saveFrom(page, place, name) {
   const [download] = await Promise.all([page.waitForEvent("download", { timeout: 0 }), share(page).getByRole("button", { name }).click()]);
   return readFile(await download.path());
 }
+
+/** The JSON in a link for readers, or in the address of a frame. */
+export const unpackedWidget = (address) => inflateSync(Buffer.from(/read[/=]\d+\.([\w-]+)/.exec(address)[1], "base64url")).toString();

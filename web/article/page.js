@@ -1,7 +1,7 @@
 // Makes the self-contained page of an article. The command line and the editor share this, so it uses no DOM and no Node.
 // @ts-check
 import { WidgetFiles } from "./needs.js";
-import { ENGLISH, PAGE_TEXT_ID, TRADEMARK, UNTITLED, translator } from "./page_text.js";
+import { ENGLISH, PAGE_TEXT_ID, translator } from "./page_text.js";
 
 /**
  * @typedef {{ files: Record<string, string>, notices: string }} Runtime What a self-contained page of the site holds.
@@ -56,7 +56,6 @@ export function widgetArticle(title, attributes) {
   // A lesson's button is at its lower edge, which must not be below the window.
   const isLesson = attributes.some(([name]) => name === "lesson");
   const written = [...attributes, ...(isLesson ? [["height", "fill"], ["class", "whole-page"]] : [])].map(([name, value]) => ` ${name}="${escaped(value)}"`).join("");
-  title ||= UNTITLED;
   const html = `<h1 class="widget-title">${escaped(title)}</h1>\n<logarium-widget${written}></logarium-widget>\n`;
   return { title, html, contents: [Object.fromEntries(attributes)] };
 }
@@ -97,14 +96,14 @@ function filesAndScriptTag(files, contents, languages) {
 const jsonInScript = (value) => JSON.stringify(value).replaceAll("<", "\\u003c");
 
 /**
- * Returns `embed.html` with only what one widget needs.
+ * Returns `embed.html` with only what one widget needs, and without the right to make requests.
  * @param {string} html
  * @param {Attributes} content
  * @param {Languages} languages
  */
 export function trimmedFor(html, content, languages) {
   const [start, scriptTag] = [html.indexOf(FILES_TAG), '<script type="module">'];
-  return html.slice(0, start) + filesAndScriptTag(readRuntime(html).files, [content], languages) + html.slice(html.indexOf(scriptTag, start) + scriptTag.length);
+  return html.slice(0, start).replace(/ connect-src [^;]*;/, "") + filesAndScriptTag(readRuntime(html).files, [content], languages) + html.slice(html.indexOf(scriptTag, start) + scriptTag.length);
 }
 
 /**
@@ -116,6 +115,7 @@ export function offlinePage({ files, notices }, { title, html, contents, languag
   const text = languages.text ?? ENGLISH;
   const translate = translator(text);
   const storedText = text.language === ENGLISH.language ? "" : `<script type="application/json" id="${PAGE_TEXT_ID}">${jsonInScript(text)}</script>\n`;
+  const trademark = translate("Apache Kafka is a trademark of the Apache Software Foundation (ASF). Logarium is not affiliated with the ASF.");
   const policy = `default-src 'none'; script-src ${files["article/hash"]} 'wasm-unsafe-eval'; style-src 'unsafe-inline'; font-src data:; img-src data: blob:; worker-src blob:; base-uri 'none'; form-action 'none'`;
   return `<!doctype html>
 <html lang="${escaped(language ?? text.language)}"${scorm ? " data-reports-score" : ""}>
@@ -131,7 +131,7 @@ export function offlinePage({ files, notices }, { title, html, contents, languag
 <main>
 <noscript><p lang="${escaped(text.language)}">${escaped(translate("The figures need JavaScript and WebAssembly."))}</p></noscript>
 ${html}</main>
-<footer id="logarium-footer" lang="en">Made with Logarium. ${TRADEMARK}</footer>
+<footer id="logarium-footer" lang="${escaped(text.language)}">${escaped(`${translate("Made with Logarium.")} ${trademark}`)}</footer>
 ${storedText}${filesAndScriptTag(files, contents, languages)}${files["article/script"]}</script>
 ${notices}
 </body>

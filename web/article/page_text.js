@@ -6,10 +6,6 @@
 /** The id of the element in which a page stores its `PageText`. An English page has none. */
 export const PAGE_TEXT_ID = "logarium-text";
 
-/** The title of a figure that has none. */
-export const UNTITLED = "Kafka figure";
-export const TRADEMARK = "Apache Kafka is a trademark of the Apache Software Foundation (ASF). Logarium is not affiliated with the ASF.";
-
 /** @type {PageText} */
 export const ENGLISH = { language: "en", translations: [] };
 

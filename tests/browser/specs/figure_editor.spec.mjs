@@ -1,4 +1,6 @@
 // The figure editor at #/embed, and presenting a figure or a lesson.
+import { inflateSync } from "node:zlib";
+
 import { expect, test } from "../fixtures.mjs";
 import { openLesson } from "../lesson_page.mjs";
 import { published } from "../snippets.mjs";
@@ -32,7 +34,8 @@ test("on a phone, text is checked, drawn, kept and shared without its secret", a
   await openShare(page, "person");
   await button(page.getByRole("group", { name: "Link to edit" }), "Copy").click();
   await expect(page.getByText("The browser did not allow copying.")).toBeVisible();
-  await expect(copied).toHaveText(/#\/embed\?figure=keys%20oslo.*password%3D%2A%2A%2A&v=1$/);
+  const [, packed] = /#\/embed\?figure=zlib\.([\w-]+)&v=\d+$/.exec(await copied.textContent());
+  expect(inflateSync(Buffer.from(packed, "base64url")).toString()).toBe(clean);
   expect(await snippet(page, "Markdown")).toBe(`\`\`\`logarium\n${clean}\n\`\`\`\n`);
   await closeShare(page);
   await button(page, "Growing a topic").click();
@@ -66,7 +69,7 @@ test("heavy text is checked in a worker, also after a reload, and the next key c
 test("a figure is presented with large labels, and the page keys step through it from its start", async ({ page }) => {
   const widget = page.locator("logarium-widget");
   await page.setViewportSize(PROJECTOR);
-  await page.goto(`#/embed?figure=${encodeURIComponent("transaction until=3s\np begin; send fares a; commit")}&v=1`);
+  await page.goto(`#/embed?figure=${encodeURIComponent("transaction until=3s\np begin; send fares a; commit")}&v=2`);
   await expect(page.locator(".picture-svg")).toContainText("fares");
   await button(page, "Present").click();
   await expect.poll(() => smallestLabel(page)).toBeGreaterThanOrEqual(20);

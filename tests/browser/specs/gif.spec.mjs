@@ -31,15 +31,14 @@ async function differences([gif, svg]) {
   return [await count(0), await count(decoder.tracks.selectedTrack.frameCount - 1)];
 }
 
-test("a keys figure is saved with its theme and choice, and its GIF ends on the same picture", async ({ page, course }) => {
+test("a keys figure is saved with its theme and choice, and its GIF starts and ends on the same picture", async ({ page, course }) => {
   const widget = await course('<logarium-widget theme="dark" figure="keys cust-1..6\ntopic orders partitions=6 vs 8\nproducer p client=java | sarama"></logarium-widget>');
   await widget.getByRole("radio", { name: "Sarama" }).check();
   const svg = await save(page, "SVG");
   expect(svg.toString()).toMatch(/Sarama[^]*height="\d+" fill="#171b1e"[^]*@font-face/);
   expect((await save(page, "PNG")).readUInt32BE(16)).toBe(1600);
   const [first, last] = await page.evaluate(differences, [await save(page, "GIF"), svg].map((file) => file.toString("base64")));
-  expect(first).toBeGreaterThan(1000);
-  expect(last).toBe(0);
+  expect([first, last]).toEqual([0, 0]);
 });
 
 test("a lesson's GIF shows its progress, and can be cancelled and started again", async ({ page }) => {

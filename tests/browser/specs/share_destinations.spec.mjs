@@ -1,6 +1,7 @@
 // Follows each destination of the Share dialog, and opens each result by itself.
 import { readFile, writeFile } from "node:fs/promises";
 import { pathToFileURL } from "node:url";
+import { deflateSync } from "node:zlib";
 
 import { IS_PUBLISHED, expect, test } from "../fixtures.mjs";
 import { closeShare, copyFrom, destination, offer, openShare, saveFrom, share, snippet } from "../share_dialog.mjs";
@@ -13,7 +14,7 @@ const PAGE_BYTES_MAX = 6_000_000;
 test.use({ viewport: { width: 1366, height: 680 }, reducedMotion: "reduce", permissions: ["clipboard-read", "clipboard-write"] });
 
 async function shareText(page, text, place) {
-  await page.goto(`#/embed?figure=${encodeURIComponent(text)}&v=1`);
+  await page.goto(`#/embed?figure=${encodeURIComponent(text)}&v=2`);
   await openShare(page, place);
 }
 
@@ -98,12 +99,23 @@ test("the link for readers opens only the figure, and a damaged one says so", as
   await expect(page.getByText("not affiliated")).toBeVisible();
   await axe();
 
-  for (const [damaged, reason] of [[link.slice(0, -6), /incomplete/], [link.replace("/read/1.", "/read/2."), /newer version/]]) {
+  for (const [damaged, reason] of [[link.slice(0, -6), /incomplete/], [link.replace("/read/2.", "/read/3."), /newer version/]]) {
     await page.goto(damaged);
     await expect(page.getByRole("alert")).toHaveText(reason);
   }
   await page.getByRole("link", { name: "Logarium" }).click();
   await expect(page.getByRole("link", { name: "Playground" }).first()).toBeVisible();
+});
+
+test("a link for readers of version 1 keeps the former defaults, and a new one has Kafka's", async ({ page }) => {
+  const figure = 'topic\ntopic orders partitions=1 records=5\nask "How many?" consumer/A/read_count=0 | 5\n2s A join';
+  const packed = deflateSync(JSON.stringify({ title: "Late", attributes: [["figure", figure]] })).toString("base64url");
+  for (const [version, right] of [[1, "5"], [2, "0"]]) {
+    await page.goto("about:blank");
+    await page.goto(`#/read/${version}.${packed}`);
+    await page.getByRole("button", { name: right, exact: true }).click();
+    await expect.poll(() => page.locator("logarium-widget").evaluate((widget) => widget.score.earned)).toBe(1);
+  }
 });
 
 test("a local site says so, and asks once for the address of a published copy", async ({ page, axe }) => {
@@ -132,7 +144,7 @@ test("a local site says so, and asks once for the address of a published copy", 
   await openShare(page, "person");
   await expect(share(page).getByText(/published site|Works now/)).toHaveCount(0);
   await expect(share(page).locator(".share-offer h3")).toHaveText(["Link for readers", "One file that needs no hosting", "Link to edit"]);
-  expect(await copyFrom(page, "Link for readers")).toMatch(/^https:\/\/uni\.example\/kafka\/#\/read\/1\./);
+  expect(await copyFrom(page, "Link for readers")).toMatch(/^https:\/\/uni\.example\/kafka\/#\/read\/2\./);
   expect(await copyFrom(page, "Link to edit")).toMatch(/^https:\/\/uni\.example\/kafka\/#\/embed\?figure=/);
 
   await share(page).getByRole("button", { name: "Change" }).click();
@@ -141,19 +153,20 @@ test("a local site says so, and asks once for the address of a published copy", 
 });
 
 for (const width of [1366, 375]) {
-  test(`an iframe is as high as its figure, and an address needs no editing (${width} px)`, async ({ page, host, baseURL }) => {
+  test(`an iframe is as high as its figure can get, and an address needs no editing (${width} px)`, async ({ page, host, baseURL }) => {
     await page.setViewportSize({ width, height: 680 });
     await shareText(page, SWITCHES, "platform");
     const iframe = published(await copyFrom(page, "Iframe"), page);
     await destination(page, "wiki").check();
     const address = published(await copyFrom(page, "Address to embed"), page);
-    expect(address).toMatch(/^http[^\s<>"]*frame\.html\?figure=[^\s<>";]*$/);
+    expect(address).toMatch(/^http[^\s<>"]*frame\.html\?read=[^\s<>";]*$/);
 
     await page.setViewportSize({ width: 1366, height: 680 });
-    const own = `<script type="module" src="${baseURL}logarium.js"></script><div style="width: 640px"><logarium-widget figure="${SWITCHES}"></logarium-widget></div>`;
+    const own = `<script type="module" src="${baseURL}logarium.js"></script>${[375, 640].map((width) => `<logarium-widget style="width: ${width}px" figure="${SWITCHES}"></logarium-widget>`).join("")}`;
     await page.goto(host(`${own}${iframe}<iframe title="Pasted" width="640" height="400" src="${address}"></iframe>`));
     const height = Number(/height="(\d+)"/.exec(iframe)[1]);
-    await expect.poll(async () => Math.abs((await page.locator("logarium-widget").boundingBox()).height - height)).toBeLessThanOrEqual(1);
+    const tallest = () => page.locator("logarium-widget").evaluateAll((widgets) => Math.max(...widgets.map((widget) => widget.offsetHeight)));
+    await expect.poll(async () => Math.abs((await tallest()) - height)).toBeLessThanOrEqual(1);
     for (const frame of await page.locator("iframe").all()) {
       await frame.scrollIntoViewIfNeeded();
       await expect(frame.contentFrame().locator(".picture-svg")).toContainText("alice");
@@ -163,7 +176,7 @@ for (const width of [1366, 375]) {
 
 test("slides get a still preview, large text and a picture on the clipboard", async ({ page, axe }) => {
   const smallest = (svg) => Math.min(...[...String(svg).matchAll(/font-size="([\d.]+)"/g)].map(([, size]) => Number(size)));
-  for (const address of [`#/embed?figure=${encodeURIComponent(SWITCHES)}&v=1`, "#/play"]) {
+  for (const address of [`#/embed?figure=${encodeURIComponent(SWITCHES)}&v=2`, "#/play"]) {
     await page.goto(address);
     const usual = await saveFrom(page, "slides", "SVG");
     await expect(share(page).getByRole("img", { name: "The picture as it will be saved" })).toBeVisible();

@@ -4,7 +4,7 @@ import { strFromU8, unzipSync } from "fflate";
 import { catalog } from "../../node/catalogs.mjs";
 import { IS_PUBLISHED, expect, test } from "../fixtures.mjs";
 import { openPlayground } from "../playground_page.mjs";
-import { openShare, previewWidget, saveFrom, share, snippet } from "../share_dialog.mjs";
+import { openShare, previewWidget, saveFrom, share, snippet, unpackedWidget } from "../share_dialog.mjs";
 
 const HAN = /[\u4e00-\u9fff]/;
 const KEYS = "keys alice,bob\ntopic orders partitions=3";
@@ -25,7 +25,8 @@ test("the language changes the preview, every snippet and the saved picture of a
   await picker(page).selectOption("zh");
   await expect(share(page).getByText(/Figures are model-translated/)).toBeVisible();
   await expect(preview(page)).toContainText(HAN);
-  for (const form of ["Markdown", "HTML", "Iframe", "Jupyter", "React"]) expect(await snippet(page, form)).toMatch(/alice,bob.language(=|%3D)zh/);
+  for (const form of ["Markdown", "HTML", "React"]) expect(await snippet(page, form)).toContain("alice,bob language=zh");
+  for (const form of ["Iframe", "Jupyter"]) expect(unpackedWidget(await snippet(page, form))).toContain("alice,bob language=zh");
   await axe();
   expect(String(await saveFrom(page, "slides", "SVG"))).toMatch(HAN);
   await expect(page.getByLabel("Figure text")).toHaveValue(KEYS);

@@ -77,7 +77,7 @@ export async function run({ browser, project, lesson, logarium, write, read, tes
 
   await test("no bundle and no picture holds a comment", () => {
     const figure = "group # Bobby\n# Bobby\ngroup A\nask Is #1 idle? idle=0 | 1 # Bobby\nB join\ncaption Two members # Bobby";
-    const own = `# Bobby\ntitle = "Own" # Bobby\nscenario = '''\ntopic # Bobby\np send t a\n'''\n[[step]]\ntext = "One"\n`;
+    const own = `# Bobby\ntitle = "Own" # Bobby\nscenario = '''\ntopic # Bobby\np send t a\n'''\n[[step]]\ncaption = "One"\n`;
     write("noted.logarium", figure);
     write("noted.toml", own);
     write("noted.md", `\`\`\`logarium\n${figure}\n\`\`\`\n\n<div><logarium-widget figure="${figure}"></logarium-widget></div>\n\n<logarium-widget src="noted.toml"></logarium-widget>\n`);

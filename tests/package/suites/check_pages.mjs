@@ -1,5 +1,6 @@
 // `logarium check` finds the widgets and figures of a page where `copy --for` does, and both take linear time.
 import assert from "node:assert/strict";
+import { deflateSync } from "node:zlib";
 
 import { catalog } from "../../node/catalogs.mjs";
 
@@ -13,6 +14,7 @@ const BROKEN = VALID.replace("partitions", "partitons");
 const TIME_LIMIT_MS = 60_000;
 
 const widget = (attributes, content = "") => `<logarium-widget ${attributes}>${content}</logarium-widget>\n`;
+const packed = (widget) => deflateSync(JSON.stringify(widget)).toString("base64url");
 const notebook = (source) => JSON.stringify({ cells: [{ cell_type: "markdown", source }] });
 
 export async function run({ logarium, write, test }) {
@@ -33,6 +35,7 @@ export async function run({ logarium, write, test }) {
     ["a page from Windows", { "a.html": Buffer.from(`\ufeff${SCRIPT}<pre><code class="language-logarium">${BROKEN}</code></pre>`.replaceAll("\n", "\r\n"), "utf16le") }, "a.html:3: "],
     ["a template", { "a.php": `<?php include "top.php" ?>\n${widget(`figure="${BROKEN}"`)}` }, "a.php:3: "],
     ["a widget in Markdown", { "a.md": `# A\n\n${widget(`figure="${BROKEN}"`)}` }, "a.md:4: "],
+    ["a frame from Share", { "a.html": `\n<iframe src="logarium/frame.html?read=2.${packed({ title: "", attributes: [["figure", BROKEN]] })}&amp;height=fill"></iframe>` }, 'a.html:2: Line 2 of the text that starts with "group": '],
     ["a frame", { "a.html": `\n<iframe src="logarium/frame.html?figure=${encodeURIComponent(BROKEN)}"></iframe>` }, 'a.html:2: Line 2 of the text that starts with "group": '],
     ["a notebook", { "a.ipynb": notebook(`\`\`\`logarium\n${BROKEN}\`\`\``) }, 'a.ipynb: Line 2 of the text that starts with "group": '],
   ];

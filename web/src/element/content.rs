@@ -8,6 +8,7 @@ use engine::{InputError, Time};
 use messages::{Language, tr};
 use serde::Serialize;
 use ui::language::Languages;
+use ui::saving::Source;
 use wasm_bindgen::JsValue;
 use web_sys::Element;
 use yew::{AppHandle, AttrValue, ContextProvider, Html, Properties, component, html};
@@ -40,6 +41,14 @@ pub trait Content {
     fn answers(&self) -> Option<String> {
         None
     }
+    /// Moves on to the next state that may need another height. Returns false if there is none.
+    fn rehearse(&self) -> bool {
+        false
+    }
+    /// What is on screen, to save as a picture.
+    fn picture(&self) -> Option<Source> {
+        Some(self.simulation()?.picture())
+    }
     /// Returns `None` for the course, which is always in English.
     fn translated(&self) -> Option<&dyn Translated> {
         None
@@ -67,6 +76,7 @@ pub trait Simulation {
     fn act(&self, json: &str) -> Result<JsValue, InputError>;
     fn snapshot(&self) -> JsValue;
     fn link(&self) -> Option<String>;
+    fn picture(&self) -> Source;
 }
 
 impl Mount {

@@ -16,10 +16,11 @@ use engine::InputError;
 use figure::Figure;
 use messages::Language;
 use picture::Size;
-use player::figures::FigureError;
+use player::figures::{FigureError, OnScreen};
 use serde::Serialize;
 use slices::Slices;
 use ui::loading::parts::Part;
+use ui::saving::Source;
 use views::View;
 use yew::{Callback, Html, html};
 
@@ -38,16 +39,18 @@ pub trait Stage {
     /// The height that the picture needs.
     fn height(&self, width: f32) -> Slices<'_, f32>;
     fn pieces(self: Rc<Self>) -> Pieces;
-    /// The simulated time of the picture.
-    fn now(&self) -> Option<engine::Time> {
-        None
-    }
+    /// A copy of what the picture is drawn from, once any work that is under way is done.
+    fn on_screen(&self) -> OnScreen;
     /// Applies the attributes that have changed.
     fn update(&self, _before: &Options) {}
     /// Follows a change of the widget's language.
     fn set_language(&self, _language: Language) {}
     fn simulation(self: Rc<Self>) -> Option<Box<dyn Simulation>> {
         None
+    }
+    /// See [`Content::rehearse`].
+    fn rehearse(&self) -> bool {
+        false
     }
     /// See [`Content::answers`].
     fn answers(&self) -> Option<String> {
@@ -67,6 +70,8 @@ pub struct Pieces {
     hides_text: bool,
     picture: Html,
     time_bar: Html,
+    /// The caption of an exercise's current section.
+    caption: Option<String>,
     panels: Html,
     warnings: Vec<course::Diagnostic>,
 }
@@ -93,6 +98,19 @@ impl State {
     /// See [`ui::language::Languages::author`].
     fn author_tag(&self) -> Option<String> {
         self.options.borrow().language.html_lang.clone().filter(|_| self.language.get().is_english())
+    }
+
+    /// What a stage shows, to save as a picture.
+    fn picture(&self, stage: &dyn Stage) -> Source {
+        let shown = stage.on_screen();
+        let options = self.options.borrow();
+        Source::Figure {
+            text: options.figure.clone().unwrap_or_default(),
+            choices: self.choices.borrow().clone(),
+            shown,
+            text_size: options.text_size,
+            language: self.language.get(),
+        }
     }
 
     fn notify(&self) {
@@ -217,6 +235,14 @@ impl Content for Shown {
 
     fn answers(&self) -> Option<String> {
         self.props.stage.answers()
+    }
+
+    fn rehearse(&self) -> bool {
+        self.props.stage.rehearse()
+    }
+
+    fn picture(&self) -> Option<Source> {
+        Some(self.props.state.picture(&*self.props.stage))
     }
 
     fn translated(&self) -> Option<&dyn Translated> {

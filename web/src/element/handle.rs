@@ -4,7 +4,7 @@
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
-use std::rc::Rc;
+use std::rc::{Rc, Weak};
 
 use embedding::options::Options;
 use engine::{InputError, Time, limits};
@@ -37,12 +37,37 @@ enum State {
     Gone,
 }
 
+thread_local! {
+    /// The root and the state of each mounted widget.
+    static MOUNTED: RefCell<Vec<(Element, Weak<RefCell<State>>)>> = const { RefCell::new(Vec::new()) };
+}
+
+/// Returns what a `<logarium-widget>` on one of the site's own pages shows, or `None` while it loads.
+pub(crate) fn content_of(widget: &Element) -> Option<Rc<dyn Content>> {
+    let shadow = widget.shadow_root()?;
+    let state = MOUNTED.with_borrow(|all| all.iter().rfind(|(root, _)| shadow.contains(Some(root)))?.1.upgrade())?;
+    state.borrow().content()
+}
+
+impl State {
+    fn content(&self) -> Option<Rc<dyn Content>> {
+        match self {
+            State::Shown(content) => Some(Rc::clone(content)),
+            State::Loading(_) | State::Gone => None,
+        }
+    }
+}
+
 /// Mounts a widget in `root`, a `div` inside the element's shadow root. `attributes` is a plain object of strings, and
 /// `host` an object with the methods `emit(kind, detail)`, `saved(link, untouched)` and `catalog(address)`.
 /// [`Part::Widget`] must be loaded. `answers` are those of [`WidgetHandle::answers`] from before a reload.
 #[wasm_bindgen]
 pub fn mount_widget(root: Element, attributes: JsValue, host: JsValue, answers: Option<String>) -> WidgetHandle {
     let state = Rc::new(RefCell::new(State::Gone));
+    MOUNTED.with_borrow_mut(|all| {
+        all.retain(|(_, state)| state.strong_count() > 0);
+        all.push((root.clone(), Rc::downgrade(&state)));
+    });
     let handle = WidgetHandle { host: Host::new(host), root, state, changes: Rc::default() };
     handle.open((tables::widget().options)(attributes), answers);
     handle
@@ -129,10 +154,7 @@ impl WidgetHandle {
 
 impl WidgetHandle {
     fn content(&self) -> Option<Rc<dyn Content>> {
-        match &*self.state.borrow() {
-            State::Shown(content) => Some(Rc::clone(content)),
-            State::Loading(_) | State::Gone => None,
-        }
+        self.state.borrow().content()
     }
 
     fn simulation(&self) -> Option<Box<dyn Simulation>> {

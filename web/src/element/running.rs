@@ -4,6 +4,8 @@ use std::rc::Rc;
 
 use engine::{Command, Event, InputError, Time, limits};
 use player::Player;
+use ui::figure::export::picture_of;
+use ui::saving::Source;
 use ui::session::Session;
 use wasm_bindgen::JsValue;
 
@@ -89,5 +91,9 @@ impl Simulation for Running {
 
     fn link(&self) -> Option<String> {
         self.driver.link()
+    }
+
+    fn picture(&self) -> Source {
+        picture_of(&self.session)
     }
 }

@@ -12,15 +12,17 @@ mod offer;
 mod options;
 mod pictures;
 mod preview;
+mod ruler;
 mod saved_page;
 mod switches;
+mod verdict;
 
 use embedding::choices::Choices;
 use playground::embed::Embed;
 use ui::controls::TextField;
 use ui::figure::export::Attributes;
 use ui::icons::Icon;
-use ui::saving::{Format, Source};
+use ui::saving::Source;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlDialogElement, HtmlElement};
 use yew::{
@@ -44,6 +46,8 @@ pub enum Embedded {
     Figure(String),
     /// A widget that shows a lesson, a share link or a view. The value contains the widget's initial options.
     Widget(Box<Choices>),
+    /// A script with an error, which is in the field.
+    Invalid(course::Diagnostic),
     /// Nothing can be embedded. The dialog's notice explains why.
     Nothing,
 }
@@ -76,9 +80,9 @@ pub struct ShareProps {
     pub first: Destination,
     #[prop_or_default]
     pub link: Option<Link>,
-    /// Provides the picture to save.
+    /// Returns the picture on the page behind the dialog. If it returns `None`, the preview's picture is saved.
     #[prop_or_default]
-    pub image: Option<Callback<Format, Source>>,
+    pub image: Option<Callback<(), Option<Source>>>,
     /// A notice for the author about the content.
     #[prop_or_default]
     pub notice: Option<String>,
@@ -138,32 +142,45 @@ pub fn ShareContent(props: &ShareProps) -> Html {
     let options = options::use_options(&props.embedded, props.onclose.is_none());
 
     // The chosen language applies to everything that is copied or saved.
-    let chosen_language = use_state_eq(|| None::<AttrValue>);
-    let (attributes, title) = content(&props.embedded, options.as_ref(), chosen_language.as_deref());
-    let typed_title = &props.typed_title;
+    let (written, title) = content(&props.embedded, options.as_ref());
+    let (chosen_language, choose_language) = language::use_choice(&props.embedded);
+    let mut attributes = written.clone();
+    chosen_language.iter().for_each(|tag| embedding::language::set(&mut attributes, tag));
     let tag = chosen_language.as_deref().map_or_else(|| embedding::language::of(&attributes), str::to_owned);
     let loaded = language::use_loaded_language(&tag);
     let keep_in_url = options.as_ref().map(Options::onlanguage).unwrap_or_default();
     let onlanguage = Callback::from(move |tag: AttrValue| {
         keep_in_url.emit(tag.clone());
-        chosen_language.set(Some(tag));
+        choose_language.emit(tag);
     });
-    let language = loaded.clone().and_then(Result::ok);
 
+    // Readers are offered nothing that they could not open.
+    let preview = preview::use_preview(&written);
+    let verdict = verdict::use_verdict(&props.embedded).map(|checked| checked.and(preview.outcome()));
+    let typed_title = &props.typed_title;
     let subject = Subject {
-        is_ready: !props.is_busy && !attributes.is_empty(),
-        embed: Embed(attributes.clone()),
+        is_ready: !props.is_busy && !attributes.is_empty() && verdict == Some(Ok(())),
+        is_changing: props.is_busy,
+        is_graded: options.as_ref().map_or_else(|| has_points(&props.embedded), Options::is_graded),
+        embed: Embed(attributes),
         title: if typed_title.trim().is_empty() {
             title.clone()
         } else {
             embedding::draft::without_secrets(typed_title.trim())
         },
-        language,
+        language: loaded.clone().and_then(Result::ok),
         hosting: hosting.clone(),
     };
     let is_for_slides = *chosen == Destination::Slides && props.image.is_some();
-    let pictures = pictures::use_pictures(props.image.clone().filter(|_| is_for_slides), &subject);
+    let pictures = pictures::use_pictures(props.image.clone().filter(|_| is_for_slides), &preview, &subject);
+    let problem = verdict.and_then(Result::err).filter(|_| !is_for_slides);
+    let preview_hint = match problem {
+        Some(_) => "There is nothing to show yet.",
+        None if is_for_slides => "This is the picture that you get.",
+        None => preview::hint(&subject.embed),
+    };
     let offers = match *chosen {
+        _ if problem.is_some() => links::to_edit(&subject, props.link.as_ref()),
         Destination::Person => links::offers(&subject, props.link.as_ref()),
         Destination::Platform => frame::for_platform(&subject),
         Destination::Slides if !is_for_slides => pictures::elsewhere(),
@@ -185,7 +202,10 @@ pub fn ShareContent(props: &ShareProps) -> Html {
                 { destination::list(&chosen, hosting.is_local(), props.image.is_some() || options.is_some()) }
                 <div class="share-offers">
                     if let Some(notice) = &props.notice { <p class="share-notice">{ notice }</p> }
-                    if chosen.uses_title() { { title_field(typed_title, title) } }
+                    if let Some(problem) = &problem {
+                        <p class="share-notice" role="alert"><b>{ "Fix this error before you share the figure." }</b><br />{ problem }</p>
+                    }
+                    if chosen.uses_title() && problem.is_none() { { title_field(typed_title, title) } }
                     { offers }
                 </div>
                 { props.files.clone() }
@@ -194,16 +214,14 @@ pub fn ShareContent(props: &ShareProps) -> Html {
                 { props.switches.clone() }
                 if let Some(options) = &options { { options.form() } }
                 <div class="share-preview-head">
-                    <p class="hint"><b>{ "Preview" }</b>{ if is_for_slides { "This is the picture that you get." } else { preview::hint(&subject.embed) } }</p>
+                    <p class="hint"><b>{ "Preview" }</b>{ preview_hint }</p>
                     { props.view.clone() }
                     { language::picker(&tag, onlanguage) }
                 </div>
                 { language::remark(&tag, &loaded) }
-                if is_for_slides {
-                    <StillPreview {pictures} />
-                } else {
-                    <Preview {attributes} is_slow={props.is_slow} onkeep={options.and_then(|options| options.onkeep())} />
-                }
+                if is_for_slides { <StillPreview {pictures} /> }
+                <Preview state={preview} language={tag} is_hidden={is_for_slides || problem.is_some()} is_slow={props.is_slow}
+                    onkeep={options.and_then(|options| options.onkeep())} />
             </div>
         </div>
     }
@@ -220,9 +238,8 @@ fn title_field(typed: &UseStateHandle<AttrValue>, own: String) -> Html {
     html! { <div class="share-options share-title"><TextField label="Title" value={(**typed).clone()} {accept} {placeholder} /></div> }
 }
 
-/// Returns the widget's attributes as readers get them, and its title. The language that the author has chosen replaces
-/// the content's own.
-fn content(embedded: &Embedded, options: Option<&Options>, language: Option<&str>) -> (Attributes, String) {
+/// Returns the widget's attributes as readers get them, and its title.
+fn content(embedded: &Embedded, options: Option<&Options>) -> (Attributes, String) {
     let (mut attributes, title) = match (embedded, options) {
         (Embedded::Figure(text), _) => (vec![("figure", text.clone())], embedding::draft::title(text)),
         (_, Some(options)) => (options.attributes(), options.title()),
@@ -231,8 +248,9 @@ fn content(embedded: &Embedded, options: Option<&Options>, language: Option<&str
     for (name, value) in &mut attributes {
         *value = embedding::readers_copy::of_attribute(name, value);
     }
-    if let Some(tag) = language {
-        embedding::language::set(&mut attributes, tag);
-    }
     (attributes, title)
+}
+
+fn has_points(embedded: &Embedded) -> bool {
+    matches!(embedded, Embedded::Figure(text) if figure::parse(text).is_ok_and(|figure| figure.points() > 0))
 }

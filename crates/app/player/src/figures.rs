@@ -2,7 +2,6 @@
 //! [`crate::Player`]. A key map shows the partition of each key. A sketch is a static diagram.
 
 mod alternatives;
-mod departures;
 mod exercise;
 mod keys;
 mod lead;
@@ -24,6 +23,6 @@ pub use keys::{key_map, key_map_height, key_map_picture, tallest_key_map};
 pub use report::{FigureError, text_of};
 pub use run::FigureRun;
 pub use sketches::LetteredSketch;
-pub use still::{Still, can_open, check};
+pub use still::{OnScreen, Still, can_open, check};
 pub use switching::Timing;
 pub use words::set_words;

@@ -114,7 +114,9 @@ impl Film {
 
     /// Puts the result first too. Mail programs and printed slides show only the first frame, and a run starts empty.
     pub(crate) fn with_cover(mut self) -> Film {
-        if let [_, .., (result, _)] = self.0.as_slice() {
+        if let [(first, _), .., (result, _)] = self.0.as_slice()
+            && first.items != result.items
+        {
             self.0.insert(0, (result.clone(), COVER_MS));
         }
         self

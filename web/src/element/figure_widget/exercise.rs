@@ -2,6 +2,7 @@
 //! runs lessons.
 
 mod header;
+mod rehearsal;
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -10,7 +11,7 @@ use embedding::options::Options;
 use figure::exercise::Move;
 use messages::{Language, tr};
 use picture::Action;
-use player::figures::{ExerciseLesson, ExercisePage, FigureError};
+use player::figures::{ExerciseLesson, ExercisePage, FigureError, OnScreen};
 use player::{Answers, GoalState, LessonRunner, Opening, Player, Scorecard};
 use slices::Slices;
 use ui::figure::{Figure, Refusal, TimeBar, view_title};
@@ -200,14 +201,17 @@ impl Stage for ExerciseStage {
             },
             panels: run::panels(&session, panels, self.state.generation.get()),
             time_bar: html! { if compiled.has_actions && !page.hides_picture { <TimeBar {session} {parts} {on_toggle_play} /> } },
+            caption: page.caption,
             warnings: exercise.warnings().to_vec(),
         }
     }
 
-    /// Returns the simulated time for an exported picture. Returns `None` if the figure has questions or goals, because
-    /// the export should then show the task instead of the learner's progress.
-    fn now(&self) -> Option<engine::Time> {
-        (self.state.figure.points() == 0).then(|| self.lesson.session().read(Player::now))
+    fn on_screen(&self) -> OnScreen {
+        let session = self.lesson.session();
+        session.finish_work();
+        let page = self.page();
+        let player = session.read(|player| Box::new(player.clone()));
+        OnScreen::Section { index: page.number - 1, is_open: page.is_open(), player }
     }
 
     fn update(&self, before: &Options) {
@@ -232,6 +236,10 @@ impl Stage for ExerciseStage {
     fn simulation(self: Rc<Self>) -> Option<Box<dyn Simulation>> {
         self.lesson.session().finish_work();
         Some(Box::new(Running { session: self.lesson.session().clone(), driver: self }))
+    }
+
+    fn rehearse(&self) -> bool {
+        rehearsal::advance(self)
     }
 
     fn answers(&self) -> Option<String> {

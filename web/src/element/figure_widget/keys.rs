@@ -7,7 +7,7 @@ use figure::Words;
 use keymap::{Baseline, KeyMap};
 use messages::{Language, tr};
 use picture::{ItemId, Size};
-use player::figures::{self, FigureError};
+use player::figures::{self, FigureError, OnScreen};
 use slices::Slices;
 use ui::figure::{OnAction, PictureFigure, Refusal};
 use ui::language::use_language;
@@ -57,6 +57,10 @@ impl Stage for KeyStage {
         {
             *titles = translated;
         }
+    }
+
+    fn on_screen(&self) -> OnScreen {
+        OnScreen::Keys(Rc::clone(&self.map.borrow()))
     }
 
     fn pieces(self: Rc<Self>) -> Pieces {

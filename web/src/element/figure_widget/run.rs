@@ -8,7 +8,7 @@ use embedding::options::Options;
 use messages::Language;
 use picture::Action;
 use player::Player;
-use player::figures::{Alternatives, FigureError, FigureRun, Timing};
+use player::figures::{Alternatives, FigureError, FigureRun, OnScreen, Timing};
 use slices::Slices;
 use ui::figure::{Figure, Refusal, TimeBar, view_title};
 use ui::frame_loop;
@@ -207,8 +207,9 @@ impl Stage for RunStage {
         }
     }
 
-    fn now(&self) -> Option<engine::Time> {
-        Some(self.session.read(Player::now))
+    fn on_screen(&self) -> OnScreen {
+        self.session.finish_work();
+        OnScreen::Run(self.run(), self.session.read(|player| Box::new(player.clone())))
     }
 
     fn update(&self, before: &Options) {

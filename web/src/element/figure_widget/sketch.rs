@@ -6,7 +6,7 @@ use std::rc::Rc;
 use course::Diagnostic;
 use messages::{Language, tr};
 use picture::{Picture, Size};
-use player::figures::{FigureError, LetteredSketch};
+use player::figures::{FigureError, LetteredSketch, OnScreen};
 use slices::Slices;
 use ui::figure::{OnAction, PictureFigure};
 use yew::{Callback, html};
@@ -38,6 +38,10 @@ impl Stage for SketchStage {
 
     fn set_language(&self, language: Language) {
         self.sketch.borrow_mut().set_language(language);
+    }
+
+    fn on_screen(&self) -> OnScreen {
+        OnScreen::Sketch
     }
 
     fn pieces(self: Rc<Self>) -> Pieces {

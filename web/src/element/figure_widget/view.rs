@@ -55,10 +55,11 @@ pub fn FigureWidget(props: &FigureWidgetProps) -> Html {
     });
     let on_size = use_memo(state.generation.get(), |_| fitter(props.clone(), room.clone()));
     use_resize(&room, &on_size);
-    let Pieces { header, locks_switches, replays, hides_text, picture, time_bar, panels, warnings } =
+    let Pieces { header, locks_switches, replays, hides_text, picture, time_bar, caption, panels, warnings } =
         Rc::clone(&props.stage).pieces();
     use_effect_with(warnings, |warnings| warnings.iter().for_each(|warning| warn(&warning.to_string())));
     let refusal = state.refusal.borrow().clone();
+    let caption = if state.figure.is_exercise() { caption.as_deref() } else { state.figure.caption() };
     let frame = use_node_ref();
     use_effect_with((frame.clone(), state.figure.height_max()), |(frame, height)| {
         set_length(frame, "--figure-height", *height)
@@ -74,7 +75,7 @@ pub fn FigureWidget(props: &FigureWidgetProps) -> Html {
                 if let Some(refusal) = refusal { <p class="widget-message" role="alert" lang="en">{ refusal }</p> }
                 <div class={classes!("widget-picture", keeps_room)} ref={room}>if *is_fitted { { picture } }</div>
                 { time_bar }
-                if let Some(caption) = state.figure.caption() { <figcaption part="caption" lang={author} dir="auto">{ caption }</figcaption> }
+                if let Some(caption) = caption { <figcaption part="caption" lang={author} dir="auto">{ caption }</figcaption> }
                 { menu(props.clone(), hides_text) }
             </figure>
             <div class="widget-panels" lang="en">{ panels }</div>
@@ -86,16 +87,7 @@ fn menu(FigureWidgetProps { state, stage }: FigureWidgetProps, hides_text: bool)
     let (name, opened) = (state.figure.view(), Rc::clone(&state));
     let has_playground = has_site() && !hides_text && state.figure.sketch().is_none();
     let onclick = move |_| wasm_bindgen_futures::spawn_local(open_in_playground(Rc::clone(&opened)));
-    let source = Callback::from(move |()| {
-        let options = state.options.borrow();
-        ui::saving::Source::Figure {
-            text: options.figure.clone().unwrap_or_default(),
-            choices: state.choices.borrow().clone(),
-            at: stage.now(),
-            text_size: options.text_size,
-            language: state.language.get(),
-        }
-    });
+    let source = Callback::from(move |()| state.picture(&*stage));
     html! {
         <ExportMenu {name} {source}>
             <button type="button" data-present="">{ tr!("Present" as "button") }</button>

@@ -115,7 +115,9 @@ pub fn LessonDialog(LessonDialogProps { lesson, typed_title, onclose }: &LessonD
         }
         (Link { fragment, title, opens }, embedded)
     });
-    let ((link, embedded), image) = ((*shared).clone(), picture_of(lesson.session().clone()));
+    let (link, embedded) = (*shared).clone();
+    let session = lesson.session().clone();
+    let image = Callback::from(move |()| Some(picture_of(&session)));
     html! { <ShareDialog {embedded} typed_title={typed_title.clone()} {name} link={Some(link)} image={Some(image)} onclose={onclose.clone()} /> }
 }
 

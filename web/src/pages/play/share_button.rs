@@ -1,8 +1,9 @@
 //! The playground's Share button, and the content that it passes to the Share dialog.
 
-use course::Severity;
+use std::rc::Rc;
+
+use course::{Diagnostic, Severity};
 use embedding::draft;
-use messages::Language;
 use player::Player;
 use playground::embed::{figure_on_screen, scenario_for_file, switches, whole_scenario};
 use playground::{Workbench, can_reopen};
@@ -11,23 +12,32 @@ use ui::figure::export::picture_of;
 use ui::figure::{Offered, ViewTabs};
 use ui::icons::Icon;
 use ui::router::{AddressBar, Location, Route};
-use ui::saving::Source;
 use ui::session::{Rate, use_selector};
 use yew::{
     AttrValue, Callback, Html, Properties, UseStateHandle, component, html, use_effect_with, use_memo, use_mut_ref,
     use_state_eq,
 };
 
-use super::handle::{Playground, PlaygroundProps};
+use super::handle::Playground;
+use super::preview::WIDGET_ID;
+use crate::element::content::Content;
+use crate::element::handle::content_of;
 use crate::pages::share::{Embedded, Link, ShareDialog, Switches};
 
 /// The maximum number of simulator events that a widget can replay without noticeably blocking the page.
 const QUICK_ENTRIES_MAX: u64 = 300_000;
 const EDIT_LINK: &str = "Link to edit";
 
+#[derive(PartialEq, Properties)]
+pub struct ShareButtonProps {
+    pub playground: Playground,
+    /// While the page shows the preview instead of the run, whether the preview has the current text.
+    pub preview: Option<bool>,
+}
+
 /// The Share button. It pauses the simulation, so that everything in the dialog refers to the same moment.
 #[component]
-pub fn ShareButton(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
+pub fn ShareButton(ShareButtonProps { playground, preview }: &ShareButtonProps) -> Html {
     let is_open = use_state_eq(|| false);
     let typed_title = use_state_eq(AttrValue::default);
     // The title of one figure must not name the next example.
@@ -37,14 +47,20 @@ pub fn ShareButton(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
     let (session, opener, closer) = (playground.session(), is_open.setter(), is_open.setter());
     let onclick = move |_| {
         session.apply(Player::pause);
+        previewed().and_then(|content| content.simulation()).iter().for_each(|simulation| simulation.pause());
         opener.set(true);
     };
     html! {
         <div class="play-share">
             <button type="button" class="button primary" aria-haspopup="dialog" {onclick}>{ Icon::Share.html() }{ "Share" }</button>
-            if *is_open { <RunDialog playground={playground.clone()} {typed_title} onclose={move |()| closer.set(false)} /> }
+            if *is_open { <RunDialog playground={playground.clone()} preview={*preview} {typed_title} onclose={move |()| closer.set(false)} /> }
         </div>
     }
+}
+
+/// Returns what the page's preview shows, if it has one.
+fn previewed() -> Option<Rc<dyn Content>> {
+    content_of(&web_sys::window()?.document()?.get_element_by_id(WIDGET_ID)?)
 }
 
 /// What the Share dialog offers for the playground's current content: a link, and content to embed.
@@ -61,30 +77,34 @@ impl Published {
     fn of(playground: &Playground) -> Published {
         let script = playground.read(|bench, _| bench.script().clone());
         let parsed = figure::parse_with_configs(&draft::without_secrets(&script.text));
+        let error = playground.read(first_error);
         let is_as_written = match &parsed {
             _ if script.base.is_some() => false,
             Ok(figure) if figure.sketch().is_some() || figure.is_exercise() => true,
             // If the script works in the playground but exceeds the limits for a figure, share the run instead of the
             // script.
-            _ => Location::current().route == Route::Embed && (parsed.is_ok() || playground.read(has_error)),
+            _ => Location::current().route == Route::Embed && (parsed.is_ok() || error.is_some()),
         };
-        let mut published = if is_as_written {
-            Published::of_text(&script.text, parsed.is_ok())
-        } else {
-            Published::of_run(playground)
-        };
+        let mut published =
+            if is_as_written { Published::of_text(&script.text) } else { Published::of_run(playground) };
+
+        // The run on screen may be that of an earlier text, which the author does not mean to share.
+        let error = if is_as_written { parsed.err().and_then(|errors| errors.into_iter().next()) } else { error };
+        if let Some(error) = error {
+            published = Published { embedded: Embedded::Invalid(error), notice: None, ..published };
+        }
         if draft::without_secrets(&script.text) != script.text {
             published.notice.get_or_insert_default().push_str(" Values that may be secret were left out.");
         }
         published
     }
 
-    fn of_text(text: &str, is_valid: bool) -> Published {
+    fn of_text(text: &str) -> Published {
         let opens = "It opens the editor, with the script and the answers.";
         Published {
             link: Some(Link { fragment: draft::link(text).to_string(), title: EDIT_LINK, opens }),
-            embedded: if is_valid { Embedded::Figure(draft::without_secrets(text)) } else { Embedded::Nothing },
-            notice: (!is_valid).then(|| "Fix the error in the script before you share the figure.".to_owned()),
+            embedded: Embedded::Figure(draft::without_secrets(text)),
+            notice: None,
             is_as_written: true,
         }
     }
@@ -107,25 +127,27 @@ impl Published {
     }
 }
 
-fn has_error(bench: &Workbench, _: &Player) -> bool {
-    bench.problems().iter().any(|problem| problem.severity == Severity::Error)
+fn first_error(bench: &Workbench, _: &Player) -> Option<Diagnostic> {
+    bench.problems().iter().find(|problem| problem.severity == Severity::Error).cloned()
 }
 
 #[derive(PartialEq, Properties)]
 struct RunDialogProps {
     playground: Playground,
+    preview: Option<bool>,
     typed_title: UseStateHandle<AttrValue>,
     onclose: Callback<()>,
 }
 
 #[component]
-fn RunDialog(RunDialogProps { playground, typed_title, onclose }: &RunDialogProps) -> Html {
+fn RunDialog(RunDialogProps { playground, preview, typed_title, onclose }: &RunDialogProps) -> Html {
     let state = use_selector(playground, Rate::Frame, |playground| {
         playground.read(|bench, player| {
             (bench.is_busy(), player.timeline(0).moment(), player.view(), bench.script().text.clone())
         })
     });
-    let (is_busy, moment, ..) = state;
+    let (is_busy, moment, view, _) = state;
+    let first_view = *use_memo((), |()| view);
     // While the figure is being recompiled after an edit, keep showing the dialog's previous content.
     let latest = use_mut_ref(|| None::<Published>);
     let published = use_memo(state, |_| {
@@ -133,24 +155,19 @@ fn RunDialog(RunDialogProps { playground, typed_title, onclose }: &RunDialogProp
         latest.borrow_mut().insert(kept.unwrap_or_else(|| Published::of(playground))).clone()
     });
     let Published { link, embedded, notice, is_as_written } = Published::clone(&published);
-    let figure = if let Embedded::Figure(text) = &embedded { Some(text.clone()) } else { None };
+    let is_figure = matches!(embedded, Embedded::Figure(_));
     let is_slow = matches!(embedded, Embedded::Widget(_)) && moment.sequence > QUICK_ENTRIES_MAX;
-    let (name, image) = match is_as_written {
-        true => (
-            "figure".to_owned(),
-            figure.clone().map(|text| {
-                Callback::from(move |_| Source::Figure {
-                    text: text.clone(),
-                    choices: Vec::new(),
-                    at: None,
-                    text_size: None,
-                    language: Language::ENGLISH,
-                })
-            }),
-        ),
-        false => (super::files::stem(playground), Some(picture_of(playground.session()))),
-    };
-    let switches = html! { if figure.is_some() { { switch_list(playground) } } };
+    let name = if is_as_written { "figure".to_owned() } else { super::files::stem(playground) };
+
+    // The picture is the one on the page, as long as that shows what is shared.
+    let (session, preview) = (playground.session(), *preview);
+    let is_sketch = playground.read(|bench, _| bench.script().is_sketch());
+    let image = Callback::from(move |()| match preview {
+        Some(is_current) if view == first_view => previewed().filter(|_| is_current)?.picture(),
+        _ => (!is_sketch).then(|| picture_of(&session)),
+    });
+    let image = (is_figure || !is_as_written).then_some(image);
+    let switches = html! { if is_figure { { switch_list(playground) } } };
     let view = html! {
         if !is_as_written {
             <div class="share-view"><span aria-hidden="true">{ "View" }</span><ViewTabs session={playground.session()} offered={Offered::All} compact=true /></div>

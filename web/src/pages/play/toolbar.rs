@@ -96,7 +96,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
                 if !is_recording { { entry("Record a lesson", record) } }
                 <VersionPicker playground={playground.clone()} />
             </MoreMenu>
-            <ShareButton playground={playground.clone()} />
+            <ShareButton playground={playground.clone()} preview={check.as_ref().map(|check| check.is_drawn)} />
         </div>
     }
 }

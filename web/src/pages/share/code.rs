@@ -8,8 +8,9 @@ use ui::controls::{Choice, Segments};
 use yew::{AttrValue, Html, component, html, use_state_eq};
 
 use super::copying::CopyOffer;
-use super::frame::{self, use_frame_height};
+use super::frame;
 use super::offer::SubjectProps;
+use super::ruler::use_frame_height;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Form {

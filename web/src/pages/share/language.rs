@@ -1,15 +1,43 @@
 //! The Share dialog's choice of a language, which applies to the embed code, the preview and the saved files.
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use embedding::language::{CHOICES, ENGLISH};
 use messages::Language;
 use ui::controls::{Choice, Select};
-use ui::saving::{Format, Source};
-use yew::{AttrValue, Callback, Html, hook, html, use_effect_with, use_state};
+use yew::{AttrValue, Callback, Html, hook, html, use_effect_with, use_memo, use_state, use_state_eq};
+
+use super::Embedded;
+
+thread_local! {
+    /// The language that the content stated when the author last chose one, and the chosen one. It outlasts the dialog.
+    static LAST_CHOICE: RefCell<Option<(String, AttrValue)>> = const { RefCell::new(None) };
+}
 
 /// The language or an error message. It is `None` while the catalog loads.
 pub type Loaded = Option<Result<Language, AttrValue>>;
+
+/// Returns the tag that the author has chosen, and the callback that chooses one. An earlier choice applies unless the
+/// content now states another language than it did then.
+#[hook]
+pub fn use_choice(embedded: &Embedded) -> (Option<AttrValue>, Callback<AttrValue>) {
+    let stated = use_memo((), |()| match embedded {
+        Embedded::Figure(text) => embedding::language::of_figure(text).unwrap_or_else(|| ENGLISH.to_owned()),
+        Embedded::Widget(choices) => choices.language.clone(),
+        Embedded::Invalid(_) | Embedded::Nothing => ENGLISH.to_owned(),
+    });
+    let chosen = use_state_eq(|| {
+        let last = LAST_CHOICE.with_borrow(Clone::clone);
+        last.filter(|(stated_then, _)| *stated_then == *stated).map(|(_, tag)| tag)
+    });
+    let setter = chosen.setter();
+    let choose = Callback::from(move |tag: AttrValue| {
+        LAST_CHOICE.set(Some((stated.to_string(), tag.clone())));
+        setter.set(Some(tag));
+    });
+    ((*chosen).clone(), choose)
+}
 
 /// Loads the language with this tag.
 #[hook]
@@ -55,25 +83,4 @@ pub fn remark(tag: &str, loaded: &Loaded) -> Html {
             </p>
         }
     }
-}
-
-/// Returns the same pictures in another language. What is on screen does not change.
-pub fn translated(source: Callback<Format, Source>, language: Language) -> Callback<Format, Source> {
-    Callback::from(move |format| match source.emit(format) {
-        Source::Figure { text, choices, at, text_size, .. } => {
-            Source::Figure { text, choices, at, text_size, language }
-        }
-        Source::Run(mut player) => {
-            player.set_language(language);
-            Source::Run(player)
-        }
-        Source::Slide(mut player) => {
-            player.set_language(language);
-            Source::Slide(player)
-        }
-        Source::Still(mut player, size) => {
-            player.set_language(language);
-            Source::Still(player, size)
-        }
-    })
 }

@@ -21,13 +21,9 @@ pub fn offers(subject: &Subject, own: Option<&Link>) -> Html {
     };
     let for_readers = html! {
         <CopyOffer title="Link for readers" {description} {caveat} is_primary={!is_local} disabled={!subject.is_ready}
-            text={hosting.link(&reader_link::fragment(&subject.title, &subject.embed.0))} />
+            text={hosting.link(&reader_link::fragment(&subject.name(), &subject.embed.0))} />
     };
-    let to_edit = html! {
-        if let Some(Link { fragment, title, opens }) = own {
-            <CopyOffer title={*title} description={*opens} text={hosting.link(fragment)} {caveat} />
-        }
-    };
+    let to_edit = to_edit(subject, own);
     html! {
         if is_local {
             { file }
@@ -36,6 +32,15 @@ pub fn offers(subject: &Subject, own: Option<&Link>) -> Html {
             { for_readers }
             { file }
             { to_edit }
+        }
+    }
+}
+
+/// The link for the author, which also opens a script that has an error.
+pub fn to_edit(Subject { hosting, .. }: &Subject, own: Option<&Link>) -> Html {
+    html! {
+        if let Some(Link { fragment, title, opens }) = own {
+            <CopyOffer title={*title} description={*opens} text={hosting.link(fragment)} caveat={hosting.link_caveat()} />
         }
     }
 }

@@ -16,8 +16,20 @@ pub struct Subject {
     /// It is `None` until the translations have loaded.
     pub language: Option<Language>,
     pub hosting: HostingHandle,
-    /// Whether there is something to share that is not about to change.
+    /// Whether there is something to share that has passed its check and is not about to change.
     pub is_ready: bool,
+    /// Whether the content is about to change.
+    pub is_changing: bool,
+    /// Whether it has a question or a goal.
+    pub is_graded: bool,
+}
+
+impl Subject {
+    /// The title, or else a general one in the chosen language.
+    pub fn name(&self) -> String {
+        let untitled = || embedding::article::untitled(self.language.unwrap_or(Language::ENGLISH));
+        if self.title.is_empty() { untitled() } else { self.title.clone() }
+    }
 }
 
 #[derive(PartialEq, Properties)]

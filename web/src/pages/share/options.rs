@@ -66,6 +66,14 @@ impl Options {
         self.start().map(|start| start.lesson.title.clone()).unwrap_or_default()
     }
 
+    /// Whether the chosen part of a lesson has a question or a goal.
+    pub fn is_graded(&self) -> bool {
+        let Some(Opening { lesson, .. }) = self.start() else { return false };
+        let written = self.written();
+        let acts = lesson.acts.iter().filter(|act| written.act().is_empty() || written.act() == act.id);
+        acts.flat_map(|act| &act.steps).any(|step| step.ask.is_some() || step.question.is_some() || step.goal.is_some())
+    }
+
     /// Returns a callback that replaces the embedded content with a share link. `None` if the widget has no simulation.
     pub fn onkeep(&self) -> Option<Callback<String>> {
         self.current().has_run().then(|| self.change(Choices::set_link))

@@ -2,11 +2,10 @@
 
 use std::rc::Rc;
 
-use figure::TextSize;
 use js_sys::Array;
 use ui::figure::export::{Downloads, PAGE};
 use ui::icons::Icon;
-use ui::saving::{self, Format, Source};
+use ui::saving::{self, Source};
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{Blob, BlobPropertyBag, Url};
@@ -15,24 +14,28 @@ use yew::{
 };
 
 use super::copying::copy_icon;
-use super::language;
 use super::offer::{Subject, offer};
 use super::options::check_box;
+use super::preview::PreviewState;
 
-/// A still picture as an SVG document, and an address at which an image can load it.
+/// What is saved, its still picture as an SVG document, and an address at which an image can load that.
 #[derive(PartialEq)]
 struct Still {
+    source: Callback<(), Source>,
     document: JsValue,
     address: String,
 }
 
 impl Still {
-    fn new(document: JsValue) -> Result<Rc<Still>, String> {
+    async fn draw(source: Source) -> Result<Rc<Still>, String> {
+        let root = web_sys::window().and_then(|window| window.document()?.document_element());
+        let document = saving::still_document(&PAGE, source.clone(), saving::theme(root.as_ref())).await?;
         let options = BlobPropertyBag::new();
         options.set_type(saving::SVG);
         let blob = Blob::new_with_str_sequence_and_options(&Array::of1(&document), &options);
         let address = blob.and_then(|blob| Url::create_object_url_with_blob(&blob));
-        Ok(Rc::new(Still { document, address: address.map_err(|_| "The browser cannot show the picture.")? }))
+        let address = address.map_err(|_| "The browser cannot show the picture.")?;
+        Ok(Rc::new(Still { source: Callback::from(move |()| source.clone()), document, address }))
     }
 }
 
@@ -46,52 +49,46 @@ impl Drop for Still {
 #[derive(Clone, PartialEq)]
 pub struct PictureState {
     is_large: UseStateHandle<bool>,
-    /// It is `None` until the language has loaded.
-    source: Option<Callback<Format, Source>>,
     /// It is `None` while the picture is drawn.
     still: Option<Result<Rc<Still>, String>>,
 }
 
-/// Draws the still picture whenever the subject or the text size changes.
+/// Draws the still picture whenever the subject or the text size changes. It is the preview's picture if the author has
+/// tried that, and otherwise the one that `on_page` returns.
 #[hook]
-pub fn use_pictures(image: Option<Callback<Format, Source>>, subject: &Subject) -> PictureState {
+pub fn use_pictures(
+    on_page: Option<Callback<(), Option<Source>>>,
+    preview: &PreviewState,
+    subject: &Subject,
+) -> PictureState {
     let is_large = use_state_eq(|| false);
     let still = use_state_eq(|| None);
-    let source = image.zip(subject.language).map(|(image, language)| {
-        language::translated(if *is_large { with_large_text(image) } else { image }, language)
-    });
-
-    let drawn = source.clone();
+    let request = on_page.zip(subject.language);
     let setter = Rc::new(still.setter());
-    let inputs = (source.is_some(), *is_large, subject.language, subject.embed.clone(), subject.is_ready);
-    use_effect_with(inputs, move |_| {
+    let preview = preview.clone();
+    let inputs = (*is_large, request.is_some(), subject.language, subject.embed.clone(), subject.is_changing);
+    use_effect_with(inputs, move |&(is_large, ..)| {
         setter.set(None);
         // A slow picture must not replace one that was asked for later.
         let while_wanted = Rc::downgrade(&setter);
-        if let Some(source) = drawn {
-            spawn_local(async move {
-                let root = web_sys::window().and_then(|window| window.document()?.document_element());
-                let theme = saving::theme(root.as_ref());
-                let document = saving::still_document(&PAGE, source.emit(Format::Svg), theme).await;
-                if let Some(setter) = while_wanted.upgrade() {
-                    setter.set(Some(document.and_then(Still::new)));
+        if let Some((on_page, language)) = request {
+            let draw = async move {
+                let of_page = if preview.was_tried() { None } else { on_page.emit(()) };
+                let mut source = if let Some(source) = of_page { source } else { preview.picture().await? };
+                source.set_language(language);
+                if is_large {
+                    source.enlarge_text();
                 }
+                Still::draw(source).await
+            };
+            spawn_local(async move {
+                let drawn = draw.await;
+                while_wanted.upgrade().into_iter().for_each(|setter| setter.set(Some(drawn.clone())));
             });
         }
         move || drop(setter)
     });
-    PictureState { is_large, source, still: (*still).clone() }
-}
-
-fn with_large_text(image: Callback<Format, Source>) -> Callback<Format, Source> {
-    // The picture on screen cannot be laid out again, so this asks for the player that a GIF would be made from.
-    Callback::from(move |_| match image.emit(Format::Gif) {
-        Source::Figure { text, choices, at, language, .. } => {
-            Source::Figure { text, choices, at, language, text_size: Some(TextSize::Large) }
-        }
-        Source::Run(player) => Source::Slide(player),
-        other => other,
-    })
+    PictureState { is_large, still: (*still).clone() }
 }
 
 #[derive(PartialEq, Properties)]
@@ -108,6 +105,7 @@ pub fn Pictures(PicturesProps { name, pictures }: &PicturesProps) -> Html {
     let is_current = |(address, _): &&(String, bool)| still.as_ref().is_some_and(|still| still.address == *address);
     let is_copied = attempt.as_ref().filter(is_current).map(|(_, is_copied)| *is_copied);
     let disabled = still.is_none();
+    let source = still.as_ref().map(|still| still.source.clone());
     let onclick = move |_| {
         let Some(still) = still.clone() else { return };
         let copying = saving::copy_as_png(still.document.clone());
@@ -125,7 +123,7 @@ pub fn Pictures(PicturesProps { name, pictures }: &PicturesProps) -> Html {
             <p class="field-error" role="alert">{ "The browser did not allow copying. Save the PNG instead." }</p>
         }
     };
-    let downloads = html! { if let Some(source) = pictures.source.clone() { <Downloads {name} {source} /> } };
+    let downloads = html! { <Downloads {name} {source} /> };
     let is_large = pictures.is_large.setter();
     html! {
         <>

@@ -50,7 +50,7 @@ pub fn ExportMenu(props: &ExportMenuProps) -> Html {
     let _language = use_language();
     let menu = use_node_ref();
     let has_failed = use_state_eq(|| false);
-    let (start, download) = use_download(&props.name, props.source.as_ref().map(|source| source.reform(drop)), &menu);
+    let (start, download) = use_download(&props.name, props.source.clone(), &menu);
     let saves = |format: Format| {
         let Some(svg) = props.svg.clone().filter(|_| format != Format::Gif) else {
             return start.reform(move |_| format);
@@ -102,28 +102,25 @@ fn save_as(format: Format) -> String {
 pub struct DownloadsProps {
     /// The name of the file, without its extension.
     pub name: AttrValue,
-    pub source: Callback<Format, Source>,
+    /// The buttons are disabled without it.
+    pub source: Option<Callback<(), Source>>,
 }
 
 /// A button for each format.
 #[component]
 pub fn Downloads(props: &DownloadsProps) -> Html {
     let group = use_node_ref();
-    let (start, download) = use_download(&props.name, Some(props.source.clone()), &group);
+    let (start, download) = use_download(&props.name, props.source.clone(), &group);
     let buttons = Format::ALL.map(|format| {
         let onclick = start.reform(move |_| format);
-        html! { <button type="button" class="button" aria-label={save_as(format)} {onclick}>{ download_icon() }{ format.name() }</button> }
+        html! { <button type="button" class="button" aria-label={save_as(format)} disabled={props.source.is_none()} {onclick}>{ download_icon() }{ format.name() }</button> }
     });
     html! { <div class="button-row" role="group" aria-label="Download" ref={group}>{ for buttons }{ download }</div> }
 }
 
 /// What starts a download, and its progress. If that has the focus at the end, the first control in `home` gets it.
 #[hook]
-fn use_download(
-    name: &AttrValue,
-    source: Option<Callback<Format, Source>>,
-    home: &NodeRef,
-) -> (Callback<Format>, Html) {
+fn use_download(name: &AttrValue, source: Option<Callback<(), Source>>, home: &NodeRef) -> (Callback<Format>, Html) {
     let (format, card) = (use_state_eq(|| None), use_node_ref());
     let (start, end, home) = (format.setter(), format.setter(), home.clone());
     let find = |node: &NodeRef, selector| node.cast::<HtmlElement>()?.query_selector(selector).ok()?;
@@ -134,18 +131,17 @@ fn use_download(
             control.iter().for_each(|control| drop(control.unchecked_ref::<HtmlElement>().focus()));
             end.set(None);
         });
-        let request = Request { name: name.clone(), format, source: source.reform(move |()| format), on_end };
+        let request = Request { name: name.clone(), format, source, on_end };
         html! { <div class="download-card" ref={card}>{ lazy(Part::Download, move || tables::download()(request.clone())) }</div> }
     });
     (Callback::from(move |format| start.set(Some(format))), download.unwrap_or_default())
 }
 
-/// The picture on screen, or for a GIF what has led up to it.
-pub fn picture_of(session: Session) -> Callback<Format, Source> {
-    Callback::from(move |format| {
-        let player = session.read(|player| Box::new(player.clone()));
-        if format == Format::Gif { Source::Run(player) } else { Source::Still(player, session.picture_size()) }
-    })
+/// Returns what a session has on screen.
+pub fn picture_of(session: &Session) -> Source {
+    session.finish_work();
+    let size = session.picture_size();
+    Source::Run { player: session.read(|player| Box::new(player.clone())), size, has_large_text: false }
 }
 
 /// The page with the snippets of a widget that has these attributes.

@@ -36,7 +36,10 @@ pub struct SavableFigureProps {
 pub fn SavableFigure(props: &SavableFigureProps) -> Html {
     let SavableFigureProps { draw, lead_in, on_action, selected, label, name, embed } = props.clone();
     let surface = Surface::clone(&use_memo((), |()| Surface::default()));
-    let svg = use_callback(surface.clone(), |theme: Theme, surface| (tables::saving().svg)(&surface.picture(), theme));
+    // The frame on screen may be halfway to the picture that the user has chosen.
+    let svg = use_callback((surface.clone(), draw.clone()), |theme: Theme, (surface, draw)| {
+        (tables::saving().svg)(&draw.emit(surface.picture().size), theme)
+    });
     let figure =
         PictureFigureProps { draw, lead_in, on_action, selected, highlight: None, label, surface: Some(surface) };
     html! {

@@ -3,12 +3,11 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use engine::Time;
 use figure::TextSize;
 use js_sys::{Array, Date, Promise, Uint8Array};
 use messages::{Language, tr};
 use picture::{Size, Theme};
-use player::figures::{FigureError, Still};
+use player::figures::{FigureError, OnScreen, Still};
 use player::{Film, Player};
 use slices::Slices;
 use wasm_bindgen::JsValue;
@@ -25,31 +24,46 @@ use crate::saving::file::{self, Format, Page};
 
 const SLICE_MS: f64 = 12.0;
 
-/// What is saved.
+/// A copy of what is on screen. A still picture shows it, and a GIF shows what has led up to it.
+#[derive(Clone)]
 pub enum Source {
     Figure {
         text: String,
         /// The positions of its switches.
         choices: Vec<usize>,
-        /// The time of a still picture.
-        at: Option<Time>,
+        shown: OnScreen,
         /// Overrides the figure's own `text` option.
         text_size: Option<TextSize>,
         language: Language,
     },
-    /// What has led up to a player's picture.
-    Run(Box<Player>),
-    /// A player's picture, or what has led up to it, with large text.
-    Slide(Box<Player>),
-    /// A player's picture, in the size that it has on screen.
-    Still(Box<Player>, Size),
+    /// The picture of a lesson or of the playground.
+    Run {
+        player: Box<Player>,
+        /// The size that it has on screen.
+        size: Size,
+        has_large_text: bool,
+    },
 }
 
 impl Source {
     fn language(&self) -> Language {
         match self {
             Source::Figure { language, .. } => *language,
-            Source::Run(player) | Source::Slide(player) | Source::Still(player, _) => player.language(),
+            Source::Run { player, .. } => player.language(),
+        }
+    }
+
+    pub fn set_language(&mut self, wanted: Language) {
+        match self {
+            Source::Figure { language, .. } => *language = wanted,
+            Source::Run { player, .. } => player.set_language(wanted),
+        }
+    }
+
+    pub fn enlarge_text(&mut self) {
+        match self {
+            Source::Figure { text_size, .. } => *text_size = Some(TextSize::Large),
+            Source::Run { has_large_text, .. } => *has_large_text = true,
         }
     }
 }
@@ -58,10 +72,21 @@ impl Source {
 pub async fn still_document(page: &Page, source: Source, theme: Theme) -> Result<JsValue, String> {
     let draw = async {
         let film = film_in_slices(source, Format::Svg, async || Ok(next_task().await?)).await?;
-        let (picture, _) = film.frames().last().ok_or("There is no picture.")?;
-        Ok(file::still(page, &picture::svg(picture, theme), Format::Svg).await?)
+        still(page, &film, theme, Format::Svg).await
     };
     draw.await.map_err(|Failure(message)| message)
+}
+
+async fn still(page: &Page, film: &Film, theme: Theme, format: Format) -> Result<JsValue, Failure> {
+    let (picture, _) = film.frames().last().ok_or("There is no picture.")?;
+    let document = picture::svg(picture, theme);
+    let fonts = font_rules(page, &|family| document.contains(family)).await?;
+    Ok(file::still(&document, &fonts, format).await?)
+}
+
+async fn font_rules(page: &Page, is_used: &dyn Fn(&str) -> bool) -> Result<String, Failure> {
+    let message = "The picture could not be saved, because its fonts could not be loaded.";
+    file::font_rules(page, is_used).await.map_err(|_| message.into())
 }
 
 #[derive(Clone, PartialEq, Properties)]
@@ -124,7 +149,7 @@ struct Failure(String);
 
 impl From<JsValue> for Failure {
     fn from(_: JsValue) -> Failure {
-        "The picture could not be saved. You may be offline, or this page may block images from data: URLs.".into()
+        "The browser could not draw the picture. This page may block images from data: URLs.".into()
     }
 }
 
@@ -152,11 +177,10 @@ impl Job {
         let DownloadProps { page, request: Request { name, format, source, .. } } = &self.props;
         self.give_way().await?;
         let film = film_in_slices(source.emit(()), *format, async || self.give_way().await).await?;
-        let content = match film.frames() {
-            [.., (last, _)] if *format != Format::Gif => {
-                file::still(page, &picture::svg(last, self.theme), *format).await?
-            }
-            _ => self.gif(&film).await?,
+        let content = if *format == Format::Gif {
+            self.gif(&film).await?
+        } else {
+            still(page, &film, self.theme, *format).await?
         };
         self.give_way().await?;
         page.offer_as(name, *format, &Array::of1(&content));
@@ -164,7 +188,7 @@ impl Job {
     }
 
     async fn gif(&self, film: &Film) -> Result<JsValue, Failure> {
-        let (fonts, mut encoder) = (file::font_rules(self.props.page, &|_| true).await?, Encoder::default());
+        let (fonts, mut encoder) = (font_rules(self.props.page, &|_| true).await?, Encoder::default());
         for (index, (picture, millis)) in film.frames().iter().enumerate() {
             let bitmap = bitmap::pixels(&file::with_fonts(&picture::svg(picture, self.theme), &fonts)?).await?;
             self.give_way().await?;
@@ -206,18 +230,23 @@ async fn film_in_slices(
 }
 
 async fn film(source: Source, format: Format) -> Result<Film, FigureError> {
-    let Size { width, .. } = Film::SIZE;
+    let width = Film::SIZE.width;
+    let is_film = format == Format::Gif;
     match source {
-        Source::Still(player, size) => Ok(Film::still(*player, size)),
-        Source::Run(player) => Ok(Film::of_run(*player).await),
-        Source::Slide(player) => Ok(Film::with_large_text(*player, format == Format::Gif).await),
-        Source::Figure { text, choices, at, text_size, .. } => {
-            let is_film = format == Format::Gif;
-            let mut still = Still::chosen(&text, &choices, if is_film { None } else { at }).await?;
+        Source::Run { player, has_large_text: true, .. } => Ok(Film::with_large_text(*player, is_film).await),
+        Source::Run { player, .. } if is_film => Ok(Film::of_run(*player).await),
+        Source::Run { player, size, .. } => Ok(Film::still(*player, size)),
+        Source::Figure { text, choices, shown, text_size, .. } => {
+            let mut still = Still::of_screen(&text, &choices, shown).await?;
             if let Some(text_size) = text_size {
                 still.set_text_size(text_size);
             }
-            if is_film { still.film(width, None).await } else { Ok(Film::through(&[still.picture(width, None)])) }
+            still.fit_to_width(width);
+            if is_film {
+                still.film(width, None).await
+            } else {
+                Ok(Film::through(&[still.picture_in_slices(width, None).await]))
+            }
         }
     }
 }

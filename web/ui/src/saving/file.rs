@@ -70,12 +70,13 @@ pub fn theme(element: Option<&Element>) -> Theme {
 
 /// Saves a still picture. Fails if a font cannot be fetched or the browser cannot draw it.
 pub async fn save(page: &Page, name: &str, document: &str, format: Format) -> Result<(), JsValue> {
-    page.offer_as(name, format, &Array::of1(&still(page, document, format).await?));
+    let fonts = font_rules(page, &|family| document.contains(family)).await?;
+    page.offer_as(name, format, &Array::of1(&still(document, &fonts, format).await?));
     Ok(())
 }
 
-pub(super) async fn still(page: &Page, document: &str, format: Format) -> Result<JsValue, JsValue> {
-    let document = with_fonts(document, &font_rules(page, &|family| document.contains(family)).await?)?;
+pub(super) async fn still(document: &str, font_rules: &str, format: Format) -> Result<JsValue, JsValue> {
+    let document = with_fonts(document, font_rules)?;
     if format == Format::Svg { Ok(document) } else { bitmap::png(&document).await }
 }
 
@@ -98,7 +99,9 @@ pub(super) async fn font_rules(page: &Page, is_used: &dyn Fn(&str) -> bool) -> R
         if !url.starts_with("data:") {
             let response: Response = JsFuture::from(window.fetch_with_str(&url)).await?.unchecked_into();
             let font = Some(response).filter(Response::ok).ok_or("no font")?.blob()?;
-            url = data_url(&JsFuture::from(font).await?.unchecked_into()).await?;
+            // A host may send a font as any type, even as one that would make the rule invalid.
+            let typed_by_host = data_url(&JsFuture::from(font).await?.unchecked_into()).await?;
+            url = ["data:font/woff2;base64,", typed_by_host.rsplit(',').next().unwrap_or_default()].concat();
         }
         rules += &format!("\n@font-face{{font-family:\"{family}\";font-weight:{weight};src:url({url})}}");
     }

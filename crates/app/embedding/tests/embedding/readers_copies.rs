@@ -14,7 +14,7 @@ fn every_kind_of_line_loses_its_comment_and_keeps_its_text() {
         "topic\ntopic t partitions=2 | 3\np send t a#b,\"c # d\"\n\nexpect lost=0\ncaption Step #1, in C#",
         "topic\ncaption \"A # b\"\nheading It's #1\np send t a\nnote t \"x # y\"\nnote p Sends #1",
         "topic\ntopic t partitions=2 vs 3\nsides Before #1, After\np send t a\ntitle \"A\" and b",
-        "group\ngroup A\nstep Start #1\nask Is #1 idle? idle=0 | 1\nB join\ngoal \"Stop # it\"\nhint Try #2",
+        "group\ngroup A\nstep One member #1\nask Is #1 idle? idle=0 | 1\nB join\ngoal \"Stop # it\"\nhint Try #2",
         "topic\np send t a\nask 「Why # not?」\nright \"Der Wert „a“ #1\" “对 #2”\nwrong 「a #3」",
         "topic\nright send t a\nnote send t b",
         "sketch\nservice \"a # b\"\nheading Two #1 boxes\ncaption Boxes",
@@ -22,7 +22,7 @@ fn every_kind_of_line_loses_its_comment_and_keeps_its_text() {
     for text in figures.into_iter().chain(examples().iter().map(|example| example.text)) {
         let text = &of_figure(text);
         let commented = String::from_iter(text.lines().map(|line| {
-            if line.is_empty() { "\n".to_owned() } else { format!("{line} # Bob's \"note\" a=b\r\n\t#Bob\r") }
+            if line.is_empty() { "\n".to_owned() } else { format!("{line} # Bob's \"note\" a=b\r\t#Bob\r\n") }
         }));
         assert_eq!(&of_figure(&format!("```logarium\n# Bob\n{commented}```")), text);
     }
@@ -48,8 +48,8 @@ fn a_lesson_loses_its_comments_and_keeps_strings_that_look_like_comments() {
 
 #[test]
 fn the_figure_text_in_a_lesson_loses_its_comments() {
-    let toml = "title = \"T\"\nscenario = '''\n# Bob\ntopic # Bob\np send t \"a # b\"\n'''\n[[step]]\ntext = \"# One\"";
-    let json = r##"{ "title": "T", "scenario": "topic # Bob\np send t \"a # b\"", "step": [{ "text": "# One" }] }"##;
+    let toml = "title = \"T\"\nscenario = '''\n# Bob\ntopic # Bob\np send t \"a # b\"\n'''\n[[step]]\ncaption = \"# One\"";
+    let json = r##"{ "title": "T", "scenario": "topic # Bob\np send t \"a # b\"", "step": [{ "caption": "# One" }] }"##;
     for text in [toml, json] {
         let copy = of_attribute("lesson-text", text);
         assert!(!copy.contains("Bob") && copy.contains("a # b") && copy.contains("# One"), "{copy}");

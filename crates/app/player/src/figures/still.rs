@@ -2,6 +2,7 @@
 //! A key map is a picture that shows the partition of each key.
 
 mod enlarged;
+mod screen;
 
 use course::{Diagnostic, Report};
 use engine::Time;
@@ -14,12 +15,13 @@ use slices::at_once;
 use views::Stage;
 
 use self::enlarged::Enlarged;
+pub use self::screen::OnScreen;
 use super::exercise::slides::{self, Slide};
 use super::keys::{key_map, key_map_height, key_map_picture};
 use super::report::FigureError;
 use super::run::{FigureRun, facts, go_back_to};
 use super::sketches::LetteredSketch;
-use super::{departures, lead, left_out, untranslated};
+use super::{lead, left_out, untranslated};
 use crate::annotations::without_controls;
 use crate::film::Film;
 use crate::lesson::check_length;
@@ -32,11 +34,7 @@ const MARGIN: f32 = 16.0;
 /// Compiles a figure with every value of each switch (an option with several values), checks the figure's `expect`
 /// lines, and warns about items that are not drawn and about a view that is not translated.
 pub fn check(text: &str) -> Report {
-    let mut notes = Vec::new();
     let warnings = |figure: Figure| {
-        if figure.sketch().is_none() && !figure.is_key_map() {
-            notes = departures::remarks(&figure);
-        }
         let mut warnings = checked(&figure)?;
         if !figure.is_exercise() {
             warnings.extend(left_out::warnings(&figure));
@@ -46,7 +44,7 @@ pub fn check(text: &str) -> Report {
         Ok(warnings)
     };
     let (Ok(problems) | Err(problems)) = figure::parse_with_configs(text).and_then(warnings);
-    Report { problems, notes, ..Report::default() }
+    Report { problems, ..Report::default() }
 }
 
 /// Whether a widget can show the figure. Otherwise the widget shows the figure's errors.
@@ -74,8 +72,11 @@ fn checked(figure: &Figure) -> Result<Vec<Diagnostic>, Vec<Diagnostic>> {
 pub struct Still {
     figure: Figure,
     choices: Vec<usize>,
-    at: Option<Time>,
+    /// Where an animation ends. By default it ends with the figure.
+    end: Option<Position>,
     drawn: Drawn,
+    /// Whether a reader has had the picture on screen, so that it can give nothing away.
+    was_seen: bool,
     /// The slides, if the figure is an exercise. A still picture shows the last slide.
     slides: Vec<Slide>,
     language: Language,
@@ -99,46 +100,42 @@ impl Still {
     pub fn new(text: &str, at: Option<Time>, view: Option<&str>) -> Result<Still, FigureError> {
         let figure = figure::parse_with_configs(text)?;
         checked(&figure)?;
-        at_once(Still::open(figure, Vec::new(), at, view))
+        at_once(Still::open(figure, at, view))
     }
 
-    /// Opens the figure with the reader's switch values. Its `expect` lines are not checked.
-    pub async fn chosen(text: &str, choices: &[usize], at: Option<Time>) -> Result<Still, FigureError> {
-        Still::open(figure::parse_with_configs(text)?, choices.to_vec(), at, None).await
+    /// Returns a figure with the first value of each switch, in the current language.
+    fn of(figure: Figure, drawn: Drawn) -> Still {
+        Still {
+            choices: Vec::new(),
+            end: None,
+            drawn,
+            was_seen: false,
+            slides: Vec::new(),
+            language: Language::current(),
+            text_size: figure.text_size().unwrap_or_default(),
+            height_max: figure.height_max().map(|height| height as f32),
+            figure,
+        }
     }
 
-    async fn open(
-        figure: Figure,
-        choices: Vec<usize>,
-        at: Option<Time>,
-        view: Option<&str>,
-    ) -> Result<Still, FigureError> {
-        let language = Language::current();
-        let text_size = figure.text_size().unwrap_or_default();
-        let height_max = figure.height_max().map(|height| height as f32);
-
+    async fn open(figure: Figure, at: Option<Time>, view: Option<&str>) -> Result<Still, FigureError> {
         // Sketches and key maps need no simulation, unless another view is requested.
         let unsimulated = match LetteredSketch::of(&figure) {
             _ if view.is_some_and(|view| view != figure.view()) => None,
             Some(sketch) => Some(Drawn::Sketch(sketch.into())),
-            None if figure.is_key_map() => Some(Drawn::Keys(key_map(&figure, &choices, None)?.into())),
+            None if figure.is_key_map() => Some(Drawn::Keys(key_map(&figure, &[], None)?.into())),
             None => None,
         };
         if let Some(drawn) = unsimulated {
-            return Ok(Still { figure, choices, at, drawn, slides: Vec::new(), language, text_size, height_max });
+            return Ok(Still::of(figure, drawn));
         }
 
         // An exercise is drawn from the run of its last slide.
-        let slides = if figure.is_exercise() {
-            // In a goal, switch changes are the learner's actions, so the export ignores them.
-            let switch_values: &[usize] = if figure.points() > 0 { &[] } else { &choices };
-            slides::of(&Exercise::new(&figure, switch_values, facts).await?, at)?
-        } else {
-            Vec::new()
-        };
+        let slides =
+            if figure.is_exercise() { slides::of(&Exercise::new(&figure, &[], facts).await?, at)? } else { Vec::new() };
         let run = match slides.last() {
             Some(slide) => slide.run.clone(),
-            None => FigureRun::new_in_slices(&figure, &choices).await?,
+            None => FigureRun::new_in_slices(&figure, &[]).await?,
         };
 
         // The player opens on the result, and moves only if a time is requested.
@@ -148,8 +145,8 @@ impl Still {
             player.seek(at);
         }
         let drawn = Drawn::Run((run, player).into());
-        let mut still = Still { figure, choices, at, drawn, slides, language, text_size, height_max };
-        still.set_language(language);
+        let mut still = Still { end: at.map(Position::after), slides, ..Still::of(figure, drawn) };
+        still.set_language(still.language);
         Ok(still)
     }
 
@@ -185,7 +182,12 @@ impl Still {
     /// Draws the picture with its caption and without controls. The default height fits the content, up to the figure's
     /// limit.
     pub fn picture(&self, width: f32, height: Option<f32>) -> Picture {
-        match Enlarged::of(self, width, height) {
+        at_once(self.picture_in_slices(width, height))
+    }
+
+    /// [`Still::picture`] with pauses.
+    pub async fn picture_in_slices(&self, width: f32, height: Option<f32>) -> Picture {
+        match Enlarged::of(self, width, height).await {
             Some(enlarged) => enlarged.picture(),
             None => self.unscaled_picture(width, height),
         }
@@ -211,9 +213,9 @@ impl Still {
     }
 
     /// Animates the figure up to its end or the requested time. If the figure has no actions, the animation instead
-    /// shows each value of the first switch, or the two key mappings that the figure compares.
+    /// shows each value of the first switch, or the two key mappings that the figure compares. It ends on the picture.
     pub async fn film(&self, width: f32, height: Option<f32>) -> Result<Film, FigureError> {
-        match Enlarged::of(self, width, height) {
+        match Enlarged::of(self, width, height).await {
             Some(enlarged) => enlarged.film().await,
             None => self.unscaled_film(width, height).await,
         }
@@ -229,12 +231,13 @@ impl Still {
                 let run = &both.0;
                 let mut player = both.1.clone();
                 run.rewind(&mut player).await;
-                Film::playing(player, Position::after(self.at.unwrap_or(run.end())), size).await.with_cover()
+                Film::playing(player, self.end.unwrap_or(Position::after(run.end())), size).await.with_cover()
             }
             _ => {
                 let states = self.states().await?;
                 let tallest = states.iter().map(|state| state.layout(width, height).0.height).fold(0.0, f32::max);
-                Film::through(&Vec::from_iter(states.iter().map(|state| state.draw(Size::new(width, tallest)))))
+                let size = Size::new(width, tallest);
+                Film::through(&Vec::from_iter(states.iter().map(|state| state.draw(size)))).with_cover()
             }
         };
         Ok(film.map(|picture| with_caption(picture, &caption)))
@@ -246,33 +249,34 @@ impl Still {
         let mut shots = Vec::new();
         let mut needed = 0.0;
         let mut below = 0.0;
-        for slide in &self.slides {
-            let mut player = slide.run.open().await;
+        for (index, slide) in self.slides.iter().enumerate() {
+            let is_last = index + 1 == self.slides.len();
+            let mut player = if is_last { last.clone() } else { slide.run.open().await };
+            let end = self.end.filter(|_| is_last).unwrap_or(Position::after(slide.run.end().min(last.now())));
             let caption = caption(&slide.caption, width, height.or(self.height_max));
             player.set_view(last.view());
             player.set_subject(last.subject().clone());
             needed = slide.run.height(&player, width).max(needed);
             below = caption_height(&caption).max(below);
-            shots.push((slide, player, caption));
+            shots.push((slide, player, end, caption));
         }
         let size = Size::new(width, self.view_height(height, below, &|| needed));
 
         // Play each slide from its start. A slide whose picture would reveal the answer shows a cover instead.
         let mut film = Film::default();
-        for (slide, mut player, caption) in shots {
-            go_back_to(slide.start, &mut player).await;
+        for (slide, mut player, end, caption) in shots {
+            go_back_to(slide.start.min(end.time), &mut player).await;
             let part = if slide.is_hidden {
                 Film::through(&[self.language.within(|| slides::cover(size, &slide.clues))])
             } else {
-                let end = Position::after(slide.run.end().min(last.now()));
                 Film::playing(player, end, size).await
             };
             // A later result could give away an answer, so the cover is the result of the first step.
-            let part = if film.frames().is_empty() { part.with_cover() } else { part };
+            let part = if film.frames().is_empty() && !self.was_seen { part.with_cover() } else { part };
             let whole = Size::new(width, size.height + below);
             film.append(part.map(|picture| Picture { size: whole, ..with_caption(picture, &caption) }), &slide.caption);
         }
-        film
+        if self.was_seen { film.with_cover() } else { film }
     }
 
     async fn states(&self) -> Result<Vec<Still>, FigureError> {
@@ -292,21 +296,24 @@ impl Still {
             return Ok(states);
         };
 
-        // Step through the values of the first switch. Each state after the first shows what has changed.
-        for value in 0..switch.values.len() {
+        // Step through the other values of the first switch, each with what has changed, and back to the chosen one.
+        let chosen = self.choices.first().copied().unwrap_or(0);
+        states.push(self.clone());
+        for value in (chosen + 1..switch.values.len()).chain(0..chosen) {
             let choices = [&[value], self.choices.get(1..).unwrap_or_default()].concat();
             match &mut state.drawn {
-                Drawn::Keys(map) => **map = key_map(&self.figure, &choices, (value > 0).then_some(&**map))?,
+                Drawn::Keys(map) => **map = key_map(&self.figure, &choices, Some(map))?,
                 Drawn::Sketch(_) => {}
                 Drawn::Run(both) => {
                     let (run, player) = &mut **both;
                     *run = FigureRun::new_in_slices(&self.figure, &choices).await?;
-                    run.show(player, value > 0).await;
+                    run.show(player, true).await;
                 }
             }
             state.set_language(self.language);
             states.push(state.clone());
         }
+        states.push(self.clone());
         Ok(states)
     }
 

@@ -30,7 +30,7 @@ pub fn is_page(name: &str) -> bool {
     SELF_CONTAINED.contains(&name)
 }
 
-/// Writes the self-contained pages. They open from a disk and in a sandboxed frame, and can make no request at all.
+/// Writes the self-contained pages. They open from a disk and in a sandboxed frame, and need no request.
 pub fn write_pages(site: &Staged) -> Result<()> {
     // Nothing has to be downloaded, so posters would only flash.
     let site = &Staged { posters: Vec::new(), incidents: Vec::new(), tabs: BTreeMap::new(), ..site.clone() };
@@ -45,7 +45,8 @@ pub fn write_pages(site: &Staged) -> Result<()> {
     for ((source, entry), target) in PAGES.into_iter().zip(SELF_CONTAINED) {
         let script = inline_script(site, entry)?;
         let (html, styles) = inlined(site, &without_policy(&files::read_text(&site.path(source))?), &pack)?;
-        let head = format!("<meta http-equiv=\"Content-Security-Policy\" content=\"{}\">\n", policy(&script, &styles));
+        let policy = policy(&script, &styles, target == "embed.html");
+        let head = format!("<meta http-equiv=\"Content-Security-Policy\" content=\"{policy}\">\n");
         let tail = format!(
             "<script type=\"application/json\" id=\"logarium-files\">{files}</script>\n\
              <script type=\"module\">{script}</script>\n<!--\n{notices}-->\n</body>"
@@ -127,12 +128,13 @@ fn hash(text: &str) -> String {
     format!("'sha256-{}'", BASE64_STANDARD.encode(Sha256::digest(text)))
 }
 
-/// Only what was put in runs, and nothing can be fetched.
-fn policy(script: &str, styles: &[String]) -> String {
+/// Only what was put in runs. Nothing can be fetched, except the `src` and `messages` of a page that `takes_files`.
+fn policy(script: &str, styles: &[String], takes_files: bool) -> String {
+    let connections = if takes_files { " connect-src 'self' https: http:;" } else { "" };
     let styles: Vec<String> = styles.iter().map(|style| hash(style)).collect();
     format!(
         "default-src 'none'; script-src {} 'wasm-unsafe-eval'; style-src {}; font-src data:; img-src data: blob:; \
-         worker-src blob:; base-uri 'none'; form-action 'none'",
+         worker-src blob:;{connections} base-uri 'none'; form-action 'none'",
         hash(script),
         styles.join(" ")
     )
