@@ -1,7 +1,9 @@
 // Work survives opened links, a visit to another page, and a reload in the middle of a click.
 // @ts-check
+import { fileURLToPath } from "node:url";
+
 import { expect, test } from "../fixtures.mjs";
-import { LAPTOP, openLesson, pressNext, settled, speedUp, step } from "../lesson_page.mjs";
+import { LAPTOP, advanceTo, openLesson, pressNext, settled, speedUp, step } from "../lesson_page.mjs";
 import { card, clickItem, fromScenarios, node, openPlayground, script, tool } from "../playground_page.mjs";
 
 /** @import { Page } from "@playwright/test" */
@@ -170,4 +172,15 @@ test("each lesson keeps its tries and its run across other pages and steps", asy
   await expect(step(page)).toContainText(text);
   await page.goto("#/learn/commit-in-two-phases?act=&step=lone-abort");
   await expect(step(page)).toContainText(text);
+});
+
+test("a lesson file continues where it was left", async ({ page }) => {
+  await page.goto("#/open");
+  await page.locator("input[type=file]").setInputFiles(fileURLToPath(new URL("../../../static/examples/my-lesson.toml", import.meta.url)));
+  await advanceTo(page, "question");
+  await button(page, "They stay where they are").click();
+  await button(page, "Check my answer").click();
+  await expect(step(page).locator(".verdict")).toContainText("You were right");
+  await leaveAndReturn(page);
+  await expect(step(page).locator(".verdict")).toContainText("You were right");
 });

@@ -1,6 +1,6 @@
 //! The page `#/open`: shows a teacher's lesson file in the lesson page, or says what is wrong with it.
 
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use course::own::{Layout, check_size};
@@ -18,6 +18,11 @@ use web_sys::{Event, File, HtmlInputElement};
 use yew::{Html, Properties, TargetCast, component, html, use_effect_with, use_state};
 
 use super::lesson::{LessonView, Loaded};
+
+thread_local! {
+    /// The last lesson and its file. Such a lesson is never stored, so Back continues from here.
+    static LAST: RefCell<Option<(File, Loaded)>> = const { RefCell::new(None) };
+}
 
 /// Give [`OpenPage`] a new `key` for each file.
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -41,7 +46,7 @@ pub fn OpenPage(props: &OpenProps) -> Html {
         let is_gone = Rc::new(Cell::new(false));
         if let Some((file, has_left)) = file.clone().zip(Some(Rc::clone(&is_gone))) {
             spawn_local(async move {
-                match read(&file).await {
+                match open(&file).await {
                     Ok(Content::Lesson(loaded)) if has_left.get() => loaded.lesson.close(),
                     _ if has_left.get() => {}
                     Ok(Content::Scenario(address, problems)) if problems.is_empty() => redirect(&address),
@@ -83,6 +88,17 @@ fn chooser(result: Html) -> Html {
             </p>
         </section>
     }
+}
+
+async fn open(file: &File) -> Result<Content, FileError> {
+    let content = match LAST.take().filter(|(known, _)| known == file) {
+        Some((_, left)) => Content::Lesson(Loaded { lesson: left.lesson.reopen(), ..left }),
+        None => read(file).await?,
+    };
+    if let Content::Lesson(loaded) = &content {
+        LAST.set(Some((file.clone(), loaded.clone())));
+    }
+    Ok(content)
 }
 
 async fn read(file: &File) -> Result<Content, FileError> {

@@ -182,6 +182,11 @@ impl LessonHandle {
         lesson
     }
 
+    /// Continues a closed lesson in a new session.
+    pub fn reopen(&self) -> LessonHandle {
+        LessonHandle::new(self.read(|runner, player| (runner.clone(), player.clone())))
+    }
+
     /// Stops the session and drops the listeners.
     pub fn close(&self) {
         drop(self.0.subscription.take());
