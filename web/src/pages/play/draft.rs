@@ -83,6 +83,10 @@ impl StoredDraft {
         self.drafts.replace(Rc::clone(&drafts)) != drafts
     }
 
+    pub fn shown_text(&self) -> String {
+        self.shown.borrow().text.clone()
+    }
+
     pub fn drafts(&self) -> Rc<Drafts> {
         Rc::clone(&self.drafts.borrow())
     }

@@ -3,12 +3,11 @@
 use std::rc::Rc;
 
 use embedding::draft::stored::Drafts;
-use embedding::draft::text_of;
 use ui::icons::Icon;
 use ui::session::{Rate, use_selector};
 use yew::{Html, component, hook, html};
 
-use super::draft::{self, StoredDraft};
+use super::draft;
 use super::focus;
 use super::handle::{Playground, PlaygroundProps};
 
@@ -19,11 +18,9 @@ const EXCERPT_LINE_CHARS: usize = 60;
 /// Returns the drafts except the one in the editor, the most recently edited first.
 #[hook]
 pub fn use_other_drafts(playground: &Playground) -> Vec<String> {
-    let (script, drafts) = use_selector(playground, Rate::Table, |playground| {
-        let drafts: Rc<Drafts> = playground.draft().map(StoredDraft::drafts).unwrap_or_default();
-        (playground.read(|bench, _| bench.script().clone()), drafts)
+    let (shown, drafts): (String, Rc<Drafts>) = use_selector(playground, Rate::Table, |playground| {
+        playground.draft().map(|draft| (draft.shown_text(), draft.drafts())).unwrap_or_default()
     });
-    let shown = text_of(&script);
     drafts.texts().iter().filter(|text| **text != shown).cloned().collect()
 }
 
@@ -48,7 +45,7 @@ pub fn DraftList(PlaygroundProps { playground }: &PlaygroundProps) -> Html {
         };
         html! {
             <li>
-                <button type="button" class="draft-text" {onclick}>{ &excerpt }</button>
+                <button type="button" class="draft-text" {onclick}><span>{ &excerpt }</span></button>
                 <button type="button" class="icon" aria-label={format!("Delete the draft: {excerpt}")} title="Delete this draft"
                     onclick={ondelete}>{ Icon::Close.html() }</button>
             </li>
