@@ -89,18 +89,14 @@ test("the home page's key map is saved with its moved keys while they are still 
 
 test("a lesson is saved as it is on the page, or as it was tried in Share's preview", async ({ page }) => {
   await openLesson(page, "one-key-two-libraries");
-  await page.locator(".figure").getByRole("button", { name: "librdkafka" }).click();
-  await expect(page.locator(".picture-svg")).toHaveAttribute("aria-label", /librdkafka/);
-  const headline = await page.locator('.picture-svg [data-id="outcome"] text').first().textContent();
-  expect(wordsOf(await fromShare(page))).toContain(headline);
-
   await openShare(page, "person");
-  await previewWidget(page).locator(".step-next").click();
-  const tried = previewWidget(page).locator('.picture-svg [data-id="outcome"] text').first();
-  await expect(previewWidget(page).locator(".step")).not.toHaveAttribute("data-state", "running");
-  await expect(tried).not.toHaveText(headline);
-  const words = await tried.textContent();
-  expect(wordsOf(await fromShare(page))).toContain(words);
+  const moved = await moveKeys(previewWidget(page));
+  expect(wordsOf(await fromShare(page))).toContain(moved);
+  await closeShare(page);
+  expect(wordsOf(await fromShare(page))).not.toContain(moved);
+  await closeShare(page);
+  await moveKeys(page.locator(".figure"));
+  expect(wordsOf(await fromShare(page))).toContain(moved);
 });
 
 test("the playground is saved as it was tried in Share's preview, and otherwise as it is on the page", async ({ page }) => {
