@@ -50,7 +50,7 @@ Warnings are printed, but only errors make the command fail.
 async function printAsText(files, settings) {
   let failed = 0;
   for (const file of files) {
-    if (!(await checkAndReport(file, { ...settings, printsNotes: true }))) failed += 1;
+    if (!(await checkAndReport(file, settings))) failed += 1;
   }
   return failed;
 }
@@ -66,8 +66,8 @@ async function printAsJson(files, settings) {
   for (const file of files) {
     try {
       const { name, bytes } = await read(file);
-      const { problems, notes } = await reportOfFile(name, bytes, settings);
-      reports.push({ file: name, problems, ...(notes?.length ? { notes } : {}) });
+      const { problems } = await reportOfFile(name, bytes, settings);
+      reports.push({ file: name, problems });
     } catch (error) {
       if (!(error instanceof Failure)) throw error;
       reports.push({ file, problems: [{ severity: "error", line: null, message: error.message, hint: null }] });
@@ -167,7 +167,6 @@ export async function checkAndReport(file, settings) {
     const report = await reportOfFile(name, bytes, settings);
     print(name, report.problems);
     if (hasErrors(report)) return false;
-    if (settings?.printsNotes) print(name, report.notes ?? []);
     console.log(success(name, report));
     return true;
   } catch (error) {

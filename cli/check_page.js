@@ -60,19 +60,17 @@ export async function reportOfPage(file, bytes, { page: given = {}, reported = n
   const checksLanguages = !ofArticle && !BUNDLE_MARK.test(text);
   if (page.problem && checksLanguages) problems.push({ ...page.problem, line: null });
 
-  const notes = [];
   for (const widget of widgets) {
     const languages = await languagesOf(widget, page, reported);
     if (checksLanguages) problems.push(...languages.problems);
     const report = await reportOfWidget(widget, languages.settings);
     const place = (/** @type {Problem} */ problem) => placed(problem, widget, { file, text });
     problems.push(...report.problems.map(place));
-    notes.push(...(report.notes ?? []).map(place));
   }
-  if (!ofArticle) return { title: null, steps: 0, figures: widgets.length, problems: distinct(problems), notes };
+  if (!ofArticle) return { title: null, steps: 0, figures: widgets.length, problems: distinct(problems) };
 
   const figures = (ofArticle.figures ?? 0) + widgets.filter(ownText).length;
-  return { ...ofArticle, figures, problems: [...ofArticle.problems, ...distinct(problems)], notes: [...(ofArticle.notes ?? []), ...notes] };
+  return { ...ofArticle, figures, problems: [...ofArticle.problems, ...distinct(problems)] };
 }
 
 /**
@@ -134,7 +132,7 @@ function ownText({ attributes }) {
  * Checks a widget's own text. For any other widget, it checks that the built-in lesson exists.
  * @param {Widget} widget
  * @param {Settings} settings
- * @returns {Promise<Pick<Report, "problems" | "notes">>}
+ * @returns {Promise<Pick<Report, "problems">>}
  */
 async function reportOfWidget(widget, settings) {
   const text = ownText(widget);

@@ -9,7 +9,7 @@ test.use({ viewport: LAPTOP, reducedMotion: "reduce" });
 const WORKBENCH = { tag: "@workbench" };
 const TEXT = "overview\n# mine\ntopic fares partitions=2";
 
-const openText = (page, text) => openPlayground(page, `#/play?figure=${encodeURIComponent(text)}&v=1`);
+const openText = (page, text) => openPlayground(page, `#/play?figure=${encodeURIComponent(text)}&v=2`);
 const stored = (page) => page.evaluate(() => localStorage.getItem("logarium.play"));
 
 async function typeAtEnd(page, text) {

@@ -35,7 +35,7 @@ const PAID = "record:1.2";
 
 async function openShop(page, viewport = { width: 1366, height: 680 }) {
   await page.setViewportSize(viewport);
-  await openPlayground(page, `#/play?figure=${encodeURIComponent(SHOP)}&v=1`);
+  await openPlayground(page, `#/play?figure=${encodeURIComponent(SHOP)}&v=2`);
   await page.locator(".drawer").getByRole("button", { name: "Close" }).click();
   await rest(page);
   await page.locator(".track").press("End");

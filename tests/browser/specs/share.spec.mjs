@@ -144,7 +144,7 @@ for (const [input, { options, use }] of Object.entries(INPUTS)) {
 
 test("switches are written into the script up to a figure's limit, and files bring back what was built", async ({ page }) => {
   const text = "overview\ntopic a partitions=2 # ours\ntopic b\ntopic c\ntopic d\n0s shop send a x,y";
-  await page.goto(`#/embed?figure=${encodeURIComponent(text)}&v=1`);
+  await page.goto(`#/embed?figure=${encodeURIComponent(text)}&v=2`);
   await openShare(page, "page");
   const box = (name) => share(page).getByRole("checkbox", { name, exact: true });
   for (const topic of "abcd") await box(`Partitions of ${topic}`).check();

@@ -113,8 +113,11 @@ test("a link for readers of version 1 keeps the former defaults, and a new one h
   for (const [version, right] of [[1, "5"], [2, "0"]]) {
     await page.goto("about:blank");
     await page.goto(`#/read/${version}.${packed}`);
+    await page.locator("logarium-widget").evaluate((widget) => {
+      widget.addEventListener("logarium-score", ({ detail }) => (widget.dataset.marks = detail.marks));
+    });
     await page.getByRole("button", { name: right, exact: true }).click();
-    await expect.poll(() => page.locator("logarium-widget").evaluate((widget) => widget.score.earned)).toBe(1);
+    await expect(page.locator("logarium-widget")).toHaveAttribute("data-marks", "1");
   }
 });
 

@@ -13,7 +13,7 @@ group A name=shipping topics=orders protocol=consumer
 16s A stop-polling
 20s B join shipping`;
 
-const openStuck = (page) => openPlayground(page, `#/play?figure=${encodeURIComponent(STUCK)}&v=1`);
+const openStuck = (page) => openPlayground(page, `#/play?figure=${encodeURIComponent(STUCK)}&v=2`);
 
 // Returns the labels and dots that overlap their neighbor or leave the bar.
 function misplaced(root) {

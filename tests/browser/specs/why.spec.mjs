@@ -29,7 +29,7 @@ const readout = (root) => root.locator(".readout");
 
 async function openStuck(page, viewport = { width: 1366, height: 680 }) {
   await page.setViewportSize(viewport);
-  await openPlayground(page, `#/play?figure=${encodeURIComponent(STUCK)}&v=1`);
+  await openPlayground(page, `#/play?figure=${encodeURIComponent(STUCK)}&v=2`);
   await rest(page);
   await page.locator(".track").press("End");
   await expect(readout(page)).toHaveText("t = 26.0 s");

@@ -1090,6 +1090,7 @@ released_struct!(engine::scenario::ConsumerSpec {
     processing: Option<engine::Duration>,
     copy_to: Option<engine::scenario::CopyTo>,
     start: Option<engine::Duration>,
+    established: bool,
     listener: engine::scenario::Listener,
     keep_on_error: Option<u32>,
     only: Vec<String>,

@@ -18,6 +18,7 @@ const TOPIC_NAMES: [&str; 3] = ["orders", "payments", "events"];
 const STREAMING: &str = "streaming";
 const TRANSACTIONAL: &str = "transactional";
 const ISOLATION: Property = Property::Config("isolation.level");
+const RESET: Property = Property::Config("auto.offset.reset");
 
 /// A kind of item that the user can add to a running cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -85,6 +86,7 @@ impl Form {
                 &[("", "Default"), ("read_uncommitted", "read_uncommitted"), ("read_committed", "read_committed")],
             )
         };
+        let reset = || RESET.list("Offset reset", "earliest", &[("earliest", "earliest"), ("", "latest (default)")]);
         let fields = match addition {
             Addition::Topic => vec![
                 name(&TOPIC_NAMES),
@@ -107,14 +109,15 @@ impl Form {
                 let groups = snapshot.consumers.iter().filter_map(|it| Some(&*it.membership.as_ref()?.group));
                 let choices = BTreeSet::from_iter(groups.map(|group| (group, group)).chain([("", "None")]));
                 let name = Property::Name.text("Name", member_names("A", 1, taken), "");
-                vec![name, Property::Group.list("Group", "", &Vec::from_iter(choices)), topic, isolation()]
+                vec![name, Property::Group.list("Group", "", &Vec::from_iter(choices)), topic, reset(), isolation()]
             }
-            Addition::Group => vec![name(&["billing", "shipping", "analytics"]), topic, members, isolation()],
-            Addition::ShareGroup => vec![name(&["workers"]), topic, members],
+            Addition::Group => vec![name(&["billing", "shipping", "analytics"]), topic, members, reset(), isolation()],
+            Addition::ShareGroup => vec![name(&["workers"]), topic, members, reset()],
             Addition::Pipeline => vec![
                 name(&["enricher"]),
                 topic,
                 Property::Output.text("Output", unused(&["results"], taken), ""),
+                reset(),
                 Property::Mode.list(
                     "Delivery",
                     TRANSACTIONAL,
@@ -138,7 +141,7 @@ impl Form {
         let is_idle = self.addition == Addition::Producer && self.value(Property::Mode) != STREAMING;
         let has_topic = !is_idle && self.value(Property::Group).is_empty();
         self.fields.iter().filter(move |field| {
-            has_topic || !matches!(field.property, Property::Topic | Property::Keys | Property::Rate)
+            has_topic || !matches!(field.property, Property::Topic | Property::Keys | Property::Rate | RESET)
         })
     }
 
@@ -182,6 +185,10 @@ impl Form {
             "" => String::new(),
             level => format!(" isolation={level}"),
         };
+        let reset = match self.value(RESET) {
+            "" => String::new(),
+            policy => format!(" reset={policy}"),
+        };
         Ok(match self.addition {
             Addition::Topic => {
                 let partitions = count(Property::Partitions, "partitions", PARTITIONS_MAX as usize)?;
@@ -193,14 +200,14 @@ impl Form {
             }
             Addition::Producer => format!("producer {name}{transactional}{client}"),
             Addition::Consumer => match self.value(Property::Group) {
-                "" => format!("consumer {name} topics={}{isolation}", topic(Property::Topic)?),
+                "" => format!("consumer {name} topics={}{reset}{isolation}", topic(Property::Topic)?),
                 group => format!("{name} join group={}{isolation}", quote(group)),
             },
             Addition::Group => {
-                format!("group {} name={name} topics={}{isolation}", members("A")?, topic(Property::Topic)?)
+                format!("group {} name={name} topics={}{reset}{isolation}", members("A")?, topic(Property::Topic)?)
             }
             Addition::ShareGroup => {
-                format!("share-group {} name={name} topics={}", members("worker")?, topic(Property::Topic)?)
+                format!("share-group {} name={name} topics={}{reset}", members("worker")?, topic(Property::Topic)?)
             }
             Addition::Pipeline if self.value(Property::Topic) == self.value(Property::Output) => {
                 return Err(invalid("The pipeline would read its own output. Choose another output topic."));
@@ -209,7 +216,7 @@ impl Form {
                 let (input, output) = (topic(Property::Topic)?, topic(Property::Output)?);
                 // The default prefix is the group's name, which is also the member's: "enricher-enricher".
                 let prefix = if transactional.is_empty() { "" } else { " app.transactional.id.prefix=tx-" };
-                format!("pipeline {name} from={input} to={output}{transactional}{prefix}")
+                format!("pipeline {name} from={input} to={output}{reset}{transactional}{prefix}")
             }
             Addition::Broker => {
                 let id = name.parse::<u32>().ok().filter(|id| snapshot.brokers.iter().all(|broker| broker.id != *id));

@@ -78,7 +78,8 @@ fn is_needed(Value { owner, name, origin, .. }: &Value, setup: &Sourced) -> bool
 pub fn decode(link: &str) -> Result<Sourced, InputError> {
     let is_row = |it: &Value| rows::find(&it.owner, &it.name).is_some() || table::is_of_pipeline(&it.name);
     let is_valid = |content: &Content| content.values.len() <= VALUES_MAX && content.values.iter().all(is_row);
-    let content = serde_json::from_slice(&unpack(link, VERSION)?).ok().filter(is_valid);
+    let (_, json) = unpack(link, VERSION)?;
+    let content = serde_json::from_slice(&json).ok().filter(is_valid);
     let Content { values, gaps } =
         content.ok_or_else(|| InputError::new("link.broken", "This is not a setup link."))?;
     let scenario = Scenario { name: "setup".to_owned(), ..Scenario::empty(3) };

@@ -177,7 +177,9 @@ impl Simulation {
     pub(super) fn add_consumer(&mut self, plan: Rc<ConsumerPlan>) {
         self.add_pipeline(&plan);
         let number = self.consumers.len() as u32;
-        self.consumers.push(Consumer::new(number, (*plan).clone(), &self.bootstrap));
+        let mut own_plan = ConsumerPlan::clone(&plan);
+        own_plan.inherit_start(&self.consumers);
+        self.consumers.push(Consumer::new(number, own_plan, &self.bootstrap));
         let start = self.moment.time + plan.start;
         self.runtime.start(start, Target::Consumer(number));
     }

@@ -11,7 +11,7 @@ use protocol::transaction::TransactionState;
 use runtime::queue::{self, Body};
 
 use super::Simulation;
-use crate::inspection::{ConsumerInspection, Inspection, Owner, ProducerCondition, Timer, TimerKind};
+use crate::inspection::{ConsumerInspection, ConsumerState, Inspection, Owner, ProducerCondition, Timer, TimerKind};
 
 /// The timers that have been found so far.
 struct Timers(Vec<Timer>);
@@ -36,6 +36,7 @@ impl Simulation {
         let mut timers = Timers(Vec::new());
         for consumer in &clients.consumers {
             self.add_poll_timer(consumer, &mut timers);
+            self.add_assignment_refresh(consumer, &mut timers);
         }
         // A coordinator that is not running expires nothing, and its successor starts every timer afresh.
         for group in snapshot.groups.iter().filter(|group| self.is_running(group.coordinator)) {
@@ -137,13 +138,27 @@ impl Simulation {
     fn add_leader_refresh(&self, group: &GroupSnapshot, all: &Inspection, timers: &mut Timers) {
         let Some(leader) = group.leader.as_ref().and_then(|id| all.member(id)) else { return };
         let Some(leader) = all.consumer(&leader.consumer).filter(|it| it.state.sends_heartbeats()) else { return };
-        let is_stale = |(topic, known): &(Name, Option<u32>)| known.is_some_and(|known| self.has_grown(topic, known));
-        if let Some(until) = leader.metadata_due
-            && leader.topics.iter().any(is_stale)
+        self.add_refresh(leader, &|_| true, timers);
+    }
+
+    /// A consumer that assigns itself a whole topic reads a new partition once its metadata shows it.
+    fn add_assignment_refresh(&self, consumer: &ConsumerInspection, timers: &mut Timers) {
+        if consumer.state == ConsumerState::Running {
+            self.add_refresh(consumer, &|topic| consumer.whole_topics.contains(topic), timers);
+        }
+    }
+
+    /// Adds a consumer's next metadata refresh, if a topic that `matters` has grown since the last one.
+    fn add_refresh(&self, consumer: &ConsumerInspection, matters: &dyn Fn(&Name) -> bool, timers: &mut Timers) {
+        let is_stale = |(topic, known): &(Name, Option<u32>)| {
+            matters(topic) && known.is_some_and(|known| self.has_grown(topic, known))
+        };
+        if let Some(until) = consumer.metadata_due
+            && consumer.topics.iter().any(is_stale)
         {
-            let owner = Owner::Consumer(Rc::clone(&leader.name));
-            let span = ending_at(until, leader.metadata_age_max);
-            timers.add(TimerKind::Metadata, owner, span, metadata_config(leader.is_librdkafka));
+            let owner = Owner::Consumer(Rc::clone(&consumer.name));
+            let span = ending_at(until, consumer.metadata_age_max);
+            timers.add(TimerKind::Metadata, owner, span, metadata_config(consumer.is_librdkafka));
         }
     }
 

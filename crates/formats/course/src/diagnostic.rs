@@ -26,8 +26,6 @@ pub enum Severity {
     Error,
     /// The file works, but perhaps not as intended.
     Warning,
-    /// Only for [`Report::notes`].
-    Note,
 }
 
 /// The result of a check.
@@ -40,9 +38,6 @@ pub struct Report {
     /// The errors and warnings. A lesson lists problems from parsing before problems from playing its steps. A figure
     /// lists errors before warnings.
     pub problems: Vec<Diagnostic>,
-    /// What the author of a figure should know, although nothing is wrong.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub notes: Vec<Diagnostic>,
 }
 
 impl Diagnostic {

@@ -30,9 +30,11 @@ use crate::settings::{Settings, is_view_input};
 use crate::{Lesson, read, suggest, tree};
 
 /// The newest version of links. All versions up to it are read.
-pub const VERSION: u32 = 3;
-/// The version of a link without a script, which earlier releases can open too.
-const VERSION_WITHOUT_SCRIPT: u32 = 2;
+pub const VERSION: u32 = 4;
+/// The version of a link that has neither a script nor an established consumer, which earlier releases can open too.
+const PLAIN_VERSION: u32 = 2;
+/// The version of a link whose script relies on the former defaults of figures.
+const FORMER_DEFAULTS_VERSION: u32 = 3;
 /// The version of the engine's behavior. Raise it whenever the same scenario and commands give a different run; a
 /// test that pins the traces of stored links says when.
 pub const ENGINE_VERSION: u32 = 5;
@@ -99,6 +101,9 @@ pub struct SavedScript {
     pub has_base: bool,
     /// Whether the text has changes that the run lacks, because they have an error or were only just made.
     pub is_ahead: bool,
+    /// Whether the text must be migrated to Kafka's defaults before it is compiled. The link's version says so.
+    #[serde(skip)]
+    pub has_former_defaults: bool,
 }
 
 /// A command in a link.
@@ -246,8 +251,19 @@ pub fn find_act(lesson: &Lesson, id: &str) -> Result<usize, InputError> {
 pub fn encode(shared: &Shared) -> String {
     let mut tree = serde_json::to_value(shared).expect("a link is made of text, numbers and lists");
     drop_secrets(&mut tree, Unknown::Replace);
-    let version = if shared.script.is_some() { VERSION } else { VERSION_WITHOUT_SCRIPT };
-    pack(version as u8, tree.to_string().as_bytes())
+    pack(version_for(shared) as u8, tree.to_string().as_bytes())
+}
+
+fn version_for(shared: &Shared) -> u32 {
+    let has_established_consumer = match &shared.scenario {
+        LinkScenario::Full(scenario) => scenario.consumers.iter().any(|consumer| consumer.established),
+        LinkScenario::Name(_) => false,
+    };
+    match &shared.script {
+        Some(script) if script.has_former_defaults => FORMER_DEFAULTS_VERSION,
+        None if !has_established_consumer => PLAIN_VERSION,
+        _ => VERSION,
+    }
 }
 
 /// Compresses the content of any kind of link, behind its version and a checksum.
@@ -263,11 +279,16 @@ pub fn pack(version: u8, content: &[u8]) -> String {
 /// Reads a link of any version and drops its secrets. White space, which mail programs insert, is ignored. Never
 /// panics, and never unpacks more than [`CONTENT_BYTES_MAX`].
 pub fn decode(link: &str) -> Result<Shared, LinkError> {
-    read_content(&unpack(link, VERSION as u8)?)
+    let (version, content) = unpack(link, VERSION as u8)?;
+    let mut shared = read_content(&content)?;
+    if let Some(script) = &mut shared.script {
+        script.has_former_defaults = u32::from(version) <= FORMER_DEFAULTS_VERSION;
+    }
+    Ok(shared)
 }
 
-/// The content that [`pack`] was given, in a version up to `newest`.
-pub fn unpack(link: &str, newest: u8) -> Result<Vec<u8>, LinkError> {
+/// The version and the content that [`pack`] was given, for a version up to `newest`.
+pub fn unpack(link: &str, newest: u8) -> Result<(u8, Vec<u8>), LinkError> {
     if link.len() > LINK_CHARS_MAX {
         return Err(LinkError::broken(format!("it is longer than {LINK_CHARS_MAX} characters.")));
     }
@@ -285,6 +306,7 @@ pub fn unpack(link: &str, newest: u8) -> Result<Vec<u8>, LinkError> {
         0 => Err(LinkError::broken("there is no version 0.")),
         _ if version > newest => Err(LinkError::Version { version: version.into(), max: newest.into() }),
         _ => miniz_oxide::inflate::decompress_to_vec_with_limit(content, CONTENT_BYTES_MAX)
+            .map(|content| (version, content))
             .map_err(|_| LinkError::broken("its content cannot be unpacked, or is too large.")),
     }
 }

@@ -4,7 +4,7 @@ mod clients;
 mod cluster;
 mod configs;
 mod cursor;
-mod departures;
+mod established;
 pub mod generic;
 mod layers;
 pub mod rates;
@@ -49,12 +49,10 @@ pub async fn compile(sides: &[Story], variants: &Variants, mut report: Reporter)
     }
     report.clone().finish()?;
     let (story, mut runs, mut rest, mut last_action) = (&sides[0], Vec::new(), 0, None);
-    let mut departures = Vec::new();
     for (side, story) in sides.iter().enumerate() {
         let rehearsed = rehearse(story, None, &mut report).await;
         if let Some(Rehearsed { scenario, rest: end, last_action: last, .. }) = report.take(rehearsed) {
             warn_of_empty_inputs(story, &scenario, &mut report);
-            departures.extend(departures::of(story, &scenario, side));
             last_action.get_or_insert(last);
             rest = rest.max(end);
             runs.push(Run { title: messages::Language::ENGLISH.within(|| variants.title(side)), scenario });
@@ -93,7 +91,6 @@ pub async fn compile(sides: &[Story], variants: &Variants, mut report: Reporter)
         lead: options.lead.map(str::to_owned),
         panels: panels(story),
         runs,
-        departures,
         ..Compiled::default()
     };
     for client in story.producers.iter().chain(&story.consumers) {

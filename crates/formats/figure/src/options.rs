@@ -123,7 +123,12 @@ impl Options {
         self.0.iter().filter(|setting| setting.name == UNSET).flat_map(|setting| setting.text().split(','))
     }
 
-    /// Removes those, which another line or a figure's own defaults may have set.
+    /// Whether the author has decided a config, by setting it or by asking for its default.
+    pub fn mentions(&self, config: &str) -> bool {
+        self.config(config).is_some() || self.unset().any(|name| name == config)
+    }
+
+    /// Removes the configs that are [unset](Options::unset), which another line or an option may have set.
     pub fn restore_defaults(&self, configs: &mut BTreeMap<String, String>) {
         self.unset().for_each(|name| drop(configs.remove(name)));
     }

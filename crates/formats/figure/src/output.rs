@@ -5,8 +5,6 @@ use std::collections::BTreeMap;
 use course::Diagnostic;
 use engine::{Duration, Scenario};
 
-use crate::departure::Departure;
-
 /// One side of a `vs`, or the only run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Run {
@@ -51,8 +49,6 @@ pub struct Compiled {
     pub panels: Vec<String>,
     /// Display names of clients.
     pub labels: BTreeMap<String, String>,
-    /// The configs that the figure's defaults have changed. Only [`Compiled::decisive_departures`] are shown.
-    pub departures: Vec<Departure>,
     /// Those of the text, and those that running it has revealed.
     pub warnings: Vec<Diagnostic>,
 }

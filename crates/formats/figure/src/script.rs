@@ -13,6 +13,7 @@ mod line;
 mod normal;
 mod phrases;
 mod scrub;
+mod upgrade;
 mod writer;
 
 use std::rc::Rc;
@@ -36,6 +37,7 @@ pub use export::of_run;
 pub use line::{Line, Term};
 pub use phrases::decimal_seconds;
 pub use scrub::without_secrets;
+pub use upgrade::with_former_defaults;
 pub use writer::Writer;
 
 /// The prefix of the comment lines that store a script inside a scenario file.
@@ -99,6 +101,13 @@ impl Script {
             until: options.until.map(|until| Duration(until.value.max(1_000))),
             warnings: report.finish()?,
         })
+    }
+
+    /// Converts a script that a link or the browser has stored with [the former defaults](with_former_defaults).
+    #[must_use]
+    pub fn upgraded(self) -> Script {
+        let names = self.base.as_ref().map(|base| Names::new(base, Time::MAX));
+        Script { text: upgrade::in_scope(&self.text, &Scope::playground(names)), ..self }
     }
 
     /// Returns the id of the view in the script's first line.

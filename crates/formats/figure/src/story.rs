@@ -96,6 +96,8 @@ pub struct Story {
     /// The ids of all brokers, in ascending order. Never empty after parsing has finished.
     pub broker_ids: Vec<u32>,
     pub has_note_on_broker: bool,
+    /// The number of the first `step`, `ask` or `goal` line.
+    pub first_section_line: Option<usize>,
 }
 
 pub fn find<'a>(things: &'a [Thing], name: &str) -> Option<&'a Thing> {
@@ -128,6 +130,7 @@ impl Story {
             played: None,
             broker_ids: Vec::new(),
             has_note_on_broker: false,
+            first_section_line: None,
         }
     }
 

@@ -110,6 +110,7 @@ pub const PROCESSING: (&str, Kind) = ("processing processing-time", Time);
 pub const DRAIN: (&str, Kind) = ("drain", Rate);
 pub const REPLICAS: (&str, Kind) = ("replicas replication-factor replication.factor replication rf", BROKER_IDS);
 pub const MIN_ISR: (&str, Kind) = ("min.insync.replicas min-isr", Config);
+pub const SHARE_RESET: &str = "share.auto.offset.reset";
 /// The configs that are left at their defaults.
 pub const UNSET: (&str, Kind) = ("unset", Text);
 /// The same range as that of a widget's `height` attribute.
@@ -226,6 +227,7 @@ pub const SHARE_GROUP: Table = &[
     PROCESSING,
     ("release-every", COUNT),
     ("reject-every", COUNT),
+    ("share.auto.offset.reset reset", Config),
     (POLL_RECORDS, Config),
     UNSET,
 ];

@@ -27,7 +27,7 @@ pub use apply::{apply, choose, switch};
 pub use assignor::{of_member as assignor_of, works_with};
 pub use carry::{Carrier, carry, is_written_for};
 pub use configs::{acks_of, commit_order, has_producer_config, of_consumer, of_producer, poll_timeout_ms, set_library};
-pub use consumer_library::set_consumer_library;
+pub use consumer_library::{OFFSET_RESET, pin_default_reset, set_consumer_library};
 pub use current::current;
 pub use members::{copy_member, names_after};
 pub use protocol::{Protocol, ask_for_assignors};

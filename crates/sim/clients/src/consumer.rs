@@ -25,6 +25,7 @@ mod calls;
 mod classic;
 mod closing;
 mod coordinator;
+mod established;
 mod fetcher;
 mod inspect;
 mod librdkafka;

@@ -89,6 +89,8 @@ pub struct ConsumerInspection {
     pub is_librdkafka: bool,
     /// Whether `auto.offset.reset=latest` decides where it starts without a committed offset.
     pub starts_at_end: bool,
+    /// The topics of which it assigns itself every partition, including new ones.
+    pub whole_topics: Vec<Name>,
     /// The topics that it subscribes to or has partitions of, with the partition count in its metadata.
     pub topics: Vec<(Name, Option<u32>)>,
     /// When its next periodic metadata refresh is due.

@@ -138,7 +138,7 @@ pub fn deflated(content: &[u8]) -> Vec<u8> {
 
 #[test]
 fn a_whole_link_with_wrong_content_says_what_is_wrong() {
-    check(&sealed(4, b"whatever comes next"), "link.version", "version 4");
+    check(&sealed(5, b"whatever comes next"), "link.version", "version 5");
     check(&sealed(0, b""), "link.broken", "no version 0");
     check(&sealed(1, b"not deflated"), "link.broken", "unpacked");
     check(&sealed(1, &deflated(b"not json")), "link.broken", "unexpected format");

@@ -31,10 +31,14 @@ pub enum Part {
     Widget,
     /// The parser of figure text, sketches, and a figure that is only a key map.
     Figure,
+    /// The migration of the figure in a link for readers of version 1.
+    Upgrade,
     /// The reader of translation catalogs, which an English page never loads.
     Catalogs,
     /// The engine and the player.
     Simulator,
+    /// The home page's tabs that play a simulation.
+    Tab,
     /// The lesson page and the glossary.
     LessonPage,
     /// An incident as a page of the course.

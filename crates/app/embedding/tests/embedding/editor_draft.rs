@@ -54,9 +54,19 @@ fn other_text_survives_colors_and_links() {
 
 #[test]
 fn a_cut_or_newer_link_is_refused() {
-    for (address, reason) in [("#/embed?figure=gro", "incomplete"), ("#/embed?figure=group&v=2", "newer")] {
+    for (address, reason) in [("#/embed?figure=gro", "incomplete"), ("#/embed?figure=group&v=3", "newer")] {
         assert!(draft::linked(&Location::parse(address)).unwrap().unwrap_err().contains(reason));
     }
+}
+
+#[test]
+fn stored_text_keeps_the_former_defaults_and_new_text_does_not_get_them() {
+    let (text, upgraded) = ("group\n2s A join", "group\n2s A join reset=earliest");
+    let linked = |version| draft::linked(&Location::new(routes::Route::Play).with("figure", text).with("v", version));
+    assert_eq!(linked("1"), Some(Ok(upgraded.to_owned())));
+    assert_eq!(linked("2"), Some(Ok(text.to_owned())));
+    assert_eq!(draft::linked(&draft::link(text)), Some(Ok(text.to_owned())));
+    assert_eq!(draft::stored::from_format_1(text), upgraded);
 }
 
 #[test]

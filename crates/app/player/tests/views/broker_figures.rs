@@ -148,7 +148,7 @@ fn preloaded_records_are_drawn_or_counted() {
 
 #[test]
 fn a_commit_trails_the_position_and_outlasts_its_consumer() {
-    let story = "replication until=8s / group A name=g commit=manual / 1s p send t a,b / 3s A commit / 4s p send t c";
+    let story = "replication until=8s / group A name=g commit=manual / 1s p send t a,b / 4s A commit / 5s p send t c";
     let marks = |text: &str| {
         labels(&export(text)).into_iter().filter(|it| it.starts_with("g: ")).collect::<Vec<_>>().join(", ")
     };

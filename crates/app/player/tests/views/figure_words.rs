@@ -74,8 +74,8 @@ fn a_named_group_at_an_offset_has_its_lag() {
 #[test]
 fn a_consumer_at_an_offset_is_not_a_stalled_one() {
     for view in ["replication", "cluster", "consumer"] {
-        for (lines, is_stalled) in [(" offset=4", false), ("\n2s A stop-polling", true)] {
-            let [picture, _] = pictures(&format!("{view} until=3s\ntopic t records=6\np send t a\nconsumer A{lines}"));
+        for (lines, is_stalled) in [(" offset=4", false), ("\n4s A stop-polling", true)] {
+            let [picture, _] = pictures(&format!("{view} until=5s\ntopic t records=6\np send t a\nconsumer A{lines}"));
             assert_eq!(said(&picture, "").contains("polling"), is_stalled, "{view}{lines}");
         }
     }
@@ -270,7 +270,8 @@ fn a_sequence_warns_of_a_sender_that_it_leaves_out() {
 fn redeliveries_and_moves_among_several_topics_are_explained() {
     for (text, words) in [
         (
-            "topic\ntopic t partitions=1\nshare-group v,w processing=1s\n7s p send t a,b,c,d\n8500ms v crash",
+            "topic\ntopic t partitions=1\nshare-group v,w processing=1s share.acquire.mode=record_limit max.poll.records=1\n\
+             7s p send t a,b,c,d\n8500ms v crash",
             "delivery 2",
         ),
         (

@@ -132,7 +132,8 @@ fn a_share_group_names_the_states_of_its_records() {
     let joining = figure("topic at=3s / share-group w1 / p send tasks a,b");
     assert!(says(&joining, "is waiting for an assignment"), "{:?}", words(&joining));
     let busy = figure(
-        "topic at=10s / topic tasks partitions=1 / share-group w1 processing=2s reject-every=2 / p send tasks a,b,c,d,e",
+        "topic at=10s / topic tasks partitions=1 / share-group w1 processing=2s reject-every=2 \
+         share.acquire.mode=record_limit max.poll.records=1 / p send tasks a,b,c,d,e",
     );
     for state in ["acknowledged", "archived", "acquired", "available"] {
         assert!(busy.tone_of(state).is_some(), "{state} in {:?}", words(&busy));

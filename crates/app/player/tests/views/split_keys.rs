@@ -23,7 +23,7 @@ fn a_cause_is_named_only_if_it_alone_moves_the_key() {
         ("p restart client=librdkafka\np send t k1..40", vec![libraries.clone()]),
         ("producer q client=librdkafka\nq send t k1..40", vec![libraries.clone()]),
         ("p restart client=kafkajs\np send t k1..40", vec![]),
-        ("t grow 4\n20s p send t k1..40", vec![growth.clone()]),
+        ("t grow 4\np send t k1..40", vec![growth.clone()]),
         ("t grow 4\n20s p restart client=kafkajs; send t k1..40", vec![growth.clone()]),
         ("t grow 4\n20s p restart client=librdkafka; send t k1..40", vec![libraries, growth, Cause::Unknown]),
         ("p restart client=java-round-robin\np send t k1..40", vec![Cause::Unknown]),

@@ -8,6 +8,7 @@ use engine::scenario::{ConsumerSpec, Plan, ProducerSpec, ShareConsumerSpec};
 use engine::snapshot::ClientProcess;
 use engine::{Command, InputError, Observer, Timeline};
 use moves::actions;
+use moves::variation::{self, OFFSET_RESET};
 use secrets::Dropped;
 
 use super::rows::definitions;
@@ -147,7 +148,12 @@ fn restart<O: Observer>(timeline: &Timeline<O>, owner: &Owner, configs: Configs)
         }
         Owner::Consumer(name) => {
             let consumer = snapshot.consumers.iter().find(|consumer| *consumer.name == **name)?;
-            let spec = ConsumerSpec { configs, ..starts(timeline).consumer(name, timeline.moment())? };
+            let before = starts(timeline).consumer(name, timeline.moment())?;
+            let had_reset = before.configs.contains_key(OFFSET_RESET);
+            let mut spec = ConsumerSpec { configs, ..before };
+            if had_reset {
+                variation::pin_default_reset(&mut spec);
+            }
             (actions::stop_consumer(consumer), Command::Consumer(spec))
         }
         Owner::ShareConsumer(name) => {

@@ -146,7 +146,13 @@ impl Owner {
                 next.producers.iter_mut().filter(|it| it.name == *name).for_each(|it| edit(&mut it.configs));
             }
             Owner::Consumer(name) => {
-                next.consumers.iter_mut().filter(|it| it.name == *name).for_each(|it| edit(&mut it.configs));
+                for spec in next.consumers.iter_mut().filter(|it| it.name == *name) {
+                    let had_reset = spec.configs.contains_key(moves::variation::OFFSET_RESET);
+                    edit(&mut spec.configs);
+                    if had_reset {
+                        moves::variation::pin_default_reset(spec);
+                    }
+                }
             }
             Owner::ShareConsumer(name) => {
                 next.share_consumers.iter_mut().filter(|it| it.name == *name).for_each(|it| edit(&mut it.configs));

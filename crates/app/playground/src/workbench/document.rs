@@ -40,12 +40,18 @@ impl Document {
     pub(super) fn of_link(saved: &SavedScript, scenario: &Scenario) -> Document {
         let base = saved.has_base.then(|| Rc::new(scenario.clone()));
         let script = Script { text: script::without_secrets(&saved.text), base };
+        let script = if saved.has_former_defaults { script.upgraded() } else { script };
         Document::new(script, if saved.is_ahead { SyncState::Typed } else { SyncState::Behind })
     }
 
     pub(super) fn for_link(&self) -> SavedScript {
         let is_ahead = !matches!(self.sync_state, SyncState::Agreed | SyncState::Behind);
-        SavedScript { text: script::without_secrets(&self.script.text), has_base: self.script.base.is_some(), is_ahead }
+        SavedScript {
+            text: script::without_secrets(&self.script.text),
+            has_base: self.script.base.is_some(),
+            is_ahead,
+            has_former_defaults: false,
+        }
     }
 
     /// Whether the script has edits that would be lost if the script were updated from the run.

@@ -218,6 +218,20 @@ fn a_scenario_that_text_cannot_express_stays_as_a_base_in_links_and_files() {
 }
 
 #[test]
+fn the_script_in_a_link_of_version_3_keeps_the_former_defaults() {
+    let typed = "overview at=20s\ntopic orders records=2\n5s A join # late\n";
+    let mut page = open(&typed.replace("join", "join reset=earliest"));
+    let content = serde_json::to_string(&link(&mut page)).unwrap().replace(" reset=earliest", "");
+    let stored = course::link::decode(&course::link::pack(3, content.as_bytes())).unwrap();
+
+    // Removing secrets or comments writes the link again, and must not pass it off as a new one.
+    assert_eq!(course::link::decode(&course::link::encode(&stored)).as_ref(), Ok(&stored));
+    let mut other = reopened(&page, stored);
+    assert_eq!(text(&other), text(&page));
+    assert!(!link(&mut other).script.unwrap().has_former_defaults);
+}
+
+#[test]
 fn a_terminal_command_is_written_as_its_moves_and_secrets_stay_out_of_links_and_files() {
     let mut page = open(SHOP);
     page.player.run_console("kafka-topics.sh --bootstrap-server localhost:9092 --alter --topic orders --partitions 5");

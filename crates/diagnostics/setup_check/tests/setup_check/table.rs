@@ -95,7 +95,7 @@ fn a_link_keeps_doubts_but_no_file_and_nothing_holds_a_secret() {
     let setup = read(&[PYTHON, BROKER, ("deploy.rb", "require 'kafka'\nKafka.new.producer(required_acks: 1)")]);
     let link = setup.link().unwrap();
     assert!(!Setup::from_link(&link).unwrap().origins().gaps.is_empty());
-    let content = String::from_utf8(course::link::unpack(&link, 1).unwrap()).unwrap();
+    let content = String::from_utf8(course::link::unpack(&link, 1).unwrap().1).unwrap();
     assert!(["app.py", "server.properties", "deploy", "ACKS"].iter().all(|name| !content.contains(name)), "{content}");
     for text in [content, setup.stored(), setup_check::json::report(&start(&setup)).to_string()] {
         assert!(!text.contains("PLACEHOLDER"), "{text}");

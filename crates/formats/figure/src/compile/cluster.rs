@@ -47,9 +47,6 @@ pub fn scenario(story: &Story) -> Scenario {
     for name in INTERNAL_REPLICATION.iter().filter(|_| count < 3) {
         set(name, &if name.ends_with("isr") { 1 } else { count }.to_string());
     }
-    if !story.consumers.is_empty() && !matches!(story.view_id(), "group" | "timeline" | "sequence" | "overview") {
-        set("group.initial.rebalance.delay.ms", "100");
-    }
     if story.consumers.iter().any(|it| it.options.of_consumer().fetches_from_rack.is_some_and(|given| given.value)) {
         set("replica.selector.class", "org.apache.kafka.common.replica.RackAwareReplicaSelector");
     }

@@ -2,6 +2,7 @@
 //! simulation can show when an action has finished, and therefore when the next action can start.
 
 mod rest;
+mod waits;
 
 use std::ops::Range;
 
@@ -13,13 +14,14 @@ use moves::actions::Verb;
 use units::SECOND;
 
 use super::stage::Stage;
-use super::{Cursor, check_time, clients, cluster, locate, refused, resting, sending, volume};
+use super::{Cursor, check_time, clients, cluster, established, locate, refused, resting, sending, volume};
 use crate::keys;
 use crate::names::usual;
 use crate::problem::{Place, Reporter};
 use crate::story::{Act, Story, When};
 use crate::verbs::Role;
 use rest::Watch;
+use waits::Growth;
 
 /// The time between two calls of a producer, and between two looks at a call that has not returned.
 const BEAT: u64 = SECOND / 10;
@@ -37,6 +39,8 @@ struct Thread<'a> {
     awaited: Range<usize>,
     deadline: u64,
     has_had_prelude: bool,
+    /// Whether the last action that it has performed added partitions.
+    follows_growth: bool,
 }
 
 impl Thread<'_> {
@@ -58,6 +62,7 @@ struct Rehearsal<'a> {
     cursor: Cursor,
     cues: Vec<Cue>,
     watch: Watch,
+    growth: Growth,
     last_action: Option<Range<u64>>,
 }
 
@@ -92,9 +97,10 @@ pub async fn rehearse(story: &Story, base: Option<&Scenario>, report: &mut Repor
     let (threads, watch) = threads(story, &mut stage, &mut scenario)?;
     stage.story = story;
     let cursor = Cursor::new(&scenario, story.scope.limits()).map_err(|error| locate(&opening, &scenario, error))?;
-    let mut rehearsal = Rehearsal { stage, scenario, cursor, cues: Vec::new(), watch, last_action: None };
-    for member in &opening.consumers {
-        let of_group = clients::group_configs(&member.options);
+    let growth = Growth::default();
+    let mut rehearsal = Rehearsal { stage, scenario, cursor, cues: Vec::new(), watch, growth, last_action: None };
+    for (member, is_established) in opening.consumers.iter().zip(established::of_consumers(&opening)) {
+        let of_group = clients::group_configs(&member.options, is_established);
         for command in of_group.into_iter().chain(resting::commands(&opening, member)?) {
             // Every member asks for the commands of its group.
             if rehearsal.scenario.script.iter().all(|entry| entry.command != command) {
@@ -103,7 +109,7 @@ pub async fn rehearse(story: &Story, base: Option<&Scenario>, report: &mut Repor
         }
     }
     rehearsal.play(threads).await?;
-    let rest = rehearsal.watch.rest(&mut rehearsal.cursor, &rehearsal.stage).await;
+    let rest = rehearsal.rest().await;
     // A figure with a known end may not have been simulated at all, and its logs would then seem empty.
     if story.consumers.iter().any(|consumer| consumer.options.of_consumer().has_offset()) {
         rehearsal.watch.run(&mut rehearsal.cursor, resting::AFTER_RESET.0, None).await;
@@ -142,17 +148,9 @@ fn cast(stage: &mut Stage<'_>) -> Result<Scenario, Diagnostic> {
         }
         scenario.producers.push(spec);
     }
-    for thing in &story.consumers {
-        let (mut time, mut first) = (0, None);
-        for act in &story.acts {
-            time = if let When::At(own) = act.when { own } else { time };
-            if act.role == Role::Consumer && act.subjects.contains(&thing.name) && first.is_none_or(|(at, _)| time < at)
-            {
-                first = Some((time, act.is(Verb::AddConsumer)));
-            }
-        }
-        match clients::consumer(story, &thing.name, &thing.options, stage.report)? {
-            _ if matches!(first, Some((_, true))) => {}
+    for (thing, is_established) in story.consumers.iter().zip(established::of_consumers(story)) {
+        match clients::consumer(story, &thing.name, &thing.options, is_established, stage.report)? {
+            _ if established::joins_later(story, thing) => {}
             Command::ShareConsumer(spec) => scenario.share_consumers.push(spec),
             Command::Consumer(mut spec) => {
                 spec.start = thing.options.of_consumer().shares_offset.then_some(resting::AFTER_RESET);
@@ -171,6 +169,7 @@ fn threads<'a>(
     scenario: &mut Scenario,
 ) -> Result<(Vec<Thread<'a>>, Watch), Diagnostic> {
     let (opening, mut threads, mut watch) = (stage.story, Vec::new(), Watch::new(story));
+    watch.has_established_group = scenario.consumers.iter().any(|it| it.established && !it.subscribe.is_empty());
     let mut thread = Thread { due: if story.defaults() == "keys" { SECOND } else { BEAT }, ..Thread::default() };
     for act in story.played() {
         let is_first =
@@ -209,8 +208,6 @@ fn check_end(story: &Story, end: u64, place: Place) -> Result<(), Diagnostic> {
 impl Rehearsal<'_> {
     async fn play(&mut self, mut threads: Vec<Thread<'_>>) -> Result<(), Diagnostic> {
         let story = self.stage.story;
-        let has_members = self.scenario.consumers.iter().any(|it| !it.subscribe.is_empty())
-            || !self.scenario.share_consumers.is_empty();
         while let Some(index) =
             (0..threads.len()).filter(|it| !threads[*it].acts.is_empty()).min_by_key(|it| threads[*it].due)
         {
@@ -220,15 +217,13 @@ impl Rehearsal<'_> {
             let position = act.position.filter(|_| !thread.has_had_prelude);
             self.advance(now, position, act.place).await?;
             let is_pending = |index| self.is_pending(&self.cues[index]);
-            let is_early = index == 0
-                && has_members
-                && act.role != Role::Producer
-                && act.when == When::NextLine
-                && now < SETTLING
-                && (matches!(story.defaults(), "group" | "timeline" | "sequence")
-                    || (matches!(act.verb.does, Verb::Seek | Verb::Pause) && now < SECOND));
+            let is_early = index == 0 && waits::is_before_groups(story, act, &self.scenario, &self.cursor);
             if is_early || is_held || (now < thread.deadline && thread.awaited.clone().any(is_pending)) {
                 thread.due += BEAT;
+                continue;
+            }
+            if let Some(due) = self.growth.holds_up(story, act, thread.follows_growth, &self.cursor) {
+                thread.due = due;
                 continue;
             }
             let first = self.cues.len();
@@ -254,6 +249,8 @@ impl Rehearsal<'_> {
                 )
             } else {
                 thread.acts.pop_front();
+                thread.follows_growth = act.grows();
+                self.growth.note(act);
                 let length = self.perform(act, position).await?;
                 self.time(act, now..now + length);
                 let (pause, patience) = thread.acts.front().map_or((0, 0), |next| gap(act, next));
@@ -262,6 +259,24 @@ impl Rehearsal<'_> {
             (thread.due, thread.deadline, thread.awaited) = (now + pause, now + patience, first..self.cues.len());
         }
         Ok(())
+    }
+
+    /// Returns the time at which the run shows its result.
+    async fn rest(&mut self) -> u64 {
+        let story = self.stage.story;
+        let rest = self.watch.rest(&mut self.cursor, &self.stage).await;
+
+        // New partitions have no result until the clients use them, so a figure that ends with them waits for that.
+        let ends_with_growth = story.played().last().is_some_and(Act::grows) && !rest::has_known_end(story);
+        let refresh = waits::last_refresh(story, &self.cursor).filter(|_| ends_with_growth);
+        let Some(refresh) = refresh.filter(|time| volume::check(&self.scenario, time + SETTLING, story).is_ok()) else {
+            return rest;
+        };
+        if !self.watch.run(&mut self.cursor, refresh, None).await {
+            return rest;
+        }
+        self.watch.expect(refresh);
+        self.watch.rest(&mut self.cursor, &self.stage).await
     }
 
     /// Notes that an action is under way, if it is the last one.

@@ -51,6 +51,9 @@ pub fn consumer(
     spec.processing = own.processing.map(Duration).or(spec.processing);
     spec.listener.reload = own.reload.map(Duration).or(spec.listener.reload);
     options.restore_defaults(&mut spec.configs);
+    if options.mentions(variation::OFFSET_RESET) {
+        variation::pin_default_reset(&mut spec);
+    }
     clients::vary(spec, options, report)
 }
 

@@ -311,7 +311,7 @@ impl<'a> Stage<'a> {
             }
             _ => {
                 own.options.extend(options);
-                clients::consumer(self.story, name, &own.options, self.report)?
+                clients::consumer(self.story, name, &own.options, false, self.report)?
             }
         })
     }

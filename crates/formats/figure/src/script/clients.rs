@@ -14,7 +14,6 @@ use super::{Line, Writer, normal, quote};
 
 /// The options that abbreviate several configs, or one long config.
 const SHORTHANDS: [&str; 5] = ["protocol", "assignor", "membership", "commit", "transactions"];
-const SHARE_RESET: &str = "share.auto.offset.reset";
 
 /// Returns candidate lines for a command that starts a client or a broker, best first.
 pub fn starts(writer: &Writer, command: &Command) -> Vec<String> {
@@ -46,8 +45,8 @@ pub fn starts(writer: &Writer, command: &Command) -> Vec<String> {
     };
     let mut phrases = Vec::from_iter(heads.into_iter().filter_map(|head| complete(writer, head, command)));
     if let Some(line) = declaration(writer, command) {
-        let bare = matches!(command, Command::ShareConsumer(_)).then(|| without_group_configs(&line));
-        phrases.extend([line].into_iter().chain(bare));
+        let from_earliest = matches!(command, Command::ShareConsumer(_)).then(|| format!("{line} reset=earliest"));
+        phrases.extend([line].into_iter().chain(from_earliest));
     }
     phrases
 }
@@ -69,10 +68,10 @@ pub fn declaration(writer: &Writer, command: &Command) -> Option<String> {
     complete(writer, head, command)
 }
 
-/// Changes a `share-group` line so that the group starts at the latest offset, which is Kafka's default.
-pub fn without_group_configs(line: &str) -> String {
+/// Changes a consumer's declaration so that it is not established, but starts where the default of `config` says.
+pub fn with_default_reset(line: &str, config: &str) -> String {
     let line = Line::new(line);
-    let unset = line.option("unset").map_or(SHARE_RESET.to_owned(), |others| format!("{others},{SHARE_RESET}"));
+    let unset = line.option("unset").map_or(config.to_owned(), |others| format!("{others},{config}"));
     line.with_option("unset", Some(&unset))
 }
 

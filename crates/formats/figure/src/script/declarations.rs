@@ -3,7 +3,7 @@
 
 use engine::scenario::{BrokerSpec, Preload, TopicSpec};
 use engine::{Command, Scenario};
-use moves::variation::KafkaVersion;
+use moves::variation::{self, KafkaVersion, OFFSET_RESET};
 
 use super::editing::{Kind, Lines};
 use super::phrases::{changed_configs, configs, duration, list, option, stream};
@@ -11,6 +11,7 @@ use super::{Line, Script, Writer, clients, normal, quote};
 use crate::compile::{Cursor, initial_state, usual_assignment};
 use crate::limits;
 use crate::scope::client_starts;
+use crate::vocabulary::SHARE_RESET;
 
 const KINDS: [Kind; 5] = [Kind::Cluster, Kind::Topics, Kind::Producers, Kind::Consumers, Kind::Streams];
 
@@ -145,12 +146,14 @@ fn describe(kind: Kind, scenario: &Scenario, resets_groups: bool) -> Vec<String>
     let mut writer = Writer::of(Cursor::new(&Scenario::empty(1), &limits::PLAYGROUND).expect("it is valid"), "");
     writer.cursor.names.topics.extend(scenario.topics.iter().map(|topic| topic.name.clone()));
     let declare = |mut start: Command| {
+        let is_established = matches!(&start, Command::Consumer(spec) if spec.established);
         match &mut start {
             Command::Producer(spec) if kind == Kind::Producers => {
                 (spec.workload, spec.metadata_age, spec.random_start) = Default::default()
             }
             Command::Consumer(spec) if kind == Kind::Consumers => {
-                (spec.start, spec.member_id, spec.behind, spec.copy_to) = Default::default()
+                (spec.start, spec.member_id, spec.behind, spec.copy_to, spec.established) = Default::default();
+                variation::pin_default_reset(spec);
             }
             Command::ShareConsumer(spec) if kind == Kind::Consumers => {
                 (spec.start, spec.member_id) = Default::default()
@@ -158,8 +161,14 @@ fn describe(kind: Kind, scenario: &Scenario, resets_groups: bool) -> Vec<String>
             _ => return None,
         }
         let line = clients::declaration(&writer, &start)? + &chosen_by_cluster(&start, scenario);
-        let is_bare = matches!(start, Command::ShareConsumer(_)) && !resets_groups;
-        Some(if is_bare { clients::without_group_configs(&line) } else { line })
+
+        // A declaration that says nothing about its reset policy is established.
+        let has_reset = Line::new(&line).option(OFFSET_RESET).is_some();
+        Some(match start {
+            Command::ShareConsumer(_) if !resets_groups => clients::with_default_reset(&line, SHARE_RESET),
+            Command::Consumer(_) if !is_established && !has_reset => clients::with_default_reset(&line, OFFSET_RESET),
+            _ => line,
+        })
     };
     match kind {
         Kind::Cluster => cluster(scenario, &brokers),

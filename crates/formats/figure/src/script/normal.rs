@@ -1,8 +1,10 @@
 //! Normalizes scenarios and commands, so that equivalent ones compare as equal.
 
+use engine::client::libraries::Library;
 use engine::scenario::{BrokerSpec, Brokers, ConsumerSpec, ProducerSpec, Scripted, TopicSpec, Workload};
 use engine::sorting::Order;
 use engine::{Command, Duration, Scenario};
+use moves::variation::OFFSET_RESET;
 
 use crate::compile::ENDLESS;
 use crate::compile::rates::USUAL_INTERVAL;
@@ -81,6 +83,13 @@ fn consumer(spec: &mut ConsumerSpec) {
     spec.only.clear();
     spec.client.take_if(|client| client == "java");
     spec.start.take_if(|start| *start == Duration::ZERO);
+    spec.established &= !spec.configs.contains_key(OFFSET_RESET);
+
+    // This is a scenario's default for a consumer without a group.
+    let is_librdkafka = Library::of_consumer(spec.client.as_deref()).is_librdkafka();
+    if !spec.established && !is_librdkafka && !spec.configs.contains_key("group.id") {
+        spec.configs.entry(OFFSET_RESET.to_owned()).or_insert_with(|| "earliest".to_owned());
+    }
 }
 
 fn workload(workload: &mut Workload) {

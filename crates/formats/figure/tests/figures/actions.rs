@@ -67,9 +67,9 @@ fn words_and_expectations_change_neither_the_layers_nor_the_end() {
 #[test]
 fn a_rewind_before_a_member_has_partitions_gets_a_warning() {
     let warnings =
-        |time: &str| check(&format!("topic until=3s\ntopic t partitions=1\ngroup A,B\n{time} A,B rewind")).unwrap();
+        |time: &str| check(&format!("topic until=8s\ntopic t partitions=1\ngroup A,B\n{time} A,B rewind")).unwrap();
     assert!(warnings("0s")[0].message.contains("has no effect"));
-    assert_eq!(warnings("2s"), []);
+    assert_eq!(warnings("7s"), []);
 }
 
 #[test]

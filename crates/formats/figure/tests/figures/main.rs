@@ -2,7 +2,7 @@
 
 mod actions;
 mod commits;
-mod departures;
+mod defaults;
 mod examples;
 mod fuzz;
 mod group_offsets;
@@ -11,6 +11,7 @@ mod problems;
 mod scripts;
 mod switches;
 mod text;
+mod upgrade;
 mod version;
 mod words;
 

@@ -75,14 +75,29 @@ pub fn skipped(run: &Run<'_>, finding: &Finding, since: Time, explanation: &mut 
     let owner = Some(Subject::consumer(&member.name));
     let reset = forced_reset(run, group, &finding.partition);
 
-    let moved = latest!(
-        run,
-        EventKind::LogStartMoved { partition, log_start_offset, .. }
-            if *partition == finding.partition && finding.offset < Some(*log_start_offset)
-    );
-    if moved.is_some() {
+    // A reset to the end of the log also skips the records that the deletion has left.
+    let lost_position = reset.and_then(|event| match event.kind {
+        EventKind::PositionReset { before, .. } => Some(before),
+        _ => None,
+    });
+    let is_deleted = |offset: Option<u64>| {
+        let moved = latest!(
+            run,
+            EventKind::LogStartMoved { partition, log_start_offset, .. }
+                if *partition == finding.partition && offset < Some(*log_start_offset)
+        );
+        moved.is_some()
+    };
+    let are_all_deleted = is_deleted(finding.offset);
+    if are_all_deleted || (member.starts_at_end && lost_position.is_some() && is_deleted(lost_position)) {
         let deletion = deletion(run, &finding.partition, explanation);
-        explanation.because_both(&deletion, &tr!("{group} had not read those records yet."));
+        let consequence = if are_all_deleted {
+            tr!("{group} had not read those records yet.")
+        } else {
+            let partition = run.partition_name(&finding.partition);
+            tr!("{group} had no valid offset for {partition}, and auto.offset.reset is latest.")
+        };
+        explanation.because_both(&deletion, &consequence);
         explanation.caused_by(run.cause(reset)).decided_by("auto.offset.reset", owner);
         return;
     }

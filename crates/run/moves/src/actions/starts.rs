@@ -100,11 +100,22 @@ impl Starts {
         })
     }
 
-    /// How a consumer was last started.
+    /// How a consumer was last started. A consumer that starts like this again is no longer established.
     pub fn consumer(&self, name: &str, now: Moment) -> Option<ConsumerSpec> {
         let spec =
             self.of(name, now).find_map(|it| if let Command::Consumer(spec) = it { Some(spec) } else { None })?;
-        Some(ConsumerSpec { start: None, member_id: None, only: Vec::new(), ..spec.clone() })
+        let mut again =
+            ConsumerSpec { start: None, member_id: None, established: false, only: Vec::new(), ..spec.clone() };
+        if spec.established {
+            crate::variation::pin_default_reset(&mut again);
+        }
+        Some(again)
+    }
+
+    /// Whether a consumer's latest instance has been there since its topics were empty.
+    pub fn is_established(&self, name: &str, now: Moment) -> bool {
+        let spec = self.of(name, now).find_map(|it| if let Command::Consumer(spec) = it { Some(spec) } else { None });
+        spec.is_some_and(|spec| spec.established && !spec.configs.contains_key(crate::variation::OFFSET_RESET))
     }
 
     /// How a share consumer was last started.

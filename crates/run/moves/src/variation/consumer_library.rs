@@ -8,6 +8,8 @@ use engine::scenario::ConsumerSpec;
 use crate::variation::configs;
 use crate::variation::protocol::STRATEGY;
 
+pub use config_keys::names::RESET as OFFSET_RESET;
+
 /// Java's and librdkafka's names for the same config.
 const NAMES: [(&str, &str); 2] =
     [("fetch.max.wait.ms", "fetch.wait.max.ms"), ("metadata.max.age.ms", "topic.metadata.refresh.interval.ms")];
@@ -29,6 +31,17 @@ pub fn set_consumer_library(spec: &mut ConsumerSpec, client: &str) {
     // Disable the configs that the new library lacks. If neither library knows a name, it is disabled only for
     // librdkafka, which rejects unknown names.
     configs::disable_if(&mut spec.configs, &|name, _| !has(new, name) && (has(old, name) || new.is_librdkafka()));
+}
+
+/// Writes out the library's default for `auto.offset.reset` if the consumer has no group. Such a consumer would
+/// otherwise start at the earliest offset, which is the default of a scenario and not of Kafka.
+pub fn pin_default_reset(spec: &mut ConsumerSpec) {
+    if spec.configs.contains_key("group.id") || !configs::is_java(spec) {
+        return;
+    }
+    if let Some(default) = configs::consumer_library(spec).consumer_default(OFFSET_RESET) {
+        spec.configs.entry(OFFSET_RESET.to_owned()).or_insert(default);
+    }
 }
 
 fn has(library: &Library, name: &str) -> bool {

@@ -19,6 +19,7 @@ impl Consumer {
         let state = self.state(now);
         let partitions = self.subscriptions.partitions.iter();
         let positions = partitions.filter_map(|(partition, own)| Some((partition.clone(), own.position?)));
+        let resets_to_end = self.plan.settings.reset == Reset::Latest && self.plan.behind == 0;
         ConsumerInspection {
             name: Rc::clone(&self.plan.name),
             state,
@@ -26,7 +27,8 @@ impl Consumer {
             is_subscribed: self.subscriptions.is_auto_assigned(),
             is_share: false,
             is_librdkafka: self.plan.is_librdkafka(),
-            starts_at_end: self.plan.settings.reset == Reset::Latest && self.plan.behind == 0,
+            starts_at_end: resets_to_end && !self.subscriptions.starts_at_beginning,
+            whole_topics: self.subscriptions.whole_topics(),
             topics: self.known_topics(),
             metadata_due: self.client.metadata.due_by_age,
             metadata_age_max: self.plan.settings.metadata_age_max,
@@ -97,7 +99,7 @@ impl Consumer {
         names.into_iter().map(|name| (Rc::clone(name), count(name))).collect()
     }
 
-    fn commit_timing(&self) -> CommitTiming {
+    pub(super) fn commit_timing(&self) -> CommitTiming {
         match self.plan.commit.order {
             Some(CommitOrder::Before) => CommitTiming::BeforeProcessing,
             Some(CommitOrder::After) => CommitTiming::AfterProcessing,

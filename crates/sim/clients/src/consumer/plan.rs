@@ -23,6 +23,8 @@ use crate::consumer_call::Topics;
 use crate::consumer_protocol::{Member, MemberSettings};
 use pipeline::library_configs;
 
+const OFFSET_RESET: &str = "auto.offset.reset";
+
 /// A validated consumer.
 #[derive(Clone, Debug)]
 pub struct ConsumerPlan {
@@ -53,6 +55,9 @@ pub struct ConsumerPlan {
     fallback_assignors: Option<&'static [Assignor]>,
     /// When it starts.
     pub start: Duration,
+    /// Whether it has been there since its topics were empty, which matters only with the default reset policy.
+    pub(crate) is_established: bool,
+    pub(crate) has_default_reset: bool,
     pub listener: Listener,
     /// The number of exceptions after which the application still polls.
     pub keep_on_error: u32,
@@ -198,6 +203,8 @@ impl ConsumerPlan {
             drops_aborted: row.has(libraries::Feature::ReadCommitted),
             fallback_assignors: row.falls_back_to_classic.then_some(row.assignors),
             start: spec.start.unwrap_or_default(),
+            is_established: spec.established && !spec.configs.contains_key(OFFSET_RESET),
+            has_default_reset: !spec.configs.contains_key(OFFSET_RESET),
             listener: spec.listener.clone(),
             keep_on_error: spec.keep_on_error.unwrap_or(0),
             seed,
@@ -229,7 +236,13 @@ fn read_configs(spec: &ConsumerSpec) -> Result<(Effective, ConsumerConfig), Conf
     let library = libraries::Library::of_consumer(spec.client.as_deref());
     let read = if library.is_librdkafka() { ConsumerConfig::librdkafka } else { ConsumerConfig::new };
     let effective = Effective::consumer(library.consumer_names(), &library_configs(spec))?;
-    let settings = read(&library.with_consumer_defaults(&effective.configs))?;
+    let mut configs = library.with_consumer_defaults(&effective.configs);
+
+    // A scenario's consumer without a group resets to the earliest offset, which an established one does not need.
+    if let Some(default) = library.consumer_default(OFFSET_RESET).filter(|_| spec.established) {
+        configs.entry(OFFSET_RESET.to_owned()).or_insert(default);
+    }
+    let settings = read(&configs)?;
     Ok((effective, settings))
 }
 

@@ -106,6 +106,7 @@ impl Consumer {
                         outbox,
                     );
                 }
+                self.end_first_positions();
             }
             Err(error) => self.coordinator.offset_fetch_failed(error, &mut self.membership, &mut self.thread, outbox),
         }
@@ -268,6 +269,8 @@ impl Consumer {
         outbox: &mut Outbox,
     ) {
         if self.fetcher.offsets_listed(request, offsets, &mut self.client, &mut self.subscriptions, outbox) {
+            self.commit_first_positions(offsets, outbox);
+            self.end_first_positions();
             self.run(outbox);
         }
     }

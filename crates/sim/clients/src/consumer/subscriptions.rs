@@ -47,6 +47,8 @@ pub(crate) struct SubscriptionState {
     /// Where the application has sought to in topics of the manual assignment whose partitions are not known yet.
     pub early_seeks: SmallMap<Name, OffsetSpec>,
     pub partitions: Assignment,
+    /// The consumer is established, and does not have the positions of its first partitions yet.
+    pub starts_at_beginning: bool,
     /// Records that were fetched and not polled yet, in order of arrival. They are dropped with their partition.
     pub buffer: VecDeque<CompletedFetch>,
     pub backlog: Backlog,
@@ -169,6 +171,7 @@ impl SubscriptionState {
             manual: plan.assign.clone(),
             early_seeks: SmallMap::new(),
             partitions: Assignment::default(),
+            starts_at_beginning: plan.is_established,
             buffer: VecDeque::new(),
             backlog: Backlog::default(),
             queue: VecDeque::new(),
@@ -318,6 +321,11 @@ impl SubscriptionState {
         Ok(true)
     }
 
+    /// Where a partition without a committed offset starts; `None` without a reset policy.
+    fn start_without_offset(&self, now: Time) -> Option<OffsetSpec> {
+        if self.starts_at_beginning { Some(OffsetSpec::Earliest) } else { self.plan.settings.reset.spec(now) }
+    }
+
     /// Applies the reset policy to partitions without a committed offset. Without a policy, the application must seek.
     pub fn reset_positions(
         &mut self,
@@ -325,7 +333,7 @@ impl SubscriptionState {
         thread: &mut ApplicationThread,
         outbox: &mut Outbox,
     ) -> Result<(), KafkaError> {
-        let at = self.plan.settings.reset.spec(outbox.now());
+        let at = self.start_without_offset(outbox.now());
         for partition in missing {
             let Some(state) = self.partitions.get_mut(partition) else { continue };
             state.is_looked_up = false;
@@ -370,6 +378,12 @@ impl SubscriptionState {
         subscribed.iter().chain(self.manual.iter().map(|assigned| &assigned.topic))
     }
 
+    /// The topics of the manual assignment that are not limited to some partitions.
+    pub fn whole_topics(&self) -> Vec<Name> {
+        let whole = self.manual.iter().filter(|assigned| assigned.partition.is_none());
+        whole.map(|assigned| Name::clone(&assigned.topic)).collect()
+    }
+
     /// Whether a partition is part of the manual assignment.
     pub fn is_manually_assigned(&self, partition: &TopicPartition) -> bool {
         self.manual.iter().any(|assigned| {
@@ -379,7 +393,7 @@ impl SubscriptionState {
 
     /// Adds the partitions of the manual assignment that new metadata shows.
     pub fn add_manual_partitions(&mut self, topics: &[(Name, u32)], has_poll_loop: bool, now: Time) {
-        let start = self.plan.settings.reset.spec(now).filter(|_| !has_poll_loop);
+        let start = self.start_without_offset(now).filter(|_| !has_poll_loop);
         for (topic, count) in topics {
             for partition in 0..*count {
                 self.add_manual_partition(&TopicPartition { topic: Rc::clone(topic), partition }, start);

@@ -22,6 +22,7 @@ impl ShareConsumer {
             is_share: true,
             is_librdkafka: false,
             starts_at_end: false,
+            whole_topics: Vec::new(),
             topics: self.topics.iter().map(|name| (Rc::clone(name), count(name))).collect(),
             metadata_due: self.metadata.due_by_age,
             metadata_age_max: self.plan.member.settings.metadata_age_max,

@@ -50,6 +50,11 @@ pub struct ConsumerSpec {
     /// How long the consumer waits before it starts. The default is 0.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub start: Option<Duration>,
+    /// Whether the consumer has been there since its topics were empty. Its first partitions then start at their
+    /// beginning, and its group has committed that position unless the application never commits. Afterward, the
+    /// library's default for `auto.offset.reset` applies. This has no effect if that config is set.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub established: bool,
     /// What the consumer's `ConsumerRebalanceListener` does.
     #[serde(default, skip_serializing_if = "Listener::is_default")]
     pub listener: Listener,

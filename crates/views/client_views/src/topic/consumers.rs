@@ -176,7 +176,12 @@ fn progress(model: &Model<'_>, consumer: &ConsumerSnapshot, behind: u64) -> Stat
     let count = if behind > 0 { backlog::words(model, behind) } else { words::read(consumer.read_count) };
     let is_unused = consumer.read_count + behind == 0 && model.run.last.consumers.iter().all(|it| it.read_count == 0);
     let is_role_known = role::is_in_label(model.input.subject, &consumer.name, "consumer");
-    let value = |name: &str, key| model.run.starts.consumer(name, model.run.snapshot.moment)?.effective(key);
+    let (starts, now) = (&model.run.starts, model.run.snapshot.moment);
+    let value = |name: &str, key| {
+        // The reset policy has not decided where an established consumer started.
+        let is_beside_the_point = key == Key::Reset && starts.is_established(name, now);
+        starts.consumer(name, now).filter(|_| !is_beside_the_point)?.effective(key)
+    };
     let notable = [(Key::Reset, "latest"), (Key::Isolation, "read_committed")].into_iter().find(|(config, unusual)| {
         model.consumers.iter().any(|other| value(other.name, *config).as_deref() == Some(*unusual))
     });

@@ -227,7 +227,11 @@ pub fn of(model: &Model<'_>, member: &Member<'_>) -> Vec<Step> {
             EventKind::Group(GroupEvent::OffsetsCommitted { group, offsets, .. }) if **group == *model.group => {
                 // Show a commit only if it changes the offset of one of this member's partitions.
                 let moved = offsets.iter().filter(|it| committed.insert(it.0.clone(), it.1) != Some(it.1));
-                if moved.filter(|it| model.members.len() == 1 || own.contains(&&it.0)).count() > 0 {
+                let is_own = moved.filter(|it| model.members.len() == 1 || own.contains(&&it.0)).count() > 0;
+                // An established group committed its starting point before the story began.
+                let is_starting_point = offsets.iter().all(|(_, offset)| *offset == 0)
+                    && model.input.run().starts.is_established(name, event.moment);
+                if is_own && !is_starting_point {
                     add_commit(&mut history.steps, offsets, time);
                 }
             }

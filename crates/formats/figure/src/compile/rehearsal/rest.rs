@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use audit::Refusal;
+use engine::event::{Name, TopicPartition};
 use engine::group::GroupEvent;
 use engine::snapshot::BrokerState;
 use engine::transaction::TransactionEvent;
@@ -32,6 +33,9 @@ pub struct Watch {
     /// When records last moved.
     flowed: u64,
     has_uncommitted_reads: bool,
+    pub has_established_group: bool,
+    /// The groups that have committed a record.
+    committed_groups: Vec<Name>,
     /// Such a broker may append a batch long after its producer has given up.
     has_slowed_broker: bool,
     /// For each thing, when the timeout that its last action has started will have expired.
@@ -61,6 +65,11 @@ fn retention(story: &Story, options: &Options) -> u64 {
         0
     };
     if applies { age + config(&story.cluster, "log.retention.check.interval.ms", 300) + 31 * SECOND } else { 0 }
+}
+
+/// Whether the author, or the playground, decides when the run ends.
+pub fn has_known_end(story: &Story) -> bool {
+    story.options.of_figure().until.is_some() || (story.scope.is_playground && !story.infers)
 }
 
 fn has_queued_requests(simulation: &Simulation) -> bool {
@@ -136,9 +145,7 @@ impl Watch {
             // These stand in for filler, which does not prolong a figure.
             E::RecordsRead { records, .. } if records.iter().all(|it| it.key_text.as_deref() == Some("")) => {}
             E::RecordsRead { .. } => (self.flowed, self.has_uncommitted_reads) = (time, true),
-            E::Group(GroupEvent::OffsetsCommitted { .. }) if self.has_uncommitted_reads => {
-                (self.flowed, self.has_uncommitted_reads) = (time, false)
-            }
+            E::Group(GroupEvent::OffsetsCommitted { group, offsets, .. }) => self.see_commit(group, offsets, time),
             E::BatchAppended { batch, .. } | E::DuplicateIgnored { batch, .. }
                 if self.has_slowed_broker && !batch.partition.topic.starts_with("__") =>
             {
@@ -152,6 +159,22 @@ impl Watch {
         }
     }
 
+    fn see_commit(&mut self, group: &Name, offsets: &[(TopicPartition, u64)], time: u64) {
+        // An established group commits its starting point, which covers no record.
+        if self.has_established_group && offsets.iter().all(|(_, offset)| *offset == 0) {
+            return;
+        }
+        // Groups that have formed at different times also commit at different times.
+        let is_first_of_group = !self.committed_groups.contains(group);
+        if is_first_of_group {
+            self.committed_groups.push(Name::clone(group));
+        }
+        let covers_reads = self.has_established_group && is_first_of_group && self.flowed > 0;
+        if std::mem::take(&mut self.has_uncommitted_reads) || covers_reads {
+            self.flowed = time;
+        }
+    }
+
     /// In whole seconds.
     pub async fn rest(&mut self, cursor: &mut Cursor, stage: &Stage<'_>) -> u64 {
         let (story, is_streaming) = (stage.story, stage.is_streaming());
@@ -160,8 +183,7 @@ impl Watch {
         let is_slow = story.consumers.iter().any(|it| it.options.of_consumer().processing.is_some())
             || story.acts.iter().any(|act| act.is(Verb::SlowDown));
         // Where the end is known, a second is enough to learn whether the last action is refused.
-        let is_known = story.options.of_figure().until.is_some()
-            || (story.scope.is_playground && !story.infers)
+        let is_known = has_known_end(story)
             || (is_streaming && story.consumers.is_empty() && story.acts.iter().all(Act::is_stream));
         let mut limit = if is_known {
             cursor.now().0 + if self.timeouts.len() > 1 { SECOND } else { 0 }

@@ -105,7 +105,7 @@ impl Stage<'_> {
                 vec![Command::Producer(self.producer(name)?)]
             }
             Role::Consumer => {
-                let of_group = clients::group_configs(&act.options).filter(|_| name == act.subjects[0]);
+                let of_group = clients::group_configs(&act.options, false).filter(|_| name == act.subjects[0]);
                 of_group.into_iter().chain([self.new_consumer(act, name, act.options.clone(), &snapshot)?]).collect()
             }
             _ => Vec::from_iter(names::broker(name).map(|broker| Command::StartBroker { broker })),
@@ -152,7 +152,7 @@ impl Stage<'_> {
                 return Err(act.place.problem(format!("{name} has no topic to read."), "Add topics=NAME."));
             }
         }
-        let command = clients::consumer(self.story, name, &options, self.report);
+        let command = clients::consumer(self.story, name, &options, false, self.report);
         self.clients.entry(name.to_owned()).or_default().options = options;
         command
     }
