@@ -47,3 +47,13 @@ fn a_transaction_stays_landscape_and_gets_larger_text() {
     let size = still.picture(800.0, None).size;
     assert!(large > 1.25 * normal && size.width > size.height, "{large} px instead of {normal} px in {size:?}");
 }
+
+#[test]
+fn a_tall_comparison_keeps_both_of_its_runs() {
+    let text = "producer text=large\nproducer app linger.ms=0 vs 50\napp send clicks count=6";
+    let still = Still::new(text, None, None).unwrap();
+    for width in [800.0, 1_012.0] {
+        let picture = still.picture(width, None);
+        assert!(picture.item("run:0").is_some() && picture.item("run:1").is_some(), "at {width}");
+    }
+}

@@ -57,11 +57,14 @@ impl Enlarged {
         let normal = text_on_slide(&normal_picture);
         let best = |tried: &[(f32, Enlarged)]| tried.iter().map(|(text, _)| *text).fold(normal, f32::max);
 
-        // A picture that already fills the slide's height gets larger text only by dropping detail.
+        // A picture that already fills the slide's height gets larger text only by dropping detail. A low
+        // comparison would drop one of its runs.
+        let is_comparison = matches!(&still.drawn, Drawn::Run(both) if both.1.sides() > 1);
+        let may_be_lowered = height.is_none() && !is_comparison;
         for aspect in LOW_ASPECTS {
             let low_height = (width / aspect).ceil();
             let exceeds_limit = still.height_max.is_some_and(|limit| low_height > limit);
-            if height.is_some() || exceeds_limit || best(&tried) >= normal * NOTICEABLE_GAIN {
+            if !may_be_lowered || exceeds_limit || best(&tried) >= normal * NOTICEABLE_GAIN {
                 break;
             }
             slices::pause().await;
@@ -106,13 +109,15 @@ impl Enlarged {
     }
 }
 
-/// Whether a picture has all the notes of another, and folds no more things than that.
+/// Whether a picture has all the notes and records of another, and folds no more things than that.
 fn shows_as_much(picture: &Picture, other: &Picture) -> bool {
     let notes = |picture: &Picture| picture.items.iter().filter(|item| item.id.starts_with("figure-note")).count();
+    let records = |picture: &Picture| picture.items.iter().filter(|item| item.record.is_some()).count();
     let folded = |picture: &Picture| -> u64 {
         picture.items.iter().flat_map(|item| &item.omissions).map(|omission| omission.count).sum()
     };
-    is_legible(picture) && notes(picture) >= notes(other) && folded(picture) <= folded(other)
+    let keeps_all = notes(picture) >= notes(other) && records(picture) >= records(other);
+    keeps_all && folded(picture) <= folded(other) && is_legible(picture)
 }
 
 /// Returns the size of the smallest text if the picture is fitted to a slide, as a share of the slide's height.
