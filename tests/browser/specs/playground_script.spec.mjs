@@ -116,7 +116,7 @@ test("a figure and a lesson on another origin open in the playground", WORKBENCH
   await page.locator("[figure]").getByRole("radio", { name: "1", exact: true }).click();
   await page.getByLabel("Save the picture").click();
   const figure = await opened(page.locator("[figure]"));
-  await expect(script(figure)).toHaveValue(`${TEXT}\nproducer p acks=1 | all ssl.key.password=***`);
+  await expect(script(figure)).toHaveValue(`${TEXT.replace("# mine\n", "")}\nproducer p acks=1 | all ssl.key.password=***`);
   expect(figure.url()).not.toContain("hunter2");
   await figure.close();
   await page.setViewportSize({ width: 375, height: 700 });
