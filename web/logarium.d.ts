@@ -1503,6 +1503,8 @@ export type Command =
       };
       /** Forwards every consumed record to another topic. */
       copy_to?: CopyTo;
+      /** Whether the consumer has been there since its topics were empty. Its first partitions then start at their beginning, and its group has committed that position unless the application never commits. Afterward, the library's default for `auto.offset.reset` applies. This has no effect if that config is set. */
+      established?: boolean;
       /** How many exceptions from `poll` the application tolerates. By default it closes the consumer after the first. */
       keep_on_error?: number;
       /** What the consumer's `ConsumerRebalanceListener` does. */
@@ -4202,6 +4204,8 @@ export interface Consumer {
   };
   /** Forwards every consumed record to another topic. */
   copy_to?: CopyTo;
+  /** Whether the consumer has been there since its topics were empty. Its first partitions then start at their beginning, and its group has committed that position unless the application never commits. Afterward, the library's default for `auto.offset.reset` applies. This has no effect if that config is set. */
+  established?: boolean;
   /** How many exceptions from `poll` the application tolerates. By default it closes the consumer after the first. */
   keep_on_error?: number;
   /** What the consumer's `ConsumerRebalanceListener` does. */
