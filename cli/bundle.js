@@ -5,6 +5,7 @@ import { join, parse } from "node:path";
 
 import { offlinePage, readRuntime, trimmedFor, widgetArticle } from "../web/article/page.js";
 import { WIDGETS_MAX } from "../web/article/progress.js";
+import { formerIdAttribute } from "../web/article/released_ids.js";
 import { scormPackage } from "../web/article/scorm_package.js";
 import { isArticle } from "./article.js";
 import { offlineArticle } from "./bundle_article.js";
@@ -43,12 +44,13 @@ export const bundle = {
         throw new Failure(`Cannot bundle ${file}: it has ${article.contents.length} figures, and a package can store the results of ${WIDGETS_MAX} at most. Split the file.`);
       }
     } else {
-      const { attribute, text, title } = await publishable(file, bytes, { page: given });
+      const { attribute, text, released, title } = await publishable(file, bytes, { page: given });
       const collected = new BundleLanguages(given);
       await collected.add({}, attribute === "figure" ? text : undefined);
       const languages = await collected.finish();
       if (!scorm && attribute !== "figure") return writeOutput(output, withLesson(trimmedFor(page, { "lesson-text": text }, languages), title ?? name, text));
-      article = { ...widgetArticle(title ?? name, [[attribute, text]]), languages };
+      const former = scorm ? formerIdAttribute({ [attribute]: text }, "", new Map([[text, released]])) : [];
+      article = { ...widgetArticle(title ?? name, [[attribute, text], ...former]), languages };
     }
     await writeOutput(output, scorm ? scormPackage(await loadFflate(), runtime, article) : offlinePage(runtime, article));
   },

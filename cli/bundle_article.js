@@ -3,6 +3,7 @@
 import { parse } from "node:path";
 import { unescape } from "node:querystring";
 
+import { formerIdAttribute, releasedText } from "../web/article/released_ids.js";
 import { readArticle } from "./article.js";
 import { fileLanguages } from "./article_languages.js";
 import { inlineImage, inlineImageSet, isRemote, localPath } from "./bundle_files.js";
@@ -78,7 +79,9 @@ export async function offlineArticle(file, bytes, shipped, given) {
     root.childNodes.unshift(element);
   }
   const title = written || heading || parse(file).name;
-  const contents = named("logarium-widget").filter((node) => "tagName" in node).map(contentOf);
+  const widgets = named("logarium-widget").filter((node) => "tagName" in node);
+  const contents = widgets.map(contentOf);
+  for (const widget of widgets) addFormerId(widget, inliner.released);
   return { title, language: frontMatter.lang, languages: await languages.finish(), html: parse5.serialize(root), contents };
 }
 
@@ -89,9 +92,21 @@ function contentOf(widget) {
   return script ? { "lesson-text": textOf(script), ...attributes } : attributes;
 }
 
+/**
+ * @param {Element} widget
+ * @param {Map<string, string>} released
+ */
+function addFormerId(widget, released) {
+  const [script] = widget.childNodes.filter((child) => "tagName" in child).filter(isInlineLesson);
+  const attributes = Object.fromEntries(widget.attrs.map(({ name, value }) => [name, value]));
+  for (const [name, value] of formerIdAttribute(attributes, script ? textOf(script) : "", released)) set(widget, name, value);
+}
+
 /** Puts into each element what it refers to. */
 class Inliner {
   hasErrors = false;
+  /** What earlier releases published instead of each text. @type {Map<string, string>} */
+  released = new Map();
   #article;
 
   /**
@@ -181,7 +196,8 @@ class Inliner {
     const address = get(widget, "src");
     if (address) {
       const path = localPath(file, address);
-      const { attribute, text } = await publishable(path, await readInput(path), { own, page: languages.page, reported });
+      const { attribute, text, released } = await publishable(path, await readInput(path), { own, page: languages.page, reported });
+      this.released.set(text, released);
       set(widget, "src", null);
       set(widget, attribute, text);
     }
@@ -195,8 +211,11 @@ class Inliner {
    */
   async #published(text, own) {
     const { file, checked, languages, reported } = this.#article;
-    if (checked.includes(text)) return readersCopy("figure", text);
-    return (await publishable(`${file} (text in a widget)`, Buffer.from(text), { own, page: languages.page, reported })).text;
+    const published = checked.includes(text)
+      ? { text: await readersCopy("figure", text), released: releasedText(text, true) }
+      : await publishable(`${file} (text in a widget)`, Buffer.from(text), { own, page: languages.page, reported });
+    this.released.set(published.text, published.released);
+    return published.text;
   }
 
   /**

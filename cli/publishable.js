@@ -2,6 +2,7 @@
 // @ts-check
 import { basename } from "node:path";
 
+import { releasedText } from "../web/article/released_ids.js";
 import { Failure } from "./errors.js";
 import { decode, withoutValues } from "./lesson_text.js";
 import { checkFile, errorsIn, hasErrors } from "./problems.js";
@@ -28,16 +29,20 @@ export async function checkForPublishing(file, bytes, settings) {
 }
 
 /**
- * The text of a lesson, scenario or figure file, and the widget's attribute that takes it.
+ * The text of a lesson, scenario or figure file, and the widget's attribute that takes it. `released` identifies the
+ * results that learners have from the packages of earlier releases.
  * @param {string} file
  * @param {Buffer} bytes
  * @param {import("./problems.js").Settings} settings
  */
 export async function publishable(file, bytes, settings) {
   const report = await checkForPublishing(file, bytes, settings);
-  if (await isFigure(bytes)) return { attribute: "figure", text: await readersCopy("figure", decode(bytes)), title: null };
-  const text = await readersCopy("lesson-text", decode(bytes));
-  return { attribute: "lesson-text", text: await withoutUnknownValues(file, text, report), title: report.title };
+  const source = decode(bytes);
+  if (await isFigure(bytes)) {
+    return { attribute: "figure", text: await readersCopy("figure", source), released: releasedText(source, true), title: null };
+  }
+  const text = await withoutUnknownValues(file, await readersCopy("lesson-text", source), report);
+  return { attribute: "lesson-text", text, released: releasedText(source, false), title: report.title };
 }
 
 /**

@@ -2,6 +2,7 @@
 // share no state with the site's scripts.
 // @ts-check
 import { offlinePage, readRuntime, widgetArticle } from "./page.js";
+import { formerIdAttribute, releasedText } from "./released_ids.js";
 import { scormPackage } from "./scorm_package.js";
 
 const KEEP_URL_MS = 60_000;
@@ -9,15 +10,19 @@ const KEEP_URL_MS = 60_000;
 const NAME_LENGTH_MAX = 50;
 let isWorking = false;
 
-/** @param {HTMLElement} button Its `data-save` holds the kind of file, the title, the widget's attributes and the page's own text. */
+/** @param {HTMLElement} button Its `data-save` holds the kind of file, the title, the widget's attributes, the page's own text and the figure's source. */
 export async function savePage(button) {
   const status = button.closest(".share-offer")?.querySelector("[role=status]");
   if (isWorking || !status) return;
   isWorking = true;
-  const { isScorm, title, attributes, text } = JSON.parse(button.dataset.save ?? "");
+  const { isScorm, title, attributes, text, source } = JSON.parse(button.dataset.save ?? "");
   const kind = isScorm ? "package" : "page";
   status.textContent = `Making the ${kind} …`;
   try {
+    if (isScorm && source) {
+      const own = Object.fromEntries(attributes);
+      attributes.push(...formerIdAttribute(own, "", new Map([[own.figure, releasedText(source, true)]])));
+    }
     const article = { ...widgetArticle(title, attributes), languages: { used: [text.language], text } };
     const runtime = readRuntime(await selfContainedPage());
     // The development server has the zip library only after it has made the self-contained page.

@@ -3,22 +3,20 @@
 import { defineWidget } from "../element.js";
 import { inlineLesson } from "../widget/element_lesson.js";
 import { BrowserCopies } from "./browser_copy.js";
-import { withoutLanguage } from "./figure_text.js";
 import { Platform, findApi } from "./platform.js";
 import { Progress } from "./progress.js";
 import { Reporter } from "./reporter.js";
 import { ScoreBar, earlierResult, translate } from "./score_bar.js";
+import { FORMER_ID, widgetContent } from "./widget_content.js";
 
 /** @typedef {HTMLElementTagNameMap["logarium-widget"]} Widget */
 
-/** Changing these keeps a widget's stored results. */
-const APPEARANCE = ["class", "height", "id", "language", "messages", "style", "text", "theme"];
 const RETRY_MS = 30_000;
 /** These events show that the learner is at this page. */
 const INPUTS = ["pointerdown", "pointermove", "click", "keydown", "wheel", "scroll"];
 
 const widgets = [...document.querySelectorAll("logarium-widget")];
-const progress = new Progress(widgets.map(contentOf));
+const progress = new Progress(widgets.map(contentOf), widgets.map((widget) => widget.getAttribute(FORMER_ID)));
 const reportsScore = document.documentElement.hasAttribute("data-reports-score");
 const bar = new ScoreBar(update);
 /** @type {Reporter | null} */
@@ -55,9 +53,8 @@ async function start() {
 
 /** @param {Widget} widget */
 function contentOf(widget) {
-  const names = widget.getAttributeNames().filter((name) => !APPEARANCE.includes(name)).sort();
-  const parts = [...names.map((name) => `${name}=${widget.getAttribute(name)}`), inlineLesson(widget) ?? ""].map(withoutLanguage);
-  return parts.join(" ").replace(/\s+/g, " ");
+  const attributes = Object.fromEntries([...widget.attributes].map(({ name, value }) => [name, value]));
+  return widgetContent(attributes, inlineLesson(widget) ?? "");
 }
 
 /**

@@ -153,9 +153,14 @@ export class Progress {
    * again. @type {Map<string, Result>}
    */
   #foreign = new Map();
+  #formerIds;
 
-  /** @param {string[]} contents What each widget shows. Results follow it, wherever the widget stands in the article. */
-  constructor(contents) {
+  /**
+   * @param {string[]} contents What each widget shows. Results follow it, wherever the widget stands in the article.
+   * @param {(string | null)[]} [formerIds] The id that an earlier release gave each widget, if it was another.
+   */
+  constructor(contents, formerIds = []) {
+    this.#formerIds = formerIds;
     const ids = new Set();
     this.results = contents.map((content) => {
       let id = shortHash(content);
@@ -198,7 +203,8 @@ export class Progress {
    * @param {string} data
    */
   #read(data) {
-    const own = new Map(this.results.map((result) => [result.id, result]));
+    const own = new Map(this.results.map((result, index) => [this.#formerIds[index] ?? result.id, result]));
+    for (const result of this.results) own.set(result.id, result);
     const found = [];
     for (const { id, marks, step, points } of entriesIn(data)) {
       const result = own.get(id) ?? this.#foreign.get(id) ?? new Result(id);

@@ -89,5 +89,9 @@ export async function run({ browser, project, lesson, logarium, write, read, tes
       }
     }
     assert.ok(read("noted.logarium.html").includes("ask Is #1 idle? idle=0 | 1\nB join"));
+
+    // Release 2e62fb3 kept the comments on lines of text, so its packages stored results under these ids.
+    const formerIds = [...read("noted.md.html").matchAll(/data-former-id="(\w+)"/g)].map(([, id]) => id);
+    assert.deepEqual(formerIds, ["9tkhy", "9tkhy", "o30fy"]);
   });
 }

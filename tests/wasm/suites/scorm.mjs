@@ -4,10 +4,10 @@ import assert from "node:assert/strict";
 import { Scorm12API } from "scorm-again/scorm12";
 import { validateXML } from "xmllint-wasm";
 
-import { withoutLanguage } from "../../../web/article/figure_text.js";
 import { findApi } from "../../../web/article/platform.js";
-import { WIDGETS_MAX } from "../../../web/article/progress.js";
+import { Progress, WIDGETS_MAX } from "../../../web/article/progress.js";
 import { manifest } from "../../../web/article/scorm_package.js";
+import { withoutLanguage } from "../../../web/article/widget_content.js";
 import { moodleApi } from "../../node/moodle.mjs";
 import { TestBrowser } from "../scorm_browser.mjs";
 
@@ -160,6 +160,12 @@ async function testInteractions(test) {
     const values = { id: "widget1-point1-9wi7g", type: "choice", "correct_responses.0.pattern": "b", student_response: "a", weighting: "1", result: "wrong" };
     const held = Object.entries(server).filter(([name]) => name.startsWith("cmi.interactions."));
     assert.deepEqual(held, Object.entries(values).map(([name, value]) => [`cmi.interactions.0.${name}`, value]));
+  });
+
+  await test("results that are stored under a widget's former id move to today's", () => {
+    const progress = new Progress(["a figure"], ["9tkhy"]);
+    progress.restore("L1;9tkhy10-");
+    assert.equal(progress.suspendData(), `L1;${progress.results[0].id}10-;@`);
   });
 
   await test("a figure's id does not depend on its language", () => {

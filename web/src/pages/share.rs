@@ -163,6 +163,7 @@ pub fn ShareContent(props: &ShareProps) -> Html {
         is_changing: props.is_busy,
         is_graded: options.as_ref().map_or_else(|| has_points(&props.embedded), Options::is_graded),
         embed: Embed(attributes),
+        source: if let Embedded::Figure(text) = &props.embedded { Some(text.clone()) } else { None },
         title: if typed_title.trim().is_empty() {
             title.clone()
         } else {

@@ -11,6 +11,8 @@ use super::hosting::HostingHandle;
 pub struct Subject {
     /// It has no attributes if there is nothing to share.
     pub embed: Embed,
+    /// The figure as its author wrote it. It must not reach readers.
+    pub source: Option<String>,
     /// It may be empty.
     pub title: String,
     /// It is `None` until the translations have loaded.

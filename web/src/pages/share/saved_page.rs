@@ -17,7 +17,13 @@ pub struct SavedPageProps {
 #[component]
 pub fn SavedPage(SavedPageProps { subject, is_scorm, is_primary }: &SavedPageProps) -> Html {
     let text = subject.language.map(PageText::new);
-    let content = serde_json::json!({ "isScorm": is_scorm, "title": subject.name(), "attributes": subject.embed.0, "text": text });
+    let content = serde_json::json!({
+        "isScorm": is_scorm,
+        "title": subject.name(),
+        "attributes": subject.embed.0,
+        "text": text,
+        "source": subject.source,
+    });
     let disabled = !subject.is_ready || subject.language.is_none();
     let class = classes!("button", is_primary.then_some("primary"));
     let label = if *is_scorm { "Save SCORM package" } else { "Save as web page" };

@@ -48,7 +48,8 @@ fn a_lesson_loses_its_comments_and_keeps_strings_that_look_like_comments() {
 
 #[test]
 fn the_figure_text_in_a_lesson_loses_its_comments() {
-    let toml = "title = \"T\"\nscenario = '''\n# Bob\ntopic # Bob\np send t \"a # b\"\n'''\n[[step]]\ncaption = \"# One\"";
+    let toml =
+        "title = \"T\"\nscenario = '''\n# Bob\ntopic # Bob\np send t \"a # b\"\n'''\n[[step]]\ncaption = \"# One\"";
     let json = r##"{ "title": "T", "scenario": "topic # Bob\np send t \"a # b\"", "step": [{ "caption": "# One" }] }"##;
     for text in [toml, json] {
         let copy = of_attribute("lesson-text", text);
@@ -61,7 +62,12 @@ fn the_figure_text_in_a_lesson_loses_its_comments() {
 #[test]
 fn a_share_link_loses_its_script_and_keeps_its_run() {
     let run = Shared::new(LinkScenario::Name("exactly-once".to_owned()));
-    let script = Some(SavedScript { text: "topic # Bob".to_owned(), has_base: true, is_ahead: false, has_former_defaults: false });
+    let script = Some(SavedScript {
+        text: "topic # Bob".to_owned(),
+        has_base: true,
+        is_ahead: false,
+        has_former_defaults: false,
+    });
     let link = encode(&Shared { script, ..run.clone() });
     assert_eq!(decode(&of_attribute("link", &link)), Ok(run));
 }
