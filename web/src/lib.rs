@@ -7,6 +7,7 @@
 
 pub mod api;
 pub mod element;
+pub mod js;
 pub mod pages;
 mod split;
 mod text_decoder;

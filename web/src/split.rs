@@ -37,7 +37,7 @@ pub async fn load_part(name: String) -> Result<(), JsValue> {
         "logs" => Part::Logs,
         _ => return Err(format!("The JavaScript API cannot load the Logarium component \"{name}\".").into()),
     };
-    part.load().await.map_err(|error| crate::api::error::to_js(&error))
+    part.load().await.map_err(|error| crate::js::error::to_js(&error))
 }
 
 async fn install(part: Part) -> Result<(), Failed> {

@@ -1,11 +1,10 @@
 //! The JavaScript API that `logarium.js` calls. Like the app, it is a client of the library crates.
 //!
-//! Reading order: [`value`], [`error`], [`keys`], [`assign`], [`catalog`], [`simulation`]. There is no Kafka logic or
+//! Reading order: [`keys`], [`assign`], [`catalog`], [`simulation`]. There is no Kafka logic or
 //! DOM access here.
 
 pub mod assign;
 pub mod catalog;
-pub mod error;
 mod explanation;
 pub mod exports;
 pub mod figures;
@@ -20,11 +19,12 @@ pub mod poster;
 pub mod search;
 pub mod simulation;
 mod steps;
-pub mod value;
 
 use serde::Serialize;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
+
+use crate::js::{error, value};
 
 #[derive(Serialize)]
 struct Version {

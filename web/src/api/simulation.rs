@@ -12,26 +12,11 @@ use serde::Serialize;
 use wasm_bindgen::JsValue;
 
 use super::{catalog, error, picture, value};
+use crate::js::event::DescribedEvent;
 use course::event_query::Query;
 
 /// The default limit on the events that a query returns.
 const EVENTS_DEFAULT: usize = 10_000;
-
-/// An event with its sentence.
-#[derive(Serialize)]
-pub struct DescribedEvent<'a> {
-    #[serde(flatten)]
-    event: &'a Event,
-    sentence: String,
-    description: String,
-}
-
-impl<'a> DescribedEvent<'a> {
-    /// The event as the API returns it.
-    pub fn new(event: &'a Event) -> DescribedEvent<'a> {
-        DescribedEvent { event, sentence: event.to_string(), description: event.description() }
-    }
-}
 
 /// What a command line printed.
 #[derive(Serialize)]

@@ -17,8 +17,8 @@ use web_sys::Element;
 use super::content::{Content, Mount, Mounted, Simulation};
 use super::host::Host;
 use super::language;
-use crate::api::error;
 use crate::element::tables;
+use crate::js::error;
 
 /// One mounted widget. Freeing it removes the widget's content.
 #[wasm_bindgen]

@@ -11,7 +11,7 @@ use serde::Serialize;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 
-use crate::api::value;
+use crate::js::value;
 
 /// A shared handle of the host object; two are equal if they are of the same widget.
 #[derive(Clone)]

@@ -22,7 +22,7 @@ use super::host::Host;
 use super::load::Loaded;
 use super::playback::{self, Clip};
 use super::reports::{self, SharedScorecard};
-use crate::api::error;
+use crate::js::error;
 
 /// A shared handle; two are equal if they are of the same widget.
 #[derive(Clone)]

@@ -12,7 +12,7 @@ use ui::session::{Rate, Session, Subscription};
 
 use super::host::Host;
 use super::scores;
-use crate::api::simulation::DescribedEvent;
+use crate::js::event::DescribedEvent;
 
 /// Events of the simulation that one frame reports; at high speed the oldest are left out.
 const EVENTS_MAX: usize = 200;

@@ -10,8 +10,8 @@ use ui::session::Session;
 use wasm_bindgen::JsValue;
 
 use super::content::Simulation;
-use crate::api::simulation::DescribedEvent;
-use crate::api::{error, value};
+use crate::js::event::DescribedEvent;
+use crate::js::{error, value};
 
 /// What differs between a lesson, a practice item and a figure.
 pub trait Driver {

@@ -2,7 +2,16 @@
 
 use thiserror::Error;
 
-use crate::{InvalidLine, KeyError, SampleError, limits};
+use crate::{KeyError, SampleError, limits};
+
+/// The first line of a file that is not UTF-8.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct InvalidLine {
+    /// From 1.
+    pub number: u32,
+    /// A part of the line for previews. It begins at the start of a character in every charset, but may end inside one.
+    pub sample: Vec<u8>,
+}
 
 /// Why reading stopped.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]

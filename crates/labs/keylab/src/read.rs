@@ -46,8 +46,8 @@ pub use self::options::{Column, Format, Header, ParseOptions};
 use self::rows::{Split, Splitter};
 use self::sheet::Output;
 use self::stored::StoredCell;
+pub use self::text::Charset;
 use self::text::TextFile;
-pub use self::text::{Charset, InvalidLine};
 use self::workbook::Workbook;
 use crate::{InputError, Keys, Samples, SkippedLines, limits};
 

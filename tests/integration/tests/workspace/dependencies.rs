@@ -53,6 +53,7 @@ const THIRD_PARTY: &[(&str, &[&str])] = &[
             "serde_json",
             "thiserror",
             "toml",
+            "toml_parser",
         ],
     ),
     (

@@ -137,7 +137,7 @@ const SYSTEM_FOLDERS: [&str; 11] =
     ["Applications", "System", "bitnami", "dev", "etc", "opt", "proc", "snap", "sys", "usr", "var"];
 /// The starts of made-up paths, and of URLs and JSON pointers that look like the path of a file.
 const NOT_LOCAL: &str = "/path/to/ C:/path/to/ /Users/ada/ /mnt/shared/config /site/ /src/ /sub/path/ /lessons/ \
-                         /nowhere/ /thrown/ /poll_raised/";
+                         /nowhere/ /pluginfile.php/ /thrown/ /poll_raised/";
 
 #[test]
 fn no_file_names_an_absolute_path_of_one_machine() {

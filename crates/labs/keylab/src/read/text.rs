@@ -2,7 +2,7 @@
 
 use decode::{Decoder, Encoding, NotText};
 
-use crate::InputError;
+use crate::{InputError, InvalidLine};
 
 const BYTE_ORDER_MARKS: [&[u8]; 3] = [b"\xef\xbb\xbf", b"\xff\xfe", b"\xfe\xff"];
 /// How much of an invalid line is kept for a preview, and how much of that comes before its first byte outside ASCII.
@@ -19,15 +19,6 @@ pub trait Charset {
 
     /// Returns what is left at the end of the file, or `None` if the file ends inside a character.
     fn finish(&mut self) -> Option<String>;
-}
-
-/// The first line of a file that is not UTF-8.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct InvalidLine {
-    /// From 1.
-    pub number: u32,
-    /// A part of the line for previews. It begins at the start of a character in every charset, but may end inside one.
-    pub sample: Vec<u8>,
 }
 
 impl InvalidLine {
