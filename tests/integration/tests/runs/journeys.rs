@@ -166,7 +166,7 @@ fn an_aborted_record_is_skipped_only_with_read_committed() {
 
 #[test]
 fn each_delivery_is_a_step() {
-    let run = small("", "group A name=g commit=manual\n8s p send t a\n9s A restart", 70);
+    let run = small("", "group A name=g commit=manual reset=earliest\n8s p send t a\n9s A restart", 70);
     check(&run, 0, &["stored", "read A…for the group g", "read A: Read again…had received it"]);
 
     let run = small("", "share-group w name=g release-every=2\n8s p send t a,b", 20);

@@ -35,7 +35,7 @@ pub fn write<T: Serialize>(content: &T) -> String {
     serde_json::to_string(&Versioned { version: VERSION, content }).expect("drafts are plain data")
 }
 
-/// Reads the result of [`write`]. Returns `None` if it is damaged or has another version.
+/// Reads the result of [`write()`]. Returns `None` if it is damaged or has another version.
 pub fn read<T: DeserializeOwned>(json: &str) -> Option<T> {
     let stored: Versioned<T> = serde_json::from_str(json).ok()?;
     (stored.version == VERSION).then_some(stored.content)
