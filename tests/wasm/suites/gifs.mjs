@@ -40,9 +40,10 @@ export async function run(t) {
     assert.deepEqual([still, renderLesson(figure), renderLesson("sketch text=large\nbox app \"App\""), renderLesson(figure, { width: 400 })].map(smallest), [18, 18, 18, 16]);
   });
 
-  await t.test("a figure without actions goes through its switch", () => {
+  await t.test("a figure without actions goes through its switch, and back to its still picture", () => {
     const { frames } = film("group\ntopic orders partitions=3\ngroup members=1 | 2");
-    assert.deepEqual([frames[0], frames.at(-1)].map((svg) => svg.includes("consumer-2")), [false, true]);
+    const hasSecondMember = frames.map((svg) => svg.includes("consumer-2"));
+    assert.deepEqual([hasSecondMember[0], hasSecondMember.includes(true), hasSecondMember.at(-1)], [false, true, false]);
   });
 
   await t.test("a lesson plays up to a step, without controls", () => {
