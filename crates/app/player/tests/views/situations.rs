@@ -253,3 +253,12 @@ fn a_static_member_that_restarts_during_a_rebalance_does_not_keep_its_partitions
         assert_ne!(picture.facts["outcome.kind"], "static-restart", "at {millis} ms");
     }
 }
+
+#[test]
+fn a_group_that_starts_at_the_end_says_so_when_it_gets_its_partitions() {
+    for options in ["", "protocol=consumer"] {
+        let text = format!("overview\ntopic orders partitions=1\np send orders a,b,c\n5s group A name=late {options}");
+        let picture = Still::new(&text, None, None).expect("the figure is valid").picture(LAPTOP.width, None);
+        assert_eq!(picture.headline(), Some("late will not read 3 records"), "{options}");
+    }
+}

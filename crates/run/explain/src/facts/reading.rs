@@ -9,7 +9,7 @@ use engine::{Command, Duration, EventKind};
 use messages::{tr, trn};
 
 use crate::events::transactions::steps;
-use crate::explanation::{Color, Explanation, Subject};
+use crate::explanation::{Cause, Color, Explanation, Subject};
 use crate::find::Find;
 use crate::kind::Kind;
 use crate::origins::deletion;
@@ -67,6 +67,10 @@ fn started_late(run: &Run<'_>, consumer: &ConsumerInspection) -> Option<Explanat
             if run.consumer_with_id(member) == Some(&consumer.name)
     );
     explanation.caused_by(run.cause(joined.filter(|_| first_round.is_some())));
+    // The group finds the end of the log with its first assignment, which comes seconds after the join.
+    let end = first_round.and_then(|round| round.end);
+    let assigned = tr!("{group} has assigned its partitions");
+    explanation.caused_by(end.map(|end| Cause { event: Some(end.index), ..Cause::new(end.moment, assigned) }));
     explanation.decided_by(
         config,
         Some(if consumer.is_share { Subject::group(group) } else { Subject::consumer(&consumer.name) }),
