@@ -142,7 +142,8 @@ impl Readings {
             return reading.map(|it| it.to_string()).ok_or_else(|| unknown(&path_hint(&path)));
         }
         let facts = || self.facts.iter();
-        let known = HARMS.split(' ').chain(facts().map(|(name, _)| name.as_str()).filter(|it| !it.contains('.')));
+        let of_view = facts().map(|(name, _)| name.as_str()).filter(|it| !it.contains('.') && !is_one_of(it, HARMS));
+        let known = HARMS.split(' ').chain(of_view);
         let fact = facts().find(|(own, _)| own == name).or(facts().find(|(own, _)| is_one_of(name, own)));
         fact.map(|(_, value)| value.clone()).ok_or_else(|| match name {
             _ if is_one_of(name, "partition") => unknown("Name a key that is sent, as in key/alice/partition."),
