@@ -87,6 +87,15 @@ test("opened links do not enter the earlier runs", { tag: "@workbench" }, async 
   await expectDown(page, 1);
 });
 
+test("a link in a new tab offers the user's own run", { tag: "@workbench" }, async ({ page, context }) => {
+  await openPlayground(page);
+  await kill(page, 1);
+  const other = await context.newPage();
+  await openPlayground(other, figureLink("play", "overview\ntopic one"));
+  await fromScenarios(other, /1 command$/);
+  await expectDown(other, 1);
+});
+
 test("a setup survives a link, even if that is edited", { tag: "@failures" }, async ({ page }) => {
   /** @param {string} name */
   const acks = (name) => page.locator('[data-name="acks"]').getByRole("radio", { name, exact: true }).first();

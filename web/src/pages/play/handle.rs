@@ -475,7 +475,7 @@ impl Playground {
         let link = self.link();
         share::keep(&link);
         let should_store = self.has_history() || self.0.recorded_link.borrow().is_some();
-        let provenance = self.0.bench.borrow().provenance().clone();
+        let provenance = self.provenance();
         let is_refused = match self.draft() {
             Some(draft) => {
                 let script = self.0.bench.borrow().script().clone();
@@ -489,6 +489,10 @@ impl Playground {
             self.0.session.read(|player| player.terminal.holds_input() || player.terminal.is_busy());
         let is_recording_unsaved = unsaved::refusal(Work::Recording).is_some();
         self.0.has_unstored_work.set(is_refused || has_terminal_input || is_recording_unsaved);
+    }
+
+    pub fn provenance(&self) -> Provenance {
+        self.0.bench.borrow().provenance().clone()
     }
 
     fn store_run(&self, link: &str, provenance: &Provenance) -> Result<(), store::Refused> {

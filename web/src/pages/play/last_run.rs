@@ -75,7 +75,17 @@ fn set_aside(replaced: String, resumed: Option<&String>) -> Result<(), Refused> 
     store::set(EARLIER, (!text.is_empty()).then_some(&text))
 }
 
+/// The links of the user's own runs besides the one on screen, the newest first.
+pub fn others(shown: &Provenance) -> Vec<String> {
+    // While a link is only looked at, the user's work is still the last run.
+    let last = store::get(REMEMBERED).filter(|last| is_edited(last));
+    let mut links = earlier();
+    links.retain(|link| Some(link) != last.as_ref());
+    links.splice(..0, last.filter(|last| shown.stored.borrow().as_ref() != Some(last)));
+    links
+}
+
 /// The links of runs that were replaced by another tab, visit or scenario, the newest first.
-pub fn earlier() -> Vec<String> {
+fn earlier() -> Vec<String> {
     store::get(EARLIER).unwrap_or_default().lines().map(str::to_owned).collect()
 }

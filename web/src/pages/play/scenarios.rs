@@ -85,11 +85,12 @@ struct PickerProps {
     onopen: Callback<()>,
 }
 
-/// The runs that another tab, visit or scenario has replaced in the browser's storage.
+/// The user's other runs in the browser's storage.
 #[component]
 fn EarlierRuns(props: &PickerProps) -> Html {
     let runs = use_memo((), |()| {
-        last_run::earlier().into_iter().filter_map(|link| Some((describe(&link)?, link))).collect::<Vec<_>>()
+        let links = last_run::others(&props.playground.provenance());
+        links.into_iter().filter_map(|link| Some((describe(&link)?, link))).collect::<Vec<_>>()
     });
     let run = |((name, details), link): &((String, String), String)| {
         let (props, link) = (props.clone(), link.clone());
