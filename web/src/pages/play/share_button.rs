@@ -100,7 +100,7 @@ impl Published {
     }
 
     fn of_text(text: &str) -> Published {
-        let opens = "It opens the editor, with the script, its comments and the answers.";
+        let opens = "It opens the script, with its comments and answers.";
         Published {
             link: Some(Link { fragment: draft::link(text).to_string(), title: EDIT_LINK, opens }),
             embedded: Embedded::Figure(draft::without_secrets(text)),
