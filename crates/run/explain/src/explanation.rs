@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use engine::event::{Name, TopicPartition};
 use engine::inspection::Timer;
-use engine::{Moment, Time};
+use engine::{Event, Moment, Time};
 use messages::tr;
 
 use crate::aspects::Aspects;
@@ -86,6 +86,11 @@ pub struct Cause {
 impl Cause {
     pub(crate) fn new(moment: Moment, title: impl Into<String>) -> Cause {
         Cause { moment, title: title.into(), note: String::new(), color: Color::Neutral, event: None, is_news: true }
+    }
+
+    /// A cause that points at an event, under a title of the caller's choice.
+    pub(crate) fn of_event(event: &Event, title: impl Into<String>) -> Cause {
+        Cause { event: Some(event.index), ..Cause::new(event.moment, title) }
     }
 
     /// The title as a sentence.

@@ -38,6 +38,6 @@ pub(super) fn explain(run: &Run<'_>, event: &Event) -> Option<Explanation> {
     explanation.subjects.extend(failed.map(|(id, _)| Subject::Broker(id)));
     let rule = tr!("The new coordinator has loaded the state from {topic}.");
     explanation.because_of(run.cause(failed.map(|(_, fault)| fault)), &rule);
-    explanation.caused_by(Some(Cause { event: Some(event.index), ..Cause::new(event.moment, headline) }));
+    explanation.caused_by(Some(Cause::of_event(event, headline)));
     Some(explanation)
 }

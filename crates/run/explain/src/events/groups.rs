@@ -71,7 +71,7 @@ fn rebalanced(run: &Run<'_>, state: &GroupSnapshot, rebalance: &Rebalance<'_>) -
     if rebalance.is_first && !is_asked_for {
         explanation.source = Source::Routine;
     }
-    let done = crate::Cause { event: Some(end.index), ..crate::Cause::new(end.moment, headline) };
+    let done = crate::Cause::of_event(end, headline);
     explanation.caused_by(Some(done));
     Some(explanation)
 }

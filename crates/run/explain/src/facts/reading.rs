@@ -70,7 +70,7 @@ fn started_late(run: &Run<'_>, consumer: &ConsumerInspection) -> Option<Explanat
     // The group finds the end of the log with its first assignment, which comes seconds after the join.
     let end = first_round.and_then(|round| round.end);
     let assigned = tr!("{group} has assigned its partitions");
-    explanation.caused_by(end.map(|end| Cause { event: Some(end.index), ..Cause::new(end.moment, assigned) }));
+    explanation.caused_by(end.map(|end| Cause::of_event(end, assigned)));
     explanation.decided_by(
         config,
         Some(if consumer.is_share { Subject::group(group) } else { Subject::consumer(&consumer.name) }),
