@@ -4,8 +4,6 @@ use alloc::borrow::ToOwned;
 use alloc::vec;
 use alloc::vec::Vec;
 
-use sorting::Order;
-
 use crate::java::{self, compare_strings};
 use crate::{InputProblem, TopicPartition};
 
@@ -76,8 +74,7 @@ pub(crate) fn static_first<'a>(by_id: &[u32], instances: impl Iterator<Item = Op
     }
     let instance = |member: &u32| instances[*member as usize];
     let mut order: Vec<u32> = (0..instances.len() as u32).filter(|member| instance(member).is_some()).collect();
-    order
-        .order_by(|one, other| compare_strings(instance(one).unwrap_or_default(), instance(other).unwrap_or_default()));
+    order.sort_by(|one, other| compare_strings(instance(one).unwrap_or_default(), instance(other).unwrap_or_default()));
     order.extend(by_id.iter().filter(|member| instance(member).is_none()));
     order
 }

@@ -2,7 +2,6 @@
 //!
 //! A run is determined by its scenario, its seed and its commands. [`Simulation`] runs one forward, and [`Timeline`]
 //! adds seeking and branches.
-#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 #![warn(missing_docs)]
 
 mod checks;
@@ -20,12 +19,9 @@ pub use protocol::command::{self, Command, Outcome, RecordMetadata, Status};
 pub use protocol::error::{self, InputError, KafkaError};
 pub use protocol::message::MessageDetails;
 pub use protocol::snapshot::{self, Snapshot};
-/// The released name of [`sorting`].
-pub use protocol::sorting as order;
 pub use protocol::time::{self, Duration, Time};
 pub use protocol::{
-    edit_distance, group, internal_partition, limits, log_view, quota, re2j, size, sorting, topic_names, transaction,
-    version,
+    edit_distance, group, internal_partition, limits, log_view, quota, re2j, size, topic_names, transaction, version,
 };
 pub use runtime::rng;
 

@@ -1,5 +1,6 @@
 //! A validated scenario, with names resolved and numbers range-checked. Later code relies on these checks.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use clients::consumer::plan::{ConsumerPlan, Refusal};
@@ -13,7 +14,6 @@ use protocol::scenario::{Scenario, Scripted};
 use protocol::spec::{ConsumerSpec, ProducerSpec};
 use protocol::time::Duration;
 use protocol::version::KAFKA;
-use small_maps::SmallSet;
 
 /// A validated scenario.
 #[derive(Clone, Debug)]
@@ -64,7 +64,7 @@ impl Plan {
 
 fn producers(specs: &[ProducerSpec]) -> Result<Vec<Rc<ProducerPlan>>, InputError> {
     bounded(specs.len(), PRODUCERS_MAX, "producer")?;
-    let mut names = SmallSet::new();
+    let mut names = BTreeSet::new();
     let mut rate = 0;
     let plan = |(index, spec): (usize, &ProducerSpec)| {
         let path = format!("producer[{index}]");
@@ -81,7 +81,7 @@ fn producers(specs: &[ProducerSpec]) -> Result<Vec<Rc<ProducerPlan>>, InputError
 
 fn consumers(specs: &[ConsumerSpec], seed: u64) -> Result<Vec<ConsumerPlan>, InputError> {
     bounded(specs.len(), CONSUMERS_MAX, "consumer")?;
-    let mut names = SmallSet::new();
+    let mut names = BTreeSet::new();
     let mut plans = Vec::new();
     for (index, spec) in specs.iter().enumerate() {
         let path = format!("consumer[{index}]");
@@ -95,7 +95,7 @@ fn consumers(specs: &[ConsumerSpec], seed: u64) -> Result<Vec<ConsumerPlan>, Inp
 
 fn share_consumers(scenario: &Scenario) -> Result<Vec<Rc<ShareConsumerPlan>>, InputError> {
     bounded(scenario.share_consumers.len(), CONSUMERS_MAX, "share_consumer")?;
-    let mut names: SmallSet<&String> = SmallSet::from_iter(scenario.consumers.iter().map(|consumer| &consumer.name));
+    let mut names: BTreeSet<&String> = BTreeSet::from_iter(scenario.consumers.iter().map(|consumer| &consumer.name));
     let mut plans = Vec::new();
     for (index, spec) in scenario.share_consumers.iter().enumerate() {
         let path = format!("share_consumer[{index}]");

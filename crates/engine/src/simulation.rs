@@ -23,6 +23,7 @@ mod shares;
 mod timers;
 pub(crate) mod workloads;
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use broker::{Broker, Preloads};
@@ -35,7 +36,6 @@ use protocol::limits;
 use protocol::message::Payload;
 use protocol::scenario::{Preload, Scenario};
 use protocol::snapshot::ClientProcess;
-use protocol::sorting;
 use protocol::time::{Duration, Time};
 use runtime::outbox::Runtime;
 use runtime::queue::{Body, Entry, Timer};
@@ -489,7 +489,7 @@ fn preloads(plan: &Plan) -> Preloads {
         let partition = TopicPartition { topic: Rc::clone(topic), partition: preload.partition };
         (partition, (batches(preload, &mut number), preload.segments.clone()))
     };
-    sorting::map(plan.cluster.preloads.iter().map(filled))
+    BTreeMap::from_iter(plan.cluster.preloads.iter().map(filled))
 }
 
 /// The producer that sends or receives a message, if any.

@@ -8,16 +8,15 @@ mod spans;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+use litemap::LiteMap;
 use protocol::command::Command;
 use protocol::event::{Event, EventKind};
 use protocol::group::{Callback, GroupEvent, GroupState};
 use protocol::ids::{Name, NodeId, TopicPartition};
 use protocol::scenario::Scenario;
-use protocol::sorting;
 use protocol::spec::ConsumerSpec;
 use protocol::time::{Duration, Time};
 use protocol::transaction::TransactionEvent;
-use small_maps::SmallMap;
 
 use spans::{Origin, Spans};
 
@@ -30,8 +29,8 @@ pub type Standstill = DowntimeTracker;
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct DowntimeTracker {
     /// The group of each consumer.
-    groups_of: SmallMap<Name, Name>,
-    groups: SmallMap<Name, Group>,
+    groups_of: LiteMap<Name, Name>,
+    groups: LiteMap<Name, Group>,
     now: Time,
 }
 
@@ -125,7 +124,7 @@ impl DowntimeTracker {
             }
             EventKind::Group(event) => self.take_group(event),
             EventKind::TopicDeleted { topic } => {
-                for group in self.groups.values_mut() {
+                for (_, group) in &mut self.groups {
                     group.owners.retain(|partition, _| partition.topic != *topic);
                     group.spans.end_where(&|span| span.partition.topic == *topic, self.now);
                 }
@@ -210,10 +209,10 @@ impl DowntimeTracker {
     /// Resets the counters and starts counting at `now`.
     pub fn restart(&mut self, now: Time) {
         self.now = now;
-        for group in self.groups.values_mut() {
+        for (_, group) in &mut self.groups {
             let with_owner = group.owners.iter().filter_map(|(partition, owner)| Some((partition, owner.as_ref()?)));
             let with_owner = with_owner.map(|(partition, owner)| (partition.clone(), Rc::clone(owner)));
-            group.before = sorting::map(with_owner);
+            group.before = BTreeMap::from_iter(with_owner);
             (group.spans.since_restart, group.spans.since_change) = (Origin::at(now), Origin::at(now));
             group.stopped.clear();
             group.given = 0;

@@ -21,7 +21,7 @@ impl From<journey::Journey> for Journey {
         let step = |step: &journey::Step| Step {
             kind: step.kind.id(),
             time: step.moment.map(|moment| moment.time),
-            by: step.by.as_ref().map(explain::Subject::name),
+            by: step.by.as_ref().map(explain::RunEntity::name),
             text: step.text(),
         };
         Journey { steps: journey.steps.iter().map(step).collect() }

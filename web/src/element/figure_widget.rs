@@ -33,7 +33,7 @@ use super::{language, tables};
 const CARD_BORDERS: f32 = 2.0;
 
 /// What draws a figure: a key map, a sketch or a simulation.
-pub trait Stage {
+pub trait FigureBody {
     /// Shows the result of these choices, or with `None` goes back to how it opened.
     fn choose(self: Rc<Self>, choices: Option<&[usize]>) -> Result<(), FigureError>;
     /// The height that the picture needs.
@@ -101,7 +101,7 @@ impl State {
     }
 
     /// What a stage shows, to save as a picture.
-    fn picture(&self, stage: &dyn Stage) -> Source {
+    fn picture(&self, stage: &dyn FigureBody) -> Source {
         let shown = stage.on_screen();
         let options = self.options.borrow();
         Source::Figure {

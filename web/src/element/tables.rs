@@ -11,7 +11,7 @@ use ui::loading::parts::{Task, tables};
 use wasm_bindgen::JsValue;
 
 use super::content::{Mount, Mounted};
-use super::figure_widget::{self, Stage, State};
+use super::figure_widget::{self, FigureBody, State};
 use super::{handle, key_widget, practice_widget, simulation_widget};
 
 /// What other pages use without the simulator.
@@ -32,7 +32,7 @@ pub struct FigureWidget {
     pub open: fn(Mount) -> Task<Mounted>,
 }
 
-type Staging<'a> = Pin<Box<dyn Future<Output = Result<Rc<dyn Stage>, FigureError>> + 'a>>;
+type Staging<'a> = Pin<Box<dyn Future<Output = Result<Rc<dyn FigureBody>, FigureError>> + 'a>>;
 
 pub type OpenStage = fn(Rc<State>, &Mount) -> Staging<'_>;
 

@@ -34,7 +34,7 @@ pub use destination::Destination;
 pub use hosting::current as current_hosting;
 pub use switches::Switches;
 
-use offer::Subject;
+use offer::SharedItem;
 use options::Options;
 use pictures::{Pictures, StillPreview};
 use preview::Preview;
@@ -158,7 +158,7 @@ pub fn ShareContent(props: &ShareProps) -> Html {
     let preview = preview::use_preview(&written);
     let verdict = verdict::use_verdict(&props.embedded).map(|checked| checked.and(preview.outcome()));
     let typed_title = &props.typed_title;
-    let subject = Subject {
+    let subject = SharedItem {
         is_ready: !props.is_busy && !attributes.is_empty() && verdict == Some(Ok(())),
         is_changing: props.is_busy,
         is_graded: options.as_ref().map_or_else(|| has_points(&props.embedded), Options::is_graded),

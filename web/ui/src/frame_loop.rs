@@ -6,8 +6,8 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use std::task::Poll;
 
+use litemap::LiteMap;
 use slices::Slices;
-use small_maps::SmallMap;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
 
@@ -47,7 +47,7 @@ type FrameCallback = Closure<dyn FnMut(f64)>;
 
 #[derive(Default)]
 struct Loop {
-    members: RefCell<SmallMap<u32, Rc<dyn Animated>>>,
+    members: RefCell<LiteMap<u32, Rc<dyn Animated>>>,
     next_id: Cell<u32>,
     /// When the latest frame began.
     now_ms: Cell<f64>,

@@ -11,10 +11,10 @@ use std::rc::Rc;
 
 use engine::event::Event;
 use engine::{Scenario, Snapshot};
+use litemap::LiteMap;
 use messages::Language;
 use picture::{Picture, Size};
 use player::Player;
-use small_maps::SmallMap;
 use views::{KeyStyles, Stage};
 use web_sys::Element;
 use yew::Callback;
@@ -56,7 +56,7 @@ struct Inner {
     before_change: RefCell<Option<Rc<dyn Fn()>>>,
     part_watcher: RefCell<Option<Rc<dyn Fn()>>>,
     listeners: Listeners,
-    painters: RefCell<SmallMap<u32, Painter>>,
+    painters: RefCell<LiteMap<u32, Painter>>,
     next_id: Cell<u32>,
     places: Rc<Places>,
     revision: Cell<u64>,
@@ -68,7 +68,7 @@ struct Inner {
     is_dead: Cell<bool>,
     last_frame_ms: Cell<Option<f64>>,
     /// By run, with the revision that each was taken at.
-    snapshots: RefCell<SmallMap<usize, (u64, Rc<Snapshot>)>>,
+    snapshots: RefCell<LiteMap<usize, (u64, Rc<Snapshot>)>>,
     key_styles: RefCell<Option<Rc<KeyStyles>>>,
     /// The box of the figure that shows this session.
     stage: Cell<Option<Stage>>,

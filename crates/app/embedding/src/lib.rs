@@ -1,5 +1,4 @@
 //! What a widget's attributes mean, and how Share and the editor write them. Nothing here needs a browser.
-#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 pub mod article;
 pub mod choices;

@@ -1,6 +1,5 @@
 //! The names that a view can be focused on.
 
-use engine::sorting::Order;
 use engine::{Command, Timeline};
 use run_stats::RunStats;
 
@@ -42,7 +41,7 @@ pub fn focus_names(run: &Timeline<RunStats>) -> Vec<String> {
         names.extend(topic.partitions.iter().map(|partition| format!("{}-{}", topic.name, partition.partition)));
     }
 
-    names.order();
+    names.sort_unstable();
     names.dedup();
     names
 }

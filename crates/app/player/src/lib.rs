@@ -2,7 +2,6 @@
 //!
 //! A [`Player`] owns one to three timelines and turns elapsed real time into pictures. A [`LessonRunner`] drives a
 //! player through the steps of a lesson, for the app, the widget and the tests alike.
-#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 mod animation;
 mod annotations;

@@ -5,7 +5,6 @@ mod unit;
 
 use std::collections::BTreeMap;
 
-use engine::sorting::Order;
 use engine::timeline::TimedCommand;
 use engine::{Scenario, Time, Timeline};
 use run_stats::RunStats;
@@ -146,7 +145,7 @@ fn chart(
     let peak = series.iter().map(|(_, values)| highest(values)).reduce(f64::max)?;
     let left_out = series.len().saturating_sub(LINES_MAX);
     if left_out > 0 {
-        series.order_by(|one, other| highest(&other.1).total_cmp(&highest(&one.1)));
+        series.sort_by(|one, other| highest(&other.1).total_cmp(&highest(&one.1)));
     }
 
     // Scale each series to the chart's peak, and split it at its gaps.

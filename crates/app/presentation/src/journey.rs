@@ -224,9 +224,9 @@ fn has_happened(step: &Step, playhead: Moment) -> bool {
 }
 
 /// The group or the lone consumer that a step of reading is about.
-fn reader_of(step: &Step) -> Option<&explain::Subject> {
+fn reader_of(step: &Step) -> Option<&explain::RunEntity> {
     if !matches!(step.kind, Kind::Read | Kind::Unread | Kind::Skipped) {
         return None;
     }
-    step.subjects.iter().find(|subject| matches!(subject, explain::Subject::Group(_))).or(step.by.as_ref())
+    step.subjects.iter().find(|subject| matches!(subject, explain::RunEntity::Group(_))).or(step.by.as_ref())
 }

@@ -1,7 +1,6 @@
 //! Presentation logic for the components in `web/`: text, table rows, style rules and input parsing.
 //!
 //! This crate does not depend on browser APIs. Unlike `picture` and `keylab`, it is compiled for small size.
-#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 pub mod assign_lab;
 pub mod figure;

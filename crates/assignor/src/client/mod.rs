@@ -13,8 +13,6 @@ mod sticky;
 use alloc::borrow::ToOwned;
 use alloc::vec::Vec;
 
-use sorting::Order;
-
 use crate::check::{self, MemberView, Sorted};
 use crate::{Assignment, AssignorError, InputProblem, TopicPartition};
 use layout::Layout;
@@ -167,9 +165,9 @@ impl Assignor {
         let mut renamed: Vec<_> = members.iter().map(|member| Member { instance_id: None, ..*member }).collect();
         if matches!(self, Self::Range | Self::RoundRobin) {
             let mut by_id: Vec<_> = (0..members.len()).filter(|place| members[*place].instance_id.is_some()).collect();
-            by_id.order_by_key(|place| members[*place].id);
+            by_id.sort_by_key(|place| members[*place].id);
             let mut by_instance = by_id.clone();
-            by_instance.order_by_key(|place| members[*place].instance_id);
+            by_instance.sort_by_key(|place| members[*place].instance_id);
             for (place, donor) in by_instance.into_iter().zip(by_id) {
                 renamed[place].id = members[donor].id;
             }

@@ -5,8 +5,6 @@ use alloc::collections::BTreeMap;
 use alloc::vec;
 use alloc::vec::Vec;
 
-use sorting::Order;
-
 use super::Group;
 use super::layout::Layout;
 use super::racks::Racks;
@@ -41,7 +39,7 @@ pub(super) fn assign(
     }
     states.iter_mut().for_each(|state| state.assign_remaining(&mut assignment));
     for list in &mut assignment {
-        list.order_by_key(|own| (layout.name_rank[own.topic as usize], own.partition));
+        list.sort_by_key(|own| (layout.name_rank[own.topic as usize], own.partition));
     }
     Some(assignment)
 }

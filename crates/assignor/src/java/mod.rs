@@ -8,8 +8,6 @@ mod table;
 use alloc::vec::Vec;
 use core::cmp::Ordering;
 
-use sorting::Order;
-
 pub use partitioner::hash::java::string_hash_code as string_hash;
 pub(crate) use table::{Table, capacity_for, capacity_of_copy};
 
@@ -48,7 +46,7 @@ pub(crate) fn sorted(texts: &[&str]) -> Vec<u32> {
     order.sort_unstable();
     let text = |number: &u64| texts[*number as u32 as usize];
     for alike in order.chunk_by_mut(|one, other| one >> 32 == other >> 32).filter(|alike| alike.len() > 1) {
-        alike.order_by(|one, other| compare_strings(text(one), text(other)));
+        alike.sort_by(|one, other| compare_strings(text(one), text(other)));
     }
     order.into_iter().map(|number| number as u32).collect()
 }

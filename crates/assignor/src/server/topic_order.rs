@@ -4,8 +4,6 @@
 
 use alloc::collections::BTreeMap;
 
-use sorting::Order;
-
 use crate::TopicPartition;
 
 /// The insertion order of topics in a map.
@@ -29,6 +27,6 @@ impl TopicOrder {
 
     /// Sorts a member's partitions: topics in this order, each with its partitions ascending.
     pub fn sort(&self, list: &mut [TopicPartition]) {
-        list.order_by_key(|own| (self.ranks.get(&own.topic).copied(), own.partition));
+        list.sort_by_key(|own| (self.ranks.get(&own.topic).copied(), own.partition));
     }
 }

@@ -6,8 +6,6 @@ use alloc::vec;
 use alloc::vec::Vec;
 use core::cmp::Ordering;
 
-use sorting::Order;
-
 use super::Spec;
 use super::spec::Numbers;
 use super::topic_order::TopicOrder;
@@ -39,7 +37,7 @@ pub(super) fn assign(spec: &Spec<'_>) -> Result<Assignment, AssignorError> {
     builder.keep()?;
     let mut topics: Vec<u32> =
         (0..spec.group.topics.len() as u32).filter(|topic| !builder.subscribers[*topic as usize].is_empty()).collect();
-    topics.order_by(|one, other| builder.compare_topics(*one, *other));
+    topics.sort_by(|one, other| builder.compare_topics(*one, *other));
     builder.assign_remaining(&topics);
     topics.retain(|topic| builder.subscribers[*topic as usize].len() >= 2);
     builder.balance(&topics);
@@ -137,7 +135,7 @@ impl Builder<'_> {
 
     fn balancer(&self, topic: u32) -> Balancer {
         let mut members = self.subscribers[topic as usize].clone();
-        members.order_by_key(|member| self.sizes[*member as usize]);
+        members.sort_by_key(|member| self.sizes[*member as usize]);
         Balancer::new(members, &self.sizes)
     }
 

@@ -22,12 +22,10 @@ mod wording;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use sorting::Order;
-
 use crate::incident::{Explanation, Incident};
 use crate::observation::{Logs, Role};
 use roster::Roster;
-use scope::Subject;
+use scope::LogOwner;
 
 const NO_KAFKA_LINES: &str = "No consumer group or transaction messages were recognized. Paste the consumers' logs from around the rebalance, \
      with org.apache.kafka at INFO or librdkafka's debug=cgrp. For any other library, paste the broker's \
@@ -45,18 +43,18 @@ pub fn explain(logs: &Logs) -> Explanation {
         tenure::trace(&mut lines, scope.len());
         let roster = Roster::identify(&mut lines);
         let (findings, incident) = match subject {
-            Subject::Group(name) => {
+            LogOwner::Group(name) => {
                 let (findings, incident) = group::diagnose(&lines, &roster);
                 (findings, Incident { group: name.map(String::from), ..incident })
             }
-            Subject::Producer(id) => {
+            LogOwner::Producer(id) => {
                 (producer::diagnose(&lines), Incident { transactional_id: id.map(String::from), ..Incident::default() })
             }
         };
         clock_notices.extend(clock::unaligned_notice(&findings, &logs.files));
         ranked.extend(summary::complete(incident, findings, &roster, &logs.files));
     }
-    ranked.order_by_key(|(severity, _)| Reverse(*severity));
+    ranked.sort_by_key(|(severity, _)| Reverse(*severity));
 
     let mut notices = logs.notices.clone();
     notices.extend(clock_notices);

@@ -10,7 +10,7 @@ use engine::{Duration, Scenario, Time};
 use moves::variation;
 
 use crate::cue::{Cue, sight};
-use crate::run::Run;
+use crate::run::FaultRun;
 use crate::timing::{SEND_INTERVAL, Timing};
 
 /// The work limit for the simulation that measures when a group processes records and when it commits.
@@ -30,7 +30,7 @@ pub struct CommitOverlap {
 
 /// Finds a start time at which the consumer will commit during processing. Returns `None` if there is no such time.
 pub fn meeting(scenario: &Scenario, spec: &ConsumerSpec) -> Option<CommitOverlap> {
-    let (mut run, end) = (Run::new(scenario).ok()?, Time::ZERO + Timing::of(scenario).warm_up);
+    let (mut run, end) = (FaultRun::new(scenario).ok()?, Time::ZERO + Timing::of(scenario).warm_up);
     let (mut polled, mut committed, mut seen) = (None, None, Vec::new());
     // Watch all similar consumers, because any of them may be assigned the partition with the records.
     let is_peer = |name: &str| {

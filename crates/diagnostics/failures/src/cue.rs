@@ -7,7 +7,7 @@ use engine::simulation::evidence::{Evidence, Note};
 use engine::{EventKind, NodeId};
 use serde::{Deserialize, Serialize};
 
-use crate::run::Run;
+use crate::run::FaultRun;
 
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Cue {
@@ -40,7 +40,7 @@ pub struct Sighting {
 }
 
 /// Adds the cues of a run's last entry.
-pub fn sight(run: &Run, seen: &mut Vec<Sighting>) {
+pub fn sight(run: &FaultRun, seen: &mut Vec<Sighting>) {
     let mut add = |cue,
                    client: Option<&Name>,
                    partition: Option<&TopicPartition>,
@@ -88,7 +88,7 @@ pub fn sight(run: &Run, seen: &mut Vec<Sighting>) {
 }
 
 /// Adds [`Cue::Positioned`] for partitions that have records. It takes a snapshot, so [`sight`] leaves it out.
-pub fn sight_position(run: &Run, seen: &mut Vec<Sighting>) {
+pub fn sight_position(run: &FaultRun, seen: &mut Vec<Sighting>) {
     for note in Evidence(&run.simulation).notes() {
         if let Note::Positioned { partition, offset: 1.., .. } = note {
             let state = run.simulation.snapshot(0);

@@ -16,7 +16,7 @@ use crate::fault::KINDS;
 use crate::options::Options;
 use crate::plans::{Plan, Plans};
 use crate::report::{BlindSpot, Culprit, Finding, Kind};
-use crate::run::{Run, Traffic};
+use crate::run::{FaultRun, Traffic};
 use crate::setup::Setup;
 use crate::tasks::{Answer, Blame, Explored, Fingerprint, Found, Goal, Outcome, Shortest, Task, TaskId};
 use crate::timing::Timing;
@@ -129,7 +129,7 @@ pub struct Explorer {
 
 impl Explorer {
     pub fn new(scenario: &Scenario, options: Options, round: u32) -> Result<Explorer, InputError> {
-        Run::new(scenario)?;
+        FaultRun::new(scenario)?;
         let (scenarios, assumptions) = scale::scale(scenario);
         let mut explorer = Explorer {
             results: Results { assumptions, blind_spots: blind_spots::of_setup(scenario), ..Results::default() },
@@ -230,7 +230,7 @@ impl Explorer {
     }
 
     fn add_subject(&mut self, scenario: Rc<Scenario>, options: Options) -> Result<(), InputError> {
-        let mut run = Run::new(&scenario)?;
+        let mut run = FaultRun::new(&scenario)?;
         // Topics are created at time 0.
         while run.step(engine::Time::ZERO) {}
         self.results.configs.add(&scenario, &run.simulation);

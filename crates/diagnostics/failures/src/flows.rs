@@ -45,7 +45,7 @@ const IDENTIFIERS: [&str; 3] = [TRANSACTIONAL_ID, INSTANCE_ID, "app.output"];
 
 /// The members of one group that read one topic.
 #[derive(Clone)]
-pub struct Stage {
+pub struct ConsumerStage {
     pub topic: String,
     pub members: Vec<Member>,
 }
@@ -56,7 +56,7 @@ pub struct Flow {
     pub producer: Option<ProducerSpec>,
     /// It has a count of 0 if only the topic is known.
     pub workload: Workload,
-    pub stages: Vec<Stage>,
+    pub stages: Vec<ConsumerStage>,
 }
 
 impl Flow {
@@ -151,8 +151,8 @@ fn input_topics(setup: &Setup) -> Vec<String> {
     if names.is_empty() { vec!["events".to_owned()] } else { names }
 }
 
-fn stages(setup: &Setup, all_topics: &[String]) -> Vec<Stage> {
-    let mut stages: Vec<Stage> = Vec::new();
+fn stages(setup: &Setup, all_topics: &[String]) -> Vec<ConsumerStage> {
+    let mut stages: Vec<ConsumerStage> = Vec::new();
     for member in setup.members.iter().filter(|member| member.has_progress()) {
         let group = member.configs().get(GROUP_ID);
         let mut inputs = member.inputs(&setup.topics);
@@ -164,7 +164,7 @@ fn stages(setup: &Setup, all_topics: &[String]) -> Vec<Stage> {
         for topic in inputs.into_iter().filter(|topic| is_usable(topic) && member.output() != Some(topic)) {
             let is_peer = |other: &Member| joins(member) && joins(other) && other.configs().get(GROUP_ID) == group;
             let Some(stage) = stages.iter_mut().find(|it| it.topic == topic && is_peer(&it.members[0])) else {
-                stages.push(Stage { topic, members: vec![member.clone()] });
+                stages.push(ConsumerStage { topic, members: vec![member.clone()] });
                 continue;
             };
             let is_new = || stage.members.iter().all(|it| member_profile(setup, it) != member_profile(setup, member));
@@ -178,8 +178,8 @@ fn stages(setup: &Setup, all_topics: &[String]) -> Vec<Stage> {
 }
 
 /// The flow that ends in a stage, with at most `length` stages.
-fn flow_to(last: &Stage, stages: &[Stage], sources: &[Flow], length: usize) -> Flow {
-    let feeds = |stage: &&Stage| {
+fn flow_to(last: &ConsumerStage, stages: &[ConsumerStage], sources: &[Flow], length: usize) -> Flow {
+    let feeds = |stage: &&ConsumerStage| {
         stage.members[0].output() == Some(&last.topic)
             && last.members.iter().all(|it| !stage.members.contains(it) && it.output() != Some(&stage.topic))
     };

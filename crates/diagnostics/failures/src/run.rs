@@ -21,7 +21,7 @@ pub struct Traffic {
 }
 
 #[derive(Clone)]
-pub struct Run {
+pub struct FaultRun {
     pub simulation: Simulation,
     pub audit: Audit,
     pub events: Vec<Event>,
@@ -42,11 +42,11 @@ pub struct Run {
     has_orphaned_append: bool,
 }
 
-impl Run {
-    pub fn new(scenario: &Scenario) -> Result<Run, InputError> {
+impl FaultRun {
+    pub fn new(scenario: &Scenario) -> Result<FaultRun, InputError> {
         let (mut simulation, audit, traffic) = (Simulation::new(scenario)?, Audit::default(), Traffic::default());
         simulation.stop_trace_hash();
-        Ok(Run {
+        Ok(FaultRun {
             simulation,
             audit,
             events: Vec::new(),

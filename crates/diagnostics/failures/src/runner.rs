@@ -8,7 +8,7 @@ use engine::{Duration, Scenario, Time};
 
 use crate::plans::Plan;
 use crate::report::Kind;
-use crate::run::{Run, Traffic};
+use crate::run::{FaultRun, Traffic};
 use crate::shrink::Shrinker;
 use crate::tasks::{Answer, Blame, Explored, Fingerprint, Found, Goal, Outcome, Task, TaskId};
 use crate::timing::Timing;
@@ -182,14 +182,14 @@ impl Runner {
     }
 }
 
-fn from_the_beginning(scenario: &Rc<Scenario>, end: impl Fn(&Run) -> Time) -> ControlFlow<Answer, Trial> {
-    let Ok(run) = Run::new(scenario) else { return Break(Answer::Nothing) };
+fn from_the_beginning(scenario: &Rc<Scenario>, end: impl Fn(&FaultRun) -> Time) -> ControlFlow<Answer, Trial> {
+    let Ok(run) = FaultRun::new(scenario) else { return Break(Answer::Nothing) };
     let end = end(&run);
     Continue(Trial::new(Rc::clone(scenario), run, end))
 }
 
 /// Returns an end time that allows the scenario's workloads and commands to finish and all timeouts to expire.
-fn given_end(scenario: &Scenario, run: &Run) -> Time {
+fn given_end(scenario: &Scenario, run: &FaultRun) -> Time {
     let timing = Timing::of(scenario);
     let last = scenario.script.iter().map(|it| Time::ZERO + it.at).fold(run.simulation.horizon(), Time::max);
     (last + timing.expiry + timing.delivery + timing.delivery).min(engine::limits::TIME_MAX)

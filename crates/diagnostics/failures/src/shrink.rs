@@ -6,7 +6,7 @@ use std::rc::Rc;
 use engine::{Scenario, Time};
 
 use crate::report::Kind;
-use crate::run::Run;
+use crate::run::FaultRun;
 use crate::scale;
 use crate::trial::Trial;
 
@@ -53,7 +53,7 @@ impl Shrinker {
             Stage::Control(harmful) => (Rc::clone(&harmful.scenario), Vec::new()),
             Stage::Done => return None,
         };
-        let run = Run::new(&form).ok()?;
+        let run = FaultRun::new(&form).ok()?;
         Some(Trial::new(form, run, Time::ZERO).with_schedule(schedule, end))
     }
 

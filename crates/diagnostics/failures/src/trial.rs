@@ -14,7 +14,7 @@ use crate::incidents::Incident;
 use crate::plans::Plan;
 use crate::report::Kind;
 use crate::rest::is_at_rest;
-use crate::run::Run;
+use crate::run::FaultRun;
 use crate::timing::Timing;
 
 /// The work of one slice, which takes a few milliseconds.
@@ -66,7 +66,7 @@ enum Next {
 #[derive(Clone)]
 pub struct Trial {
     pub scenario: Rc<Scenario>,
-    pub run: Run,
+    pub run: FaultRun,
     pub injections: Vec<Injection>,
     pub timing: Timing,
     /// It has a scenario of its own, and at most one fault.
@@ -90,7 +90,7 @@ pub struct Trial {
 
 impl Trial {
     /// A run without faults.
-    pub fn new(scenario: Rc<Scenario>, run: Run, end: Time) -> Trial {
+    pub fn new(scenario: Rc<Scenario>, run: FaultRun, end: Time) -> Trial {
         Trial {
             timing: Timing::of(&scenario),
             scenario,
@@ -112,7 +112,7 @@ impl Trial {
     }
 
     fn of_incident(Incident { scenario, patience, aftermath, kinds, .. }: Incident) -> Option<Trial> {
-        let run = Run::new(&scenario).ok()?;
+        let run = FaultRun::new(&scenario).ok()?;
         let plain = Trial::new(Rc::new(scenario), run, Time::ZERO + aftermath);
         let timing = Timing { patience, ..plain.timing };
         Some(Trial { timing, is_incident: true, kinds: kinds.into(), aftermath, ..plain })

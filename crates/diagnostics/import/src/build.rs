@@ -59,7 +59,7 @@ pub(crate) async fn scenario(sections: &[Section], draft: &mut Draft) -> Result<
 fn note_ignored_configs(draft: &mut Draft) {
     let configs = draft.configs.iter().chain(draft.brokers.values().flat_map(|broker| &broker.configs));
     let ignored = configs.filter(|(name, value)| engine::ignored::broker_config(name, value).is_some());
-    let names = Vec::from_iter(engine::sorting::set(ignored.map(|(name, _)| name.clone())));
+    let names = Vec::from_iter(BTreeSet::from_iter(ignored.map(|(name, _)| name.clone())));
     draft.report.note_list("These broker configs have no effect on the simulation", &names);
 }
 

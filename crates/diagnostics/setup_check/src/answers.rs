@@ -25,7 +25,7 @@ use crate::names::{COMMIT, COMMIT_STYLE, OFFSET_STORE};
 use effects::Outdated;
 use inventory::Inventory;
 pub use question::Question;
-use subject::{KEEP, REMOVE, Subject, YES};
+use subject::{AnswerTarget, KEEP, REMOVE, YES};
 
 const READ: &str = "read";
 const REASON: &str = "reason";
@@ -44,7 +44,7 @@ struct Field {
 /// One table of the file.
 #[derive(Clone, Debug, PartialEq)]
 struct Answer {
-    subject: Subject,
+    subject: AnswerTarget,
     line: usize,
     /// The byte range from the table's header to its last value.
     span: Range<usize>,
@@ -144,20 +144,23 @@ impl Answers {
 
     /// Returns the Spring or Quarkus profiles that run in production, if an answer names them.
     pub fn profiles(&self) -> Vec<String> {
-        let names = self.find(&Subject::Profiles).map_or("", Answer::word).split([',', ' ']);
+        let names = self.find(&AnswerTarget::Profiles).map_or("", Answer::word).split([',', ' ']);
         names.filter(|name| !name.is_empty()).map(str::to_owned).collect()
     }
 
     /// Whether the answers add a client that does not come from any file.
     pub(crate) fn adds_clients(&self) -> bool {
         self.list.iter().any(|answer| {
-            matches!((&answer.subject, answer.word()), (Subject::Described(_), _) | (Subject::Missing(_), YES))
+            matches!(
+                (&answer.subject, answer.word()),
+                (AnswerTarget::Described(_), _) | (AnswerTarget::Missing(_), YES)
+            )
         })
     }
 
     /// Returns the line number of the answer that lists the production profiles.
     pub(crate) fn line_of_profiles(&self) -> Option<usize> {
-        self.find(&Subject::Profiles).map(|answer| answer.line)
+        self.find(&AnswerTarget::Profiles).map(|answer| answer.line)
     }
 
     /// Sets the answer to a question. An empty value clears the answer. If this fails, nothing is changed.
@@ -177,7 +180,8 @@ impl Answers {
     pub(crate) fn updated(&self, inventory: &Inventory, questions: &[Question]) -> Result<Answers, InputError> {
         let mut answers = self.clone();
         if self.is_empty() {
-            answers = self.with_text(&write::template(&inventory.reading(&Subject::Cluster).unwrap_or_default()))?;
+            answers =
+                self.with_text(&write::template(&inventory.reading(&AnswerTarget::Cluster).unwrap_or_default()))?;
         }
         for Answer { subject, .. } in self.list.iter().filter(|answer| answer.read.is_none() || answer.is_open()) {
             if let Some(reading) = inventory.reading(subject) {
@@ -192,7 +196,7 @@ impl Answers {
     pub fn with_limit_ids(&self, outdated: &[Outdated]) -> Result<Answers, InputError> {
         let mut answers = self.clone();
         for Outdated { subject, renewed, .. } in outdated {
-            let Subject::Limit(id) = renewed else { continue };
+            let AnswerTarget::Limit(id) = renewed else { continue };
             // A file may have only one answer about a subject.
             answers = answers.rewritten(renewed, write::without)?.with_field(subject, REASON, id)?;
         }
@@ -210,7 +214,7 @@ impl Answers {
         Ok(answers)
     }
 
-    fn find(&self, subject: &Subject) -> Option<&Answer> {
+    fn find(&self, subject: &AnswerTarget) -> Option<&Answer> {
         self.list.iter().find(|answer| answer.subject == *subject)
     }
 
@@ -222,14 +226,14 @@ impl Answers {
         self.with_text(&format!("{}\n\n{}", start.trim_end(), write::question(question, &self.folder)))
     }
 
-    fn with_field(&self, subject: &Subject, name: &str, value: &str) -> Result<Answers, InputError> {
+    fn with_field(&self, subject: &AnswerTarget, name: &str, value: &str) -> Result<Answers, InputError> {
         if name == READ && !subject.has_reading() {
             return Ok(self.clone());
         }
         self.rewritten(subject, |text, answer| write::with_field(text, answer, name, value))
     }
 
-    fn rewritten(&self, subject: &Subject, edit: impl Fn(&str, &Answer) -> String) -> Result<Answers, InputError> {
+    fn rewritten(&self, subject: &AnswerTarget, edit: impl Fn(&str, &Answer) -> String) -> Result<Answers, InputError> {
         self.find(subject).map_or_else(|| Ok(self.clone()), |answer| self.with_text(&edit(&self.text, answer)))
     }
 }

@@ -8,7 +8,7 @@ use import::origins::{Gap, Origin, Owner, Side, TOO_MANY_CONFIGS};
 use crate::answers::effects::{Mismatch, Stale};
 use crate::answers::inventory::Inventory;
 use crate::answers::reading::Form;
-use crate::answers::subject::{DEFAULTS, IGNORE, KAFKA_BUG, KEEP, NEVER, REMOVE, Subject};
+use crate::answers::subject::{AnswerTarget, DEFAULTS, IGNORE, KAFKA_BUG, KEEP, NEVER, REMOVE};
 use crate::answers::{Answers, Question};
 use crate::distinct::distinct;
 use crate::names::*;
@@ -44,7 +44,7 @@ pub fn ask(setup: &Setup, stale: &[Stale], points: &[(Kind, OpenPoint)]) -> Vec<
             None => questions.push(Question { harms: vec![*kind], ..question }),
         }
     }
-    questions.sort_by_key(|question| matches!(question.subject, Subject::Missing(_)));
+    questions.sort_by_key(|question| matches!(question.subject, AnswerTarget::Missing(_)));
     questions
 }
 
@@ -83,7 +83,7 @@ struct Asker<'a> {
 }
 
 impl Asker<'_> {
-    fn question(&self, subject: Subject, text: impl Into<String>, help: impl Into<String>) -> Question {
+    fn question(&self, subject: AnswerTarget, text: impl Into<String>, help: impl Into<String>) -> Question {
         let owners = subject.address().map(|address| self.inventory.owners(address)).unwrap_or_default();
         Question {
             id: subject.id(),
@@ -124,7 +124,11 @@ impl Asker<'_> {
                 let client = if *side == Side::Producer { "producer" } else { "consumer group" };
                 let help = "Answer \"no\" if there is none. If you answer \"yes\", you will be asked for the \
                             client's library and configs.";
-                self.question(Subject::Missing(*side), format!("No {client} was found. Is there one to check?"), help)
+                self.question(
+                    AnswerTarget::Missing(*side),
+                    format!("No {client} was found. Is there one to check?"),
+                    help,
+                )
             }
             OpenPoint::KafkaBug => {
                 let text =
@@ -132,12 +136,12 @@ impl Asker<'_> {
                 let help = "If a partition has no leader when a transaction ends, Kafka 4.3.1 does not write the \
                             marker to it. If you answer \"accept\", a problem that occurs only through this bug \
                             is still listed, but does not count as found.";
-                self.question(Subject::KafkaBug, text, help)
+                self.question(AnswerTarget::KafkaBug, text, help)
             }
         })
     }
 
-    fn about_limit(&self, subject: Subject, reason: &str) -> Question {
+    fn about_limit(&self, subject: AnswerTarget, reason: &str) -> Question {
         let help = "If you answer \"ignore\", the results cover only what was searched.";
         self.question(subject, format!("{reason} Can this be ignored?"), help)
     }
@@ -167,7 +171,7 @@ impl Asker<'_> {
         };
         if origins.depends_on_profile(origin) {
             let help = format!("{cause} Separate several profiles with commas.");
-            let question = self.question(Subject::Profiles, "Which profile is active in production?", help);
+            let question = self.question(AnswerTarget::Profiles, "Which profile is active in production?", help);
             return Some(Question { choices: origins.profiles.clone(), place: origin.place().cloned(), ..question });
         }
         let hides = |owner: &&Owner| origins.declaration(owner).is_some_and(|it| it.unseen.as_ref() == Some(origin));
@@ -203,7 +207,7 @@ impl Asker<'_> {
             LIBRARY => texts(LIBRARIES.iter().map(|library| &library.id)),
             _ => texts(rows::find(owner, name).into_iter().flat_map(|row| row.samples)),
         };
-        let subject = Subject::Value(self.inventory.address(owner), name.clone());
+        let subject = AnswerTarget::Value(self.inventory.address(owner), name.clone());
         let takes_text = ![LIBRARY, ACKS, COMMIT].contains(&name.as_str()) && !choices.iter().any(|it| it == "true");
         Question { choices, takes_text, ..self.question(subject, text, format!("{cause}{advice}")) }
     }
@@ -223,17 +227,17 @@ impl Asker<'_> {
         let text = format!("Which configs does {} set? Use the Java config names.", self.name(owner));
         Question {
             choices: texts(&[DEFAULTS]),
-            ..self.question(Subject::Configs(self.inventory.address(owner)), text, help)
+            ..self.question(AnswerTarget::Configs(self.inventory.address(owner)), text, help)
         }
     }
 
     fn about_conflict(&self, owner: &Owner, reason: &str) -> Question {
         let text = format!("{reason} Which configs does {} really have?", self.name(owner));
         let help = "Fix the code, or list the correct configs as NAME=VALUE pairs. Use the Java config names.";
-        self.question(Subject::Configs(self.inventory.address(owner)), text, help)
+        self.question(AnswerTarget::Configs(self.inventory.address(owner)), text, help)
     }
 
-    fn about_unread(&self, subject: Subject, file: &str) -> Question {
+    fn about_unread(&self, subject: AnswerTarget, file: &str) -> Question {
         let gaps = self.inventory.gaps(&subject);
         let sides = distinct(gaps.iter().flat_map(|gap| gap.sides.iter().copied()));
         let mut help = distinct(gaps.iter().map(|gap| gap.reason.as_str())).join(" ");
@@ -264,7 +268,7 @@ impl Asker<'_> {
             _ if then != now && then != Form::Earlier.without_checksum(&earlier) => {
                 format!("Logarium previously found \"{then}\", but now finds \"{now}\"")
             }
-            Subject::Unread(_) => "its Kafka code, or a value that it uses, has changed".to_owned(),
+            AnswerTarget::Unread(_) => "its Kafka code, or a value that it uses, has changed".to_owned(),
             _ => "the code or config that it describes has changed".to_owned(),
         };
         let (problem, help) = match mismatch {
@@ -290,7 +294,7 @@ impl Asker<'_> {
     }
 
     /// Returns a sentence that lists the valid names, for an answer that refers to an unknown client or topic.
-    fn alternatives(&self, subject: &Subject) -> String {
+    fn alternatives(&self, subject: &AnswerTarget) -> String {
         let Some(wanted) = subject.address() else { return String::new() };
         let addresses = distinct(self.setup.owners().iter().map(|owner| self.inventory.address(owner)));
         let names = Vec::from_iter(addresses.iter().filter(|it| it.role() == wanted.role()).map(|it| it.0.name()));

@@ -4,7 +4,7 @@
 use failures::BlindSpot;
 
 use crate::answers::effects::{Mismatch, Outdated, Stale};
-use crate::answers::subject::Subject;
+use crate::answers::subject::AnswerTarget;
 use crate::setup::Setup;
 
 /// How earlier releases began the sentence that counts the combinations of clients and topics.
@@ -34,8 +34,8 @@ impl AnswerStatus {
     }
 
     /// Finds the blind spots that the answer in `line` ignores.
-    fn follow(&mut self, setup: &Setup, spots: &[&BlindSpot], subject: &Subject, line: usize, is_finished: bool) {
-        let Subject::Limit(reason) = subject else { return };
+    fn follow(&mut self, setup: &Setup, spots: &[&BlindSpot], subject: &AnswerTarget, line: usize, is_finished: bool) {
+        let AnswerTarget::Limit(reason) = subject else { return };
         let inventory = setup.inventory();
 
         // Earlier releases searched more clients in this setup. They counted more combinations, and may have met a limit

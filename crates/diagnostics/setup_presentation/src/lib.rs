@@ -1,5 +1,4 @@
 //! The UI state of "Check your setup" and of the playground's failure search. `setup_check` computes the results.
-#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 pub mod cards;
 pub mod controls;

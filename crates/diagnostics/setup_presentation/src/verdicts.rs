@@ -1,7 +1,6 @@
 //! Sorts the results of a failure search, and provides its status messages.
 //! A finding is a simulated sequence of faults that causes a delivery problem, such as a lost record.
 
-use engine::sorting::Order;
 use failures::{Kind, Phase, Progress};
 use setup_check::{Cause, Judgment, Obstacle, Report, Verdict};
 use units::count;
@@ -56,7 +55,7 @@ impl<'a> Results<'a> {
 
     pub fn order(self) -> Vec<Kind> {
         let mut verdicts = Vec::from_iter(&self.report.verdicts);
-        verdicts.order_by_key(|verdict| self.status(verdict) as u32);
+        verdicts.sort_by_key(|verdict| self.status(verdict) as u32);
         verdicts.into_iter().map(|verdict| verdict.kind).collect()
     }
 

@@ -4,7 +4,6 @@ use std::ops::Range;
 
 use picture::font::{self, Face};
 use picture::{Area, Point, marks, point};
-use sorting::Order;
 
 use crate::outcome::{Change, Outcome};
 
@@ -202,7 +201,7 @@ impl Grid {
             }
             widths.push(next);
         }
-        widths.order_by_key(|(key, _)| *key);
+        widths.sort_by_key(|(key, _)| *key);
         self.spread(&widths, room, gap);
     }
 

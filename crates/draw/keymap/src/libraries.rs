@@ -1,7 +1,6 @@
 //! Finds client libraries in the catalogue by language or name.
 
 use partitioner::Client;
-use sorting::Order;
 
 /// The libraries that most people look for, which are listed first.
 const POPULAR: [&str; 11] = [
@@ -61,7 +60,7 @@ pub fn search(query: &str) -> Vec<Match> {
             found.push(((!is_exact, rank(client, name)), Match { id: client.id, name: name.to_owned(), language }));
         }
     }
-    found.order_by_key(|(rank, _)| *rank);
+    found.sort_by_key(|(rank, _)| *rank);
     found.into_iter().map(|(_, found)| found).collect()
 }
 

@@ -3,7 +3,6 @@
 //!
 //! `layout` positions each shape (a `Thing`), `shapes` draws it, and `arrows` routes and labels the arrows. `lifelines`
 //! draws a sequence diagram instead. Every sketch is labeled as not simulated.
-#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 mod arrows;
 mod draw;

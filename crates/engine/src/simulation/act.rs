@@ -1,5 +1,6 @@
 //! Applies commands to their nodes. `resolve.rs` validates them, and the timeline records when they were given.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use clients::consumer::Consumer;
@@ -13,7 +14,6 @@ use protocol::event::{Event, EventKind, LinkState};
 use protocol::ids::{NodeId, Target, TopicPartition};
 use protocol::snapshot::ClientProcess;
 use runtime::outbox::Outbox;
-use small_maps::SmallSet;
 
 use super::Simulation;
 use super::client_processes::ProcessFault;
@@ -228,7 +228,7 @@ impl Simulation {
         for producer in &mut self.producers {
             let node = producer.node();
             let is_cut = |id: &u32| self.runtime.links.is_cut(&node, &NodeId::Broker { id: *id });
-            producer.set_unreachable(SmallSet::from_iter(self.runtime.brokers.iter().copied().filter(is_cut)));
+            producer.set_unreachable(BTreeSet::from_iter(self.runtime.brokers.iter().copied().filter(is_cut)));
         }
         self.report_refusing_brokers();
     }

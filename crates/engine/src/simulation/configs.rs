@@ -1,10 +1,10 @@
 //! Describes the configs and quotas of a running cluster.
 
 use config::view::{ConfigEntry, ConfigsOf};
+use litemap::LiteMap;
 use protocol::decimal::Decimal;
 use protocol::ids::Name;
 use protocol::quota::{Entity, Quotas};
-use small_maps::SmallMap;
 
 use super::Simulation;
 
@@ -43,7 +43,7 @@ impl Simulation {
 
     /// Every entity that has a quota, users first.
     pub fn quotas(&self) -> Vec<Quotas> {
-        let mut entities: SmallMap<Entity, Vec<(String, String)>> = SmallMap::new();
+        let mut entities: LiteMap<Entity, Vec<(String, String)>> = LiteMap::new();
         for (key, value) in self.controller.image().quotas.iter() {
             let (entity, quota) = Entity::split_key(key).expect("the controller checked the key");
             let value = Decimal::parse(value.trim()).expect("the controller checked the value");

@@ -2,12 +2,14 @@
 //!
 //! Reading changes nothing and takes no simulated time. Single logs are read in `lookup.rs`.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use broker::{Broker, Replica, snapshots};
 use clients::consumer::Consumer;
 use clients::producer::Producer;
 use clients::share_consumer::ShareConsumer;
+use litemap::LiteMap;
 use protocol::ids::{Name, Target, TopicPartition};
 use protocol::limits::{FOLLOWER_RECORDS_MAX, SNAPSHOT_RECORDS_MAX};
 use protocol::message::{MessageDetails, PartitionImage, TopicImage};
@@ -15,11 +17,9 @@ use protocol::snapshot::{
     BatchSnapshot, BrokerSnapshot, LinkSnapshot, PartitionSnapshot, ProducerSnapshot, ReplicaSnapshot, Snapshot,
     StickySnapshot, TopicSnapshot,
 };
-use protocol::sorting::{self, Order};
 use protocol::time::Time;
 use protocol::topic_names::INTERNAL_TOPICS;
 use runtime::queue::Body;
-use small_maps::SmallMap;
 use storage::Log;
 
 use super::Simulation;
@@ -38,7 +38,7 @@ impl Simulation {
         let records_max = records_max.min(SNAPSHOT_RECORDS_MAX);
         let image = self.controller.image();
         let mut topics: Vec<_> = image.topics.iter().collect();
-        topics.order_by_key(|(_, topic)| topic.number);
+        topics.sort_by_key(|(_, topic)| topic.number);
         let link = |(from, to, link): (&protocol::ids::NodeId, &protocol::ids::NodeId, _)| LinkSnapshot {
             from: from.clone(),
             to: to.clone(),
@@ -114,7 +114,7 @@ impl Simulation {
     fn topic(&self, name: &Name, topic: &TopicImage, records_max: usize) -> TopicSnapshot {
         let partitions = (0..).zip(&topic.partitions);
         // The same for all partitions that a broker leads.
-        let mut min_isr = SmallMap::new();
+        let mut min_isr = LiteMap::new_vec();
         let mut min_isr_at = |leader: Option<u32>| {
             *min_isr.entry(leader).or_insert_with(|| self.controller.configs(leader).min_isr(topic))
         };
@@ -231,7 +231,7 @@ fn shown(producer: &Producer, now: Time) -> ProducerSnapshot {
         producer_id: producer.identity().map(|identity| identity.producer_id),
         producer_epoch: producer.identity().map(|identity| identity.epoch),
         configs: producer.plan.configs.clone(),
-        metadata: sorting::map(metadata.map(|(name, topic)| (Rc::clone(name), topic.leaders.len() as u32))),
+        metadata: BTreeMap::from_iter(metadata.map(|(name, topic)| (Rc::clone(name), topic.leaders.len() as u32))),
         metadata_refreshed: producer.sender.client.metadata.refreshed,
         metadata_due: producer.sender.client.metadata.due_by_age,
         last: producer.appender.partitioner.last.clone(),

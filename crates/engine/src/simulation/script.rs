@@ -5,7 +5,6 @@
 
 use protocol::ids::Target;
 use protocol::scenario::Scripted;
-use protocol::sorting::Order;
 use protocol::time::Time;
 use runtime::queue::{Body, Queue, Timer};
 
@@ -31,7 +30,7 @@ impl Positioned {
                 None => queue.push(time, Target::Admin, Body::Timer(Timer::Scripted { index })),
             }
         }
-        waiting.order_by(|one, other| other.cmp(one));
+        waiting.sort_by(|one, other| other.cmp(one));
         Positioned { waiting, ..Positioned::default() }
     }
 

@@ -5,7 +5,6 @@ use std::rc::Rc;
 use protocol::group::{GroupState, GroupType};
 use protocol::ids::{Name, NodeId};
 use protocol::snapshot::{GroupMemberSnapshot, GroupSnapshot, Snapshot};
-use protocol::sorting::Order;
 use protocol::time::{Duration, Time};
 use protocol::transaction::TransactionState;
 use runtime::queue::{self, Body};
@@ -54,7 +53,7 @@ impl Simulation {
 
         let Timers(mut timers) = timers;
         timers.retain(|timer| timer.until >= self.now());
-        timers.order_by_key(|timer| timer.until);
+        timers.sort_by_key(|timer| timer.until);
         timers
     }
 

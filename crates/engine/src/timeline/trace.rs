@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
+use litemap::LiteMap;
 use protocol::event::Event;
 use protocol::limits::{TRACE_BYTES_MAX, TRACE_EVENTS_MAX};
 use protocol::time::Time;
-use small_maps::SmallMap;
 
 use super::{Observer, Timeline};
 
@@ -19,7 +19,7 @@ pub(super) struct Chunk {
 /// Whole chunks by the sequence of the checkpoint that they start at.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Chunks {
-    chunks: SmallMap<u64, Chunk>,
+    chunks: LiteMap<u64, Chunk>,
     events: usize,
     bytes: u64,
 }
@@ -39,8 +39,8 @@ impl Chunks {
         self.bytes += bytes;
         self.chunks.insert(start, Chunk { events: Rc::new(events), bytes });
         while (self.events > TRACE_EVENTS_MAX || self.bytes > TRACE_BYTES_MAX) && self.chunks.len() > 1 {
-            let first = self.chunks.first_key_value().map_or(start, |(first, _)| *first);
-            let last = self.chunks.last_key_value().map_or(start, |(last, _)| *last);
+            let first = self.chunks.first().map_or(start, |(first, _)| *first);
+            let last = self.chunks.last().map_or(start, |(last, _)| *last);
             dropped = self.remove(if start - first >= last - start { first } else { last });
         }
         let mut spare = dropped.and_then(Rc::into_inner).unwrap_or_default();
@@ -57,7 +57,7 @@ impl Chunks {
 
     /// Forgets chunks that start at or after a sequence.
     pub fn truncate(&mut self, start: u64) {
-        while let Some(last) = self.chunks.last_key_value().map(|(last, _)| *last).filter(|last| *last >= start) {
+        while let Some(last) = self.chunks.last().map(|(last, _)| *last).filter(|last| *last >= start) {
             self.remove(last);
         }
     }

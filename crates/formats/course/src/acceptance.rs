@@ -5,7 +5,6 @@ mod runs;
 
 use std::collections::BTreeMap;
 
-use engine::sorting::Order;
 use engine::{InputError, Scenario, Time, Timeline};
 use slices::at_once;
 
@@ -45,7 +44,7 @@ pub fn run(lesson: &Lesson, scenarios: &Scenarios) -> Vec<Result<Finding, InputE
     let mut checks: Vec<(usize, &Check)> = lesson.checks.iter().map(|named| &named.check).enumerate().collect();
     let specs: Vec<&RunSpec> = checks.iter().filter_map(|(_, check)| check.run_spec()).collect();
     let group = |spec: &RunSpec| specs.iter().position(|other| other.is_same_run(spec));
-    checks.order_by_key(|(_, check)| check.run_spec().map(|spec| (group(spec), spec.until)));
+    checks.sort_by_key(|(_, check)| check.run_spec().map(|spec| (group(spec), spec.until)));
     let mut last: Option<(&RunSpec, Recording)> = None;
     let mut finding = |check| {
         let Some(spec) = Check::run_spec(check) else { return without_recording(check, lesson, scenarios) };
@@ -56,7 +55,7 @@ pub fn run(lesson: &Lesson, scenarios: &Scenarios) -> Vec<Result<Finding, InputE
         at_once(recording.advance(spec.until));
         runs::finding(check, &last.insert((spec, recording)).1)
     };
-    engine::sorting::map(checks.into_iter().map(|(index, check)| (index, finding(check)))).into_values().collect()
+    BTreeMap::from_iter(checks.into_iter().map(|(index, check)| (index, finding(check)))).into_values().collect()
 }
 
 /// The timeline at the end of a run, for a check that types into a terminal.

@@ -12,7 +12,7 @@ use crate::panel::Panel;
 use crate::progress::Progress;
 use crate::query::Comparison::{self, AtLeast, Equal};
 use crate::query::events::{self, Filter};
-use crate::query::{Reading, Run, clients, state};
+use crate::query::{QueryInput, Reading, clients, state};
 use crate::settings::Settings;
 
 /// A condition sees at most this many of its step's events, the newest ones.
@@ -170,7 +170,7 @@ fn one() -> u64 {
 
 impl Condition {
     pub fn holds(&self, seen: &Observation<'_>) -> bool {
-        let run = Run::new(seen.snapshot, seen.audit, seen.events);
+        let run = QueryInput::new(seen.snapshot, seen.audit, seen.events);
         let has = |path: &[&str], comparison: Comparison, expected: Reading| {
             run.find(path).is_some_and(|found| comparison.holds(&found, &expected))
         };

@@ -3,7 +3,6 @@
 //! Reading order: [`lesson`], [`own`], [`settings`], [`condition`], [`predict`], [`link`], [`scenario_file`].
 //! The feature `check` adds the acceptance checks of lessons; without it their tables are ignored.
 //! The crate does no I/O or drawing and has no clock.
-#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 #[cfg(feature = "check")]
 pub mod acceptance;

@@ -6,7 +6,7 @@ mod answer;
 
 use std::collections::BTreeSet;
 
-use engine::{Duration, InputError, Scenario, sorting};
+use engine::{Duration, InputError, Scenario};
 use serde::{Deserialize, Serialize};
 
 use crate::query::{Planned, Reading, keys};
@@ -357,8 +357,8 @@ impl Prediction {
             Reading::YesNo(is_so) => Answer::YesNo(is_so),
             Reading::Number(number) => Answer::Number(number),
             Reading::Text(text) => Answer::choice(&text),
-            Reading::Numbers(numbers) => Answer::Keys(sorting::set(numbers.iter().map(u64::to_string))),
-            Reading::List(names) => Answer::Keys(sorting::set(names.iter().map(Reading::to_string))),
+            Reading::Numbers(numbers) => Answer::Keys(BTreeSet::from_iter(numbers.iter().map(u64::to_string))),
+            Reading::List(names) => Answer::Keys(BTreeSet::from_iter(names.iter().map(Reading::to_string))),
         })
     }
 }

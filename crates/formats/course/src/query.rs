@@ -1,7 +1,7 @@
 //! Everything that can be asked about a run, implemented once.
 //!
 //! Checks, predictions, step conditions and practice measures are file formats. Each translates into these queries,
-//! which read a [`Run`], and treats the result as a [`Reading`]. A query returns `None` if the run lacks its subject,
+//! which read a [`QueryInput`], and treats the result as a [`Reading`]. A query returns `None` if the run lacks its subject,
 //! which a user can cause by deleting a topic, for example.
 //!
 //! Queries are functions and not variants of an enum, so a page downloads only those that its formats can reach.
@@ -25,7 +25,7 @@ pub use recording::{Planned, Recording, find_event};
 
 /// A live or finished run at one moment, and the period before it that queries about events cover.
 #[derive(Clone, Copy, Debug)]
-pub struct Run<'a> {
+pub struct QueryInput<'a> {
     /// Queries about stored records see only those that this snapshot was taken with.
     pub snapshot: &'a Snapshot,
     /// Covers the whole run, whatever the period.
@@ -37,21 +37,21 @@ pub struct Run<'a> {
     start: Time,
 }
 
-impl<'a> Run<'a> {
+impl<'a> QueryInput<'a> {
     /// A run whose period covers all of `events`. For a live run, take the arguments from its [`Timeline`].
-    pub fn new(snapshot: &'a Snapshot, audit: &'a Audit, events: &'a [Event]) -> Run<'a> {
-        Run { snapshot, audit, history: events, events, start: Time::ZERO }
+    pub fn new(snapshot: &'a Snapshot, audit: &'a Audit, events: &'a [Event]) -> QueryInput<'a> {
+        QueryInput { snapshot, audit, history: events, events, start: Time::ZERO }
     }
 
     /// Starts the period at `start`, including the events of that instant.
-    pub fn since(self, start: Duration) -> Run<'a> {
+    pub fn since(self, start: Duration) -> QueryInput<'a> {
         let first = self.history.partition_point(|event| event.moment.time.0 < start.0);
-        Run { events: &self.history[first..], start: Time(start.0), ..self }
+        QueryInput { events: &self.history[first..], start: Time(start.0), ..self }
     }
 
     /// Starts the period at `start`, excluding the events of that instant.
-    pub fn after(self, start: Duration) -> Run<'a> {
-        Run { start: Time(start.0), ..self.since(Duration(start.0.saturating_add(1))) }
+    pub fn after(self, start: Duration) -> QueryInput<'a> {
+        QueryInput { start: Time(start.0), ..self.since(Duration(start.0.saturating_add(1))) }
     }
 
     /// Reads a value by its path: a count such as `audit/lost`, `key/alice/partition`, or one of the [`state`].
@@ -59,7 +59,7 @@ impl<'a> Run<'a> {
         self.find(&state::parts(path)).ok_or_else(|| state::missing(path))
     }
 
-    /// Like [`Run::read`], for a path that is already split.
+    /// Like [`QueryInput::read`], for a path that is already split.
     pub fn find(self, path: &[&str]) -> Option<Reading> {
         match path {
             ["audit", name] => Harm::ALL.iter().find(|it| it.name() == *name).map(|it| self.audit.count(*it).into()),
@@ -80,7 +80,7 @@ impl<'a> Run<'a> {
     }
 }
 
-/// The simulation behind a [`Run`], for the few queries that need more than its snapshot and events.
+/// The simulation behind a [`QueryInput`], for the few queries that need more than its snapshot and events.
 ///
 /// Queries take it as a generic argument, because a trait object would put every method into a lesson's download.
 pub trait Source {

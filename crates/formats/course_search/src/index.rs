@@ -5,8 +5,6 @@
 
 use std::collections::HashMap;
 
-use sorting::Order;
-
 use crate::vocabulary::Term;
 
 /// BM25's `k1`: the weighted count at which a term gets half of its greatest score.
@@ -110,7 +108,7 @@ impl Index {
     /// The documents that have any of the terms, best first.
     pub fn rank(&self, terms: &[Term]) -> Vec<Match> {
         let mut ids: Vec<usize> = terms.iter().filter_map(|term| self.ids.get(term).copied()).collect();
-        ids.order();
+        ids.sort_unstable();
         ids.dedup();
         let average = self.lengths.iter().sum::<f32>() / self.lengths.len() as f32;
         let mut matches =
@@ -130,11 +128,11 @@ impl Index {
         }
         matches.retain(|found| found.score > 0.0);
         for found in &mut matches {
-            found.passages.order_by(|one, other| other.1.total_cmp(&one.1));
+            found.passages.sort_by(|one, other| other.1.total_cmp(&one.1));
             found.score +=
                 found.passages.iter().zip(BEST_PASSAGES).map(|((_, score), share)| score * share).sum::<f32>();
         }
-        matches.order_by(|one, other| other.score.total_cmp(&one.score));
+        matches.sort_by(|one, other| other.score.total_cmp(&one.score));
         matches
     }
 }

@@ -22,7 +22,7 @@ use units::SECOND;
 
 use crate::limits;
 use crate::options::Given;
-use crate::output::{Compiled, Run};
+use crate::output::{Compiled, CompiledSide};
 use crate::problem::{Place, Reporter};
 use crate::story::{Story, When, find};
 use crate::syntax::items;
@@ -37,7 +37,7 @@ pub use configs::check_configs;
 pub use cursor::Cursor;
 pub use rehearsal::{Cue, Rehearsed, gap, initial_state, rehearse};
 pub use sending::{ENDLESS, numbered_values};
-pub use stage::Stage;
+pub use stage::ActionCompiler;
 
 /// A `send` counts as large if it has at least this many records. For a stream, ten seconds are counted.
 const MANY_RECORDS: u64 = 50;
@@ -55,7 +55,7 @@ pub async fn compile(sides: &[Story], variants: &Variants, mut report: Reporter)
             warn_of_empty_inputs(story, &scenario, &mut report);
             last_action.get_or_insert(last);
             rest = rest.max(end);
-            runs.push(Run { title: messages::Language::ENGLISH.within(|| variants.title(side)), scenario });
+            runs.push(CompiledSide { title: messages::Language::ENGLISH.within(|| variants.title(side)), scenario });
         }
     }
     let options = story.options.of_figure();
@@ -120,7 +120,7 @@ fn warn_of_empty_inputs(story: &Story, scenario: &Scenario, report: &mut Reporte
 }
 
 /// Returns the start time of a timeline view: 2 s before the first action, if that action is at 9 s or later.
-fn lead_in(story: &Story, runs: &[Run]) -> Option<u64> {
+fn lead_in(story: &Story, runs: &[CompiledSide]) -> Option<u64> {
     let first = runs.iter().filter_map(|run| Some(run.scenario.script.first()?.at.0)).min()?;
     let options = story.options.of_figure();
     let first = [options.at, options.until].into_iter().flatten().map(|time| time.value).fold(first, u64::min);

@@ -1,6 +1,7 @@
 //! Checks `expect` lines against the simulation state, the counts of lost or duplicated records, and the values that
 //! the view reports.
 
+use std::collections::BTreeSet;
 use std::pin::Pin;
 
 use course::goal::satisfies;
@@ -180,7 +181,7 @@ fn path_hint(path: &str) -> String {
     };
     let matching = Vec::from_iter(paths.iter().filter(|(prefix, _)| starts_with(prefix)));
     let Some(length) = matching.iter().map(|(prefix, _)| prefix.split('/').count()).max() else {
-        let kinds = engine::sorting::set(paths.iter().filter_map(|(prefix, _)| prefix.split('/').next()));
+        let kinds = BTreeSet::from_iter(paths.iter().filter_map(|(prefix, _)| prefix.split('/').next()));
         return format!("A path such as partition/orders-0/owner starts with {}.", units::alternatives(kinds));
     };
     let longest = matching.iter().filter(|(prefix, _)| prefix.split('/').count() == length);

@@ -4,7 +4,6 @@
 //! a `story`, and `compile` makes a scenario of that. [`parse`] and [`Figure::key_map`] never reach the simulator, so
 //! a page can draw a `keys` figure without downloading it. `sketching` reads a sketch, which has no scenario.
 //! [`script`] goes the other way, from a run to its text.
-#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 mod compile;
 pub mod exercise;
@@ -37,7 +36,7 @@ pub use expect::{DrawnFacts, Facts};
 pub use figure::{Figure, is_figure, parse, parse_with_configs};
 pub use highlight::highlight;
 pub use lines::without_comments;
-pub use output::{Compiled, Run};
+pub use output::{Compiled, CompiledSide};
 pub use sketching::WrittenSketch;
 pub use switch::Switch;
 pub use text_size::TextSize;

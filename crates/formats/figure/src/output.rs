@@ -7,7 +7,7 @@ use engine::{Duration, Scenario};
 
 /// One side of a `vs`, or the only run.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Run {
+pub struct CompiledSide {
     /// Empty without a `vs`.
     pub title: String,
     pub scenario: Scenario,
@@ -17,7 +17,7 @@ pub struct Run {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Compiled {
     /// One to three.
-    pub runs: Vec<Run>,
+    pub runs: Vec<CompiledSide>,
     /// The first run of the choice before this one. Only [`crate::Figure::check`] sets it.
     pub previous_choice: Option<Scenario>,
     /// Where playing starts.

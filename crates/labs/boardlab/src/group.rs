@@ -6,7 +6,6 @@ use assignor::java::hash_map_order;
 use engine::Snapshot;
 use engine::group::GroupType;
 use engine::snapshot::{GroupMemberSnapshot, GroupSnapshot, PartitionSnapshot, TopicSnapshot};
-use engine::sorting::Order;
 use moves::board::{Board, BoardKind};
 
 use crate::puzzle::{Answer, Bin, Placement, Puzzle, Tile, check_size, missing};
@@ -21,7 +20,7 @@ pub(crate) fn set_up(board: &Board, state: &Snapshot) -> Result<Puzzle, String> 
     check_size((count, "partitions"), (group.members.len(), "members"))?;
 
     let mut seats: Vec<_> = group.members.iter().map(|member| (bin(state, group, member, &topics), member)).collect();
-    seats.order_by_key(|(bin, _)| bin.seniority);
+    seats.sort_by_key(|(bin, _)| bin.seniority);
     let (bins, members): (Vec<_>, Vec<_>) = seats.into_iter().unzip();
     let mut puzzle = Puzzle {
         board: board.clone(),

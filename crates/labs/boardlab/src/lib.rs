@@ -1,6 +1,5 @@
 //! The logic of boards, which are puzzles in which the learner places tiles (partitions or replicas) in bins (consumers
 //! or brokers). It computes Kafka's own answers and scores any placement.
-#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 mod facts;
 mod group;

@@ -3,7 +3,6 @@
 use engine::placement::{UsableBroker, place};
 use engine::rng::JavaRandom;
 use engine::snapshot::BrokerSnapshot;
-use engine::sorting::Order;
 use engine::{Scenario, Snapshot};
 use moves::board::Board;
 
@@ -19,7 +18,7 @@ pub(crate) fn set_up(board: &Board, scenario: &Scenario, state: &Snapshot) -> Re
     check_size((topic.partitions.len() * factor, "replicas"), (state.brokers.len(), "brokers"))?;
 
     let mut brokers: Vec<UsableBroker> = state.brokers.iter().map(usable).collect();
-    brokers.order_by(|one, other| (&one.rack, one.id).cmp(&(&other.rack, other.id)));
+    brokers.sort_by(|one, other| (&one.rack, one.id).cmp(&(&other.rack, other.id)));
     let bin_of = |id: &u32| brokers.iter().position(|broker| broker.id == *id);
     let mut tiles = Vec::new();
     for partition in &topic.partitions {

@@ -1,6 +1,5 @@
 //! Scores a placement of partitions or replicas.
 
-use engine::sorting::Order;
 use moves::board::{BoardKind, Score};
 
 use crate::puzzle::{Placement, Puzzle, Tile};
@@ -37,7 +36,7 @@ pub fn counts(puzzle: &Puzzle, placement: &Placement) -> Vec<usize> {
                 reachable.push(after);
             }
         }
-        reachable.order();
+        reachable.sort_unstable();
         reachable.dedup();
     }
     let unevenness = |counts: &Vec<usize>| (spread(counts), counts.iter().map(|count| count * count).sum::<usize>());

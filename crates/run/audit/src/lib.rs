@@ -3,7 +3,6 @@
 //! [`Audit`] observes a timeline. It judges from events, the simulator's notes and the logs, never from configs. A
 //! finding is withdrawn once it no longer holds, as when an election brings a lost record back. Retention, compaction
 //! and the deletion of a topic withdraw nothing.
-#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 mod collections;
 mod findings;

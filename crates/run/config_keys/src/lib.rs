@@ -2,7 +2,6 @@
 //! the delivery problems (such as lost records) that the config affects.
 //!
 //! The table contains no default values. [`Configured`] looks them up in the engine's config and library definitions.
-#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 mod effective;
 mod harm;

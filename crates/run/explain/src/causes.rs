@@ -10,8 +10,8 @@ use engine::{Duration, Event, EventKind, NodeId, Time};
 use messages::{tr, trn};
 
 use crate::aspects::Aspects;
-use crate::explanation::{Cause, Color, Subject};
-use crate::run::{Run, error_name};
+use crate::explanation::{Cause, Color, RunEntity};
+use crate::run::{RunFacts, error_name};
 
 const SETUP_TIME: Duration = Duration::from_millis(500);
 
@@ -23,7 +23,7 @@ pub(crate) struct Account {
     pub note: &'static str,
     pub color: Color,
     /// What it is about, and which views it concerns. Without this, it is a cause but never a headline of its own.
-    pub news: Option<(Aspects, Option<Subject>)>,
+    pub news: Option<(Aspects, Option<RunEntity>)>,
 }
 
 impl Account {
@@ -43,20 +43,20 @@ impl Account {
         Account { note, ..self }
     }
 
-    fn news(self, aspects: Aspects, subject: Option<Subject>) -> Account {
+    fn news(self, aspects: Aspects, subject: Option<RunEntity>) -> Account {
         Account { news: Some((aspects, subject)), ..self }
     }
 
     fn of_broker(self, id: u32) -> Account {
-        self.news(Aspects::BROKERS, Some(Subject::Broker(id)))
+        self.news(Aspects::BROKERS, Some(RunEntity::Broker(id)))
     }
 
     fn of_consumer(self, name: &str) -> Account {
-        self.news(Aspects::MEMBERS, Some(Subject::consumer(name)))
+        self.news(Aspects::MEMBERS, Some(RunEntity::consumer(name)))
     }
 
     fn of_producer(self, name: &str) -> Account {
-        self.news(Aspects::PRODUCERS, Some(Subject::producer(name)))
+        self.news(Aspects::PRODUCERS, Some(RunEntity::producer(name)))
     }
 
     fn of_node(self, node: &NodeId) -> Account {
@@ -69,7 +69,7 @@ impl Account {
     }
 }
 
-impl Run<'_> {
+impl RunFacts<'_> {
     /// An event as a step in a chain.
     pub fn cause(&self, event: Option<&Event>) -> Option<Cause> {
         let event = self.first_of_its_action(event?);
@@ -90,7 +90,7 @@ impl Run<'_> {
     }
 }
 
-fn of_broker(run: &Run<'_>, event: &Event) -> Option<Account> {
+fn of_broker(run: &RunFacts<'_>, event: &Event) -> Option<Account> {
     Some(match &event.kind {
         EventKind::BrokerStopped { broker, is_clean: true } => Account::plain(tr!("Broker {broker} shut down"))
             .noting(tr!("In a controlled shutdown, a broker first hands its partitions to in-sync replicas."))
@@ -125,7 +125,7 @@ fn of_broker(run: &Run<'_>, event: &Event) -> Option<Account> {
             if event.moment.time < Time::ZERO + SETUP_TIME {
                 return Some(Account::plain(title));
             }
-            Account::plain(title).news(Aspects::BROKERS.and(Aspects::STORAGE), topic.clone().map(Subject::Topic))
+            Account::plain(title).news(Aspects::BROKERS.and(Aspects::STORAGE), topic.clone().map(RunEntity::Topic))
         }
         EventKind::TopicCreated { topic, partitions, .. } => Account::plain(trn!(
             partitions = *partitions,
@@ -134,17 +134,17 @@ fn of_broker(run: &Run<'_>, event: &Event) -> Option<Account> {
         )),
         EventKind::TopicDeleted { topic } => Account::fault(tr!("{topic} was deleted"))
             .noting(tr!("Its records and its committed offsets are gone."))
-            .news(Aspects::ALL, Some(Subject::Topic(topic.clone()))),
+            .news(Aspects::ALL, Some(RunEntity::Topic(topic.clone()))),
         EventKind::PartitionsCreated { topic, before, after } => {
             Account::plain(tr!("{topic} grew from {before} to {after} partitions"))
                 .noting(tr!("Stored records stay where they are, but a key can now hash to another partition."))
-                .news(Aspects::ALL, Some(Subject::Topic(topic.clone())))
+                .news(Aspects::ALL, Some(RunEntity::Topic(topic.clone())))
         }
         _ => return None,
     })
 }
 
-fn of_partition(run: &Run<'_>, kind: &EventKind) -> Option<Account> {
+fn of_partition(run: &RunFacts<'_>, kind: &EventKind) -> Option<Account> {
     let name = |partition| run.partition_name(partition);
     Some(match kind {
         EventKind::LeaderElected { partition, leader: broker, .. } => {
@@ -184,13 +184,13 @@ fn of_partition(run: &Run<'_>, kind: &EventKind) -> Option<Account> {
         }
         EventKind::ReassignmentCancelled { partition, .. } => {
             Account::plain(tr!("The reassignment of {partition} was cancelled", partition = name(partition)))
-                .news(Aspects::BROKERS, Some(Subject::Partition(partition.clone())))
+                .news(Aspects::BROKERS, Some(RunEntity::Partition(partition.clone())))
         }
         _ => return None,
     })
 }
 
-fn of_client(run: &Run<'_>, event: &Event) -> Option<Account> {
+fn of_client(run: &RunFacts<'_>, event: &Event) -> Option<Account> {
     Some(match &event.kind {
         EventKind::ProducerStarted { producer: name, client } => {
             let producer = run.label(name);
@@ -229,12 +229,12 @@ fn of_client(run: &Run<'_>, event: &Event) -> Option<Account> {
     })
 }
 
-fn failure(run: &Run<'_>, client: &str, error: &engine::KafkaError) -> Account {
+fn failure(run: &RunFacts<'_>, client: &str, error: &engine::KafkaError) -> Account {
     let title = tr!("{client} got {error}", client = run.label(client), error = error_name(error));
     Account { color: Color::Red, ..Account::plain(title) }
 }
 
-fn of_link(run: &Run<'_>, event: &Event, ends: [&NodeId; 2], link: LinkState) -> Account {
+fn of_link(run: &RunFacts<'_>, event: &Event, ends: [&NodeId; 2], link: LinkState) -> Account {
     let [one, other] = ends.map(|node| run.node_name(node));
     let account = match (link, run.isolated_by(event)) {
         (LinkState::Cut, Some(NodeId::Broker { id: broker })) => {
@@ -257,7 +257,7 @@ fn of_link(run: &Run<'_>, event: &Event, ends: [&NodeId; 2], link: LinkState) ->
     account.of_node(run.isolated_by(event).or(client).unwrap_or(ends[0]))
 }
 
-fn of_transaction(run: &Run<'_>, event: &TransactionEvent) -> Option<Account> {
+fn of_transaction(run: &RunFacts<'_>, event: &TransactionEvent) -> Option<Account> {
     let owner = |id: &str| run.label(run.owner_of(id).map_or(id, |name| name)).to_owned();
     Some(match event {
         TransactionEvent::ClientCrashed { client: node } => {

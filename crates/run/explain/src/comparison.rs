@@ -4,7 +4,6 @@ use std::rc::Rc;
 
 use engine::Time;
 use engine::event::{Name, TopicPartition};
-use engine::sorting::Order;
 use engine::standstill::{DowntimeTracker, OwnershipSpan};
 
 pub use crate::split_keys::comparison::{Keys, MovedKey};
@@ -56,6 +55,6 @@ impl Owners {
 fn owned_at<'a>(tracker: &'a DowntimeTracker, group: &str, time: Time) -> Vec<&'a OwnershipSpan> {
     let holds = |span: &&OwnershipSpan| span.owner.is_some() && span.from <= time && span.to.is_none_or(|to| time < to);
     let mut spans = Vec::from_iter(tracker.spans(group).filter(holds));
-    spans.order_by(|one, other| one.partition.cmp(&other.partition));
+    spans.sort_by(|one, other| one.partition.cmp(&other.partition));
     spans
 }

@@ -3,8 +3,8 @@
 use engine::inspection::{Owner, Timer, TimerKind};
 use messages::tr;
 
-use crate::explanation::{Explanation, Next, Subject};
-use crate::run::Run;
+use crate::explanation::{Explanation, Next, RunEntity};
+use crate::run::RunFacts;
 
 /// What a timer ends with, for a countdown that is drawn on its owner. The longest wording comes first.
 pub fn on_owner(kind: TimerKind) -> Vec<&'static str> {
@@ -63,16 +63,18 @@ fn consequence(kind: TimerKind) -> &'static str {
     }
 }
 
-impl Run<'_> {
+impl RunFacts<'_> {
     /// Says that a timer will end a situation, and that its config decides how long that takes.
     pub fn ends_with(&self, explanation: &mut Explanation, timer: Option<&Timer>) {
         let Some(timer) = timer else { return };
         let (name, config_owner) = match &timer.owner {
             // The brokers set the session timeout of KIP-848, and the duration of locks.
             Owner::Consumer(name) if timer.config.starts_with("group.") => (self.label(name).to_owned(), None),
-            Owner::Consumer(name) => (self.label(name).to_owned(), Some(Subject::consumer(name))),
-            Owner::Producer(name) => (self.label(name).to_owned(), Some(Subject::producer(name))),
-            Owner::Transaction(id) => (String::new(), self.producer_with_id(id).map(|it| Subject::producer(&it.name))),
+            Owner::Consumer(name) => (self.label(name).to_owned(), Some(RunEntity::consumer(name))),
+            Owner::Producer(name) => (self.label(name).to_owned(), Some(RunEntity::producer(name))),
+            Owner::Transaction(id) => {
+                (String::new(), self.producer_with_id(id).map(|it| RunEntity::producer(&it.name)))
+            }
             Owner::Broker(id) => (id.to_string(), None),
             _ if timer.kind == TimerKind::RebalanceTimeout => (String::new(), explanation.blockers.first().cloned()),
             _ => (String::new(), None),

@@ -12,12 +12,12 @@ use messages::tr;
 
 use crate::explanation::{Cause, Color, Explanation};
 use crate::kind::Kind;
-use crate::run::{Run, error_name, error_sentence};
+use crate::run::{RunFacts, error_name, error_sentence};
 
 /// The number of simultaneous actions that get an explanation each.
 const ACTIONS_MAX: usize = 6;
 
-pub(crate) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
+pub(crate) fn add(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
     found.extend(run.recent().find_map(|event| refused(run, event)));
     found.extend(elections::explain(run));
     found.extend(run.recent().filter_map(|event| coordinators::explain(run, event)).take(2));
@@ -30,7 +30,7 @@ pub(crate) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
 }
 
 /// States a fault or an action. If it has had consequences, their explanation takes its place.
-fn action(run: &Run<'_>, event: &Event) -> Option<Explanation> {
+fn action(run: &RunFacts<'_>, event: &Event) -> Option<Explanation> {
     let account = run.account(event)?;
     let (aspects, subject) = account.news?;
     let mut explanation = Explanation::new(Kind::Action, account.color, &account.title);
@@ -44,7 +44,7 @@ fn action(run: &Run<'_>, event: &Event) -> Option<Explanation> {
 }
 
 /// Explains a command that Kafka has refused. The failure of a routine call has an explanation of its own.
-fn refused(run: &Run<'_>, event: &Event) -> Option<Explanation> {
+fn refused(run: &RunFacts<'_>, event: &Event) -> Option<Explanation> {
     let EventKind::CommandFinished { outcome } = &event.kind else { return None };
     let Outcome { command: wanted, error, partitions, surfaced: None, .. } = &**outcome else { return None };
     let error = error.as_ref().or_else(|| partitions.iter().find_map(|partition| partition.error.as_ref()))?;

@@ -30,7 +30,7 @@ impl Color {
 
 /// Something that an explanation is about.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Subject {
+pub enum RunEntity {
     Producer(Name),
     Consumer(Name),
     Group(Name),
@@ -40,30 +40,30 @@ pub enum Subject {
     Broker(u32),
 }
 
-impl Subject {
+impl RunEntity {
     /// Its name in figure text, such as `orders-1` or `broker-2`.
     pub fn name(&self) -> String {
         match self {
-            Subject::Partition(partition) => partition.to_string(),
-            Subject::Broker(id) => format!("broker-{id}"),
-            Subject::Producer(name)
-            | Subject::Consumer(name)
-            | Subject::Group(name)
-            | Subject::Topic(name)
-            | Subject::Key(name) => name.to_string(),
+            RunEntity::Partition(partition) => partition.to_string(),
+            RunEntity::Broker(id) => format!("broker-{id}"),
+            RunEntity::Producer(name)
+            | RunEntity::Consumer(name)
+            | RunEntity::Group(name)
+            | RunEntity::Topic(name)
+            | RunEntity::Key(name) => name.to_string(),
         }
     }
 
-    pub(crate) fn producer(name: &str) -> Subject {
-        Subject::Producer(name.into())
+    pub(crate) fn producer(name: &str) -> RunEntity {
+        RunEntity::Producer(name.into())
     }
 
-    pub(crate) fn consumer(name: &str) -> Subject {
-        Subject::Consumer(name.into())
+    pub(crate) fn consumer(name: &str) -> RunEntity {
+        RunEntity::Consumer(name.into())
     }
 
-    pub(crate) fn group(name: &Name) -> Subject {
-        Subject::Group(Rc::clone(name))
+    pub(crate) fn group(name: &Name) -> RunEntity {
+        RunEntity::Group(Rc::clone(name))
     }
 }
 
@@ -119,7 +119,7 @@ pub struct Next {
 pub struct Config {
     pub name: &'static str,
     /// The client or topic that has it. `None` for a config of the brokers.
-    pub owner: Option<Subject>,
+    pub owner: Option<RunEntity>,
 }
 
 /// A situation, with its causes, what happens next, and the configs that decide it.
@@ -133,11 +133,11 @@ pub struct Explanation {
     /// Wordings of the line below it, longest first. There may be none.
     pub detail: Vec<String>,
     /// Everything that it is about, blockers and waiters included.
-    pub subjects: Vec<Subject>,
+    pub subjects: Vec<RunEntity>,
     /// Those that hold something up.
-    pub blockers: Vec<Subject>,
+    pub blockers: Vec<RunEntity>,
     /// Those that are held up.
-    pub waiters: Vec<Subject>,
+    pub waiters: Vec<RunEntity>,
     /// The first cause comes first.
     pub causes: Vec<Cause>,
     pub next: Option<Next>,
@@ -190,7 +190,7 @@ impl Explanation {
 
     /// Identifies it among the explanations of one moment, and for as long as it holds: its kind and its first subject.
     pub fn id(&self) -> String {
-        format!("{}:{}", self.kind.id(), self.subjects.first().map(Subject::name).unwrap_or_default())
+        format!("{}:{}", self.kind.id(), self.subjects.first().map(RunEntity::name).unwrap_or_default())
     }
 
     /// Whether this is its [`Explanation::id`], or the id of its kind.
@@ -201,11 +201,11 @@ impl Explanation {
     /// The names of its subjects, and of the topics of its partitions.
     pub fn subject_names(&self) -> Vec<String> {
         let topics = self.subjects.iter().filter_map(|subject| match subject {
-            Subject::Partition(partition) => Some(partition.topic.to_string()),
+            RunEntity::Partition(partition) => Some(partition.topic.to_string()),
             _ => None,
         });
         let mut names = Vec::new();
-        for name in self.subjects.iter().map(Subject::name).chain(topics) {
+        for name in self.subjects.iter().map(RunEntity::name).chain(topics) {
             if !names.contains(&name) {
                 names.push(name);
             }
@@ -251,7 +251,7 @@ impl Explanation {
         self.because_both(&sentence, consequence).caused_by(cause)
     }
 
-    pub(crate) fn about(&mut self, subject: Subject) -> &mut Explanation {
+    pub(crate) fn about(&mut self, subject: RunEntity) -> &mut Explanation {
         if !self.subjects.contains(&subject) {
             self.subjects.push(subject);
         }
@@ -259,16 +259,16 @@ impl Explanation {
     }
 
     pub(crate) fn about_partitions(&mut self, partitions: &[TopicPartition]) -> &mut Explanation {
-        self.subjects.extend(partitions.iter().cloned().map(Subject::Partition));
+        self.subjects.extend(partitions.iter().cloned().map(RunEntity::Partition));
         self
     }
 
-    pub(crate) fn blocked_by(&mut self, subject: Subject) -> &mut Explanation {
+    pub(crate) fn blocked_by(&mut self, subject: RunEntity) -> &mut Explanation {
         self.blockers.push(subject.clone());
         self.about(subject)
     }
 
-    pub(crate) fn holding_up(&mut self, subject: Subject) -> &mut Explanation {
+    pub(crate) fn holding_up(&mut self, subject: RunEntity) -> &mut Explanation {
         if !self.waiters.contains(&subject) {
             self.waiters.push(subject.clone());
         }
@@ -285,7 +285,7 @@ impl Explanation {
         self
     }
 
-    pub(crate) fn decided_by(&mut self, name: &'static str, owner: Option<Subject>) -> &mut Explanation {
+    pub(crate) fn decided_by(&mut self, name: &'static str, owner: Option<RunEntity>) -> &mut Explanation {
         if self.configs.iter().all(|config| config.name != name) {
             self.configs.push(Config { name, owner });
         }

@@ -12,13 +12,13 @@ use engine::snapshot::{BrokerState, PartitionSnapshot};
 use messages::{tr, trn};
 
 use crate::aspects::Aspects;
-use crate::explanation::{Color, Explanation, Subject, joined};
+use crate::explanation::{Color, Explanation, RunEntity, joined};
 use crate::find::Find;
 use crate::kind::{Kind, Source};
 use crate::origins::{deletion, retention_rule};
-use crate::run::Run;
+use crate::run::RunFacts;
 
-pub(crate) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
+pub(crate) fn add(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
     let draws = |aspects: Aspects| run.scope.aspects.overlaps(aspects);
     // The index of keys takes time to build, so only the views that draw keys pay for it.
     if draws(Aspects::KEYS) {
@@ -44,13 +44,13 @@ pub(crate) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
 }
 
 /// Adds the busiest partition to the explanation of a backlog, if the consumer that is furthest behind reads it.
-fn blame_backlog_on(run: &Run<'_>, concentration: &Explanation, found: &mut [Explanation]) {
-    let Some(Subject::Partition(busiest)) = concentration.subjects.first() else { return };
+fn blame_backlog_on(run: &RunFacts<'_>, concentration: &Explanation, found: &mut [Explanation]) {
+    let Some(RunEntity::Partition(busiest)) = concentration.subjects.first() else { return };
     let readers =
         run.inspection.consumers.iter().filter(|own| own.positions.iter().any(|(partition, _)| partition == busiest));
     for reader in readers {
         let is_own = |other: &&mut Explanation| {
-            other.kind == Kind::Behind && other.subjects.contains(&Subject::consumer(&reader.name))
+            other.kind == Kind::Behind && other.subjects.contains(&RunEntity::consumer(&reader.name))
         };
         if let Some(backlog) = found.iter_mut().find(is_own) {
             let reason = joined(
@@ -64,7 +64,7 @@ fn blame_backlog_on(run: &Run<'_>, concentration: &Explanation, found: &mut [Exp
 }
 
 /// Explains a topic whose records have all been deleted.
-fn emptied(run: &Run<'_>) -> Option<Explanation> {
+fn emptied(run: &RunFacts<'_>) -> Option<Explanation> {
     let (partition, _) = run.partitions().find(|(partition, state)| {
         let siblings = || run.snapshot.topic(&partition.topic).into_iter().flat_map(|topic| &topic.partitions);
         state.log_start_offset > 0 && siblings().all(|own| own.record_count == 0 && own.leader.is_some())
@@ -77,32 +77,32 @@ fn emptied(run: &Run<'_>) -> Option<Explanation> {
     explanation
         .or(tr!("Old records were deleted"))
         .because_both(&deletion, &rule)
-        .about(Subject::Topic(partition.topic));
+        .about(RunEntity::Topic(partition.topic));
     (!deletion.is_empty()).then_some(explanation)
 }
 
 /// States that a broker is down, unless its consequences have an explanation.
-fn broker_down(run: &Run<'_>, found: &[Explanation]) -> Option<Explanation> {
+fn broker_down(run: &RunFacts<'_>, found: &[Explanation]) -> Option<Explanation> {
     let down =
         run.snapshot.brokers.iter().filter(|broker| matches!(broker.state, BrokerState::Stopped | BrokerState::Paused));
     let mut unexplained =
-        down.filter(|broker| found.iter().all(|other| !other.blockers.contains(&Subject::Broker(broker.id))));
+        down.filter(|broker| found.iter().all(|other| !other.blockers.contains(&RunEntity::Broker(broker.id))));
     let broker = unexplained.next()?.id;
     let mut explanation = Explanation::new(Kind::BrokerDown, Color::Amber, tr!("Broker {broker} is down"));
     let is_in_sync = run.partitions().any(|(_, state)| state.isr.contains(&broker));
     let rule = if is_in_sync { tr!("It stays in the ISR until its session expires.") } else { "" };
-    explanation.because_of(run.cause(run.broker_fault(broker)), rule).about(Subject::Broker(broker));
+    explanation.because_of(run.cause(run.broker_fault(broker)), rule).about(RunEntity::Broker(broker));
     let timer = run.inspection.timers.iter().find(|timer| timer.owner == Owner::Broker(broker));
     run.ends_with(&mut explanation, timer);
     Some(explanation)
 }
 
-fn producer_down(run: &Run<'_>, found: &[Explanation]) -> Option<Explanation> {
+fn producer_down(run: &RunFacts<'_>, found: &[Explanation]) -> Option<Explanation> {
     let is_explained = |name: &str| {
         found.iter().any(|other| {
             other.color >= Color::Amber
                 && other.kind != Kind::Action
-                && other.subjects.contains(&Subject::producer(name))
+                && other.subjects.contains(&RunEntity::producer(name))
         })
     };
     let mut down = run
@@ -136,13 +136,13 @@ fn producer_down(run: &Run<'_>, found: &[Explanation]) -> Option<Explanation> {
     };
     explanation
         .because_both(&unfinished, rule)
-        .about(Subject::producer(&producer.name))
+        .about(RunEntity::producer(&producer.name))
         .caused_by(run.cause(run.client_outage(&producer.name)));
     Some(explanation)
 }
 
-fn healthy(run: &Run<'_>) -> Explanation {
-    let drawn = run.partitions().filter(|(partition, _)| run.scope.draws(&Subject::Partition(partition.clone())));
+fn healthy(run: &RunFacts<'_>) -> Explanation {
+    let drawn = run.partitions().filter(|(partition, _)| run.scope.draws(&RunEntity::Partition(partition.clone())));
     let records: u64 = drawn.map(|(partition, state)| crate::record_count(run.evidence, &partition, state)).sum();
     let stored = trn!(records, "{records} record stored", "{records} records stored");
     let running = || run.inspection.consumers.iter().filter(|own| own.state == ConsumerState::Running);

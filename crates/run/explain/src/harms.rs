@@ -7,15 +7,15 @@ use audit::{Audit, Finding, Harm};
 use engine::Moment;
 use messages::{tr, trn};
 
-use crate::explanation::{Cause, Color, Explanation, Subject};
+use crate::explanation::{Cause, Color, Explanation, RunEntity};
 use crate::kind::Kind;
-use crate::run::{NAMED_MAX, Run};
+use crate::run::{NAMED_MAX, RunFacts};
 
-pub(crate) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
+pub(crate) fn add(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
     found.extend(Harm::ALL.into_iter().filter(|harm| run.audit.count(*harm) > 0).map(|harm| explain(run, harm)));
 }
 
-fn explain(run: &Run<'_>, harm: Harm) -> Explanation {
+fn explain(run: &RunFacts<'_>, harm: Harm) -> Explanation {
     let (kind, color) = match harm {
         Harm::Lost => (Kind::Lost, Color::Red),
         Harm::Duplicated => (Kind::Duplicated, Color::Red),
@@ -39,8 +39,8 @@ fn explain(run: &Run<'_>, harm: Harm) -> Explanation {
     let episode = run.timeline.observer().history().episode(harm, run.audit, run.now);
     let then = run.with_past(&episode.past);
     if let Some(latest) = findings.last() {
-        explanation.about(Subject::Partition(latest.partition.clone()));
-        explanation.subjects.extend(latest.group.as_ref().map(Subject::group));
+        explanation.about(RunEntity::Partition(latest.partition.clone()));
+        explanation.subjects.extend(latest.group.as_ref().map(RunEntity::group));
         match harm {
             Harm::Lost => producing::lost(&then, latest, &mut explanation),
             Harm::Duplicated => producing::duplicated(&then, latest, &mut explanation),
@@ -57,7 +57,7 @@ fn explain(run: &Run<'_>, harm: Harm) -> Explanation {
         explanation.detail.extend(shortest);
     }
     for key in findings.iter().rev().filter_map(|finding| finding.record.as_ref()?.key_text.clone()).take(NAMED_MAX) {
-        explanation.about(Subject::Key(key));
+        explanation.about(RunEntity::Key(key));
     }
     let moment = Moment { time: episode.until, sequence: u64::MAX };
     explanation.caused_by(Some(Cause { color, ..Cause::new(moment, plain) }));
@@ -65,7 +65,7 @@ fn explain(run: &Run<'_>, harm: Harm) -> Explanation {
 }
 
 /// Names the harmed records by their keys, or else by their offsets.
-fn names(run: &Run<'_>, findings: &[Finding], count: u64) -> Option<String> {
+fn names(run: &RunFacts<'_>, findings: &[Finding], count: u64) -> Option<String> {
     // The audit keeps only the latest findings.
     if findings.len() as u64 != count {
         return None;

@@ -12,8 +12,6 @@
 //!
 //! An explanation names a cause only if the run proves it. Otherwise it says what happened, and stops.
 
-#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
-
 #[macro_use]
 mod run;
 
@@ -37,7 +35,7 @@ pub mod split_keys;
 mod waits;
 
 pub use aspects::Aspects;
-pub use explanation::{Cause, Color, Config, Explanation, Next, Subject, as_sentence};
+pub use explanation::{Cause, Color, Config, Explanation, Next, RunEntity, as_sentence};
 pub use find::Find;
 pub use harms::headlines as harm_headlines;
 pub use kind::{Kind, Source};
@@ -57,7 +55,7 @@ pub fn explain_all(timeline: &engine::Timeline<run_stats::RunStats>) -> Vec<Expl
 /// Returns what is going on, most important first, in the current language. A healthy run has an entry too, unless the
 /// scope has no aspects.
 pub fn explain(sources: Sources<'_>, scope: &Scope) -> Vec<Explanation> {
-    let mut run = run::Run::new(sources, scope);
+    let mut run = run::RunFacts::new(sources, scope);
     let caught_up = scope.follows_batches.then(|| run.audit.caught_up(run.evidence));
     run.audit = caught_up.as_ref().unwrap_or(run.audit);
 
@@ -70,10 +68,10 @@ pub fn explain(sources: Sources<'_>, scope: &Scope) -> Vec<Explanation> {
     }
     found.retain(|explanation| scope.includes(explanation));
     for explanation in &mut found {
-        let producers = explanation.subjects.iter().filter(|subject| matches!(subject, Subject::Producer(_)));
+        let producers = explanation.subjects.iter().filter(|subject| matches!(subject, RunEntity::Producer(_)));
         let applications: Vec<&str> = producers.filter_map(|producer| run.application_of(&producer.name())).collect();
         for application in applications {
-            explanation.about(Subject::consumer(application));
+            explanation.about(RunEntity::consumer(application));
         }
     }
     ranking::rank(found, run.now, run.timeline.commands())

@@ -8,7 +8,7 @@ use engine::simulation::evidence::{Evidence, Log};
 use engine::snapshot::PartitionSnapshot;
 
 use crate::find::Find;
-use crate::run::Run;
+use crate::run::RunFacts;
 
 /// The leader's log, or the longest one if the partition is offline.
 fn log_of<'a>(evidence: Evidence<'a>, partition: &TopicPartition, state: &PartitionSnapshot) -> Option<&'a Log> {
@@ -37,7 +37,7 @@ pub(crate) fn records_between(log: &Log, from: u64, end: u64) -> u64 {
     counts.sum()
 }
 
-impl<'a> Run<'a> {
+impl<'a> RunFacts<'a> {
     pub fn state_of(&self, partition: &TopicPartition) -> Option<&'a PartitionSnapshot> {
         self.snapshot.partition(&partition.topic, partition.partition)
     }

@@ -6,12 +6,12 @@ use engine::transaction::TransactionEvent;
 use engine::{Command, Event, EventKind, NodeId};
 use messages::tr;
 
-use crate::explanation::{Cause, Explanation, Subject};
+use crate::explanation::{Cause, Explanation, RunEntity};
 use crate::rebalance;
-use crate::run::{HARM_FRESH, Run};
+use crate::run::{HARM_FRESH, RunFacts};
 
 /// The latest event that took partitions from a member that had no chance to commit, with that member.
-pub fn interruption<'a>(run: &Run<'a>, group: &Name) -> Option<(&'a Event, &'a Name)> {
+pub fn interruption<'a>(run: &RunFacts<'a>, group: &Name) -> Option<(&'a Event, &'a Name)> {
     let members = run.consumers_of(group);
     let member = |name: &Name| members.iter().map(|member| &member.name).find(|own| *own == name);
     run.events().find_map(|event| match &event.kind {
@@ -31,7 +31,7 @@ pub fn interruption<'a>(run: &Run<'a>, group: &Name) -> Option<(&'a Event, &'a N
 
 /// Adds what last made a group go back to its committed offsets, and returns it as a sentence. That is empty if nothing
 /// did.
-pub fn disruption(run: &Run<'_>, group: &Name, explanation: &mut Explanation) -> String {
+pub fn disruption(run: &RunFacts<'_>, group: &Name, explanation: &mut Explanation) -> String {
     let rebalance = rebalance::latest(run, group);
     let interruption = interruption(run, group);
     // An interruption is the cause unless an unrelated rebalance has completed in between. A member that comes back at
@@ -53,7 +53,7 @@ pub fn disruption(run: &Run<'_>, group: &Name, explanation: &mut Explanation) ->
         return rebalance.add_trigger(run, explanation);
     };
 
-    let owner = Subject::consumer(consumer);
+    let owner = RunEntity::consumer(consumer);
     let cause = run.cause(Some(event));
     let sentence = cause.as_ref().map(Cause::sentence).unwrap_or_default();
     explanation.about(owner.clone()).caused_by(cause);
@@ -71,7 +71,7 @@ pub fn disruption(run: &Run<'_>, group: &Name, explanation: &mut Explanation) ->
 }
 
 /// Adds what deleted the start of a partition, and returns it as a sentence.
-pub fn deletion(run: &Run<'_>, wanted: &TopicPartition, explanation: &mut Explanation) -> String {
+pub fn deletion(run: &RunFacts<'_>, wanted: &TopicPartition, explanation: &mut Explanation) -> String {
     let deleted = run.latest(&|kind| match kind {
         EventKind::SegmentDeleted { partition, reason: DeleteReason::Time | DeleteReason::Size, .. } => {
             partition == wanted
@@ -85,7 +85,7 @@ pub fn deletion(run: &Run<'_>, wanted: &TopicPartition, explanation: &mut Explan
         }
         _ => false,
     });
-    let topic = Some(Subject::Topic(wanted.topic.clone()));
+    let topic = Some(RunEntity::Topic(wanted.topic.clone()));
     match deleted.map(|event| &event.kind) {
         Some(EventKind::SegmentDeleted { reason: DeleteReason::Time, .. }) => {
             explanation.decided_by("retention.ms", topic)
@@ -106,7 +106,7 @@ pub fn retention_rule(explanation: &Explanation) -> String {
 }
 
 /// The fault that made a producer retry, if it can be told.
-pub fn provocation<'a>(run: &Run<'a>, retried: &Event) -> Option<&'a Event> {
+pub fn provocation<'a>(run: &RunFacts<'a>, retried: &Event) -> Option<&'a Event> {
     let EventKind::BatchRetried { producer: name, batch, .. } = &retried.kind else { return None };
     let earlier = run.before(retried);
     let node = NodeId::Producer { name: name.clone() };

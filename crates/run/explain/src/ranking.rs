@@ -2,7 +2,6 @@
 
 use std::cmp::Reverse;
 
-use engine::sorting::Order;
 use engine::timeline::TimedCommand;
 use engine::{Duration, Time};
 
@@ -92,7 +91,7 @@ pub fn rank(found: Vec<Explanation>, now: Time, commands: &[TimedCommand]) -> Ve
             list.push(explanation);
         }
     }
-    list.order_by_key(|own| (rank_of(own, now, commands), own.source));
+    list.sort_by_key(|own| (rank_of(own, now, commands), own.source));
 
     // Nothing is green while something is stuck or harmed.
     let is_stuck = |own: &Explanation| own.color >= Color::Amber || own.source == Source::Wait;

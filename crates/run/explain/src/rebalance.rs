@@ -5,9 +5,9 @@ use engine::group::{GroupEvent, GroupState, GroupType, RemovalReason};
 use engine::snapshot::GroupSnapshot;
 use engine::{Command, Duration, Event, EventKind};
 
-use crate::explanation::{Cause, Color, Explanation, Subject, joined};
+use crate::explanation::{Cause, Color, Explanation, RunEntity, joined};
 use crate::find::Find;
-use crate::run::Run;
+use crate::run::RunFacts;
 
 /// A cooperative rebalance has a second round. Unless a callback is slow, it follows the first within this time.
 const SECOND_ROUND_WITHIN: Duration = Duration::from_secs(5);
@@ -33,7 +33,7 @@ fn is_settled(state: GroupState) -> bool {
 }
 
 /// Returns the latest rebalance of a group. The two rounds of a cooperative rebalance count as one.
-pub(crate) fn latest<'a>(run: &Run<'a>, wanted: &Name) -> Option<Rebalance<'a>> {
+pub(crate) fn latest<'a>(run: &RunFacts<'a>, wanted: &Name) -> Option<Rebalance<'a>> {
     let mut round = latest_round(run, wanted)?;
     if round.trigger.is_none()
         && round.previous_end.is_some_and(|end| round.start.moment.time <= end.moment.time + SECOND_ROUND_WITHIN)
@@ -46,7 +46,7 @@ pub(crate) fn latest<'a>(run: &Run<'a>, wanted: &Name) -> Option<Rebalance<'a>> 
 
 /// Whether a stable group has only finished the first round of a cooperative rebalance. That round leaves the partitions
 /// that change owners unassigned, and their owners rejoin as soon as they have revoked them.
-pub(crate) fn is_between_rounds(run: &Run<'_>, group: &GroupSnapshot) -> bool {
+pub(crate) fn is_between_rounds(run: &RunFacts<'_>, group: &GroupSnapshot) -> bool {
     if group.state != GroupState::Stable || &*group.assignor != "cooperative-sticky" {
         return false;
     }
@@ -61,7 +61,7 @@ pub(crate) fn is_between_rounds(run: &Run<'_>, group: &GroupSnapshot) -> bool {
     assigned < wanted
 }
 
-fn latest_round<'a>(run: &Run<'a>, wanted: &Name) -> Option<Rebalance<'a>> {
+fn latest_round<'a>(run: &RunFacts<'a>, wanted: &Name) -> Option<Rebalance<'a>> {
     let mut changes = run.events().filter_map(|event| match &event.kind {
         EventKind::Group(GroupEvent::GroupStateChanged { group, before, state, .. })
             if group == wanted && *before != Some(*state) =>
@@ -84,7 +84,7 @@ fn latest_round<'a>(run: &Run<'a>, wanted: &Name) -> Option<Rebalance<'a>> {
 }
 
 /// The change that made a stable group rebalance.
-fn trigger<'a>(run: &Run<'a>, wanted: &Name, start: &Event, previous_end: Option<&Event>) -> Option<&'a Event> {
+fn trigger<'a>(run: &RunFacts<'a>, wanted: &Name, start: &Event, previous_end: Option<&Event>) -> Option<&'a Event> {
     let members = run.consumers_of(wanted);
     let is_member = |name: &str| members.iter().any(|member| *member.name == *name);
     let is_read = |topic: &str| members.iter().any(|member| member.reads(topic));
@@ -115,20 +115,20 @@ fn trigger<'a>(run: &Run<'a>, wanted: &Name, start: &Event, previous_end: Option
 
 impl Rebalance<'_> {
     /// Adds the trigger and its own causes to a chain, and returns them as one or two sentences.
-    pub fn add_trigger(&self, run: &Run<'_>, explanation: &mut Explanation) -> String {
-        explanation.about(Subject::group(self.group));
+    pub fn add_trigger(&self, run: &RunFacts<'_>, explanation: &mut Explanation) -> String {
+        explanation.about(RunEntity::group(self.group));
         self.trigger.map(|trigger| add_membership_change(run, trigger, explanation)).unwrap_or_default()
     }
 
     /// Adds the changes since the trigger to a chain. Returns the latest as one or two sentences, if there is one.
-    pub fn add_later_changes(&self, run: &Run<'_>, explanation: &mut Explanation) -> Option<String> {
+    pub fn add_later_changes(&self, run: &RunFacts<'_>, explanation: &mut Explanation) -> Option<String> {
         let changes = self.later_changes(run).into_iter().take(2);
         let sentences: Vec<String> = changes.map(|change| add_membership_change(run, change, explanation)).collect();
         sentences.into_iter().next()
     }
 
     /// The members that have joined or left since the trigger, which this rebalance handles too. Newest first.
-    fn later_changes<'a>(&self, run: &Run<'a>) -> Vec<&'a Event> {
+    fn later_changes<'a>(&self, run: &RunFacts<'a>) -> Vec<&'a Event> {
         let since = self.trigger.unwrap_or(self.start).index;
         let later = run.events().take_while(|event| event.index > since);
         let is_change = |event: &&Event| {
@@ -144,7 +144,7 @@ impl Rebalance<'_> {
 
 /// Adds a change of a group and what led to it to a chain, and returns them as one or two sentences. A change that a
 /// fault has caused makes the explanation amber.
-fn add_membership_change(run: &Run<'_>, change: &Event, explanation: &mut Explanation) -> String {
+fn add_membership_change(run: &RunFacts<'_>, change: &Event, explanation: &mut Explanation) -> String {
     let origin = match &change.kind {
         EventKind::Group(GroupEvent::MemberJoined { member, .. }) => {
             run.consumer_with_id(member).and_then(|name| join_origin(run, change, name, explanation))
@@ -169,7 +169,7 @@ fn add_membership_change(run: &Run<'_>, change: &Event, explanation: &mut Explan
 }
 
 /// Adds the start of a consumer that has joined. Nothing about it needs a sentence.
-fn join_origin(run: &Run<'_>, joined: &Event, name: &Name, explanation: &mut Explanation) -> Option<Cause> {
+fn join_origin(run: &RunFacts<'_>, joined: &Event, name: &Name, explanation: &mut Explanation) -> Option<Cause> {
     let earlier = run.before(joined);
     let started = earlier.latest_command(&|command| match command {
         Command::Consumer(spec) => *spec.name == **name,
@@ -178,20 +178,20 @@ fn join_origin(run: &Run<'_>, joined: &Event, name: &Name, explanation: &mut Exp
         _ => false,
     });
     let is_prompt = |event: &&Event| joined.moment.time <= event.moment.time + crate::RECENT;
-    explanation.about(Subject::consumer(name)).caused_by(run.cause(started.filter(is_prompt)));
+    explanation.about(RunEntity::consumer(name)).caused_by(run.cause(started.filter(is_prompt)));
     None
 }
 
 /// Returns the fault that made a member leave or be removed.
 fn removal_origin(
-    run: &Run<'_>,
+    run: &RunFacts<'_>,
     removed: &Event,
     name: &Name,
     reason: RemovalReason,
     explanation: &mut Explanation,
 ) -> Option<Cause> {
     let earlier = run.before(removed);
-    let owner = Subject::consumer(name);
+    let owner = RunEntity::consumer(name);
     explanation.about(owner.clone());
     let group = run.inspection.consumer(name).and_then(|consumer| run.snapshot.group(consumer.group.as_ref()?));
     let joined = latest!(earlier, EventKind::Group(GroupEvent::MemberIdAssigned { consumer, .. }) if consumer == name);

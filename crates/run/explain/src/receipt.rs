@@ -6,7 +6,7 @@ use messages::tr;
 
 use crate::aspects::Aspects;
 use crate::explanation::as_sentence;
-use crate::run::{Run, Sources};
+use crate::run::{RunFacts, Sources};
 use crate::scope::Scope;
 
 /// For how long a command is confirmed.
@@ -15,7 +15,7 @@ pub const RECEIPT_SHOWN: Duration = Duration::from_millis(700);
 /// Returns the time of the user's latest command and a sentence that confirms it, for a moment after it was given.
 pub fn receipt(sources: Sources<'_>) -> Option<(Time, String)> {
     let scope = Scope::of(Aspects::NONE);
-    let run = Run::new(sources, &scope);
+    let run = RunFacts::new(sources, &scope);
     let commands = run.timeline.commands();
     let number = commands.iter().rposition(|timed| timed.moment <= run.timeline.moment())?;
     let time = commands[number].moment.time;
@@ -30,7 +30,7 @@ pub fn receipt(sources: Sources<'_>) -> Option<(Time, String)> {
 }
 
 /// Uses the words of a chain of causes. A command that has none there, and no words here, shows at once in the picture.
-fn title(run: &Run<'_>, number: u64, command: &Command) -> Option<String> {
+fn title(run: &RunFacts<'_>, number: u64, command: &Command) -> Option<String> {
     Some(match command {
         Command::Send { producer, .. } => tr!("{producer} was given a record to send", producer = run.label(producer)),
         Command::SetWorkload { producer, workload: None } => {

@@ -8,7 +8,6 @@ use engine::group::GroupEvent;
 use engine::inspection::{ConsumerInspection, Inspection};
 use engine::simulation::evidence::Evidence;
 use engine::snapshot::{BrokerSnapshot, BrokerState, PartitionSnapshot};
-use engine::sorting::Order;
 use engine::{Command, Duration, Event, EventKind, KafkaError, NodeId, Snapshot, Time, Timeline};
 use messages::{tr, trn};
 use run_stats::{Past, RunStats};
@@ -61,7 +60,7 @@ pub struct Naming<'a> {
 }
 
 #[derive(Clone, Copy)]
-pub(crate) struct Run<'a> {
+pub(crate) struct RunFacts<'a> {
     pub timeline: &'a Timeline<RunStats>,
     pub snapshot: &'a Snapshot,
     pub inspection: &'a Inspection,
@@ -76,11 +75,11 @@ pub(crate) struct Run<'a> {
     naming: Naming<'a>,
 }
 
-impl<'a> Run<'a> {
-    pub fn new(sources: Sources<'a>, scope: &'a Scope) -> Run<'a> {
+impl<'a> RunFacts<'a> {
+    pub fn new(sources: Sources<'a>, scope: &'a Scope) -> RunFacts<'a> {
         let Sources { timeline, snapshot, inspection, keys, naming } = sources;
         let stats = timeline.observer();
-        Run {
+        RunFacts {
             timeline,
             snapshot,
             inspection,
@@ -96,13 +95,13 @@ impl<'a> Run<'a> {
     }
 
     /// The same run with the history of an earlier moment.
-    pub fn with_past(&self, past: &'a Past) -> Run<'a> {
-        Run { past, ..*self }
+    pub fn with_past(&self, past: &'a Past) -> RunFacts<'a> {
+        RunFacts { past, ..*self }
     }
 
     /// The same run with only the events before this one.
-    pub fn before(&self, event: &Event) -> Run<'a> {
-        Run { end: event.index, ..*self }
+    pub fn before(&self, event: &Event) -> RunFacts<'a> {
+        RunFacts { end: event.index, ..*self }
     }
 
     /// The kept events, newest first.
@@ -192,7 +191,7 @@ impl<'a> Run<'a> {
 
     pub fn labels(&self, names: &[&Name]) -> String {
         let mut labels: Vec<&str> = names.iter().map(|name| self.label(name)).collect();
-        labels.order();
+        labels.sort_unstable();
         messages::list_at_most(labels, NAMED_MAX)
     }
 

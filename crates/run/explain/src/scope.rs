@@ -1,7 +1,7 @@
 //! Which explanations concern a view.
 
 use crate::aspects::Aspects;
-use crate::explanation::{Explanation, Subject};
+use crate::explanation::{Explanation, RunEntity};
 use crate::kind::Source;
 
 /// What a view draws.
@@ -10,7 +10,7 @@ pub struct Scope {
     pub aspects: Aspects,
     /// The topics or partitions, the groups and the producers that it draws. If it lists no group, it is not limited to
     /// any, and the same goes for the other two.
-    pub subjects: Vec<Subject>,
+    pub subjects: Vec<RunEntity>,
     /// Whether a record counts as soon as it is processed. Otherwise it counts at the end of its batch.
     pub follows_batches: bool,
 }
@@ -23,20 +23,20 @@ enum Sort {
     Producer,
 }
 
-fn sort(subject: &Subject) -> Option<Sort> {
+fn sort(subject: &RunEntity) -> Option<Sort> {
     match subject {
-        Subject::Topic(_) | Subject::Partition(_) => Some(Sort::Log),
-        Subject::Group(_) => Some(Sort::Group),
-        Subject::Producer(_) => Some(Sort::Producer),
-        Subject::Consumer(_) | Subject::Key(_) | Subject::Broker(_) => None,
+        RunEntity::Topic(_) | RunEntity::Partition(_) => Some(Sort::Log),
+        RunEntity::Group(_) => Some(Sort::Group),
+        RunEntity::Producer(_) => Some(Sort::Producer),
+        RunEntity::Consumer(_) | RunEntity::Key(_) | RunEntity::Broker(_) => None,
     }
 }
 
 /// Whether two subjects are the same, or one is a partition of the other.
-fn overlap(one: &Subject, other: &Subject) -> bool {
+fn overlap(one: &RunEntity, other: &RunEntity) -> bool {
     match (one, other) {
-        (Subject::Topic(topic), Subject::Partition(partition))
-        | (Subject::Partition(partition), Subject::Topic(topic)) => *topic == partition.topic,
+        (RunEntity::Topic(topic), RunEntity::Partition(partition))
+        | (RunEntity::Partition(partition), RunEntity::Topic(topic)) => *topic == partition.topic,
         _ => one == other,
     }
 }
@@ -48,13 +48,13 @@ impl Scope {
     }
 
     /// Limits the scope to these subjects, besides those that it has.
-    pub fn with(mut self, subjects: impl IntoIterator<Item = Subject>) -> Scope {
+    pub fn with(mut self, subjects: impl IntoIterator<Item = RunEntity>) -> Scope {
         self.subjects.extend(subjects);
         self
     }
 
     /// Whether a subject is drawn.
-    pub(crate) fn draws(&self, subject: &Subject) -> bool {
+    pub(crate) fn draws(&self, subject: &RunEntity) -> bool {
         let mut drawn = self.subjects.iter().filter(|drawn| sort(drawn) == sort(subject)).peekable();
         sort(subject).is_none() || drawn.peek().is_none() || drawn.any(|drawn| overlap(drawn, subject))
     }

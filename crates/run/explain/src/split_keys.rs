@@ -6,7 +6,6 @@ mod index;
 use std::rc::Rc;
 
 use engine::event::TopicPartition;
-use engine::sorting::Order;
 use run_stats::Route;
 
 use index::{Key, Stored};
@@ -70,7 +69,7 @@ impl SplitKey {
     /// Describes a split key. Also returns the event sequence number and offset of the record that caused the split.
     fn new(key: &Key) -> ((u64, u64), SplitKey) {
         let mut logs: Vec<&[Stored]> = key.by_partition.iter().map(Vec::as_slice).collect();
-        logs.order_by_key(|records| (records[0].appended, records[0].partition));
+        logs.sort_by_key(|records| (records[0].appended, records[0].partition));
         let place = |records: &&[Stored]| Place {
             partition: records[0].partition,
             first_offset: records[0].offset,
@@ -86,7 +85,7 @@ impl SplitKey {
 fn cause(key: &[u8], logs: &[&[Stored]]) -> Cause {
     let is_routed = |record: &Stored| record.route != Route::ByHand;
     let mut routed: Vec<&[Stored]> = logs.iter().filter_map(|it| Some(&it[it.iter().position(is_routed)?..])).collect();
-    routed.order_by_key(|records| records[0].appended);
+    routed.sort_by_key(|records| records[0].appended);
     let [home, [moved, ..], ..] = routed[..] else { return Cause::ByHand };
     let earlier = &home[..home.partition_point(|record| record.appended <= moved.appended)];
     let previous = earlier.iter().rfind(|record| is_routed(record));

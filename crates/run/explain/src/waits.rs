@@ -12,11 +12,11 @@ mod transactions;
 
 use crate::aspects::Aspects;
 use crate::explanation::Explanation;
-use crate::run::Run;
+use crate::run::RunFacts;
 
 /// The order matters twice. Of two equally severe situations the earlier leads, and a later part leaves out the clients
 /// whose wait an earlier part has explained.
-pub(crate) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
+pub(crate) fn add(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
     let draws = |aspects: Aspects| run.scope.aspects.overlaps(aspects);
     if draws(Aspects::MEMBERS) {
         refusals::add(run, found);

@@ -4,7 +4,6 @@ use std::rc::Rc;
 
 use engine::event::Record;
 use engine::simulation::evidence::Evidence;
-use engine::sorting::Order;
 use engine::timeline::Stretch;
 use engine::transaction::MarkerKind;
 use engine::{Simulation, Time, Timeline};
@@ -105,7 +104,7 @@ impl Follower {
         steps.extend(self.transaction.steps(target, presence));
         steps.extend(self.readers.steps);
         steps.extend(unread);
-        steps.order_by_key(|step| (step.moment.is_none(), step.moment));
+        steps.sort_by_key(|step| (step.moment.is_none(), step.moment));
         Journey { record: target.record.clone(), marker: target.marker(), steps, decided }
     }
 }

@@ -13,8 +13,6 @@
 //!
 //! A step names a cause only if the run proves it. Lessons and widgets must not load this crate before it is used.
 
-#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
-
 mod entry;
 mod follower;
 mod readers;

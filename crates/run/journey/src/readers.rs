@@ -2,14 +2,14 @@
 
 use engine::Moment;
 use engine::event::Name;
-use explain::Subject;
+use explain::RunEntity;
 use messages::tr;
 
 use crate::step::{Kind, Step};
 
 /// A group, or a consumer without a group.
-pub fn reader(consumer: &Name, group: Option<&Name>) -> Subject {
-    group.map_or_else(|| Subject::Consumer(consumer.clone()), |group| Subject::Group(group.clone()))
+pub fn reader(consumer: &Name, group: Option<&Name>) -> RunEntity {
+    group.map_or_else(|| RunEntity::Consumer(consumer.clone()), |group| RunEntity::Group(group.clone()))
 }
 
 /// A consumer's name in a sentence, where a single letter would be hard to read.
@@ -20,12 +20,12 @@ pub fn title(name: &str) -> String {
 #[derive(Default)]
 pub struct Readers {
     pub steps: Vec<Step>,
-    have_read: Vec<Subject>,
-    have_skipped: Vec<Subject>,
+    have_read: Vec<RunEntity>,
+    have_skipped: Vec<RunEntity>,
 }
 
 impl Readers {
-    pub fn is_done(&self, reader: &Subject) -> bool {
+    pub fn is_done(&self, reader: &RunEntity) -> bool {
         self.have_read.contains(reader) || self.have_skipped.contains(reader)
     }
 
@@ -40,19 +40,19 @@ impl Readers {
             Some(group) => tr!("It reads for the group {group}."),
             None => tr!("It reads without a group.").to_owned(),
         };
-        let step = Step::new(Kind::Read, Some(moment), heading, detail).by(Subject::Consumer(consumer.clone()));
-        self.steps.push(step.about(group.cloned().map(Subject::Group)));
+        let step = Step::new(Kind::Read, Some(moment), heading, detail).by(RunEntity::Consumer(consumer.clone()));
+        self.steps.push(step.about(group.cloned().map(RunEntity::Group)));
         if !is_again {
             self.have_read.push(reader);
         }
     }
 
     /// Notes that a reader which has not got the record has passed it. A share group does so without a consumer.
-    pub fn skip(&mut self, reader: Subject, consumer: Option<&Name>, moment: Moment, reason: &str) {
+    pub fn skip(&mut self, reader: RunEntity, consumer: Option<&Name>, moment: Moment, reason: &str) {
         let name = consumer.map_or_else(|| reader.name(), |consumer| title(consumer));
         let step = Step::new(Kind::Skipped, Some(moment), tr!("Skipped by {name}"), reason);
-        let group = matches!(reader, Subject::Group(_)).then(|| reader.clone());
-        self.steps.push(step.by(consumer.cloned().map(Subject::Consumer)).about(group));
+        let group = matches!(reader, RunEntity::Group(_)).then(|| reader.clone());
+        self.steps.push(step.by(consumer.cloned().map(RunEntity::Consumer)).about(group));
         self.have_skipped.push(reader);
     }
 }

@@ -2,7 +2,7 @@
 
 use engine::event::{Decision, Record};
 use engine::{EventKind, KafkaError, Moment};
-use explain::{Find, Subject};
+use explain::{Find, RunEntity};
 use messages::tr;
 use partitioner::{Hashed, KeylessRule};
 
@@ -32,13 +32,13 @@ impl Sending {
         if entry.moment.time <= own.timestamp {
             self.called = entry.moment.sequence;
         }
-        let producer = || Subject::Producer(own.producer.clone());
+        let producer = || RunEntity::Producer(own.producer.clone());
         for kind in entry.kinds() {
             match kind {
                 EventKind::RecordPartitioned { record, partition, decision, .. } if target.is(record) => {
                     let sent = self.sent(target, record, entry).by(producer());
                     let chosen = partitioned(record, partition.partition, decision, entry).by(producer());
-                    self.steps.extend([sent, chosen.about([Subject::Partition(partition.clone())])]);
+                    self.steps.extend([sent, chosen.about([RunEntity::Partition(partition.clone())])]);
                 }
                 EventKind::BatchRetried { batch, error, .. } if target.is_among(&batch.records) => {
                     let title = tr!("Retried by {producer}", producer = own.producer);

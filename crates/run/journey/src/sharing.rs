@@ -4,7 +4,7 @@ use engine::EventKind;
 use engine::event::Name;
 use engine::share::{ArchiveReason, RecordRange, ShareEvent};
 use engine::snapshot::Fate;
-use explain::Subject;
+use explain::RunEntity;
 use messages::tr;
 
 use crate::entry::Entry;
@@ -35,7 +35,7 @@ impl Sharing {
             range.partition == target.partition && (range.first_offset..=range.last_offset).contains(&target.offset)
         };
         let skip = |readers: &mut Readers, group: &Name, reason: &dyn Fn() -> String| {
-            let reader = Subject::Group(group.clone());
+            let reader = RunEntity::Group(group.clone());
             if presence == Some(Presence::Held) && !readers.is_done(&reader) {
                 readers.skip(reader, None, entry.moment, &reason());
             }

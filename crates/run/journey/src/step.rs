@@ -1,7 +1,7 @@
 //! One step of a journey.
 
 use engine::Moment;
-use explain::{Subject, as_sentence};
+use explain::{RunEntity, as_sentence};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
@@ -49,9 +49,9 @@ pub struct Step {
     /// Whole sentences.
     pub detail: String,
     /// The producer, the broker or the consumer that acts.
-    pub by: Option<Subject>,
+    pub by: Option<RunEntity>,
     /// What else is on the path, such as the consumer's group or the partitions of a transaction.
-    pub subjects: Vec<Subject>,
+    pub subjects: Vec<RunEntity>,
     /// The offset in the record's partition that the step is about: that of a copy, or of the marker.
     pub offset: Option<u64>,
 }
@@ -61,11 +61,11 @@ impl Step {
         Step { kind, moment, title: title.into(), detail: detail.into(), by: None, subjects: Vec::new(), offset: None }
     }
 
-    pub(crate) fn by(self, subject: impl Into<Option<Subject>>) -> Step {
+    pub(crate) fn by(self, subject: impl Into<Option<RunEntity>>) -> Step {
         Step { by: subject.into(), ..self }
     }
 
-    pub(crate) fn about(mut self, subjects: impl IntoIterator<Item = Subject>) -> Step {
+    pub(crate) fn about(mut self, subjects: impl IntoIterator<Item = RunEntity>) -> Step {
         self.subjects.extend(subjects);
         self
     }

@@ -6,10 +6,9 @@ use std::rc::Rc;
 
 use engine::event::DeleteReason;
 use engine::simulation::evidence::{Batch, Log};
-use engine::sorting::Order;
 use engine::transaction::TransactionEvent;
 use engine::{Command, EventKind, Moment};
-use explain::{Find, Subject};
+use explain::{Find, RunEntity};
 use messages::{tr, trn};
 
 use crate::entry::Entry;
@@ -126,7 +125,7 @@ impl Storing {
         let snapshot = entry.snapshot();
         let state = snapshot.partition(&target.partition.topic, target.partition.partition);
         let mut followers = Vec::from_iter(state.iter().flat_map(|state| &state.replicas).filter(|id| **id != broker));
-        followers.order();
+        followers.sort_unstable();
 
         let (title, detail) = match self.writes.iter().find(|write| write.presence != Presence::Lost) {
             Some(first) => (
@@ -136,9 +135,9 @@ impl Storing {
             None if self.writes.is_empty() => (tr!("Stored at offset {offset}"), roles(broker, &followers)),
             None => (tr!("Stored again at offset {offset}"), tr!("This replaces the copy that was lost.").to_owned()),
         };
-        let step = Step::new(Kind::Stored, Some(entry.moment), title, detail).by(Subject::Broker(broker)).at(offset);
-        let step = step.about([Subject::Partition(target.partition.clone())]);
-        self.steps.push(step.about(followers.into_iter().map(|id| Subject::Broker(*id))));
+        let step = Step::new(Kind::Stored, Some(entry.moment), title, detail).by(RunEntity::Broker(broker)).at(offset);
+        let step = step.about([RunEntity::Partition(target.partition.clone())]);
+        self.steps.push(step.about(followers.into_iter().map(|id| RunEntity::Broker(*id))));
         self.writes.push(Write { offset, presence: Presence::Held, batch: Rc::clone(batch) });
     }
 
@@ -148,10 +147,10 @@ impl Storing {
         let step = if target.is_preloaded() {
             Step::new(Kind::Stored, Some(Moment::default()), title, tr!("It was in the log when the run began."))
         } else {
-            let leader = target.leader(entry.evidence).map(|(broker, _)| Subject::Broker(broker));
+            let leader = target.leader(entry.evidence).map(|(broker, _)| RunEntity::Broker(broker));
             Step::new(Kind::Stored, Some(target.batch.appended), title, "").by(leader)
         };
-        self.steps.push(step.at(offset).about([Subject::Partition(target.partition.clone())]));
+        self.steps.push(step.at(offset).about([RunEntity::Partition(target.partition.clone())]));
         self.writes.push(Write { offset, presence: Presence::Held, batch: Rc::clone(&target.batch) });
     }
 
@@ -160,7 +159,7 @@ impl Storing {
             let before = std::mem::replace(&mut write.presence, Presence::TopicDeleted);
             if before == Presence::Held && write.offset == target.offset {
                 let step = Step::new(Kind::Deleted, Some(entry.moment), tr!("Deleted with its topic"), "");
-                self.steps.push(step.at(write.offset).about([Subject::Topic(target.partition.topic.clone())]));
+                self.steps.push(step.at(write.offset).about([RunEntity::Topic(target.partition.topic.clone())]));
             }
         }
     }
@@ -189,7 +188,7 @@ impl Storing {
             // The end of a duplicate belongs to that duplicate's journey, but a loss explains the next copy.
             if offset == target.offset || kind != Kind::Deleted {
                 self.steps
-                    .push(Step::new(kind, Some(entry.moment), title, detail).by(Subject::Broker(broker)).at(offset));
+                    .push(Step::new(kind, Some(entry.moment), title, detail).by(RunEntity::Broker(broker)).at(offset));
             }
         }
     }

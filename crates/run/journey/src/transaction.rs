@@ -8,7 +8,7 @@ use engine::simulation::evidence::Batch;
 use engine::snapshot::Fate;
 use engine::transaction::{MarkerKind, TransactionEvent, TransactionState};
 use engine::{EventKind, Moment};
-use explain::Subject;
+use explain::RunEntity;
 use messages::{tr, trn};
 
 use crate::entry::Entry;
@@ -138,7 +138,7 @@ impl Transaction {
 
     pub fn steps(self, target: &Target, presence: Presence) -> Vec<Step> {
         let producer = target.record.as_ref().map(|record| &record.producer).or(self.story.producer.as_ref());
-        let producer = producer.cloned().map(Subject::Producer);
+        let producer = producer.cloned().map(RunEntity::Producer);
         match (self.fate(target), &self.marker) {
             (Some(fate), Some(_)) if target.marker().is_some() => self.story.of_marker(target, fate, producer),
             (Some(fate), Some(marker)) => vec![self.story.decision(target, fate, marker).by(producer)],
@@ -166,8 +166,8 @@ impl Story {
         }
     }
 
-    fn partitions(&self) -> impl Iterator<Item = Subject> {
-        self.written.iter().map(|written| Subject::Partition(written.partition.clone()))
+    fn partitions(&self) -> impl Iterator<Item = RunEntity> {
+        self.written.iter().map(|written| RunEntity::Partition(written.partition.clone()))
     }
 
     fn timeout(&self, fate: Fate) -> &'static str {
@@ -202,11 +202,11 @@ impl Story {
                 "It also aborted {count} records in {partitions}."
             ),
         });
-        step.about(self.partitions()).about(self.decided.map(|(broker, _)| Subject::Broker(broker)))
+        step.about(self.partitions()).about(self.decided.map(|(broker, _)| RunEntity::Broker(broker)))
     }
 
     /// The steps that lead to a marker.
-    fn of_marker(&self, target: &Target, fate: Fate, producer: Option<Subject>) -> Vec<Step> {
+    fn of_marker(&self, target: &Target, fate: Fate, producer: Option<RunEntity>) -> Vec<Step> {
         let mut steps = Vec::new();
         if let Some((broker, moment)) = self.opened {
             let step = Step::new(
@@ -215,14 +215,14 @@ impl Story {
                 tr!("The transaction began"),
                 tr!("Broker {broker} coordinates it."),
             );
-            steps.push(step.by(producer.clone()).about([Subject::Broker(broker)]));
+            steps.push(step.by(producer.clone()).about([RunEntity::Broker(broker)]));
         }
         for &Written { ref partition, count, first: (broker, moment, offset) } in &self.written {
             let title =
                 trn!(count, "It wrote {count} record to {partition}", "It wrote {count} records to {partition}");
             let mut step = Step::new(Kind::Stored, Some(moment), title, tr!("It starts there at offset {offset}."));
             step.offset = (*partition == target.partition).then_some(offset);
-            steps.push(step.by(Subject::Broker(broker)).about([Subject::Partition(partition.clone())]));
+            steps.push(step.by(RunEntity::Broker(broker)).about([RunEntity::Partition(partition.clone())]));
         }
 
         // As in a record's journey, the transaction ends in this partition when the marker is written.
@@ -237,7 +237,7 @@ impl Story {
                 // A number stays on one line with its unit.
                 time = messages::clock(moment.time.0, 3).replace(' ', "\u{a0}")
             ));
-            step.subjects.push(Subject::Broker(broker));
+            step.subjects.push(RunEntity::Broker(broker));
         }
         steps.push(step.by(producer).about(self.partitions()));
         steps

@@ -5,7 +5,7 @@ use engine::group::GroupState;
 use engine::inspection::{ConsumerInspection, ConsumerState, Inspection};
 use engine::snapshot::Fate;
 use engine::{Command, EventKind, NodeId, Snapshot, Timeline};
-use explain::{Find, Subject, as_sentence};
+use explain::{Find, RunEntity, as_sentence};
 use messages::tr;
 use run_stats::RunStats;
 
@@ -39,7 +39,7 @@ impl<'a> Present<'a> {
     }
 
     /// The groups and lone consumers that read the partition.
-    fn readers(&self) -> Vec<Subject> {
+    fn readers(&self) -> Vec<RunEntity> {
         let partition = &self.target.partition;
         let is_reading = |consumer: &&ConsumerInspection| {
             let is_subscribed = consumer.is_subscribed && consumer.reads(&partition.topic);
@@ -55,7 +55,7 @@ impl<'a> Present<'a> {
         let groups = committed.map(|own| &own.group).chain(shares.map(|share| &share.group));
 
         let mut readers = Vec::new();
-        for reader in consumers.chain(groups.cloned().map(Subject::Group)) {
+        for reader in consumers.chain(groups.cloned().map(RunEntity::Group)) {
             if !readers.contains(&reader) {
                 readers.push(reader);
             }
@@ -82,7 +82,7 @@ impl<'a> Present<'a> {
         !consumer.is_subscribed || self.inspection.members.iter().any(|member| member.consumer == consumer.name)
     }
 
-    fn step(&self, own: &Subject) -> Step {
+    fn step(&self, own: &RunEntity) -> Step {
         let all = self.inspection.consumers.iter();
         let members = Vec::from_iter(all.filter(|consumer| reader(&consumer.name, consumer.group.as_ref()) == *own));
         let owners = members.iter().copied().filter(|member| self.is_owner(member) && self.is_member(member));
@@ -97,8 +97,8 @@ impl<'a> Present<'a> {
             None => self.of_group(&own.name(), &members),
         };
         let step = Step::new(Kind::Unread, None, tr!("Not read by {name}"), reason);
-        let group = matches!(own, Subject::Group(_)).then(|| own.clone());
-        step.by(consumer.map(|consumer| Subject::Consumer(consumer.name.clone()))).about(group)
+        let group = matches!(own, RunEntity::Group(_)).then(|| own.clone());
+        step.by(consumer.map(|consumer| RunEntity::Consumer(consumer.name.clone()))).about(group)
     }
 
     fn of_consumer(&self, consumer: &ConsumerInspection, members: &[&ConsumerInspection]) -> String {

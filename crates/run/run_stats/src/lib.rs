@@ -2,7 +2,6 @@
 //!
 //! This code runs for every entry of the event queue. It is a separate crate so that test builds can optimize it
 //! without optimizing the whole `player` crate.
-#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 mod bookmarks;
 mod disruptions;

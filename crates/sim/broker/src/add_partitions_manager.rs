@@ -7,6 +7,7 @@
 
 use std::rc::Rc;
 
+use litemap::LiteMap;
 use protocol::event::Api;
 use protocol::ids::{Name, NodeId, TopicPartition};
 use protocol::internal_partition::coordinator_of;
@@ -16,7 +17,6 @@ use protocol::topic_names::TRANSACTION_STATE;
 use replication::context::Context;
 use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::queue::Timer;
-use small_maps::SmallMap;
 
 /// The version of AddPartitionsToTxn that brokers use.
 const ADD_PARTITIONS_VERSION: u16 = 5;
@@ -25,9 +25,9 @@ const ADD_PARTITIONS_VERSION: u16 = 5;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct AddPartitionsToTxnManager {
     /// Verifications that wait until their coordinator has responded to earlier ones, by broker and transactional id.
-    queued: SmallMap<u32, SmallMap<Name, Verification>>,
+    queued: LiteMap<u32, LiteMap<Name, Verification>>,
     /// By broker.
-    in_flight: SmallMap<u32, InFlight>,
+    in_flight: LiteMap<u32, InFlight>,
     alarm: Option<Time>,
 }
 
@@ -53,7 +53,7 @@ pub(crate) struct VerificationResult {
 #[derive(Clone, Debug)]
 struct InFlight {
     /// By the id of the AddPartitionsToTxn request.
-    verifications: SmallMap<u64, Verification>,
+    verifications: LiteMap<u64, Verification>,
     /// When the requests time out.
     deadline: Time,
 }
@@ -104,7 +104,7 @@ impl AddPartitionsToTxnManager {
             return;
         }
         let Some(queued) = self.queued.remove(&broker) else { return };
-        let mut verifications = SmallMap::new();
+        let mut verifications = LiteMap::new_vec();
         for (transactional_id, verification) in queued {
             let payload = Payload::AddPartitionsToTxn(AddPartitionsToTxn {
                 transactional_id,
@@ -145,7 +145,7 @@ impl AddPartitionsToTxnManager {
     /// Fails the verifications that are in flight to a broker, if there are any.
     pub fn fail_in_flight(&mut self, broker: u32) -> Option<Vec<VerificationResult>> {
         let lost = self.in_flight.remove(&broker)?.verifications;
-        Some(lost.into_values().map(|verification| verification.fail("NETWORK_EXCEPTION")).collect())
+        Some(lost.into_iter().map(|(_, verification)| verification.fail("NETWORK_EXCEPTION")).collect())
     }
 
     /// The timer fired. Returns the brokers that have not responded within `request.timeout.ms`.

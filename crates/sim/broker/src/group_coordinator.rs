@@ -25,6 +25,7 @@ use coordinator::groups::offset_state::OffsetState;
 use coordinator::groups::responses::{group_and_sender, refused};
 use coordinator::groups::serving;
 use coordinator::requester::Requester;
+use litemap::LiteMap;
 use protocol::error::KafkaError;
 use protocol::event::MessageView;
 use protocol::heap;
@@ -38,7 +39,6 @@ use replication::replica_manager::ReplicaManager;
 use replication::responses::send_response;
 use runtime::outbox::Outbox;
 use runtime::rng::Stream;
-use small_maps::SmallMap;
 
 use crate::persister::Persister;
 use share_offsets::{Changing, forget_share_states, initialize_share_partitions};
@@ -48,17 +48,17 @@ use writing::Append;
 #[derive(Clone, Debug)]
 pub(crate) struct GroupCoordinator {
     /// Partitions of `__consumer_offsets` that it leads, by number.
-    partitions: SmallMap<u32, GroupPartition>,
+    partitions: LiteMap<u32, GroupPartition>,
     /// Requests whose transaction is being verified, by the id of the message.
-    held: SmallMap<u64, (Requester, TxnOffsetCommit)>,
+    held: LiteMap<u64, (Requester, TxnOffsetCommit)>,
     /// Their verification guards.
-    guards: SmallMap<u64, u64>,
+    guards: LiteMap<u64, u64>,
     /// Records that are not replicated yet, by ticket.
-    appends: SmallMap<u64, Append>,
+    appends: LiteMap<u64, Append>,
     /// The random stream for member ids.
     member_ids: Stream,
     /// Requests about offsets of share groups, by the id of the message.
-    changing: SmallMap<u64, Changing>,
+    changing: LiteMap<u64, Changing>,
     /// When the pending timer fires.
     alarm: Option<Time>,
 }
@@ -75,7 +75,7 @@ struct GroupPartition {
     /// The next expiration check, if anything can expire.
     check: Option<Time>,
     offsets: Rc<OffsetState>,
-    groups: SmallMap<Name, Rc<Group>>,
+    groups: LiteMap<Name, Rc<Group>>,
 }
 
 /// A group id and its partition of `__consumer_offsets`.
@@ -87,12 +87,12 @@ struct Place {
 impl GroupCoordinator {
     pub fn new(seed: u64, broker: u32) -> GroupCoordinator {
         GroupCoordinator {
-            partitions: SmallMap::new(),
-            held: SmallMap::new(),
-            guards: SmallMap::new(),
-            appends: SmallMap::new(),
+            partitions: LiteMap::new(),
+            held: LiteMap::new(),
+            guards: LiteMap::new(),
+            appends: LiteMap::new(),
             member_ids: Stream::new(seed, "member id", &format!("broker-{broker}")),
-            changing: SmallMap::new(),
+            changing: LiteMap::new(),
             alarm: None,
         }
     }
@@ -115,7 +115,8 @@ impl GroupCoordinator {
             if before.is_none_or(|before| !Rc::ptr_eq(&before.offsets, &own.offsets)) {
                 bytes += own.offsets.own_bytes();
             }
-            let is_shared = |id, group| before.and_then(|it| it.groups.get(id)).is_some_and(|it| Rc::ptr_eq(it, group));
+            let is_shared =
+                |id: &Name, group| before.and_then(|it| it.groups.get(id)).is_some_and(|it| Rc::ptr_eq(it, group));
             let changed = own.groups.iter().filter(|(id, group)| !is_shared(id, group));
             bytes += heap::list::<(Name, Rc<Group>)>(own.groups.len());
             bytes += changed.map(|(_, group)| group.own_bytes()).sum::<u64>();
@@ -237,7 +238,7 @@ impl GroupCoordinator {
         cx: &Context,
         outbox: &mut Outbox,
     ) {
-        let of = |(partition, own): &(u32, GroupPartition)| {
+        let of = |(partition, own): (&u32, &GroupPartition)| {
             let (partition, groups) = (*partition, own.groups.keys().map(Rc::clone).collect::<Vec<_>>());
             groups.into_iter().map(move |group| Place { partition, group })
         };

@@ -18,7 +18,6 @@
 //! A broker learns about other nodes only through messages. The `engine` crate simulates its process and connections.
 //! An idle broker sets no timers: long polls, checkpoints and periodic tasks keep Kafka's schedule, but are computed
 //! only when something depends on them.
-#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 mod add_partitions_manager;
 mod broker;

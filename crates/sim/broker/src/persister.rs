@@ -7,6 +7,7 @@
 
 use std::rc::Rc;
 
+use litemap::LiteMap;
 use protocol::error::KafkaError;
 use protocol::event::Api;
 use protocol::ids::NodeId;
@@ -18,7 +19,6 @@ use protocol::topic_names::SHARE_GROUP_STATE;
 use replication::context::Context;
 use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::queue::Timer;
-use small_maps::SmallMap;
 
 /// `REQUEST_BACKOFF_MS` and `REQUEST_BACKOFF_MAX_MS`.
 const BACKOFF: Duration = Duration::from_secs(1);
@@ -28,7 +28,7 @@ const BACKOFF_MAX: Duration = Duration::from_secs(30);
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Persister {
     /// By number.
-    calls: SmallMap<u64, Call>,
+    calls: LiteMap<u64, Call>,
     next_call: u64,
     /// When `Timer::Shares` fires. The share partition manager uses the same timer.
     alarm: Option<Time>,
@@ -152,7 +152,7 @@ impl Persister {
         outbox: &mut Outbox,
     ) -> Option<(ShareKey, CallFor)> {
         let is_ours = |call: &Call| call.sent.is_some_and(|(sent, ..)| sent == request);
-        let &(number, _) = self.calls.iter().find(|(_, call)| is_ours(call))?;
+        let (&number, _) = self.calls.iter().find(|(_, call)| is_ours(call))?;
         let is_moved = |error: &KafkaError| {
             let names = ["NOT_COORDINATOR", "COORDINATOR_NOT_AVAILABLE", "COORDINATOR_LOAD_IN_PROGRESS"];
             names.contains(&error.error.as_str())

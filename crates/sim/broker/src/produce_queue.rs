@@ -5,6 +5,7 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+use litemap::LiteMap;
 use protocol::error::KafkaError;
 use protocol::event::MessageView;
 use protocol::ids::TopicPartition;
@@ -15,7 +16,6 @@ use replication::replica_manager::{ReplicaManager, Verdict};
 use replication::responses::not_leader;
 use runtime::outbox::Outbox;
 use runtime::queue::Timer;
-use small_maps::SmallMap;
 
 use crate::add_partitions_manager::{Verification, VerificationResult};
 
@@ -35,7 +35,7 @@ pub(crate) struct ProduceQueue {
     /// Requests that wait for the disk. The first one is being worked on.
     queue: VecDeque<QueuedProduce>,
     /// Requests whose transaction is being verified, by id.
-    held: SmallMap<u64, HeldProduce>,
+    held: LiteMap<u64, HeldProduce>,
 }
 
 /// A request whose transaction is being verified.

@@ -12,6 +12,7 @@ use std::rc::Rc;
 use coordinator::groups::effects::Reply;
 use coordinator::requester::Requester;
 use coordinator::shares::{records, state};
+use litemap::LiteMap;
 use protocol::error::KafkaError;
 use protocol::event::{EventKind, MessageView};
 use protocol::ids::TopicPartition;
@@ -25,20 +26,19 @@ use replication::replica_manager::{NoListener, ReplicaManager};
 use replication::responses::{client_error, send_reply};
 use runtime::outbox::Outbox;
 use runtime::queue::Timer;
-use small_maps::SmallMap;
 
 use crate::persister::coordinator_key;
 
 /// The state of each share partition.
-type States = SmallMap<ShareKey, Rc<ShareState>>;
+type States = LiteMap<ShareKey, Rc<ShareState>>;
 
 /// A broker's share coordinator.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ShareCoordinator {
     /// Partitions of `__share_group_state` that it leads, by number.
-    partitions: SmallMap<u32, Led>,
+    partitions: LiteMap<u32, Led>,
     /// Responses that wait for their record to be replicated, by ticket.
-    appends: SmallMap<u64, Reply>,
+    appends: LiteMap<u64, Reply>,
 }
 
 /// One partition of `__share_group_state` at its leader.
@@ -59,7 +59,7 @@ impl ShareCoordinator {
 
     /// Rough size in bytes of what a checkpoint copies.
     pub fn own_bytes(&self) -> u64 {
-        let states: usize = self.partitions.values().filter_map(|led| led.states.as_ref()).map(SmallMap::len).sum();
+        let states: usize = self.partitions.values().filter_map(|led| led.states.as_ref()).map(LiteMap::len).sum();
         (self.partitions.len() * 48 + states * 64) as u64
     }
 
@@ -173,7 +173,7 @@ impl ShareCoordinator {
             led.epoch = epoch;
             return;
         }
-        let states = is_empty.then(SmallMap::new);
+        let states = is_empty.then(LiteMap::new);
         self.partitions.insert(partition, Led { epoch, states });
         if !is_empty {
             outbox.wake(cx.target(), outbox.now(), Timer::ShareLoad { partition, epoch });
@@ -189,7 +189,7 @@ impl ShareCoordinator {
     pub fn load(&mut self, partition: u32, epoch: u32, replicas: &ReplicaManager, cx: &Context, outbox: &mut Outbox) {
         let is_awaited = |led: &&mut Led| led.epoch == epoch && led.states.is_none();
         let Some(led) = self.partitions.get_mut(&partition).filter(is_awaited) else { return };
-        let mut states = SmallMap::new();
+        let mut states = LiteMap::new_vec();
         if let Some(replica) = replicas.get(&state_partition(partition)) {
             let log = &replica.log;
             for batch in log.read(log.log_start_offset, u32::MAX, log.log_end_offset) {

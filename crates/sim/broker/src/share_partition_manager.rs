@@ -13,9 +13,11 @@ mod fetching;
 mod opening;
 mod partition;
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use coordinator::requester::Requester;
+use litemap::LiteMap;
 use protocol::error::KafkaError;
 use protocol::event::EventKind;
 use protocol::ids::{Name, Target, TopicPartition};
@@ -26,7 +28,6 @@ use protocol::time::Duration;
 use replication::context::Context;
 use replication::log_reader::LogReader;
 use runtime::outbox::Outbox;
-use small_maps::{SmallMap, SmallSet};
 
 use crate::persister::{CallFor, Persister};
 use fetching::Serving;
@@ -44,13 +45,13 @@ const FENCED_WRITE: u64 = u64::MAX;
 /// A broker's share partitions.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct SharePartitionManager {
-    partitions: SmallMap<ShareKey, Hosted>,
+    partitions: LiteMap<ShareKey, Hosted>,
     /// Share partitions that this broker has stopped leading, for as long as their lock timers run.
     fenced: Vec<Rc<SharePartition>>,
     /// Share sessions, by group and member.
-    sessions: SmallMap<(Name, Name), Session>,
+    sessions: LiteMap<(Name, Name), Session>,
     /// Pending requests by id.
-    requests: SmallMap<u64, Serving>,
+    requests: LiteMap<u64, Serving>,
     persister: Persister,
 }
 
@@ -154,8 +155,8 @@ impl SharePartitionManager {
         member: &Name,
         cx: &Context,
         outbox: &mut Outbox,
-    ) -> SmallSet<(ShareKey, u64)> {
-        let mut writes = SmallSet::new();
+    ) -> BTreeSet<(ShareKey, u64)> {
+        let mut writes = BTreeSet::new();
         let fetch = self.sessions.remove(&(Rc::clone(group), Rc::clone(member))).and_then(|session| session.fetch);
         let rules = share_rules(group, cx);
         for partition in fetch.iter().flat_map(|fetch| &fetch.partitions) {

@@ -14,6 +14,7 @@ mod long_polls;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+use litemap::LiteMap;
 use protocol::event::{Api, EventKind, MessageView};
 use protocol::ids::{NodeId, Target};
 use protocol::message::Payload;
@@ -22,7 +23,6 @@ use replication::context::Context;
 use runtime::outbox::Outbox;
 use runtime::queue::Timer;
 use runtime::sockets::ConnectionId;
-use small_maps::SmallMap;
 
 use self::long_polls::{LongPoll, fetch_wait};
 
@@ -39,11 +39,11 @@ pub(crate) struct SocketServer {
     /// The muted connections, sorted by client.
     muted: Vec<Muted>,
     /// The pending fetch of each consumer. A fetch's connection is listed in `muted` only while another request waits.
-    long_polls: SmallMap<Target, Option<LongPoll>>,
+    long_polls: LiteMap<Target, Option<LongPoll>>,
     /// The connection and time of each response that was sent after the client had closed the connection.
     resets: Vec<(ConnectionId, Time)>,
     /// For each producer, the time when it notices that the broker has closed its most recent connection.
-    closed: SmallMap<Target, Time>,
+    closed: LiteMap<Target, Time>,
     /// Requests that have just ended without a response.
     finished: Vec<(Target, u64)>,
 }

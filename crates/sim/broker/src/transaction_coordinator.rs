@@ -20,6 +20,7 @@ use std::rc::Rc;
 
 use coordinator::transactions::metadata::TransactionMetadata;
 use coordinator::transactions::refusals::Refusal;
+use litemap::LiteMap;
 use protocol::ids::{Name, TopicPartition};
 use protocol::internal_partition::partition_for;
 use protocol::time::Time;
@@ -28,7 +29,6 @@ use replication::context::{Context, partition_count};
 use replication::replica_manager::ReplicaManager;
 use runtime::outbox::Outbox;
 use runtime::queue::Timer;
-use small_maps::SmallMap;
 
 use markers::Markers;
 use writing::Append;
@@ -37,9 +37,9 @@ use writing::Append;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct TransactionCoordinator {
     /// Partitions of `__transaction_state` that it leads, by number.
-    partitions: SmallMap<u32, Coordinated>,
+    partitions: LiteMap<u32, Coordinated>,
     /// Records that are not replicated yet, by ticket.
-    appends: SmallMap<u64, Append>,
+    appends: LiteMap<u64, Append>,
     markers: Markers,
     alarms: Alarms,
 }
@@ -50,7 +50,7 @@ struct Coordinated {
     /// The leader epoch: the coordinator's epoch in markers.
     epoch: u32,
     /// The ids by name; none while the log is being read.
-    ids: Option<SmallMap<Name, Rc<TransactionMetadata>>>,
+    ids: Option<LiteMap<Name, Rc<TransactionMetadata>>>,
 }
 
 /// Timers that are set, so that none is set twice.
@@ -84,7 +84,7 @@ impl TransactionCoordinator {
 
     /// Rough size in bytes of what a checkpoint copies.
     pub fn own_bytes(&self) -> u64 {
-        let ids = |coordinated: &Coordinated| coordinated.ids.as_ref().map_or(0, SmallMap::len);
+        let ids = |coordinated: &Coordinated| coordinated.ids.as_ref().map_or(0, LiteMap::len);
         let ids: usize = self.partitions.values().map(ids).sum();
         (self.partitions.len() * 64 + ids * 48 + self.markers.len() * 128) as u64
     }

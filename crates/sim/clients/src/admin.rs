@@ -10,6 +10,7 @@ mod raw_leader;
 #[cfg(test)]
 mod tests;
 
+use litemap::LiteMap;
 use protocol::command::{PartitionOutcome, RawRequest};
 use protocol::error::KafkaError;
 use protocol::event::Api;
@@ -19,7 +20,6 @@ use protocol::time::{Duration, Time};
 use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::queue::Timer;
 use runtime::rng::Stream;
-use small_maps::SmallMap;
 
 use super::backoff::Backoff;
 use super::connections::Connections;
@@ -85,7 +85,7 @@ impl Sent {
 #[derive(Clone, Debug)]
 pub struct Admin {
     /// The pending calls, by command.
-    calls: SmallMap<u64, Call>,
+    calls: LiteMap<u64, Call>,
     connections: Connections,
     backoff: Backoff,
     jitter: Stream,
@@ -96,7 +96,7 @@ impl Admin {
         let (first, longest) = (Duration::from_millis(50), Duration::from_secs(1));
         let reconnect = Backoff::new(first, longest);
         Admin {
-            calls: SmallMap::new(),
+            calls: LiteMap::new(),
             connections: Connections::new(bootstrap, reconnect, Stream::new(0, "reconnect", "admin")),
             backoff: Backoff::new(Duration::from_millis(100), longest),
             jitter: Stream::new(0, "backoff", "admin"),

@@ -6,16 +6,17 @@
 //! Java consumers and producers' Metadata requests avoid busy connections. Kafka's client always prefers the broker
 //! with the fewest requests in flight, and breaks ties at random.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use crate::Bootstrap;
 use crate::alarm::Earliest;
 use crate::backoff::Backoff;
+use litemap::LiteMap;
 use protocol::event::Api;
 use protocol::time::{Duration, Time};
 use runtime::rng::Stream;
 use runtime::sockets::Channel;
-use small_maps::{SmallMap, SmallSet};
 
 /// `request.timeout.ms` of consumers: the connection is closed if a response takes longer.
 pub const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
@@ -49,18 +50,18 @@ pub(crate) struct Connections {
     /// The bootstrap servers, and the brokers that the client has discovered since.
     pub brokers: Rc<[u32]>,
     /// Brokers whose link drops every packet, so that an attempt to connect gets no response.
-    unreachable: SmallSet<u32>,
+    unreachable: BTreeSet<u32>,
     /// Brokers that refuse connections, because their process is not listening.
-    refusing: SmallSet<u32>,
+    refusing: BTreeSet<u32>,
     /// The broker that was chosen last.
     current: u32,
     /// The brokers with an open connection.
-    open: SmallMap<u32, ()>,
+    open: LiteMap<u32, ()>,
     /// A broker that was only used as a bootstrap server. Java does not reuse that connection once it has metadata.
     pub bootstrap_only: Option<u32>,
-    broken: SmallMap<u32, Broken>,
+    broken: LiteMap<u32, Broken>,
     /// The brokers that do not respond to connection attempts: the time of the next attempt, and the number so far.
-    silent: SmallMap<u32, (Time, u32)>,
+    silent: LiteMap<u32, (Time, u32)>,
     backoff: Backoff,
     jitter: Stream,
 }
@@ -85,13 +86,13 @@ impl Connections {
     pub fn new(bootstrap: &Bootstrap, backoff: Backoff, jitter: Stream) -> Connections {
         Connections {
             brokers: Rc::clone(&bootstrap.brokers),
-            unreachable: SmallSet::new(),
-            refusing: SmallSet::new(),
+            unreachable: BTreeSet::new(),
+            refusing: BTreeSet::new(),
             current: 0,
             bootstrap_only: None,
-            open: SmallMap::default(),
-            broken: SmallMap::default(),
-            silent: SmallMap::default(),
+            open: LiteMap::default(),
+            broken: LiteMap::default(),
+            silent: LiteMap::default(),
             backoff,
             jitter,
         }
@@ -109,12 +110,12 @@ impl Connections {
     }
 
     /// The network reports which brokers it cannot reach.
-    pub fn set_unreachable(&mut self, brokers: SmallSet<u32>) {
+    pub fn set_unreachable(&mut self, brokers: BTreeSet<u32>) {
         self.unreachable = brokers;
     }
 
     /// The network reports which brokers refuse connections.
-    pub fn set_refusing(&mut self, brokers: SmallSet<u32>) {
+    pub fn set_refusing(&mut self, brokers: BTreeSet<u32>) {
         self.refusing = brokers;
     }
 

@@ -17,7 +17,6 @@ use protocol::error::KafkaError;
 use protocol::group::{Callback, ClientMemberState};
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::group::ConsumerGroupHeartbeat;
-use protocol::sorting;
 use protocol::time::{Duration, Time};
 use runtime::rng::Stream;
 
@@ -218,7 +217,7 @@ impl Member {
 
     /// The topics of the target assignment.
     pub fn target_topics(&self) -> BTreeSet<Name> {
-        sorting::set(self.target.partitions.iter().map(|partition| partition.topic.clone()))
+        BTreeSet::from_iter(self.target.partitions.iter().map(|partition| partition.topic.clone()))
     }
 
     /// `subscribe`: the next poll joins, or the next heartbeat sends the change. Also used for the topics that match a

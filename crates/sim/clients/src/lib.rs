@@ -1,5 +1,4 @@
 //! Kafka's clients: producers, consumers, share consumers and the Admin client.
-#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 pub mod admin;
 mod alarm;

@@ -7,13 +7,12 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use config::definitions::libraries::TopicLookup;
+use litemap::LiteMap;
 use protocol::error::KafkaError;
 use protocol::event::RefreshReason;
 use protocol::ids::Name;
 use protocol::message::ClusterImage;
-use protocol::sorting;
 use protocol::time::{Duration, Time};
-use small_maps::SmallMap;
 
 use crate::backoff::Backoff;
 use crate::named::Named;
@@ -57,7 +56,7 @@ pub struct Metadata {
     /// Counts the changes of `topics`.
     pub leaders_version: u64,
     /// The partitions that each broker leads, in order.
-    led: SmallMap<u32, Rc<[(Name, u32)]>>,
+    led: LiteMap<u32, Rc<[(Name, u32)]>>,
     /// Topics in use, and when each was used last.
     wanted: Named<Time>,
     /// Request all topics, for a pattern subscription.
@@ -66,7 +65,7 @@ pub struct Metadata {
     missing: BTreeSet<Name>,
     pub refreshed: Option<Time>,
     /// Racks of the brokers.
-    pub racks: SmallMap<u32, Option<Name>>,
+    pub racks: LiteMap<u32, Option<Name>>,
     in_flight: Option<PendingRequest>,
     requested: Option<RefreshReason>,
     not_before: Time,
@@ -94,12 +93,12 @@ impl Metadata {
         Metadata {
             topics: Named::default(),
             leaders_version: 0,
-            led: SmallMap::new(),
+            led: LiteMap::new(),
             wanted: Named::default(),
             is_all: false,
             missing: BTreeSet::new(),
             refreshed: None,
-            racks: SmallMap::new(),
+            racks: LiteMap::new(),
             in_flight: None,
             requested: None,
             not_before: Time::ZERO,
@@ -235,7 +234,7 @@ impl Metadata {
                 topics.insert(Rc::clone(topic), known);
             }
         }
-        self.missing = sorting::set(self.wanted.keys().filter(|topic| !topics.contains_key(topic)).cloned());
+        self.missing = BTreeSet::from_iter(self.wanted.keys().filter(|topic| !topics.contains_key(topic)).cloned());
         // `equivalentResponseCount`: responses without changes increase the backoff.
         let is_new = topics != self.topics || pending.reason == RefreshReason::Age;
         if topics != self.topics {
@@ -243,7 +242,7 @@ impl Metadata {
             self.leaders_version += 1;
             self.led = led(&self.topics);
         }
-        self.racks = SmallMap::from_iter(image.brokers.iter().map(|(id, broker)| (*id, broker.rack.clone())));
+        self.racks = LiteMap::from_iter(image.brokers.iter().map(|(id, broker)| (*id, broker.rack.clone())));
         if !pending.is_partial {
             self.refreshed = Some(now);
             self.due_by_age = Some(now + self.age_max - std::mem::take(&mut self.age_at_start));
@@ -320,8 +319,8 @@ fn known(image: &ClusterImage, topic: &Name) -> Option<Rc<KnownTopic>> {
     Some(Rc::new(KnownTopic { leaders, epochs, available }))
 }
 
-fn led(topics: &Named<Rc<KnownTopic>>) -> SmallMap<u32, Rc<[(Name, u32)]>> {
-    let mut led: SmallMap<u32, Vec<(Name, u32)>> = SmallMap::new();
+fn led(topics: &Named<Rc<KnownTopic>>) -> LiteMap<u32, Rc<[(Name, u32)]>> {
+    let mut led: LiteMap<u32, Vec<(Name, u32)>> = LiteMap::new();
     for (name, topic) in topics.iter() {
         for (number, leader) in (0..).zip(&topic.leaders) {
             if let Some(leader) = leader {
@@ -329,5 +328,5 @@ fn led(topics: &Named<Rc<KnownTopic>>) -> SmallMap<u32, Rc<[(Name, u32)]>> {
             }
         }
     }
-    SmallMap::from_iter(led.into_iter().map(|(broker, partitions)| (broker, partitions.into())))
+    LiteMap::from_iter(led.into_iter().map(|(broker, partitions)| (broker, partitions.into())))
 }

@@ -51,6 +51,7 @@ pub(crate) mod transactions;
 mod view;
 pub(crate) mod workload;
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use config::definitions::Dialect;
@@ -62,7 +63,6 @@ use protocol::snapshot::{ClientProcess, ProducerState};
 use protocol::transaction::Call;
 use runtime::outbox::Outbox;
 use runtime::queue::Timer;
-use small_maps::SmallSet;
 
 use self::accumulator::Accumulator;
 use self::appender::Appender;
@@ -279,13 +279,13 @@ impl Producer {
     }
 
     /// The network reports which brokers it cannot reach.
-    pub fn set_unreachable(&mut self, brokers: SmallSet<u32>) {
+    pub fn set_unreachable(&mut self, brokers: BTreeSet<u32>) {
         self.with_librdkafka(|own| own.set_unreachable(&brokers));
         self.sender.client.connections.set_unreachable(brokers);
     }
 
     /// The network reports which brokers refuse connections.
-    pub fn set_refusing(&mut self, brokers: SmallSet<u32>) {
+    pub fn set_refusing(&mut self, brokers: BTreeSet<u32>) {
         self.sender.client.connections.set_refusing(brokers);
     }
 

@@ -24,6 +24,7 @@ mod tests;
 use std::collections::{BTreeSet, VecDeque};
 use std::rc::Rc;
 
+use litemap::LiteMap;
 use protocol::error::KafkaError;
 use protocol::event::{Api, EventKind, RefreshReason, WarningReason};
 use protocol::group::GroupEvent;
@@ -36,7 +37,6 @@ use protocol::time::{Duration, Time};
 use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::queue::Timer;
 use runtime::rng::Stream;
-use small_maps::{SmallMap, SmallSet};
 
 use super::alarm::Alarm;
 use super::connections::Connections;
@@ -75,7 +75,7 @@ pub struct ShareConsumer {
     jitter: Stream,
     alarm: Alarm,
     /// Brokers that are not responding, because they are paused or cut off.
-    silent: SmallSet<u32>,
+    silent: BTreeSet<u32>,
     member: Member,
     /// The heartbeat in flight: its id, broker and deadline.
     heartbeat: Option<(u64, u32, Time)>,
@@ -83,9 +83,9 @@ pub struct ShareConsumer {
     coordinator: Coordinator,
     topics: Vec<Name>,
     assigned: BTreeSet<TopicPartition>,
-    sessions: SmallMap<u32, Session>,
+    sessions: LiteMap<u32, Session>,
     /// The end of each partition's fetch backoff, and its number of failures.
-    not_before: SmallMap<TopicPartition, (Time, u32)>,
+    not_before: LiteMap<TopicPartition, (Time, u32)>,
     /// `fetchMoreRecords`: set by `poll`, and cleared by the first response with records.
     wants_records: bool,
     buffer: Buffer,
@@ -140,15 +140,15 @@ impl ShareConsumer {
             connections: Connections::new(bootstrap, RECONNECT, Stream::new(base.seed, "reconnect", &owner)),
             jitter: Stream::new(base.seed, "backoff", &owner),
             alarm: Alarm::default(),
-            silent: SmallSet::new(),
+            silent: BTreeSet::new(),
             member: base.member(number),
             heartbeat: None,
             has_emitted_id: false,
             coordinator: Coordinator::default(),
             topics: Vec::new(),
             assigned: BTreeSet::new(),
-            sessions: SmallMap::new(),
-            not_before: SmallMap::new(),
+            sessions: LiteMap::new(),
+            not_before: LiteMap::new(),
             wants_records: false,
             buffer: Buffer::default(),
             held: Vec::new(),
@@ -258,7 +258,7 @@ impl ShareConsumer {
         let late = self.sessions.iter().filter(|(_, session)| session.due().is_some_and(|due| due <= now));
         let sessions: Vec<u32> = late.map(|(broker, _)| *broker).collect();
         let lost = [metadata, heartbeat, self.coordinator.late(now)].into_iter().flatten().chain(sessions);
-        for broker in SmallSet::from_iter(lost) {
+        for broker in BTreeSet::from_iter(lost) {
             self.lose_connection(broker, outbox);
         }
     }

@@ -1,9 +1,10 @@
 //! The partitions, replicas and configs of Kafka's internal topics.
 
+use std::collections::BTreeMap;
+
 use protocol::ids::Name;
 use protocol::message::NewTopic;
 use protocol::scenario::{Brokers, Cluster};
-use protocol::sorting;
 use protocol::topic_names::{SHARE_GROUP_STATE, TRANSACTION_STATE};
 
 use crate::view::{ConfigView, broker_definition};
@@ -52,7 +53,9 @@ pub fn internal_topic(topic: &str, view: &ConfigView) -> NewTopic {
         replication_factor: number(factor),
         assignment: None,
         topic_id: None,
-        configs: sorting::map(internal_configs(topic, view).into_iter().map(|(name, value)| (name.into(), value))),
+        configs: BTreeMap::from_iter(
+            internal_configs(topic, view).into_iter().map(|(name, value)| (name.into(), value)),
+        ),
     }
 }
 

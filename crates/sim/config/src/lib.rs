@@ -1,5 +1,4 @@
 //! Kafka's configs: their definitions, how values are parsed and resolved, and the validated cluster of a scenario.
-#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 pub mod application;
 pub mod commit_style;

@@ -4,7 +4,6 @@
 //! reads no cluster state and emits no events.
 
 use protocol::message::PartitionImage;
-use protocol::sorting::Order;
 
 /// The leader election strategy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -142,7 +141,7 @@ impl<'a> Change<'a> {
         }
         self.elr.extend(&self.partition.isr);
         self.elr.retain(|replica| !self.isr.contains(replica) && self.unclean_shutdown != Some(*replica));
-        self.elr.order();
+        self.elr.sort_unstable();
         self.elr.dedup();
     }
 

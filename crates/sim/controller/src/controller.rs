@@ -16,6 +16,7 @@ use std::rc::Rc;
 
 use config::plan::ClusterPlan;
 use config::view::{ConfigView, StaticConfigs};
+use litemap::LiteMap;
 use protocol::command::PartitionOutcome;
 use protocol::error::KafkaError;
 use protocol::event::{Api, EventKind, MessageView, WarningReason};
@@ -26,7 +27,6 @@ use protocol::time::{Duration, Time};
 use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::queue::Timer;
 use runtime::rng::{JavaRandom, Stream};
-use small_maps::SmallMap;
 
 use brokers::Session;
 
@@ -44,7 +44,7 @@ pub struct Controller {
     host: Option<u32>,
     /// Ids and racks, in the order of the plan and then of joining.
     brokers: Rc<[(u32, Option<Name>)]>,
-    sessions: SmallMap<u32, Session>,
+    sessions: LiteMap<u32, Session>,
     next_broker_epoch: u64,
     placement: JavaRandom,
     topic_ids: Stream,
@@ -79,7 +79,7 @@ impl Controller {
             is_kafka_3: plan.features.is_kafka_3(),
             host: plan.brokers.first().map(|broker| broker.id),
             brokers: plan.brokers.iter().map(broker).collect(),
-            sessions: SmallMap::from_iter(plan.brokers.iter().map(|broker| (broker.id, Session::default()))),
+            sessions: LiteMap::from_iter(plan.brokers.iter().map(|broker| (broker.id, Session::default()))),
             next_broker_epoch: 0,
             placement: JavaRandom::new(plan.placement),
             topic_ids: Stream::new(plan.seed, "topic id", ""),

@@ -4,9 +4,8 @@
 //!
 //! It draws from the random source of Kafka's own tests, so published placements can be reproduced.
 
-use protocol::sorting::Order;
+use litemap::LiteMap;
 use runtime::rng::JavaRandom;
-use small_maps::SmallMap;
 
 /// A broker that may hold replicas. Fenced ones get replicas only when no other is left in their rack.
 #[derive(Clone, Debug)]
@@ -55,7 +54,7 @@ impl RackBrokers {
     }
 
     fn begin(&mut self, random: &mut JavaRandom) {
-        self.brokers.order();
+        self.brokers.sort_unstable();
         if !self.brokers.is_empty() {
             self.offset = random.next_int(self.brokers.len() as u32);
         }
@@ -65,7 +64,7 @@ impl RackBrokers {
 /// Places the partitions of one request.
 #[derive(Debug)]
 struct Placer<'a> {
-    racks: SmallMap<Option<String>, Rack>,
+    racks: LiteMap<Option<String>, Rack>,
     /// Racks in the iteration order of the Java map that Kafka keeps them in.
     visit_order: Vec<Option<String>>,
     names: Vec<Option<String>>,
@@ -102,7 +101,7 @@ pub fn place(
 
 impl<'a> Placer<'a> {
     fn new(brokers: &[UsableBroker], random: &'a mut JavaRandom) -> Placer<'a> {
-        let mut racks: SmallMap<Option<String>, Rack> = SmallMap::new();
+        let mut racks: LiteMap<Option<String>, Rack> = LiteMap::new();
         for broker in brokers {
             let rack = racks.entry(broker.rack.clone()).or_default();
             let list = if broker.is_fenced { &mut rack.fenced } else { &mut rack.unfenced };
@@ -181,7 +180,7 @@ fn java_map_order(names: &[Option<String>]) -> Vec<Option<String>> {
         (hash ^ (hash >> 16)) & (capacity as u32 - 1)
     };
     let mut order = names.to_vec();
-    order.order_by_key(bucket);
+    order.sort_by_key(bucket);
     order
 }
 

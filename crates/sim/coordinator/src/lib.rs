@@ -1,7 +1,6 @@
 //! The state machines of Kafka's coordinators. A request goes in; records, events and responses come out.
 //!
 //! The `broker` crate appends the records and sends the responses.
-#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 pub mod groups;
 pub mod requester;

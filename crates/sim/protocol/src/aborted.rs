@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 
 use crate::batch::{Batch, Control};
-use crate::sorting::Order;
 use crate::transaction::MarkerKind;
 
 /// Tracks aborted transactions while a fetch response is read (`CompletedFetch.consumeAbortedTransactionsUpTo`). Empty
@@ -19,7 +18,7 @@ impl AbortedFilter {
     /// From the producer ids and first offsets that a fetch response lists as aborted.
     pub fn new(aborted: &[(u64, u64)]) -> AbortedFilter {
         let mut ahead = aborted.to_vec();
-        ahead.order_by_key(|(_, first)| std::cmp::Reverse(*first));
+        ahead.sort_by_key(|(_, first)| std::cmp::Reverse(*first));
         AbortedFilter { ahead, ids: BTreeSet::new() }
     }
 

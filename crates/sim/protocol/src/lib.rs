@@ -1,7 +1,6 @@
 //! The data that the parts of the simulator exchange: ids, errors, records, messages, commands, events and snapshots.
 //!
 //! `engine` re-exports the public part.
-#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 pub mod aborted;
 pub mod batch;
@@ -35,5 +34,4 @@ pub mod version;
 #[cfg(feature = "schema")]
 mod schema;
 
-pub use sorting;
 pub use suggest::edit_distance;

@@ -21,7 +21,6 @@ use std::fmt;
 
 use crate::command::Command;
 use crate::decimal::Decimal;
-use crate::sorting::{self, Order};
 
 /// Stands for the default entity of a type in a key.
 const DEFAULT: &str = "<default>";
@@ -72,7 +71,7 @@ impl Entity {
     /// combined or a name is empty.
     pub fn new(parts: impl IntoIterator<Item = (EntityType, Option<String>)>) -> Option<Entity> {
         let mut parts: Vec<_> = parts.into_iter().collect();
-        parts.order_by_key(|(kind, _)| *kind);
+        parts.sort_by_key(|(kind, _)| *kind);
         let is_combination = matches!(parts[..], [_] | [(EntityType::User, _), (EntityType::Client, _)]);
         (is_combination && parts.iter().all(|(_, name)| name.as_deref() != Some(""))).then_some(Entity(parts))
     }
@@ -112,7 +111,7 @@ impl Entity {
         Command::AlterConfigs {
             topic: None,
             broker: None,
-            set: sorting::map(set.iter().map(|(quota, value)| (self.key(quota), value.clone()))),
+            set: BTreeMap::from_iter(set.iter().map(|(quota, value)| (self.key(quota), value.clone()))),
             delete: delete.iter().map(|quota| self.key(quota)).collect(),
         }
     }

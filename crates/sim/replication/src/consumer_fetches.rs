@@ -8,17 +8,16 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use litemap::LiteMap;
 use protocol::error::KafkaError;
 use protocol::event::{BatchView, MessageView};
 use protocol::heap;
 use protocol::ids::{Name, NodeId, Target, TopicPartition};
 use protocol::message::{EpochOffset, FetchPosition, FetchedPartition, Payload, ShareFetch};
-use protocol::sorting::Order;
 use protocol::time::Time;
 use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::partition_map::search_partition;
 use runtime::queue::Timer;
-use small_maps::SmallMap;
 
 use crate::context::Context;
 use crate::replica::{Replica, Replicas};
@@ -29,7 +28,7 @@ use crate::throttle::Throttle;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ConsumerFetches {
     /// By the consumer's number.
-    readers: SmallMap<u32, Reader>,
+    readers: LiteMap<u32, Reader>,
     /// The topics that they have ever asked for. A write to any other, such as a commit, need not visit them all.
     topics: Rc<BTreeSet<Name>>,
 }
@@ -64,7 +63,7 @@ impl ConsumerFetches {
         if !self.may_read(partition) {
             return;
         }
-        for reader in self.readers.values_mut() {
+        for (_, reader) in &mut self.readers {
             if let Ok(index) = search_partition(&reader.partitions, partition) {
                 reader.mark(index as u32);
             }
@@ -86,7 +85,7 @@ impl ConsumerFetches {
 
     /// Makes fetches read all their partitions again.
     pub fn mark_all_changed(&mut self) {
-        self.readers.values_mut().for_each(Reader::mark_all);
+        self.readers.iter_mut().map(|(_, value)| value).for_each(Reader::mark_all);
     }
 
     /// Handles a consumer's fetch, replacing any delayed fetch from the same consumer.
@@ -123,7 +122,7 @@ impl ConsumerFetches {
         cx: &Context,
         outbox: &mut Outbox,
     ) {
-        if let Some(reader) = self.readers.values_mut().find(|reader| reader.request == request)
+        if let Some(reader) = self.readers.iter_mut().map(|(_, value)| value).find(|reader| reader.request == request)
             && let Some((message, payload)) = reader.waiting.take()
         {
             let found = read(&payload, &mut reader.candidates, replicas, cx);
@@ -143,8 +142,13 @@ impl ConsumerFetches {
         if !partitions.iter().any(|partition| self.may_read(partition)) {
             return;
         }
-        let mut ready: Vec<_> = self.readers.values_mut().filter(|it| it.may_find(partitions, replicas, cx)).collect();
-        ready.order_by_key(|reader| reader.request);
+        let mut ready: Vec<_> = self
+            .readers
+            .iter_mut()
+            .map(|(_, value)| value)
+            .filter(|it| it.may_find(partitions, replicas, cx))
+            .collect();
+        ready.sort_by_key(|reader| reader.request);
         ready.into_iter().for_each(|reader| reader.try_complete(replicas, uplink, cx, outbox));
     }
 }

@@ -9,6 +9,7 @@ mod serving;
 use std::collections::{BTreeSet, VecDeque};
 use std::rc::Rc;
 
+use litemap::LiteMap;
 use protocol::event::MessageView;
 use protocol::heap;
 use protocol::ids::TopicPartition;
@@ -17,7 +18,6 @@ use protocol::time::{Duration, Time};
 use runtime::outbox::Outbox;
 use runtime::partition_map::PartitionMap;
 use runtime::queue::Timer;
-use small_maps::SmallMap;
 
 use crate::configs::BrokerConfig;
 use crate::context::Context;
@@ -29,7 +29,7 @@ use crate::throttle::Throttle;
 #[derive(Clone, Debug)]
 pub(crate) struct FetchSessions {
     /// By follower.
-    sessions: SmallMap<u32, Session>,
+    sessions: LiteMap<u32, Session>,
     quota: ReplicationQuota,
 }
 
@@ -143,7 +143,7 @@ fn whole_waits(since: Time, now: Time, wait: Duration) -> u64 {
 
 impl FetchSessions {
     pub fn new(config: &BrokerConfig) -> FetchSessions {
-        FetchSessions { sessions: SmallMap::default(), quota: ReplicationQuota::new(config.leader_throttle, config) }
+        FetchSessions { sessions: LiteMap::default(), quota: ReplicationQuota::new(config.leader_throttle, config) }
     }
 
     /// Applies the broker's new configs.
@@ -247,7 +247,7 @@ impl FetchSessions {
         outbox: &mut Outbox,
     ) {
         for index in 0..self.sessions.len() {
-            let (follower, session) = &self.sessions.iter().as_slice()[index];
+            let (follower, session) = &self.sessions.as_slice()[index];
             if session.parked.is_some() && !session.changed.is_empty() {
                 self.serve(*follower, trigger(), replicas, uplink, cx, outbox);
             }

@@ -6,7 +6,6 @@
 //! | `replica_manager` | Replicas, appends, ISR | `log_manager`, `fetch_sessions`, `consumer_fetches` |
 //!
 //! Every record passes through here several times, so the site builds this crate for speed, and `broker` for size.
-#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 pub mod configs;
 mod consumer_fetches;

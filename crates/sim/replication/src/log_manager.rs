@@ -10,7 +10,6 @@ use config::plan::ClusterPlan;
 use protocol::batch::Batch;
 use protocol::event::EventKind;
 use protocol::ids::TopicPartition;
-use protocol::sorting::Order;
 use protocol::time::{Duration, Time};
 use runtime::outbox::Outbox;
 use runtime::queue::Timer;
@@ -190,7 +189,7 @@ impl LogManager {
         let keys = replicas.keys();
         let mut due: Vec<_> =
             keys.into_iter().filter_map(|partition| Some((dirty_share(&partition)?, partition))).collect();
-        due.order_by(|(one, _), (other, _)| other.cmp(one));
+        due.sort_by(|(one, _), (other, _)| other.cmp(one));
         for (_, partition) in due {
             clean(&partition, false, replicas, cx, outbox);
         }

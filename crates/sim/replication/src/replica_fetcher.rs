@@ -5,6 +5,7 @@
 //! Simplified: a replica fetcher sends a new fetch as soon as it has something new to request. Kafka waits up to 500 ms
 //! for the fetch in flight to return.
 
+use litemap::LiteMap;
 use protocol::event::{Api, MessageView};
 use protocol::heap;
 use protocol::ids::{NodeId, TopicPartition};
@@ -13,7 +14,6 @@ use protocol::time::{Duration, Time};
 use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::partition_map::PartitionMap;
 use runtime::queue::Timer;
-use small_maps::SmallMap;
 
 use crate::configs::BrokerConfig;
 use crate::context::Context;
@@ -25,7 +25,7 @@ use crate::replica_manager::{Next, PartitionListener, ReplicaManager};
 #[derive(Clone, Debug)]
 pub struct ReplicaFetcherManager {
     /// By leader.
-    fetchers: SmallMap<u32, Fetcher>,
+    fetchers: LiteMap<u32, Fetcher>,
     /// The user has stopped automatic fetching.
     fetches_held: bool,
     quota: ReplicationQuota,
@@ -120,7 +120,7 @@ impl Fetcher {
 impl ReplicaFetcherManager {
     pub fn new(config: &BrokerConfig) -> ReplicaFetcherManager {
         let quota = ReplicationQuota::new(config.follower_throttle, config);
-        ReplicaFetcherManager { fetchers: SmallMap::default(), fetches_held: false, quota }
+        ReplicaFetcherManager { fetchers: LiteMap::default(), fetches_held: false, quota }
     }
 
     /// Applies the broker's new configs.
@@ -152,7 +152,7 @@ impl ReplicaFetcherManager {
 
     /// Stops fetching a partition.
     pub fn leave(&mut self, partition: &TopicPartition) {
-        self.fetchers.values_mut().for_each(|fetcher| fetcher.leave(partition));
+        self.fetchers.iter_mut().for_each(|(_, fetcher)| fetcher.leave(partition));
     }
 
     /// Sends a request from each fetcher that is idle or has changed partitions.
@@ -324,7 +324,7 @@ impl ReplicaFetcherManager {
 
     /// Restarts all fetchers after the broker resumes, abandoning requests in flight.
     pub fn restart_fetchers(&mut self, replicas: &ReplicaManager, cx: &Context, outbox: &mut Outbox) {
-        for fetcher in self.fetchers.values_mut() {
+        for (_, fetcher) in &mut self.fetchers {
             fetcher.reset_session();
             fetcher.broken_since = None;
         }
@@ -343,7 +343,7 @@ impl ReplicaFetcherManager {
     /// Stops automatic fetching.
     pub fn hold_fetches(&mut self) {
         self.fetches_held = true;
-        self.fetchers.values_mut().for_each(|fetcher| fetcher.in_flight = None);
+        self.fetchers.iter_mut().for_each(|(_, fetcher)| fetcher.in_flight = None);
     }
 
     /// Resumes automatic fetching.

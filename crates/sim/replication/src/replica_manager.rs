@@ -17,12 +17,12 @@ mod roles;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use litemap::LiteMap;
 use protocol::heap;
 use protocol::ids::{Name, TopicPartition};
 use protocol::time::Time;
 use runtime::outbox::Outbox;
 use runtime::queue::Timer;
-use small_maps::SmallMap;
 
 use crate::configs::{BrokerConfig, TopicConfig};
 use crate::consumer_fetches::ConsumerFetches;
@@ -58,7 +58,7 @@ impl PartitionListener for NoListener {}
 #[derive(Clone, Debug)]
 pub struct ReplicaManager {
     replicas: Replicas,
-    topics: SmallMap<Name, TopicConfig>,
+    topics: LiteMap<Name, TopicConfig>,
     log_manager: LogManager,
     sessions: FetchSessions,
     consumer_fetches: ConsumerFetches,
@@ -83,7 +83,7 @@ impl ReplicaManager {
     pub fn new(log_manager: LogManager, bandwidth: Option<u64>, config: &BrokerConfig) -> ReplicaManager {
         ReplicaManager {
             replicas: Replicas::default(),
-            topics: SmallMap::new(),
+            topics: LiteMap::new(),
             log_manager,
             sessions: FetchSessions::new(config),
             consumer_fetches: ConsumerFetches::default(),

@@ -1,5 +1,4 @@
 //! What connects the nodes of a run: the queue of messages and timers, the network, and random streams.
-#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 mod digest;
 pub mod links;

@@ -1,14 +1,14 @@
 //! Network links that are cut or slow. All other pairs of nodes have a healthy link.
 
+use litemap::LiteMap;
 use protocol::event::LinkState;
 use protocol::ids::NodeId;
 use protocol::time::Duration;
-use small_maps::SmallMap;
 
 /// The degraded links, keyed by their sorted endpoints.
 #[derive(Clone, Debug, Default)]
 pub struct Links {
-    list: SmallMap<(NodeId, NodeId), LinkState>,
+    list: LiteMap<(NodeId, NodeId), LinkState>,
 }
 
 impl Links {

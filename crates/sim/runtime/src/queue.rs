@@ -4,12 +4,11 @@ use std::cmp::{Ordering, Reverse};
 use std::collections::{BinaryHeap, VecDeque};
 use std::rc::Rc;
 
+use litemap::LiteMap;
 use protocol::event::MessageView;
 use protocol::ids::Target;
 use protocol::message::Payload;
-use protocol::sorting::Order;
 use protocol::time::Time;
-use small_maps::SmallMap;
 
 use crate::sockets::ConnectionId;
 
@@ -255,7 +254,7 @@ pub struct Queue {
     heap: Heap,
     next_order: u64,
     /// How often the process of each broker has ended, by the broker's place in the plan.
-    incarnations: SmallMap<u32, u32>,
+    incarnations: LiteMap<u32, u32>,
 }
 
 impl Queue {
@@ -359,7 +358,7 @@ impl Queue {
                 Body::Timer(_) => None,
             })
             .collect();
-        messages.order_by_key(|message| message.id);
+        messages.sort_by_key(|message| message.id);
         messages
     }
 }

@@ -2,9 +2,9 @@
 
 use std::num::NonZeroU32;
 
+use litemap::LiteMap;
 use protocol::ids::Target;
 use protocol::time::Time;
-use small_maps::SmallMap;
 
 /// Identifies a connection within a simulation run. Every reconnect creates a new id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -22,9 +22,9 @@ pub enum Channel {
 /// The open connections, by client, broker id and channel.
 #[derive(Clone, Debug, Default)]
 pub struct Sockets {
-    open: SmallMap<(Target, u32, Channel), ConnectionId>,
+    open: LiteMap<(Target, u32, Channel), ConnectionId>,
     opened_count: u32,
-    pub(crate) abandoned_fetches: SmallMap<(Target, u32), AbandonedFetches>,
+    pub(crate) abandoned_fetches: LiteMap<(Target, u32), AbandonedFetches>,
 }
 
 /// The last two fetches that a consumer left waiting at a broker when it stopped polling. Each entry contains the

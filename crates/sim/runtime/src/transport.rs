@@ -4,9 +4,9 @@
 //! after a timeout until it arrives. Real TCP preserves order only within a connection. It also uses fast
 //! retransmission and congestion control, and gives up after about 15 minutes.
 
+use litemap::LiteMap;
 use protocol::ids::NodeId;
 use protocol::time::{Duration, Time};
-use small_maps::SmallMap;
 
 use crate::rng::Stream;
 
@@ -24,7 +24,7 @@ pub struct Transport {
     /// Absent in a perfect network.
     faults: Option<Faults>,
     /// When the last late message arrives, by sender and receiver. Later messages queue behind it.
-    blocked_until: SmallMap<(NodeId, NodeId), Time>,
+    blocked_until: LiteMap<(NodeId, NodeId), Time>,
 }
 
 #[derive(Clone, Debug)]
@@ -39,7 +39,7 @@ impl Transport {
     pub fn new(seed: u64, jitter: Duration, loss_per_million: u64) -> Transport {
         let is_faulty = jitter > Duration::ZERO || loss_per_million > 0;
         let faults = is_faulty.then(|| Faults { jitter, loss_per_million, random: Stream::new(seed, "network", "") });
-        Transport { faults, blocked_until: SmallMap::new() }
+        Transport { faults, blocked_until: LiteMap::new() }
     }
 
     /// Draws the time that jitter and retransmissions add to a message on a link with this latency.

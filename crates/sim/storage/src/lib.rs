@@ -4,7 +4,6 @@
 //! retention and compaction.
 //!
 //! Batches have their real sizes. Lookups, rolling, retention, compaction and `kafka-dump-log.sh` read one structure.
-#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 mod checkpoint;
 mod chunked_list;

@@ -20,16 +20,18 @@ use crate::java_order::in_listing_order;
 use crate::stop::Stop;
 use crate::{Input, Printed};
 pub(crate) use arguments::OPTIONS;
-use arguments::{Action, Arguments, Kind, Subject};
+use arguments::{Action, Arguments, CommandTarget, Kind};
 
 /// Runs the tool.
 pub(crate) fn run<O: Observer>(timeline: &mut Timeline<O>, words: &[String], input: &Input) -> Printed {
     let mut printed = Printed::default();
     let stopped = Arguments::read(words, input).and_then(|arguments| match (arguments.action, &arguments.subject) {
-        (Action::Describe, Subject::Configs(kind)) => describe(timeline, *kind, &arguments, &mut printed),
-        (Action::Alter, Subject::Configs(kind)) => alter(timeline, *kind, &arguments, &mut printed),
-        (Action::Describe, Subject::Quotas(types)) => quotas::describe(timeline, types, &arguments.names, &mut printed),
-        (Action::Alter, Subject::Quotas(types)) => quotas::alter(timeline, types, &arguments, &mut printed),
+        (Action::Describe, CommandTarget::Configs(kind)) => describe(timeline, *kind, &arguments, &mut printed),
+        (Action::Alter, CommandTarget::Configs(kind)) => alter(timeline, *kind, &arguments, &mut printed),
+        (Action::Describe, CommandTarget::Quotas(types)) => {
+            quotas::describe(timeline, types, &arguments.names, &mut printed)
+        }
+        (Action::Alter, CommandTarget::Quotas(types)) => quotas::alter(timeline, types, &arguments, &mut printed),
     });
     if let Some(exception) = stopped.err().and_then(|stop| stop.print(OPTIONS, &mut printed)) {
         printed.stderr.push_str(&error_output(&exception, words));

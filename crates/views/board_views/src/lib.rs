@@ -3,7 +3,6 @@
 //!
 //! Lessons can refer to these parts of the picture: `partition:TOPIC-N`, `topic:NAME`, `consumer:NAME`, `broker:ID`,
 //! `rack:NAME`, `tray`, `tile`, `answers` and `outcome`. See [`boardlab::facts`] for the values that the view reports.
-#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 mod answers;
 mod bins;

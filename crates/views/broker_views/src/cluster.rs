@@ -47,7 +47,7 @@ mod wires;
 use messages::tr;
 use moves::variation;
 use picture::{Control, Item, Part, Picture, Tone};
-use viewkit::explain::Subject;
+use viewkit::explain::RunEntity;
 use viewkit::{Aspects, Claim, Definition, Input, Outcome, Scope, header, switches};
 
 use layout::{Layout, Plan};
@@ -66,7 +66,7 @@ pub const DEFINITION: Definition =
 
 fn scope(input: &Input<'_>) -> Scope {
     let topic = model::focused_topic(input.run().last, input.subject);
-    Scope::of(Aspects::BROKERS).with(topic.map(|name| Subject::Topic(name.into())))
+    Scope::of(Aspects::BROKERS).with(topic.map(|name| RunEntity::Topic(name.into())))
 }
 
 fn draw(input: &Input<'_>) -> Picture {

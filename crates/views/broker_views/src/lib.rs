@@ -1,5 +1,4 @@
 //! The views of what brokers hold.
-#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 mod buttons;
 pub mod cluster;

@@ -56,7 +56,7 @@ mod wording;
 
 use messages::tr;
 use picture::{Picture, Size, marks};
-use viewkit::explain::Subject;
+use viewkit::explain::RunEntity;
 use viewkit::{Aspects, Claim, Definition, Input, Outcome, SIZE_MIN, Scope, header, logs};
 
 use bandwidth::Bandwidth;
@@ -75,7 +75,7 @@ pub const DEFINITION: Definition =
 
 fn scope(input: &Input<'_>) -> Scope {
     let run = input.run();
-    Scope::of(Aspects::BROKERS).with(survey::choose(run.events(), run.last, input.subject).map(Subject::Partition))
+    Scope::of(Aspects::BROKERS).with(survey::choose(run.events(), run.last, input.subject).map(RunEntity::Partition))
 }
 
 fn draw(input: &Input<'_>) -> Picture {

@@ -29,7 +29,7 @@ mod outcome;
 use engine::group::GroupEvent;
 use engine::{Event, EventKind};
 use picture::{Area, Picture};
-use viewkit::explain::Subject;
+use viewkit::explain::RunEntity;
 use viewkit::layout::{self, Extent};
 use viewkit::{Aspects, Claim as _, Definition, Input, Kind, Outcome, SIZE_MIN, Scope, header, logs, side_by_side};
 
@@ -45,7 +45,7 @@ pub const DEFINITION: Definition =
 
 fn scope(input: &Input<'_>) -> Scope {
     let topic = model::topic(input.run().snapshot, input.subject);
-    Scope::of(Aspects::BROKERS).with(topic.map(|topic| Subject::Topic(topic.name.clone())))
+    Scope::of(Aspects::BROKERS).with(topic.map(|topic| RunEntity::Topic(topic.name.clone())))
 }
 
 fn keeps(event: &Event) -> bool {

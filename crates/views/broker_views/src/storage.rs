@@ -45,7 +45,7 @@ use std::rc::Rc;
 
 use engine::event::TopicPartition;
 use picture::{Area, Item, ItemId, Picture};
-use viewkit::explain::Subject;
+use viewkit::explain::RunEntity;
 use viewkit::layout::{Attention, Extent, Priority, Row, Section, Stack};
 use viewkit::{Aspects, Claim as _, Definition, Input, Scope, gap, header, logs, shapes};
 
@@ -70,7 +70,7 @@ fn scope(input: &Input<'_>) -> Scope {
     let replica = Replica::pick(run.snapshot, run.last, input.subject);
     let partition =
         replica.map(|it| TopicPartition { topic: it.topic.name.clone(), partition: it.partition.partition });
-    Scope::of(Aspects::STORAGE).with(partition.map(Subject::Partition))
+    Scope::of(Aspects::STORAGE).with(partition.map(RunEntity::Partition))
 }
 
 fn measure(input: &Input<'_>) -> f32 {

@@ -51,7 +51,7 @@ fn scope(input: &Input<'_>) -> Scope {
     let run = input.run();
     let focused = run.last.producers.iter().find(|producer| input.subject.focus.as_deref() == Some(&*producer.name));
     let drawn = focused.or(run.last.producers.first());
-    Scope::of(Aspects::PRODUCERS).with(drawn.map(|producer| explain::Subject::Producer(producer.name.clone())))
+    Scope::of(Aspects::PRODUCERS).with(drawn.map(|producer| explain::RunEntity::Producer(producer.name.clone())))
 }
 
 fn measure(input: &Input<'_>) -> f32 {

@@ -10,7 +10,6 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use engine::scenario::{ProducerSpec, Workload};
-use engine::sorting::Order;
 use engine::{Command, Event, EventKind, NodeId};
 use keymap::{Baseline, Controls, Headline, KeyMap, Mapping, Overlay};
 use messages::{tr, trn};
@@ -45,7 +44,7 @@ const MENU_MAX: usize = 8;
 fn scope(input: &Input<'_>) -> Scope {
     let sources = Source::all(input.run().scenario, input.run().snapshot, input.run().past);
     let source = source::focused(&sources, input.subject.focus.as_deref());
-    Scope::of(Aspects::KEYS).with(source.map(|source| explain::Subject::Topic(source.topic.into())))
+    Scope::of(Aspects::KEYS).with(source.map(|source| explain::RunEntity::Topic(source.topic.into())))
 }
 
 fn keeps(event: &Event) -> bool {
@@ -257,7 +256,7 @@ fn key_map(input: &Input<'_>, source: &Source<'_>, sources: &[Source<'_>]) -> Ke
     let ranked =
         keys.iter().enumerate().filter_map(|(place, key)| Some((attention.rank(&ItemId::key(&key.text))?, place)));
     let mut attended = Vec::from_iter(ranked);
-    attended.order();
+    attended.sort_unstable();
     KeyMap {
         selected: selection(input, source, &keys),
         attended: attended.into_iter().map(|(_, place)| keys[place].text.clone()).collect(),
@@ -415,7 +414,7 @@ fn growth(input: &Input<'_>, source: &Source<'_>) -> Option<Action> {
 fn add_menus(picture: &mut Picture, input: &Input<'_>, source: &Source<'_>, sources: &[Source<'_>]) {
     let others = |name: fn(&Source<'_>) -> String| {
         let mut names: Vec<String> = sources.iter().filter(|other| other.has_keys).map(name).collect();
-        names.order();
+        names.sort_unstable();
         names.dedup();
         names.retain(|other| *other != name(source));
         let entry = |name: String| {

@@ -1,5 +1,4 @@
 //! The views of what producers and consumers do.
-#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 pub mod buffer;
 mod idle;

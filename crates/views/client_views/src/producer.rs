@@ -64,8 +64,8 @@ fn scope(input: &Input<'_>) -> Scope {
     // Transactions are not drawn, but they are why the sends of a fenced producer fail.
     let has_failed = run.snapshot.producer(&source.producer.name).is_some_and(|now| now.failed_count > 0);
     let aspects = if has_failed { Aspects::PRODUCERS.and(Aspects::TRANSACTIONS) } else { Aspects::PRODUCERS };
-    let producer = explain::Subject::Producer(source.producer.name.clone());
-    Scope::of(aspects).with([producer, explain::Subject::Topic(source.topic.into())])
+    let producer = explain::RunEntity::Producer(source.producer.name.clone());
+    Scope::of(aspects).with([producer, explain::RunEntity::Topic(source.topic.into())])
 }
 
 fn measure(input: &Input<'_>) -> f32 {

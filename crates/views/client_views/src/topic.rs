@@ -148,9 +148,9 @@ fn scope(input: &Input<'_>) -> Scope {
         |producer: &&_| client_topics::writes(run.scenario, producer).iter().any(|topic| topics.contains(topic));
     let producers = run.snapshot.producers.iter().filter(writes_one);
     everything
-        .with(topics.iter().map(|topic| explain::Subject::Topic((*topic).into())))
-        .with(consumers.filter_map(|consumer| consumer.group.clone().map(explain::Subject::Group)))
-        .with(producers.map(|producer| explain::Subject::Producer(producer.name.clone())))
+        .with(topics.iter().map(|topic| explain::RunEntity::Topic((*topic).into())))
+        .with(consumers.filter_map(|consumer| consumer.group.clone().map(explain::RunEntity::Group)))
+        .with(producers.map(|producer| explain::RunEntity::Producer(producer.name.clone())))
 }
 
 fn commit_switch(input: &Input<'_>) -> Option<Control> {

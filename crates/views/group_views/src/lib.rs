@@ -1,5 +1,4 @@
 //! The views of consumer groups.
-#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 pub mod consumer;
 mod folding;

@@ -2,7 +2,7 @@
 
 use audit::Harm;
 use engine::inspection::{Owner, TimerKind};
-use viewkit::explain::{Source, Subject};
+use viewkit::explain::{RunEntity, Source};
 use viewkit::{Aspects, Explanation, Input, Kind, Outcome, Scope, Wait};
 
 /// The waits of an ordinary rebalance, whose cost the group and timeline views measure.
@@ -10,11 +10,11 @@ pub const HANDOVER: &[Kind] = &[Kind::Rebalancing, Kind::SlowCallback];
 
 /// The scope of a view that draws these groups, and the topics that they read in its first run.
 pub fn scope(input: &Input<'_>, groups: &[&str]) -> Scope {
-    let mut subjects = Vec::from_iter(groups.iter().map(|group| Subject::Group((*group).into())));
+    let mut subjects = Vec::from_iter(groups.iter().map(|group| RunEntity::Group((*group).into())));
     let consumers = input.run().inspection().consumers.iter();
     let members = consumers.filter(|consumer| consumer.group.as_deref().is_some_and(|group| groups.contains(&group)));
     for (topic, _) in members.flat_map(|member| &member.topics) {
-        let topic = Subject::Topic(topic.clone());
+        let topic = RunEntity::Topic(topic.clone());
         if !subjects.contains(&topic) {
             subjects.push(topic);
         }
@@ -25,8 +25,9 @@ pub fn scope(input: &Input<'_>, groups: &[&str]) -> Scope {
 /// Returns the most important explanation of what a group is waiting for, or else of why it is behind.
 pub fn problem(input: &Input<'_>, group: &str) -> Option<Explanation> {
     let is_about_group = |explanation: &&Explanation| {
-        let mut groups = explanation.subjects.iter().filter(|subject| matches!(subject, Subject::Group(_))).peekable();
-        groups.peek().is_none() || groups.any(|own| matches!(own, Subject::Group(name) if **name == *group))
+        let mut groups =
+            explanation.subjects.iter().filter(|subject| matches!(subject, RunEntity::Group(_))).peekable();
+        groups.peek().is_none() || groups.any(|own| matches!(own, RunEntity::Group(name) if **name == *group))
     };
     let explanations = input.explanations();
     let mut own = explanations.iter().filter(is_about_group);

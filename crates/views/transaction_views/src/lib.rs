@@ -1,5 +1,4 @@
 //! The views of transactions, and of the requests behind them.
-#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 mod badge;
 mod call;

@@ -5,7 +5,7 @@
 
 use engine::pipeline;
 use viewkit::Input;
-use viewkit::explain::Subject;
+use viewkit::explain::RunEntity;
 
 /// Returns the label of the pipeline that owns this producer, if any.
 pub fn of<'a>(input: &'a Input<'_>, producer: &str) -> Option<&'a str> {
@@ -19,11 +19,11 @@ pub fn of_id<'a>(input: &'a Input<'_>, id: &str) -> Option<&'a str> {
 }
 
 /// Returns the producers that have the transactional ID in focus, or that share it with the producer in focus.
-pub fn producers_in_focus(input: &Input<'_>) -> Vec<Subject> {
+pub fn producers_in_focus(input: &Input<'_>) -> Vec<RunEntity> {
     let Some(focus) = input.subject.focus.as_deref() else { return Vec::new() };
     let all = &input.run().last.producers;
     let focused = all.iter().find(|it| *it.name == *focus || it.transactional_id.as_deref() == Some(focus));
     let Some(id) = focused.and_then(|it| it.transactional_id.as_ref()) else { return Vec::new() };
     let sharing = all.iter().filter(|it| it.transactional_id.as_ref() == Some(id));
-    sharing.map(|it| Subject::Producer(it.name.clone())).collect()
+    sharing.map(|it| RunEntity::Producer(it.name.clone())).collect()
 }

@@ -1,7 +1,6 @@
 //! Building blocks for views: their input, layout helpers, and shared headlines, controls and countdowns.
 //!
 //! A view draws a picture of the simulation. Its headline is the sentence above that picture.
-#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 mod archive;
 mod beat;

@@ -8,7 +8,6 @@ mod overflow;
 use engine::Snapshot;
 use engine::event::{Record, TopicPartition};
 use engine::snapshot::{LogRecord, PartitionSnapshot, TopicSnapshot};
-use engine::sorting::Order;
 use messages::{tr, trn};
 use picture::{Area, Dash, Item, ItemId, Part, Picture, Tone, marks};
 
@@ -118,7 +117,7 @@ impl<'a> Topic<'a> {
                 picked.push(number);
             }
         }
-        picked.order();
+        picked.sort_unstable();
         picked
     }
 }

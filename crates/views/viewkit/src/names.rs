@@ -2,10 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use engine::sorting::Order;
 use engine::{Scenario, Snapshot};
+use litemap::LiteMap;
 use picture::{Tone, marks};
-use small_maps::SmallMap;
 
 use crate::{Input, Run, Subject, Trace};
 
@@ -54,7 +53,7 @@ pub fn short_partition(number: u32) -> String {
 /// The color of each consumer. If a view uses colors to identify something else, it draws all consumers in
 /// [`Tone::Ink`].
 #[derive(Clone, Debug, Default)]
-pub struct ConsumerTones<'a>(SmallMap<&'a str, usize>);
+pub struct ConsumerTones<'a>(LiteMap<&'a str, usize>);
 
 impl<'a> ConsumerTones<'a> {
     /// Assigns colors to consumers in order of appearance. Each element of `runs` is a scenario and its last snapshot.
@@ -70,13 +69,13 @@ impl<'a> ConsumerTones<'a> {
         names.retain(|name| seen.insert(*name));
         // Sort by label, so that colors do not depend on the order in which a scenario lists its consumers.
         let labelled = names.iter().take_while(|name| subject.labels.contains_key(**name)).count();
-        names[..labelled].order_by_key(|name| subject.label(name));
+        names[..labelled].sort_by_key(|name| subject.label(name));
         ConsumerTones::in_order(names)
     }
 
     /// Assigns colors in the given order, for consumers that do not come from a simulation.
     pub fn in_order(names: Vec<&'a str>) -> ConsumerTones<'a> {
-        ConsumerTones(SmallMap::from_iter(names.into_iter().zip(0..)))
+        ConsumerTones(LiteMap::from_iter(names.into_iter().zip(0..)))
     }
 
     /// Returns the color of the consumer with this name, or [`Tone::Ink`] if there is no such consumer.

@@ -1,7 +1,7 @@
 //! What every view says about a consumer that is not simply reading, and about its part in the leading explanation.
 
 use engine::inspection::{ConsumerState, TimerKind};
-use explain::{Color, Kind, Subject};
+use explain::{Color, Kind, RunEntity};
 use messages::tr;
 use picture::{Icon, ItemId, Tone};
 
@@ -71,7 +71,7 @@ pub fn trouble(input: &Input<'_>, name: &str) -> Option<Status> {
 }
 
 /// Whether something blocks or waits in the leading explanation. In an incident, that would give the cause away.
-pub fn part(input: &Input<'_>, subject: &Subject) -> Option<Part> {
+pub fn part(input: &Input<'_>, subject: &RunEntity) -> Option<Part> {
     let leading = input.subject.symptom.is_none().then(|| input.leading()).flatten()?;
     if leading.blockers.contains(subject) {
         return Some(Part::Blocks);
@@ -87,7 +87,7 @@ pub fn is_awaited(input: &Input<'_>, kind: TimerKind) -> bool {
 
 /// Says whom a consumer blocks or waits for in the leading explanation.
 pub fn in_explanation(input: &Input<'_>, name: &str) -> Option<Status> {
-    let part = part(input, &Subject::Consumer(name.into()))?;
+    let part = part(input, &RunEntity::Consumer(name.into()))?;
     let leading = input.leading()?;
     let blocker = leading.blockers.first()?.name();
     let blocker = input.subject.label(&blocker);
@@ -110,7 +110,7 @@ pub fn awaiting_commit(input: &Input<'_>, name: &str) -> Option<Status> {
     if input.subject.symptom.is_some() {
         return None;
     }
-    let consumer = Subject::Consumer(name.into());
+    let consumer = RunEntity::Consumer(name.into());
     let all = input.explanations();
     let mut open = all.iter().filter(|it| matches!(it.kind, Kind::TransactionBlocks | Kind::TransactionStuck));
     let producer = open.find(|it| it.waiters.contains(&consumer))?.blockers.first()?.name();

@@ -39,9 +39,9 @@ impl<'a> Question<'a> {
 /// The title of each of several compared runs.
 pub fn run_titles(input: &Input<'_>) -> Vec<String> {
     let scope = (input.scope)(input);
-    let group = scope.subjects.iter().find(|subject| matches!(subject, explain::Subject::Group(_)));
+    let group = scope.subjects.iter().find(|subject| matches!(subject, explain::RunEntity::Group(_)));
     let first_group = || input.run().last.groups.first().map(|group| group.group.to_string());
-    let group = group.map(explain::Subject::name).or_else(first_group).unwrap_or_default();
+    let group = group.map(explain::RunEntity::name).or_else(first_group).unwrap_or_default();
     titles::of(input, &group).into_iter().map(|title| title.name).collect()
 }
 

@@ -2,7 +2,6 @@
 //!
 //! Views draw resting states only. Each names the [`Beat`]s worth seeing; the player draws a picture at every beat and
 //! moves the items between them. To add a view, write a module with a `DEFINITION` and list it in `registry.rs`.
-#![cfg_attr(not(test), warn(clippy::disallowed_methods))]
 
 mod cards;
 mod faults;

@@ -20,7 +20,7 @@ use ui::lesson::handle::{self, LessonHandle};
 use ui::session::Subscription;
 use yew::{Callback, NodeRef, html};
 
-use super::{Pieces, Stage, State, run};
+use super::{FigureBody, Pieces, State, run};
 use crate::element::content::{Mount, Simulation};
 use crate::element::running::{Driver, Running};
 use crate::element::{answers, reports, view};
@@ -41,7 +41,7 @@ struct ExerciseStage {
 
 /// Opens the exercise at the learner's saved step. Without a saved step, it uses the `step` attribute or the first
 /// step. The code for the figure's view must already be loaded.
-pub async fn open(state: Rc<State>, mount: &Mount) -> Result<Rc<dyn Stage>, FigureError> {
+pub async fn open(state: Rc<State>, mount: &Mount) -> Result<Rc<dyn FigureBody>, FigureError> {
     let planning = Slices::new(async {
         let exercise = ExerciseLesson::new(&state.figure).await?;
         state.measured.set(state.measure(async |width| exercise.height(width).await).await);
@@ -138,7 +138,7 @@ impl Drop for ExerciseStage {
     }
 }
 
-impl Stage for ExerciseStage {
+impl FigureBody for ExerciseStage {
     fn choose(self: Rc<Self>, choices: Option<&[usize]>) -> Result<(), FigureError> {
         if choices.is_none() {
             self.restart();

@@ -13,7 +13,7 @@ use ui::figure::{OnAction, PictureFigure, Refusal};
 use ui::language::use_language;
 use yew::{Callback, Html, Properties, component, html, use_callback};
 
-use super::{Pieces, Stage, State};
+use super::{FigureBody, Pieces, State};
 
 struct KeyStage {
     state: Rc<State>,
@@ -22,12 +22,12 @@ struct KeyStage {
     reserved: Cell<Option<(Size, Language)>>,
 }
 
-pub fn open(state: Rc<State>) -> Result<Rc<dyn Stage>, FigureError> {
+pub fn open(state: Rc<State>) -> Result<Rc<dyn FigureBody>, FigureError> {
     let map = RefCell::new(Rc::new(figures::key_map(&state.figure, &[], None)?));
     Ok(Rc::new(KeyStage { state, map, reserved: Cell::default() }))
 }
 
-impl Stage for KeyStage {
+impl FigureBody for KeyStage {
     fn choose(self: Rc<Self>, choices: Option<&[usize]>) -> Result<(), FigureError> {
         let _language = self.state.language.get().enter();
         let before = choices.map(|_| Rc::clone(&self.map.borrow()));

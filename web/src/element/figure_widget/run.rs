@@ -17,7 +17,7 @@ use ui::loading::parts::{Part, lazy};
 use ui::session::{Rate, Session, Subscription};
 use yew::{Callback, Html, html};
 
-use super::{Pieces, Stage, State};
+use super::{FigureBody, Pieces, State};
 use crate::element::content::{Mount, Simulation};
 use crate::element::playback::Clip;
 use crate::element::running::{Driver, Running};
@@ -34,7 +34,7 @@ struct RunStage {
 }
 
 /// Simulates the figure up to its result. Its view must be loaded.
-pub async fn open(state: Rc<State>, mount: &Mount) -> Result<Rc<dyn Stage>, FigureError> {
+pub async fn open(state: Rc<State>, mount: &Mount) -> Result<Rc<dyn FigureBody>, FigureError> {
     let opening = Slices::new(async {
         let run = Rc::new(FigureRun::new_in_slices(&state.figure, &[]).await?);
         let player = run.open().await;
@@ -137,7 +137,7 @@ impl Drop for RunStage {
     }
 }
 
-impl Stage for RunStage {
+impl FigureBody for RunStage {
     fn choose(self: Rc<Self>, choices: Option<&[usize]>) -> Result<(), FigureError> {
         let (stage, is_switch) = (Rc::downgrade(&self), choices.is_some());
         let (state, choices) = (Rc::clone(&self.state), choices.unwrap_or_default().to_vec());

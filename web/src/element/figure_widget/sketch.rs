@@ -11,7 +11,7 @@ use slices::Slices;
 use ui::figure::{OnAction, PictureFigure};
 use yew::{Callback, html};
 
-use super::{Pieces, Stage, State};
+use super::{FigureBody, Pieces, State};
 
 struct SketchStage {
     sketch: Rc<RefCell<LetteredSketch>>,
@@ -20,14 +20,14 @@ struct SketchStage {
 }
 
 /// Opens the figure's sketch. Returns `None` if the figure is not a sketch.
-pub fn open(state: &State) -> Option<Rc<dyn Stage>> {
+pub fn open(state: &State) -> Option<Rc<dyn FigureBody>> {
     let sketch = Rc::new(RefCell::new(state.language.get().within(|| LetteredSketch::of(&state.figure))?));
     let drawn = Rc::clone(&sketch);
     let draw = Callback::from(move |size| drawn.borrow().picture(size));
     Some(Rc::new(SketchStage { sketch, draw, warnings: state.figure.warnings().to_vec() }))
 }
 
-impl Stage for SketchStage {
+impl FigureBody for SketchStage {
     fn choose(self: Rc<Self>, _: Option<&[usize]>) -> Result<(), FigureError> {
         Ok(())
     }

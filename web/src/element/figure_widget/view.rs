@@ -21,7 +21,7 @@ use yew::{
     use_memo, use_node_ref, use_state_eq,
 };
 
-use super::{Pieces, Stage, State};
+use super::{FigureBody, Pieces, State};
 use crate::element::tables;
 
 /// The height follows the width once that has stopped changing for this long.
@@ -30,7 +30,7 @@ const RESIZE_MS: u32 = 80;
 #[derive(Clone, Properties)]
 pub struct FigureWidgetProps {
     pub state: Rc<State>,
-    pub stage: Rc<dyn Stage>,
+    pub stage: Rc<dyn FigureBody>,
 }
 
 impl PartialEq for FigureWidgetProps {

@@ -3,14 +3,14 @@
 use yew::{Html, component, html};
 
 use super::copying::CopyOffer;
-use super::offer::{Subject, SubjectProps};
+use super::offer::{SharedItem, SubjectProps};
 use super::ruler::use_frame_height;
 use super::saved_page::SavedPage;
 
 /// The URL length above which many servers reject a request.
 const ADDRESS_BYTES_MAX: usize = 8_000;
 
-pub fn for_platform(subject: &Subject) -> Html {
+pub fn for_platform(subject: &SharedItem) -> Html {
     let iframe = html! { <Iframe subject={subject.clone()} /> };
     html! {
         <>
@@ -46,15 +46,15 @@ pub fn Address(SubjectProps { subject }: &SubjectProps) -> Html {
     subject.hosting.needed_by("This address needs a published site.", offer)
 }
 
-pub fn iframe(subject: &Subject, height: u32) -> String {
+pub fn iframe(subject: &SharedItem, height: u32) -> String {
     embedding::frame::iframe(&address(subject), &subject.name(), height)
 }
 
-pub fn address(subject: &Subject) -> String {
+pub fn address(subject: &SharedItem) -> String {
     embedding::frame::address(&subject.hosting.folder(), &subject.name(), &subject.embed.0)
 }
 
-pub fn length_warning(subject: &Subject) -> Option<&'static str> {
+pub fn length_warning(subject: &SharedItem) -> Option<&'static str> {
     let is_too_long = address(subject).len() > ADDRESS_BYTES_MAX;
     is_too_long.then_some("Many servers refuse such a long address. Use the HTML code or a file if you can.")
 }

@@ -5,11 +5,11 @@ use yew::{Html, html};
 
 use super::Link;
 use super::copying::CopyOffer;
-use super::offer::Subject;
+use super::offer::SharedItem;
 use super::saved_page::SavedPage;
 
 /// What works now comes first: on a local site the file, and on a published one the link for readers.
-pub fn offers(subject: &Subject, own: Option<&Link>) -> Html {
+pub fn offers(subject: &SharedItem, own: Option<&Link>) -> Html {
     let hosting = &subject.hosting;
     let is_local = hosting.is_local();
     let caveat = hosting.link_caveat();
@@ -37,7 +37,7 @@ pub fn offers(subject: &Subject, own: Option<&Link>) -> Html {
 }
 
 /// The link for the author, which also opens a script that has an error.
-pub fn to_edit(Subject { hosting, .. }: &Subject, own: Option<&Link>) -> Html {
+pub fn to_edit(SharedItem { hosting, .. }: &SharedItem, own: Option<&Link>) -> Html {
     html! {
         if let Some(Link { fragment, title, opens }) = own {
             <CopyOffer title={*title} description={*opens} text={hosting.link(fragment)} caveat={hosting.link_caveat()} />

@@ -8,7 +8,7 @@ use super::hosting::HostingHandle;
 
 /// What is shared, and from where.
 #[derive(Clone, PartialEq)]
-pub struct Subject {
+pub struct SharedItem {
     /// It has no attributes if there is nothing to share.
     pub embed: Embed,
     /// The figure as its author wrote it. It must not reach readers.
@@ -26,7 +26,7 @@ pub struct Subject {
     pub is_graded: bool,
 }
 
-impl Subject {
+impl SharedItem {
     /// The title, or else a general one in the chosen language.
     pub fn name(&self) -> String {
         let untitled = || embedding::article::untitled(self.language.unwrap_or(Language::ENGLISH));
@@ -36,7 +36,7 @@ impl Subject {
 
 #[derive(PartialEq, Properties)]
 pub struct SubjectProps {
-    pub subject: Subject,
+    pub subject: SharedItem,
 }
 
 /// Renders a title and a description with a button beside them. `below` follows in the whole width.

@@ -14,7 +14,7 @@ use yew::{
 };
 
 use super::copying::copy_icon;
-use super::offer::{Subject, offer};
+use super::offer::{SharedItem, offer};
 use super::options::check_box;
 use super::preview::PreviewState;
 
@@ -59,7 +59,7 @@ pub struct PictureState {
 pub fn use_pictures(
     on_page: Option<Callback<(), Option<Source>>>,
     preview: &PreviewState,
-    subject: &Subject,
+    subject: &SharedItem,
 ) -> PictureState {
     let is_large = use_state_eq(|| false);
     let still = use_state_eq(|| None);

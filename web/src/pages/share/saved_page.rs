@@ -4,11 +4,11 @@ use embedding::article::PageText;
 use ui::figure::export::download_icon;
 use yew::{Html, Properties, classes, component, html, use_effect_with, use_node_ref};
 
-use super::offer::{Subject, offer};
+use super::offer::{SharedItem, offer};
 
 #[derive(PartialEq, Properties)]
 pub struct SavedPageProps {
-    pub subject: Subject,
+    pub subject: SharedItem,
     pub is_scorm: bool,
     pub is_primary: bool,
 }

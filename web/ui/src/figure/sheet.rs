@@ -2,7 +2,7 @@
 
 use std::cell::RefCell;
 
-use small_maps::SmallMap;
+use litemap::LiteMap;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -13,7 +13,7 @@ extern "C" {
 }
 
 thread_local! {
-    static RULES: RefCell<SmallMap<&'static str, JsValue>> = RefCell::default();
+    static RULES: RefCell<LiteMap<&'static str, JsValue>> = RefCell::default();
 }
 
 /// Makes sure that the root of `node` has the sheet with this name. `rules` is called once per page.

@@ -1,5 +1,6 @@
 //! The bar under a figure: play, key moments, the track, the simulated time and the speed.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use engine::Time;
@@ -7,7 +8,6 @@ use messages::{clock, tr};
 use player::PaceMode;
 use player::Player;
 use presentation::figure::time_bar::{SPEEDS, speed_name};
-use small_maps::SmallSet;
 use views::View;
 use yew::{AttrValue, Callback, Html, Properties, component, html, use_effect_with, use_node_ref};
 
@@ -179,7 +179,7 @@ fn branch_button(session: &Session, id: u64, time: Time) -> Html {
 
 fn speed_picker(session: &Session, speed: u32) -> Html {
     // The attribute `speed` may name one that is not on offer.
-    let speeds = SmallSet::from_iter(SPEEDS.into_iter().chain([speed]));
+    let speeds = BTreeSet::from_iter(SPEEDS.into_iter().chain([speed]));
     let choices: Rc<[Choice]> = speeds.iter().map(|speed| Choice::new(speed.to_string(), speed_name(*speed))).collect();
     let session = session.clone();
     let onselect = Callback::from(move |value: AttrValue| {

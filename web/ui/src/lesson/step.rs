@@ -5,9 +5,9 @@
 use std::rc::Rc;
 
 use course::{Form, Prediction};
+use litemap::LiteMap;
 use messages::tr;
 use player::{GoalState, LessonRunner, Page};
-use small_maps::SmallMap;
 use yew::{AttrValue, Callback, Component, Context, ContextHandle, Html, Properties, classes, html};
 
 use super::frame::Frame;
@@ -67,7 +67,7 @@ pub enum Message {
 pub struct StepCard {
     page: Rc<Page>,
     /// By prediction id, so that going back loses nothing.
-    guesses: SmallMap<String, Guess>,
+    guesses: LiteMap<String, Guess>,
     /// The question that was answered last. Its guess stays on screen until the next step is there.
     answered: Option<String>,
     is_waiting: bool,
@@ -89,7 +89,7 @@ impl Component for StepCard {
         let (languages, _context) = ctx.link().context(ctx.link().callback(Message::Languages)).unzip();
         StepCard {
             page: ctx.props().lesson.page(),
-            guesses: SmallMap::new(),
+            guesses: LiteMap::new(),
             answered: None,
             is_waiting: false,
             shows_closing: false,

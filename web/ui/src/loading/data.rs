@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use course::Index;
 use engine::InputError;
-use small_maps::SmallMap;
+use litemap::LiteMap;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -29,7 +29,7 @@ extern "C" {
 }
 
 thread_local! {
-    static LOADED: RefCell<SmallMap<String, Rc<str>>> = const { RefCell::new(SmallMap::new()) };
+    static LOADED: RefCell<LiteMap<String, Rc<str>>> = const { RefCell::new(LiteMap::new()) };
 }
 
 /// Why a file could not be loaded.

@@ -3,7 +3,7 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use small_maps::SmallMap;
+use litemap::LiteMap;
 
 /// How often a listener is notified.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,7 +40,7 @@ struct Listener {
 
 #[derive(Default)]
 pub(super) struct Listeners {
-    all: RefCell<SmallMap<u32, Rc<Listener>>>,
+    all: RefCell<LiteMap<u32, Rc<Listener>>>,
     notified_revision: Cell<u64>,
     is_urgent: Cell<bool>,
 }

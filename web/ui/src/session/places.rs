@@ -3,7 +3,7 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use small_maps::SmallMap;
+use litemap::LiteMap;
 use web_sys::Element;
 
 use crate::frame_loop;
@@ -16,7 +16,7 @@ struct Place {
 
 #[derive(Default)]
 pub(super) struct Places {
-    all: RefCell<SmallMap<u32, Place>>,
+    all: RefCell<LiteMap<u32, Place>>,
     /// The user has started something to watch, and it is not known yet whether it can be seen.
     wants_show: Cell<bool>,
 }

@@ -4,10 +4,9 @@ use std::collections::BTreeMap;
 
 use audit::Audit;
 use course::goal::satisfies;
-use course::query::{Reading, Run};
+use course::query::{QueryInput, Reading};
 use course::template::replace_names;
 use course::{Callout, Settings, Step, Template};
-use engine::sorting;
 use engine::{Scenario, Snapshot};
 use moves::variation;
 use picture::{Picture, Tone};
@@ -112,7 +111,7 @@ pub trait Bindings {
     fn prose(&self, markdown: &str, unbound: &mut Vec<String>) -> Prose {
         let text = self.bind(markdown, true, unbound);
         let tone = |name: &str| Some((name.to_owned(), self.tone_of(name)?));
-        let tones = sorting::map(shown_names(&text).into_iter().filter_map(tone));
+        let tones = BTreeMap::from_iter(shown_names(&text).into_iter().filter_map(tone));
         Prose { template: Template::of_caption(markdown, |name| self.read(name).unwrap_or_default()), text, tones }
     }
 
@@ -143,7 +142,7 @@ impl Bindings for Sources<'_> {
         if name == "selected" {
             return Some(self.selection.unwrap_or("none").to_owned());
         }
-        Some(match Run::new(self.snapshot, self.audit, &[]).read(name).ok()? {
+        Some(match QueryInput::new(self.snapshot, self.audit, &[]).read(name).ok()? {
             Reading::Numbers(numbers) => units::list(numbers.iter().map(u64::to_string)),
             other => other.to_string(),
         })

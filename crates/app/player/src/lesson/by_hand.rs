@@ -3,17 +3,17 @@
 use std::collections::BTreeSet;
 
 use course::{Move, Settings, StepAction};
-use engine::{Command, sorting};
+use engine::Command;
 use picture::Action;
 use slices::at_once;
 
 use super::attempt::Turn;
 use super::place::Place;
-use super::stage::Stage;
+use super::stage::ActState;
 use crate::player::Player;
 
 /// Whether an action does what the step's button would do.
-pub(super) fn is_next_step(stage: &Stage, player: &Player, action: &Action) -> bool {
+pub(super) fn is_next_step(stage: &ActState, player: &Player, action: &Action) -> bool {
     // Only a step of the same act that has an action and no goal can be done by hand, and only on the lesson's own run.
     let Some(Place { act, step: Some(index) }) = stage.path().next().filter(|next| next.act == stage.place.act) else {
         return false;
@@ -49,7 +49,7 @@ pub(super) fn is_next_step(stage: &Stage, player: &Player, action: &Action) -> b
 }
 
 /// Whether the learner has just run the next step's command line in the terminal.
-pub(super) fn has_typed_next_step(stage: &Stage, player: &Player) -> bool {
+pub(super) fn has_typed_next_step(stage: &ActState, player: &Player) -> bool {
     let Some(typed) = stage.detour.typed_line(player) else { return false };
     let next = stage.act().steps.get(stage.place.steps_taken());
     let written = next.and_then(|step| step.action.as_ref()?.console_line(&stage.settings));
@@ -67,5 +67,7 @@ fn gives(next: &StepAction, player: &Player, given: &[Command]) -> bool {
 /// Returns the tool and options of a command line as a set. `--bootstrap-server` is ignored, as there is one cluster.
 fn arguments(line: &str) -> BTreeSet<String> {
     let words: Vec<&str> = line.split_whitespace().filter(|word| !["$", "\\"].contains(word)).collect();
-    sorting::set(words.join(" ").split(" --").filter(|part| !part.starts_with("bootstrap-server")).map(str::to_owned))
+    BTreeSet::from_iter(
+        words.join(" ").split(" --").filter(|part| !part.starts_with("bootstrap-server")).map(str::to_owned),
+    )
 }

@@ -6,7 +6,6 @@ mod text;
 use course::own::{MISSPELLED_TOPIC, missing_coordinators};
 use course::{Diagnostic, OwnLesson, Report, Severity, Step};
 use engine::client::libraries::caveat;
-use engine::sorting::Order;
 use engine::{Command, Event, EventKind, InputError, KafkaError, Time};
 
 use super::figure_text::read_own;
@@ -39,7 +38,7 @@ pub fn check_lesson(name: &str, bytes: &[u8], shipped: Shipped<'_>) -> Report {
             [first].into_iter().chain(others).for_each(|error| report.add(Severity::Error, error));
         }
     }
-    report.problems.order_by(|one, other| one.line.cmp(&other.line));
+    report.problems.sort_by_key(|problem| problem.line);
     report
 }
 

@@ -22,7 +22,7 @@ use super::card::{GoalPage, GoalState, SliderPage};
 use super::detour::{Signature, Transition, last_entry};
 use super::formats::FORMATS;
 use super::made::{MadeMove, MoveKind};
-use super::stage::Stage;
+use super::stage::ActState;
 use crate::offered::{hidden_switches, switch_for};
 use crate::player::Player;
 use crate::position::Position;
@@ -75,7 +75,7 @@ impl Fingerprint {
 
 impl GoalPage {
     /// Updates the card from the current attempt and the list of earlier attempts.
-    fn follow(&mut self, stage: &Stage) {
+    fn follow(&mut self, stage: &ActState) {
         let Some(attempt) = &stage.taken.attempt else { return };
         // A slider's costs may be times too, so its deadline is shown only when it is near.
         let has_slider = stage.written_goal().is_some_and(|goal| goal.slider.is_some());
@@ -87,7 +87,7 @@ impl GoalPage {
     }
 
     /// Lists the switches that a narrow picture hides in a menu. `copy` is a player that may be changed.
-    async fn find_hidden_settings(&mut self, stage: &Stage, copy: &mut Player, language: Language) {
+    async fn find_hidden_settings(&mut self, stage: &ActState, copy: &mut Player, language: Language) {
         let is_open = stage.taken.attempt.as_ref().is_some_and(|attempt| !attempt.is_solved);
         let Some(goal) = stage.written_goal().filter(|goal| is_open && goal.switches().next().is_some()) else {
             return;
@@ -103,7 +103,7 @@ impl GoalPage {
 
 impl OpenGoal {
     /// Creates the goal state for a step that has just started. Returns `None` if the step has no goal.
-    pub async fn enter(stage: &Stage, player: &Player) -> Option<OpenGoal> {
+    pub async fn enter(stage: &ActState, player: &Player) -> Option<OpenGoal> {
         let goal = stage.written_goal()?;
         let attempt = stage.taken.attempt.as_ref()?;
 
@@ -168,7 +168,7 @@ impl OpenGoal {
     }
 
     /// Copies the picture's controls for settings to the goal's card again, if the player's language has changed.
-    pub async fn follow_language(&mut self, stage: &Stage, player: &Player) {
+    pub async fn follow_language(&mut self, stage: &ActState, player: &Player) {
         if std::mem::replace(&mut self.picture_language, player.language()) != player.language() {
             self.page.find_hidden_settings(stage, &mut player.copy_in_view(player.view()), player.language()).await;
         }
@@ -189,7 +189,7 @@ impl OpenGoal {
 
     /// Restores the learner's earlier actions. The saved run already contains the actions that changed the
     /// simulation, so only the other actions are repeated.
-    pub async fn resume(&mut self, stage: &mut Stage, player: &mut Player, moves: Vec<MadeMove>) {
+    pub async fn resume(&mut self, stage: &mut ActState, player: &mut Player, moves: Vec<MadeMove>) {
         if moves.is_empty() {
             return;
         }
@@ -217,7 +217,7 @@ impl OpenGoal {
     }
 
     /// Ends the goal with a restored run that is known to have met it.
-    pub fn end_as_met(&mut self, stage: &mut Stage, player: &Player) {
+    pub fn end_as_met(&mut self, stage: &mut ActState, player: &Player) {
         self.page.follow(stage);
         self.page.note_move();
         if let Some(winning) = self.page.tries.iter().rfind(|tried| tried.is_met) {
@@ -234,7 +234,7 @@ impl OpenGoal {
     /// Treats a run that was opened from a link as the learner's attempt.
     ///
     /// `shares_past` is the result of [`Attempt::shares_past`] from before that run replaced the step's own.
-    pub fn adopt_attempt(&mut self, stage: &mut Stage, player: &Player, shares_past: bool) {
+    pub fn adopt_attempt(&mut self, stage: &mut ActState, player: &Player, shares_past: bool) {
         let Some(attempt) = &mut stage.taken.attempt else { return };
         if !shares_past || !player.runs.has_reached(attempt.start) {
             attempt.start = Position::after(attempt.start.time.min(player.now()));
@@ -247,7 +247,12 @@ impl OpenGoal {
     }
 
     /// Applies an action of the learner. This interrupts "Show me".
-    pub async fn take_turn(&mut self, stage: &mut Stage, player: &mut Player, turn: &Turn) -> Result<(), InputError> {
+    pub async fn take_turn(
+        &mut self,
+        stage: &mut ActState,
+        player: &mut Player,
+        turn: &Turn,
+    ) -> Result<(), InputError> {
         // Name the action before applying it, because its control may be gone from the picture afterward.
         let is_from_outside = Signature::of(player).count > self.commands && matches!(turn, Turn::Wait);
         let selects = stage.written_goal().is_some_and(|goal| goal.moves().any(is_click));
@@ -283,7 +288,7 @@ impl OpenGoal {
     }
 
     /// Applies an action of the learner or of "Show me" in an exercise, where a `Director` provides the runs.
-    pub async fn direct(&mut self, stage: &mut Stage, player: &mut Player, id: &str) -> Result<(), InputError> {
+    pub async fn direct(&mut self, stage: &mut ActState, player: &mut Player, id: &str) -> Result<(), InputError> {
         if let (Some(director), Some(step), Some(attempt)) =
             (&stage.opening.director, stage.place.step, &mut stage.taken.attempt)
         {
@@ -299,7 +304,7 @@ impl OpenGoal {
         Ok(())
     }
 
-    async fn make_move(&mut self, stage: &mut Stage, player: &mut Player, turn: &Turn) -> Result<(), InputError> {
+    async fn make_move(&mut self, stage: &mut ActState, player: &mut Player, turn: &Turn) -> Result<(), InputError> {
         let Some(mut attempt) = stage.taken.attempt.clone() else { return Ok(()) };
         attempt.make(&stage.script(), player, turn).await?;
         if attempt.settings != stage.settings {
@@ -316,7 +321,7 @@ impl OpenGoal {
 
     /// Handles the play button. If the last action has finished playing, the play button acts like the Wait button. In
     /// a goal where time does not advance, the play button replays the run instead.
-    pub fn play_turn(&mut self, stage: &mut Stage, player: &mut Player) {
+    pub fn play_turn(&mut self, stage: &mut ActState, player: &mut Player) {
         let Some(Attempt { start, end, .. }) = stage.taken.attempt else { return };
         if !player.runs.has_reached(end) {
             player.play_to(end);
@@ -330,7 +335,7 @@ impl OpenGoal {
     }
 
     /// Whether the goal needs an update, for example because an action has finished playing.
-    pub fn is_due(&self, stage: &Stage, player: &Player) -> bool {
+    pub fn is_due(&self, stage: &ActState, player: &Player) -> bool {
         let Some(attempt) = &stage.taken.attempt else { return false };
         let is_at_rest = !player.is_playing() && player.runs.has_reached(attempt.end);
         // Dragging a command on the time bar also moves the playhead, so `is_at_rest` can miss that change.
@@ -345,7 +350,7 @@ impl OpenGoal {
     }
 
     /// Plays the next action of "Show me", or checks whether the learner's actions meet the goal.
-    pub async fn advance(&mut self, stage: &mut Stage, player: &mut Player) {
+    pub async fn advance(&mut self, stage: &mut ActState, player: &mut Player) {
         let Some(written) = stage.written_goal().cloned() else { return };
 
         // "Show me" plays one action at a time, and ends the goal after the last one.
@@ -405,7 +410,7 @@ impl OpenGoal {
         }
     }
 
-    async fn show_move(&mut self, stage: &mut Stage, player: &mut Player, next: Move<'_>) {
+    async fn show_move(&mut self, stage: &mut ActState, player: &mut Player, next: Move<'_>) {
         if let (Some(_), Move::Press(id)) = (&stage.opening.director, next) {
             // Ignore errors: two switch values may be valid only together, and the next action then sets the second
             // value.
@@ -457,7 +462,7 @@ impl OpenGoal {
     }
 
     /// Ends the goal, and uses the run on screen as the step's result.
-    fn end(&mut self, stage: &mut Stage, player: &Player, state: GoalState) {
+    fn end(&mut self, stage: &mut ActState, player: &Player, state: GoalState) {
         let Some(attempt) = &mut stage.taken.attempt else { return };
         // The current run replaces any solution that was replayed earlier.
         attempt.is_solved = false;
@@ -470,7 +475,7 @@ impl OpenGoal {
     }
 
     /// Shows the hint, and highlights the control for the next action of the solution.
-    pub fn show_hint(&mut self, stage: &Stage, player: &Player) {
+    pub fn show_hint(&mut self, stage: &ActState, player: &Player) {
         let Some(written) = stage.written_goal() else { return };
         let value_of =
             |name: &str| stage.settings.get(name).or_else(|| variation::current(player.timeline(0).scenario(), name));
@@ -486,7 +491,7 @@ impl OpenGoal {
     }
 }
 
-fn has_only_moved_playhead(stage: &Stage, player: &Player) -> bool {
+fn has_only_moved_playhead(stage: &ActState, player: &Player) -> bool {
     let mut moves = stage.taken.attempt.iter().flat_map(|attempt| &attempt.moves);
     !stage.detour.is_forked(player) && moves.all(MadeMove::is_seek)
 }
@@ -496,7 +501,7 @@ fn is_click(made: Move<'_>) -> bool {
 }
 
 /// Returns a slider's value in the run on screen.
-fn value_in_force(slider: &Slider, stage: &Stage) -> Option<String> {
+fn value_in_force(slider: &Slider, stage: &ActState) -> Option<String> {
     let Some(name) = &slider.setting else {
         let mut moves = stage.taken.attempt.as_ref()?.moves.iter().rev();
         return moves.find_map(|made| slider.value_in(&made.written)).map(str::to_owned);

@@ -14,7 +14,7 @@ use super::card::{GoalPage, GoalState};
 use super::detour::Transition;
 use super::runner::LessonRunner;
 use super::shown_config::shown_config;
-use super::stage::Stage;
+use super::stage::ActState;
 use crate::player::Player;
 
 /// The text and the buttons of the current step.
@@ -174,7 +174,7 @@ impl LessonRunner {
 }
 
 /// Returns the configs that the step shows, as `name=value`.
-fn configs(stage: &Stage, player: &Player) -> Vec<String> {
+fn configs(stage: &ActState, player: &Player) -> Vec<String> {
     let shown = |setting: &String| {
         let value =
             variation::current(player.timeline(0).scenario(), setting).or_else(|| stage.settings.get(setting))?;

@@ -19,7 +19,7 @@ use super::journal::Journal;
 use super::opening::Opening;
 use super::place::Place;
 use super::script::{self, Taken};
-use super::stage::Stage;
+use super::stage::ActState;
 use super::text::StepText;
 use super::verdicts::{Verdict, Verdicts};
 use crate::player::Player;
@@ -55,7 +55,7 @@ pub(super) enum Deferred {
 /// Its `async` methods have [pauses](slices). Do not display the runner or the player during one.
 #[derive(Clone, Debug)]
 pub struct LessonRunner {
-    pub(super) stage: Stage,
+    pub(super) stage: ActState,
     pub(super) goal: Option<OpenGoal>,
     pub(super) questions: Questions,
     pub(super) text: StepText,

@@ -22,7 +22,7 @@ use crate::position::Position;
 use crate::replay::EarlierRuns;
 
 #[derive(Clone, Debug)]
-pub(super) struct Stage {
+pub(super) struct ActState {
     pub opening: Opening,
     pub place: Place,
     /// The effective settings.
@@ -31,7 +31,7 @@ pub(super) struct Stage {
     pub detour: Detour,
 }
 
-impl Stage {
+impl ActState {
     pub fn lesson(&self) -> &Rc<Lesson> {
         &self.opening.lesson
     }

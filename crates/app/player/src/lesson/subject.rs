@@ -12,7 +12,7 @@ use super::formats::FORMATS;
 use super::goal::OpenGoal;
 use super::runner::LessonRunner;
 use super::script::Script;
-use super::stage::Stage;
+use super::stage::ActState;
 use crate::annotations::Annotations;
 use crate::offered::switch_for;
 use crate::player::Player;
@@ -123,7 +123,7 @@ fn named_items(step: &Step) -> Vec<String> {
     step.callout.iter().map(|callout| callout.at.as_str()).chain(linked).map(str::to_owned).collect()
 }
 
-impl Stage {
+impl ActState {
     /// The subject of the current step. Of the subject `before` it, only the language and the choice of Details stay.
     pub fn subject(&self, before: &Subject) -> Subject {
         let mut written = self.script().subject(self.place.step);

@@ -7,7 +7,7 @@ use views::View;
 use super::binding::{self, Bindings, BoundText, Prose};
 use super::card::{GoalPage, GoalState};
 use super::place::Place;
-use super::stage::Stage;
+use super::stage::ActState;
 use crate::player::Player;
 use crate::position::Position;
 
@@ -43,7 +43,7 @@ impl StepText {
     }
 
     /// Fills in the step's text with the values that its view reports at the end of the step.
-    pub async fn bind(&mut self, stage: &Stage, goal: Option<&GoalPage>, player: &Player) {
+    pub async fn bind(&mut self, stage: &ActState, goal: Option<&GoalPage>, player: &Player) {
         let has_open_goal = goal.is_some_and(|goal| !goal.is_over());
         let has_own_solution = goal.is_some_and(|goal| goal.state == GoalState::Met);
         let view = stage.written_view(player);
@@ -83,7 +83,7 @@ impl StepText {
     }
 
     /// Returns the text for the lesson's own run. If that text is not cached, the run is simulated first.
-    async fn text_of_lesson(&mut self, stage: &Stage) -> Option<BoundText> {
+    async fn text_of_lesson(&mut self, stage: &ActState) -> Option<BoundText> {
         if self.lesson_text.is_none() {
             let none = Settings::default();
             let script = stage.opening.script(stage.place.act, &none).ok()?;
@@ -99,7 +99,7 @@ impl StepText {
     }
 
     /// Reports a placeholder that has no value although the user changed nothing. This is an error in the lesson file.
-    pub fn unbound_name(&self, stage: &Stage) -> Option<String> {
+    pub fn unbound_name(&self, stage: &ActState) -> Option<String> {
         stage.step()?;
         let is_as_written = stage.lesson().is_own && stage.detour.own == stage.opening.settings;
         if !is_as_written {
@@ -110,7 +110,7 @@ impl StepText {
     }
 }
 
-pub(super) async fn bound_to(stage: &Stage, player: &Player, stop: Position, settings: &Settings) -> BoundText {
+pub(super) async fn bound_to(stage: &ActState, player: &Player, stop: Position, settings: &Settings) -> BoundText {
     let observed = stage.observe(player, stop).await;
     let sources = observed.sources(settings);
     let label = stage.path().next_label();

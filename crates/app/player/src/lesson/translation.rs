@@ -11,10 +11,10 @@ use views::Press;
 
 use super::card::GoalPage;
 use super::made::{self, MadeMove};
-use super::stage::Stage;
+use super::stage::ActState;
 use super::tries::Try;
 
-impl Stage {
+impl ActState {
     /// Returns the card in the runner's language.
     pub fn translated(&self, mut page: GoalPage) -> GoalPage {
         page.language = self.language();

@@ -32,13 +32,13 @@ pub(super) struct Tab {
 pub(super) struct Foreground {
     pub entry: ConsoleEntry,
     /// One for each side of a comparison.
-    pub runs: Vec<Run>,
+    pub runs: Vec<RunningJob>,
     /// The entry lacks some of the output.
     is_stale: bool,
 }
 
 #[derive(Debug)]
-pub(super) struct Run {
+pub(super) struct RunningJob {
     pub job: Job,
     /// The first side uses the tab's shell, and the others a copy that is thrown away.
     shell: Option<Shell>,
@@ -150,7 +150,7 @@ impl Tab {
         for side in 0..sides.len() {
             let mut shell = (side > 0).then(|| self.shell.clone());
             let job = (Interpreter::get().start)(shell.as_mut().unwrap_or(&mut self.shell), text);
-            runs.push(Run { job, shell, output: Output::default() });
+            runs.push(RunningJob { job, shell, output: Output::default() });
         }
         self.foreground = Some(Foreground { entry, runs, is_stale: false });
     }

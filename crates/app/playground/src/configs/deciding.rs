@@ -2,7 +2,7 @@
 
 use engine::client::libraries::Library;
 use engine::{Command, InputError, Observer, Scenario, Timeline};
-use explain::Subject;
+use explain::RunEntity;
 
 use super::{Configs, Edit, Owner, Sheet, When, change};
 
@@ -14,16 +14,16 @@ const SIZES: [u64; 5] = [16_384, 65_536, 1_048_576, 33_554_432, 1_073_741_824];
 const SMALLER_MAX: usize = 3;
 
 /// The owner of a config that an explanation names. `None` if the run does not have it at the playhead.
-pub fn owner_of<O: Observer>(run: &Timeline<O>, subject: Option<&Subject>) -> Option<Owner> {
+pub fn owner_of<O: Observer>(run: &Timeline<O>, subject: Option<&RunEntity>) -> Option<Owner> {
     let entity = match subject {
         None => return Some(Owner::Brokers),
-        Some(Subject::Producer(name)) => crate::Entity::Producer(name.to_string()),
-        Some(Subject::Consumer(name)) => crate::Entity::Consumer(name.to_string()),
-        Some(Subject::Group(name)) => crate::Entity::Group(name.to_string()),
-        Some(Subject::Topic(name)) => crate::Entity::Topic(name.to_string()),
-        Some(Subject::Partition(partition)) => crate::Entity::Topic(partition.topic.to_string()),
-        Some(Subject::Broker(id)) => crate::Entity::Broker(*id),
-        Some(Subject::Key(_)) => return None,
+        Some(RunEntity::Producer(name)) => crate::Entity::Producer(name.to_string()),
+        Some(RunEntity::Consumer(name)) => crate::Entity::Consumer(name.to_string()),
+        Some(RunEntity::Group(name)) => crate::Entity::Group(name.to_string()),
+        Some(RunEntity::Topic(name)) => crate::Entity::Topic(name.to_string()),
+        Some(RunEntity::Partition(partition)) => crate::Entity::Topic(partition.topic.to_string()),
+        Some(RunEntity::Broker(id)) => crate::Entity::Broker(*id),
+        Some(RunEntity::Key(_)) => return None,
     };
     Owner::all(&run.snapshot(0)).into_iter().find(|owner| owner.is(&entity))
 }

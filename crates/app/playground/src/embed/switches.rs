@@ -156,7 +156,7 @@ impl Offer {
 /// Returns the switches that a script has or could have. `run` is the script's [whole scenario](super::whole_scenario).
 pub fn offers(text: &str, run: &Scenario) -> Vec<Offer> {
     let mut statements = Vec::from_iter(statements(text));
-    engine::sorting::Order::order_by_key(&mut statements[..], |it| it.time);
+    statements.sort_by_key(|it| it.time);
     let commands = Vec::from_iter(run.script.iter().map(|it| &it.command));
     let things = [producers(run, &commands), topics(run, &commands, text), groups(run, &commands)];
     let mut offers: Vec<Offer> = Vec::new();
@@ -173,7 +173,7 @@ pub fn offers(text: &str, run: &Scenario) -> Vec<Offer> {
         if !offer.is_on {
             offer.propose(&sends);
         }
-        engine::sorting::Order::order_by_key(&mut offer.candidates[..], |value| value.parse::<u32>().ok());
+        offer.candidates.sort_by_key(|value| value.parse::<u32>().ok());
     }
     offers
 }

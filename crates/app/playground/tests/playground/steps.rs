@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use audit::Harm;
-use course::query::{Reading, Run, clients, cluster, logs, records, state};
+use course::query::{QueryInput, Reading, clients, cluster, logs, records, state};
 use engine::group::GroupEvent;
 use engine::{Duration, EventKind, InputError, Scenario};
 use moves::actions;
@@ -110,7 +110,7 @@ impl Page {
         }
         let events = timeline.recent(usize::MAX, &|_| true);
         let audit = timeline.observer().audit();
-        let run = Run::new(&snapshot, audit, &events);
+        let run = QueryInput::new(&snapshot, audit, &events);
         let downtime =
             |from: &str| clients::downtime(run.since(Duration::from_secs(from.parse().expect(from))), &timeline, "g");
         match *path {

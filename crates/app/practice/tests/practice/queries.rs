@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use course::query::{Reading, Run, clients, logs, records};
+use course::query::{QueryInput, Reading, clients, logs, records};
 use course::{Condition, Lesson, Observation, Planned, Prediction, Progress, Recording, Settings, acceptance};
 use engine::{Duration, Scenario, Time, Timeline};
 use player::RunStats;
@@ -175,7 +175,7 @@ fn a_changed_live_run_reads_like_a_recording_of_its_commands() {
     let mut timeline = live();
     let (snapshot, events) = (timeline.snapshot(10), timeline.recent(usize::MAX, &|_| true));
     let (live, recorded, start) =
-        (Run::new(&snapshot, timeline.observer().audit(), &events), recording.run(), Duration::from_secs(7));
+        (QueryInput::new(&snapshot, timeline.observer().audit(), &events), recording.run(), Duration::from_secs(7));
     let downtime = clients::downtime(live.since(start), &timeline, "g");
     assert_eq!(downtime, clients::downtime(recorded.since(start), &recording, "g"));
     assert_eq!(measure("what = 'stopped', group = 'g'"), Reading::from(downtime.stopped));

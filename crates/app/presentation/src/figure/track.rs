@@ -2,7 +2,6 @@
 
 use std::ops::Range;
 
-use engine::sorting::Order;
 use picture::{Face, Tone, font};
 use player::KeyMoment;
 
@@ -57,7 +56,7 @@ fn by_importance(moments: &[KeyMoment]) -> impl Iterator<Item = &KeyMoment> {
         (is_repeat, mildness, index)
     };
     let mut ranks: Vec<(bool, u8, usize)> = moments.iter().enumerate().map(rank).collect();
-    ranks.order();
+    ranks.sort_unstable();
     ranks.into_iter().map(|(.., index)| &moments[index])
 }
 

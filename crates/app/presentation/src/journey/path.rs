@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use engine::Moment;
-use explain::Subject;
+use explain::RunEntity;
 use journey::{Kind, Step};
 use messages::tr;
 use picture::ItemId;
@@ -51,9 +51,9 @@ fn items_of(step: &Step, is_marker: bool, own_partition: &ItemId) -> Vec<ItemId>
     for subject in &step.subjects {
         let item = item_of(subject);
         let takes_part = match subject {
-            Subject::Partition(_) => is_marker || (item == *own_partition && step.kind == Kind::Stored),
+            RunEntity::Partition(_) => is_marker || (item == *own_partition && step.kind == Kind::Stored),
             // The other brokers of a write are only its followers, but that of a decision is the coordinator.
-            Subject::Broker(_) => step.kind != Kind::Stored,
+            RunEntity::Broker(_) => step.kind != Kind::Stored,
             _ => false,
         };
         if takes_part {

@@ -4,21 +4,21 @@
 
 /// A part of a text that is in one language.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Run<'a> {
+pub struct TextSpan<'a> {
     pub text: &'a str,
     pub is_english: bool,
 }
 
 /// Splits a text into Kafka's words and the text around them.
-pub fn runs(text: &str) -> Vec<Run<'_>> {
+pub fn runs(text: &str) -> Vec<TextSpan<'_>> {
     let (mut runs, mut rest) = (Vec::new(), text);
     while let Some((start, length)) = first_english(rest) {
         let (before, from_start) = rest.split_at(start);
         let (english, after) = from_start.split_at(length);
-        runs.extend([Run { text: before, is_english: false }, Run { text: english, is_english: true }]);
+        runs.extend([TextSpan { text: before, is_english: false }, TextSpan { text: english, is_english: true }]);
         rest = after;
     }
-    runs.push(Run { text: rest, is_english: false });
+    runs.push(TextSpan { text: rest, is_english: false });
     runs.retain(|run| !run.text.is_empty());
     runs
 }
@@ -67,7 +67,8 @@ mod tests {
     use super::runs;
 
     fn marked(text: &str) -> String {
-        let mark = |run: super::Run<'_>| if run.is_english { format!("[{}]", run.text) } else { run.text.to_owned() };
+        let mark =
+            |run: super::TextSpan<'_>| if run.is_english { format!("[{}]", run.text) } else { run.text.to_owned() };
         runs(text).into_iter().map(mark).collect()
     }
 

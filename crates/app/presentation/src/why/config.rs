@@ -2,7 +2,7 @@
 
 use engine::Timeline;
 use engine::config_view::ConfigsOf;
-use explain::{Config, Explanation, Subject};
+use explain::{Config, Explanation, RunEntity};
 use messages::tr;
 use moves::actions::Starts;
 use player::{Player, RunStats};
@@ -11,7 +11,7 @@ use player::{Player, RunStats};
 pub struct DecidingConfig {
     pub name: &'static str,
     /// `None` for a config of the brokers.
-    pub owner: Option<Subject>,
+    pub owner: Option<RunEntity>,
     /// Says whose config it is.
     pub sentence: String,
     /// `None` if it is not set and has no default.
@@ -63,13 +63,13 @@ fn value_of(run: &Timeline<RunStats>, Config { name, owner }: &Config) -> Option
     let starts = || Starts::new(run.scenario(), run.commands());
     let described = |of: ConfigsOf| run.configs(&of)?.into_iter().find(|entry| entry.name == *name)?.value;
     match owner {
-        Some(Subject::Producer(client)) => config_keys::of_producer(&starts().producer(client, run.moment())?, name),
-        Some(Subject::Consumer(client)) => config_keys::of_consumer(&starts().consumer(client, run.moment())?, name),
-        Some(Subject::Topic(topic)) => described(ConfigsOf::Topic(topic.to_string())),
-        Some(Subject::Partition(partition)) => described(ConfigsOf::Topic(partition.topic.to_string())),
-        Some(Subject::Group(group)) => described(ConfigsOf::Group(group.to_string())),
-        Some(Subject::Broker(id)) => described(ConfigsOf::Broker(*id)),
-        Some(Subject::Key(_)) => None,
+        Some(RunEntity::Producer(client)) => config_keys::of_producer(&starts().producer(client, run.moment())?, name),
+        Some(RunEntity::Consumer(client)) => config_keys::of_consumer(&starts().consumer(client, run.moment())?, name),
+        Some(RunEntity::Topic(topic)) => described(ConfigsOf::Topic(topic.to_string())),
+        Some(RunEntity::Partition(partition)) => described(ConfigsOf::Topic(partition.topic.to_string())),
+        Some(RunEntity::Group(group)) => described(ConfigsOf::Group(group.to_string())),
+        Some(RunEntity::Broker(id)) => described(ConfigsOf::Broker(*id)),
+        Some(RunEntity::Key(_)) => None,
         None => described(ConfigsOf::Broker(run.snapshot(0).brokers.first()?.id)),
     }
 }

@@ -7,8 +7,6 @@ use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec;
 use alloc::vec::Vec;
 
-use sorting::Order;
-
 use super::Input;
 
 /// The members being balanced, sorted by assignment size and then by id.
@@ -170,7 +168,7 @@ impl<'a> Sizes<'a> {
     /// The balance score: the sum of the size differences of all pairs of members, wrapping like a Java `int`.
     pub(super) fn score(sizes: impl Iterator<Item = u32>) -> i32 {
         let mut sizes: Vec<i64> = sizes.map(i64::from).collect();
-        sizes.order();
+        sizes.sort_unstable();
         let count = sizes.len() as i64;
         let weighted = sizes.iter().enumerate().map(|(place, size)| (2 * place as i64 - count + 1).wrapping_mul(*size));
         weighted.fold(0_i64, i64::wrapping_add) as i32

@@ -7,8 +7,6 @@ use alloc::collections::VecDeque;
 use alloc::vec;
 use alloc::vec::Vec;
 
-use sorting::Order;
-
 use super::super::layout::{Layout, PerPartition};
 use super::super::racks::Racks;
 use super::claims::Claims;
@@ -126,7 +124,7 @@ impl Builder<'_> {
             return open;
         }
         let mut kept: Vec<TopicPartition> = kept.copied().collect();
-        kept.order_by_key(key);
+        kept.sort_by_key(key);
         let mut kept = kept.into_iter().peekable();
         layout.all().filter(|own| kept.next_if_eq(own).is_none()).collect()
     }

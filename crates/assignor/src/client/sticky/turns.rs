@@ -3,9 +3,8 @@
 //! Follows `sort_partitions` in `rdkafka_sticky_assignor.c` 2.16.0, a port of Java's
 //! `AbstractStickyAssignor.sortPartitions` from before 2.7.
 
+use alloc::collections::BTreeSet;
 use alloc::vec::Vec;
-
-use sorting::Order;
 
 use super::{Input, NO_OWNER};
 use crate::{Assignment, TopicPartition};
@@ -20,10 +19,10 @@ pub(super) fn order(input: &Input<'_>, assignment: &Assignment, previous: &[u32]
     for list in &mut lists {
         list.retain(|own| layout.number(*own).is_some());
         // The next one is taken from the end.
-        list.order_by_key(|own| core::cmp::Reverse((!had_before(own), key(own))));
+        list.sort_by_key(|own| core::cmp::Reverse((!had_before(own), key(own))));
     }
     let place = |member: usize, lists: &[Vec<TopicPartition>]| (lists[member].len(), input.ranks[member], member);
-    let mut members = sorting::set((0..lists.len()).map(|member| place(member, &lists)));
+    let mut members = BTreeSet::from_iter((0..lists.len()).map(|member| place(member, &lists)));
     let mut order = Vec::with_capacity(layout.total as usize);
     while let Some((_, _, member)) = members.pop_last() {
         if let Some(own) = lists[member].pop() {
@@ -31,7 +30,7 @@ pub(super) fn order(input: &Input<'_>, assignment: &Assignment, previous: &[u32]
             members.insert(place(member, &lists));
         }
     }
-    let taken = sorting::set(order.iter().copied());
+    let taken = BTreeSet::from_iter(order.iter().copied());
     let mut open: Vec<TopicPartition> = layout.all().filter(|own| !taken.contains(own)).collect();
     open.reverse();
     order.extend(open);

@@ -3,8 +3,6 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use sorting::Order;
-
 use super::finding::Finding;
 use super::line::{Line, SEARCH_MAX, stem};
 use super::scope::Log;
@@ -53,8 +51,9 @@ pub fn merge<'a>(scope: &[Log<'a>], files: &[String], notices: &mut BTreeSet<Str
         log.observations.iter().map(|observation| Line::new(observation, log.source, index)).collect()
     };
     let mut logs: Vec<_> = scope.iter().enumerate().map(lines_of).collect();
-    logs.order_by_key(|log| (log[0].source.clock == Clock::Absent, !log[0].is_broker(), Reverse(log.len())));
-    let known_ids = sorting::set(logs.iter().flatten().filter(|line| line.is_broker()).filter_map(|line| line.id));
+    logs.sort_by_key(|log| (log[0].source.clock == Clock::Absent, !log[0].is_broker(), Reverse(log.len())));
+    let known_ids =
+        BTreeSet::from_iter(logs.iter().flatten().filter(|line| line.is_broker()).filter_map(|line| line.id));
     let name = |log: &[Line]| files.get(log[0].observation.file).map_or("", String::as_str);
     let reference = logs.first().map_or("", |log| name(log));
     let origin = |log: &[Line<'a>]| (log[0].observation.file, &log[0].source.pod);
@@ -89,7 +88,7 @@ pub fn merge<'a>(scope: &[Log<'a>], files: &[String], notices: &mut BTreeSet<Str
         }
         keyed.extend(positions(&log, &common).into_iter().zip(log));
     }
-    keyed.order_by_key(|(position, _)| *position);
+    keyed.sort_by_key(|(position, _)| *position);
     keyed.into_iter().map(|(_, line)| line).collect()
 }
 
@@ -217,7 +216,7 @@ fn shift_ms(own: &Moments, common: &Moments) -> i64 {
         }
     }
     if !exact.is_empty() {
-        exact.order();
+        exact.sort_unstable();
         let median = exact[exact.len() / 2];
         let agrees = exact.iter().any(|difference| difference.abs() <= LATENCY_MS);
         return if agrees { 0 } else { zone_difference(median, LATENCY_MS).unwrap_or(median) };
@@ -239,7 +238,7 @@ fn shift_by_rhythm(mut differences: Vec<i64>, departures: usize) -> Option<i64> 
     if departures < 2 || differences.iter().any(|difference| difference.abs() <= LATENCY_MS) {
         return None;
     }
-    differences.order();
+    differences.sort_unstable();
     let runs = differences.windows(departures).filter(|run| run[departures - 1] - run[0] <= LATENCY_MS);
     let shift = runs.map(|run| run[0]).min_by_key(|shift| shift.abs())?;
     Some(zone_difference(shift, LATENCY_MS).unwrap_or(shift))

@@ -1,5 +1,7 @@
 //! Counts rebalances from generation numbers, which also reveal rebalances that are missing from the logs.
 
+use std::collections::BTreeSet;
+
 use super::finding::Finding;
 use super::line::Line;
 use crate::incident::{Cause, Generations};
@@ -14,7 +16,7 @@ pub fn beyond_events(lines: &[Line], findings: &[Finding]) -> Option<Generations
     };
     let (last, last_line) = numbered.rev().max_by_key(|(generation, line)| (*generation, starts_next(line)))?;
     let finished = usize::try_from(last - first).ok()? + usize::from(first_line.reached().is_some());
-    let shown = sorting::set(lines.iter().filter_map(Line::reached)).len();
+    let shown = BTreeSet::from_iter(lines.iter().filter_map(Line::reached)).len();
     let rebalances = finished + usize::from(starts_next(last_line));
     let duration_ms = last_line.distance_ms(first_line.time_ms);
     // A member's own log does not show the generation that started when the member left.

@@ -259,13 +259,13 @@ impl<'a, 'r> Membership<'a, 'r> {
     /// Compares the leader's assignments in two consecutive generations to find the members that joined or left.
     fn compare(&mut self, members: &'a [(String, Vec<Partition>)], line: &Line<'a>, ledger: &mut Ledger<'a>) {
         let Some(generation) = line.reached() else { return };
-        let now = sorting::set(members.iter().map(|(id, _)| id.as_str()));
+        let now = BTreeSet::from_iter(members.iter().map(|(id, _)| id.as_str()));
         let roster = self.roster;
         if let Some((_, before)) = self.assigned.take().filter(|(earlier, _)| *earlier == generation - 1) {
             // A restarted static member has a new member id, but it has not joined or left.
             let seat =
                 |id: &&'a str| roster.get(roster.about(line, id).member).and_then(|it| it.instance_id).unwrap_or(id);
-            let [seats_before, seats_now] = [&before, &now].map(|ids| sorting::set(ids.iter().map(seat)));
+            let [seats_before, seats_now] = [&before, &now].map(|ids| BTreeSet::from_iter(ids.iter().map(seat)));
             for id in before.iter().filter(|id| !seats_now.contains(seat(id))) {
                 let holder = self.holders.get(seat(id)).and_then(|holder| holder.id);
                 let gone = roster.about(line, holder.unwrap_or(id));

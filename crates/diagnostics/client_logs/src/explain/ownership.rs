@@ -115,7 +115,7 @@ impl<'a, 'r> Owners<'a, 'r> {
 
     fn assign_exactly(&mut self, partitions: &'a [Partition], line: &Line<'a>, ledger: &mut Ledger<'a>) {
         let Some(member) = line.member else { return };
-        for partition in &self.holdings[member].partitions - &sorting::set(partitions) {
+        for partition in &self.holdings[member].partitions - &BTreeSet::from_iter(partitions) {
             self.release(partition, line, ledger);
         }
         for partition in partitions {

@@ -3,8 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use sorting::Order;
-
 use super::line::{Line, SEARCH_MAX, stem};
 use crate::incident::Member;
 use crate::observation::{Fact, Reason, Source};
@@ -42,14 +40,14 @@ impl<'a> Roster<'a> {
     /// Identifies the group's members, and sets the `member` field of each line.
     pub fn identify(lines: &mut [Line<'a>]) -> Self {
         let own = lines.iter().filter(|line| !line.is_broker() && !line.interleaved);
-        let writers = sorting::map(own.filter_map(|line| Some((line.id?, line.log))));
+        let writers = BTreeMap::from_iter(own.filter_map(|line| Some((line.id?, line.log))));
         let trace_of_id = |id| writers.get(id).map_or(Trace::Id(id), |&log| Trace::Log(log));
         let trace_of = |line: &Line<'a>| {
             if line.is_broker() || line.interleaved { line.id.map(trace_of_id) } else { Some(Trace::Log(line.log)) }
         };
         let names = Names::collect(lines);
         // A log without a client id is identified by its member id, which may appear only in later lines.
-        let ids = sorting::map(writers.iter().map(|(id, log)| (*log, *id)));
+        let ids = BTreeMap::from_iter(writers.iter().map(|(id, log)| (*log, *id)));
         let naming_id =
             |line: &Line<'a>| line.id.or(ids.get(&line.log).copied().filter(|_| line.source.client_id.is_none()));
         let mut traces: BTreeMap<Trace, (usize, Identity)> = BTreeMap::new();
@@ -65,10 +63,11 @@ impl<'a> Roster<'a> {
             }
         }
         let mut traces: Vec<_> = traces.into_iter().collect();
-        traces.order_by_key(|(_, (first, _))| *first);
+        traces.sort_by_key(|(_, (first, _))| *first);
 
         let mut roster = Self::default();
-        let seats = sorting::map(traces.into_iter().map(|(trace, (_, identity))| (trace, roster.seat(identity))));
+        let seats =
+            BTreeMap::from_iter(traces.into_iter().map(|(trace, (_, identity))| (trace, roster.seat(identity))));
         for line in lines {
             line.member = trace_of(line).map(|trace| seats[&trace]);
             roster.by_id.extend(listed_ids(line).into_iter().map(|id| (id, seats[&trace_of_id(id)])));

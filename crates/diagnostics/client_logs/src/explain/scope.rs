@@ -2,13 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use sorting::Order;
-
 use super::line::{SEARCH_MAX, stem};
 use crate::observation::{Fact, Logs, Observation, Role, Source};
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Subject<'a> {
+pub enum LogOwner<'a> {
     Group(Option<&'a str>),
     Producer(Option<&'a str>),
 }
@@ -19,7 +17,7 @@ pub struct Log<'a> {
     pub observations: Vec<&'a Observation>,
 }
 
-pub fn split(logs: &Logs) -> BTreeMap<Subject<'_>, Vec<Log<'_>>> {
+pub fn split(logs: &Logs) -> BTreeMap<LogOwner<'_>, Vec<Log<'_>>> {
     let directory = Directory::new(&logs.sources);
     let mut scopes: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for log in adopt_stack_traces(&logs.sources).into_iter().filter(|log| !log.observations.is_empty()) {
@@ -30,10 +28,10 @@ pub fn split(logs: &Logs) -> BTreeMap<Subject<'_>, Vec<Log<'_>>> {
     scopes
 }
 
-fn named_subject(source: &Source) -> Option<Subject<'_>> {
+fn named_subject(source: &Source) -> Option<LogOwner<'_>> {
     let group = source.group.as_deref().filter(|_| source.role != Role::Producer);
-    let producer = source.transactional_id.as_deref().map(|id| Subject::Producer(Some(id)));
-    group.map(|name| Subject::Group(Some(name))).or(producer)
+    let producer = source.transactional_id.as_deref().map(|id| LogOwner::Producer(Some(id)));
+    group.map(|name| LogOwner::Group(Some(name))).or(producer)
 }
 
 /// Assigns lines without a client id, such as stack traces, to the client that wrote the rest of the file. If there is
@@ -49,7 +47,7 @@ fn adopt_stack_traces(sources: &[Source]) -> Vec<Log<'_>> {
             facts.insert(&observation.fact);
         }
     }
-    let known = sorting::set(places.values().flat_map(|(_, facts)| facts.iter().copied()));
+    let known = BTreeSet::from_iter(places.values().flat_map(|(_, facts)| facts.iter().copied()));
     for (index, source) in sources.iter().enumerate() {
         if source.client_id.is_some() || source.other_library.is_some() || source.role == Role::Broker {
             continue;
@@ -73,9 +71,9 @@ fn adopt_stack_traces(sources: &[Source]) -> Vec<Log<'_>> {
     }
     for log in logs.iter_mut().filter(|log| log.observations.len() > log.source.observations.len()) {
         if log.observations.iter().all(|observation| observation.time_ms.is_some()) {
-            log.observations.order_by_key(|observation| observation.time_ms);
+            log.observations.sort_by_key(|observation| observation.time_ms);
         } else {
-            log.observations.order_by_key(|observation| (observation.file, observation.line));
+            log.observations.sort_by_key(|observation| (observation.file, observation.line));
         }
     }
     logs
@@ -84,13 +82,13 @@ fn adopt_stack_traces(sources: &[Source]) -> Vec<Log<'_>> {
 /// Finds the group or transactional id of a log that does not mention one, such as librdkafka's default log.
 #[derive(Default)]
 struct Directory<'a> {
-    groups_by_client: BTreeMap<&'a str, BTreeSet<Subject<'a>>>,
+    groups_by_client: BTreeMap<&'a str, BTreeSet<LogOwner<'a>>>,
     /// The groups whose member ids do not contain the client ids.
-    opaque_groups: BTreeSet<Subject<'a>>,
-    groups: BTreeSet<Subject<'a>>,
-    producers: BTreeSet<Subject<'a>>,
+    opaque_groups: BTreeSet<LogOwner<'a>>,
+    groups: BTreeSet<LogOwner<'a>>,
+    producers: BTreeSet<LogOwner<'a>>,
     /// The times at which members left, each with the group.
-    leaves: BTreeSet<(i64, Subject<'a>)>,
+    leaves: BTreeSet<(i64, LogOwner<'a>)>,
 }
 
 impl<'a> Directory<'a> {
@@ -98,17 +96,17 @@ impl<'a> Directory<'a> {
         let mut directory = Self::default();
         for source in sources {
             match named_subject(source) {
-                Some(group @ Subject::Group(_)) => directory.add_group(group, source),
+                Some(group @ LogOwner::Group(_)) => directory.add_group(group, source),
                 producer => directory.producers.extend(producer),
             }
         }
         directory
     }
 
-    fn add_group(&mut self, group: Subject<'a>, source: &'a Source) {
+    fn add_group(&mut self, group: LogOwner<'a>, source: &'a Source) {
         self.groups.insert(group);
         let ids = source.observations.iter().filter_map(|observation| observation.member_id.as_deref());
-        let clients = sorting::set(ids.filter_map(stem).chain(source.client_id.as_deref()));
+        let clients = BTreeSet::from_iter(ids.filter_map(stem).chain(source.client_id.as_deref()));
         if clients.is_empty() || source.observations.iter().any(|observation| observation.instance_id.is_some()) {
             self.opaque_groups.insert(group);
         }
@@ -119,13 +117,13 @@ impl<'a> Directory<'a> {
         self.leaves.extend(leaves.filter_map(|leave| Some((leave.time_ms?, group))));
     }
 
-    fn subject_of(&self, source: &Source) -> Option<Subject<'a>> {
-        let only = |subjects: &BTreeSet<Subject<'a>>| subjects.first().copied().filter(|_| subjects.len() == 1);
+    fn subject_of(&self, source: &Source) -> Option<LogOwner<'a>> {
+        let only = |subjects: &BTreeSet<LogOwner<'a>>| subjects.first().copied().filter(|_| subjects.len() == 1);
         match source.role {
             Role::Broker => None,
             Role::Producer => {
                 let failed = source.observations.iter().any(|seen| matches!(seen.fact, Fact::ProducerFailed(_)));
-                failed.then(|| only(&self.producers).unwrap_or(Subject::Producer(None)))
+                failed.then(|| only(&self.producers).unwrap_or(LogOwner::Producer(None)))
             }
             Role::Consumer => {
                 let named = source.client_id.as_deref().and_then(|client| self.groups_by_client.get(client));
@@ -134,18 +132,18 @@ impl<'a> Directory<'a> {
                 Some(
                     only(groups)
                         .or_else(|| only(&(&self.groups_left_by(source) & groups)))
-                        .unwrap_or(Subject::Group(None)),
+                        .unwrap_or(LogOwner::Group(None)),
                 )
             }
         }
     }
 
     /// Returns the groups that lost a member at the same time as this client's poll timeout.
-    fn groups_left_by(&self, source: &Source) -> BTreeSet<Subject<'a>> {
+    fn groups_left_by(&self, source: &Source) -> BTreeSet<LogOwner<'a>> {
         const TOLERANCE_MS: i64 = 1_000;
         let timeouts = source.observations.iter().filter(|seen| matches!(seen.fact, Fact::PollTimeout { .. }));
-        let bound = |time| (time, Subject::Group(None));
+        let bound = |time| (time, LogOwner::Group(None));
         let around = |time| self.leaves.range(bound(time - TOLERANCE_MS)..bound(time + TOLERANCE_MS)).take(SEARCH_MAX);
-        sorting::set(timeouts.filter_map(|timeout| timeout.time_ms).flat_map(around).map(|(_, group)| *group))
+        BTreeSet::from_iter(timeouts.filter_map(|timeout| timeout.time_ms).flat_map(around).map(|(_, group)| *group))
     }
 }

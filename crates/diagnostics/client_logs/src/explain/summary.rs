@@ -10,8 +10,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use sorting::Order;
-
 use super::finding::{Finding, Uncertainty, Verdict};
 use super::line::Line;
 use super::roster::{Roster, known_name};
@@ -53,7 +51,7 @@ pub fn complete(
     files: &[String],
 ) -> Option<(Severity, Incident)> {
     if findings.iter().all(|finding| finding.time_ms.is_some()) {
-        findings.order_by_key(|finding| finding.time_ms);
+        findings.sort_by_key(|finding| finding.time_ms);
     }
     incident.members = roster.published();
     incident.events = events(&findings, &incident.members, files);
@@ -98,7 +96,7 @@ fn events(findings: &[Finding], members: &[Member], files: &[String]) -> Vec<Eve
         let uncertainty = finding.verdict.uncertainty();
         let library = finding.evidence.iter().find_map(|line| line.source.other_library);
         let mut evidence: Vec<_> = finding.evidence.iter().map(cite).collect();
-        evidence.order_by_key(|line| line.time_ms);
+        evidence.sort_by_key(|line| line.time_ms);
         Event {
             cause: finding.verdict.cause(),
             member: member.and_then(|member| member.client_id.clone()),
@@ -183,7 +181,8 @@ fn judge(incident: &mut Incident, findings: &[Finding], settled: &[usize], roste
     } else if main.cause == Cause::Unknown {
         (Some(wording::UNLISTED.into()), vec![Cause::Unknown])
     } else if let Some(other) = open.last().filter(|_| !prevails) {
-        let others = sorting::set(open.iter().flat_map(|event| &event.candidates).filter(|it| **it != main.cause));
+        let others =
+            BTreeSet::from_iter(open.iter().flat_map(|event| &event.candidates).filter(|it| **it != main.cause));
         (Some(wording::others_open(rivals, other)), [&main.cause].into_iter().chain(others).copied().collect())
     } else if main.cause == Cause::Joined && !has_all_members && !has_broker {
         (Some(wording::ONLY_JOINS.into()), vec![Cause::Joined, Cause::SessionTimeout, Cause::InstanceFenced])
@@ -206,6 +205,6 @@ fn configs(source: &Source, incident: &Incident, files: &[String]) -> Vec<Config
             deciding: rank(name).is_some(),
         });
     }
-    configs.order_by_key(|config| rank(&config.name).unwrap_or(usize::MAX));
+    configs.sort_by_key(|config| rank(&config.name).unwrap_or(usize::MAX));
     configs
 }

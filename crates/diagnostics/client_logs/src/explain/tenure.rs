@@ -25,8 +25,8 @@ pub fn trace(lines: &mut [Line], logs: usize) {
     join_continuations(lines);
     let interleaved = interleaved_logs(lines);
     let own_ids = lines.iter().filter(|line| !line.is_broker()).filter_map(|line| Some((line.id?, line.log)));
-    let mut writers = sorting::map(own_ids);
-    let instances = sorting::set(lines.iter().filter_map(Line::instance_id));
+    let mut writers = BTreeMap::from_iter(own_ids);
+    let instances = BTreeSet::from_iter(lines.iter().filter_map(Line::instance_id));
     let mut clients = vec![Client::default(); logs];
     for index in 0..lines.len() {
         let mut line = lines[index];
@@ -112,7 +112,7 @@ fn is_same_timeout(earlier: &Line, later: &Line) -> bool {
 /// has the same client id, the two are treated as one log.
 fn join_continuations(lines: &mut [Line]) {
     let is_distinct = |line: &&Line| line.id.is_some() || *line.fact() == Fact::Started;
-    let distinct = sorting::set(lines.iter().filter(is_distinct).map(|line| line.log));
+    let distinct = BTreeSet::from_iter(lines.iter().filter(is_distinct).map(|line| line.log));
     let mut turns: BTreeMap<_, Vec<usize>> = BTreeMap::new();
     for line in lines.iter().filter(|line| line.source.client_id.is_some()) {
         let logs = turns.entry((&line.source.client_id, &line.source.pod)).or_default();
@@ -120,7 +120,7 @@ fn join_continuations(lines: &mut [Line]) {
             logs.push(line.log);
         }
     }
-    let origins = sorting::map(turns.values().filter_map(|logs| match logs[..] {
+    let origins = BTreeMap::from_iter(turns.values().filter_map(|logs| match logs[..] {
         [first, second] if distinct.contains(&first) && !distinct.contains(&second) => Some((second, first)),
         _ => None,
     }));

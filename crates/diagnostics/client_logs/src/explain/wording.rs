@@ -1,5 +1,7 @@
 //! Generates the text that describes an incident. It includes names and numbers, but never quotes a log line.
 
+use std::collections::BTreeSet;
+
 use super::finding::{Finding, Uncertainty, Verdict};
 use super::roster::known_name;
 use crate::incident::{Cause, Event, Generations, Incident, Protocol};
@@ -187,7 +189,7 @@ fn is_producer(incident: &Incident) -> bool {
 }
 
 fn headline(incident: &Incident, verdict: Verdict, shown: &[usize]) -> String {
-    let members = sorting::set(shown.iter().filter_map(|&index| incident.events[index].member_index));
+    let members = BTreeSet::from_iter(shown.iter().filter_map(|&index| incident.events[index].member_index));
     let (role, noun) = if is_producer(incident) { ("Producer", "producer") } else { ("Consumer", "consumer") };
     let who = match members.first().and_then(|&first| known_name(&incident.members[first])) {
         _ if members.len() > 1 => units::count(members.len(), noun),
@@ -267,7 +269,7 @@ fn detail(incident: &Incident, findings: &[Finding], shown: &[usize]) -> String 
 
 /// Counts the events in `shown`, in which members left, plus the events in which those members rejoined.
 fn with_returns(events: &[Event], shown: &[usize]) -> usize {
-    let mut absent = sorting::set([]);
+    let mut absent = BTreeSet::new();
     let mut count = shown.len();
     for (index, event) in events.iter().enumerate() {
         if shown.binary_search(&index).is_ok() {

@@ -4,8 +4,6 @@
 
 use std::cmp::Reverse;
 
-use sorting::Order;
-
 use super::statement::{Fragment, Statement};
 use super::stream::{Item, Stream};
 
@@ -19,12 +17,12 @@ pub fn put_oldest_first(stream: &mut Stream) -> bool {
         return false;
     }
     if stream.items.windows(2).map(|pair| direction_in_entry(&pair[0], &pair[1])).sum::<i64>() < 0 {
-        stream.items.order_by_key(|item| Reverse(item.line));
+        stream.items.sort_by_key(|item| Reverse(item.line));
         for item in &mut stream.items {
             item.stamp = item.stamp_below;
         }
     } else {
-        stream.items.order_by_key(|item| Reverse(item.entry));
+        stream.items.sort_by_key(|item| Reverse(item.entry));
     }
     true
 }

@@ -2,8 +2,6 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use sorting::Order;
-
 use super::author::Author;
 use super::statement::{Fragment, Statement};
 use super::stream::{Item, Stream};
@@ -123,7 +121,7 @@ impl Rest {
                 _ => None,
             })?);
         }
-        partitions.order();
+        partitions.sort_unstable();
         partitions.windows(2).all(|pair| pair[0] != pair[1]).then_some(partitions)
     }
 

@@ -5,8 +5,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use sorting::Order;
-
 use super::sources::are_alike;
 use super::stamp::days_toward;
 use crate::observation::{Clock, Fact, Library, Observation, Reason, Role, Source, Span};
@@ -72,7 +70,7 @@ fn shared_links<'a>(parts: &'a [Source], indexes: &[usize]) -> Vec<(usize, usize
 /// clients share the client id, so no pairs are returned.
 fn sequels(parts: &[Source], indexes: Vec<usize>) -> Vec<(usize, usize, Link<'_>)> {
     let mut spans: Vec<_> = indexes.into_iter().filter_map(|it| Some((*parts[it].coverage.first()?, it))).collect();
-    spans.order();
+    spans.sort_unstable();
     let mut pairs = Vec::new();
     for (&(before, earlier), &(after, later)) in spans.iter().zip(spans.iter().skip(1)) {
         if after.from_ms < before.to_ms {
@@ -137,7 +135,7 @@ fn root(parents: &mut [usize], mut index: usize) -> usize {
 }
 
 fn join(mut parts: Vec<Source>, duplicates: &mut usize) -> Option<Source> {
-    parts.order_by_key(|part| (part.coverage.first().copied(), part.observations.iter().find_map(|it| it.generation)));
+    parts.sort_by_key(|part| (part.coverage.first().copied(), part.observations.iter().find_map(|it| it.generation)));
     let mut is_new = first_sightings(&parts).into_iter();
     *duplicates += is_new.clone().filter(|is_new| !is_new).count();
     let has_several = parts.len() > 1;
@@ -151,7 +149,7 @@ fn join(mut parts: Vec<Source>, duplicates: &mut usize) -> Option<Source> {
     if has_several && source.clock != Clock::Absent {
         // A line without a time was separated from its log entry, and cannot be ordered among the other parts.
         source.observations.retain(|observation| observation.time_ms.is_some());
-        source.observations.order_by_key(|observation| observation.time_ms);
+        source.observations.sort_by_key(|observation| observation.time_ms);
     }
     source.coverage.dedup_by(|next: &mut Span, span| {
         let overlaps = next.from_ms <= span.to_ms;

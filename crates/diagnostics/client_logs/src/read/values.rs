@@ -2,8 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use sorting::Order;
-
 use super::template::{Fields, after, present};
 use crate::observation::{Partition, Reason};
 
@@ -114,7 +112,7 @@ pub fn partitions(text: &str) -> Option<Vec<Partition>> {
         let (topic, index) = name.rsplit_once('-')?;
         partitions.push(partition(topic, index)?);
     }
-    partitions.order();
+    partitions.sort_unstable();
     Some(partitions)
 }
 

@@ -8,7 +8,7 @@ use engine::simulation::evidence::{Evidence, Note};
 use engine::transaction::TransactionEvent;
 use engine::{Event, EventKind, NodeId, Time};
 
-use crate::run::Run;
+use crate::run::FaultRun;
 use crate::trial::Trial;
 
 /// An event that concerns the affected record, its partition or its group.
@@ -76,7 +76,7 @@ impl History {
         let mut commands = Vec::new();
         trial.injections.iter().for_each(|it| it.fault.schedule(&trial.scenario, &mut commands));
         let stops = commands.iter().map(|(time, command)| (*time, Some(command))).chain([(trial.run.now(), None)]);
-        let mut run = Run::new(&trial.scenario).ok()?;
+        let mut run = FaultRun::new(&trial.scenario).ok()?;
         for (time, command) in stops {
             while run.step(time) {
                 history.observe(&run, trial);
@@ -104,7 +104,7 @@ impl History {
         self.first(fact).is_some()
     }
 
-    fn observe(&mut self, run: &Run, trial: &Trial) {
+    fn observe(&mut self, run: &FaultRun, trial: &Trial) {
         self.find_neighbors(run, trial);
         if run.now() > self.harmed.time {
             return;
@@ -129,7 +129,7 @@ impl History {
 
     /// Looks for unaffected records before and after the affected record. For a problem in a consumer group, it checks
     /// the polled records. For other problems, it checks the appended records.
-    fn find_neighbors(&mut self, run: &Run, trial: &Trial) {
+    fn find_neighbors(&mut self, run: &FaultRun, trial: &Trial) {
         let (audit, own) = (&trial.run.audit, &self.harmed.partition);
         let is_intact = |offset, record: &Record| {
             !audit.is_lost(record) && audit.harm_at(&own.topic, own.partition, offset).is_none()
@@ -195,7 +195,7 @@ impl History {
         })
     }
 
-    fn of_log(&self, event: &Event, run: &Run) -> Option<Fact> {
+    fn of_log(&self, event: &Event, run: &FaultRun) -> Option<Fact> {
         let own = &self.harmed.partition;
         match &event.kind {
             EventKind::PartitionsCreated { topic, before, .. } if *topic == own.topic => {
@@ -219,7 +219,7 @@ impl History {
         }
     }
 
-    fn of_group(&self, event: &Event, run: &Run) -> Option<Fact> {
+    fn of_group(&self, event: &Event, run: &FaultRun) -> Option<Fact> {
         let is_own = |partition: &TopicPartition| *partition == self.harmed.partition;
         let is_consumer =
             |node: &NodeId| matches!(node, NodeId::Consumer { name } if self.consumer.as_ref() == Some(name));

@@ -4,7 +4,7 @@
 use import::origins::{Declaration, Entry, Gap, Origin, Owner, Place, Side, Syntax};
 use serde::{Deserialize, Serialize};
 
-use super::subject::{Address, Subject};
+use super::subject::{Address, AnswerTarget};
 use crate::edit::{self, Edit, Sourced};
 use crate::link;
 use crate::names::*;
@@ -20,7 +20,7 @@ pub struct AddedClient {
 /// A stale answer, which is an answer that no longer matches the user's files.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Stale {
-    pub subject: Subject,
+    pub subject: AnswerTarget,
     pub line: usize,
     pub mismatch: Mismatch,
 }
@@ -29,9 +29,9 @@ pub struct Stale {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Outdated {
     pub line: usize,
-    pub(crate) subject: Subject,
+    pub(crate) subject: AnswerTarget,
     /// The subject as it is written today. Only that of a limit differs.
-    pub(crate) renewed: Subject,
+    pub(crate) renewed: AnswerTarget,
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -54,7 +54,7 @@ pub struct Effects {
     pub revealed: Vec<(Owner, usize)>,
     pub closed_gaps: Vec<Gap>,
     /// The limitations of the search that the user accepts, each with its line number in `logarium.toml`.
-    pub ignored_limits: Vec<(Subject, usize)>,
+    pub ignored_limits: Vec<(AnswerTarget, usize)>,
     /// The kinds of client (producer or consumer) that do not exist, according to the user.
     pub absent: Vec<Side>,
     /// Whether the user accepts the problems that occur only through the known bug in Kafka.

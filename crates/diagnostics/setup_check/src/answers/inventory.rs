@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use import::origins::{Gap, Origin, Owner, Place, Side, TOO_MANY_CONFIGS};
 
 use super::effects::Effects;
-use super::subject::{Address, Subject};
+use super::subject::{Address, AnswerTarget};
 use crate::edit::Sourced;
 use crate::names::*;
 use crate::table::{self, Value};
@@ -92,10 +92,10 @@ impl Inventory {
         Place { file: Some(file.to_owned()), line: self.setup.origins.fingerprints.get(file).map_or(1, |it| it.line) }
     }
 
-    pub fn subject_of(&self, gap: &Gap) -> Subject {
+    pub fn subject_of(&self, gap: &Gap) -> AnswerTarget {
         match (&gap.cannot_start, &gap.file) {
-            (Some(owner), _) => Subject::Configs(self.address(owner)),
-            (None, Some(file)) => Subject::Unread(self.relative(file).to_owned()),
+            (Some(owner), _) => AnswerTarget::Configs(self.address(owner)),
+            (None, Some(file)) => AnswerTarget::Unread(self.relative(file).to_owned()),
             // A setup that an earlier release has stored has no ids.
             (None, None) if gap.id.is_empty() => self.earlier_limit(&gap.reason),
             (None, None) => self.limit(&gap.id),
@@ -103,7 +103,7 @@ impl Inventory {
     }
 
     /// Identifies a limitation by its id, with client names replaced by their `logarium.toml` names.
-    pub fn limit(&self, id: &str) -> Subject {
+    pub fn limit(&self, id: &str) -> AnswerTarget {
         let mut parts = id.split(':');
         let mut words = Vec::from_iter(parts.next());
         words.extend(parts.map(|name| self.name_in_answers(name)));
@@ -111,11 +111,11 @@ impl Inventory {
         if id == TOO_MANY_CONFIGS {
             words.extend(self.setup.origins.cut_files.iter().take(CUT_FILES_MAX).map(|file| self.relative(file)));
         }
-        Subject::Limit(words.join(":"))
+        AnswerTarget::Limit(words.join(":"))
     }
 
     /// Identifies a limitation as earlier releases did: by its `reason`, in which topics without a name had numbers.
-    pub fn earlier_limit(&self, reason: &str) -> Subject {
+    pub fn earlier_limit(&self, reason: &str) -> AnswerTarget {
         let reason = self.portable(reason);
         let earlier_word = |word: &str| {
             let name = word.trim_end_matches(['.', ',']);
@@ -124,7 +124,7 @@ impl Inventory {
                 None => self.name_in_answers(word).to_owned(),
             }
         };
-        Subject::Limit(Vec::from_iter(reason.split(' ').map(earlier_word)).join(" "))
+        AnswerTarget::Limit(Vec::from_iter(reason.split(' ').map(earlier_word)).join(" "))
     }
 
     /// Returns the address of the client with this name. Any other word is returned as it is.
@@ -133,9 +133,9 @@ impl Inventory {
         client.map_or(word, |(_, address)| address.0.name())
     }
 
-    pub fn gaps(&self, subject: &Subject) -> Vec<&Gap> {
+    pub fn gaps(&self, subject: &AnswerTarget) -> Vec<&Gap> {
         let is_named = |gap: &&Gap| match (self.subject_of(gap), subject) {
-            (own @ Subject::Limit(_), Subject::Limit(_)) => {
+            (own @ AnswerTarget::Limit(_), AnswerTarget::Limit(_)) => {
                 own == *subject || self.earlier_limit(&gap.reason) == *subject
             }
             (own, _) => own == *subject,

@@ -8,7 +8,7 @@ use import::repository::Pattern;
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
-use super::subject::{Address, CONSUMER, DEFAULTS, NEVER, PRODUCER, Subject};
+use super::subject::{Address, AnswerTarget, CONSUMER, DEFAULTS, NEVER, PRODUCER};
 use super::{Answer, Answers, Field, READ, REASON, VALUE, invalid};
 use crate::names::{COMMIT, LIBRARY};
 use crate::{rows, table};
@@ -124,7 +124,7 @@ impl Parser<'_> {
         let span = item.span().start..fields.iter().map(|field| field.span.end).fold(item.span().end, usize::max);
         let reason = fields.iter().find(|field| field.name == REASON).cloned();
         let (subject, value) = match kind {
-            "cluster" => (Subject::Cluster, None),
+            "cluster" => (AnswerTarget::Cluster, None),
             PRODUCER => (described(Side::Producer, line, &mut fields)?, None),
             CONSUMER => (described(Side::Consumer, line, &mut fields)?, None),
             _ => (subject(line, &mut fields)?, take(&mut fields, VALUE)),
@@ -154,7 +154,7 @@ fn check_name(name: &str, line: usize, known: &[&str]) -> Result<(), InputError>
 }
 
 /// Validates a setting, and normalizes the case and punctuation of its name.
-fn check_setting(subject: &Subject, Field { name, value, line, .. }: &mut Field) -> Result<(), InputError> {
+fn check_setting(subject: &AnswerTarget, Field { name, value, line, .. }: &mut Field) -> Result<(), InputError> {
     let owners = match subject.address() {
         None | Some(Address(Owner::Cluster)) => vec![Owner::Cluster, Owner::Topic(String::new())],
         Some(Address(owner)) => vec![owner.clone()],
@@ -176,47 +176,52 @@ fn check_setting(subject: &Subject, Field { name, value, line, .. }: &mut Field)
     }
 }
 
-fn described(side: Side, line: usize, fields: &mut Vec<Field>) -> Result<Subject, InputError> {
+fn described(side: Side, line: usize, fields: &mut Vec<Field>) -> Result<AnswerTarget, InputError> {
     let name = take(fields, "name").filter(|it| !it.value.is_empty() && fields.iter().any(|it| it.name == LIBRARY));
     let name = name.ok_or_else(|| invalid(line, "A client needs a `name` and a `library`."))?;
-    Ok(Subject::Described(Address::of_client(side, name.value)))
+    Ok(AnswerTarget::Described(Address::of_client(side, name.value)))
 }
 
 /// Removes and parses the keys that identify the subject of an `[[answer]]` table.
-fn subject(line: usize, fields: &mut Vec<Field>) -> Result<Subject, InputError> {
+fn subject(line: usize, fields: &mut Vec<Field>) -> Result<AnswerTarget, InputError> {
     fields.iter().try_for_each(|field| check_name(&field.name, field.line, &ANSWER_KEYS))?;
     let about = take(fields, "about").ok_or_else(|| invalid(line, "An answer needs the key `about`."))?;
     let mut selected = |key| take(fields, key).map(|field| field.value);
     let owner = selected(PRODUCER).map(Owner::Producer).or_else(|| selected(CONSUMER).map(Owner::Consumer));
     let mut candidates = if let Some(owner) = owner.or_else(|| selected("topic").map(Owner::Topic)) {
         subjects_of(&Address(owner), &about.value)
-    } else if let Some(only) = selected("file").map(Subject::Unread).or_else(|| selected(REASON).map(Subject::Limit)) {
+    } else if let Some(only) =
+        selected("file").map(AnswerTarget::Unread).or_else(|| selected(REASON).map(AnswerTarget::Limit))
+    {
         vec![only]
     } else {
-        let general = Side::CLIENTS.map(Subject::Missing).into_iter().chain([Subject::Profiles, Subject::KafkaBug]);
+        let general = Side::CLIENTS
+            .map(AnswerTarget::Missing)
+            .into_iter()
+            .chain([AnswerTarget::Profiles, AnswerTarget::KafkaBug]);
         general.chain(subjects_of(&Address(Owner::Cluster), &about.value)).collect()
     };
-    check_name(&about.value, about.line, &Vec::from_iter(candidates.iter().map(Subject::about)))?;
+    check_name(&about.value, about.line, &Vec::from_iter(candidates.iter().map(AnswerTarget::about)))?;
     candidates.retain(|subject| subject.about() == about.value);
     Ok(candidates.remove(0))
 }
 
-fn subjects_of(address: &Address, about: &str) -> Vec<Subject> {
+fn subjects_of(address: &Address, about: &str) -> Vec<AnswerTarget> {
     let names = rows::of(&address.0).map(|row| row.name).chain(table::is_of_pipeline(about).then_some(about));
-    let values = names.map(|name| Subject::Value(address.clone(), name.to_owned()));
-    let client = (address.0.side() != Side::Cluster).then(|| Subject::Client(address.clone()));
-    values.chain([Subject::Configs(address.clone())]).chain(client).collect()
+    let values = names.map(|name| AnswerTarget::Value(address.clone(), name.to_owned()));
+    let client = (address.0.side() != Side::Cluster).then(|| AnswerTarget::Client(address.clone()));
+    values.chain([AnswerTarget::Configs(address.clone())]).chain(client).collect()
 }
 
 /// Validates the `value` of an answer, and returns the settings that the answer specifies.
-fn settings(subject: &Subject, value: &Field) -> Result<Vec<Field>, InputError> {
+fn settings(subject: &AnswerTarget, value: &Field) -> Result<Vec<Field>, InputError> {
     let setting = |name: &str, text: &str| Field { name: name.to_owned(), value: text.to_owned(), ..value.clone() };
     let refuse = |expected: &str| invalid(value.line, format!("The answer about {subject} must be {expected}."));
     match subject {
         // A consumer that never commits, like one that commits late, repeats records and skips none by a commit.
-        Subject::Value(_, name) if name == COMMIT && value.value == NEVER => Ok(vec![setting(name, "after")]),
-        Subject::Value(_, name) => Ok(vec![setting(name, &value.value)]),
-        Subject::Configs(_) if value.value != DEFAULTS => {
+        AnswerTarget::Value(_, name) if name == COMMIT && value.value == NEVER => Ok(vec![setting(name, "after")]),
+        AnswerTarget::Value(_, name) => Ok(vec![setting(name, &value.value)]),
+        AnswerTarget::Configs(_) if value.value != DEFAULTS => {
             let pairs = value.value.split_whitespace().map(|pair| pair.trim_end_matches(',').split_once('='));
             let fields: Option<_> = pairs.map(|pair| pair.map(|(name, text)| setting(name, text))).collect();
             fields.ok_or_else(|| refuse("\"defaults\", or NAME=VALUE pairs with spaces between them"))

@@ -4,7 +4,7 @@
 use failures::Kind;
 use import::origins::Place;
 
-use super::subject::Subject;
+use super::subject::AnswerTarget;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Question {
@@ -22,6 +22,6 @@ pub struct Question {
     /// The line number in `logarium.toml`, if the question is about a stale answer (one that no longer matches the
     /// files).
     pub stale: Option<usize>,
-    pub(crate) subject: Subject,
+    pub(crate) subject: AnswerTarget,
     pub(crate) reading: String,
 }

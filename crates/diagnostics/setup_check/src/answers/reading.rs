@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use import::origins::{Origin, Owner, PollLoops, Side};
 
 use super::inventory::Inventory;
-use super::subject::Subject;
+use super::subject::AnswerTarget;
 use crate::distinct::distinct;
 use crate::names::*;
 use crate::rows::COMMIT_CONFIGS;
@@ -35,11 +35,11 @@ impl Form {
 
 impl Inventory {
     /// Returns the text for the `read` line of an answer, or `None` if its subject does not exist.
-    pub fn reading(&self, subject: &Subject) -> Option<String> {
+    pub fn reading(&self, subject: &AnswerTarget) -> Option<String> {
         self.reading_in(Form::Current, subject)
     }
 
-    pub fn reading_in(&self, form: Form, subject: &Subject) -> Option<String> {
+    pub fn reading_in(&self, form: Form, subject: &AnswerTarget) -> Option<String> {
         let of_loops = self.checksum_of_loops(subject).filter(|sum| form == Form::Current && *sum != 0);
         let sums = self.checksum(form, subject).into_iter().chain(of_loops);
         let checksum = sums.reduce(u32::wrapping_add).map(|sum| format!("{}{sum:08x}", form.separator()));
@@ -47,7 +47,7 @@ impl Inventory {
     }
 
     /// Handlers change often, so they count only for an answer that says what the application does with a record.
-    fn checksum_of_loops(&self, subject: &Subject) -> Option<u32> {
+    fn checksum_of_loops(&self, subject: &AnswerTarget) -> Option<u32> {
         let loops = self.poll_loops(subject)?;
         let is_about_handlers = [COMMIT, COMMIT_STYLE, OFFSET_STORE, REPUBLISHES].contains(&subject.about());
         let of_handlers = if is_about_handlers { loops.handlers_checksum } else { 0 };
@@ -55,10 +55,10 @@ impl Inventory {
     }
 
     /// Returns the poll loops that an answer describes, if it describes any.
-    pub fn poll_loops(&self, subject: &Subject) -> Option<&PollLoops> {
+    pub fn poll_loops(&self, subject: &AnswerTarget) -> Option<&PollLoops> {
         let address = match subject {
-            Subject::Value(address, name) if is_about_loop(name) => address,
-            Subject::Configs(address) => address,
+            AnswerTarget::Value(address, name) if is_about_loop(name) => address,
+            AnswerTarget::Configs(address) => address,
             _ => return None,
         };
         let owner = self.owners(address).pop().filter(|owner| owner.side() == Side::Consumer)?;
@@ -66,13 +66,13 @@ impl Inventory {
     }
 
     /// Returns a checksum of the source lines that an answer describes, so that changes to them can be detected.
-    fn checksum(&self, form: Form, subject: &Subject) -> Option<u32> {
+    fn checksum(&self, form: Form, subject: &AnswerTarget) -> Option<u32> {
         let origins = &self.setup.origins;
         let of_file = |file: &Option<String>| Some(origins.fingerprints.get(file.as_ref()?)?.checksum);
         let (owner, name) = match subject {
-            Subject::Unread(_) => return of_file(&self.gaps(subject).first()?.file),
-            Subject::Value(address, name) => (self.owners(address).pop()?, Some(name)),
-            Subject::Configs(address) => (self.owners(address).pop()?, None),
+            AnswerTarget::Unread(_) => return of_file(&self.gaps(subject).first()?.file),
+            AnswerTarget::Value(address, name) => (self.owners(address).pop()?, Some(name)),
+            AnswerTarget::Configs(address) => (self.owners(address).pop()?, None),
             _ => return None,
         };
         if self.added.contains(&owner) {
@@ -87,13 +87,13 @@ impl Inventory {
         BTreeSet::from_iter(sums).into_iter().reduce(u32::wrapping_add)
     }
 
-    fn in_words(&self, form: Form, subject: &Subject) -> Option<String> {
+    fn in_words(&self, form: Form, subject: &AnswerTarget) -> Option<String> {
         Some(match subject {
-            Subject::Value(address, name) => self.read_value(form, self.owners(address).first()?, name),
-            Subject::Configs(address) | Subject::Client(address) => {
+            AnswerTarget::Value(address, name) => self.read_value(form, self.owners(address).first()?, name),
+            AnswerTarget::Configs(address) | AnswerTarget::Client(address) => {
                 self.read_owner(form, self.owners(address).first()?)
             }
-            Subject::Unread(_) => {
+            AnswerTarget::Unread(_) => {
                 let file = self.gaps(subject).first()?.file.as_ref()?;
                 let words = match form {
                     Form::Current => "unread",
@@ -102,15 +102,17 @@ impl Inventory {
                 };
                 words.to_owned()
             }
-            Subject::Profiles => self.setup.origins.profiles.join(", "),
-            Subject::Cluster => {
+            AnswerTarget::Profiles => self.setup.origins.profiles.join(", "),
+            AnswerTarget::Cluster => {
                 let of_brokers =
                     |it: &&Value| it.owner.side() == Side::Cluster && !self.is_topics_own(&it.owner, &it.name);
                 let read = self.values.iter().filter(of_brokers).filter(|it| matches!(it.origin, Origin::Read(_)));
                 distinct(read.map(|it| format!("{}={}", it.name, self.read_value(form, &it.owner, &it.name))))
                     .join(", ")
             }
-            Subject::KafkaBug | Subject::Missing(_) | Subject::Limit(_) | Subject::Described(_) => String::new(),
+            AnswerTarget::KafkaBug | AnswerTarget::Missing(_) | AnswerTarget::Limit(_) | AnswerTarget::Described(_) => {
+                String::new()
+            }
         })
     }
 

@@ -7,7 +7,7 @@ use import::origins::{FalseClient, Origin, Owner, Place, Side};
 use super::effects::{AddedClient, Effects, Mismatch, Outdated, Stale};
 use super::inventory::Inventory;
 use super::reading::Form;
-use super::subject::{Address, BOTH, CONSUMER, NO, PRODUCER, Subject, YES};
+use super::subject::{Address, AnswerTarget, BOTH, CONSUMER, NO, PRODUCER, YES};
 use super::{Answer, Answers, Field, invalid};
 use crate::edit::lacks;
 use crate::edit::{Edit, Sourced};
@@ -30,7 +30,7 @@ pub fn effects(given: &Sourced, answers: &Answers) -> Result<Effects, InputError
     resolver.topics = failures::as_searched(&scenario).topics.into_iter().map(|it| Owner::Topic(it.name)).collect();
     for answer in others {
         match answer.subject {
-            Subject::Missing(side) if answer.word() == NO && !lacks(&scenario, side) => {
+            AnswerTarget::Missing(side) if answer.word() == NO && !lacks(&scenario, side) => {
                 resolver.mark_stale(answer, Mismatch::Unmatched)
             }
             _ => resolver.follow(answer),
@@ -43,11 +43,11 @@ pub fn effects(given: &Sourced, answers: &Answers) -> Result<Effects, InputError
 }
 
 /// Returns the order in which answers apply. A more specific answer applies later and overrides a general answer.
-fn precedence(subject: &Subject) -> u8 {
+fn precedence(subject: &AnswerTarget) -> u8 {
     match subject {
-        Subject::Value(..) => 3,
-        Subject::Configs(Address(Owner::Cluster)) => 1,
-        Subject::Configs(_) => 2,
+        AnswerTarget::Value(..) => 3,
+        AnswerTarget::Configs(Address(Owner::Cluster)) => 1,
+        AnswerTarget::Configs(_) => 2,
         _ => 0,
     }
 }
@@ -65,9 +65,9 @@ impl Resolver<'_> {
     fn add_clients(&mut self, answer: &Answer) {
         let here = Place { file: Some(format!("{}{}", self.effects.folder, Answers::FILE_NAME)), line: answer.line };
         match &answer.subject {
-            Subject::Described(Address(owner)) => self.add_client(owner.side(), owner.name(), owner.name(), here),
-            Subject::Missing(side) if answer.word() == YES => self.add_client(*side, "other", "other", here),
-            Subject::Unread(path) => {
+            AnswerTarget::Described(Address(owner)) => self.add_client(owner.side(), owner.name(), owner.name(), here),
+            AnswerTarget::Missing(side) if answer.word() == YES => self.add_client(*side, "other", "other", here),
+            AnswerTarget::Unread(path) => {
                 let Some(file) = self.inventory.gaps(&answer.subject).first().and_then(|it| it.file.clone()) else {
                     return;
                 };
@@ -99,7 +99,7 @@ impl Resolver<'_> {
 
     fn owners(&self, answer: &Answer) -> Vec<Owner> {
         let mut owners = self.inventory.owners(answer.subject.address().unwrap_or(&Address(Owner::Cluster)));
-        if let Subject::Described(_) = answer.subject {
+        if let AnswerTarget::Described(_) = answer.subject {
             let path = Some(format!("{}{}", self.effects.folder, Answers::FILE_NAME));
             let own = self.effects.clients.iter().filter(|it| it.place.file == path && it.place.line == answer.line);
             owners = own.map(|client| client.owner.clone()).collect();
@@ -115,7 +115,7 @@ impl Resolver<'_> {
         self.effects.stale.push(Stale { subject: answer.subject.clone(), line: answer.line, mismatch });
     }
 
-    fn mark_outdated(&mut self, answer: &Answer, renewed: Subject) {
+    fn mark_outdated(&mut self, answer: &Answer, renewed: AnswerTarget) {
         self.effects.outdated.push(Outdated { line: answer.line, subject: answer.subject.clone(), renewed });
     }
 
@@ -128,7 +128,7 @@ impl Resolver<'_> {
     }
 
     /// Whether an answer is about code that earlier releases took for a client. It is not needed, but not wrong.
-    fn is_about_false_client(&self, subject: &Subject) -> bool {
+    fn is_about_false_client(&self, subject: &AnswerTarget) -> bool {
         let Some(address @ Address(owner)) = subject.address() else { return false };
         let file = owner.name().split('#').next();
         let is_meant = |it: &FalseClient| it.side == owner.side() && Some(self.inventory.relative(&it.file)) == file;
@@ -173,13 +173,17 @@ impl Resolver<'_> {
             self.mark_outdated(answer, renewed);
         }
         match subject {
-            Subject::Client(_) => self.effects.dismissed.extend(owners.clone()),
-            Subject::Configs(_) | Subject::Described(_) => owners.iter().for_each(|it| self.reveal(it, answer.line)),
-            Subject::Limit(_) if gaps.is_empty() => self.effects.ignored_limits.push((subject.clone(), answer.line)),
-            Subject::Limit(_) | Subject::Unread(_) => self.effects.closed_gaps.extend(gaps),
-            Subject::Missing(side) if answer.word() == NO => self.effects.absent.push(*side),
-            Subject::KafkaBug => self.effects.accepts_kafka_bug = true,
-            Subject::Missing(_) | Subject::Value(..) | Subject::Profiles | Subject::Cluster => {}
+            AnswerTarget::Client(_) => self.effects.dismissed.extend(owners.clone()),
+            AnswerTarget::Configs(_) | AnswerTarget::Described(_) => {
+                owners.iter().for_each(|it| self.reveal(it, answer.line))
+            }
+            AnswerTarget::Limit(_) if gaps.is_empty() => {
+                self.effects.ignored_limits.push((subject.clone(), answer.line))
+            }
+            AnswerTarget::Limit(_) | AnswerTarget::Unread(_) => self.effects.closed_gaps.extend(gaps),
+            AnswerTarget::Missing(side) if answer.word() == NO => self.effects.absent.push(*side),
+            AnswerTarget::KafkaBug => self.effects.accepts_kafka_bug = true,
+            AnswerTarget::Missing(_) | AnswerTarget::Value(..) | AnswerTarget::Profiles | AnswerTarget::Cluster => {}
         }
         for owner in &owners {
             answer.settings.iter().for_each(|field| self.set(owner, field));

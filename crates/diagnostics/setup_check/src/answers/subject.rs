@@ -54,7 +54,7 @@ impl fmt::Display for Address {
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub enum Subject {
+pub enum AnswerTarget {
     /// One named value of a client, a topic or the cluster.
     Value(Address, String),
     /// The configs of a client, topic or cluster whose config source could not be read.
@@ -76,26 +76,29 @@ pub enum Subject {
     Described(Address),
 }
 
-impl Subject {
+impl AnswerTarget {
     /// Returns the value of the key `about` in `logarium.toml`.
     pub fn about(&self) -> &str {
         match self {
-            Subject::Value(_, name) => name,
-            Subject::Configs(_) => "configs",
-            Subject::Client(_) => "client",
-            Subject::Unread(_) => "unread",
-            Subject::Missing(Side::Producer) => "producers",
-            Subject::Missing(_) => "consumers",
-            Subject::Profiles => "profiles",
-            Subject::Limit(_) => "limit",
-            Subject::KafkaBug => KAFKA_BUG,
-            Subject::Cluster | Subject::Described(_) => "description",
+            AnswerTarget::Value(_, name) => name,
+            AnswerTarget::Configs(_) => "configs",
+            AnswerTarget::Client(_) => "client",
+            AnswerTarget::Unread(_) => "unread",
+            AnswerTarget::Missing(Side::Producer) => "producers",
+            AnswerTarget::Missing(_) => "consumers",
+            AnswerTarget::Profiles => "profiles",
+            AnswerTarget::Limit(_) => "limit",
+            AnswerTarget::KafkaBug => KAFKA_BUG,
+            AnswerTarget::Cluster | AnswerTarget::Described(_) => "description",
         }
     }
 
     pub fn address(&self) -> Option<&Address> {
         match self {
-            Subject::Value(it, _) | Subject::Configs(it) | Subject::Client(it) | Subject::Described(it) => Some(it),
+            AnswerTarget::Value(it, _)
+            | AnswerTarget::Configs(it)
+            | AnswerTarget::Client(it)
+            | AnswerTarget::Described(it) => Some(it),
             _ => None,
         }
     }
@@ -103,8 +106,8 @@ impl Subject {
     /// Returns the TOML key and value that identify the client, topic, file or limitation.
     pub fn selector(&self) -> Option<(&'static str, &str)> {
         match self {
-            Subject::Unread(path) => Some(("file", path)),
-            Subject::Limit(reason) => Some(("reason", reason)),
+            AnswerTarget::Unread(path) => Some(("file", path)),
+            AnswerTarget::Limit(reason) => Some(("reason", reason)),
             _ => self.address().filter(|it| it.0 != Owner::Cluster).map(|it| (it.role(), it.0.name())),
         }
     }
@@ -112,17 +115,20 @@ impl Subject {
     /// Returns the allowed values of an answer. The list is empty if the answer is free text.
     pub fn words(&self) -> &'static [&'static str] {
         match self {
-            Subject::Client(_) | Subject::Limit(_) => &[IGNORE],
-            Subject::Unread(_) => &[PRODUCER, CONSUMER, BOTH, IGNORE],
-            Subject::Missing(_) => &[NO, YES],
-            Subject::KafkaBug => &[ACCEPT],
+            AnswerTarget::Client(_) | AnswerTarget::Limit(_) => &[IGNORE],
+            AnswerTarget::Unread(_) => &[PRODUCER, CONSUMER, BOTH, IGNORE],
+            AnswerTarget::Missing(_) => &[NO, YES],
+            AnswerTarget::KafkaBug => &[ACCEPT],
             _ => &[],
         }
     }
 
     /// Whether an answer about this subject has a `read` line.
     pub fn has_reading(&self) -> bool {
-        !matches!(self, Subject::Missing(_) | Subject::Limit(_) | Subject::KafkaBug | Subject::Described(_))
+        !matches!(
+            self,
+            AnswerTarget::Missing(_) | AnswerTarget::Limit(_) | AnswerTarget::KafkaBug | AnswerTarget::Described(_)
+        )
     }
 
     pub fn id(&self) -> String {
@@ -130,18 +136,18 @@ impl Subject {
     }
 }
 
-impl fmt::Display for Subject {
+impl fmt::Display for AnswerTarget {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Subject::Value(address, name) => write!(out, "`{name}` of {address}"),
-            Subject::Configs(address) => write!(out, "the configs of {address}"),
-            Subject::Client(address) | Subject::Described(address) => write!(out, "{address}"),
-            Subject::Unread(path) => write!(out, "the unread file or folder {path}"),
-            Subject::Missing(_) => write!(out, "missing {}", self.about()),
-            Subject::Profiles => write!(out, "the profiles"),
-            Subject::Limit(_) => write!(out, "a limit"),
-            Subject::KafkaBug => write!(out, "the bug {KAFKA_BUG}"),
-            Subject::Cluster => write!(out, "the cluster"),
+            AnswerTarget::Value(address, name) => write!(out, "`{name}` of {address}"),
+            AnswerTarget::Configs(address) => write!(out, "the configs of {address}"),
+            AnswerTarget::Client(address) | AnswerTarget::Described(address) => write!(out, "{address}"),
+            AnswerTarget::Unread(path) => write!(out, "the unread file or folder {path}"),
+            AnswerTarget::Missing(_) => write!(out, "missing {}", self.about()),
+            AnswerTarget::Profiles => write!(out, "the profiles"),
+            AnswerTarget::Limit(_) => write!(out, "a limit"),
+            AnswerTarget::KafkaBug => write!(out, "the bug {KAFKA_BUG}"),
+            AnswerTarget::Cluster => write!(out, "the cluster"),
         }
     }
 }

@@ -1,7 +1,6 @@
 //! Places each arrow's label beside or on its line. A label that does not fit becomes a footnote.
 
 use picture::{Area, Item, Paragraph, Part, Point, Size, Tone};
-use sorting::Order;
 
 use super::lines;
 use super::routing::Route;
@@ -50,7 +49,7 @@ pub fn add(sheet: &mut Sheet, sketch: &Sketch, routes: &[Route], width: f32) {
 
     // Label short arrows first, because they have the fewest candidate positions.
     let mut labelled = Vec::from_iter(sketch.arrows.iter().enumerate().filter(|(_, arrow)| !arrow.label.is_empty()));
-    labelled.order_by_key(|(index, _)| lines::length(&routes[*index].points) as u32);
+    labelled.sort_by_key(|(index, _)| lines::length(&routes[*index].points) as u32);
     for (index, arrow) in labelled {
         // If the label fits nowhere, move it to a footnote and place the footnote's number instead.
         let found = room.find(index, &arrow.label).or_else(|| {

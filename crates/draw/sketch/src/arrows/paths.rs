@@ -1,7 +1,6 @@
 //! Generates candidate paths for an arrow between two areas, ignoring obstacles.
 
 use picture::{Area, Point, point};
-use sorting::Order;
 
 use super::lines;
 
@@ -45,7 +44,7 @@ pub fn direct(from: Area, to: Area, lane: f32) -> Vec<Path> {
 }
 
 fn cheapest_first(mut paths: Vec<Path>) -> Vec<Path> {
-    paths.order_by_key(|path| (path.cost + 0.5) as u32);
+    paths.sort_by_key(|path| (path.cost + 0.5) as u32);
     paths.dedup_by(|one, other| one.points == other.points);
     paths
 }

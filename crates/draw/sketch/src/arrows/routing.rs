@@ -1,7 +1,6 @@
 //! Chooses a path for each arrow, starting with the shortest arrow.
 
 use picture::{Area, Point};
-use sorting::Order;
 
 use super::lines::{self, Meetings, Segment};
 use super::paths::{self, Channels, Path, STUB};
@@ -36,7 +35,7 @@ pub fn complete(routes: &mut [Route], sheet: &Sheet, sketch: &Sketch, width: f32
     let reach = |arrow: &Arrow| sheet.area(arrow.from).center().distance(sheet.area(arrow.to).center()) as u32;
     let missing = (0..routes.len()).filter(|index| routes[*index].points.is_empty());
     let mut order = Vec::from_iter(missing.map(|index| (index, reach(&sketch.arrows[index]))));
-    order.order_by_key(|(_, reach)| (*reach == 0, *reach));
+    order.sort_by_key(|(_, reach)| (*reach == 0, *reach));
     for (index, _) in order {
         let arrow = &sketch.arrows[index];
         let terrain = Terrain::new(sheet, sketch, arrow, routes, width);
@@ -190,7 +189,7 @@ impl<'a> Terrain<'a> {
         let along = |middle: f32, range: fn(&Area) -> (f32, f32)| {
             let mut all = Vec::from_iter(areas.iter().map(range).flat_map(|(low, high)| [low - STUB, high + STUB]));
             let (low, high) = all.iter().fold((middle, middle), |(low, high), at| (low.min(*at), high.max(*at)));
-            all.order_by_key(|at| (at - middle).abs() as u32);
+            all.sort_by_key(|at| (at - middle).abs() as u32);
             let mut kept = Vec::from_iter([0.0, -9.0, 12.0].into_iter().flat_map(|out| [low - out, high + out]));
             for at in all {
                 if kept.len() < CHANNELS_MAX && kept.iter().all(|other| (other - at).abs() > 2.0 * CLEARANCE) {

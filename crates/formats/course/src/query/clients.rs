@@ -7,11 +7,11 @@ use engine::standstill::{DowntimeTracker, Stood};
 use engine::transaction::TransactionEvent;
 use engine::{Command, Duration, EventKind, KafkaError, NodeId, Time};
 
-use super::{Run, Source, records, state};
+use super::{QueryInput, Source, records, state};
 
 /// How long a group's partitions were unowned during the period, and which of them moved.
 /// The run must have the events from before the period too, since they establish the owners.
-pub fn downtime(run: Run<'_>, source: &impl Source, group: &str) -> Stood {
+pub fn downtime(run: QueryInput<'_>, source: &impl Source, group: &str) -> Stood {
     let mut tracker = DowntimeTracker::new(source.scenario());
     run.history[..run.history.len() - run.events.len()].iter().for_each(|event| tracker.take(event));
     tracker.restart(run.start);
@@ -20,23 +20,23 @@ pub fn downtime(run: Run<'_>, source: &impl Source, group: &str) -> Stood {
 }
 
 /// A topic's partition count in a producer's metadata.
-pub fn known_partitions(run: Run<'_>, producer: &str, topic: &str) -> Option<u32> {
+pub fn known_partitions(run: QueryInput<'_>, producer: &str, topic: &str) -> Option<u32> {
     state::producer(run.snapshot, producer)?.metadata.get(topic).copied()
 }
 
 /// The partition of a producer's last record, provided that the record has this key.
-pub fn partition_of_last(run: Run<'_>, producer: &str, key: &str) -> Option<u32> {
+pub fn partition_of_last(run: QueryInput<'_>, producer: &str, key: &str) -> Option<u32> {
     let last = state::producer(run.snapshot, producer)?.last.as_ref()?;
     records::has_key(&last.record, key).then_some(last.partition)
 }
 
 /// The size of a producer's buffer pool.
-pub fn buffer_bytes(run: Run<'_>, producer: &str) -> Option<u64> {
+pub fn buffer_bytes(run: QueryInput<'_>, producer: &str) -> Option<u64> {
     Some(state::producer(run.snapshot, producer)?.buffer.total_bytes)
 }
 
 /// A client's metadata refreshes, as `[milliseconds, the topic's partition count]`.
-pub fn refreshes(run: Run<'_>, client: &str, topic: &str) -> impl Iterator<Item = [u64; 2]> {
+pub fn refreshes(run: QueryInput<'_>, client: &str, topic: &str) -> impl Iterator<Item = [u64; 2]> {
     run.events.iter().filter_map(move |event| match &event.kind {
         EventKind::MetadataRefreshed {
             client: NodeId::Producer { name } | NodeId::Consumer { name }, topics, ..
@@ -54,7 +54,7 @@ pub fn result(error: Option<&KafkaError>) -> &str {
 }
 
 /// The [`result`] of a consumer's last commit.
-pub fn commit_result<'a>(run: Run<'a>, name: &str) -> Option<&'a str> {
+pub fn commit_result<'a>(run: QueryInput<'a>, name: &str) -> Option<&'a str> {
     run.events.iter().rev().find_map(|event| match &event.kind {
         EventKind::Group(GroupEvent::CommitReturned { consumer, error, .. }) if **consumer == *name => {
             Some(result(error.as_deref()))
@@ -64,7 +64,11 @@ pub fn commit_result<'a>(run: Run<'a>, name: &str) -> Option<&'a str> {
 }
 
 /// How long each call of a producer's method blocked, and its [`result`]. A workload's calls count too.
-pub fn returns<'a>(run: Run<'a>, name: &str, method: &str) -> impl DoubleEndedIterator<Item = (Duration, &'a str)> {
+pub fn returns<'a>(
+    run: QueryInput<'a>,
+    name: &str,
+    method: &str,
+) -> impl DoubleEndedIterator<Item = (Duration, &'a str)> {
     run.events.iter().filter_map(move |event| match &event.kind {
         EventKind::Transaction(TransactionEvent::CallReturned { producer, call, waited, error })
             if **producer == *name && call.method() == method =>
@@ -76,7 +80,7 @@ pub fn returns<'a>(run: Run<'a>, name: &str, method: &str) -> impl DoubleEndedIt
 }
 
 /// The longest time that `send()` has blocked a producer, including a call that is still blocked.
-pub fn longest_block(run: Run<'_>, producer: &str) -> Option<Duration> {
+pub fn longest_block(run: QueryInput<'_>, producer: &str) -> Option<Duration> {
     let open = state::producer(run.snapshot, producer)?.calls.first().map(|call| run.now().since(call.since));
     Some(returns(run, producer, "send").map(|(waited, _)| waited).chain(open).max().unwrap_or_default())
 }
@@ -103,7 +107,7 @@ impl Call<'_> {
 }
 
 /// The calls that commands made on a producer, in the order of the commands' numbers.
-pub fn calls<'a>(run: Run<'a>, producer: &str) -> Vec<Call<'a>> {
+pub fn calls<'a>(run: QueryInput<'a>, producer: &str) -> Vec<Call<'a>> {
     let mut calls = BTreeMap::new();
     for event in run.events {
         match &event.kind {

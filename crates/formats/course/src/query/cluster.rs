@@ -1,27 +1,29 @@
 //! Queries about brokers, replicas and racks.
 
+use std::collections::BTreeSet;
+
+use engine::Duration;
 use engine::snapshot::{BrokerSnapshot, BrokerState, PartitionSnapshot};
-use engine::{Duration, sorting};
 
 use super::events::{self, Filter};
-use super::{Run, records, state};
+use super::{QueryInput, records, state};
 
-fn broker(run: Run<'_>, id: u32) -> Option<&BrokerSnapshot> {
+fn broker(run: QueryInput<'_>, id: u32) -> Option<&BrokerSnapshot> {
     run.snapshot.brokers.iter().find(|broker| broker.id == id)
 }
 
 /// The name of the first topic, which is empty if there is none.
-pub fn first_topic(run: Run<'_>) -> &str {
+pub fn first_topic(run: QueryInput<'_>) -> &str {
     run.snapshot.topics.first().map_or("", |topic| &topic.name)
 }
 
 /// The most partitions that one broker leads.
-pub fn most_leaders(run: Run<'_>) -> Option<u32> {
+pub fn most_leaders(run: QueryInput<'_>) -> Option<u32> {
     run.snapshot.brokers.iter().map(|broker| broker.leader_count).max()
 }
 
 /// Counts the running brokers that have a partition's whole log.
-pub fn complete_replicas(run: Run<'_>, partition: &str) -> Option<usize> {
+pub fn complete_replicas(run: QueryInput<'_>, partition: &str) -> Option<usize> {
     let logs = &state::partition(run.snapshot, partition)?.logs;
     let end = logs.iter().map(|log| log.log_end_offset).max();
     let is_running = |id| broker(run, id).is_some_and(|broker| broker.state == BrokerState::Running);
@@ -29,27 +31,27 @@ pub fn complete_replicas(run: Run<'_>, partition: &str) -> Option<usize> {
 }
 
 /// A partition's ISR, sorted by broker id.
-pub fn in_sync(run: Run<'_>, partition: &str) -> Option<Vec<u32>> {
-    Some(sorting::set(state::partition(run.snapshot, partition)?.isr.iter().copied()).into_iter().collect())
+pub fn in_sync(run: QueryInput<'_>, partition: &str) -> Option<Vec<u32>> {
+    Some(BTreeSet::from_iter(state::partition(run.snapshot, partition)?.isr.iter().copied()).into_iter().collect())
 }
 
 /// Counts the partitions of a topic that have no leader, or an ISR below `min.insync.replicas`.
-pub fn unwritable(run: Run<'_>, topic: &str) -> Option<usize> {
+pub fn unwritable(run: QueryInput<'_>, topic: &str) -> Option<usize> {
     let refuses =
         |partition: &&PartitionSnapshot| partition.leader.is_none() || partition.isr.len() < partition.min_isr as usize;
     Some(state::topic(run.snapshot, topic)?.partitions.iter().filter(refuses).count())
 }
 
 /// The fewest racks that any partition of a topic has replicas in.
-pub fn fewest_racks(run: Run<'_>, topic: &str) -> Option<usize> {
+pub fn fewest_racks(run: QueryInput<'_>, topic: &str) -> Option<usize> {
     let count = |partition: &PartitionSnapshot| {
-        sorting::set(partition.replicas.iter().filter_map(|id| broker(run, *id)?.rack.as_deref())).len()
+        BTreeSet::from_iter(partition.replicas.iter().filter_map(|id| broker(run, *id)?.rack.as_deref())).len()
     };
     state::topic(run.snapshot, topic)?.partitions.iter().map(count).min()
 }
 
 /// Counts the replication throttles that are set on brokers and topics.
-pub fn throttles(run: Run<'_>) -> usize {
+pub fn throttles(run: QueryInput<'_>) -> usize {
     let of_brokers = run.snapshot.brokers.iter().flat_map(|broker| &broker.configs);
     let of_topics = run.snapshot.topics.iter().flat_map(|topic| &topic.configs);
     let configs = of_brokers.chain(of_topics).chain(&run.snapshot.broker_defaults);
@@ -57,7 +59,7 @@ pub fn throttles(run: Run<'_>) -> usize {
 }
 
 /// How long the last reassignment took, if it has completed.
-pub fn reassignment_time(run: Run<'_>) -> Option<Duration> {
+pub fn reassignment_time(run: QueryInput<'_>) -> Option<Duration> {
     let last = |kind| events::last(run, Filter::kind(kind));
     let (start, end) = (last("reassignment_started")?, last("reassignment_completed")?);
     (start <= end).then(|| end.since(start))
@@ -65,7 +67,7 @@ pub fn reassignment_time(run: Run<'_>) -> Option<Duration> {
 
 /// The value bytes per second that a consumer reads: all of them, or those from brokers outside a rack.
 /// The caller names the rack, because the consumer's `client.rack` may be wrong.
-pub fn read_rate(run: Run<'_>, consumer: &str, outside: Option<&str>) -> Option<u64> {
+pub fn read_rate(run: QueryInput<'_>, consumer: &str, outside: Option<&str>) -> Option<u64> {
     let positions = &state::consumer(run.snapshot, consumer)?.positions;
     let source_rack = |topic: &str, number: u32| {
         let position = positions.iter().find(|position| *position.topic == *topic && position.partition == number)?;

@@ -2,7 +2,7 @@
 
 use engine::{Duration, Event, EventKind, KafkaError, Outcome, Time};
 
-use super::Run;
+use super::QueryInput;
 
 /// Selects events by their kind and by part of their released `sentence`, which never changes.
 #[derive(Clone, Copy, Debug)]
@@ -26,28 +26,28 @@ impl<'a> Filter<'a> {
 }
 
 /// The time from the start of the period to the first matching event.
-pub fn first(run: Run<'_>, filter: Filter<'_>) -> Option<Duration> {
+pub fn first(run: QueryInput<'_>, filter: Filter<'_>) -> Option<Duration> {
     Some(filter.first_in(run.events)?.since(run.start))
 }
 
 /// The time of the last matching event.
-pub fn last(run: Run<'_>, filter: Filter<'_>) -> Option<Time> {
+pub fn last(run: QueryInput<'_>, filter: Filter<'_>) -> Option<Time> {
     run.events.iter().rfind(|event| filter.matches(event)).map(|event| event.moment.time)
 }
 
 /// Counts matching events, up to the first one that matches `end`.
-pub fn count(run: Run<'_>, filter: Filter<'_>, end: Option<Filter<'_>>) -> usize {
+pub fn count(run: QueryInput<'_>, filter: Filter<'_>, end: Option<Filter<'_>>) -> usize {
     let counted = run.events.iter().take_while(|event| !end.is_some_and(|end| end.matches(event)));
     counted.filter(|event| filter.matches(event)).count()
 }
 
 /// The released `sentence` of each event.
-pub fn sentences(run: Run<'_>) -> impl DoubleEndedIterator<Item = String> {
+pub fn sentences(run: QueryInput<'_>) -> impl DoubleEndedIterator<Item = String> {
     run.events.iter().map(Event::to_string)
 }
 
 /// The outcome of the command that finished last.
-pub fn last_outcome(run: Run<'_>) -> Option<&Outcome> {
+pub fn last_outcome(run: QueryInput<'_>) -> Option<&Outcome> {
     run.events.iter().rev().find_map(|event| match &event.kind {
         EventKind::CommandFinished { outcome } => Some(&**outcome),
         _ => None,
@@ -55,7 +55,7 @@ pub fn last_outcome(run: Run<'_>) -> Option<&Outcome> {
 }
 
 /// The errors of sends, retried batches and commands.
-pub fn errors(run: Run<'_>) -> impl Iterator<Item = &KafkaError> {
+pub fn errors(run: QueryInput<'_>) -> impl Iterator<Item = &KafkaError> {
     run.events.iter().filter_map(|event| match &event.kind {
         EventKind::SendFailed { error, .. } | EventKind::BatchRetried { error, .. } => Some(&**error),
         EventKind::CommandFinished { outcome } => outcome.error.as_ref(),

@@ -1,39 +1,38 @@
 //! Queries about what logs hold: their records, how long those are retained, and their files.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use engine::snapshot::{LogRecord, PartitionSnapshot, TopicSnapshot};
-use engine::sorting::{self, Order};
 use engine::{Duration, EventKind, Time};
 
 use super::records::{has_key, key_of};
-use super::{Fraction, Run, Source, state};
+use super::{Fraction, QueryInput, Source, state};
 
 fn entries(topic: &TopicSnapshot) -> impl Iterator<Item = &LogRecord> {
     topic.partitions.iter().flat_map(|partition| &partition.records)
 }
 
 /// Counts the partitions that have been written to, in one topic or in all.
-pub fn partitions_used(run: Run<'_>, only: Option<&str>) -> usize {
+pub fn partitions_used(run: QueryInput<'_>, only: Option<&str>) -> usize {
     let topics = run.snapshot.topics.iter().filter(|topic| only.is_none_or(|name| *topic.name == *name));
     topics.flat_map(|topic| &topic.partitions).filter(|partition| partition.log_end_offset > 0).count()
 }
 
 /// One partition's share of the records written to a topic.
-pub fn share(run: Run<'_>, topic: &str, partition: u32) -> Option<Fraction> {
+pub fn share(run: QueryInput<'_>, topic: &str, partition: u32) -> Option<Fraction> {
     let offsets = state::topic(run.snapshot, topic)?.partitions.iter().map(|partition| partition.log_end_offset);
     Some(Fraction(offsets.clone().nth(partition as usize).unwrap_or(0), offsets.sum()))
 }
 
 /// The topics that hold records, not counting internal topics or transaction markers.
-pub fn topics_with_records(run: Run<'_>) -> Vec<String> {
+pub fn topics_with_records(run: QueryInput<'_>) -> Vec<String> {
     let has_data = |topic: &&TopicSnapshot| entries(topic).any(|entry| state::marker(entry).is_none());
     let topics = run.snapshot.topics.iter().filter(|topic| !topic.is_internal);
     topics.filter(has_data).map(|topic| topic.name.to_string()).collect()
 }
 
 /// Where the matching records are, such as `orders-1@2`, in log order.
-pub fn locations(run: Run<'_>, key: Option<&str>, value: Option<&str>, producer: Option<&str>) -> Vec<String> {
+pub fn locations(run: QueryInput<'_>, key: Option<&str>, value: Option<&str>, producer: Option<&str>) -> Vec<String> {
     let mut found = Vec::new();
     for topic in &run.snapshot.topics {
         for partition in &topic.partitions {
@@ -50,7 +49,7 @@ pub fn locations(run: Run<'_>, key: Option<&str>, value: Option<&str>, producer:
 
 /// A partition's records from an offset on, such as `40 trip-9001 4001/0` or `41 ABORT 4001/1`: the offset, then the
 /// marker, key or value, then the producer id and epoch.
-pub fn lines(run: Run<'_>, partition: &str, from: u64) -> Option<Vec<String>> {
+pub fn lines(run: QueryInput<'_>, partition: &str, from: u64) -> Option<Vec<String>> {
     let line = |entry: &LogRecord| {
         let label = state::marker(entry).or(entry.record.key_text.as_deref()).or(entry.record.value.as_deref());
         let origin = entry.origin.as_ref().map(|origin| format!(" {}/{}", origin.producer_id, origin.epoch));
@@ -61,13 +60,13 @@ pub fn lines(run: Run<'_>, partition: &str, from: u64) -> Option<Vec<String>> {
 }
 
 /// Counts the records with a key in a partition such as `balances-0`.
-pub fn records_of_key(run: Run<'_>, partition: &str, key: &str) -> Option<usize> {
+pub fn records_of_key(run: QueryInput<'_>, partition: &str, key: &str) -> Option<usize> {
     Some(state::partition(run.snapshot, partition)?.records.iter().filter(|entry| has_key(&entry.record, key)).count())
 }
 
 /// The value that a key ends up with if whole partitions are read in `order`, or else in ascending order.
 /// It is `Some(None)` after a tombstone, or if the key has no record.
-pub fn latest_value<'a>(run: Run<'a>, topic: &str, order: Option<&[u32]>, key: &str) -> Option<Option<&'a str>> {
+pub fn latest_value<'a>(run: QueryInput<'a>, topic: &str, order: Option<&[u32]>, key: &str) -> Option<Option<&'a str>> {
     let partitions = &state::topic(run.snapshot, topic)?.partitions;
     let ascending: Vec<u32> = (0..partitions.len() as u32).collect();
     let last_in =
@@ -76,7 +75,7 @@ pub fn latest_value<'a>(run: Run<'a>, topic: &str, order: Option<&[u32]>, key: &
 }
 
 /// The latest value of one key or of all, in each partition of a topic. Sorted, without tombstones.
-pub fn live_values<'a>(run: Run<'a>, topic: &str, key: Option<&str>) -> Option<Vec<&'a str>> {
+pub fn live_values<'a>(run: QueryInput<'a>, topic: &str, key: Option<&str>) -> Option<Vec<&'a str>> {
     let mut values = Vec::new();
     for partition in &state::topic(run.snapshot, topic)?.partitions {
         let mut latest = BTreeMap::new();
@@ -84,27 +83,27 @@ pub fn live_values<'a>(run: Run<'a>, topic: &str, key: Option<&str>) -> Option<V
         let asked = latest.into_iter().filter(|(known, _)| key.is_none_or(|key| key == *known));
         values.extend(asked.filter_map(|(_, value)| value));
     }
-    values.order();
+    values.sort_unstable();
     Some(values)
 }
 
 /// Counts the keys that have records in more than one partition of a topic.
-pub fn split_keys(run: Run<'_>, topic: &str) -> Option<usize> {
+pub fn split_keys(run: QueryInput<'_>, topic: &str) -> Option<usize> {
     let topic = state::topic(run.snapshot, topic)?;
     let has = |partition: &PartitionSnapshot, key| partition.records.iter().any(|entry| key_of(&entry.record) == key);
-    let keys = sorting::set(entries(topic).map(|entry| key_of(&entry.record))).into_iter();
+    let keys = BTreeSet::from_iter(entries(topic).map(|entry| key_of(&entry.record))).into_iter();
     Some(keys.filter(|key| topic.partitions.iter().filter(|partition| has(partition, *key)).count() > 1).count())
 }
 
 /// Counts the pairs of a topic's records that share a partition, and so have a defined order.
-pub fn ordered_pairs(run: Run<'_>, topic: &str) -> Option<u64> {
+pub fn ordered_pairs(run: QueryInput<'_>, topic: &str) -> Option<u64> {
     let counts = state::topic(run.snapshot, topic)?.partitions.iter().map(|partition| partition.record_count);
     Some(counts.map(|count| count * count.saturating_sub(1) / 2).sum())
 }
 
 /// The longest or shortest time for which a topic with one partition retained a batch during the period.
 /// For the longest time, an older batch counts from the start of the period.
-pub fn retention(run: Run<'_>, topic: &str, is_longest: bool) -> Option<Duration> {
+pub fn retention(run: QueryInput<'_>, topic: &str, is_longest: bool) -> Option<Duration> {
     let topic = &state::topic(run.snapshot, topic)?.name;
     // The base offset of each batch, when it was written, and when it was deleted.
     let mut batches: Vec<(u64, Time, Option<Time>)> = Vec::new();
@@ -128,7 +127,7 @@ pub fn retention(run: Run<'_>, topic: &str, is_longest: bool) -> Option<Duration
 }
 
 /// How many batches a partition's leader scans to find an offset.
-pub fn scanned(run: Run<'_>, source: &impl Source, topic: &str, partition: u32, offset: u64) -> Option<u32> {
+pub fn scanned(run: QueryInput<'_>, source: &impl Source, topic: &str, partition: u32, offset: u64) -> Option<u32> {
     let leader = state::topic(run.snapshot, topic)?.partitions.get(partition as usize)?.leader?;
     Some(source.lookup(leader, topic, partition, offset)?.batches_scanned)
 }

@@ -9,7 +9,7 @@ use serde::Deserialize;
 use slices::{at_once, pause, pause_at_entry};
 
 use super::events::Filter;
-use super::{Run, Source};
+use super::{QueryInput, Source};
 
 /// A command that runs at a set time.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
@@ -103,8 +103,8 @@ impl Recording {
         Ok(())
     }
 
-    pub fn run(&self) -> Run<'_> {
-        Run::new(
+    pub fn run(&self) -> QueryInput<'_> {
+        QueryInput::new(
             self.snapshot.get_or_init(|| self.simulation.snapshot(limits::SNAPSHOT_RECORDS_MAX)),
             &self.audit,
             &self.events,

@@ -230,7 +230,7 @@ pub fn vary(spec: ConsumerSpec, options: &Options, report: &mut Reporter) -> Res
     // Later lines override earlier lines. Within a line, an option with alternatives (`|` or `vs`) overrides the
     // others.
     let mut switches: Vec<_> = switches.collect();
-    engine::sorting::Order::order_by_key(&mut switches[..], |it| (it.place.line, it.is_varied, it.name != "protocol"));
+    switches.sort_by_key(|it| (it.place.line, it.is_varied, it.name != "protocol"));
     for setting in switches {
         match &setting.value.items[..] {
             _ if setting.value.text == "manual" => default(&mut alone.consumers[0].configs, AUTO_COMMIT, "false"),

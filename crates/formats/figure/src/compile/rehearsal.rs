@@ -13,7 +13,7 @@ use engine::{Command, Scenario, Status};
 use moves::actions::Verb;
 use units::SECOND;
 
-use super::stage::Stage;
+use super::stage::ActionCompiler;
 use super::{Cursor, check_time, clients, cluster, established, locate, refused, resting, sending, volume};
 use crate::keys;
 use crate::names::usual;
@@ -57,7 +57,7 @@ impl Thread<'_> {
 }
 
 struct Rehearsal<'a> {
-    stage: Stage<'a>,
+    stage: ActionCompiler<'a>,
     scenario: Scenario,
     cursor: Cursor,
     cues: Vec<Cue>,
@@ -91,7 +91,7 @@ pub struct Rehearsed {
 /// if the story does not describe its own initial state.
 pub async fn rehearse(story: &Story, base: Option<&Scenario>, report: &mut Reporter) -> Result<Rehearsed, Diagnostic> {
     let opening = story.opening();
-    let mut stage = Stage::new(story, report);
+    let mut stage = ActionCompiler::new(story, report);
     stage.story = &opening;
     let mut scenario = base.cloned().map_or_else(|| cast(&mut stage), Ok)?;
     let (threads, watch) = threads(story, &mut stage, &mut scenario)?;
@@ -123,14 +123,14 @@ pub async fn rehearse(story: &Story, base: Option<&Scenario>, report: &mut Repor
 /// Returns the scenario without its script. This needs no simulation.
 pub fn initial_state(story: &Story) -> Result<Scenario, Diagnostic> {
     let (opening, mut report) = (story.opening(), Reporter::default());
-    let mut stage = Stage::new(&opening, &mut report);
+    let mut stage = ActionCompiler::new(&opening, &mut report);
     let mut scenario = cast(&mut stage)?;
     threads(story, &mut stage, &mut scenario)?;
     Ok(scenario)
 }
 
 /// The scenario with the clients that are there from the start.
-fn cast(stage: &mut Stage<'_>) -> Result<Scenario, Diagnostic> {
+fn cast(stage: &mut ActionCompiler<'_>) -> Result<Scenario, Diagnostic> {
     let (story, mut scenario) = (stage.story, cluster::scenario(stage.story));
     for thing in &story.producers {
         let mut spec = clients::producer(story, &thing.name, &thing.options, stage.report)?;
@@ -165,7 +165,7 @@ fn cast(stage: &mut Stage<'_>) -> Result<Scenario, Diagnostic> {
 /// Every time starts a thread. A stream that is a producer's first action, without a time, becomes its workload.
 fn threads<'a>(
     story: &'a Story,
-    stage: &mut Stage<'_>,
+    stage: &mut ActionCompiler<'_>,
     scenario: &mut Scenario,
 ) -> Result<(Vec<Thread<'a>>, Watch), Diagnostic> {
     let (opening, mut threads, mut watch) = (stage.story, Vec::new(), Watch::new(story));

@@ -38,20 +38,20 @@ pub struct Client {
     is_gone: bool,
 }
 
-pub struct Stage<'a> {
+pub struct ActionCompiler<'a> {
     pub story: &'a Story,
     pub report: &'a mut Reporter,
     pub clients: BTreeMap<String, Client>,
     pub sent: u64,
 }
 
-impl<'a> Stage<'a> {
-    pub fn new(story: &'a Story, report: &'a mut Reporter) -> Stage<'a> {
+impl<'a> ActionCompiler<'a> {
+    pub fn new(story: &'a Story, report: &'a mut Reporter) -> ActionCompiler<'a> {
         let mut clients = BTreeMap::new();
         for thing in story.producers.iter().chain(&story.consumers) {
             clients.insert(thing.name.clone(), Client { options: thing.options.clone(), ..Client::default() });
         }
-        Stage { story, report, clients, sent: 0 }
+        ActionCompiler { story, report, clients, sent: 0 }
     }
 
     fn producer(&mut self, name: &str) -> Result<ProducerSpec, Diagnostic> {

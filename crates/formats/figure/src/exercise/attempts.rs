@@ -2,7 +2,6 @@
 //! A goal is a task in an exercise, which the learner solves by acting on the simulation.
 
 use course::Diagnostic;
-use engine::sorting::Order;
 use moves::actions::Verb;
 
 use super::offers::{self, Offer};
@@ -125,7 +124,7 @@ impl Exercise {
                 settings.extend(others.map(|value| [&earlier[..], &[Move::Switch(index, value)]].concat()));
             }
         }
-        settings.order_by(|one, other| one.len().cmp(&other.len()));
+        settings.sort_by_key(|settings| settings.len());
         settings
     }
 }

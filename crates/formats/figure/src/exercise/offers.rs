@@ -3,7 +3,6 @@
 
 use std::rc::Rc;
 
-use engine::sorting::Order;
 use messages::{Language, tr, trn};
 use moves::actions::Verb;
 
@@ -66,7 +65,7 @@ pub fn around(story: &Story, solution: &[Act]) -> Vec<Offer> {
     }
     acts.extend(solution.first().and_then(|first| wait(WAIT, first.place)));
     let mut offers = Vec::from_iter(acts.into_iter().map(|act| Offer::new(story, act)));
-    offers.order_by(|one, other| order(one).cmp(&order(other)));
+    offers.sort_by(|one, other| order(one).cmp(&order(other)));
     offers.dedup_by(|one, other| one.is_same(other));
     offers
 }

@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 
 use engine::limits::BROKERS_MAX;
-use engine::sorting;
 
 use super::Reader;
 use crate::names;
@@ -63,9 +62,9 @@ impl Needs {
         let count = |needed: u64| given_count.unwrap_or(least.max(needed)).clamp(1, COUNT_MAX);
         let mentioned = self.ids.iter().map(|(id, _)| *id);
         if self.start_at_one() {
-            return sorting::set(1..=count(mentioned.max().unwrap_or(0)));
+            return BTreeSet::from_iter(1..=count(mentioned.max().unwrap_or(0)));
         }
-        let count = count(sorting::set(mentioned.clone()).len() as u64) as usize;
+        let count = count(BTreeSet::from_iter(mentioned.clone()).len() as u64) as usize;
         let mut ids = BTreeSet::new();
         for id in mentioned.clone().chain(mentioned.min().unwrap_or(0)..) {
             ids.insert(id);
@@ -88,7 +87,7 @@ impl Reader<'_> {
                 needs.counts.push((count, place));
                 needs.ids(Some(count))
             }
-            _ => sorting::set(numbers.iter().copied().take(COUNT_MAX as usize)),
+            _ => BTreeSet::from_iter(numbers.iter().copied().take(COUNT_MAX as usize)),
         };
         if ids.len() < numbers.len() {
             self.error(

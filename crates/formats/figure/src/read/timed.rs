@@ -3,8 +3,6 @@
 //! The option `infer=off` stops the parser from deriving the initial state from later actions. With that option, the
 //! timed lines are read last and in time order, so that a line cannot affect an earlier line.
 
-use engine::sorting::Order;
-
 use super::acts::{self, Sentence};
 use super::{List, Reader, Terms};
 use crate::names::is_one_of;
@@ -32,7 +30,7 @@ impl Reader<'_> {
                 None => lines.push(line),
             }
         }
-        later.order_by_key(|(time, _)| *time);
+        later.sort_by_key(|(time, _)| *time);
         later.into_iter().map(|(_, line)| line).collect()
     }
 

@@ -2,7 +2,6 @@
 //! Figure text is the small language in which an author describes a simulation and its picture.
 
 use engine::scenario::Scripted;
-use engine::sorting::Order;
 use engine::timeline::TimedCommand;
 use engine::{Command, Duration, InputError, Scenario, Simulation, Snapshot, Time, Timeline};
 use run_stats::RunStats;
@@ -157,7 +156,7 @@ fn end_state(snapshot: Snapshot) -> Value {
     let Snapshot { brokers, topics, consumers, transactions, group_offsets, groups, share_partitions, .. } = snapshot;
     let readers = consumers.into_iter().filter(|consumer| consumer.read_count > 0);
     let mut read = Vec::from_iter(readers.map(|consumer| (consumer.name, consumer.read_count)));
-    read.order();
+    read.sort_unstable();
     let brokers = Vec::from_iter(brokers.into_iter().map(|broker| (broker.id, broker.state)));
     let mut state = json!([brokers, topics, read, transactions, group_offsets, groups, share_partitions]);
     drop_numbering(&mut state);

@@ -1,8 +1,9 @@
 //! Normalizes scenarios and commands, so that equivalent ones compare as equal.
 
+use std::collections::BTreeMap;
+
 use engine::client::libraries::Library;
 use engine::scenario::{BrokerSpec, Brokers, ConsumerSpec, ProducerSpec, Scripted, TopicSpec, Workload};
-use engine::sorting::Order;
 use engine::{Command, Duration, Scenario};
 use moves::variation::OFFSET_RESET;
 
@@ -21,7 +22,7 @@ pub fn is_same_entry(one: &Scripted, other: &Scripted) -> bool {
 /// Returns the scripted commands of the scenario's selected variant, sorted by time.
 pub fn script(scenario: &Scenario) -> Vec<Scripted> {
     let mut script = scenario.chosen().script;
-    script.order_by_key(|entry| entry.at);
+    script.sort_by_key(|entry| entry.at);
     script
 }
 
@@ -50,7 +51,7 @@ pub fn command(mut command: Command) -> Command {
         Command::Consumer(spec) => consumer(spec),
         Command::SetWorkload { workload: Some(own), .. } if !engine::resumes_sending(own) => workload(own),
         Command::AlterTopicConfig { topic, name, value } => {
-            let set = engine::sorting::map(value.clone().map(|value| (name.clone(), value)));
+            let set = BTreeMap::from_iter(value.clone().map(|value| (name.clone(), value)));
             let delete = Vec::from_iter(value.is_none().then(|| name.clone()));
             return Command::AlterConfigs { topic: Some(topic.clone()), broker: None, set, delete };
         }

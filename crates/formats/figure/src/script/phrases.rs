@@ -5,7 +5,6 @@ use std::collections::BTreeMap;
 
 use engine::command::{ElectionKind, Reassignment};
 use engine::scenario::Workload;
-use engine::sorting::Order;
 use engine::{Command, Duration};
 use moves::actions::{Target, Verb};
 
@@ -149,7 +148,7 @@ fn drains(writer: &Writer, time: Duration) -> Vec<String> {
     let producers = writer.cursor.names.producers.iter();
     let mut rates =
         Vec::from_iter(producers.filter_map(|it| Some((writer.cursor.full_batch(it)?.rate(time), quote(it)))));
-    rates.order_by_key(|(rate, _)| rate.replace('0', "").len());
+    rates.sort_by_key(|(rate, _)| rate.replace('0', "").len());
     rates.iter().map(|(rate, name)| format!("{} drain={rate} producer={name}", action("cluster", Verb::Set))).collect()
 }
 

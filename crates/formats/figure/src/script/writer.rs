@@ -10,7 +10,7 @@ use moves::actions::Verb;
 use run_stats::RunStats;
 
 use super::{Line, normal, phrases};
-use crate::compile::{Cursor, Stage, check_configs, generic};
+use crate::compile::{ActionCompiler, Cursor, check_configs, generic};
 use crate::problem::{Place, Reporter};
 use crate::scope::Scope;
 use crate::verbs::Role;
@@ -68,7 +68,7 @@ impl Writer {
         let is_shared = matches!(act.role, Role::Consumer | Role::Broker) && !act.is(Verb::Create);
         let mut meaning =
             Meaning { prelude: Vec::new(), commands: Vec::new(), shared_role: is_shared.then_some(act.role) };
-        let mut stage = Stage::new(&story, &mut report);
+        let mut stage = ActionCompiler::new(&story, &mut report);
         for name in &act.subjects {
             meaning.prelude.extend(stage.prelude(act, name, &self.cursor)?);
             meaning.commands.extend(stage.commands(act, name, &self.cursor)?);

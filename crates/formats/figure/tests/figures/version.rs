@@ -6,7 +6,7 @@ const OFF: &str = "eligible.leader.replicas.version=0 group.version=0 share.vers
 
 /// Returns the feature levels of each compared run.
 fn features(text: &str, choices: &[usize]) -> Vec<String> {
-    let levels = |run: &figure::Run| {
+    let levels = |run: &figure::CompiledSide| {
         Vec::from_iter(run.scenario.cluster.features.iter().map(|(name, level)| format!("{name}={level}"))).join(" ")
     };
     compile(text, choices).runs.iter().map(levels).collect()

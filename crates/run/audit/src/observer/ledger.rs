@@ -1,7 +1,6 @@
 //! Reports how many times a consumer group has processed each record of a partition.
 
 use engine::event::TopicPartition;
-use engine::sorting::Order;
 
 use crate::Audit;
 use crate::collections::Span;
@@ -41,7 +40,7 @@ impl Audit {
             }
         }
         ledger.extend(rest.into_iter().map(|span| (span, Processed::NotYet)));
-        ledger.order_by_key(|(span, _)| span.0);
+        ledger.sort_by_key(|(span, _)| span.0);
         ledger
     }
 }

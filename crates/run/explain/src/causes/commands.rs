@@ -9,10 +9,10 @@ use messages::tr;
 
 use super::Account;
 use crate::aspects::Aspects;
-use crate::explanation::Subject;
-use crate::run::Run;
+use crate::explanation::RunEntity;
+use crate::run::RunFacts;
 
-pub fn account(run: &Run<'_>, event: &Event, command: &Command) -> Option<Account> {
+pub fn account(run: &RunFacts<'_>, event: &Event, command: &Command) -> Option<Account> {
     of_cluster(run, command).or_else(|| of_consumer(run, event, command)).or_else(|| of_group(command))
 }
 
@@ -20,7 +20,7 @@ fn duration(time: Duration) -> String {
     messages::short_duration(time.0)
 }
 
-fn of_cluster(run: &Run<'_>, command: &Command) -> Option<Account> {
+fn of_cluster(run: &RunFacts<'_>, command: &Command) -> Option<Account> {
     let cluster = Aspects::BROKERS.and(Aspects::PRODUCERS);
     if let Some(producer) = engine::response_dropped_by(command) {
         let title = tr!("The next response to {producer} will be lost", producer = run.label(producer));
@@ -67,7 +67,7 @@ fn of_cluster(run: &Run<'_>, command: &Command) -> Option<Account> {
     })
 }
 
-fn of_consumer(run: &Run<'_>, event: &Event, command: &Command) -> Option<Account> {
+fn of_consumer(run: &RunFacts<'_>, event: &Event, command: &Command) -> Option<Account> {
     let name = match command {
         Command::Consumer(engine::scenario::ConsumerSpec { name: consumer, .. })
         | Command::ShareConsumer(engine::scenario::ShareConsumerSpec { name: consumer, .. })
@@ -123,7 +123,7 @@ fn of_consumer(run: &Run<'_>, event: &Event, command: &Command) -> Option<Accoun
     Some(if run.inspection.consumer(name).is_some() { account.of_consumer(name) } else { account.of_producer(name) })
 }
 
-fn has_run_before(run: &Run<'_>, consumer: &str) -> bool {
+fn has_run_before(run: &RunFacts<'_>, consumer: &str) -> bool {
     let ended = latest!(
         run,
         EventKind::Group(GroupEvent::ConsumerClosed { consumer: name })
@@ -144,5 +144,5 @@ fn of_group(command: &Command) -> Option<Account> {
         Command::DeleteConsumerGroup { group } => (group, tr!("The deletion of {group} was requested")),
         _ => return None,
     };
-    Some(Account::plain(title).news(Aspects::MEMBERS, Some(Subject::Group(group.as_str().into()))))
+    Some(Account::plain(title).news(Aspects::MEMBERS, Some(RunEntity::Group(group.as_str().into()))))
 }

@@ -8,7 +8,7 @@ use engine::transaction::{ClientState, TransactionEvent};
 use engine::{Command, Event, EventKind, NodeId};
 
 use crate::find::Find;
-use crate::run::Run;
+use crate::run::RunFacts;
 
 /// The two ends of the link that an event changes, and its new state.
 fn link_change(event: &Event) -> Option<([&NodeId; 2], LinkState)> {
@@ -20,7 +20,7 @@ fn is_server(node: &NodeId) -> bool {
     matches!(node, NodeId::Broker { .. } | NodeId::Controller)
 }
 
-impl<'a> Run<'a> {
+impl<'a> RunFacts<'a> {
     /// The changes of links that were made together with this one, newest first.
     fn simultaneous_links(&self, event: &Event) -> Vec<&'a Event> {
         let state = link_change(event).map(|(_, state)| state);

@@ -8,10 +8,10 @@ use messages::{tr, trn};
 
 use super::{Account, failure};
 use crate::aspects::Aspects;
-use crate::explanation::{Color, Subject};
-use crate::run::Run;
+use crate::explanation::{Color, RunEntity};
+use crate::run::RunFacts;
 
-pub fn account(run: &Run<'_>, event: &GroupEvent) -> Option<Account> {
+pub fn account(run: &RunFacts<'_>, event: &GroupEvent) -> Option<Account> {
     let name = |member: &Name| run.consumer_with_id(member).map(|name| run.label(name));
     Some(match event {
         GroupEvent::MemberJoined { group, member, client, .. } => {
@@ -57,7 +57,7 @@ pub fn account(run: &Run<'_>, event: &GroupEvent) -> Option<Account> {
             Account::fault(tr!("The committed offsets of {group} were removed"))
                 .briefly(tr!("Committed offsets removed").to_owned())
                 .noting(tr!("auto.offset.reset now decides where the group starts."))
-                .news(Aspects::MEMBERS, Some(Subject::group(group)))
+                .news(Aspects::MEMBERS, Some(RunEntity::group(group)))
         }
         GroupEvent::ConsumerClosed { consumer } => Account::plain(tr!("{client} closed", client = run.label(consumer))),
         _ => return None,

@@ -4,9 +4,9 @@ use engine::event::TopicPartition;
 use engine::{Command, Event, EventKind};
 use messages::{tr, trn};
 
-use crate::explanation::{Color, Explanation, Subject};
+use crate::explanation::{Color, Explanation, RunEntity};
 use crate::kind::Kind;
-use crate::run::Run;
+use crate::run::RunFacts;
 
 pub(crate) struct Election<'a> {
     pub event: &'a Event,
@@ -21,7 +21,7 @@ pub(crate) struct Election<'a> {
 }
 
 impl<'a> Election<'a> {
-    pub fn of(run: &Run<'a>, event: &'a Event) -> Option<Election<'a>> {
+    pub fn of(run: &RunFacts<'a>, event: &'a Event) -> Option<Election<'a>> {
         let EventKind::LeaderElected { partition: wanted, leader, .. } = &event.kind else { return None };
         let earlier = run.before(event);
         let before = latest!(
@@ -56,7 +56,7 @@ impl<'a> Election<'a> {
     }
 
     /// The event that called for this election.
-    fn origin(&self, run: &Run<'a>) -> Option<&'a Event> {
+    fn origin(&self, run: &RunFacts<'a>) -> Option<&'a Event> {
         let earlier = run.before(self.event);
         let is_prompt = |event: &&Event| self.event.moment.time <= event.moment.time + crate::RECENT;
         let fenced = latest!(run, EventKind::BrokerFenced { broker } if Some(*broker) == self.previous);
@@ -73,15 +73,15 @@ impl<'a> Election<'a> {
     }
 
     /// Adds the election and the fault behind it to a chain.
-    pub fn add_causes(&self, run: &Run<'a>, explanation: &mut Explanation) {
-        explanation.about(Subject::Broker(self.leader)).subjects.extend(self.previous.map(Subject::Broker));
+    pub fn add_causes(&self, run: &RunFacts<'a>, explanation: &mut Explanation) {
+        explanation.about(RunEntity::Broker(self.leader)).subjects.extend(self.previous.map(RunEntity::Broker));
         explanation.caused_by(run.cause(self.origin(run))).caused_by(run.cause(Some(self.event)));
     }
 }
 
 /// Explains the latest election, together with those that were held at the same moment.
-pub(super) fn explain(run: &Run<'_>) -> Option<Explanation> {
-    let is_drawn = |partition: &TopicPartition| run.scope.draws(&Subject::Partition(partition.clone()));
+pub(super) fn explain(run: &RunFacts<'_>) -> Option<Explanation> {
+    let is_drawn = |partition: &TopicPartition| run.scope.draws(&RunEntity::Partition(partition.clone()));
     let mut recent = run.recent().filter_map(|event| match &event.kind {
         EventKind::LeaderElected { partition, leader_epoch: 1.., .. } if is_drawn(partition) => {
             Some((event, partition))
@@ -111,14 +111,14 @@ pub(super) fn explain(run: &Run<'_>) -> Option<Explanation> {
     Some(explanation)
 }
 
-fn add_reason(run: &Run<'_>, election: &Election<'_>, explanation: &mut Explanation) {
+fn add_reason(run: &RunFacts<'_>, election: &Election<'_>, explanation: &mut Explanation) {
     let origin = election.origin(run);
     let preferred = run.state_of(election.partition).and_then(|state| state.replicas.first());
     if election.is_unclean {
         explanation.color = Color::Amber;
         explanation.because_of(run.cause(origin), tr!("The election was unclean: the new leader was out of sync."));
         explanation
-            .decided_by("unclean.leader.election.enable", Some(Subject::Topic(election.partition.topic.clone())));
+            .decided_by("unclean.leader.election.enable", Some(RunEntity::Topic(election.partition.topic.clone())));
     } else if election.was_offline {
         let broker = election.leader;
         let back = latest!(

@@ -7,13 +7,13 @@ use engine::snapshot::GroupSnapshot;
 use engine::{Command, Event, EventKind};
 use messages::{tr, trn};
 
-use crate::explanation::{Color, Explanation, Subject};
+use crate::explanation::{Color, Explanation, RunEntity};
 use crate::kind::{Kind, Source};
 use crate::origins::{deletion, disruption};
 use crate::rebalance::{self, Rebalance};
-use crate::run::{Run, error_name, error_sentence};
+use crate::run::{RunFacts, error_name, error_sentence};
 
-pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
+pub(super) fn add(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
     for group in
         run.snapshot.groups.iter().filter(|group| matches!(group.state, GroupState::Stable | GroupState::Empty))
     {
@@ -27,7 +27,7 @@ pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
     found.extend(run.recent().find_map(|event| share_event(run, event)));
 }
 
-fn rebalanced(run: &Run<'_>, state: &GroupSnapshot, rebalance: &Rebalance<'_>) -> Option<Explanation> {
+fn rebalanced(run: &RunFacts<'_>, state: &GroupSnapshot, rebalance: &Rebalance<'_>) -> Option<Explanation> {
     let end = rebalance.end.filter(|end| run.now <= end.moment.time + crate::RECENT)?;
     let group = &state.group;
     // The members of a new share group get their partitions only after the group is stable.
@@ -77,7 +77,7 @@ fn rebalanced(run: &Run<'_>, state: &GroupSnapshot, rebalance: &Rebalance<'_>) -
 }
 
 /// Explains why a member that has just restarted has its partitions back without a rebalance.
-fn static_restart(run: &Run<'_>, group: &GroupSnapshot, rebalance: Option<&Rebalance<'_>>) -> Option<Explanation> {
+fn static_restart(run: &RunFacts<'_>, group: &GroupSnapshot, rebalance: Option<&Rebalance<'_>>) -> Option<Explanation> {
     let (rejoined, name) = run.recent().find_map(|event| match &event.kind {
         EventKind::Group(GroupEvent::MemberIdAssigned { consumer, member }) => {
             group.members.iter().any(|own| own.member == *member && own.instance.is_some()).then_some((event, consumer))
@@ -101,8 +101,8 @@ fn static_restart(run: &Run<'_>, group: &GroupSnapshot, rebalance: Option<&Rebal
     explanation.because(tr!("It is a static member, so its group.instance.id got it the same partitions back."));
     explanation
         .because(tr!("It is a static member."))
-        .about(Subject::consumer(name))
-        .about(Subject::group(&group.group));
+        .about(RunEntity::consumer(name))
+        .about(RunEntity::group(&group.group));
     let closed = latest_command!(run, Command::CloseConsumer { consumer, .. } if **consumer == **name);
     let started = latest_command!(run, Command::Consumer(spec) if *spec.name == **name);
     for step in [
@@ -112,11 +112,11 @@ fn static_restart(run: &Run<'_>, group: &GroupSnapshot, rebalance: Option<&Rebal
     ] {
         explanation.caused_by(run.cause(step));
     }
-    explanation.decided_by("group.instance.id", Some(Subject::consumer(name)));
+    explanation.decided_by("group.instance.id", Some(RunEntity::consumer(name)));
     Some(explanation)
 }
 
-fn commit_failed(run: &Run<'_>, event: &Event) -> Option<Explanation> {
+fn commit_failed(run: &RunFacts<'_>, event: &Event) -> Option<Explanation> {
     let EventKind::Group(GroupEvent::CommitReturned { consumer: name, error: Some(error), .. }) = &event.kind else {
         return None;
     };
@@ -126,7 +126,7 @@ fn commit_failed(run: &Run<'_>, event: &Event) -> Option<Explanation> {
     }
     let headline = tr!("{consumer} could not commit its offsets", consumer = run.title(name));
     let mut explanation = Explanation::new(Kind::CommitFailed, Color::Amber, headline);
-    explanation.or(tr!("An offset commit failed")).about(Subject::consumer(name));
+    explanation.or(tr!("An offset commit failed")).about(RunEntity::consumer(name));
     explanation.error = Some(error_name(error).to_owned());
 
     let is_about_membership = !error.flags.is_some_and(|flags| flags.is_retriable)
@@ -136,7 +136,7 @@ fn commit_failed(run: &Run<'_>, event: &Event) -> Option<Explanation> {
         explanation.source = Source::Routine;
     }
     let group = run.inspection.consumer(name).and_then(|consumer| consumer.group.as_ref());
-    explanation.subjects.extend(group.map(Subject::group));
+    explanation.subjects.extend(group.map(RunEntity::group));
     let reason = match group.filter(|_| is_about_membership) {
         Some(group) => disruption(&run.before(event), group, &mut explanation),
         None => String::new(),
@@ -146,7 +146,7 @@ fn commit_failed(run: &Run<'_>, event: &Event) -> Option<Explanation> {
     Some(explanation)
 }
 
-fn offset_reset(run: &Run<'_>, event: &Event) -> Option<Explanation> {
+fn offset_reset(run: &RunFacts<'_>, event: &Event) -> Option<Explanation> {
     let EventKind::PositionReset { consumer, partition, before, position, error: Some(error) } = &event.kind else {
         return None;
     };
@@ -154,8 +154,8 @@ fn offset_reset(run: &Run<'_>, event: &Event) -> Option<Explanation> {
     let mut explanation = Explanation::new(Kind::OffsetReset, Color::Amber, &cause.title);
     explanation
         .or(tr!("Offset was reset"))
-        .about(Subject::consumer(consumer))
-        .about(Subject::Partition(partition.clone()));
+        .about(RunEntity::consumer(consumer))
+        .about(RunEntity::Partition(partition.clone()));
     explanation.error = Some(error.error.clone());
     if before < position {
         deletion(run, partition, &mut explanation);
@@ -163,11 +163,11 @@ fn offset_reset(run: &Run<'_>, event: &Event) -> Option<Explanation> {
     explanation
         .because(&tr!("Its offset {offset} is not in the log, so auto.offset.reset chose a new one.", offset = before));
     explanation.because(&error.error).caused_by(Some(cause));
-    explanation.decided_by("auto.offset.reset", Some(Subject::consumer(consumer)));
+    explanation.decided_by("auto.offset.reset", Some(RunEntity::consumer(consumer)));
     Some(explanation)
 }
 
-fn share_event(run: &Run<'_>, event: &Event) -> Option<Explanation> {
+fn share_event(run: &RunFacts<'_>, event: &Event) -> Option<Explanation> {
     let EventKind::Share(own) = &event.kind else { return None };
     let cause = run.cause(Some(event))?;
     let (range, member) = match own {
@@ -179,7 +179,7 @@ fn share_event(run: &Run<'_>, event: &Event) -> Option<Explanation> {
     };
     let kind = if member.is_some() { Kind::Redelivery } else { Kind::Archived };
     let mut explanation = Explanation::new(kind, cause.color, &cause.title);
-    explanation.about(Subject::group(&range.group)).about(Subject::Partition(range.partition.clone()));
+    explanation.about(RunEntity::group(&range.group)).about(RunEntity::Partition(range.partition.clone()));
     match member.and_then(|member| run.consumer_with_id(member)) {
         Some(name) => {
             let is_running = run.inspection.consumer(name).is_some_and(|own| own.state == ConsumerState::Running);
@@ -188,7 +188,7 @@ fn share_event(run: &Run<'_>, event: &Event) -> Option<Explanation> {
                 run.cause(outage),
                 tr!("A share group delivers a record again unless it is accepted in time."),
             );
-            explanation.about(Subject::consumer(name)).decided_by("group.share.record.lock.duration.ms", None)
+            explanation.about(RunEntity::consumer(name)).decided_by("group.share.record.lock.duration.ms", None)
         }
         None if matches!(own, ShareEvent::RecordsArchived { reason: ArchiveReason::Rejected, .. }) => {
             explanation.because(&cause.note)

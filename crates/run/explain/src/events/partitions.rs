@@ -4,17 +4,17 @@ use engine::event::{DeleteReason, TopicPartition};
 use engine::{Event, EventKind};
 use messages::{tr, trn};
 
-use crate::explanation::{Color, Explanation, Subject};
+use crate::explanation::{Color, Explanation, RunEntity};
 use crate::kind::{Kind, Source};
 use crate::origins::{deletion, provocation, retention_rule};
-use crate::run::Run;
+use crate::run::RunFacts;
 
-pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
+pub(super) fn add(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
     // Many partitions change together, and the latest stands for them.
     let mut kinds = Vec::new();
     for event in run.recent() {
         let Some((kind, partition)) = kind_of(&event.kind) else { continue };
-        let subject = Subject::Partition(partition.clone());
+        let subject = RunEntity::Partition(partition.clone());
         if kinds.contains(&kind) || !run.scope.draws(&subject) {
             continue;
         }
@@ -45,7 +45,7 @@ fn kind_of(event: &EventKind) -> Option<(Kind, &TopicPartition)> {
     })
 }
 
-fn add_reason(run: &Run<'_>, event: &Event, explanation: &mut Explanation) {
+fn add_reason(run: &RunFacts<'_>, event: &Event, explanation: &mut Explanation) {
     match &event.kind {
         EventKind::ReassignmentCompleted { partition, replicas } => reassigned(run, partition, replicas, explanation),
         EventKind::IsrChanged { before, isr, .. } => {
@@ -53,12 +53,12 @@ fn add_reason(run: &Run<'_>, event: &Event, explanation: &mut Explanation) {
             let back =
                 latest!(run, EventKind::BrokerStarted { broker } | EventKind::BrokerResumed { broker } if broker == id);
             let back = back.filter(|back| event.moment.time <= back.moment.time + crate::run::HARM_FRESH);
-            explanation.or(tr!("A replica is in sync")).about(Subject::Broker(*id));
+            explanation.or(tr!("A replica is in sync")).about(RunEntity::Broker(*id));
             explanation.because_of(run.cause(back), tr!("Its replica has caught up with the leader."));
         }
         EventKind::LogTruncated { broker, partition: wanted, .. } => {
             let elected = latest!(run, EventKind::LeaderElected { partition, .. } if partition == wanted);
-            explanation.or(tr!("A log was truncated")).about(Subject::Broker(*broker)).caused_by(run.cause(elected));
+            explanation.or(tr!("A log was truncated")).about(RunEntity::Broker(*broker)).caused_by(run.cause(elected));
         }
         EventKind::LogStartMoved { partition: wanted, .. } => {
             let reason = deletion(run, wanted, explanation);
@@ -84,22 +84,22 @@ fn add_reason(run: &Run<'_>, event: &Event, explanation: &mut Explanation) {
                 "It removed {records} record, and kept the latest one for each key.",
                 "It removed {records} records, and kept the latest one for each key."
             ));
-            explanation.decided_by("cleanup.policy", Some(Subject::Topic(partition.topic.clone())));
+            explanation.decided_by("cleanup.policy", Some(RunEntity::Topic(partition.topic.clone())));
         }
         EventKind::DuplicateIgnored { batch, .. } => {
             let Some(name) = batch.records.first().map(|record| &record.producer) else { return };
             let retried = latest!(run, EventKind::BatchRetried { producer, .. } if producer == name);
             let producer = run.label(name);
-            explanation.or(tr!("A duplicate was ignored")).about(Subject::producer(name));
+            explanation.or(tr!("A duplicate was ignored")).about(RunEntity::producer(name));
             explanation.because(&tr!("{producer} retried it, and idempotence kept it from being stored twice."));
             explanation.caused_by(run.cause(retried.and_then(|retried| provocation(run, retried))));
-            explanation.caused_by(run.cause(retried)).decided_by("enable.idempotence", Some(Subject::producer(name)));
+            explanation.caused_by(run.cause(retried)).decided_by("enable.idempotence", Some(RunEntity::producer(name)));
         }
         _ => {}
     }
 }
 
-fn reassigned(run: &Run<'_>, wanted: &TopicPartition, replicas: &[u32], explanation: &mut Explanation) {
+fn reassigned(run: &RunFacts<'_>, wanted: &TopicPartition, replicas: &[u32], explanation: &mut Explanation) {
     let brokers = messages::list(replicas);
     let placement = trn!(
         count = replicas.len(),
@@ -108,7 +108,7 @@ fn reassigned(run: &Run<'_>, wanted: &TopicPartition, replicas: &[u32], explanat
     );
     let leader = run.state_of(wanted).and_then(|state| state.leader);
     let leadership = leader.map(|broker| tr!("Broker {broker} leads it.")).unwrap_or_default();
-    explanation.because_both(&placement, &leadership).subjects.extend(replicas.iter().copied().map(Subject::Broker));
+    explanation.because_both(&placement, &leadership).subjects.extend(replicas.iter().copied().map(RunEntity::Broker));
 
     let started = latest!(run, EventKind::ReassignmentStarted { partition, .. } if partition == wanted);
     let steps = run.recent().filter(|event| match &event.kind {

@@ -6,9 +6,9 @@ use engine::transaction::{ClientState, TransactionEvent, TransactionState};
 use engine::{Command, Event, EventKind};
 use messages::{tr, trn};
 
-use crate::explanation::{Color, Explanation, Subject};
+use crate::explanation::{Color, Explanation, RunEntity};
 use crate::kind::{Kind, Source};
-use crate::run::{NAMED_MAX, Run};
+use crate::run::{NAMED_MAX, RunFacts};
 
 /// The number of batches in a partition that are searched for the records of one transaction.
 const BATCHES_MAX: usize = 2_000;
@@ -20,7 +20,7 @@ pub(crate) struct Steps<'a> {
     pub completed: Option<&'a Event>,
 }
 
-pub(crate) fn steps<'a>(run: &Run<'a>, id: &str) -> Steps<'a> {
+pub(crate) fn steps<'a>(run: &RunFacts<'a>, id: &str) -> Steps<'a> {
     use TransactionState::{CompleteAbort, CompleteCommit, Ongoing, PrepareAbort, PrepareCommit};
     let mut steps = Steps { opened: None, decided: None, completed: None };
     for event in run.events() {
@@ -45,12 +45,12 @@ pub(crate) fn steps<'a>(run: &Run<'a>, id: &str) -> Steps<'a> {
     steps
 }
 
-pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
+pub(super) fn add(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
     let ended = run.snapshot.transactions.iter().filter(|known| known.state != TransactionState::Ongoing);
     found.extend(ended.filter_map(|known| explain(run, known)));
 }
 
-fn explain(run: &Run<'_>, known: &TransactionSnapshot) -> Option<Explanation> {
+fn explain(run: &RunFacts<'_>, known: &TransactionSnapshot) -> Option<Explanation> {
     let id = &known.transactional_id;
     let steps = steps(run, id);
     let decided = steps.decided?;
@@ -86,7 +86,7 @@ fn explain(run: &Run<'_>, known: &TransactionSnapshot) -> Option<Explanation> {
         let records = record_count(run, *producer_id, &written, steps.opened);
         add_contents(&written, records, &mut explanation);
     }
-    explanation.about(Subject::producer(name)).about_partitions(&written);
+    explanation.about(RunEntity::producer(name)).about_partitions(&written);
     explanation.caused_by(run.cause(steps.opened)).caused_by(run.cause(Some(decided)));
     explanation.caused_by(run.cause(steps.completed));
     if !is_recent {
@@ -95,7 +95,7 @@ fn explain(run: &Run<'_>, known: &TransactionSnapshot) -> Option<Explanation> {
     Some(explanation)
 }
 
-fn committed(run: &Run<'_>, name: &str, is_complete: bool, since: u64) -> Explanation {
+fn committed(run: &RunFacts<'_>, name: &str, is_complete: bool, since: u64) -> Explanation {
     let producer = run.label(name);
     let mut explanation = match is_complete {
         true => Explanation::new(Kind::Committed, Color::Green, tr!("{producer} committed its transaction")),
@@ -130,7 +130,7 @@ fn add_contents(partitions: &[TopicPartition], records: Option<u64>, explanation
     explanation.because(tr!("read_committed consumers can now read it."));
 }
 
-fn timed_out(run: &Run<'_>, name: &str, timeout: &Event, since: u64) -> Explanation {
+fn timed_out(run: &RunFacts<'_>, name: &str, timeout: &Event, since: u64) -> Explanation {
     let headline = tr!("The transaction of {producer} timed out and was aborted", producer = run.label(name));
     let mut explanation = Explanation::new(Kind::TransactionTimedOut, Color::Amber, headline);
     explanation.or(tr!("The transaction timed out"));
@@ -140,11 +140,11 @@ fn timed_out(run: &Run<'_>, name: &str, timeout: &Event, since: u64) -> Explanat
     if outage.is_none() {
         explanation.because(tr!("It exceeded transaction.timeout.ms."));
     }
-    explanation.decided_by("transaction.timeout.ms", Some(Subject::producer(name)));
+    explanation.decided_by("transaction.timeout.ms", Some(RunEntity::producer(name)));
     explanation
 }
 
-fn aborted(run: &Run<'_>, known: &TransactionSnapshot, name: &str, steps: &Steps<'_>) -> Explanation {
+fn aborted(run: &RunFacts<'_>, known: &TransactionSnapshot, name: &str, steps: &Steps<'_>) -> Explanation {
     let shares_id = |name: &str| {
         let mut producers = run.snapshot.producers.iter();
         producers.any(|own| *own.name == *name && own.transactional_id.as_ref() == Some(&known.transactional_id))
@@ -172,7 +172,7 @@ fn aborted(run: &Run<'_>, known: &TransactionSnapshot, name: &str, steps: &Steps
     explanation.or(tr!("The transaction was aborted"));
     if is_takeover {
         let successor = run.owner_of(&known.transactional_id).map_or(name, |successor| successor);
-        explanation.about(Subject::producer(successor)).because(&match successor == name {
+        explanation.about(RunEntity::producer(successor)).because(&match successor == name {
             true => tr!("Its new instance initialized the same transactional.id, which fences the old one.").to_owned(),
             false => tr!(
                 "{successor} initialized the same transactional.id, which fences {producer}.",
@@ -181,7 +181,7 @@ fn aborted(run: &Run<'_>, known: &TransactionSnapshot, name: &str, steps: &Steps
         });
         explanation.because(tr!("A new process took over and can try again."));
         explanation.caused_by(run.cause(run.client_outage(name).filter(|outage| outage.index > since)));
-        explanation.decided_by("transactional.id", Some(Subject::producer(name)));
+        explanation.decided_by("transactional.id", Some(RunEntity::producer(name)));
     } else {
         let error = latest!(
             run,
@@ -197,7 +197,12 @@ fn aborted(run: &Run<'_>, known: &TransactionSnapshot, name: &str, steps: &Steps
 }
 
 /// Counts the records of a producer's latest transaction. Returns `None` if they are too far back to count.
-fn record_count(run: &Run<'_>, producer_id: u64, partitions: &[TopicPartition], opened: Option<&Event>) -> Option<u64> {
+fn record_count(
+    run: &RunFacts<'_>,
+    producer_id: u64,
+    partitions: &[TopicPartition],
+    opened: Option<&Event>,
+) -> Option<u64> {
     let opened = opened?.moment;
     let mut records = 0;
     for partition in partitions {

@@ -5,30 +5,30 @@ use engine::group::{GroupState, GroupType};
 use engine::snapshot::{GroupMemberSnapshot, GroupSnapshot};
 use messages::{tr, trn};
 
-use crate::explanation::{Color, Explanation, Subject};
+use crate::explanation::{Color, Explanation, RunEntity};
 use crate::find::Find;
 use crate::kind::Kind;
-use crate::run::Run;
+use crate::run::RunFacts;
 
-pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
+pub(super) fn add(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
     let stable = run.snapshot.groups.iter().filter(|group| group.state == GroupState::Stable);
     for group in stable.filter(|group| group.group_type != GroupType::Share) {
         let explanation = idle(run, group).or_else(|| uneven(run, group)).or_else(|| whole_topic(run, group));
         found.extend(explanation.map(|mut explanation| {
-            explanation.about(Subject::group(&group.group));
+            explanation.about(RunEntity::group(&group.group));
             explanation
         }));
     }
 }
 
-fn name_of<'a>(run: &Run<'a>, member: &GroupMemberSnapshot) -> Option<&'a Name> {
+fn name_of<'a>(run: &RunFacts<'a>, member: &GroupMemberSnapshot) -> Option<&'a Name> {
     Some(&run.inspection.member(&member.member)?.consumer)
 }
 
 fn blame_assignor(group: &GroupSnapshot, member: &Name, explanation: &mut Explanation) {
     let config =
         if group.group_type == GroupType::Classic { "partition.assignment.strategy" } else { "group.remote.assignor" };
-    explanation.decided_by(config, Some(Subject::consumer(member)));
+    explanation.decided_by(config, Some(RunEntity::consumer(member)));
 }
 
 fn explain_range(explanation: &mut Explanation) {
@@ -37,7 +37,7 @@ fn explain_range(explanation: &mut Explanation) {
         .because(tr!("The range assignor divides each topic separately."));
 }
 
-fn idle(run: &Run<'_>, state: &GroupSnapshot) -> Option<Explanation> {
+fn idle(run: &RunFacts<'_>, state: &GroupSnapshot) -> Option<Explanation> {
     let partitions: usize = state.members.iter().map(|member| member.assigned.len()).sum();
     let idle = state.members.iter().filter(|member| member.assigned.is_empty() && partitions > 0);
     let idle: Vec<&Name> = idle.filter_map(|member| name_of(run, member)).collect();
@@ -47,7 +47,7 @@ fn idle(run: &Run<'_>, state: &GroupSnapshot) -> Option<Explanation> {
     let mut explanation =
         Explanation::new(Kind::IdleMembers, Color::Neutral, trn!(count, "{consumers} is idle", "{consumers} are idle"));
     explanation.or(&trn!(consumers = count, "{consumers} consumer is idle", "{consumers} consumers are idle"));
-    explanation.counting(count as u64).subjects.extend(idle.iter().map(|name| Subject::consumer(name)));
+    explanation.counting(count as u64).subjects.extend(idle.iter().map(|name| RunEntity::consumer(name)));
 
     let members = state.members.len();
     if partitions < members {
@@ -65,7 +65,7 @@ fn idle(run: &Run<'_>, state: &GroupSnapshot) -> Option<Explanation> {
     Some(explanation)
 }
 
-fn uneven(run: &Run<'_>, group: &GroupSnapshot) -> Option<Explanation> {
+fn uneven(run: &RunFacts<'_>, group: &GroupSnapshot) -> Option<Explanation> {
     let busiest = group.members.iter().rev().max_by_key(|member| member.assigned.len())?;
     let lightest = group.members.iter().min_by_key(|member| member.assigned.len())?;
     let most = busiest.assigned.len();
@@ -84,7 +84,7 @@ fn uneven(run: &Run<'_>, group: &GroupSnapshot) -> Option<Explanation> {
         .or(tr!("The assignment is uneven"))
         .counting(most as u64)
         .subjects
-        .extend(names.map(|name| Subject::consumer(name)));
+        .extend(names.map(|name| RunEntity::consumer(name)));
     if busiest.topics.len() != lightest.topics.len()
         || busiest.topics.iter().any(|topic| !lightest.topics.contains(topic))
     {
@@ -97,7 +97,7 @@ fn uneven(run: &Run<'_>, group: &GroupSnapshot) -> Option<Explanation> {
 }
 
 /// Explains a member that has all of a topic to which the others subscribe too. The topic with the most records leads.
-fn whole_topic(run: &Run<'_>, group: &GroupSnapshot) -> Option<Explanation> {
+fn whole_topic(run: &RunFacts<'_>, group: &GroupSnapshot) -> Option<Explanation> {
     let is_shared =
         |topic: &Name| group.members.len() > 1 && group.members.iter().all(|own| own.topics.contains(topic));
     let topics = run.snapshot.user_topics().filter(|topic| topic.partitions.len() > 1 && is_shared(&topic.name));
@@ -114,8 +114,8 @@ fn whole_topic(run: &Run<'_>, group: &GroupSnapshot) -> Option<Explanation> {
     let assignor = &group.assignor;
     explanation
         .or(tr!("One member has a whole topic"))
-        .about(Subject::consumer(name))
-        .about(Subject::Topic(state.name.clone()));
+        .about(RunEntity::consumer(name))
+        .about(RunEntity::Topic(state.name.clone()));
     explanation.because(&tr!(
         "The {assignor} assignor balances only the number of partitions, not each topic or its traffic."
     ));

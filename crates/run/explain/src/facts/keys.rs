@@ -9,10 +9,10 @@ use messages::{tr, trn};
 use partitioner::{Client, KeyRule, KeylessRule, NullRule};
 use run_stats::Route;
 
-use crate::explanation::{Cause, Color, Explanation, Subject};
+use crate::explanation::{Cause, Color, Explanation, RunEntity};
 use crate::find::Find;
 use crate::kind::Kind;
-use crate::run::{NAMED_MAX, Run};
+use crate::run::{NAMED_MAX, RunFacts};
 use crate::split_keys::{self, SplitKey, SplitKeys};
 
 /// With fewer records, any distribution is chance.
@@ -20,7 +20,7 @@ const RECORDS_MIN: u64 = 12;
 /// The number of keys that are listed among the subjects.
 const SUBJECTS_MAX: usize = 32;
 
-impl Run<'_> {
+impl RunFacts<'_> {
     pub fn split_keys(&self) -> Rc<SplitKeys> {
         self.keys.split_keys(self.snapshot, self.evidence, self.timeline.observer().routes())
     }
@@ -73,22 +73,22 @@ pub(super) fn split_headline(keys: &[&str], partitions: usize, total: Option<u64
     };
     let mut explanation = Explanation::new(Kind::KeysSplit, Color::Amber, headline);
     explanation.or(&trn!(split, "{split} key is split", "{split} keys are split")).counting(split as u64);
-    explanation.subjects.extend(keys.iter().take(SUBJECTS_MAX).map(|key| Subject::Key((*key).into())));
+    explanation.subjects.extend(keys.iter().take(SUBJECTS_MAX).map(|key| RunEntity::Key((*key).into())));
     explanation
 }
 
 /// Explains the keys that a partitioner has sent to several partitions. The cause is that of `wanted`, or else that of
 /// the key that was split last.
-pub(crate) fn split(run: &Run<'_>, wanted: Option<&str>) -> Option<Explanation> {
+pub(crate) fn split(run: &RunFacts<'_>, wanted: Option<&str>) -> Option<Explanation> {
     let all = run.split_keys();
-    let is_drawn = |key: &&SplitKey| run.scope.draws(&Subject::Topic(Rc::clone(&key.topic)));
+    let is_drawn = |key: &&SplitKey| run.scope.draws(&RunEntity::Topic(Rc::clone(&key.topic)));
     let keys: Vec<&SplitKey> =
         all.keys.iter().filter(|key| key.cause != split_keys::Cause::ByHand).filter(is_drawn).collect();
     let example = *keys.iter().rfind(|key| wanted.is_none_or(|wanted| *key.key == *wanted))?;
     let names: Vec<&str> = keys.iter().map(|key| if key.key.is_empty() { "\"\"" } else { &*key.key }).collect();
     let partitions = keys.iter().map(|key| key.places.len()).max()?;
     let mut explanation = split_headline(&names, partitions, all.is_complete.then_some(all.total));
-    explanation.about(Subject::Topic(Rc::clone(&example.topic)));
+    explanation.about(RunEntity::Topic(Rc::clone(&example.topic)));
 
     let arrive = |place: usize| {
         let partition = TopicPartition { topic: Rc::clone(&example.topic), partition: example.places[place].partition };
@@ -111,15 +111,15 @@ pub(crate) fn split(run: &Run<'_>, wanted: Option<&str>) -> Option<Explanation> 
 }
 
 /// Adds what moved a key between two records, and returns it as a sentence.
-fn add_reason(run: &Run<'_>, key: &SplitKey, records: [&Record; 2], explanation: &mut Explanation) -> String {
+fn add_reason(run: &RunFacts<'_>, key: &SplitKey, records: [&Record; 2], explanation: &mut Explanation) -> String {
     let [first, second] = records;
-    let owner = Subject::producer(&second.producer);
+    let owner = RunEntity::producer(&second.producer);
     let sender = run.evidence.sender(second.id);
     let partitioner = match sender.as_ref().is_some_and(|sender| sender.is_librdkafka) {
         true => "partitioner",
         false => "partitioner.class",
     };
-    explanation.about(Subject::producer(&first.producer)).about(owner.clone());
+    explanation.about(RunEntity::producer(&first.producer)).about(owner.clone());
     match &key.cause {
         split_keys::Cause::Libraries { before, after } => {
             let restart = latest!(run, EventKind::ProducerStarted { producer, .. } if *producer == second.producer);
@@ -160,7 +160,7 @@ fn add_reason(run: &Run<'_>, key: &SplitKey, records: [&Record; 2], explanation:
 }
 
 /// Whether the records are from two producers that have since been made to partition keys in the same way.
-fn hash_alike(run: &Run<'_>, records: [&Record; 2]) -> bool {
+fn hash_alike(run: &RunFacts<'_>, records: [&Record; 2]) -> bool {
     let rule = |record: &Record| Some(partitioner::client(&run.snapshot.producer(&record.producer)?.client)?.key_rule);
     let [first, second] = records;
     first.producer != second.producer
@@ -169,7 +169,7 @@ fn hash_alike(run: &Run<'_>, records: [&Record; 2]) -> bool {
 }
 
 /// Whether a record's producer has been restarted with the rule for keys that it had when it sent that record.
-fn hashes_as_before(run: &Run<'_>, record: &Record) -> bool {
+fn hashes_as_before(run: &RunFacts<'_>, record: &Record) -> bool {
     let then = run.evidence.sender(record.id).map(|sender| sender.client.key_rule);
     let now = run.snapshot.producer(&record.producer).and_then(|producer| partitioner::client(&producer.client));
     matches!(then, Some(KeyRule::Hash { .. })) && then == now.map(|client| client.key_rule)
@@ -181,14 +181,14 @@ fn hash_name(client: &Client) -> Option<&'static str> {
 }
 
 /// Explains the first topic that has most of its records in one partition.
-pub(super) fn concentration(run: &Run<'_>) -> Option<Explanation> {
+pub(super) fn concentration(run: &RunFacts<'_>) -> Option<Explanation> {
     let topics = run.snapshot.user_topics().filter(|topic| topic.partitions.len() > 1);
     topics
-        .filter(|topic| run.scope.draws(&Subject::Topic(Rc::clone(&topic.name))))
+        .filter(|topic| run.scope.draws(&RunEntity::Topic(Rc::clone(&topic.name))))
         .find_map(|topic| concentrated(run, topic))
 }
 
-fn concentrated(run: &Run<'_>, topic: &TopicSnapshot) -> Option<Explanation> {
+fn concentrated(run: &RunFacts<'_>, topic: &TopicSnapshot) -> Option<Explanation> {
     let fullest = topic.partitions.iter().max_by_key(|state| state.record_count)?;
     let name = |number: u32| TopicPartition { topic: Rc::clone(&topic.name), partition: number };
     let stored: u64 = topic.partitions.iter().map(|state| state.record_count).sum();
@@ -218,7 +218,7 @@ fn concentrated(run: &Run<'_>, topic: &TopicSnapshot) -> Option<Explanation> {
     let mut explanation = Explanation::new(Kind::OnePartition, Color::Neutral, headline);
     // Translators: A short form of "{partition} has {records} of {total} records".
     explanation.or(&tr!("{partition} has {records} of {total}"));
-    explanation.counting(records).about(Subject::Partition(at.clone())).about(Subject::producer(&sender.name));
+    explanation.counting(records).about(RunEntity::Partition(at.clone())).about(RunEntity::producer(&sender.name));
     let all = run.split_keys();
     let busiest = all.busiest.iter().find(|key| key.partition == at && key.records * 2 > records);
     if let Some(busiest) = busiest {
@@ -238,9 +238,9 @@ fn concentrated(run: &Run<'_>, topic: &TopicSnapshot) -> Option<Explanation> {
         explanation.lesson = explanation.kind.lesson();
         explanation
             .because_both(&share, tr!("One key always goes to the same partition."))
-            .about(Subject::Key(Rc::clone(key)));
+            .about(RunEntity::Key(Rc::clone(key)));
     } else if record.key.is_none() {
-        add_keyless_rule(sender.client, Subject::producer(&sender.name), &mut explanation)?;
+        add_keyless_rule(sender.client, RunEntity::producer(&sender.name), &mut explanation)?;
     } else if matches!(run.timeline.observer().routes().of(&topic.name, &record), Route::Hashed { .. }) {
         explanation.kind = Kind::HotKey;
         explanation.lesson = explanation.kind.lesson();
@@ -252,7 +252,7 @@ fn concentrated(run: &Run<'_>, topic: &TopicSnapshot) -> Option<Explanation> {
 }
 
 /// Says why records without a key stay in one partition. Returns `None` if the library's rule does not explain it.
-fn add_keyless_rule(client: &Client, producer: Subject, explanation: &mut Explanation) -> Option<()> {
+fn add_keyless_rule(client: &Client, producer: RunEntity, explanation: &mut Explanation) -> Option<()> {
     let (rule, config) = match client.keyless {
         _ if client.null_rule == NullRule::HashedAsEmpty => {
             (tr!("This library hashes a missing key like an empty one."), None)

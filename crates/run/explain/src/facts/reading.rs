@@ -9,16 +9,16 @@ use engine::{Command, Duration, EventKind};
 use messages::{tr, trn};
 
 use crate::events::transactions::steps;
-use crate::explanation::{Cause, Color, Explanation, Subject};
+use crate::explanation::{Cause, Color, Explanation, RunEntity};
 use crate::find::Find;
 use crate::kind::Kind;
 use crate::origins::deletion;
-use crate::run::Run;
+use crate::run::RunFacts;
 
 /// A consumer that commits past markers does so within two auto-commit intervals.
 const MARKER_LAG_AFTER: Duration = Duration::from_secs(10);
 
-pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
+pub(super) fn add(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
     let consumers = &run.inspection.consumers;
     // Records that are gone matter more than the pause that let it happen.
     found.splice(..0, consumers.iter().find_map(|consumer| deleted_unread(run, consumer)));
@@ -30,7 +30,7 @@ pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
     }
 }
 
-fn started_late(run: &Run<'_>, consumer: &ConsumerInspection) -> Option<Explanation> {
+fn started_late(run: &RunFacts<'_>, consumer: &ConsumerInspection) -> Option<Explanation> {
     let group = consumer.group.as_ref().filter(|_| consumer.starts_at_end || consumer.is_share)?;
     let records = Some(run.audit.before_start(group)).filter(|records| *records > 0)?;
     // After a seek or a reset of its offsets, the group is where somebody wanted it to be.
@@ -58,8 +58,8 @@ fn started_late(run: &Run<'_>, consumer: &ConsumerInspection) -> Option<Explanat
         .because(&tr!("It had no committed offset, and {config} is latest, so it started at the end of the log."));
     explanation
         .because(&format!("{config}=latest"))
-        .about(Subject::group(group))
-        .about(Subject::consumer(&consumer.name));
+        .about(RunEntity::group(group))
+        .about(RunEntity::consumer(&consumer.name));
     let first_round = crate::rebalance::latest(run, group).filter(|rebalance| rebalance.is_first);
     let joined = latest!(
         run,
@@ -73,13 +73,13 @@ fn started_late(run: &Run<'_>, consumer: &ConsumerInspection) -> Option<Explanat
     explanation.caused_by(end.map(|end| Cause::of_event(end, assigned)));
     explanation.decided_by(
         config,
-        Some(if consumer.is_share { Subject::group(group) } else { Subject::consumer(&consumer.name) }),
+        Some(if consumer.is_share { RunEntity::group(group) } else { RunEntity::consumer(&consumer.name) }),
     );
     Some(explanation)
 }
 
 /// Explains records that were deleted ahead of a consumer which has not fetched since.
-fn deleted_unread(run: &Run<'_>, consumer: &ConsumerInspection) -> Option<Explanation> {
+fn deleted_unread(run: &RunFacts<'_>, consumer: &ConsumerInspection) -> Option<Explanation> {
     if !matches!(consumer.state, ConsumerState::NotPolling | ConsumerState::Frozen) {
         return None;
     }
@@ -97,12 +97,15 @@ fn deleted_unread(run: &Run<'_>, consumer: &ConsumerInspection) -> Option<Explan
     explanation.because_both(&tr!("The position of {reader} is below the log start offset."), &deletion);
     let moved = latest!(run, EventKind::LogStartMoved { partition: own, .. } if own == partition);
     explanation.caused_by(run.cause(run.poll_fault(&consumer.name))).caused_by(run.cause(moved));
-    explanation.counting(records).about(Subject::consumer(&consumer.name)).about(Subject::Partition(partition.clone()));
+    explanation
+        .counting(records)
+        .about(RunEntity::consumer(&consumer.name))
+        .about(RunEntity::Partition(partition.clone()));
     Some(explanation)
 }
 
 /// The producer id of a record's transaction, if that was aborted.
-fn aborted_by(run: &Run<'_>, read: &ReadRecord) -> Option<u64> {
+fn aborted_by(run: &RunFacts<'_>, read: &ReadRecord) -> Option<u64> {
     let state = run.snapshot.partition(&read.topic, read.partition)?;
     let mut around =
         state.aborted.iter().filter(|own| (own.first_offset..own.last_offset).contains(&read.offset)).peekable();
@@ -113,7 +116,7 @@ fn aborted_by(run: &Run<'_>, read: &ReadRecord) -> Option<u64> {
 }
 
 /// Explains aborted records among the latest that a consumer has received.
-fn read_aborted(run: &Run<'_>, client: &ConsumerSnapshot) -> Option<Explanation> {
+fn read_aborted(run: &RunFacts<'_>, client: &ConsumerSnapshot) -> Option<Explanation> {
     if client.is_read_committed {
         return None;
     }
@@ -137,10 +140,10 @@ fn read_aborted(run: &Run<'_>, client: &ConsumerSnapshot) -> Option<Explanation>
         "It uses read_uncommitted, which delivers the records of {producer} whether or not they commit."
     ));
     explanation.because(tr!("read_uncommitted returns aborted records."));
-    explanation.about(Subject::consumer(&client.name)).about(Subject::producer(&read.record.producer));
+    explanation.about(RunEntity::consumer(&client.name)).about(RunEntity::producer(&read.record.producer));
     explanation
-        .about(Subject::Topic(read.topic.clone()))
-        .decided_by("isolation.level", Some(Subject::consumer(&client.name)));
+        .about(RunEntity::Topic(read.topic.clone()))
+        .decided_by("isolation.level", Some(RunEntity::consumer(&client.name)));
 
     let known = run.snapshot.transactions.iter().find(|known| known.producer_id == producer_id);
     let steps = known.map(|known| steps(run, &known.transactional_id));
@@ -174,7 +177,7 @@ fn read_aborted(run: &Run<'_>, client: &ConsumerSnapshot) -> Option<Explanation>
 }
 
 /// Explains a lag that consists only of transaction markers.
-fn marker_lag(run: &Run<'_>, offsets: &GroupOffsetsSnapshot) -> Option<Explanation> {
+fn marker_lag(run: &RunFacts<'_>, offsets: &GroupOffsetsSnapshot) -> Option<Explanation> {
     let mut lag = 0;
     let mut partitions = Vec::new();
     for (partition, committed) in &offsets.committed {
@@ -195,7 +198,7 @@ fn marker_lag(run: &Run<'_>, offsets: &GroupOffsetsSnapshot) -> Option<Explanati
     explanation
         .or(tr!("The lag is only markers"))
         .counting(lag)
-        .about(Subject::group(group))
+        .about(RunEntity::group(group))
         .about_partitions(&partitions);
     explanation
         .because(tr!("A transaction marker takes an offset, and this client does not commit past the last marker."));

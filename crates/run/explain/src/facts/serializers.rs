@@ -5,13 +5,12 @@
 use engine::Command;
 use engine::event::TopicPartition;
 use engine::scenario::Workload;
-use engine::sorting::Order;
 use messages::tr;
 use partitioner::encoding::Encoding;
 
 use super::keys::split_headline;
-use crate::explanation::{Explanation, Subject};
-use crate::run::Run;
+use crate::explanation::{Explanation, RunEntity};
+use crate::run::RunFacts;
 
 /// The number of sends and of a workload's keys that are compared.
 const KEYS_MAX: usize = 512;
@@ -40,7 +39,7 @@ fn of_workload(workload: &Workload) -> Origin<'_> {
     (&workload.topic, encoding(&workload.key_encoding), Keys::Of(workload))
 }
 
-fn origins<'a>(run: &Run<'a>) -> Vec<Origin<'a>> {
+fn origins<'a>(run: &RunFacts<'a>) -> Vec<Origin<'a>> {
     let scenario = run.timeline.scenario();
     let scripted = scenario.script.iter().map(|scripted| &scripted.command);
     let commands = scripted.chain(run.timeline.applied_commands().iter().map(|timed| &*timed.command));
@@ -56,7 +55,7 @@ fn origins<'a>(run: &Run<'a>) -> Vec<Origin<'a>> {
     declared.chain(of_commands).take(KEYS_MAX).collect()
 }
 
-fn sent_keys<'a>(run: &Run<'a>) -> Vec<Sent<'a>> {
+fn sent_keys<'a>(run: &RunFacts<'a>) -> Vec<Sent<'a>> {
     let origins = origins(run);
     let mut sent = Vec::new();
     if origins.windows(2).all(|pair| pair[0].1 == pair[1].1) {
@@ -73,12 +72,12 @@ fn sent_keys<'a>(run: &Run<'a>) -> Vec<Sent<'a>> {
         };
         sent.extend(texts.into_iter().map(|key| Sent { topic, key, encoding }));
     }
-    sent.order();
+    sent.sort_unstable();
     sent.dedup();
     sent
 }
 
-pub(super) fn split(run: &Run<'_>) -> Option<Explanation> {
+pub(super) fn split(run: &RunFacts<'_>) -> Option<Explanation> {
     let sent = sent_keys(run);
     let locate = |sent: &Sent<'_>| {
         let encoding = Encoding::from_id(sent.encoding)?;
@@ -93,11 +92,11 @@ pub(super) fn split(run: &Run<'_>) -> Option<Explanation> {
     let mut keys: Vec<&str> = split.iter().map(|(key, _)| *key).collect();
     keys.dedup();
     let mut explanation = split_headline(&keys, 2, None);
-    explanation.about(Subject::Topic(places[0].1.topic.clone()));
+    explanation.about(RunEntity::Topic(places[0].1.topic.clone()));
     let mut producers = Vec::new();
     for (_, partition, offset) in places {
         let (record, step) = run.arrival(key, partition, *offset)?;
-        let subject = Subject::producer(&record.producer);
+        let subject = RunEntity::producer(&record.producer);
         explanation.about(subject.clone()).caused_by(Some(step)).decided_by("key.serializer", Some(subject));
         producers.push(run.label(&record.producer).to_owned());
     }

@@ -8,15 +8,15 @@ use engine::share::ShareEvent;
 use engine::{Event, EventKind, Time};
 use messages::tr;
 
-use crate::explanation::{Explanation, Subject};
+use crate::explanation::{Explanation, RunEntity};
 use crate::origins::{deletion, disruption, interruption};
-use crate::run::Run;
+use crate::run::RunFacts;
 
-pub fn reprocessed(run: &Run<'_>, finding: &Finding, explanation: &mut Explanation) {
+pub fn reprocessed(run: &RunFacts<'_>, finding: &Finding, explanation: &mut Explanation) {
     let Some(group) = &finding.group else { return };
     let members = run.consumers_of(group);
     let Some(member) = members.first() else { return };
-    let owner = Some(Subject::consumer(&member.name));
+    let owner = Some(RunEntity::consumer(&member.name));
 
     if member.is_share {
         let returned = latest!(
@@ -54,7 +54,7 @@ pub fn reprocessed(run: &Run<'_>, finding: &Finding, explanation: &mut Explanati
 }
 
 /// The event that left a group without a valid offset in a partition, if nothing has disrupted the group since.
-fn forced_reset<'a>(run: &Run<'a>, group: &Name, wanted: &TopicPartition) -> Option<&'a Event> {
+fn forced_reset<'a>(run: &RunFacts<'a>, group: &Name, wanted: &TopicPartition) -> Option<&'a Event> {
     let members = run.consumers_of(group);
     let reset = run.latest(&|kind| match kind {
         EventKind::Group(GroupEvent::OffsetsRemoved { group: own, partitions, .. }) => {
@@ -68,11 +68,11 @@ fn forced_reset<'a>(run: &Run<'a>, group: &Name, wanted: &TopicPartition) -> Opt
     interruption(run, group).is_none_or(|(event, _)| event.index < reset.index).then_some(reset)
 }
 
-pub fn skipped(run: &Run<'_>, finding: &Finding, since: Time, explanation: &mut Explanation) {
+pub fn skipped(run: &RunFacts<'_>, finding: &Finding, since: Time, explanation: &mut Explanation) {
     let Some(group) = &finding.group else { return };
     let members = run.consumers_of(group);
     let Some(member) = members.first() else { return };
-    let owner = Some(Subject::consumer(&member.name));
+    let owner = Some(RunEntity::consumer(&member.name));
     let reset = forced_reset(run, group, &finding.partition);
 
     // A reset to the end of the log also skips the records that the deletion has left.
@@ -108,7 +108,7 @@ pub fn skipped(run: &Run<'_>, finding: &Finding, since: Time, explanation: &mut 
     if let Some((event, consumer)) = interrupted
         && (event.moment.time == since || (commits_early(consumer.commits) && !member.starts_at_end))
     {
-        let owner = Subject::consumer(&consumer.name);
+        let owner = RunEntity::consumer(&consumer.name);
         let (rule, config) = match consumer.commits {
             CommitTiming::InBackground if consumer.is_librdkafka => (
                 tr!("Auto-commit had committed the offsets in the background, before the work was done."),

@@ -6,21 +6,21 @@ use engine::{Event, EventKind, NodeId};
 use messages::tr;
 
 use crate::events::elections::Election;
-use crate::explanation::{Explanation, Subject};
+use crate::explanation::{Explanation, RunEntity};
 use crate::facts::keys;
 use crate::find::Find;
 use crate::origins::{disruption, provocation};
-use crate::run::Run;
+use crate::run::RunFacts;
 
-fn sender(run: &Run<'_>, finding: &Finding, explanation: &mut Explanation) -> Option<ProducerInspection> {
+fn sender(run: &RunFacts<'_>, finding: &Finding, explanation: &mut Explanation) -> Option<ProducerInspection> {
     let sender = run.evidence.sender(finding.record.as_ref()?.id)?;
-    explanation.about(Subject::producer(&sender.name));
+    explanation.about(RunEntity::producer(&sender.name));
     Some(sender)
 }
 
-pub fn lost(run: &Run<'_>, finding: &Finding, explanation: &mut Explanation) {
+pub fn lost(run: &RunFacts<'_>, finding: &Finding, explanation: &mut Explanation) {
     let sender = sender(run, finding, explanation);
-    let topic = Some(Subject::Topic(finding.partition.topic.clone()));
+    let topic = Some(RunEntity::Topic(finding.partition.topic.clone()));
     let weak_sender = sender.as_ref().filter(|sender| sender.acks != -1);
     let replicas = run.state_of(&finding.partition).map_or(&[][..], |state| &state.replicas);
 
@@ -33,7 +33,7 @@ pub fn lost(run: &Run<'_>, finding: &Finding, explanation: &mut Explanation) {
         let fault = run.cause(faults.max_by_key(|event| event.index));
         let producer = run.label(&sender.name);
         explanation.because(&tr!("{producer} uses acks=0, so it never learns that a record did not arrive."));
-        explanation.because("acks=0").caused_by(fault).decided_by("acks", Some(Subject::producer(&sender.name)));
+        explanation.because("acks=0").caused_by(fault).decided_by("acks", Some(RunEntity::producer(&sender.name)));
         return;
     }
 
@@ -66,7 +66,7 @@ pub fn lost(run: &Run<'_>, finding: &Finding, explanation: &mut Explanation) {
             let outage = run.cause(run.broker_outage(*broker)).map(|cause| cause.sentence()).unwrap_or_default();
             explanation.because_both(&tr!("{producer} uses acks={acks}, and only the leader had the data."), &outage);
             explanation.because(&tr!("{producer} uses acks={acks}."));
-            explanation.decided_by("acks", Some(Subject::producer(&sender.name)));
+            explanation.decided_by("acks", Some(RunEntity::producer(&sender.name)));
         }
         _ if wiped.is_some() => {
             explanation.because_of(
@@ -83,7 +83,7 @@ pub fn lost(run: &Run<'_>, finding: &Finding, explanation: &mut Explanation) {
 }
 
 /// The retry of a batch to the finding's partition, which is added to the chain with what provoked it.
-fn retry<'a>(run: &Run<'a>, name: &str, finding: &Finding, explanation: &mut Explanation) -> Option<&'a Event> {
+fn retry<'a>(run: &RunFacts<'a>, name: &str, finding: &Finding, explanation: &mut Explanation) -> Option<&'a Event> {
     let retried = latest!(
         run,
         EventKind::BatchRetried { producer, batch, .. }
@@ -93,14 +93,14 @@ fn retry<'a>(run: &Run<'a>, name: &str, finding: &Finding, explanation: &mut Exp
     Some(retried)
 }
 
-pub fn duplicated(run: &Run<'_>, finding: &Finding, explanation: &mut Explanation) {
+pub fn duplicated(run: &RunFacts<'_>, finding: &Finding, explanation: &mut Explanation) {
     let fallback = tr!("The same data was written to the log again.");
     let Some(sender) = sender(run, finding, explanation) else {
         explanation.because(fallback);
         return;
     };
     let producer = run.label(&sender.name);
-    let owner = Some(Subject::producer(&sender.name));
+    let owner = Some(RunEntity::producer(&sender.name));
     let application = run.snapshot.producer(&sender.name).and_then(engine::pipeline::consumer_of);
     let failure = latest!(run, EventKind::SendFailed { producer, .. } if *producer == sender.name);
     let id = finding.record.as_ref().map(|record| record.id);
@@ -114,7 +114,7 @@ pub fn duplicated(run: &Run<'_>, finding: &Finding, explanation: &mut Explanatio
         explanation.because(&tr!("{producer} retried a batch that was already stored, and enable.idempotence is off."));
         explanation.because(tr!("A retry without idempotence wrote it again.")).decided_by("enable.idempotence", owner);
     } else if let Some(consumer) = application.and_then(|name| run.inspection.consumer(name)) {
-        explanation.about(Subject::consumer(&consumer.name));
+        explanation.about(RunEntity::consumer(&consumer.name));
         let group = consumer.group.as_ref().unwrap_or(&consumer.name);
         let disruption = disruption(run, group, explanation);
         let is_transactional = run.snapshot.producer(&sender.name).is_some_and(|own| own.transactional_id.is_some());
@@ -131,7 +131,7 @@ pub fn duplicated(run: &Run<'_>, finding: &Finding, explanation: &mut Explanatio
     }
 }
 
-pub fn reordered(run: &Run<'_>, finding: &Finding, explanation: &mut Explanation) {
+pub fn reordered(run: &RunFacts<'_>, finding: &Finding, explanation: &mut Explanation) {
     let sender = sender(run, finding, explanation);
     let key = finding.record.as_ref().and_then(|record| record.key_text.as_deref());
 
@@ -139,7 +139,7 @@ pub fn reordered(run: &Run<'_>, finding: &Finding, explanation: &mut Explanation
     if let Some(sender) = sender.as_ref().filter(|sender| !sender.is_idempotent && finding.group.is_none())
         && retry(run, &sender.name, finding, explanation).is_some()
     {
-        let owner = Subject::producer(&sender.name);
+        let owner = RunEntity::producer(&sender.name);
         let producer = run.label(&sender.name);
         explanation.because(&tr!("A later batch overtook one that {producer} retried, and enable.idempotence is off."));
         explanation

@@ -3,13 +3,12 @@
 use engine::event::TopicPartition;
 use engine::inspection::{Owner, TimerKind};
 use engine::snapshot::PartitionSnapshot;
-use engine::sorting::Order;
 use engine::{Event, EventKind, NodeId};
 use messages::{tr, trn};
 
-use crate::explanation::{Color, Explanation, Subject};
+use crate::explanation::{Color, Explanation, RunEntity};
 use crate::kind::Kind;
-use crate::run::Run;
+use crate::run::RunFacts;
 
 /// The partitions that have the same trouble.
 struct Troubled<'a> {
@@ -19,11 +18,11 @@ struct Troubled<'a> {
     state: &'a PartitionSnapshot,
 }
 
-pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
+pub(super) fn add(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
     let mut all: Vec<Troubled<'_>> = Vec::new();
     for (partition, state) in run.partitions() {
         let Some(kind) = trouble(run, &partition, state) else { continue };
-        if !run.scope.draws(&Subject::Partition(partition.clone())) {
+        if !run.scope.draws(&RunEntity::Partition(partition.clone())) {
             continue;
         }
         match all.iter_mut().find(|own| own.kind == kind) {
@@ -32,7 +31,7 @@ pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
         }
     }
     // One failed broker often causes several of these, and a partition that cannot be used at all matters most.
-    all.order_by_key(|troubled| !matches!(troubled.kind, Kind::Offline | Kind::LeaderDown | Kind::LeaderCutOff));
+    all.sort_by_key(|troubled| !matches!(troubled.kind, Kind::Offline | Kind::LeaderDown | Kind::LeaderCutOff));
     for troubled in &all {
         let mut explanation = match troubled.kind {
             Kind::Offline => offline(run, troubled),
@@ -54,7 +53,7 @@ pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
     found.extend(no_controller(run));
 }
 
-fn trouble(run: &Run<'_>, partition: &TopicPartition, state: &PartitionSnapshot) -> Option<Kind> {
+fn trouble(run: &RunFacts<'_>, partition: &TopicPartition, state: &PartitionSnapshot) -> Option<Kind> {
     let Some(leader) = state.leader else { return Some(Kind::Offline) };
     let has_no_session = run.inspection.timer(TimerKind::BrokerSession, &Owner::Broker(leader)).is_some();
     let is_isolated = run.is_cut(&NodeId::Broker { id: leader }, &NodeId::Controller);
@@ -83,19 +82,19 @@ fn laggard(state: &PartitionSnapshot) -> Option<u32> {
     behind.min_by_key(|log| log.log_end_offset).map(|log| log.broker)
 }
 
-fn topic_of(troubled: &Troubled<'_>) -> Option<Subject> {
-    Some(Subject::Topic(troubled.partitions[0].topic.clone()))
+fn topic_of(troubled: &Troubled<'_>) -> Option<RunEntity> {
+    Some(RunEntity::Topic(troubled.partitions[0].topic.clone()))
 }
 
-fn add_waiting_producers(run: &Run<'_>, partitions: &[TopicPartition], explanation: &mut Explanation) {
+fn add_waiting_producers(run: &RunFacts<'_>, partitions: &[TopicPartition], explanation: &mut Explanation) {
     for (producer, partition, _) in run.audit.unacknowledged(run.evidence) {
         if partitions.contains(&partition) {
-            explanation.holding_up(Subject::Producer(producer));
+            explanation.holding_up(RunEntity::Producer(producer));
         }
     }
 }
 
-fn unavailable(run: &Run<'_>, troubled: &Troubled<'_>, color: Color) -> Explanation {
+fn unavailable(run: &RunFacts<'_>, troubled: &Troubled<'_>, color: Color) -> Explanation {
     let count = troubled.partitions.len();
     let partitions = run.partition_names(&troubled.partitions);
     // Translators: {partitions} is the name of a partition, two names, or a label such as "3 partitions".
@@ -109,7 +108,7 @@ fn unavailable(run: &Run<'_>, troubled: &Troubled<'_>, color: Color) -> Explanat
     explanation
 }
 
-fn failing_leader(run: &Run<'_>, troubled: &Troubled<'_>) -> Explanation {
+fn failing_leader(run: &RunFacts<'_>, troubled: &Troubled<'_>) -> Explanation {
     let broker = troubled.state.leader.unwrap_or_default();
     let mut explanation = unavailable(run, troubled, Color::Amber);
     let mut consequence = tr!("The controller elects a new leader only when that broker's session expires.");
@@ -120,12 +119,12 @@ fn failing_leader(run: &Run<'_>, troubled: &Troubled<'_>) -> Explanation {
     } else if run.snapshot.controller.is_none() {
         consequence = tr!("No new leader can be elected without an active controller.");
     }
-    explanation.because_of(run.cause(run.broker_fault(broker)), consequence).blocked_by(Subject::Broker(broker));
+    explanation.because_of(run.cause(run.broker_fault(broker)), consequence).blocked_by(RunEntity::Broker(broker));
     run.ends_with(&mut explanation, run.inspection.timer(TimerKind::BrokerSession, &Owner::Broker(broker)));
     explanation
 }
 
-fn offline(run: &Run<'_>, troubled: &Troubled<'_>) -> Explanation {
+fn offline(run: &RunFacts<'_>, troubled: &Troubled<'_>) -> Explanation {
     let state = troubled.state;
     let mut explanation = unavailable(run, troubled, Color::Red);
     let last = state.leader.iter().chain(&state.isr).chain(&state.elr).chain(&state.last_known_elr);
@@ -155,23 +154,23 @@ fn offline(run: &Run<'_>, troubled: &Troubled<'_>) -> Explanation {
         explanation.caused_by(run.cause(latest!(run, EventKind::LeaderLost { partition } if partition == first)));
     }
     if let Some(last) = last {
-        explanation.blocked_by(Subject::Broker(last));
+        explanation.blocked_by(RunEntity::Broker(last));
     }
     explanation
 }
 
 /// Adds the replicas outside the ISR and their faults.
-fn add_missing_replicas(run: &Run<'_>, troubled: &Troubled<'_>, explanation: &mut Explanation) {
+fn add_missing_replicas(run: &RunFacts<'_>, troubled: &Troubled<'_>, explanation: &mut Explanation) {
     let state = troubled.state;
     for broker in state.replicas.iter().filter(|id| !state.isr.contains(id)) {
         let leader_fault = || run.fetch_fault(state.leader?);
         explanation
-            .blocked_by(Subject::Broker(*broker))
+            .blocked_by(RunEntity::Broker(*broker))
             .caused_by(run.cause(run.broker_fault(*broker).or_else(leader_fault)));
     }
 }
 
-fn add_isr_change(run: &Run<'_>, troubled: &Troubled<'_>, explanation: &mut Explanation) {
+fn add_isr_change(run: &RunFacts<'_>, troubled: &Troubled<'_>, explanation: &mut Explanation) {
     let first = &troubled.partitions[0];
     let shrunk = latest!(
         run,
@@ -181,7 +180,7 @@ fn add_isr_change(run: &Run<'_>, troubled: &Troubled<'_>, explanation: &mut Expl
     explanation.caused_by(run.cause(shrunk));
 }
 
-fn below_min_isr(run: &Run<'_>, troubled: &Troubled<'_>) -> Explanation {
+fn below_min_isr(run: &RunFacts<'_>, troubled: &Troubled<'_>) -> Explanation {
     let partitions = run.partition_names(&troubled.partitions);
     let count = troubled.partitions.len();
     // Translators: {partitions} is the name of a partition, two names, or a label such as "3 partitions".
@@ -215,7 +214,7 @@ fn below_min_isr(run: &Run<'_>, troubled: &Troubled<'_>) -> Explanation {
     explanation
 }
 
-fn awaiting_follower(run: &Run<'_>, troubled: &Troubled<'_>) -> Explanation {
+fn awaiting_follower(run: &RunFacts<'_>, troubled: &Troubled<'_>) -> Explanation {
     let broker = laggard(troubled.state).unwrap_or_default();
     let states = troubled.partitions.iter().filter_map(|partition| run.state_of(partition));
     let records: u64 = states.map(|state| state.log_end_offset - state.high_watermark).sum();
@@ -229,14 +228,14 @@ fn awaiting_follower(run: &Run<'_>, troubled: &Troubled<'_>) -> Explanation {
     let fault = run.broker_fault(broker).or_else(|| run.fetch_fault(troubled.state.leader?));
     explanation
         .because_of(run.cause(fault), tr!("While that follower is in the ISR, it holds back the high watermark."));
-    explanation.counting(records).blocked_by(Subject::Broker(broker));
+    explanation.counting(records).blocked_by(RunEntity::Broker(broker));
     let timer = run.inspection.timers.iter().find(|timer| timer.owner == Owner::Broker(broker));
     run.ends_with(&mut explanation, timer);
     explanation.decided_by("replica.lag.time.max.ms", None);
     explanation
 }
 
-fn reassigning(run: &Run<'_>, troubled: &Troubled<'_>) -> Explanation {
+fn reassigning(run: &RunFacts<'_>, troubled: &Troubled<'_>) -> Explanation {
     let partitions = run.partition_names(&troubled.partitions);
     let count = troubled.partitions.len();
     // Translators: {partitions} is the name of a partition, two names, or a label such as "3 partitions".
@@ -263,7 +262,7 @@ fn reassigning(run: &Run<'_>, troubled: &Troubled<'_>) -> Explanation {
     if fault.is_some() {
         explanation.color = Color::Amber;
     }
-    explanation.because_of(run.cause(fault), &progress).blocked_by(Subject::Broker(broker));
+    explanation.because_of(run.cause(fault), &progress).blocked_by(RunEntity::Broker(broker));
     if is_throttled {
         explanation.decided_by("follower.replication.throttled.rate", None);
     }
@@ -281,7 +280,7 @@ struct AwaitedReplica<'a> {
 }
 
 /// A reassignment waits for its new replicas. If it lowers the replication factor, it also waits for those that stay.
-fn awaited_replicas<'a>(run: &Run<'a>, partition: &'a TopicPartition) -> Vec<AwaitedReplica<'a>> {
+fn awaited_replicas<'a>(run: &RunFacts<'a>, partition: &'a TopicPartition) -> Vec<AwaitedReplica<'a>> {
     let Some(state) = run.state_of(partition) else { return Vec::new() };
     let is_shrinking = state.adding.len() < state.removing.len();
     let is_needed = |id: &u32| state.adding.contains(id) || (is_shrinking && !state.removing.contains(id));
@@ -296,7 +295,7 @@ fn awaited_replicas<'a>(run: &Run<'a>, partition: &'a TopicPartition) -> Vec<Awa
 }
 
 /// The fault that keeps a follower out of the ISR. A slow link does not, and neither does a cut to another follower.
-fn catch_up_fault<'a>(run: &Run<'a>, state: &PartitionSnapshot, broker: u32) -> Option<&'a Event> {
+fn catch_up_fault<'a>(run: &RunFacts<'a>, state: &PartitionSnapshot, broker: u32) -> Option<&'a Event> {
     let fault = run.broker_fault(broker)?;
     let follower = NodeId::Broker { id: broker };
     let leader = NodeId::Broker { id: state.leader? };
@@ -305,7 +304,7 @@ fn catch_up_fault<'a>(run: &Run<'a>, state: &PartitionSnapshot, broker: u32) -> 
     (!is_of_link || is_cut_off || !run.is_up(broker)).then_some(fault)
 }
 
-fn under_replicated(run: &Run<'_>, troubled: &Troubled<'_>) -> Explanation {
+fn under_replicated(run: &RunFacts<'_>, troubled: &Troubled<'_>) -> Explanation {
     let partitions = run.partition_names(&troubled.partitions);
     let count = troubled.partitions.len();
     // Translators: {partitions} is the name of a partition, two names, or a label such as "3 partitions".
@@ -329,7 +328,7 @@ fn under_replicated(run: &Run<'_>, troubled: &Troubled<'_>) -> Explanation {
     explanation
 }
 
-fn no_controller(run: &Run<'_>) -> Option<Explanation> {
+fn no_controller(run: &RunFacts<'_>) -> Option<Explanation> {
     if run.snapshot.controller.is_some() || run.now.0 == 0 {
         return None;
     }

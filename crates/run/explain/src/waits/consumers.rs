@@ -7,12 +7,12 @@ use engine::snapshot::InFlightRecord;
 use engine::{Command, NodeId};
 use messages::{tr, trn};
 
-use crate::explanation::{Color, Explanation, Subject};
+use crate::explanation::{Color, Explanation, RunEntity};
 use crate::find::Find;
 use crate::kind::Kind;
-use crate::run::Run;
+use crate::run::RunFacts;
 
-pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
+pub(super) fn add(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
     let running = run.inspection.consumers.iter().filter(|consumer| consumer.state == ConsumerState::Running);
     found.extend(running.clone().find_map(|consumer| paused(run, consumer)));
     if !run.snapshot.links.is_empty() {
@@ -24,7 +24,7 @@ pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
         let members = run.consumers_of(reader);
         let is_explained = found
             .iter()
-            .any(|other| other.kind == Kind::ConsumerFailed && other.subjects.contains(&Subject::group(reader)));
+            .any(|other| other.kind == Kind::ConsumerFailed && other.subjects.contains(&RunEntity::group(reader)));
         found.extend(
             match members.iter().any(|member| member.state.is_alive() || member.state == ConsumerState::NotStarted) {
                 true => behind(run, reader, &members),
@@ -35,7 +35,7 @@ pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
     }
 }
 
-impl<'a> Run<'a> {
+impl<'a> RunFacts<'a> {
     /// The groups, and the consumers that have no group.
     pub fn readers(&self) -> Vec<&'a Name> {
         let mut readers = Vec::new();
@@ -50,15 +50,18 @@ impl<'a> Run<'a> {
 }
 
 fn about_consumer(consumer: &ConsumerInspection, explanation: &mut Explanation) {
-    explanation.about(Subject::consumer(&consumer.name)).subjects.extend(consumer.group.as_ref().map(Subject::group));
+    explanation
+        .about(RunEntity::consumer(&consumer.name))
+        .subjects
+        .extend(consumer.group.as_ref().map(RunEntity::group));
 }
 
-fn paused_partitions<'a>(run: &Run<'a>, consumer: &ConsumerInspection) -> &'a [TopicPartition] {
+fn paused_partitions<'a>(run: &RunFacts<'a>, consumer: &ConsumerInspection) -> &'a [TopicPartition] {
     let membership = run.snapshot.consumer(&consumer.name).and_then(|client| client.membership.as_ref());
     membership.map_or(&[], |membership| &membership.paused)
 }
 
-fn paused(run: &Run<'_>, own: &ConsumerInspection) -> Option<Explanation> {
+fn paused(run: &RunFacts<'_>, own: &ConsumerInspection) -> Option<Explanation> {
     let paused = Some(paused_partitions(run, own)).filter(|paused| !paused.is_empty())?;
     // An application that polls ahead pauses its partitions by itself, for a moment.
     let call = latest_command!(run, Command::Pause { consumer, .. } if **consumer == *own.name)?;
@@ -82,18 +85,18 @@ fn paused(run: &Run<'_>, own: &ConsumerInspection) -> Option<Explanation> {
     explanation
         .or(tr!("Partitions are paused"))
         .because_both(&waiting, tr!("It fetches nothing from there until it calls resume()."));
-    explanation.counting(records).about_partitions(paused).blocked_by(Subject::consumer(&own.name));
+    explanation.counting(records).about_partitions(paused).blocked_by(RunEntity::consumer(&own.name));
     explanation.caused_by(run.cause(Some(call)));
     about_consumer(own, &mut explanation);
     Some(explanation)
 }
 
-fn is_unreachable(run: &Run<'_>, consumer: &ConsumerInspection, partition: &TopicPartition) -> bool {
+fn is_unreachable(run: &RunFacts<'_>, consumer: &ConsumerInspection, partition: &TopicPartition) -> bool {
     let leader = run.state_of(partition).and_then(|state| state.leader);
     leader.is_some_and(|id| run.is_cut(&NodeId::Consumer { name: consumer.name.clone() }, &NodeId::Broker { id }))
 }
 
-fn cut_off(run: &Run<'_>, own: &ConsumerInspection) -> Option<Explanation> {
+fn cut_off(run: &RunFacts<'_>, own: &ConsumerInspection) -> Option<Explanation> {
     let owned = own.positions.iter().map(|(partition, _)| partition);
     let partitions: Vec<TopicPartition> =
         owned.filter(|partition| is_unreachable(run, own, partition)).cloned().collect();
@@ -109,12 +112,12 @@ fn cut_off(run: &Run<'_>, own: &ConsumerInspection) -> Option<Explanation> {
     explanation
         .counting(partitions.len() as u64)
         .about_partitions(&partitions)
-        .holding_up(Subject::consumer(&own.name));
+        .holding_up(RunEntity::consumer(&own.name));
     about_consumer(own, &mut explanation);
     Some(explanation)
 }
 
-fn missing_topic(run: &Run<'_>, own: &ConsumerInspection) -> Option<Explanation> {
+fn missing_topic(run: &RunFacts<'_>, own: &ConsumerInspection) -> Option<Explanation> {
     let (topic, _) = own.topics.iter().find(|(topic, _)| run.snapshot.topic(topic).is_none())?;
     if !run.is_long_ago(engine::Time::ZERO) {
         return None;
@@ -128,13 +131,13 @@ fn missing_topic(run: &Run<'_>, own: &ConsumerInspection) -> Option<Explanation>
     }
     let deleted = latest!(run, engine::EventKind::TopicDeleted { topic: own } if own == topic);
     explanation.or(tr!("The topic does not exist")).because_of(run.cause(deleted), "");
-    explanation.decided_by("allow.auto.create.topics", Some(Subject::consumer(&own.name)));
+    explanation.decided_by("allow.auto.create.topics", Some(RunEntity::consumer(&own.name)));
     about_consumer(own, &mut explanation);
     Some(explanation)
 }
 
 /// The records that a consumer could read but has not, leaving out those that have only just arrived.
-fn unread(run: &Run<'_>, consumer: &ConsumerInspection) -> u64 {
+fn unread(run: &RunFacts<'_>, consumer: &ConsumerInspection) -> u64 {
     let mut records = 0;
     for (partition, position) in &consumer.positions {
         let Some(state) = run.state_of(partition).filter(|state| *position < state.high_watermark) else { continue };
@@ -155,7 +158,7 @@ fn unread(run: &Run<'_>, consumer: &ConsumerInspection) -> u64 {
 }
 
 /// The records that a share group has not finished, once they have waited for a while.
-fn queued(run: &Run<'_>, group: &Name) -> u64 {
+fn queued(run: &RunFacts<'_>, group: &Name) -> u64 {
     let mut records = 0;
     for share in run.snapshot.share_partitions.iter().filter(|share| share.group == *group) {
         let Some(start) = share.start_offset else { continue };
@@ -173,7 +176,7 @@ fn queued(run: &Run<'_>, group: &Name) -> u64 {
 }
 
 /// Whether a consumer's fetches wait until the leader has collected some amount of data.
-fn waits_for_bytes(run: &Run<'_>, name: &Name) -> bool {
+fn waits_for_bytes(run: &RunFacts<'_>, name: &Name) -> bool {
     let started = run.events().find_map(|event| match &event.kind {
         engine::EventKind::CommandApplied { command, .. } => match &**command {
             Command::Consumer(spec) if *spec.name == **name => Some(spec),
@@ -185,7 +188,7 @@ fn waits_for_bytes(run: &Run<'_>, name: &Name) -> bool {
     spec.and_then(|spec| spec.configs.get("fetch.min.bytes")).is_some_and(|bytes| bytes != "1")
 }
 
-fn behind(run: &Run<'_>, reader: &Name, members: &[&ConsumerInspection]) -> Option<Explanation> {
+fn behind(run: &RunFacts<'_>, reader: &Name, members: &[&ConsumerInspection]) -> Option<Explanation> {
     let running = members.iter().filter(|member| member.state == ConsumerState::Running);
     let mut backlogs: Vec<_> =
         running.map(|member| (unread(run, member) + member.unprocessed_count(), *member)).collect();
@@ -233,20 +236,20 @@ fn behind(run: &Run<'_>, reader: &Name, members: &[&ConsumerInspection]) -> Opti
             .because_both(&tr!("{consumer} takes {duration} for each record."), polled)
             .caused_by(run.cause(slowed));
     } else if link.is_none() {
-        let owner = Some(Subject::consumer(&slowest.name));
+        let owner = Some(RunEntity::consumer(&slowest.name));
         explanation.because(tr!("The leader holds its fetch until fetch.min.bytes have arrived or the wait is over."));
         explanation.decided_by("fetch.min.bytes", owner.clone());
         explanation.decided_by(if slowest.is_librdkafka { "fetch.wait.max.ms" } else { "fetch.max.wait.ms" }, owner);
     } else {
         explanation.because_of(run.cause(link), "");
     }
-    explanation.subjects.extend(slowest.topics.iter().map(|(topic, _)| Subject::Topic(topic.clone())));
+    explanation.subjects.extend(slowest.topics.iter().map(|(topic, _)| RunEntity::Topic(topic.clone())));
     about_consumer(slowest, &mut explanation);
     Some(explanation)
 }
 
 /// Explains a group whose consumers have all ended, once the coordinator has removed them.
-fn no_consumer(run: &Run<'_>, group: &Name, members: &[&ConsumerInspection]) -> Option<Explanation> {
+fn no_consumer(run: &RunFacts<'_>, group: &Name, members: &[&ConsumerInspection]) -> Option<Explanation> {
     if !run.snapshot.group(group)?.members.is_empty()
         || members.iter().any(|own| run.audit.refusal_of(&own.name).is_some())
     {
@@ -274,6 +277,6 @@ fn no_consumer(run: &Run<'_>, group: &Name, members: &[&ConsumerInspection]) -> 
         )),
     };
     explanation.or(tr!("No consumer is running")).because_of(run.cause(last), &waiting);
-    explanation.counting(records).about(Subject::group(group));
+    explanation.counting(records).about(RunEntity::group(group));
     Some(explanation)
 }

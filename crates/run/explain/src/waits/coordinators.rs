@@ -8,17 +8,17 @@ use engine::topic_names::{CONSUMER_OFFSETS, TRANSACTION_STATE};
 use engine::transaction::WaitReason;
 use messages::{tr, trn};
 
-use crate::explanation::{Color, Explanation, Subject};
+use crate::explanation::{Color, Explanation, RunEntity};
 use crate::find::Find;
 use crate::kind::Kind;
-use crate::run::Run;
+use crate::run::RunFacts;
 
 /// Adds the clients and groups whose coordinator is missing.
-pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
+pub(super) fn add(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
     for (name, id, mut explanation) in waiting_calls(run) {
         let client = NodeId::Producer { name: name.clone() };
         if add_reason(run, TRANSACTION_STATE, id, Some(&client), &mut explanation) {
-            explanation.or(tr!("No coordinator")).holding_up(Subject::producer(name));
+            explanation.or(tr!("No coordinator")).holding_up(RunEntity::producer(name));
             found.push(explanation);
         }
     }
@@ -31,16 +31,16 @@ pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
         let mut explanation =
             Explanation::new(Kind::NoGroupCoordinator, Color::Amber, tr!("{group} has no working coordinator"));
         if add_reason(run, CONSUMER_OFFSETS, group, None, &mut explanation) {
-            explanation.or(tr!("No coordinator")).holding_up(Subject::group(group));
+            explanation.or(tr!("No coordinator")).holding_up(RunEntity::group(group));
             found.push(explanation);
         }
     }
 }
 
 /// Adds the producers whose coordinator works, but waits for a follower that has failed and is still in the ISR.
-pub(super) fn add_delayed(run: &Run<'_>, found: &mut Vec<Explanation>) {
+pub(super) fn add_delayed(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
     for (name, id, mut explanation) in waiting_calls(run) {
-        let subject = Subject::producer(name);
+        let subject = RunEntity::producer(name);
         let is_explained = |it: &Explanation| it.kind == explanation.kind && it.waiters.contains(&subject);
         let Some((partition, state)) = home(run, TRANSACTION_STATE, id) else { continue };
         let Some(broker) = state.isr.iter().copied().find(|id| !run.is_up(*id)) else { continue };
@@ -48,7 +48,7 @@ pub(super) fn add_delayed(run: &Run<'_>, found: &mut Vec<Explanation>) {
             continue;
         }
         let rule = tr!("The coordinator cannot replicate {partition} while that broker is in the ISR.");
-        explanation.because_of(run.cause(run.broker_fault(broker)), &rule).blocked_by(Subject::Broker(broker));
+        explanation.because_of(run.cause(run.broker_fault(broker)), &rule).blocked_by(RunEntity::Broker(broker));
         run.ends_with(&mut explanation, run.inspection.timer(TimerKind::BrokerSession, &Owner::Broker(broker)));
         explanation.or(tr!("A call is blocked")).holding_up(subject);
         found.push(explanation);
@@ -56,7 +56,7 @@ pub(super) fn add_delayed(run: &Run<'_>, found: &mut Vec<Explanation>) {
 }
 
 /// The name and the transactional id of each producer that waits for its coordinator, and an explanation to complete.
-fn waiting_calls<'a>(run: &Run<'a>) -> Vec<(&'a Name, &'a Name, Explanation)> {
+fn waiting_calls<'a>(run: &RunFacts<'a>) -> Vec<(&'a Name, &'a Name, Explanation)> {
     let mut waiting = Vec::new();
     for (producer, inspected) in run.snapshot.producers.iter().zip(&run.inspection.producers) {
         let call = producer.calls.first().filter(|call| call.reason == WaitReason::Coordinator);
@@ -73,7 +73,7 @@ fn waiting_calls<'a>(run: &Run<'a>) -> Vec<(&'a Name, &'a Name, Explanation)> {
 }
 
 /// The partition of an internal topic that an id belongs to, by name and state. `None` until that topic exists.
-fn home<'a>(run: &Run<'a>, topic: &str, id: &str) -> Option<(String, &'a PartitionSnapshot)> {
+fn home<'a>(run: &RunFacts<'a>, topic: &str, id: &str) -> Option<(String, &'a PartitionSnapshot)> {
     let partitions = &run.snapshot.topic(topic)?.partitions;
     let number = engine::internal_partition::partition_for(id, partitions.len() as u32);
     Some((format!("{topic}-{number}"), &partitions[number as usize]))
@@ -81,21 +81,27 @@ fn home<'a>(run: &Run<'a>, topic: &str, id: &str) -> Option<(String, &'a Partiti
 
 /// Says what is wrong with the coordinator of an id, which is the leader of one partition of an internal topic. Returns
 /// false if nothing is.
-fn add_reason(run: &Run<'_>, topic: &str, id: &str, client: Option<&NodeId>, explanation: &mut Explanation) -> bool {
+fn add_reason(
+    run: &RunFacts<'_>,
+    topic: &str,
+    id: &str,
+    client: Option<&NodeId>,
+    explanation: &mut Explanation,
+) -> bool {
     let Some((partition, state)) = home(run, topic, id) else { return add_shortage(run, topic, explanation) };
     let absent = state.replicas.iter().copied().filter(|id| !state.isr.contains(id) || !run.is_up(*id));
 
     match state.leader {
         Some(broker) if !run.is_up(broker) => {
             let rule = tr!("It is the coordinator, and another broker takes over only when its session expires.");
-            explanation.because_of(run.cause(run.broker_fault(broker)), rule).blocked_by(Subject::Broker(broker));
+            explanation.because_of(run.cause(run.broker_fault(broker)), rule).blocked_by(RunEntity::Broker(broker));
             run.ends_with(explanation, run.inspection.timer(TimerKind::BrokerSession, &Owner::Broker(broker)));
         }
         Some(broker) if client.is_some_and(|client| run.is_cut(client, &NodeId::Broker { id: broker })) => {
             let link =
                 client.and_then(|client| run.link_fault(client, &|other| *other == NodeId::Broker { id: broker }));
             explanation.because_of(run.cause(link), &tr!("Broker {broker} is its coordinator."));
-            explanation.blocked_by(Subject::Broker(broker));
+            explanation.blocked_by(RunEntity::Broker(broker));
         }
         Some(_) if state.isr.len() >= state.replicas.len().min(state.min_isr as usize) => return false,
         _ => {
@@ -104,7 +110,7 @@ fn add_reason(run: &Run<'_>, topic: &str, id: &str, client: Option<&NodeId>, exp
                 .because(&tr!("The coordinator stores its state in {partition}, which has too few in-sync replicas."));
             explanation.because(tr!("Too few replicas are in sync."));
             for broker in absent {
-                explanation.blocked_by(Subject::Broker(broker)).caused_by(run.cause(run.broker_fault(broker)));
+                explanation.blocked_by(RunEntity::Broker(broker)).caused_by(run.cause(run.broker_fault(broker)));
             }
             let config =
                 if topic == TRANSACTION_STATE { "transaction.state.log.min.isr" } else { "min.insync.replicas" };
@@ -115,7 +121,7 @@ fn add_reason(run: &Run<'_>, topic: &str, id: &str, client: Option<&NodeId>, exp
 }
 
 /// Says that the cluster has too few brokers to create an internal topic, if that is so.
-fn add_shortage(run: &Run<'_>, topic: &str, explanation: &mut Explanation) -> bool {
+fn add_shortage(run: &RunFacts<'_>, topic: &str, explanation: &mut Explanation) -> bool {
     let needed = engine::brokers_needed(topic, &run.timeline.scenario().cluster);
     let brokers = run.snapshot.brokers.iter().filter(|broker| !broker.is_fenced).count();
     if brokers >= needed as usize || run.now.0 == 0 {

@@ -4,22 +4,21 @@ use engine::event::{Name, TopicPartition};
 use engine::group::{GroupEvent, GroupState, GroupType};
 use engine::inspection::{ConsumerInspection, ConsumerState, Owner, TimerKind};
 use engine::snapshot::{GroupMemberSnapshot, GroupSnapshot};
-use engine::sorting::Order;
 use engine::{Command, EventKind};
 use messages::{tr, trn};
 
 use super::members::Holdup;
-use crate::explanation::{Color, Explanation, Subject};
+use crate::explanation::{Color, Explanation, RunEntity};
 use crate::find::Find;
 use crate::kind::{Kind, Source};
 use crate::rebalance;
-use crate::run::Run;
+use crate::run::RunFacts;
 
 /// The epoch of a static member that has left for the time being.
 const STATIC_LEAVE_EPOCH: i32 = -2;
 
-pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
-    for group in run.snapshot.groups.iter().filter(|group| run.scope.draws(&Subject::group(&group.group))) {
+pub(super) fn add(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
+    for group in run.snapshot.groups.iter().filter(|group| run.scope.draws(&RunEntity::group(&group.group))) {
         found.extend(match group.state {
             GroupState::Empty | GroupState::Dead => None,
             GroupState::Stable if group.group_type == GroupType::Share => unassigned_share(run, group),
@@ -51,7 +50,7 @@ fn is_awaited(group: &GroupSnapshot, member: &GroupMemberSnapshot) -> bool {
     }
 }
 
-fn rebalancing(run: &Run<'_>, state: &GroupSnapshot) -> Explanation {
+fn rebalancing(run: &RunFacts<'_>, state: &GroupSnapshot) -> Explanation {
     let group = &state.group;
     let awaited = state.members.iter().filter(|member| is_awaited(state, member));
     let awaited: Vec<_> = awaited.filter_map(|member| Some((member, run.inspection.member(&member.member)?))).collect();
@@ -61,7 +60,7 @@ fn rebalancing(run: &Run<'_>, state: &GroupSnapshot) -> Explanation {
 
     let headline = if is_first { tr!("{group} is starting") } else { tr!("{group} is rebalancing") };
     let mut explanation = Explanation::new(Kind::Rebalancing, Color::Amber, headline);
-    explanation.or(tr!("A rebalance is under way")).about(Subject::group(group));
+    explanation.or(tr!("A rebalance is under way")).about(RunEntity::group(group));
     let trigger = latest.as_ref().map(|latest| latest.add_trigger(run, &mut explanation)).unwrap_or_default();
     if let Some((member, holdup)) = holdup {
         stuck(run, state, member, &holdup, &mut explanation);
@@ -97,7 +96,7 @@ fn rebalancing(run: &Run<'_>, state: &GroupSnapshot) -> Explanation {
 
 /// Turns the explanation of a rebalance into that of one which a member holds up.
 fn stuck(
-    run: &Run<'_>,
+    run: &RunFacts<'_>,
     group: &GroupSnapshot,
     member: &GroupMemberSnapshot,
     holdup: &Holdup<'_>,
@@ -115,7 +114,7 @@ fn stuck(
     explanation.kind = Kind::RebalanceStuck;
     explanation.lesson = explanation.kind.lesson();
     explanation.headline = vec![headline, tr!("{consumer} blocks the rebalance", consumer = run.label(name))];
-    explanation.or(tr!("The rebalance is stuck")).blocked_by(Subject::consumer(name));
+    explanation.or(tr!("The rebalance is stuck")).blocked_by(RunEntity::consumer(name));
 
     // A classic group has no assignment yet, so everybody waits. With KIP-848, only the next owners do.
     let is_classic = group.group_type == GroupType::Classic;
@@ -148,7 +147,7 @@ fn stuck(
         // A narrow picture needs a shorter wording than that sentence.
         explanation.because(&run.cause(holdup.fault).map(|cause| cause.sentence()).unwrap_or_default());
     }
-    waiters.iter().for_each(|name| _ = explanation.holding_up(Subject::consumer(name)));
+    waiters.iter().for_each(|name| _ = explanation.holding_up(RunEntity::consumer(name)));
     if !is_classic {
         let asked =
             latest!(run, EventKind::Group(GroupEvent::MemberReconciled { member: id, .. }) if *id == member.member);
@@ -166,7 +165,7 @@ fn stuck(
     let barrier = barrier.filter(|_| holdup.timer.is_some() || holdup.consumer.state == ConsumerState::NotPolling);
     explanation.configs.clear();
     if holdup.consumer.unprocessed_count() > 0 && holdup.timer.is_none() {
-        explanation.decided_by("max.poll.records", Some(Subject::consumer(name)));
+        explanation.decided_by("max.poll.records", Some(RunEntity::consumer(name)));
     }
     run.ends_with(explanation, holdup.timer.into_iter().chain(barrier).min_by_key(|timer| timer.until));
 
@@ -180,13 +179,13 @@ fn stuck(
 }
 
 /// Explains partitions that the members subscribe to, but that the group's assignment lacks.
-fn unassigned(run: &Run<'_>, state: &GroupSnapshot) -> Option<Explanation> {
+fn unassigned(run: &RunFacts<'_>, state: &GroupSnapshot) -> Option<Explanation> {
     let group = &state.group;
     let mut members = run.consumers_of(group);
     members.retain(|member| member.is_subscribed && !member.is_share && member.state == ConsumerState::Running);
     let mut assigned: Vec<&TopicPartition> =
         state.members.iter().flat_map(|own| own.assigned.iter().chain(&own.target)).collect();
-    assigned.order();
+    assigned.sort_unstable();
     let mut partitions = Vec::new();
     for topic in run.snapshot.user_topics().filter(|topic| members.iter().any(|member| member.reads(&topic.name))) {
         let all =
@@ -201,7 +200,7 @@ fn unassigned(run: &Run<'_>, state: &GroupSnapshot) -> Option<Explanation> {
     let headline = tr!("Nobody in {group} reads {partitions}", partitions = names);
     let mut explanation = Explanation::new(Kind::Unassigned, Color::Amber, headline);
     explanation.or(tr!("Some partitions have no owner")).counting(partitions.len() as u64);
-    explanation.about(Subject::group(group)).about_partitions(&partitions);
+    explanation.about(RunEntity::group(group)).about_partitions(&partitions);
 
     let refresh = members.iter().find_map(|member| {
         run.inspection.timers_of_consumer(&member.name).find(|timer| timer.kind == TimerKind::Metadata)
@@ -239,7 +238,7 @@ fn unassigned(run: &Run<'_>, state: &GroupSnapshot) -> Option<Explanation> {
 }
 
 /// Explains a new share group, whose members get partitions only once the state of those has been initialized.
-fn unassigned_share(run: &Run<'_>, state: &GroupSnapshot) -> Option<Explanation> {
+fn unassigned_share(run: &RunFacts<'_>, state: &GroupSnapshot) -> Option<Explanation> {
     let group = &state.group;
     let mut members = run.consumers_of(group);
     members.retain(|own| {
@@ -252,7 +251,7 @@ fn unassigned_share(run: &Run<'_>, state: &GroupSnapshot) -> Option<Explanation>
     let consumers = run.labels(&members.iter().map(|member| &member.name).collect::<Vec<_>>());
     let mut explanation = Explanation::new(Kind::Rebalancing, Color::Neutral, tr!("{group} is starting"));
     explanation.lesson = None;
-    explanation.about(Subject::group(group));
+    explanation.about(RunEntity::group(group));
     explanation.because(&trn!(
         count,
         "{consumers} is waiting for an assignment.",

@@ -7,10 +7,10 @@ use engine::snapshot::{ConsumerSnapshot, GroupMemberSnapshot};
 use engine::{Command, Event};
 use messages::{tr, trn};
 
-use crate::explanation::{Cause, Color, Explanation, Subject};
+use crate::explanation::{Cause, Color, Explanation, RunEntity};
 use crate::find::Find;
 use crate::kind::Kind;
-use crate::run::Run;
+use crate::run::RunFacts;
 
 /// The number of consumers that get an explanation each.
 const CONSUMERS_MAX: usize = 4;
@@ -24,7 +24,7 @@ pub(super) struct Holdup<'a> {
 
 impl<'a> Holdup<'a> {
     /// Returns `None` if the member is about to act.
-    pub fn of_member(run: &Run<'a>, member: &Member) -> Option<Holdup<'a>> {
+    pub fn of_member(run: &RunFacts<'a>, member: &Member) -> Option<Holdup<'a>> {
         let name = &member.consumer;
         let consumer = run.inspection.consumer(name)?;
         let timer = run.inspection.timers_of_consumer(name).find(|timer| match timer.kind {
@@ -54,7 +54,7 @@ impl<'a> Holdup<'a> {
     }
 
     /// Says until when the member keeps its partitions.
-    pub fn release(&self, run: &Run<'_>) -> String {
+    pub fn release(&self, run: &RunFacts<'_>) -> String {
         let consumer = run.label(&self.consumer.name);
         match self.consumer.state {
             _ if self.is_old_session() => {
@@ -80,11 +80,11 @@ impl<'a> Holdup<'a> {
     }
 }
 
-pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
+pub(super) fn add(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
     let mut own = Vec::new();
-    let is_blocker = |name: &str| found.iter().any(|other| other.blockers.contains(&Subject::consumer(name)));
+    let is_blocker = |name: &str| found.iter().any(|other| other.blockers.contains(&RunEntity::consumer(name)));
     let has_timer = |member: &Member| run.inspection.timers_of_consumer(&member.consumer).next().is_some();
-    for group in run.snapshot.groups.iter().filter(|group| run.scope.draws(&Subject::group(&group.group))) {
+    for group in run.snapshot.groups.iter().filter(|group| run.scope.draws(&RunEntity::group(&group.group))) {
         for member in group.members.iter().filter(|_| !run.inspection.timers.is_empty()) {
             let known =
                 run.inspection.member(&member.member).filter(|known| has_timer(known) && !is_blocker(&known.consumer));
@@ -93,7 +93,7 @@ pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
         }
     }
     for consumer in &run.inspection.consumers {
-        let subject = Subject::consumer(&consumer.name);
+        let subject = RunEntity::consumer(&consumer.name);
         if consumer.state != ConsumerState::Running
             && !own.iter().chain(&*found).any(|other| other.blockers.contains(&subject))
         {
@@ -101,7 +101,7 @@ pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
         }
     }
     let is_free = |client: &&ConsumerSnapshot| {
-        own.iter().chain(&*found).all(|it| !it.blockers.contains(&Subject::consumer(&client.name)))
+        own.iter().chain(&*found).all(|it| !it.blockers.contains(&RunEntity::consumer(&client.name)))
     };
     let in_callbacks = run
         .snapshot
@@ -112,7 +112,7 @@ pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
     found.extend(own.into_iter().chain(slow).take(CONSUMERS_MAX));
 }
 
-fn not_read(run: &Run<'_>, kind: Kind, consumer: &ConsumerInspection, held: &[TopicPartition]) -> Explanation {
+fn not_read(run: &RunFacts<'_>, kind: Kind, consumer: &ConsumerInspection, held: &[TopicPartition]) -> Explanation {
     let count = held.len();
     let partitions = run.partition_names(held);
     // Translators: {partitions} is the name of a partition, two names, or a label such as "3 partitions".
@@ -131,13 +131,13 @@ fn not_read(run: &Run<'_>, kind: Kind, consumer: &ConsumerInspection, held: &[To
     };
     let mut explanation = Explanation::new(kind, Color::Amber, headline);
     explanation.or(&trn!(partitions = count, "{partitions} partition not read", "{partitions} partitions not read"));
-    explanation.counting(count as u64).about_partitions(held).blocked_by(Subject::consumer(&consumer.name));
-    explanation.subjects.extend(consumer.group.as_ref().map(Subject::group));
+    explanation.counting(count as u64).about_partitions(held).blocked_by(RunEntity::consumer(&consumer.name));
+    explanation.subjects.extend(consumer.group.as_ref().map(RunEntity::group));
     explanation
 }
 
 /// Explains a member that the coordinator still counts on.
-fn holding(run: &Run<'_>, member: &GroupMemberSnapshot, holdup: &Holdup<'_>) -> Option<Explanation> {
+fn holding(run: &RunFacts<'_>, member: &GroupMemberSnapshot, holdup: &Holdup<'_>) -> Option<Explanation> {
     let consumer = holdup.consumer;
     let timer = holdup.timer?;
     let held = member.described();
@@ -169,7 +169,7 @@ fn holding(run: &Run<'_>, member: &GroupMemberSnapshot, holdup: &Holdup<'_>) -> 
         explanation.caused_by(run.cause(closed.filter(|_| consumer.state == ConsumerState::Closed))).caused_by(cause);
     }
     run.ends_with(&mut explanation, Some(timer));
-    let owner = Some(Subject::consumer(&consumer.name));
+    let owner = Some(RunEntity::consumer(&consumer.name));
     match consumer.state {
         ConsumerState::Closed => explanation.decided_by("group.instance.id", owner),
         ConsumerState::TimedOut => {
@@ -181,15 +181,15 @@ fn holding(run: &Run<'_>, member: &GroupMemberSnapshot, holdup: &Holdup<'_>) -> 
 }
 
 /// Explains a consumer whose current work takes longer than `max.poll.interval.ms`.
-fn slow_poll(run: &Run<'_>, consumer: &ConsumerInspection, timer: &Timer) -> Explanation {
-    let subject = Subject::consumer(&consumer.name);
+fn slow_poll(run: &RunFacts<'_>, consumer: &ConsumerInspection, timer: &Timer) -> Explanation {
+    let subject = RunEntity::consumer(&consumer.name);
     let headline = tr!("{consumer} will not poll again in time", consumer = run.title(&consumer.name));
     let mut explanation = Explanation::new(Kind::SlowPoll, Color::Amber, headline);
     explanation
         .or(tr!("A poll will be too late"))
         .blocked_by(subject.clone())
         .decided_by(timer.config, Some(subject.clone()));
-    explanation.subjects.extend(consumer.group.as_ref().map(Subject::group));
+    explanation.subjects.extend(consumer.group.as_ref().map(RunEntity::group));
     match consumer.unprocessed_count() {
         0 => explanation.because(tr!("Its rebalance callback takes longer than max.poll.interval.ms.")),
         records => {
@@ -208,7 +208,7 @@ fn slow_poll(run: &Run<'_>, consumer: &ConsumerInspection, timer: &Timer) -> Exp
 }
 
 /// Explains partitions that have an owner, which is still in its callback for them.
-fn slow_callback(run: &Run<'_>, client: &ConsumerSnapshot) -> Option<Explanation> {
+fn slow_callback(run: &RunFacts<'_>, client: &ConsumerSnapshot) -> Option<Explanation> {
     let membership = client.membership.as_ref()?;
     let (Callback::Assigned, partitions) = membership.callback.as_ref()? else { return None };
     let inspected =
@@ -224,9 +224,9 @@ fn slow_callback(run: &Run<'_>, client: &ConsumerSnapshot) -> Option<Explanation
 }
 
 /// Explains a consumer that reads nothing, and that no coordinator waits for.
-fn stopped(run: &Run<'_>, consumer: &ConsumerInspection) -> Option<Explanation> {
+fn stopped(run: &RunFacts<'_>, consumer: &ConsumerInspection) -> Option<Explanation> {
     let name = &consumer.name;
-    let subject = Subject::consumer(name);
+    let subject = RunEntity::consumer(name);
     if let Some(lock) = run.inspection.timers_of_consumer(name).find(|timer| timer.kind == TimerKind::RecordLock) {
         return Some(locked(run, consumer, lock));
     }
@@ -240,7 +240,7 @@ fn stopped(run: &Run<'_>, consumer: &ConsumerInspection) -> Option<Explanation> 
             run.cause(fault),
             tr!("It has lost its partitions, and rejoins the group when it polls again."),
         );
-        explanation.subjects.extend(consumer.group.as_ref().map(Subject::group));
+        explanation.subjects.extend(consumer.group.as_ref().map(RunEntity::group));
         explanation.decided_by("max.poll.interval.ms", Some(subject));
         return Some(explanation);
     }
@@ -260,7 +260,7 @@ fn stopped(run: &Run<'_>, consumer: &ConsumerInspection) -> Option<Explanation> 
     Some(explanation)
 }
 
-fn locked(run: &Run<'_>, consumer: &ConsumerInspection, lock: &Timer) -> Explanation {
+fn locked(run: &RunFacts<'_>, consumer: &ConsumerInspection, lock: &Timer) -> Explanation {
     let client = run.snapshot.share_consumers.iter().find(|own| own.name == consumer.name);
     let in_flight = run.snapshot.share_partitions.iter().flat_map(|partition| &partition.in_flight);
     let records = in_flight
@@ -274,8 +274,8 @@ fn locked(run: &Run<'_>, consumer: &ConsumerInspection, lock: &Timer) -> Explana
         run.client_outage(&consumer.name)
     };
     explanation.because_of(run.cause(fault), tr!("No other member can acquire its records until their locks expire."));
-    explanation.counting(records as u64).blocked_by(Subject::consumer(&consumer.name));
-    explanation.subjects.extend(consumer.group.as_ref().map(Subject::group));
+    explanation.counting(records as u64).blocked_by(RunEntity::consumer(&consumer.name));
+    explanation.subjects.extend(consumer.group.as_ref().map(RunEntity::group));
     run.ends_with(&mut explanation, Some(lock));
     explanation
 }

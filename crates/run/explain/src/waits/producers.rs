@@ -7,21 +7,21 @@ use engine::transaction::WaitReason;
 use engine::{Command, Duration, Event, EventKind, NodeId};
 use messages::{tr, trn};
 
-use crate::explanation::{Cause, Color, Explanation, Subject};
+use crate::explanation::{Cause, Color, Explanation, RunEntity};
 use crate::find::Find;
 use crate::kind::Kind;
-use crate::run::Run;
+use crate::run::RunFacts;
 
 /// A call that has waited this long is blocked. Shorter waits only slow the application down.
 const BLOCKED_AFTER: Duration = Duration::from_millis(250);
 
-pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
+pub(super) fn add(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
     let mut own = Vec::new();
     for (producer, inspected) in run.snapshot.producers.iter().zip(&run.inspection.producers) {
         if inspected.state != ProducerCondition::Running {
             continue;
         }
-        let subject = Subject::producer(&producer.name);
+        let subject = RunEntity::producer(&producer.name);
         let waits_for = |kind: Kind| found.iter().any(|other| other.kind == kind && other.waiters.contains(&subject));
         let call = producer.calls.first().filter(|call| call.since + BLOCKED_AFTER <= run.now);
         match call {
@@ -40,13 +40,18 @@ pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
 }
 
 /// Adds whatever keeps a producer from getting acknowledgments, and returns it as a sentence.
-pub(super) fn add_obstacle(run: &Run<'_>, name: &Name, found: &[Explanation], explanation: &mut Explanation) -> String {
-    let subject = Subject::producer(name);
+pub(super) fn add_obstacle(
+    run: &RunFacts<'_>,
+    name: &Name,
+    found: &[Explanation],
+    explanation: &mut Explanation,
+) -> String {
+    let subject = RunEntity::producer(name);
     let topics = run.snapshot.producer(name).map(|producer| &producer.metadata);
-    let is_written = |other: &Subject| {
+    let is_written = |other: &RunEntity| {
         matches!(
             other,
-            Subject::Partition(at)
+            RunEntity::Partition(at)
                 if topics.is_some_and(|it| it.contains_key(&at.topic))
         )
     };
@@ -86,8 +91,8 @@ pub(super) fn add_obstacle(run: &Run<'_>, name: &Name, found: &[Explanation], ex
     sentence
 }
 
-fn blocked(run: &Run<'_>, state: &ProducerSnapshot, call: &CallSnapshot, found: &[Explanation]) -> Explanation {
-    let subject = Subject::producer(&state.name);
+fn blocked(run: &RunFacts<'_>, state: &ProducerSnapshot, call: &CallSnapshot, found: &[Explanation]) -> Explanation {
+    let subject = RunEntity::producer(&state.name);
     let headline =
         tr!("{call}() of {producer} is blocked", call = call.call.method(), producer = run.label(&state.name));
     let mut explanation = Explanation::new(Kind::CallBlocked, Color::Amber, headline);
@@ -111,8 +116,8 @@ fn blocked(run: &Run<'_>, state: &ProducerSnapshot, call: &CallSnapshot, found: 
 }
 
 /// Explains a producer that has had no acknowledgment for a while, unless a partition's trouble explains it.
-fn unacknowledged(run: &Run<'_>, name: &Name, linger: Duration, found: &[Explanation]) -> Option<Explanation> {
-    let subject = Subject::producer(name);
+fn unacknowledged(run: &RunFacts<'_>, name: &Name, linger: Duration, found: &[Explanation]) -> Option<Explanation> {
+    let subject = RunEntity::producer(name);
     let waits = run.audit.unacknowledged(run.evidence).into_iter();
     let waits: Vec<_> = waits.filter(|(producer, _, since)| producer == name && run.is_long_ago(*since)).collect();
     let since = waits.iter().map(|(.., since)| *since).min()?;
@@ -155,7 +160,7 @@ fn unacknowledged(run: &Run<'_>, name: &Name, linger: Duration, found: &[Explana
 }
 
 /// The fault of a former leader of these partitions that keeps its connections open, but does not answer.
-fn silent_leader<'a>(run: &Run<'a>, partitions: &[TopicPartition]) -> Option<&'a Event> {
+fn silent_leader<'a>(run: &RunFacts<'a>, partitions: &[TopicPartition]) -> Option<&'a Event> {
     let replicas = partitions
         .iter()
         .filter_map(|partition| run.state_of(partition))
@@ -164,7 +169,7 @@ fn silent_leader<'a>(run: &Run<'a>, partitions: &[TopicPartition]) -> Option<&'a
     deposed.find_map(|log| run.broker_outage(log.broker))
 }
 
-fn old_metadata(run: &Run<'_>) -> Option<Explanation> {
+fn old_metadata(run: &RunFacts<'_>) -> Option<Explanation> {
     let mut stale = run.inspection.timers.iter().filter_map(|timer| match &timer.owner {
         Owner::Producer(name) if timer.kind == TimerKind::Metadata => Some((timer, run.snapshot.producer(name)?)),
         _ => None,
@@ -185,8 +190,8 @@ fn old_metadata(run: &Run<'_>) -> Option<Explanation> {
     explanation.because(tr!("It learns of new partitions only at its next metadata refresh."));
     explanation.because(tr!("It is waiting for a metadata refresh."));
     explanation.caused_by(run.cause(latest!(run, EventKind::PartitionsCreated { topic: own, .. } if own == topic)));
-    explanation.about(Subject::Topic(topic.clone())).holding_up(Subject::producer(&state.name));
-    stale.for_each(|(_, other)| _ = explanation.holding_up(Subject::producer(&other.name)));
+    explanation.about(RunEntity::Topic(topic.clone())).holding_up(RunEntity::producer(&state.name));
+    stale.for_each(|(_, other)| _ = explanation.holding_up(RunEntity::producer(&other.name)));
     run.ends_with(&mut explanation, Some(timer));
     Some(explanation)
 }

@@ -7,20 +7,20 @@ use engine::transaction::TransactionEvent;
 use engine::{Command, Event, EventKind, KafkaError};
 use messages::{tr, trn};
 
-use crate::explanation::{Color, Explanation, Subject};
+use crate::explanation::{Color, Explanation, RunEntity};
 use crate::find::Find;
 use crate::kind::Kind;
 use crate::origins::deletion;
-use crate::run::{Run, error_name, error_sentence};
+use crate::run::{RunFacts, error_name, error_sentence};
 
-pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
+pub(super) fn add(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
     found.extend(join_refused(run));
     let failed = run.inspection.consumers.iter().filter(|consumer| consumer.state == ConsumerState::Failed);
     let mut unexplained = failed.filter(|consumer| run.audit.refusal_of(&consumer.name).is_none());
     found.extend(unexplained.find_map(|consumer| consumer_failed(run, &consumer.name)));
 }
 
-fn join_refused(run: &Run<'_>) -> Option<Explanation> {
+fn join_refused(run: &RunFacts<'_>) -> Option<Explanation> {
     let refusals = run.audit.refusals();
     let first = refusals.first()?;
     let error = first.error_name();
@@ -32,13 +32,13 @@ fn join_refused(run: &Run<'_>) -> Option<Explanation> {
     let mut explanation =
         Explanation::new(Kind::JoinRefused, Color::Red, tr!("{label}: {value}", label = who, value = error));
     explanation.or(&who).or(tr!("A consumer cannot join")).counting(alike.len() as u64);
-    explanation.subjects.extend(alike.iter().map(|name| Subject::consumer(name)));
+    explanation.subjects.extend(alike.iter().map(|name| RunEntity::consumer(name)));
     add_error(run, &first.consumer, error, &first.error, &mut explanation);
     explanation.because(&tr!("Kafka refuses the join with {error}.")).because(error);
     Some(explanation)
 }
 
-fn consumer_failed(run: &Run<'_>, name: &Name) -> Option<Explanation> {
+fn consumer_failed(run: &RunFacts<'_>, name: &Name) -> Option<Explanation> {
     let reported = run.events().find_map(|event| match &event.kind {
         EventKind::Group(GroupEvent::PollFailed { consumer, error, .. }) if consumer == name => Some(&**error),
         _ => None,
@@ -50,7 +50,10 @@ fn consumer_failed(run: &Run<'_>, name: &Name) -> Option<Explanation> {
     let consumer = run.label(name);
     let headline = tr!("{consumer} failed with {error}", error = error_name(error));
     let mut explanation = Explanation::new(Kind::ConsumerFailed, Color::Red, headline);
-    explanation.or(&tr!("{consumer} has stopped reading")).or(tr!("A consumer failed")).about(Subject::consumer(name));
+    explanation
+        .or(&tr!("{consumer} has stopped reading"))
+        .or(tr!("A consumer failed"))
+        .about(RunEntity::consumer(name));
     let code = if error.error.is_empty() { &error.exception } else { &error.error };
     add_error(run, name, code, error, &mut explanation);
     explanation.error = Some(error_name(error).to_owned());
@@ -59,10 +62,10 @@ fn consumer_failed(run: &Run<'_>, name: &Name) -> Option<Explanation> {
 }
 
 /// Says what an error means for a consumer, and which config decides it.
-fn add_error(run: &Run<'_>, name: &Name, code: &str, error: &KafkaError, explanation: &mut Explanation) {
-    let owner = || Some(Subject::consumer(name));
+fn add_error(run: &RunFacts<'_>, name: &Name, code: &str, error: &KafkaError, explanation: &mut Explanation) {
+    let owner = || Some(RunEntity::consumer(name));
     let inspected = run.inspection.consumer(name);
-    explanation.subjects.extend(inspected.and_then(|consumer| consumer.group.as_ref()).map(Subject::group));
+    explanation.subjects.extend(inspected.and_then(|consumer| consumer.group.as_ref()).map(RunEntity::group));
     explanation.error = Some(code.to_owned());
 
     match code {
@@ -121,7 +124,7 @@ fn add_error(run: &Run<'_>, name: &Name, code: &str, error: &KafkaError, explana
 }
 
 /// Adds the consumer's start, and the moment at which its library reported the error, as causes.
-fn add_report(run: &Run<'_>, name: &Name, code: &str, explanation: &mut Explanation) {
+fn add_report(run: &RunFacts<'_>, name: &Name, code: &str, explanation: &mut Explanation) {
     let start = latest_command!(run, Command::Consumer(spec) if *spec.name == **name);
     let report = latest!(
         run,
@@ -144,9 +147,9 @@ fn add_report(run: &Run<'_>, name: &Name, code: &str, explanation: &mut Explanat
 }
 
 /// With KIP-848, a static member cannot join while another member has its `group.instance.id`.
-fn unreleased(run: &Run<'_>, name: &Name, explanation: &mut Explanation) {
+fn unreleased(run: &RunFacts<'_>, name: &Name, explanation: &mut Explanation) {
     let session = run.inspection.timers_of_consumer(name).find(|timer| timer.kind == TimerKind::OldSession);
-    explanation.decided_by("group.instance.id", Some(Subject::consumer(name)));
+    explanation.decided_by("group.instance.id", Some(RunEntity::consumer(name)));
     let crash = run.client_outage(name).filter(|outage| matches!(outage.kind, EventKind::Transaction(_)));
     match (session, crash) {
         (Some(_), _) => {
@@ -160,7 +163,7 @@ fn unreleased(run: &Run<'_>, name: &Name, explanation: &mut Explanation) {
 }
 
 /// A pipeline stops when its producer is fenced. The coordinator also fences a producer whose transaction times out.
-fn output_fenced(run: &Run<'_>, name: &Name, error: &KafkaError, explanation: &mut Explanation) {
+fn output_fenced(run: &RunFacts<'_>, name: &Name, error: &KafkaError, explanation: &mut Explanation) {
     let producer = engine::pipeline::producer_name(name);
     let id = run.snapshot.producer(&producer).and_then(|own| own.transactional_id.as_ref());
     let timeout = latest!(
@@ -168,7 +171,7 @@ fn output_fenced(run: &Run<'_>, name: &Name, error: &KafkaError, explanation: &m
         EventKind::Transaction(TransactionEvent::TransactionTimedOut { transactional_id, .. })
             if Some(transactional_id) == id
     );
-    let owner = Some(Subject::producer(&producer));
+    let owner = Some(RunEntity::producer(&producer));
     explanation.caused_by(
         run.cause(run.client_outage(name).filter(|outage| matches!(outage.kind, EventKind::Transaction(_)))),
     );

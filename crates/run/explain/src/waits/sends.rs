@@ -8,13 +8,13 @@ use messages::{tr, trn};
 
 use super::producers::add_obstacle;
 use crate::events::transactions::steps;
-use crate::explanation::{Color, Explanation, Subject};
+use crate::explanation::{Color, Explanation, RunEntity};
 use crate::kind::{Kind, Source};
-use crate::run::{HARM_FRESH, Run, error_name, error_sentence};
+use crate::run::{HARM_FRESH, RunFacts, error_name, error_sentence};
 
-pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
+pub(super) fn add(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
     for (producer, inspected) in run.snapshot.producers.iter().zip(&run.inspection.producers) {
-        let subject = Subject::producer(&producer.name);
+        let subject = RunEntity::producer(&producer.name);
         let is_fenced = found.iter().any(|own| own.kind == Kind::Fenced && own.waiters.contains(&subject));
         if is_fenced || inspected.state == ProducerCondition::Crashed {
             continue;
@@ -41,7 +41,7 @@ fn error_of<'a>(event: &'a Event, name: &str) -> Option<(Call, &'a KafkaError)> 
     }
 }
 
-fn sends_failed(run: &Run<'_>, state: &ProducerSnapshot, found: &[Explanation]) -> Option<Explanation> {
+fn sends_failed(run: &RunFacts<'_>, state: &ProducerSnapshot, found: &[Explanation]) -> Option<Explanation> {
     let sends = Some(state.failed_count).filter(|count| *count > 0)?;
     let (event, error) = run.events().find_map(|event| match error_of(event, &state.name)? {
         (Call::Send, error) => Some((event, error)),
@@ -61,7 +61,7 @@ fn sends_failed(run: &Run<'_>, state: &ProducerSnapshot, found: &[Explanation]) 
 }
 
 /// Explains refusals that only slow the application down, for as long as they go on.
-fn queue_full(run: &Run<'_>, state: &ProducerSnapshot, found: &[Explanation]) -> Option<Explanation> {
+fn queue_full(run: &RunFacts<'_>, state: &ProducerSnapshot, found: &[Explanation]) -> Option<Explanation> {
     let (event, (_, error)) = run.recent().find_map(|event| Some((event, error_of(event, &state.name)?)))?;
     let headline = tr!("{producer} is retrying records that its full queue refused", producer = run.label(&state.name));
     let mut explanation = Explanation::new(Kind::SendsFailed, Color::Amber, headline);
@@ -71,13 +71,13 @@ fn queue_full(run: &Run<'_>, state: &ProducerSnapshot, found: &[Explanation]) ->
 }
 
 /// Whether all that has failed are records which a full queue refused, and which the application sends again.
-fn are_all_retried(run: &Run<'_>, name: &str) -> bool {
+fn are_all_retried(run: &RunFacts<'_>, name: &str) -> bool {
     let retries = run.inspection.producer(name).is_some_and(|producer| producer.retries_when_full);
     retries && run.audit.failed_sends().iter().any(|it| *it.producer == *name && it.count == it.queue_full_count)
 }
 
 /// Explains a call other than `send` that has just thrown, or that has left the producer in an error state.
-fn call_failed(run: &Run<'_>, state: &ProducerSnapshot, found: &[Explanation]) -> Option<Explanation> {
+fn call_failed(run: &RunFacts<'_>, state: &ProducerSnapshot, found: &[Explanation]) -> Option<Explanation> {
     let is_in_error = matches!(state.client_state, Some(ClientState::AbortableError | ClientState::FatalError));
     let (event, (call, error)) = run.events().find_map(|event| Some((event, error_of(event, &state.name)?)))?;
     if !is_in_error && event.moment.time + HARM_FRESH < run.now {
@@ -99,14 +99,14 @@ fn call_failed(run: &Run<'_>, state: &ProducerSnapshot, found: &[Explanation]) -
 
 /// Says what an error means, and which config decides it.
 fn add_error(
-    run: &Run<'_>,
+    run: &RunFacts<'_>,
     state: &ProducerSnapshot,
     event: &Event,
     error: &KafkaError,
     found: &[Explanation],
     explanation: &mut Explanation,
 ) {
-    let subject = Subject::producer(&state.name);
+    let subject = RunEntity::producer(&state.name);
     let owner = || Some(subject.clone());
     let is_librdkafka = run.inspection.producer(&state.name).is_some_and(|own| own.is_librdkafka);
     let name = error_name(error);

@@ -8,14 +8,14 @@ use engine::{EventKind, NodeId};
 use messages::{tr, trn};
 
 use crate::events::transactions::steps;
-use crate::explanation::{Color, Explanation, Subject};
+use crate::explanation::{Color, Explanation, RunEntity};
 use crate::kind::{Kind, Source};
-use crate::run::{HARM_FRESH, Run, error_name};
+use crate::run::{HARM_FRESH, RunFacts, error_name};
 
 /// The number of batches behind an open transaction that are searched for those of other producers.
 const BATCHES_MAX: usize = 500;
 
-pub(super) fn add(run: &Run<'_>, found: &mut Vec<Explanation>) {
+pub(super) fn add(run: &RunFacts<'_>, found: &mut Vec<Explanation>) {
     found.extend(run.snapshot.producers.iter().filter_map(|producer| fenced(run, producer)).take(3));
     for known in &run.snapshot.transactions {
         found.extend(match known.state {
@@ -39,7 +39,7 @@ struct Blocked {
     is_by_hand: bool,
 }
 
-fn blocked(run: &Run<'_>, producer_id: u64) -> Blocked {
+fn blocked(run: &RunFacts<'_>, producer_id: u64) -> Blocked {
     let mut blocked = Blocked::default();
     for (partition, state) in run.partitions().filter(|(_, state)| state.last_stable_offset < state.high_watermark) {
         let start = state.last_stable_offset;
@@ -66,7 +66,7 @@ fn blocked(run: &Run<'_>, producer_id: u64) -> Blocked {
 }
 
 /// Whether the producer's EndTxn request is on its way or being handled. The transaction then ends without the producer.
-fn has_asked_to_end(run: &Run<'_>, known: &TransactionSnapshot, name: &Name) -> bool {
+fn has_asked_to_end(run: &RunFacts<'_>, known: &TransactionSnapshot, name: &Name) -> bool {
     let producer = NodeId::Producer { name: name.clone() };
     let is_in_flight =
         run.snapshot.in_flight.iter().any(|message| message.api == Api::EndTxn && message.from == producer);
@@ -74,7 +74,7 @@ fn has_asked_to_end(run: &Run<'_>, known: &TransactionSnapshot, name: &Name) -> 
         || matches!(known.pending_state, Some(TransactionState::PrepareCommit | TransactionState::PrepareAbort))
 }
 
-fn open(run: &Run<'_>, known: &TransactionSnapshot) -> Option<Explanation> {
+fn open(run: &RunFacts<'_>, known: &TransactionSnapshot) -> Option<Explanation> {
     let name = &run.producer_with_id(&known.transactional_id)?.name;
     let producer = run.label(name);
     let blocked = blocked(run, known.producer_id);
@@ -111,7 +111,7 @@ fn open(run: &Run<'_>, known: &TransactionSnapshot) -> Option<Explanation> {
         let others = if blocked.has_others { tr!("It also blocks the records that follow it.") } else { "" };
         explanation.or(tr!("A transaction blocks reading")).because_both(&rule, others);
         explanation.because(tr!("read_committed consumers wait for it to end."));
-        explanation.decided_by("isolation.level", Some(Subject::consumer(&blocked.consumers[0])));
+        explanation.decided_by("isolation.level", Some(RunEntity::consumer(&blocked.consumers[0])));
     } else {
         explanation =
             Explanation::new(Kind::TransactionOpen, Color::Neutral, tr!("{producer} has an open transaction"));
@@ -119,11 +119,11 @@ fn open(run: &Run<'_>, known: &TransactionSnapshot) -> Option<Explanation> {
         explanation.because(tr!("Its records are stored, but they count only once it commits."));
     }
 
-    explanation.counting(blocked.records).blocked_by(Subject::producer(name)).about_partitions(&blocked.partitions);
+    explanation.counting(blocked.records).blocked_by(RunEntity::producer(name)).about_partitions(&blocked.partitions);
     for name in &blocked.consumers {
-        explanation.holding_up(Subject::consumer(name));
+        explanation.holding_up(RunEntity::consumer(name));
         let group = run.inspection.consumer(name).and_then(|consumer| consumer.group.as_ref());
-        group.into_iter().for_each(|group| _ = explanation.about(Subject::group(group)));
+        group.into_iter().for_each(|group| _ = explanation.about(RunEntity::group(group)));
     }
     if count > 0 {
         explanation.aspects = crate::Aspects::ISOLATION;
@@ -135,7 +135,7 @@ fn open(run: &Run<'_>, known: &TransactionSnapshot) -> Option<Explanation> {
 }
 
 /// Explains a transaction that is decided, but whose markers have not all been written.
-fn ending(run: &Run<'_>, known: &TransactionSnapshot) -> Option<Explanation> {
+fn ending(run: &RunFacts<'_>, known: &TransactionSnapshot) -> Option<Explanation> {
     let decided = steps(run, &known.transactional_id).decided.filter(|event| run.is_long_ago(event.moment.time))?;
     let marker = if known.state == TransactionState::PrepareCommit { "COMMIT" } else { "ABORT" };
     let partitions = run.partition_names(&known.partitions);
@@ -143,7 +143,7 @@ fn ending(run: &Run<'_>, known: &TransactionSnapshot) -> Option<Explanation> {
     let mut explanation = Explanation::new(Kind::TransactionEnding, Color::Amber, headline);
     explanation.aspects = crate::Aspects::ISOLATION;
     explanation.or(tr!("Markers are held up")).about_partitions(&known.partitions).caused_by(run.cause(Some(decided)));
-    explanation.subjects.extend(run.producer_with_id(&known.transactional_id).map(|it| Subject::producer(&it.name)));
+    explanation.subjects.extend(run.producer_with_id(&known.transactional_id).map(|it| RunEntity::producer(&it.name)));
 
     let states = known.partitions.iter().filter_map(|partition| run.state_of(partition));
     let mut brokers = known.coordinator.into_iter().chain(states.flat_map(|state| state.replicas.iter().copied()));
@@ -153,12 +153,12 @@ fn ending(run: &Run<'_>, known: &TransactionSnapshot) -> Option<Explanation> {
         false => tr!("The coordinator keeps trying until the marker is replicated in {partitions}."),
     };
     explanation.because_of(run.cause(fault.map(|(_, event)| event)), &missing);
-    fault.into_iter().for_each(|(id, _)| _ = explanation.blocked_by(Subject::Broker(id)));
+    fault.into_iter().for_each(|(id, _)| _ = explanation.blocked_by(RunEntity::Broker(id)));
     Some(explanation)
 }
 
 /// Explains records of a transaction that its coordinator does not consider open, so that no marker will follow.
-fn hanging(run: &Run<'_>) -> Option<Explanation> {
+fn hanging(run: &RunFacts<'_>) -> Option<Explanation> {
     let is_known = |id: u64| run.snapshot.transactions.iter().any(|it| it.producer_id == id && !it.state.is_over());
     let has_coordinators = run.snapshot.transactions.iter().all(|known| known.coordinator.is_some());
     let (partition, state) = run.partitions().find(|(partition, state)| {
@@ -176,13 +176,13 @@ fn hanging(run: &Run<'_>) -> Option<Explanation> {
     let mut explanation = Explanation::new(Kind::TransactionStuck, Color::Red, headline);
     explanation.aspects = crate::Aspects::ISOLATION;
     let offset = state.last_stable_offset;
-    explanation.or(tr!("The transaction is stuck")).about(Subject::Partition(partition));
+    explanation.or(tr!("The transaction is stuck")).about(RunEntity::Partition(partition));
     explanation.because(&tr!("No coordinator knows of it, so the last stable offset stays at {offset}."));
     Some(explanation)
 }
 
 /// Explains a producer whose transactional id another producer has taken over.
-fn fenced(run: &Run<'_>, old: &ProducerSnapshot) -> Option<Explanation> {
+fn fenced(run: &RunFacts<'_>, old: &ProducerSnapshot) -> Option<Explanation> {
     let new = run.producer_with_id(old.transactional_id.as_ref()?).filter(|new| new.name != old.name)?;
     let state = run.inspection.producer(&old.name)?.state;
     let has_failed = matches!(old.client_state?, ClientState::FatalError | ClientState::AbortableError);
@@ -226,7 +226,7 @@ fn fenced(run: &Run<'_>, old: &ProducerSnapshot) -> Option<Explanation> {
     );
     let frozen = takeover.and_then(|takeover| run.before(takeover).client_outage(&old.name));
     explanation.caused_by(run.cause(frozen)).caused_by(run.cause(takeover)).caused_by(failure);
-    explanation.holding_up(Subject::producer(&old.name)).about(Subject::producer(&new.name));
-    explanation.decided_by("transactional.id", Some(Subject::producer(&new.name)));
+    explanation.holding_up(RunEntity::producer(&old.name)).about(RunEntity::producer(&new.name));
+    explanation.decided_by("transactional.id", Some(RunEntity::producer(&new.name)));
     Some(explanation)
 }

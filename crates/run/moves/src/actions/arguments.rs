@@ -1,6 +1,8 @@
 //! Builds the simulator commands for user actions that have arguments, and parses such actions from text.
 
-use engine::{Command, sorting};
+use std::collections::BTreeMap;
+
+use engine::Command;
 
 use crate::actions::producers::java_producer;
 use crate::actions::{Target, Verb, record};
@@ -29,12 +31,12 @@ pub fn command_of(written: &str) -> Option<Command> {
             partitions: Some(partitions.parse().ok()?),
             replication_factor: Some(replicas.parse().ok()?),
             assignment: None,
-            configs: sorting::map(pairs(configs)?),
+            configs: BTreeMap::from_iter(pairs(configs)?),
         },
         (Verb::Set, Target::Topic(topic), configs) => {
             let mut set = pairs(configs)?;
             let delete = set.extract_if(.., |(_, value)| value.is_empty()).map(|(name, _)| name).collect();
-            Command::AlterConfigs { topic: Some(topic), broker: None, set: sorting::map(set), delete }
+            Command::AlterConfigs { topic: Some(topic), broker: None, set: BTreeMap::from_iter(set), delete }
         }
         (verb, target, []) => verb.command(target)?,
         _ => return None,

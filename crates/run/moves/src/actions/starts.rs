@@ -1,7 +1,6 @@
 //! How each client was started, so that it can be started again or copied.
 
 use engine::scenario::{ConsumerSpec, ProducerSpec, ShareConsumerSpec, Workload};
-use engine::sorting::Order;
 use engine::timeline::TimedCommand;
 use engine::{Command, Duration, Moment, Scenario, Time};
 
@@ -35,7 +34,7 @@ impl Starts {
         let scripted = scenario.script.iter().map(|it| (Moment { time: Time(it.at.0), sequence: 0 }, &it.command));
         let later = scripted.chain(commands.iter().map(|timed| (timed.moment, &*timed.command)));
         all.extend(later.filter(|(_, command)| is_kept(command)).map(|(at, command)| (at, command.clone())));
-        all.order_by_key(|(moment, _)| *moment);
+        all.sort_by_key(|(moment, _)| *moment);
         Starts(all)
     }
 

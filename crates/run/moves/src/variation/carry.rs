@@ -6,7 +6,6 @@
 use std::rc::Rc;
 
 use engine::scenario::{ConsumerSpec, ProducerSpec, Scripted, Workload};
-use engine::sorting::Order;
 use engine::timeline::TimedCommand;
 use engine::{Command, Moment, Scenario, Time};
 
@@ -67,7 +66,7 @@ impl<'a> Carrier<'a> {
         };
         let switched = SWITCHES.iter().filter_map(|switch| changed(switch.name)).collect();
         let mut script: Vec<&Scripted> = to.script.iter().filter(|entry| to.includes(&entry.only)).collect();
-        script.order_by_key(|entry| entry.at);
+        script.sort_by_key(|entry| entry.at);
         script.reverse();
         let mut carrier = Carrier { from, to, commands, switched, programs: Vec::new(), script, renamed: Vec::new() };
         if changed("transactions").is_some() {

@@ -1,7 +1,9 @@
 //! Snapshots of transactions, groups and share partitions, collected from all brokers.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use litemap::LiteMap;
 use protocol::ids::TopicPartition;
 use protocol::internal_partition::coordinator_of;
 use protocol::limits::STATE_RECORDS_MIN;
@@ -11,7 +13,6 @@ use protocol::snapshot::{
     GroupOffsetsSnapshot, GroupSnapshot, SharePartitionSnapshot, ShareStateSnapshot, TransactionSnapshot,
 };
 use protocol::topic_names::{CONSUMER_OFFSETS, SHARE_GROUP_STATE, TRANSACTION_STATE};
-use small_maps::{SmallMap, SmallSet};
 
 use super::Broker;
 use crate::persister::coordinator_key;
@@ -21,7 +22,7 @@ use crate::persister::coordinator_key;
 pub fn transactions(image: &ClusterImage, brokers: &[Broker], records_max: usize) -> Vec<TransactionSnapshot> {
     let Some((name, topic)) = image.topics.get_key_value(TRANSACTION_STATE) else { return Vec::new() };
     let records_max = records_max.max(STATE_RECORDS_MIN);
-    let mut all = SmallMap::new();
+    let mut all = LiteMap::new_vec();
     for (number, partition) in (0..).zip(&topic.partitions) {
         let key = TopicPartition { topic: Rc::clone(name), partition: number };
         let Some(holder) = holder(partition, &key, brokers) else { continue };
@@ -30,7 +31,7 @@ pub fn transactions(image: &ClusterImage, brokers: &[Broker], records_max: usize
             holder.transactions.add_snapshots(number, partition, replica.log.last_entries(records_max), &mut all);
         }
     }
-    all.into_values().collect()
+    all.into_iter().map(|(_, value)| value).collect()
 }
 
 /// The broker to read a partition from: its leader, or else the replica with the longest log.
@@ -45,22 +46,22 @@ fn holder<'a>(partition: &PartitionImage, key: &TopicPartition, brokers: &'a [Br
 
 /// The offsets of all groups, sorted by group.
 pub fn group_offsets(image: &ClusterImage, brokers: &[Broker]) -> Vec<GroupOffsetsSnapshot> {
-    let mut all = SmallMap::new();
+    let mut all = LiteMap::new_vec();
     for (partition, broker) in group_coordinators(image, brokers) {
         for offsets in broker.groups.offset_snapshots(partition, broker.id()) {
             all.insert(Rc::clone(&offsets.group), offsets);
         }
     }
-    all.into_values().collect()
+    all.into_iter().map(|(_, value)| value).collect()
 }
 
 /// All groups with their members, sorted by name.
 pub fn groups(image: &ClusterImage, brokers: &[Broker]) -> Vec<GroupSnapshot> {
-    let mut all = SmallMap::new();
+    let mut all = LiteMap::new_vec();
     for (partition, broker) in group_coordinators(image, brokers) {
         all.extend(broker.groups.group_snapshots(partition, broker.id()));
     }
-    all.into_values().collect()
+    all.into_iter().map(|(_, value)| value).collect()
 }
 
 /// The partitions of `__consumer_offsets` with their leaders.
@@ -74,7 +75,7 @@ fn group_coordinators<'a>(image: &'a ClusterImage, brokers: &'a [Broker]) -> imp
 
 /// All share partitions known to any broker, sorted by group and partition.
 pub fn share_partitions(image: &ClusterImage, brokers: &[Broker]) -> Vec<SharePartitionSnapshot> {
-    let mut keys = SmallSet::new();
+    let mut keys = BTreeSet::new();
     for broker in brokers {
         keys.extend(broker.shares.keys().cloned());
         keys.extend(broker.groups.initialized_share_partitions());

@@ -11,6 +11,7 @@ use coordinator::groups::consumer::ConsumerGroup;
 use coordinator::groups::effects::{Effects, GroupContext};
 use coordinator::groups::group::Group;
 use coordinator::groups::share::ShareGroup;
+use litemap::LiteMap;
 use protocol::event::EventKind;
 use protocol::group::GroupEvent;
 use protocol::ids::{Name, TopicPartition};
@@ -21,7 +22,6 @@ use replication::context::Context;
 use replication::replica_manager::{PartitionListener, ReplicaManager};
 use runtime::outbox::Outbox;
 use runtime::queue::Timer;
-use small_maps::SmallMap;
 
 use super::{GroupCoordinator, GroupPartition, group_config, offsets_partition};
 use crate::persister::Persister;
@@ -49,7 +49,7 @@ impl GroupCoordinator {
             loaded: outbox.now(),
             check: None,
             offsets: Rc::default(),
-            groups: SmallMap::new(),
+            groups: LiteMap::new(),
         };
         self.partitions.insert(partition, own);
         if !is_empty {
@@ -123,8 +123,8 @@ impl GroupCoordinator {
 }
 
 /// Rebuilds the groups. A new leader replays up to the log end offset.
-fn read_groups(partition: u32, replicas: &ReplicaManager) -> SmallMap<Name, Group> {
-    let mut groups = SmallMap::new();
+fn read_groups(partition: u32, replicas: &ReplicaManager) -> LiteMap<Name, Group> {
+    let mut groups = LiteMap::new_vec();
     let Some(replica) = replicas.get(&offsets_partition(partition)) else { return groups };
     let log = &replica.log;
     for batch in log.read(log.log_start_offset, u32::MAX, log.log_end_offset) {
@@ -157,7 +157,7 @@ impl PartitionListener for GroupCoordinator {
     }
 }
 
-fn replay(groups: &mut SmallMap<Name, Group>, record: &GroupRecord, written: Time) {
+fn replay(groups: &mut LiteMap<Name, Group>, record: &GroupRecord, written: Time) {
     let group = match record {
         GroupRecord::Classic { group, value } => {
             match value {
@@ -192,7 +192,7 @@ fn replay(groups: &mut SmallMap<Name, Group>, record: &GroupRecord, written: Tim
     groups.insert(Rc::clone(group), known);
 }
 
-fn replay_share(groups: &mut SmallMap<Name, Group>, group: &Name, record: &ShareGroupRecord) {
+fn replay_share(groups: &mut LiteMap<Name, Group>, group: &Name, record: &ShareGroupRecord) {
     if matches!(record, ShareGroupRecord::Epoch(None)) {
         if matches!(groups.get(group), Some(Group::Share(_))) {
             groups.remove(group);

@@ -16,7 +16,6 @@ use protocol::ids::{Name, TopicPartition};
 use protocol::message::{ClusterImage, PartitionResults, Payload};
 use protocol::record::internal::ShareKey;
 use protocol::share::ShareEvent;
-use protocol::sorting::{self, Order};
 use replication::context::Context;
 use replication::replica_manager::ReplicaManager;
 use replication::responses::send_response;
@@ -85,7 +84,7 @@ impl GroupCoordinator {
             Payload::DeleteShareOffsets(delete) => deletions(&share, &delete.topics, &cx.image, request),
             _ => unreachable!("it was looked at above"),
         };
-        let left = sorting::set(calls.iter().map(|(partition, _)| partition.clone()));
+        let left = BTreeSet::from_iter(calls.iter().map(|(partition, _)| partition.clone()));
         let changing = Changing { requester, group: Rc::clone(&group), is_deletion, left, results };
         self.changing.insert(request, changing);
         for (partition, call) in calls {
@@ -125,7 +124,7 @@ impl GroupCoordinator {
             return;
         }
         let Changing { requester, group, is_deletion, mut results, .. } = changing;
-        results.order_by(|one, other| one.0.cmp(&other.0));
+        results.sort_by(|one, other| one.0.cmp(&other.0));
         let done: Vec<TopicPartition> =
             results.iter().filter(|(_, result)| result.is_ok()).map(|(partition, _)| partition.clone()).collect();
         let place = Place { partition: group_partition(&group, cx), group };

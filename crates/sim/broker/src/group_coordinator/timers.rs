@@ -110,7 +110,7 @@ impl GroupCoordinator {
     /// Unloads a partition's groups and fails their pending requests.
     pub fn on_resignation(&mut self, partition: u32, outbox: &mut Outbox) {
         let Some(own) = self.partitions.remove(&partition) else { return };
-        for mut group in own.groups.into_values() {
+        for (_, mut group) in own.groups {
             let mut effects = Effects::default();
             if let Group::Classic(group) = Rc::make_mut(&mut group) {
                 group.unload(&mut effects);

@@ -129,7 +129,8 @@ impl GroupCoordinator {
 
     /// The responses that wait for a partition's latest pending append, if there is one.
     fn last_group_append(&mut self, partition: u32) -> Option<&mut Vec<Reply>> {
-        let appends = self.appends.values_mut().rev().filter(|append| append.partition == partition);
+        let appends =
+            self.appends.iter_mut().map(|(_, value)| value).rev().filter(|append| append.partition == partition);
         appends.into_iter().find_map(|append| match &mut append.what {
             Appending::Group { replies, .. } => Some(replies),
             _ => None,
@@ -138,7 +139,8 @@ impl GroupCoordinator {
 
     /// An OffsetFetch waits until everything written so far is committed; false if nothing waits.
     pub(super) fn wait_to_fetch(&mut self, partition: u32, requester: &Requester, request: &OffsetFetch) -> bool {
-        let appends = self.appends.values_mut().rev().filter(|append| append.partition == partition);
+        let appends =
+            self.appends.iter_mut().map(|(_, value)| value).rev().filter(|append| append.partition == partition);
         let waiting = appends.into_iter().find_map(|append| match &mut append.what {
             Appending::Group { fetches, .. } => Some(fetches),
             _ => None,

@@ -7,12 +7,12 @@
 use std::ops::Range;
 use std::rc::Rc;
 
+use litemap::LiteMap;
 use protocol::ids::Name;
 use protocol::record::Record;
 use protocol::record::internal::RecordState;
 use protocol::share::{ArchiveReason, ShareEvent};
 use protocol::time::Time;
-use small_maps::SmallMap;
 
 use super::partition::{InFlight, SharePartition, ShareRules, Tracking, runs};
 
@@ -34,7 +34,7 @@ pub(crate) struct Readable {
     /// The first offset that consumers cannot read yet.
     pub end_offset: u64,
     /// The records by offset, without markers and aborted records. The value is `None` if a record has no content.
-    pub records: SmallMap<u64, Option<Rc<Record>>>,
+    pub records: LiteMap<u64, Option<Rc<Record>>>,
     /// The last offset of each batch.
     pub batch_ends: Vec<u64>,
 }

@@ -3,6 +3,7 @@
 //! Follows `KafkaApis.handleShareFetchRequest` and `DelayedShareFetch` of Kafka 4.3.1. Waiting requests are served in
 //! the order in which their members would last have repeated them.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use coordinator::requester::Requester;
@@ -12,13 +13,11 @@ use protocol::ids::{Name, TopicPartition};
 use protocol::message::{PartitionResults, Payload, ShareFetch, ShareFetched};
 use protocol::record::internal::ShareKey;
 use protocol::share::DeliveredRecord;
-use protocol::sorting::Order;
 use protocol::time::Time;
 use replication::context::Context;
 use replication::log_reader::LogReader;
 use replication::responses::send_response;
 use runtime::outbox::{Outbox, OutgoingMessage};
-use small_maps::SmallSet;
 
 use super::acquiring::AcquireRequest;
 use super::opening::{readable, share_end};
@@ -35,10 +34,10 @@ pub(super) struct Serving {
     pub fetch: Option<Rc<ShareFetch>>,
     pub acknowledged: PartitionResults,
     /// Writes that its acknowledgements wait for.
-    pub waiting: SmallSet<(ShareKey, u64)>,
+    pub waiting: BTreeSet<(ShareKey, u64)>,
     /// The session to close once the acknowledgements are written. `releasing` has the writes that release its records.
     pub ending: Option<(Name, Name)>,
-    pub releasing: SmallSet<(ShareKey, u64)>,
+    pub releasing: BTreeSet<(ShareKey, u64)>,
     /// The records for the response, once acquired.
     pub records: Option<Records>,
     /// See [`ShareFetched::ends_batch`].
@@ -56,9 +55,9 @@ impl Serving {
             requester,
             fetch: None,
             acknowledged: Vec::new(),
-            waiting: SmallSet::new(),
+            waiting: BTreeSet::new(),
             ending: None,
-            releasing: SmallSet::new(),
+            releasing: BTreeSet::new(),
             records: None,
             ends_batch: Vec::new(),
             since: now,
@@ -134,19 +133,19 @@ impl SharePartitionManager {
         if self.requests.is_empty() {
             return;
         }
-        let place = |(id, serving): &(u64, Serving)| {
+        let place = |(id, serving): (&u64, &Serving)| {
             serving.waiting_fetch()?.partitions.iter().find(|own| partitions.contains(own))?;
             Some((serving.wait_end(outbox.now())?.0, *id))
         };
         let mut queue: Vec<(u64, u64)> = self.requests.iter().filter_map(place).collect();
-        queue.order();
+        queue.sort_unstable();
         queue.into_iter().for_each(|(_, id)| self.try_complete_fetch(id, logs, cx, outbox));
         self.arm_timer(cx, outbox);
     }
 
     /// Released records wake no fetch. A waiting one finds them when its wait ends, unless a new one comes first.
     pub(super) fn retry_fetches_later(&mut self, key: &ShareKey, cx: &Context, outbox: &mut Outbox) {
-        for serving in self.requests.values_mut().filter(|serving| serving.waits_for(key)) {
+        for serving in self.requests.iter_mut().map(|(_, value)| value).filter(|serving| serving.waits_for(key)) {
             serving.next_try = serving.wait_end(outbox.now());
         }
         self.arm_timer(cx, outbox);

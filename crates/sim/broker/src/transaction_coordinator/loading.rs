@@ -10,6 +10,7 @@ use std::rc::Rc;
 use coordinator::transactions::decision::marker_of;
 use coordinator::transactions::metadata::TransactionMetadata;
 use coordinator::transactions::state_record;
+use litemap::LiteMap;
 use protocol::event::EventKind;
 use protocol::ids::{Name, TopicPartition};
 use protocol::record::internal::InternalRecord;
@@ -18,7 +19,6 @@ use replication::context::Context;
 use replication::replica_manager::ReplicaManager;
 use runtime::outbox::Outbox;
 use runtime::queue::Timer;
-use small_maps::SmallMap;
 
 use super::{Coordinated, Place, TransactionCoordinator, state_partition};
 
@@ -36,7 +36,7 @@ impl TransactionCoordinator {
         self.drop_markers(number, cx);
         let log = replicas.get(partition).map(|replica| &replica.log);
         let is_empty = log.is_none_or(|log| log.log_end_offset == log.log_start_offset);
-        let ids = is_empty.then(SmallMap::new);
+        let ids = is_empty.then(LiteMap::new);
         self.partitions.insert(number, Coordinated { epoch, ids });
         if !is_empty {
             outbox.wake(cx.target(), outbox.now(), Timer::CoordinatorLoad { partition: number, epoch });
@@ -86,8 +86,8 @@ impl TransactionCoordinator {
 }
 
 /// The latest state of each id. A new leader replays up to the log end offset.
-fn read_ids(partition: u32, replicas: &ReplicaManager) -> SmallMap<Name, Rc<TransactionMetadata>> {
-    let mut ids = SmallMap::new();
+fn read_ids(partition: u32, replicas: &ReplicaManager) -> LiteMap<Name, Rc<TransactionMetadata>> {
+    let mut ids = LiteMap::new_vec();
     let Some(replica) = replicas.get(&state_partition(partition)) else { return ids };
     let log = &replica.log;
     for batch in log.read(log.log_start_offset, u32::MAX, log.log_end_offset) {

@@ -5,6 +5,7 @@
 use std::rc::Rc;
 
 use coordinator::transactions::metadata::Transit;
+use litemap::LiteMap;
 use protocol::event::{Api, EventKind};
 use protocol::ids::{Name, NodeId, TopicPartition};
 use protocol::message::{ClusterImage, PartitionResults, Payload, ProducerIdentity, TxnMarkers};
@@ -14,7 +15,6 @@ use replication::context::Context;
 use replication::replica_manager::ReplicaManager;
 use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::queue::Timer;
-use small_maps::SmallMap;
 
 use super::writing::Then;
 use super::{Place, TransactionCoordinator, partition_of};
@@ -27,11 +27,11 @@ const PAUSE: Duration = Duration::from_millis(50);
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Markers {
     /// The transition to write once every partition has its marker, by transactional id.
-    completing: SmallMap<Name, Completing>,
+    completing: LiteMap<Name, Completing>,
     /// Unsent markers by leader.
-    queued: SmallMap<u32, Vec<Entry>>,
+    queued: LiteMap<u32, Vec<Entry>>,
     /// By request id.
-    in_flight: SmallMap<u64, InFlight>,
+    in_flight: LiteMap<u64, InFlight>,
     /// Scheduled retries.
     later: Vec<(Time, Later)>,
     alarm: Option<Time>,

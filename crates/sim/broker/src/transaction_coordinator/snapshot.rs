@@ -4,13 +4,13 @@ use std::rc::Rc;
 
 use coordinator::transactions::metadata::TransactionMetadata;
 use coordinator::transactions::state_record;
+use litemap::LiteMap;
 use protocol::batch::Batch;
 use protocol::ids::Name;
 use protocol::message::PartitionImage;
 use protocol::record::Record;
 use protocol::record::internal::{InternalRecord, StateRecord};
 use protocol::snapshot::{TransactionLogSnapshot, TransactionSnapshot};
-use small_maps::SmallMap;
 
 use super::TransactionCoordinator;
 
@@ -21,10 +21,10 @@ impl TransactionCoordinator {
         number: u32,
         partition: &PartitionImage,
         records: Vec<(&Batch, u64, Rc<Record>)>,
-        all: &mut SmallMap<Name, TransactionSnapshot>,
+        all: &mut LiteMap<Name, TransactionSnapshot>,
     ) {
-        let mut logs: SmallMap<Name, Vec<TransactionLogSnapshot>> = SmallMap::new();
-        let mut states: SmallMap<Name, Option<&StateRecord>> = SmallMap::new();
+        let mut logs: LiteMap<Name, Vec<TransactionLogSnapshot>> = LiteMap::new();
+        let mut states: LiteMap<Name, Option<&StateRecord>> = LiteMap::new();
         for (_, offset, record) in &records {
             let Some(id) = state_record::transactional_id(record) else { continue };
             let state = match record.internal.as_deref() {
@@ -40,9 +40,9 @@ impl TransactionCoordinator {
             let known = state_record::read(&id, state?);
             Some((id, Rc::new(known)))
         });
-        let ids: SmallMap<Name, Rc<TransactionMetadata>> = match known {
+        let ids: LiteMap<Name, Rc<TransactionMetadata>> = match known {
             Some(known) => known.clone(),
-            None => SmallMap::from_iter(from_log),
+            None => LiteMap::from_iter(from_log),
         };
         for (id, known) in ids {
             let log = logs.remove(&id).unwrap_or_default();

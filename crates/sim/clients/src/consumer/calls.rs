@@ -10,7 +10,6 @@ use protocol::event::EventKind;
 use protocol::group::CommitKind;
 use protocol::ids::TopicPartition;
 use protocol::message::OffsetSpec;
-use protocol::sorting::Order;
 use runtime::outbox::Outbox;
 
 use super::closing::closed;
@@ -97,7 +96,7 @@ impl Consumer {
         self.subscriptions.is_manual = true;
         self.thread.is_idle = false;
         let mut partitions = partitions;
-        partitions.order();
+        partitions.sort_unstable();
         self.subscriptions.set_assignment(&partitions);
         self.subscriptions.restart_stopped();
         self.subscriptions.want_assigned(outbox.now(), &mut self.client);

@@ -19,6 +19,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use assignor::client::{Assignor, Library};
+use litemap::LiteMap;
 use protocol::error::KafkaError;
 use protocol::event::Api;
 use protocol::group::{Callback, ClientMemberState, GroupEvent};
@@ -27,7 +28,6 @@ use protocol::message::group::Joined;
 use protocol::message::{LeaveGroup, Payload};
 use protocol::time::{Duration, Time};
 use runtime::outbox::Outbox;
-use small_maps::SmallMap;
 
 use self::heartbeat::Heartbeats;
 use self::join_interval::JoinInterval;
@@ -101,7 +101,7 @@ pub(crate) struct Classic {
 }
 
 /// Topics with the racks of each partition.
-type Snapshot = Rc<SmallMap<Name, Vec<BTreeSet<Name>>>>;
+type Snapshot = Rc<LiteMap<Name, Vec<BTreeSet<Name>>>>;
 
 /// `AbstractCoordinator.MemberState`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -11,12 +11,12 @@ mod offsets;
 mod tests;
 mod truncation;
 
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 use std::rc::Rc;
 
+use litemap::LiteMap;
 use protocol::snapshot::ReadRecord;
 use protocol::time::Time;
-use small_maps::{SmallMap, SmallSet};
 
 use self::fetching::Fetching;
 use self::offsets::Listing;
@@ -28,11 +28,11 @@ use crate::connections::REQUEST_TIMEOUT;
 pub(crate) struct Fetcher {
     plan: Rc<ConsumerPlan>,
     /// The fetch in flight to each broker.
-    fetching: SmallMap<u32, Fetching>,
+    fetching: LiteMap<u32, Fetching>,
     /// ListOffsets requests in flight.
-    listing: SmallMap<u64, Listing>,
+    listing: LiteMap<u64, Listing>,
     /// Brokers that do not respond at present, because they are paused or cut off.
-    silent: SmallSet<u32>,
+    silent: BTreeSet<u32>,
     pub read_count: u64,
     /// Records of aborted transactions that were fetched and dropped.
     pub skipped_count: u64,
@@ -47,9 +47,9 @@ impl Fetcher {
     pub fn new(plan: &Rc<ConsumerPlan>) -> Fetcher {
         Fetcher {
             plan: Rc::clone(plan),
-            fetching: SmallMap::default(),
-            listing: SmallMap::new(),
-            silent: SmallSet::new(),
+            fetching: LiteMap::default(),
+            listing: LiteMap::new(),
+            silent: BTreeSet::new(),
             read_count: 0,
             skipped_count: 0,
             repeated_count: 0,
@@ -71,7 +71,7 @@ impl Fetcher {
 
     /// Completes a fetch and returns its broker, unless the fetch was replaced or canceled.
     pub fn complete_fetch(&mut self, request: u64) -> Option<u32> {
-        let broker = self.fetching.iter().find(|(_, fetching)| fetching.request == request)?.0;
+        let (&broker, _) = self.fetching.iter().find(|(_, fetching)| fetching.request == request)?;
         self.fetching.remove(&broker);
         Some(broker)
     }

@@ -5,15 +5,14 @@
 use std::collections::{BTreeSet, VecDeque};
 use std::rc::Rc;
 
+use litemap::LiteMap;
 use protocol::event::{Api, RefreshReason};
 use protocol::ids::{Name, NodeId, Target};
 use protocol::message::{ClusterImage, Payload};
-use protocol::sorting;
 use protocol::time::{Duration, Time};
 use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::rng::Stream;
 use runtime::sockets::Channel;
-use small_maps::SmallMap;
 
 use super::plan::ConsumerPlan;
 use crate::Bootstrap;
@@ -46,7 +45,7 @@ pub(crate) struct NetworkClient {
     /// Responses that wait until a thread polls the network.
     pub inbox: VecDeque<Rc<Payload>>,
     /// For each broker, the id of the Fetch request that the consumer would repeat after an empty response.
-    pub long_polls: SmallMap<u32, u64>,
+    pub long_polls: LiteMap<u32, u64>,
 }
 
 impl NetworkClient {
@@ -64,7 +63,7 @@ impl NetworkClient {
             periodic_refreshes: 0,
             jitter: Stream::new(plan.seed, "backoff", &plan.name),
             inbox: VecDeque::new(),
-            long_polls: SmallMap::default(),
+            long_polls: LiteMap::default(),
         }
     }
 
@@ -94,9 +93,9 @@ impl NetworkClient {
     }
 
     /// Returns all topics in the last Metadata response, with their partition counts.
-    pub fn all_topics(&self) -> SmallMap<Name, u32> {
+    pub fn all_topics(&self) -> LiteMap<Name, u32> {
         let topics = self.image.topics.iter();
-        SmallMap::from_iter(topics.map(|(name, topic)| (Rc::clone(name), topic.partitions.len() as u32)))
+        LiteMap::from_iter(topics.map(|(name, topic)| (Rc::clone(name), topic.partitions.len() as u32)))
     }
 
     /// The retry backoff, with 20% jitter.
@@ -106,7 +105,7 @@ impl NetworkClient {
 
     /// Returns the names of the topics in the consumer's metadata.
     pub fn known_topics(&self) -> BTreeSet<Name> {
-        sorting::set(self.metadata.topics.iter().map(|(name, _)| Rc::clone(name)))
+        BTreeSet::from_iter(self.metadata.topics.iter().map(|(name, _)| Rc::clone(name)))
     }
 
     /// Requests metadata if it is time to refresh it. `creates` returns the topics that the request may auto-create.

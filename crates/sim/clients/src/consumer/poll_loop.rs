@@ -5,7 +5,6 @@
 use protocol::error::KafkaError;
 use protocol::group::{Callback, CommitKind, GroupEvent};
 use protocol::ids::TopicPartition;
-use protocol::sorting::Order;
 use protocol::time::Time;
 use runtime::outbox::Outbox;
 
@@ -262,7 +261,7 @@ impl Consumer {
         if may_commit {
             self.commit_revoked(&removed, outbox);
         }
-        owned.order();
+        owned.sort_unstable();
         self.subscriptions.set_assignment(&owned);
         self.subscriptions.emit_assignment(outbox);
     }

@@ -1,5 +1,6 @@
 //! Routes responses, timeouts and broken connections to the parts of the consumer.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use assignor::java::hash_map_order;
@@ -11,7 +12,6 @@ use protocol::message::{ClusterImage, FetchedOffsets, FetchedPartition, LeaderEp
 use protocol::time::Time;
 use protocol::topic_names::check_name;
 use runtime::outbox::Outbox;
-use small_maps::SmallSet;
 
 use super::Consumer;
 use super::membership::Membership;
@@ -162,7 +162,7 @@ impl Consumer {
             return;
         }
         let late = self.fetcher.deadlines().filter(|(_, deadline)| *deadline <= now).map(|(broker, _)| broker);
-        for broker in SmallSet::from_iter(late.chain(self.client.timed_out(now))) {
+        for broker in BTreeSet::from_iter(late.chain(self.client.timed_out(now))) {
             self.lose_connection(broker, outbox);
         }
     }

@@ -10,17 +10,16 @@ use std::collections::{BTreeSet, VecDeque};
 use std::rc::Rc;
 
 use config::definitions::libraries::MissingTopic;
+use litemap::LiteMap;
 use protocol::error::KafkaError;
 use protocol::event::EventKind;
 use protocol::group::GroupEvent;
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::{EpochOffset, OffsetSpec};
 use protocol::pattern::Pattern;
-use protocol::sorting;
 use protocol::time::Time;
 use runtime::outbox::Outbox;
 use runtime::rng::Stream;
-use small_maps::SmallMap;
 
 use self::assignment::Assignment;
 use self::backlog::Backlog;
@@ -45,7 +44,7 @@ pub(crate) struct SubscriptionState {
     /// The topics and partitions of a manual assignment.
     pub manual: Vec<Assigned>,
     /// Where the application has sought to in topics of the manual assignment whose partitions are not known yet.
-    pub early_seeks: SmallMap<Name, OffsetSpec>,
+    pub early_seeks: LiteMap<Name, OffsetSpec>,
     pub partitions: Assignment,
     /// The consumer is established, and does not have the positions of its first partitions yet.
     pub starts_at_beginning: bool,
@@ -169,7 +168,7 @@ impl SubscriptionState {
             topics: BTreeSet::new(),
             is_manual: !plan.assign.is_empty(),
             manual: plan.assign.clone(),
-            early_seeks: SmallMap::new(),
+            early_seeks: LiteMap::new(),
             partitions: Assignment::default(),
             starts_at_beginning: plan.is_established,
             buffer: VecDeque::new(),
@@ -204,8 +203,8 @@ impl SubscriptionState {
 
     /// `SubscriptionState.assignFromSubscribed`. Retained partitions keep their positions.
     pub fn set_assignment(&mut self, partitions: &[TopicPartition]) {
-        let owned = sorting::set(partitions.iter().cloned());
-        let before = sorting::set(self.partitions.keys().cloned());
+        let owned = BTreeSet::from_iter(partitions.iter().cloned());
+        let before = BTreeSet::from_iter(self.partitions.keys().cloned());
         if before == owned {
             return;
         }
@@ -249,7 +248,7 @@ impl SubscriptionState {
                     false => client.metadata.want(name, now),
                 }
             }
-            let names = sorting::set(names.iter().cloned());
+            let names = BTreeSet::from_iter(names.iter().cloned());
             if !self.plan.is_librdkafka() {
                 self.drop_fetched(&|partition| !names.contains(&partition.topic));
                 self.topics = names;
@@ -271,11 +270,11 @@ impl SubscriptionState {
             let is_internal = protocol::topic_names::INTERNAL_TOPICS.contains(&&**name);
             pattern.matches(name) && !(is_internal && excludes_internal)
         };
-        let names: Vec<Name> = client.all_topics().into_keys().filter(is_wanted).collect();
+        let names: Vec<Name> = client.all_topics().into_iter().map(|(key, _)| key).filter(is_wanted).collect();
         for name in &names {
             client.metadata.want_known(name, outbox.now());
         }
-        self.topics = sorting::set(names);
+        self.topics = BTreeSet::from_iter(names);
     }
 
     /// Requests metadata for the manual assignment.

@@ -7,7 +7,6 @@ use protocol::error::KafkaError;
 use protocol::group::ClientMemberState;
 use protocol::ids::{Name, Target};
 use protocol::message::group::{ConsumerGroupHeartbeat, MemberHeartbeat};
-use protocol::sorting::Order;
 use protocol::time::{Duration, Time};
 use runtime::rng::Stream;
 
@@ -188,7 +187,7 @@ impl Member {
         let is_joining = self.state == ClientMemberState::Joining;
         let Subscription { topics, pattern } = &self.subscription;
         let mut sorted = topics.clone();
-        sorted.order();
+        sorted.sort_unstable();
         let sent = &mut self.sent;
         let interval = is_joining || sent.poll_interval != Some(self.settings.poll_interval);
         let sends_topics = is_joining || sent.topics.as_ref() != Some(&sorted);

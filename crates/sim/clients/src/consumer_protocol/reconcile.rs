@@ -8,7 +8,6 @@ use std::collections::BTreeSet;
 use assignor::client::Library;
 use protocol::group::{Callback, ClientMemberState};
 use protocol::ids::TopicPartition;
-use protocol::sorting;
 
 use super::{Assignment, Knows, Member, Purpose, Step};
 
@@ -30,7 +29,7 @@ impl Member {
         if !matches!(self.state, Stable | Joining | Acknowledging | Reconciling) {
             return;
         }
-        let partitions: BTreeSet<TopicPartition> = sorting::set(partitions.iter().cloned());
+        let partitions: BTreeSet<TopicPartition> = BTreeSet::from_iter(partitions.iter().cloned());
         if self.target.number < 0 || self.target.partitions != partitions {
             self.target = Assignment { number: self.target.number + 1, partitions };
         }
@@ -86,7 +85,7 @@ impl Member {
             seen.contains(topic)
         };
         let partitions: BTreeSet<TopicPartition> =
-            sorting::set(self.target.partitions.iter().filter(is_known).cloned());
+            BTreeSet::from_iter(self.target.partitions.iter().filter(is_known).cloned());
         if partitions.len() < self.target.partitions.len() {
             self.steps.push(Step::RefreshMetadata);
         }

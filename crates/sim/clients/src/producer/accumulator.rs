@@ -8,12 +8,12 @@ use std::cmp::{Ordering, Reverse};
 use std::collections::{BinaryHeap, VecDeque};
 use std::rc::Rc;
 
+use litemap::LiteMap;
 use protocol::batch::{BATCH_OVERHEAD, ProducerStamp, content_size, framed_size, upper_bound};
 use protocol::error::KafkaError;
 use protocol::ids::Name;
 use protocol::record::Record;
 use protocol::time::{Duration, Time};
-use small_maps::SmallMap;
 
 use super::pool::{Allocation, BufferPool};
 use super::queues::{Queue, Queues, Slot, TopicQueues};
@@ -203,7 +203,7 @@ pub struct Accumulator {
     timers: RefCell<BinaryHeap<Reverse<Time>>>,
     compresses: bool,
     /// Each topic's estimated compression ratio, in millionths.
-    estimates: SmallMap<Name, u32>,
+    estimates: LiteMap<Name, u32>,
 }
 
 /// A summary of each queue's first batch, so that most sender iterations need not scan the queues.

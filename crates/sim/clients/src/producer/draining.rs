@@ -5,11 +5,11 @@
 use std::cmp::Ordering;
 use std::rc::Rc;
 
+use litemap::LiteMap;
 use protocol::event::RefreshReason;
 use protocol::heap;
 use protocol::ids::Name;
 use protocol::time::{Duration, Time};
-use small_maps::SmallMap;
 
 use super::accumulator::{Accumulator, Batch, Key};
 use super::idempotence::Idempotence;
@@ -47,12 +47,12 @@ pub(super) struct DrainOptions<'a> {
 #[derive(Clone, Debug)]
 pub(super) struct Drainer {
     plan: Rc<ProducerPlan>,
-    nodes: SmallMap<u32, NodeState>,
+    nodes: LiteMap<u32, NodeState>,
 }
 
 impl Drainer {
     pub fn new(plan: &Rc<ProducerPlan>) -> Drainer {
-        Drainer { plan: Rc::clone(plan), nodes: SmallMap::default() }
+        Drainer { plan: Rc::clone(plan), nodes: LiteMap::default() }
     }
 
     /// The heap bytes of a clone.

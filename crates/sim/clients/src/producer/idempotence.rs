@@ -6,18 +6,17 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use litemap::LiteMap;
 use protocol::batch::ProducerStamp;
 use protocol::error::KafkaError;
 use protocol::event::{Api, EventKind};
 use protocol::heap;
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::{InitProducerId, Payload, ProducerIdentity};
-use protocol::sorting::Order;
 use protocol::time::{Duration, Time};
 use protocol::transaction::TransactionEvent;
 use runtime::outbox::Outbox;
 use runtime::partition_map::PartitionMap;
-use small_maps::SmallMap;
 
 use super::accumulator::{Accumulator, Batch, Key};
 use super::in_flight::InFlightRequests;
@@ -42,7 +41,7 @@ pub(crate) struct Idempotence {
     requested: Option<IdRequest>,
     partitions: PartitionMap<Sequences>,
     /// Partitions where a batch expired after it may have reached the broker, and the sequence after it.
-    unresolved: SmallMap<Key, i32>,
+    unresolved: LiteMap<Key, i32>,
     /// Partitions that need an epoch bump because of a gap in their sequences.
     bumped: BTreeSet<Key>,
     /// The partitions in the transaction, which are the only ones that may be written to. `None` unless transactional.
@@ -384,7 +383,7 @@ fn renumber(
         .filter(|batch| !batch.records.is_empty())
         .filter_map(|batch| Some((place(batch)?, batch)))
         .collect();
-    batches.order_by_key(|(place, _)| *place);
+    batches.sort_by_key(|(place, _)| *place);
     for (_, batch) in batches {
         batch.is_renumbered = true;
         let ProducerIdentity { producer_id, epoch } = renewed.identity;

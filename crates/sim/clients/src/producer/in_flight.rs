@@ -1,9 +1,9 @@
 //! The Produce requests that await a response (`InFlightRequests` and `Sender.inFlightBatches`).
 
+use litemap::LiteMap;
 use protocol::event::BatchView;
 use protocol::heap;
 use protocol::time::{Duration, Time};
-use small_maps::SmallMap;
 
 use super::accumulator::{Batch, Key};
 use crate::alarm::Earliest;
@@ -24,7 +24,7 @@ pub struct InFlight {
 
 #[derive(Clone, Debug, Default)]
 pub struct InFlightRequests {
-    by_id: SmallMap<u64, InFlight>,
+    by_id: LiteMap<u64, InFlight>,
 }
 
 impl InFlightRequests {
@@ -59,12 +59,12 @@ impl InFlightRequests {
     }
 
     pub fn batches_mut(&mut self) -> impl Iterator<Item = &mut SentBatch> {
-        self.by_id.values_mut().flat_map(|request| &mut request.batches)
+        self.by_id.iter_mut().flat_map(|(_, request)| &mut request.batches)
     }
 
     /// Removes every request and returns the batches.
     pub fn take_batches(&mut self) -> impl Iterator<Item = Batch> {
-        std::mem::take(&mut self.by_id).into_values().flat_map(|request| request.batches).map(|(_, batch, _)| batch)
+        std::mem::take(&mut self.by_id).into_iter().flat_map(|(_, request)| request.batches).map(|(_, batch, _)| batch)
     }
 
     /// Takes the records of the batches that are older than `timeout`. Each batch stays in its request, empty, and

@@ -44,7 +44,6 @@ use protocol::event::{EventKind, RefreshReason};
 use protocol::ids::Name;
 use protocol::record::RecordId;
 use protocol::snapshot::ProducerState;
-use protocol::sorting::Order;
 use protocol::time::{Duration, Time};
 use protocol::transaction::ClientState;
 use runtime::outbox::Outbox;
@@ -308,7 +307,7 @@ impl Librdkafka {
         let late = |(broker, deadline): (u32, Time)| (deadline <= now).then_some(broker);
         let produce = self.sender.requests().values().map(|request| (request.broker, request.deadline));
         let mut brokers: Vec<u32> = produce.chain(self.request_deadlines()).filter_map(late).collect();
-        brokers.order();
+        brokers.sort_unstable();
         brokers.dedup();
         let (sender, mut context) = self.sender_with_context();
         for broker in brokers {

@@ -2,6 +2,7 @@
 //!
 //! Follows `NetworkClient` and `ProducerMetadata` of Kafka 4.3.1.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use config::definitions::Dialect;
@@ -11,7 +12,6 @@ use protocol::message::{ClusterImage, Payload};
 use protocol::time::Time;
 use runtime::outbox::{Outbox, OutgoingMessage};
 use runtime::rng::Stream;
-use small_maps::SmallSet;
 
 use super::in_flight::InFlightRequests;
 use super::plan::ProducerPlan;
@@ -30,7 +30,7 @@ pub struct NetworkClient {
     /// An injected fault: the connection closes after the next Produce request.
     breaks_next: bool,
     /// The brokers to which a request without a response was written. The producer assumes that they are still there.
-    written_to: SmallSet<u32>,
+    written_to: BTreeSet<u32>,
 }
 
 impl NetworkClient {
@@ -53,7 +53,7 @@ impl NetworkClient {
             connections,
             connected_since: 0,
             breaks_next: false,
-            written_to: SmallSet::new(),
+            written_to: BTreeSet::new(),
         }
     }
 

@@ -5,6 +5,7 @@
 
 use std::rc::Rc;
 
+use litemap::LiteMap;
 use partitioner::{Keyless, View};
 use protocol::event::EventKind;
 use protocol::ids::{Name, TopicPartition};
@@ -13,7 +14,6 @@ use protocol::snapshot::LastRecord;
 use protocol::time::Time;
 use runtime::outbox::Outbox;
 use runtime::rng::{PartitionerSource, Stream};
-use small_maps::SmallMap;
 
 use super::accumulator::{Accumulator, Appended, Attempt, Key};
 use super::draining::Drainer;
@@ -80,7 +80,7 @@ pub(super) struct Unassigned<'a> {
 #[derive(Clone, Debug)]
 pub struct Partitioner {
     plan: Rc<ProducerPlan>,
-    pub sticky: SmallMap<Name, Sticky>,
+    pub sticky: LiteMap<Name, Sticky>,
     pub(super) keys: Rc<KeyMemories>,
     random: PartitionerSource,
     pub last: Option<LastRecord>,
@@ -92,7 +92,7 @@ impl Partitioner {
             Some(start) => PartitionerSource::Counting(start),
             None => PartitionerSource::Seeded(Stream::new(seed, "partitioner", &plan.name)),
         };
-        Partitioner { plan: Rc::clone(plan), sticky: SmallMap::new(), keys: Rc::default(), random, last: None }
+        Partitioner { plan: Rc::clone(plan), sticky: LiteMap::new(), keys: Rc::default(), random, last: None }
     }
 
     /// Chooses a partition, unless that was done before the record had to wait, and appends.

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use litemap::LiteMap;
 use protocol::heap;
 use protocol::ids::TopicPartition;
 use protocol::message::Acks;
@@ -11,7 +12,6 @@ use protocol::record::Record;
 use protocol::snapshot::BufferSnapshot;
 use protocol::snapshot::{ClientProcess, ProducerState};
 use protocol::time::Time;
-use small_maps::SmallMap;
 
 use super::Producer;
 use super::accumulator::{Batch, Key};
@@ -70,7 +70,7 @@ impl Producer {
     /// The buffer pool's usage, by partition.
     pub fn buffer(&self) -> BufferSnapshot {
         let Some(pool) = &self.accumulator.pool else { return BufferSnapshot::default() };
-        let mut batches: SmallMap<&Key, u32> = SmallMap::new();
+        let mut batches: LiteMap<&Key, u32> = LiteMap::new();
         for (key, queue) in self.accumulator.firsts() {
             let held = queue.iter().filter(|batch| batch.memory > 0).count() as u32;
             if held > 0 {

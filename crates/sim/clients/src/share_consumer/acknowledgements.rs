@@ -4,12 +4,12 @@
 
 use std::rc::Rc;
 
+use litemap::LiteMap;
 use protocol::error::KafkaError;
 use protocol::ids::TopicPartition;
 use protocol::message::{Acknowledgements, PartitionResults};
 use protocol::share::{AcknowledgeType, AcknowledgementResult, ShareEvent};
 use runtime::outbox::Outbox;
-use small_maps::SmallMap;
 
 use super::ShareConsumer;
 
@@ -24,7 +24,7 @@ pub(super) enum Carrier {
 
 /// Acknowledgements that have not been sent.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Queued(SmallMap<TopicPartition, SmallMap<u64, AcknowledgeType>>);
+pub(super) struct Queued(LiteMap<TopicPartition, LiteMap<u64, AcknowledgeType>>);
 
 impl Queued {
     pub fn is_empty(&self) -> bool {

@@ -7,6 +7,7 @@
 
 use std::rc::Rc;
 
+use litemap::LiteMap;
 use protocol::error::KafkaError;
 use protocol::event::{Api, RefreshReason};
 use protocol::ids::TopicPartition;
@@ -15,7 +16,6 @@ use protocol::share::AcknowledgeType;
 use protocol::time::{Duration, Time};
 use runtime::outbox::Outbox;
 use runtime::queue::Timer;
-use small_maps::SmallMap;
 
 use super::acknowledgements::{Queued, disconnected, not_leader};
 use super::buffer::Buffered;
@@ -145,12 +145,12 @@ impl ShareConsumer {
             return;
         }
         let is_final = self.is_ending_sessions();
-        let has_request = |(_, session): &&(u32, Session)| is_final || !session.for_acknowledge.is_empty();
+        let has_request = |(_, session): &(&u32, &Session)| is_final || !session.for_acknowledge.is_empty();
         for broker in self.sessions.iter().filter(has_request).map(|(broker, _)| *broker).collect::<Vec<_>>() {
             self.send_acknowledgements(broker, is_final, outbox);
         }
         let fetches = self.wants_records && !self.sessions.values().any(Session::is_committing);
-        let wanted = if fetches { self.partitions_by_leader(outbox.now()) } else { SmallMap::new() };
+        let wanted = if fetches { self.partitions_by_leader(outbox.now()) } else { LiteMap::new() };
         for (broker, partitions) in &wanted {
             self.send_fetch(*broker, partitions, outbox);
         }
@@ -161,8 +161,8 @@ impl ShareConsumer {
     }
 
     /// Returns the partitions to fetch from each broker. The list is empty if only acknowledgements must be sent.
-    fn partitions_by_leader(&mut self, now: Time) -> SmallMap<u32, Vec<TopicPartition>> {
-        let mut wanted: SmallMap<u32, Vec<TopicPartition>> = SmallMap::new();
+    fn partitions_by_leader(&mut self, now: Time) -> LiteMap<u32, Vec<TopicPartition>> {
+        let mut wanted: LiteMap<u32, Vec<TopicPartition>> = LiteMap::new();
         for partition in &self.assigned {
             match self.metadata.leader(&partition.topic, partition.partition) {
                 Some(leader) if self.not_before.get(partition).is_none_or(|(at, _)| *at <= now) => {

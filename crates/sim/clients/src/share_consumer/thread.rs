@@ -3,6 +3,7 @@
 //! Follows `ShareConsumerImpl` of Kafka 4.3.1, including its exception messages (verified on a running broker where the
 //! recordings have them). The application loop is in `application.rs`.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use protocol::command::{Outcome, PartitionName, PartitionOutcome, Status};
@@ -11,10 +12,8 @@ use protocol::group::GroupEvent;
 use protocol::ids::{Name, TopicPartition};
 use protocol::share::{AcknowledgeType, DeliveredRecord, ShareEvent};
 use protocol::snapshot::{ClientProcess, ReadRecord};
-use protocol::sorting;
 use protocol::time::{Duration, Time};
 use runtime::outbox::Outbox;
-use small_maps::SmallSet;
 
 use super::acknowledgements::Carrier;
 use super::buffer::{Buffer, Buffered};
@@ -37,7 +36,7 @@ pub(super) enum Frame {
         is_blocked: bool,
     },
     Commit {
-        left: SmallSet<(TopicPartition, u64)>,
+        left: BTreeSet<(TopicPartition, u64)>,
         results: Vec<PartitionOutcome>,
         deadline: Time,
         command: Option<u64>,
@@ -344,7 +343,7 @@ impl ShareConsumer {
     /// `commitSync` waits for the results of all acknowledgements.
     pub(super) fn commit(&mut self, command: Option<u64>, outbox: &mut Outbox) {
         self.accept_implicitly(outbox);
-        let left = SmallSet::from_iter(self.queue_acknowledgements(Carrier::Acknowledge));
+        let left = BTreeSet::from_iter(self.queue_acknowledgements(Carrier::Acknowledge));
         let deadline = outbox.now() + self.plan.member.settings.member.api_timeout;
         self.frame = Some(Frame::Commit { left, results: Vec::new(), deadline, command });
     }
@@ -368,12 +367,12 @@ impl ShareConsumer {
 
     fn end_commit(
         &mut self,
-        left: SmallSet<(TopicPartition, u64)>,
+        left: BTreeSet<(TopicPartition, u64)>,
         mut results: Vec<PartitionOutcome>,
         command: Option<u64>,
         outbox: &mut Outbox,
     ) {
-        for partition in sorting::set(left.into_iter().map(|(partition, _)| partition)) {
+        for partition in BTreeSet::from_iter(left.into_iter().map(|(partition, _)| partition)) {
             let name = PartitionName { topic: partition.topic.to_string(), partition: partition.partition };
             let error = Some(KafkaError::protocol("REQUEST_TIMED_OUT"));
             results.push(PartitionOutcome { partition: name, error, low_watermark: None });

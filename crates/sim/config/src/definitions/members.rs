@@ -5,9 +5,9 @@
 
 use std::collections::BTreeMap;
 
+use litemap::LiteMap;
 use protocol::time::Duration;
 use protocol::topic_names;
-use small_maps::SmallMap;
 
 use super::{ConfigLibrary, ConfigRefusal, Value, canonical_consumer_name, parse_consumer, validate_library_consumer};
 
@@ -61,13 +61,13 @@ pub fn check_share_consumer(configs: &BTreeMap<String, String>) -> Result<(), Co
 /// A consumer's config values, which fall back to its library's defaults.
 pub struct ConsumerValues {
     library: ConfigLibrary,
-    given: SmallMap<String, Value>,
+    given: LiteMap<String, Value>,
 }
 
 impl ConsumerValues {
     /// Parses each config, then validates them in combination.
     pub fn read(library: ConfigLibrary, configs: &BTreeMap<String, String>) -> Result<ConsumerValues, ConfigRefusal> {
-        let mut given = SmallMap::new();
+        let mut given = LiteMap::new_vec();
         for (name, value) in configs {
             let read = validate_library_consumer(library, name, value)?;
             given.insert(canonical_consumer_name(library, name).to_string(), read);

@@ -2,9 +2,10 @@
 //!
 //! `together.rs` validates combinations of configs.
 
+use std::collections::BTreeSet;
+
 use protocol::decimal::Decimal;
 use protocol::time::Duration;
-use small_maps::SmallSet;
 
 use super::{ConfigRefusal, Definition, Kind, Valid, Value};
 
@@ -169,7 +170,7 @@ fn one_of(definition: &Definition, text: &str, allowed: &[&str]) -> Result<(), C
 
 /// A list with a fixed choice of entries loses its duplicates (KIP-1161).
 fn list(definition: &Definition, text: &str) -> Vec<String> {
-    let mut seen = SmallSet::new();
+    let mut seen = BTreeSet::new();
     let is_choice = matches!(definition.valid, Valid::OneOf(_));
     text.split(',').map(str::trim).filter(|entry| !is_choice || seen.insert(*entry)).map(str::to_string).collect()
 }

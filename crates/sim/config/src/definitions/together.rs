@@ -4,8 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use protocol::sorting::Order;
-use small_maps::SmallMap;
+use litemap::LiteMap;
 
 use super::{ConfigLibrary, ConfigRefusal, Effective, Value, canonical_name, definition, validate, validate_topic};
 
@@ -31,7 +30,7 @@ pub struct Warning {
 /// warning for an ignored config carries its original value.
 pub fn check_together(library: ConfigLibrary, given: &BTreeMap<String, String>) -> Result<Vec<Warning>, ConfigRefusal> {
     let Effective { configs, ignored: mut warnings } = Effective::producer(library, given)?;
-    let mut values = SmallMap::new();
+    let mut values = LiteMap::new_vec();
     for (name, value) in &configs {
         values.insert(canonical_name(library, name), validate(library, name, value)?);
     }
@@ -66,21 +65,23 @@ fn librdkafka_warnings(settings: &Settings<'_>, given: &BTreeMap<String, String>
 
 /// Checks the configs of one topic, one by one and then together.
 pub fn check_topic_together(given: &BTreeMap<String, String>) -> Result<(), ConfigRefusal> {
-    let mut lag = SmallMap::from_iter([("min.compaction.lag.ms", 0), ("max.compaction.lag.ms", i64::MAX)]);
+    let mut lag: LiteMap<_, _> =
+        LiteMap::from_iter([("min.compaction.lag.ms", 0), ("max.compaction.lag.ms", i64::MAX)]);
     // `LogConfig` validates all names before any value.
     if let Some(unknown) = given.keys().find(|name| super::topic_definitions().iter().all(|known| known.name != **name))
     {
         return Err(super::suggest::unknown_topic_config(unknown));
     }
     let mut given: Vec<_> = given.iter().collect();
-    given.order_by_key(|(name, _)| super::topic::parse_position(name));
+    given.sort_by_key(|(name, _)| super::topic::parse_position(name));
     for (name, text) in given {
         let value = validate_topic(name, text)?;
         if let (Some(entry), Some(number)) = (lag.get_mut(name.as_str()), value.as_int()) {
             *entry = number;
         }
     }
-    let (min, max) = (lag["min.compaction.lag.ms"], lag["max.compaction.lag.ms"]);
+    let min = lag[&"min.compaction.lag.ms"];
+    let max = lag[&"max.compaction.lag.ms"];
     if min <= max {
         return Ok(());
     }
@@ -93,7 +94,7 @@ pub fn check_topic_together(given: &BTreeMap<String, String>) -> Result<(), Conf
 /// Values by canonical name, falling back to the defaults.
 struct Settings<'a> {
     library: ConfigLibrary,
-    values: SmallMap<&'a str, Value>,
+    values: LiteMap<&'a str, Value>,
 }
 
 impl Settings<'_> {

@@ -1,13 +1,12 @@
 //! The brokers of a plan: ids, racks, `server.properties`, feature levels.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use protocol::error::InputError;
 use protocol::limits::BROKERS_MAX;
 use protocol::message::ClusterImage;
 use protocol::scenario::{BrokerSpec, Brokers, Cluster};
 use protocol::time::Duration;
-use small_maps::SmallSet;
 
 use crate::definitions::{dynamic_only_definitions, validate_broker};
 use crate::input::refused;
@@ -76,7 +75,7 @@ pub fn brokers(cluster: &Cluster) -> Result<Vec<BrokerPlan>, InputError> {
         let text = format!("A cluster must have 1 to {BROKERS_MAX} brokers.");
         return Err(InputError::new("scenario.brokers", text).at("cluster.brokers"));
     }
-    let mut ids = SmallSet::new();
+    let mut ids = BTreeSet::new();
     for (index, spec) in specs.iter().enumerate() {
         let path = format!("cluster.brokers[{index}]");
         if spec.id > i32::MAX as u32 || !ids.insert(spec.id) {

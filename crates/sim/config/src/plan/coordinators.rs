@@ -9,7 +9,6 @@ use protocol::ids::Name;
 use protocol::internal_partition::partition_for;
 use protocol::message::NewTopic;
 use protocol::scenario::Cluster;
-use protocol::sorting;
 use protocol::topic_names::{INTERNAL_TOPICS, TRANSACTION_STATE};
 
 use crate::internal_topics::internal_topic;
@@ -59,7 +58,7 @@ pub(super) fn chosen_coordinators(
             _ => {}
         }
     }
-    Ok(sorting::map(cluster.coordinators.iter().map(|(id, broker)| (Name::from(id.as_str()), *broker))))
+    Ok(BTreeMap::from_iter(cluster.coordinators.iter().map(|(id, broker)| (Name::from(id.as_str()), *broker))))
 }
 
 fn state_partitions(topics: &[NewTopic], view: &ConfigView) -> u32 {

@@ -2,17 +2,18 @@
 //!
 //! `storage` builds the batches.
 
+use std::collections::BTreeSet;
+
 use protocol::error::InputError;
 use protocol::limits::{PRELOAD_BATCHES_MAX, PRELOAD_RECORDS_MAX};
 use protocol::scenario::{Preload, TopicSpec};
-use small_maps::SmallSet;
 
 /// The size of a batch header in the v2 record format, in bytes.
 const BATCH_OVERHEAD: u64 = 61;
 
 /// Checks the preloads of a topic that has this many partitions.
 pub fn check(spec: &TopicSpec, partitions: u32, path: &str) -> Result<(), InputError> {
-    let mut seen = SmallSet::new();
+    let mut seen = BTreeSet::new();
     for (index, preload) in spec.preloads.iter().enumerate() {
         let path = format!("{path}.preload[{index}]");
         if preload.partition >= partitions {

@@ -3,7 +3,7 @@
 //! Follows `ConfigurationControlManager` and `ConfigAdminManager` of Kafka 4.3.1. `config::view` resolves effective
 //! values.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use config::definitions::{check_dynamic, check_group, check_topic_change};
@@ -13,9 +13,7 @@ use protocol::error::KafkaError;
 use protocol::event::{EventKind, WarningReason};
 use protocol::ids::{Name, NodeId};
 use protocol::message::{ConfigResource, TopicImage};
-use protocol::sorting;
 use runtime::outbox::Outbox;
-use small_maps::SmallSet;
 
 use super::Controller;
 use super::partitions::at;
@@ -33,7 +31,7 @@ impl Controller {
         changes: &Changes,
         outbox: &mut Outbox,
     ) -> Result<(), KafkaError> {
-        let names: SmallSet<&Name> = SmallSet::from_iter(changes.iter().map(|(name, _)| name));
+        let names: BTreeSet<&Name> = BTreeSet::from_iter(changes.iter().map(|(name, _)| name));
         if names.len() < changes.len() && *resource != ConfigResource::Quotas {
             return Err(invalid_request("Error due to duplicate config keys"));
         }
@@ -108,7 +106,7 @@ impl Controller {
     /// Validates a change to a topic's configs.
     pub(super) fn check_topic_values(&self, before: &Configs, after: &Configs) -> Result<(), KafkaError> {
         let plain = |settings: &Configs| {
-            sorting::map(settings.iter().map(|(name, value)| (name.to_string(), value.to_string())))
+            BTreeMap::from_iter(settings.iter().map(|(name, value)| (name.to_string(), value.to_string())))
         };
         let view = self.configs(None);
         let blank = TopicImage::default();

@@ -8,7 +8,6 @@ use protocol::error::KafkaError;
 use protocol::event::EventKind;
 use protocol::ids::TopicPartition;
 use protocol::message::PartitionImage;
-use protocol::sorting::Order;
 use protocol::time::Time;
 use runtime::outbox::Outbox;
 
@@ -64,7 +63,7 @@ impl Controller {
         }
         let without = |from: &[u32], other: &[u32]| {
             let mut rest: Vec<u32> = from.iter().copied().filter(|replica| !other.contains(replica)).collect();
-            rest.order();
+            rest.sort_unstable();
             rest
         };
         let adding = without(target, &before.replicas);

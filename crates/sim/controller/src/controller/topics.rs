@@ -11,7 +11,6 @@ use protocol::ids::Name;
 use protocol::internal_partition::partition_for;
 use protocol::limits::{PARTITIONS_MAX, REPLICAS_MAX, TOPICS_MAX};
 use protocol::message::{NewTopic, PartitionImage, TopicImage};
-use protocol::sorting::Order;
 use protocol::topic_names;
 use runtime::outbox::Outbox;
 
@@ -234,7 +233,7 @@ impl Controller {
             return Err(invalid_assignment("The manual partition assignment includes an empty replica list."));
         }
         let mut sorted = replicas.to_vec();
-        sorted.order();
+        sorted.sort_unstable();
         for (at, broker) in sorted.iter().enumerate() {
             if !self.image.brokers.contains_key(broker) {
                 return Err(invalid_assignment(format!(

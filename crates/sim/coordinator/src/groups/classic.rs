@@ -20,7 +20,6 @@ use protocol::error::KafkaError;
 use protocol::group::{GroupEvent, GroupState, GroupType};
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::group::Subscription;
-use protocol::sorting;
 use protocol::time::{Duration, Time};
 
 use super::effects::{Effects, GroupContext};
@@ -241,7 +240,7 @@ impl ClassicGroup {
     fn candidates(&self) -> BTreeSet<&Name> {
         let Some((first, others)) = self.members.split_first() else { return BTreeSet::new() };
         let is_shared = |name: &&Name| others.iter().all(|member| member.supports(name));
-        sorting::set(first.protocols.iter().map(|(name, _)| name).filter(is_shared))
+        BTreeSet::from_iter(first.protocols.iter().map(|(name, _)| name).filter(is_shared))
     }
 
     /// `supportsProtocols`: whether a member with these protocols can join.
@@ -282,7 +281,7 @@ impl ClassicGroup {
         }
         let protocol = self.protocol.as_ref().filter(|_| self.has_consumers())?;
         let metadata = self.members.iter().filter_map(|member| member.subscription(protocol));
-        Some(sorting::set(metadata.flat_map(|metadata| metadata.topics.iter().map(Rc::clone))))
+        Some(BTreeSet::from_iter(metadata.flat_map(|metadata| metadata.topics.iter().map(Rc::clone))))
     }
 
     /// Changes the state and emits an event.

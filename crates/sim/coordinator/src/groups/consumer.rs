@@ -29,12 +29,12 @@ pub(crate) mod tests;
 use std::collections::BTreeMap;
 use std::rc::{Rc, Weak};
 
+use litemap::LiteMap;
 use protocol::group::{GroupEvent, GroupState, GroupType, MemberState};
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::ClusterImage;
 use protocol::record::internal::{CurrentValue, EpochValue, GroupRecord, InternalRecord, MemberValue, RegexValue};
 use protocol::time::Time;
-use small_maps::SmallMap;
 
 use super::effects::{Effects, GroupContext};
 use super::timeline_order::TimelineOrder;
@@ -59,19 +59,19 @@ pub struct ConsumerGroup {
     computed: Option<Time>,
     /// The metadata image that was last hashed.
     seen: Weak<ClusterImage>,
-    members: SmallMap<Name, Member>,
+    members: LiteMap<Name, Member>,
     /// The order in which members are described and handed to assignors.
     order: TimelineOrder,
     /// Member ids by `group.instance.id`.
-    instances: SmallMap<Name, Name>,
+    instances: LiteMap<Name, Name>,
     /// The member that owns or is revoking each partition. No other member can have it until it is released.
     owners: BTreeMap<TopicPartition, Name>,
     /// The number of members that subscribe to each topic by name.
-    named: SmallMap<Name, u32>,
+    named: LiteMap<Name, u32>,
     /// How many members subscribe by a pattern.
-    patterns: SmallMap<Name, u32>,
+    patterns: LiteMap<Name, u32>,
     /// Patterns that were resolved.
-    resolved: SmallMap<Name, Rc<RegexValue>>,
+    resolved: LiteMap<Name, Rc<RegexValue>>,
     /// The last state emitted in an event. `None` for a new group.
     emitted_state: Option<GroupState>,
     /// Only classic members are left, so the group must be downgraded.
@@ -119,13 +119,13 @@ impl ConsumerGroup {
             assignment_epoch: FIRST_EPOCH,
             computed: None,
             seen: Weak::new(),
-            members: SmallMap::new(),
+            members: LiteMap::new(),
             order: TimelineOrder::default(),
-            instances: SmallMap::new(),
+            instances: LiteMap::new(),
             owners: BTreeMap::new(),
-            named: SmallMap::new(),
-            patterns: SmallMap::new(),
-            resolved: SmallMap::new(),
+            named: LiteMap::new(),
+            patterns: LiteMap::new(),
+            resolved: LiteMap::new(),
             emitted_state: None,
             has_to_downgrade: false,
             downgrades_by_replacing: None,

@@ -9,13 +9,13 @@ use std::rc::Rc;
 
 use crate::requester::Requester;
 use config::view::ConfigView;
+use litemap::LiteMap;
 use protocol::error::KafkaError;
 use protocol::group::GroupEvent;
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::{ClusterImage, LeaderEpochs, Payload};
 use protocol::record::internal::InternalRecord;
 use protocol::time::{Duration, Time};
-use small_maps::SmallMap;
 
 /// The outputs of one request or timer.
 #[derive(Clone, Debug, Default)]
@@ -43,7 +43,7 @@ pub struct LeaderAssignment {
     pub group: Name,
     pub generation: i32,
     /// By member.
-    pub partitions: SmallMap<Name, Rc<[TopicPartition]>>,
+    pub partitions: LiteMap<Name, Rc<[TopicPartition]>>,
 }
 
 #[derive(Clone, Debug)]

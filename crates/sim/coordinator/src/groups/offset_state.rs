@@ -9,7 +9,6 @@ use std::rc::Rc;
 use protocol::batch::Batch;
 use protocol::ids::{Name, TopicPartition};
 use protocol::record::internal::{GroupRecord, InternalRecord, OffsetRecord};
-use protocol::sorting;
 use protocol::time::Time;
 use protocol::transaction::MarkerKind;
 
@@ -73,7 +72,7 @@ impl OffsetState {
     /// Partitions of a group with offsets in open transactions.
     pub fn pending_of(&self, group: &str) -> BTreeSet<TopicPartition> {
         let keys = self.pending.values().flat_map(BTreeMap::keys);
-        sorting::set(keys.filter(|(of, _)| **of == *group).map(|(_, partition)| partition.clone()))
+        BTreeSet::from_iter(keys.filter(|(of, _)| **of == *group).map(|(_, partition)| partition.clone()))
     }
 
     /// Applies a replicated batch. Returns the groups that it has offsets for.

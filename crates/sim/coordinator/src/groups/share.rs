@@ -14,6 +14,7 @@ mod tests;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use litemap::LiteMap;
 use protocol::group::{GroupEvent, GroupState, GroupType};
 use protocol::ids::{Name, TopicPartition};
 use protocol::record::internal::{
@@ -21,7 +22,6 @@ use protocol::record::internal::{
 };
 use protocol::snapshot::{GroupMemberSnapshot, GroupSnapshot};
 use protocol::time::Time;
-use small_maps::SmallMap;
 
 use super::effects::{Effects, GroupContext};
 use super::timeline_order::TimelineOrder;
@@ -40,7 +40,7 @@ pub struct ShareGroup {
     assignment_epoch: i32,
     /// When the target was last computed.
     computed: Option<Time>,
-    members: SmallMap<Name, Member>,
+    members: LiteMap<Name, Member>,
     /// The order in which members are described and handed to the assignor.
     order: TimelineOrder,
     /// Partitions that a share coordinator has initialized.
@@ -79,7 +79,7 @@ impl ShareGroup {
             metadata_hash: 0,
             assignment_epoch: FIRST_EPOCH,
             computed: None,
-            members: SmallMap::new(),
+            members: LiteMap::new(),
             order: TimelineOrder::default(),
             initialized: BTreeSet::new(),
             initializing: BTreeSet::new(),

@@ -3,28 +3,27 @@
 use std::rc::Rc;
 
 use assignor::{TopicPartition as Place, Uuid, server};
+use litemap::LiteMap;
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::{BrokerImage, ClusterImage};
-use protocol::sorting::Order;
-use small_maps::SmallMap;
 
 /// Topics by number.
 pub(super) struct Topics<'a> {
     pub names: Vec<&'a Name>,
-    pub numbers: SmallMap<&'a Name, u32>,
+    pub numbers: LiteMap<&'a Name, u32>,
     image: &'a ClusterImage,
 }
 
 impl<'a> Topics<'a> {
     /// Ignores duplicates and topics that do not exist.
     pub fn of(names: impl Iterator<Item = &'a Name>, image: &'a ClusterImage) -> Topics<'a> {
-        let mut numbers: SmallMap<&Name, u32> = SmallMap::new();
+        let mut numbers: LiteMap<&Name, u32> = LiteMap::new();
         for name in names {
             if let Some((known, _)) = image.topics.get_key_value(name) {
                 numbers.insert(known, 0);
             }
         }
-        numbers.values_mut().zip(0..).for_each(|(number, place)| *number = place);
+        numbers.iter_mut().map(|(_, value)| value).zip(0..).for_each(|(number, place)| *number = place);
         Topics { names: numbers.keys().copied().collect(), numbers, image }
     }
 
@@ -34,7 +33,7 @@ impl<'a> Topics<'a> {
             return 0;
         }
         let rack = |(id, broker): (&u32, &BrokerImage)| Some((*id, Hash::of(broker.rack.as_ref()?)));
-        let racks: SmallMap<u32, u64> = SmallMap::from_iter(self.image.brokers.iter().filter_map(rack));
+        let racks: LiteMap<u32, u64> = LiteMap::from_iter(self.image.brokers.iter().filter_map(rack));
         let mut hash = Hash::default();
         for name in &self.names {
             let topic = &self.image.topics[*name];
@@ -65,8 +64,8 @@ impl<'a> Topics<'a> {
     /// Converts partitions to numbered form, skipping those that do not exist.
     pub fn places(&self, partitions: &[TopicPartition]) -> Vec<Place> {
         let place = |partition: &TopicPartition| {
-            let (name, topic) = self.numbers.get_key_value(&partition.topic)?;
-            let count = self.image.topics[*name].partitions.len() as u32;
+            let topic = self.numbers.get(&partition.topic)?;
+            let count = self.image.topics[&partition.topic].partitions.len() as u32;
             (partition.partition < count).then(|| Place::new(*topic, partition.partition))
         };
         partitions.iter().filter_map(place).collect()
@@ -74,7 +73,7 @@ impl<'a> Topics<'a> {
 
     /// Converts numbered partitions back, keeping the assignor's topic order.
     pub fn in_assignor_order(&self, places: Vec<Place>) -> Rc<[TopicPartition]> {
-        let mut met: SmallMap<u32, usize> = SmallMap::new();
+        let mut met: LiteMap<u32, usize> = LiteMap::new();
         for place in &places {
             let before = met.len();
             met.entry(place.topic).or_insert(before);
@@ -86,7 +85,7 @@ impl<'a> Topics<'a> {
 
     /// Converts numbered partitions back, sorted.
     pub fn partitions(&self, mut places: Vec<Place>) -> Rc<[TopicPartition]> {
-        places.order();
+        places.sort_unstable();
         let name = |place: Place| TopicPartition {
             topic: Rc::clone(self.names[place.topic as usize]),
             partition: place.partition,

@@ -2,12 +2,12 @@
 //!
 //! Follows `TransactionLog`, `TransactionLogKey` and `TransactionLogValue` of Kafka 4.3.1.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use protocol::ids::{Name, TopicPartition};
 use protocol::record::internal::{InternalRecord, StateRecord};
 use protocol::record::{Record, RecordId};
-use protocol::sorting;
 use protocol::time::Time;
 
 use super::metadata::{TransactionMetadata, Transit};
@@ -91,7 +91,7 @@ pub fn read(id: &Name, state: &StateRecord) -> TransactionMetadata {
         last_epoch: None,
         timeout: state.timeout,
         state: state.state,
-        partitions: sorting::set(state.partitions.iter().cloned()),
+        partitions: BTreeSet::from_iter(state.partitions.iter().cloned()),
         started: state.started,
         updated: state.updated,
         client_version: state.client_transaction_version,

@@ -7,7 +7,6 @@ use serde::Serialize;
 use super::Snapshot;
 use crate::group::{Callback, ClientMemberState, GroupState, GroupType, MemberState};
 use crate::ids::{Name, TopicPartition};
-use crate::sorting::Order;
 use crate::time::Time;
 
 impl Snapshot {
@@ -94,7 +93,7 @@ impl GroupMemberSnapshot {
     /// running broker).
     pub fn described(&self) -> Vec<TopicPartition> {
         let mut described = [&self.assigned[..], &self.revoking].concat();
-        described.order();
+        described.sort_unstable();
         described
     }
 }

@@ -99,7 +99,7 @@ impl FetchSessions {
     /// Brings the throttle up to date with the followers that are fetching from this broker.
     fn count_empty_responses(&mut self, served: u32, replicas: &Replicas, cx: &Context, now: Time) {
         let wait = cx.config.fetch_wait;
-        let is_fetching = |(follower, session): &&(u32, Session)| {
+        let is_fetching = |&(follower, session): &(&u32, &Session)| {
             let is_recent = now.since(session.last_fetch(now, wait)) <= wait;
             (*follower == served || is_recent) && follows_any(*follower, session, replicas)
         };

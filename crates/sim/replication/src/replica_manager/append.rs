@@ -36,6 +36,7 @@
 
 use std::rc::Rc;
 
+use litemap::LiteMap;
 use protocol::batch::{CommitEpochs, ProducerStamp};
 use protocol::error::KafkaError;
 use protocol::event::{EventKind, MessageView};
@@ -44,7 +45,6 @@ use protocol::message::{Acks, AppendError, Produce, ProduceBatch, ProducerIdenti
 use protocol::topic_names::INTERNAL_TOPICS;
 use protocol::transaction::TransactionEvent;
 use runtime::outbox::Outbox;
-use small_maps::SmallMap;
 use storage::Verified;
 
 use super::delayed_produce::WaitingResponse;
@@ -57,9 +57,9 @@ use crate::responses::not_leader;
 #[derive(Clone, Debug, Default)]
 pub struct Verdict {
     /// The partitions that failed verification.
-    pub errors: SmallMap<TopicPartition, KafkaError>,
+    pub errors: LiteMap<TopicPartition, KafkaError>,
     /// Partitions that were verified, with their guards.
-    pub guards: SmallMap<TopicPartition, u64>,
+    pub guards: LiteMap<TopicPartition, u64>,
 }
 
 impl ReplicaManager {

@@ -7,6 +7,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use coordinator::transactions::state_record::Writer;
+use litemap::LiteMap;
 use protocol::batch::{BATCH_OVERHEAD, CommitEpochs, ProducerStamp, stored_size};
 use protocol::error::KafkaError;
 use protocol::event::{BatchView, Codec};
@@ -17,7 +18,6 @@ use protocol::time::Time;
 use protocol::topic_names::TRANSACTION_STATE;
 use runtime::outbox::Outbox;
 use runtime::queue::Timer;
-use small_maps::SmallMap;
 use storage::Verified;
 
 use super::{PartitionListener, ReplicaManager};
@@ -30,7 +30,7 @@ const TICKET: u64 = 1 << 63;
 #[derive(Clone, Debug, Default)]
 pub(super) struct InternalAppends {
     /// The partition and deadline of each append that is not replicated yet, by ticket.
-    pending: SmallMap<u64, (TopicPartition, Time)>,
+    pending: LiteMap<u64, (TopicPartition, Time)>,
     /// Results that the broker has not passed to the coordinators yet.
     completed: VecDeque<(u64, Option<KafkaError>)>,
     /// Partitions whose high watermark an append has advanced, until share fetches have been checked.

@@ -6,7 +6,6 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use protocol::sorting::Order;
 use protocol::time::Time;
 
 use super::Log;
@@ -73,7 +72,7 @@ impl Log {
         });
         let mut times: Vec<Time> = lags.map(time_of).filter(|time| *time > now).collect();
         times.push(now);
-        times.order();
+        times.sort_unstable();
         times.dedup();
         times.into_iter().find(|time| self.is_cleanable(*time))
     }

@@ -3,14 +3,14 @@
 //! Follows `MemoryRecords.filterTo`, `Cleaner.shouldRetainRecord` and `CleanedTransactionMetadata` of Kafka 4.3.1.
 //! `cleaner.rs` selects the segments.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+use litemap::LiteMap;
 use protocol::batch::{BATCH_OVERHEAD, Batch, Compacted, Control, Records, stored_size};
 use protocol::record::Record;
 use protocol::snapshot::AbortedTransaction;
 use protocol::transaction::MarkerKind;
-use small_maps::{SmallMap, SmallSet};
 
 use super::markers::marker_size;
 use crate::producers::ProducerStates;
@@ -32,9 +32,9 @@ pub(crate) struct CleanedTransactions {
     /// Aborted transactions that the scan has not reached, by first offset.
     ahead: BTreeMap<u64, AbortedTransaction>,
     /// Ongoing aborted transactions by producer id, and whether any of their batches has been seen.
-    aborted: SmallMap<u64, (AbortedTransaction, bool)>,
+    aborted: LiteMap<u64, (AbortedTransaction, bool)>,
     /// Producers with batches seen in a transaction that was not aborted.
-    committed: SmallSet<u64>,
+    committed: BTreeSet<u64>,
     /// The cleaned segment's transaction index: the aborted transactions whose batches were seen.
     pub index: Vec<AbortedTransaction>,
 }

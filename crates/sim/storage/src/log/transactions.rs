@@ -3,11 +3,11 @@
 //! Follows `ProducerStateManager`, `UnifiedLog.fetchLastStableOffsetMetadata` and `TransactionIndex` of Kafka 4.3.1.
 //! `producers.rs` validates appends.
 
+use litemap::LiteMap;
 use protocol::batch::{Batch, ProducerStamp};
 use protocol::heap;
 use protocol::snapshot::AbortedTransaction;
 use protocol::transaction::MarkerKind;
-use small_maps::SmallMap;
 
 use super::Log;
 use crate::producers::{self, ProducerStates};
@@ -18,11 +18,11 @@ pub(crate) struct Transactions {
     /// Whether anything in this log was ever part of a transaction.
     pub(crate) are_used: bool,
     /// The producer id of each open transaction, by first offset (`ongoingTxns`).
-    ongoing: SmallMap<u64, u64>,
+    ongoing: LiteMap<u64, u64>,
     /// The marker offset of each completed but unreplicated transaction, by first offset (`unreplicatedTxns`).
-    unreplicated: SmallMap<u64, u64>,
+    unreplicated: LiteMap<u64, u64>,
     /// Producers whose first batch of a transaction is being verified (`verificationStates`).
-    verifications: SmallMap<u64, Verification>,
+    verifications: LiteMap<u64, Verification>,
     /// The number of verification guards issued.
     guards: u64,
 }
@@ -40,8 +40,8 @@ struct Verification {
 impl Transactions {
     /// First offset of the oldest transaction that is open, or whose marker is not yet replicated.
     fn first_unstable(&self) -> Option<u64> {
-        let ongoing = self.ongoing.first_key_value().map(|(first, _)| *first);
-        let unreplicated = self.unreplicated.first_key_value().map(|(first, _)| *first);
+        let ongoing = self.ongoing.first().map(|(first, _)| *first);
+        let unreplicated = self.unreplicated.first().map(|(first, _)| *first);
         ongoing.into_iter().chain(unreplicated).min()
     }
 
@@ -55,7 +55,7 @@ impl Transactions {
     /// Rebuilds the open transactions from a producer snapshot.
     pub(crate) fn load(&mut self, states: &ProducerStates) {
         let open = states.iter().filter_map(|(id, state)| Some((state.transaction_start?, id)));
-        self.ongoing = SmallMap::from_iter(open);
+        self.ongoing = LiteMap::from_iter(open);
         self.are_used |= !self.ongoing.is_empty();
         self.unreplicated.clear();
     }
@@ -148,7 +148,7 @@ impl Log {
         }
         let first_offset = producers::complete(states, batch, control)?;
         let transactions = &mut self.transactions;
-        let others = transactions.ongoing.iter().find(|(_, id)| *id != stamp.producer_id);
+        let others = transactions.ongoing.iter().find(|(_, id)| **id != stamp.producer_id);
         let last_stable_offset = others.map_or(batch.end(), |(first, _)| *first);
         transactions.ongoing.remove(&first_offset);
         transactions.unreplicated.insert(first_offset, batch.last_offset);

@@ -5,7 +5,6 @@ use std::rc::Rc;
 use protocol::ids::Name;
 use protocol::log_view::{BatchInSegment, LogView, ProducerStateView, SegmentView};
 use protocol::snapshot::ProducerStateSnapshot;
-use protocol::sorting::Order;
 use protocol::time::Time;
 
 use super::Log;
@@ -68,7 +67,7 @@ impl Log {
         let snapshots = self.snapshots.iter();
         files.extend(snapshots.map(|(offset, states)| (Files::snapshot(*offset), Files::snapshot_bytes(states))));
         files.extend(self.files.waiting(now));
-        files.order();
+        files.sort_unstable();
         files
     }
 }

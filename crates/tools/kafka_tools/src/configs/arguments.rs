@@ -95,7 +95,7 @@ impl Kind {
 
 /// What a command is about.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Subject {
+pub(super) enum CommandTarget {
     Configs(Kind),
     /// One type, or users and clients in the order in which they were given.
     Quotas(Vec<EntityType>),
@@ -105,7 +105,7 @@ pub(super) enum Subject {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Arguments {
     pub(super) action: Action,
-    pub(super) subject: Subject,
+    pub(super) subject: CommandTarget,
     /// A name for each type: empty for the default entity, missing for all entities.
     pub(super) names: Vec<String>,
     pub(super) shows_all: bool,
@@ -135,11 +135,11 @@ impl Arguments {
         check_names_of(&options, &types, &names)?;
         check_action(&options, &types, &names)?;
         let subject = match types[0].as_str() {
-            "topics" => Subject::Configs(Kind::Topic),
-            "brokers" => Subject::Configs(Kind::Broker),
-            "groups" => Subject::Configs(Kind::Group),
+            "topics" => CommandTarget::Configs(Kind::Topic),
+            "brokers" => CommandTarget::Configs(Kind::Broker),
+            "groups" => CommandTarget::Configs(Kind::Group),
             "users" | "clients" | "ips" => {
-                Subject::Quotas(types.iter().filter_map(|kind| EntityType::named(kind)).collect())
+                CommandTarget::Quotas(types.iter().filter_map(|kind| EntityType::named(kind)).collect())
             }
             other => {
                 let text =

@@ -1,13 +1,12 @@
 //! What the cluster view shows, independent of its size: racks, brokers, replicas and clients.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use engine::event::TopicPartition;
 use engine::inspection::Timer;
 use engine::snapshot::{
     BrokerSnapshot, BrokerState, ConsumerSnapshot, PartitionSnapshot, ProducerSnapshot, TopicSnapshot,
 };
-use engine::sorting::Order;
 use engine::{EventKind, Snapshot};
 use picture::{Icon, ItemId, Tone};
 use viewkit::layout::Attention;
@@ -128,13 +127,13 @@ impl<'a> Model<'a> {
         // Sorting the brokers by rack makes each rack a contiguous range.
         let broker = |state: &'a BrokerSnapshot| {
             let mut slots = slots.remove(&state.id).unwrap_or_default();
-            slots.order();
+            slots.sort_unstable();
             slots.dedup();
             let zone = || input.subject.labels.get(&format!("zone:{}", state.id)).map(String::as_str);
             Broker { state, rack: state.rack.as_deref().filter(|rack| !rack.is_empty()).or_else(zone), slots }
         };
         let mut brokers: Vec<_> = run.snapshot.brokers.iter().map(broker).collect();
-        brokers.order_by_key(|broker| (broker.rack.is_none(), broker.rack, broker.state.id));
+        brokers.sort_by_key(|broker| (broker.rack.is_none(), broker.rack, broker.state.id));
         let racks =
             brokers.chunk_by(|one, next| one.rack == next.rack).map(|rack| (rack[0].rack, rack.len())).collect();
 
@@ -145,9 +144,9 @@ impl<'a> Model<'a> {
             && clients.iter().any(|client| client.group().is_some());
         if has_group_boxes {
             let groups: Vec<_> = clients.iter().map(Client::group).collect();
-            clients.order_by_key(|client| groups.iter().position(|group| *group == client.group()));
+            clients.sort_by_key(|client| groups.iter().position(|group| *group == client.group()));
         }
-        let keys = Vec::from_iter(engine::sorting::set(brokers.iter().flat_map(|broker| broker.slots.iter().copied())));
+        let keys = Vec::from_iter(BTreeSet::from_iter(brokers.iter().flat_map(|broker| broker.slots.iter().copied())));
         let attention = Attention::new(input);
         Model { input, run, topics, brokers, racks, clients, has_group_boxes, keys, attention, topic_indexes }
     }
@@ -167,7 +166,7 @@ impl<'a> Model<'a> {
             if of_replicas.contains(key) { Some(0) } else { self.attention.rank(&ItemId::Partition(self.name(*key))) }
         };
         let mut ranked = Vec::from_iter(self.keys.iter().filter_map(|key| Some((rank(key)?, *key))));
-        ranked.order();
+        ranked.sort_unstable();
         ranked.into_iter().take(ATTENDED_MAX).map(|(_, key)| key).collect()
     }
 

@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use engine::event::{Record, TopicPartition};
 use engine::share::ShareEvent;
-use engine::{Duration, Event, EventKind, sorting};
+use engine::{Duration, Event, EventKind};
 use moves::variation::acks_of;
 
 use super::beats::TOGETHER;
@@ -153,7 +153,7 @@ type Transfers = BTreeMap<PartitionKey, (u64, Option<u64>, Option<u64>)>;
 fn scan(model: &Model<'_>, start: usize) -> (Vec<Transfers>, Replication) {
     let mut replication = Replication::default();
     let has_racks = model.rack_count() > 1;
-    let indexes = sorting::map(
+    let indexes = BTreeMap::from_iter(
         model.clients.iter().enumerate().map(|(index, client)| ((client.is_producer(), client.name), index)),
     );
     let is_in_beat = |event: &Event| model.input.cue.is_some() && model.input.now.0 < event.moment.time.0 + TOGETHER;

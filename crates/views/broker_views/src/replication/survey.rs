@@ -5,7 +5,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use engine::event::TopicPartition;
 use engine::group::GroupEvent;
 use engine::snapshot::{PartitionSnapshot, TopicSnapshot};
-use engine::sorting;
 use engine::{Command, Event, EventKind, Snapshot};
 use viewkit::{Find, Subject, events, logs};
 
@@ -74,7 +73,8 @@ impl<'a> Survey<'a> {
         };
         let events: Vec<&Event> = events.filter(is_relevant).collect();
         let state = last.partition(&partition.topic, partition.partition);
-        let mut brokers: BTreeSet<u32> = sorting::set(state.iter().flat_map(|state| state.replicas.iter().copied()));
+        let mut brokers: BTreeSet<u32> =
+            BTreeSet::from_iter(state.iter().flat_map(|state| state.replicas.iter().copied()));
         let mut producers = BTreeSet::new();
         let mut ends = BTreeMap::new();
         let mut end = 0;

@@ -3,7 +3,6 @@
 use engine::Duration;
 use engine::scenario::Workload;
 use engine::snapshot::{BrokerState, ClientProcess, PartitionSnapshot, TopicSnapshot};
-use engine::sorting::Order;
 use moves::actions;
 use sizelab::{FRIENDLY_COUNTS, GROWTH_MAX, RATE_MAX, Sizing};
 use viewkit::{Find, Run, Subject};
@@ -206,6 +205,6 @@ fn groups(run: &Run<'_>, topic: &str) -> Vec<Group> {
             None => groups.push(Group { name: name.clone(), processing, members }),
         }
     }
-    groups.order_by_key(|group| u64::MAX - group.processing);
+    groups.sort_by_key(|group| u64::MAX - group.processing);
     groups
 }

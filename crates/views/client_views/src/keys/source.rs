@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 
 use engine::scenario::{ProducerSpec, Workload};
-use engine::sorting;
 use engine::{Command, Event, EventKind, Scenario, Snapshot};
 use keymap::{Mapping, Producer};
 use partitioner::Client;
@@ -110,9 +109,9 @@ impl<'a> Source<'a> {
             EventKind::PartitionsCreated { topic, before, .. } => Some((&**topic, (event.index, *before))),
             _ => None,
         };
-        let grown: BTreeMap<&str, (u64, u32)> = sorting::map(past.iter().filter_map(growth));
+        let grown: BTreeMap<&str, (u64, u32)> = BTreeMap::from_iter(past.iter().filter_map(growth));
         let newest: BTreeMap<&str, _> =
-            sorting::map(snapshot.producers.iter().map(|producer| (&*producer.name, producer)));
+            BTreeMap::from_iter(snapshot.producers.iter().map(|producer| (&*producer.name, producer)));
 
         // A declared producer is usually in the snapshot too. Removing its history ensures that it is listed once.
         let declared = scenario.producers.iter().map(|spec| spec.name.as_str());

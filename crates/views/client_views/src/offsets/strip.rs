@@ -1,5 +1,7 @@
 //! Draws a log as a row of numbered cells. A long log shows only its ends and the cells around labeled offsets.
 
+use std::collections::BTreeSet;
+
 use picture::{Area, Dash, Item, ItemId, Part, Picture, Point, Shade, Text, Tone, marks, text};
 use viewkit::logs::{Log, key_of};
 use viewkit::shapes::{Pill, bracket};
@@ -139,7 +141,7 @@ fn around(marks: &[u64], capacity: u64) -> Vec<u64> {
     // Each range includes one extra offset, which becomes the ellipsis cell.
     let within = |radius: u64| {
         let runs = marks.iter().flat_map(|mark| mark.saturating_sub(radius).max(first)..=(mark + radius + 1).min(last));
-        Vec::from_iter(engine::sorting::set(runs))
+        Vec::from_iter(BTreeSet::from_iter(runs))
     };
     (1..=capacity).rev().map(within).find(|offsets| offsets.len() as u64 <= capacity).unwrap_or_else(|| within(0))
 }

@@ -15,7 +15,6 @@ use engine::Time;
 use engine::event::{Codec, Decision};
 use engine::scenario::ProducerPlan;
 use engine::snapshot::BrokerState;
-use engine::sorting::Order;
 use messages::{bytes, tr, trn};
 use picture::{Area, Color, Item, ItemId, Part, Picture, Shade, Size, Tone, marks, point, text};
 use viewkit::font_size::{LARGE, SMALL};
@@ -25,7 +24,7 @@ use viewkit::{Font, events};
 
 use super::model::{Model, SendState};
 use boxes::{Boxes, CHIP, LINE, PAD, SMALL_CHIP};
-use queues::{Batch, Queue, Stage};
+use queues::{Batch, BatchState, Queue};
 
 const WIDTH_MAX: f32 = 900.0;
 const COLUMN_MIN: f32 = 88.0;
@@ -171,7 +170,7 @@ fn drop_columns(model: &Model<'_>, logs: &mut Vec<Log<'_>>, width: f32) -> usize
     let attention = Attention::new(&model.input);
     let rank = |log: &Log<'_>| attention.rank(&ItemId::partition(&log.name)).unwrap_or(u8::MAX);
     let mut places = Vec::from_iter(logs.iter().zip(0..).map(|(log, place)| (rank(log), log.final_end == 0, place)));
-    places.order();
+    places.sort_unstable();
     places.truncate(columns);
     let mut numbers = 0_usize..;
     logs.retain(|_| numbers.next().is_some_and(|own| places.iter().any(|(.., place)| *place == own)));
@@ -351,7 +350,7 @@ impl Sheet<'_> {
     /// Returns whether to draw a batch inside the sender's box. During playback, an in-flight batch is drawn in its
     /// queue instead, so that the layout does not jump.
     fn is_in_sender(&self, batch: &Batch<'_>) -> bool {
-        batch.stage == Stage::InFlight && self.model.input.cue.is_none()
+        batch.stage == BatchState::InFlight && self.model.input.cue.is_none()
     }
 
     fn accumulator(&mut self, detail: &str) {

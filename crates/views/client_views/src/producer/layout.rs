@@ -1,6 +1,5 @@
 //! Where the producer view puts things: stations side by side, or one below the other on a phone, above the logs.
 
-use engine::sorting::Order;
 use messages::tr;
 use picture::{Area, ItemId, Point, point};
 use viewkit::layout::Attention;
@@ -314,7 +313,7 @@ fn attended_partitions(model: &Model<'_>) -> Vec<u32> {
     };
     let numbers = 0..model.topic.lane_count() as u32;
     let mut ranked = Vec::from_iter(numbers.filter_map(|number| Some((rank(number)?, number))));
-    ranked.order();
+    ranked.sort_unstable();
     ranked.into_iter().map(|(_, number)| number).collect()
 }
 

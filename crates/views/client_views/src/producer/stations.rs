@@ -3,7 +3,6 @@
 use messages::{tr, trn};
 use std::collections::BTreeSet;
 
-use engine::sorting;
 use keymap::descriptions;
 use partitioner::encoding::Encoding;
 use partitioner::{HashFunction, HashValue, KeyRule, SignRule};
@@ -124,7 +123,7 @@ pub fn draw_key(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     item = item.with(heading).named(name(model.key.as_deref()), model.style.tone).cause();
     let past = model.run.past.iter().rev().filter_map(|event| model.source.sent(event)).take(NAMED_MAX);
     let future = model.run.future.iter().filter_map(|event| model.source.sent(event)).take(NAMED_MAX);
-    let keys: BTreeSet<_> = sorting::set(past.chain(future).map(|(record, _)| logs::key_of(record)));
+    let keys: BTreeSet<_> = BTreeSet::from_iter(past.chain(future).map(|(record, _)| logs::key_of(record)));
     for key in keys.into_iter().filter(|key| *key != model.key.as_deref() && picture.tone_of(&name(*key)).is_none()) {
         item = item.named(name(key), model.run.keys.of(key).tone);
     }

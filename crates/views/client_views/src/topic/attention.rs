@@ -5,7 +5,6 @@
 
 use engine::EventKind;
 use engine::group::GroupEvent;
-use engine::sorting::Order;
 use moves::actions;
 use picture::ItemId;
 use viewkit::layout::{self, Priority};
@@ -129,7 +128,7 @@ fn givers<'a>(model: &Model<'a>) -> Vec<&'a str> {
     }
     let with_age = |consumer: &Consumer<'a>| Some((events_since_giving_up(model, consumer.name)?, consumer.name));
     let mut givers = Vec::from_iter(model.consumers.iter().filter_map(with_age));
-    givers.order_by_key(|(age, _)| *age as u32);
+    givers.sort_by_key(|(age, _)| *age as u32);
     givers.into_iter().map(|(_, name)| name).collect()
 }
 

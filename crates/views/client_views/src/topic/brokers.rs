@@ -3,7 +3,6 @@
 use engine::Command;
 use engine::scenario::Brokers;
 use engine::snapshot::{BrokerSnapshot, BrokerState, PartitionSnapshot};
-use engine::sorting::Order;
 use messages::{Language, list, tr, trn};
 use moves::actions;
 use moves::actions::{Verb, removal};
@@ -132,9 +131,9 @@ fn line_up<'a>(picture: &mut Picture, input: &Input<'a>, row: Area) -> Vec<(&'a 
     if slots < shown.len() {
         let attention = Attention::new(input);
         let rank = |id: u32| attention.rank(&ItemId::Broker(id)).map_or(usize::MAX, usize::from);
-        shown.order_by_key(|broker| (rank(broker.id), broker.state == BrokerState::Running));
+        shown.sort_by_key(|broker| (rank(broker.id), broker.state == BrokerState::Running));
         let hidden = shown.split_off(slots - 1);
-        shown.order_by_key(|broker| broker.id);
+        shown.sort_by_key(|broker| broker.id);
         let ids: Vec<String> = hidden.iter().map(|broker| broker.id.to_string()).collect();
         let hidden = ids.iter().map(|id| (id.as_str(), Tone::Ink, true)).collect();
         picture.add(card::rest(Noun::Broker, row.column(slots - 1, slots, gap::MEDIUM), hidden, 0));
@@ -169,7 +168,7 @@ fn background(
     has_trouble: bool,
     area: Area,
 ) -> (Tone, Part) {
-    let is_blocker = card::part(input, &explain::Subject::Broker(broker.id)) == Some(status::Part::Blocks);
+    let is_blocker = card::part(input, &explain::RunEntity::Broker(broker.id)) == Some(status::Part::Blocks);
     if has_trouble {
         (Tone::Bad, marks::tinted_card(area, Tone::Bad))
     } else if is_blocker {

@@ -29,7 +29,7 @@ pub const ONE_LINE: f32 = 26.0;
 pub const COPY_PITCH: f32 = 23.0;
 
 /// The part that a client or a broker has in the leading explanation, if that is a problem.
-pub fn part(input: &Input<'_>, subject: &explain::Subject) -> Option<status::Part> {
+pub fn part(input: &Input<'_>, subject: &explain::RunEntity) -> Option<status::Part> {
     let all = input.explanations();
     // Most pictures have no problem, and each card would otherwise copy the leading explanation.
     all.iter().find(|it| it.color >= explain::Color::Amber && it.subjects.contains(subject))?;

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use engine::Scenario;
 use engine::group::GroupType;
 use engine::snapshot::{ConsumerSnapshot, ProducerSnapshot};
-use engine::{Scenario, sorting};
 use viewkit::{Run, logs};
 
 /// A set of topics, each with a partition number, or with `None` for the whole topic.
@@ -44,7 +44,7 @@ pub fn ignores(consumer: &ConsumerSnapshot, topic: &str) -> bool {
 /// Returns the topics that a consumer is subscribed to, or else the partitions in which it has a position.
 pub fn reads(consumer: &ConsumerSnapshot) -> Reads<'_> {
     let subscribed = consumer.membership.iter().flat_map(|membership| &membership.topics);
-    let mut reads: Reads<'_> = sorting::set(subscribed.map(|topic| (&**topic, None)));
+    let mut reads: Reads<'_> = BTreeSet::from_iter(subscribed.map(|topic| (&**topic, None)));
     if reads.is_empty() {
         reads.extend(consumer.positions.iter().map(|position| (&*position.topic, Some(position.partition))));
     }

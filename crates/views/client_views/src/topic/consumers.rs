@@ -160,7 +160,7 @@ fn shared_status(model: &Model<'_>, consumer: &ConsumerSnapshot) -> Option<Statu
         ConsumerState::NotStarted if !model.layers.whole_system => None,
         _ => status::trouble(input, name),
     };
-    let has_part = card::part(input, &explain::Subject::Consumer(consumer.name.clone())).is_some();
+    let has_part = card::part(input, &explain::RunEntity::Consumer(consumer.name.clone())).is_some();
     let part = if has_part { status::in_explanation(input, name) } else { None };
     match (trouble, part) {
         (Some(mut trouble), Some(part)) => {
@@ -424,7 +424,7 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, plac
     let who = consumer.group.map_or_else(|| tr!("Consumer {name}"), |group| tr!("Consumer {name} of group {group}"));
     let partitions = words::partitions(assigned(now).count());
     let status = status(model, layout, now, room.is_some());
-    let part = card::part(&model.input, &explain::Subject::Consumer(now.name.clone()));
+    let part = card::part(&model.input, &explain::RunEntity::Consumer(now.name.clone()));
     // A small card has only one line, which shows the state unless the text is about the countdown.
     let has_countdown = !is_small || model.input.subject.named.iter().any(|name| name == "countdown");
     let is_on_path = model.layers.whole_system && status::on_path(model.input.subject, consumer.name).is_some();

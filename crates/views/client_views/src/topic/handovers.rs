@@ -1,7 +1,7 @@
 //! What the overview adds while a member blocks a rebalance: the partitions that must move, and the countdown's place.
 
 use picture::{Area, Icon, Item, Part, Picture, Tone, point};
-use viewkit::explain::Subject;
+use viewkit::explain::RunEntity;
 use viewkit::status;
 use viewkit::{Explanation, Find, Kind};
 
@@ -24,7 +24,7 @@ pub struct End {
 
 /// The leading explanation, if it is a stuck rebalance in which this consumer has this part.
 fn stuck(model: &Model<'_>, name: &str, part: status::Part) -> Option<Explanation> {
-    if card::part(&model.input, &Subject::Consumer(name.into())) != Some(part) {
+    if card::part(&model.input, &RunEntity::Consumer(name.into())) != Some(part) {
         return None;
     }
     model.input.leading().filter(|leading| leading.kind == Kind::RebalanceStuck)
@@ -33,7 +33,7 @@ fn stuck(model: &Model<'_>, name: &str, part: status::Part) -> Option<Explanatio
 /// The partitions that the blocker must revoke. A classic group has none, because it has no new assignment yet.
 fn held(stuck: &Explanation) -> impl Iterator<Item = (&str, u32)> {
     stuck.subjects.iter().filter_map(|subject| match subject {
-        Subject::Partition(partition) => Some((&*partition.topic, partition.partition)),
+        RunEntity::Partition(partition) => Some((&*partition.topic, partition.partition)),
         _ => None,
     })
 }

@@ -3,9 +3,9 @@
 use engine::event::WarningReason;
 use engine::group::{Callback, GroupEvent};
 use engine::{Command, Event, EventKind, NodeId, Time};
+use litemap::LiteMap;
 use messages::{Message, msg, tr};
 use picture::Tone;
-use small_maps::SmallMap;
 use viewkit::sample::error_name;
 use viewkit::status::Status;
 use viewkit::{Archive, Input};
@@ -69,9 +69,9 @@ fn with_reason(event: &Event, reason: Option<WarningReason>) -> Option<Incident<
 }
 
 /// The latest incident of each consumer, unless it has recovered since.
-pub fn open<'a>(input: &Input<'a>) -> SmallMap<&'a str, Incident<'a>> {
+pub fn open<'a>(input: &Input<'a>) -> LiteMap<&'a str, Incident<'a>> {
     let run = input.run();
-    let mut open = SmallMap::new();
+    let mut open = LiteMap::new_vec();
     for event in &run.past[run.past.len().saturating_sub(EVENTS_MAX)..] {
         match of(event, run.archive) {
             Some(incident) => drop(open.insert(incident.consumer, incident)),

@@ -6,13 +6,12 @@ use std::rc::Rc;
 use engine::event::TopicPartition;
 use engine::inspection::{ConsumerState, TimerKind};
 use engine::snapshot::{ClientProcess, ConsumerSnapshot, ProducerSnapshot};
-use engine::sorting::Order;
 use engine::{Command, Event, EventKind};
+use litemap::LiteMap;
 use moves::actions;
 use moves::actions::removal::{is_removed_consumer, is_removed_producer};
 use picture::marks::KeyStyle;
 use picture::{ItemId, Tone};
-use small_maps::SmallMap;
 use viewkit::layout::UNLIMITED;
 use viewkit::logs::{self, Bundle, Log, Topic};
 use viewkit::moved::{self, MovedKeys, Owners};
@@ -72,7 +71,7 @@ pub struct Model<'a> {
     /// Offsets before a reader's start that compaction has emptied. Only the fact `skipped` counts them.
     pub emptied: Vec<Span<'a>>,
     /// By consumer.
-    pub incidents: SmallMap<&'a str, Incident<'a>>,
+    pub incidents: LiteMap<&'a str, Incident<'a>>,
     /// Who reads each partition now: places in `consumers`, with their positions.
     positions: BTreeMap<(u32, &'a str), Vec<(usize, u64)>>,
 }
@@ -234,9 +233,10 @@ impl<'a> Model<'a> {
 
     fn find_consumers(&mut self) {
         let run = self.run;
-        let running = SmallMap::from_iter(run.snapshot.consumers.iter().map(|now| (&*now.name, now)));
-        let specs = SmallMap::from_iter(run.scenario.consumers.iter().map(|spec| (spec.name.as_str(), spec)));
-        let mut places = SmallMap::new();
+        let running: LiteMap<_, _> = LiteMap::from_iter(run.snapshot.consumers.iter().map(|now| (&*now.name, now)));
+        let specs: LiteMap<_, _> =
+            LiteMap::from_iter(run.scenario.consumers.iter().map(|spec| (spec.name.as_str(), spec)));
+        let mut places = LiteMap::new_vec();
         let tones = self.input.consumer_tones();
         for last in &run.last.consumers {
             let name = &*last.name;
@@ -275,7 +275,7 @@ impl<'a> Model<'a> {
         }
 
         // Put the members of each group next to each other, and then index their positions by partition.
-        self.consumers.order_by_key(|consumer| consumer.reader);
+        self.consumers.sort_by_key(|consumer| consumer.reader);
         for (place, consumer) in self.consumers.iter().enumerate() {
             for (topic, partition, position) in consumer.now.into_iter().flat_map(assigned) {
                 self.positions.entry((partition, topic)).or_default().push((place, position));

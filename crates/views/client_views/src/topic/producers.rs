@@ -217,7 +217,7 @@ pub fn status(input: &Input<'_>, producer: &ProducerSnapshot) -> Option<Status> 
 }
 
 fn has_timed_out(input: &Input<'_>, producer: &ProducerSnapshot) -> bool {
-    let own = explain::Subject::Producer(producer.name.clone());
+    let own = explain::RunEntity::Producer(producer.name.clone());
     let explanations = input.explanations();
     let is_own_timeout = |it: &explain::Explanation| it.kind == Kind::TransactionTimedOut && it.subjects.contains(&own);
     !producer.transaction_partitions.is_empty() && explanations.iter().any(is_own_timeout)
@@ -317,7 +317,7 @@ fn usual_status(model: &Model<'_>, now: &ProducerSnapshot) -> Status {
 /// Returns a producer's error. A narrow card says what the error means, because a truncated name says nothing.
 fn notice(model: &Model<'_>, now: &ProducerSnapshot) -> Option<Status> {
     let error = Status::new(error_name(now.client_error.as_ref()?), Tone::Bad);
-    let own = explain::Subject::Producer(now.name.clone());
+    let own = explain::RunEntity::Producer(now.name.clone());
     let is_fenced = model.input.explanations().iter().any(|it| it.kind == Kind::Fenced && it.waiters.contains(&own));
     Some(error.or(match now.client_state {
         _ if is_fenced => tr!("Fenced"),
@@ -404,7 +404,7 @@ fn draw_card(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>, prod
         tone: pipeline::tone(model, now),
         status: state.unwrap_or(if details.is_some() { Status::new("", Tone::Dim) } else { usual }),
         has_ended: has_ended(now),
-        part: card::part(&model.input, &explain::Subject::Producer(now.name.clone())),
+        part: card::part(&model.input, &explain::RunEntity::Producer(now.name.clone())),
         notice: notice(model, now),
         wait: producer.wait.as_ref(),
         offers,

@@ -1,9 +1,9 @@
 //! The brokers grouped by rack, each rack a column.
 
 use engine::snapshot::BrokerSnapshot;
+use litemap::LiteMap;
 use messages::tr;
 use picture::{Area, Item, ItemId, Part, Picture, Shade, Tone};
-use small_maps::SmallMap;
 use viewkit::{Font, Input, gap};
 
 const TITLE: f32 = 22.0;
@@ -16,14 +16,14 @@ const ROWS_MAX: usize = 2;
 
 /// The racks of a cluster and how their cards are arranged.
 pub struct Racks<'a> {
-    brokers: SmallMap<&'a str, Vec<&'a BrokerSnapshot>>,
+    brokers: LiteMap<&'a str, Vec<&'a BrokerSnapshot>>,
     rows: usize,
 }
 
 impl<'a> Racks<'a> {
     /// `None` unless every broker has a rack, there are several, and they fit.
     pub fn new(input: &Input<'a>) -> Option<Racks<'a>> {
-        let mut brokers = SmallMap::<_, Vec<_>>::new();
+        let mut brokers = LiteMap::<_, Vec<_>>::new();
         for broker in &input.run().snapshot.brokers {
             brokers.entry(broker.rack.as_deref()?).or_default().push(broker);
         }

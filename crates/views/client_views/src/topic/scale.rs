@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use engine::sorting::Order;
 use messages::{tr, trn};
 use picture::{Area, Color, Item, ItemId, Part, Picture, Shade, Swatch, Tone, text};
 use viewkit::logs::{self, Lane, Log};
@@ -137,7 +136,7 @@ fn key_list(model: &Model<'_>, lane: &Lane<'_>, area: Area) -> Option<Item> {
     }
     let mut keys = Vec::from_iter(key_counts(&lane.log)?.into_keys().filter(|key| !key.is_empty()));
     // This puts `user-2` before `user-10`.
-    keys.order_by_key(|key| key.len());
+    keys.sort_by_key(|key| key.len());
     let wording = |count: usize| {
         let named = keys[..count].join(", ");
         if count < keys.len() { tr!("{keys} and others", keys = named) } else { named }

@@ -6,7 +6,6 @@ use std::ops::Range;
 use audit::Harm;
 use engine::event::TopicPartition;
 use engine::group::GroupEvent;
-use engine::sorting::{self, Order};
 use engine::{Command, Event, EventKind};
 use messages::{tr, trn};
 use picture::{Area, Item, Part, Picture, Shade, Swatch, Tone};
@@ -111,7 +110,8 @@ impl Span<'_> {
 
 /// The spans of all readers in the topics in view.
 pub fn find<'a>(model: &Model<'a>) -> Vec<Span<'a>> {
-    let readers: BTreeMap<&str, usize> = sorting::map(model.consumers.iter().map(|each| (each.name, each.reader)));
+    let readers: BTreeMap<&str, usize> =
+        BTreeMap::from_iter(model.consumers.iter().map(|each| (each.name, each.reader)));
     let mut spans = skipped(model, &readers);
 
     // Add the records that were read again. The engine reports them only for groups.
@@ -292,7 +292,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, layout: &Layout<'_>) {
     for lane in &layout.lanes {
         let mut reached = 0;
         let mut spans: Vec<_> = model.spans.iter().filter(|span| span.is_in(&lane.log)).collect();
-        spans.order_by_key(|span| span.offsets.start);
+        spans.sort_by_key(|span| span.offsets.start);
         for span in spans {
             // Clip the span to the visible records that no earlier span covers.
             let first = lane.first().max(lane.log.start).max(reached);

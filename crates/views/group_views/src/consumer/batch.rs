@@ -6,7 +6,7 @@ use viewkit::{Font, gap, shapes};
 
 use super::lanes::Lane;
 use super::log::Fate;
-use super::member::{Member, Stage};
+use super::member::{Member, ProcessingState};
 use super::model::Model;
 use super::records;
 
@@ -28,7 +28,9 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, area:
     });
     picture.add(Item::new(format!("flow:{}", member.name)).with_all(arrows));
     let mut chips = Vec::new();
-    for (stage, area) in [(Stage::Waiting, waiting), (Stage::Active, active), (Stage::Done, done)] {
+    for (stage, area) in
+        [(ProcessingState::Waiting, waiting), (ProcessingState::Active, active), (ProcessingState::Done, done)]
+    {
         let slots = tray(picture, model, member, stage, area);
         chips.extend(fill(model, member, stage, &slots, lanes));
     }
@@ -36,7 +38,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, area:
 }
 
 /// Whether all polled records at this processing stage are in the state `fate`.
-fn all_are(model: &Model<'_>, member: &Member<'_>, stage: Stage, fate: Fate) -> bool {
+fn all_are(model: &Model<'_>, member: &Member<'_>, stage: ProcessingState, fate: Fate) -> bool {
     member.batch.iter().filter(|held| held.stage == stage).all(|held| {
         let log = model.logs.iter().find(|log| log.partition == held.partition);
         let alike = log.into_iter().flat_map(|log| log.within(held.span)).filter(|it| it.fate == fate);
@@ -45,21 +47,30 @@ fn all_are(model: &Model<'_>, member: &Member<'_>, stage: Stage, fate: Fate) -> 
 }
 
 /// Draws the box for one processing stage, such as "Waiting: 3". Returns an area for each record that fits.
-fn tray(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, stage: Stage, area: Area) -> Vec<Area> {
+fn tray(
+    picture: &mut Picture,
+    model: &Model<'_>,
+    member: &Member<'_>,
+    stage: ProcessingState,
+    area: Area,
+) -> Vec<Area> {
     let count: u64 = member.batch.iter().filter(|held| held.stage == stage).map(|held| held.span.1 - held.span.0).sum();
     let says = |fate: Fate| area.height >= HEADING_ABOVE_FROM && count > 0 && all_are(model, member, stage, fate);
     let titles = match stage {
-        Stage::Waiting if says(Fate::Unprocessed) => [tr!("Committed, but waiting"), tr!("Waiting" as "records")],
-        Stage::Done if says(Fate::Uncommitted) && model.count(&[Fate::Uncommitted]) > count => {
+        ProcessingState::Waiting if says(Fate::Unprocessed) => {
+            [tr!("Committed, but waiting"), tr!("Waiting" as "records")]
+        }
+        ProcessingState::Done if says(Fate::Uncommitted) && model.count(&[Fate::Uncommitted]) > count => {
             [tr!("Done in this batch"), tr!("Done")]
         }
-        Stage::Done if says(Fate::Uncommitted) => [tr!("Done, not committed"), tr!("Done")],
-        Stage::Waiting => [tr!("Waiting" as "records"); 2],
-        Stage::Active => [tr!("Being processed"), tr!("Processing" as "records")],
-        Stage::Done => [tr!("Done"); 2],
+        ProcessingState::Done if says(Fate::Uncommitted) => [tr!("Done, not committed"), tr!("Done")],
+        ProcessingState::Waiting => [tr!("Waiting" as "records"); 2],
+        ProcessingState::Active => [tr!("Being processed"), tr!("Processing" as "records")],
+        ProcessingState::Done => [tr!("Done"); 2],
     };
-    let is_single = stage == Stage::Active && count == 1;
-    let has_number = !is_single && (count > 0 || (stage != Stage::Active && member.batch_size() > TRAVELLING_MAX));
+    let is_single = stage == ProcessingState::Active && count == 1;
+    let has_number =
+        !is_single && (count > 0 || (stage != ProcessingState::Active && member.batch_size() > TRAVELLING_MAX));
     let numbered = |title: &str| {
         if has_number {
             tr!("{label}: {value}", label = title, value = messages::grouped(count))
@@ -67,9 +78,11 @@ fn tray(picture: &mut Picture, model: &Model<'_>, member: &Member<'_>, stage: St
             title.to_owned()
         }
     };
-    let brief = if stage == Stage::Active && !has_number { tr!("Now").to_owned() } else { messages::grouped(count) };
+    let brief =
+        if stage == ProcessingState::Active && !has_number { tr!("Now").to_owned() } else { messages::grouped(count) };
     let full = numbered(titles[0]);
-    let bare = if stage != Stage::Active && titles[0] != titles[1] { titles[0].to_owned() } else { full.clone() };
+    let bare =
+        if stage != ProcessingState::Active && titles[0] != titles[1] { titles[0].to_owned() } else { full.clone() };
     let wordings = [full, bare, numbered(titles[1]), brief];
     let item = Item::new(format!("tray:{}:{}", member.name, stage as u8)).named("batch", Tone::Ink);
     let wordings = if is_single && area.height < HEADING_ABOVE_FROM { &[] } else { &wordings[..] };
@@ -107,28 +120,34 @@ pub fn add_tray(
 }
 
 /// Returns the records to draw in a stage's box. The "Done" box shows the newest records, and others the oldest.
-fn fill(model: &Model<'_>, member: &Member<'_>, stage: Stage, slots: &[Area], lanes: &[Lane<'_>]) -> Vec<Item> {
+fn fill(
+    model: &Model<'_>,
+    member: &Member<'_>,
+    stage: ProcessingState,
+    slots: &[Area],
+    lanes: &[Lane<'_>],
+) -> Vec<Item> {
     // Pair records with slots. Records beyond the last slot are not drawn.
     let held = member.batch.iter().filter(|held| held.stage == stage);
     let all = held.flat_map(|held| (held.span.0..held.span.1).map(move |offset| (&held.partition, offset)));
     let shown: Vec<_> = match stage {
-        Stage::Done => all.rev().zip(slots.iter().rev()).collect(),
+        ProcessingState::Done => all.rev().zip(slots.iter().rev()).collect(),
         _ => all.zip(slots).collect(),
     };
     let mut chips = Vec::new();
-    let is_fresh = member.batch.iter().all(|held| held.stage != Stage::Done);
+    let is_fresh = member.batch.iter().all(|held| held.stage != ProcessingState::Done);
     for ((partition, offset), &area) in shown {
         // The stage decides the style, unless the record is done or was committed before it was processed.
         let fate = model.logs.iter().find(|log| log.partition == *partition).and_then(|log| log.fate_at(offset));
         let fate = match (stage, fate) {
-            (Stage::Done, Some(fate)) | (_, Some(fate @ Fate::Unprocessed)) => fate,
-            (Stage::Active, _) => Fate::Active,
+            (ProcessingState::Done, Some(fate)) | (_, Some(fate @ Fate::Unprocessed)) => fate,
+            (ProcessingState::Active, _) => Fate::Active,
             _ => Fate::Polled,
         };
         let mut chip = records::chip(model, &format!("held:{}", member.name), (partition, offset), fate, area);
 
         // The record that is being processed has a progress bar.
-        if stage == Stage::Active
+        if stage == ProcessingState::Active
             && let Some((since, until)) = member.progress.period
         {
             let height = if area.height >= 56.0 { 5.0 } else { 2.0 };

@@ -1,7 +1,6 @@
 //! Draws the labels above a log. They show the log's name, the committed offset, the position, and the state of the
 //! records between these two offsets.
 
-use engine::sorting::Order;
 use messages::tr;
 use picture::{Area, Item, Part, Picture, Tone, marks, point};
 use viewkit::labels::Space;
@@ -59,7 +58,7 @@ fn flags(model: &Model<'_>, lane: &Lane<'_>) -> Vec<Flag> {
     let start = (is_wide && offset > lane.window.0).then_some(start);
 
     let mut flags = Vec::from_iter([start, committed, position].into_iter().flatten());
-    flags.order_by_key(|flag| flag.offset);
+    flags.sort_by_key(|flag| flag.offset);
     flags
 }
 

@@ -1,6 +1,5 @@
 //! Draws the ledger, a table of the records that the group has processed once, twice or never.
 
-use engine::sorting::Order;
 use messages::{tr, trn};
 use picture::{Area, Icon, Item, ItemId, Part, Picture, Tone, marks, text};
 use viewkit::{Font, font_size, gap};
@@ -88,7 +87,7 @@ fn rows(picture: &mut Picture, model: &Model<'_>, area: Area) {
     let height = (area.height / expected.clamp(1, capacity as u64) as f32).min(ROW_MAX);
     let place = |index: usize| Area { y: area.y + index as f32 * height, height, ..area };
     if rows.len() > capacity {
-        rows.order_by_key(|(_, it)| (!it.fate.is_harm(), records::tone(it.fate) == Tone::Dim));
+        rows.sort_by_key(|(_, it)| (!it.fate.is_harm(), records::tone(it.fate) == Tone::Dim));
         let hidden: u64 = rows.drain(capacity - 1..).map(|(_, stretch)| stretch.count()).sum();
         let words = Font::SMALL
             .left(place(capacity - 1), &[trn!(hidden, "{hidden} more record", "{hidden} more records")])

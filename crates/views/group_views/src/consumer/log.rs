@@ -4,7 +4,7 @@ use audit::{Processed, Span};
 use engine::event::TopicPartition;
 use viewkit::{Find, Run};
 
-use super::member::{Held, Member, Stage};
+use super::member::{Held, Member, ProcessingState};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Fate {
@@ -74,7 +74,7 @@ impl Log {
         let safe = committed.max(pending).unwrap_or(0);
         let batches = members.iter().flat_map(|member| &member.batch);
         let held: Vec<&Held> =
-            batches.filter(|held| held.partition == partition && held.stage != Stage::Done).collect();
+            batches.filter(|held| held.partition == partition && held.stage != ProcessingState::Done).collect();
         let mut cuts = vec![log_start, safe, committed.unwrap_or(0)];
         cuts.extend(held.iter().flat_map(|held| [held.span.0, held.span.1]));
 
@@ -87,7 +87,7 @@ impl Log {
                 (Processed::MoreOften, _) => Fate::MoreOften,
                 (Processed::Never, _) => Fate::Skipped,
                 (_, Some(_)) if Some(offset) < committed => Fate::Unprocessed,
-                (_, Some(Stage::Active)) => Fate::Active,
+                (_, Some(ProcessingState::Active)) => Fate::Active,
                 (_, Some(_)) => Fate::Polled,
                 _ if offset < log_start => return None,
                 (Processed::Passed, None) => Fate::Passed,

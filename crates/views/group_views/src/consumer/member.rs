@@ -12,7 +12,7 @@ use viewkit::{Find, Input};
 use crate::ownership::Roster;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Stage {
+pub enum ProcessingState {
     Waiting,
     Active,
     Done,
@@ -22,7 +22,7 @@ pub enum Stage {
 pub struct Held {
     pub partition: TopicPartition,
     pub span: Span,
-    pub stage: Stage,
+    pub stage: ProcessingState,
 }
 
 pub struct Member<'a> {
@@ -95,8 +95,11 @@ impl<'a> Member<'a> {
 /// Splits a batch into three parts: the processed records, the record being processed, and the waiting records.
 fn staged(spans: &[(&TopicPartition, Span)], progress: Progress) -> Vec<Held> {
     let total: u64 = spans.iter().map(|(_, (first, end))| end - first).sum();
-    let mut quotas =
-        [(Stage::Done, total.saturating_sub(progress.left)), (Stage::Active, progress.active), (Stage::Waiting, total)];
+    let mut quotas = [
+        (ProcessingState::Done, total.saturating_sub(progress.left)),
+        (ProcessingState::Active, progress.active),
+        (ProcessingState::Waiting, total),
+    ];
     let mut batch = Vec::new();
     for &(partition, (mut first, end)) in spans {
         for (stage, quota) in &mut quotas {

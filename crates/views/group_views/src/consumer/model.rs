@@ -1,10 +1,11 @@
 //! The group that the consumer view shows, with its consumers and the partitions that they read.
 
+use std::collections::BTreeSet;
+
 use engine::Snapshot;
 use engine::event::TopicPartition;
 use engine::group::GroupType;
 use engine::snapshot::{ConsumerSnapshot, GroupSnapshot};
-use engine::sorting::Order;
 use picture::ItemId;
 use viewkit::layout::Attention;
 use viewkit::{Find, Input, Run, Subject};
@@ -53,7 +54,7 @@ fn partitions(run: &Run<'_>, group: &str, members: &[Member<'_>]) -> Vec<TopicPa
             topic.partitions.iter().map(|it| TopicPartition { topic: topic.name.clone(), partition: it.partition });
         all.extend(own.filter(|it| names.contains(&&*topic.name) || names.contains(&it.to_string().as_str())));
     }
-    all.order();
+    all.sort_unstable();
     all.dedup();
     all
 }
@@ -64,13 +65,13 @@ impl<'a> Model<'a> {
         let focus = input.subject.focus.as_deref().unwrap_or_default();
         let clients = run.last.consumers.iter().filter(|client| group_of(client) == Some(group));
         let mut members: Vec<_> = clients.map(|client| Member::new(&input, group, &client.name)).collect();
-        members.order_by_key(|it| (it.name != focus, victims(&input, "consumer:").all(|name| name != it.name)));
+        members.sort_by_key(|it| (it.name != focus, victims(&input, "consumer:").all(|name| name != it.name)));
         let mut partitions = partitions(run, group, &members);
         let focused = members.iter().find(|member| member.name == focus);
         let is_owned = |partition: &TopicPartition| focused.is_some_and(|it| it.position(partition).is_some());
-        partitions.order_by_key(|it| !(&*it.topic == focus || it.to_string() == focus || is_owned(it)));
+        partitions.sort_by_key(|it| !(&*it.topic == focus || it.to_string() == focus || is_owned(it)));
         let logs = partitions.into_iter().map(|partition| Log::new(run, group, partition, &members)).collect();
-        let groups = engine::sorting::set(run.last.consumers.iter().filter_map(group_of)).into_iter().collect();
+        let groups = BTreeSet::from_iter(run.last.consumers.iter().filter_map(group_of)).into_iter().collect();
         Model { input, group, groups, members, logs }
     }
 

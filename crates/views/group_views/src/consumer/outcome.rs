@@ -13,7 +13,7 @@ use viewkit::{Claim, Context, Kind, Outcome, Severity};
 
 use super::claim::{Condition, ConsumerClaim};
 use super::log::{Fate, Log};
-use super::member::{Member, Stage};
+use super::member::{Member, ProcessingState};
 use super::model::Model;
 use crate::situation;
 
@@ -101,7 +101,7 @@ fn progress<'a>(model: &Model<'a>) -> ConsumerClaim<'a> {
     let resumes = model.stretches().all(|(log, it)| it.fate != Fate::Uncommitted || log.committed.is_some());
     let can_crash = model.input.shows_future && model.members.iter().any(|member| !member.poll.positions.is_empty());
     let is_on_time = is_about_deadline(model) && poll_timeouts(model) == 0;
-    let is_busy = model.members.iter().flat_map(|member| &member.batch).any(|held| held.stage != Stage::Done);
+    let is_busy = model.members.iter().flat_map(|member| &member.batch).any(|held| held.stage != ProcessingState::Done);
     let keys = |fate: Fate| model.keys(&[fate]);
     match (model.count(&[Fate::Unprocessed]), model.count(&[Fate::Uncommitted])) {
         (0, uncommitted @ 1..) if is_on_time => ConsumerClaim::PollsInTime { uncommitted },

@@ -5,7 +5,7 @@ use engine::inspection::{ConsumerState, Owner, Timer, TimerKind};
 use engine::{Duration, Time};
 use messages::{Language, tr};
 use picture::{Area, Item, ItemId, Picture, Shade, Tone};
-use viewkit::explain::Subject;
+use viewkit::explain::RunEntity;
 use viewkit::status::{self, Part};
 use viewkit::{Countdown, Font, Wait, gap, shapes};
 
@@ -69,7 +69,7 @@ fn initial_delay<'a>(model: &Model<'a>, member: &Member<'_>) -> Option<&'a Timer
 /// The countdown of the transaction or the broker that this consumer waits for. Other members have their own.
 fn awaited(model: &Model<'_>, member: &Member<'_>) -> Option<Wait> {
     let input = &model.input;
-    if !input.shows_future || status::part(input, &Subject::Consumer(member.name.into())) != Some(Part::Waits) {
+    if !input.shows_future || status::part(input, &RunEntity::Consumer(member.name.into())) != Some(Part::Waits) {
         return None;
     }
     let leading = input.leading()?;

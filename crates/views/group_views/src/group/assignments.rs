@@ -4,7 +4,6 @@
 //! so tiles travel from one step of a history to the next. Facts of each lane, after `runN.`: `moved`, and `owns.NAME`.
 
 use assignlab::{Assignor, Outcome, Settings, Step, TopicPartition};
-use engine::sorting::Order;
 use picture::{Area, Item, ItemId, Part, Picture, Size, Tone, marks};
 use viewkit::{Font, gap};
 
@@ -127,7 +126,7 @@ impl Lane<'_> {
         let rank = |own: TopicPartition| {
             if self.settings.has_links { own.partition } else { u32::from(self.has_arrived(position, own)) }
         };
-        held.order_by_key(|&own| (rank(own), own));
+        held.sort_by_key(|&own| (rank(own), own));
         held
     }
 

@@ -2,7 +2,6 @@
 //!
 //! Names: `load` and `load:NAME`. Facts: `load.NAME`, `load.TOPIC-N` and `highest_load`, such as "68%".
 
-use engine::sorting::Order;
 use messages::tr;
 use picture::{Area, Dash, Item, ItemId, Part, Picture, Shade, Tone, point, text};
 use viewkit::layout::Attention;
@@ -60,10 +59,10 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) {
         let attention = Attention::new(model.input);
         let rank =
             |member: &&Member<'_>| folding::rank(&attention, &ItemId::consumer(model.roster.names[member.place]));
-        shown.order_by(|one, other| load(other).total_cmp(&load(one)));
+        shown.sort_by(|one, other| load(other).total_cmp(&load(one)));
         let kept = folding::lowest(&Vec::from_iter(shown.iter().map(rank)), count);
         shown = kept.into_iter().map(|index| shown[index]).collect();
-        shown.order_by(|one, other| one.place.cmp(&other.place));
+        shown.sort_by_key(|load| load.place);
     }
 
     // Draw a bar for each member, with a segment for each of its partitions.

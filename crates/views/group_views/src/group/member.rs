@@ -6,7 +6,6 @@ use engine::event::TopicPartition;
 use engine::group::{Callback, ClientMemberState, GroupType};
 use engine::inspection::ConsumerState;
 use engine::snapshot::{ClientProcess, GroupMemberSnapshot, HeldRecord};
-use engine::sorting;
 use engine::{Snapshot, Time};
 
 use super::model::Model;
@@ -104,10 +103,10 @@ pub fn all<'a>(model: &Model<'a>) -> Vec<Member<'a>> {
     // Index the state of the clients and of the coordinator, because a group can have many members.
     let clients = clients(run.snapshot, roster.group);
     let records = || model.group.into_iter().flat_map(|group| &group.members);
-    let by_id: BTreeMap<&str, _> = sorting::map(records().map(|record| (&*record.member, record)));
-    let by_client: BTreeMap<&str, _> = sorting::map(records().map(|record| (&*record.client, record)));
+    let by_id: BTreeMap<&str, _> = BTreeMap::from_iter(records().map(|record| (&*record.member, record)));
+    let by_client: BTreeMap<&str, _> = BTreeMap::from_iter(records().map(|record| (&*record.client, record)));
     let inspection = run.inspection();
-    let states: BTreeMap<&str, _> = sorting::map(inspection.consumers.iter().map(|own| (&*own.name, own.state)));
+    let states: BTreeMap<&str, _> = BTreeMap::from_iter(inspection.consumers.iter().map(|own| (&*own.name, own.state)));
 
     // Match a client to its membership by member id, or else by client id.
     let member = |(place, name): (usize, &&str)| {

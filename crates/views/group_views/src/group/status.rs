@@ -5,7 +5,7 @@ use engine::inspection::ConsumerState;
 use messages::{tr, trn};
 use picture::{Icon, Tone};
 use viewkit::Find;
-use viewkit::explain::Subject;
+use viewkit::explain::RunEntity;
 
 use super::member::Member;
 use super::model::Model;
@@ -48,8 +48,8 @@ pub struct Parts {
 impl Parts {
     pub fn new(model: &Model<'_>) -> Parts {
         let Some(leading) = model.input.leading() else { return Parts::default() };
-        let place = |subject: &Subject| match subject {
-            Subject::Consumer(name) => model.roster.place(name),
+        let place = |subject: &RunEntity| match subject {
+            RunEntity::Consumer(name) => model.roster.place(name),
             _ => None,
         };
         let blockers = Vec::from_iter(leading.blockers.iter().filter_map(place));

@@ -2,11 +2,10 @@
 
 use engine::group::{ClientMemberState, GroupState, GroupType};
 use engine::inspection::{Owner, Timer, TimerKind};
-use engine::sorting::Order;
 use engine::{Duration, Time};
 use messages::{Language, tr};
 use picture::{Area, Item, Part, Picture, Tone};
-use viewkit::explain::{Subject, countdown};
+use viewkit::explain::{RunEntity, countdown};
 use viewkit::labels::Space;
 use viewkit::{Countdown, Font, Wait};
 
@@ -124,7 +123,7 @@ fn barrier(model: &Model<'_>, timeouts: &[Entry]) -> Option<Entry> {
 fn of_problem(model: &Model<'_>) -> Option<Entry> {
     let problem = model.shown_problem()?;
     let member = problem.blockers.iter().chain(&problem.waiters).find_map(|subject| match subject {
-        Subject::Consumer(name) => model.roster.place(name),
+        RunEntity::Consumer(name) => model.roster.place(name),
         _ => None,
     });
     let english = Language::ENGLISH.within(|| situation::countdown(model.problem()?))?;
@@ -148,7 +147,7 @@ fn all(model: &Model<'_>) -> Vec<Entry> {
         let steps = model.members.iter().filter_map(|member| next_step(model, member));
         waits.extend(steps.filter(|step| step.until > model.input.now).min_by_key(|step| step.until));
     }
-    waits.order_by_key(|wait| wait.until);
+    waits.sort_by_key(|wait| wait.until);
     waits
 }
 

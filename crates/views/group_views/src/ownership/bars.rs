@@ -5,7 +5,6 @@
 use std::ops::Range;
 
 use engine::Time;
-use engine::sorting::Order;
 use messages::tr;
 use picture::{Area, Color, Item, Part, Picture, Shade, Text, Tone, point};
 use viewkit::Font;
@@ -151,7 +150,7 @@ impl Bars<'_> {
     pub fn pauses(&self, row: &Row) -> Vec<Pause> {
         let mut pauses = pauses::of(row);
         pauses.retain(|pause| pause.to > self.axis.from && pause.from <= self.axis.to);
-        pauses.order_by_key(|pause| pause.cause == Cause::NoOwner);
+        pauses.sort_by_key(|pause| pause.cause == Cause::NoOwner);
         pauses
     }
 

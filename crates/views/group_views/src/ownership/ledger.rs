@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use engine::event::{Name, NodeId, TopicPartition};
 use engine::group::GroupEvent;
-use engine::sorting;
 use engine::transaction::TransactionEvent;
 use engine::{EventKind, Time};
 use messages::trn;
@@ -202,7 +201,7 @@ impl Ledger {
         // The start of a long run is missing: a member without a change since then has had what it has now.
         let now = run.snapshot.moment.time;
         let changed: BTreeSet<&str> =
-            sorting::set(updates.iter().filter(|update| update.0 <= now).map(|update| update.1));
+            BTreeSet::from_iter(updates.iter().filter(|update| update.0 <= now).map(|update| update.1));
         let steady = run.snapshot.share_consumers.iter().filter(|consumer| !changed.contains(&*consumer.name));
         let steady = steady.map(|consumer| (Time::ZERO, &*consumer.name, &consumer.assigned[..]));
 
@@ -210,7 +209,7 @@ impl Ledger {
         let mut held = vec![BTreeSet::new(); roster.names.len()];
         for (time, name, owned) in steady.chain(updates) {
             let Some(member) = roster.place(name) else { continue };
-            let rows: BTreeSet<usize> = sorting::set(owned.iter().filter_map(|partition| self.place(partition)));
+            let rows: BTreeSet<usize> = BTreeSet::from_iter(owned.iter().filter_map(|partition| self.place(partition)));
             for &row in rows.symmetric_difference(&held[member]) {
                 let spans = &mut self.rows[row].spans;
                 let mut owners: Vec<usize> = spans.last().into_iter().flat_map(Span::owners).collect();
@@ -324,7 +323,8 @@ fn partition_counts(run: &Run<'_>, roster: &Roster<'_>) -> BTreeMap<Name, usize>
     let planned = run.scenario.consumers.iter().map(|spec| (&spec.name, &spec.subscribe));
     let planned = planned.chain(run.scenario.share_consumers.iter().map(|spec| (&spec.name, &spec.subscribe)));
     let planned = planned.filter(|(name, _)| roster.place(name).is_some());
-    let mut subscribed: BTreeSet<&str> = sorting::set(planned.flat_map(|(_, topics)| topics).map(String::as_str));
+    let mut subscribed: BTreeSet<&str> =
+        BTreeSet::from_iter(planned.flat_map(|(_, topics)| topics).map(String::as_str));
     for state in states {
         let own = state.consumers.iter().filter_map(|consumer| consumer.membership.as_ref());
         let own = own.map(|membership| (&membership.group, &membership.topics));

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use engine::sorting::Order;
 use engine::{Scenario, Snapshot};
 use messages::{tr, trn};
 use picture::{ItemId, Tone};
@@ -41,7 +40,7 @@ impl<'a> Roster<'a> {
         }
         // Labels keep their order, whichever member a scenario lists first.
         if roster.names.iter().all(|name| subject.labels.contains_key(*name)) {
-            roster.names.order_by_key(|name| subject.label(name));
+            roster.names.sort_by_key(|name| subject.label(name));
             roster.places = roster.names.iter().copied().zip(0..).collect();
         }
         roster

@@ -1,6 +1,7 @@
 //! Abbreviates topic names for small tiles and thin rows, and adds a legend for the abbreviations.
 
-use engine::sorting;
+use std::collections::BTreeSet;
+
 use messages::trn;
 use picture::{Item, Picture, Shape, Tone};
 
@@ -16,7 +17,7 @@ pub fn prefixes(topics: &[&str]) -> Vec<String> {
     let each = |shorten: &dyn Fn(&str) -> String| Vec::from_iter(topics.iter().map(|name| shorten(name) + "-"));
     let starts = (1..=KEPT_MAX).map(|kept| each(&|name| name.chars().take(kept).collect()));
     let ends = (2..=KEPT_MAX).map(|kept| each(&|name| ending(name, kept)));
-    let are_distinct = |all: &Vec<String>| sorting::set(all.iter().map(String::as_str)).len() == topics.len();
+    let are_distinct = |all: &Vec<String>| BTreeSet::from_iter(all.iter().map(String::as_str)).len() == topics.len();
     starts.chain(ends).find(are_distinct).unwrap_or_else(|| each(&str::to_owned))
 }
 

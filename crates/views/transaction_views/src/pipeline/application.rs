@@ -1,9 +1,11 @@
 //! Finds the consume-transform-produce applications of a run, and offers one where there is none.
 
+use std::collections::BTreeMap;
+
 use config_keys::{Configured, Key};
 use engine::pipeline::{self, OUTPUT_TOPIC, TRANSACTIONAL_ID_PREFIX};
 use engine::scenario::ConsumerSpec;
-use engine::{Command, Duration, sorting};
+use engine::{Command, Duration};
 use moves::actions;
 use picture::{Picture, marks};
 use viewkit::{Find, Input, Press, Run, Subject, click, logs};
@@ -120,7 +122,7 @@ pub fn missing(input: &Input<'_>) -> Picture {
         (Key::PollRecords.name(), "6"),
     ];
     let consumer = ConsumerSpec {
-        configs: sorting::map(configs.map(|(name, value)| (name.to_owned(), value.to_owned()))),
+        configs: BTreeMap::from_iter(configs.map(|(name, value)| (name.to_owned(), value.to_owned()))),
         name,
         subscribe: vec![topic.name.to_string()],
         processing: Some(Duration::from_secs(1)),

@@ -9,7 +9,7 @@ use viewkit::logs::Log;
 use viewkit::{Font, font_size};
 
 use super::lane::Lane;
-use super::layout::Stage;
+use super::layout::ApplicationLayout;
 use super::model::{Model, Source, fate};
 use crate::badge::Badge;
 
@@ -28,7 +28,7 @@ struct Cell<'a> {
 }
 
 /// `cards` has the center of each instance's card, by the name of its producer.
-pub fn draw(picture: &mut Picture, model: &Model<'_>, stage: &Stage, cards: &[(&str, Point)]) {
+pub fn draw(picture: &mut Picture, model: &Model<'_>, stage: &ApplicationLayout, cards: &[(&str, Point)]) {
     let inputs = stage.input.lanes.iter();
     let is_large = has_large_tags(model, stage);
 
@@ -68,7 +68,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, stage: &Stage, cards: &[(&
 }
 
 /// Whether every record's tag fits in large type. All of them have one size, so that no record looks more important.
-fn has_large_tags(model: &Model<'_>, stage: &Stage) -> bool {
+fn has_large_tags(model: &Model<'_>, stage: &ApplicationLayout) -> bool {
     let inputs = stage.input.lanes.iter().flat_map(|lane| cells(lane, &model.inputs[lane.index], true));
     let outputs = stage.output.lanes.iter().flat_map(|lane| cells(lane, &model.outputs[lane.index], false));
     inputs.chain(outputs).filter(|cell| cell.marker().is_none()).all(|cell| {

@@ -7,11 +7,11 @@ use viewkit::shapes::Pill;
 use viewkit::{Font, font_size};
 
 use super::lane::Lane;
-use super::layout::Stage;
+use super::layout::ApplicationLayout;
 use super::model::Model;
 use super::steps;
 
-pub fn draw(picture: &mut Picture, model: &Model<'_>, stage: &Stage) {
+pub fn draw(picture: &mut Picture, model: &Model<'_>, stage: &ApplicationLayout) {
     let tone = if model.application.is_transactional { Tone::Good } else { Tone::Accent };
     for lane in &stage.input.lanes {
         let reaches_flag = stage.input.lanes.len() == 1 && !lane.wraps();

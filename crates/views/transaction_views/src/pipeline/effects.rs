@@ -1,7 +1,6 @@
 //! Draws lists of outputs: committed outputs (`delivered`), all attempts (`effects`), and each consumer's records.
 
 use engine::snapshot::{ConsumerSnapshot, Fate, LogRecord};
-use engine::sorting::Order;
 use picture::{Area, Item, ItemId, Part, Picture, Tone, marks};
 use viewkit::layout::{Extent, Priority, Row};
 use viewkit::{Font, font_size, gap};
@@ -106,7 +105,7 @@ impl<'a> List<'a> {
         // Collect this list's outputs in the order in which they were appended.
         let mut outputs = model.derived.clone();
         outputs.retain(|(_, entry)| self.holds(entry));
-        outputs.order_by_key(|(_, entry)| entry.appended);
+        outputs.sort_by_key(|(_, entry)| entry.appended);
 
         // Show the records' contents if they all fit, and otherwise their tags. The oldest badges are hidden first.
         let room = row.width - EARLIER_WIDTH;

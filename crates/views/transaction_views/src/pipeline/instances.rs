@@ -14,7 +14,7 @@ use viewkit::options::INSTANCE_PAGE;
 use viewkit::{Font, Offers, Press, font_size, gap, status};
 
 use super::application::Instance;
-use super::layout::{CARD_MIN, Stage};
+use super::layout::{ApplicationLayout, CARD_MIN};
 use super::model::Model;
 use super::waits;
 
@@ -25,7 +25,7 @@ const ROW_MIN: f32 = 21.0;
 struct Line(Icon, Tone, Vec<String>);
 
 /// Returns the center of each card, by the name of the instance's producer.
-pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, stage: &Stage) -> Vec<(&'a str, Point)> {
+pub fn draw<'a>(picture: &mut Picture, model: &Model<'a>, stage: &ApplicationLayout) -> Vec<(&'a str, Point)> {
     let all = &model.application.instances;
     let mut area = stage.cards;
     let (rows, columns) = stage.grid;

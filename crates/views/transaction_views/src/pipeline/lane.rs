@@ -3,7 +3,6 @@
 use std::ops::Range;
 
 use audit::Harm;
-use engine::sorting::Order;
 use picture::{Area, ItemId};
 use viewkit::layout::{Attention, Extent, Priority, Row};
 use viewkit::logs::Log;
@@ -82,7 +81,7 @@ impl<'a> Grid<'a> {
         let subject = model.input.subject;
         let duplicates = model.run.audit.findings(Harm::Duplicated);
         let mut ranked = Vec::from_iter(logs.iter().enumerate());
-        ranked.order_by_key(|(_, log)| {
+        ranked.sort_by_key(|(_, log)| {
             let is_harmed = duplicates.iter().any(|finding| log.is(&finding.partition));
             (
                 subject.focus.as_ref() != Some(&log.name),
@@ -104,7 +103,7 @@ impl<'a> Grid<'a> {
                 lines.extend((1..length.div_ceil(columns)).map(|_| (index, Priority::Normal)));
             }
         }
-        lines.order_by_key(|(index, _)| *index);
+        lines.sort_by_key(|(index, _)| *index);
         Grid { model, logs, gutter, columns, lines }
     }
 

@@ -5,10 +5,10 @@ use viewkit::logs::Log;
 use viewkit::{Font, font_size};
 
 use super::lane;
-use super::layout::{Side, Stage};
+use super::layout::{ApplicationLayout, Side};
 use super::model::Model;
 
-pub fn draw(picture: &mut Picture, model: &Model<'_>, stage: &Stage) {
+pub fn draw(picture: &mut Picture, model: &Model<'_>, stage: &ApplicationLayout) {
     if !stage.is_chained {
         side(picture, model, "input", &model.application.inputs, &model.inputs, &stage.input);
     }

@@ -22,14 +22,14 @@ const STRETCH_MAX: f32 = 1.4;
 
 pub struct Layout<'a> {
     /// The layout of each application in the chain. Applications that do not fit are omitted.
-    pub stages: Vec<Stage>,
+    pub stages: Vec<ApplicationLayout>,
     pub lists: Vec<(List<'a>, Area)>,
     /// The height at which nothing has to shrink or be hidden.
     pub height: f32,
 }
 
 /// The layout of one application.
-pub struct Stage {
+pub struct ApplicationLayout {
     pub input: Side,
     /// Whether the input is already drawn as the output of the previous application.
     pub is_chained: bool,
@@ -155,7 +155,15 @@ impl<'a> Layout<'a> {
             // If some instances are hidden, reserve one column for the button that shows them.
             let columns = (arrangement.columns - usize::from(count > rows * arrangement.columns)).max(1);
             let output = Side { others: vec![(count.saturating_sub(rows * columns), "consumer")], ..side(nth + 1) };
-            Stage { input: side(nth), is_chained: nth > 0, flag, cards, grid: (rows, columns), steps, output }
+            ApplicationLayout {
+                input: side(nth),
+                is_chained: nth > 0,
+                flag,
+                cards,
+                grid: (rows, columns),
+                steps,
+                output,
+            }
         };
         let mut stages = Vec::from_iter((0..shown.len()).map(stage));
 

@@ -11,7 +11,7 @@ use engine::{Event, EventKind, NodeId};
 use moves::variation::acks_of;
 use serde::Serialize;
 use units::{agree, count, grouped};
-use viewkit::explain::Subject;
+use viewkit::explain::RunEntity;
 use viewkit::sample::error_name;
 use viewkit::{Aspects, Claim, Context, Find, Input, Kind, Outcome, harm};
 
@@ -76,7 +76,7 @@ pub fn scope(input: &Input<'_>) -> viewkit::Scope {
     match Scope::new(input.run().scenario, input.run().last, input.subject) {
         Scope::Group(group, _, has_records) => {
             let others = if has_records { records.and(brokers) } else { Aspects::NONE };
-            viewkit::Scope::of(Aspects::MEMBERS.and(others)).with([Subject::Group(group)])
+            viewkit::Scope::of(Aspects::MEMBERS.and(others)).with([RunEntity::Group(group)])
         }
         Scope::Records(_) => viewkit::Scope::of(records.and(brokers)).with(crate::owner::producers_in_focus(input)),
     }

@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 
 use engine::snapshot::{ConsumerSnapshot, Fate, LogRecord};
-use engine::sorting::{self, Order};
 use viewkit::Run;
 
 use super::partition::{Partition, fate, marker_in};
@@ -52,7 +51,7 @@ pub enum Delivery {
 pub fn consumer_sets<'a>(partitions: &[Partition<'a>], run: &Run<'a>) -> Vec<ConsumerSet<'a>> {
     // A consumer is included if it reads one of the partitions in the picture.
     let shown: BTreeSet<_> =
-        sorting::set(partitions.iter().map(|partition| (&*partition.at.topic, partition.at.partition)));
+        BTreeSet::from_iter(partitions.iter().map(|partition| (&*partition.at.topic, partition.at.partition)));
     // A member of a group has its card before it is assigned a partition.
     let is_subscribed = |name: &str| {
         let topics = run.starts.consumer(name, run.last.moment).map(|spec| spec.subscribe).unwrap_or_default();
@@ -74,7 +73,7 @@ pub fn consumer_sets<'a>(partitions: &[Partition<'a>], run: &Run<'a>) -> Vec<Con
         };
         records.extend(partition.log().iter().filter(is_data).map(|record| (lane, record)));
     }
-    records.order_by_key(|(_, record)| record.appended);
+    records.sort_by_key(|(_, record)| record.appended);
     let is_whole =
         |partition: &Partition<'_>| partition.log().first().is_none_or(|first| first.offset <= partition.first_offset);
     let is_complete = records.len() < RECENT_MAX && partitions.iter().all(is_whole);
@@ -83,7 +82,7 @@ pub fn consumer_sets<'a>(partitions: &[Partition<'a>], run: &Run<'a>) -> Vec<Con
     // Group the consumers by isolation level. If older records are missing, use the consumers' own counts.
     let consumer_set = |is_read_committed: bool| {
         let all = run.last.consumers.iter().chain(&run.snapshot.consumers);
-        let names: BTreeSet<&str> = sorting::set(
+        let names: BTreeSet<&str> = BTreeSet::from_iter(
             all.filter(|one| one.is_read_committed == is_read_committed).filter(reads_shown).map(|one| &*one.name),
         );
         let members: Vec<_> = run.snapshot.consumers.iter().filter(|one| names.contains(&*one.name)).collect();
@@ -122,7 +121,7 @@ fn receipts<'a>(
     members: &[&ConsumerSnapshot],
     is_read_committed: bool,
 ) -> Vec<Receipt<'a>> {
-    let read: BTreeSet<_> = sorting::set(
+    let read: BTreeSet<_> = BTreeSet::from_iter(
         members.iter().flat_map(|one| &one.recent).map(|read| (read.offset, read.partition, &*read.topic)),
     );
     // What a busy consumer read may have dropped out of its recent records.

@@ -4,7 +4,7 @@
 //! list explains. Where something went wrong, the line below it is the list's, because that names the cause.
 
 use engine::snapshot::TransactionSnapshot;
-use viewkit::explain::{Color, Subject};
+use viewkit::explain::{Color, RunEntity};
 use viewkit::{Claim as _, Explanation, Kind, Outcome};
 
 use super::claim::Claim;
@@ -66,7 +66,7 @@ fn told(claim: &Claim<'_>) -> &'static [Kind] {
 
 fn is_about(model: &Model<'_>, explanation: &Explanation, known: &TransactionSnapshot) -> bool {
     explanation.subjects.iter().any(|subject| {
-        let Subject::Producer(name) = subject else { return false };
+        let RunEntity::Producer(name) = subject else { return false };
         model.producer(name).and_then(id_of) == Some(&known.transactional_id)
     })
 }

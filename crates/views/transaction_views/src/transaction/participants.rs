@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use engine::event::{Name, TopicPartition};
 use engine::snapshot::{ProducerSnapshot, TopicSnapshot};
-use engine::sorting::{self, Order};
 use engine::transaction::TransactionEvent;
 use engine::{Event, EventKind, Snapshot};
 use picture::{Tone, marks};
@@ -53,7 +52,7 @@ impl<'a> Participants<'a> {
             None => one.transactional_id.is_some() || !has_transactions,
         };
         let ids: BTreeSet<&str> =
-            sorting::set(producers.iter().filter(|one| is_main(one)).filter_map(|one| id_of(one)));
+            BTreeSet::from_iter(producers.iter().filter(|one| is_main(one)).filter_map(|one| id_of(one)));
 
         // Collect the partitions that the main producers and their transactions use.
         let written = written_by(events);
@@ -67,7 +66,7 @@ impl<'a> Participants<'a> {
                 .collect::<Vec<_>>()
         };
         let mut touched: BTreeSet<&TopicPartition> =
-            sorting::set(producers.iter().filter(|one| is_main(one)).flat_map(|one| own(one)));
+            BTreeSet::from_iter(producers.iter().filter(|one| is_main(one)).flat_map(|one| own(one)));
         let known = last.transactions.iter().filter(|known| ids.contains(&*known.transactional_id));
         touched.extend(known.clone().flat_map(|known| &known.partitions));
         let remembered = remembering(last, &known.map(|known| known.producer_id).collect());
@@ -201,7 +200,7 @@ fn read_beside(last: &Snapshot, touched: &BTreeSet<&TopicPartition>) -> Vec<Topi
 
 fn in_order(last: &Snapshot, touched: &BTreeSet<&TopicPartition>, focus: Option<&str>) -> Vec<TopicPartition> {
     let mut topics: Vec<_> = last.topics.iter().filter(|topic| !touched.is_empty() || !topic.is_internal).collect();
-    topics.order_by_key(|topic| topic.is_internal);
+    topics.sort_by_key(|topic| topic.is_internal);
     let all = topics.into_iter().flat_map(partitions_of);
     let mut partitions: Vec<_> = if touched.is_empty() {
         all.take(IDLE_PARTITIONS).collect()

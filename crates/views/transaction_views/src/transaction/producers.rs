@@ -1,6 +1,5 @@
 //! Lays out the producers' boxes (cards) in the transaction view.
 
-use engine::sorting::Order;
 use messages::tr;
 use picture::{Action, Area, Item, ItemId, Part, Picture, Size, Tone, marks};
 use viewkit::options::FIRST_PRODUCER;
@@ -114,7 +113,7 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) -> Vec<Option<
     let is_minor = |place: &usize| {
         subject.declares_added && !model.participants.ids.is_empty() && producers[*place].transactional_id.is_none()
     };
-    order.order_by_key(|place| u32::from(is_minor(place)));
+    order.sort_by_key(|place| u32::from(is_minor(place)));
     let requested = subject.options.first_producer.as_deref().or(subject.focus.as_deref());
     let chosen = if shown < producers.len() { requested } else { None };
 
@@ -126,14 +125,14 @@ pub fn draw(picture: &mut Picture, model: &Model<'_>, area: Area) -> Vec<Option<
 
     // The cards go to the chosen producer and to those that have attention, but they keep their order.
     let mut kept = order.clone();
-    kept.order_by_key(|place| {
+    kept.sort_by_key(|place| {
         let name = &*producers[*place].name;
         let attention = if is_minor(place) { None } else { model.attention.rank(&ItemId::producer(name)) };
         let rank = if chosen == Some(name) { Some(0) } else { attention };
         rank.map_or(u32::MAX, u32::from)
     });
     kept.truncate(shown);
-    order.order_by_key(|place| u32::from(!kept.contains(place)));
+    order.sort_by_key(|place| u32::from(!kept.contains(place)));
 
     // Draw the cards, and a row that counts the other producers. Clicking the row shows the next page.
     let mut cards = vec![None; producers.len()];

@@ -4,7 +4,6 @@
 
 use std::ops::Range;
 
-use engine::sorting::Order;
 use picture::Area;
 use viewkit::Font;
 use viewkit::layout::Extent;
@@ -193,6 +192,6 @@ fn long_transaction(partition: &Partition<'_>) -> u64 {
         .chain([&partition.final_offset])
         .map(|end| end.saturating_sub(std::mem::replace(&mut start, end + 1)));
     let mut lengths: Vec<u64> = lengths.collect();
-    lengths.order();
+    lengths.sort_unstable();
     lengths[lengths.len() - 1 - lengths.len() / 4]
 }

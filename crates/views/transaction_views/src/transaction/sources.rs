@@ -1,6 +1,8 @@
 //! Draws extra rows above the producers. They show the non-empty partitions that the main part of the picture omits,
 //! such as the input of a consume-transform-produce application.
 
+use std::collections::BTreeSet;
+
 use engine::event::TopicPartition;
 use engine::snapshot::LogRecord;
 use messages::{tr, trn};
@@ -42,7 +44,7 @@ fn writers<'a>(model: &Model<'a>, log: &[LogRecord]) -> Vec<&'a str> {
 /// Adds a note that counts the hidden partitions and their producers.
 fn count(picture: &mut Picture, model: &Model<'_>, partitions: &[TopicPartition]) {
     let logs = partitions.iter().filter_map(|at| model.input.run().last.partition(&at.topic, at.partition));
-    let producers = engine::sorting::set(logs.flat_map(|log| writers(model, &log.records)));
+    let producers = BTreeSet::from_iter(logs.flat_map(|log| writers(model, &log.records)));
     let partitions = partitions.len();
     let producers = producers.len();
     let counts = [

@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use engine::event::TopicPartition;
 use engine::snapshot::TransactionSnapshot;
-use engine::sorting::Order;
 use engine::transaction::{MarkerKind, TransactionEvent, TransactionState};
 use engine::{Event, EventKind, Moment};
 use viewkit::Run;
@@ -83,7 +82,7 @@ impl<'a> StateLog<'a> {
         for entry in &mut entries {
             entry.moment = moments.get(&(entry.transactional_id, entry.offset)).copied().unwrap_or_default();
         }
-        entries.order_by_key(|entry| entry.moment);
+        entries.sort_by_key(|entry| entry.moment);
         entries.drain(..entries.len().saturating_sub(ENTRIES_MAX));
 
         // Append the future entries. A decision is always followed by its completion, which must not be listed twice.

@@ -2,7 +2,7 @@
 
 use std::mem::discriminant;
 
-use explain::{Source, Subject};
+use explain::{RunEntity, Source};
 use picture::ItemId;
 
 use super::Priority;
@@ -113,19 +113,19 @@ fn headline_subjects(input: &Input<'_>) -> Vec<ItemId> {
     items
 }
 
-fn is_same_kind(one: &Subject, other: &Subject) -> bool {
+fn is_same_kind(one: &RunEntity, other: &RunEntity) -> bool {
     discriminant(one) == discriminant(other)
 }
 
 /// The item that draws a subject of an explanation.
-pub fn item_of(subject: &Subject) -> ItemId {
+pub fn item_of(subject: &RunEntity) -> ItemId {
     match subject {
-        Subject::Producer(name) => ItemId::producer(name),
-        Subject::Consumer(name) => ItemId::consumer(name),
-        Subject::Group(name) => ItemId::group(name),
-        Subject::Topic(name) => ItemId::topic(name),
-        Subject::Partition(partition) => ItemId::partition_of(&partition.topic, partition.partition),
-        Subject::Key(name) => ItemId::key(name),
-        Subject::Broker(id) => ItemId::Broker(*id),
+        RunEntity::Producer(name) => ItemId::producer(name),
+        RunEntity::Consumer(name) => ItemId::consumer(name),
+        RunEntity::Group(name) => ItemId::group(name),
+        RunEntity::Topic(name) => ItemId::topic(name),
+        RunEntity::Partition(partition) => ItemId::partition_of(&partition.topic, partition.partition),
+        RunEntity::Key(name) => ItemId::key(name),
+        RunEntity::Broker(id) => ItemId::Broker(*id),
     }
 }

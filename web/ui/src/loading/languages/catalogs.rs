@@ -111,7 +111,7 @@ fn warn_of_mistakes(text: &str) {
 
 fn mark_english(text: &str) -> Option<Html> {
     let runs = kafka_words::runs(text);
-    let render = |run: &kafka_words::Run<'_>| {
+    let render = |run: &kafka_words::TextSpan<'_>| {
         html! { if run.is_english { <span lang="en">{ run.text }</span> } else { { run.text } } }
     };
     runs.iter().any(|run| run.is_english).then(|| runs.iter().map(render).collect())

@@ -7,7 +7,7 @@ use picture::{Action, ControlKind, Picture};
 use crate::lesson::card::{GoalButton, GoalButtons};
 use crate::lesson::formats::{FORMATS, PHONE_WITH_LONG_TEXT};
 use crate::lesson::made::{MoveKind, words_and_target};
-use crate::lesson::stage::Stage;
+use crate::lesson::stage::ActState;
 use crate::offered::{Offered, find_bound_move, find_move, offered};
 use crate::player::Player;
 
@@ -18,7 +18,7 @@ const PLACES_MAX: usize = 2 * ROW;
 
 impl GoalButtons {
     /// Updates the buttons to show the actions that are possible now.
-    pub(super) async fn update(&mut self, stage: &Stage, player: &Player) {
+    pub(super) async fn update(&mut self, stage: &ActState, player: &Player) {
         let Some(goal) = stage.written_goal() else { return };
         if stage.opening.director.is_some() {
             return;
@@ -85,7 +85,7 @@ impl GoalButtons {
 
 /// Whether the card has a Wait button. The button also appears in goals that need no waiting, so that it does not
 /// reveal the solution.
-fn can_wait(stage: &Stage, goal: &Goal) -> bool {
+fn can_wait(stage: &ActState, goal: &Goal) -> bool {
     let takes_time = |made| match made {
         Move::Press(name) => !views::Press::CLICK.begins(name),
         Move::Type(_) => goal.within.is_some(),

@@ -4,7 +4,7 @@
 use course::{Control, Goal, Move};
 use picture::{ControlKind, Picture};
 
-use crate::lesson::stage::Stage;
+use crate::lesson::stage::ActState;
 use crate::offered::switch_for;
 
 /// The maximum number of settings in a goal's card, unless the solution and the listed mistakes use more.
@@ -29,7 +29,7 @@ pub fn drop_spare_settings(controls: &mut Vec<Control>, most: usize, goal: &Goal
 /// Moves the picture's switches (controls for settings) into the goal's card if the card already has settings.
 /// Otherwise the card might offer only wrong answers. Switches in a teacher's own lesson are not moved, because the
 /// lesson's text may refer to them.
-pub fn gather_switches(in_card: &mut Vec<Control>, stage: &Stage, goal: &Goal, picture: &Picture) {
+pub fn gather_switches(in_card: &mut Vec<Control>, stage: &ActState, goal: &Goal, picture: &Picture) {
     if in_card.is_empty() || stage.lesson().is_own {
         return;
     }

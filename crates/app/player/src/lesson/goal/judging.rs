@@ -7,10 +7,10 @@ use course::{Condition, Goal, GoalCheck};
 use crate::lesson::board;
 use crate::lesson::judgment::Judgment;
 use crate::lesson::script::Taken;
-use crate::lesson::stage::{Observed, Stage};
+use crate::lesson::stage::{ActState, Observed};
 use crate::player::Player;
 
-pub(in crate::lesson) async fn judge(stage: &Stage, goal: &Goal, player: &Player) -> Judgment {
+pub(in crate::lesson) async fn judge(stage: &ActState, goal: &Goal, player: &Player) -> Judgment {
     let entry = player.terminal.transcript().last().cloned();
     let printed = entry.iter().flat_map(|entry| entry.output.iter()).map(|(_, text)| text.as_str()).collect();
     let taken = Taken { printed, ..stage.taken.clone() };
@@ -32,12 +32,12 @@ pub(in crate::lesson) async fn judge(stage: &Stage, goal: &Goal, player: &Player
 }
 
 /// Whether the run meets the step's goal. Returns `None` if the step has no goal.
-pub(in crate::lesson) async fn is_met(stage: &Stage, player: &Player) -> Option<bool> {
+pub(in crate::lesson) async fn is_met(stage: &ActState, player: &Player) -> Option<bool> {
     Some(judge(stage, stage.written_goal()?, player).await.is_met())
 }
 
 /// Applies a check's commands and wait time to a copy of the run. Returns `None` if the check has neither.
-async fn try_on_copy(stage: &Stage, check: &GoalCheck, player: &Player) -> Option<Observed> {
+async fn try_on_copy(stage: &ActState, check: &GoalCheck, player: &Player) -> Option<Observed> {
     if check.after.is_empty() && check.wait.is_none() {
         return None;
     }
@@ -54,7 +54,7 @@ async fn try_on_copy(stage: &Stage, check: &GoalCheck, player: &Player) -> Optio
 }
 
 /// Whether the `done` condition is met. Returns true if there is no condition.
-fn holds(stage: &Stage, observed: &mut Observed, taken: &Taken, done: Option<&Condition>) -> bool {
+fn holds(stage: &ActState, observed: &mut Observed, taken: &Taken, done: Option<&Condition>) -> bool {
     let (Some(done), Some(index)) = (done, stage.place.step) else { return true };
     // Changing a setting renumbers the events, so the step's events are selected by time.
     let is_of_step = |event: &engine::Event| event.moment.time >= taken.start.time;

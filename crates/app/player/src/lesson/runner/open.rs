@@ -18,7 +18,7 @@ use crate::lesson::opening::Opening;
 use crate::lesson::place::Place;
 use crate::lesson::sandbox::seek_first_picture;
 use crate::lesson::script::Script;
-use crate::lesson::stage::Stage;
+use crate::lesson::stage::ActState;
 use crate::lesson::text::StepText;
 use crate::player::Player;
 use crate::position::Position;
@@ -57,7 +57,7 @@ impl LessonRunner {
         opening.settings = if saved.is_some() { of_page } else { own.clone() };
         let detour = Detour::new(own, opening.settings.clone());
         let mut runner = LessonRunner {
-            stage: Stage { opening, place, settings: Settings::default(), taken: taken.clone(), detour },
+            stage: ActState { opening, place, settings: Settings::default(), taken: taken.clone(), detour },
             goal: None,
             questions: Questions::default(),
             text: StepText::default(),

@@ -1,6 +1,6 @@
 //! The recorded incidents, with their known causes.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -31,7 +31,7 @@ fn folder() -> PathBuf {
 
 fn names_in(folder: &Path) -> impl Iterator<Item = String> + use<> {
     let entries = fs::read_dir(folder).expect("a folder").flatten();
-    sorting::set(entries.map(|entry| entry.file_name().to_string_lossy().into_owned())).into_iter()
+    BTreeSet::from_iter(entries.map(|entry| entry.file_name().to_string_lossy().into_owned())).into_iter()
 }
 
 pub fn recordings() -> Vec<Recording> {

@@ -1,5 +1,7 @@
 //! Tests that the result does not depend on clocks, names, or how the lines are spread over files.
 
+use std::collections::BTreeSet;
+
 use super::corpus::{Files, Recording, explain, read, recordings};
 
 fn merged(files: &Files) -> Files {
@@ -63,7 +65,7 @@ fn pods_that_share_a_client_id_stay_apart() {
         let incidents = explain(&recording.files).incidents;
         recording.assert_true(&incidents, "one client id");
         assert_eq!(
-            sorting::set(incidents[0].members.iter().map(|member| &member.name)).len(),
+            BTreeSet::from_iter(incidents[0].members.iter().map(|member| &member.name)).len(),
             members,
             "{}",
             recording.name

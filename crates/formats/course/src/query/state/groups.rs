@@ -5,7 +5,6 @@ use engine::Snapshot;
 use engine::event::TopicPartition;
 use engine::group::GroupState;
 use engine::snapshot::{ConsumerSnapshot, GroupMemberSnapshot, GroupSnapshot, MembershipSnapshot};
-use engine::sorting::Order;
 
 use super::transactions::text;
 use super::{Fields, Reading, field_of};
@@ -122,13 +121,13 @@ pub(super) const MEMBERSHIP: Fields<MembershipSnapshot> = &[
 
 fn partitions(list: &[TopicPartition]) -> Reading {
     let mut sorted: Vec<&TopicPartition> = list.iter().collect();
-    sorted.order();
+    sorted.sort_unstable();
     Reading::joined(sorted.into_iter())
 }
 
 /// Returns how many partitions each member has, in descending order.
 fn partition_counts(group: &GroupSnapshot) -> Vec<usize> {
     let mut counts: Vec<usize> = group.members.iter().map(|member| member.assigned.len()).collect();
-    counts.order_by(|one, other| other.cmp(one));
+    counts.sort_by(|one, other| other.cmp(one));
     counts
 }

@@ -11,7 +11,7 @@ use engine::{EventKind, Simulation, Time};
 use moves::actions::Verb;
 use units::{DAY, SECOND};
 
-use crate::compile::{Cursor, Stage};
+use crate::compile::{ActionCompiler, Cursor};
 use crate::limits;
 use crate::options::Options;
 use crate::story::{Act, Story};
@@ -92,7 +92,7 @@ impl Watch {
         self.changed = self.changed.max(time);
     }
 
-    pub fn note(&mut self, act: &Act, name: &str, now: u64, stage: &Stage<'_>) {
+    pub fn note(&mut self, act: &Act, name: &str, now: u64, stage: &ActionCompiler<'_>) {
         let options = stage.clients.get(name).map_or(&stage.story.cluster, |client| &client.options);
         let transaction = config(options, "transaction.timeout.ms", 60) + 10 * SECOND;
         let session = config(options, "session.timeout.ms", 45).max(config(options, "consumer.session.timeout.ms", 45));
@@ -176,7 +176,7 @@ impl Watch {
     }
 
     /// In whole seconds.
-    pub async fn rest(&mut self, cursor: &mut Cursor, stage: &Stage<'_>) -> u64 {
+    pub async fn rest(&mut self, cursor: &mut Cursor, stage: &ActionCompiler<'_>) -> u64 {
         let (story, is_streaming) = (stage.story, stage.is_streaming());
         cursor.entries_max = cursor.sequence() + ENTRIES;
         let mut timeout = self.timeouts.values().copied().fold(self.changed, u64::max);

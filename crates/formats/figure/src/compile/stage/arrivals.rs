@@ -13,7 +13,7 @@ use engine::{Command, Snapshot};
 use moves::actions::{self, Verb};
 use moves::variation;
 
-use super::Stage;
+use super::ActionCompiler;
 use crate::compile::{Cursor, clients, configs, restarts, sending};
 use crate::names;
 use crate::options::{Options, Setting};
@@ -22,7 +22,7 @@ use crate::verbs::Role;
 
 const USUAL_PARTITIONS: u32 = 3;
 
-impl Stage<'_> {
+impl ActionCompiler<'_> {
     /// Loads a producer's state from the simulation. A new producer uses the options of the line that mentions it.
     pub(super) fn recall(&mut self, act: &Act, name: &str, cursor: &Cursor) {
         let (own, now) = (self.clients.entry(name.to_owned()).or_default(), cursor.moment());

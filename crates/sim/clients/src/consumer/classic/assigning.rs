@@ -9,13 +9,12 @@ use std::rc::Rc;
 use assignor::client::{Assignor, Group, Library, Member, Topic};
 use assignor::java::hash_map_order;
 use config::definitions::libraries::{AssignorVariant, MissingTopic, NewPartitions};
+use litemap::LiteMap;
 use protocol::error::KafkaError;
 use protocol::event::WarningReason;
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::group::{Joined, JoinedMember};
-use protocol::sorting;
 use runtime::outbox::Outbox;
-use small_maps::SmallMap;
 
 use super::{Classic, Join, Snapshot, variants};
 use crate::consumer::coordinator::ConsumerCoordinator;
@@ -37,7 +36,9 @@ impl Classic {
         let behavior = self.plan.behavior;
         let topics = match behavior.assignor_variant {
             AssignorVariant::LeaderTopics => subscriptions.topics.clone(),
-            _ => sorting::set(joined.members.iter().flat_map(|member| member.subscription.topics.iter().cloned())),
+            _ => {
+                BTreeSet::from_iter(joined.members.iter().flat_map(|member| member.subscription.topics.iter().cloned()))
+            }
         };
         let needs_all_topics = behavior.missing_topic == MissingTopic::AssignNothing;
         if behavior.new_partitions != NewPartitions::AtRefresh && self.awaited_version.is_none() {
@@ -183,7 +184,7 @@ impl Classic {
             };
             (0..count)
                 .map(|partition| match has_rack {
-                    true => sorting::set(client.replica_racks(topic, partition)),
+                    true => BTreeSet::from_iter(client.replica_racks(topic, partition)),
                     false => BTreeSet::new(),
                 })
                 .collect()
@@ -191,7 +192,7 @@ impl Classic {
         // A librdkafka member watches only its own subscription, even as the leader.
         let is_watched = |_: &&Name| self.library == Library::Java;
         let topics = subscriptions.topics.iter().chain(self.group_topics.iter().filter(is_watched));
-        let watched = SmallMap::from_iter(
+        let watched: LiteMap<_, _> = LiteMap::from_iter(
             topics.map(|topic| (Rc::clone(topic), racks(topic))).filter(|(_, racks)| !racks.is_empty()),
         );
         // Every poll compares two snapshots, which is quick if they are the same allocation.
@@ -255,8 +256,8 @@ impl Input {
         let owned: Vec<Vec<TopicPartition>> = members.iter().map(|member| owned(member)).collect();
         let subscribed = members.iter().flat_map(|member| member.subscription.topics.iter());
         let named = owned.iter().flatten().map(|partition| &partition.topic);
-        let names = sorting::set(subscribed.chain(named).cloned());
-        let places = SmallMap::from_iter(names.iter().cloned().zip(0..));
+        let names = BTreeSet::from_iter(subscribed.chain(named).cloned());
+        let places: LiteMap<_, _> = LiteMap::from_iter(names.iter().cloned().zip(0..));
         let has_racks = client.image.brokers.values().any(|broker| broker.rack.is_some());
         let topic = |name: &Name| {
             let partitions = client.partition_count(name).unwrap_or(0);

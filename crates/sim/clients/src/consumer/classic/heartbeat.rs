@@ -5,6 +5,7 @@
 
 use std::rc::Rc;
 
+use litemap::LiteMap;
 use protocol::error::KafkaError;
 use protocol::event::{Api, WarningReason};
 use protocol::group::ClientMemberState;
@@ -12,7 +13,6 @@ use protocol::ids::Target;
 use protocol::message::{Heartbeat, Payload};
 use protocol::time::Time;
 use runtime::outbox::Outbox;
-use small_maps::SmallMap;
 
 use super::{Classic, Join, Preparing, Sent, State};
 use crate::consumer::coordinator::ConsumerCoordinator;
@@ -42,7 +42,7 @@ pub(super) struct Heartbeats {
     /// When the session ends at the client.
     pub session_ends: Time,
     /// Heartbeats in flight, by request.
-    pub sent: SmallMap<u64, Sent>,
+    pub sent: LiteMap<u64, Sent>,
 }
 
 impl Classic {

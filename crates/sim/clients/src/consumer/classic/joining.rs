@@ -3,6 +3,7 @@
 //! Follows `ConsumerCoordinator.poll`, `AbstractCoordinator.joinGroupIfNeeded`, `onJoinPrepare` and `onJoinComplete` of
 //! Kafka 4.3.1. Nothing here blocks: a step that needs a callback or a response resumes in a later pass.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use assignor::client::Assignor;
@@ -14,7 +15,6 @@ use protocol::ids::{Name, Target, TopicPartition};
 use protocol::limits::JOINS_AT_ONCE_MAX;
 use protocol::message::group::Subscription;
 use protocol::message::{JoinGroup, Payload};
-use protocol::sorting;
 use protocol::time::Time;
 use protocol::topic_names::check_name;
 use runtime::outbox::Outbox;
@@ -415,7 +415,7 @@ impl Classic {
             self.end_join();
             return;
         }
-        let assigned = sorting::set(assigned);
+        let assigned = BTreeSet::from_iter(assigned);
         let owned = subscriptions.owned();
         let is_new = |partition: &&TopicPartition| !subscriptions.partitions.contains_key(partition);
         let added = assigned.iter().filter(is_new).cloned().collect();

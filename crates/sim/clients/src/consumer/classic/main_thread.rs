@@ -15,13 +15,13 @@
 
 mod leaving;
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use protocol::error::KafkaError;
 use protocol::event::RefreshReason;
 use protocol::group::Callback;
 use protocol::ids::TopicPartition;
-use protocol::sorting;
 use protocol::time::Time;
 use runtime::outbox::Outbox;
 
@@ -176,7 +176,7 @@ impl Classic {
         self.reported = (self.generation, Rc::clone(&self.member));
         self.remember_assignment(&assigned);
         self.rebalance.rejoins = false;
-        let mut added = sorting::set(assigned);
+        let mut added = BTreeSet::from_iter(assigned);
         let mut revoked = if self.is_cooperative { context.thread.granted(context.subscriptions) } else { Vec::new() };
         revoked.retain(|partition| !added.remove(partition));
         let added = added.into_iter().collect();

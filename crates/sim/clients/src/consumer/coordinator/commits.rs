@@ -7,6 +7,7 @@ pub(crate) mod sync;
 
 use std::collections::{BTreeMap, VecDeque};
 
+use litemap::LiteMap;
 use protocol::error::KafkaError;
 use protocol::event::Api;
 use protocol::group::{CommitKind, GroupEvent};
@@ -14,7 +15,6 @@ use protocol::ids::{Target, TopicPartition};
 use protocol::message::{LeaderEpochs, OffsetCommit, Payload};
 use protocol::time::Time;
 use runtime::outbox::Outbox;
-use small_maps::SmallMap;
 
 use super::{ConsumerCoordinator, GroupMember};
 use crate::consumer::membership::Identity;
@@ -30,9 +30,9 @@ pub(crate) type Offsets = Vec<(TopicPartition, u64)>;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Commits {
     /// In flight, by request.
-    sent: SmallMap<u64, Sent>,
+    sent: LiteMap<u64, Sent>,
     /// The results of the commits that a caller is waiting for.
-    results: SmallMap<u64, Result<(), Failure>>,
+    results: LiteMap<u64, Result<(), Failure>>,
     /// `commitAsync` calls whose callback has not run yet.
     returned: VecDeque<Returned>,
     /// `commitAsync` calls that wait for the coordinator.
@@ -429,8 +429,9 @@ impl ConsumerCoordinator {
 
     /// Commits in flight to a broker whose connection broke have failed.
     pub(super) fn commits_lost(&mut self, broker: u32, now: Time) {
-        let commits = &mut self.commits;
-        let lost = commits.sent.take_if(|sent| sent.broker == broker);
+        let mut in_flight = std::mem::take(&mut self.commits.sent).into_tuple_vec();
+        let lost: Vec<_> = in_flight.extract_if(.., |(_, sent)| sent.broker == broker).collect();
+        self.commits.sent = LiteMap::from_sorted_store_unchecked(in_flight);
         for (request, sent) in lost {
             self.commit_ended(request, sent, Err(Failure::disconnected()), now);
         }

@@ -5,6 +5,7 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+use litemap::LiteMap;
 use protocol::event::EventKind;
 use protocol::group::GroupEvent;
 use protocol::ids::TopicPartition;
@@ -13,7 +14,6 @@ use protocol::note::{Note, PolledPart};
 use protocol::record::Record;
 use protocol::time::Duration;
 use runtime::outbox::{Copied, Outbox};
-use small_maps::SmallMap;
 
 use super::Fetcher;
 use super::fetching::Piece;
@@ -130,8 +130,8 @@ impl Fetcher {
     }
 
     /// The brokers that get no fetch until their buffered records are polled.
-    pub(super) fn held_back(&self, client: &NetworkClient, subscriptions: &SubscriptionState) -> SmallMap<u32, ()> {
-        let mut brokers = SmallMap::default();
+    pub(super) fn held_back(&self, client: &NetworkClient, subscriptions: &SubscriptionState) -> LiteMap<u32, ()> {
+        let mut brokers = LiteMap::new_vec();
         if self.plan.settings.queue_limits.is_some() {
             return brokers;
         }

@@ -84,7 +84,7 @@ impl Fetcher {
     /// a wait matter, a later poll can revive them without a new request.
     pub fn stop_repeating(&mut self, at: Time, client: &mut NetworkClient, outbox: &mut Outbox) {
         let limits = self.plan.settings.limits;
-        for fetch in self.fetching.values_mut().filter(|_| limits.bytes_min > 1) {
+        for fetch in self.fetching.iter_mut().map(|(_, value)| value).filter(|_| limits.bytes_min > 1) {
             fetch.ends = fetch.ends.min(ShareFetch::wait_end(fetch.sent, limits.wait_max, at.max(fetch.sent)));
         }
         client.abandon_fetches(at, |_| false, outbox);

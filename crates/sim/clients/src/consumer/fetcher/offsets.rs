@@ -4,13 +4,13 @@
 
 use std::rc::Rc;
 
+use litemap::LiteMap;
 use protocol::error::KafkaError;
 use protocol::event::{Api, EventKind, RefreshReason};
 use protocol::ids::TopicPartition;
 use protocol::message::{OffsetSpec, Payload};
 use protocol::time::Time;
 use runtime::outbox::Outbox;
-use small_maps::SmallMap;
 
 use super::Fetcher;
 use crate::connections::REQUEST_TIMEOUT;
@@ -60,7 +60,7 @@ impl Fetcher {
             return;
         }
         let now = outbox.now();
-        let mut wanted: SmallMap<(u32, OffsetSpec), (OffsetSpec, Vec<TopicPartition>)> = SmallMap::new();
+        let mut wanted: LiteMap<(u32, OffsetSpec), (OffsetSpec, Vec<TopicPartition>)> = LiteMap::new();
         let mut is_leaderless = false;
         let (mut topic, mut known) = (None, None);
         for (partition, state) in subscriptions.partitions.iter() {

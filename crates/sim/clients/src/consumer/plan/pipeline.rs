@@ -10,7 +10,6 @@ use config::pipeline::{
 };
 use protocol::error::InputError;
 use protocol::ids::Name;
-use protocol::sorting;
 use protocol::spec::{ConsumerSpec, ProducerSpec};
 use protocol::topic_names::check_name;
 
@@ -90,7 +89,7 @@ fn producer(spec: &ConsumerSpec, path: &str) -> Result<ProducerPlan, InputError>
     }
     let own =
         |(name, value): (&String, &String)| Some((name.strip_prefix(PRODUCER_PREFIX)?.to_string(), value.clone()));
-    let mut configs = sorting::map(spec.configs.iter().filter_map(own));
+    let mut configs = BTreeMap::from_iter(spec.configs.iter().filter_map(own));
     if configs.contains_key(TRANSACTIONAL_ID) {
         let text = "Members with the same transactional.id would fence each other.";
         let hint = format!("Set {TRANSACTIONAL_ID_PREFIX} instead: each member appends its name to it.");

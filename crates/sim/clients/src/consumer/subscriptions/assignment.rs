@@ -6,12 +6,12 @@
 use std::ops::Index;
 use std::rc::Rc;
 
+use litemap::LiteMap;
 use protocol::heap;
 use protocol::ids::TopicPartition;
 use protocol::message::{FetchPosition, FetchPositions};
 use protocol::time::Time;
 use runtime::partition_map::search_partition;
-use small_maps::SmallMap;
 
 use super::PartitionState;
 use crate::alarm::Earliest;
@@ -203,7 +203,7 @@ impl Assignment {
 
     #[cold]
     fn route_all(&mut self, now: Time, client: &NetworkClient, is_buffered: &dyn Fn(&TopicPartition) -> bool) {
-        let mut lists: SmallMap<u32, (Vec<TopicPartition>, Vec<FetchPosition>)> = SmallMap::default();
+        let mut lists: LiteMap<u32, (Vec<TopicPartition>, Vec<FetchPosition>)> = LiteMap::default();
         (self.valid_until, self.leaders_version) = (self.find_deadline(now), client.metadata.leaders_version);
         self.has_unpositioned = false;
         self.touched.clear();
@@ -233,7 +233,7 @@ impl Assignment {
             }
         }
         self.fetches.clear();
-        for (broker, (partitions, positions)) in lists.iter().cloned() {
+        for (broker, (partitions, positions)) in lists {
             let from = FetchPositions { partitions: partitions.into(), positions, previous: None, moved: Vec::new() };
             self.fetches.push(NextFetch { broker, from: Rc::new(from), sent: None });
         }

@@ -156,6 +156,6 @@ impl SubscriptionState {
     /// The topics that match a pattern. A prefix match is enough.
     fn matching(&self, pattern: &str, client: &NetworkClient) -> Vec<Name> {
         let Ok(pattern) = Pattern::new(&format!("(?:{pattern}).*")) else { return Vec::new() };
-        client.all_topics().into_keys().filter(|name| pattern.matches(name)).collect()
+        client.all_topics().into_iter().map(|(key, _)| key).filter(|name| pattern.matches(name)).collect()
     }
 }

@@ -8,11 +8,11 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use litemap::LiteMap;
 use protocol::event::MessageView;
 use protocol::ids::NodeId;
 use protocol::time::{Duration, Time};
 use runtime::rng::Stream;
-use small_maps::SmallMap;
 
 use crate::backoff::Backoff;
 
@@ -48,7 +48,7 @@ struct Broker {
 pub(super) struct Brokers {
     /// The ids of the bootstrap servers and of the brokers that the client has discovered through metadata.
     pub ids: Rc<[u32]>,
-    known: SmallMap<u32, Broker>,
+    known: LiteMap<u32, Broker>,
     /// Requests that a broker may still read although their connection has closed.
     readable: BTreeSet<u64>,
     backoff: Backoff,
@@ -57,7 +57,7 @@ pub(super) struct Brokers {
 
 impl Brokers {
     pub fn new(bootstrap: Rc<[u32]>, backoff: Backoff, jitter: Stream) -> Brokers {
-        Brokers { ids: bootstrap, known: SmallMap::new(), readable: BTreeSet::new(), backoff, jitter }
+        Brokers { ids: bootstrap, known: LiteMap::new(), readable: BTreeSet::new(), backoff, jitter }
     }
 
     fn link(&self, broker: u32) -> Link {
@@ -115,7 +115,12 @@ impl Brokers {
         let unused = self.ids.iter().copied().filter(|broker| self.link(*broker) == Link::Unused).min();
         match unused {
             Some(broker) => self.sent(broker, now),
-            None => self.known.values_mut().filter(|it| it.link == Link::Idle).for_each(|it| it.link = Link::Wanted),
+            None => self
+                .known
+                .iter_mut()
+                .map(|(_, value)| value)
+                .filter(|it| it.link == Link::Idle)
+                .for_each(|it| it.link = Link::Wanted),
         }
         unused
     }
@@ -180,7 +185,12 @@ impl Brokers {
     /// Closes the bootstrap connection after the first Metadata response. A producer that starts sending immediately is
     /// then connected only to partition leaders. Any other producer also has a connection for Metadata requests.
     pub fn close_bootstrap(&mut self, started: Time) {
-        for known in self.known.values_mut().filter(|known| known.link == Link::Up && known.last_request == started) {
+        for known in self
+            .known
+            .iter_mut()
+            .map(|(_, value)| value)
+            .filter(|known| known.link == Link::Up && known.last_request == started)
+        {
             known.link = Link::Unused;
         }
     }

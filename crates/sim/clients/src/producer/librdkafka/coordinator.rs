@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
+use litemap::LiteMap;
 use protocol::event::Api;
 use protocol::ids::Name;
 use protocol::message::{CoordinatorKind, FindCoordinator, Payload};
 use protocol::time::{Duration, Time};
 use runtime::outbox::Outbox;
-use small_maps::SmallMap;
 
 use super::network::Network;
 
@@ -40,7 +40,7 @@ pub(super) struct Coordinator {
     /// The transaction coordinator, or `None` if it has to be looked up.
     pub broker: Option<u32>,
     /// The requests in flight, by id.
-    requested: SmallMap<u64, PendingRequest>,
+    requested: LiteMap<u64, PendingRequest>,
     /// The end of the retry backoff.
     pub not_before: Time,
     /// When to check whether a disconnected coordinator has moved.
@@ -52,7 +52,7 @@ impl Coordinator {
         Coordinator {
             transactional_id,
             broker: None,
-            requested: SmallMap::new(),
+            requested: LiteMap::new(),
             not_before: Time::ZERO,
             check_at: None,
         }

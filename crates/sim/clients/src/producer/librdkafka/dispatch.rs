@@ -1,5 +1,6 @@
 //! Routes the application's calls, the brokers' responses and disconnects to the producer's parts.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use protocol::event::{EventKind, MessageView, RefreshReason};
@@ -7,7 +8,6 @@ use protocol::message::{ClusterImage, Payload};
 use protocol::snapshot::ProducerState;
 use protocol::transaction::Call;
 use runtime::outbox::Outbox;
-use small_maps::SmallSet;
 
 use super::Librdkafka;
 use super::transactions::{Invocation, Offsets};
@@ -148,7 +148,7 @@ impl Librdkafka {
     }
 
     /// Records which brokers are unreachable, so that the first connection to them can fail.
-    pub fn set_unreachable(&mut self, brokers: &SmallSet<u32>) {
+    pub fn set_unreachable(&mut self, brokers: &BTreeSet<u32>) {
         brokers.iter().for_each(|broker| self.network.brokers.require_probe(*broker));
     }
 

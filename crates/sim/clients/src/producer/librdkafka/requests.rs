@@ -4,8 +4,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use litemap::LiteMap;
 use protocol::time::Time;
-use small_maps::SmallMap;
 
 use super::sending::InFlight;
 
@@ -15,7 +15,7 @@ pub(super) struct Requests {
     /// The output queues: for each broker at its in-flight limit, the request that is sent next.
     /// Simplified: librdkafka's `queue.buffering.backpressure.threshold` is always 1, its default.
     pub unsent: Vec<InFlight>,
-    counts: SmallMap<u32, u32>,
+    counts: LiteMap<u32, u32>,
     deadlines: BTreeSet<(Time, u64)>,
 }
 

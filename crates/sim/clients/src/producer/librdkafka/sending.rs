@@ -8,6 +8,7 @@ mod responses;
 
 use std::rc::Rc;
 
+use litemap::LiteMap;
 use protocol::batch::{BATCH_OVERHEAD, ProducerStamp, stored_size};
 use protocol::event::BatchView;
 use protocol::ids::TopicPartition;
@@ -15,7 +16,6 @@ use protocol::message::{Acks, Produce, ProduceBatch, ProducerIdentity};
 use protocol::time::{Duration, Time};
 use runtime::outbox::Outbox;
 use runtime::rng::Stream;
-use small_maps::SmallMap;
 
 use super::eos::Eos;
 use super::identity::Numbering;
@@ -55,7 +55,7 @@ pub(super) struct Sender {
     settings: Rc<Settings>,
     requests: Requests,
     /// For each broker, the partition at which sending resumes after the in-flight limit was reached.
-    turns: SmallMap<u32, Key>,
+    turns: LiteMap<u32, Key>,
     jitter: Stream,
 }
 
@@ -83,7 +83,7 @@ impl Sender {
             plan: Rc::clone(plan),
             settings: Rc::clone(settings),
             requests: Requests::default(),
-            turns: SmallMap::new(),
+            turns: LiteMap::new(),
             jitter: Stream::new(seed, "backoff", &plan.name),
         }
     }

@@ -10,7 +10,6 @@ use config::definitions::Dialect;
 use protocol::error::KafkaError;
 use protocol::event::{BatchView, EventKind, RefreshReason};
 use protocol::message::{AppendError, ProduceResult};
-use protocol::sorting::Order;
 use protocol::time::Time;
 use runtime::outbox::Outbox;
 
@@ -234,7 +233,7 @@ impl Sender {
             return;
         }
         brokers.extend(metadata.into_iter().chain(transaction));
-        brokers.order();
+        brokers.sort_unstable();
         brokers.dedup();
         for broker in brokers {
             self.lose_connection(broker, Some(" due to timeout"), accumulator, reporter, outbox);

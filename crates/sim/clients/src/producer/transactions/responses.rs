@@ -7,7 +7,6 @@ use std::rc::Rc;
 
 use protocol::error::KafkaError;
 use protocol::message::{CoordinatorKind, PartitionResults, Payload, ProducerIdentity};
-use protocol::sorting;
 use protocol::transaction::ClientState;
 use runtime::outbox::Outbox;
 
@@ -148,7 +147,8 @@ impl Transactions {
             let error = (*error).clone();
             return self.refused(Request { has_short_backoff, ..request }, &error, "", outbox);
         }
-        let keys: BTreeSet<Key> = sorting::set(results.iter().map(|(at, _)| (Rc::clone(&at.topic), at.partition)));
+        let keys: BTreeSet<Key> =
+            BTreeSet::from_iter(results.iter().map(|(at, _)| (Rc::clone(&at.topic), at.partition)));
         self.pending_partitions.retain(|key| !keys.contains(key));
         if let Some(error) = named(&["TOPIC_AUTHORIZATION_FAILED"]) {
             return self.fail_abortable(&request, error, outbox);

@@ -12,7 +12,6 @@ use protocol::group::GroupState;
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::group::Subscription;
 use protocol::record::internal::{InternalRecord, MemberValue};
-use protocol::sorting::Order;
 use protocol::time::Duration;
 
 use super::joining::respond_to_join;
@@ -51,10 +50,10 @@ impl ClassicGroup {
         let by_protocol = self.protocol.as_ref().and_then(|protocol| member.subscription(protocol));
         let metadata = by_protocol.or_else(|| member.protocols.first().map(|(_, metadata)| metadata));
         let mut topics = metadata.map_or(Vec::new(), |metadata| metadata.topics.clone());
-        topics.order();
+        topics.sort_unstable();
         topics.dedup();
         let mut assigned = member.assigned.to_vec();
-        assigned.order();
+        assigned.sort_unstable();
         let names = member.protocols.iter().map(|(name, _)| Rc::clone(name)).collect();
         let value = MemberValue {
             instance: member.instance.clone(),

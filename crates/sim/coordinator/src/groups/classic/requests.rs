@@ -6,12 +6,12 @@
 use std::rc::Rc;
 
 use crate::requester::Requester;
+use litemap::LiteMap;
 use protocol::error::KafkaError;
 use protocol::group::{GroupEvent, GroupState, RemovalReason};
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::{Heartbeat, LeaveGroup, Payload, SyncGroup};
 use protocol::record::internal::InternalRecord;
-use small_maps::SmallMap;
 
 use super::ClassicGroup;
 use crate::groups::effects::{Effects, GroupContext, LeaderAssignment};
@@ -163,7 +163,7 @@ impl ClassicGroup {
             return;
         }
         let partitions =
-            SmallMap::from_iter(request.assignments.iter().map(|(id, own)| (Rc::clone(id), own.as_slice().into())));
+            LiteMap::from_iter(request.assignments.iter().map(|(id, own)| (Rc::clone(id), own.as_slice().into())));
         let brought = LeaderAssignment { group: Rc::clone(&self.name), generation: self.generation, partitions };
         let mut written = self.clone();
         written.assign(&brought);

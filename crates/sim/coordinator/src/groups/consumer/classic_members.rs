@@ -13,7 +13,6 @@ use protocol::ids::{Name, TopicPartition};
 use protocol::message::group::Joined;
 use protocol::message::{Heartbeat, JoinGroup, JoinGroupResponse, LeaveGroup, Payload, SyncGroup};
 use protocol::record::internal::{InternalRecord, MemberValue};
-use protocol::sorting::Order;
 
 use super::checks::{full, unknown_member};
 use super::converting::{consumer, downgrade_if_due};
@@ -152,7 +151,7 @@ impl ConsumerGroup {
             self.emit_joined(id, &value, context, effects);
         }
         let mut owned = preferred_subscription(request).map_or(Vec::new(), |metadata| metadata.owned.clone());
-        owned.order();
+        owned.sort_unstable();
         let subscribed = self.subscribe(id, &before.value, value, context, effects);
         self.refresh_epoch(subscribed.is_changed, context, effects);
         if downgrades {
@@ -294,7 +293,7 @@ fn preferred_subscription(request: &JoinGroup) -> Option<&protocol::message::gro
 /// The member's metadata after a JoinGroup request.
 fn updated(before: &MemberValue, request: &JoinGroup) -> MemberValue {
     let mut topics = preferred_subscription(request).map_or(Vec::new(), |metadata| metadata.topics.clone());
-    topics.order();
+    topics.sort_unstable();
     topics.dedup();
     let names = request.protocols.iter().map(|(name, _)| Rc::clone(name)).collect();
     MemberValue {

@@ -10,7 +10,6 @@ use protocol::group::{GroupEvent, MemberState, RemovalReason};
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::{ConsumerGroupHeartbeat, MemberHeartbeat};
 use protocol::record::internal::{CurrentValue, GroupRecord, MemberValue};
-use protocol::sorting::Order;
 use protocol::time::Duration;
 
 use super::checks::{self, check_epoch};
@@ -56,7 +55,7 @@ impl ConsumerGroup {
         let id = &request.member;
         let mut owned = request.owned.clone();
         if let Some(owned) = &mut owned {
-            owned.order();
+            owned.sort_unstable();
         }
         let replaced = self.admit(request, owned.as_deref(), context)?;
         let is_new = !self.members.contains_key(id);
@@ -292,7 +291,7 @@ impl ConsumerGroup {
 /// The member's metadata after a heartbeat. Omitted fields keep their values.
 fn updated(before: &MemberValue, request: &ConsumerGroupHeartbeat) -> MemberValue {
     let mut topics = request.topics.clone().unwrap_or_else(|| before.topics.clone());
-    topics.order();
+    topics.sort_unstable();
     topics.dedup();
     let pattern = request.pattern.clone().or_else(|| before.pattern.clone());
     MemberValue {

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
+use litemap::LiteMap;
 use protocol::group::MemberState;
 use protocol::ids::{Name, TopicPartition};
 use protocol::record::internal::{CurrentValue, MemberValue};
-use small_maps::SmallMap;
 
 use super::{ConsumerGroup, Member, Timers};
 
@@ -41,11 +41,11 @@ pub(crate) fn unknown_member() -> (Rc<MemberValue>, Rc<CurrentValue>) {
     (value, current)
 }
 
-fn add(counts: &mut SmallMap<Name, u32>, name: &Name) {
+fn add(counts: &mut LiteMap<Name, u32>, name: &Name) {
     *counts.entry(Rc::clone(name)).or_default() += 1;
 }
 
-fn subtract(counts: &mut SmallMap<Name, u32>, name: &Name) {
+fn subtract(counts: &mut LiteMap<Name, u32>, name: &Name) {
     let Some(count) = counts.get_mut(name) else { return };
     *count -= 1;
     if *count == 0 {

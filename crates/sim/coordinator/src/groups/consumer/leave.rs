@@ -114,7 +114,7 @@ impl ConsumerGroup {
     }
 
     fn first_due(&self, now: Time) -> Option<(RemovalReason, Name)> {
-        let due = |(id, member): &(Name, super::Member)| {
+        let due = |(id, member): (&Name, &super::Member)| {
             member.timers.next().filter(|(due, _)| *due <= now).map(|(due, reason)| (due, Rc::clone(id), reason))
         };
         let first = self.members.iter().filter_map(due).min_by(|one, other| (one.0, &one.1).cmp(&(other.0, &other.1)));

@@ -70,7 +70,7 @@ impl ConsumerGroup {
     /// Restarts the timers after the log has been loaded.
     pub fn loaded(&mut self, context: &GroupContext<'_>) {
         self.emitted_state = Some(self.state());
-        for member in self.members.values_mut() {
+        for (_, member) in &mut self.members {
             let session = member.value.classic.as_ref().map(|(session, _)| *session);
             let session = session.unwrap_or(context.settings.consumer_session_timeout);
             member.timers.session = Some(context.now + session);

@@ -3,18 +3,18 @@
 //! Follows `TargetAssignmentBuilder`, `computePreferredServerAssignor` and `ModernGroup.computeMetadataHash` of
 //! Kafka 4.3.1. The assignors themselves are in the crate `assignor`.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use assignor::TopicPartition as Place;
 use assignor::java::hash_map_order;
 use assignor::server::{self, Assignor};
+use litemap::LiteMap;
 use protocol::error::KafkaError;
 use protocol::group::GroupEvent;
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::ClusterImage;
 use protocol::record::internal::{GroupRecord, TargetValue};
-use protocol::sorting::{self, Order};
-use small_maps::SmallMap;
 
 use super::{ConsumerGroup, Member, write};
 use crate::groups::effects::{Effects, GroupContext};
@@ -58,7 +58,7 @@ impl ConsumerGroup {
             epoch: self.assignment_epoch,
             assignor: assignor.name().into(),
             assignment: self.members.iter().map(|(id, member)| (Rc::clone(id), sorted(&member.target))).collect(),
-            topics: sorting::set(self.subscribed_topics().cloned()).into_iter().collect(),
+            topics: BTreeSet::from_iter(self.subscribed_topics().cloned()).into_iter().collect(),
         });
         Ok(())
     }
@@ -99,7 +99,7 @@ impl ConsumerGroup {
         let ids: Vec<&Name> = known.chain(newcomer).collect();
         let texts: Vec<&str> = ids.iter().map(|id| &***id).collect();
         let order: Vec<&Name> = hash_map_order(&texts).into_iter().map(|place| ids[place as usize]).collect();
-        let mut lists: SmallMap<(&[Name], Option<&Name>), u32> = SmallMap::new();
+        let mut lists: LiteMap<(&[Name], Option<&Name>), u32> = LiteMap::new();
         let mut subscriptions: Vec<Vec<u32>> = Vec::new();
         let mut previous: Vec<Vec<Place>> = Vec::new();
         let mut by_member: Vec<u32> = Vec::new();
@@ -152,7 +152,7 @@ impl ConsumerGroup {
         let by_pattern = resolved.into_iter().flat_map(|resolved| &resolved.topics);
         let numbers = member.value.topics.iter().chain(by_pattern).filter_map(|topic| topics.numbers.get(topic));
         let mut numbers: Vec<u32> = numbers.copied().collect();
-        numbers.order();
+        numbers.sort_unstable();
         numbers.dedup();
         numbers
     }
@@ -166,6 +166,6 @@ impl ConsumerGroup {
 /// Sorts by topic and partition.
 pub(super) fn sorted(target: &[TopicPartition]) -> Vec<TopicPartition> {
     let mut target = target.to_vec();
-    target.order();
+    target.sort_unstable();
     target
 }

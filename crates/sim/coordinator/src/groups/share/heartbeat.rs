@@ -10,7 +10,6 @@ use protocol::group::{GroupEvent, MemberState, RemovalReason};
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::{MemberHeartbeat, Payload, ShareGroupHeartbeat};
 use protocol::record::internal::{CurrentValue, MemberValue, ShareGroupRecord};
-use protocol::sorting::Order;
 use protocol::time::Duration;
 
 use super::{ShareGroup, new_member};
@@ -226,7 +225,7 @@ impl ShareGroup {
 /// The member's metadata after a heartbeat. Omitted fields keep their values.
 fn updated(before: &MemberValue, request: &ShareGroupHeartbeat) -> MemberValue {
     let mut topics = request.topics.clone().unwrap_or_else(|| before.topics.clone());
-    topics.order();
+    topics.sort_unstable();
     topics.dedup();
     MemberValue {
         rack: request.rack.clone().or_else(|| before.rack.clone()),

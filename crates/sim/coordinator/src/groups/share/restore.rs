@@ -2,10 +2,10 @@
 //!
 //! Follows the `replay` methods of `GroupMetadataManager` of Kafka 4.3.1.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use protocol::record::internal::{GroupRecord, ShareGroupRecord};
-use protocol::sorting;
 
 use super::{FIRST_EPOCH, ShareGroup, new_member};
 use crate::groups::effects::GroupContext;
@@ -43,7 +43,7 @@ impl ShareGroup {
                 }
             }
             ShareGroupRecord::Initialized(value) => {
-                self.initialized = sorting::set(value.iter().flat_map(|all| all.iter()).cloned());
+                self.initialized = BTreeSet::from_iter(value.iter().flat_map(|all| all.iter()).cloned());
             }
         }
     }
@@ -51,7 +51,7 @@ impl ShareGroup {
     /// Restarts the timers after the log has been loaded.
     pub fn loaded(&mut self, context: &GroupContext<'_>) {
         self.emitted_state = Some(self.state());
-        for member in self.members.values_mut() {
+        for (_, member) in &mut self.members {
             member.session = Some(context.now + context.settings.share_session_timeout);
         }
     }

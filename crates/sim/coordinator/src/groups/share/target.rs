@@ -3,17 +3,17 @@
 //! Follows `TargetAssignmentBuilder.ShareTargetAssignmentBuilder` and `subscribedTopicsChangeMap` of Kafka 4.3.1. The
 //! assignor itself is in the crate `assignor`.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use assignor::java::hash_map_order;
 use assignor::{TopicPartition as Place, server};
+use litemap::LiteMap;
 use protocol::error::KafkaError;
 use protocol::group::GroupEvent;
 use protocol::ids::{Name, TopicPartition};
 use protocol::message::ClusterImage;
 use protocol::record::internal::{ShareGroupRecord, TargetValue};
-use protocol::sorting::{self, Order};
-use small_maps::SmallMap;
 
 use super::ShareGroup;
 use crate::groups::effects::{Effects, GroupContext};
@@ -35,7 +35,7 @@ impl ShareGroup {
     /// `initializedAssignmentPending`: whether the up-to-date target omits a partition that has since been initialized.
     pub(super) fn has_unassigned(&self, image: &ClusterImage) -> bool {
         let topics = self.topics(image);
-        let assigned = sorting::set(self.members.values().flat_map(|member| member.target.iter().cloned()));
+        let assigned = BTreeSet::from_iter(self.members.values().flat_map(|member| member.target.iter().cloned()));
         let is_left_out =
             |partition: &TopicPartition| topics.numbers.contains_key(&partition.topic) && !assigned.contains(partition);
         self.assignment_epoch >= self.epoch && self.initialized.iter().any(is_left_out)
@@ -114,7 +114,7 @@ impl ShareGroup {
             epoch: self.assignment_epoch,
             assignor: assignor::share::SIMPLE.into(),
             assignment: self.members.iter().map(|(id, member)| (Rc::clone(id), member.target.to_vec())).collect(),
-            topics: sorting::set(self.members.values().flat_map(|member| &member.value.topics).cloned())
+            topics: BTreeSet::from_iter(self.members.values().flat_map(|member| &member.value.topics).cloned())
                 .into_iter()
                 .collect(),
         });
@@ -123,7 +123,7 @@ impl ShareGroup {
 
     fn compute(&self, image: &ClusterImage) -> Result<Targets, KafkaError> {
         let topics = self.topics(image);
-        let mut usable: SmallMap<&Name, Vec<u32>> = SmallMap::new();
+        let mut usable: LiteMap<&Name, Vec<u32>> = LiteMap::new();
         for partition in &self.initialized {
             usable.entry(&partition.topic).or_default().push(partition.partition);
         }
@@ -137,7 +137,7 @@ impl ShareGroup {
         let subscribed = |id: &&Name| -> Vec<u32> {
             let mut numbers: Vec<u32> =
                 self.members[*id].value.topics.iter().filter_map(|topic| topics.numbers.get(topic)).copied().collect();
-            numbers.order();
+            numbers.sort_unstable();
             numbers
         };
         let subscriptions: Vec<Vec<u32>> = order.iter().map(subscribed).collect();

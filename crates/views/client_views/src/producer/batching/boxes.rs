@@ -9,7 +9,7 @@ use viewkit::Font;
 use viewkit::font_size::SMALL;
 use viewkit::logs::{self, Log, RecordIds};
 
-use super::queues::{Batch, Stage};
+use super::queues::{Batch, BatchState};
 use crate::producer::model::Model;
 
 pub const LINE: f32 = 16.0;
@@ -95,9 +95,9 @@ impl Boxes<'_> {
     fn pile(&mut self, parent: &str, log: &Log<'_>, batches: &[&Batch<'_>], room: Area) -> f32 {
         // The caption counts the batches and their records, in the color of the first batch's stage.
         let tone = match batches[0].stage {
-            Stage::Waiting => Tone::Warn,
-            Stage::InFlight => Tone::Accent,
-            Stage::Stored { .. } => Tone::Dim,
+            BatchState::Waiting => Tone::Warn,
+            BatchState::InFlight => Tone::Accent,
+            BatchState::Stored { .. } => Tone::Dim,
         };
         let records: usize = batches.iter().map(|batch| batch.records.len()).sum();
         let count = trn!(batches = batches.len(), "{batches} batch", "{batches} batches");
@@ -148,16 +148,16 @@ impl Boxes<'_> {
 
         // The state says what the batch is waiting for, or why it was sent.
         let (state, tone) = match batch.stage {
-            Stage::InFlight => (tr!("In flight").to_owned(), Tone::Accent),
+            BatchState::InFlight => (tr!("In flight").to_owned(), Tone::Accent),
             _ if batch.is_full => (tr!("Full batch").to_owned(), Tone::Ink),
-            Stage::Waiting if now < batch.due && is_running => {
+            BatchState::Waiting if now < batch.due && is_running => {
                 (tr!("Batch ready in {time}", time = short_duration(batch.due.since(now).0)), Tone::Warn)
             }
-            Stage::Waiting => (tr!("Batch waits").to_owned(), Tone::Warn),
-            Stage::Stored { at, .. } if lingers && at >= batch.due => {
+            BatchState::Waiting => (tr!("Batch waits").to_owned(), Tone::Warn),
+            BatchState::Stored { at, .. } if lingers && at >= batch.due => {
                 (tr!("Batch after linger.ms").to_owned(), Tone::Ink)
             }
-            Stage::Stored { .. } => (tr!("Batch").to_owned(), Tone::Ink),
+            BatchState::Stored { .. } => (tr!("Batch").to_owned(), Tone::Ink),
         };
 
         // Records without chips are hard to count, so their number is given. Bytes are given if a config affects them.

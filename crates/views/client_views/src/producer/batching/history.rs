@@ -6,7 +6,7 @@ use picture::{Area, Dash, Part, Shade, Tone, point};
 use viewkit::Font;
 
 use super::boxes::{LINE, PAD};
-use super::queues::{Batch, Queue, Stage};
+use super::queues::{Batch, BatchState, Queue};
 
 const OUTLINE_WIDTH: (f32, f32) = (54.0, 190.0);
 const AXIS_MIN: f32 = 160.0;
@@ -15,7 +15,7 @@ const DOTS_MAX: usize = 64;
 /// Returns the time of a batch's first `send()` and the time at which the batch was appended to the log.
 fn wait(batch: &Batch<'_>) -> (Time, Time) {
     let start = batch.records[0].timestamp;
-    (start, if let Stage::Stored { at, .. } = batch.stage { at } else { start })
+    (start, if let BatchState::Stored { at, .. } = batch.stage { at } else { start })
 }
 
 /// Returns the time range of all stored batches, or `None` if the dots of their records would overlap.

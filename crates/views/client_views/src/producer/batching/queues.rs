@@ -12,7 +12,7 @@ use crate::producer::accumulator::BATCH_HEADER_BYTES;
 use crate::producer::model::Model;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Stage {
+pub enum BatchState {
     Waiting,
     InFlight,
     Stored { offset: u64, at: Time },
@@ -21,7 +21,7 @@ pub enum Stage {
 pub struct Batch<'a> {
     /// The records in the batch. There is always at least one.
     pub records: Vec<&'a Record>,
-    pub stage: Stage,
+    pub stage: BatchState,
     /// The batch size. For a waiting batch this is the uncompressed size, not the client's estimate.
     pub size_bytes: u64,
     pub plain_bytes: u64,
@@ -98,7 +98,7 @@ impl<'a> Queue<'a> {
                     gone.extend(batch.records.iter().map(|record| record.id));
                     if has(&queue.log, batch, *base_offset) {
                         let records = batch.records.iter().map(|record| &**record).collect();
-                        let stage = Stage::Stored { offset: *base_offset, at };
+                        let stage = BatchState::Stored { offset: *base_offset, at };
                         // After a truncation, a retry can reuse the same offsets.
                         while queue.stored.last().is_some_and(|last| last.offset() >= Some(*base_offset)) {
                             queue.stored.pop();
@@ -122,8 +122,8 @@ impl<'a> Queue<'a> {
     fn hold(&mut self, model: &Model<'a>, plan: &ProducerPlan, mut pending: &[Placed<'a>]) {
         let batches = model.now.map_or(&[][..], |now| &now.batches).iter().rev();
         let own = batches.filter(|it| it.partition == self.log.number && *it.topic == *self.log.topic);
-        for stage in [Stage::Waiting, Stage::InFlight] {
-            for batch in own.clone().filter(|it| it.is_in_flight == (stage == Stage::InFlight)) {
+        for stage in [BatchState::Waiting, BatchState::InFlight] {
+            for batch in own.clone().filter(|it| it.is_in_flight == (stage == BatchState::InFlight)) {
                 self.awaits_ack |= batch.is_in_flight;
                 let Some(start) = pending.len().checked_sub(batch.record_count as usize) else {
                     self.awaits_ack = true;
@@ -151,7 +151,7 @@ impl<'a> Batch<'a> {
         plan: &ProducerPlan,
         placed: &[Placed<'a>],
         records: Vec<&'a Record>,
-        stage: Stage,
+        stage: BatchState,
         size: u32,
     ) -> Option<Self> {
         let find = |record: &Record| placed.get(placed.partition_point(|it| it.record.id < record.id));
@@ -166,16 +166,16 @@ impl<'a> Batch<'a> {
         let filled = if settings.codec == Codec::None { plain_bytes } else { last.estimate };
         let limit = settings.batch_size;
         // An almost full batch stays open until a new record is too large to fit.
-        let is_offered = last.followed.is_some_and(|next| next <= due || stage == Stage::Waiting);
+        let is_offered = last.followed.is_some_and(|next| next <= due || stage == BatchState::Waiting);
         let is_closed = (is_offered || !plan.configs.contains_key("linger.ms"))
             && filled + (plain_bytes - u64::from(BATCH_HEADER_BYTES)) / count > u64::from(limit);
         let is_full = is_closed || filled >= u64::from(limit) || count >= u64::from(settings.batch_records_max);
-        let size_bytes = if stage == Stage::Waiting { plain_bytes } else { u64::from(size) };
+        let size_bytes = if stage == BatchState::Waiting { plain_bytes } else { u64::from(size) };
         Some(Batch { records, stage, size_bytes, plain_bytes, codec: Codec::None, is_full, due })
     }
 
     pub fn offset(&self) -> Option<u64> {
-        if let Stage::Stored { offset, .. } = self.stage { Some(offset) } else { None }
+        if let BatchState::Stored { offset, .. } = self.stage { Some(offset) } else { None }
     }
 }
 

@@ -2,7 +2,6 @@
 //!
 //! A card is the box that represents a client.
 
-use engine::sorting::Order;
 use messages::tr;
 use picture::Area;
 use viewkit::layout::{self, Extent, FittedSection, Priority, Row, Section, Span, Stack};
@@ -499,7 +498,7 @@ impl<'a, 'b> Band<'a, 'b> {
             used.at(0.0, if starts_at_top { 0.0 } else { 0.5 }).y - column.y
         };
         let mut anchored = Vec::from_iter(fitted.sections.drain(..).map(|section| (anchor(&section), section)));
-        anchored.order_by_key(|(anchor, _)| (anchor + 0.3) as u32);
+        anchored.sort_by_key(|(anchor, _)| (anchor + 0.3) as u32);
         let wanted = |(anchor, section): &(f32, FittedSection)| {
             let cards = if starts_at_top { 0.0 } else { section.whole.length - section.heading.length };
             Span { start: anchor - cards / 2.0 - section.heading.length, ..section.whole }
@@ -551,7 +550,7 @@ fn teams(model: &Model<'_>, flow: Flow) -> Vec<Team> {
         let mut members = Vec::from_iter((0..model.consumers.len()).filter(|it| model.consumers[*it].reader == reader));
         // Arrows do not cross if the members are in the order of their partitions.
         if model.has_small_cards() && flow == Flow::Column {
-            members.order_by_key(|place| {
+            members.sort_by_key(|place| {
                 let last = model.run.last.consumer(model.consumers[*place].name);
                 last.into_iter().flat_map(assigned).map(|(_, number, _)| number).fold(u32::MAX, u32::min)
             });
