@@ -5,6 +5,9 @@
 use alloc::{format, string::String, vec::Vec};
 use core::fmt;
 
+use base64::engine::general_purpose::{STANDARD, STANDARD_NO_PAD};
+use base64::{Engine, alphabet};
+
 /// A way to turn the text of a key into bytes.
 ///
 /// ```
@@ -237,32 +240,16 @@ fn hex(text: &str) -> Result<Vec<u8>, EncodingError> {
 }
 
 fn base64(text: &str) -> Result<Vec<u8>, EncodingError> {
-    let text = text.trim();
-    let body = text.trim_end_matches('=');
-    let padding = text.len() - body.len();
-    let mut bytes = Vec::new();
-    let (mut bits, mut held) = (0u32, 0u32);
-    for (position, found) in body.chars().enumerate() {
-        let value = match found {
-            'A'..='Z' => found as u32 - u32::from(b'A'),
-            'a'..='z' => found as u32 - u32::from(b'a') + 26,
-            '0'..='9' => found as u32 - u32::from(b'0') + 52,
-            '+' | '-' => 62,
-            '/' | '_' => 63,
-            _ => return Err(EncodingError::NotBase64 { found, position }),
-        };
-        bits = (bits << 6 | value) & 0xffff;
-        held += 6;
-        if held >= 8 {
-            held -= 8;
-            bytes.push((bits >> held) as u8);
+    let standard = text.trim().replace('-', "+").replace('_', "/");
+    let engine = if standard.ends_with('=') { STANDARD } else { STANDARD_NO_PAD };
+    engine.decode(&standard).map_err(|_| {
+        // The library reports a byte, and not always the first wrong one.
+        let mut characters = standard.trim_end_matches('=').chars().enumerate();
+        match characters.find(|(_, found)| !alphabet::STANDARD.as_str().contains(*found)) {
+            Some((position, found)) => EncodingError::NotBase64 { found, position },
+            None => EncodingError::IncompleteBase64,
         }
-    }
-    let padded_right = padding == 0 || padding < 3 && (body.len() + padding).is_multiple_of(4);
-    if held == 6 || bits & ((1 << held) - 1) != 0 || !padded_right {
-        return Err(EncodingError::IncompleteBase64);
-    }
-    Ok(bytes)
+    })
 }
 
 fn uuid(text: &str) -> Result<[u8; 16], EncodingError> {

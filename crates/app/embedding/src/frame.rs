@@ -1,7 +1,11 @@
 //! The address of a page with only one widget, and the code that puts that page into a frame.
 
+use percent_encoding::{AsciiSet, utf8_percent_encode};
+
 use crate::reader_link;
 
+/// The characters that are escaped in a query. A space becomes `+` instead, which is shorter.
+const ESCAPED: &AsciiSet = &routes::ESCAPED.remove(b' ');
 /// The width of a frame in pixels. It suits the text column of a course page.
 pub const WIDTH: u32 = 640;
 /// Without its own origin, a frame cannot store a learner's answers.
@@ -46,10 +50,5 @@ pub fn jupyter(address: &str, height: u32) -> String {
 }
 
 fn percent(text: &str) -> String {
-    let encode = |byte: u8| match byte {
-        b' ' => "+".to_owned(),
-        _ if byte.is_ascii_alphanumeric() || b"-_.~,:".contains(&byte) => char::from(byte).to_string(),
-        _ => format!("%{byte:02X}"),
-    };
-    text.bytes().map(encode).collect()
+    utf8_percent_encode(text, ESCAPED).to_string().replace(' ', "+")
 }

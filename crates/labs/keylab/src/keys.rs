@@ -2,8 +2,8 @@
 //!
 //! Keys are bytes; [`crate::KeyEncoding`] formats them.
 
-use std::hint::black_box;
-
+use hashbrown::HashTable;
+use hashbrown::hash_table::Entry;
 use partitioner::hash::xxh32::xxh32;
 
 use crate::{InputError, limits};
@@ -61,14 +61,6 @@ impl Keys {
         self.bytes.len()
     }
 
-    fn clear(&mut self) {
-        self.bytes.clear();
-        self.ends.clear();
-        self.lines.clear();
-        self.weights.clear();
-        self.weight_total = 0;
-    }
-
     fn push(&mut self, key: &[u8], weight: u64, line: u32) {
         self.bytes.extend_from_slice(key);
         self.ends.push(u32::try_from(self.bytes.len()).expect("the limit on key bytes fits into 32 bits"));
@@ -82,122 +74,51 @@ impl Keys {
 #[derive(Debug)]
 pub(crate) struct KeysBuilder {
     keys: Keys,
-    /// The keys that have not been looked up yet, which may repeat.
-    pending: Keys,
-    shards: Vec<Shard>,
+    known: HashTable<Slot>,
 }
 
-/// A part of an open-addressing table. Many small tables grow one at a time, so that no single step stops to move a
-/// million entries.
-#[derive(Clone, Debug, Default)]
-struct Shard {
-    slots: Vec<Slot>,
-    used: usize,
-}
-
-/// The hash is stored here because fetching it from elsewhere would miss the cache on every probe.
-#[derive(Clone, Copy, Debug, Default)]
+/// The hash is stored here, so that the table can grow without reading the keys again.
+#[derive(Clone, Copy, Debug)]
 struct Slot {
     hash: u32,
-    /// The key's position plus one, or 0 in an empty slot.
-    position: u32,
+    index: u32,
 }
-
-const SHARD_BITS: u32 = 8;
-/// Keys that are looked up together. Nearly every lookup misses the cache, and a tight loop lets the misses overlap.
-const PENDING_MAX: usize = 256;
 
 impl KeysBuilder {
     pub fn new() -> Self {
-        Self { keys: Keys::default(), pending: Keys::default(), shards: vec![Shard::default(); 1 << SHARD_BITS] }
+        Self { keys: Keys::default(), known: HashTable::new() }
     }
 
-    /// Adds a key, or adds weight to it if it is known already. An error may be about an earlier line.
+    /// Adds a key, or adds weight to it if it is known already.
     pub fn add(&mut self, key: &[u8], weight: u64, line: u32) -> Result<(), InputError> {
-        self.pending.push(key, weight, line);
-        if self.pending.len() < PENDING_MAX { Ok(()) } else { self.flush() }
-    }
-
-    fn flush(&mut self) -> Result<(), InputError> {
-        let mut pending = std::mem::take(&mut self.pending);
-        let hashes: Vec<u32> = (0..pending.len()).map(|index| xxh32(pending.key(index))).collect();
-        for hash in &hashes {
-            let slots = &self.shards[shard_of(*hash)].slots;
-            black_box(slots.get(*hash as usize & slots.len().wrapping_sub(1)).map(|slot| slot.position));
+        let keys = &mut self.keys;
+        let hash = xxh32(key);
+        let is_same = |slot: &Slot| slot.hash == hash && keys.key(slot.index as usize) == key;
+        match self.known.entry(widened(hash), is_same, |slot| widened(slot.hash)) {
+            Entry::Occupied(slot) => {
+                keys.weight_total += weight;
+                keys.weights[slot.get().index as usize] += weight;
+            }
+            Entry::Vacant(_) if keys.len() == limits::KEYS_MAX => return Err(InputError::TooManyKeys { line }),
+            Entry::Vacant(_) if keys.byte_count() + key.len() > limits::KEY_BYTES_MAX => {
+                return Err(InputError::TooManyKeyBytes { line });
+            }
+            Entry::Vacant(slot) => {
+                slot.insert(Slot { hash, index: keys.len() as u32 });
+                keys.push(key, weight, line);
+            }
         }
-        for (index, hash) in hashes.into_iter().enumerate() {
-            self.merge(pending.key(index), hash, pending.weight(index), pending.line(index))?;
-        }
-        pending.clear();
-        self.pending = pending;
         Ok(())
     }
 
-    fn merge(&mut self, key: &[u8], hash: u32, weight: u64, line: u32) -> Result<(), InputError> {
-        let (known, keys) = (self.find(key, hash), &mut self.keys);
-        if let Some(index) = known {
-            keys.weight_total += weight;
-            keys.weights[index] += weight;
-            return Ok(());
-        }
-        if keys.len() == limits::KEYS_MAX {
-            return Err(InputError::TooManyKeys { line });
-        }
-        if keys.byte_count() + key.len() > limits::KEY_BYTES_MAX {
-            return Err(InputError::TooManyKeyBytes { line });
-        }
-        keys.push(key, weight, line);
-        let position = keys.ends.len() as u32;
-        let shard = &mut self.shards[shard_of(hash)];
-        if (shard.used + 1) * 8 > shard.slots.len() * 5 {
-            shard.grow();
-        }
-        shard.insert(Slot { hash, position });
-        Ok(())
-    }
-
-    pub fn finish(mut self) -> Result<Keys, InputError> {
-        self.flush().map(|()| self.keys)
-    }
-
-    fn find(&self, key: &[u8], hash: u32) -> Option<usize> {
-        let slots = &self.shards[shard_of(hash)].slots;
-        let mask = slots.len().checked_sub(1)?;
-        let mut slot = hash as usize & mask;
-        loop {
-            let index = slots[slot].position.checked_sub(1)? as usize;
-            if slots[slot].hash == hash && self.keys.key(index) == key {
-                return Some(index);
-            }
-            slot = (slot + 1) & mask;
-        }
+    pub fn finish(self) -> Keys {
+        self.keys
     }
 }
 
-fn shard_of(hash: u32) -> usize {
-    (hash >> (32 - SHARD_BITS)) as usize
-}
-
-impl Shard {
-    fn grow(&mut self) {
-        let larger = vec![Slot::default(); (self.slots.len() * 4).max(8)];
-        self.used = 0;
-        for slot in std::mem::replace(&mut self.slots, larger) {
-            if slot.position > 0 {
-                self.insert(slot);
-            }
-        }
-    }
-
-    fn insert(&mut self, slot: Slot) {
-        let mask = self.slots.len() - 1;
-        let mut index = slot.hash as usize & mask;
-        while self.slots[index].position != 0 {
-            index = (index + 1) & mask;
-        }
-        self.slots[index] = slot;
-        self.used += 1;
-    }
+/// The table uses both the lowest and the highest bits of a hash.
+fn widened(hash: u32) -> u64 {
+    u64::from(hash) << 32 | u64::from(hash)
 }
 
 #[cfg(test)]
@@ -211,7 +132,7 @@ mod tests {
             let key = format!("user-{}", line % 10_000);
             builder.add(key.as_bytes(), 2, line).unwrap();
         }
-        let keys = builder.finish().unwrap();
+        let keys = builder.finish();
         assert_eq!((keys.len(), keys.weight_total()), (10_000, 60_000));
         for index in 0..keys.len() {
             let line = keys.line(index);

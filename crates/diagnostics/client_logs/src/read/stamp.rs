@@ -1,5 +1,7 @@
 //! Finds the timestamp in a log line of unknown format.
 
+use time::{Date, Month, UtcDateTime};
+
 use crate::observation::Clock;
 
 pub const DAY_MS: i64 = 86_400_000;
@@ -140,18 +142,15 @@ fn date(text: &str) -> Option<i64> {
         (Some(day), Some(month)) if has_dots => (number(third)?, month, day),
         _ => return None,
     };
-    let is_valid = (1970..2100).contains(&year) && (1..=12).contains(&month) && (1..=31).contains(&day);
-    is_valid.then(|| days_since_1970(year, month, day))
+    if !(1970..2100).contains(&year) {
+        return None;
+    }
+    let month = Month::try_from(u8::try_from(month).ok()?).ok()?;
+    let date = Date::from_calendar_date(year as i32, month, u8::try_from(day).ok()?).ok()?;
+    Some((date - UtcDateTime::UNIX_EPOCH.date()).whole_days())
 }
 
 fn named_month(word: &[u8]) -> Option<i64> {
     let start = word.get(..3)?;
     (1..).zip(MONTHS).find(|(_, name)| start.eq_ignore_ascii_case(name.as_bytes())).map(|(month, _)| month)
-}
-
-/// Converts a date to days since 1970. It treats every fourth year as a leap year, which is correct before 2100.
-fn days_since_1970(year: i64, month: i64, day: i64) -> i64 {
-    const DAYS_BEFORE: [i64; 12] = [0, 31, 59, 90, 120, 151, 181, 212, 243, 273, 304, 334];
-    let leap_days = (year - 1969 + i64::from(month > 2)) / 4;
-    (year - 1970) * 365 + leap_days + DAYS_BEFORE[(month - 1) as usize] + day - 1
 }

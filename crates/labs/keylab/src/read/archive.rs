@@ -1,7 +1,7 @@
 //! The XML parts of a zip archive, inflated and parsed as they are read.
 
 use std::borrow::Cow;
-use std::io::{self, BufRead, BufReader, Read};
+use std::io::{self, BufReader, Read};
 use std::ops::Range;
 use std::rc::Rc;
 
@@ -9,7 +9,6 @@ use quick_xml::events::{BytesEnd, BytesStart, Event};
 use rawzip::{CompressionMethod, ZipArchive};
 use zlib_rs::{Inflate, InflateFlush, Status};
 
-use super::plain_xml::Plain;
 use crate::{InputError, limits};
 
 /// Files in one archive. A workbook has a few for each sheet.
@@ -57,7 +56,7 @@ impl Archive {
         let part = PartReader { bytes: Rc::clone(&self.bytes), left: part.range.clone(), state };
         let mut reader = quick_xml::Reader::from_reader(BufReader::with_capacity(BUFFER_BYTES, part.take(0)));
         reader.config_mut().expand_empty_elements = true;
-        Some(Xml { reader, buffer: Vec::new(), depth: 0, is_after_close: false })
+        Some(Xml { reader, buffer: Vec::new(), depth: 0 })
     }
 
     pub fn size(&self) -> u64 {
@@ -102,8 +101,6 @@ pub struct Xml {
     reader: quick_xml::Reader<BufReader<io::Take<PartReader>>>,
     buffer: Vec<u8>,
     depth: usize,
-    /// Only after a closing tag is the library sure not to have read ahead.
-    is_after_close: bool,
 }
 
 impl Xml {
@@ -112,7 +109,6 @@ impl Xml {
         // The library holds a whole tag or text in memory, so their length must be limited.
         self.reader.get_mut().get_mut().set_limit(limits::ROW_BYTES_MAX as u64);
         let event = self.reader.read_event_into(&mut self.buffer).map_err(damaged)?;
-        self.is_after_close = matches!(event, Event::End(_));
         Ok(match event {
             Event::Start(_) if self.depth == DEPTH_MAX => return Err(damaged("its XML is nested too deeply")),
             Event::Start(element) => {
@@ -130,17 +126,6 @@ impl Xml {
             Event::Eof => Node::End,
             _ => Node::Text("".into()),
         })
-    }
-
-    /// Lets `read` parse one whole element without the library, which is several times faster. If it returns `None`,
-    /// nothing is consumed.
-    pub fn plain<T>(&mut self, read: impl FnOnce(&mut Plain<'_>) -> Option<T>) -> Option<T> {
-        let source = self.reader.get_mut();
-        let mut plain = Plain(source.buffer());
-        let result = self.is_after_close.then(|| read(&mut plain))??;
-        let used = source.buffer().len() - plain.0.len();
-        source.consume(used);
-        Some(result)
     }
 
     /// Compressed bytes that have not been read yet.

@@ -298,6 +298,6 @@ impl Collector {
         }
         notes.extend(self.oddities.notes());
         let Self { keys, samples, keyless_records, skipped, rows, blank_lines, .. } = self;
-        Ok(Parsed { keys: keys.finish()?, samples, keyless_records, layout, notes, skipped, rows, blank_lines })
+        Ok(Parsed { keys: keys.finish(), samples, keyless_records, layout, notes, skipped, rows, blank_lines })
     }
 }

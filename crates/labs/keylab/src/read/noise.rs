@@ -1,6 +1,6 @@
 //! Lines that get copied along with data: prompts, comments, table borders and the messages of tools.
 
-use super::scan::find_byte;
+use memchr::memchr;
 
 pub const BORDER: &str = "A table border";
 pub const KAFKA_MESSAGE: &str = "A message from the Kafka tool";
@@ -62,7 +62,7 @@ pub fn describe(line: &str) -> Option<&'static str> {
     }
     // Everything below contains a space, which most lines of keys do not. Only the start is searched, to be fast.
     let start = &line[..line.floor_char_boundary(160)];
-    let space = find_byte(start, b' ')?;
+    let space = memchr(b' ', start.as_bytes())?;
     let (word, rest) = (&start[..space], &start[space + 1..]);
     if is_row_count(word, rest) || word == "Time:" && rest.ends_with(" ms") {
         Some(SQL_SUMMARY)

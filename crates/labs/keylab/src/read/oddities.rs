@@ -74,7 +74,7 @@ impl Oddities {
                 self.add(oddity, line, key);
             }
         };
-        if !key.is_ascii() || super::scan::position(key.as_bytes(), [0x7f], b'!').is_some() {
+        if !key.bytes().all(|byte| byte.is_ascii_graphic()) {
             let is_invisible =
                 |it: char| it.is_control() || matches!(it, '\u{200b}' | '\u{200e}' | '\u{200f}' | '\u{feff}');
             add(Oddity::Spaced, key.trim().len() < key.len());

@@ -2,8 +2,9 @@
 
 use std::ops::Range;
 
+use memchr::{memchr, memchr_iter};
+
 use super::placed_line::{LabeledPairs, Pieces};
-use super::scan::find_byte;
 use super::{console::ConsoleFormat, csv::CsvReader, json::JsonFormat, labeled, noise, oddities::Oddity};
 use crate::{Format, Reason, limits};
 
@@ -103,7 +104,7 @@ impl Fields {
     fn push_delimited(&mut self, line: &str, delimiter: u8) {
         let (mut start, mut rest) = (self.text.len(), line);
         self.text.push_str(line);
-        while let Some(length) = find_byte(rest, delimiter).filter(|_| self.len() < limits::COLUMNS_MAX) {
+        while let Some(length) = memchr(delimiter, rest.as_bytes()).filter(|_| self.len() < limits::COLUMNS_MAX) {
             self.spans.push((start..start + length, false));
             (start, rest) = (start + length + 1, &rest[length + 1..]);
         }
@@ -227,7 +228,7 @@ impl Splitter {
             Split::Json(format) => return format.scan(text, at_end, &mut self.fields),
             Split::List => text.find(['\n', ',', ';']),
             Split::Labeled { .. } | Split::LabeledPairs(_) => labeled::row_end(text),
-            _ => find_byte(text, b'\n'),
+            _ => memchr(b'\n', text.as_bytes()),
         };
         let Some(end) = end else { return Scan::Incomplete };
         let line = &text[..end];
@@ -243,7 +244,7 @@ impl Splitter {
             return Scan::Row(end + 1, Err(Reason::NotData(what)));
         }
         if let Split::Csv(delimiter) = self.split
-            && find_byte(line, b'"').is_some()
+            && memchr(b'"', line.as_bytes()).is_some()
         {
             let csv = self.csv.get_or_insert_with(|| CsvReader::new(delimiter));
             match csv.scan(text, at_end || is_full, &mut self.fields) {
@@ -277,12 +278,8 @@ fn split_line(split: &mut Split, line: &str, fields: &mut Fields) -> Result<(), 
     Ok(())
 }
 
-fn line_ends(mut text: &str) -> u32 {
-    let mut count = 0;
-    while let Some(end) = find_byte(text, b'\n') {
-        (text, count) = (&text[end + 1..], count + 1);
-    }
-    count
+fn line_ends(text: &str) -> u32 {
+    memchr_iter(b'\n', text.as_bytes()).count() as u32
 }
 
 /// Whether it is all white space. The first byte nearly always tells.

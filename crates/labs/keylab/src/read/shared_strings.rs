@@ -60,18 +60,14 @@ impl SharedStrings {
     /// Reads a few strings, and returns whether there are more.
     pub fn advance(&mut self, xml: &mut Xml) -> Result<bool, InputError> {
         for _ in 0..STEP_NODES {
-            if xml.plain(|plain| plain.shared_string().map(|text| self.text.push_str(text))).is_some() {
-                self.ends.push(self.text.len());
-            } else {
-                match xml.next()? {
-                    Node::End => return Ok(false),
-                    Node::Close(element) if element.local_name().as_ref() == "si" => {
-                        self.text.push_str(&self.content.text);
-                        self.content.text.clear();
-                        self.ends.push(self.text.len());
-                    }
-                    node => self.content.take(&node)?,
+            match xml.next()? {
+                Node::End => return Ok(false),
+                Node::Close(element) if element.local_name().as_ref() == "si" => {
+                    self.text.push_str(&self.content.text);
+                    self.content.text.clear();
+                    self.ends.push(self.text.len());
                 }
+                node => self.content.take(&node)?,
             }
             if self.text.len() + self.ends.len() * size_of::<u64>() > limits::KEY_BYTES_MAX {
                 return Err(damaged("it contains too much text"));

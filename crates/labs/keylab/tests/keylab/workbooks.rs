@@ -1,4 +1,4 @@
-//! Workbooks: number formats, escapes, and the shortcut by which rows in their usual form bypass the XML library.
+//! Workbooks: the forms of cells, number formats and escapes.
 
 use keylab::{InputError, ParseOptions, Parsed, Parser};
 
@@ -24,7 +24,7 @@ const CELLS: [(&str, &str); 6] = [
     (r#"<c r="A@" t="inlineStr"><is><t><![CDATA[<@>]]></t></is></c>"#, "<@>"),
 ];
 
-/// Cells with a count of 2. The last one fails the shortcut after the row's key has been written.
+/// Cells with a count of 2.
 const COUNTS: [&str; 2] = [r#"<c r="B@"><v>2</v></c><c r="C@" s="1"/>"#, r#"<c r="B@"><f>1+1</f><v>2</v></c>"#];
 
 /// A zip archive without compression or checksums.
@@ -52,7 +52,7 @@ fn read(rows: &str, strings: &str) -> Result<Parsed, InputError> {
 }
 
 #[test]
-fn usual_and_unusual_cells_give_the_same_keys_with_and_without_the_shortcut() {
+fn every_form_of_cell_gives_its_key() {
     let fill = |text: &str, number: usize| text.replace('@', &number.to_string());
     let strings: String = (0..4_000).map(|number| fill(STRINGS[number % 5].0, number)).collect();
     let numbers = || (2..4_000).filter(|number| number % 11 != 0);
@@ -68,8 +68,6 @@ fn usual_and_unusual_cells_give_the_same_keys_with_and_without_the_shortcut() {
         let keys = &parsed.keys;
         assert_eq!((keys.key(index), keys.line(index), keys.weight(index)), (key.as_bytes(), number as u32, 2));
     }
-    // A space at the end of a start tag leaves every element to the library.
-    assert!(read(&rows.replace("0.25\">", "0.25\" >"), &strings.replace("<si>", "<si >")) == Ok(parsed));
 }
 
 #[test]

@@ -2,6 +2,8 @@
 //!
 //! Follows `Utils.getDateTime` and `java.time.Duration.parse` as far as a reset needs them.
 
+use time::{Date, Month, UtcDateTime};
+
 use crate::exception::Exception;
 
 const DAY: i64 = 86_400_000;
@@ -47,15 +49,12 @@ fn number(text: &str) -> Option<i64> {
 fn day(text: &str) -> Option<i64> {
     let mut parts = text.split('-').map(number);
     let (year, month, day) = (parts.next()??, parts.next()??, parts.next()??);
-    let is_leap = year % 4 == 0 && (year % 100 != 0 || year % 400 == 0);
-    let february = if is_leap { 29 } else { 28 };
-    let lengths = [31, february, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
-    let index = usize::try_from(month - 1).ok()?;
-    let is_good = parts.next().is_none() && (1..=9_999).contains(&year) && (1..=*lengths.get(index)?).contains(&day);
-    let before = year - 1;
-    let leaps = before / 4 - before / 100 + before / 400;
-    // 719 162 days lie between the first day of year 1 and 1970.
-    is_good.then(|| before * 365 + leaps + lengths[..index].iter().sum::<i64>() + day - 1 - 719_162)
+    if parts.next().is_some() || !(1..=9_999).contains(&year) {
+        return None;
+    }
+    let month = Month::try_from(u8::try_from(month).ok()?).ok()?;
+    let date = Date::from_calendar_date(year as i32, month, u8::try_from(day).ok()?).ok()?;
+    Some((date - UtcDateTime::UNIX_EPOCH.date()).whole_days())
 }
 
 /// Milliseconds of `HH:mm:ss.SSS`.
