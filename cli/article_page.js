@@ -5,7 +5,7 @@ import { extname } from "node:path";
 import { pathToFileURL } from "node:url";
 
 import { readArticle } from "./article.js";
-import { CONTENT_TYPES } from "./http.js";
+import { IMAGE_TYPES } from "./bundle_files.js";
 
 /** The file's own HTML is kept for the widgets in it, but its scripts do not run, and it loads nothing from elsewhere. */
 const POLICY = "default-src 'self' data: blob:; script-src 'self' 'wasm-unsafe-eval'; worker-src 'self' blob:; style-src 'self' 'unsafe-inline'; base-uri 'none'; form-action 'none'";
@@ -46,7 +46,7 @@ ${html()}</main>
  * @param {string} file
  */
 async function inlined(address, file) {
-  const type = CONTENT_TYPES[extname(address).toLowerCase()];
-  if (!type?.startsWith("image/") || /^\/|:/.test(address)) return address;
+  const type = IMAGE_TYPES[extname(address).toLowerCase()];
+  if (!type || /^\/|:/.test(address)) return address;
   return readFile(new URL(address, pathToFileURL(file)), "base64").then((data) => `data:${type};base64,${data}`, () => address);
 }

@@ -5,10 +5,23 @@ import { unescape } from "node:querystring";
 
 import { Failure } from "./errors.js";
 import { readInput } from "./files.js";
-import { CONTENT_TYPES } from "./http.js";
 
-/** @type {Record<string, string | undefined>} */
-const TYPES = { ...CONTENT_TYPES, ".apng": "image/apng", ".avif": "image/avif", ".bmp": "image/bmp", ".ico": "image/x-icon" };
+/**
+ * The image formats that all browsers show, by their extensions.
+ * @type {Record<string, string | undefined>}
+ */
+export const IMAGE_TYPES = {
+  ".apng": "image/apng",
+  ".avif": "image/avif",
+  ".bmp": "image/bmp",
+  ".gif": "image/gif",
+  ".ico": "image/x-icon",
+  ".jpeg": "image/jpeg",
+  ".jpg": "image/jpeg",
+  ".png": "image/png",
+  ".svg": "image/svg+xml",
+  ".webp": "image/webp",
+};
 
 /** @param {string} address */
 export const isRemote = (address) => /^([a-z][a-z\d+.-]+:|\/\/)/i.test(address);
@@ -34,8 +47,8 @@ export function localPath(article, address) {
 export async function inlineImage(article, address) {
   if (/^data:/i.test(address)) return address;
   const path = localPath(article, address);
-  const type = TYPES[extname(path).toLowerCase()];
-  if (!type?.startsWith("image/")) throw new Failure(`${path} is not an image that browsers show. Use PNG, JPEG, GIF, SVG, WebP or AVIF.`);
+  const type = IMAGE_TYPES[extname(path).toLowerCase()];
+  if (!type) throw new Failure(`${path} is not an image that browsers show. Use PNG, JPEG, GIF, SVG, WebP or AVIF.`);
   return `data:${type};base64,${(await readInput(path)).toString("base64")}`;
 }
 

@@ -35,7 +35,7 @@ Warnings are printed, but only errors make the command fail.
   operands: { name: "FILE", min: 1, max: Infinity },
   options: { ...LANGUAGE_OPTIONS, json: { type: "boolean" } },
   async run(operands, values) {
-    const files = await listFiles(expand(operands));
+    const files = await listFiles(await expand(operands));
     const settings = { page: await languageOptions(values), reported: new Set(files.filter(isCatalog).map((file) => resolve(file))) };
     const failed = await (values.json ? printAsJson : printAsText)(files, settings);
     if (failed > 0) throw new Failure(`Found errors in ${failed} of ${files.length} file${files.length > 1 ? "s" : ""}.`);

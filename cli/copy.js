@@ -70,7 +70,7 @@ const unchanged = (files) => new Map(files.map((file) => [file, file]));
  * @returns {Promise<Sources>}
  */
 async function filesForPages(folder, operands, all) {
-  const { listed, skipped } = listPages(operands, all);
+  const { listed, skipped } = await listPages(operands, all);
   const pages = new PageReader(resolve(folder), listed);
   await pages.readAll();
   const { widgets, scriptTags, doubts, hasFrames } = pages;
@@ -109,7 +109,7 @@ async function filesForPages(folder, operands, all) {
  * @param {string[]} operands
  * @param {string[]} all
  */
-function listPages(operands, all) {
+async function listPages(operands, all) {
   /** @type {string[]} */
   const others = [];
   const isWanted = (/** @type {string} */ path) => {
@@ -118,7 +118,7 @@ function listPages(operands, all) {
     others.push(path);
     return false;
   };
-  const listed = filesOf(expand(operands), isWanted).filter((file) => !file.endsWith("/"));
+  const listed = filesOf(await expand(operands), isWanted).filter((file) => !file.endsWith("/"));
   return { listed, skipped: others.filter(mayShowWidget) };
 }
 

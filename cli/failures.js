@@ -56,7 +56,7 @@ export const failures = {
   async run(operands, values) {
     const forbidden = kindsOf(values["fail-on"] ?? []);
     if (values.strict && forbidden.length === 0) throw new UsageError("--strict needs --fail-on.");
-    const draft = values.init ? answersPath(expand(operands)) : undefined;
+    const draft = values.init ? answersPath(await expand(operands)) : undefined;
     const options = {
       runs: wholeNumber("runs", values.runs, 1, RUNS_MAX),
       seed: wholeNumber("seed", values.seed, 0, Number.MAX_SAFE_INTEGER),
@@ -154,7 +154,7 @@ async function search(sources, options) {
  */
 async function readSetup(api, { operands, exclude, draft }) {
   // Sorted, so that the result does not depend on the order of the arguments.
-  const paths = expand(operands).sort();
+  const paths = (await expand(operands)).sort();
   const input = paths.includes(STANDARD_INPUT) ? await readStandardInput() : null;
   const list = folderLister(paths);
   /** @type {<T>(path: string, access: () => T) => T} */

@@ -12,6 +12,10 @@ export const loadYaml = () => import("yaml").catch(explainMissing);
 
 export const loadToml = () => import("smol-toml").catch(explainMissing);
 
+export const loadSirv = () => import("sirv").catch(explainMissing);
+
+export const loadTinyglobby = () => import("tinyglobby").catch(explainMissing);
+
 export const loadResvg = () => import("@resvg/resvg-wasm").catch(explainMissing);
 
 /**

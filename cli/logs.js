@@ -53,7 +53,7 @@ export const logs = {
 async function read(operands) {
   const { LogReader, LogariumError } = await loadApi();
   try {
-    const files = filesIn(expand(operands));
+    const files = filesIn(await expand(operands));
     const bytes = files.reduce((sum, file) => sum + (file === STANDARD_INPUT ? 0 : statSync(file).size), 0);
     const reader = new LogReader({ files: files.length, bytes });
     await stream(files, bytes, reader);

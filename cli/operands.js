@@ -5,11 +5,11 @@ import { join, sep } from "node:path";
 import process from "node:process";
 
 import { Failure } from "./errors.js";
+import { loadTinyglobby } from "./libraries.js";
 
 export const STANDARD_INPUT = "-";
 
 const WILDCARD = /[*?]|\[.+\]|\{.*,.*\}/;
-const GLOB_PART = /\[!?[\w.-]+\]|\{[^{}]*,[^{}]*\}|\*+|./gs;
 const CHUNK_BYTES = 64 * 1024;
 const INPUT_BYTES_MAX = 4 * 1024 * 1024;
 
@@ -17,69 +17,57 @@ const INPUT_BYTES_MAX = 4 * 1024 * 1024;
  * Each path once, with forward slashes, and with a final slash if it is a folder. The shells of Windows expand no globs.
  * @param {string[]} operands
  */
-export function expand(operands) {
-  const paths = operands.flatMap((operand) => {
+export async function expand(operands) {
+  const paths = [];
+  for (const operand of operands) {
     const path = operand.replaceAll(sep, "/");
-    if (existsSync(path) || !WILDCARD.test(path)) return [path];
-    const matches = match("", path.split("/"));
+    const matches = existsSync(path) || !WILDCARD.test(path) ? [path] : await glob(path);
     if (matches.length === 0) throw new Failure(`No file matches ${operand}.`);
-    return matches.sort();
+    paths.push(matches.sort());
+  }
+  return [...new Set(paths.flat().map((path) => (path !== STANDARD_INPUT && target(path)?.isDirectory() ? path.replace(/\/*$/, "/") : path)))];
+}
+
+/** @param {string} operand */
+async function glob(operand) {
+  // `folder/**` stands for the folder, in which each command chooses the files that it can read.
+  const path = operand.replace(/(^|\/)\*\*\/?$/, "$1") || "./";
+  if (!WILDCARD.test(path)) return [path].filter(existsSync);
+
+  // The matches start as the operand does, so that they agree with the paths of other operands.
+  const folder = path.slice(0, path.lastIndexOf("/", path.search(WILDCARD)) + 1);
+  // Parentheses, as in "Week 1 (draft)", are part of a name.
+  const pattern = path.slice(folder.length).replace(/[()|]|^!/g, "\\$&");
+  const { globSync } = await loadTinyglobby();
+  const matches = globSync(pattern, {
+    cwd: folder,
+    expandDirectories: false,
+    onlyFiles: false,
+    onlyDirectories: pattern.endsWith("/"),
+    fs: { readdirSync: /** @type {any} */ ((/** @type {string} */ parent) => visibleEntries(parent, pattern)) },
   });
-  return [...new Set(paths.map((path) => (path !== STANDARD_INPUT && target(path)?.isDirectory() ? path.replace(/\/*$/, "/") : path)))];
+  return matches.map((match) => folder + match);
 }
 
 /**
- * As in a shell, `**` follows no links, and wildcards match no hidden names.
- * @param {string} folder Empty, or with a final slash.
- * @param {string[]} segments
- * @returns {string[]}
+ * The entries of a folder that a pattern can match, with links resolved. As in a shell, `**` enters no linked folder.
+ * By itself, tinyglobby either omits linked files, or follows every link and then finds the same file several times.
+ * @param {string} folder
+ * @param {string} pattern
  */
-function match(folder, [segment, ...rest]) {
-  const follow = (/** @type {string} */ name) => (rest.length > 0 ? match(`${folder}${name}/`, rest) : [folder + name].filter(existsSync));
-  if (!WILDCARD.test(segment)) return follow(segment);
-  if (segment === "**" && rest.length === 0) return [folder || "."].filter(existsSync);
-  const entries = entriesOrNone(folder || ".").filter(({ name }) => segment.startsWith(".") || !isPassedOver(name));
-  if (segment === "**") {
-    const deeper = entries.filter((entry) => entry.isDirectory()).flatMap(({ name }) => match(`${folder}${name}/`, [segment, ...rest]));
-    return [...match(folder, rest), ...deeper];
-  }
-  const pattern = compile(segment);
-  return entries.filter(({ name }) => pattern.test(name)).flatMap(({ name }) => follow(name));
-}
-
-/** @param {string} segment */
-function compile(segment) {
-  try {
-    return new RegExp(`^${patternOf(segment)}$`, "s");
-  } catch {
-    throw new Failure(`${segment} is not a valid pattern.`);
-  }
-}
-
-/**
- * @param {string} glob
- * @returns {string}
- */
-function patternOf(glob) {
-  return glob.replace(GLOB_PART, (part) => {
-    if (part.startsWith("*")) return ".*";
-    if (part.length === 1) return part === "?" ? "." : part.replace(/\W/, "\\$&");
-    return part.startsWith("[") ? part.replace("[!", "[^") : `(?:${part.slice(1, -1).split(",").map(patternOf).join("|")})`;
+function visibleEntries(folder, pattern) {
+  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
+    if (entry.name === "node_modules" && !pattern.includes(entry.name)) return [];
+    const resolved = entry.isSymbolicLink() ? target(join(folder, entry.name)) : entry;
+    const isLinkedFolder = entry.isSymbolicLink() && resolved?.isDirectory();
+    if (!resolved || (isLinkedFolder && pattern.includes("**"))) return [];
+    return [Object.assign(resolved, { name: entry.name })];
   });
 }
 
 /** @param {string} name */
 export function isPassedOver(name) {
   return name.startsWith(".") || /^node_modules\/?$/.test(name);
-}
-
-/** @param {string} folder */
-function entriesOrNone(folder) {
-  try {
-    return readdirSync(folder, { withFileTypes: true });
-  } catch {
-    return [];
-  }
 }
 
 /**

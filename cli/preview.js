@@ -11,15 +11,25 @@ import { articlePage } from "./article_page.js";
 import { checkAndReport } from "./check.js";
 import { explain } from "./errors.js";
 import { readInput } from "./files.js";
-import { send } from "./http.js";
 import { siteFolder } from "./site.js";
 
-/** @typedef {import("./http.js").Response} Response */
+/** @typedef {import("node:http").ServerResponse} Response */
 
 /** The preview has its own copy of the site under this path, where the service worker has cached nothing. */
 export const PREVIEW_PATH = "preview/";
 
 const POLL_MS = 200;
+
+/**
+ * Sends a response that is not a file of the site.
+ * @param {Response} response
+ * @param {number} status
+ * @param {string | Uint8Array} body
+ */
+export function send(response, status, body, type = "text/plain") {
+  const headers = { "Content-Type": `${type}; charset=utf-8`, "Cache-Control": "no-store", "X-Content-Type-Options": "nosniff" };
+  response.writeHead(status, headers).end(body);
+}
 
 export class Preview {
   #file;
@@ -31,7 +41,7 @@ export class Preview {
 
   /**
    * @param {string} file
-   * @param {(path: string, response: Response) => Promise<void>} sendSiteFile
+   * @param {(path: string, response: Response) => void} sendSiteFile
    */
   constructor(file, sendSiteFile) {
     this.#file = file;
@@ -68,7 +78,7 @@ export class Preview {
         // A page that says the file is gone still reloads when it is back.
         return this.#sendPage(response, async () => articlePage(this.#file, await readInput(this.#file).catch((error) => Buffer.from(explain(error)))));
       case "reload.js":
-        return send(response, 200, await readFile(new URL("reload.js", import.meta.url)), ".js");
+        return send(response, 200, await readFile(new URL("reload.js", import.meta.url)), "text/javascript");
       case "changes":
         return this.#listen(response);
       case `file/${basename(this.#file)}`:
@@ -99,7 +109,7 @@ export class Preview {
    */
   async #sendPage(response, read) {
     const script = `<script type="module" src="reload.js?revision=${this.#revision}"></script>`;
-    send(response, 200, (await read()).replace("</head>", `${script}\n</head>`), ".html");
+    send(response, 200, (await read()).replace("</head>", `${script}\n</head>`), "text/html");
   }
 
   /** @param {Response} response */

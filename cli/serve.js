@@ -6,11 +6,14 @@ import { createServer } from "node:http";
 
 import { Failure, UsageError, errorCode, explain } from "./errors.js";
 import { readInput } from "./files.js";
-import { send, siteSender } from "./http.js";
-import { PREVIEW_PATH, Preview } from "./preview.js";
+import { loadSirv } from "./libraries.js";
+import { PREVIEW_PATH, Preview, send } from "./preview.js";
+import { siteFolder } from "./site.js";
 
 const HOST = "127.0.0.1";
 export const DEFAULT_PORT = 9192;
+/** Files that a browser would download or garble if they were not declared as UTF-8 text. */
+const PLAIN_TEXT = /\.(md|pot?|toml|txt)$/;
 
 /** @type {import("./main.js").Command} */
 export const serve = {
@@ -33,11 +36,12 @@ export const serve = {
       try {
         if (request.method !== "GET" && request.method !== "HEAD") send(response, 405, "Method not allowed");
         else if (path === null) send(response, 400, "Bad request");
-        else if (!preview || !path.startsWith(PREVIEW_PATH)) await sendSiteFile(path, response);
+        else if (!preview || !path.startsWith(PREVIEW_PATH)) sendSiteFile(path, response);
         else if (isLocal(request)) await preview.respond(path.slice(PREVIEW_PATH.length), response);
         else send(response, 403, `Open the preview at localhost or ${HOST}.`);
       } catch (error) {
-        send(response, 500, explain(error));
+        if (response.headersSent) response.destroy();
+        else send(response, 500, explain(error));
       }
     });
     const site = `http://${HOST}:${await listen(server, port)}/`;
@@ -48,6 +52,30 @@ export const serve = {
     if (process.stdout.isTTY && !values["no-open"]) openBrowser(`${site}${preview?.address ?? "#/play"}`);
   },
 };
+
+/** Returns a function that sends a file of the site. */
+async function siteSender() {
+  const { default: sirv } = await loadSirv();
+  const sendFile = sirv(siteFolder(), {
+    // This turns caching off, and finds the files of a newer build.
+    dev: true,
+    setHeaders(response, path) {
+      // A course page under development has another origin.
+      response.setHeader("Access-Control-Allow-Origin", "*");
+      response.setHeader("X-Content-Type-Options", "nosniff");
+      if (PLAIN_TEXT.test(path)) response.setHeader("Content-Type", "text/plain; charset=utf-8");
+    },
+    onNoMatch: (_, response) => send(response, 404, "Not found"),
+  });
+  /**
+   * @param {string} path Decoded, without the leading slash.
+   * @param {import("node:http").ServerResponse} response
+   */
+  return (path, response) => {
+    response.req.url = `/${encodeURI(path)}`;
+    sendFile(response.req, response);
+  };
+}
 
 /** @param {string | undefined} text */
 function portNumber(text) {

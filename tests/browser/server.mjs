@@ -1,71 +1,55 @@
 // Serves the site as a plain static host would, under a sub-path and the site's policy; and host pages elsewhere.
 // It rewrites nothing: what it sends is what lies in dist/.
-import { readFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
-import { extname, join, normalize } from "node:path";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { gzipSync } from "node:zlib";
+
+import sirv from "sirv";
 
 // Any sub-path must do; two levels show that no URL is absolute.
 export const SUB_PATH = "/sub/path/";
 
-const TYPES = {
-  ".css": "text/css; charset=utf-8",
-  ".csv": "text/csv; charset=utf-8",
-  ".html": "text/html; charset=utf-8",
-  ".js": "text/javascript; charset=utf-8",
-  ".json": "application/json",
-  ".png": "image/png",
-  ".svg": "image/svg+xml",
-  ".wasm": "application/wasm",
-  ".webmanifest": "application/manifest+json",
-  ".webp": "image/webp",
-  ".woff2": "font/woff2",
-};
-
 // Starts the server; `base` ends with the sub-path. With `gzip`, it compresses files as GitHub Pages does.
 export async function serveSite(dist, { gzip = false } = {}) {
-  const everywhere = { ...readHeaders(dist), ...(gzip && { "content-encoding": "gzip" }) };
-  const read = gzip ? compressingReader() : readFileSync;
-  const server = await listen(async (path, response) => {
-    const inside = normalize(path.slice(SUB_PATH.length) || "index.html");
-    const file = inside.endsWith("/") ? `${inside}index.html` : inside;
-    if (!path.startsWith(SUB_PATH) || file.startsWith("..")) {
-      throw new Error("outside the site");
-    }
-    const bytes = read(join(dist, file));
-    const headers = { "content-type": TYPES[extname(file)] ?? "text/plain; charset=utf-8", "content-length": bytes.length, ...everywhere };
-    response.writeHead(200, headers).end(bytes);
+  // Unlike sirv's `no-store`, `no-cache` leaves a page in the back/forward cache.
+  const headers = new Map(Object.entries({ "cache-control": "no-cache", ...readHeaders(dist) }));
+  const sendFile = sirv(gzip ? compressedCopy(dist) : dist, { dev: true, gzip, setHeaders: (response) => response.setHeaders(headers) });
+  const server = await listen((request, response, notFound) => {
+    if (!request.url.startsWith(SUB_PATH)) return notFound();
+    request.url = request.url.replace(SUB_PATH, "/");
+    sendFile(request, response, notFound);
   });
   return { ...server, base: server.origin + SUB_PATH };
 }
 
-// Compresses each file once, so that a visit does not wait for the server.
-function compressingReader() {
-  const compressed = new Map();
-  return (path) => {
-    if (!compressed.has(path)) compressed.set(path, gzipSync(readFileSync(path)));
-    return compressed.get(path);
-  };
+// A temporary folder with a `.gz` file for each file of the site.
+function compressedCopy(dist) {
+  const copy = mkdtempSync(join(tmpdir(), "logarium-gzip-"));
+  process.on("exit", () => rmSync(copy, { recursive: true }));
+  for (const path of readdirSync(dist, { recursive: true })) {
+    if (statSync(join(dist, path)).isDirectory()) mkdirSync(join(copy, path), { recursive: true });
+    else writeFileSync(join(copy, `${path}.gz`), gzipSync(readFileSync(join(dist, path))));
+  }
+  return copy;
 }
 
 // A second origin for pages that embed the site; `show(html)` gives the URL of a new page.
 export async function serveHosts() {
   const pages = [];
-  const server = await listen(async (path, response) => {
-    const html = pages[Number(path.slice(1))];
-    if (html === undefined) {
-      throw new Error("no such page");
-    }
-    response.writeHead(200, { "content-type": TYPES[".html"] }).end(html);
+  const server = await listen((request, response, notFound) => {
+    const html = pages[Number(new URL(request.url, "http://host").pathname.slice(1))];
+    if (html === undefined) return notFound();
+    response.writeHead(200, { "content-type": "text/html; charset=utf-8" }).end(html);
   });
   return { ...server, show: (html) => `${server.origin}/${pages.push(html) - 1}` };
 }
 
 async function listen(answer) {
   const server = createServer((request, response) => {
-    const path = decodeURIComponent(new URL(request.url, "http://host").pathname);
-    if (path === "/favicon.ico") return void response.writeHead(204).end();
-    answer(path, response).catch(() => response.writeHead(404, { "content-type": "text/plain" }).end("There is no such file.\n"));
+    if (request.url === "/favicon.ico") return void response.writeHead(204).end();
+    answer(request, response, () => response.writeHead(404, { "content-type": "text/plain" }).end("There is no such file.\n"));
   });
   await new Promise((listening) => server.listen(0, "127.0.0.1", listening));
   return {

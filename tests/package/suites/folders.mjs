@@ -39,6 +39,28 @@ export async function run({ machine, project, bin, lesson, logarium, write, test
     assert.equal(search("--set", "acks").status, 2);
   });
 
+  await test("a glob finds linked files once, and nothing hidden", () => {
+    for (const file of ["a/one", "a/b/two", "a/.three", "a/node_modules/x/four", "week (1)/five"]) write(`globs/${file}.logarium`, "keys a\n");
+    write("globs/a/notes.txt", "Not a figure\n");
+    symlinkSync("..", join(project, "globs/a/b/up"));
+    symlinkSync("../week (1)", join(project, "globs/a/week"));
+    symlinkSync("../../week (1)/five.logarium", join(project, "globs/a/b/linked.logarium"));
+    const cases = [
+      ["globs/a/**/*.logarium", ["a/b/linked", "a/b/two", "a/one"]],
+      ["globs/a/b/[!l]*.logarium", ["a/b/two"]],
+      ["globs/a/w*", ["a/week/five"]],
+      ["globs/a/w*/*.logarium", ["a/week/five"]],
+      ["globs/week (1)/*", ["week (1)/five"]],
+      ["globs/a/node_modules/*/", ["a/node_modules/x/four"]],
+      ["globs/a/**", ["a/b/linked", "a/b/two", "a/one", "a/week/five"]],
+    ];
+    for (const [pattern, files] of cases) {
+      const checked = [...logarium("check", pattern).stdout.matchAll(/^globs\/(.*)\.logarium: ok/gm)].map(([, file]) => file);
+      assert.deepEqual(checked, files, pattern);
+    }
+    assert.ok(logarium("check", join(project, "globs/a/o*")).stdout.startsWith(join(project, "globs/a/one")));
+  });
+
   await test("check takes them too", () => {
     write("term/week/one.toml", lesson);
     write("term/site.toml", 'theme = "plain"\n');

@@ -2,8 +2,9 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { renameSync } from "node:fs";
+import { readdirSync, renameSync } from "node:fs";
 import { get } from "node:http";
+import { join } from "node:path";
 
 import { catalog } from "../../node/catalogs.mjs";
 
@@ -45,10 +46,15 @@ export async function run({ machine, browser, project, bin, lesson, logarium, wr
       assert.equal(address.hostname, "127.0.0.1");
       await page.goto(address.href);
       await page.getByRole("button", { name: /^(Play|Pause)$/ }).first().waitFor();
-      const wasm = await fetch(new URL("logarium_wasm_bg.wasm", address), { method: "HEAD" });
-      assert.deepEqual(["content-type", "access-control-allow-origin"].map((name) => wasm.headers.get(name)), ["application/wasm", "*"]);
-      const paths = ["/../NOTICE", "/%2e%2e/NOTICE", "/%zz", "/course-example"];
-      assert.deepEqual(await Promise.all(paths.map((path) => statusOf(address, path))), [404, 404, 400, 302]);
+      const assets = readdirSync(join(project, "node_modules/logarium/dist/assets"))[0];
+      for (const [path, type] of [[`assets/${assets}/main.wasm`, "application/wasm"], ["licenses.txt", "text/plain; charset=utf-8"]]) {
+        const { headers } = await fetch(new URL(path, address), { method: "HEAD" });
+        assert.deepEqual([headers.get("content-type"), headers.get("access-control-allow-origin")], [type, "*"]);
+      }
+      // A range that ends before it starts must not stop the server.
+      await assert.rejects(statusOf(address, "/licenses.txt", { range: "bytes=5-2" }));
+      const paths = ["/../NOTICE", "/%2e%2e/NOTICE", "/..%2fNOTICE", "/%00", "/assets", "/%zz"];
+      assert.deepEqual(await Promise.all(paths.map((path) => statusOf(address, path))), [404, 404, 404, 404, 404, 400]);
 
       const second = logarium("serve", "--port", address.port);
       assert.match(second.stderr, /address already in use\. Choose another with --port/);
