@@ -107,13 +107,11 @@ test("logarium.html describes the pictures that it cannot request", async ({ pag
   await expect(page.locator(".docs-text img")).toHaveCount(0);
 });
 
-test("an address of an earlier release shows its content in the new place", async ({ page }) => {
+test("an unknown page says so, beside the list of pages", async ({ page }) => {
   await page.goto("#/docs/formats?section=secrets");
+  await expect(page.locator(".docs-text [role=alert]")).toHaveText('There is no page "formats".');
+  await page.locator(".docs nav").getByRole("link", { name: "Secrets", exact: true }).click();
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("Secrets");
-  await expect(page.locator(".docs nav [aria-current]")).toHaveText("Secrets");
-  await page.goto("#/docs/audit");
-  await expect(page.getByRole("heading", { name: "The audit", exact: true })).toBeFocused();
-  expect(read("embed.md")).toContain("(reference/widget.md)");
 });
 
 test("the header has Docs, and stays one row", async ({ page }) => {

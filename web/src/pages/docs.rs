@@ -14,7 +14,7 @@ use yew::{AttrValue, Html, Properties, component, html, use_effect_with, use_sta
 /// Properties of [`DocsPage`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct DocsProps {
-    /// The name of a page, in this or an earlier release. Empty for the list of pages.
+    /// The name of a page. Empty for the list of pages.
     pub page: AttrValue,
     /// The anchor of a heading on it.
     pub section: Option<AttrValue>,
@@ -41,17 +41,14 @@ pub fn DocsPage(DocsProps { page, section }: &DocsProps) -> Html {
             </article>
         };
     }
-    let place = manual::locate(page, section.as_deref());
-    let name = place.map_or(page.as_str(), |place| place.name);
-    let section = place.and_then(|place| place.section).map(str::to_owned);
     html! {
         <div class="docs">
-            <Article page={name.to_owned()} {section} />
+            <Article page={page.clone()} section={section.clone()} />
             <nav aria-label="Documentation">
                 for group in GROUPS {
                     <h2>{ group.title }</h2>
                     for entry in group.pages {
-                        <a href={address(entry.name)} aria-current={(name == entry.name).then_some("page")}>
+                        <a href={address(entry.name)} aria-current={(page.as_str() == entry.name).then_some("page")}>
                             { entry.title }
                         </a>
                     }
@@ -93,8 +90,8 @@ fn Article(DocsProps { page, section }: &DocsProps) -> Html {
 }
 
 async fn load(name: &str) -> Result<DocPage, String> {
-    let place = manual::locate(name, None).ok_or_else(|| format!("There is no page \"{name}\"."))?;
-    let text = data::load(&place.file()).await.map_err(|error| error.to_string())?;
+    let page = manual::page(name).ok_or_else(|| format!("There is no page \"{name}\"."))?;
+    let text = data::load(&page.file()).await.map_err(|error| error.to_string())?;
     if text.contains("```logarium") {
         ui::loading::widget::want_widget();
     }

@@ -1,4 +1,4 @@
-//! The list of documentation pages. It also resolves the page addresses of this release and of earlier releases.
+//! The list of documentation pages.
 
 /// A group of pages for one kind of reader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -126,28 +126,6 @@ pub fn pages() -> impl Iterator<Item = &'static Page> {
 impl Page {
     /// Returns the path of the page's file, which is the same in the repository and on the site.
     pub fn file(&self) -> String {
-        self.place().file()
-    }
-
-    fn place(&self) -> Place<'static> {
-        Place { folder: self.folder, name: self.name, section: None }
-    }
-}
-
-/// A page, or a heading on it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Place<'a> {
-    /// The [`Page::folder`] of the page.
-    pub folder: &'static str,
-    /// The [`Page::name`] of the page.
-    pub name: &'static str,
-    /// The anchor of the heading.
-    pub section: Option<&'a str>,
-}
-
-impl Place<'_> {
-    /// Returns the path of the page's file, which is the same in the repository and on the site.
-    pub fn file(&self) -> String {
         if self.name == CHANGELOG.name {
             return CHANGELOG_FILE.to_owned();
         }
@@ -155,24 +133,7 @@ impl Place<'_> {
     }
 }
 
-/// Resolves the address `#/docs/NAME?section=SECTION`, following pages and headings that have moved.
-pub fn locate<'a>(name: &str, section: Option<&'a str>) -> Option<Place<'a>> {
-    if let Some(place) = section.and_then(|section| moved(&format!("{name}#{section}"))) {
-        return Some(place);
-    }
-    let place = listed(name).or_else(|| moved(name))?;
-    Some(Place { folder: place.folder, name: place.name, section: section.or(place.section) })
-}
-
-fn listed(name: &str) -> Option<Place<'static>> {
-    pages().find(|page| page.name == name).map(Page::place)
-}
-
-/// The new place of a released `NAME` or `NAME#SECTION`.
-fn moved(address: &str) -> Option<Place<'static>> {
-    let mut rows = include_str!("moved.txt").lines().filter(|line| !line.starts_with('#'));
-    let target = rows.find_map(|row| row.strip_prefix(address)?.strip_prefix(' '))?;
-    let (path, anchor) = target.split_once(".md")?;
-    let (folder, name) = path.split_once('/')?;
-    Some(Place { folder, name, section: anchor.strip_prefix('#') })
+/// Returns the page at the address `#/docs/NAME`.
+pub fn page(name: &str) -> Option<&'static Page> {
+    pages().find(|page| page.name == name)
 }

@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag, TagEnd};
 
 use contents::{CHANGELOG, CHANGELOG_FILE};
-pub use contents::{GROUPS, Group, Page, Place, locate, pages};
+pub use contents::{GROUPS, Group, Page, page, pages};
 pub use sections::{Section, sections};
 use sections::{anchor, heading_text};
 

@@ -83,8 +83,6 @@ fn service_worker(site: &Staged, files: impl Iterator<Item = String>) -> Result<
         _ if path.starts_with("languages/") => None,
         // Most visitors never open the docs, so their pictures are not worth a download in advance.
         _ if path.starts_with("docs/") && !path.ends_with(".md") => None,
-        // These only say where a page has moved, and the site never requests them.
-        _ if path.strip_prefix("docs/").is_some_and(|name| !name.contains('/')) => None,
         _ => path.contains('/').then(|| format!("{path}?v={version}")),
     };
     let paths: Vec<String> = files.filter_map(address).collect();

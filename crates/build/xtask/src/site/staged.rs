@@ -32,8 +32,6 @@ pub(super) const PAGES: [(&str, &str); 2] = [("index.html", "main.js"), ("frame.
 pub(super) const START_CHECK: &str = "start_check.js";
 /// The one page of the manual that is outside `docs/`.
 pub(super) const CHANGELOG: &str = "CHANGELOG.md";
-/// Where the docs of earlier releases are now.
-const MOVED_PAGES: &str = "crates/formats/manual/src/moved.txt";
 
 /// A site in a folder.
 #[derive(Clone, Debug)]
@@ -108,7 +106,6 @@ fn sources() -> Result<BTreeMap<String, Vec<u8>>> {
         files.insert(format!("docs/{path}"), files::read(&root.join("docs").join(&path))?);
     }
     files.insert(CHANGELOG.to_owned(), files::read(&root.join(CHANGELOG))?);
-    files.extend(moved_pages(&files::read_text(&root.join(MOVED_PAGES))?));
     for entry in fs::read_dir(root.join("web")).context("cannot read web/")?.flatten() {
         let name = entry.file_name().to_string_lossy().into_owned();
         if !name.starts_with('.') && [".js", ".html", ".d.ts"].iter().any(|ending| name.ends_with(ending)) {
@@ -124,17 +121,6 @@ fn sources() -> Result<BTreeMap<String, Vec<u8>>> {
         files.insert(format!("assets/styles/{name}"), css.into_bytes());
     }
     Ok(files)
-}
-
-/// A file at each released address of a page of the docs, with a link to its new place.
-fn moved_pages(table: &str) -> Vec<(String, Vec<u8>)> {
-    let rows = table.lines().filter_map(|line| line.split_once(' '));
-    let pages = rows.filter(|(old, _)| !old.contains('#'));
-    let notice = |(old, new): (&str, &str)| {
-        let parent = if old.contains('/') { "../" } else { "" };
-        (format!("docs/{old}.md"), format!("Moved to [{new}]({parent}{new}).\n").into_bytes())
-    };
-    pages.map(notice).collect()
 }
 
 /// The scripts in the [`SCRIPT_FOLDERS`] of `parent`, relative to it.
