@@ -13,7 +13,7 @@ import { counted, printable } from "./problems.js";
 import { siteFiles, siteFolder } from "./site.js";
 
 /** Other packagings of the same code, the docs, and files for editors. `index.html` stays, because widgets link to it. */
-export const NOT_FOR_WIDGETS = /^(bundler|course-example|docs|partial)\/|^(CHANGELOG\.md|embed\.html|logarium\.html|logarium_wasm_bg\.wasm)$|\.(d\.ts|schema\.json)$/;
+export const NOT_FOR_WIDGETS = /^(bundler|docs|partial)\/|^(CHANGELOG\.md|embed\.html|logarium\.html)$|\.(d\.ts|schema\.json)$/;
 
 /** @typedef {import("./copy_folder.js").Hashes} Hashes */
 /** @typedef {import("./copy_folder.js").Sources} Sources */

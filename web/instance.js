@@ -15,7 +15,6 @@ const crashListeners = new Set();
 const texts = new Map();
 
 let compiled = null;
-let hasOwnSource = false;
 let current = null;
 let generation = 0;
 
@@ -32,7 +31,7 @@ export function instance(source) {
 
 // The same, once some parts of the module are loaded; see src/parts.rs.
 export async function instanceWith(parts, source) {
-  if (!source && !compiled) parts.forEach(prefetch);
+  if (!compiled) parts.forEach(prefetch);
   const glue = await instance(source);
   await guarded(Promise.all(parts.map((part) => glue.load_part(part))));
   return glue;
@@ -115,6 +114,8 @@ async function start(source, number) {
     });
   }
   const module = await (compiled ??= compile(source));
+  // A module with its parts inside may link, but would then be mixed with the parts of this build.
+  if (WebAssembly.Module.customSections(module, "api.wasm").length > 0) throw foreignModule();
   let exports = null;
   const siteUrl = () => files.url("index.html").href.split("?")[0];
   const hasSite = () => !files.lacksSite;
@@ -122,15 +123,23 @@ async function start(source, number) {
   // One instance never shares its memory with the next: each has glue of its own.
   const glue = createGlue({
     "./host": { loadText, firstScreenDone, adoptRules, siteUrl, hasSite, callbackFailed, sharedModule },
-    "./__wasm_split.js": partLoaders(module, () => (number === generation ? exports : null)),
+    "./__wasm_split.js": partLoaders(() => (number === generation ? exports : null)),
   });
-  exports = await glue.default({ module_or_path: module });
+  exports = await glue.default({ module_or_path: module }).catch((error) => {
+    throw source && (error instanceof WebAssembly.LinkError || error instanceof TypeError) ? foreignModule() : error;
+  });
   glue.on_panic((message) => crashed(number, message));
   return glue;
 }
 
+function foreignModule() {
+  return new LogariumError("options.invalid", "The module in `wasm` does not belong to this version of Logarium.", {
+    path: "options.wasm",
+    hint: "Call `init()` without it, or pass the result of `compiledModule()`.",
+  });
+}
+
 async function compile(source) {
-  hasOwnSource = Boolean(source);
   if (source instanceof WebAssembly.Module) return source;
   if (source instanceof ArrayBuffer || ArrayBuffer.isView(source)) return WebAssembly.compile(source);
   return counted(source ? compileFile(new URL(source, files.url("index.html"))) : files.module("assets/main.wasm"));
@@ -145,7 +154,6 @@ export function loadText(path, priority) {
 export function preload(paths) {
   for (const path of paths) {
     if (!path.endsWith(".wasm")) loadText(path);
-    // A module that a program has passed to `init` holds every part.
-    else if (!hasOwnSource) prefetchFile(path.replace("assets/", ""));
+    else prefetchFile(path.replace("assets/", ""));
   }
 }

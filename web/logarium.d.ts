@@ -9,7 +9,7 @@
  * widget loads itself and does not need this call.
  */
 export default function init(options?: {
-  /** The module's URL or bytes, if it is not next to this script. */
+  /** The URL or bytes of this build's `main.wasm`, or another thread's module. Other files load from this script's folder. */
   wasm?: URL | string | BufferSource | CompiledModule;
   /**
    * A language to load, also on a later call. Without it, Node loads the shipped languages, and a page loads the

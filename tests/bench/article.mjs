@@ -1,5 +1,7 @@
-// Main-thread CPU time for loading the example article and scrolling through its figures.
+// Main-thread CPU time for loading an article and scrolling through its figures.
+import { article } from "../browser/article.mjs";
 import { launch } from "../browser/chromium.mjs";
+import { serveHosts } from "../browser/server.mjs";
 import { compare } from "./compare.mjs";
 import { serveSites } from "./sites.mjs";
 
@@ -11,7 +13,7 @@ async function articleTime(browser, base) {
   const page = await browser.newPage({ viewport: { width: 1366, height: 680 } });
   const devtools = await page.context().newCDPSession(page);
   await devtools.send("Performance.enable", { timeDomain: "threadTicks" });
-  await page.goto(`${base}course-example/`);
+  await page.goto(hosts.show(article(base)));
   // Playwright's locators would run on the thread that is measured.
   const count = await page.evaluate(async () => {
     const widgets = document.querySelectorAll("logarium-widget");
@@ -30,7 +32,8 @@ async function articleTime(browser, base) {
   return metrics.find(({ name }) => name === "ThreadTime").value;
 }
 
-const [sites, browser] = [await serveSites(), await launch()];
-await compare("main-thread s to load and scroll the example article", sites.bases, async (base) => ({ time: await articleTime(browser, base) }), RATIO_MAX);
+const [sites, hosts, browser] = await Promise.all([serveSites(), serveHosts(), launch()]);
+await compare("main-thread s to load and scroll an article", sites.bases, async (base) => ({ time: await articleTime(browser, base) }), RATIO_MAX);
 await browser.close();
 await sites.close();
+await hosts.close();

@@ -60,21 +60,15 @@ export function loadSiteStyles(part = "lesson_page") {
 
 /**
  * The functions that the main module imports from `__wasm_split.js`. Each instance needs its own.
- * @param {WebAssembly.Module} main `logarium_wasm_bg.wasm` carries every part as a custom section.
  * @param {() => WebAssembly.Exports | null} running The instance's exports; null after it has crashed.
  */
-export function partLoaders(main, running) {
+export function partLoaders(running) {
   /** @type {Map<string, Promise<unknown>>} */
   const installed = new Map();
 
   /** @param {string} file */
-  const compile = (file) => {
-    const [inside] = WebAssembly.Module.customSections(main, file);
-    return inside ? WebAssembly.compile(inside) : download(file);
-  };
-  /** @param {string} file */
   const install = async (file) => {
-    const module = await counted(once(compiled, file, compile));
+    const module = await counted(once(compiled, file, download));
     const imports = { __wasm_split: running() ?? {} };
     return WebAssembly.instantiate(module, imports);
   };

@@ -14,7 +14,7 @@ test("a crash offers a link to the same place", async ({ page, log, axe }) => {
   await page.locator("#app[data-link]").waitFor();
   await page.evaluate(() => {
     const error = new WebAssembly.RuntimeError("unreachable");
-    error.stack = "at logarium_wasm_bg.wasm";
+    error.stack = "at main.wasm:wasm-function[1]";
     dispatchEvent(new ErrorEvent("error", { error }));
   });
   await expect(page.getByLabel("Link to where you were")).toHaveValue(/#\/s\/[\w-]+$/);

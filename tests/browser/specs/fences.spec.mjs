@@ -1,4 +1,5 @@
 // `logarium` code blocks become figures. The markup is what the tools in tests/browser/hosts write.
+import { article } from "../article.mjs";
 import { expect, test } from "../course_page.mjs";
 
 const TEXT = 'keys "<b>",bob\n\ntopic orders partitions=3\n';
@@ -65,9 +66,9 @@ test("a figure waits for hydration, and then follows its block", async ({ page, 
   await expect(page.getByText("a = 1")).toBeVisible();
 });
 
-test("the example article draws its twelve figures on a phone", { tag: "@downloads" }, async ({ page, log, axe }) => {
+test("an article draws its twelve figures on a phone", { tag: "@downloads" }, async ({ page, host, baseURL, log, axe }) => {
   await page.setViewportSize({ width: 360, height: 800 });
-  await page.goto("course-example/");
+  await page.goto(host(article(baseURL)));
   const widgets = page.locator("logarium-widget");
   await expect(widgets).toHaveCount(12);
   for (const widget of await widgets.all()) {

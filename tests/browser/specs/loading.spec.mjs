@@ -100,7 +100,7 @@ test("after one visit the site works offline, unvisited lessons included; a widg
   // The other tests hide the service worker, so this one has a context and a server of its own.
   const [site, context] = [await serveSite(DIST), await browser.newContext()];
   const page = await context.newPage();
-  await page.goto(`${site.base}course-example/`);
+  await page.goto(`${site.base}frame.html?view=keys`);
   await page.evaluate(() => document.querySelector("logarium-widget").ready.then(() => null));
   expect(await page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length)).toBe(0);
   await page.goto(site.base);

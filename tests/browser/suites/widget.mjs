@@ -15,6 +15,10 @@ function page(t, body, script = "") {
 
 const WIDGET = '<logarium-widget lesson="one-key-two-libraries"><p>Words of the teacher.</p></logarium-widget>';
 
+const THREE_WIDGETS = `<logarium-widget lesson="key-to-partition"><p>Words of the teacher.</p></logarium-widget>
+  <h2>Libraries</h2><logarium-widget view="keys" keys="user-1..4" client="java" partitions="3" lock="cluster"></logarium-widget>
+  <h2>Growth</h2><logarium-widget lesson="grow-the-topic"></logarium-widget>`;
+
 // Counts the frames that the page asks for.
 const COUNT_FRAMES = "globalThis.frames_asked = 0; const ask = requestAnimationFrame.bind(globalThis); globalThis.requestAnimationFrame = (f) => { frames_asked += 1; return ask(f); }; globalThis.plain_frame = () => new Promise(ask);";
 
@@ -34,8 +38,8 @@ test.describe("widget", () => {
     await page.evaluate(() => document.querySelector("logarium-widget").ready.then(() => null));
   }
 
-  test("three widgets of the course example share one module and one style sheet", { tag: "@downloads" }, async () => {
-    const opened = await open("course-example/lessons.html");
+  test("three widgets share one module and one style sheet", { tag: "@downloads" }, async () => {
+    const opened = await open(page(t, THREE_WIDGETS));
     for (const place of [0, 1, 2]) {
       await opened.page.locator("logarium-widget").nth(place).scrollIntoViewIfNeeded();
       await opened.page.evaluate((place) => document.querySelectorAll("logarium-widget")[place].ready.then(() => null), place);
@@ -48,22 +52,22 @@ test.describe("widget", () => {
     // A stage brings a sheet of its own when it is drawn.
     await t.eventually(async () => assert.ok(await areShared()));
     await t.assertNoSidewaysScroll(opened);
-    await t.screenshot(opened, "course-example");
+    await t.screenshot(opened, "three-widgets");
     await t.assertAccessible(opened);
   });
 
   for (const [look, options] of [["dark", { colorScheme: "dark" }], ["320", { viewport: { width: 320, height: 640 }, hasTouch: true }]]) {
-    test(`the course example can be read (${look})`, async () => {
-      const opened = await open("course-example/lessons.html", options);
+    test(`a page with three widgets can be read (${look})`, async () => {
+      const opened = await open(page(t, THREE_WIDGETS), options);
       await t.assertNoSidewaysScroll(opened);
-      await t.screenshot(opened, `course-example-${look}`);
+      await t.screenshot(opened, `three-widgets-${look}`);
       await t.assertAccessible(opened);
     });
   }
 
   test("without scripts the teacher's words stay", async () => {
-    const opened = await t.open("course-example/lessons.html", { javaScriptEnabled: false });
-    assert.equal(await opened.page.getByText("Java’s client hashes them with murmur2").isVisible(), true);
+    const opened = await t.open(page(t, THREE_WIDGETS), { javaScriptEnabled: false });
+    assert.equal(await opened.page.getByText("Words of the teacher.").isVisible(), true);
   });
 
   test("only the poster is loaded before a widget comes near", { tag: "@downloads" }, async () => {

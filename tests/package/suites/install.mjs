@@ -7,7 +7,7 @@ import { pathToFileURL } from "node:url";
 export const name = "install";
 
 // Compressing these is most of the work of packing. The other cases use a tarball of the whole site.
-const LEFT_OUT = "bundler embed.html logarium.html logarium_wasm_bg.wasm";
+const LEFT_OUT = "bundler embed.html logarium.html";
 
 const USES_BOTH_IMPORTS = `
   import init, { partition, Simulation } from "logarium";

@@ -1,4 +1,4 @@
-// The examples of docs/reference/scenarios.md and the figures of the example article do what their pages say.
+// The examples of docs/reference/scenarios.md do what the page says.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
@@ -15,12 +15,6 @@ export async function run({ dist, test }) {
   await api.default();
   const scenarios = EXAMPLES.map((text) => parse(text));
   const [group, transaction] = ["leaving", "checkout"].map((name) => scenarios.find((scenario) => scenario.name === name));
-
-  await test("the article's figures pass the check", () => {
-    const figures = [...readFileSync(`${dist}/course-example/index.html`, "utf8").matchAll(/"language-logarium">([^<]*)/g)];
-    assert.equal(figures.length, 12);
-    for (const [, text] of figures) assert.deepEqual(api.checkLesson(text).problems, [], text);
-  });
 
   await test("the scenarios pass the check", () => {
     assert.deepEqual(EXAMPLES.flatMap((text) => api.checkLesson(text).problems), []);

@@ -19,11 +19,16 @@ export async function run(t) {
     assert.deepEqual(WebAssembly.Module.customSections(module, "name"), []);
   });
 
-  await t.test("runs from its bytes alone, without the files of its parts", async () => {
+  await t.test("a module of another build is refused, and the right bytes then run", async () => {
     const folder = await mkdtemp(join(tmpdir(), "logarium-"));
     try {
-      await cp(t.dist, folder, { recursive: true, filter: (path) => !/\.(wasm|html)$|bundler$/.test(path) });
+      await cp(t.dist, folder, { recursive: true, filter: (path) => !/(main\.wasm|\.html|bundler|docs)$/.test(path) });
       const api = await import(pathToFileURL(join(folder, "logarium.js")).href);
+      const withPartInside = Buffer.concat([t.bytes, Buffer.from("\0\x09\x08api.wasm")]);
+      const withOtherImport = Buffer.from("\0asm\x01\0\0\0\x01\x04\x01\x60\0\0\x02\x0c\x01\x06./host\x01f\0\0");
+      for (const wasm of [withPartInside, withOtherImport]) {
+        await assert.rejects(api.default({ wasm }), { code: "options.invalid", path: "options.wasm" });
+      }
       await api.default({ wasm: t.bytes });
       assert.match(new api.Simulation("grow-the-topic").svg({ view: "storage" }), /^<svg/);
     } finally {

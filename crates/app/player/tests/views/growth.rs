@@ -3,8 +3,6 @@
 use picture::{Picture, check};
 use player::figures::{self, Still};
 
-use crate::support::shipped;
-
 fn whole(text: &str) -> [Picture; 3] {
     let still = Still::new(text, None, None).expect("the figure is valid");
     [1_012.0, 640.0, 343.0].map(|width| {
@@ -83,8 +81,7 @@ fn check_names_what_is_still_left_out() {
 
 #[test]
 fn the_articles_figures_leave_nothing_out() {
-    let page = shipped("course-example/index.html");
-    let texts = page.split("\"language-logarium\">").skip(1).filter_map(|rest| rest.split('<').next());
+    let texts = include_str!("../../../../../tests/data/article-figures.txt").split("\n\n");
     assert_eq!(Vec::from_iter(texts.map(warnings)), [""; 12]);
 }
 

@@ -78,7 +78,7 @@ fn service_worker(site: &Staged, files: impl Iterator<Item = String>) -> Result<
         (_, "index.html") => Some("./".to_owned()),
         (_, "frame.html" | "logarium.js" | "icons/logarium.svg") => Some(path),
         (_, "glossary.toml" | CHANGELOG | START_CHECK) => Some(format!("{path}?v={version}")),
-        _ if ["bundler/", "course-example/", "partial/"].iter().any(|folder| path.starts_with(folder)) => None,
+        _ if ["bundler/", "partial/"].iter().any(|folder| path.starts_with(folder)) => None,
         // The site is in English.
         _ if path.starts_with("languages/") => None,
         // Most visitors never open the docs, so their pictures are not worth a download in advance.

@@ -91,7 +91,6 @@ pub fn stage(effort: Effort, out: &Path) -> Result<Staged> {
         let html = html.replace(START_CHECK, &format!("{START_CHECK}?v={}", site.version));
         files::write(&site.path(page), html.as_bytes())?;
     }
-    site.write_whole_module()?;
     Ok(site)
 }
 
@@ -173,21 +172,6 @@ impl Staged {
              export const files = fromFolder(new URL('{way}', import.meta.url), '{}');",
             self.version
         )
-    }
-
-    /// The released `logarium_wasm_bg.wasm`, for `init({ wasm })`: the main module, with each part as a custom section.
-    fn write_whole_module(&self) -> Result<()> {
-        let (main, whole) = (self.path("assets/main.wasm"), self.path("logarium_wasm_bg.wasm"));
-        if self.parts.is_empty() {
-            return link(&main, &whole);
-        }
-        let mut module = files::read(&main)?;
-        let names: std::collections::BTreeSet<_> = self.parts.values().flatten().collect();
-        for name in names {
-            let part = files::read(&self.path(&format!("assets/{name}")))?;
-            module.extend(wasm::pack::custom_section(name, &part));
-        }
-        files::write(&whole, &module)
     }
 }
 

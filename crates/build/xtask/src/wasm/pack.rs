@@ -62,14 +62,3 @@ pub fn plan(folder: &Path) -> Result<Packs> {
     files::write(&list, serde_json::json!(packs_of).to_string().as_bytes())?;
     Ok(Packs(packs))
 }
-
-/// A custom section of a wasm module.
-pub fn custom_section(name: &str, content: &[u8]) -> Vec<u8> {
-    let section = [&leb128(name.len()), name.as_bytes(), content].concat();
-    [&[0], &leb128(section.len())[..], &section].concat()
-}
-
-/// A length in wasm's notation, padded to five bytes.
-fn leb128(length: usize) -> Vec<u8> {
-    (0..5).map(|place| (length >> (7 * place)) as u8 & 0x7f | if place < 4 { 0x80 } else { 0 }).collect()
-}

@@ -54,7 +54,7 @@ pub const RULES: &[(&[&str], &[Check])] = &[
     (&["static/scenarios/"], &[SITE_READERS, Part("wasm", &["determinism"]), Part("released", &["ids", "links"])]),
     (&["static/search/"], &[Native(&["crates/formats/course_search", "tests/integration"])]),
     (&["static/practice/"], &[Native(&["crates/app/practice"])]),
-    (&["crates/app/playground/examples/", "tests/data/scenarios/"], &[Native(&["crates/app"])]),
+    (&["crates/app/playground/examples/", "tests/data/scenarios/", "tests/data/article"], &[Native(&["crates/app"])]),
     (&["examples/"], &[Native(&["crates/app"]), Part("wasm", &["examples"])]),
     (&["docs/reference/"], &[Native(&["crates/formats/figure", "crates/formats/course_search", "crates/app"])]),
     (&["CHANGELOG.md"], &[Native(&["crates/formats/course_search"])]),
