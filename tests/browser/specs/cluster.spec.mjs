@@ -7,7 +7,7 @@ for (const [width, height] of [[1366, 680], [375, 700]]) {
   test(`every broker of the playground is on screen at ${width} x ${height}`, { tag: "@broker-views" }, async ({ page, axe }) => {
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ reducedMotion: "reduce" });
-    await page.goto("#/play?scenario=online-shop&view=cluster");
+    await page.goto("#/play?scenario=shop&view=cluster");
     for (const id of [1, 2, 3]) await expect(page.locator(`.picture-svg [data-id="broker:${id}"]`)).toBeInViewport({ ratio: 1 });
     expect(await page.evaluate(() => document.documentElement.scrollHeight - innerHeight)).toBe(0);
     await axe();

@@ -30,7 +30,7 @@ test("a recording survives a reload, and its snippet plays on another site", asy
   const heading = "Why {braces} and </script> stay";
   const form = page.getByRole("form", { name: "New step" });
   await page.setViewportSize(PHONE);
-  await openPlayground(page, "#/play?scenario=online-shop");
+  await openPlayground(page, "#/play?scenario=shop");
   await useTool(page, "Record");
   await expect(form.getByLabel("Heading")).toBeFocused();
   await page.keyboard.type("All is well\n");
@@ -90,7 +90,7 @@ test("a lesson is embedded at its step, with typed keys and the chosen client", 
 });
 
 test("the playground is embedded with its commands, view, focus and time", { tag: "@workbench" }, async ({ page, host }) => {
-  await openPlayground(page, "#/play?scenario=online-shop");
+  await openPlayground(page, "#/play?scenario=shop");
   await clickItem(page, "broker:1");
   await card(page).getByRole("button", { name: "Kill" }).click();
   await rest(page);

@@ -115,7 +115,7 @@ test("a setup survives a link, even if that is edited", { tag: "@failures" }, as
 });
 
 test("undo and redo survive a visit to another page", { tag: "@workbench" }, async ({ page }) => {
-  await openPlayground(page, "#/play?scenario=online-shop");
+  await openPlayground(page, "#/play?scenario=shop");
   await kill(page, 1);
   await kill(page, 2);
   await tool(page, "Undo").click();
@@ -137,7 +137,7 @@ test("undo and redo survive a visit to another page", { tag: "@workbench" }, asy
   await expect(node(page, "broker:1")).not.toHaveAttribute("aria-label", /Down/);
 });
 
-for (const address of ["#/play", "#/play?scenario=online-shop"]) {
+for (const address of ["#/play", "#/play?scenario=shop"]) {
   test(`the first click at ${address} survives a reload before the next frame`, { tag: "@workbench" }, async ({ page }) => {
     await openPlayground(page, address);
     await clickItem(page, "broker:1");

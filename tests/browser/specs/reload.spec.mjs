@@ -19,14 +19,14 @@ async function kill(page, id) {
 }
 
 test("commands survive a reload of an example and of a link", { tag: "@workbench" }, async ({ page }) => {
-  await openPlayground(page, "#/play?scenario=online-shop");
+  await openPlayground(page, "#/play?scenario=shop");
   await kill(page, 1);
   await expect(page).toHaveURL(/#\/play$/);
   expect(await warnsBeforeUnload(page)).toBe(false);
   const link = await page.evaluate(() => localStorage.getItem("logarium.play"));
 
   // The first address still opens the example, and the replaced run is kept.
-  await page.goto("#/play?scenario=online-shop");
+  await page.goto("#/play?scenario=shop");
   await expect(broker(page, 1)).not.toHaveAttribute("aria-label", /Down/);
   await expect.poll(() => earlierRuns(page)).not.toBeNull();
 
@@ -99,7 +99,7 @@ test("a pasted cluster without commands is kept when an example replaces it", as
   await page.getByRole("button", { name: "Build this cluster" }).click();
   await expect.poll(() => page.evaluate(() => localStorage.getItem("logarium.play"))).not.toBeNull();
   expect(await earlierRuns(page)).toBeNull();
-  await page.goto("#/play?scenario=online-shop");
+  await page.goto("#/play?scenario=shop");
   await expect.poll(() => earlierRuns(page)).not.toBeNull();
 });
 

@@ -115,16 +115,10 @@ pub const EXAMPLES: &[Example] = &[
     ),
 ];
 
-/// Examples that are not listed, but that links still open. Their consumers start and process in no time.
-const UNLISTED: &[Example] = &[
-    example!("online-shop", 16..180, "Online shop", "Click a broker, client, partition or link to act on it."),
-    example!("rebalancing", 7..60, "A rebalancing group", "Add, close or crash a consumer, and switch the protocol."),
-];
-
 impl Example {
     /// Returns the example with this id.
     pub fn find(id: &str) -> Option<&'static Example> {
-        EXAMPLES.iter().chain(UNLISTED).find(|example| example.id == id)
+        EXAMPLES.iter().find(|example| example.id == id)
     }
 
     pub(crate) fn opening_time(&self) -> Time {

@@ -32,7 +32,7 @@ fn scenarios(view: View) -> &'static [&'static str] {
         "topic" => &["shop", "shop", "pipeline-at-least-once", "share-group"],
         "overview" => &["shop", "transactions", "pipeline-exactly-once", "share-group", "two-libraries"],
         "transaction" => &["try-transactions", "try-transactions", "transactions"],
-        "group" | "timeline" => &["try-rebalances", "try-rebalances", "rebalancing"],
+        "group" | "timeline" => &["try-rebalances", "try-rebalances", "growing-group"],
         "sequence" => &["transactions", "three-racks"],
         "pipeline" => &["billing-app", "billing-app", "pipeline-at-least-once", "pipeline-exactly-once"],
         "buffer" => &["full-buffer", "three-racks", "three-racks"],

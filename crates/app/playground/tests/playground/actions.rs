@@ -12,7 +12,7 @@ use crate::{Page, SIZES};
 
 #[test]
 fn a_killed_broker_loses_its_partitions_and_can_start_again() {
-    let mut page = Page::example("online-shop");
+    let mut page = Page::example("shop");
     assert_eq!(page.card("broker:1").detail, "Leader of P0 and P3");
     page.click("broker:1", "Kill");
     page.wait(12);
@@ -26,7 +26,7 @@ fn a_killed_broker_loses_its_partitions_and_can_start_again() {
 
 #[test]
 fn the_protocol_switches_between_any_two() {
-    let mut page = Page::example("rebalancing");
+    let mut page = Page::example("growing-group");
     page.wait(8);
     let steps = [("Cooperative", "cooperative-sticky"), ("KIP-848", "uniform"), ("Eager", "range")];
     for (label, assignor) in steps {
@@ -43,7 +43,7 @@ fn the_protocol_switches_between_any_two() {
 
 #[test]
 fn a_transaction_is_committed_and_another_aborted() {
-    let mut page = Page::example("online-shop");
+    let mut page = Page::example("shop");
     let card = page.card("producer:checkout");
     assert!(matches!(card.button(&MoveId::new("commit")).unwrap().action, Action::Refuse(_)));
     for label in ["Commit", "Abort"] {
@@ -64,7 +64,7 @@ fn a_transaction_is_committed_and_another_aborted() {
 
 #[test]
 fn a_producer_keeps_its_workload_with_another_library() {
-    let mut page = Page::example("online-shop");
+    let mut page = Page::example("shop");
     page.click("producer:web-shop", "librdkafka");
     page.wait(3);
     let sent =
@@ -81,7 +81,7 @@ fn a_producer_keeps_its_workload_with_another_library() {
 
 #[test]
 fn a_cut_link_shows_and_heals() {
-    let mut page = Page::example("online-shop");
+    let mut page = Page::example("shop");
     let link = "link:orders-1:web-shop";
     page.click(link, "Cut");
     assert_eq!(
@@ -100,7 +100,7 @@ fn a_cut_link_shows_and_heals() {
 
 #[test]
 fn every_available_button_of_every_view_is_accepted() {
-    let mut page = Page::example("online-shop");
+    let mut page = Page::example("shop");
     let mut tried = Vec::new();
     for view in View::ALL {
         page.player.set_view(view);
@@ -124,7 +124,7 @@ fn every_available_button_of_every_view_is_accepted() {
 
 #[test]
 fn if_one_command_is_refused_none_is_given() {
-    let mut page = Page::example("online-shop");
+    let mut page = Page::example("shop");
     let commands = vec![Command::KillBroker { broker: 1 }, Command::KillBroker { broker: 9 }];
     assert!(page.bench.give(&mut page.player, commands).is_err());
     assert_eq!(page.state().brokers[0].state, BrokerState::Running);
@@ -133,7 +133,7 @@ fn if_one_command_is_refused_none_is_given() {
 
 #[test]
 fn a_picture_that_is_too_low_for_a_comparison_says_so() {
-    let mut page = Page::example("online-shop");
+    let mut page = Page::example("shop");
     page.bench.compare(&mut page.player, Some(course::Side::new("seed", "3"))).expect("the seed is valid");
     page.finish();
     for (width, height, has_note) in
@@ -147,7 +147,7 @@ fn a_picture_that_is_too_low_for_a_comparison_says_so() {
 
 #[test]
 fn a_card_has_each_move_once_whatever_the_labels_are() {
-    let page = Page::example("online-shop");
+    let page = Page::example("shop");
     let entry = |press: Press, label: &str| press.entry(label, Action::Reset);
     let menu = [entry(Press::of(Verb::Kill), "Pull the plug"), entry(Press::DETAILS, "Kill")];
     let card = playground::cards::card(&page.player, &page.state(), "broker:1", &menu).expect("it has a card");

@@ -30,7 +30,7 @@ fn every_example_runs_and_fits_its_view() {
 
 #[test]
 fn every_view_shows_both_runs_of_a_comparison() {
-    let mut page = Page::example("online-shop");
+    let mut page = Page::example("shop");
     page.bench.compare(&mut page.player, Some(Side::new("protocol", "consumer"))).expect("the side is valid");
     page.finish();
     for view in [View::Producer, View::Topic, View::Transaction, View::Sequence, View::Replication, View::Storage] {
@@ -45,7 +45,7 @@ fn every_view_shows_both_runs_of_a_comparison() {
 
 #[test]
 fn every_kind_of_difference_can_be_compared() {
-    let mut page = Page::example("online-shop");
+    let mut page = Page::example("shop");
     let differences = differences(page.player.timeline(0).scenario(), page.player.timeline(0).commands());
     assert_eq!(differences.len(), 14);
     for difference in differences {

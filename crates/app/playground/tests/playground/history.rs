@@ -19,7 +19,7 @@ fn reseed(page: &mut Page) {
 
 #[test]
 fn a_rehearsed_move_writes_a_line_but_changes_nothing() {
-    let mut page = Page::example("online-shop");
+    let mut page = Page::example("shop");
     page.wait(2);
     let picture = page.picture(crate::SIZES[0]);
     let (before, script) = (mark(&page), page.bench.script().text.clone());
@@ -32,7 +32,7 @@ fn a_rehearsed_move_writes_a_line_but_changes_nothing() {
 
 #[test]
 fn every_kind_of_change_is_one_step_back_and_forth() {
-    let mut page = Page::example("online-shop");
+    let mut page = Page::example("shop");
     let changes: [fn(&mut Page); 5] = [
         |page| page.click("broker:2", "Isolate"),
         reseed,
@@ -40,7 +40,7 @@ fn every_kind_of_change_is_one_step_back_and_forth() {
         |page| drop(page.player.run_console("kafka-topics.sh --bootstrap-server localhost:9092 --create --topic t")),
         |page| {
             page.bench
-                .open(&mut page.player, Opening::of_example(Example::find("rebalancing").expect("it exists")))
+                .open(&mut page.player, Opening::of_example(Example::find("growing-group").expect("it exists")))
                 .expect("it opens")
         },
     ];
@@ -69,7 +69,7 @@ fn every_kind_of_change_is_one_step_back_and_forth() {
 
 #[test]
 fn a_later_move_survives_an_earlier_one_and_a_new_initial_state() {
-    let mut page = Page::example("online-shop");
+    let mut page = Page::example("shop");
     page.click("broker:1", "Kill");
     page.player.seek(Time::from_millis(10_000));
     page.click("broker:2", "Kill");
@@ -82,13 +82,13 @@ fn a_later_move_survives_an_earlier_one_and_a_new_initial_state() {
 
 #[test]
 fn a_late_link_opens_in_slices_and_can_be_cancelled() {
-    let mut source = Page::example("online-shop");
+    let mut source = Page::example("shop");
     source.wait(300);
     source.click("broker:3", "Kill");
     let shared = course::link::decode(&source.bench.link(&source.player)).expect("the link is valid");
     let scenario = source.player.timeline(0).scenario();
 
-    let mut page = Page::example("rebalancing");
+    let mut page = Page::example("growing-group");
     let before = mark(&page);
     page.bench.open_link(&mut page.player, shared.clone(), scenario).expect("the link fits");
     page.bench.advance(&mut page.player, &|| false).expect("the link fits");
@@ -109,7 +109,7 @@ fn a_late_link_opens_in_slices_and_can_be_cancelled() {
 
 #[test]
 fn a_link_past_the_memory_limit_opens_at_the_limit_with_its_commands() {
-    let mut source = Page::example("online-shop");
+    let mut source = Page::example("shop");
     source.wait(300);
     source.click("broker:3", "Kill");
     let shared = course::link::decode(&source.bench.link(&source.player)).expect("the link is valid");
@@ -130,7 +130,7 @@ fn a_link_past_the_memory_limit_opens_at_the_limit_with_its_commands() {
 /// Undo steps hold clones, and a run that has stopped at the memory limit must still be at it when it comes back.
 #[test]
 fn a_clone_of_a_run_has_the_same_memory_estimate() {
-    let mut page = Page::example("online-shop");
+    let mut page = Page::example("shop");
     for _ in 0..10 {
         page.wait(7);
         let run = page.player.timeline(0);
@@ -140,7 +140,7 @@ fn a_clone_of_a_run_has_the_same_memory_estimate() {
 
 #[test]
 fn undo_brings_back_the_message_of_a_run_at_the_memory_limit() {
-    let mut page = Page::example("online-shop");
+    let mut page = Page::example("shop");
     page.wait(100);
     let run = page.player.timeline(0).clone();
     page.player.runs.set_memory_limit(run.memory_bytes() / 2);
@@ -170,7 +170,7 @@ fn another_scenario_clears_the_terminal_but_keeps_its_files() {
 
 #[test]
 fn undo_steps_and_long_work_stay_within_the_memory_limit() {
-    let mut page = Page::example("online-shop");
+    let mut page = Page::example("shop");
     page.wait(20);
     let one_run = page.player.timeline(0).memory_bytes();
     page.player.runs.set_memory_limit(one_run * 7 / 2);

@@ -69,7 +69,7 @@ fn a_group_keeps_its_configs_through_every_library() {
 
 #[test]
 fn cards_switch_libraries_and_say_what_is_not_modelled() {
-    let mut page = Page::example("online-shop");
+    let mut page = Page::example("shop");
     page.wait(8);
     let group = Entity::Group(page.state().groups[0].group.to_string());
     let mut switch = |entity: &Entity, library: &str| {

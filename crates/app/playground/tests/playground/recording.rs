@@ -123,7 +123,7 @@ fn the_buttons_of_every_example_replay_at_a_steps_start_and_in_its_middle() {
 
 #[test]
 fn terminal_lines_are_typed_again_at_their_times_unless_they_were_undone() {
-    let mut page = Page::example("online-shop");
+    let mut page = Page::example("shop");
     page.type_line("echo before the recording");
     let first = page.caption("Start", "");
     page.type_line("kafka-topics.sh --bootstrap-server b --create --topic refunds --partitions 2");
@@ -145,7 +145,7 @@ fn terminal_lines_are_typed_again_at_their_times_unless_they_were_undone() {
 
 #[test]
 fn the_export_follows_undo_and_earlier_moves_and_marks_captions_that_they_outdate() {
-    let mut page = Page::example("online-shop");
+    let mut page = Page::example("shop");
     let first = page.caption("Start", "");
     page.kill(1);
     page.wait(2);
@@ -179,7 +179,7 @@ fn a_move_that_changes_later_lines_outdates_no_earlier_step() {
 
 #[test]
 fn steps_are_ordered_by_time_and_a_removed_one_leaves_its_commands() {
-    let mut page = Page::example("online-shop");
+    let mut page = Page::example("shop");
     page.caption("Removed", "");
     page.kill(1);
     page.wait(4);
@@ -192,7 +192,7 @@ fn steps_are_ordered_by_time_and_a_removed_one_leaves_its_commands() {
 
 #[test]
 fn a_comparison_is_kept() {
-    let mut page = Page::example("rebalancing");
+    let mut page = Page::example("growing-group");
     page.bench.compare(&mut page.player, Some(Side::new("seed", "3"))).expect("it is valid");
     page.finish();
     let first = page.caption("Two runs", "");
@@ -255,7 +255,7 @@ fn a_line_with_an_unknown_value_is_exported_as_the_commands_that_it_gave() {
 
 #[test]
 fn a_stored_recording_and_its_link_export_the_same_lesson() {
-    let mut page = Page::example("online-shop");
+    let mut page = Page::example("shop");
     assert_eq!(page.bench.recording.to_json(), None);
     let first = page.caption("Start", "");
     page.kill(1);
@@ -282,7 +282,7 @@ fn a_step_needs_a_heading_and_its_text_stays() {
 
 #[test]
 fn a_crash_in_the_middle_of_an_instant_gets_a_warning() {
-    let mut page = Page::example("online-shop");
+    let mut page = Page::example("shop");
     page.caption("Start", "");
     let is_producing = |page: &Page| {
         let in_flight = page.state().in_flight;
@@ -301,7 +301,7 @@ fn a_crash_in_the_middle_of_an_instant_gets_a_warning() {
 
 #[test]
 fn a_new_consumer_names_the_button_and_the_run_pauses_after_its_rebalance() {
-    let mut page = Page::example("online-shop");
+    let mut page = Page::example("shop");
     page.player.set_view(View::Group);
     let first = page.caption("Start", "");
     let mut consumer = page.player.timeline(0).scenario().consumers[0].clone();

@@ -122,7 +122,7 @@ fn every_control_of_every_view_and_every_addition_is_reported_in_a_sentence() {
 
 #[test]
 fn every_command_of_the_picker_is_reported_in_a_sentence() {
-    let mut page = Page::example("online-shop");
+    let mut page = Page::example("shop");
     page.bench.make(&mut page.player, "share-group worker name=workers topics=orders").unwrap();
     page.wait(8);
     let mut reported = 0;

@@ -40,7 +40,7 @@ impl Tab {
 
 #[test]
 fn a_switch_in_the_playground_replays_up_to_the_playhead() {
-    let mut page = Page::example("rebalancing");
+    let mut page = Page::example("growing-group");
     page.wait(30);
     page.player.set_reduced_motion(false);
     let end = page.player.now();
