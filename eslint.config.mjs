@@ -48,8 +48,7 @@ const requireTypeCheck = {
 };
 
 export default defineConfig(
-  // The check of released behavior and the released declarations keep their own style.
-  globalIgnores(["tests/types/released-*.d.ts"]),
+  // The check of released behavior keeps its own style.
   globalIgnores(["target", "dist", "tests/browser/artifacts", "tests/released/check.mjs", ...EXEMPT]),
   js.configs.recommended,
   { files: ["**/*.{ts,mts}"], extends: [typescript.configs.recommended] },

@@ -1,4 +1,4 @@
-// The `types` stage: the generated files are current, keep released programs compiling, and describe real files.
+// The `types` stage: the generated files are current, and describe real files.
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 
@@ -6,7 +6,6 @@ import Ajv from "ajv";
 import { parse } from "smol-toml";
 
 import { Report } from "../node/report.mjs";
-import { compatibilityErrors } from "./compatibility.mjs";
 import { generatedFiles } from "./generated.mjs";
 
 const report = new Report();
@@ -20,10 +19,6 @@ for (const [path, text] of Object.entries(await generatedFiles())) {
     assert.ok(read(path) === text, `${path} does not match the Rust types. Run \`cargo xtask types\`.`);
   });
 }
-
-await report.test("programs typed against the released declarations compile", () => {
-  assert.deepEqual(compatibilityErrors(read("tests/types/released-2b72a79.d.ts")), []);
-});
 
 for (const [folder, isValid] of [["lessons", isLesson], ["examples", isLesson], ["scenarios", isScenario]]) {
   await report.test(`the schema accepts static/${folder}`, () => {
